@@ -9,10 +9,10 @@
 #include <boost/asio/post.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
-#include <boost/beast/ssl.hpp>
 #include <fmt/format.h>
 
 #include "daymark/net/errors.h"
+#include "daymark/net/stream_internal.h"
 #include "daymark/net/tls_internal.h"
 #include "daymark/net/url.h"
 
@@ -26,25 +26,22 @@ using ErrorCode = boost::system::error_code;
 
 namespace {
 
-using TlsStream = beast::ssl_stream<beast::tcp_stream>;
-
 /// One connection for one request. Asynchronous operations, run one after another: only those know
 /// time limits.
-template <class Stream>
 class Exchange {
  public:
-  template <class... Context>
-  explicit Exchange(const HttpLimits& limits, Context&... context)
-      : limits_(limits), stream_(io_, context...) {}
+  /// Speaks TLS unless `tls` is null.
+  Exchange(const HttpLimits& limits, asio::ssl::context* tls)
+      : limits_(limits), stream_(tcp::socket(io_), tls) {}
 
-  [[nodiscard]] Stream& stream() { return stream_; }
+  [[nodiscard]] SSL* ssl() { return stream_.ssl(); }
 
   [[nodiscard]] ErrorCode connect(const Url& url) {
     ErrorCode error;
     const std::vector<tcp::endpoint> endpoints = resolve(url, error);
     if (error) return error;
     limit(limits_.connect_timeout);
-    beast::get_lowest_layer(stream_).async_connect(
+    stream_.tcp().async_connect(
         endpoints, [&error](ErrorCode said, const tcp::endpoint&) { error = said; });
     run();
     return error;
@@ -82,7 +79,7 @@ class Exchange {
                                  http::response<http::string_body>& response,
                                  const HttpListener& listener) {
     const std::stop_callback ending(listener.stop, [this] {
-      asio::post(io_, [this] { beast::get_lowest_layer(stream_).close(); });
+      asio::post(io_, [this] { stream_.tcp().close(); });
     });
     limit(limits_.answer_timeout);
     ErrorCode error;
@@ -121,7 +118,7 @@ class Exchange {
   }
 
   void limit(Millis span) {
-    beast::get_lowest_layer(stream_).expires_after(std::chrono::milliseconds(span.value));
+    stream_.tcp().expires_after(std::chrono::milliseconds(span.value));
   }
 
   void run() {
@@ -142,7 +139,7 @@ class Exchange {
 
   const HttpLimits& limits_;
   asio::io_context io_;
-  Stream stream_;
+  internal::Stream stream_;
   std::array<char, 16384> piece_{};
 };
 
@@ -194,16 +191,14 @@ struct Call {
   const HttpListener* listener = nullptr;  ///< of an answer that goes on
 };
 
-template <class Stream>
-Outcome<void> connect(Exchange<Stream>& exchange, const Call& call) {
+Outcome<void> connect(Exchange& exchange, const Call& call) {
   const ErrorCode error = exchange.connect(call.parsed);
   if (!error) return {};
   const bool late = error == beast::error::timeout;
   return refuse(late ? errc::net_timeout : errc::net_unreachable, call.url, error.message());
 }
 
-template <class Stream>
-Outcome<HttpResponse> finish(Exchange<Stream>& exchange, const Call& call) {
+Outcome<HttpResponse> finish(Exchange& exchange, const Call& call) {
   http::response<http::string_body> answer;
   const ErrorCode error = call.listener == nullptr
                               ? exchange.exchange(call.request, answer)
@@ -217,7 +212,7 @@ Outcome<HttpResponse> finish(Exchange<Stream>& exchange, const Call& call) {
 Outcome<HttpResponse> perform_plain(const Call& call) {
   const bool exposed = !call.access.bearer.empty() && !call.access.insecure_cleartext;
   if (exposed && !is_loopback(call.parsed)) return refuse(errc::net_cleartext, call.url);
-  Exchange<beast::tcp_stream> exchange(call.limits);
+  Exchange exchange(call.limits, nullptr);
   DAYMARK_CHECK(connect(exchange, call));
   return finish(exchange, call);
 }
@@ -225,8 +220,8 @@ Outcome<HttpResponse> perform_plain(const Call& call) {
 /// The request, and the credential in it, leaves after the server has shown its key.
 Outcome<HttpResponse> perform_tls(const Call& call) {
   DAYMARK_TRY(asio::ssl::context context, internal::client_context(call.access.trust));
-  Exchange<TlsStream> exchange(call.limits, context);
-  SSL* const ssl = exchange.stream().native_handle();
+  Exchange exchange(call.limits, &context);
+  SSL* const ssl = exchange.ssl();
   ErrorCode error = internal::expect_peer(ssl, call.access.trust, call.parsed.host);
   if (error) return refuse(errc::net_tls_trust, call.url, error.message());
   DAYMARK_CHECK(connect(exchange, call));

@@ -18,11 +18,11 @@
 #include <boost/asio/strand.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
-#include <boost/beast/ssl.hpp>
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
 #include "daymark/net/errors.h"
+#include "daymark/net/stream_internal.h"
 #include "daymark/net/tls_renewal_internal.h"
 
 namespace daymark::net {
@@ -89,22 +89,7 @@ std::optional<HttpResponse> refusal_of(ErrorCode error) {
   return text_response(400, "The request is not valid HTTP.");
 }
 
-using TlsServerStream = beast::ssl_stream<beast::tcp_stream>;
-
-/// What a server knows of a connection.
-class OpenConnection : public std::enable_shared_from_this<OpenConnection> {
- public:
-  OpenConnection() = default;
-  OpenConnection(const OpenConnection&) = delete;
-  OpenConnection& operator=(const OpenConnection&) = delete;
-  OpenConnection(OpenConnection&&) = delete;
-  OpenConnection& operator=(OpenConnection&&) = delete;
-  virtual ~OpenConnection() = default;
-
-  virtual void start() = 0;
-  /// Ends the connection after the answer that is being written, or now.
-  virtual void stop() = 0;
-};
+class Session;
 
 /// What all sessions of a server share.
 struct Shared {
@@ -112,7 +97,7 @@ struct Shared {
   HttpHandler handler;
   std::atomic<bool> stopping{false};
   std::mutex mutex;
-  std::set<OpenConnection*> sessions;
+  std::set<Session*> sessions;
 
   [[nodiscard]] HttpResponse answer(const HttpRequest& request) const {
     try {
@@ -124,16 +109,13 @@ struct Shared {
 };
 
 /// One connection: reads a request, answers it, reads the next. All on its own strand.
-template <class Stream>
-class Session final : public OpenConnection {
+class Session : public std::enable_shared_from_this<Session> {
  public:
-  template <class... Context>
-  Session(Shared& shared, tcp::socket socket, Context&... context)
-      : shared_(shared),
-        stream_(beast::tcp_stream(std::move(socket)), context...),
-        deadline_(stream_.get_executor()) {
+  /// Speaks TLS unless `tls` is null.
+  Session(Shared& shared, tcp::socket socket, asio::ssl::context* tls)
+      : shared_(shared), stream_(std::move(socket), tls), deadline_(stream_.get_executor()) {
     ErrorCode ignored;
-    peer_ = endpoint_text(lowest().socket().remote_endpoint(ignored));
+    peer_ = endpoint_text(stream_.tcp().socket().remote_endpoint(ignored));
     const std::lock_guard lock(shared_.mutex);
     shared_.sessions.insert(this);
   }
@@ -143,34 +125,27 @@ class Session final : public OpenConnection {
   Session(Session&&) = delete;
   Session& operator=(Session&&) = delete;
 
-  ~Session() override {
+  ~Session() {
     const std::lock_guard lock(shared_.mutex);
     shared_.sessions.erase(this);
   }
 
-  void start() override {
-    asio::dispatch(stream_.get_executor(), [self = shared_self()] { self->begin(); });
+  void start() {
+    asio::dispatch(stream_.get_executor(), [self = shared_from_this()] { self->begin(); });
   }
 
-  void stop() override {
-    asio::dispatch(stream_.get_executor(), [self = shared_self()] { self->stop_here(); });
+  /// Ends the connection after the answer that is being written, or now.
+  void stop() {
+    asio::dispatch(stream_.get_executor(), [self = shared_from_this()] { self->stop_here(); });
   }
 
  private:
-  static constexpr bool is_tls = std::is_same_v<Stream, TlsServerStream>;
-
-  [[nodiscard]] std::shared_ptr<Session> shared_self() {
-    return std::static_pointer_cast<Session>(shared_from_this());
-  }
-
-  [[nodiscard]] beast::tcp_stream& lowest() { return beast::get_lowest_layer(stream_); }
-
   void begin() {
-    if constexpr (is_tls) {
-      lowest().expires_after(duration_of(shared_.options.request_timeout));
+    if (stream_.ssl() != nullptr) {
+      stream_.tcp().expires_after(duration_of(shared_.options.request_timeout));
       stream_.async_handshake(
           asio::ssl::stream_base::server,
-          [self = shared_self()](ErrorCode error) { error ? self->close() : self->read(); });
+          [self = shared_from_this()](ErrorCode error) { error ? self->close() : self->read(); });
     } else {
       read();
     }
@@ -179,7 +154,7 @@ class Session final : public OpenConnection {
   void stop_here() {
     if (!writing_) return close();
     deadline_.expires_after(duration_of(shared_.options.stop_timeout));
-    deadline_.async_wait([self = shared_self()](ErrorCode error) {
+    deadline_.async_wait([self = shared_from_this()](ErrorCode error) {
       if (!error) self->close();
     });
   }
@@ -190,9 +165,9 @@ class Session final : public OpenConnection {
     parser_ = std::make_unique<Parser>();
     parser_->header_limit(static_cast<std::uint32_t>(shared_.options.header_max));
     parser_->body_limit(shared_.options.body_max);
-    lowest().expires_after(duration_of(shared_.options.request_timeout));
+    stream_.tcp().expires_after(duration_of(shared_.options.request_timeout));
     http::async_read_header(stream_, buffer_, *parser_,
-                            [self = shared_self()](ErrorCode error, std::size_t /*bytes*/) {
+                            [self = shared_from_this()](ErrorCode error, std::size_t /*bytes*/) {
                               self->after_header(error);
                             });
   }
@@ -203,14 +178,14 @@ class Session final : public OpenConnection {
     if (!beast::iequals(parser_->get()[http::field::expect], "100-continue")) return read_body();
     static constexpr std::string_view go_on = "HTTP/1.1 100 Continue\r\n\r\n";
     asio::async_write(stream_, asio::buffer(go_on),
-                      [self = shared_self()](ErrorCode failed, std::size_t /*bytes*/) {
+                      [self = shared_from_this()](ErrorCode failed, std::size_t /*bytes*/) {
                         return failed ? self->close() : self->read_body();
                       });
   }
 
   void read_body() {
     http::async_read(stream_, buffer_, *parser_,
-                     [self = shared_self()](ErrorCode error, std::size_t /*bytes*/) {
+                     [self = shared_from_this()](ErrorCode error, std::size_t /*bytes*/) {
                        self->after_read(error);
                      });
   }
@@ -248,9 +223,9 @@ class Session final : public OpenConnection {
     response_.prepare_payload();
     if (is_head_) response_.body().clear();
     writing_ = true;
-    lowest().expires_after(duration_of(shared_.options.request_timeout));
+    stream_.tcp().expires_after(duration_of(shared_.options.request_timeout));
     http::async_write(stream_, response_,
-                      [self = shared_self(), next](ErrorCode error, std::size_t /*bytes*/) {
+                      [self = shared_from_this(), next](ErrorCode error, std::size_t /*bytes*/) {
                         self->after_write(error, next);
                       });
   }
@@ -266,13 +241,13 @@ class Session final : public OpenConnection {
   /// Says that nothing more comes: over TLS by its own alert (RFC 8446 §6.1), so that the client
   /// can tell the end from a cut.
   void end_sending(Next next) {
-    if constexpr (is_tls) {
+    if (stream_.ssl() != nullptr) {
       if (next == Next::drain) return drain(drain_max);
-      lowest().expires_after(duration_of(shared_.options.stop_timeout));
-      stream_.async_shutdown([self = shared_self()](ErrorCode /*error*/) { self->close(); });
+      stream_.tcp().expires_after(duration_of(shared_.options.stop_timeout));
+      stream_.async_shutdown([self = shared_from_this()](ErrorCode /*error*/) { self->close(); });
     } else {
       ErrorCode ignored;
-      ignored = lowest().socket().shutdown(tcp::socket::shutdown_send, ignored);
+      ignored = stream_.tcp().socket().shutdown(tcp::socket::shutdown_send, ignored);
       next == Next::drain ? drain(drain_max) : close();
     }
   }
@@ -281,22 +256,22 @@ class Session final : public OpenConnection {
   /// the refusal is read.
   void drain(std::size_t left) {
     if (left == 0 || shared_.stopping) return close();
-    lowest().expires_after(std::chrono::seconds(2));
+    stream_.tcp().expires_after(std::chrono::seconds(2));
     buffer_.clear();
     stream_.async_read_some(buffer_.prepare(4096),
-                            [self = shared_self(), left](ErrorCode error, std::size_t bytes) {
+                            [self = shared_from_this(), left](ErrorCode error, std::size_t bytes) {
                               if (error) return self->close();
                               self->drain(left - std::min(left, bytes));
                             });
   }
 
-  void close() { lowest().close(); }
+  void close() { stream_.tcp().close(); }
 
   using Parser = http::request_parser<http::string_body>;
   static constexpr std::size_t drain_max = 16UL << 20;
 
   Shared& shared_;
-  Stream stream_;
+  internal::Stream stream_;
   asio::steady_timer deadline_;
   beast::flat_buffer buffer_;
   std::unique_ptr<Parser> parser_;
@@ -315,7 +290,6 @@ struct HttpServer::Core {
     shared.handler = std::move(handler);
   }
 
-  [[nodiscard]] std::shared_ptr<OpenConnection> open_session(tcp::socket socket);
   void accept();
   void after_accept(ErrorCode error, tcp::socket socket);
   void begin_stop();
@@ -329,13 +303,6 @@ struct HttpServer::Core {
   asio::steady_timer retry;
   tcp::endpoint bound;  // kept: a closed acceptor no longer knows
 };
-
-std::shared_ptr<OpenConnection> HttpServer::Core::open_session(tcp::socket socket) {
-  if (tls) {
-    return std::make_shared<Session<TlsServerStream>>(shared, std::move(socket), tls->current());
-  }
-  return std::make_shared<Session<beast::tcp_stream>>(shared, std::move(socket));
-}
 
 void HttpServer::Core::accept() {
   if (shared.stopping) return;
@@ -359,7 +326,7 @@ void HttpServer::Core::after_accept(ErrorCode error, tcp::socket socket) {
     open = shared.sessions.size();
   }
   if (open < shared.options.connections_max) {
-    open_session(std::move(socket))->start();
+    std::make_shared<Session>(shared, std::move(socket), tls ? &tls->current() : nullptr)->start();
   }
   accept();
 }
@@ -369,10 +336,10 @@ void HttpServer::Core::begin_stop() {
   ErrorCode ignored;
   ignored = acceptor.close(ignored);
   retry.cancel();
-  std::vector<std::shared_ptr<OpenConnection>> open;
+  std::vector<std::shared_ptr<Session>> open;
   {
     const std::lock_guard lock(shared.mutex);
-    for (OpenConnection* session : shared.sessions) {
+    for (Session* session : shared.sessions) {
       if (auto alive = session->weak_from_this().lock()) open.push_back(std::move(alive));
     }
   }
