@@ -6,13 +6,24 @@ def spans: reduce .[] as $s ([]; if length > 0 and .[-1].state == $s.state then 
 # Differences of the counters over real time are the throughput.
 def rates: [range(1; length) as $i | .[$i - 1] as $a | .[$i] as $b
   | [$b.at, ([($b.count - $a.count) * 1000 / ([$b.real - $a.real, 1] | max), 0] | max)]];
+# One for each act. The demo stops before it writes this report if an act ends otherwise.
+def summaries: [
+  tri("Eight chips are enrolled, licensed, located and metered. Suspensions take effect only after notice, and end on time, by appeal or by a resume order.";
+      "八块芯片完成登记、许可、定位和计量。暂停仅在通知期满后生效，并按期、经申诉或经恢复命令结束。"; "八塊晶片完成登記、許可、定位和計量。暫停僅在通知期滿後生效，並按期、經申訴或經恢復命令結束。"),
+  tri("One regulator makes three mistakes on its own. Each order is refused, and the fleet keeps working.";
+      "一个监管方独自犯下三个错误；每条命令均被拒绝，机群照常工作。"; "一個監管方獨自犯下三個錯誤；每條命令均被拒絕，機群照常工作。"),
+  tri("Seven attacks with stolen keys or a lying beacon are refused, have no effect, or show in the public log.";
+      "七种使用被盗密钥或说谎信标的攻击，或被拒绝，或无效，或在公开日志中暴露。"; "七種使用被盜金鑰或說謊信標的攻擊，或被拒絕，或無效，或在公開日誌中暴露。"),
+  tri("Without new licences a chip lapses, and a new licence lets it work again. Its history verifies offline.";
+      "没有新许可，芯片即告失效；新许可使其恢复工作。其历史可离线验证。"; "沒有新許可，晶片即告失效；新許可使其恢復工作。其歷史可離線驗證。")
+];
 {
   title: tri("Daymark: one fleet governed end to end"; "Daymark：一个机群的全程治理"; "Daymark：一個機群的全程治理"),
   introduction: tri(
     "Eight simulated chips, one authority, a witness and two mirrors, three beacons behind recorded delays. Days pass by a stepped clock; every part is a real process on loopback, and every refusal is the part's own.";
     "八块模拟芯片、一个管理机构、一个见证人和两个镜像、三个按实录时延运行的信标。时钟分步推进；每个部分都是本机上的真实进程，每次拒绝都由该部分自行作出。";
     "八塊模擬晶片、一個管理機構、一個見證人和兩個鏡像、三個按實錄時延運行的信標。時鐘分步推進；每個部分都是本機上的真實行程，每次拒絕都由該部分自行作出。"),
-  acts: [$acts[] as $a | {title: $a.title, steps: [$steps[] | select(.n == $a.n)]}],
+  acts: [$acts[] as $a | {title: $a.title, summary: summaries[$a.n - 1], steps: [$steps[] | select(.n == $a.n)]}],
   marks: $marks,
   lanes: [$lanes | group_by(.name)[] | {name: .[0].name, spans: spans}],
   throughput: [$points | group_by(.name)[] | {name: .[0].name, points: rates}],

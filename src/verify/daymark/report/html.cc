@@ -39,6 +39,9 @@ line-height:1.45;margin:6px 0}
 font-size:12px;margin-left:6px}
 .forge{color:#a03344;font-size:13px}ol.marks{columns:2;font-size:14px;color:var(--soft);
 padding-left:22px}
+.summary{border-collapse:collapse;width:100%;font-size:14.5px;line-height:1.35}
+.summary th,.summary td{border-top:1px solid var(--line);padding:6px 12px 6px 0;text-align:left;
+vertical-align:top}.summary th{width:34%}.summary a{color:var(--accent)}
 .limits li{margin:4px 0}[data-l]{display:none}
 body[data-lang=en] [data-l=en],body[data-lang=zh-Hans] [data-l=zh-Hans],
 body[data-lang=zh-Hant] [data-l=zh-Hant]{display:inline}
@@ -132,8 +135,19 @@ std::string step_html(const Step& step) {
   return out + "</div>\n";
 }
 
-std::string act_html(const Act& act) {
-  std::string out = heading(act.title);
+/// One row for each act that has a summary, with a link to the act.
+std::string summary_html(const std::vector<Act>& acts) {
+  std::string rows;
+  for (std::size_t i = 0; i < acts.size(); ++i) {
+    if (acts[i].summary == Translated{}) continue;
+    rows += fmt::format("<tr><th><a href=\"#act-{}\">{}</a></th><td>{}</td></tr>\n", i + 1,
+                        say(acts[i].title), say(acts[i].summary));
+  }
+  return rows.empty() ? rows : "<table class=\"summary\">\n" + rows + "</table>\n";
+}
+
+std::string act_html(const Act& act, std::size_t number) {
+  std::string out = fmt::format("<h2 id=\"act-{}\">{}</h2>\n", number, say(act.title));
   for (const Step& step : act.steps)
     out += step_html(step);
   return out;
@@ -174,13 +188,14 @@ std::string render_html(const Story& story, Language first) {
   out += language_switch();
   out += fmt::format("<h1>{}</h1>\n<p class=\"lead\">{}</p>\n", say(story.title),
                      say(story.introduction));
+  out += summary_html(story.acts);
   const std::string marks = mark_list(story.marks);
   out += figure(timeline_title, timeline_svg(story.lanes, story.marks), marks);
   out += figure(throughput_title,
                 throughput_svg(story.throughput, story.marks, story.throughput_unit), marks);
   out += figure(map_title, story.map_svg);
-  for (const Act& act : story.acts)
-    out += act_html(act);
+  for (std::size_t i = 0; i < story.acts.size(); ++i)
+    out += act_html(story.acts[i], i + 1);
   return out + limits_html(story) + closing_html(story) + "</main>" + std::string(script) +
          "</body></html>\n";
 }

@@ -18,7 +18,7 @@ Story story_of(const std::string& text) {
   story.introduction = words;
   Verdict verdict{text, text, text, text, text, {text, text}, true};
   Step step{{1'772'323'200'000}, words, text, text, Tone::refused, {verdict}};
-  story.acts = {{words, {step, step}}};
+  story.acts = {{words, {step, step}, words}};
   story.lanes = {{text, {{{1'772'323'200'000}, {1'772'409'600'000}, text}}}};
   story.marks = {{{1'772'323'200'000}, words}};
   story.throughput = {{text, {{{1'772'323'200'000}, 1}, {{1'772'409'600'000}, 2}}}};
@@ -99,7 +99,7 @@ TEST(Html, HostileTextAddsNoTag) {
 TEST(Html, FetchesNothing) {
   for (const std::string& tag : tags_of(render_html(story_of(hostile_text)))) {
     EXPECT_EQ(tag.find(" src="), std::string::npos) << tag;
-    EXPECT_EQ(tag.find("href="), std::string::npos) << tag;
+    EXPECT_TRUE(!tag.contains("href=") || tag == R"(a href="#act-1")") << tag;
     EXPECT_FALSE(name_in(tag) == "link" || name_in(tag) == "img" || name_in(tag) == "iframe")
         << tag;
     EXPECT_EQ(tag.find(" on"), std::string::npos) << tag;
@@ -122,6 +122,19 @@ TEST(Html, HoldsEveryTextInThreeLanguages) {
   EXPECT_NE(page.find("主机 root 用户可伪造此项"), std::string::npos);
   EXPECT_NE(page.find("主機 root 使用者可偽造此項"), std::string::npos);
   EXPECT_NE(page.find("root on the host could forge this"), std::string::npos);
+}
+
+TEST(Html, OpensWithTheSummariesOfItsActs) {
+  Story story = story_of("words");
+  story.acts.push_back({{"second", "", ""}, {}, {"it went well", "", ""}});
+  story.acts[0].summary = {};
+  const std::string page = render_html(story);
+  EXPECT_LT(page.find("it went well"), page.find("<figure>"));
+  EXPECT_EQ(parts_in(page, "<tr>"), 1U);
+  EXPECT_EQ(parts_in(page, R"(href="#act-2")"), 1U);
+  EXPECT_EQ(parts_in(page, R"(id="act-2")"), 1U);
+  story.acts.pop_back();
+  EXPECT_EQ(parts_in(render_html(story), "<table"), 0U);
 }
 
 TEST(Html, BeginsInTheLanguageAskedFor) {

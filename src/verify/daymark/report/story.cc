@@ -83,7 +83,9 @@ Step step(const Json& value) {
 }
 
 Act act(const Json& value) {
-  return {.title = translated(member(value, "title")), .steps = list<Step>(value, "steps", step)};
+  return {.title = translated(member(value, "title")),
+          .steps = list<Step>(value, "steps", step),
+          .summary = value.contains("summary") ? translated(value.at("summary")) : Translated{}};
 }
 
 Lane lane(const Json& value) {

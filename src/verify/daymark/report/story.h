@@ -44,6 +44,8 @@ struct Step {
 struct Act {
   Translated title;
   std::vector<Step> steps;
+  /// The outcome in one sentence, for the table at the top of the page. May be empty.
+  Translated summary = {};
 };
 
 /// One stretch of a lane of the timeline in one state of the governor.

@@ -64,6 +64,13 @@ TEST(Story, ReadsEveryMember) {
   EXPECT_EQ(story->closing_commands.at(0), "daymark verify");
 }
 
+TEST(Story, AnActMayHaveASummary) {
+  EXPECT_EQ(read_story()->acts[0].summary, Translated{});
+  const auto story = read_story(R"("steps")", R"("summary": "It stopped.", "steps")");
+  EXPECT_EQ(story->acts[0].summary[0], "It stopped.");
+  expect_story_refused(R"("steps")", R"("summary": {"en": "It stopped."}, "steps")", "zh-Hans");
+}
+
 TEST(Story, EveryToneHasItsWord) {
   for (const auto& [word, tone] :
        {std::pair("note", Tone::note), std::pair("granted", Tone::granted),
