@@ -89,7 +89,7 @@ Result<bool> read_optional_submodules(Reader& in, Attestation& out) {
 
 /// -70001 [fleet, charter]; -70002 [fleet head, own head]; -70003 [licence id, chain];
 /// -70004 [checkpoint size, root]; -70005 ledger
-void put_history(const Attestation& in, PrivateClaims& keys, Writer& out) {
+void put_obeyed(const Attestation& in, PrivateClaims& keys, Writer& out) {
   keys.put_next(out);
   out.open_array(2);
   out.put_bytes(in.fleet.bytes);
@@ -110,7 +110,7 @@ void put_history(const Attestation& in, PrivateClaims& keys, Writer& out) {
   internal::put_ledger(in.ledger, out);
 }
 
-Result<void> read_history(Reader& in, PrivateClaims& keys, Attestation& out) {
+Result<void> read_obeyed(Reader& in, PrivateClaims& keys, Attestation& out) {
   DAYMARK_CHECK(keys.expect_next(in));
   DAYMARK_CHECK(in.enter_array_of(2));
   DAYMARK_TRY(out.fleet, internal::read_id(in, field::fleet, FleetId{}));
@@ -269,7 +269,7 @@ Result<ByteView> write_attestation(const Attestation& claims, MutableBytes out) 
   writer.open_map(told + (claims.submodules.empty() ? 0 : 1));
   put_standard(claims, writer);
   put_submodules(claims, writer);
-  put_history(claims, keys, writer);
+  put_obeyed(claims, keys, writer);
   put_present(claims, keys, writer);
   put_times(claims, keys, writer);
   if (told > claim_count) put_emergency(claims, keys, writer);
@@ -285,7 +285,7 @@ Result<Attestation> parse_attestation(ByteView payload) {
   DAYMARK_CHECK(read_standard(in, out));
   DAYMARK_TRY(const bool submodules, read_optional_submodules(in, out));
   if (submodules) --pairs;
-  DAYMARK_CHECK(read_history(in, keys, out));
+  DAYMARK_CHECK(read_obeyed(in, keys, out));
   DAYMARK_CHECK(read_present(in, keys, out));
   DAYMARK_CHECK(keys.expect_next(in));
   DAYMARK_TRY(const std::size_t times, in.enter_array(time_witnesses_max, field::clock));

@@ -10,7 +10,7 @@ constexpr std::string_view maker_mark = "DMK1";
 constexpr std::string_view key_mark = "DCK1";
 constexpr std::string_view factory_mark = "DFI1";
 constexpr std::string_view secret_mark = "DUS1";
-constexpr std::size_t mark_size = 4;
+constexpr std::size_t page_mark_size = 4;
 constexpr std::size_t sum_size = 4;
 
 void seal_page(std::string_view mark, MutableBytes page) {
@@ -20,19 +20,19 @@ void seal_page(std::string_view mark, MutableBytes page) {
 }
 
 Result<ByteView> open_page(std::string_view mark, ByteView sector, std::size_t size) {
-  if (sector.size() < size || !equal(sector.first(mark_size), bytes_of(mark))) {
+  if (sector.size() < size || !equal(sector.first(page_mark_size), bytes_of(mark))) {
     return fail(errc::gov_storage);
   }
   const std::size_t covered = size - sum_size;
   const auto sum = get_big_endian<std::uint32_t>(sector.subspan(covered).first<sum_size>());
   if (crc32(sector.first(covered)) != sum) return fail(errc::gov_storage);
-  return sector.subspan(mark_size, covered - mark_size);
+  return sector.subspan(page_mark_size, covered - page_mark_size);
 }
 
 /// A page that holds 32 bytes.
 ByteArray<digest_page_size> write_digest_page(std::string_view mark, const Digest& content) {
   ByteArray<digest_page_size> out{};
-  copy_bytes(content, std::span(out).subspan<mark_size>());
+  copy_bytes(content, std::span(out).subspan<page_mark_size>());
   seal_page(mark, out);
   return out;
 }
@@ -46,8 +46,8 @@ Result<Digest> read_digest_page(std::string_view mark, ByteView page) {
 
 ByteArray<maker_page_size> write_maker_page(const MakerPage& page) {
   ByteArray<maker_page_size> out{};
-  copy_bytes(page.maker.bytes, std::span(out).subspan<mark_size>());
-  put_big_endian(page.peak.per_second.value, std::span(out).subspan<mark_size + 32, 8>());
+  copy_bytes(page.maker.bytes, std::span(out).subspan<page_mark_size>());
+  put_big_endian(page.peak.per_second.value, std::span(out).subspan<page_mark_size + 32, 8>());
   seal_page(maker_mark, out);
   return out;
 }

@@ -18,7 +18,7 @@ namespace {
 
 using namespace daymark::governor::testing;
 
-constexpr ledger::Peak peak{TeraOps{1000}};
+constexpr ledger::Peak journal_peak{TeraOps{1000}};
 
 std::vector<Byte> encode(const State& state) {
   std::vector<Byte> out(state_size_max);
@@ -49,9 +49,9 @@ class JournalTest : public ::testing::Test {
 
   /// What a device with this storage would start with.
   [[nodiscard]] std::vector<Byte> stored(MemoryStorage storage) const {
-    const auto state = std::make_unique<State>(peak);
+    const auto state = std::make_unique<State>(journal_peak);
     Journal journal(storage, device.chip.secret);
-    EXPECT_EQ(order::testing::verdict(journal.open(peak, *state)), "ok");
+    EXPECT_EQ(order::testing::verdict(journal.open(journal_peak, *state)), "ok");
     EXPECT_EQ(state->counter, storage.count);
     return encode_core(*state);
   }
@@ -73,9 +73,9 @@ class JournalTest : public ::testing::Test {
   }
 
   [[nodiscard]] std::string_view open(Storage& storage, const crypto::SecretKey& key) const {
-    const auto state = std::make_unique<State>(peak);
+    const auto state = std::make_unique<State>(journal_peak);
     Journal journal(storage, key);
-    return order::testing::verdict(journal.open(peak, *state));
+    return order::testing::verdict(journal.open(journal_peak, *state));
   }
 };
 
@@ -86,8 +86,8 @@ TEST_F(JournalTest, AStateReadsBackAsItWasWritten) {
             "ok");
   ASSERT_EQ(verdict(device.client().request_renewal()), "ok");
   const std::vector<Byte> encoded = encode(device.governor().state());
-  const auto state = std::make_unique<State>(peak);
-  ASSERT_EQ(order::testing::verdict(read_state(encoded, peak, *state)), "ok");
+  const auto state = std::make_unique<State>(journal_peak);
+  ASSERT_EQ(order::testing::verdict(read_state(encoded, journal_peak, *state)), "ok");
   EXPECT_EQ(encode(*state), encoded);
   EXPECT_TRUE(state->suspensions[1].held);
   EXPECT_TRUE(state->next.held);
@@ -95,12 +95,12 @@ TEST_F(JournalTest, AStateReadsBackAsItWasWritten) {
 
 TEST_F(JournalTest, EveryTruncationOfAStateIsRefused) {
   const std::vector<Byte> encoded = encode(device.governor().state());
-  const auto state = std::make_unique<State>(peak);
+  const auto state = std::make_unique<State>(journal_peak);
   for (std::size_t size = 0; size < encoded.size(); size += 7)
-    EXPECT_FALSE(read_state(ByteView(encoded).first(size), peak, *state)) << size;
+    EXPECT_FALSE(read_state(ByteView(encoded).first(size), journal_peak, *state)) << size;
   std::vector<Byte> longer = encoded;
   longer.push_back(0);
-  EXPECT_FALSE(read_state(longer, peak, *state));
+  EXPECT_FALSE(read_state(longer, journal_peak, *state));
 }
 
 /// No charter is viewed where the next save writes, or in a request that is gone.
@@ -119,7 +119,7 @@ TEST_F(JournalTest, ChartersAreViewedWhereTheyWereSaved) {
 }
 
 TEST_F(JournalTest, TheFullestStateFits) {
-  const auto state = std::make_unique<State>(peak);
+  const auto state = std::make_unique<State>(journal_peak);
   order::Leaf leaf = device.governor().state().current.leaf;
   state->life = Life::enrolled;
   state->counter = ~std::uint64_t{0};

@@ -58,7 +58,7 @@ bool approves_none(const Digest& root) {
   return root == tlog::empty_root();
 }
 
-constexpr std::uint64_t add_capped(std::uint64_t a, std::uint64_t b) {
+constexpr std::uint64_t capped_sum(std::uint64_t a, std::uint64_t b) {
   return a > ~std::uint64_t{0} - b ? ~std::uint64_t{0} : a + b;
 }
 
@@ -154,7 +154,7 @@ void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock) {
   if (added.value == 0) return;
   const std::uint64_t left =
       lease.used >= lease.allowance ? 0 : lease.allowance.value - lease.used.value;
-  lease.allowance.value = add_capped(left, share_of(leaf.allowance.value, added, whole));
+  lease.allowance.value = capped_sum(left, share_of(leaf.allowance.value, added, whole));
   lease.used = TeraOps{};
   lease.not_before = std::min(lease.not_before, leaf.not_before);
   lease.not_after = std::max(lease.not_after, leaf.not_after);
