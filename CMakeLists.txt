@@ -2,8 +2,10 @@ cmake_minimum_required(VERSION 3.25)
 project(daymark VERSION 0.1.0 LANGUAGES C CXX ASM
   DESCRIPTION "Governance of AI accelerators that works in daylight")
 
-option(DAYMARK_DEVELOPER "Build the tests, check headers, make warnings errors" ${PROJECT_IS_TOP_LEVEL})
+set(DAYMARK_DEVELOPER ${PROJECT_IS_TOP_LEVEL} CACHE STRING
+  "Build the tests and make warnings errors: ON, OFF, or AUTO, which leaves the tests out while their libraries are not installed")
 option(DAYMARK_PROGRAM "Build the program, not the libraries alone" ${PROJECT_IS_TOP_LEVEL})
+option(DAYMARK_ALL_COMMANDS "Build every command of the program, not only those of the demo" ON)
 option(DAYMARK_BENCH "Build the benchmarks" OFF)
 option(DAYMARK_FUZZ "Build the fuzzers (clang only)" OFF)
 set(DAYMARK_SANITIZE "" CACHE STRING "Sanitizers, e.g. address,undefined or thread")
@@ -17,7 +19,8 @@ list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
 
 find_program(DAYMARK_CCACHE ccache)
 if(DAYMARK_CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
+  # Depend mode saves a run of the preprocessor for each miss. Huge pages save the compiler many page faults.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${DAYMARK_CCACHE})
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -53,14 +56,25 @@ find_package(Boost 1.81 REQUIRED)
 find_package(S2 REQUIRED)
 find_package(GeographicLib REQUIRED)
 
+# The libraries and the program are compiled alike with and without the tests, so script/demo and script/test share one build.
+set(DAYMARK_WARNINGS ${DAYMARK_DEVELOPER})
+if(DAYMARK_DEVELOPER STREQUAL "AUTO")
+  find_package(GTest QUIET)
+  find_package(RapidCheck QUIET)
+  find_package(Python3 QUIET COMPONENTS Interpreter)
+  if(NOT TARGET GTest::gmock OR NOT RapidCheck_FOUND OR NOT Python3_FOUND)
+    message(STATUS "The tests are left out until script/test has installed their libraries")
+    set(DAYMARK_DEVELOPER OFF)
+  endif()
+endif()
 if(DAYMARK_DEVELOPER)
   enable_testing()
   find_package(GTest REQUIRED)
   find_package(RapidCheck REQUIRED)
 endif()
 
-include(DaymarkTarget)
 include(GNUInstallDirs)
+include(DaymarkTarget)
 
 add_subdirectory(src)
 if(DAYMARK_PROGRAM)

@@ -1,4 +1,20 @@
 # The Debian package: program, data, man pages, completion and service; the libraries are installed by `cmake --install` alone.
+if(NOT DAYMARK_PROGRAM)
+  return()
+endif()
+
+# The target `shipped` builds everything that the package contains.
+set(manual ${PROJECT_BINARY_DIR}/manual)
+add_custom_command(OUTPUT ${manual}/daymark DEPENDS daymark COMMENT "Writing the man pages and the completion script"
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual}
+  COMMAND daymark man --out ${manual}/man1 >/dev/null
+  COMMAND daymark completion >${manual}/daymark)
+add_custom_target(shipped DEPENDS ${manual}/daymark)
+add_dependencies(shipped daymark daymark-twin daymark_nccl)
+if(TARGET spank_gate)
+  add_dependencies(shipped spank_gate)
+endif()
+
 install(DIRECTORY ${PROJECT_BINARY_DIR}/manual/man1 DESTINATION ${CMAKE_INSTALL_MANDIR} COMPONENT program OPTIONAL)
 install(FILES ${PROJECT_BINARY_DIR}/manual/daymark DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT program OPTIONAL)
 install(FILES ${PROJECT_SOURCE_DIR}/packaging/daymark.service ${PROJECT_SOURCE_DIR}/packaging/systemd/daymark-gate.service

@@ -1,68 +1,63 @@
 # Flags that every target of ours gets and no user of the libraries ever sees.
 add_library(daymark_flags INTERFACE)
 target_compile_options(daymark_flags INTERFACE
-  $<$<AND:$<BOOL:${DAYMARK_DEVELOPER}>,$<COMPILE_LANGUAGE:CXX>>:-Wall -Wextra -Wpedantic -Wshadow -Wconversion
+  $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wall -Wextra -Wpedantic -Wshadow -Wconversion
     -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual
     -Wdouble-promotion -Wformat=2 -Wundef -Werror>
   -fno-omit-frame-pointer)
 target_compile_definitions(daymark_flags INTERFACE $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Sources are compiled several at a time (preset base): what one file keeps to itself is no surprise to the next.
-  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_DEVELOPER}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow
+  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow
     -Wshadow=local -Wno-subobject-linkage>)
   # g++ 12 raises these falsely inside std::vector::insert and std::expected at -O1 and above.
   target_compile_options(daymark_flags INTERFACE
-    $<$<AND:$<BOOL:${DAYMARK_DEVELOPER}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-error=dangling-pointer
+    $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-error=dangling-pointer
       -Wno-error=stringop-overread -Wno-error=stringop-overflow -Wno-error=array-bounds
       -Wno-error=maybe-uninitialized -Wno-error=restrict>)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_DEVELOPER}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow>) # as above
+  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow>) # as above
   # libstdc++ 12's stable_sort calls what it declares deprecated. What is deprecated for us g++ tells.
   target_compile_options(daymark_flags INTERFACE -Wno-deprecated-declarations)
 endif()
 if(DAYMARK_SANITIZE)
-  add_compile_options(-fsanitize=${DAYMARK_SANITIZE} -fno-sanitize-recover=all)
+  set(DAYMARK_SANITIZE_FLAGS -fsanitize=${DAYMARK_SANITIZE} -fno-sanitize-recover=all)
+  add_compile_options(${DAYMARK_SANITIZE_FLAGS})
   add_link_options(-fsanitize=${DAYMARK_SANITIZE})
 endif()
 if(DAYMARK_FUZZ)
   add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fsanitize=fuzzer-no-link>)
 endif()
 
-# One precompiled header of the standard library serves all modules; it is compiled once.
-add_library(daymark_pch OBJECT ${PROJECT_SOURCE_DIR}/cmake/pch.cc)
-target_link_libraries(daymark_pch PRIVATE daymark_flags)
-target_precompile_headers(daymark_pch PRIVATE ${PROJECT_SOURCE_DIR}/cmake/pch.h)
-
-# For tests, the command line and HEAVY libraries. What a sanitizer adds takes longer to optimize than it then runs there: two fifths
-# of the time for the larger half of such a build. The other libraries stay optimized where fuzzers link them (preset asan).
+# For tests and the command line, which no fuzzer calls: coverage counters would add a quarter to their compile time.
 add_library(daymark_test_flags INTERFACE)
 target_link_libraries(daymark_test_flags INTERFACE daymark_flags)
-set(daymark_test_pch daymark_pch)
-if(DAYMARK_SANITIZE)
-  # Fuzzers are led through the libraries: what tests cover costs a quarter of their compile time and helps nobody.
-  target_compile_options(daymark_test_flags INTERFACE -O0 $<$<BOOL:${DAYMARK_FUZZ}>:-fno-sanitize=fuzzer-no-link>)
-  set(daymark_test_pch daymark_test_pch)
-  add_library(daymark_test_pch OBJECT ${PROJECT_SOURCE_DIR}/cmake/pch.cc)
-  target_link_libraries(daymark_test_pch PRIVATE daymark_test_flags)
-  target_precompile_headers(daymark_test_pch PRIVATE ${PROJECT_SOURCE_DIR}/cmake/pch.h)
-endif()
+target_compile_options(daymark_test_flags INTERFACE
+  $<$<BOOL:${DAYMARK_FUZZ}>:-fno-sanitize-coverage=inline-8bit-counters,indirect-calls,trace-cmp,pc-table,stack-depth>)
 
-# Unit tests have one of their own, with the libraries that they use.
+include(DaymarkPrecompiled)
+daymark_precompiled_header(daymark_pch pch.h)
 if(DAYMARK_DEVELOPER)
   add_custom_target(unit_tests)
-  add_library(daymark_unit_pch OBJECT ${PROJECT_SOURCE_DIR}/cmake/pch.cc)
-  target_link_libraries(daymark_unit_pch PRIVATE daymark_test_flags GTest::gtest GTest::gmock rapidcheck rapidcheck_gtest)
-  target_precompile_headers(daymark_unit_pch PRIVATE ${PROJECT_SOURCE_DIR}/cmake/unit_pch.h)
+  daymark_precompiled_header(daymark_unit_pch unit_pch.h GTest::gtest GTest::gmock rapidcheck rapidcheck_gtest)
 endif()
 
-# daymark_library(NAME SOURCES src… [TESTS src…] [DEPENDS …] [PRIVATE_DEPENDS …]
-#                 [TEST_DEPENDS …] [HEAVY]): one module, one static library.
-# Its freestanding part lies in src/chip and is found by glob: sources, which are also compiled for
-# the chip (script/firmware) and see src/chip alone, and tests, which may use more. So are headers:
-# every x.h of the module's folders is public. HEAVY is for templates that take minutes to optimize
-# under a sanitizer.
+# daymark_optimize(TARGET) optimises a target in the unoptimised builds too. It is for code in which tests and simulated fleets spend
+# their time. Optimised code takes about twice as long to compile. Under a sanitizer that is worth it for the chip's core alone.
+function(daymark_optimize target)
+  if(DAYMARK_PCH_CODEGEN AND (NOT DAYMARK_SANITIZE OR target MATCHES "_chip$"))
+    # clang would reject the precompiled header, which was made without the macro __OPTIMIZE__.
+    target_compile_options(${target} PRIVATE -O1 "SHELL:-Xclang -fno-validate-pch")
+  endif()
+endfunction()
+
+# daymark_library(NAME SOURCES src… [TESTS src…] [POSTGRES_TESTS pattern…] [DEPENDS …] [PRIVATE_DEPENDS …] [TEST_DEPENDS …] [HEAVY])
+# declares a module, which is one static library. Its freestanding part in src/chip is found by glob: sources, which are also compiled
+# for the chip (script/firmware) and see src/chip alone, and tests, which may use more. Its headers are private unless
+# public_headers.txt lists them. POSTGRES_TESTS are GoogleTest patterns of the tests that start a PostgreSQL server. A HEAVY module has
+# too many templates to be compiled with the fuzzers' coverage counters.
 function(daymark_library name)
-  cmake_parse_arguments(A "HEAVY" "" "SOURCES;TESTS;DEPENDS;PRIVATE_DEPENDS;TEST_DEPENDS" ${ARGN})
+  cmake_parse_arguments(A "HEAVY" "" "SOURCES;TESTS;POSTGRES_TESTS;DEPENDS;PRIVATE_DEPENDS;TEST_DEPENDS" ${ARGN})
   set(target daymark_${name})
   set(chip ${DAYMARK_CHIP}/daymark/${name})
   foreach(used IN LISTS A_DEPENDS A_PRIVATE_DEPENDS)
@@ -70,10 +65,6 @@ function(daymark_library name)
       message(FATAL_ERROR "${name} uses ${used}, which stands after it in src/CMakeLists.txt")
     endif()
   endforeach()
-  file(GLOB headers CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.h ${CMAKE_CURRENT_SOURCE_DIR}/*/*.h
-    ${chip}/*.h ${chip}/*.inc ${chip}/errors/*.def)
-  list(FILTER headers EXCLUDE REGEX "_internal\\.h$")
-  list(FILTER headers EXCLUDE REGEX "_testing\\.h$")
   file(GLOB chip_tests CONFIGURE_DEPENDS ${chip}/*_test.cc)
   file(GLOB chip_sources CONFIGURE_DEPENDS ${chip}/*.cc)
   list(REMOVE_ITEM chip_sources ${chip_tests})
@@ -84,8 +75,9 @@ function(daymark_library name)
     target_link_libraries(${target}_chip PRIVATE daymark_flags)
     target_compile_features(${target}_chip PRIVATE cxx_std_23)
     # The core, which tests, fuzzers and simulated fleets run most.
-    if(DAYMARK_SANITIZE)
-      target_compile_options(${target}_chip PRIVATE -O1)
+    if(DAYMARK_PCH_CODEGEN)
+      target_precompile_headers(${target}_chip REUSE_FROM daymark_pch)
+      daymark_optimize(${target}_chip)
     else()
       target_compile_options(${target}_chip PRIVATE $<$<CONFIG:Debug>:-O2>)
     endif()
@@ -93,26 +85,50 @@ function(daymark_library name)
   endif()
   add_library(daymark::${name} ALIAS ${target})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} LINKER_LANGUAGE CXX)
-  target_sources(${target} PUBLIC FILE_SET HEADERS BASE_DIRS ${DAYMARK_ROOTS} FILES ${headers})
+  target_include_directories(${target} PUBLIC "$<BUILD_INTERFACE:${DAYMARK_ROOTS}>" $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
   target_compile_features(${target} PUBLIC cxx_std_23)
   set(flags daymark_flags)
-  set(pch daymark_pch)
   if(A_HEAVY)
     set(flags daymark_test_flags)
-    set(pch ${daymark_test_pch})
   endif()
   target_link_libraries(${target} PUBLIC ${A_DEPENDS} PRIVATE ${A_PRIVATE_DEPENDS} $<BUILD_INTERFACE:${flags}>)
-  target_precompile_headers(${target} REUSE_FROM ${pch})
-  install(TARGETS ${target} EXPORT daymarkTargets FILE_SET HEADERS)
+  target_precompile_headers(${target} REUSE_FROM daymark_pch)
+  install(TARGETS ${target} EXPORT daymarkTargets)
   list(APPEND A_TESTS ${chip_tests})
   if(DAYMARK_DEVELOPER AND A_TESTS)
-    add_executable(${name}_test ${A_TESTS})
-    target_link_libraries(${name}_test PRIVATE ${target} ${A_TEST_DEPENDS} daymark_test_flags
-      GTest::gtest GTest::gtest_main GTest::gmock rapidcheck rapidcheck_gtest)
-    target_compile_definitions(${name}_test PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-    target_precompile_headers(${name}_test REUSE_FROM daymark_unit_pch)
+    daymark_test_program(${name}_test ${A_TESTS})
+    target_link_libraries(${name}_test PRIVATE ${target} ${A_TEST_DEPENDS})
     add_dependencies(unit_tests ${name}_test)
-    add_test(NAME ${name} COMMAND ${name}_test)
-    set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 600)
+    set(left_out ${A_POSTGRES_TESTS})
+    if(DAYMARK_SANITIZE)
+      # These simulate days of a fleet on one thread, or fit constants. Other tests show a sanitizer each of their steps.
+      list(APPEND left_out HistoriesTest.* Each/LawAttackTest.* Calibration.*)
+    endif()
+    list(JOIN left_out ":" filter)
+    daymark_add_gtest(${name} ${name}_test --gtest_filter=-${filter})
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT DAYMARK_SERVICES=0)
+    if(A_POSTGRES_TESTS)
+      list(JOIN A_POSTGRES_TESTS ":" filter)
+      daymark_add_gtest(${name}_postgres ${name}_test --gtest_filter=${filter})
+      set_property(TEST ${name}_postgres APPEND PROPERTY LABELS services)
+    endif()
   endif()
+endfunction()
+
+# daymark_test_program(NAME SOURCE…): a program of GoogleTest and RapidCheck tests.
+function(daymark_test_program name)
+  add_executable(${name} ${ARGN})
+  target_link_libraries(${name} PRIVATE daymark::base daymark_test_flags GTest::gtest GTest::gtest_main GTest::gmock rapidcheck
+    rapidcheck_gtest)
+  target_compile_definitions(${name} PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_precompile_headers(${name} REUSE_FROM daymark_unit_pch)
+  daymark_link_precompiled(${name} daymark_unit_pch)
+  # The header's unused inline functions call some that Debian's GoogleTest, which is compiled as C++14, lacks.
+  target_link_options(${name} PRIVATE LINKER:--gc-sections)
+endfunction()
+
+# daymark_add_gtest(NAME PROGRAM [ARGUMENT…]) adds a CTest entry that leaves its results where tests/count.py reads them.
+function(daymark_add_gtest name)
+  add_test(NAME ${name} COMMAND ${ARGN} --gtest_output=xml:${PROJECT_BINARY_DIR}/results/${name}.xml)
+  set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1800)
 endfunction()

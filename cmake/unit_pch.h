@@ -1,15 +1,50 @@
-// What nearly every test includes besides; compiled once. Sources still name what they use.
+// The precompiled header of unit tests: pch.h and the test libraries.
 #pragma once
 
 #include <cstdlib>
-#include <filesystem>
 #include <fstream>
+#include <random>
 #include <sstream>
-#include <thread>
 
 #include "pch.h"
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <nlohmann/json.hpp>
 #include <rapidcheck.h>
 #include <rapidcheck/gtest.h>
+
+#ifdef DAYMARK_PCH_CODEGEN
+namespace daymark::pch_instances {
+
+template <class T>
+void use_assertions(const T& value) {
+  EXPECT_EQ(value, value) << value;
+  EXPECT_NE(value, value);
+  EXPECT_LT(value, value);
+  EXPECT_LE(value, value);
+  EXPECT_GT(value, value);
+  EXPECT_GE(value, value);
+  RC_ASSERT(value == value);
+}
+
+template <class... Integers>
+void use_integers(Integers... values) {
+  (use_assertions(*rc::gen::inRange(values, *rc::gen::arbitrary<Integers>())), ...);
+}
+
+/// Instantiates the assertions and generators that most tests use; see pch_instances.h.
+inline void use_test_libraries(const nlohmann::json& json) {
+  use_integers(1, 1U, 1L, 1UL, Byte());
+  use_assertions(1.0);
+  use_assertions(std::string_view());
+  use_assertions(*rc::gen::arbitrary<std::string>());
+  const auto bytes = *rc::gen::arbitrary<std::vector<Byte>>();
+  EXPECT_EQ(bytes, bytes);
+  EXPECT_EQ(std::vector<std::string>(), std::vector<std::string>());
+  EXPECT_EQ(json, json);
+  EXPECT_EQ(Errc(), Errc());
+  EXPECT_THAT(std::string(), ::testing::HasSubstr(""));
+  rc::detail::checkGTest([] { RC_ASSERT(*rc::gen::arbitrary<bool>()); });
+}
+
+}  // namespace daymark::pch_instances
+#endif

@@ -1,15 +1,21 @@
-# Fuzzers: one per parser of outside bytes, each with a property (script/fuzz runs them, bounded).
-add_custom_target(fuzzers)
+# Every parser of outside input has a fuzzer that checks a property. They are linked as one program (main.cc), which script/fuzz runs.
+add_executable(fuzzers main.cc)
+target_link_libraries(fuzzers PRIVATE daymark_flags)
+target_link_options(fuzzers PRIVATE -fsanitize=fuzzer)
+target_include_directories(fuzzers PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_compile_definitions(fuzzers PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+target_precompile_headers(fuzzers REUSE_FROM daymark_pch)
+set_target_properties(fuzzers PROPERTIES UNITY_BUILD OFF)
+file(GENERATE OUTPUT fuzzers.inc CONTENT "DAYMARK_FUZZER($<JOIN:$<TARGET_PROPERTY:fuzzers,DAYMARK_NAMES>,)\nDAYMARK_FUZZER(>)\n")
+
+# daymark_fuzzer(NAME MODULE…) adds fuzz_NAME.cc, which uses these modules.
 function(daymark_fuzzer name)
-  add_executable(fuzz_${name} fuzz_${name}.cc)
-  foreach(module ${ARGN})
-    target_link_libraries(fuzz_${name} PRIVATE daymark::${module})
-  endforeach()
-  target_link_libraries(fuzz_${name} PRIVATE daymark_flags)
-  target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
-  set_target_properties(fuzz_${name} PROPERTIES UNITY_BUILD OFF)
-  target_precompile_headers(fuzz_${name} REUSE_FROM daymark_pch)
-  add_dependencies(fuzzers fuzz_${name})
+  target_sources(fuzzers PRIVATE fuzz_${name}.cc)
+  set_source_files_properties(fuzz_${name}.cc PROPERTIES
+    COMPILE_DEFINITIONS "LLVMFuzzerTestOneInput=fuzz_${name};LLVMFuzzerCustomMutator=mutate_${name}")
+  set_property(TARGET fuzzers APPEND PROPERTY DAYMARK_NAMES ${name})
+  list(TRANSFORM ARGN PREPEND daymark:: OUTPUT_VARIABLE modules)
+  target_link_libraries(fuzzers PRIVATE ${modules})
 endfunction()
 
 daymark_fuzzer(base64 base)
@@ -73,7 +79,7 @@ daymark_fuzzer(journal tlog)
 daymark_fuzzer(exporter_page usage)
 daymark_fuzzer(telemetry_csv usage)
 daymark_fuzzer(workbook workbook)
-target_link_libraries(fuzz_workbook PRIVATE PkgConfig::ZIP)
+target_link_libraries(fuzzers PRIVATE PkgConfig::ZIP)
 daymark_fuzzer(stocktake_challenge stocktake)
 daymark_fuzzer(stocktake_answer stocktake)
 daymark_fuzzer(shipping_list stocktake)
@@ -121,15 +127,13 @@ daymark_fuzzer(oci_config admission)
 daymark_fuzzer(admission_review admission)
 daymark_fuzzer(lanes lanes)
 daymark_fuzzer(bundle bundle)
-# It compares with the shipped bundle.
-target_compile_definitions(fuzz_bundle PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # Lives of a chip, held against the explorer's rules.
 if(DAYMARK_DEVELOPER)
   daymark_fuzzer(governor_life governor)
   set(explore ${PROJECT_SOURCE_DIR}/tests/explore)
-  target_sources(fuzz_governor_life PRIVATE ${explore}/abstraction.cc ${explore}/actions.cc
+  target_sources(fuzzers PRIVATE ${explore}/abstraction.cc ${explore}/actions.cc
     ${explore}/actions_forged.cc ${explore}/invariants.cc ${explore}/machine.cc ${explore}/mint.cc)
-  target_include_directories(fuzz_governor_life PRIVATE ${explore})
-  target_link_libraries(fuzz_governor_life PRIVATE daymark_governor_testing daymark_order_testing fmt::fmt)
+  target_include_directories(fuzzers PRIVATE ${explore})
+  target_link_libraries(fuzzers PRIVATE daymark_governor_testing daymark_order_testing fmt::fmt)
 endif()

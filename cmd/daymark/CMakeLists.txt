@@ -1,11 +1,36 @@
-# The program: one source per family of commands, all of them thin.
-file(GLOB sources CONFIGURE_DEPENDS *.cc)
-add_executable(daymark ${sources})
-target_link_libraries(daymark PRIVATE ${DAYMARK_MODULES} CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt
-  daymark_test_flags)
-target_compile_definitions(daymark PRIVATE DAYMARK_VERSION="${PROJECT_VERSION}"
-  DAYMARK_DATA_DIR="${PROJECT_SOURCE_DIR}/data")
-target_precompile_headers(daymark PRIVATE <CLI/CLI.hpp> <nlohmann/json.hpp> <fmt/format.h>)
+# The program. With DAYMARK_ALL_COMMANDS off, which is how script/demo builds it, the optional sources and the modules that only they
+# use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
+# linked, so nothing is compiled twice.
+set(optional_names audit catalog conformance demo dossier fleet pod redteam seal stocktake twin unseal answer_printer
+  cluster_limit_answer link_limit_answer file_kind_optional gate_ask gate_container gate_enforce gate_holders gate_job gate_webhook
+  host_stocktake log_monitor usage_classify)
+list(JOIN optional_names "|" optional_pattern)
+file(GLOB core CONFIGURE_DEPENDS *.cc)
+list(FILTER core EXCLUDE REGEX "/omitted_commands\\.cc$")
+set(optional ${core})
+list(FILTER core EXCLUDE REGEX "/(${optional_pattern})[^/]*$")
+list(FILTER optional INCLUDE REGEX "/(${optional_pattern})[^/]*$")
+set(omitted omitted_commands.cc)
+
+daymark_precompiled_header(daymark_cli_pch cli_pch.h CLI11::CLI11)
+foreach(part IN ITEMS core optional omitted)
+  add_library(daymark_cli_${part} OBJECT ${${part}})
+  target_include_directories(daymark_cli_${part} PRIVATE ${DAYMARK_INCLUDE_DIRS})
+  target_link_libraries(daymark_cli_${part} PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt daymark_test_flags)
+  target_compile_definitions(daymark_cli_${part} PRIVATE DAYMARK_VERSION="${PROJECT_VERSION}"
+    DAYMARK_DATA_DIR="${PROJECT_SOURCE_DIR}/data")
+  target_precompile_headers(daymark_cli_${part} REUSE_FROM daymark_cli_pch)
+endforeach()
+
+add_executable(daymark $<TARGET_OBJECTS:daymark_cli_core>)
+daymark_link_precompiled(daymark daymark_cli_pch)
+target_link_options(daymark PRIVATE LINKER:--gc-sections) # a governor hashes its program at every start
+if(DAYMARK_ALL_COMMANDS)
+  target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_MODULES})
+else()
+  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::beacon daymark::bundle daymark::catalog daymark::gate
+    daymark::node daymark::report daymark::token daymark::witness)
+endif()
 install(TARGETS daymark COMPONENT program)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/data/ DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark COMPONENT program)
 # Where script/console has built it.

@@ -10,14 +10,6 @@
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/order/charter.h"
 #include "daymark/order/order_file.h"
-#include "daymark/outflow/record.h"
-#include "daymark/pod/record.h"
-#include "daymark/sealing/owner_key.h"
-#include "daymark/sealing/release_log.h"
-#include "daymark/stocktake/answer.h"
-#include "daymark/stocktake/challenge.h"
-#include "daymark/stocktake/record.h"
-#include "daymark/supernode/proof.h"
 
 namespace daymark::cli {
 
@@ -77,48 +69,12 @@ const FileKind* kind_of_json(std::string_view text) {
   return nullptr;
 }
 
-const FileKind* kind_of_stocktake(ByteView content) {
-  static const FileKind record{
-      "the record of a stocktake", "see daymark stocktake judge", {"stocktake", "judge"}};
-  static const FileKind challenge{"a stocktake's challenge", "see daymark stocktake answer", {}};
-  static const FileKind answer{"an answer to a stocktake", "see daymark stocktake judge", {}};
-  static const FileKind list{"an auditor's list", "it is for daymark stocktake judge --list", {}};
-  if (stocktake::is_record_file(content)) return &record;
-  // Damaged ones are no other kind for the commands that take them.
-  if (stocktake::parse_challenge(content)) return &challenge;
-  if (stocktake::parse_answer(content)) return &answer;
-  return stocktake::parse_expected(content) ? &list : nullptr;
-}
-
-const FileKind* kind_of_sealing(ByteView content) {
-  static const FileKind data{"sealed data", "see daymark unseal", {}};
-  static const FileKind key{"the key of sealed data", "it is for daymark seal release --key", {}};
-  static const FileKind request{"a request for sealed data", "see daymark seal release", {}};
-  static const FileKind grant{"a grant of sealed data", "it is for daymark unseal --grant", {}};
-  static const FileKind log{
-      "a log of releases", "see daymark verify releases", {"verify", "releases"}};
-  if (sealing::parse_header(content)) return &data;
-  if (sealing::parse_owner_key(content)) return &key;
-  if (sealing::parse_request(content)) return &request;
-  if (sealing::parse_grant(content)) return &grant;
-  return sealing::is_release_log(content) ? &log : nullptr;
-}
-
 const FileKind* kind_of_binary(ByteView content) {
   static const FileKind bundle{"a bundle", "see daymark verify bundle", {"verify", "bundle"}};
   static const FileKind charter{"a charter", "", {"charter", "check"}};
   static const FileKind order{"an order", "see daymark order show", {"order", "show"}};
-  static const FileKind egress{
-      "a record of what left a machine", "see daymark verify egress", {"verify", "egress"}};
-  static const FileKind pods{"a log of pods", "see daymark verify pods", {"verify", "pods"}};
-  static const FileKind supernode{
-      "the proof of a supernode", "see daymark verify supernode", {"verify", "supernode"}};
-  if (supernode::is_proof_file(content)) return &supernode;
-  if (const FileKind* const kind = kind_of_stocktake(content)) return kind;
-  if (const FileKind* const kind = kind_of_sealing(content)) return kind;
+  if (const FileKind* const kind = kind_of_optional_file(content)) return kind;
   if (bundle::parse_bundle(content)) return &bundle;
-  if (outflow::is_record_file(content)) return &egress;
-  if (pod::is_record_file(content)) return &pods;
   if (order::parse_charter(content)) return &charter;
   if (order::parse_order_file(content)) return &order;
   return nullptr;

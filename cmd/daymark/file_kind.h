@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "daymark/base/bytes.h"
+
 namespace daymark::cli {
 
 struct FileKind {
@@ -18,5 +20,8 @@ struct FileKind {
 
 /// Null where the file is none that Daymark makes or judges, or can't be read.
 [[nodiscard]] const FileKind* kind_of_file(const std::string& path);
+
+/// The part of kind_of_file that knows the files of commands which the demo's build leaves out.
+[[nodiscard]] const FileKind* kind_of_optional_file(ByteView content);
 
 }  // namespace daymark::cli

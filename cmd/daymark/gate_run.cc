@@ -4,6 +4,7 @@
 #include <atomic>
 #include <fstream>
 
+#include "gate_job.h"
 #include "gate_mapped.h"
 #include "gate_model.h"
 #include "governor_access.h"
@@ -20,7 +21,6 @@
 #include "daymark/governor/errors.h"
 #include "daymark/net/signals.h"
 #include "daymark/net/unix_socket.h"
-#include "daymark/permits/gate_folder.h"
 
 namespace daymark::cli {
 
@@ -55,14 +55,6 @@ nlohmann::ordered_json note_line(const gate::GateNote& note) {
 
 gate::GateKind gate_kind(const RunOptions& options) {
   return options.model.folder.empty() ? gate::GateKind::program : gate::GateKind::model;
-}
-
-/// The job that the device gate permits, where this is part of one.
-std::optional<permits::KeptJob> own_job() {
-  constexpr std::size_t groups_max = 65'536;
-  const auto groups = read_text("/proc/self/cgroup", groups_max);
-  const auto state = permits::read_gate_state(installation::Folder(home_folder()));
-  return groups && state ? permits::job_around(*state, *groups) : std::nullopt;
 }
 
 /// The chips that may take the work: the one that is named, those of the job, else each of the

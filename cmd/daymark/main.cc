@@ -3,6 +3,7 @@
 #include <array>
 #include <exception>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "command_tree.h"
@@ -18,21 +19,53 @@ using daymark::cli::Exit;
 using daymark::cli::Registrar;
 using daymark::cli::Session;
 
-constexpr auto registrars = std::to_array<Registrar>({
-    daymark::cli::add_keygen,        daymark::cli::add_charter,   daymark::cli::add_order,
-    daymark::cli::add_chip,          daymark::cli::add_authority, daymark::cli::add_witness,
-    daymark::cli::add_beacon,        daymark::cli::add_host,      daymark::cli::add_governor,
-    daymark::cli::add_agent,         daymark::cli::add_admit,     daymark::cli::add_firmware,
-    daymark::cli::add_gate,          daymark::cli::add_status,    daymark::cli::add_evidence,
-    daymark::cli::add_model,         daymark::cli::add_locate,    daymark::cli::add_usage,
-    daymark::cli::add_fleet,         daymark::cli::add_log,       daymark::cli::add_bundle,
-    daymark::cli::add_catalog,       daymark::cli::add_report,    daymark::cli::add_redteam,
-    daymark::cli::add_conformance,   daymark::cli::add_finding,   daymark::cli::add_maker,
-    daymark::cli::add_audit,         daymark::cli::add_fence,     daymark::cli::add_up,
-    daymark::cli::add_signer,        daymark::cli::add_stocktake, daymark::cli::add_dossier,
-    daymark::cli::add_pod,           daymark::cli::add_seal,      daymark::cli::add_unseal,
-    daymark::cli::add_twin,          daymark::cli::add_demo,      daymark::cli::add_console,
-    daymark::cli::add_documentation,
+struct Family {
+  /// The command that `add` adds and that needs no other family. May be empty.
+  std::string_view name;
+  Registrar add;
+};
+
+constexpr auto families = std::to_array<Family>({
+    {"keygen", daymark::cli::add_keygen},
+    {"charter", daymark::cli::add_charter},
+    {"order", daymark::cli::add_order},
+    {"chip", daymark::cli::add_chip},
+    {"authority", daymark::cli::add_authority},
+    {"witness", daymark::cli::add_witness},
+    {"beacon", daymark::cli::add_beacon},
+    {"host", daymark::cli::add_host},
+    {"governor", daymark::cli::add_governor},
+    {"agent", daymark::cli::add_agent},
+    {"admit", daymark::cli::add_admit},
+    {"firmware", daymark::cli::add_firmware},
+    {"gate", daymark::cli::add_gate},
+    {"status", daymark::cli::add_status},
+    {"evidence", daymark::cli::add_evidence},
+    {"model", daymark::cli::add_model},
+    {"locate", daymark::cli::add_locate},
+    {"usage", daymark::cli::add_usage},
+    {"fleet", daymark::cli::add_fleet},
+    {"log", daymark::cli::add_log},
+    {"bundle", daymark::cli::add_bundle},
+    {"catalog", daymark::cli::add_catalog},
+    {"report", daymark::cli::add_report},
+    {"redteam", daymark::cli::add_redteam},
+    {"conformance", daymark::cli::add_conformance},
+    {"finding", daymark::cli::add_finding},
+    {"maker", daymark::cli::add_maker},
+    {"audit", daymark::cli::add_audit},
+    {"fence", daymark::cli::add_fence},
+    {"up", daymark::cli::add_up},
+    {"signer", daymark::cli::add_signer},
+    {"stocktake", daymark::cli::add_stocktake},
+    {"dossier", daymark::cli::add_dossier},
+    {"pod", daymark::cli::add_pod},
+    {"seal", daymark::cli::add_seal},
+    {"unseal", daymark::cli::add_unseal},
+    {"twin", daymark::cli::add_twin},
+    {"", daymark::cli::add_demo},
+    {"console", daymark::cli::add_console},
+    {"", daymark::cli::add_documentation},
 });
 
 using Words = std::vector<std::string>;
@@ -74,16 +107,18 @@ Words resolve_verify(const CLI::App& app, Words words) {
   return words;
 }
 
-/// Schedulers and container engines hold work up while they ask a gate: that needs no other
-/// command.
+/// Setting up all commands takes longer than most of them run, and schedulers hold work up while
+/// they ask a gate. So only the family that is named is set up, if there is one.
 void add_commands(CLI::App& app, Session& session, const Words& words) {
   const std::size_t at = place_of_command(words);
-  if (at < words.size() && words[at] == "gate") {
-    daymark::cli::add_gate(app, session);
+  const std::string_view named = at < words.size() ? std::string_view(words[at]) : "";
+  const auto* const found = std::ranges::find(families, named, &Family::name);
+  if (!named.empty() && found != families.end()) {
+    found->add(app, session);
     return;
   }
-  for (const Registrar add : registrars)
-    add(app, session);
+  for (const Family& family : families)
+    family.add(app, session);
   daymark::cli::group_commands(app);
 }
 

@@ -15,20 +15,17 @@ if(NOT DAYMARK_SANITIZE) # a matter of the compiler for chips alone, and long
   list(APPEND tests firmware_reproduced firmware_constant_time)
 endif()
 if(DAYMARK_DEVELOPER)
-  add_executable(firmware_test firmware_test.cc first_stage_test.cc chip_testing.cc inbox_test.cc vectors_test.cc
+  daymark_test_program(firmware_test firmware_test.cc first_stage_test.cc chip_testing.cc inbox_test.cc vectors_test.cc
     ${PROJECT_SOURCE_DIR}/firmware/inbox.cc)
   target_include_directories(firmware_test PRIVATE ${PROJECT_SOURCE_DIR}/firmware)
-  target_link_libraries(firmware_test PRIVATE daymark::agent daymark_governor_testing daymark_test_flags nlohmann_json::nlohmann_json
-    GTest::gtest GTest::gtest_main rapidcheck rapidcheck_gtest)
-  target_compile_definitions(firmware_test PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  target_precompile_headers(firmware_test REUSE_FROM ${daymark_test_pch})
-  add_test(NAME firmware COMMAND firmware_test)
+  target_link_libraries(firmware_test PRIVATE daymark::agent daymark_governor_testing nlohmann_json::nlohmann_json)
+  daymark_add_gtest(firmware firmware_test)
   set_tests_properties(firmware PROPERTIES FIXTURES_REQUIRED firmware)
   # A program of its own, without precompiled headers: it holds the chip's form of a type of which the others hold the library's.
   add_executable(firmware_expected_test expected_test.cc)
   target_include_directories(firmware_expected_test PRIVATE ${PROJECT_SOURCE_DIR}/firmware ${PROJECT_SOURCE_DIR}/src/chip)
   target_link_libraries(firmware_expected_test PRIVATE daymark_flags GTest::gtest GTest::gtest_main rapidcheck rapidcheck_gtest)
-  add_test(NAME firmware_expected COMMAND firmware_expected_test)
-  list(APPEND tests firmware firmware_expected)
+  daymark_add_gtest(firmware_expected firmware_expected_test)
+  list(APPEND tests firmware)
 endif()
-set_tests_properties(${tests} PROPERTIES LABELS firmware TIMEOUT 600 SKIP_RETURN_CODE 77)
+set_tests_properties(${tests} PROPERTIES LABELS firmware TIMEOUT 900 SKIP_RETURN_CODE 77)

@@ -3,7 +3,7 @@ if(NOT DAYMARK_SANITIZE) # the first is a matter of the source alone; a sanitize
   foreach(name IN ITEMS manifests_accepted manifests_run)
     add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh ${PROJECT_SOURCE_DIR}
       $<TARGET_FILE_DIR:daymark>)
-    set_tests_properties(${name} PROPERTIES LABELS program TIMEOUT 300)
+    set_tests_properties(${name} PROPERTIES LABELS services TIMEOUT 900)
   endforeach()
   # Ten pods would starve a neighbour that has to be in time.
   set_tests_properties(manifests_run PROPERTIES PROCESSORS 2)

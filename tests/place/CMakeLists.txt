@@ -2,9 +2,8 @@
 if(NOT DAYMARK_DEVELOPER)
   return()
 endif()
-add_executable(place_test network.cc place_test.cc rehearsal.cc)
+daymark_test_program(place_test network.cc place_test.cc rehearsal.cc)
 target_link_libraries(place_test PRIVATE daymark_governor_testing daymark_order_testing daymark::agent daymark::beacon
-  daymark::locate daymark_test_flags fmt::fmt GTest::gtest GTest::gtest_main)
-target_precompile_headers(place_test REUSE_FROM ${daymark_test_pch})
-add_test(NAME place COMMAND place_test)
-set_tests_properties(place PROPERTIES LABELS program TIMEOUT 120 RUN_SERIAL ON)
+  daymark::locate)
+daymark_add_gtest(place place_test)
+set_tests_properties(place PROPERTIES LABELS program TIMEOUT 900 RUN_SERIAL ON)

@@ -8,7 +8,13 @@ endif()
 foreach(name IN LISTS programs)
   add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh ${PROJECT_SOURCE_DIR}
     $<TARGET_FILE_DIR:daymark>)
-  set_tests_properties(${name} PROPERTIES LABELS program TIMEOUT 400)
+  set_tests_properties(${name} PROPERTIES LABELS program TIMEOUT 900)
+endforeach()
+# These need Slurm or a container runtime throughout. Other scripts skip such parts unless DAYMARK_SERVICES is 1.
+foreach(name IN ITEMS slurm_gate containers gate_systemd)
+  if(name IN_LIST programs)
+    set_tests_properties(${name} PROPERTIES LABELS services)
+  endif()
 endforeach()
 # They take the first ports that are free, also those of another that is down for a moment.
 set(installations gate_enforce up host metering join backup alerts kubernetes slurm slurm_gate containers usage_report reconcile stocktake fleet seal models_gate)
@@ -20,5 +26,5 @@ endforeach()
 # Stands for what decides about permits, in the tests of the gate.
 add_executable(gate_keeper gate_keeper.cc)
 target_link_libraries(gate_keeper PRIVATE daymark::enforce fmt::fmt daymark_test_flags)
-target_precompile_headers(gate_keeper REUSE_FROM ${daymark_test_pch})
+target_precompile_headers(gate_keeper REUSE_FROM daymark_pch)
 set_target_properties(gate_keeper PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fakes)

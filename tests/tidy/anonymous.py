@@ -103,8 +103,8 @@ class Targets:
                 kind = word if word.isupper() else kind
                 if word.endswith(".cc") and targets.get(kind) and targets[kind] not in alone:
                     out[word] = targets[kind]
-        for target, body in re.findall(r"add_(?:executable|library)\((\w+)([^)]*)\)", text):
-            files = [word for word in body.split() if word.endswith(".cc")] + ["*"] * ("${sources}" in body)
+        for target, body in re.findall(r"(?:add_executable|add_library|daymark_test_program)\((\w+)([^)]*)\)", text):
+            files = [word for word in body.split() if word.endswith(".cc")] + ["*"] * ("${sources}" in body or "${${part}}" in body)
             out.update((file, target) for file in files if target not in alone)
         return out
 

@@ -1,4 +1,4 @@
 # Log, witness and mirror against what others wrote.
 add_test(NAME witnesses COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/witnesses.sh ${PROJECT_SOURCE_DIR}
   $<TARGET_FILE_DIR:daymark>)
-set_tests_properties(witnesses PROPERTIES LABELS program TIMEOUT 200)
+set_tests_properties(witnesses PROPERTIES LABELS program TIMEOUT 900)

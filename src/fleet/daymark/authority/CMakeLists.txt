@@ -13,6 +13,8 @@ daymark_library(authority
     records_test.cc renewal_desk_test.cc renewal_group_test.cc request_book_faults_test.cc request_book_test.cc
     routes_test.cc server_test.cc several_authorities_test.cc sqlite_upgrade_test.cc views_test.cc browser_front_test.cc
     move_test.cc postgres/lease_test.cc postgres/log_files_test.cc postgres/replica_test.cc postgres/requests_test.cc postgres/schema_test.cc
+  POSTGRES_TESTS */postgres LeafRows.* LeaseTest.* LogFiles.Every* LogFiles.ALog* LogFilesAgree.* MoveTest.* ReplicaTest.* Schema.*
+    RecordsAgree.* SharedRequests.* SharedRequestsAgree.*
   TEST_DEPENDS daymark_governor_testing daymark::locate OpenSSL::SSL
   DEPENDS daymark::base daymark::crypto daymark::cbor daymark::tlog daymark::order daymark::governor
     daymark::net daymark::store daymark::lanes

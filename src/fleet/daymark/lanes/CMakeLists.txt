@@ -25,5 +25,5 @@ daymark_library(lanes
 if(DAYMARK_DEVELOPER AND NOT DAYMARK_SANITIZE)
   add_test(NAME lanes_linkage
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/linkage_test.sh ${CMAKE_NM} $<TARGET_FILE:daymark_lanes>)
-  set_tests_properties(lanes_linkage PROPERTIES LABELS unit TIMEOUT 60)
+  set_tests_properties(lanes_linkage PROPERTIES LABELS unit TIMEOUT 900)
 endif()

@@ -3,3 +3,4 @@ daymark_library(base
   TESTS csv_cell_test.cc encode_test.cc error_table_test.cc exposition_test.cc file_faults_test.cc file_simulated_testing.cc file_test.cc json_test.cc log_test.cc named_table_test.cc table_reader_test.cc time_test.cc units_test.cc
   DEPENDS fmt::fmt
   PRIVATE_DEPENDS nlohmann_json::nlohmann_json)
+daymark_link_precompiled(daymark_base daymark_pch)

@@ -7,3 +7,4 @@ daymark_library(tlog
   DEPENDS daymark::crypto
   PRIVATE_DEPENDS nlohmann_json::nlohmann_json
   TEST_DEPENDS daymark_conformance)
+daymark_optimize(daymark_tlog)

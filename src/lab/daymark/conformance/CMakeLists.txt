@@ -6,9 +6,7 @@ daymark_library(conformance
   DEPENDS daymark::evidence
   PRIVATE_DEPENDS fmt::fmt nlohmann_json::nlohmann_json OpenSSL::Crypto)
 
-set(released ${PROJECT_SOURCE_DIR}/src/released)
-file(GLOB_RECURSE headers CONFIGURE_DEPENDS ${released}/*.h)
-target_sources(daymark_conformance PUBLIC FILE_SET HEADERS BASE_DIRS ${released} FILES ${headers})
+target_include_directories(daymark_conformance PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/src/released>)
 # Programs that were written against a release link the verifiers for it.
 foreach(module IN ITEMS crypto cbor tlog evidence)
   target_link_libraries(daymark_${module} INTERFACE $<INSTALL_INTERFACE:daymark::conformance>)

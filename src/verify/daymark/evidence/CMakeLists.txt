@@ -42,6 +42,5 @@ if(DAYMARK_DEVELOPER AND NOT DAYMARK_SANITIZE)
   target_link_libraries(evidence_memory_test PRIVATE daymark_evidence OpenSSL::Crypto PkgConfig::XML2
     daymark_flags GTest::gtest)
   target_compile_definitions(evidence_memory_test PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  add_test(NAME evidence_memory COMMAND evidence_memory_test)
-  set_tests_properties(evidence_memory PROPERTIES LABELS unit TIMEOUT 120)
+  daymark_add_gtest(evidence_memory evidence_memory_test)
 endif()

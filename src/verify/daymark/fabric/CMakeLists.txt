@@ -3,3 +3,4 @@ daymark_library(fabric
   TESTS fabric_test.cc flows_test.cc graph_test.cc traffic_test.cc
   DEPENDS daymark::base daymark::catalog
   PRIVATE_DEPENDS fmt::fmt)
+daymark_optimize(daymark_fabric)

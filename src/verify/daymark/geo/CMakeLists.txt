@@ -9,3 +9,4 @@ daymark_library(geo
 set_source_files_properties(cell.cc country.cc PROPERTIES
   COMPILE_OPTIONS "-fno-sanitize=address" SKIP_UNITY_BUILD_INCLUSION ON
   SKIP_PRECOMPILE_HEADERS ON)
+daymark_optimize(daymark_geo)

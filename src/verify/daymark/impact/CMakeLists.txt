@@ -4,3 +4,4 @@ daymark_library(impact
   DEPENDS daymark::base daymark::order daymark::report
   PRIVATE_DEPENDS daymark::workbook fmt::fmt nlohmann_json::nlohmann_json
   TEST_DEPENDS nlohmann_json::nlohmann_json)
+daymark_optimize(daymark_impact)

@@ -61,8 +61,8 @@ const Translated timeline_title{"What each chip was allowed to do, over time",
                                 "各芯片在不同时间的许可状态", "各晶片在不同時間的許可狀態"};
 const Translated throughput_title{"Throughput of the real workloads", "真实工作负载的吞吐量",
                                   "真實工作負載的吞吐量"};
-const Translated map_title{"Where the delays prove the chip to be", "时延所证明的芯片位置",
-                           "時延所證明的晶片位置"};
+const Translated map_title{"Where the measured delays place the machine",
+                           "实测时延所限定的机器位置", "實測時延所限定的機器位置"};
 const Translated limits_title{"What this does not show", "本报告不能证明的内容",
                               "本報告不能證明的內容"};
 const Translated closing_title{"Check it yourself", "自行验证", "自行驗證"};

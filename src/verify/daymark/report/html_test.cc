@@ -176,7 +176,7 @@ TEST(Html, LeavesOutWhatIsNotThere) {
   story.closing_commands.clear();
   const std::string page = render_html(story);
   EXPECT_EQ(parts_in(page, "<figure>"), 0U);
-  EXPECT_EQ(parts_in(page, "<h2>"), 1U) << "the act";
+  EXPECT_EQ(parts_in(page, "<h2"), 1U) << "the act";
   expect_balanced(page);
 }
 
