@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$1"
 work=$2
 sodium=${DAYMARK_LIBSODIUM:-build/libsodium}/src/libsodium
-[ -f /usr/include/valgrind/memcheck.h ] || { echo "firmware_constant_time: skipped, valgrind is not installed (script/bootstrap test)"; exit 77; }
+[ -f /usr/include/valgrind/memcheck.h ] || { echo "firmware_constant_time: skipped, valgrind is not installed (script/bootstrap firmware)"; exit 77; }
 [ -d "$sodium" ] || { echo "firmware_constant_time: skipped, no sources of libsodium (script/bootstrap firmware)"; exit 77; }
 mkdir -p "$work"
 c=(-std=c11 -w -I "$sodium" -I "$sodium/include/sodium" -I "$sodium/include" -DSODIUM_STATIC -DCONFIGURED=1 -DNATIVE_LITTLE_ENDIAN=1

@@ -9,7 +9,7 @@ skip() { echo "skipped: $1"; finish "$(basename "$0" .sh): $1"; exit; } # REASON
 
 needs() { # TOOL…
   local tool
-  for tool; do command -v "$tool" >/dev/null || skip "$tool is missing (script/bootstrap test)"; done
+  for tool; do command -v "$tool" >/dev/null || skip "$tool is missing (script/bootstrap test services)"; done
 }
 
 # Starts the script anew with a network, mounts and processes of its own: nothing of it reaches the

@@ -6,8 +6,8 @@ cd "$1" || exit
 # shellcheck source=tests/kubernetes/common.sh
 . tests/kubernetes/common.sh
 needs podman runc kubectl psql ip strip
-compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || skip "PostgreSQL is missing (script/bootstrap test)"
-python3 -c 'import yaml' 2>/dev/null || skip "python3-yaml is missing (script/bootstrap test)"
+compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || skip "PostgreSQL is missing (script/bootstrap test services)"
+python3 -c 'import yaml' 2>/dev/null || skip "python3-yaml is missing (script/bootstrap test services)"
 isolate "$@"
 fleet=$work/fleet
 rehearsal=$work/node/rehearsal

@@ -12,7 +12,7 @@ errors() { # CLAIM OPTION… : how many errors spin finds, of a search that came
   shift
   rm -f pan pan.* ./*.trail errors states
   spin -a "$@" "$model" >spin.log || { cat spin.log >&2; exit 3; }
-  gcc -O1 -w -o pan pan.c
+  gcc -w -o pan pan.c
   report=$(./pan -a -f -m2000000 -N "$claim")
   if grep -qE 'max search depth too small|out of memory' <<<"$report"; then echo unfinished >errors; return; fi
   grep -oE '[0-9]+ states, stored' <<<"$report" >states

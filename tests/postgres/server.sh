@@ -7,6 +7,7 @@ folder=$1
 shift
 programs=$(find /usr/lib/postgresql -mindepth 2 -maxdepth 2 -name bin 2>/dev/null | sort -V | tail -n 1 || true)
 [ -x "$programs/postgres" ] || { echo "PostgreSQL is not installed" >&2; exit 77; }
+[ "${DAYMARK_SERVICES:-1}" = 1 ] || { echo "This test starts PostgreSQL: list it under POSTGRES_TESTS, or label it services." >&2; exit 2; }
 unset LD_PRELOAD # a clock that is set ahead is for the program under test
 
 mkdir -p "$folder"

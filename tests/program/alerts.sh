@@ -16,7 +16,7 @@ export DAYMARK_HOME=$work/home
 trap 'daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
 daymark up --chips simulated:1 --enforce --detach >/dev/null 2>"$work/err" || { cat "$work/err"; exit 1; }
 figures=$DAYMARK_HOME/chips/gpu0/metrics.prom
-for ((i = 0; i < 200; ++i)); do [ ! -s "$figures" ] || break; sleep 0.1; done
+until_true test -s "$figures"
 check "$promtool" check metrics <"$figures"
 curl -sf -H "Authorization: Bearer $(cat "$DAYMARK_HOME/client/operator.credential")" \
   "$(jq -r .authority "$DAYMARK_HOME/client/context.json")/metrics" >"$work/authority"

@@ -23,10 +23,8 @@ json 3 '.error.name != null' authority check "$work/copy" --charter tests/vector
 
 # Another day: the copy is behind what witnesses cosigned since, and says so with the database of today.
 echo $((80 * 3600000)) >"$work/clock"
-for ((i = 0; i < 150; ++i)); do
-  [ "$(sed -n 2p "$auth/log/checkpoint")" = "$(sed -n 2p "$work/copy/log/checkpoint")" ] || break
-  sleep 0.1
-done
+log_has_grown() { [ "$(sed -n 2p "$auth/log/checkpoint")" != "$(sed -n 2p "$work/copy/log/checkpoint")" ]; }
+until_true log_has_grown
 daymark down >/dev/null
 cp -r "$work/copy" "$work/mixed"
 cp "$auth/authority.db" "$work/mixed/authority.db"
@@ -48,6 +46,6 @@ json 0 '.orders >= 4' authority check "$work/today" --charter "$charter"
 mv "$auth" "$work/lost" && mv "$work/today" "$auth"
 up
 # A chip that was started anew needs its beacon first.
-for ((i = 0; i < 100; ++i)); do daymark --clock-file "$work/clock" status --check >/dev/null 2>&1 && break; sleep 0.1; done
+until_true daymark --clock-file "$work/clock" status --check
 json 0 '.chips | length == 2' status --check
 finish

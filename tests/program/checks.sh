@@ -8,6 +8,27 @@ finish() { # [SKIP REASON…] : a count of its own, beside the unit tests of a m
   echo "$passed passed, $failed failed"
   [ "$failed" = 0 ]
 }
+with_services() { [ "${DAYMARK_SERVICES:-1}" = 1 ]; } # script/test sets it to 0 without --all
+# Tests wait for a condition, never for a fixed time. The limit leaves room for a busy machine. It is below the minute after which an
+# idle host asks its authority anyway, so that a lost wake-up still fails.
+until_true() { # COMMAND…
+  local deadline=$((SECONDS + 50))
+  until "$@" >/dev/null 2>&1; do
+    [ $SECONDS -lt $deadline ] || return 1
+    sleep 0.2
+  done
+}
+eventually() { # WHAT COMMAND… : a check that waits
+  if until_true "${@:2}"; then passed=$((passed + 1)); else
+    failed=$((failed + 1))
+    echo "$1: $("${@:2}" 2>&1 | head -c 400)"
+  fi
+}
+flip_byte() { # FILE OFFSET : writing a fixed value would change nothing in one of 256 random files
+  local byte
+  byte=$(od -An -tu1 -j "$2" -N1 "$1")
+  printf '%b' "\\x$(printf %x $((byte ^ 1)))" | dd of="$1" bs=1 seek="$2" conv=notrunc status=none
+}
 json() { # STATUS FILTER COMMAND… : exit status, and one JSON document for which the filter holds
   local want=$1 filter=$2 got
   shift 2

@@ -23,11 +23,6 @@ check() { # WHAT COMMAND… : must succeed
     echo "$what: $(head -c 600 "$work/said")"
   fi
 }
-until_true() { # COMMAND… : within ten seconds
-  local tries
-  for ((tries = 0; tries < 100; ++tries)); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 says() { # PATTERN COMMAND… : exit status 0, and these words
   "${@:2}" >"$work/words" 2>&1 || { cat "$work/words"; return 1; }
   grep -qE -- "$1" "$work/words" || { cat "$work/words"; return 1; }
@@ -79,7 +74,7 @@ json 0 '(.devices | length) == 2 and .beside == []' gate cdi "${both[@]}" --out 
 
 why=
 [ "$(id -u)" = 0 ] || why="containers: needs root"
-for tool in runc podman busybox; do command -v "$tool" >/dev/null || why="containers: $tool is missing (script/bootstrap test)"; done
+for tool in runc podman busybox; do command -v "$tool" >/dev/null || why="containers: $tool is missing (script/bootstrap test services)"; done
 [ -n "$why" ] || unshare -m true 2>/dev/null || why="containers: no mount namespace may be made here"
 if [ -n "$why" ]; then finish "$why"; exit; fi
 

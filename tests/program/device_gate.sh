@@ -29,10 +29,6 @@ trap clean EXIT
 check() { # NAME COMMAND…
   if "${@:2}"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "failed: $1"; fi
 }
-until_true() { # COMMAND… : within 10 s
-  for _ in $(seq 100); do "$@" && return; sleep 0.1; done
-  return 1
-}
 
 # Anybody is told what is wrong.
 json 0 '.gate and (.holders | type) == "array"' gate holders --devices 240:77
@@ -75,14 +71,14 @@ attempt() { grep -q "^refused $number process [0-9]* user $1 bash$" "$work/attem
 check "attempts are told with their user" until_true attempt 65534
 check "root's, too" until_true attempt 0
 
-gate_keeper permit "$G" 3000 "$G/a"
-ends=$((SECONDS + 5))
+gate_keeper permit "$G" 600000 "$G/a"
 check "a permitted job opens it" says opened opens "$G/a/step" "${nobody[@]}"
 check "another one doesn't" says "$refused" opens "$G/b" "${nobody[@]}"
 end_keeper
 check "the permit outlives whoever gave it" says opened opens "$G/a/step"
 check "so does the refusal" says "$refused" opens "$G/b"
-while [ $SECONDS -lt $ends ]; do sleep 0.2; done
+gate_keeper permit "$G" 1000 "$G/a"
+sleep 1.2 # any longer is as good
 check "it ends by itself, with no process of ours alive" says "$refused" opens "$G/a/step"
 
 # What a job may try.
@@ -128,7 +124,8 @@ check "and one with a permit" holds '.guarded and .permit_s > 500'
 json 3 '.error.name == "enforce_device" and (.error.text | contains("字符设备"))' gate holders --devices x --lang zh-Hans
 
 # A container gets its device file in any case, and opens it with a permit.
-if command -v runc >/dev/null && [ -x /bin/busybox ]; then
+skipped=()
+if with_services && command -v runc >/dev/null && [ -x /bin/busybox ]; then
   mkdir -p "$work/c/rootfs/bin" "$work/c/rootfs/dev" "$work/c/rootfs/proc"
   cp /bin/busybox "$work/c/rootfs/bin/sh"
   cat >"$work/c/config.json" <<END
@@ -146,8 +143,9 @@ END
   check "a permitted container opens it" says opened contained
   gate_keeper permit "$G" 0 "$G"
   check "another one starts, and is refused" says "$refused" contained
+else
+  skipped=("device_gate: a real container needs --all and runc")
 fi
-
 # Pinned: a group that systemd removed and made anew finds the gate as it was.
 mkdir "$work/bpf"
 if mount -t bpf none "$work/bpf"; then
@@ -170,4 +168,4 @@ fi
 taken=$(gate_keeper remove "" "$G")
 check "it says where it was taken away" test "$taken" = "$G"
 check "which opens the device to all" says opened opens "$G/b"
-finish
+finish "${skipped[@]}"

@@ -74,7 +74,7 @@ json 0 "$(state shutdown licence declared) and $(state shutdown commands declare
 json 0 "$(state shutdown licence proved) and $(state shutdown commands proved)" dossier --form cac-h20 --from "$work/chip" --trust "$charter"
 json 0 "$(state location place proved)" dossier --form chip-security-act --from "$work/chip" --trust "$charter" --place 1.35,103.82,5000
 json 1 "$(state location place contradicted)" dossier --form chip-security-act --from "$work/chip" --trust "$charter" --place DE
-printf x | dd of="$work/chip/history" bs=1 seek=5000 conv=notrunc 2>/dev/null
+flip_byte "$work/chip/history" 5000
 json 1 "$(state shutdown commands contradicted)" dossier --form cac-h20 --from "$work/chip" --trust "$charter"
 
 # A stocktake by hosts' word alone, without its list, and with a serial that nobody has.

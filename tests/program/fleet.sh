@@ -16,11 +16,6 @@ check() { # WHAT COMMAND…
     echo "failed: $1"
   fi
 }
-until_true() { # COMMAND… : within twenty seconds
-  local tries
-  for ((tries = 0; tries < 200; ++tries)); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 step_days() { echo $(($(cat "$work/clock") + $1 * 86400000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 
 # Lists as the tools write them.

@@ -25,10 +25,6 @@ trap clean EXIT
 check() { # NAME COMMAND…
   if "${@:2}" >/dev/null; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "failed: $1"; fi
 }
-until_true() { # COMMAND… : within 20 s
-  for _ in $(seq 200); do "$@" && return; sleep 0.1; done
-  return 1
-}
 
 # Anybody is told what is wrong, before anything is touched.
 gate=(gate enforce)
@@ -100,8 +96,10 @@ check "it is closed" until_true shown '.gate == "closed"'
 check "the job opens its accelerator" until_true opens "$(job 7)"
 check "others are refused" refuses "$G/session.scope"
 note 8 1
-born() { mkdir "$(job 8)" && sleep 0.05 && opens "$(job 8)"; }
-check "a new job has its permit before it needs it" born
+mkdir "$(job 8)"
+# bench_permits measures how soon.
+check "a new job has its permit without asking for it" until_true permitted 8
+check "and opens its accelerator at the first attempt" opens "$(job 8)"
 inside() { # NUMBER COMMAND… : in a job's control group, as root
   # shellcheck disable=SC2016 # the inner shell's own
   bash -c 'echo $$ >"$0/cgroup.procs"; exec "$@"' "$(job "$1")" "${@:2}"
@@ -130,14 +128,7 @@ echo $! >"$(job 7)/cgroup.procs"
 bash -c 'sleep 1000' &
 deaf=$!
 echo $deaf >"$(job 7)/cgroup.procs"
-# A restart of all does nothing to it.
-kill -9 $enforcing
-{ wait $enforcing; } 2>/dev/null
-daymark down >/dev/null
-begin
-daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
-check "it goes on after a restart" until_true permitted 7
-check "untouched" test ! -e "$work/saved"
+check "the work listens" until_true test -e "$work/beat"
 daymark down >/dev/null
 frozen() { grep -q "frozen 1" "$(job 7)/cgroup.events"; }
 check "without a governor its permit ends, and it is halted" until_true frozen
@@ -157,7 +148,30 @@ enforcing=
 sleep 12.2
 check "nobody is left to renew" refuses "$(job 8)"
 
+# A restart of everything does nothing to work whose permit outlasts it.
+echo '{"permit": "5m", "drain": "1s"}' >"$DAYMARK_HOME/gate.json"
+restart() {
+  daymark down >/dev/null 2>&1
+  begin
+  daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
+}
+end_gate() {
+  kill -9 "$enforcing"
+  { wait "$enforcing"; } 2>/dev/null
+  enforcing=
+}
+restart
+check "it has a long permit" until_true opens "$(job 7)"
+rm "$work/beat"
+check "and works" until_true test -e "$work/beat"
+rm "$work/saved"
+end_gate
+restart
+check "it goes on after a restart" until_true permitted 7
+check "untouched" test ! -e "$work/saved"
+end_gate
+
 json 0 '.gate == "none" and (.taken_off | length) == 1' "${gate[@]}" --off --slice "$G"
-check "without the gate it is open" opens "$(job 8)"
+check "without the gate it is open" opens "$G/session.scope"
 json 1 '.gate == "none"' "${gate[@]}" --show --slice "$G"
 finish

@@ -17,13 +17,6 @@ gpus() { # NAMES… : the GPUs that are there; a name with a colon gives another
   mv "$work/gpus.new" "$DAYMARK_FAKE_NVML"
 }
 up() { LD_LIBRARY_PATH=$fakes daymark --clock-file "$work/clock" up --detach --json "$@" >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }; }
-within() { # SECONDS WHAT COMMAND…
-  local end=$((SECONDS + $1)) what=$2
-  shift 2
-  while ((SECONDS < end)); do "$@" >/dev/null 2>&1 && { passed=$((passed + 1)); return; }; sleep 0.2; done
-  failed=$((failed + 1))
-  echo "$what: $("$@" 2>&1 | head -c 400)"
-}
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 gpus a b
 port=$(free_port)
@@ -32,52 +25,52 @@ page() { curl -sf "http://127.0.0.1:$port/metrics" >"$work/page"; }
 
 # Every figure that the dashboard asks for is there, and Prometheus reads the page.
 has() { page && grep -q "^$1{.*${2:-}" "$work/page"; } # METRIC LABELS AND VALUE
-within 10 "DCGM's names" has DCGM_FI_DEV_POWER_USAGE 'UUID="GPU-b".* 400'
+eventually "DCGM's names" has DCGM_FI_DEV_POWER_USAGE 'UUID="GPU-b".* 400'
 while read -r name; do
   case $name in
   daymark_licence_left_seconds | daymark_restriction_in_seconds) ;; # only while there is a licence, or an order
-  *) within 5 "the dashboard's $name" has "$name" ;;
+  *) eventually "the dashboard's $name" has "$name" ;;
   esac
 done < <(jq -r '.panels[].targets[].expr' packaging/grafana.json | grep -oE '(DCGM|daymark)_[A-Za-z_]+' | sort -u)
 
 # A job of the scheduler has its GPUs until it ends.
 printf '%s\n' SLURM_JOB_ID=12 SLURM_JOB_GPUS=1 SLURM_JOB_USER=ada >"$work/jobs/slurm-12"
 labelled() { grep -q '"slurm:12"' "$DAYMARK_HOME/usage.labels"; }
-within 5 "the job is seen" labelled
+eventually "the job is seen" labelled
 echo 120000 >"$work/clock"
 stated() { daymark usage report --by chip,job --json | jq -e "$1"; }
-within 20 "the GPU's time is the job's" stated '.proven and ([.lines[] | select(.chip == "gpu1") | .job] | any(test("slurm:12")))'
-within 1 "the other's is nobody's" stated '[.lines[] | select(.chip == "gpu0") | .job] | any(test("slurm:12")) | not'
+eventually "the GPU's time is the job's" stated '.proven and ([.lines[] | select(.chip == "gpu1") | .job] | any(test("slurm:12")))'
+eventually "the other's is nobody's" stated '[.lines[] | select(.chip == "gpu0") | .job] | any(test("slurm:12")) | not'
 
 # It outlives kill -9, a driver that is loaded anew, and a GPU that is pulled out.
 chips() { daymark status --json | jq -ce '[.chips[] | [.chip, .state]]'; }
 before=$(chips)
 pkill -9 -f "host run --dir $DAYMARK_HOME"
 same() { [ "$(chips)" = "$before" ]; }
-within 10 "the same chips after kill -9" same
+eventually "the same chips after kill -9" same
 gpus "a:fails 999" "b:fails 999"
 answers() { page && grep -qF "daymark_accelerator_answers{name=\"$1\"} $2" "$work/page"; }
-within 10 "a driver that is gone is told" answers gpu0 0
+eventually "a driver that is gone is told" answers gpu0 0
 gpus a b
-within 10 "it is found again" answers gpu0 1
+eventually "it is found again" answers gpu0 1
 gpus b
-within 10 "a GPU that was pulled out is told" answers gpu0 0
-within 10 "the other one goes on" answers gpu1 1
+eventually "a GPU that was pulled out is told" answers gpu0 0
+eventually "the other one goes on" answers gpu1 1
 problem() { jq -e '.problems[0].name | startswith("device_")' "$DAYMARK_HOME/chips/gpu0/state.json"; }
-within 10 "and named" problem
+eventually "and named" problem
 
 # Another machine's service reads an exporter in place of the driver: here this page.
 gpus a b
-within 20 "both are back" answers gpu0 1
+eventually "both are back" answers gpu0 1
 other=$(free_port)
 DAYMARK_HOME=$work/second up --figures "127.0.0.1:$other" --from-exporter "http://127.0.0.1:$port/metrics"
 port=$other
-within 10 "figures by an exporter" has DCGM_FI_DEV_POWER_USAGE 'UUID="GPU-b".* 400'
+eventually "figures by an exporter" has DCGM_FI_DEV_POWER_USAGE 'UUID="GPU-b".* 400'
 
 # What began since the last minute is counted at the end.
 counted() { stat -c %s "$DAYMARK_HOME/chips/gpu1/usage.records"; }
 before=$(counted)
 daymark down >/dev/null
 more() { [ "$(counted)" -gt "$before" ]; }
-within 1 "the last minute is counted" more
+eventually "the last minute is counted" more
 finish

@@ -22,11 +22,6 @@ ended() { for home in beacon witness host used parties fleet; do DAYMARK_HOME=$w
 trap 'ended; rm -rf "$work"' EXIT
 at() { DAYMARK_HOME=$work/homes/$1 "${@:2}"; } # HOME COMMAND…
 up() { daymark --clock-file "$work/clock" up --detach "$@" --json 2>"$work/err" || { head -3 "$work/err"; return 1; }; }
-until_true() { # COMMAND… : within twenty seconds
-  local tries
-  for ((tries = 0; tries < 200; ++tries)); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 check() { # WHAT COMMAND… : must succeed
   if "${@:2}" >"$work/said" 2>&1; then passed=$((passed + 1)); else
     failed=$((failed + 1))

@@ -18,12 +18,6 @@ check() { # WHAT COMMAND… : must succeed
     echo "$what: $(head -c 600 "$work/said")"
   fi
 }
-within() { # SECONDS WHAT COMMAND…
-  local end=$((SECONDS + $1)) what=$2
-  shift 2
-  while ((SECONDS < end)); do "$@" >/dev/null 2>&1 && break; sleep 0.1; done
-  check "$what" "$@"
-}
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
@@ -47,7 +41,7 @@ port=$(free_port)
 daymark gate webhook --listen "127.0.0.1:$port" "${tls[@]}" --settings "$work/gate.json" 2>"$work/webhook.log" &
 webhook=$!
 started+=("$webhook")
-within 10 "it serves" curl -sf --cacert "$work/tls/tls.crt" "https://127.0.0.1:$port/healthz"
+eventually "it serves" curl -sf --cacert "$work/tls/tls.crt" "https://127.0.0.1:$port/healthz"
 
 # As the API server asks: with a query, these headers, and the version of HTTP.
 admit() { # BODY-FILE : status in $work/status, answer in $work/answer
@@ -74,9 +68,9 @@ old=tests/vectors/kubernetes/1.20
 answers "chips that observe warn" $old/create-pod-big.json '.allowed and (.warnings | length == 1 and (.[0] | test("would refuse Pod default/big: The job asks for more chips")))'
 answers "within the next licence nobody warns" $old/create-pod-small.json '.allowed and .warnings == null'
 step 36
-within 20 "they observe for three days" all_are observing
+eventually "they observe for three days" all_are observing
 step 37
-within 20 "then they are licensed" all_are licensed
+eventually "then they are licensed" all_are licensed
 
 # What each recorded object asks for, where that is more than eight.
 declare -A beyond=([1.20/create-pod-big]=16 [1.20/create-job-train]=16 [1.34/create-pod-big]=16 [1.34/create-job-train]=16
@@ -123,7 +117,7 @@ check "sixty at once" test "$(jq -s 'map(select(.response.status.code == 403)) |
 mkdir "$work/next"
 daymark gate webhook --self-signed "$work/next" 127.0.0.1 >/dev/null
 mv "$work"/next/tls.* "$work/tls/"
-within 10 "a renewed certificate" curl -sf --cacert "$work/tls/tls.crt" "https://127.0.0.1:$port/healthz"
+eventually "a renewed certificate" curl -sf --cacert "$work/tls/tls.crt" "https://127.0.0.1:$port/healthz"
 
 # Kueue's checks, from a server that drops, compacts and conflicts.
 mkdir "$work/api"
@@ -131,7 +125,7 @@ daymark gate webhook --self-signed "$work/api" 127.0.0.1 >/dev/null
 echo secret-of-the-account >"$work/api/token"
 python3 tests/program/kubernetes_server.py "$work/api" 2>"$work/api/err" &
 started+=($!)
-within 10 "a cluster" test -s "$work/api/port"
+eventually "a cluster" test -s "$work/api/port"
 api=https://127.0.0.1:$(cat "$work/api/port")
 ask() { curl -sf --cacert "$work/api/tls.crt" "$@"; }
 tell() { ask "$@" >/dev/null; }
@@ -148,22 +142,22 @@ workload third 1 1
 daymark --clock-file "$work/clock" gate kueue --api-server "$api" --token-file "$work/api/token" --ca-file "$work/api/tls.crt" 2>"$work/kueue.log" &
 kueue=$!
 started+=("$kueue")
-within 10 "what fits is ready" is small Ready
-within 10 "what never fits is rejected" is big Rejected
-within 10 "on the second page as well" is third Ready
+eventually "what fits is ready" is small Ready
+eventually "what never fits is rejected" is big Rejected
+eventually "on the second page as well" is third Ready
 check "with reason and level" jq -e '.workloads.big.status.admissionChecks | map(.message) | add | test("16 accelerators in 4 pods.*gate kubernetes")' <(ask "$api/test/state")
 check "the check is active" jq -e '.check.status.conditions[0] | .type == "Active" and .status == "True"' <(ask "$api/test/state")
 for trouble in conflict cut gone expired; do
   next $trouble
   workload "after-$trouble" 1 2
-  within 20 "after $trouble" is "after-$trouble" Ready
+  eventually "after $trouble" is "after-$trouble" Ready
 done
 check "what was decided is left alone" test "$(ask "$api/test/log" | jq 'map(select(. == "apply /namespaces/default/workloads/small/status")) | length')" = 1
 
 kill -INT "$kueue" "$webhook"
 ended() { ! kill -0 "$1" 2>/dev/null; }
-within 10 "Ctrl-C ends the controller" ended "$kueue"
-within 10 "Ctrl-C ends the webhook" ended "$webhook"
+eventually "Ctrl-C ends the controller" ended "$kueue"
+eventually "Ctrl-C ends the webhook" ended "$webhook"
 wait "$kueue"
 check "in good order" test $? = 0
 wait "$webhook"

@@ -15,24 +15,20 @@ gpus() { # LINE OF THE SECOND: the first GPU works, and the second does what the
     "gpu" "name NVIDIA B200" "uuid GPU-b" "serial 7" "$1" >"$work/gpus.new"
   mv "$work/gpus.new" "$DAYMARK_FAKE_NVML"
 }
-within() { # SECONDS WHAT COMMAND…
-  local end=$((SECONDS + $1)) what=$2
-  shift 2
-  while ((SECONDS < end)); do "$@" >/dev/null 2>&1 && { passed=$((passed + 1)); return; }; sleep 0.2; done
-  failed=$((failed + 1))
-  echo "$what: $("$@" 2>&1 | head -c 400)"
-}
 gpus "watts 900"
 LD_LIBRARY_PATH=$fakes daymark --clock-file "$work/clock" up --detach --json >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
 json 0 '.chips | length == 2' status
 serials() { daymark chip list --json | jq -e '[.items[].serial] | sort == ["GPU-a", "GPU-b"]'; }
-within 5 "chips of one board are told apart" serials
+eventually "chips of one board are told apart" serials
 
 # Two minutes pass, of which the meter saw a second: the bounds say so, and the chip signs it.
-sleep 2
-echo 120000 >"$work/clock"
 stated() { daymark usage report --by chip --json | jq -e "$1"; }
-within 20 "usage is counted and signed" stated '.proven and ([.lines[].chip] == ["gpu0", "gpu1"]) and .total.chip_seconds >= 120'
+stated_later() { # The first two minutes count only if the meter had its first sample by then.
+  echo $(($(<"$work/clock") + 120000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+  sleep 1
+  stated "$1"
+}
+eventually "usage is counted and signed" stated_later '.proven and ([.lines[].chip] == ["gpu0", "gpu1"]) and .total.chip_seconds >= 120'
 json 0 '.lines[0].flop_high <= 148e12 * .lines[0].chip_seconds * 1.001' usage report --by chip
 daymark usage report --by month,chip --csv "$work/usage.csv" >/dev/null
 json 2 '.error.text | test("2026-12")' usage report --month December
@@ -40,16 +36,15 @@ json 2 '.error.text | test("2026-12")' usage report --month December
 # One falls off the bus: it is named, and the other one goes on.
 gpus "fails 15"
 problem() { jq -e "$2" "$DAYMARK_HOME/chips/$1/state.json"; }
-within 10 "a lost GPU is named" problem gpu1 '.problems[0].step == "meter" and (.problems[0].name | startswith("device_"))'
-within 5 "the other one has no problem" problem gpu0 '.problems == []'
+eventually "a lost GPU is named" problem gpu1 '.problems[0].step == "meter" and (.problems[0].name | startswith("device_"))'
+eventually "the other one has no problem" problem gpu0 '.problems == []'
 gpus "watts 900"
-within 10 "it comes back" problem gpu1 '.problems == []'
+eventually "it comes back" problem gpu1 '.problems == []'
 
 # A record that was changed is found out: here the last byte of the first one's salt.
 records=$DAYMARK_HOME/chips/gpu0/usage.records
 last=$(od -An -tu1 -N1 "$records" | tr -d ' ')
-before=$(od -An -tu1 -j "$last" -N1 "$records" | tr -d ' ')
-printf '%b' "\\x$(printf %x $(((before + 1) % 256)))" | dd of="$records" bs=1 seek="$last" conv=notrunc 2>/dev/null
+flip_byte "$records" "$last"
 json 0 '.proven == false and .chips[0].proven == false and .chips[1].proven' usage report
 json 0 '.running == false' down
 json 3 '.error' usage report

@@ -22,10 +22,6 @@ check() { # WHAT COMMAND… : must succeed
     echo "$1: $(head -c 400 "$work/said")"
   fi
 }
-until_true() { # COMMAND… : within 20 s
-  for _ in $(seq 200); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 has() { jq -es "$2" "$1"; } # FILE FILTER : over all lines
 
 # Programs of our own: a shell that does what it is told, and one that nobody approved.

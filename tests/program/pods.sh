@@ -23,10 +23,6 @@ check() { # WHAT COMMAND… : must succeed
     echo "failed: $1: $(head -c 300 "$work/said")"
   fi
 }
-until_true() { # COMMAND… : within 20 s
-  for _ in $(seq 200); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json | jq -e --arg state "$1" '[.chips[].state] == [$state, $state]'; }
@@ -46,7 +42,12 @@ refused pod_silent pod use "$work/nobody"
 check "nothing was named by that" test ! -e "$DAYMARK_HOME/pods.json"
 
 port=$(free_port)
-serve() { daymark --clock-file "$work/clock" pod serve --port "$port" >"$work/serve.out" 2>"$work/serve.log" & server=$!; until_true grep -q socket "$work/serve.out"; }
+serve() {
+  : >"$work/serve.out" # or the wait below might read the line of the server before
+  daymark --clock-file "$work/clock" pod serve --port "$port" >"$work/serve.out" 2>"$work/serve.log" &
+  server=$!
+  until_true grep -q socket "$work/serve.out"
+}
 check "the register begins" serve
 refused folder_locked pod serve
 json 0 '.register | endswith("pods/socket")' pod use "$DAYMARK_HOME/pods/socket"
@@ -112,7 +113,7 @@ json 3 '.result == "consistent" and ([.pods[].job] | unique == [null])' verify "
 json 1 '.result == "refused" and [.findings[].name] == ["pod_exceeded"]' verify pods "$work/site.pods" --cluster 384
 json 1 '.reason.name == "pod_other_log"' verify pods "$work/first.pods" --before "$work/site.pods"
 json 1 '.reason.name == "pod_signer"' verify pods "$work/site.pods" --signer "$DAYMARK_HOME/law/keys/owner.pub"
-{ head -c 400 "$work/site.pods"; printf z; tail -c +402 "$work/site.pods"; } >"$work/altered.pods"
+cp "$work/site.pods" "$work/altered.pods" && flip_byte "$work/altered.pods" 400
 json 1 '.result == "refused"' verify pods "$work/altered.pods"
 json 1 '.reason.name == "pod_form"' verify pods "$work/clock"
 refused file_not_opened verify pods "$work/none"

@@ -35,11 +35,6 @@ says() { # STATUS PATTERN COMMAND… : one line on stderr that holds the pattern
     echo "daymark $*: exit $got, expected $want: $(head -c 300 "$work/err")"
   fi
 }
-until_true() { # COMMAND… : within twenty seconds
-  local tries
-  for ((tries = 0; tries < 200; ++tries)); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 dm() { daymark --clock-file "$work/clock" "$@"; }
 step() { echo $(($(cat "$work/clock") + $1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; } # MINUTES
 policy() { # FILE MEMBERS…
@@ -190,7 +185,7 @@ kill -9 $!
 none_sleeps_on() { ! pgrep -f '^sleep 301$'; }
 holds "the program ends with whoever holds its data" until_true none_sleeps_on
 cp "$work/large.sealed" "$work/broken.sealed"
-printf x | dd of="$work/broken.sealed" bs=1 seek=200000000 conv=notrunc 2>/dev/null
+flip_byte "$work/broken.sealed" 200000000
 says 3 'damaged, cut' unseal "$work/broken.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/plain"
 mkdir "$work/small"
 if mount -t tmpfs -o size=1m daymark-test "$work/small" 2>/dev/null; then

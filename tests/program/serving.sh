@@ -20,10 +20,6 @@ check() { # WHAT COMMAND… : must succeed
     echo "$1: $(head -c 400 "$work/said")"
   fi
 }
-until_true() { # COMMAND… : within 20 s
-  for _ in $(seq 200); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 python=$(python3 -c 'import sys; print(sys.executable)')
 mkdir "$work/bin"
 # A program's name is that of its file: so a process is taken for Triton or vLLM.

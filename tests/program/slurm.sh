@@ -19,14 +19,6 @@ check() { # WHAT COMMAND…
     echo "failed: $what"
   fi
 }
-within() { # SECONDS COMMAND…
-  local end=$((SECONDS + $1))
-  shift
-  until "$@"; do
-    ((SECONDS < end)) || return 1
-    sleep 0.1
-  done
-}
 is() { [ "$1" = "$2" ] || { echo "expected '$2', got '$1'"; return 1; }; }
 
 # Without Slurm: what its environment may hold. The status is 0, always.
@@ -56,6 +48,7 @@ fi
 check "the note goes" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=7 "$kit/epilog.sh"
 check "and others stay" is "$(cd "$jobs" && echo slurm-*)" "slurm-8 slurm-9"
 
+with_services || { finish "slurm: a real Slurm node needs --all"; exit; }
 [ "$(id -u)" = 0 ] || { finish "slurm: only root can start a node"; exit; }
 command -v slurmctld slurmd sbatch >/dev/null || { finish "slurm: needs the package slurm-wlm"; exit; }
 # Slurm hands its scripts no variable but its own.
@@ -76,7 +69,7 @@ ended() { [[ $(state "$1") == JobState=COMPLETED ]]; }
 node_idle() { is "$(sinfo -h -o %T)" idle; }
 
 job=$(submit --gres=gpu:2 --account physics)
-check "a job begins with its note" within 20 [ -e "$jobs/slurm-$job" ]
+check "a job begins with its note" until_true [ -e "$jobs/slurm-$job" ]
 wanted="SLURM_JOB_ID=$job
 SLURM_JOB_GPUS=0,1
 SLURM_JOB_USER=$(id -un)
@@ -92,15 +85,15 @@ counted() {
   daymark usage report --by job,user,account --json | jq -e --arg job "slurm:$job" --arg user "$(id -un)" \
     '.lines | any(.job == $job and .user == $user and .account == "physics")'
 }
-check "its hours count for the job" within 30 counted
+check "its hours count for the job" until_true counted
 touch "$work/go"
-check "the job succeeds" within 20 ended "$job"
-check "its note goes" within 20 [ ! -e "$jobs/slurm-$job" ]
-check "the node is free" within 20 node_idle
+check "the job succeeds" until_true ended "$job"
+check "its note goes" until_true [ ! -e "$jobs/slurm-$job" ]
+check "the node is free" until_true node_idle
 
 rm -rf "$jobs"
 : >"$jobs"
 job=$(submit --gres=gpu:1)
-check "where no note can be written, a job succeeds all the same" within 20 ended "$job"
-check "and the node stays" within 20 node_idle
+check "where no note can be written, a job succeeds all the same" until_true ended "$job"
+check "and the node stays" until_true node_idle
 finish

@@ -22,23 +22,15 @@ check() { # WHAT COMMAND…
     echo "failed: $what: $(head -c 600 "$work/said")"
   fi
 }
-within() { # SECONDS COMMAND…
-  local end=$((SECONDS + $1))
-  shift
-  until "$@"; do
-    ((SECONDS < end)) || return 1
-    sleep 0.1
-  done
-}
 node_is_idle() { [ "$(sinfo -h -o %T)" = idle ]; }
-runs() { timeout 60 "$@" && within 20 node_is_idle; }
+runs() { timeout 60 "$@" && until_true node_is_idle; }
 refused_with() { # TEXT COMMAND… : ends with a status, says so, and leaves the node as it was
   local text=$1 status
   shift
   timeout 60 "$@" >"$work/refusal" 2>&1
   status=$?
   cat "$work/refusal"
-  [ $status != 0 ] && [ $status != 124 ] && grep -qF "$text" "$work/refusal" && within 20 node_is_idle
+  [ $status != 0 ] && [ $status != 124 ] && grep -qF "$text" "$work/refusal" && until_true node_is_idle
 }
 fails() { ! "$@"; }
 logged() { grep -q "$1" "$slurm/slurmctld.log"; }
@@ -134,9 +126,9 @@ up --enforce
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)' >/dev/null; }
 step 36
-check "licences are coming" within 20 all_are observing
+check "licences are coming" until_true all_are observing
 step 37
-check "the chips are licensed" within 20 all_are licensed
+check "the chips are licensed" until_true all_are licensed
 check "a job within the licence runs" runs srun --gres=gpu:1 true
 many="more chips than the licence allows in one cluster"
 for submit in srun "sbatch --output /dev/null" salloc; do

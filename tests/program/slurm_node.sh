@@ -45,11 +45,8 @@ END
   export SLURM_CONF=$slurm/slurm.conf
   slurmctld -c || return 1
   for name in ${slurm_nodes:-$host}; do slurmd -N "$name" || return 1; done
-  for _ in $(seq 200); do
-    [ "$(sinfo -h -o %T 2>/dev/null)" = idle ] && return
-    sleep 0.1
-  done
-  return 1
+  is_idle() { [ "$(sinfo -h -o %T)" = idle ]; }
+  until_true is_idle
 }
 stop_slurm() {
   local file id

@@ -29,14 +29,6 @@ check() { # WHAT COMMAND…
     echo "failed: $what"
   fi
 }
-within() { # SECONDS COMMAND…
-  local end=$((SECONDS + $1))
-  shift
-  until "$@"; do
-    ((SECONDS < end)) || return 1
-    sleep 0.1
-  done
-}
 
 # Hosts whose GPUs are text files. Those of a simulated maker sign in confidential mode.
 host() { # NAME MODE, then SERIAL or SERIAL=DEVICE of each GPU
@@ -144,16 +136,17 @@ mkdir "$work/asked"
 echo "half a chall" >"$work/asked/bad.challenge"
 cp "$work/hall.challenge" "$work/asked/"
 first=$work/asked/hall.$(uname -n).answer
-check "a challenge that appears is answered" within 60 [ -e "$first" ]
+check "a challenge that appears is answered" until_true [ -e "$first" ]
 before=$(stat -c %y "$first")
 kill -9 "$(pgrep -P "$(cat "$DAYMARK_HOME/process")" -f "host run")"
 cp "$work/hall.challenge" "$work/asked/next.challenge"
-check "and the next one after kill -9" within 60 [ -e "$work/asked/next.$(uname -n).answer" ]
+check "and the next one after kill -9" until_true [ -e "$work/asked/next.$(uname -n).answer" ]
 check "the first one once" [ "$(stat -c %y "$first")" = "$before" ]
-check "the bad one is named" within 20 grep -q 'bad.challenge: ' "$DAYMARK_HOME/log/host.log"
+check "the bad one is named" until_true grep -q 'bad.challenge: ' "$DAYMARK_HOME/log/host.log"
 daymark down >/dev/null
 
 # Over many nodes by Slurm: each writes an answer of its own name.
+with_services || { finish "stocktake: a real Slurm node needs --all"; exit; }
 [ "$(id -u)" = 0 ] || { finish "stocktake: only root can start a node of Slurm"; exit; }
 command -v slurmctld slurmd srun >/dev/null || { finish "stocktake: needs the package slurm-wlm"; exit; }
 start_slurm || { finish "stocktake: no node of Slurm starts here"; exit; }

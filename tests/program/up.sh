@@ -18,11 +18,6 @@ check() { # WHAT COMMAND… : must succeed
     echo "$what: $(head -c 400 "$work/said")"
   fi
 }
-until_true() { # COMMAND… : within ten seconds
-  local tries
-  for ((tries = 0; tries < 100; ++tries)); do "$@" >/dev/null 2>&1 && return; sleep 0.1; done
-  return 1
-}
 parts_of() { pgrep -f -- "$DAYMARK_HOME/" | wc -l; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" '[.chips[].state] == [$state, $state]'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }

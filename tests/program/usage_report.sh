@@ -64,7 +64,7 @@ stranger 0 '.result == "verified" and .chips[0].level == "L1"' "$work/report.pro
 check "the stranger gets the same lines" cmp "$work/report.csv" "$work/again.csv"
 stranger 3 '.result == "consistent"' "$work/report.proof" --chip "${ids%%,*}"
 cp "$work/report.proof" "$work/changed.proof"
-printf x | dd of="$work/changed.proof" bs=1 seek=200 conv=notrunc 2>/dev/null
+flip_byte "$work/changed.proof" 200
 stranger 1 '.result == "refused" and .reason.name' "$work/changed.proof"
 stranger 1 '.reason.name | startswith("cbor_")' "$work/report.csv"
 

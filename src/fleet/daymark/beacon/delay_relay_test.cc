@@ -51,12 +51,16 @@ TEST(DelayRelay, MeasuredRoundTripIsTheConfiguredOneAndLittleMore) {
     options.pairs.push_back(pair_to(beacon.local(), each));
   RunningRelay relay(options);
   for (std::size_t i = 0; i < options.pairs.size(); ++i) {
-    UdpChip chip(relay.relay->local(i));
-    const auto receipt = chip.range(beacon.settings());
-    ASSERT_TRUE(receipt);
-    const std::int64_t added = receipt->least_round_trip.value - configured[i];
-    EXPECT_GE(added, 0);
-    EXPECT_LT(added, 20 * milli);  // generous: test machines are busy
+    // A busy machine only ever adds to a round trip, so the least of several counts.
+    std::int64_t added = INT64_MAX;
+    for (int attempt = 0; attempt < 50 && added >= 20 * milli; ++attempt) {
+      UdpChip chip(relay.relay->local(i));
+      const auto receipt = chip.range(beacon.settings());
+      ASSERT_TRUE(receipt);
+      added = receipt->least_round_trip.value - configured[i];
+      ASSERT_GE(added, 0);
+    }
+    EXPECT_LT(added, 20 * milli);
     RecordProperty("added_nanos_" + std::to_string(i), std::to_string(added));
     std::printf("configured %.1f ms, added %.3f ms\n", static_cast<double>(configured[i]) / 1e6,
                 static_cast<double>(added) / 1e6);

@@ -41,8 +41,8 @@ class Exchange {
     const std::vector<tcp::endpoint> endpoints = resolve(url, error);
     if (error) return error;
     limit(limits_.connect_timeout);
-    stream_.tcp().async_connect(
-        endpoints, [&error](ErrorCode said, const tcp::endpoint&) { error = said; });
+    stream_.tcp().async_connect(endpoints,
+                                [&error](ErrorCode said, const tcp::endpoint&) { error = said; });
     run();
     return error;
   }
@@ -78,9 +78,8 @@ class Exchange {
   [[nodiscard]] ErrorCode listen(const http::request<http::string_body>& request,
                                  http::response<http::string_body>& response,
                                  const HttpListener& listener) {
-    const std::stop_callback ending(listener.stop, [this] {
-      asio::post(io_, [this] { stream_.tcp().close(); });
-    });
+    const std::stop_callback ending(listener.stop,
+                                    [this] { asio::post(io_, [this] { stream_.tcp().close(); }); });
     limit(limits_.answer_timeout);
     ErrorCode error;
     const auto done = [&error](ErrorCode said, std::size_t /*bytes*/) { error = said; };
@@ -117,9 +116,7 @@ class Exchange {
     return response.body().size() < limits_.answer_max;
   }
 
-  void limit(Millis span) {
-    stream_.tcp().expires_after(std::chrono::milliseconds(span.value));
-  }
+  void limit(Millis span) { stream_.tcp().expires_after(std::chrono::milliseconds(span.value)); }
 
   void run() {
     io_.restart();

@@ -1,10 +1,11 @@
 // What evidence of others may cost before it is refused or read: a program of its own, because it
 // counts every allocation, C++'s, OpenSSL's and libxml2's alike. docs/formats/evidence.md states
 // the factors.
-#include <chrono>
 #include <cstdlib>
+#include <ctime>
 #include <filesystem>
 #include <functional>
+#include <limits>
 #include <new>
 
 #include <gtest/gtest.h>
@@ -256,22 +257,26 @@ TEST(Memory, EveryParserTakesNoMoreThanItsFactor) {
   }
 }
 
-TEST(Memory, SixBytesOfCborCostNothing) {
-  using Clock = std::chrono::steady_clock;
-  const std::vector<Byte> bomb{0x9A, 0x10, 0x00, 0x00, 0x00, 0x00};
-  auto fastest = Clock::duration::max();
-  for (int i = 0; i < 5; ++i) {
-    const auto begin = Clock::now();
+/// The least CPU time of reading six bytes whose array claims `high_byte` * 2^24 + 2 items.
+std::clock_t cost_of_claim(Byte high_byte) {
+  const std::vector<Byte> bomb{0x9A, high_byte, 0x00, 0x00, 0x02, 0x00};
+  std::clock_t least = std::numeric_limits<std::clock_t>::max();
+  for (int i = 0; i < 20; ++i) {
+    const std::clock_t begin = std::clock();
     const std::size_t peak = Heap::peak_of([&] {
       read_claims(bomb);
       read_cose_and_claims(bomb);
       (void)read_corim(bomb, CorimForm::legacy);
       (void)read_comid(bomb);
     });
-    fastest = std::min(fastest, Clock::now() - begin);
+    least = std::min(least, std::clock() - begin);
     EXPECT_LT(peak, 1024U * 1024U);
   }
-  EXPECT_LT(fastest, std::chrono::milliseconds(1));
+  return least;
+}
+
+TEST(Memory, SixBytesOfCborCostNothing) {
+  EXPECT_LT(cost_of_claim(0x10), 100 * (cost_of_claim(0x00) + 1));
 }
 
 TEST(Memory, TheCounterCounts) {
