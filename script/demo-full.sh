@@ -1,27 +1,16 @@
-#!/usr/bin/env bash
-# One story in four acts on a rehearsed clock: script/demo [--keep]
-# Builds what is missing, runs every part as a process of its own on loopback, writes out/demo, stops everything.
-set -euo pipefail
-cd "$(dirname "$0")/.."
-root=$PWD
-script/bootstrap build test
-firmware_chip=4 # the core as the firmware of a simulated machine; the others are host processes
-image=$root/build/firmware/rv64/governor.bin
-if ! { script/bootstrap firmware && script/firmware rv64 && command -v qemu-system-riscv64; } >/dev/null; then
-  echo "demo: no cross compiler or no QEMU: chip $firmware_chip is a host process like the others" >&2
+# shellcheck shell=bash disable=SC2154 # script/demo sets work and out
+# The long demo: four acts on a simulated clock, with every part as a process of its own. Sourced by script/demo --full.
+firmware_chip=4 # runs as the firmware of an emulated machine; the other governors are host processes
+image=$PWD/build/firmware/rv64/governor.bin
+if ! { script/bootstrap firmware && with_progress "Building the firmware" build/firmware.log script/firmware rv64; }; then
+  echo "demo: the firmware could not be built, so chip $firmware_chip is a host process like the others" >&2
   firmware_chip=0
 fi
-[ "${DAYMARK_DEMO_BUILD:-1}" = 0 ] || { script/build dev daymark workload; script/console >/dev/null; }
-PATH=$root/build/dev/cmd/daymark:$root/build/dev/examples/workload:$PATH
-out=$root/out/demo
-rm -rf "$out" && mkdir -p "$out"
-work=$(mktemp -d)
 # shellcheck source=script/demo-parts.sh
 . script/demo-parts.sh
 # shellcheck source=script/demo-up.sh
 . script/demo-up.sh
 trap stop_all EXIT
-trap 'exit 130' INT TERM
 
 set_clock 2026-03-01T00:00:00Z
 title "The law: five parties, a quorum per kind of order"

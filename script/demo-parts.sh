@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The parts of script/demo: processes, the rehearsed clock, the story. Sourced, not run.
+# The parts of script/demo --full: processes, the rehearsed clock, the story. Sourced, not run.
 
 witness_names=(north east west)
 mirror_names=(- east.mirror west.mirror) # the second key of the witness at the same place
@@ -37,7 +37,7 @@ stop_all() { # [STATUS] : to end with; without one, that of the last command
   done
   wait 2>/dev/null || true
   [ $status = 0 ] || { mkdir -p "$out/logs"; cp "$work"/*.log "$work"/batch.* "$out/logs/" 2>/dev/null || true; }
-  rm -rf "$work"
+  if [ "${keep:-0}" = 1 ]; then echo "The fleet's keys and logs are kept in $work."; else rm -rf "$work"; fi
   exit $status
 }
 
@@ -78,7 +78,7 @@ wait_agents() { # TIME STATE…: until each agent has finished a cycle that bega
   shift
   for ((tries = 0; tries < 600; ++tries)); do
     [[ "$(jq -rs 'map(.time // "") | min' "$@" 2>/dev/null || true)" > "$wanted" ]] && return
-    sleep 0.1
+    sleep 0.2
   done
   echo "demo: an agent does not keep up" >&2
   exit 3

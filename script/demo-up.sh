@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The demo's last scene: one command governs a machine, on the recorded telemetry of eight H100s. Sourced by script/demo.
+# The demo's last scene: one command governs a machine, on the recorded telemetry of eight H100s. Sourced by script/demo-full.sh.
 rehearsed() { DAYMARK_HOME=$work/home daymark --clock-file "$work/up-clock" "$@" 2>>"$work/up.log"; }
 all_chips_are() { rehearsed status --json | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
 govern_this_machine() {

@@ -1,51 +1,69 @@
-"""Adds up what the suites counted: count.py RESULTS CTEST_LOG.
+"""Adds up the results of a test run: count.py RESULTS_DIRECTORY.
 
-GoogleTest suites leave one XML file each, script suites a text file NAME.count with
-"passed failed skipped" and one line per skip's reason. A CTest entry that left neither counts as one.
+CTest lists its entries in ctest.junit. For an entry NAME, a GoogleTest program leaves NAME.xml, and a script may leave NAME.count
+with "passed failed skipped" and then one line for each skip's reason. An entry that left neither counts as one test.
 """
+import collections
+import dataclasses
 import pathlib
 import re
 import sys
 import xml.etree.ElementTree as xml
 
+EXCERPT_LINES = 25
 
-def of_gtest(path):
+
+@dataclasses.dataclass
+class Counts:
+    passed: int = 0
+    failed: int = 0
+    skips: list[str] = dataclasses.field(default_factory=list)
+
+
+def of_gtest(path: pathlib.Path) -> Counts:
     root = xml.parse(path).getroot()
-    skipped = []
-    for test in root.iter("testcase"):
-        for skip in test.iter("skipped"):
-            # The first line says where, the rest why.
-            reason = " ".join(skip.get("message", "").splitlines()[1:])
-            skipped.append(f'{test.get("classname")}.{test.get("name")}: {reason or "no reason given"}')
-    failed = int(root.get("failures")) + int(root.get("errors"))
-    return int(root.get("tests")) - failed - len(skipped), failed, skipped
+    # The first line of a skip's message says where, the rest why.
+    skips = [f'{path.stem}: {" ".join(skip.get("message", "").splitlines()[1:]) or "no reason given"}' for skip in root.iter("skipped")]
+    failed = int(root.attrib["failures"]) + int(root.attrib["errors"])
+    return Counts(int(root.attrib["tests"]) - failed - len(skips), failed, skips)
 
 
-def of_script(path):
+def of_script(path: pathlib.Path) -> Counts:
     first, *reasons = path.read_text().splitlines()
-    passed, failed, _ = (int(n) for n in first.split())
-    return passed, failed, reasons
+    passed, failed, _ = (int(number) for number in first.split())
+    return Counts(passed, failed, reasons)
 
 
-def main(results, log):
-    results = pathlib.Path(results)
-    passed = failed = 0
-    skips = []
-    counted = set()
-    for path in sorted(results.iterdir()):
-        part = of_gtest(path) if path.suffix == ".xml" else of_script(path)
-        passed, failed = passed + part[0], failed + part[1]
-        skips += part[2]
-        counted.add(path.stem.removesuffix("_test"))
-    entry = re.compile(r"Test\s+#\d+: (\S+) \.+\s*(?:\*\*\*)?\s*(\w+)")
-    for name, verdict in entry.findall(pathlib.Path(log).read_text(errors="replace")):
-        if name in counted and verdict in ("Passed", "Failed"):
-            continue
-        passed, failed = passed + (verdict == "Passed"), failed + (verdict != "Passed")
-    for skip in skips:
-        print(f"skipped {skip}")
-    print(f"{passed} passed, {failed} failed, {len(skips)} skipped")
-    sys.exit(failed > 0)
+def of_entry(entry: xml.Element, results: pathlib.Path) -> Counts:
+    name, output = entry.attrib["name"], entry.findtext("system-out", "")
+    skipped = entry.find("skipped")
+    if skipped is not None and skipped.get("message", "").startswith("SKIP_RETURN_CODE"):
+        return Counts(skips=[output.strip().rpartition("\n")[2] or name])
+    succeeded = entry.get("status") == "run"
+    # A module's unit tests and a script may have the same name.
+    is_gtest = "[==========]" in output
+    path = results / (f"{name}.xml" if is_gtest else f"{name}.count")
+    counts = (of_gtest if is_gtest else of_script)(path) if path.exists() else Counts(passed=int(succeeded))
+    if not succeeded:
+        counts.failed = max(counts.failed, 1)  # it crashed, timed out or did not start
+        lines = [line for line in output.splitlines() if not re.match(r"\[( RUN      |       OK |-{10})\]|Using configuration|$", line)]
+        print(f"FAILED {name}", *(f"    {line[:200]}" for line in lines[-EXCERPT_LINES:]), sep="\n")
+    return counts
 
 
-main(*sys.argv[1:])
+def main() -> int:
+    results = pathlib.Path(sys.argv[1])
+    if not (results / "ctest.junit").exists():
+        print("CTest did not finish.")
+        return 1
+    entries = [of_entry(entry, results) for entry in xml.parse(results / "ctest.junit").iter("testcase")]
+    skips = collections.Counter(skip for entry in entries for skip in entry.skips)
+    for reason, count in sorted(skips.items()):
+        print(f"skipped {count}: {reason}")
+    failed = sum(entry.failed for entry in entries)
+    print(f"{sum(entry.passed for entry in entries)} passed, {failed} failed, {skips.total()} skipped")
+    return int(failed > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

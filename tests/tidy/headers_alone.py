@@ -1,4 +1,6 @@
-"""Every public header names what it uses: headers_alone.py ROOT CXX.
+"""Every installed header compiles by itself: headers_alone.py ROOT PREFIX CXX.
+
+The headers are those of ROOT/cmake/public_headers.txt and what they include. The compiler sees only the installation in PREFIX.
 
 Compiling each header alone reads the same ones hundreds of times. Here a few units hold all headers, each unit in another order that
 keeps what a header includes before it, until each header has stood before every other one that it does not include: what it forgot
@@ -11,7 +13,6 @@ import subprocess
 import sys
 import tempfile
 
-STOREYS = "released chip host verify fleet site lab".split()
 INCLUDE = re.compile(r'^#\s*include\s+["<]([^">]+)[">]', re.M)
 USED = re.compile(r"\b(?:std::|(?=nlohmann::))(\w+)")
 # Who uses a name includes one of these.
@@ -29,12 +30,8 @@ STANDARD = {
 class Headers:
     """The public headers, by number; sets of them are bits of an integer."""
 
-    def __init__(self, root):
-        self.texts = {}
-        for storey in STOREYS:
-            for path in sorted((root / "src" / storey).rglob("*.h")):
-                if not path.name.endswith(("_testing.h", "_internal.h")):
-                    self.texts[str(path.relative_to(root / "src" / storey))] = path.read_text()
+    def __init__(self, include):
+        self.texts = {str(path.relative_to(include)): path.read_text() for path in sorted(include.rglob("*.h"))}
         self.names = list(self.texts)
         self.number = {name: number for number, name in enumerate(self.names)}
         self.includes = [INCLUDE.findall(text) for text in self.texts.values()]
@@ -98,21 +95,22 @@ def precompiled(libraries, folder, cxx):
     return header
 
 
-def compiled(order, root, cxx, header):
+def compiled(order, include, cxx, header):
     unit = "".join(f'#include "{name}"\n' for name in order)
-    command = [cxx, "-std=c++23", "-include", header, "-fsyntax-only", *(f"-I{root}/src/{storey}" for storey in STOREYS), "-x", "c++", "-"]
+    command = [cxx, "-std=c++23", "-include", header, "-fsyntax-only", f"-I{include}", "-x", "c++", "-"]
     done = subprocess.run(command, input=unit, capture_output=True, text=True, env={**os.environ, "LC_ALL": "C"})
     return [] if done.returncode == 0 else [line for line in done.stderr.splitlines() if "error" in line][:10]
 
 
 def main():
-    root, cxx = pathlib.Path(sys.argv[1]), sys.argv[2]
-    headers = Headers(root)
-    breaches = list(headers.forgotten())
+    root, include, cxx = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2]) / "include", sys.argv[3]
+    headers = Headers(include)
+    listed = [line for line in (root / "cmake/public_headers.txt").read_text().splitlines() if not line.startswith("#")]
+    breaches = [f"{name}: not installed" for name in listed if not (include / name).is_file()] + list(headers.forgotten())
     with tempfile.TemporaryDirectory() as folder:
         header = precompiled(headers.libraries(), folder, cxx)
         for order in headers.orders():
-            breaches += compiled(order, root, cxx, header)
+            breaches += compiled(order, include, cxx, header)
     print("\n".join(sorted(set(breaches))))
     print(f"{len(headers.names)} headers, {len(breaches)} of them forget to include what they use" if breaches else f"{len(headers.names)} passed, 0 failed")
     return 1 if breaches else 0

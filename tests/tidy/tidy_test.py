@@ -107,6 +107,7 @@ def clashes():
 
 # Headers of one module, and what headers_alone.py must say of them.
 FORGETFUL = {
+    "a listed header": ({"a.h": "struct A {};\n"}, "daymark/base/b.h: not installed"),
     "what it uses": ({"a.h": "struct A {};\n", "b.h": '#include "daymark/base/a.h"\nstruct B { A a; };\n'}, ""),
     "a type of ours": ({"a.h": "struct A {};\n", "b.h": "struct B { A a; };\n"}, "'A' does not name a type"),
     "the one before it": ({"a.h": "struct A { B b; };\n", "b.h": "struct B {};\n"}, "'B' does not name a type"),
@@ -119,12 +120,14 @@ def forgetful():
     failed = []
     for what, (headers, expected) in FORGETFUL.items():
         with tempfile.TemporaryDirectory() as folder:
-            base = pathlib.Path(folder) / "src/host/daymark/base"
+            base = pathlib.Path(folder) / "include/daymark/base"
             base.mkdir(parents=True)
+            (pathlib.Path(folder) / "cmake").mkdir()
+            (pathlib.Path(folder) / "cmake/public_headers.txt").write_text("daymark/base/a.h\ndaymark/base/b.h\n")
             for name, text in headers.items():
                 (base / name).write_text("#pragma once\n" + text)
             script = pathlib.Path(__file__).with_name("headers_alone.py")
-            done = subprocess.run([sys.executable, script, folder, "g++"], capture_output=True, text=True)
+            done = subprocess.run([sys.executable, script, folder, folder, "g++"], capture_output=True, text=True)
             if (done.returncode != 0) != bool(expected) or expected not in done.stdout:
                 failed.append(f"{what}: {done.stdout}")
     return len(FORGETFUL), failed

@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# What the scripts share: their help, and progress reports for long steps. Source it from the top of the source directory.
+
+# A script's help is the comment at its beginning.
+print_help() { sed -n '2,/^[^#]/s/^# \?//p' "script/${0##*/}"; }
+
+refuse_option() { # OPTION
+  echo "script/${0##*/}: \"$1\" is not a valid option. See script/${0##*/} --help." >&2
+  exit 2
+}
+
+# How many compilers may run at once: one for each core, and at most one for each gigabyte of memory.
+job_count() {
+  local cores gigabytes
+  cores=$(nproc)
+  gigabytes=$(awk '/^MemTotal:/ { print int($2 / 1000000) }' /proc/meminfo)
+  echo "$((cores < gigabytes ? cores : gigabytes > 0 ? gigabytes : 1))"
+}
+
+clock_time() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); } # SECONDS
+
+# Prints how far the step that writes LOG has come, in percent, or nothing if the log does not say.
+# It understands the status lines of Ninja, CTest and apt-get, whose downloads count as the first third.
+percent_done() { # LOG
+  local line
+  line=$(tail -c 20000 "$1" 2>/dev/null | grep -aoE '^\[[0-9]+/[0-9]+\]|^ *[0-9]+/[0-9]+ Test|^(dl|pm)status:.*:[0-9]+\.[0-9]+:' | tail -n 1) || true
+  if [[ $line =~ ^dlstatus:.*:([0-9]+)\.[0-9]+:$ ]]; then
+    echo $((BASH_REMATCH[1] / 3))
+  elif [[ $line =~ ^pmstatus:.*:([0-9]+)\.[0-9]+:$ ]]; then
+    echo $((33 + BASH_REMATCH[1] * 2 / 3))
+  elif [[ $line =~ ([0-9]+)/([1-9][0-9]*) ]]; then
+    echo $((100 * BASH_REMATCH[1] / BASH_REMATCH[2]))
+  fi
+}
+
+# Reports until it is killed or its script ends: a bar at a terminal, otherwise a line every 30 seconds.
+report_progress() { # LABEL LOG
+  local start=$SECONDS next=${DAYMARK_PROGRESS_SECONDS:-30} percent='' latest elapsed bar
+  while sleep 1 && kill -0 $$ 2>/dev/null; do
+    elapsed=$((SECONDS - start))
+    [ -t 2 ] || [ $elapsed -ge "$next" ] || continue
+    latest=$(percent_done "$2")
+    percent=${latest:-$percent}
+    if [ -t 2 ]; then
+      printf -v bar '%*s' $((${percent:-0} / 5)) ''
+      printf '\r\e[K%s [%-20s] %s%s' "$1" "${bar// /#}" "${percent:+$percent% }" "$(clock_time $elapsed)" >&2
+    else
+      echo "$1: ${percent:+$percent% after }$(clock_time $elapsed)" >&2
+      next=$((elapsed + ${DAYMARK_PROGRESS_SECONDS:-30}))
+    fi
+  done
+}
+
+# Runs COMMAND with its output in LOG, reports its progress on standard error, and returns its exit status.
+# The command stays in the foreground, so that Ctrl-C reaches it.
+with_progress() { # LABEL LOG COMMAND…
+  local start=$SECONDS status=0 reporter
+  : >"$2"
+  report_progress "$1" "$2" >/dev/null &
+  reporter=$!
+  "${@:3}" >"$2" 2>&1 || status=$?
+  kill $reporter 2>/dev/null || true
+  wait $reporter 2>/dev/null || true
+  [ ! -t 2 ] || printf '\r\e[K' >&2
+  [ $status != 0 ] || [ $((SECONDS - start)) -lt 5 ] || echo "$1: done in $(clock_time $((SECONDS - start)))" >&2
+  return $status
+}

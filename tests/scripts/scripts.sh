@@ -1,0 +1,63 @@
+#!/usr/bin/env bash
+# Tests what the scripts share: options, progress reports, counting, and installing without services. scripts.sh SOURCE_DIR
+set -uo pipefail
+cd "$1" || exit
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+. tests/program/checks.sh
+. script/common.sh
+same() { # WHAT EXPECTED ACTUAL
+  if [ "$2" = "$3" ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$1: expected '$2', got '$3'"; fi
+}
+
+for name in bootstrap build demo fuzz package test; do
+  same "$name --help" 1 "$(cd / && "$1/script/$name" --help | grep -c "^Usage: script/$name")"
+  "script/$name" --no-such-option 2>/dev/null
+  same "$name with a wrong option" 2 $?
+done
+script/test --seed 2>/dev/null
+same "an option without its value" 2 $?
+
+percent_of() { printf '%s\n' "$@" >"$work/log" && percent_done "$work/log"; } # LINE…
+same Ninja 25 "$(percent_of '[1/40] Building' '[10/40] Building' 'a warning')"
+same CTest 50 "$(percent_of ' 6/12 Test  #3: base ...   Passed' '      Start  7: net')"
+same "a download" 30 "$(percent_of 'dlstatus:3:90.0000:Retrieving file 3 of 4')"
+same "an installation" 66 "$(percent_of 'pmstatus:libfmt9:amd64:50.0000:Unpacking libfmt9')"
+same "no status" "" "$(percent_of 'checking for gcc')"
+
+slow_step() { echo '[3/4] Building' && until_true grep -q after "$work/progress" && return 7; }
+DAYMARK_PROGRESS_SECONDS=1 with_progress Working "$work/log" slow_step 2>"$work/progress"
+same "the step's exit status" 7 $?
+same "a line of progress" "Working: 75% after" "$(grep -m 1 -o '^.* after' "$work/progress")"
+same "a quick step is silent" "" "$(with_progress Working "$work/log" true 2>&1)"
+
+# A test that crashed is a failure even if it left good counts, and exit status 77 is a skip.
+mkdir "$work/results"
+printf '5 0 1\nno GPU\n' | tee "$work/results/good.count" >"$work/results/crashed.count"
+cat >"$work/results/ctest.junit" <<'END'
+<testsuite>
+<testcase name="good" status="run"/><testcase name="plain" status="run"/>
+<testcase name="crashed" status="fail"><failure message="SEGFAULT"/></testcase>
+<testcase name="absent" status="notrun"><skipped message="Unable to find executable"/></testcase>
+<testcase name="skipping" status="notrun"><skipped message="SKIP_RETURN_CODE=77"/></testcase>
+</testsuite>
+END
+python3 tests/count.py "$work/results" >"$work/counted"
+same "a failure's exit status" 1 $?
+same "the counts" "11 passed, 2 failed, 3 skipped" "$(tail -n 1 "$work/counted")"
+
+# What debhelper's postinst does for a unit, against Debian's own helper in an empty root directory.
+links_after_postinst() { # DIRECTORIES_FOR_PATH
+  local root
+  root=$(mktemp -d -p "$work") && mkdir -p "$root/lib/systemd/system"
+  printf '[Install]\nWantedBy=multi-user.target\n' >"$root/lib/systemd/system/example.service"
+  postinst() { PATH=$1:$PATH DPKG_ROOT=$root DPKG_MAINTSCRIPT_PACKAGE=example sh -c 'if deb-systemd-helper --quiet was-enabled example.service
+    then deb-systemd-helper enable example.service; else deb-systemd-helper update-state example.service; fi' >/dev/null 2>&1; }
+  postinst "$1"
+  postinst /usr/bin # a later upgrade
+  find "$root/etc" -type l 2>/dev/null | wc -l
+}
+command -v deb-systemd-helper >/dev/null || { finish "scripts: installing without services is tested on Debian only"; exit; }
+same "Debian enables a service" 1 "$(links_after_postinst /usr/bin)"
+same "script/bootstrap does not" 0 "$(links_after_postinst "$PWD/script/no-services")"
+finish
