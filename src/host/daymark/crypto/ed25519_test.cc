@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <openssl/evp.h>
 #include <rapidcheck/gtest.h>
+#include <sodium.h>
 
 #include "daymark/crypto/errors.h"
 #include "daymark/crypto/low_order.h"
@@ -83,6 +84,24 @@ TEST(Ed25519, Rfc8032Vectors) {
     EXPECT_EQ(to_hex(ed25519_public(secret).bytes), vector.public_key);
     EXPECT_EQ(to_hex(ed25519_sign(secret, message).bytes), vector.signature);
     EXPECT_TRUE(ed25519_verify({hex<32>(vector.public_key)}, message, signature_of(vector)));
+  }
+}
+
+// There are more keys than ed25519_public remembers, so they displace each other.
+TEST(Ed25519, ManyKeysInTurnSignAsLibsodiumDoes) {
+  const ByteView message = bytes_of("message");
+  for (unsigned i = 0; i < 1200; ++i) {
+    SecretKey key;
+    key.seed[0] = static_cast<Byte>(i % 200);
+    key.seed[31] = static_cast<Byte>(i % 3);
+    PublicKey public_key;
+    ByteArray<crypto_sign_SECRETKEYBYTES> secret{};
+    crypto_sign_seed_keypair(public_key.bytes.data(), secret.data(), key.seed.data());
+    Signature signature;
+    crypto_sign_detached(signature.bytes.data(), nullptr, message.data(), message.size(),
+                         secret.data());
+    ASSERT_EQ(ed25519_sign(key, std::span(&message, 1)), signature);
+    ASSERT_EQ(ed25519_public(key), public_key);
   }
 }
 

@@ -1,4 +1,6 @@
 // The ports of ports.h on the host, by libsodium; hashing is in hash_host.cc.
+#include <algorithm>
+#include <array>
 #include <vector>
 
 #include "daymark/crypto/errors.h"
@@ -9,15 +11,11 @@ namespace daymark::crypto {
 
 namespace {
 
-/// libsodium keeps the public key behind the seed.
+/// libsodium's form of a secret key: the seed, followed by the public key.
 struct ExpandedKey {
   ByteArray<crypto_sign_SECRETKEYBYTES> secret{};
-  PublicKey public_key;
 
-  explicit ExpandedKey(const SecretKey& key) {
-    crypto_sign_seed_keypair(public_key.bytes.data(), secret.data(), key.seed.data());
-  }
-
+  ExpandedKey() = default;
   ExpandedKey(const ExpandedKey&) = delete;
   ExpandedKey& operator=(const ExpandedKey&) = delete;
   ExpandedKey(ExpandedKey&&) = delete;
@@ -60,15 +58,34 @@ Result<void> ed25519_verify(const PublicKey& key, std::span<const ByteView> part
 Signature ed25519_sign(const SecretKey& key, std::span<const ByteView> parts) {
   const Joined joined(parts);
   const ByteView message = joined.view();
-  const ExpandedKey expanded(key);
+  ExpandedKey expanded;
+  std::ranges::copy(ed25519_public(key).bytes,
+                    std::ranges::copy(key.seed, expanded.secret.begin()).out);
   Signature out;
   crypto_sign_detached(out.bytes.data(), nullptr, message.data(), message.size(),
                        expanded.secret.data());
   return out;
 }
 
+/// Every signature needs the public key, and deriving it costs as much as signing. Each thread
+/// therefore remembers recent public keys. It finds them by a hash of the seed and keeps no secret.
 PublicKey ed25519_public(const SecretKey& key) {
-  return ExpandedKey(key).public_key;
+  struct Entry {
+    Digest seed_hash;
+    PublicKey public_key;
+  };
+
+  thread_local std::array<Entry, 256> recent{};
+  const std::array<ByteView, 2> parts{bytes_of("daymark public key cache"), key.seed};
+  const Digest seed_hash = sha256(parts);
+  Entry& entry = recent[seed_hash[0]];
+  if (entry.seed_hash != seed_hash) {
+    ExpandedKey expanded;
+    crypto_sign_seed_keypair(entry.public_key.bytes.data(), expanded.secret.data(),
+                             key.seed.data());
+    entry.seed_hash = seed_hash;
+  }
+  return entry.public_key;
 }
 
 Result<ByteArray<32>> x25519(const ExchangeSecretKey& mine, const ExchangePublicKey& theirs) {
