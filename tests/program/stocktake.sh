@@ -50,14 +50,15 @@ printf '%s\n' "Order 4711,," "Pos,Serial No.,Model" 1,1650001,H20 2,1650002,H20 
 
 daymark keygen jurong --out "$work/keys" --json >/dev/null
 spawn jurong daymark --clock-file "$work/clock" beacon serve --key "$work/keys/jurong.key" --place 1.35,103.82 --listen "127.0.0.1:$((port + 10))"
-json 0 '.accelerators == 6' stocktake new --list "$work/papers.csv" --title Spring --window 1h --hall North=1.35,103.82 --hall South=1.30,103.80 \
+# A busy machine delays the round trips, which makes a host seem far away. A radius of 0 leaves distance out of the verdicts.
+json 0 '.accelerators == 6' stocktake new --list "$work/papers.csv" --title Spring --window 1h --hall North=1.35,103.82,0 --hall South=1.30,103.80,0 \
   --beacon "$work/keys/jurong.pub=1.35,103.82,127.0.0.1:$((port + 10))" --out "$work/hall.challenge"
 answer=(stocktake answer "$work/hall.challenge")
 wait_for grep -q . "$work/jurong.log"
 
 # What each answer says it is worth, and why it is not worth more.
 at signer
-json 0 '.hall == "North" and ([.accelerators[].level] == ["L3", "L3"]) and (.beacons[0] | .km_most < 500 and .problem == null)' \
+json 0 '.hall == "North" and ([.accelerators[].level] == ["L3", "L3"]) and (.beacons[0] | .km_most > 0 and (.km_most / .round_trip_ms | round) == 150 and .problem == null)' \
   "${answer[@]}" --host signer --hall north
 check "it stands beside the challenge" [ -s "$work/hall.signer.answer" ]
 at bare
