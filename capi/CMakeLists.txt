@@ -4,10 +4,11 @@ if(DAYMARK_SANITIZE)
 endif()
 add_library(daymark_verify SHARED daymark_verify.cc verify_model.cc verify_tpm.cc)
 target_link_libraries(daymark_verify PRIVATE daymark::evidence daymark::bundle daymark_flags)
+target_precompile_headers(daymark_verify REUSE_FROM daymark_pch)
 target_include_directories(daymark_verify PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<INSTALL_INTERFACE:include>)
 target_compile_definitions(daymark_verify PRIVATE DAYMARK_VERSION="${PROJECT_VERSION}")
 target_link_options(daymark_verify PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map -Wl,--exclude-libs,ALL)
-set_target_properties(daymark_verify PROPERTIES OUTPUT_NAME daymark-verify SOVERSION 1 UNITY_BUILD OFF
+set_target_properties(daymark_verify PROPERTIES OUTPUT_NAME daymark-verify SOVERSION 1
   LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/exports.map)
 add_library(daymark::verify ALIAS daymark_verify)
 set_target_properties(daymark_verify PROPERTIES EXPORT_NAME verify)

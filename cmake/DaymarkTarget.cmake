@@ -40,6 +40,10 @@ daymark_precompiled_header(daymark_pch pch.h)
 if(DAYMARK_DEVELOPER)
   add_custom_target(unit_tests)
   daymark_precompiled_header(daymark_unit_pch unit_pch.h GTest::gtest GTest::gmock rapidcheck rapidcheck_gtest)
+  add_library(daymark_verification_cache STATIC ${PROJECT_SOURCE_DIR}/tests/verification_cache.cc)
+  target_link_libraries(daymark_verification_cache PRIVATE daymark_flags PkgConfig::SODIUM)
+  target_link_options(daymark_verification_cache INTERFACE LINKER:--wrap=crypto_sign_verify_detached
+    LINKER:--undefined=__wrap_crypto_sign_verify_detached)
 endif()
 
 # daymark_optimize(TARGET) optimises a target in the unoptimised builds too. It is for code in which tests and simulated fleets spend
@@ -119,7 +123,7 @@ endfunction()
 function(daymark_test_program name)
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE daymark::base daymark_test_flags GTest::gtest GTest::gtest_main GTest::gmock rapidcheck
-    rapidcheck_gtest)
+    rapidcheck_gtest daymark_verification_cache)
   target_compile_definitions(${name} PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   target_precompile_headers(${name} REUSE_FROM daymark_unit_pch)
   daymark_link_precompiled(${name} daymark_unit_pch)

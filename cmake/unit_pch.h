@@ -1,4 +1,4 @@
-// The precompiled header of unit tests: pch.h and the test libraries.
+// The precompiled header of unit tests: pch.h, the test libraries and the core formats.
 #pragma once
 
 #include <cstdlib>
@@ -11,6 +11,18 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 #include <rapidcheck/gtest.h>
+
+#include "daymark/cbor/encode.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/crypto/random.h"
+#include "daymark/crypto/signer.h"
+#include "daymark/ledger/sum_tree.h"
+#include "daymark/order/appeal.h"
+#include "daymark/order/leaf.h"
+#include "daymark/order/proven.h"
+#include "daymark/ranging/receipt.h"
+#include "daymark/tlog/note_writer.h"
+#include "daymark/tlog/tree.h"
 
 #ifdef DAYMARK_PCH_CODEGEN
 namespace daymark::pch_instances {

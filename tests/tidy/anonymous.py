@@ -53,7 +53,8 @@ def names(code):
     """(enclosing namespace, name, line) of each declaration in an anonymous namespace; `code` without comments and strings."""
     scopes = []  # the name of a namespace, "" an anonymous one, None anything else
     last = parentheses = 0
-    for at, char in enumerate(code):
+    for mark in re.finditer(r"[(){};]", code):
+        at, char = mark.start(), mark.group()
         parentheses += (char == "(") - (char == ")")
         if char not in "{};" or (parentheses and char == ";"):
             continue

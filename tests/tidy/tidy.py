@@ -79,7 +79,8 @@ class Shapes:
 
     def scan(self, code):
         line, last = 1, 0
-        for at, char in enumerate(code):
+        for mark in re.finditer(r"[\n{};]", code):
+            at, char = mark.start(), mark.group()
             if char == "\n":
                 line += 1
             if char == "{":

@@ -27,7 +27,7 @@ class MemoryArchive final : public LeafArchive {
     if (found == batches_.end() || index.value >= found->second.leaves.size()) {
       return refuse(errc::authority_not_found, "leaf");
     }
-    const tlog::Tree tree = tree_of(found->second.leaves);
+    const tlog::Tree& tree = found->second.tree;
     return ArchivedLeaf{found->second.leaves[index.value], index,
                         tree.inclusion_path(index, tree.size()).value()};
   }
@@ -73,6 +73,7 @@ class MemoryArchive final : public LeafArchive {
   struct Batch {
     BatchFacts facts;
     LeafList leaves;
+    tlog::Tree tree;
   };
 
   class Writer final : public LeafWriter {
@@ -85,8 +86,10 @@ class MemoryArchive final : public LeafArchive {
     }
 
     Outcome<order::BatchContent> finish(std::uint64_t slots, UnixMillis until) override {
-      const order::BatchContent out{tree_of(leaves_).head().root, leaves_.size()};
-      archive_.batches_.emplace(out.root, Batch{{out.leaves, slots, until}, leaves_});
+      tlog::Tree tree = tree_of(leaves_);
+      const order::BatchContent out{tree.head().root, leaves_.size()};
+      archive_.batches_.emplace(out.root,
+                                Batch{{out.leaves, slots, until}, leaves_, std::move(tree)});
       return out;
     }
 

@@ -15,10 +15,8 @@ bool is_blank_character(char c) {
 }
 
 std::string without_white_space(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  std::ranges::copy_if(text, std::back_inserter(out),
-                       [](char c) { return !is_blank_character(c); });
+  std::string out(text);
+  std::erase_if(out, is_blank_character);
   return out;
 }
 
