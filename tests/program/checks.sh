@@ -36,7 +36,7 @@ json() { # STATUS FILTER COMMAND… : exit status, and one JSON document for whi
   got=$?
   if [ "$got" = "$want" ] && jq -es "length == 1 and (.[0] | $filter)" "$work/answer" >/dev/null 2>&1; then passed=$((passed + 1)); else
     failed=$((failed + 1))
-    echo "daymark $*: exit $got, expected $want: $(head -c 300 "$work/answer")"
+    echo "daymark $*: expected exit $want and $filter; got exit $got and $(head -c 300 "$work/answer")"
     head -3 "$work/err"
   fi
 }

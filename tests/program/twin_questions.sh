@@ -11,7 +11,7 @@ echo 0 >"$work/clock"
 # Each question by the figures that are known for it.
 json 0 '.agrees and .figures.renewals_per_s.value > 17.3 and .figures.proof_bytes.value == 960' twin load --chips 1500000 --renewal 24h
 json 0 '.agrees and (.figures.drain_h.value * 10 | round) == 25' twin recovery --chips 1500000 --renewal 24h --outage 12h --capacity 100
-json 0 '.agrees and [.figures[].value] == [66, 69, 72] and .given.grace == "2 d"' twin stop
+json 0 '.agrees and ([.figures[].value] | sort) == [66, 69, 72] and .figures.first_stop_h.value == 66 and .given.grace == "2 d"' twin stop
 json 0 '.agrees and (.figures.slack_wanted_h.value | round) == 185' twin grace --availability 0.99 --outage 8h
 json 0 '.agrees and .figures.quorum_unavailability.value < 1e-5' twin grace --signers 5 --needed 3
 json 0 '.agrees and .figures.sample_wanted.value == 365' twin diversion --chips 384 --diverted 1
