@@ -421,9 +421,9 @@ void usage_is_charged(const Case& c) {
   const governor::Lease& was = c.before.state.lease;
   const std::uint64_t all = std::max<std::uint64_t>(allowance_left(was), 1);
   const std::uint64_t amount = c.step.action->name == "usage" ? 10 : all;
-  c.expect(
-      !c.before.state.current.held || c.after.state.lease.used.value == was.used.value + amount,
-      "usage is charged to the licence");
+  const bool is_charged = c.before.state.current.held && c.before.standing != Standing::observing;
+  c.expect(!is_charged || c.after.state.lease.used.value == was.used.value + amount,
+           "usage is charged to the licence");
   c.expect(c.after.state.ledger.head().size.value == c.before.state.ledger.head().size.value + 1 &&
                c.after.state.usage_end > c.before.state.usage_end,
            "usage is counted once");

@@ -175,6 +175,8 @@ class Governor {
   [[nodiscard]] Result<Millis> life_of(const Running& job);
   [[nodiscard]] Result<void> grant(Running& job, cbor::Writer& out);
   [[nodiscard]] FenceResult fence() const;
+  void charge(TeraOps work);
+  void extend_grace_to_notice();
   [[nodiscard]] Facts facts() const;
 
   // Reports (governor_reports.cc).
@@ -210,6 +212,8 @@ class Governor {
   TickMillis suspended_tick_;  ///< since when this boot has known the active suspension
   TickMillis lapsed_tick_;     ///< since when this boot has been lapsed
   std::uint64_t usage_sequence_ = 0;
+  bool salt_drawn_ = false;
+  ByteArray<16> salt_{};  ///< of the next usage record, so that its preview is what gets counted
   Workspace work_;
   Running running_;
 

@@ -93,15 +93,25 @@ Result<LeafOutcome> Governor::take_leaf(const order::Leaf& leaf, UnixMillis logg
 /// PROTOCOL §2.4: nothing is taken away by a grant.
 Result<LeafOutcome> Governor::take_licence(const order::Leaf& leaf, UnixMillis logged_at) {
   DAYMARK_CHECK(check_licence(leaf, charter_.bounds, logged_at));
-  if (is_over(leaf.not_after, now_.clock)) return fail(errc::gov_leaf_over, field::validity);
-  renew(state_.denial);
-  state_.emergency.granted = Millis{};
-  // A chip that was carried out of its fence would have grace for ever.
-  const FenceResult shown = fence();
-  if (shown == FenceResult::none || shown == FenceResult::inside) {
-    state_.grace_left = std::max(Millis{}, grace_of(charter_) - reserved_);
+  // PROTOCOL §12.3: terms that this chip can never meet would be a stop without an end.
+  if (leaf.level_least > static_cast<std::uint8_t>(platform_.level)) {
+    return fail(errc::gov_licence_void, field::licence);
   }
-  prolong(state_.lease, leaf, now_.clock);
+  if (is_over(leaf.not_after, now_.clock)) return fail(errc::gov_leaf_over, field::validity);
+  const bool observed = judgement().standing == Standing::observing;
+  renew(state_.denial);
+  const ChipMillis grace_span{static_cast<std::uint64_t>(charter_.bounds.grace.value)};
+  prolong(state_.lease, leaf, now_.clock, ledger::most_operations(platform_.peak, grace_span));
+  if (!state_.lease.is_used_up()) {
+    state_.emergency.granted = Millis{};
+    // A chip that was carried out of its fence would have grace for ever.
+    const FenceResult shown = fence();
+    if (shown == FenceResult::none || shown == FenceResult::inside) {
+      state_.grace_left = std::max(Millis{}, grace_of(charter_) - reserved_);
+    }
+  } else if (observed) {
+    extend_grace_to_notice();
+  }
   const bool at_once = enter_terms(state_, leaf, logged_at + charter_.bounds.notice);
   return at_once ? LeafOutcome::current : LeafOutcome::queued;
 }

@@ -207,11 +207,33 @@ Result<void> Governor::grant(Running& job, cbor::Writer& out) {
   return put_signed(payload, permit_purpose, out);
 }
 
-/// Counts a record and charges its high bound to the licence: what can't be ruled out is used.
+/// PROTOCOL §12.4: a used-up allowance stops work no sooner than the notice period after it ran
+/// out.
+void Governor::extend_grace_to_notice() {
+  state_.grace_left = std::max(state_.grace_left, charter_.bounds.notice - reserved_);
+}
+
+/// A chip that only observes runs up no debt.
+void Governor::charge(TeraOps work) {
+  const Standing before = judgement().standing;
+  if (before == Standing::observing) return;
+  Lease& lease = state_.lease;
+  lease.used.value = add_capped(lease.used.value, work.value);
+  if (before == Standing::licensed && lease.is_used_up()) extend_grace_to_notice();
+}
+
+/// Counts a record and charges its high bound to the licence: what can't be ruled out is used. A
+/// preview changes nothing, and lets the host store the record before the ledger depends on it.
 Result<void> Governor::on_record_usage(cbor::Reader& in, cbor::Writer& out) {
+  const bool previews = in.next_is_null();
+  if (previews) DAYMARK_CHECK(in.read_null());
   DAYMARK_TRY(const UsageRequest request, read_usage_request(in));
   DAYMARK_CHECK(require_enrolled());
   if (request.start < state_.usage_end) return fail(errc::gov_usage_order, field::time);
+  // Such a record would keep out all others until its date.
+  if (now_.clock.fresh && request.end > now_.clock.latest + usage_ahead_max) {
+    return fail(errc::gov_usage_ahead, field::time);
+  }
   ledger::UsageRecord record;
   record.chip = chip_;
   record.boot = boot_;
@@ -221,15 +243,24 @@ Result<void> Governor::on_record_usage(cbor::Reader& in, cbor::Writer& out) {
   record.use = request.use;
   record.level = std::min(request.level, platform_.level);
   record.job = request.job;
-  random_.fill(record.salt);
+  if (!salt_drawn_) random_.fill(salt_);
+  salt_drawn_ = true;
+  record.salt = salt_;
+  DAYMARK_CHECK(ledger::check_plausible(record, platform_.peak));
+  DAYMARK_TRY(const ByteView encoded, ledger::encode(record, work_.payload()));
+  if (previews) {
+    out.open_array(2);
+    out.put_bytes(encoded);
+    state_.ledger.save(out);
+    return ok();
+  }
   DAYMARK_CHECK(state_.ledger.append(record));
+  salt_drawn_ = false;
   ++usage_sequence_;
   state_.usage_end = request.end;
-  TeraOps& used = state_.lease.used;
-  if (state_.current.held) used.value = add_capped(used.value, request.use.ops_high.value);
+  if (state_.current.held) charge(request.use.ops_high);
   settle();
   DAYMARK_CHECK(commit());
-  DAYMARK_TRY(const ByteView encoded, ledger::encode(record, work_.payload()));
   write_usage_answer({encoded, state_.ledger.head()}, out);
   return ok();
 }

@@ -68,8 +68,11 @@ bool may_hold(UnixMillis start, const ClockReading& clock) {
 }
 
 /// PROTOCOL §4.2: on_silence answers silence, not a denial or a suspension that the chip knows.
-/// Both have their notice first.
+/// Both have their notice first. Nor is a licence whose allowance is used up silence (§12.4).
 bool is_silence(const State& state, const ClockReading& clock) {
+  const UnixMillis end = state.lease.not_after;
+  const bool ended = clock.earliest >= end || (clock.fresh && is_over(end, clock));
+  if (state.lease.is_used_up() && !ended) return false;
   if (state.denial.id != 0 && may_hold(state.denial.from, clock)) return false;
   return std::ranges::none_of(state.suspensions, [&](const Suspension& one) {
     return one.held && !one.ended_early && may_hold(one.binds_at, clock);
@@ -90,7 +93,7 @@ Errc licence_fault(const State& state, const Facts& facts) {
   if (!facts.clock.fresh) return errc::gov_time_unknown;
   if (is_over(lease.not_after, facts.clock)) return errc::gov_licence_ended;
   if (facts.clock.latest < lease.not_before) return errc::gov_licence_ahead;
-  if (lease.used >= lease.allowance) return errc::gov_allowance;
+  if (lease.is_used_up()) return errc::gov_allowance;
   if (facts.fence == FenceResult::stale) return errc::gov_fence_stale;
   return facts.fence == FenceResult::outside ? errc::gov_fence_outside : Errc{};
 }
@@ -140,11 +143,15 @@ Result<void> check_licence(const order::Leaf& leaf, const order::Bounds& bounds,
   return permits_nothing(leaf) ? fail(errc::gov_licence_void, field::licence) : ok();
 }
 
-void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock) {
+void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock,
+             TeraOps overdraft_max) {
+  const TeraOps overdraft{
+      lease.is_used_up() ? std::min(lease.used.value - lease.allowance.value, overdraft_max.value)
+                         : 0};
   lease.id = leaf.id;
   const bool runs = lease.not_after > clock.earliest && !is_over(lease.not_after, clock);
   if (!runs && lease.not_after <= leaf.not_before) {
-    lease = {leaf.id, leaf.not_before, leaf.not_after, leaf.allowance, {}};
+    lease = {leaf.id, leaf.not_before, leaf.not_after, leaf.allowance, overdraft};
     return;
   }
   const Millis whole = leaf.not_after - leaf.not_before;
@@ -152,10 +159,9 @@ void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock) {
   const Millis behind = std::max(Millis{}, leaf.not_after - lease.not_after);
   const Millis added = std::min(whole, before + behind);
   if (added.value == 0) return;
-  const std::uint64_t left =
-      lease.used >= lease.allowance ? 0 : lease.allowance.value - lease.used.value;
+  const std::uint64_t left = lease.is_used_up() ? 0 : lease.allowance.value - lease.used.value;
   lease.allowance.value = capped_sum(left, share_of(leaf.allowance.value, added, whole));
-  lease.used = TeraOps{};
+  lease.used = overdraft;
   lease.not_before = std::min(lease.not_before, leaf.not_before);
   lease.not_after = std::max(lease.not_after, leaf.not_after);
 }

@@ -45,8 +45,10 @@ struct Facts {
 
 /// Widens the lease to the leaf's span, and adds its allowance for the share of that span which is
 /// new. A gap between both counts as covered: nothing is taken away by a grant. A lease that is
-/// over gives way to one that begins later.
-void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock);
+/// over gives way to one that begins later. Work beyond the allowance stays charged, up to
+/// `overdraft_max` (PROTOCOL §12.4).
+void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock,
+             TeraOps overdraft_max = {});
 
 /// Puts a leaf's terms where they belong: in force at once where they are nowhere narrower than
 /// what the chip may do today, else behind the notice that ends at `notice_end` and no sooner than

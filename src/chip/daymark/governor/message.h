@@ -151,6 +151,7 @@ void write_appeal(const order::AppealMessage& request, cbor::Writer& writer);
 void write_leaf_request(const LeafRequest& request, cbor::Writer& writer);
 void write_permit_request(const PermitRequest& request, cbor::Writer& writer);
 void write_usage_request(const UsageRequest& request, cbor::Writer& writer);
+void write_usage_preview_request(const UsageRequest& request, cbor::Writer& writer);
 void write_challenge(const ChallengeRequest& request, cbor::Writer& writer);
 void write_range_open(std::uint8_t beacon, cbor::Writer& writer);
 void write_beacon_message(Op op, const BeaconRequest& request, cbor::Writer& writer);

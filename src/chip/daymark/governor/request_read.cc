@@ -102,7 +102,9 @@ Result<Op> read_op(Reader& reader) {
   const std::uint32_t offset = reader.offset();
   DAYMARK_TRY(const std::uint64_t op, reader.read_unsigned(field::operation));
   if (op == 0 || op > op_max) return fail(errc::gov_operation, field::operation, offset);
-  if (items != std::size_t{2} + argument_counts[op]) {
+  // A null before the arguments of record_usage asks for a preview.
+  const bool previews = static_cast<Op>(op) == Op::record_usage && reader.next_is_null();
+  if (items != std::size_t{previews ? 3U : 2U} + argument_counts[op]) {
     return fail(errc::gov_message, field::operation, offset);
   }
   return static_cast<Op>(op);

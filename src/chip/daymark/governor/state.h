@@ -55,7 +55,9 @@ struct Lease {
   UnixMillis not_before;
   UnixMillis not_after;
   TeraOps allowance;  ///< left when the newest licence came, and what that one added
-  TeraOps used;       ///< since then
+  TeraOps used;       ///< since then, with the overdraft that was carried forward
+
+  [[nodiscard]] bool is_used_up() const { return used >= allowance; }
 };
 
 /// What a licence permits. Its leaf's times and allowance have gone into the lease.

@@ -1,8 +1,9 @@
 // The saved state as lists of fields, in the order in which they travel.
 //
-//   state = [2, identity, history, licences, restrictions, meters, refusals]
+//   state = [3, identity, history, licences, restrictions, meters, refusals]
 //
-// What release 810b736 wrote has version 1: state_first.cc reads it.
+// What release 810b736 wrote has version 1: state_first.cc reads it. Version 2, of release
+// cff2357, has the layout of version 3, but its overdraft is not carried forward.
 #pragma once
 
 #include "daymark/governor/layouts_internal.h"

@@ -14,11 +14,11 @@ constexpr auto charters_layout =
     cbor::layout<State>(DAYMARK_MEMBER(State, charter, no_field, order::charter_size_max),
                         DAYMARK_MEMBER(State, other, no_field, order::charter_size_max));
 
-/// The version: 1 or 2.
+/// The version: 1 to 3.
 Result<std::uint64_t> enter_state(Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(7));
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
-  return version == 1 || version == 2 ? Result<std::uint64_t>(version) : fail(errc::gov_state);
+  return version >= 1 && version <= 3 ? Result<std::uint64_t>(version) : fail(errc::gov_state);
 }
 
 Result<void> read_identity_part(Reader& in, State& out) {
@@ -129,6 +129,8 @@ Result<void> read_state(ByteView encoded, ledger::Peak peak, State& out) {
   DAYMARK_TRY(const std::uint64_t version, enter_state(in));
   DAYMARK_CHECK(read_identity_part(in, out));
   DAYMARK_CHECK(version == 1 ? internal::read_first_law(in, out) : read_law(in, out));
+  // PROTOCOL §12.4: a chip that is upgraded starts without debt.
+  if (version < 3) out.lease.used = std::min(out.lease.used, out.lease.allowance);
   DAYMARK_CHECK(read_meters(in, peak, out));
   DAYMARK_CHECK(read_refusals(in, out));
   return in.expect_end();

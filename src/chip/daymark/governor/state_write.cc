@@ -77,7 +77,7 @@ void put_refusals(const State& state, Writer& out) {
 
 void put_state(const State& state, Writer& out) {
   out.open_array(7);
-  out.put_unsigned(2);
+  out.put_unsigned(3);
   put_layout(out, internal::identity_layout, state);
   put_history(state, out);
   put_licences(state, out);

@@ -18,6 +18,8 @@ namespace daymark::governor {
 
 inline constexpr std::size_t pending_max = 8;
 inline constexpr std::size_t refusals_max = 64;
+/// How far a usage record may end beyond the chip's `latest`.
+inline constexpr Millis usage_ahead_max = hours(1);
 
 /// An order that was announced and binds later.
 struct Announced {

@@ -171,6 +171,17 @@ Outcome<void> Client::end_permit(const JobId& job) {
   return {};
 }
 
+Outcome<UsagePreview> Client::preview_usage(const UsageRequest& usage) {
+  DAYMARK_TRY(const Bytes response,
+              exchange([&](Writer& w) { write_usage_preview_request(usage, w); }));
+  return read_result(response, [](Reader& in) -> Result<UsagePreview> {
+    DAYMARK_CHECK(in.enter_array_of(2));
+    DAYMARK_TRY(const ByteView record, in.read_bytes(1, ledger::record_size_max));
+    DAYMARK_TRY(const ByteView saved, in.read_bytes(1, ledger::SumTree::state_size_max));
+    return UsagePreview{copy_of(record), copy_of(saved)};
+  });
+}
+
 Outcome<CountedUsage> Client::record_usage(const UsageRequest& usage) {
   DAYMARK_TRY(const Bytes response, exchange([&](Writer& w) { write_usage_request(usage, w); }));
   DAYMARK_TRY(const UsageAnswer answer, read_result(response, read_usage_answer));

@@ -53,6 +53,12 @@ struct CountedUsage {
   ledger::Head head;
 };
 
+/// The record that the governor would count next, and its ledger without that record.
+struct UsagePreview {
+  std::vector<Byte> record;
+  std::vector<Byte> ledger;  ///< as ledger::SumTree::save writes it
+};
+
 /// A status whose views point into bytes of its own.
 struct OwnedStatus {
   std::vector<Byte> bytes;
@@ -96,6 +102,8 @@ class Client {
   [[nodiscard]] Outcome<Signed<Permit>> renew_permit(const JobId& job);
   [[nodiscard]] Outcome<void> end_permit(const JobId& job);
   [[nodiscard]] Outcome<CountedUsage> record_usage(const UsageRequest& usage);
+  /// Counts nothing. Errors: those of record_usage; errc::gov_message from an older governor.
+  [[nodiscard]] Outcome<UsagePreview> preview_usage(const UsageRequest& usage);
 
   /// `beacon` is an index into the charter's beacons (ranging/session.h).
   [[nodiscard]] Outcome<std::vector<Byte>> open_ranging(std::uint8_t beacon);

@@ -68,7 +68,8 @@ constexpr std::array<Door, op_max> message_table{{
      set_of({Part::permit, Part::grace, Part::refusals})},
     {13, "permit_end", anybody, "that job runs", set_of({Part::permit, Part::grace})},
     {14, "record_usage", anybody,
-     "enrolled; not before the end of the last record; no more than the chip's peak",
+     "enrolled; not before the end of the last record, nor far beyond the chip's time; no "
+     "more than the chip's peak",
      set_of({Part::ledger, Part::used, Part::licence, Part::grace})},
     {15, "range_open", anybody, "enrolled; a beacon of the charter", set_of({Part::session})},
     {16, "range_accept", "that beacon", "enrolled; an open session", set_of({Part::session})},

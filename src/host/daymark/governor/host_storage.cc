@@ -17,10 +17,28 @@ namespace daymark::governor {
 namespace {
 
 constexpr std::size_t counter_text_max = 32;
+constexpr std::size_t length_size = sizeof(std::uint32_t);
+constexpr std::size_t slot_file_size = length_size + slot_size_max;
 
 bool exists(const std::string& path) {
   std::error_code ignored;
   return std::filesystem::exists(path, ignored);
+}
+
+std::uintmax_t size_of_file(const std::string& path) {
+  std::error_code failed;
+  const std::uintmax_t size = std::filesystem::file_size(path, failed);
+  return failed ? 0 : size;
+}
+
+/// Replaces the beginning of an existing file, durably.
+Result<void> overwrite(const std::string& path, ByteView content) {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
+  if (file < 0) return fail(errc::gov_storage);
+  const bool done = ::pwrite(file, content.data(), content.size(), 0) == std::ssize(content) &&
+                    ::fdatasync(file) == 0;
+  ::close(file);
+  return done ? ok() : fail(errc::gov_storage);
 }
 
 }  // namespace
@@ -78,18 +96,25 @@ Result<void> FileStorage::append(ByteView piece) {
 
 Result<void> FileStorage::finish(const Digest& seal) {
   copy_bytes(seal, content_);
-  const auto written = write_file(slot_path(index_), content_, FileMode::secret);
-  return written ? ok() : fail(errc::gov_storage);
+  std::vector<Byte> file(length_size);
+  put_big_endian(static_cast<std::uint32_t>(content_.size()), std::span(file).first<length_size>());
+  file.insert(file.end(), content_.begin(), content_.end());
+  const std::string path = slot_path(index_);
+  if (size_of_file(path) == slot_file_size) return overwrite(path, file);
+  file.resize(slot_file_size);
+  return write_file(path, file, FileMode::secret) ? ok() : fail(errc::gov_storage);
 }
 
 Result<ByteView> FileStorage::load(unsigned index) {
   const std::string path = slot_path(index);
   content_.clear();
   if (!exists(path)) return ByteView();
-  auto content = read_file(path, slot_size_max);
+  auto content = read_file(path, slot_file_size);
   if (!content) return fail(errc::gov_storage);
   content_ = *std::move(content);
-  return ByteView(content_);
+  if (content_.size() != slot_file_size) return ByteView(content_);
+  const std::size_t length = get_big_endian<std::uint32_t>(ByteView(content_).first<length_size>());
+  return ByteView(content_).subspan(length_size, std::min(length, slot_size_max));
 }
 
 Result<std::uint64_t> FileStorage::counter() {
@@ -105,8 +130,10 @@ Result<std::uint64_t> FileStorage::counter() {
 
 Result<void> FileStorage::advance_counter() {
   DAYMARK_TRY(const std::uint64_t now, counter());
-  const auto written = write_text(counter_path(), std::to_string(now + 1) + "\n", FileMode::secret);
-  return written ? ok() : fail(errc::gov_storage);
+  // The number never gets shorter, and it lies within one sector.
+  const std::string text = std::to_string(now + 1) + "\n";
+  if (now > 0) return overwrite(counter_path(), bytes_of(text));
+  return write_text(counter_path(), text, FileMode::secret) ? ok() : fail(errc::gov_storage);
 }
 
 }  // namespace daymark::governor

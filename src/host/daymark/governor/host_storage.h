@@ -4,9 +4,11 @@
 //   FOLDER/counter                 a decimal number and a newline
 //   FOLDER/lock                    held while a governor runs
 //
-// Each file is written beside its place, synced and renamed, so that a crash at any step leaves the
-// old or the new one whole. A file is no monotonic counter against whoever may write files: root
-// can put a copy of the whole folder back (level L1).
+// A slot's file has a fixed size: four bytes with the length, the content, and padding. Files are
+// overwritten in place, so that a save needs no free disk space. A slot that a crash left torn
+// fails its seal, and the journal then uses the other one. Shorter files, which earlier releases
+// wrote, hold the content alone. A file is no monotonic counter against whoever may write files:
+// root can put a copy of the whole folder back (level L1).
 #pragma once
 
 #include <string>

@@ -105,11 +105,6 @@ TEST_P(PermitsTest, AnEndedPermitFreesTheChip) {
   EXPECT_EQ(verdict(device.ask(job(2))), "ok");
 }
 
-TEST_P(PermitsTest, AGovernorBelowTheLevelGrantsNothing) {
-  device.license({.level_least = 4});
-  EXPECT_EQ(verdict(device.ask()), "gov_level");
-}
-
 TEST_P(PermitsTest, RenewalIsJudgedAnew) {
   device.license({.length = days(1)});
   ASSERT_EQ(verdict(device.ask()), "ok");
@@ -237,16 +232,54 @@ TEST_P(PermitsTest, UsageIsChainedAndCharged) {
   EXPECT_EQ(record->chip, device.chip.id);
   EXPECT_EQ(device.standing(), Standing::licensed);
   EXPECT_EQ(verdict(use(world.now, 1)), "gov_usage_order");
-  ASSERT_EQ(verdict(use(world.now + hours(1), 500)), "ok");
+  device.live(hours(1));
+  ASSERT_EQ(verdict(use(world.now, 500)), "ok");
   EXPECT_EQ(device.standing(), Standing::grace);
   EXPECT_EQ(device.reason(), errc::gov_allowance);
-  device.live(hours(25));
+  device.live(world.charter().bounds.notice + -hours(1));
+  EXPECT_EQ(device.standing(), Standing::grace) << "no sooner than the notice period";
+  device.live(hours(2));
   EXPECT_EQ(verdict(device.ask()), "gov_allowance");
   ASSERT_TRUE(device.reboot());
   EXPECT_EQ(device.governor().state().ledger.size().value, 2U);
   device.range();
   device.license({.allowance = {2000}});
   EXPECT_EQ(device.standing(), Standing::licensed);
+}
+
+TEST_P(PermitsTest, AnOverdraftIsCarriedForwardAndRefillsNoGrace) {
+  device.license({.allowance = {2000}});
+  ASSERT_EQ(verdict(use(world.now, 100'000)), "ok");
+  for (int day = 0; day < 4; ++day) {
+    device.live(days(1));
+    ASSERT_EQ(verdict(device.try_license({.allowance = {2000}})), "ok");
+  }
+  EXPECT_EQ(verdict(device.ask()), "gov_allowance");
+  device.live(days(1));
+  ASSERT_EQ(verdict(device.try_license({.allowance = {7'000'000}})), "ok");
+  EXPECT_EQ(device.standing(), Standing::licensed);
+  EXPECT_GT(state().lease.used.value, 90'000U);
+}
+
+TEST_P(PermitsTest, APreviewIsTheRecordThatIsCountedAndNoneIsDatedFarAhead) {
+  device.license();
+  UsageRequest usage;
+  usage.start = world.now + days(60);
+  usage.end = usage.start + minutes(1);
+  EXPECT_EQ(verdict(device.client().record_usage(usage)), "gov_usage_ahead");
+  usage.start = world.now;
+  usage.end = usage.start + minutes(1);
+  const std::vector<Byte> previewed = device.client().preview_usage(usage).value().record;
+  EXPECT_EQ(state().ledger.size().value, 0U);
+  EXPECT_EQ(device.client().record_usage(usage).value().record, previewed);
+}
+
+TEST_P(PermitsTest, ALicenceForAHigherLevelIsVoid) {
+  device.license();
+  device.platform.level = Level::host_signed;
+  ASSERT_TRUE(device.reboot());
+  device.range();
+  EXPECT_EQ(verdict(device.try_license({.level_least = 4})), "gov_licence_void");
 }
 
 TEST_P(PermitsTest, UsageAboveThePeakIsRefused) {

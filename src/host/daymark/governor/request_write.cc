@@ -84,13 +84,23 @@ void write_permit_request(const PermitRequest& request, Writer& writer) {
   internal::put_span(request.duration, writer);
 }
 
-void write_usage_request(const UsageRequest& request, Writer& writer) {
-  open_request(Op::record_usage, 5, writer);
+static void put_usage(const UsageRequest& request, Writer& writer) {
   internal::put_time(request.start, writer);
   internal::put_time(request.end, writer);
   internal::put_sums(request.use, writer);
   internal::put_enum(request.level, writer);
   writer.put_bytes(request.job.bytes);
+}
+
+void write_usage_request(const UsageRequest& request, Writer& writer) {
+  open_request(Op::record_usage, 5, writer);
+  put_usage(request, writer);
+}
+
+void write_usage_preview_request(const UsageRequest& request, Writer& writer) {
+  open_request(Op::record_usage, 6, writer);
+  writer.put_null();
+  put_usage(request, writer);
 }
 
 void write_range_open(std::uint8_t beacon, Writer& writer) {

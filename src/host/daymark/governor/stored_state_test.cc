@@ -115,7 +115,7 @@ TEST(StoredStateTest, TheNextSaveIsInTodaysForm) {
     StoredChip chip(number);
     const Status before = chip.status();
     ASSERT_EQ(verdict(chip.client().request_renewal()), "ok");
-    EXPECT_EQ(chip.version(), 2);
+    EXPECT_EQ(chip.version(), 3);
     const order::StreamHead own = chip.state().own;
     chip.start();
     const Status after = chip.status();

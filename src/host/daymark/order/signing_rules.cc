@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json_source_internal.h"
+#include "daymark/cbor/encode.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/json_node_internal.h"
 
@@ -44,6 +46,7 @@ Outcome<std::vector<Digest>> programs_at(const JsonNode& root) {
   std::vector<Digest> out;
   if (!root.has("programs")) return out;
   DAYMARK_TRY(const JsonNode list, root.at("programs"));
+  if (list.value() == "any") return out;
   DAYMARK_TRY(const auto items, list.items(programs_most));
   for (const JsonNode& item : items) {
     DAYMARK_TRY(const Digest program, item.bytes<32>());
@@ -60,6 +63,33 @@ Outcome<bool> denials_at(const JsonNode& root) {
   return word == 1;
 }
 
+/// The terms beside those that every rule file bounds.
+Outcome<void> read_other_terms(const JsonNode& root, SigningRules& out) {
+  out.any_programs = root.has("programs") && out.programs.empty();
+  if (root.has("level_least")) {
+    DAYMARK_TRY(out.level, between(root, "level_least", count_at));
+  }
+  constexpr auto words = std::to_array<std::string_view>({"any", "required"});
+  if (root.has("job_classes")) {
+    DAYMARK_TRY(const JsonNode member, root.at("job_classes"));
+    DAYMARK_CHECK(member.word(std::span(words).first(1)));
+    out.any_job_classes = true;
+  }
+  if (!root.has("fence")) return {};
+  DAYMARK_TRY(const JsonNode member, root.at("fence"));
+  DAYMARK_TRY(const std::size_t word, member.word(words));
+  out.any_fence = true;
+  out.needs_fence = word == 1;
+  return {};
+}
+
+std::vector<Byte> encoded_fence(const Leaf& leaf) {
+  const auto bare = std::make_unique<Leaf>();
+  bare->has_fence = leaf.has_fence;
+  bare->fence = leaf.fence;
+  return cbor::encode([&](cbor::Writer& out) { put_leaf(*bare, out); });
+}
+
 /// The member that the leaf breaks, or nothing.
 std::string_view broken(const Leaf& leaf, const SigningRules& rules) {
   if (leaf.kind == LeafKind::denial) {
@@ -71,6 +101,8 @@ std::string_view broken(const Leaf& leaf, const SigningRules& rules) {
   if (rules.link && !rules.link->has(leaf.link_megabytes_per_second)) {
     return "link_megabytes_per_second";
   }
+  if (rules.level && !rules.level->has(leaf.level_least)) return "level_least";
+  if (rules.needs_fence && !leaf.has_fence) return "fence";
   const bool approved =
       rules.programs.empty() ||
       std::ranges::find(rules.programs, leaf.program_root) != rules.programs.end();
@@ -82,8 +114,9 @@ std::string_view broken(const Leaf& leaf, const SigningRules& rules) {
 Outcome<SigningRules> parse_signing_rules(std::string_view json) {
   DAYMARK_TRY(const nlohmann::json document, daymark::internal::read_json(json, "rules"));
   const JsonNode root(document, "");
-  DAYMARK_CHECK(root.has_only({"validity", "allowance_teraops", "cluster",
-                               "link_megabytes_per_second", "programs", "denials"}));
+  DAYMARK_CHECK(
+      root.has_only({"validity", "allowance_teraops", "cluster", "link_megabytes_per_second",
+                     "programs", "denials", "fence", "level_least", "job_classes"}));
   SigningRules out;
   DAYMARK_TRY(out.validity, between(root, "validity", span_at));
   DAYMARK_TRY(out.allowance, between(root, "allowance_teraops", count_at));
@@ -92,6 +125,7 @@ Outcome<SigningRules> parse_signing_rules(std::string_view json) {
     DAYMARK_TRY(out.link, between(root, "link_megabytes_per_second", count_at));
   }
   DAYMARK_TRY(out.programs, programs_at(root));
+  DAYMARK_CHECK(read_other_terms(root, out));
   DAYMARK_TRY(out.denials, denials_at(root));
   return out;
 }
@@ -100,6 +134,25 @@ Outcome<void> keeps_rules(const Leaf& leaf, const SigningRules& rules) {
   const std::string_view member = broken(leaf, rules);
   if (member.empty()) return {};
   return refuse(errc::signing_rule, to_hex(leaf.chip.view()), std::string(member));
+}
+
+std::string_view unnamed_term(const Leaf& leaf, const SigningRules& rules, const Leaf* last,
+                              UnixMillis now) {
+  if (leaf.kind == LeafKind::denial) return {};
+  if (leaf.not_before > now + hours(1)) return "start";
+  // Zero is the widest value of each of these terms.
+  const auto narrows = [&]<class Term>(Term Leaf::* term) {
+    return leaf.*term != Term{} && (last == nullptr || leaf.*term != last->*term);
+  };
+  if (!rules.link && narrows(&Leaf::link_megabytes_per_second)) return "link_megabytes_per_second";
+  // Every governor has level 1 at least.
+  if (!rules.level && leaf.level_least > 1 && narrows(&Leaf::level_least)) return "level_least";
+  const bool all_classes = leaf.job_classes == ~std::uint32_t{0};
+  if (!rules.any_job_classes && !all_classes && narrows(&Leaf::job_classes)) return "job_classes";
+  const bool names_programs = rules.any_programs || !rules.programs.empty();
+  if (!names_programs && narrows(&Leaf::program_root)) return "programs";
+  if (rules.any_fence || !leaf.has_fence) return {};
+  return last != nullptr && encoded_fence(*last) == encoded_fence(leaf) ? "" : "fence";
 }
 
 }  // namespace daymark::order

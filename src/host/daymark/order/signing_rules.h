@@ -4,9 +4,12 @@
 //    "allowance_teraops": {"least": 1, "most": 1000000000000}}
 //
 // Each of these three must be there with both ends: a bound that is left out would sign anything.
-// Besides there may be "link_megabytes_per_second" (the same), "programs" (roots of the lists that
-// a licence may name; without it any) and "denials": "none", which holds where it is left out, or
-// "with_finding".
+// "denials" is "none", which holds where it is left out, or "with_finding".
+//
+// The other terms are signed where the rules name them: "link_megabytes_per_second" and
+// "level_least" (both ends), "programs" (a list of roots, or "any"), "job_classes" ("any"), and
+// "fence" ("any", or "required", which refuses a licence without one). A term that the rules do not
+// name has to be at its widest, or as in the chip's last licence (PROTOCOL §12.2).
 #pragma once
 
 #include <cstdint>
@@ -32,8 +35,13 @@ struct SigningRules {
   Between<std::uint64_t> allowance;
   Between<std::uint64_t> cluster;
   std::optional<Between<std::uint64_t>> link;
-  std::vector<Digest> programs;  ///< none: any list, and none
+  std::vector<Digest> programs;  ///< none: the rules name no list
   bool denials = false;          ///< whether a denial that cites a finding is signed
+  std::optional<Between<std::uint64_t>> level = {};  // NOLINT(readability-redundant-member-init)
+  bool any_programs = false;
+  bool any_job_classes = false;
+  bool any_fence = false;
+  bool needs_fence = false;
 };
 
 /// Errors: errc::json_malformed, errc::duration_malformed, errc::hex_malformed; the failure's
@@ -43,5 +51,11 @@ struct SigningRules {
 /// A denial for want of a request takes nothing away and passes always. Errors: errc::signing_rule
 /// with the chip as subject and the member that it breaks as detail.
 [[nodiscard]] Outcome<void> keeps_rules(const Leaf& leaf, const SigningRules& rules);
+
+/// The first term that the leaf narrows although the rules do not name it; empty where there is
+/// none. `last` is the chip's last licence, or null. A licence that begins later than `now` and a
+/// margin narrows "start".
+[[nodiscard]] std::string_view unnamed_term(const Leaf& leaf, const SigningRules& rules,
+                                            const Leaf* last, UnixMillis now);
 
 }  // namespace daymark::order

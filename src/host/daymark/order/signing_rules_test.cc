@@ -91,5 +91,26 @@ TEST(SigningRules, RefuseWhatWouldSignAnything) {
   }
 }
 
+TEST(SigningRules, NarrowOnlyTheTermsThatTheyName) {
+  const auto unnamed = [](const std::function<void(Leaf&)>& change, std::string_view more = "") {
+    Leaf leaf = lawful_licence();
+    change(leaf);
+    const std::string_view term = unnamed_term(leaf, rules(more), nullptr, {1000});
+    if (term != "start") EXPECT_EQ(unnamed_term(leaf, rules(more), &leaf, {1000}), "");
+    return term;
+  };
+  const auto level = [](Leaf& leaf) { leaf.level_least = 4; };
+  const auto fence = [](Leaf& leaf) { leaf.has_fence = true; };
+  EXPECT_EQ(unnamed([](Leaf& leaf) { leaf.job_classes = ~0U; }), "");
+  EXPECT_EQ(unnamed(level), "level_least");
+  EXPECT_EQ(unnamed(level, R"(, "level_least": {"least": 0, "most": 4})"), "");
+  EXPECT_EQ(unnamed(fence), "fence");
+  EXPECT_EQ(unnamed(fence, R"(, "fence": "any")"), "");
+  EXPECT_EQ(unnamed([](Leaf& leaf) { leaf.job_classes = 2; }), "job_classes");
+  EXPECT_EQ(unnamed([](Leaf& leaf) { leaf.program_root = {1}; }), "programs");
+  EXPECT_EQ(unnamed([](Leaf& leaf) { leaf.not_before = leaf.not_before + days(1); }), "start");
+  EXPECT_EQ(broken([](Leaf&) {}, R"(, "fence": "required")"), "fence");
+}
+
 }  // namespace
 }  // namespace daymark::order
