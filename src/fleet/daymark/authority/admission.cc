@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "daymark/authority/errors.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/order/check_order.h"
@@ -40,15 +41,42 @@ Result<ChipAnswer> open_answer(const Admission& admission) {
   return out;
 }
 
-/// The owner whom the maker named, by key or spare.
-Result<crypto::PublicKey> vouched_owner(const Admission& admission) {
-  DAYMARK_TRY(const cbor::Sign1 voucher, cbor::parse_sign1(admission.voucher));
+/// What the maker vouches for. Views the voucher.
+struct Vouched {
+  crypto::PublicKey chip;
+  crypto::PublicKey owner;  ///< by key or spare
+  std::string_view model;
+  std::string_view serial;
+};
+
+Result<Vouched> parse_voucher(ByteView message) {
+  DAYMARK_TRY(const cbor::Sign1 voucher, cbor::parse_sign1(message));
   cbor::Reader reader(voucher.payload);
   DAYMARK_CHECK(reader.enter_array_of(4));
-  DAYMARK_CHECK(reader.read_array_of_bytes<32>());
-  crypto::PublicKey out;
-  DAYMARK_TRY(out.bytes, reader.read_array_of_bytes<32>());
+  Vouched out;
+  DAYMARK_TRY(out.chip.bytes, reader.read_array_of_bytes<32>());
+  DAYMARK_TRY(out.owner.bytes, reader.read_array_of_bytes<32>());
+  DAYMARK_TRY(out.model, reader.read_text(label_size_max));
+  DAYMARK_TRY(out.serial, reader.read_text(label_size_max));
   return out;
+}
+
+/// By the charter's maker, and for the chip, model and serial that people are shown.
+bool is_vouched(const Admission& admission, const order::Charter& charter) {
+  const order::Party* const maker = order::maker_of(charter);
+  const Result<Vouched> said = parse_voucher(admission.voucher);
+  return maker != nullptr && said && said->chip == admission.chip &&
+         said->model == admission.model && said->serial == admission.serial &&
+         cbor::open_sign1(admission.voucher, order::voucher_purpose, maker->key).has_value();
+}
+
+/// PROTOCOL §12.2: whoever signs for this chip signs its enrolment, and no other order.
+bool is_its_enrolment(const order::OrderFile& file, const Admission& admission) {
+  const Result<order::Order> order = order::parse_order(file.payload);
+  if (!order || order->kind != order::OrderKind::enrol) return false;
+  const Result<order::EnrolContent> content = order::parse_enrol(file.content);
+  return content && content->chip == admission.chip && equal(content->voucher, admission.voucher) &&
+         equal(content->answer, admission.answer);
 }
 
 /// Forgets an enrolment that can't enter the log any more.
@@ -117,7 +145,8 @@ Outcome<void> consent(Admission& admission, const order::Charter& charter, crypt
               order::make_consent({admission.chip, charter.hash, answer.nonce}, owner));
   order::EnrolContent content;
   content.chip = admission.chip;
-  DAYMARK_TRY(content.owner, about(vouched_owner(admission), "voucher"));
+  DAYMARK_TRY(const Vouched vouched, about(parse_voucher(admission.voucher), "voucher"));
+  content.owner = vouched.owner;
   content.voucher = admission.voucher;
   content.consent = agreed;
   content.nonce = answer.nonce;
@@ -133,19 +162,22 @@ Outcome<void> consent(Admission& admission, const order::Charter& charter, crypt
   return {};
 }
 
+bool answers(const Admission& admission, const order::Charter& charter) {
+  const Result<ChipAnswer> answer = open_answer(admission);
+  return answer && answer->charter == charter.hash;
+}
+
 Outcome<void> check_admission(const Admission& admission, const order::Charter& charter,
                               UnixMillis now) {
-  const Result<ChipAnswer> answer = open_answer(admission);
-  if (!answer || answer->charter != charter.hash) return refuse(errc::order_answer, "admission");
-  if (admission.voucher.empty()) return {};
-  const order::Party* const maker = order::maker_of(charter);
-  const bool vouched =
-      maker != nullptr &&
-      cbor::open_sign1(admission.voucher, order::voucher_purpose, maker->key).has_value();
-  if (!vouched) return refuse(errc::order_voucher, "admission");
+  if (!answers(admission, charter)) return refuse(errc::order_answer, "admission");
+  if (admission.voucher.empty() && admission.order_file.empty()) return {};
+  if (!is_vouched(admission, charter)) return refuse(errc::order_voucher, "admission");
   if (admission.order_file.empty()) return {};
   DAYMARK_TRY(const order::OrderFile file,
               about(order::parse_order_file(admission.order_file), "enrolment"));
+  if (!is_its_enrolment(file, admission)) {
+    return refuse(errc::authority_admission_order, "admission");
+  }
   DAYMARK_CHECK(order::check_order(file, charter, now));
   return {};
 }
@@ -156,6 +188,7 @@ Outcome<bool> add_say(Admission& admission, const order::Charter& charter, crypt
   if (!place) return refuse(errc::order_signer_unknown, "key");
   const order::Role role = charter.parties[*place].role;
   DAYMARK_CHECK(drop_expired(admission, now));
+  DAYMARK_CHECK(check_admission(admission, charter, now));
   if (admission.voucher.empty()) {
     if (role != order::Role::maker) return false;
     DAYMARK_CHECK(vouch(admission, charter.owner()->key, party));

@@ -55,8 +55,12 @@ struct IssueSpan {
 [[nodiscard]] Outcome<void> consent(Admission& admission, const order::Charter& charter,
                                     crypto::Signer& owner, const IssueSpan& span, Random& random);
 
-/// Verifies all that is there, for this charter and now. Errors: errc::order_answer,
-/// errc::order_voucher, those of check_order.
+/// Whether the chip signed its answer, and for this charter.
+[[nodiscard]] bool answers(const Admission& admission, const order::Charter& charter);
+
+/// Verifies all that is there, for this charter and now, and that all of it is about this one chip.
+/// Errors: errc::order_answer, errc::order_voucher, errc::authority_admission_order, those of
+/// check_order.
 [[nodiscard]] Outcome<void> check_admission(const Admission& admission,
                                             const order::Charter& charter, UnixMillis now);
 

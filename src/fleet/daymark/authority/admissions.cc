@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "daymark/authority/errors.h"
+#include "daymark/base/timer.h"
 #include "daymark/order/errors.h"
+#include "daymark/order/named.h"
 
 namespace daymark::authority {
 
@@ -27,18 +29,69 @@ Outcome<void> add_brought(const Admission& brought, Admission& known) {
   return {};
 }
 
-}  // namespace
-
-Outcome<std::optional<Admission>> Admissions::find(const ChipId& chip) {
-  DAYMARK_TRY(const auto documents, records_.documents(DocumentKind::admission, chip));
-  if (documents.empty()) return std::optional<Admission>{};
-  DAYMARK_TRY(Admission out, about(parse_admission(documents.front().body), "admission"));
-  return std::optional(std::move(out));
+/// Anybody can wrap the owner's consent in a draft of his own, which would keep out the owner's.
+Outcome<void> check_owner_signed(const Admission& admission, const order::Charter& charter) {
+  if (admission.order_file.empty()) return {};
+  DAYMARK_TRY(const order::OrderFile file,
+              about(order::parse_order_file(admission.order_file), "enrolment"));
+  DAYMARK_TRY(const tlog::MemberSet signers,
+              about(order::verify_signatures(file, charter), "enrolment"));
+  const auto owner = charter.party_of(crypto::key_id(charter.owner()->key));
+  const bool is_signed = owner && (signers >> *owner & 1U) != 0;
+  return is_signed ? Outcome<void>{} : refuse(errc::authority_admission_order, "enrolment");
 }
 
-Outcome<void> Admissions::keep(const ChipId& chip, const Admission& admission) {
+std::vector<Byte> bytes_from(ByteView bytes) {
+  return {bytes.begin(), bytes.end()};
+}
+
+}  // namespace
+
+bool Admissions::is_over(const Document& request, Millis life) const {
+  // Replicas' clocks differ a little.
+  return has_elapsed(life, request.received + -hours(1), clock_.now());
+}
+
+Outcome<std::optional<Document>> Admissions::find(const ChipId& chip) {
+  DAYMARK_TRY(auto documents, records_.documents(DocumentKind::admission, chip));
+  return documents.empty() ? std::optional<Document>{} : std::move(documents.front());
+}
+
+Outcome<std::string> Admissions::sponsor_of(const ChipId& chip, ByteView helper_key) {
+  DAYMARK_TRY(const auto documents, records_.documents(DocumentKind::host, chip));
+  for (const Document& one : documents)
+    if (equal(one.subject, helper_key)) return std::string(text_of(one.body));
+  return std::string();
+}
+
+Outcome<void> Admissions::set_host(const ChipId& chip, const std::string& credential) {
   return records_.put_document(
-      {DocumentKind::admission, chip, {}, print_admission(admission), clock_.now()});
+      {DocumentKind::host, chip, {}, bytes_from(bytes_of(credential)), clock_.now()});
+}
+
+/// An enrolled chip stays with its host.
+Outcome<void> Admissions::remove(const Document& request) {
+  bool is_kept = false;
+  if (request.kind == DocumentKind::admission) {
+    DAYMARK_TRY(const auto enrolled, records_.chip(request.chip));
+    is_kept = enrolled.has_value();
+  }
+  if (!is_kept) {
+    DAYMARK_CHECK(
+        records_.remove_document({DocumentKind::host, request.chip, request.subject, {}, {}}));
+  }
+  return records_.remove_document(request);
+}
+
+Outcome<bool> Admissions::was_enrolled(const ChipId& chip, ByteView answer) {
+  DAYMARK_TRY(const std::vector<StoredOrder> orders, records_.stream_after({chip, 0}));
+  return std::ranges::any_of(orders, [&](const StoredOrder& stored) {
+    if (stored.kind != order::OrderKind::enrol) return false;
+    const Result<order::OrderFile> file = order::parse_order_file(stored.file);
+    if (!file) return false;
+    const Result<order::EnrolContent> content = order::parse_enrol(file->content);
+    return content && equal(content->answer, answer);
+  });
 }
 
 Outcome<bool> Admissions::is_enrolled(const Admission& admission) {
@@ -53,29 +106,78 @@ Outcome<Admission> Admissions::merged(const Admission& brought,
                                       const std::optional<Admission>& known) {
   DAYMARK_TRY(const order::Charter charter, about(orders_.charter(), "charter"));
   DAYMARK_CHECK(check_admission(brought, charter, clock_.now()));
+  DAYMARK_CHECK(check_owner_signed(brought, charter));
   const bool goes_on = known && known->answer == brought.answer &&
-                       check_admission(*known, charter, clock_.now()).has_value();
+                       check_admission(*known, charter, clock_.now()) &&
+                       check_owner_signed(*known, charter);
   if (!goes_on) return brought;
   Admission out = *known;
   DAYMARK_CHECK(add_brought(brought, out));
   return out;
 }
 
-Outcome<AdmissionState> Admissions::take(ByteView message) {
+/// A host asks for its own chips, and for those that nobody has brought yet.
+Outcome<void> Admissions::check_sponsor(const ChipId& chip, const Caller& caller) {
+  if (!caller.purpose) return caller.check_chip(chip);
+  DAYMARK_TRY(const std::string sponsor, sponsor_of(chip));
+  if (sponsor == caller.grant) return {};
+  DAYMARK_TRY(const auto enrolled, records_.chip(chip));
+  const bool is_new = sponsor.empty() && !enrolled && caller.purpose == Purpose::host;
+  return is_new ? Outcome<void>{} : caller.check_chip(chip);
+}
+
+/// The requests that still wait. Those that are enrolled, are too old, or answer a charter that is
+/// no longer in force are removed.
+Outcome<std::vector<Document>> Admissions::open_requests() {
+  DAYMARK_TRY(const order::Charter charter, about(orders_.charter(), "charter"));
+  DAYMARK_TRY(auto documents, records_.documents_of_all(DocumentKind::admission));
+  std::vector<Document> out;
+  for (Document& document : documents) {
+    DAYMARK_TRY(const Admission admission, about(parse_admission(document.body), "admission"));
+    DAYMARK_TRY(const bool done, was_enrolled(document.chip, admission.answer));
+    if (done || is_over(document, chip_request_life) || !answers(admission, charter)) {
+      DAYMARK_CHECK(remove(document));
+    } else {
+      out.push_back(std::move(document));
+    }
+  }
+  return out;
+}
+
+Outcome<void> Admissions::make_room(const ChipId& chip, const Caller& caller) {
+  DAYMARK_TRY(const std::vector<Document> open, open_requests());
+  if (open.size() >= joining_max) return refuse(errc::authority_busy, "admission");
+  if (caller.role != Role::agent) return {};
+  const std::size_t most = caller.purpose ? host_requests_max : shared_requests_max;
+  std::size_t own = 0;
+  for (std::size_t i = 0; open.size() >= most && i < open.size(); ++i) {
+    DAYMARK_TRY(const std::string sponsor, sponsor_of(open[i].chip));
+    own += sponsor == caller.grant ? 1U : 0U;
+  }
+  if (own >= most) return refuse(errc::authority_quota, "admission", std::to_string(most));
+  return set_host(chip, caller.grant);
+}
+
+Outcome<AdmissionState> Admissions::take(ByteView message, const Caller& caller) {
   DAYMARK_TRY(const Admission brought, about(parse_admission(message), "admission"));
   AdmissionState out{crypto::chip_id(brought.chip), false};
-  DAYMARK_TRY(const std::optional<Admission> known, find(out.chip));
+  DAYMARK_CHECK(check_sponsor(out.chip, caller));
+  DAYMARK_TRY(out.enrolled, was_enrolled(out.chip, brought.answer));
+  if (out.enrolled) return out;
+  DAYMARK_TRY(const std::optional<Document> stored, find(out.chip));
+  std::optional<Admission> known;
+  if (stored) {
+    DAYMARK_TRY(known, about(parse_admission(stored->body), "admission"));
+  }
   if (known && known->answer == brought.answer) {
     DAYMARK_TRY(out.enrolled, is_enrolled(*known));
     if (out.enrolled) return out;
   }
   DAYMARK_TRY(const Admission next, merged(brought, known));
-  if (known == next) return out;
-  if (!known) {
-    DAYMARK_TRY(const auto kept, records_.documents_of_all(DocumentKind::admission));
-    if (kept.size() >= joining_max) return refuse(errc::authority_busy, "admission");
-  }
-  DAYMARK_CHECK(keep(out.chip, next));
+  if (!stored) DAYMARK_CHECK(make_room(out.chip, caller));
+  if (known == next && !has_elapsed(hours(1), stored->received, clock_.now())) return out;
+  DAYMARK_CHECK(records_.put_document(
+      {DocumentKind::admission, out.chip, {}, print_admission(next), clock_.now()}));
   if (next.order_file.empty()) return out;
   const Outcome<Acceptance> accepted = orders_.submit(next.order_file);
   out.enrolled = accepted.has_value();
@@ -84,7 +186,7 @@ Outcome<AdmissionState> Admissions::take(ByteView message) {
 }
 
 Outcome<std::vector<Admission>> Admissions::waiting() {
-  DAYMARK_TRY(const auto documents, records_.documents_of_all(DocumentKind::admission));
+  DAYMARK_TRY(const std::vector<Document> documents, open_requests());
   std::vector<Admission> out;
   for (const Document& document : documents) {
     DAYMARK_TRY(Admission admission, about(parse_admission(document.body), "admission"));
@@ -94,33 +196,80 @@ Outcome<std::vector<Admission>> Admissions::waiting() {
   return out;
 }
 
-Outcome<Helper> Admissions::take_helper(ByteView message) {
+Outcome<void> Admissions::decline_chip(const ChipId& chip) {
+  DAYMARK_TRY(const std::optional<Document> stored, find(chip));
+  return stored ? remove(*stored) : refuse(errc::authority_not_found, "admission");
+}
+
+/// By any charter of the fleet: chips may still hold an earlier one.
+bool Admissions::is_named(ByteView announcement) const {
+  const Result<Helper> helper = open_helper(announcement);
+  return helper && std::ranges::any_of(orders_.charters().links(), [&](const CharterLink* link) {
+           const Result<order::Charter> charter = order::parse_charter(link->charter.encoded);
+           return charter && is_named_by(*charter, *helper);
+         });
+}
+
+/// A machine is one witness or one beacon; only those that no charter names yet count.
+Outcome<void> Admissions::make_room_for_helper(const Caller& caller) {
+  constexpr std::size_t shared_most = 16;
+  DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
+  std::size_t all = 0;
+  std::size_t own = 0;
+  for (const Document& one : kept) {
+    const bool waits = !is_named(one.body);
+    if (waits && is_over(one, helper_request_life)) {
+      DAYMARK_CHECK(remove(one));
+      continue;
+    }
+    DAYMARK_TRY(const std::string sponsor, sponsor_of({}, one.subject));
+    ++all;
+    // A token invites one helper, also after that one was admitted.
+    const bool invites = caller.purpose.value_or(Purpose::host) != Purpose::host;
+    own += (waits || invites) && sponsor == caller.grant ? 1U : 0U;
+  }
+  if (all >= joining_max) return refuse(errc::authority_busy, "helper");
+  const std::size_t most = caller.chip ? 1 : shared_most;
+  const bool is_full = caller.role == Role::agent && own >= most;
+  return is_full ? refuse(errc::authority_quota, "helper", std::to_string(most)) : Outcome<void>{};
+}
+
+Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) {
   DAYMARK_TRY(Helper helper, about(open_helper(message), "helper"));
   DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
-  const ByteView key = helper.key.bytes;
-  const auto same = std::ranges::find_if(
-      kept, [&](const Document& one) { return std::ranges::equal(one.subject, key); });
+  const std::vector<Byte> key = bytes_from(helper.key.bytes);
+  const UnixMillis now = clock_.now();
+  const auto same = std::ranges::find(kept, key, &Document::subject);
   if (same != kept.end()) {
     DAYMARK_TRY(Helper before, about(open_helper(same->body), "helper"));
-    if (before.said >= helper.said) return before;
-  } else if (kept.size() >= joining_max) {
-    return refuse(errc::authority_busy, "helper");
+    DAYMARK_TRY(const std::string sponsor, sponsor_of({}, key));
+    // Every host can read announcements, and could bring back one that was dated ahead once.
+    const bool may_be_replay = caller.role == Role::agent && sponsor != caller.grant &&
+                               has_elapsed(minutes(5), helper.said + -minutes(1), now);
+    if (may_be_replay || !supersedes(helper, before, now)) return before;
+  } else {
+    if (!is_named(message)) DAYMARK_CHECK(make_room_for_helper(caller));
+    DAYMARK_CHECK(records_.put_document(
+        {DocumentKind::host, {}, key, bytes_from(bytes_of(caller.grant)), now}));
   }
-  DAYMARK_CHECK(records_.put_document({DocumentKind::helper,
-                                       {},
-                                       {key.begin(), key.end()},
-                                       {message.begin(), message.end()},
-                                       clock_.now()}));
+  DAYMARK_CHECK(records_.put_document({DocumentKind::helper, {}, key, bytes_from(message), now}));
   return helper;
 }
 
 Outcome<std::vector<std::vector<Byte>>> Admissions::helpers() {
-  DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
+  DAYMARK_TRY(auto kept, records_.documents(DocumentKind::helper, {}));
   std::vector<std::vector<Byte>> out;
-  out.reserve(kept.size());
-  for (const Document& document : kept)
-    out.push_back(document.body);
+  for (Document& one : kept)
+    if (!is_over(one, helper_request_life) || is_named(one.body))
+      out.push_back(std::move(one.body));
   return out;
+}
+
+Outcome<void> Admissions::decline_helper(const crypto::PublicKey& key) {
+  DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
+  const auto same = std::ranges::find(kept, bytes_from(key.bytes), &Document::subject);
+  const bool waits = same != kept.end() && !is_named(same->body);
+  return waits ? remove(*same) : refuse(errc::authority_not_found, "helper");
 }
 
 }  // namespace daymark::authority

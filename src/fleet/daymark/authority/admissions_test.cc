@@ -114,6 +114,40 @@ TEST_F(AdmissionsTest, AnEnrolmentThatExpiredIsDraftedAgain) {
   EXPECT_EQ(sign(admission, "authority"), "enrolled");
 }
 
+TEST_F(AdmissionsTest, NobodySignsAnotherOrderInPlaceOfTheEnrolment) {
+  Device other{office.world, 2};
+  Admission theirs = ask(other);
+  ASSERT_EQ(sign(theirs, "maker"), "pending");
+  ASSERT_EQ(sign(theirs, "owner"), "pending");
+  Admission admission = ask(device);
+  Admission borrowed = admission;
+  borrowed.voucher = theirs.voucher;
+  EXPECT_EQ(hand_in(borrowed), "order_voucher");
+  ASSERT_EQ(sign(admission, "maker"), "pending");
+  admission.order_file = theirs.order_file;
+  EXPECT_EQ(hand_in(admission), "authority_admission_order");
+  EXPECT_EQ(sign(admission, "authority"), "authority_admission_order");
+}
+
+TEST_F(AdmissionsTest, RequestsAreBoundedForEachHostAndEnd) {
+  const auto host = [](const char* id) {
+    return Caller{Role::agent, id, ChipId{}, {}, Purpose::host};
+  };
+  std::vector<Byte> last;
+  for (std::size_t i = 0; i <= host_requests_max; ++i) {
+    Device next{office.world, 10 + i};
+    last = print_admission(ask(next));
+    EXPECT_EQ(verdict(desk.take(last, host("a"))),
+              i < host_requests_max ? "ok" : "authority_quota");
+  }
+  EXPECT_EQ(verdict(desk.take(last, host("b"))), "ok");
+  EXPECT_EQ(verdict(desk.take(last, host("c"))), "authority_chip_denied");
+  office.world.now = office.world.now + days(4);
+  EXPECT_EQ(verdict(desk.take(last, host("b"))), "ok");
+  office.world.now = office.world.now + days(4);
+  EXPECT_EQ(desk.waiting()->size(), 1U) << "only the one that was repeated";
+}
+
 class HelperTest : public AdmissionsTest {
  protected:
   [[nodiscard]] std::vector<Byte> offer(Helper helper) const {

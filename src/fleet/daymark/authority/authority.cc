@@ -32,6 +32,12 @@ class Turn {
   int place_;
 };
 
+constexpr int writing_max = 10;
+
+bool extends_log(const Route& route) {
+  return route.served_by == ServedBy::leader && route.method != "GET";
+}
+
 /// A refusal that says when to come again (RFC 9110 §10.2.3), in whole seconds.
 net::HttpResponse later(const Failure& failure, Millis wait) {
   net::HttpResponse out = error_response(failure);
@@ -60,11 +66,36 @@ Authority::Authority(AuthorityParts parts)
       appeals_(*parts_.records, *parts_.publisher, orders_),
       findings_(*parts_.records, *parts_.publisher, orders_),
       chips_(*parts_.records, *parts_.clock),
-      admissions_(*parts_.records, orders_, *parts_.clock) {}
+      admissions_(*parts_.records, orders_, *parts_.clock) {
+  parts_.publisher->wait_outside(mutex_);
+}
 
 Outcome<void> Authority::start() {
   const std::scoped_lock lock(mutex_);
-  return parts_.replication == nullptr ? orders_.load() : catch_up_locked();
+  DAYMARK_CHECK(parts_.replication == nullptr ? orders_.load() : catch_up_locked());
+  return parts_.replication == nullptr ? Outcome<void>{} : pin_charter();
+}
+
+/// Replicas with different first charters would judge the same orders differently. A store of an
+/// earlier release has no pin: its orders have to be under this charter or its amendments.
+Outcome<void> Authority::pin_charter() {
+  const Digest hash = orders_.charters().links().front()->charter.hash;
+  const auto refused = [&] { return refuse(errc::authority_charter_other, "--charter"); };
+  Records& records = *parts_.records;
+  DAYMARK_TRY(auto pins, records.documents(DocumentKind::first_charter, {}));
+  if (pins.empty()) {
+    DAYMARK_TRY(const auto first, records.orders_page({.after = 0, .limit = 1}));
+    for (const StoredOrder& stored : first) {
+      DAYMARK_TRY(const auto parsed, parse_file(stored.file));
+      if (orders_.charters().find(parsed->order.charter) == nullptr) return refused();
+    }
+    // Under its own subject, so that of two replicas that start at once the first one wins.
+    const Document own{
+        DocumentKind::first_charter, {}, {hash.begin(), hash.end()}, {0}, clock().now()};
+    DAYMARK_CHECK(records.put_document(own));
+    DAYMARK_TRY(pins, records.documents(DocumentKind::first_charter, {}));
+  }
+  return pins.empty() || equal(pins.front().subject, hash) ? Outcome<void>{} : refused();
 }
 
 bool Authority::leads() const {
@@ -106,18 +137,21 @@ Outcome<void> Authority::check_log() {
 }
 
 Outcome<PendingReport> Authority::publish_pending() {
+  const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
   DAYMARK_CHECK(catch_up_locked());
   return orders_.publish_pending();
 }
 
 Outcome<void> Authority::adopt(const governor::OrderParts& logged) {
+  const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
   DAYMARK_CHECK(catch_up_locked());
   return orders_.adopt(logged);
 }
 
 Outcome<bool> Authority::issue(std::string_view terms, Millis every) {
+  const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
   DAYMARK_CHECK(catch_up_locked());
   return issues_.look(terms, every);
@@ -160,8 +194,30 @@ net::HttpResponse Authority::call(const Route& route, RouteCall call) {
     return error_response(Failure(errc::authority_body_large, request.path,
                                   fmt::format("limit {} bytes", route.body_max)));
   }
+  return route.roles.is_public() ? call_publicly(route, call) : call_in_turn(route, call);
+}
+
+/// Two strangers at a time get a fresh answer, and the others a copy of it.
+net::HttpResponse Authority::call_publicly(const Route& route, const RouteCall& call) {
+  const net::HttpRequest& request = *call.request;
+  const Turn turn(strangers_);
+  if (!turn.is_within(2)) {
+    if (auto kept = public_answers_.find(request, clock().now())) return *std::move(kept);
+    // There are few charters, and endless other queries.
+    if (request.query.empty()) return call_in_turn(route, call);
+    if (!turn.is_within(4)) return later(Failure(errc::authority_busy, request.path), seconds(1));
+  }
+  Outcome<net::HttpResponse> response = run(route, call);
+  return response ? std::move(*response) : error_response(response.error());
+}
+
+net::HttpResponse Authority::call_in_turn(const Route& route, const RouteCall& call) {
+  const net::HttpRequest& request = *call.request;
   const Turn turn(waiting_);
-  if (!turn.is_within(waiting_max))
+  // Those that wait for witnesses leave some places to the others.
+  const std::optional<Turn> writer =
+      extends_log(route) ? std::optional<Turn>(std::in_place, writing_) : std::nullopt;
+  if (!turn.is_within(waiting_max) || (writer && !writer->is_within(writing_max)))
     return later(Failure(errc::authority_busy, request.path), seconds(1));
   if (route.served_by == ServedBy::leader && !leads()) {
     if (std::optional<net::HttpResponse> leaders = forward(request)) return *std::move(leaders);
@@ -177,12 +233,17 @@ std::optional<net::HttpResponse> Authority::forward(const net::HttpRequest& requ
 }
 
 Outcome<net::HttpResponse> Authority::run(const Route& route, const RouteCall& call) {
+  const bool extending_log = extends_log(route);
+  std::unique_lock extending(log_mutex_, std::defer_lock);
+  if (extending_log) extending.lock();
   const std::scoped_lock lock(mutex_);
   DAYMARK_CHECK(catch_up_locked());
-  DAYMARK_TRY(net::HttpResponse out, route.handler(*this, call));
-  const bool needs_confirming =
-      route.served_by == ServedBy::leader && parts_.replication != nullptr && route.method != "GET";
-  if (needs_confirming) DAYMARK_CHECK(parts_.replication->confirm());
+  Outcome<net::HttpResponse> out = route.handler(*this, call);
+  if (extending_log) public_answers_.clear();
+  if (out && route.roles.is_public()) public_answers_.keep(*call.request, *out, clock().now());
+  if (out && extending_log && parts_.replication != nullptr) {
+    DAYMARK_CHECK(parts_.replication->confirm());
+  }
   return out;
 }
 
@@ -194,6 +255,7 @@ Outcome<std::vector<Byte>> Authority::log_file(const std::string& path) const {
 }
 
 Outcome<void> Authority::hear_head(const std::string& head) {
+  const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
   return parts_.publisher->hear_head(head);
 }

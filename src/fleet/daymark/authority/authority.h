@@ -18,6 +18,7 @@
 #include "daymark/authority/metrics.h"
 #include "daymark/authority/order_desk.h"
 #include "daymark/authority/peer_watch.h"
+#include "daymark/authority/public_answers.h"
 #include "daymark/authority/renewal_desk.h"
 #include "daymark/authority/replication.h"
 #include "daymark/net/http.h"
@@ -53,13 +54,14 @@ inline constexpr int waiting_max = 12;
 inline constexpr int forwarding_max = 8;
 
 /// Answers docs/formats/api.md, to those whom its door lets in. Safe from several threads: requests
-/// wait for one another, but the log's static files are served beside a publication, because
-/// mirrors fetch them during it.
+/// wait for one another. While a publication waits for witnesses, only those wait that extend the
+/// log.
 class Authority {
  public:
   explicit Authority(AuthorityParts parts);
 
-  /// Takes over the charters that the records hold. Errors: those of OrderDesk::load.
+  /// Takes over the charters that the records hold. Errors: those of OrderDesk::load;
+  /// errc::authority_charter_other where the store was begun under another first charter.
   [[nodiscard]] Outcome<void> start();
 
   /// One attempt at everything that is accepted and not public: after a crash, or when witnesses
@@ -137,12 +139,19 @@ class Authority {
  private:
   [[nodiscard]] net::HttpResponse answer(const net::HttpRequest& request);
   [[nodiscard]] net::HttpResponse call(const Route& route, RouteCall call);
+  [[nodiscard]] net::HttpResponse call_in_turn(const Route& route, const RouteCall& call);
+  [[nodiscard]] net::HttpResponse call_publicly(const Route& route, const RouteCall& call);
+  [[nodiscard]] Outcome<void> pin_charter();
   [[nodiscard]] std::optional<net::HttpResponse> forward(const net::HttpRequest& request);
   [[nodiscard]] Outcome<net::HttpResponse> run(const Route& route, const RouteCall& call);
   [[nodiscard]] Outcome<std::vector<Byte>> log_file(const std::string& path) const;
   [[nodiscard]] Outcome<void> catch_up_locked();
 
+  std::mutex log_mutex_;  ///< held, before `mutex_`, by whatever may extend the log
   std::mutex mutex_;
+  PublicAnswers public_answers_;
+  std::atomic<int> strangers_{0};
+  std::atomic<int> writing_{0};
   std::atomic<int> waiting_{0};
   std::atomic<int> forwarding_{0};
   AuthorityParts parts_;

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include "daymark/authority/residence.h"
@@ -72,9 +73,7 @@ Outcome<void> back_up(const std::string& folder, const std::string& out) {
   return failed ? refuse(errc::file_not_written, out, failed.message()) : Outcome<void>{};
 }
 
-Outcome<FolderFacts> check_folder(const std::string& folder, const order::Charter& charter) {
-  DAYMARK_CHECK(check_folder_usable(folder));
-  DAYMARK_TRY(const tlog::FolderLock lock, tlog::FolderLock::take(folder + "/batches"));
+static Outcome<FolderFacts> check_copy(const std::string& folder, const order::Charter& charter) {
   {
     DAYMARK_TRY(
         store::Database database,
@@ -92,6 +91,45 @@ Outcome<FolderFacts> check_folder(const std::string& folder, const order::Charte
   if (!cosigned.empty()) DAYMARK_CHECK(log.check_head(cosigned));
   DAYMARK_TRY(const auto orders, records->orders());
   out.orders = orders.size();
+  return out;
+}
+
+/// Opening a log writes its newest tiles again from the journal, which hides damage to them.
+static Outcome<void> compare_tiles(const fs::path& tiles, const fs::path& rewritten) {
+  std::error_code none;
+  for (const fs::directory_entry& file : fs::recursive_directory_iterator(tiles, none)) {
+    const fs::path copy = rewritten / file.path().lexically_relative(tiles);
+    if (!file.is_regular_file(none) || !fs::exists(copy, none)) continue;
+    DAYMARK_TRY(const std::vector<Byte> found, read_file(file.path()));
+    DAYMARK_TRY(const std::vector<Byte> right, read_file(copy));
+    if (found != right) return refuse(errc::log_corrupt, file.path(), "the tile is damaged");
+  }
+  return {};
+}
+
+/// Opening a store upgrades and repairs it, so a temporary copy is opened.
+Outcome<FolderFacts> check_folder(const std::string& folder, const order::Charter& charter) {
+  DAYMARK_CHECK(check_folder_usable(folder));
+  const net::Descriptor lock(::open((folder + "/batches/lock").c_str(), O_RDONLY | O_CLOEXEC));
+  if (lock.is_open() && ::flock(lock.get(), LOCK_SH | LOCK_NB) != 0) {
+    return refuse(errc::folder_locked, folder);
+  }
+  std::error_code failed;
+  std::string scratch = fs::temp_directory_path(failed) / "daymark-check-XXXXXX";
+  if (::mkdtemp(scratch.data()) == nullptr) return refuse(errc::file_not_written, scratch);
+  const auto check = [&]() -> Outcome<FolderFacts> {
+    DAYMARK_CHECK(copy_folder(folder, scratch));
+    for (const fs::directory_entry& file : fs::recursive_directory_iterator(scratch, failed))
+      fs::permissions(file, fs::perms::owner_write, fs::perm_options::add, failed);
+    DAYMARK_TRY(FolderFacts facts, check_copy(scratch, charter));
+    DAYMARK_CHECK(compare_tiles(folder + "/log/tile", scratch + "/log/tile"));
+    return facts;
+  };
+  Outcome<FolderFacts> out = check();
+  fs::remove_all(scratch, failed);
+  if (!out && out.error().subject.starts_with(scratch)) {
+    out.error().subject.replace(0, scratch.size(), folder);
+  }
   return out;
 }
 

@@ -21,6 +21,7 @@ struct FolderFacts {
 /// errc::file_exists, errc::file_not_read, errc::file_not_written, errc::store_*.
 [[nodiscard]] Outcome<void> back_up(const std::string& folder, const std::string& out);
 
+/// Writes nothing into the folder, and needs room for a copy of it in the temporary directory.
 /// Reads all of a folder that no authority serves from: the database, and the log under the keys of
 /// `charter`, which must be as new as the newest head that anybody cosigned. Errors: errc::store_*,
 /// errc::log_*, errc::folder_locked, errc::note_vkey where the charter names no log of this folder.

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <memory>
+#include <ranges>
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
+#include "daymark/ranging/errors.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::authority {
@@ -33,6 +35,21 @@ Result<std::vector<RangingReceipt>> read_ranging(ByteView list) {
   }
   DAYMARK_CHECK(reader.expect_end());
   return out;
+}
+
+/// When the beacon signed it.
+Result<UnixMillis> verify_ranging(ByteView message, const crypto::PublicKey& chip,
+                                  const CharterChain& charters) {
+  DAYMARK_TRY(const ranging::Receipt claimed, ranging::parse_receipt(message));
+  for (const CharterLink* const link : charters.links() | std::views::reverse) {
+    DAYMARK_TRY(const order::Charter charter, order::parse_charter(link->charter.encoded));
+    for (const order::BeaconEntry& beacon : charter.beacon_list()) {
+      if (crypto::key_id(beacon.key) != claimed.beacon) continue;
+      DAYMARK_CHECK(ranging::verify_receipt(message, {&beacon, chip, claimed.chip_nonce}));
+      return claimed.time;
+    }
+  }
+  return fail(errc::receipt_beacon);
 }
 
 }  // namespace
@@ -96,6 +113,30 @@ Outcome<bool> ChipDesk::is_on_record(const std::optional<ChipId>& chip,
   });
 }
 
+Outcome<void> ChipDesk::take_ranging(const ChipId& id, ByteView list,
+                                     const CharterChain& charters) {
+  DAYMARK_TRY(const ChipRecord known, chip(id));
+  DAYMARK_TRY(const auto receipts, about(read_ranging(list), "ranging"));
+  DAYMARK_TRY(const auto stored, records_.documents(DocumentKind::ranging, id));
+  // A stored receipt that is dated ahead, or that does not verify, keeps out no other.
+  const auto is_later = [&](const Document& other, const RangingReceipt& receipt, UnixMillis time) {
+    const Result<ranging::Receipt> said = ranging::parse_receipt(other.body);
+    return equal(other.subject, receipt.beacon.view()) && said && said->time > time &&
+           said->time <= clock_.now() + minutes(5) &&
+           verify_ranging(other.body, known.key, charters);
+  };
+  Outcome<void> out;
+  for (const RangingReceipt& receipt : receipts) {
+    const Result<UnixMillis> time = verify_ranging(receipt.bytes, known.key, charters);
+    if (!time) out = std::unexpected(Failure(time.error(), "ranging"));
+    const auto keeps_out = [&](const Document& other) { return is_later(other, receipt, *time); };
+    if (!time || std::ranges::any_of(stored, keeps_out)) continue;
+    const std::array<ByteView, 2> parts{receipt.beacon.view(), receipt.bytes};
+    DAYMARK_CHECK(store(DocumentKind::ranging, id, parts));
+  }
+  return out;
+}
+
 Outcome<void> ChipDesk::take_ranging(const ChipId& id, ByteView list) {
   DAYMARK_TRY(const ChipRecord known, chip(id));
   DAYMARK_TRY(const auto receipts, about(read_ranging(list), "ranging"));
@@ -110,7 +151,11 @@ Outcome<void> ChipDesk::take_verdict(const ChipId& id, ByteView json) {
   DAYMARK_TRY(const ChipRecord known, chip(id));
   const Digest subject = crypto::sha256(json);
   const ByteView parts[] = {subject, json};
-  return store(DocumentKind::verdict, known.chip, parts);
+  DAYMARK_CHECK(store(DocumentKind::verdict, known.chip, parts));
+  DAYMARK_TRY(const auto all, records_.documents(DocumentKind::verdict, id));
+  for (std::size_t i = 0; i + verdicts_kept < all.size(); ++i)
+    DAYMARK_CHECK(records_.remove_document(all[i]));
+  return {};
 }
 
 Outcome<void> ChipDesk::store(DocumentKind kind, const ChipId& chip,

@@ -4,11 +4,14 @@
 #include <optional>
 #include <string>
 
+#include "daymark/authority/charter_chain.h"
 #include "daymark/authority/records.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/documents.h"
 
 namespace daymark::authority {
+
+inline constexpr std::size_t verdicts_kept = 64;
 
 /// How an attestation compares with the public log (PROTOCOL §6.3).
 struct AttestationFinding {
@@ -36,8 +39,14 @@ class ChipDesk {
   /// Errors: those of take_receipt, errc::authority_document_old where one with a later counter is
   /// stored.
   [[nodiscard]] Outcome<AttestationFinding> take_attestation(ByteView message);
-  /// Beacon receipts as a CBOR array of byte strings; kept as received.
+  /// Beacon receipts as a CBOR array of byte strings. Of each beacon the newest is kept, if a
+  /// beacon of these charters signed it for this chip. Errors, after the others were kept: those of
+  /// verify_receipt.
+  [[nodiscard]] Outcome<void> take_ranging(const ChipId& id, ByteView list,
+                                           const CharterChain& charters);
+  /// The same without a check of the receipts, for a caller that has verified them.
   [[nodiscard]] Outcome<void> take_ranging(const ChipId& id, ByteView list);
+  /// The newest verdicts_kept of a chip are kept.
   [[nodiscard]] Outcome<void> take_verdict(const ChipId& id, ByteView json);
 
   /// The newest attestation as received; empty where there is none.

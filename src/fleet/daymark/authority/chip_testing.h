@@ -2,9 +2,13 @@
 // daymark_governor_testing.
 #pragma once
 
+#include <algorithm>
+
 #include "daymark/authority/answers.h"
 #include "daymark/authority/authority_testing.h"
+#include "daymark/authority/roles.h"
 #include "daymark/governor/governor_testing.h"
+#include "daymark/ranging/receipt_batch.h"
 
 namespace daymark::authority::testing {
 
@@ -25,6 +29,26 @@ namespace daymark::authority::testing {
                    order::write_transfer({target, buyer.charter().fleet, charter, consent}));
   return {seller.encoded_charter(),
           governor::testing::parts_of(seller.prove(std::move(file), {"owner", "regulator-a"}))};
+}
+
+/// Whether an agent's credential for any chip is refused here: only a chip's own host reads its
+/// records.
+[[nodiscard]] inline bool needs_own_chip(Role role, std::string_view route) {
+  const bool is_record = route.starts_with("/chips/") && std::ranges::count(route, '/') == 3;
+  return role == Role::agent && (is_record || route.ends_with("/message"));
+}
+
+/// What the fleet's first beacon signs after it has measured the chip.
+[[nodiscard]] inline auto ranging_receipt(order::testing::World& world,
+                                          const crypto::PublicKey& chip) {
+  ranging::Receipt receipt{};
+  receipt.chip = chip;
+  receipt.least_round_trip = {1'000'000};
+  receipt.exchanges = 1;
+  receipt.place = world.charter().beacon_list().front().place;
+  receipt.time = world.now;
+  receipt.radius = seconds(1);
+  return ranging::sign_receipt(receipt, world.beacon_key(0)).value();
 }
 
 /// An office and chips that go through its desk. Each step fails the test where it is refused.

@@ -7,6 +7,7 @@
 
 #include "daymark/authority/answers.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/grants.h"
 #include "daymark/authority/renewal_group.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
@@ -167,6 +168,13 @@ Outcome<governor::OrderParts> AuthorityClient::message(const std::string& order_
   return about(parse_message_answer(bytes_of(body)), url_ + path);
 }
 
+Outcome<governor::OrderParts> AuthorityClient::message(const Digest& order,
+                                                       const ChipId& chip) const {
+  const std::string path = "/orders/" + to_hex(order) + "/message?chip=" + to_hex(chip.view());
+  DAYMARK_TRY(const std::string body, get(path));
+  return about(parse_message_answer(bytes_of(body)), url_ + path);
+}
+
 Outcome<std::optional<governor::LeafParts>> AuthorityClient::leaf(const ChipId& chip) const {
   const std::string path = "/leaves/" + to_hex(chip.view());
   const Outcome<std::string> body = get(path);
@@ -261,6 +269,25 @@ Outcome<bool> AuthorityClient::post_admission(const Admission& admission) const 
 Outcome<std::vector<Helper>> AuthorityClient::helpers() const {
   DAYMARK_TRY(const std::string body, get("/helpers"));
   return about(parse_items<Helper>(bytes_of(body), open_helper), url_ + "/helpers");
+}
+
+Outcome<std::vector<Helper>> AuthorityClient::invited_helpers() const {
+  const Outcome<std::string> body = get("/helpers/invited");
+  if (!body && body.error().error.code == errc::authority_not_found) return std::vector<Helper>();
+  if (!body) return std::unexpected(body.error());
+  return about(parse_items<Helper>(bytes_of(*body), open_helper), url_ + "/helpers/invited");
+}
+
+Outcome<std::string> AuthorityClient::decline(std::string_view kind, ByteView name) const {
+  const std::string request = fmt::format(R"({{"{}":"{}"}})", kind, to_hex(name));
+  DAYMARK_TRY(const std::string body, post("/declines", bytes_of(request), json_type));
+  DAYMARK_TRY(const auto document, about(internal::parse_json(body), url_));
+  return about(internal::text_member(document, "credential"), url_);
+}
+
+std::optional<Digest> AuthorityClient::credential_hash() const {
+  const Result<Digest> hash = authority::credential_hash(access_.bearer);
+  return hash ? std::optional(*hash) : std::nullopt;
 }
 
 Outcome<void> AuthorityClient::post_helper(ByteView message) const {

@@ -58,6 +58,9 @@ class AuthorityClient final : public ChipServices {
 
   [[nodiscard]] const std::string& url() const { return url_; }
 
+  /// The hash of this client's credential; none where it has none.
+  [[nodiscard]] std::optional<Digest> credential_hash() const;
+
   [[nodiscard]] Outcome<std::vector<Byte>> charter() const;
   /// The JSON answer of POST /orders.
   [[nodiscard]] Outcome<std::string> submit(ByteView order_file) const;
@@ -76,6 +79,9 @@ class AuthorityClient final : public ChipServices {
   /// Nothing in it is verified. Errors: errc::authority_not_found where it is not on record.
   [[nodiscard]] Outcome<FindingParts> finding(const Digest& hash) const;
   [[nodiscard]] Outcome<governor::OrderParts> message(const std::string& order_hash) const;
+  /// The same for an order that this chip has taken, which the chip's own host may read.
+  [[nodiscard]] Outcome<governor::OrderParts> message(const Digest& order,
+                                                      const ChipId& chip) const;
   [[nodiscard]] Outcome<std::optional<governor::LeafParts>> leaf(const ChipId& chip) const override;
   /// The leaf with this licence id, also while a newer one is on its way.
   [[nodiscard]] Outcome<governor::LeafParts> leaf(const ChipId& chip, std::uint64_t licence) const;
@@ -96,6 +102,11 @@ class AuthorityClient final : public ChipServices {
   /// Witnesses and beacons that said where they are; each verified by its key.
   [[nodiscard]] Outcome<std::vector<Helper>> helpers() const;
   [[nodiscard]] Outcome<void> post_helper(ByteView message) const;
+  /// Those whose token named what they offer; none from an authority of an earlier release.
+  [[nodiscard]] Outcome<std::vector<Helper>> invited_helpers() const;
+  /// Removes the request of a "chip" by its id, or of a "helper" by its key. The id of the
+  /// credential that brought it, if that is known.
+  [[nodiscard]] Outcome<std::string> decline(std::string_view kind, ByteView name) const;
 
   [[nodiscard]] Outcome<void> post_renewal(ByteView request) const override;
   /// A site's relay hands in what many chips signed; one verdict for each. Errors: as above,

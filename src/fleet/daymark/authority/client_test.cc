@@ -147,7 +147,7 @@ TEST_F(ClientTest, WhatAChipSaysIsStored) {
   ASSERT_EQ(verdict(answer), "ok");
   EXPECT_TRUE(Json::parse(*answer)["consistent"].get<bool>());
   EXPECT_EQ(*client.get("/chips/" + id + "/attestation"), text_of(attested.bytes));
-  const auto receipt = ranging::sign_receipt({}, fleet.office.world.beacon_key(0)).value();
+  const auto receipt = testing::ranging_receipt(fleet.office.world, device.chip.key);
   EXPECT_EQ(verdict(agent.post_ranging(device.chip.id, {receipt})), "ok");
   EXPECT_EQ(verdict(auditor.post_verdict(R"({"chip": ")" + id + R"(", "verdict": "fine"})")), "ok");
   EXPECT_EQ(get("/chips/" + id)["verdicts"][0]["verdict"], "fine");

@@ -47,7 +47,8 @@ Outcome<Caller> Door::admit(const net::HttpRequest& request, Roles roles) const 
   if (!roles.has(grant->scope.role)) {
     return refuse(errc::authority_role_denied, subject, std::string(name_of(grant->scope.role)));
   }
-  return Caller{grant->scope.role, grant->id(), grant->scope.chip, grant->granted};
+  return Caller{grant->scope.role, grant->id(),          grant->scope.chip,
+                grant->granted,    grant->scope.purpose, grant->hash};
 }
 
 }  // namespace daymark::authority

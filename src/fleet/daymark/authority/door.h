@@ -16,6 +16,9 @@ struct Caller {
   std::string grant;           ///< id of the grant
   std::optional<ChipId> chip;  ///< the only chip that this agent speaks for; none: any
   UnixMillis granted = {};     ///< since when
+  /// See GrantScope. The chips of such a host are in the records (Admissions::sponsor_of).
+  std::optional<Purpose> purpose = {};  // NOLINT(readability-redundant-member-init)
+  Digest hash{};                        ///< of the credential
 
   /// Errors: errc::authority_chip_denied where the credential is for another chip.
   [[nodiscard]] Outcome<void> check_chip(const ChipId& wanted) const;

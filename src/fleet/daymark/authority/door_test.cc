@@ -24,7 +24,7 @@ const std::map<std::string, std::string> rights{
     {"POST /orders", "os"},
     {"GET /orders", "osu"},
     {"GET /orders/*", "osu"},
-    {"GET /orders/*/message", "osu"},
+    {"GET /orders/*/message", "osau"},
     {"GET /orders/*/appeals", "osau"},
     {"POST /appeals", "os"},
     {"POST /findings", "os"},
@@ -35,7 +35,7 @@ const std::map<std::string, std::string> rights{
     {"POST /renewals/group", "o"},
     {"POST /batches", "o"},
     {"GET /batches/*/leaves", "osu"},
-    {"GET /leaves/*", "oau"},
+    {"GET /leaves/*", "osau"},
     {"GET /leaves/*/*", "oau"},
     {"POST /receipts", "oa"},
     {"POST /attestations", "a"},
@@ -46,9 +46,9 @@ const std::map<std::string, std::string> rights{
     {"GET /chips", "osu"},
     {"POST /chips", "o"},
     {"GET /chips/*", "osu"},
-    {"GET /chips/*/attestation", "ou"},
-    {"GET /chips/*/receipts", "ou"},
-    {"GET /chips/*/ranging", "ou"},
+    {"GET /chips/*/attestation", "oau"},
+    {"GET /chips/*/receipts", "oau"},
+    {"GET /chips/*/ranging", "oau"},
     {"GET /standings", "osu"},
     {"GET /enrolments", "osu"},
     {"GET /statements", "ou"},
@@ -59,6 +59,8 @@ const std::map<std::string, std::string> rights{
     {"GET /admissions", "osu"},
     {"POST /admissions", "osa"},
     {"GET /helpers", "osau"},
+    {"GET /helpers/invited", "osu"},
+    {"POST /declines", "o"},
     {"POST /helpers", "oa"},
 };
 
@@ -144,7 +146,8 @@ TEST_F(DoorTest, EveryRouteLetsInThoseRolesAlone) {
     const std::string credential = bearer(ring.grant(role));
     for (const Route& route : routes()) {
       const net::HttpResponse answer = ask(route.method, path_of(route), credential);
-      EXPECT_EQ(is(answer, 403, "authority_role_denied"), !route.roles.has(role))
+      EXPECT_EQ(is(answer, 403, "authority_role_denied"),
+                !route.roles.has(role) || testing::needs_own_chip(role, route.pattern))
           << route.method << " " << route.pattern << " " << name_of(role);
       EXPECT_NE(answer.status, 401U);
     }

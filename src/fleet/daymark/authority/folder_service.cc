@@ -59,6 +59,9 @@ class FolderService final : public Service {
 Outcome<std::unique_ptr<Service>> open_folder_service(const ServiceParts& parts) {
   const std::string& folder = parts.options.folder;
   if (is_folder_wanted(folder)) return refuse(errc::authority_moving, folder);
+  DAYMARK_TRY(const StoreState state, folder_state(folder));
+  DAYMARK_TRY(const order::Charter first, about(order::parse_charter(parts.charter), "charter"));
+  if (state.residence == Residence::vacant) DAYMARK_CHECK(check_fairness(first, true));
   DAYMARK_CHECK(make_folder(folder));
   DAYMARK_CHECK(GrantFolder(folder).read());
   DAYMARK_TRY(tlog::FolderLock lock, tlog::FolderLock::take(folder + "/batches"));

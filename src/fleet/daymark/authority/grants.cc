@@ -1,5 +1,7 @@
 #include "daymark/authority/grants.h"
 
+#include <algorithm>
+
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/errors.h"
@@ -20,6 +22,10 @@ constexpr std::string_view any_chip = "any";
 constexpr std::array<std::string_view, all_roles.size()> role_names{
     "operator", "signer", "agent", "auditor", "monitor", "newcomer", "admin"};
 
+constexpr std::array<std::string_view, 3> purpose_names{"host", "witness", "beacon"};
+/// Longer than a token is valid, so that its late user is told why it fails.
+constexpr Millis token_kept = days(7);
+
 std::string id_of(const Digest& hash) {
   return to_hex(ByteView(hash).first(8));
 }
@@ -29,10 +35,13 @@ GrantJson json_of(const Grant& grant) {
   if (grant.scope.role == Role::agent) {
     chip = grant.scope.chip ? to_hex(grant.scope.chip->view()) : std::string(any_chip);
   }
-  return {{"role", name_of(grant.scope.role)},
-          {"chip", chip},
-          {"granted", to_rfc3339(grant.granted)},
-          {"sha256", to_hex(grant.hash)}};
+  GrantJson out{{"role", name_of(grant.scope.role)},
+                {"chip", chip},
+                {"granted", to_rfc3339(grant.granted)},
+                {"sha256", to_hex(grant.hash)}};
+  if (grant.scope.purpose) out["purpose"] = name_of(*grant.scope.purpose);
+  if (!grant.granted_by.empty()) out["granted_by"] = grant.granted_by;
+  return out;
 }
 
 /// "any", an id, or null for who is no agent.
@@ -56,6 +65,10 @@ Result<Grant> grant_of(const nlohmann::json& item) {
   DAYMARK_TRY(out.granted, from_rfc3339(granted));
   DAYMARK_TRY(const std::string hash, internal::text_member(item, "sha256"));
   DAYMARK_TRY(out.hash, from_hex_fixed<32>(hash));
+  out.granted_by = internal::text_member(item, "granted_by").value_or("");
+  out.scope.purpose = purpose_named(internal::text_member(item, "purpose").value_or(""));
+  // An earlier release that rewrites the list keeps the chip and drops the purpose.
+  if (out.scope.chip == ChipId{} && !out.scope.purpose) out.scope.purpose = Purpose::host;
   return out;
 }
 
@@ -70,6 +83,22 @@ std::optional<Role> role_named(std::string_view name) {
     if (name_of(role) == name) return role;
   }
   return std::nullopt;
+}
+
+std::string_view name_of(Purpose purpose) {
+  return purpose_names[static_cast<std::size_t>(purpose)];
+}
+
+std::optional<Purpose> purpose_named(std::string_view name) {
+  const auto* const found = std::ranges::find(purpose_names, name);
+  if (found == purpose_names.end()) return std::nullopt;
+  return static_cast<Purpose>(found - purpose_names.begin());
+}
+
+std::string GrantScope::chip_text() const {
+  if (role != Role::agent) return {};
+  if (purpose) return "own";
+  return chip ? to_hex(chip->view()) : std::string(any_chip);
 }
 
 std::string Grant::id() const {
@@ -102,7 +131,12 @@ Result<Grants> Grants::parse(std::string_view json) {
   Grants out;
   for (const nlohmann::json& item : *items) {
     DAYMARK_TRY(const Grant grant, grant_of(item));
-    DAYMARK_CHECK(out.add(grant));
+    DAYMARK_CHECK(out.insert(grant));
+  }
+  for (const nlohmann::json& item : document.value("revoked", nlohmann::json::array())) {
+    if (!item.is_string()) return fail(errc::authority_grants_malformed);
+    DAYMARK_TRY(const Digest hash, from_hex_fixed<32>(item.get<std::string>()));
+    out.revoked_.insert(hash);
   }
   return out;
 }
@@ -111,7 +145,10 @@ std::string Grants::print() const {
   GrantJson items = GrantJson::array();
   for (const auto& [id, grant] : by_id_)
     items.push_back(json_of(grant));
-  return GrantJson{{"grants", items}}.dump(1) + "\n";
+  GrantJson out{{"grants", items}};
+  for (const Digest& hash : revoked_)
+    out["revoked"].push_back(to_hex(hash));
+  return out.dump(1) + "\n";
 }
 
 std::vector<Grant> Grants::list() const {
@@ -138,12 +175,25 @@ std::optional<Grant> Grants::find(std::string_view id) const {
 }
 
 Result<void> Grants::add(const Grant& grant) {
+  if (revoked_.contains(grant.hash)) return fail(errc::authority_credential_revoked);
+  std::erase_if(by_id_, [&](const auto& other) {
+    return other.second.scope.role == Role::newcomer &&
+           other.second.granted + token_kept < grant.granted;
+  });
+  return insert(grant);
+}
+
+Result<void> Grants::insert(const Grant& grant) {
   const bool fresh = by_id_.emplace(grant.id(), grant).second;
   return fresh ? Result<void>{} : fail(errc::authority_grants_malformed);
 }
 
 Result<void> Grants::remove(const std::string& id) {
-  return by_id_.erase(id) == 1 ? Result<void>{} : fail(errc::authority_grant_unknown);
+  const auto found = by_id_.find(id);
+  if (found == by_id_.end()) return fail(errc::authority_grant_unknown);
+  revoked_.insert(found->second.hash);
+  by_id_.erase(found);
+  return ok();
 }
 
 }  // namespace daymark::authority

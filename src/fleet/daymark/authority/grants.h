@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,10 +20,26 @@
 
 namespace daymark::authority {
 
+/// What a machine that joins by a token does for the fleet.
+enum class Purpose : unsigned char { host, witness, beacon };
+
+[[nodiscard]] std::string_view name_of(Purpose purpose);
+[[nodiscard]] std::optional<Purpose> purpose_named(std::string_view name);
+
 /// What a credential is for.
 struct GrantScope {
   Role role = Role::monitor;
   std::optional<ChipId> chip;  ///< an agent's chip; none: any chip
+  /// Of a token, and of the credential that it yields. That speaks for its host's chips only; its
+  /// `chip` is all zeros, so that an earlier release lets it speak for none.
+  std::optional<Purpose> purpose = {};  // NOLINT(readability-redundant-member-init)
+
+  [[nodiscard]] static GrantScope of_host(Purpose purpose) {
+    return {Role::agent, ChipId{}, purpose};
+  }
+
+  /// For lists: "any", "own" or a chip's id; empty for other roles than agents.
+  [[nodiscard]] std::string chip_text() const;
 
   friend bool operator==(const GrantScope&, const GrantScope&) = default;
 };
@@ -31,6 +48,9 @@ struct Grant {
   GrantScope scope;
   Digest hash{};  ///< SHA-256 of the credential's 32 bytes
   UnixMillis granted;
+  /// The id of the administrator or token that it came from; empty: somebody with access to the
+  /// store.
+  std::string granted_by = {};  // NOLINT(readability-redundant-member-init)
 
   /// The first 8 bytes of the hash: names the grant in lists, opens nothing.
   [[nodiscard]] std::string id() const;
@@ -50,7 +70,8 @@ class Grants {
   /// one credential twice.
   [[nodiscard]] static Result<Grants> parse(std::string_view json);
   /// {"grants":[{"role","chip","granted","sha256"}]}; the chip is "any" or an id, null for other
-  /// roles than agents.
+  /// roles than agents. A grant may have "purpose" and "granted_by", and the list "revoked" holds
+  /// the hashes of former credentials.
   [[nodiscard]] std::string print() const;
 
   [[nodiscard]] bool empty() const { return by_id_.empty(); }
@@ -63,13 +84,17 @@ class Grants {
 
   [[nodiscard]] std::optional<Grant> find(std::string_view id) const;
 
-  /// Errors: errc::authority_grants_malformed where it is known already.
+  /// Errors: errc::authority_grants_malformed where it is known already,
+  /// errc::authority_credential_revoked. Tokens that have expired by its time are removed.
   [[nodiscard]] Result<void> add(const Grant& grant);
   /// Errors: errc::authority_grant_unknown.
   [[nodiscard]] Result<void> remove(const std::string& id);
 
  private:
+  [[nodiscard]] Result<void> insert(const Grant& grant);
+
   std::map<std::string, Grant, std::less<>> by_id_;
+  std::set<Digest> revoked_;
 };
 
 /// Where the door looks grants up: a folder, or a test's own.

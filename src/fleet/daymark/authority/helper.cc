@@ -1,10 +1,13 @@
 #include "daymark/authority/helper.h"
 
+#include <algorithm>
+
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/crypto/errors.h"
 #include "daymark/crypto/key_file.h"
+#include "daymark/tlog/policy.h"
 
 namespace daymark::authority {
 
@@ -66,6 +69,35 @@ Result<Helper> open_helper(ByteView message) {
   DAYMARK_CHECK(cbor::open_sign1(message, helper_purpose, out.key));
   const bool named = crypto::is_name(out.name) && is_word(out.address);
   return named ? Result<Helper>(std::move(out)) : fail(errc::key_invalid);
+}
+
+std::vector<SignedHelper> open_helpers(ByteView list) {
+  std::vector<SignedHelper> out;
+  cbor::Reader reader(list);
+  const std::size_t count = reader.enter_array(list.size()).value_or(0);
+  for (std::size_t i = 0; i < count; ++i) {
+    const Result<ByteView> message = reader.read_bytes(1, list.size());
+    if (!message) break;
+    Result<Helper> helper = open_helper(*message);
+    if (helper) out.push_back({*std::move(helper), {message->begin(), message->end()}});
+  }
+  return out;
+}
+
+bool supersedes(const Helper& next, const Helper& known, UnixMillis now) {
+  const UnixMillis future = now + minutes(5);
+  return next.said > known.said || (known.said > future && next.said <= future);
+}
+
+bool is_named_by(const order::Charter& charter, const Helper& helper) {
+  if (helper.kind == HelperKind::beacon) {
+    const auto beacons = charter.beacon_list();
+    return std::ranges::find(beacons, helper.key, &order::BeaconEntry::key) != beacons.end();
+  }
+  const Result<tlog::Policy> policy = tlog::Policy::parse(charter.log_policy);
+  for (std::size_t i = 0; policy && i < policy->member_count(); ++i)
+    if (policy->witness_key(i).key == helper.key) return true;
+  return false;
 }
 
 std::string_view name_of(HelperKind kind) {

@@ -31,6 +31,20 @@ struct Helper {
 /// name that none can have.
 [[nodiscard]] Result<Helper> open_helper(ByteView message);
 
+struct SignedHelper {
+  Helper helper;
+  std::vector<Byte> message;
+};
+
+/// The announcements in a CBOR array of byte strings that verify.
+[[nodiscard]] std::vector<SignedHelper> open_helpers(ByteView list);
+
+/// Whether `next` replaces an announcement of the same key: it is later, or only the earlier one is
+/// dated in the future.
+[[nodiscard]] bool supersedes(const Helper& next, const Helper& known, UnixMillis now);
+
+[[nodiscard]] bool is_named_by(const order::Charter& charter, const Helper& helper);
+
 /// "witness", "beacon".
 [[nodiscard]] std::string_view name_of(HelperKind kind);
 

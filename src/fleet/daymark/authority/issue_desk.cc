@@ -1,8 +1,10 @@
 #include "daymark/authority/issue_desk.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "daymark/authority/errors.h"
+#include "daymark/base/timer.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::authority {
@@ -30,11 +32,18 @@ Outcome<std::uint64_t> IssueDesk::requests() {
 }
 
 bool IssueDesk::is_due(std::uint64_t asked, Millis every) const {
-  const bool stale = clock_.now() - drafted_at_ >= draft_lasts;
+  const bool stale = has_elapsed(draft_lasts, drafted_at_, clock_.now());
   // Signers may take their time; a draft that none finished must not keep chips waiting for ever.
-  if (open_ && !stale && gathering_) return false;
-  if (asked == drafted_for_) return open_ && stale;
-  return chips_.size() != drafted_chips_ || clock_.now() - drafted_at_ >= every;
+  // They refuse a draft that lacks a chip, so there is no point in waiting after an enrolment.
+  if (open_ && !stale && gathering_ && chips_.size() == drafted_chips_) return false;
+  if (asked == drafted_for_) {
+    if (open_) return stale;
+    // A chip that was off until its licence had ended still holds the same request.
+    const Result<order::Charter> charter = orders_.charter();
+    return asked != 0 && charter &&
+           has_elapsed(std::max(every, charter->bounds.renewal), drafted_at_, clock_.now());
+  }
+  return chips_.size() != drafted_chips_ || has_elapsed(every, drafted_at_, clock_.now());
 }
 
 Outcome<bool> IssueDesk::look(std::string_view terms, Millis every) {

@@ -25,7 +25,8 @@ class IssueDesk {
       : batches_(batches), orders_(orders), chips_(chips), clock_(clock), renewals_(renewals) {}
 
   /// Drafts by `terms` where chips have asked since the last batch, and that was drafted at least
-  /// `every` ago or new chips were enrolled; true where it did. While requests keep arriving it
+  /// `every` ago or new chips were enrolled; and in any case once the charter's renewal period has
+  /// passed; true where it did. While requests keep arriving it
   /// waits for them, ten calls at most. A newer draft takes the place of one that nobody signed.
   /// Call it every second or so.
   /// Errors: those of BatchDesk::draft.

@@ -98,11 +98,19 @@ TEST_F(IssueDeskTest, KeepsTheSignaturesOfWhoIsNoQuorum) {
   EXPECT_TRUE(complete->accepted);
 }
 
-TEST_F(IssueDeskTest, DraftsAnewWhatNobodyFinished) {
+TEST_F(IssueDeskTest, DraftsAnewWhenAnEnrolmentMakesTheDraftIncomplete) {
   ask(first);
   ASSERT_TRUE(look());
   ASSERT_EQ(verdict(desk.add(signed_by("maker"))), "ok");
   ask(fleet.enrol(2));
+  EXPECT_TRUE(look());
+}
+
+TEST_F(IssueDeskTest, DraftsAnewWhatNobodyFinished) {
+  ask(first);
+  ASSERT_TRUE(look());
+  ASSERT_EQ(verdict(desk.add(signed_by("maker"))), "ok");
+  ask(first);
   EXPECT_FALSE(look()) << "signatures are being gathered";
   fleet.office.world.now = fleet.office.world.now + hours(20);
   EXPECT_TRUE(look());
@@ -130,6 +138,19 @@ TEST_F(IssueDeskTest, NamesTermsThatPermitNoWork) {
   ask(first);
   EXPECT_EQ(verdict(desk.look(terms, hours(1))), "ok");
   EXPECT_EQ(verdict(desk.look(terms, hours(1))), "gov_licence_void");
+}
+
+TEST_F(IssueDeskTest, DraftsAgainAfterItsClockWasAheadAndForAChipThatWasOff) {
+  ask(first);
+  const UnixMillis now = office().world.now;
+  office().world.now = now + days(60);
+  ASSERT_TRUE(look());
+  office().world.now = now;
+  ASSERT_TRUE(look());
+  ASSERT_TRUE(desk.add(signed_by("authority")).value().accepted);
+  EXPECT_FALSE(look());
+  office().world.now = now + office().world.charter().bounds.renewal + hours(1);
+  EXPECT_TRUE(look()) << "the same request";
 }
 
 }  // namespace

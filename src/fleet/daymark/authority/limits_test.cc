@@ -193,7 +193,7 @@ TEST_F(LimitsTest, ASignedDraftTwiceIsOneBatch) {
 }
 
 TEST_F(LimitsTest, EveryStatementTwiceIsOneStatement) {
-  const auto receipt = ranging::sign_receipt({}, fleet.office.world.beacon_key(0)).value();
+  const auto receipt = testing::ranging_receipt(fleet.office.world, device.chip.key);
   const std::string rangings = text(cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(1);
     writer.put_bytes(receipt);
@@ -237,6 +237,10 @@ TEST_F(LimitsTest, AWishTwiceIsOneWish) {
   }
   EXPECT_EQ(authority.admissions().waiting()->size(), 1U);
   EXPECT_EQ(authority.admissions().helpers()->size(), 1U);
+  const std::string declined = R"({"chip": ")" + to_hex(joiner.chip.id.view()) + R"("})";
+  for (const unsigned status : {200U, 404U})
+    EXPECT_EQ(ask("POST", "/declines", operators, declined).status, status);
+  EXPECT_EQ(authority.admissions().waiting()->size(), 0U);
 }
 
 /// The token is gone with its answer; what it was spent for opens the door.
@@ -266,7 +270,7 @@ TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
       "/orders",   "/appeals",        "/findings", "/batches",      "/batches/draft",
       "/renewals", "/renewals/group", "/receipts", "/attestations", "/ranging/*",
       "/verdicts", "/chips",          "/join",     "/admissions",   "/helpers",
-      "/grants",   "/revocations"};
+      "/grants",   "/revocations",    "/declines"};
   for (const Route& route : routes())
     EXPECT_EQ(route.method == "POST", tested.contains(route.pattern) && route.method != "GET")
         << route.pattern;

@@ -234,7 +234,7 @@ class AnswersTest : public OpenApiTest {
            {"{licence}", "xyz"},
            {"{batch}", "xyz"},
            {"{finding}", "xyz"}};
-    const auto receipt = ranging::sign_receipt({}, fleet.office.world.beacon_key(0)).value();
+    const auto receipt = testing::ranging_receipt(fleet.office.world, device.chip.key);
     const auto stop =
         fleet.office.submit(fleet.office.world.suspend_fleet(days(10)), {"maker", "regulator-a"});
     ASSERT_EQ(verdict(stop), "ok");
@@ -259,6 +259,7 @@ class AnswersTest : public OpenApiTest {
               {"/grants", R"({"role": "auditor", "sha256": ")" + std::string(64, 'b') + R"("})"},
               {"/revocations", R"({"id": "cccccccccccccccc"})"},
               {"/admissions", newcomer()},
+              {"/declines", unwanted_beacon()},
               {"/helpers",
                text(sign_helper(
                    {HelperKind::beacon, "quay", beacon_key_public(), "192.0.2.1:7104", {}, {}},
@@ -274,6 +275,15 @@ class AnswersTest : public OpenApiTest {
     EXPECT_TRUE(joiner.client().begin_enrolment());
     out.answer = joiner.client().answer_enrolment(fleet.office.world.encoded_charter()).value();
     return text(print_admission(out));
+  }
+
+  /// Announces a beacon, and returns the request that declines it.
+  std::string unwanted_beacon() {
+    const crypto::SecretKey& key = seller.beacon_key(0);
+    const Helper beacon{HelperKind::beacon, "pier", crypto::ed25519_public(key),
+                        "192.0.2.2:7104",   {},     {}};
+    EXPECT_EQ(ask("post", "/helpers", known, text(sign_helper(beacon, key))).status, 200U);
+    return R"({"helper": ")" + to_hex(beacon.key.bytes) + R"("})";
   }
 
   crypto::PublicKey beacon_key_public() {
@@ -442,7 +452,9 @@ TEST_F(AnswersTest, WhoIsNotLetInGetsADescribedAnswer) {
       expect_described(operation, answer, path);
       const Json& roles = operation["x-daymark-roles"];
       const bool named = std::ranges::find(roles, Json(name_of(role))) != roles.end();
-      EXPECT_EQ(answer.body.contains("authority_role_denied"), !named) << path;
+      EXPECT_EQ(answer.body.contains("authority_role_denied"),
+                !named || testing::needs_own_chip(role, path))
+          << path;
     }
   });
 }

@@ -77,6 +77,8 @@ std::vector<std::string> urls_of(std::string_view policy) {
 }
 
 void Publisher::replace_log(std::optional<tlog::LogStore> log) {
+  const std::scoped_lock lock(*tree_mutex_);
+  ++logs_taken_;
   log_ = std::move(log);
   checked_ = false;
   ahead_.reset();
@@ -110,6 +112,7 @@ Outcome<LeafIndex> Publisher::append_once(ByteView entry) {
     known_.emplace(log_->leaf_hash({indexed_.value}), LeafIndex{indexed_.value});
   const auto found = known_.find(tlog::hash_leaf(entry));
   if (found != known_.end()) return found->second;
+  const std::scoped_lock lock(*tree_mutex_);
   DAYMARK_TRY(const LeafIndex index, log_->append(entry));
   times_.append_us = watch.micros();
   return index;
@@ -124,37 +127,82 @@ Outcome<std::string> Publisher::cosigned_checkpoint(const order::Charter& charte
   // A mirror fetches what it cosigns: the signed head must be readable before it is asked.
   DAYMARK_CHECK(log_->publish(checkpoint));
   const Stopwatch cosign_watch;
+  const std::uint64_t log = logs_taken_;
+  const CosignatureRounds::Answers answers = gather(peers, checkpoint, charter);
+  if (log != logs_taken_) return refuse(errc::authority_not_leader, "log");
+  times_.cosign_us = cosign_watch.micros();
   ahead_.reset();
   std::string cosigned = checkpoint;
-  std::string punctual = checkpoint;
-  for (const net::WitnessPeer& peer : peers) {
-    DAYMARK_TRY(const std::string lines, ask(peer, checkpoint));
-    cosigned += lines;
-    if (is_punctual(peer, checkpoint + lines)) punctual += lines;
+  for (const std::optional<PeerAnswer>& answer : answers) {
+    if (!answer) continue;
+    if (answer->cosigned) {
+      cosigned += net::added_signatures(checkpoint, *answer->cosigned);
+    } else if (answer->cosigned.error().error.code == errc::net_witness_ahead) {
+      ahead_ = answer->cosigned.error();
+      // A peer's word for a larger tree is no proof of it, a head by our own key is.
+      if (!answer->head.empty()) DAYMARK_CHECK(hear_head(answer->head));
+    }
   }
-  times_.cosign_us = cosign_watch.micros();
+  std::string punctual = with_punctual(peers, checkpoint, answers);
   const bool off = punctual != cosigned;
   if (off && fills_as_much(punctual, cosigned, charter)) cosigned = std::move(punctual);
   if (cosigned != checkpoint) DAYMARK_CHECK(keep(cosigned));
   return cosigned;
 }
 
-Outcome<std::string> Publisher::ask(const net::WitnessPeer& peer, const std::string& checkpoint) {
-  const TreeSize size = log_->signed_size();
-  const auto consistency = [this](TreeSize older, TreeSize newer) {
-    return log_->consistency_path(older, newer);
+CosignatureRounds::Answers Publisher::gather(const std::vector<net::WitnessPeer>& peers,
+                                             const std::string& checkpoint,
+                                             const order::Charter& charter) {
+  CosignatureRounds::Answers out;
+  if (!peers_.is_concurrent) {
+    for (const net::WitnessPeer& peer : peers)
+      out.emplace_back(ask(peer, checkpoint));
+    return out;
+  }
+  if (!rounds_) {
+    rounds_ = std::make_unique<CosignatureRounds>(std::bind_front(&Publisher::ask, this),
+                                                  CosignatureRounds::Patience{});
+  }
+  const auto fills_both = [&](const CosignatureRounds::Answers& answers) {
+    const std::string punctual = with_punctual(peers, checkpoint, answers);
+    const Result<tlog::Checkpoint> note = tlog::parse_checkpoint(punctual);
+    return note && is_filled(*note, charter.log_policy) && is_filled(*note, charter.mirror_policy);
   };
-  const Outcome<std::string> answer =
-      peers_.ask(peer, {checkpoint, cosigned_[peer.url], consistency});
-  if (answer) {
-    cosigned_[peer.url] = size;
-    return std::string(net::added_signatures(checkpoint, *answer));
+  if (held_ != nullptr) held_->unlock();
+  out = rounds_->gather(peers, checkpoint, fills_both);
+  if (held_ != nullptr) held_->lock();
+  return out;
+}
+
+std::string Publisher::with_punctual(const std::vector<net::WitnessPeer>& peers,
+                                     const std::string& checkpoint,
+                                     const CosignatureRounds::Answers& answers) const {
+  std::string out = checkpoint;
+  for (std::size_t i = 0; i < peers.size(); ++i) {
+    const std::optional<PeerAnswer>& answer = answers[i];
+    if (!answer || !answer->cosigned || !is_punctual(peers[i], *answer->cosigned)) continue;
+    out += net::added_signatures(checkpoint, *answer->cosigned);
   }
-  if (answer.error().error.code == errc::net_witness_ahead) {
-    ahead_ = answer.error();
-    DAYMARK_CHECK(learn_from(peer));
+  return out;
+}
+
+PeerAnswer Publisher::ask(const net::WitnessPeer& peer, const std::string& checkpoint) {
+  const auto consistency = [this](TreeSize older, TreeSize newer) -> Result<std::vector<Digest>> {
+    const std::scoped_lock lock(*tree_mutex_);
+    return log_ ? log_->consistency_path(older, newer) : fail(errc::authority_not_leader);
+  };
+  std::unique_lock lock(*tree_mutex_);
+  const TreeSize known = cosigned_[peer.url];
+  lock.unlock();
+  PeerAnswer out{peers_.ask(peer, {checkpoint, known, consistency}), {}};
+  if (out.cosigned) {
+    const Result<tlog::Checkpoint> head = tlog::parse_checkpoint(checkpoint);
+    lock.lock();
+    if (head) cosigned_[peer.url] = head->head.size;
+  } else if (out.cosigned.error().error.code == errc::net_witness_ahead && peers_.fetch_head) {
+    out.head = peers_.fetch_head(peer).value_or("");
   }
-  return std::string{};
+  return out;
 }
 
 /// Whether the peer's clock was right when it cosigned, as far as ours is.
@@ -166,13 +214,6 @@ bool Publisher::is_punctual(const net::WitnessPeer& peer, const std::string& cos
   const Result<UnixMillis> time = tlog::verify_cosignature(*note, *key);
   const UnixMillis now = peers_.clock->now();
   return time && *time - now <= clock_tolerance && now - *time <= clock_tolerance;
-}
-
-/// A peer's word for a larger tree is no proof of it, a head by our own key is.
-Outcome<void> Publisher::learn_from(const net::WitnessPeer& peer) {
-  if (!peers_.fetch_head) return {};
-  const Outcome<std::string> head = peers_.fetch_head(peer);
-  return head ? hear_head(*head) : Outcome<void>{};
 }
 
 Outcome<void> Publisher::hear_head(const std::string& head) {

@@ -3,10 +3,13 @@
 
 #include <functional>
 #include <map>
+#include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "daymark/authority/cosignature_rounds.h"
 #include "daymark/authority/records.h"
 #include "daymark/base/time.h"
 #include "daymark/net/witness_client.h"
@@ -31,6 +34,8 @@ struct PeerAccess {
   AskWitness ask;
   FetchHead fetch_head;    ///< may be empty: then only the peer's word is known
   Clock* clock = nullptr;  ///< that peers' clocks are held against; none: against nothing
+  /// Whether all peers are asked at once; `ask` and `fetch_head` then run on several threads.
+  bool is_concurrent = false;
 };
 
 /// URLs of a policy's witnesses or mirrors, each once; none where it is no policy.
@@ -55,6 +60,10 @@ class Publisher {
   /// Without a log, as on a replica that does not lead: whatever would extend the log is refused
   /// with errc::authority_not_leader, and `log`, `resource` and `prove` must not be called.
   Publisher(PeerAccess peers, Records& records) : peers_(std::move(peers)), records_(records) {}
+
+  /// `mutex` is held by whoever calls. It is released while concurrent peers are waited for, so
+  /// that others may read meanwhile; they must not extend the log.
+  void wait_outside(std::mutex& mutex) { held_ = &mutex; }
 
   /// Takes another log, or none, and forgets all that it knew of the one before.
   void replace_log(std::optional<tlog::LogStore> log);
@@ -104,11 +113,15 @@ class Publisher {
   [[nodiscard]] const PublishTimes& times() const { return times_; }
 
  private:
-  /// The peer's signature lines, or none where it doesn't answer.
-  [[nodiscard]] Outcome<std::string> ask(const net::WitnessPeer& peer,
-                                         const std::string& checkpoint);
+  /// Safe beside everything else.
+  [[nodiscard]] PeerAnswer ask(const net::WitnessPeer& peer, const std::string& checkpoint);
+  [[nodiscard]] CosignatureRounds::Answers gather(const std::vector<net::WitnessPeer>& peers,
+                                                  const std::string& checkpoint,
+                                                  const order::Charter& charter);
+  [[nodiscard]] std::string with_punctual(const std::vector<net::WitnessPeer>& peers,
+                                          const std::string& checkpoint,
+                                          const CosignatureRounds::Answers& answers) const;
   [[nodiscard]] bool is_punctual(const net::WitnessPeer& peer, const std::string& cosigned) const;
-  [[nodiscard]] Outcome<void> learn_from(const net::WitnessPeer& peer);
   [[nodiscard]] Outcome<void> keep(const std::string& cosigned);
 
   std::optional<tlog::LogStore> log_;
@@ -121,6 +134,11 @@ class Publisher {
   std::map<Digest, LeafIndex> known_;         ///< by leaf hash: the entries before `indexed_`
   TreeSize indexed_;
   PublishTimes times_;
+  std::mutex* held_ = nullptr;
+  std::uint64_t logs_taken_ = 0;  ///< by replace_log
+  /// Of the log's tree and of `cosigned_`, which the peers' threads use.
+  std::unique_ptr<std::mutex> tree_mutex_ = std::make_unique<std::mutex>();
+  std::unique_ptr<CosignatureRounds> rounds_;  ///< last: its threads use the rest
 };
 
 }  // namespace daymark::authority

@@ -132,7 +132,10 @@ enum class DocumentKind : int {
   ranging = 3,
   verdict = 4,
   admission = 5,  ///< of a chip that is not in custody yet
-  helper = 6      ///< of no chip; the subject is the key
+  helper = 6,     ///< of no chip; the subject is the key
+  /// The id of the credential that brought a chip, or a helper whose key is the subject.
+  host = 7,
+  first_charter = 8  ///< of no chip: the hash of the charter that the store was started with
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.
@@ -232,6 +235,12 @@ class Records {
   /// Oldest first.
   [[nodiscard]] virtual Outcome<std::vector<Document>> documents(DocumentKind kind,
                                                                  const ChipId& chip) = 0;
+
+  /// Removes the document of the same kind, chip and subject, if there is one; by default it stays.
+  [[nodiscard]] virtual Outcome<void> remove_document(const Document& document) {
+    (void)document;
+    return {};
+  }
 
   /// Documents of one kind, of every chip; none by default.
   [[nodiscard]] virtual Outcome<std::vector<Document>> documents_of_all(DocumentKind kind) {

@@ -221,13 +221,22 @@ class MemoryRecords : public Records {
     return out;
   }
 
-  Outcome<void> put_document(const Document& document) override {
+  Outcome<void> remove_document(const Document& document) override {
     std::erase_if(at_->documents, [&](const Document& other) {
       return std::tie(other.kind, other.chip, other.subject) ==
              std::tie(document.kind, document.chip, document.subject);
     });
+    return {};
+  }
+
+  Outcome<void> put_document(const Document& document) override {
+    DAYMARK_CHECK(remove_document(document));
     at_->documents.push_back(document);
     return {};
+  }
+
+  Outcome<std::vector<Document>> documents_of_all(DocumentKind kind) override {
+    return filtered(at_->documents, [&](const Document& one) { return one.kind == kind; });
   }
 
   Outcome<std::vector<Document>> documents(DocumentKind kind, const ChipId& chip) override {

@@ -9,6 +9,7 @@
 
 #include "daymark/authority/answers.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/host_claim.h"
 #include "daymark/authority/paging_internal.h"
 #include "daymark/authority/renewal_group.h"
 #include "daymark/authority/routes_internal.h"
@@ -51,11 +52,46 @@ ByteView body_of(const RouteCall& call) {
   return bytes_of(call.request->body);
 }
 
-/// An agent of one chip brings no statement of another.
+/// PROTOCOL §12.7: a credential speaks for its one chip or its host's chips, unless it is for any.
+Outcome<void> check_chip(Authority& authority, const RouteCall& call, const ChipId& chip) {
+  if (!call.caller.purpose) return call.caller.check_chip(chip);
+  DAYMARK_TRY(const std::string host, authority.admissions().sponsor_of(chip));
+  if (host == call.caller.grant) return {};
+  return refuse(errc::authority_chip_denied, to_hex(chip.view()));
+}
+
+/// The chip in the route's path.
+Outcome<ChipId> allowed_chip(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const ChipId chip, chip_argument(call.arguments[0]));
+  DAYMARK_CHECK(check_chip(authority, call, chip));
+  return chip;
+}
+
+/// The same for the records of a chip, which a credential for any chip has never been able to read.
+Outcome<ChipId> readable_chip(Authority& authority, const RouteCall& call) {
+  if (call.caller.role == Role::agent && !call.caller.chip) {
+    return refuse(errc::authority_role_denied, call.request->path, "agent for any chip");
+  }
+  return allowed_chip(authority, call);
+}
+
+/// An agent brings no statement of another host's chip.
 Outcome<void> check_speaker(Authority& authority, const RouteCall& call) {
   if (!call.caller.chip) return {};
   DAYMARK_TRY(const ChipRecord speaker, authority.chips().signer_of(body_of(call)));
-  return call.caller.check_chip(speaker.chip);
+  return check_chip(authority, call, speaker.chip);
+}
+
+/// A host that joins again, with chips that are enrolled already, shows by their attestations that
+/// they are its own.
+Outcome<void> take_claim(Authority& authority, const RouteCall& call) {
+  if (call.caller.purpose != Purpose::host) return {};
+  DAYMARK_TRY(const ChipRecord speaker, authority.chips().signer_of(body_of(call)));
+  if (check_chip(authority, call, speaker.chip)) return {};
+  const auto scratch = std::make_unique<governor::DocumentScratch>();
+  const auto claims = governor::verify_attestation(body_of(call), speaker.key, *scratch);
+  if (!claims || !is_claim_of(call.caller.hash, claims->nonce)) return {};
+  return authority.admissions().set_host(speaker.chip, call.caller.grant);
 }
 
 /// [fleet, own], or null.
@@ -172,7 +208,23 @@ Outcome<HttpResponse> get_findings(Authority& authority, const RouteCall& call) 
   return net::json_response(200, std::move(text));
 }
 
+/// An agent reads the orders that its chip has signed a receipt for: it has carried them before.
+Outcome<void> check_receipted(Authority& authority, const RouteCall& call, const Digest& order) {
+  if (call.caller.role != Role::agent) return {};
+  const auto denied = [&] {
+    return refuse(errc::authority_role_denied, call.request->path, "agent");
+  };
+  const auto chip = chip_argument(net::query_value(call.request->query, "chip").value_or(""));
+  if (!call.caller.chip || !chip) return denied();
+  DAYMARK_CHECK(check_chip(authority, call, *chip));
+  DAYMARK_TRY(const auto receipts, authority.records().documents(DocumentKind::receipt, *chip));
+  const auto is_it = [&](const Document& receipt) { return equal(receipt.subject, order); };
+  return std::ranges::any_of(receipts, is_it) ? Outcome<void>{} : denied();
+}
+
 Outcome<HttpResponse> get_message(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const Digest hash, hex_argument<32>(call.arguments[0]));
+  DAYMARK_CHECK(check_receipted(authority, call, hash));
   DAYMARK_TRY(const StoredOrder stored, stored_order(authority, call.arguments[0]));
   DAYMARK_TRY(const HandedOrder order, authority.orders().handed(stored));
   return cbor_response(cbor::encode([&](cbor::Writer& writer) { put_message(writer, order); }));
@@ -200,7 +252,7 @@ HttpResponse feed_response(const FeedPage& page) {
 Outcome<HttpResponse> get_feed(Authority& authority, const RouteCall& call) {
   const auto chip_text = net::query_value(call.request->query, "chip").value_or("");
   DAYMARK_TRY(const ChipId chip, chip_argument(chip_text));
-  DAYMARK_CHECK(call.caller.check_chip(chip));
+  DAYMARK_CHECK(check_chip(authority, call, chip));
   if (const auto charter = net::query_value(call.request->query, "charter")) {
     DAYMARK_TRY(const FeedPage due, due_page(authority, chip, *charter));
     return feed_response(due);
@@ -286,8 +338,7 @@ Outcome<HttpResponse> leaf_response(Authority& authority, const LeafRecord& leaf
 
 /// The chip whose leaf is asked for, by its own agent or by somebody who reads all.
 Outcome<ChipRecord> leaf_chip(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const ChipId id, chip_argument(call.arguments[0]));
-  DAYMARK_CHECK(call.caller.check_chip(id));
+  DAYMARK_TRY(const ChipId id, allowed_chip(authority, call));
   return authority.chips().chip(id);
 }
 
@@ -314,6 +365,7 @@ Outcome<HttpResponse> post_receipt(Authority& authority, const RouteCall& call) 
 }
 
 Outcome<HttpResponse> post_attestation(Authority& authority, const RouteCall& call) {
+  DAYMARK_CHECK(take_claim(authority, call));
   DAYMARK_CHECK(check_speaker(authority, call));
   DAYMARK_TRY(const AttestationFinding finding, authority.chips().take_attestation(body_of(call)));
   RouteJson out{{"stored", true}, {"consistent", finding.consistent}};
@@ -322,9 +374,8 @@ Outcome<HttpResponse> post_attestation(Authority& authority, const RouteCall& ca
 }
 
 Outcome<HttpResponse> post_ranging(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const ChipId chip, chip_argument(call.arguments[0]));
-  DAYMARK_CHECK(call.caller.check_chip(chip));
-  DAYMARK_CHECK(authority.chips().take_ranging(chip, body_of(call)));
+  DAYMARK_TRY(const ChipId chip, allowed_chip(authority, call));
+  DAYMARK_CHECK(authority.chips().take_ranging(chip, body_of(call), authority.orders().charters()));
   return json({{"stored", true}});
 }
 
@@ -373,7 +424,7 @@ Outcome<HttpResponse> get_chip(Authority& authority, const RouteCall& call) {
 }
 
 Outcome<HttpResponse> get_attestation(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const ChipId chip, chip_argument(call.arguments[0]));
+  DAYMARK_TRY(const ChipId chip, readable_chip(authority, call));
   DAYMARK_TRY(const auto bytes, authority.chips().attestation(chip));
   if (bytes.empty()) return refuse(errc::authority_not_found, std::string(call.arguments[0]));
   return cbor_response(bytes);
@@ -381,7 +432,7 @@ Outcome<HttpResponse> get_attestation(Authority& authority, const RouteCall& cal
 
 template <DocumentKind Kind>
 Outcome<HttpResponse> get_documents(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const ChipId chip, chip_argument(call.arguments[0]));
+  DAYMARK_TRY(const ChipId chip, readable_chip(authority, call));
   DAYMARK_TRY(const auto bytes, authority.chips().documents(Kind, chip));
   return cbor_response(bytes);
 }
@@ -411,7 +462,7 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/orders", parties, post_order, order::order_file_size_max, leader},
     {"GET", "/orders", parties | readers, get_orders},
     {"GET", "/orders/*", parties | readers, get_order},
-    {"GET", "/orders/*/message", parties | readers, get_message},
+    {"GET", "/orders/*/message", agents | parties | readers, get_message},
     {"GET", "/orders/*/appeals", agents | parties | readers, get_order_appeals},
     {"POST", "/appeals", parties, post_appeal, statement_max, leader},
     {"POST", "/findings", parties, findings::post_finding, order::finding_file_size_max, leader},
@@ -424,7 +475,7 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/batches/draft", parties, get_open_draft, 0, leader},
     {"POST", "/batches/draft", parties, post_open_draft, order::order_file_size_max, leader},
     {"GET", "/batches/*/leaves", parties | readers, get_batch_leaves},
-    {"GET", "/leaves/*", agents | readers, get_leaf},
+    {"GET", "/leaves/*", agents | parties | readers, get_leaf},
     {"GET", "/leaves/*/*", agents | readers, get_former_leaf},
     {"POST", "/receipts", agents | operators, post_receipt, statement_max},
     {"POST", "/attestations", agents, post_attestation, statement_max},
@@ -433,9 +484,9 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/chips", parties | readers, get_chips},
     {"POST", "/chips", operators, post_chip, handover_max, leader},
     {"GET", "/chips/*", parties | readers, get_chip},
-    {"GET", "/chips/*/attestation", readers, get_attestation},
-    {"GET", "/chips/*/receipts", readers, get_documents<DocumentKind::receipt>},
-    {"GET", "/chips/*/ranging", readers, get_documents<DocumentKind::ranging>},
+    {"GET", "/chips/*/attestation", agents | readers, get_attestation},
+    {"GET", "/chips/*/receipts", agents | readers, get_documents<DocumentKind::receipt>},
+    {"GET", "/chips/*/ranging", agents | readers, get_documents<DocumentKind::ranging>},
     {"GET", "/standings", parties | readers, survey::get_standings},
     {"GET", "/enrolments", parties | readers, survey::get_enrolments},
     {"GET", "/statements", readers, survey::get_statements},
@@ -446,6 +497,8 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/admissions", parties | readers, joining::get_admissions},
     {"POST", "/admissions", agents | parties, joining::post_admission, admission_max, leader},
     {"GET", "/helpers", agents | parties | readers, joining::get_helpers},
+    {"GET", "/helpers/invited", parties | readers, joining::get_invited},
+    {"POST", "/declines", operators, joining::post_decline, statement_max, leader},
     {"POST", "/helpers", agents | operators, joining::post_helper, statement_max, leader},
 });
 

@@ -1,6 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/errors.h"
+#include "daymark/authority/grant_json_internal.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
@@ -10,17 +11,6 @@ namespace daymark::authority::granting {
 
 namespace {
 
-nlohmann::ordered_json listed_grant(const Grant& grant) {
-  nlohmann::ordered_json chip = nullptr;
-  if (grant.scope.role == Role::agent) {
-    chip = grant.scope.chip ? to_hex(grant.scope.chip->view()) : "any";
-  }
-  return {{"id", grant.id()},
-          {"role", name_of(grant.scope.role)},
-          {"chip", chip},
-          {"granted", to_rfc3339(grant.granted)}};
-}
-
 Outcome<GrantScope> asked_scope(const nlohmann::json& body) {
   DAYMARK_TRY(const std::string name, about(internal::text_member(body, "role"), "role"));
   const std::optional<Role> role = role_named(name);
@@ -29,6 +19,7 @@ Outcome<GrantScope> asked_scope(const nlohmann::json& body) {
   if (chip.has_value() != (role == Role::agent)) {
     return refuse(errc::json_malformed, "chip", "an agent's chip or any; other roles have none");
   }
+  if (chip && *chip == "own") return GrantScope::of_host(Purpose::host);
   if (!chip || *chip == "any") return GrantScope{*role, std::nullopt};
   DAYMARK_TRY(const ByteArray<16> id, about(from_hex_fixed<16>(*chip), "chip"));
   return GrantScope{*role, ChipId{id}};
@@ -47,7 +38,7 @@ Outcome<net::HttpResponse> get_grants(Authority& authority, const RouteCall& /*c
 Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto body, about(internal::parse_json(call.request->body), "body"));
   DAYMARK_TRY(const std::string hash, about(internal::text_member(body, "sha256"), "sha256"));
-  Grant asked{{}, {}, authority.clock().now()};
+  Grant asked{{}, {}, authority.clock().now(), call.caller.grant};
   DAYMARK_TRY(asked.scope, asked_scope(body));
   DAYMARK_TRY(asked.hash, about(from_hex_fixed<32>(hash), "sha256"));
   DAYMARK_TRY(const auto grants, authority.grants().current());

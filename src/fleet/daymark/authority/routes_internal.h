@@ -24,6 +24,9 @@ namespace daymark::authority::joining {
 [[nodiscard]] Outcome<net::HttpResponse> post_admission(Authority& authority,
                                                         const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& call);
+/// The helpers whose token named what they offer.
+[[nodiscard]] Outcome<net::HttpResponse> get_invited(Authority& authority, const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> post_helper(Authority& authority, const RouteCall& call);
 
 }  // namespace daymark::authority::joining

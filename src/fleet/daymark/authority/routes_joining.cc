@@ -4,6 +4,7 @@
 #include "daymark/authority/routes_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/base/timer.h"
 #include "daymark/cbor/encode.h"
 
 namespace daymark::authority::joining {
@@ -28,10 +29,11 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   DAYMARK_TRY(const std::string text, about(internal::text_member(document, "sha256"), "body"));
   DAYMARK_TRY(const Digest hash, about(from_hex_fixed<32>(text), "sha256"));
   const UnixMillis now = authority.clock().now();
-  if (now >= call.caller.granted + joining_time) {
+  if (has_elapsed(joining_time + hours(1), call.caller.granted + -hours(1), now)) {
     return refuse(errc::authority_credential_unknown, call.request->path, "the token is too old");
   }
-  const Grant agent{{Role::agent, std::nullopt}, hash, now};
+  const Grant agent{GrantScope::of_host(call.caller.purpose.value_or(Purpose::host)), hash, now,
+                    call.caller.grant};
   DAYMARK_CHECK(authority.exchange_grant(call.caller.grant, agent));
   return net::json_response(200, JoiningJson{{"role", name_of(Role::agent)}}.dump());
 }
@@ -45,7 +47,7 @@ Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall&
 
 Outcome<net::HttpResponse> post_admission(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const AdmissionState state,
-              authority.admissions().take(bytes_of(call.request->body)));
+              authority.admissions().take(bytes_of(call.request->body), call.caller));
   const JoiningJson out{{"chip", to_hex(state.chip.view())}, {"enrolled", state.enrolled}};
   return net::json_response(200, out.dump());
 }
@@ -55,9 +57,41 @@ Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& /*
   return cbor_list(helpers);
 }
 
+Outcome<net::HttpResponse> get_invited(Authority& authority, const RouteCall& /*call*/) {
+  DAYMARK_TRY(auto all, authority.admissions().helpers());
+  DAYMARK_TRY(const auto grants, authority.grants().current());
+  std::vector<std::vector<Byte>> out;
+  for (std::vector<Byte>& message : all) {
+    DAYMARK_TRY(const Helper helper, about(open_helper(message), "helper"));
+    DAYMARK_TRY(const std::string sponsor, authority.admissions().sponsor_of({}, helper.key.bytes));
+    const std::optional<Grant> grant = grants->find(sponsor);
+    if (grant && grant->scope.purpose == purpose_named(name_of(helper.kind))) {
+      out.push_back(std::move(message));
+    }
+  }
+  return cbor_list(out);
+}
+
+Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const auto body, about(internal::parse_json(call.request->body), "body"));
+  Admissions& admissions = authority.admissions();
+  std::string sponsor;
+  if (const Result<std::string> helper = internal::text_member(body, "helper")) {
+    DAYMARK_TRY(const ByteArray<32> key, about(from_hex_fixed<32>(*helper), "helper"));
+    DAYMARK_TRY(sponsor, admissions.sponsor_of({}, key));
+    DAYMARK_CHECK(admissions.decline_helper({key}));
+  } else {
+    DAYMARK_TRY(const std::string text, about(internal::text_member(body, "chip"), "chip"));
+    DAYMARK_TRY(const ByteArray<16> chip, about(from_hex_fixed<16>(text), "chip"));
+    DAYMARK_TRY(sponsor, admissions.sponsor_of({chip}));
+    DAYMARK_CHECK(admissions.decline_chip({chip}));
+  }
+  return net::json_response(200, JoiningJson{{"credential", sponsor}}.dump());
+}
+
 Outcome<net::HttpResponse> post_helper(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const Helper helper,
-              authority.admissions().take_helper(bytes_of(call.request->body)));
+              authority.admissions().take_helper(bytes_of(call.request->body), call.caller));
   const JoiningJson out{{"name", helper.name}, {"kind", name_of(helper.kind)}};
   return net::json_response(200, out.dump());
 }

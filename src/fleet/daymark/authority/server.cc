@@ -47,7 +47,7 @@ PeerAccess peer_access(const std::string& origin, const std::atomic<bool>& stopp
   const auto fetch = [origin](const net::WitnessPeer& peer) {
     return fetch_peer_head(peer.url, origin);
   };
-  return {ask, fetch, &clock};
+  return {ask, fetch, &clock, true};
 }
 
 /// Credentials don't travel in the clear unless somebody said so.
@@ -89,6 +89,8 @@ class ServiceKeeper {
 
   Outcome<void> open() {
     DAYMARK_TRY(opened_, open_service(parts_));
+    const Result<order::Charter> charter = opened_->authority().orders().charter();
+    if (charter) DAYMARK_CHECK(check_fairness(*charter, false));
     DAYMARK_TRY(const auto grants, opened_->grants().current());
     if (grants->empty()) {
       write_log(LogLevel::warning, "authority", sentence(errc::authority_unprovisioned));

@@ -4,6 +4,8 @@
 #include "daymark/authority/postgres/replica.h"
 #include "daymark/authority/postgres/state.h"
 #include "daymark/authority/residence.h"
+#include "daymark/base/log.h"
+#include "daymark/order/check.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::authority {
@@ -42,6 +44,18 @@ Outcome<std::optional<store::PostgresUrl>> database_in_use(const std::string& fo
 Outcome<std::unique_ptr<Service>> open_service(const ServiceParts& parts) {
   DAYMARK_TRY(const auto database, database_in_use(parts.options.folder, parts.options.store));
   return database ? postgres::open_replica(*database, parts) : open_folder_service(parts);
+}
+
+Outcome<void> check_fairness(const order::Charter& charter, bool is_new_fleet) {
+  if (charter.edition != order::Edition::second || charter.trial) return {};
+  const std::vector<order::CharterFinding> findings = order::check_charter(charter);
+  if (findings.empty()) return {};
+  if (is_new_fleet) {
+    return refuse(findings.front().rule, "charter",
+                  "see daymark charter check; mend the charter, or mark it as a trial");
+  }
+  write_log(LogLevel::warning, "authority", unfair_charter_warning);
+  return {};
 }
 
 Outcome<tlog::LogStore> open_or_create_log(Records& records,

@@ -51,6 +51,16 @@ class Service {
 /// The service of `options.folder`. Errors: those of run_authority.
 [[nodiscard]] Outcome<std::unique_ptr<Service>> open_folder_service(const ServiceParts& parts);
 
+inline constexpr const char* unfair_charter_warning =
+    "The charter is not marked as a trial and fails daymark charter check, so one party or machine "
+    "could stop the chips. Amend it: daymark charter amend --trial yes, or add the witnesses and "
+    "beacons that the check names, with --faults 1, in one amendment.";
+
+/// PROTOCOL §1.2: a second-edition charter is a trial or passes the check. A new fleet is refused
+/// under one that does neither; a fleet that has begun goes on, with a warning. Errors: the first
+/// finding.
+[[nodiscard]] Outcome<void> check_fairness(const order::Charter& charter, bool is_new_fleet);
+
 /// Opens the log, or has it made where the records hold no order. With orders a missing log is a
 /// loss to be told: a new one would be a second history. Errors: those of both, errc::log_missing.
 [[nodiscard]] Outcome<tlog::LogStore> open_or_create_log(

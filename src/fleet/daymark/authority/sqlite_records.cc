@@ -200,6 +200,11 @@ class SqliteRecords final : public sql::RecordQueries {
          ByteView(document.body), document.received.value});
   }
 
+  Outcome<void> remove_document(const Document& document) override {
+    return run("DELETE FROM documents WHERE kind = ? AND chip = ? AND subject = ?",
+               {static_cast<int>(document.kind), document.chip.view(), ByteView(document.subject)});
+  }
+
   Outcome<void> probe(UnixMillis now) override {
     return run("INSERT OR REPLACE INTO probes VALUES(1, ?)", {now.value});
   }

@@ -91,15 +91,30 @@ std::optional<HttpResponse> refusal_of(ErrorCode error) {
 
 class Session;
 
+/// A web page can point a name of its own at 127.0.0.1, and then read what a local server answers.
+/// It cannot do that with an address or with "localhost".
+bool is_local_host(std::string_view host) {
+  if (host.empty() || host.starts_with('[')) return true;
+  std::string name(host.substr(0, host.find(':')));
+  std::ranges::transform(name, name.begin(), [](unsigned char c) { return std::tolower(c); });
+  ErrorCode error;
+  (void)asio::ip::make_address_v4(name, error);
+  return !error || name == "localhost" || name.ends_with(".localhost");
+}
+
 /// What all sessions of a server share.
 struct Shared {
   HttpServerOptions options;
   HttpHandler handler;
+  bool is_local_only = false;
   std::atomic<bool> stopping{false};
   std::mutex mutex;
   std::set<Session*> sessions;
 
   [[nodiscard]] HttpResponse answer(const HttpRequest& request) const {
+    if (is_local_only && !is_local_host(header_of(request.headers, "Host"))) {
+      return text_response(421, "This server answers to localhost only; see --allow-public.");
+    }
     try {
       return handler(request);
     } catch (const std::exception&) {
@@ -288,6 +303,7 @@ struct HttpServer::Core {
       : control(asio::make_strand(io)), acceptor(control), retry(control) {
     shared.options = options;
     shared.handler = std::move(handler);
+    shared.is_local_only = !options.allow_public && options.tls.empty();
   }
 
   void accept();

@@ -37,7 +37,8 @@ struct HttpServerOptions {
 };
 
 /// TLS 1.3 where it has an identity, else plain HTTP: for loopback and for what is public anyway.
-/// Refuses by itself, before the handler: 400 malformed, 413 body and 431 header too large; slow
+/// Refuses by itself, before the handler: 400 malformed, 421 for a Host other than localhost or an
+/// address (unless it has TLS or `allow_public`), 413 body and 431 header too large; slow
 /// clients, and those that speak no TLS 1.3, are cut off.
 class HttpServer {
  public:

@@ -44,7 +44,7 @@ TEST(HttpServer, AnswersGetAndPost) {
 TEST(HttpServer, KeepsConnectionsAndPipelines) {
   const RunningServer server(echo);
   RawConnection raw(server.port());
-  raw.send("GET /1 HTTP/1.1\r\nHost: h\r\n\r\nGET /2 HTTP/1.1\r\nHost: h\r\n\r\n");
+  raw.send("GET /1 HTTP/1.1\r\nHost: localhost\r\n\r\nGET /2 HTTP/1.1\r\nHost: localhost\r\n\r\n");
   const std::string both = raw.receive_until("GET /2");
   EXPECT_LT(both.find("GET /1"), both.find("GET /2"));
   raw.send("GET /3 HTTP/1.0\r\n\r\n");
@@ -54,14 +54,15 @@ TEST(HttpServer, KeepsConnectionsAndPipelines) {
 TEST(HttpServer, TakesAWholeUrlAsThroughAProxy) {
   const RunningServer server(echo);
   RawConnection raw(server.port());
-  raw.send("GET http://h:1/1?a HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n");
+  raw.send("GET http://localhost:1/1?a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
   EXPECT_TRUE(raw.receive_all().contains("GET /1"));
 }
 
 TEST(HttpServer, TellsAClientThatWaitsToGoOn) {
   const RunningServer server(echo);
   RawConnection raw(server.port());
-  raw.send("POST /1 HTTP/1.1\r\nHost: h\r\nContent-Length: 3\r\nExpect: 100-continue\r\n\r\n");
+  raw.send(
+      "POST /1 HTTP/1.1\r\nHost: localhost\r\nContent-Length: 3\r\nExpect: 100-continue\r\n\r\n");
   EXPECT_TRUE(raw.receive_until("\r\n\r\n").starts_with("HTTP/1.1 100 Continue\r\n"));
   raw.send("abc");
   EXPECT_TRUE(raw.receive_until("abc").contains("POST /1"));
@@ -70,7 +71,7 @@ TEST(HttpServer, TellsAClientThatWaitsToGoOn) {
 TEST(HttpServer, HeadHasLengthButNoBody) {
   const RunningServer server(echo);
   RawConnection raw(server.port());
-  raw.send("HEAD /1 HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n");
+  raw.send("HEAD /1 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
   const std::string answer = raw.receive_all();
   EXPECT_TRUE(answer.contains("Content-Length: 8\r\n")) << answer;
   EXPECT_TRUE(answer.ends_with("\r\n\r\n"));
@@ -79,7 +80,7 @@ TEST(HttpServer, HeadHasLengthButNoBody) {
 TEST(HttpServer, RefusesMalformedRequests) {
   const RunningServer server(echo);
   for (const auto* bad : {"hello\r\n\r\n", "GET\r\n\r\n", "GET / HTTP/9.9\r\n\r\n",
-                          "GET ftp://other/ HTTP/1.1\r\nHost: h\r\n\r\n",
+                          "GET ftp://other/ HTTP/1.1\r\nHost: localhost\r\n\r\n",
                           "POST / HTTP/1.1\r\nContent-Length: -1\r\n\r\n",
                           "POST / HTTP/1.1\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n",
                           "GET / HTTP/1.1\r\nBad Header: x\r\n\r\n"}) {
@@ -101,7 +102,7 @@ TEST(HttpServer, BoundsHeaderAndBody) {
   EXPECT_EQ(431U, http_get(server.url("/" + std::string(800, 'x')))->status);
 
   RawConnection chunked(server.port());
-  chunked.send("POST / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n");
+  chunked.send("POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n");
   for (int i = 0; i < 5; ++i)
     chunked.send("100\r\n" + std::string(256, 'y') + "\r\n");
   chunked.send("0\r\n\r\n");
@@ -114,7 +115,7 @@ TEST(HttpServer, CutsOffSlowClients) {
   const RunningServer server(echo, options);
   RawConnection silent(server.port());
   RawConnection half(server.port());
-  half.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 10\r\n\r\nabc");
+  half.send("POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 10\r\n\r\nabc");
   EXPECT_EQ("", silent.receive_all());
   EXPECT_EQ("", half.receive_all());
 }
@@ -125,12 +126,12 @@ TEST(HttpServer, ClosesConnectionsBeyondTheLimit) {
   const RunningServer server(echo, options);
   RawConnection first(server.port());
   RawConnection second(server.port());
-  first.send("GET /1 HTTP/1.1\r\nHost: h\r\n\r\n");
-  second.send("GET /2 HTTP/1.1\r\nHost: h\r\n\r\n");
+  first.send("GET /1 HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  second.send("GET /2 HTTP/1.1\r\nHost: localhost\r\n\r\n");
   EXPECT_NE("", first.receive_until("GET /1"));
   EXPECT_NE("", second.receive_until("GET /2"));
   RawConnection third(server.port());
-  third.send("GET /3 HTTP/1.1\r\nHost: h\r\n\r\n");
+  third.send("GET /3 HTTP/1.1\r\nHost: localhost\r\n\r\n");
   EXPECT_EQ("", third.receive_all());
 }
 
@@ -180,7 +181,7 @@ TEST(HttpServer, TwoClientsOfFourThreads) {
 TEST(HttpServer, StopsWithOpenConnections) {
   RunningServer server(echo);
   RawConnection idle(server.port());
-  idle.send("GET /1 HTTP/1.1\r\nHost: h\r\n\r\n");
+  idle.send("GET /1 HTTP/1.1\r\nHost: localhost\r\n\r\n");
   EXPECT_NE("", idle.receive_until("GET /1"));
   RawConnection half(server.port());
   half.send("GET /2 HT");

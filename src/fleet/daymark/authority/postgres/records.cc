@@ -140,6 +140,12 @@ class PostgresRecords final : public sql::RecordQueries {
          ByteView(document.body), document.received.value});
   }
 
+  Outcome<void> remove_document(const Document& document) override {
+    return session_.write(
+        Writer::anybody, "DELETE FROM documents WHERE kind = $1 AND chip = $2 AND subject = $3",
+        {static_cast<int>(document.kind), document.chip.view(), ByteView(document.subject)});
+  }
+
   Outcome<void> probe(UnixMillis now) override {
     return session_.write(
         Writer::anybody,

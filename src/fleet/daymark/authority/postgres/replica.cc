@@ -87,6 +87,8 @@ class Replica final : public Service, private Replication {
 
   Outcome<void> open(const ServiceParts& parts) {
     DAYMARK_CHECK(check_log_key(*files_, parts.log, sessions_.door->database().name()));
+    DAYMARK_TRY(const order::Charter first, about(order::parse_charter(parts.charter), "charter"));
+    if (!files_->exists("head.signed")) DAYMARK_CHECK(check_fairness(first, true));
     DAYMARK_CHECK(warn_of_lagging_standbys(sessions_.door->database()));
     DAYMARK_TRY(renewals_, RenewalDesk::open({.records = records_.get(),
                                               .disk = nullptr,

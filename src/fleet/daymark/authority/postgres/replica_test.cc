@@ -169,5 +169,10 @@ TEST_F(ReplicaTest, AnotherLogKeyIsRefusedAtTheStart) {
   EXPECT_EQ(verdict(serve("", url.secret_text())), "checkpoint_unsigned");
 }
 
+TEST_F(ReplicaTest, RefusesAnotherFirstCharter) {
+  run_sql("UPDATE documents SET subject = sha256(subject) WHERE kind = 8");
+  EXPECT_EQ(verdict(serve("", url.secret_text())), "authority_charter_other");
+}
+
 }  // namespace
 }  // namespace daymark::authority::postgres

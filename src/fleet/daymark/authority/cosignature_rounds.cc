@@ -1,0 +1,76 @@
+#include "daymark/authority/cosignature_rounds.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace daymark::authority {
+
+CosignatureRounds::~CosignatureRounds() {
+  {
+    const std::scoped_lock lock(mutex_);
+    stopping_ = true;
+  }
+  changed_.notify_all();
+  for (auto& [name, line] : lines_)
+    line.thread.join();
+}
+
+void CosignatureRounds::serve(Line& line) {
+  std::unique_lock lock(mutex_);
+  while (true) {
+    changed_.wait(lock, [&] { return stopping_ || line.answered != line.wanted; });
+    if (stopping_) return;
+    const std::uint64_t round = line.wanted;
+    const std::string checkpoint = checkpoint_;
+    lock.unlock();
+    PeerAnswer answer = ask_(line.peer, checkpoint);
+    lock.lock();
+    line.answer = std::move(answer);
+    line.answered = round;
+    changed_.notify_all();
+  }
+}
+
+CosignatureRounds::Answers CosignatureRounds::answers_of(const std::vector<Line*>& lines) const {
+  Answers out(lines.size());
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (lines[i]->answered == round_) out[i] = lines[i]->answer;
+  return out;
+}
+
+CosignatureRounds::Answers CosignatureRounds::gather(
+    const std::vector<net::WitnessPeer>& peers, const std::string& checkpoint,
+    const std::function<bool(const Answers&)>& fills_quorum) {
+  const auto in = [](Millis span) { return std::chrono::milliseconds(span.value); };
+  std::unique_lock lock(mutex_);
+  ++round_;
+  checkpoint_ = checkpoint;
+  std::vector<Line*> lines;
+  for (const net::WitnessPeer& peer : peers) {
+    Line& line = lines_[{peer.url, peer.vkey}];
+    if (!line.thread.joinable()) {
+      line.peer = peer;
+      line.thread = std::jthread([this, &line] { serve(line); });
+    }
+    if (line.answered == line.wanted && line.answer.cosigned) line.is_late = false;
+    line.wanted = round_;
+    lines.push_back(&line);
+  }
+  changed_.notify_all();
+  const auto has_answered = [&](const Line* line) { return line->answered == round_; };
+  const auto prompt_ones_answered = [&] {
+    return std::ranges::all_of(lines,
+                               [&](Line* line) { return line->is_late || has_answered(line); });
+  };
+  const auto is_filled = [&] { return fills_quorum(answers_of(lines)); };
+  changed_.wait_for(lock, in(patience_.for_quorum),
+                    [&] { return prompt_ones_answered() || is_filled(); });
+  changed_.wait_for(lock, in(patience_.for_others), [&] {
+    return std::ranges::all_of(lines, has_answered) || (prompt_ones_answered() && is_filled());
+  });
+  for (Line* const line : lines)
+    if (!has_answered(line)) line->is_late = true;
+  return answers_of(lines);
+}
+
+}  // namespace daymark::authority
