@@ -78,6 +78,9 @@ Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips) {
     limits = limits || !is_free;
     std::uint32_t& bound = is_free ? noted : limited;
     bound = least(bound, bound_of(status));
+    if (is_free || out.licensed.size() == host_chips_max) continue;
+    DAYMARK_TRY(const governor::Identity identity, chip->identify());
+    out.licensed.push_back(identity.chip);
   }
   out.bound = {limits ? limited : noted, !limits && !chips.empty()};
   return out;
@@ -95,6 +98,10 @@ Outcome<SignedPlace> open_with_chips(const PodClient& pods, PodWish wish, std::u
     // It ends by itself where even this does not get through.
     if (out.place.is_new) (void)pods.close(wish.job, signers.error().error.code);
     return std::unexpected(signers.error());
+  }
+  // Chips that judge the program first sign nothing, and back the pod all the same.
+  if (*signers < here && !found.licensed.empty()) {
+    (void)pods.back({wish.job, {}, here, found.licensed});
   }
   out.signers = *signers;
   return out;

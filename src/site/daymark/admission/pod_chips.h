@@ -13,6 +13,8 @@ namespace daymark::admission {
 struct ChipSurvey {
   pod::Bound bound;                          ///< what all of them allow
   std::vector<governor::Client*> free = {};  ///< those that no job has
+  /// The keys of those that a licence limits.
+  std::vector<crypto::PublicKey> licensed = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// A chip that only observes says what its next terms would allow. Errors: a governor's silence.

@@ -166,8 +166,7 @@ TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
   const std::vector<governor::Client*> chips(node(0).begin(), node(0).end());
   RankJudge judge("node0#nccl", &pods, chips, clock);
   EXPECT_TRUE(judge.take("slurm:1", {8, 384}));
-  EXPECT_EQ(pods.sum("").value().others, 384U) << "its other hosts will come";
-  EXPECT_EQ(judge.take("pod:a", {1, 2}).error().error.code, errc::pod_sum);
+  EXPECT_EQ(pods.sum("").value().others, 8U) << "its other hosts count themselves";
   EXPECT_TRUE(judge.take("slurm:1", {}));
   EXPECT_TRUE(judge.take("pod:a", {8, 384})) << "the communicator's other pods count themselves";
   EXPECT_EQ(pods.sum("").value().others, 8U);

@@ -134,4 +134,8 @@ Outcome<void> PodClient::count(const RankCount& count) const {
   return tell(PodOp::count, [&](cbor::Writer& out) { put_count(out, count); });
 }
 
+Outcome<void> PodClient::back(const PodBacking& backing) const {
+  return tell(PodOp::back, [&](cbor::Writer& out) { put_backing(out, backing); });
+}
+
 }  // namespace daymark::admission

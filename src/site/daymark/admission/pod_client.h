@@ -36,6 +36,8 @@ class PodClient {
   [[nodiscard]] Outcome<PodSum> sum(const std::string& job) const;
   [[nodiscard]] Outcome<std::vector<PodView>> list() const;
   [[nodiscard]] Outcome<void> count(const RankCount& count) const;
+  /// A register of an earlier release refuses it, and counts the whole pod anyway.
+  [[nodiscard]] Outcome<void> back(const PodBacking& backing) const;
 
  private:
   [[nodiscard]] Outcome<std::vector<Byte>> ask(

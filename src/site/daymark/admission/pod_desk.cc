@@ -20,9 +20,9 @@ Outcome<std::vector<Byte>> done_answer(const Outcome<void>& done) {
 
 }  // namespace
 
-std::vector<Byte> PodDesk::answer(ByteView request, PodRight right) {
+std::vector<Byte> PodDesk::answer(ByteView request, PodRight right, const PodCaller& caller) {
   const std::lock_guard lock(mutex_);
-  Outcome<std::vector<Byte>> out = act(request, right);
+  Outcome<std::vector<Byte>> out = act(request, right, caller);
   return out ? *std::move(out) : pod_refusal(out.error());
 }
 
@@ -31,12 +31,12 @@ Outcome<void> PodDesk::attend() {
   return pods_.attend();
 }
 
-Outcome<std::vector<Byte>> PodDesk::act(ByteView request, PodRight right) {
+Outcome<std::vector<Byte>> PodDesk::act(ByteView request, PodRight right, const PodCaller& caller) {
   cbor::Reader in(request);
   DAYMARK_TRY(const PodOp op, read_pod_op(in));
   if (only_reads(op)) return look(op, in);
   if (right != PodRight::change) return refuse(errc::pod_reader, "register");
-  return change(op, in);
+  return change(op, in, caller);
 }
 
 Outcome<std::vector<Byte>> PodDesk::look(PodOp op, cbor::Reader& in) {
@@ -55,38 +55,43 @@ Outcome<std::vector<Byte>> PodDesk::look(PodOp op, cbor::Reader& in) {
   });
 }
 
-Outcome<std::vector<Byte>> PodDesk::change(PodOp op, cbor::Reader& in) {
+Outcome<std::vector<Byte>> PodDesk::change(PodOp op, cbor::Reader& in, const PodCaller& caller) {
   if (op == PodOp::open) {
     DAYMARK_TRY(const PodWish wish, read_wish(in));
     DAYMARK_CHECK(in.expect_end());
-    return place_answer(pods_.open_pod(wish));
+    return place_answer(pods_.open_pod(wish, caller));
   }
   if (op == PodOp::renew) {
     DAYMARK_TRY(const RenewWish wish, read_renewal(in));
     DAYMARK_CHECK(in.expect_end());
-    return place_answer(pods_.renew(wish.job, wish.life));
+    return place_answer(pods_.renew(wish.job, wish.life, caller));
   }
   if (op == PodOp::count) {
     DAYMARK_TRY(const RankCount count, read_count(in));
     DAYMARK_CHECK(in.expect_end());
-    return done_answer(pods_.count(count));
+    return done_answer(pods_.count(count, caller));
   }
-  return op == PodOp::close ? done_answer(close(in)) : sign(in);
+  if (op == PodOp::back) {
+    DAYMARK_TRY(const PodBacking backing, read_backing(in));
+    DAYMARK_CHECK(in.expect_end());
+    return done_answer(pods_.back(backing, caller));
+  }
+  return op == PodOp::close ? done_answer(close(in, caller)) : sign(in, caller);
 }
 
-Outcome<void> PodDesk::close(cbor::Reader& in) {
+Outcome<void> PodDesk::close(cbor::Reader& in, const PodCaller& caller) {
   DAYMARK_CHECK(in.enter_array_of(2));
   DAYMARK_TRY(const std::string_view job, in.read_text(pod::job_name_max));
   DAYMARK_TRY(const std::uint64_t why, in.read_unsigned_up_to(0xFFFF));
   DAYMARK_CHECK(in.expect_end());
-  return pods_.close(std::string(job), static_cast<Errc>(why));
+  return pods_.close(std::string(job), static_cast<Errc>(why), caller);
 }
 
-Outcome<std::vector<Byte>> PodDesk::sign(cbor::Reader& in) {
+Outcome<std::vector<Byte>> PodDesk::sign(cbor::Reader& in, const PodCaller& caller) {
   DAYMARK_TRY(pod::Opening signed_for, pod::read_opening(in));
   DAYMARK_CHECK(in.expect_end());
   DAYMARK_TRY(const std::uint32_t own,
-              pods_.sign(signed_for.job, std::move(signed_for.signatures)));
+              pods_.sign(signed_for.job, std::move(signed_for.signatures), caller));
   return pod_answer([&](cbor::Writer& out) { out.put_unsigned(own); });
 }
 

@@ -17,17 +17,20 @@ class PodDesk {
   explicit PodDesk(PodRegister& pods) : pods_(pods) {}
 
   /// A refusal is an answer, too.
-  [[nodiscard]] std::vector<Byte> answer(ByteView request, PodRight right);
+  [[nodiscard]] std::vector<Byte> answer(ByteView request, PodRight right,
+                                         const PodCaller& caller = {});
 
   /// Errors: those of PodRegister::attend.
   [[nodiscard]] Outcome<void> attend();
 
  private:
-  [[nodiscard]] Outcome<std::vector<Byte>> act(ByteView request, PodRight right);
+  [[nodiscard]] Outcome<std::vector<Byte>> act(ByteView request, PodRight right,
+                                               const PodCaller& caller);
   [[nodiscard]] Outcome<std::vector<Byte>> look(PodOp op, cbor::Reader& in);
-  [[nodiscard]] Outcome<std::vector<Byte>> change(PodOp op, cbor::Reader& in);
-  [[nodiscard]] Outcome<void> close(cbor::Reader& in);
-  [[nodiscard]] Outcome<std::vector<Byte>> sign(cbor::Reader& in);
+  [[nodiscard]] Outcome<std::vector<Byte>> change(PodOp op, cbor::Reader& in,
+                                                  const PodCaller& caller);
+  [[nodiscard]] Outcome<void> close(cbor::Reader& in, const PodCaller& caller);
+  [[nodiscard]] Outcome<std::vector<Byte>> sign(cbor::Reader& in, const PodCaller& caller);
 
   std::mutex mutex_;
   PodRegister& pods_;

@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* key_name = "register";
 constexpr std::size_t kept_size_max = 1UL << 30;
-constexpr std::uint64_t kept_version = 1;
+constexpr std::uint64_t kept_version = 2;  // version 1 has no shares
 
 std::string path_of(const std::string& folder, const JobId& job) {
   return folder + "/pods/" + to_hex(job.view());
@@ -78,15 +78,49 @@ Outcome<std::vector<pod::Opening>> read_openings(const std::string& folder, bool
   return out;
 }
 
+void put_share(cbor::Writer& out, const KeptShare& share) {
+  out.open_array(5);
+  out.put_text(share.credential);
+  out.put_unsigned(share.asked);
+  out.put_bool(share.is_firm);
+  out.put_integer(share.until.value);
+  out.open_array(share.chips.size());
+  for (const crypto::PublicKey& chip : share.chips)
+    out.put_bytes(chip.bytes);
+}
+
+Result<std::vector<KeptShare>> read_shares(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(pod::chips_max));
+  std::vector<KeptShare> out;
+  while (out.size() < count) {
+    KeptShare& share = out.emplace_back();
+    DAYMARK_CHECK(in.enter_array_of(5));
+    DAYMARK_TRY(share.credential, in.read_text(pod::job_name_max));
+    DAYMARK_TRY(const std::uint64_t asked, in.read_unsigned_up_to(pod::chips_max));
+    share.asked = static_cast<std::uint32_t>(asked);
+    DAYMARK_TRY(share.is_firm, in.read_bool());
+    DAYMARK_TRY(share.until.value, in.read_integer());
+    DAYMARK_TRY(const std::size_t chips, in.enter_array(kept_size_max));
+    for (std::size_t i = 0; i < chips; ++i) {
+      DAYMARK_TRY(const ByteArray<32> key, in.read_array_of_bytes<32>());
+      share.chips.insert({key});
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 Outcome<void> save_pod(const std::string& folder, const KeptPod& kept) {
   const std::vector<Byte> content = cbor::encode([&](cbor::Writer& out) {
-    out.open_array(4);
+    out.open_array(5);
     out.put_unsigned(kept_version);
     out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(kept.until.value, 0)));
     out.put_bool(kept.counted);
     pod::put_opening(out, kept.opening);
+    out.open_array(kept.shares.size());
+    for (const KeptShare& share : kept.shares)
+      put_share(out, share);
   });
   return write_file(path_of(folder, kept.opening.job), content, FileMode::secret);
 }
@@ -97,13 +131,16 @@ Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job) {
   const auto parse = [&]() -> Result<KeptPod> {
     cbor::Reader in(content);
     KeptPod out;
-    DAYMARK_CHECK(in.enter_array_of(4));
+    DAYMARK_TRY(const std::size_t items, in.enter_array(5));
     DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
-    if (version != kept_version) return fail(errc::pod_form);
+    if (version == 0 || version > kept_version || items != 3 + version) return fail(errc::pod_form);
     DAYMARK_TRY(const std::uint64_t until, in.read_unsigned_up_to(cbor::millis_max));
     out.until = {static_cast<std::int64_t>(until)};
     DAYMARK_TRY(out.counted, in.read_bool());
     DAYMARK_TRY(out.opening, pod::read_opening(in));
+    if (version > 1) {
+      DAYMARK_TRY(out.shares, read_shares(in));
+    }
     DAYMARK_CHECK(in.expect_end());
     return out.opening.job == job ? Result<KeptPod>(std::move(out)) : fail(errc::pod_form);
   };

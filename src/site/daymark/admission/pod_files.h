@@ -1,6 +1,7 @@
 // The folder of a register of pods (pod_register.h).
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "daymark/base/failure.h"
@@ -10,11 +11,21 @@
 
 namespace daymark::admission {
 
+/// A PodShare of `open`.
+struct KeptShare {
+  std::string credential;
+  std::uint32_t asked = 0;
+  bool is_firm = false;  ///< counts without chips behind it
+  UnixMillis until;
+  std::set<crypto::PublicKey> chips;
+};
+
 /// What the log does not say of a pod.
 struct KeptPod {
   UnixMillis until;
   bool counted = false;
   pod::Opening opening;
+  std::vector<KeptShare> shares = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Durable when it returns. Errors: errc::file_not_written.

@@ -120,6 +120,31 @@ Result<RankCount> read_count(cbor::Reader& in) {
   return RankCount{std::string(out.job), std::string(out.host), out.ranks, out.bound};
 }
 
+void put_backing(cbor::Writer& out, const PodBacking& backing) {
+  out.open_array(4);
+  out.put_text(backing.job);
+  out.put_text(backing.host);
+  out.put_unsigned(backing.here);
+  out.open_array(backing.chips.size());
+  for (const crypto::PublicKey& chip : backing.chips)
+    out.put_bytes(chip.bytes);
+}
+
+Result<PodBacking> read_backing(cbor::Reader& in) {
+  PodBacking out;
+  DAYMARK_CHECK(in.enter_array_of(4, field::pod_job));
+  DAYMARK_TRY(out.job, in.read_text(pod::job_name_max, field::pod_job));
+  DAYMARK_TRY(out.host, in.read_text(255, field::pod_job));
+  DAYMARK_TRY(const std::uint64_t here, in.read_unsigned_up_to(pod::chips_max, field::pod_job));
+  out.here = static_cast<std::uint32_t>(here);
+  DAYMARK_TRY(const std::size_t count, in.enter_array(host_chips_max));
+  out.chips.resize(count);
+  for (crypto::PublicKey& chip : out.chips) {
+    DAYMARK_TRY(chip.bytes, in.read_array_of_bytes<32>());
+  }
+  return out;
+}
+
 void put_view(cbor::Writer& out, const PodView& view) {
   cbor::put_layout(out, view_layout,
                    ViewParts{view.job, view.id, view.chips, view.signers, view.opened, view.until,
@@ -158,7 +183,7 @@ std::vector<Byte> pod_request(PodOp op, const std::function<void(cbor::Writer&)>
 Result<PodOp> read_pod_op(cbor::Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(3));
   DAYMARK_CHECK(read_version(in));
-  DAYMARK_TRY(const std::uint64_t op, in.read_unsigned_up_to(std::to_underlying(PodOp::count)));
+  DAYMARK_TRY(const std::uint64_t op, in.read_unsigned_up_to(std::to_underlying(PodOp::back)));
   return op == 0 ? fail(errc::pod_form) : Result<PodOp>(static_cast<PodOp>(op));
 }
 

@@ -24,6 +24,7 @@ enum class PodOp : std::uint8_t {
   sum = 5,
   list = 6,
   count = 7,
+  back = 8,
 };
 
 /// Whether it leaves the register as it is.
@@ -34,6 +35,8 @@ enum class PodOp : std::uint8_t {
 /// Most signatures of one request, and most pods of one list.
 inline constexpr std::size_t pod_signatures_max = 32;
 inline constexpr std::size_t pod_list_max = 128;
+/// Most chips of one host.
+inline constexpr std::uint32_t host_chips_max = 64;
 
 // Arguments and results, each with its reader. Errors: errc::pod_form, errc::cbor_*.
 void put_wish(cbor::Writer& out, const PodWish& wish);
@@ -44,6 +47,8 @@ void put_sum(cbor::Writer& out, const PodSum& sum);
 [[nodiscard]] Result<PodSum> read_sum(cbor::Reader& in);
 void put_count(cbor::Writer& out, const RankCount& count);
 [[nodiscard]] Result<RankCount> read_count(cbor::Reader& in);
+void put_backing(cbor::Writer& out, const PodBacking& backing);
+[[nodiscard]] Result<PodBacking> read_backing(cbor::Reader& in);
 void put_view(cbor::Writer& out, const PodView& view);
 [[nodiscard]] Result<PodView> read_view(cbor::Reader& in);
 

@@ -1,10 +1,12 @@
 #include "daymark/admission/pod_question.h"
 
 #include <algorithm>
+#include <deque>
 #include <limits>
 
 #include <fmt/format.h>
 
+#include "daymark/agent/transport.h"
 #include "daymark/governor/errors.h"
 #include "daymark/pod/errors.h"
 
@@ -27,12 +29,26 @@ Outcome<void> ask_without_sum(Question question, std::span<const ChipDoor> chips
   return is_about_size(asked) ? std::unexpected(silence) : asked;
 }
 
+Outcome<void> ask_in_outage(const Question& question, std::span<const ChipDoor> chips,
+                            const Failure& why, const RegisterOutage& outage) {
+  std::deque<governor::Client> clients;
+  std::vector<governor::Client*> asked;
+  asked.reserve(chips.size());
+  for (const ChipDoor& chip : chips)
+    asked.push_back(&clients.emplace_back(agent::socket_transport(chip.socket, seconds(1))));
+  const Outcome<void> tolerated = outage.tolerate(why, asked);
+  if (!tolerated) return ask_without_sum(question, chips, tolerated.error());
+  return chips.empty() ? Outcome<void>{} : ask_chips(question, chips);
+}
+
 }  // namespace
 
 Outcome<void> ask_with_pods(const Question& question, std::span<const ChipDoor> chips,
-                            const PodClient& pods) {
+                            const PodClient& pods, const RegisterOutage* outage) {
   Outcome<PodSum> sum = pods.sum(question.job);
+  if (!sum && outage != nullptr) return ask_in_outage(question, chips, sum.error(), *outage);
   if (!sum) return ask_without_sum(question, chips, sum.error());
+  if (outage != nullptr) outage->end();
   if (question.is_queued) sum->others = 0;
   const std::uint64_t together = std::uint64_t{sum->others} + question.chips;
   const std::string counted = fmt::format("{} + {}", sum->others, question.chips);

@@ -32,7 +32,10 @@ bool is_part(const std::string& job) {
 pod::Bound RankJudge::bound() {
   if (is_younger(asked_at_, bound_life, clock_.tick())) return bound_;
   const Outcome<ChipSurvey> found = survey(chips_);
-  if (found) bound_ = found->bound;
+  if (found) {
+    bound_ = found->bound;
+    licensed_ = found->licensed;
+  }
   asked_at_ = clock_.tick();
   return bound_;
 }
@@ -43,13 +46,23 @@ Outcome<void> RankJudge::judge(const std::string& job, const HostRanks& ranks) {
   if (!allowed.observed && !pod::check_sum(together, allowed)) {
     return refuse(errc::pod_sum, job, fmt::format("{} > {}", together, allowed.chips));
   }
-  if (pods_ == nullptr || is_younger(silent_at_, silence_life, clock_.tick())) return {};
-  const HostRanks counted{ranks.here, is_part(job) ? ranks.here : ranks.largest};
-  Outcome<void> done = pods_->count({job, host_, counted, allowed});
-  if (done || done.error().error.code != errc::pod_silent) return done;
-  silent_at_ = clock_.tick();
-  write_log(LogLevel::warning, "pods", describe(done.error()));
-  return {};
+  if (pods_ == nullptr) return {};
+  if (!is_younger(silent_at_, silence_life, clock_.tick())) {
+    const HostRanks counted{ranks.here, is_part(job) ? ranks.here : ranks.largest};
+    Outcome<void> done = pods_->count({job, host_, counted, allowed});
+    if (done && !chips_.empty() && ranks.here > 0) {
+      (void)pods_->back({job, host_, ranks.here, licensed_});
+    }
+    if (done || is_pod_verdict(done.error().error.code)) {
+      if (outage_) outage_->end();
+      return done;
+    }
+    silent_at_ = clock_.tick();
+    write_log(LogLevel::warning, "pods", describe(done.error()));
+    if (outage_) tolerated_ = outage_->tolerate(done.error(), chips_);
+  }
+  const bool is_new = !jobs_.contains(job) && ranks != HostRanks{};
+  return is_new && !allowed.observed ? tolerated_ : Outcome<void>{};
 }
 
 Outcome<void> RankJudge::take(const std::string& job, HostRanks ranks) {

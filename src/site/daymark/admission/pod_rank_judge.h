@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "daymark/admission/pod_chips.h"
+#include "daymark/admission/register_outage.h"
 #include "daymark/base/time.h"
 
 namespace daymark::admission {
@@ -17,11 +18,16 @@ class RankJudge {
  public:
   /// `host` is as PodRanks takes it. `pods` may be null, and there may be no chips.
   RankJudge(std::string host, const PodClient* pods, std::vector<governor::Client*> chips,
-            Clock& clock)
-      : host_(std::move(host)), pods_(pods), chips_(std::move(chips)), clock_(clock) {}
+            Clock& clock, std::optional<RegisterOutage> outage = {})
+      : host_(std::move(host)),
+        pods_(pods),
+        chips_(std::move(chips)),
+        clock_(clock),
+        outage_(std::move(outage)) {}
 
-  /// A silent register stops no job that runs; for ten seconds nobody waits for it again. Errors:
-  /// errc::pod_sum, errc::pod_ranks, errc::pod_wish.
+  /// A register that fails stops no job that runs, and new ones only when `outage` says so; for ten
+  /// seconds nobody waits for it again. Errors: errc::pod_sum, errc::pod_ranks, errc::pod_wish,
+  /// errc::pod_silent.
   [[nodiscard]] Outcome<void> take(const std::string& job, HostRanks ranks);
 
   /// Says again what was taken, each minute: the register forgets old counts. To be called every
@@ -36,7 +42,10 @@ class RankJudge {
   const PodClient* pods_;
   std::vector<governor::Client*> chips_;
   Clock& clock_;
+  std::optional<RegisterOutage> outage_;
+  Outcome<void> tolerated_;  ///< what `outage_` said of the last failure
   pod::Bound bound_;
+  std::vector<crypto::PublicKey> licensed_;
   std::optional<TickMillis> asked_at_;   ///< the chips
   std::optional<TickMillis> silent_at_;  ///< the register
   std::map<std::string, HostRanks> jobs_;

@@ -7,6 +7,11 @@
 //
 // The register counts, and chips judge: the bound comes with each question from the host whose
 // chips are to work, and they sign for the sum. What it acknowledged is on disk.
+//
+// No host can hold more than its own chips against others for long. A pod counts with the licensed
+// chips that back it; the rest of what a licensed host asked for is held for ten minutes, and what
+// the site's scheduler asked for is held throughout. A pod is cut down to that when another job
+// needs the room.
 #pragma once
 
 #include <map>
@@ -16,6 +21,7 @@
 #include <vector>
 
 #include "daymark/admission/pod_ranks.h"
+#include "daymark/admission/pod_shares.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
 #include "daymark/pod/book.h"
@@ -66,6 +72,14 @@ struct RankCount {
   pod::Bound bound;  ///< of that host's chips
 };
 
+/// A host's word that so many of its licensed chips work for a job.
+struct PodBacking {
+  std::string job;
+  std::string host;  ///< as in RankCount; empty for a host that opened the pod
+  std::uint32_t here = 0;
+  std::vector<crypto::PublicKey> chips;  ///< all its licensed ones: the register picks free ones
+};
+
 /// Not thread-safe. `clock` and `random` outlive it.
 class PodRegister {
  public:
@@ -77,25 +91,34 @@ class PodRegister {
 
   /// Opens the job's pod; where it is open the same place again, for its other hosts. Errors:
   /// errc::pod_wish, errc::pod_other_size, errc::pod_sum, errc::file_not_written.
-  [[nodiscard]] Outcome<PodPlace> open_pod(const PodWish& wish);
+  [[nodiscard]] Outcome<PodPlace> open_pod(const PodWish& wish, const PodCaller& caller = {});
 
-  /// Errors: errc::pod_unknown, errc::pod_wish, errc::file_not_written.
-  [[nodiscard]] Outcome<PodPlace> renew(const std::string& job, Millis life);
+  /// A host renews its own share, a trusted caller all. Errors: errc::pod_unknown, errc::pod_wish,
+  /// errc::pod_foreign, errc::file_not_written.
+  [[nodiscard]] Outcome<PodPlace> renew(const std::string& job, Millis life,
+                                        const PodCaller& caller = {});
 
+  /// A host gives up its own share, and the pod ends with the last one; a trusted caller ends it.
   /// `why` stands in the log: 0, or what refused the job. Errors: errc::pod_unknown,
-  /// errc::file_not_written.
-  [[nodiscard]] Outcome<void> close(const std::string& job, Errc why = {});
+  /// errc::pod_foreign, errc::file_not_written.
+  [[nodiscard]] Outcome<void> close(const std::string& job, Errc why = {},
+                                    const PodCaller& caller = {});
 
   /// Keeps what chips signed, but for those that signed for another open pod: how many of these
   /// chips are this one's. Errors, where nothing is kept: those of pod::check_signature,
   /// errc::pod_unknown, errc::pod_full.
   [[nodiscard]] Outcome<std::uint32_t> sign(const JobId& job,
-                                            std::vector<pod::ChipSignature> signatures);
+                                            std::vector<pod::ChipSignature> signatures,
+                                            const PodCaller& caller = {});
 
   /// Takes over a host's count. A job with a pod has to stay within it; any other gets one that
   /// grows and shrinks with its ranks. Where it is refused the former count stays. Errors:
   /// errc::pod_wish, errc::pod_ranks, errc::pod_sum, errc::file_not_written.
-  [[nodiscard]] Outcome<void> count(const RankCount& count);
+  [[nodiscard]] Outcome<void> count(const RankCount& count, const PodCaller& caller = {});
+
+  /// Follows `open_pod` or `count`. Errors: errc::pod_unknown, errc::pod_foreign,
+  /// errc::file_not_written.
+  [[nodiscard]] Outcome<void> back(const PodBacking& backing, const PodCaller& caller = {});
 
   [[nodiscard]] PodSum sum(const std::string& job);
 
@@ -117,6 +140,10 @@ class PodRegister {
     TickMillis ends;
     bool counted = false;
     PodRanks ranks;
+    PodShares shares;
+
+    /// What `open` asked for; more than `chips` once the pod was cut down.
+    [[nodiscard]] std::uint32_t asked() const;
   };
 
   PodRegister(std::string folder, tlog::LogStore log, Clock& clock, Random& random)
@@ -126,7 +153,15 @@ class PodRegister {
   [[nodiscard]] Outcome<void> load(const pod::Entry& entry);
   [[nodiscard]] Outcome<Held*> find(const std::string& job);
   [[nodiscard]] Held make(const std::string& job);
-  [[nodiscard]] Outcome<PodPlace> join(const Held& held, const PodWish& wish);
+  [[nodiscard]] Outcome<void> join(Held& held, const PodWish& wish, const PodCaller& caller);
+  [[nodiscard]] Outcome<std::vector<PodShare*>> shares_of(Held& held, const PodCaller& caller);
+  [[nodiscard]] std::uint32_t firm(const Held& held) const;
+  [[nodiscard]] std::uint64_t firm_others(const JobId& job) const;
+  [[nodiscard]] Outcome<void> cut_down_others(const JobId& job);
+  void add_backers(Held& held, PodShare& share, std::span<const crypto::PublicKey> chips,
+                   const PodCaller& caller, std::uint32_t most);
+  /// Sets the pod's end and size by the shares that are left.
+  [[nodiscard]] Outcome<void> settle(Held& held);
   [[nodiscard]] Outcome<void> save(const Held& held) const;
   /// Gives the job so many chips, if the bound allows the sum; the pod's file comes first.
   [[nodiscard]] Outcome<void> grow(Held& held, std::uint32_t chips, const pod::Bound& bound);
@@ -134,6 +169,8 @@ class PodRegister {
   [[nodiscard]] Outcome<void> set(Held& held, std::uint32_t chips, Errc reason);
   [[nodiscard]] Outcome<void> expire();
   [[nodiscard]] Outcome<void> follow(Held& held, const pod::Bound& bound);
+  [[nodiscard]] Outcome<void> follow_own(Held& held, const RankCount& count,
+                                         const PodCaller& caller);
   [[nodiscard]] bool is_taken(const Held& held, const crypto::PublicKey& chip) const;
   void extend(Held& held, Millis life);
   void hear(const pod::Bound& bound);

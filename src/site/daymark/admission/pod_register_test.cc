@@ -258,6 +258,34 @@ TEST_F(PodRegisterTest, LostLogIsNotBegunAnew) {
   EXPECT_EQ(entry_of(again.error().error.code).name, "log_missing");
 }
 
+TEST_F(PodRegisterTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
+  const PodCaller host{"host", false, 0};
+  ASSERT_TRUE(pods->open_pod({"observed", 500, days(30), {0, true}}, host));
+  EXPECT_EQ(sum(), 0U);
+  ASSERT_TRUE(pods->open_pod({"greedy", 384, days(30), licence}, host));
+  ASSERT_TRUE(pods->back({"greedy", "", 1, {crypto::PublicKey{{1}}}}, host));
+  EXPECT_EQ(open("honest", 8), "pod_sum") << "the job's other hosts may still come";
+  clock.pass(minutes(11));
+  restart();
+  EXPECT_EQ(sum(), 1U);
+  EXPECT_EQ(open("honest", 383), "ok");
+  EXPECT_EQ(open("one more", 1), "pod_sum");
+}
+
+TEST_F(PodRegisterTest, AStrangerNeitherEndsAPodNorTakesItsName) {
+  const PodCaller host{"host", false, 0};
+  const PodCaller stranger{"stranger", false, 0};
+  ASSERT_TRUE(pods->open_pod({"job", 1, hours(1), licence}, stranger));
+  ASSERT_TRUE(pods->open_pod({"job", 16, hours(1), licence}, host));
+  ASSERT_TRUE(pods->renew("job", minutes(1), stranger));
+  ASSERT_TRUE(pods->close("job", {}, stranger));
+  EXPECT_EQ(pods->close("job", {}, stranger).error().error.code, errc::pod_foreign);
+  clock.pass(minutes(5));
+  EXPECT_EQ(sum(), 16U);
+  ASSERT_TRUE(pods->close("job", {}, host));
+  EXPECT_EQ(sum(), 0U);
+}
+
 }  // namespace
 
 }  // namespace daymark::admission

@@ -44,8 +44,12 @@ class PodGate {
     if (!caller) return authority::error_response(caller.error());
     if (door_.wait_of(*caller).value > 0) return net::text_response(429, "too many requests");
     const bool changes = caller->role == Role::agent || caller->role == Role::fleet_operator;
+    // A credential for any chip may serve many hosts.
+    const std::uint32_t one_host = caller->purpose ? host_chips_max : 1;
+    const PodCaller who{caller->grant, caller->role == Role::fleet_operator,
+                        caller->chip ? one_host : 0};
     const std::vector<Byte> said =
-        desk_.answer(bytes_of(request.body), changes ? PodRight::change : PodRight::read);
+        desk_.answer(bytes_of(request.body), changes ? PodRight::change : PodRight::read, who);
     net::HttpResponse out;
     out.content_type = "application/cbor";
     out.body = text_of(said);

@@ -69,6 +69,17 @@ TEST(Question, HostWithFewerChipsSaysSo) {
   EXPECT_EQ(asked.error().error.code, errc::admission_chips);
 }
 
+TEST(Question, ForOtherHostsOnlyTheSizeCounts) {
+  governor::Status status;
+  status.standing = governor::Standing::suspended;
+  status.reason = errc::gov_suspended;
+  status.current.id = 1;
+  status.current.cluster_max = 8;
+  EXPECT_TRUE(judge(status, {.chips = 8, .chips_here = 0}));
+  EXPECT_FALSE(judge(status, {.chips = 9, .chips_here = 0}));
+  EXPECT_FALSE(judge(status, {.chips = 1, .chips_here = 1}));
+}
+
 }  // namespace
 
 }  // namespace daymark::admission

@@ -6,6 +6,8 @@
 #include <span>
 
 #include "daymark/agent/burst.h"
+#include "daymark/authority/host_claim.h"
+#include "daymark/base/timer.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/leaf.h"
@@ -130,6 +132,8 @@ Outcome<void> Agent::cycle(const std::stop_token& stop) {
   ++state_.cycle;
   state_.time = peers_.clock->now();
   state_.problems.clear();
+  state_.absent = peers_.is_absent && peers_.is_absent();
+  stop_ = stop;
   DAYMARK_TRY(const governor::Identity identity, peers_.governor->identify());
   state_.chip = crypto::chip_id(identity.chip);
   DAYMARK_CHECK(refresh());
@@ -173,7 +177,7 @@ Outcome<void> Agent::refresh() {
 }
 
 Outcome<void> Agent::range(const std::stop_token& stop) {
-  const bool due = state_.time - ranged_at_ >= options_.ranging_period;
+  const bool due = has_elapsed(options_.ranging_period, ranged_at_, state_.time);
   if (!due && state_.status.status.clock.fresh) return {};
   ClientPort port(peers_, own_socket_, stop);
   std::vector<std::vector<Byte>> receipts;
@@ -319,7 +323,8 @@ Outcome<void> Agent::post_receipts() {
 /// nothing here has to outlive the agent.
 Outcome<void> Agent::renew() {
   const bool open = state_.status.status.request != Digest{};
-  const bool due = state_.time - renewed_at_ >= options_.renewal_period;
+  const bool half_gone = renew_by_.value != 0 && state_.status.status.clock.latest >= renew_by_;
+  const bool due = half_gone || has_elapsed(options_.renewal_period, renewed_at_, state_.time);
   if (!open && !due) return {};
   DAYMARK_CHECK(hold_request());
   DAYMARK_TRY(const auto leaf, peers_.authority->leaf(state_.chip));
@@ -352,6 +357,10 @@ Outcome<void> Agent::hand_over(const governor::LeafParts& leaf, const Digest& ke
   if (!decision) return settle_refusal(key, refusals, decision.error());
   offers_.note_taken(key, ground());
   renewed_at_ = state_.time;
+  const governor::Status& status = state_.status.status;
+  const Millis left = status.current.not_after - status.clock.latest;
+  const bool runs = decision->denial_reason.empty() && status.clock.fresh && left.value > 0;
+  renew_by_ = runs ? status.clock.latest + Millis{left.value / 2} : UnixMillis{};
   state_.denial = decision->denial_reason;
   if (decision->denial_reason.empty()) ++state_.licences_accepted;
   return {};
@@ -359,16 +368,28 @@ Outcome<void> Agent::hand_over(const governor::LeafParts& leaf, const Digest& ke
 
 Outcome<void> Agent::read_meter() {
   if (!peers_.meter) return {};
-  DAYMARK_TRY(const auto readings, peers_.meter(state_.status.status));
-  for (const governor::UsageRequest& reading : readings) {
+  const auto readings = peers_.meter(state_.status.status);
+  if (readings) backlog_.add(*readings, state_.status.status.clock);
+  Outcome<void> kept;
+  const auto count = [&](const governor::UsageRequest& reading) -> Outcome<void> {
+    if (peers_.count_usage) return peers_.count_usage(reading);
     DAYMARK_TRY(const governor::CountedUsage counted, peers_.governor->record_usage(reading));
-    if (peers_.keep_record) DAYMARK_CHECK(peers_.keep_record(counted.record));
-  }
-  return {};
+    if (peers_.keep_record) kept = peers_.keep_record(counted.record);
+    return {};
+  };
+  DAYMARK_CHECK(backlog_.drain(count, stop_));
+  return readings ? kept : std::unexpected(readings.error());
+}
+
+Outcome<void> Agent::count_rest() {
+  stop_ = {};
+  DAYMARK_CHECK(refresh());
+  return enrolled() && !released() ? read_meter() : Outcome<void>{};
 }
 
 Outcome<void> Agent::attest() {
-  const Digest nonce = peers_.random->draw<32>();
+  Digest nonce = peers_.random->draw<32>();
+  if (peers_.credential) nonce = authority::claim_nonce(*peers_.credential, nonce);
   DAYMARK_TRY(const auto attestation, peers_.governor->attest(nonce));
   DAYMARK_TRY(const std::string answer, peers_.authority->post_attestation(attestation.bytes));
   state_.consistent = answer.find("\"consistent\":true") != std::string::npos;

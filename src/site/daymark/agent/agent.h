@@ -15,6 +15,7 @@
 #include "daymark/agent/offers.h"
 #include "daymark/agent/outbox.h"
 #include "daymark/agent/ranging_client.h"
+#include "daymark/agent/usage_backlog.h"
 #include "daymark/authority/client.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
@@ -52,6 +53,7 @@ struct AgentState {
   std::string denial;      ///< reason of the newest denial
   bool consistent = true;  ///< whether the authority found the newest attestation in its log
   std::vector<Problem> problems;
+  bool absent = false;  ///< a working driver lists this machine's accelerators, and not this one
 };
 
 /// Not thread-safe. References outlive the agent.
@@ -66,6 +68,13 @@ struct AgentPeers {
   governor::Transport host = nullptr;
   /// Keeps a usage record that the governor has counted; may be empty.
   std::function<Outcome<void>(ByteView record)> keep_record = nullptr;
+  /// Has a reading counted and stored, in place of `keep_record`; may be empty.
+  UsageBacklog::Count count_usage = nullptr;
+  /// For AgentState::absent; may be empty.
+  std::function<bool()> is_absent = nullptr;
+  /// The hash of the agent's credential. Its attestations then show the authority that the chip is
+  /// on this host (authority/host_claim.h).
+  std::optional<Digest> credential = {};  // NOLINT(readability-redundant-member-init)
 };
 
 class Agent {
@@ -77,6 +86,10 @@ class Agent {
   /// a beacon at once; no step is left half done. Errors: only where the governor itself doesn't
   /// answer.
   [[nodiscard]] Outcome<void> cycle(const std::stop_token& stop = {});
+
+  /// Counts what the meter still has, before the agent ends. Errors: those of the meter, the
+  /// governor and the file of records.
+  [[nodiscard]] Outcome<void> count_rest();
 
   [[nodiscard]] const AgentState& state() const { return state_; }
 
@@ -115,6 +128,9 @@ class Agent {
   AgentState state_;
   UnixMillis ranged_at_;
   UnixMillis renewed_at_;
+  UnixMillis renew_by_;  ///< on the chip's clock: half of its licence is gone then; 0: not known
+  UsageBacklog backlog_;
+  std::stop_token stop_;       ///< of the cycle that runs
   std::vector<Byte> request_;  ///< the chip's open one, while its status names it
   Offers offers_;
   std::uint64_t taken_ = 0;   ///< orders that the chip took

@@ -43,9 +43,12 @@ struct Family {
 };
 
 const std::array gauges{
-    Family{
-        "chip_may_work", "1 while the chip permits work",
-        [](const AgentState& state) -> Figure { return may_work(state.status.status.standing); }},
+    Family{"chip_may_work", "1 while the chip permits work",
+           [](const AgentState& state) -> Figure {
+             return !state.absent && may_work(state.status.status.standing);
+           }},
+    Family{"chip_absent", "1 while the driver does not list the accelerator",
+           [](const AgentState& state) -> Figure { return state.absent; }},
     Family{"licence_left_seconds", "Until the licence ends", licence_left},
     Family{"restriction_in_seconds", "Until an announced order binds", next_restriction},
     Family{"grace_left_seconds", "Powered time without licence or time that is left",

@@ -68,6 +68,7 @@ std::string agent_state_json(const AgentState& state) {
       {"time", to_rfc3339(state.time)},
       {"chip", to_hex(state.chip.view())},
       {"state", name_of(status.standing)},
+      {"absent", state.absent},
       {"reason", status.reason == Errc{} ? Json(nullptr) : Json(entry_of(status.reason).name)},
       {"next", name_of(status.next)},
       {"next_at", time_or_null(status.next_at)},

@@ -11,6 +11,7 @@
 #include "daymark/agent/burst.h"
 #include "daymark/agent/errors.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/log.h"
 #include "daymark/crypto/file_digest.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/evidence/tpm/tpm_verdict.h"
@@ -89,18 +90,48 @@ Outcome<Digest> own_program() {
 
 struct GovernorHost::Core final : GovernorPort {
   /// Takes what `base` owns; the copy of the key in it is left for the caller to erase.
-  Core(Base& base, Clock& time, Random& random)
+  Core(Base& base, std::string directory, Clock& time, Random& source)
       : files(std::move(base.files)),
         port(std::move(base.port)),
-        governor(base.platform, storage(), random),
+        folder(std::move(directory)),
+        platform(base.platform),
+        random(source),
         clock(time),
         tpm_name(std::move(base.tpm_name)),
-        level(base.platform.level) {}
+        level(base.platform.level),
+        chip_key(crypto::ed25519_public(platform.chip)) {
+    if (port) counted.emplace(files, *port);
+  }
 
-  governor::Storage& storage() {
-    if (!port) return files;
-    counted.emplace(files, *port);
-    return *counted;
+  Core(const Core&) = delete;
+  Core& operator=(const Core&) = delete;
+  Core(Core&&) = delete;
+  Core& operator=(Core&&) = delete;
+
+  ~Core() override { crypto::erase(platform.chip.seed); }
+
+  /// Whoever calls holds the lock.
+  Result<void> start() {
+    governor::Storage& storage = port ? static_cast<governor::Storage&>(*counted) : files;
+    governor = std::make_unique<governor::Governor>(platform, storage, random);
+    return governor->start(clock.tick());
+  }
+
+  /// A governor whose save failed refuses everything until it starts anew. It is started as after a
+  /// reboot, with growing pauses while the disk keeps failing. Whoever calls holds the lock.
+  void advance() {
+    constexpr Millis pause_max = seconds(30);
+    const TickMillis now = clock.tick();
+    if (governor->advance(now)) {
+      if (now - restart_at > pause_max) pause = seconds(1);
+      return;
+    }
+    if (now < restart_at) return;
+    restart_at = now + std::exchange(pause, std::min(pause + pause, pause_max));
+    const bool started = start().has_value();
+    write_log(LogLevel::warning, "governor",
+              folder + (started ? ": restarted after a failed save; is the disk full?"
+                                : ": cannot save its state; is the disk full?"));
   }
 
   std::vector<Byte> serve(ByteView request) {
@@ -116,7 +147,7 @@ struct GovernorHost::Core final : GovernorPort {
 
   /// Whoever calls holds the lock.
   std::vector<Byte> ask_core(ByteView request) {
-    const auto response = governor.handle(clock.tick(), request, space);
+    const auto response = governor->handle(clock.tick(), request, space);
     if (!response) return {};
     return {response->begin(), response->end()};
   }
@@ -148,7 +179,7 @@ struct GovernorHost::Core final : GovernorPort {
                                      const ranging::Challenge& challenge) override {
     const std::lock_guard lock(mutex);
     DAYMARK_TRY(const ranging::AnswerTag tag,
-                governor.answer({static_cast<std::uint8_t>(beacon), number, challenge}));
+                governor->answer({static_cast<std::uint8_t>(beacon), number, challenge}));
     return tag;
   }
 
@@ -159,10 +190,16 @@ struct GovernorHost::Core final : GovernorPort {
   std::optional<tpm::Port> port;
   std::optional<tpm::CountedStorage> counted;
   std::mutex mutex;  ///< of governor, space and TPM: a server's thread and a burst's use them
-  governor::Governor governor;
+  std::unique_ptr<governor::Governor> governor;
+  std::string folder;
+  governor::Platform platform;
+  Random& random;
   Clock& clock;
   std::string tpm_name;
   Level level;
+  crypto::PublicKey chip_key;
+  TickMillis restart_at;
+  Millis pause = seconds(1);
   ByteArray<governor::response_size_max> space{};
   BurstDesk bursts{*this};  ///< last: it ends before the core goes
 };
@@ -170,9 +207,9 @@ struct GovernorHost::Core final : GovernorPort {
 Outcome<GovernorHost> GovernorHost::open(const GovernorGround& ground, Clock& clock,
                                          Random& random) {
   DAYMARK_TRY(Base base, open_base(ground, random));
-  auto core = std::make_unique<Core>(base, clock, random);
+  auto core = std::make_unique<Core>(base, ground.folder, clock, random);
   crypto::erase(base.platform.chip.seed);
-  DAYMARK_CHECK(about(core->governor.start(clock.tick()), ground.folder));
+  DAYMARK_CHECK(about(core->start(), ground.folder));
   return GovernorHost(std::move(core));
 }
 
@@ -188,8 +225,7 @@ std::vector<Byte> GovernorHost::answer(ByteView request) {
 
 void GovernorHost::advance() {
   const std::lock_guard lock(core_->mutex);
-  // A failed save is remembered by the governor itself: every later request is refused with it.
-  [[maybe_unused]] const auto moved = core_->governor.advance(core_->clock.tick());
+  core_->advance();
 }
 
 governor::Transport GovernorHost::transport() {
@@ -199,7 +235,7 @@ governor::Transport GovernorHost::transport() {
 }
 
 const crypto::PublicKey& GovernorHost::chip_key() const {
-  return core_->governor.chip_key();
+  return core_->chip_key;
 }
 
 const std::string& GovernorHost::tpm_name() const {

@@ -59,7 +59,8 @@ class GovernorHost {
   /// The response to one request; empty where it could not be written.
   [[nodiscard]] std::vector<Byte> answer(ByteView request);
 
-  /// Lets the governor look at the time: to be called every second.
+  /// Lets the governor look at the time, and restarts it after a failed save: to be called every
+  /// second.
   void advance();
 
   /// The way to it within this process. The host outlives it, and may be moved.

@@ -21,6 +21,13 @@ bool is_missing(const device::Driver* driver) {
   return driver == nullptr;
 }
 
+/// The name of the driver for a model, as the vendors' libraries spell their models.
+std::string_view vendor_of(std::string_view model) {
+  if (model.contains("Ascend") || model.starts_with("910") || model.starts_with("310"))
+    return "ascend";
+  return model.contains("AMD") || model.contains("Instinct") ? "amd" : "nvidia";
+}
+
 }  // namespace
 
 Outcome<LiveMeter> LiveMeter::create(LiveMeterOptions options, Clock& clock) {
@@ -47,8 +54,10 @@ void LiveMeter::sample() {
 void LiveMeter::open_again(TickMillis now) {
   if (now < open_at_) return;
   open_at_ = now + std::exchange(pause_, std::min(pause_ + pause_, rarest_look));
-  for (Chip& chip : chips_)
+  for (Chip& chip : chips_) {
     chip.driver = nullptr;
+    chip.absent = false;
+  }
   drivers_.clear();
   Outcome<Drivers> opened = options_.open();
   opened_ = opened ? Outcome<void>{} : std::unexpected(opened.error());
@@ -58,8 +67,10 @@ void LiveMeter::open_again(TickMillis now) {
 }
 
 void LiveMeter::find(device::Driver& driver) {
+  bool lists_all = true;
   for (unsigned number = 0; number < driver.chips(); ++number) {
     Outcome<device::Identity> found = driver.identify(number);
+    lists_all = lists_all && found;
     if (!found) continue;
     const auto chip = std::ranges::find_if(chips_, [&](const Chip& one) {
       return one.serial == found->serial || one.serial == found->uuid;
@@ -68,6 +79,13 @@ void LiveMeter::find(device::Driver& driver) {
     chip->driver = &driver;
     chip->number = number;
     chip->identity = *std::move(found);
+    chip->absent = false;
+  }
+  for (std::size_t i = 0; lists_all && i < chips_.size(); ++i) {
+    Chip& chip = chips_[i];
+    const std::string_view seen = chip.identity.vendor;
+    const bool is_its = driver.name() == (seen.empty() ? vendor_of(options_.chips[i].model) : seen);
+    if (is_its && chip.driver == nullptr) chip.absent = true;
   }
 }
 
@@ -141,6 +159,11 @@ Outcome<std::vector<governor::UsageRequest>> RunningMeter::take(std::size_t chip
 std::optional<ChipReading> RunningMeter::look(std::size_t chip) {
   const std::lock_guard guard(core_->mutex);
   return core_->meter.look(chip);
+}
+
+bool RunningMeter::is_absent(std::size_t chip) {
+  const std::lock_guard guard(core_->mutex);
+  return core_->meter.is_absent(chip);
 }
 
 void RunningMeter::stop() {

@@ -16,6 +16,7 @@ namespace daymark::agent {
 struct MeteredChip {
   std::string serial;             ///< or UUID
   usage::AccountOptions account;  ///< with its peak
+  std::string model = {};         // NOLINT(readability-redundant-member-init)
 };
 
 using Drivers = std::vector<std::unique_ptr<device::Driver>>;
@@ -57,6 +58,10 @@ class LiveMeter {
   /// Looks at a chip now; none where it does not answer.
   [[nodiscard]] std::optional<ChipReading> look(std::size_t chip);
 
+  /// Whether its vendor's driver works, identifies every accelerator, and does not list this one. A
+  /// driver that is missing or fails makes no chip absent.
+  [[nodiscard]] bool is_absent(std::size_t chip) const { return chips_.at(chip).absent; }
+
   /// Completes what is under way: a machine that stops loses no minute.
   void close();
 
@@ -73,6 +78,7 @@ class LiveMeter {
     device::Identity identity = {};
     usage::Sample last = {};
     Outcome<void> newest = {};  // NOLINT(readability-redundant-member-init)
+    bool absent = false;
   };
 
   LiveMeter(LiveMeterOptions options, Clock& clock)
@@ -106,6 +112,7 @@ class RunningMeter {
   [[nodiscard]] Outcome<std::vector<governor::UsageRequest>> take(std::size_t chip,
                                                                   const JobId& otherwise);
   [[nodiscard]] std::optional<ChipReading> look(std::size_t chip);
+  [[nodiscard]] bool is_absent(std::size_t chip);
 
   /// Ends the thread, and completes what is under way.
   void stop();

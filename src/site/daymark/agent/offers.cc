@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "daymark/base/timer.h"
+
 namespace daymark::agent {
 
 OrderGround OrderGround::of(const governor::Status& status) {
@@ -16,7 +18,7 @@ bool Offers::is_due(const Digest& what, const OrderGround& ground, UnixMillis no
   if (found == offers_.end()) return true;
   const Offer& last = found->second;
   if (!last.refusal) return last.ground.charter != ground.charter;
-  return last.ground != ground || now - last.at >= patience_;
+  return last.ground != ground || has_elapsed(patience_, last.at, now);
 }
 
 const Failure* Offers::refusal_of(const Digest& what) const {

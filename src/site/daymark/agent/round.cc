@@ -7,6 +7,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/cbor/encode.h"
 
 namespace daymark::agent {
 
@@ -22,10 +23,56 @@ Outcome<void> BeaconSearch::look(Agent& agent) {
   if (held == charter_ && clock_.tick() - looked_ < look_again) return {};
   DAYMARK_TRY(const std::vector<Byte> encoded, chip_.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  DAYMARK_TRY(const auto helpers, authority_.helpers());
+  const governor::ClockReading& clock = agent.state().status.status.clock;
+  const UnixMillis now = clock.fresh ? clock.latest : agent.state().time;
+  if (saved_.empty() && !file_.empty()) {
+    saved_ = read_file(file_).value_or(std::vector<Byte>());
+    take(saved_, charter, now);
+  }
+  Outcome<void> asked = ask(authority_, charter, now);
+  if (standby_ != nullptr && ask(*standby_, charter, now)) asked = {};
+  std::vector<authority::Helper> helpers;
+  helpers.reserve(beacons_.size());
+  for (const auto& [key, beacon] : beacons_)
+    helpers.push_back(beacon.helper);
   agent.set_beacons(routes_to(charter, helpers));
+  DAYMARK_CHECK(asked);
   charter_ = held;
   looked_ = clock_.tick();
+  return save();
+}
+
+Outcome<void> BeaconSearch::ask(const authority::AuthorityClient& authority,
+                                const order::Charter& charter, UnixMillis now) {
+  DAYMARK_TRY(const std::string list, authority.get("/helpers"));
+  take(bytes_of(list), charter, now);
+  return {};
+}
+
+/// Keeps the newest announcement of each beacon. Those that only the next charter names are kept,
+/// too, up to a bound: the amendment may bind during an outage.
+void BeaconSearch::take(ByteView list, const order::Charter& charter, UnixMillis now) {
+  constexpr std::size_t beacons_kept = 64;
+  for (authority::SignedHelper& word : authority::open_helpers(list)) {
+    const crypto::PublicKey key = word.helper.key;
+    if (word.helper.kind != authority::HelperKind::beacon) continue;
+    const auto known = beacons_.find(key);
+    const bool is_kept = known != beacons_.end()
+                             ? authority::supersedes(word.helper, known->second.helper, now)
+                             : beacons_.size() < beacons_kept || is_named_by(charter, word.helper);
+    if (is_kept) beacons_[key] = std::move(word);
+  }
+}
+
+Outcome<void> BeaconSearch::save() {
+  std::vector<Byte> list = cbor::encode([&](cbor::Writer& out) {
+    out.open_array(beacons_.size());
+    for (const auto& [key, beacon] : beacons_)
+      out.put_bytes(beacon.message);
+  });
+  if (file_.empty() || list == saved_) return {};
+  DAYMARK_CHECK(write_file(file_, list));
+  saved_ = std::move(list);
   return {};
 }
 
@@ -35,7 +82,7 @@ Round::Round(Agent& agent, governor::Client& chip, const authority::AuthorityCli
       options_(std::move(options)),
       applicant_(chip, authority, options_.label),
       asks_(!options_.label.model.empty()),
-      beacons_(authority, chip),
+      beacons_(authority, chip, options_.beacons_file, options_.standby),
       waiting_(options_.who),
       working_(options_.who),
       searching_(options_.who) {}

@@ -2,6 +2,7 @@
 // enrolment while it has none, looks for its beacons, and writes down what is known.
 #pragma once
 
+#include <map>
 #include <string>
 
 #include "daymark/agent/agent.h"
@@ -16,6 +17,10 @@ struct RoundOptions {
   std::string state_file;     ///< these two may be empty
   std::string metrics_file;   ///< for node_exporter's textfile collector
   std::string who = "agent";  ///< speaks in the log
+  /// Keeps the beacons' addresses for a start during an outage; may be empty.
+  std::string beacons_file = {};  // NOLINT(readability-redundant-member-init)
+  /// Another authority of the fleet, which is asked for them as well; may be null.
+  const authority::AuthorityClient* standby = nullptr;
 };
 
 /// Tells of trouble once, until it changes.
@@ -30,19 +35,29 @@ class Teller {
   std::string told_;
 };
 
-/// Where the chip's beacons are, by the authority.
+/// Where the chip's beacons are: by the authorities, and by what they said before.
 class BeaconSearch {
  public:
-  BeaconSearch(const authority::AuthorityClient& authority, governor::Client& chip)
-      : authority_(authority), chip_(chip) {}
+  BeaconSearch(const authority::AuthorityClient& authority, governor::Client& chip,
+               std::string file = {}, const authority::AuthorityClient* standby = nullptr)
+      : authority_(authority), standby_(standby), chip_(chip), file_(std::move(file)) {}
 
   /// Looks again after some minutes, and whenever the chip holds another charter. Errors: those of
   /// the authority and the governor.
   [[nodiscard]] Outcome<void> look(Agent& agent);
 
  private:
+  [[nodiscard]] Outcome<void> ask(const authority::AuthorityClient& authority,
+                                  const order::Charter& charter, UnixMillis now);
+  void take(ByteView list, const order::Charter& charter, UnixMillis now);
+  [[nodiscard]] Outcome<void> save();
+
   const authority::AuthorityClient& authority_;
+  const authority::AuthorityClient* standby_;
   governor::Client& chip_;
+  std::string file_;
+  std::vector<Byte> saved_;
+  std::map<crypto::PublicKey, authority::SignedHelper> beacons_;
   SystemClock clock_;
   Digest charter_{};
   TickMillis looked_;

@@ -12,15 +12,15 @@ Outcome<void> grant_once(const Folder& folder, authority::Role role, UnixMillis 
                          Random& random) {
   const std::string file = folder.credential(authority::name_of(role));
   const authority::GrantFolder granted(folder.part(key::authority));
-  std::error_code none;
-  if (!std::filesystem::exists(file, none)) {
-    const std::string fresh = authority::make_credential(random);
-    DAYMARK_CHECK(write_new_file(file, bytes_of(fresh + "\n"), FileMode::secret));
-  }
-  DAYMARK_TRY(const std::string credential, authority::read_credential(file));
   DAYMARK_TRY(const authority::Grants grants, granted.read());
-  if (grants.of(credential)) return {};
-  DAYMARK_TRY(const Digest hash, authority::credential_hash(credential));
+  if (std::error_code none; std::filesystem::exists(file, none)) {
+    DAYMARK_TRY(const std::string credential, authority::read_credential(file));
+    if (grants.of(credential)) return {};
+  }
+  // A secret that the authority does not know may have been revoked, so it is never granted.
+  const std::string fresh = authority::make_credential(random);
+  DAYMARK_CHECK(write_text(file, fresh + "\n", FileMode::secret));
+  DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));
   return granted.grant({{role, std::nullopt}, hash, now});
 }
 
@@ -32,10 +32,10 @@ Outcome<std::string> grant_anew(const Folder& folder, authority::Role role, Unix
   if (const auto before = grants.of(authority::read_credential(file).value_or(""))) {
     DAYMARK_CHECK(granted.revoke(before->id()));
   }
-  std::string fresh = authority::make_credential(random);
-  DAYMARK_CHECK(write_text(file, fresh + "\n", FileMode::secret));
+  std::error_code none;
+  std::filesystem::remove(file, none);
   DAYMARK_CHECK(grant_once(folder, role, now, random));
-  return fresh;
+  return authority::read_credential(file);
 }
 
 }  // namespace daymark::installation

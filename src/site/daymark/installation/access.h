@@ -10,7 +10,8 @@
 namespace daymark::installation {
 
 /// The role's credential lies in the client's folder afterwards, and the authority knows it;
-/// nothing changes where both is so. Errors: those of GrantFolder, errc::file_not_written.
+/// nothing changes where both is so, and otherwise the secret is a new one. Errors: those of
+/// GrantFolder, errc::file_not_written.
 [[nodiscard]] Outcome<void> grant_once(const Folder& folder, authority::Role role, UnixMillis now,
                                        Random& random);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <regex>
 
 #include <fmt/format.h>
 
@@ -26,7 +27,8 @@ constexpr std::string_view terms_format = R"({{
 constexpr std::string_view rules_format = R"({{
   "validity": {{"least": "1d", "most": "7d"}},
   "allowance_teraops": {{"least": 1, "most": {}}},
-  "cluster": {{"least": 1, "most": {}}}
+  "cluster": {{"least": 1, "most": {}}},
+  "denials": "with_finding"
 }}
 )";
 
@@ -45,6 +47,18 @@ bool is_enforcing(const Folder& folder) {
 Outcome<void> enforce(const Folder& folder, std::size_t chips) {
   DAYMARK_CHECK(write_once(folder.rules(), fmt::format(rules_format, ample, chips)));
   return write_once(folder.terms(), fmt::format(terms_format, ample, chips));
+}
+
+Outcome<void> upgrade_rules(const Folder& folder) {
+  const Outcome<std::string> text = read_text(folder.rules());
+  static const std::regex earlier(R"(\{\n  "validity": \{"least": "1d", "most": "7d"\},\n)"
+                                  R"(  "allowance_teraops": \{"least": 1, "most": \d+\},\n)"
+                                  R"(  "cluster": \{"least": 1, "most": \d+\}\n\}\n)");
+  constexpr std::size_t size_max = 256;
+  if (!text || text->size() > size_max || !std::regex_match(*text, earlier)) return {};
+  constexpr std::string_view ending = "\n}\n";
+  return write_text(folder.rules(), text->substr(0, text->size() - ending.size()) +
+                                        ",\n  \"denials\": \"with_finding\"\n}\n");
 }
 
 UnixMillis limited_from(const Context& context) {

@@ -15,6 +15,10 @@ namespace daymark::installation {
 /// chips. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> enforce(const Folder& folder, std::size_t chips);
 
+/// An earlier release wrote a rules.json that signed no denial, and so no batch that held one. This
+/// adds "denials" to such a file; one that its owner rewrote stays. Errors: errc::file_not_written.
+[[nodiscard]] Outcome<void> upgrade_rules(const Folder& folder);
+
 /// When the terms of the chips' licences begin, the first of them (PROTOCOL §2.4); 0 where some
 /// chip has no licence yet.
 [[nodiscard]] UnixMillis limited_from(const Context& context);

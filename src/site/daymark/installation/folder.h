@@ -61,6 +61,11 @@ class Folder {
     return host_socket() + "#" + std::string(chip_name);
   }
 
+  /// What the chip's agent last wrote down.
+  [[nodiscard]] std::string state(std::string_view chip_name) const {
+    return chip(chip_name) + "/state.json";
+  }
+
   /// Usage that the chip counted.
   [[nodiscard]] std::string records(std::string_view chip_name) const {
     return chip(chip_name) + "/usage.records";

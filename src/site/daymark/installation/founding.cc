@@ -112,7 +112,8 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
   order::CharterSpec spec;
   spec.name = keys.holds_parties() ? "Trial on one machine" : "Fleet";
   spec.edition = order::Edition::second;
-  spec.trial = keys.holds_parties();
+  // Whoever holds the parties' keys, the witness and the beacon run on this one machine.
+  spec.trial = true;
   spec.bounds = order::default_bounds(spec.edition);
   spec.silence = {order::OnSilence::observe, days(30), now + sunset_after};
   spec.emergency_chip_hours = 8;

@@ -25,27 +25,30 @@ Outcome<std::vector<Byte>> check_server(const Token& token) {
   return refuse(errc::installation_charter, token.authority, "ask for a new token");
 }
 
-/// The credential that this machine made for itself; the authority learns its hash alone.
-Outcome<std::string> own_credential(const std::string& file, Random& random) {
-  std::error_code none;
-  if (!std::filesystem::exists(file, none)) {
-    const std::string fresh = authority::make_credential(random);
-    DAYMARK_CHECK(write_new_file(file, bytes_of(fresh + "\n"), FileMode::secret));
-  }
-  return authority::read_credential(file);
-}
-
-/// An answer that was lost is no loss: the credential opens the door all the same.
+/// An answer that was lost is no loss: the credential opens the door all the same. One that the
+/// authority does not know may have been revoked, so it is replaced, once the token is accepted.
 Outcome<void> enter(const Folder& folder, const Token& token, Random& random) {
   DAYMARK_CHECK(make_folder(folder.client()));
-  DAYMARK_TRY(const std::string credential, own_credential(folder.credential("agent"), random));
-  if (client_with(token, credential).helpers()) return {};
-  DAYMARK_TRY(const Digest hash, authority::credential_hash(credential));
-  const Outcome<void> joined = client_with(token, token.credential).join(hash);
-  if (joined) return {};
-  const bool refused = joined.error().error.code == errc::authority_refused;
-  return refused ? refuse(errc::installation_token, token.authority, joined.error().detail)
-                 : joined;
+  const std::string file = folder.credential("agent");
+  const std::string next = file + ".new";
+  const auto works = [&](const std::string& path) {
+    const Outcome<std::string> credential = authority::read_credential(path);
+    return credential && client_with(token, *credential).helpers();
+  };
+  if (!works(next)) {
+    if (works(file)) return {};
+    const std::string fresh = authority::make_credential(random);
+    DAYMARK_CHECK(write_text(next, fresh + "\n", FileMode::secret));
+    DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));
+    Outcome<void> joined = client_with(token, token.credential).join(hash);
+    if (!joined && joined.error().error.code == errc::authority_refused) {
+      return refuse(errc::installation_token, token.authority, joined.error().detail);
+    }
+    DAYMARK_CHECK(joined);
+  }
+  std::error_code failed;
+  std::filesystem::rename(next, file, failed);
+  return failed ? refuse(errc::file_not_written, file, failed.message()) : Outcome<void>{};
 }
 
 /// Whose vouchers the chips take.
@@ -64,6 +67,12 @@ Outcome<void> make_duty_key(const Folder& folder, Duty duty, Random& random) {
 }
 
 }  // namespace
+
+Outcome<void> rejoin_fleet(const Folder& folder, const Token& token, Random& random) {
+  // Whoever starts the service with --join every time must get through an outage, too.
+  const bool is_reachable = client_with(token, {}).charter().has_value();
+  return is_reachable ? enter(folder, token, random) : Outcome<void>{};
+}
 
 Outcome<void> join_fleet(const Folder& folder, Settings settings, const Token& token,
                          Random& random) {

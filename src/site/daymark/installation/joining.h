@@ -20,4 +20,8 @@ namespace daymark::installation {
 [[nodiscard]] Outcome<void> join_fleet(const Folder& folder, Settings settings, const Token& token,
                                        Random& random);
 
+/// For a machine that has joined before: gets it a new credential if its own was revoked. Errors:
+/// errc::installation_token, errc::file_not_written.
+[[nodiscard]] Outcome<void> rejoin_fleet(const Folder& folder, const Token& token, Random& random);
+
 }  // namespace daymark::installation

@@ -39,7 +39,7 @@ JobId JobFinder::job_on(device::Driver& driver, unsigned chip) {
 std::string JobFinder::job_of(const std::vector<int>& processes) const {
   std::set<std::string> names;
   for (const int process : processes)
-    names.insert(job_in_groups(groups_of(folders_.processes, process)));
+    names.insert(job_of_process_groups(groups_of(folders_.processes, process)));
   names.erase("");
   return fmt::format("{}", fmt::join(names, "+"));
 }

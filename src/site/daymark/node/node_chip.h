@@ -7,6 +7,7 @@
 
 #include "daymark/agent/governor_host.h"
 #include "daymark/agent/round.h"
+#include "daymark/agent/usage_recorder.h"
 #include "daymark/installation/folder.h"
 #include "daymark/installation/settings.h"
 #include "daymark/usage/record_file.h"
@@ -18,6 +19,8 @@ struct NodePeers {
   Clock* clock = nullptr;
   Random* random = nullptr;
   const authority::AuthorityClient* authority = nullptr;
+  /// The hash of the credential with which `authority` is asked.
+  std::optional<Digest> credential = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct NodeChipOptions {
@@ -25,6 +28,7 @@ struct NodeChipOptions {
   agent::AgentOptions agent;
   agent::MeterReading meter;
   bool applies = false;  ///< asks for its enrolment while it has none
+  std::function<bool()> is_absent = nullptr;
 };
 
 /// `answer` and `advance` may be called from any thread, all else from one.
@@ -54,7 +58,7 @@ class NodeChip {
 
   /// Counts what the meter still has, before the machine stops. Errors: those of the meter, the
   /// governor and the file of records.
-  [[nodiscard]] Outcome<void> count_rest();
+  [[nodiscard]] Outcome<void> count_rest() { return agent_.count_rest(); }
 
  private:
   /// What it keeps on disk.
@@ -65,14 +69,15 @@ class NodeChip {
   };
 
   NodeChip(const installation::Folder& folder, const installation::GovernedChip& chip, Parts parts,
-           NodeChipOptions options, const NodePeers& peers);
+           const NodeChipOptions& options, const NodePeers& peers);
 
-  [[nodiscard]] agent::AgentPeers agent_peers(const NodePeers& peers);
+  [[nodiscard]] agent::AgentPeers agent_peers(const NodeChipOptions& options,
+                                              const NodePeers& peers);
 
   std::string name_;
   Parts parts_;
   governor::Client client_;
-  agent::MeterReading meter_;
+  agent::UsageRecorder recorder_;
   agent::Agent agent_;
   agent::Round round_;
 };

@@ -96,7 +96,7 @@ class Metering {
     agent::LiveMeterOptions live;
     for (std::size_t i = 0; i < accounts_.size(); ++i) {
       const GovernedChip& chip = options_.chips[i];
-      if (!chip.is_simulated()) live.chips.push_back({chip.serial, accounts_[i]});
+      if (!chip.is_simulated()) live.chips.push_back({chip.serial, accounts_[i], chip.model});
     }
     if (live.chips.empty()) return {};
     live.open = options_.open_drivers;
@@ -107,6 +107,7 @@ class Metering {
                                                      *peers.random)](
                    device::Driver& driver, unsigned chip) { return finder->job_on(driver, chip); };
     DAYMARK_TRY(agent::LiveMeter meter, agent::LiveMeter::create(std::move(live), *peers.clock));
+    meter.sample();  // The first round has to know which accelerators are absent.
     meter_ = std::make_shared<agent::RunningMeter>(std::move(meter));
     return {};
   }
@@ -127,6 +128,10 @@ class Metering {
   /// None where the accelerator does not answer, or is simulated.
   [[nodiscard]] std::optional<agent::ChipReading> look(std::size_t chip) const {
     return options_.chips[chip].is_simulated() ? std::nullopt : meter_->look(place_of(chip));
+  }
+
+  [[nodiscard]] bool is_absent(std::size_t chip) const {
+    return !options_.chips[chip].is_simulated() && meter_->is_absent(place_of(chip));
   }
 
   void stop() const {
@@ -157,6 +162,7 @@ struct Service::Core {
   [[nodiscard]] Outcome<void> listen_for_figures();
   [[nodiscard]] std::vector<Byte> answer(ByteView received);
   [[nodiscard]] net::HttpResponse answer_http(const net::HttpRequest& request) const;
+  [[nodiscard]] net::HttpResponse health() const;
   [[nodiscard]] std::string figures() const;
   void run_agents(const std::stop_token& stop);
   void count_rest();
@@ -185,6 +191,7 @@ Outcome<void> Service::Core::open_chips() {
     how.ground.program = program;
     how.agent = options.agent;
     how.applies = options.applies;
+    how.is_absent = [this, i] { return metering.is_absent(i); };
     DAYMARK_TRY(agent::MeterReading meter, metering.reading(i, *peers.clock));
     how.meter = with_refusals(std::move(meter), {folder.refusals(options.chips[i].name),
                                                  folder.labels(), metering.peak(i)});
@@ -230,9 +237,20 @@ Outcome<void> Service::Core::listen_for_figures() {
 }
 
 net::HttpResponse Service::Core::answer_http(const net::HttpRequest& request) const {
-  if (request.path == "/healthz") return net::text_response(200, "ok");
+  if (request.path == "/healthz") return health();
   if (request.path != "/metrics") return net::text_response(404, "figures are at /metrics");
   return {200, std::string(openmetrics_type), figures(), {}};
+}
+
+/// Every governor has to answer: one that cannot save its state refuses all work.
+net::HttpResponse Service::Core::health() const {
+  for (const std::unique_ptr<NodeChip>& chip : chips) {
+    governor::Client client(
+        [&](ByteView request) -> Outcome<std::vector<Byte>> { return chip->answer(request); });
+    const auto answered = client.identify();
+    if (!answered) return net::text_response(503, chip->name() + ": " + describe(answered.error()));
+  }
+  return net::text_response(200, "ok");
 }
 
 std::string Service::Core::figures() const {

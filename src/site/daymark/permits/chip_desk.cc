@@ -74,23 +74,35 @@ ChipDesk::ChipDesk(std::vector<ChipDoor> doors) {
 /// The chips that are named, or those that the job has and then all that are free.
 Outcome<std::vector<ChipDesk::Chip*>> ChipDesk::candidates(const JobQuestion& question) {
   const Need& need = question.need;
-  const auto is_here = [&](unsigned number) { return number < chips_.size(); };
-  if (need.chips > chips_.size() || !std::ranges::all_of(need.named, is_here)) {
-    return refuse(errc::admission_chips, "", std::to_string(chips_.size()));
+  // The driver numbers the accelerators that are there.
+  std::vector<Chip*> present;
+  for (Chip& chip : chips_)
+    if (!chip.door.is_absent || !chip.door.is_absent()) present.push_back(&chip);
+  const auto is_here = [&](unsigned number) { return number < present.size(); };
+  if (need.chips > present.size() || !std::ranges::all_of(need.named, is_here)) {
+    return refuse(errc::admission_chips, "", std::to_string(present.size()));
   }
   std::vector<Chip*> out;
   const bool may_share = need.world == 1;
   for (const unsigned number : need.named) {
-    Chip& chip = chips_[number];
+    Chip& chip = *present[number];
     const bool is_taken = !chip.is_held_by(question.job) && !chip.is_free();
     if (is_taken && !may_share) return refuse(errc::gov_other_job, chip.door.name);
     out.push_back(&chip);
   }
   if (!need.named.empty()) return out;
-  for (Chip& chip : chips_)
-    if (chip.is_held_by(question.job)) out.push_back(&chip);
-  for (Chip& chip : chips_)
-    if (chip.is_free()) out.push_back(&chip);
+  // A chip without limits permits any size, so it does not answer for a job that spans hosts.
+  const auto is_limited = [](const Chip* chip) {
+    return chip->seen && !governor::is_free(chip->seen->standing);
+  };
+  const bool needs_licence = need.world > need.chips && std::ranges::any_of(present, is_limited);
+  for (Chip* const chip : present)
+    if (chip->is_held_by(question.job)) out.push_back(chip);
+  std::ranges::stable_partition(present, is_limited);
+  for (Chip* const chip : present) {
+    const bool may_answer = is_limited(chip) || !needs_licence || !out.empty();
+    if (chip->is_free() && may_answer) out.push_back(chip);
+  }
   return out;
 }
 

@@ -18,6 +18,8 @@ struct ChipDoor {
   governor::Transport transport;
   /// Whether the chip only observed when its agent last wrote; for a governor that does not answer.
   bool observed_last = false;
+  /// Whether its accelerator is not in the machine; may be empty.
+  std::function<bool()> is_absent = nullptr;
 };
 
 struct Grant {

@@ -114,12 +114,19 @@ Outcome<GateState> read_gate_state(const installation::Folder& folder) {
   return about(parse_gate_state(text), path);
 }
 
+/// Where the name of a service's job ends without the number of a user (node::user_job_name).
+static std::size_t unit_end(const std::string& name) {
+  const std::size_t last = name.find_last_not_of("0123456789");
+  return name[last] == '@' ? last : name.size();
+}
+
 std::optional<KeptJob> job_around(const GateState& state, const std::string& groups) {
-  const std::string name = node::job_in_groups(groups);
+  const std::string name = node::job_of_process_groups(groups);
   const auto is_around = [&](const KeptJob& job) {
     constexpr std::string_view service = "service:";
     if (!job.name.starts_with(service)) return job.name == name;
-    const std::string group = "/" + job.name.substr(service.size());
+    const std::string group =
+        "/" + job.name.substr(service.size(), unit_end(job.name) - service.size());
     return name.empty() && (groups.ends_with(group) || groups.contains(group + "/") ||
                             groups.contains(group + "\n"));
   };

@@ -51,7 +51,6 @@ JobGroups::JobGroups(std::string root, std::vector<std::string> slices,
 FoundJob JobGroups::name_of(const std::string& folder) const {
   const std::string name = fs::path(folder).filename().string();
   const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
-  if (std::ranges::any_of(keepers_, is_it)) return {"keeper:" + name, {}, 0, true};
   if (is_monitor(name)) return {};
   const std::string job = node::job_in_groups("0::" + folder.substr(root_.size()));
   if (!job.empty()) return {job, {}, 0, false};
@@ -60,10 +59,18 @@ FoundJob JobGroups::name_of(const std::string& folder) const {
   return {"service:" + name, {}, rule->chips, false};
 }
 
-FoundJob JobGroups::job_at(const std::string& folder) {
-  if (const auto known = names_.find(folder); known != names_.end()) return known->second;
+FoundJob JobGroups::job_at(const std::string& folder, std::optional<unsigned> user) {
+  const std::string name = folder.substr(folder.rfind('/') + 1);
+  const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
+  if (!user && std::ranges::any_of(keepers_, is_it) && !node::delegate_of(folder)) {
+    return {"keeper:" + name, {}, 0, true};
+  }
   if (names_.size() >= names_max) names_.clear();
-  return names_[folder] = name_of(folder);
+  const auto [known, is_new] = names_.try_emplace(folder);
+  if (is_new) known->second = name_of(folder);
+  FoundJob out = known->second;
+  out.name = node::user_job_name(out.name, user);
+  return out;
 }
 
 void JobGroups::watch(const std::string& folder) const {
@@ -71,18 +78,20 @@ void JobGroups::watch(const std::string& folder) const {
   ::inotify_add_watch(changes_.get(), folder.c_str(), IN_CREATE | IN_DELETE | IN_ONLYDIR);
 }
 
-void JobGroups::walk(const std::string& folder, unsigned depth, Jobs& out) {
+void JobGroups::walk(const std::string& folder, unsigned depth, std::optional<unsigned> user,
+                     Jobs& out) {
   // Before it is read: a group that is made in between is seen one way or the other.
   watch(folder);
+  if (!user) user = node::delegate_of(folder);
   std::error_code problem;
   for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
        at.increment(problem)) {
     std::error_code gone;
     if (!at->is_directory(gone)) continue;
     const std::string path = at->path().string();
-    const FoundJob found = job_at(path);
+    const FoundJob found = job_at(path, user);
     if (found.name.empty()) {
-      if (depth < depth_max) walk(path, depth + 1, out);
+      if (depth < depth_max) walk(path, depth + 1, user, out);
       continue;
     }
     watch(path);
@@ -96,8 +105,13 @@ void JobGroups::walk(const std::string& folder, unsigned depth, Jobs& out) {
 std::vector<FoundJob> JobGroups::look() {
   Jobs found;
   watch(root_);
-  for (const std::string& slice : slices_)
-    walk(slice, 1, found);
+  for (const std::string& slice : slices_) {
+    std::optional<unsigned> user;
+    for (std::size_t end = slice.find('/', root_.size() + 1); !user && end != std::string::npos;
+         end = slice.find('/', end + 1))
+      user = node::delegate_of(slice.substr(0, end));
+    walk(slice, 1, user, found);
+  }
   std::vector<FoundJob> out;
   out.reserve(found.size());
   for (auto& [name, job] : found) {

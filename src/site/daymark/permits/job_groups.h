@@ -1,9 +1,11 @@
 // The jobs of a machine, by the control groups below its slices. Linux only.
 //
 // Schedulers and container engines name their groups after what runs there (node/job_names.h). A
-// job's groups are the topmost that bear its name: what is below them belongs to it.
+// job's groups are the topmost that bear its name: what is below them belongs to it. A name counts
+// as a keeper's only where its group and all above it are root's alone (PROTOCOL §12.7).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -48,9 +50,10 @@ class JobGroups {
  private:
   using Jobs = std::unordered_map<std::string, FoundJob>;
 
-  void walk(const std::string& folder, unsigned depth, Jobs& out);
+  /// `user`: to whom the folder or one above it is delegated.
+  void walk(const std::string& folder, unsigned depth, std::optional<unsigned> user, Jobs& out);
   void watch(const std::string& folder) const;
-  [[nodiscard]] FoundJob job_at(const std::string& folder);
+  [[nodiscard]] FoundJob job_at(const std::string& folder, std::optional<unsigned> user);
   [[nodiscard]] FoundJob name_of(const std::string& folder) const;
 
   std::string root_;

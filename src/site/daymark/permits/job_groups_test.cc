@@ -4,7 +4,9 @@
 #include <thread>
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
+#include "daymark/node/job_names.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::permits {
@@ -101,6 +103,18 @@ TEST_F(JobGroupsTest, EachChangeIsNoticedAtOnce) {
   fs::remove_all(folder.path() + "/system.slice/slurmstepd.scope");
   EXPECT_TRUE(jobs.wait(seconds(10)));
   EXPECT_TRUE(jobs.look().empty());
+}
+
+TEST_F(JobGroupsTest, NamesBelowADelegatedGroupAreTheUsers) {
+  make("/system.slice/user.service/docker.service");
+  make("/system.slice/user.service/slurmstepd.scope/job_12");
+  make("/system.slice/slurmstepd.scope/job_12");
+  fs::permissions(folder.path() + "/system.slice/user.service", fs::perms::all);
+  const std::string users = "slurm:12@" + std::to_string(::geteuid());
+  EXPECT_EQ(names(groups().look()), (std::vector<std::string>{"slurm:12", users}));
+  EXPECT_EQ(node::job_of_process_groups("0::/system.slice/user.service/slurmstepd.scope/job_12/a",
+                                        folder.path()),
+            users);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <set>
 #include <tuple>
 
+#include "daymark/base/hex.h"
 #include "daymark/bundle/arrangement.h"
 #include "daymark/bundle/bound_proof.h"
 #include "daymark/bundle/contents.h"
@@ -12,6 +13,7 @@
 #include "daymark/cbor/cose.h"
 #include "daymark/governor/documents.h"
 #include "daymark/order/errors.h"
+#include "daymark/ranging/errors.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::bundle {
@@ -114,6 +116,22 @@ void Builder::add_attestation(std::vector<Byte> attestation) {
 
 void Builder::add_ranging(std::vector<Byte> receipt) {
   rangings_.push_back({PartKind::ranging, {}, std::move(receipt)});
+}
+
+Outcome<void> Builder::add_verified_ranging(std::vector<Byte> receipt, const ChipId& chip) {
+  DAYMARK_TRY(const ranging::Receipt claimed, about(ranging::parse_receipt(receipt), "round trip"));
+  const std::string name = "round trip of beacon " + to_hex(claimed.beacon.view());
+  if (crypto::chip_id(claimed.chip) != chip) return refuse(errc::receipt_chip, name);
+  for (const order::Charter* const charter : charters_.all()) {
+    for (const order::BeaconEntry& beacon : charter->beacon_list()) {
+      if (crypto::key_id(beacon.key) != claimed.beacon) continue;
+      DAYMARK_CHECK(about(
+          ranging::verify_receipt(receipt, {&beacon, claimed.chip, claimed.chip_nonce}), name));
+      add_ranging(std::move(receipt));
+      return {};
+    }
+  }
+  return refuse(errc::receipt_beacon, name);
 }
 
 Outcome<void> Builder::add_device(ByteView file, const std::string& chain) {

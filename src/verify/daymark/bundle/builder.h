@@ -44,6 +44,9 @@ class Builder {
   void add_receipt(std::vector<Byte> receipt);
   void add_attestation(std::vector<Byte> attestation);
   void add_ranging(std::vector<Byte> receipt);
+  /// Adds a receipt only if a beacon of the charters so far signed it for this chip. Errors: those
+  /// of ranging::verify_receipt.
+  [[nodiscard]] Outcome<void> add_verified_ranging(std::vector<Byte> receipt, const ChipId& chip);
   /// Errors: those of make_device_parts.
   [[nodiscard]] Outcome<void> add_device(ByteView file, const std::string& chain);
 

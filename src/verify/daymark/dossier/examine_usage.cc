@@ -57,8 +57,9 @@ void examine_usage(const NamedContent& file, const Scene& scene, Exhibit& out) {
     return;
   }
   const auto month = usage::month_named(proof->month);
-  const bool complete = std::ranges::all_of(
-      proof->chips, [&](const usage::ProvenRecords& chip) { return chip.is_complete(month); });
+  const bool complete = std::ranges::all_of(proof->chips, [&](const usage::ProvenRecords& chip) {
+    return chip.is_complete(month) && (!month || chip.covered_until() >= month->end);
+  });
   const bool trusted =
       !proof->chips.empty() &&
       std::ranges::all_of(proof->chips, [&](const auto& chip) { return scene.trusts(chip.id); });

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -30,6 +31,11 @@ class HistoryReader {
       DAYMARK_CHECK(about(take(part), part.name));
     const order::Charter* const charter = charters_.find(question_.claims.charter);
     if (charter == nullptr) return refuse(errc::release_history, clause);
+    if (!follows_by_amendments(charter->hash)) return refuse(errc::release_transferred, clause);
+    for (const Part& part : parts) {
+      if (part.kind != PartKind::ranging) continue;
+      DAYMARK_CHECK(about(take_ranging(part.content, *charter), part.name));
+    }
     out_.faults = charter->faults;
     const auto parties = charter->party_list();
     const auto maker = std::ranges::find(parties, order::Role::maker, &order::Party::role);
@@ -43,7 +49,6 @@ class HistoryReader {
       case PartKind::charter: return take_charter(part.content);
       case PartKind::order: return take_order(part.content);
       case PartKind::leaf: return take_leaf(part.content);
-      case PartKind::ranging: return take_ranging(part.content);
       default: return ok();
     }
   }
@@ -57,7 +62,20 @@ class HistoryReader {
     DAYMARK_TRY(const governor::OrderParts parts, bundle::parse_order_part(content));
     DAYMARK_TRY(const order::SignedOrder read, order::parse_signed_order(parts.envelope));
     DAYMARK_TRY(const ByteView next, bundle::charter_in(read.order.kind, parts.content));
+    if (read.order.kind == order::OrderKind::amend) {
+      amended_.emplace(crypto::sha256(next), read.order.charter);
+    }
     return next.empty() ? ok() : take_charter(next);
+  }
+
+  /// A transfer leads from the trusted charter to another one, too, but that is the buyer's.
+  [[nodiscard]] bool follows_by_amendments(Digest charter) const {
+    for (std::size_t i = 0; i < amended_.size() && charter != question_.charter; ++i) {
+      const auto before = amended_.find(charter);
+      if (before == amended_.end()) return false;
+      charter = before->second;
+    }
+    return charter == question_.charter;
   }
 
   Result<void> take_leaf(ByteView content) {
@@ -68,30 +86,26 @@ class HistoryReader {
     return ok();
   }
 
-  Result<void> take_ranging(ByteView content) {
+  /// Only the beacons of the charter in force say where the chip is.
+  Result<void> take_ranging(ByteView content, const order::Charter& charter) {
     constexpr double degree = 1e-7;
     DAYMARK_TRY(const ranging::Receipt receipt, ranging::parse_receipt(content));
     DAYMARK_TRY(const geo::LatLon place,
                 geo::LatLon::of(degree * receipt.place.latitude, degree * receipt.place.longitude));
-    const order::BeaconEntry* const beacon = beacon_of(receipt.beacon);
-    if (beacon == nullptr) return ok();
+    const auto beacons = charter.beacon_list();
+    const auto beacon = std::ranges::find_if(beacons, [&](const order::BeaconEntry& one) {
+      return crypto::key_id(one.key) == receipt.beacon && one.place == receipt.place;
+    });
+    if (beacon == beacons.end()) return ok();
     out_.round_trips.push_back(
         {std::string(beacon->name), place, std::string(beacon->operator_name),
          locate::to_ms(receipt.least_round_trip), question_.now - receipt.time});
     return ok();
   }
 
-  /// Charters stand before what rests on them.
-  [[nodiscard]] const order::BeaconEntry* beacon_of(const KeyId& key) const {
-    for (const order::Charter* const charter : charters_.all()) {
-      for (const order::BeaconEntry& beacon : charter->beacon_list())
-        if (crypto::key_id(beacon.key) == key) return &beacon;
-    }
-    return nullptr;
-  }
-
   const HistoryQuestion& question_;
   bundle::Charters charters_;
+  std::map<Digest, Digest> amended_;  ///< for each amended charter, the one before it
   ChipHistory out_;
 };
 

@@ -55,6 +55,11 @@ TEST_F(Judge, releases_to_a_chip_that_meets_every_clause) {
             "ok");
 }
 
+TEST_F(Judge, releases_nothing_to_a_chip_that_was_sold) {
+  host.transfer();
+  EXPECT_EQ(outcome_of(fleet_policy()), "release_transferred policy.charter");
+}
+
 TEST_F(Judge, names_the_clause_that_is_not_met) {
   const std::string other(64, '1');
   EXPECT_EQ(outcome_of(R"({"lasts": "1h", "charter": ")" + other + R"("})"),

@@ -22,15 +22,16 @@ Result<LogEntry> read_log_entry(cbor::Reader& in, const ReleaseLog& log) {
   DAYMARK_TRY(const ByteView record, in.read_bytes(1, policy_size_max));
   LogEntry out;
   DAYMARK_TRY(out.policy, in.read_text(policy_size_max));
-  DAYMARK_TRY(out.request, in.read_bytes(1, request_size_max));
+  DAYMARK_TRY(out.request, in.read_bytes(0, request_size_max));
   DAYMARK_TRY(out.release, verify_release(record, log.sealed.header.owner));
   out.digest = crypto::sha256(record);
   const bool is_first = log.entries.empty();
   const Digest before = is_first ? Digest{} : log.entries.back().digest;
   const bool follows = out.release.number == log.entries.size() + 1 &&
                        out.release.before == before && out.release.sealed == log.sealed.id;
+  const bool is_omitted = out.request.empty() && !out.release.released;
   const bool is_whole = out.release.policy == crypto::sha256(bytes_of(out.policy)) &&
-                        out.release.request == crypto::sha256(out.request);
+                        (is_omitted || out.release.request == crypto::sha256(out.request));
   return follows && is_whole ? Result<LogEntry>(out) : fail(errc::releases_chain);
 }
 
@@ -61,6 +62,15 @@ Release next_release(ByteView request, const ReleaseDesk& desk) {
   out.request = crypto::sha256(request);
   out.chip = claimed_chip(request);
   return out;
+}
+
+/// Whether the log has room for one more refusal.
+bool has_room_for_refusals(const ReleaseLog& log) {
+  constexpr std::size_t record_size = 512;
+  std::size_t size = 0;
+  for (const LogEntry& entry : log.entries)
+    if (!entry.release.released) size += record_size + entry.policy.size() + entry.request.size();
+  return size < refusals_size_max;
 }
 
 /// What judging one entry anew gives, as a record would hold it.
@@ -110,11 +120,19 @@ bool is_release_log(ByteView file) {
   return internal::begins_as(file, log_form);
 }
 
+Outcome<void> extend_log(ReleaseLog& log, ByteView entry) {
+  cbor::Reader in(entry);
+  DAYMARK_TRY(const LogEntry read, about(read_log_entry(in, log), "entry"));
+  log.entries.push_back(read);
+  return {};
+}
+
 Outcome<ReleaseAnswer> answer_request(ByteView request, const ReleaseDesk& desk, Random& random) {
   if (const auto read = parse_request(request); !read) {
     return std::unexpected(Failure(read.error(), "request"));
   }
   const Outcome<MetRequest> met = judge_once(request, desk);
+  if (!met && !has_room_for_refusals(desk.log)) return std::unexpected(met.error());
   ReleaseAnswer out;
   out.release = next_release(request, desk);
   Grant grant;
@@ -134,7 +152,7 @@ Outcome<ReleaseAnswer> answer_request(ByteView request, const ReleaseDesk& desk,
     writer.open_array(entry_items);
     writer.put_bytes(grant.record);
     writer.put_text(desk.policy);
-    writer.put_bytes(request);
+    writer.put_bytes(met || request.size() <= refused_request_kept ? request : ByteView());
   });
   out.grant = met ? Outcome<std::vector<Byte>>(print_grant(grant)) : std::unexpected(met.error());
   return out;
@@ -146,6 +164,7 @@ Outcome<void> judge_log(const ReleaseLog& log, const ZoneOf& zone_of) {
     const Errc stated = entry.release.refusal;
     // Released once before, or a challenge that nobody else knows.
     if (stated == errc::release_again || stated == errc::release_challenge) continue;
+    if (entry.request.empty()) continue;
     const Errc judged = judged_anew(entry, log, zone_of);
     if (judged == stated) continue;
     const std::string said =

@@ -21,11 +21,16 @@ namespace daymark::sealing {
 /// Room for some 30,000 requests.
 inline constexpr std::size_t log_size_max = 256UL << 20;
 
+/// Anybody can send requests that are refused, so these must not fill the log. Of a larger one the
+/// log keeps only the record, and once refusals take so much room they are no longer noted.
+inline constexpr std::size_t refused_request_kept = 64UL << 10;
+inline constexpr std::size_t refusals_size_max = 16UL << 20;
+
 struct LogEntry {
   Release release;
   Digest digest{};  ///< of the record: what the next one names
   std::string_view policy;
-  ByteView request;
+  ByteView request;  ///< empty for a large one that was refused
 };
 
 /// A log whose records are signed by the owner and follow each other. Views the file.
@@ -43,6 +48,8 @@ struct ReleaseLog {
 /// about "entry N".
 [[nodiscard]] Outcome<ReleaseLog> read_log(ByteView file);
 [[nodiscard]] bool is_release_log(ByteView file);
+/// Adds the next entry, which the log then views. Errors: those of read_log.
+[[nodiscard]] Outcome<void> extend_log(ReleaseLog& log, ByteView entry);
 
 /// Who decides on requests, and about what.
 struct ReleaseDesk {
@@ -64,7 +71,8 @@ struct ReleaseAnswer {
 };
 
 /// Judges the request, seals the data key to it where it is met, and writes the record either way.
-/// A request is released to once. Errors: those of parse_request, which no record is made of.
+/// A request is released to once. Errors, of which no record is made: those of parse_request, and
+/// the reason of a refusal for which the log has no room.
 [[nodiscard]] Outcome<ReleaseAnswer> answer_request(ByteView request, const ReleaseDesk& desk,
                                                     Random& random);
 

@@ -38,6 +38,14 @@ void GovernedHost::license(const governor::testing::Terms& terms) {
   ASSERT_EQ(verdict(device.client().accept_leaf(leaf_)), "ok");
 }
 
+void GovernedHost::transfer() {
+  const Logged order = world.prove(
+      world.transfer(device.target(), device.chip, world.other_fleet()), {"owner", "regulator-a"});
+  transfer_ = governor::testing::parts_of(order);
+  transfer_receipt_ = device.apply(order).value().bytes;
+  device.live(world.charter().bounds.notice + hours(1));
+}
+
 std::string GovernedHost::fingerprint() const {
   return to_hex(world.charter().hash);
 }
@@ -68,6 +76,10 @@ std::vector<Byte> GovernedHost::history(ByteView attestation, const Asking& how)
   auto builder = bundle::Builder::begin(world.encoded_charter()).value();
   EXPECT_TRUE(builder.add_order(enrolment_));
   builder.add_receipt(receipt_);
+  if (transfer_) {
+    EXPECT_TRUE(builder.add_order(*transfer_));
+    builder.add_receipt(transfer_receipt_);
+  }
   // The device's batches hold its own leaf and one of nobody.
   EXPECT_TRUE(builder.add_leaf(leaf_.batch, {leaf_.leaf, leaf_.index, TreeSize{2}, leaf_.path}));
   for (std::size_t i = 0; i < how.round_trips_ms.size(); ++i)

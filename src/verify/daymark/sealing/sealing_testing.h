@@ -40,6 +40,9 @@ class GovernedHost {
   /// The chip about itself, now.
   [[nodiscard]] governor::Signed<governor::Attestation> attest(ByteView nonce);
 
+  /// Sells the chip to another fleet, and waits until that binds.
+  void transfer();
+
   [[nodiscard]] std::string fingerprint() const;
 
   order::testing::World world;
@@ -54,6 +57,8 @@ class GovernedHost {
   governor::OrderParts enrolment_;
   std::vector<Byte> receipt_;
   governor::LeafParts leaf_;
+  std::optional<governor::OrderParts> transfer_;
+  std::vector<Byte> transfer_receipt_;
   unsigned asked_ = 0;
 };
 

@@ -30,6 +30,9 @@ struct AttestedRecords {
   ChipRecords chip;
   crypto::PublicKey key;
   std::vector<Byte> attestation;  ///< by this key, of `chip.ledger`
+  /// Where the records begin in the middle of the ledger: the ledger before them, as SumTree::save
+  /// writes it.
+  std::vector<Byte> ledger_before = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Some of them.
@@ -61,6 +64,9 @@ struct ProvenRecords {
   /// Whether no hidden record began in this month; without one, whether none is hidden. Rests on
   /// the order of time in which a chip counts.
   [[nodiscard]] bool is_complete(const std::optional<Month>& month) const;
+
+  /// The chip can count no more records that begin before this time.
+  [[nodiscard]] UnixMillis covered_until() const;
 };
 
 struct UsageProof {
@@ -72,10 +78,10 @@ struct UsageProof {
 /// Largest file: fifteen million records.
 inline constexpr std::size_t usage_proof_max = std::size_t{2} << 30U;
 
-/// Verifies everything in the file. Whose keys sign is the reader's question: compare the ids.
-/// Errors: errc::usage_proof_form, errc::usage_proof_chip, errc::usage_proof_order,
-/// errc::ledger_not_counted, those of governor::verify_attestation, parse_record and
-/// check_plausible.
+/// Verifies everything in the file, in which each chip stands once. Whose keys sign is the reader's
+/// question: compare the ids. Errors: errc::usage_proof_form, errc::usage_proof_chip,
+/// errc::usage_proof_order, errc::ledger_not_counted, errc::usage_proof_empty, those of
+/// governor::verify_attestation, parse_record and check_plausible.
 [[nodiscard]] Result<UsageProof> verify_usage_proof(ByteView file);
 
 /// The lines that the proven records give, with what is shown of each chip. Errors:

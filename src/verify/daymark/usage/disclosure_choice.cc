@@ -33,10 +33,13 @@ ShownRecords choose_records(const AttestedRecords& from, const RecordChoice& cho
                             const JobLabels& labels) {
   ShownRecords out{&from, {}};
   if (!choice.chip.empty() && choice.chip != from.chip.name) return out;
+  const std::size_t first =
+      from.ledger_before.empty() ? 0 : from.chip.ledger.size.value - from.chip.records.size();
   const auto meets = [&](std::size_t place) {
     const ledger::UsageRecord& record = from.chip.records[place];
     const bool is_numbered =
-        choice.numbers.empty() || std::ranges::find(choice.numbers, place) != choice.numbers.end();
+        choice.numbers.empty() ||
+        std::ranges::find(choice.numbers, first + place) != choice.numbers.end();
     return is_numbered && (!choice.month || choice.month->holds(record.start)) &&
            is_job(record.job, choice.job, labels);
   };

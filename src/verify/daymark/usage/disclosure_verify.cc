@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 
 #include "daymark/governor/documents.h"
 #include "daymark/ledger/errors.h"
@@ -28,7 +29,8 @@ Result<ProvenRecords> read_chip(cbor::Reader& in) {
   DAYMARK_TRY(const governor::Attestation attested,
               governor::verify_attestation(message, key, scratch));
   out.chip.ledger = attested.ledger;
-  out.level = attested.level;
+  // Any key can claim any level, and nothing in the file backs more than a host's signature.
+  out.level = std::min(attested.level, Level::host_signed);
   out.as_of = attested.clock.earliest;
   DAYMARK_TRY(const ByteView parts, in.read_bytes(0, usage_proof_max));
   DAYMARK_TRY(internal::LedgerParts ledger, internal::read_ledger_parts(parts, out.id));
@@ -66,6 +68,7 @@ ChipCoverage coverage_of_proven(const ProvenRecords& proven, const std::optional
   out.totals = proven.chip.ledger.totals;
   out.is_proven = true;
   out.is_complete = proven.is_complete(month);
+  if (month && proven.covered_until() < month->end) out.up_to = proven.covered_until();
   return out;
 }
 
@@ -81,6 +84,10 @@ bool ProvenRecords::is_complete(const std::optional<Month>& month) const {
   });
 }
 
+UnixMillis ProvenRecords::covered_until() const {
+  return chip.records.empty() ? as_of : std::max(as_of, chip.records.back().end);
+}
+
 Result<UsageProof> verify_usage_proof(ByteView file) {
   cbor::Reader in(file);
   UsageProof out;
@@ -90,8 +97,11 @@ Result<UsageProof> verify_usage_proof(ByteView file) {
   DAYMARK_TRY(out.month, in.read_text(proof_text_max));
   if (!out.month.empty() && !month_named(out.month)) return fail(errc::usage_proof_form);
   DAYMARK_TRY(const std::size_t chips, in.enter_array(proof_chips_max));
+  if (chips == 0) return fail(errc::usage_proof_empty);
+  std::set<ChipId> seen;
   for (std::size_t i = 0; i < chips; ++i) {
     DAYMARK_TRY(ProvenRecords chip, read_chip(in));
+    if (!seen.insert(chip.id).second) return fail(errc::usage_proof_form);
     out.chips.push_back(std::move(chip));
   }
   DAYMARK_TRY(const std::size_t labels, in.enter_array(proof_labels_max));

@@ -25,8 +25,9 @@ Result<std::vector<Byte>> written(Write write) {
 }
 
 /// Root and sums of records as a tree of their own: that of the subtree which they fill.
-Result<ledger::Head> head_of(std::span<const ledger::UsageRecord> records) {
+Result<ledger::Head> head_of(std::span<const ledger::UsageRecord> records, ByteView before = {}) {
   ledger::SumTree tree(internal::any_peak);
+  if (!before.empty()) DAYMARK_CHECK(tree.restore(before, internal::any_peak));
   for (const ledger::UsageRecord& record : records)
     DAYMARK_CHECK(tree.append(record));
   return tree.head();
@@ -36,13 +37,21 @@ Result<ledger::Head> head_of(std::span<const ledger::UsageRecord> records) {
 class PartWriter {
  public:
   PartWriter(const ShownRecords& shown, cbor::Writer& out)
-      : records_(shown.from->chip.records), places_(shown.places), out_(out) {}
+      : records_(shown.from->chip.records),
+        places_(shown.places),
+        before_(shown.from->ledger_before),
+        first_(shown.from->chip.ledger.size.value - records_.size()),
+        out_(out) {}
 
-  /// The records from `begin` to before `end`, which fill one subtree.
+  /// The records of the ledger from `begin` to before `end`, which fill one subtree.
   Result<void> put(std::size_t begin, std::size_t end) {
-    const auto next = std::ranges::lower_bound(places_, begin);
-    if (next == places_.end() || *next >= end) return put_hidden(begin, end);
-    if (end - begin == 1) return put_record(records_[begin]);
+    if (end <= first_) return put_before(begin, end);
+    if (begin >= first_) {
+      const auto next = std::ranges::lower_bound(places_, begin - first_);
+      const bool is_hidden = next == places_.end() || *next >= end - first_;
+      if (is_hidden) return put_hidden(begin - first_, end - first_);
+      if (end - begin == 1) return put_record(records_[begin - first_]);
+    }
     const std::size_t split = begin + std::bit_floor(end - begin - 1);
     DAYMARK_CHECK(put(begin, split));
     return put(split, end);
@@ -56,6 +65,22 @@ class PartWriter {
     return ok();
   }
 
+  /// A saved ledger holds its size and one subtree for each bit of it. Whatever lies wholly before
+  /// the first record, and is not within a larger such span, is one of these or all of them.
+  Result<void> put_before(std::size_t begin, std::size_t end) {
+    constexpr std::size_t size_bytes = sizeof(std::uint64_t);
+    constexpr std::size_t node = ledger::SumTree::node_size;
+    std::vector<Byte> part(size_bytes);
+    put_big_endian(std::uint64_t{end - begin}, std::span(part).first<size_bytes>());
+    const ByteView nodes =
+        before_.subspan(size_bytes + node * static_cast<std::size_t>(std::popcount(begin)),
+                        node * static_cast<std::size_t>(std::popcount(end - begin)));
+    part.insert(part.end(), nodes.begin(), nodes.end());
+    DAYMARK_TRY(const ledger::Head head, head_of({}, part));
+    cbor::put_layout(out_, internal::hidden_layout, head);
+    return ok();
+  }
+
   Result<void> put_hidden(std::size_t begin, std::size_t end) {
     DAYMARK_TRY(const ledger::Head head, head_of(records_.subspan(begin, end - begin)));
     cbor::put_layout(out_, internal::hidden_layout, head);
@@ -64,16 +89,18 @@ class PartWriter {
 
   std::span<const ledger::UsageRecord> records_;
   std::span<const std::size_t> places_;
+  ByteView before_;
+  std::size_t first_;  ///< the place of the first record in the ledger
   cbor::Writer& out_;
 };
 
 Result<void> put_chip(const ShownRecords& shown, cbor::Writer& out) {
   const AttestedRecords& from = *shown.from;
-  DAYMARK_TRY(const ledger::Head head, head_of(from.chip.records));
+  DAYMARK_TRY(const ledger::Head head, head_of(from.chip.records, from.ledger_before));
   if (head != from.chip.ledger) return fail(errc::ledger_not_counted);
   DAYMARK_TRY(const std::vector<Byte> parts, written([&](cbor::Writer& writer) -> Result<void> {
-                if (from.chip.records.empty()) return ok();
-                return PartWriter(shown, writer).put(0, from.chip.records.size());
+                if (head.size.value == 0) return ok();
+                return PartWriter(shown, writer).put(0, head.size.value);
               }));
   out.open_array(4);
   out.put_text(from.chip.name);

@@ -35,7 +35,8 @@ Outcome<RecordFile> RecordFile::open(std::string path) {
   std::size_t length = 0;
   while (!next_record(content, length).empty()) {
   }
-  if (length < content.size()) {
+  // More than one record's worth is damage in the middle; what follows it is still needed.
+  if (length < content.size() && content.size() - length <= ledger::record_size_max) {
     std::error_code failed;
     fs::resize_file(path, length, failed);
     if (failed) return refuse(errc::file_not_written, path, failed.message());
@@ -59,6 +60,35 @@ Outcome<void> RecordFile::append(ByteView record) {
   }
   waiting_.clear();
   return {};
+}
+
+Outcome<void> RecordFile::store(ByteView record) {
+  const std::size_t waited = waiting_.size();
+  Outcome<void> done = append(record);
+  if (!done) waiting_.resize(waited);
+  return done;
+}
+
+Outcome<void> RecordFile::remove_last(ByteView record) {
+  DAYMARK_TRY(const std::vector<Byte> content, content_of(path_));
+  if (content.size() <= record.size() || !equal(ByteView(content).last(record.size()), record)) {
+    return {};
+  }
+  std::error_code failed;
+  fs::resize_file(path_, content.size() - record.size() - 1, failed);
+  return failed ? refuse(errc::file_not_written, path_, failed.message()) : Outcome<void>{};
+}
+
+Outcome<std::vector<ledger::UsageRecord>> read_intact_records(const std::string& path) {
+  DAYMARK_TRY(const std::vector<Byte> content, content_of(path));
+  std::vector<ledger::UsageRecord> out;
+  for (std::size_t at = 0; at < content.size();) {
+    std::size_t next = at;
+    const Result<ledger::UsageRecord> record = ledger::parse_record(next_record(content, next));
+    if (record) out.push_back(*record);
+    at = record ? next : at + 1;
+  }
+  return out;
 }
 
 Outcome<std::vector<ledger::UsageRecord>> read_records(const std::string& path) {

@@ -24,6 +24,15 @@ class RecordFile {
   /// and written with the next one. Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> append(ByteView record);
 
+  /// Like append, but after an error the record is not kept.
+  [[nodiscard]] Outcome<void> store(ByteView record);
+
+  /// Removes the last record if it is this one. Errors: errc::file_not_read,
+  /// errc::file_not_written.
+  [[nodiscard]] Outcome<void> remove_last(ByteView record);
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+
  private:
   explicit RecordFile(std::string path) : path_(std::move(path)) {}
 
@@ -37,5 +46,9 @@ inline constexpr std::size_t record_file_max = 4UL << 30;
 /// All whole records; none where there is no file. Errors: errc::file_not_read, those of
 /// ledger::parse_record.
 [[nodiscard]] Outcome<std::vector<ledger::UsageRecord>> read_records(const std::string& path);
+
+/// The same, but damaged parts of the file are passed over. Errors: errc::file_not_read.
+[[nodiscard]] Outcome<std::vector<ledger::UsageRecord>> read_intact_records(
+    const std::string& path);
 
 }  // namespace daymark::usage

@@ -24,8 +24,9 @@ bool makes_up(Records records, const ledger::Head& head) {
 }  // namespace
 
 bool Statement::is_proven() const {
-  return std::ranges::all_of(
-      chips, [](const ChipCoverage& chip) { return chip.is_proven && chip.is_complete; });
+  return std::ranges::all_of(chips, [](const ChipCoverage& chip) {
+    return chip.is_proven && chip.is_complete && !chip.up_to;
+  });
 }
 
 Result<Statement> state_usage(std::span<const ChipRecords> chips, const StatementOptions& options,

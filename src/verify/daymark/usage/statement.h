@@ -2,6 +2,7 @@
 // against the totals that each chip signed.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -58,6 +59,8 @@ struct ChipCoverage {
   ledger::Sums totals;        ///< signed by the chip, whatever was kept
   bool is_proven = false;     ///< the chip's signature covers each record that is kept
   bool is_complete = false;   ///< and no other one belongs to what was asked
+  /// Where the month had not ended when the chip signed: how far the signature reaches.
+  std::optional<UnixMillis> up_to = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct Statement {

@@ -38,7 +38,8 @@ ordered_json item_json(const ChipCoverage& chip) {
           {"kept", chip.kept},
           {"proven", chip.is_proven},
           {"complete", chip.is_complete},
-          {"totals", sums_json(chip.totals)}};
+          {"totals", sums_json(chip.totals)},
+          {"up_to", chip.up_to ? ordered_json(to_rfc3339(*chip.up_to)) : ordered_json()}};
 }
 
 /// Without a label the chip's signed record tells that there was an attempt, and when.
@@ -102,6 +103,11 @@ std::string figures(const ledger::Sums& use) {
 }
 
 std::string words_of(const ChipCoverage& chip) {
+  if (chip.is_proven && chip.is_complete && chip.up_to) {
+    return fmt::format(
+        "{}: its signature covers {} records, only up to {}: the month had not ended.\n", chip.name,
+        chip.kept, to_rfc3339(*chip.up_to));
+  }
   if (chip.is_proven && chip.kept == chip.counted)
     return fmt::format("{}: its signature covers each record ({}).\n", chip.name, chip.kept);
   if (chip.is_proven) {

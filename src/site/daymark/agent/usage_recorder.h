@@ -1,0 +1,38 @@
+// Has a governor count usage so that its ledger never depends on a record that is not on disk.
+#pragma once
+
+#include <optional>
+#include <utility>
+
+#include "daymark/base/random.h"
+#include "daymark/governor/client.h"
+#include "daymark/usage/record_file.h"
+
+namespace daymark::agent {
+
+/// Stores each record first and has it counted second. It also writes a checkpoint of the ledger
+/// each day, and after records were lost (usage/ledger_checkpoints.h). Not thread-safe; references
+/// outlive it.
+class UsageRecorder {
+ public:
+  UsageRecorder(governor::Client& governor, usage::RecordFile file, Random& random)
+      : governor_(governor), file_(std::move(file)), random_(random) {}
+
+  /// Errors, after which the reading may be offered again: the governor's, errc::file_not_written,
+  /// errc::file_not_read.
+  [[nodiscard]] Outcome<void> count(const governor::UsageRequest& reading);
+
+ private:
+  [[nodiscard]] Outcome<void> count_then_store(const governor::UsageRequest& reading);
+  [[nodiscard]] Outcome<void> match_file(const ledger::Head& head);
+  [[nodiscard]] Outcome<void> checkpoint(UnixMillis next_start, std::vector<Byte> ledger);
+
+  governor::Client& governor_;
+  usage::RecordFile file_;
+  Random& random_;
+  bool has_previews_ = true;                   ///< a governor of an earlier release has none
+  std::optional<ledger::Head> stored_;         ///< the ledger that the file is known to match
+  std::optional<UnixMillis> checkpointed_at_;  ///< none: the next record needs a checkpoint
+};
+
+}  // namespace daymark::agent
