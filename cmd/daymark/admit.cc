@@ -6,6 +6,7 @@
 #include "authority_access.h"
 #include "commands.h"
 #include "home.h"
+#include "order_summary.h"
 #include "signers.h"
 #include <fmt/format.h>
 
@@ -24,6 +25,7 @@ using Json = nlohmann::ordered_json;
 struct AdmitOptions {
   std::vector<std::string> names;
   bool all = false;
+  bool decline = false;
   std::vector<std::string> keys;
   AuthorityAccess authority;
 };
@@ -32,19 +34,21 @@ struct AdmitOptions {
 struct Waiting {
   std::vector<Admission> chips;
   std::vector<Helper> helpers;  ///< whom the charter does not name yet
+  std::vector<Helper> invited;  ///< by a token that named what they offer
+
+  [[nodiscard]] bool is_invited(const Helper& helper) const {
+    return std::ranges::find(invited, helper) != invited.end();
+  }
 };
 
 std::string id_of(const Admission& admission) {
   return to_hex(crypto::chip_id(admission.chip).view());
 }
 
-bool names_helper(const order::Charter& charter, const Helper& helper) {
-  if (helper.kind == authority::HelperKind::witness) {
-    return std::string_view(charter.log_policy).contains(helper.name + "+");
-  }
-  return std::ranges::any_of(charter.beacon_list(), [&](const order::BeaconEntry& beacon) {
-    return beacon.key == helper.key;
-  });
+/// A host chooses its chip's model and serial, and must not steer the terminal with them.
+std::string printable(std::string text) {
+  std::ranges::replace_if(text, [](unsigned char c) { return c < ' ' || c == 0x7F; }, '?');
+  return text;
 }
 
 Outcome<Waiting> ask_who_waits(const authority::AuthorityClient& client,
@@ -52,7 +56,8 @@ Outcome<Waiting> ask_who_waits(const authority::AuthorityClient& client,
   Waiting out;
   DAYMARK_TRY(out.chips, client.admissions());
   DAYMARK_TRY(out.helpers, client.helpers());
-  std::erase_if(out.helpers, [&](const Helper& helper) { return names_helper(charter, helper); });
+  std::erase_if(out.helpers, [&](const Helper& helper) { return is_named_by(charter, helper); });
+  DAYMARK_TRY(out.invited, client.invited_helpers());
   return out;
 }
 
@@ -71,12 +76,16 @@ Exit show_waiting(const Waiting& waiting, const Session& session) {
                      {"model", one.model},
                      {"serial", one.serial},
                      {"lacks", lacks(one)}});
-    text += fmt::format("chip     {}  {} {}: lacks {}\n", id_of(one), one.model, one.serial,
-                        lacks(one));
+    text += fmt::format("chip     {}  {} {}: lacks {}\n", id_of(one), printable(one.model),
+                        printable(one.serial), lacks(one));
   }
   for (const Helper& one : waiting.helpers) {
-    helpers.push_back({{"kind", name_of(one.kind)}, {"name", one.name}, {"address", one.address}});
-    text += fmt::format("{:7}  {}  at {}\n", name_of(one.kind), one.name, one.address);
+    helpers.push_back({{"kind", name_of(one.kind)},
+                       {"name", one.name},
+                       {"address", one.address},
+                       {"invited", waiting.is_invited(one)}});
+    text += fmt::format("{:7}  {}  at {}{}\n", name_of(one.kind), one.name, one.address,
+                        waiting.is_invited(one) ? "" : ": not invited, so admitted only by name");
   }
   if (text.empty()) {
     text = "Nobody waits.\n";
@@ -91,7 +100,7 @@ Exit show_waiting(const Waiting& waiting, const Session& session) {
 Outcome<void> choose(const AdmitOptions& options, Waiting& waiting) {
   if (options.all) return {};
   constexpr std::size_t shortest_beginning = 4;
-  Waiting chosen;
+  Waiting chosen{{}, {}, waiting.invited};
   for (const std::string& name : options.names) {
     const std::size_t before = chosen.chips.size() + chosen.helpers.size();
     std::ranges::copy_if(
@@ -103,7 +112,7 @@ Outcome<void> choose(const AdmitOptions& options, Waiting& waiting) {
                          [&](const Helper& one) { return one.name == name; });
     const std::size_t found = chosen.chips.size() + chosen.helpers.size() - before;
     if (found == 0) return refuse(errc::usage_wrong, name, "nobody of this name waits");
-    if (found > 1)
+    if (found > 1 && !options.decline)
       return refuse(errc::usage_wrong, name, "several have this name: give the chip's id");
   }
   waiting = std::move(chosen);
@@ -127,7 +136,6 @@ class Admitting {
   /// Whether the chip is enrolled now.
   Outcome<bool> admit(Admission& admission) {
     const UnixMillis now{clock_.now().value / 1000 * 1000};
-    DAYMARK_CHECK(authority::check_admission(admission, charter_, now));
     bool added = false;
     for (bool more = true; more;) {
       more = false;
@@ -169,6 +177,38 @@ Outcome<std::vector<Byte>> charter_with(const order::Charter& charter,
   return order::charter_new(spec, random);
 }
 
+/// A witness can veto orders, so one that a host has brought is never admitted in passing.
+std::string leave_out_uninvited(Waiting& waiting) {
+  std::string out;
+  std::erase_if(waiting.helpers, [&](const Helper& one) {
+    if (waiting.is_invited(one)) return false;
+    out += fmt::format("{0} {1} was not invited by its token. To admit it: daymark admit {1}\n",
+                       name_of(one.kind), one.name);
+    return true;
+  });
+  return out;
+}
+
+struct Amending {
+  KeyNames keys;
+  Clock& clock;
+  std::string& text;  ///< gets what the amendment changes
+};
+
+/// When the amendment binds.
+Outcome<std::string> admit_helpers(const AdmitOptions& options, const std::vector<Helper>& helpers,
+                                   const order::Charter& charter, const Amending& with) {
+  DAYMARK_TRY(const std::vector<Byte> next, charter_with(charter, helpers));
+  DAYMARK_TRY(std::string binds,
+              submit_amendment(options.authority, charter, next, with.keys, with.clock));
+  with.text += changes_text(changes_of(charter, next));
+  with.text += fmt::format(
+      "From {} on the charter names {} more; a majority of all witnesses then "
+      "cosigns each order.\n",
+      binds, helpers.size());
+  return binds;
+}
+
 Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order::Charter& charter,
                        const Session& session) {
   const std::vector<std::string> keys = options.keys.empty() ? home_keys() : options.keys;
@@ -180,24 +220,59 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
   DAYMARK_CHECK(admitting.open(keys));
   Json chips = Json::array();
   std::string text;
+  std::optional<Failure> failure;
   for (Admission& one : waiting.chips) {
-    DAYMARK_TRY(const bool enrolled, admitting.admit(one));
-    chips.push_back({{"chip", id_of(one)}, {"enrolled", enrolled}});
-    text += fmt::format("chip {}: {}\n", id_of(one),
-                        enrolled ? "enrolled" : fmt::format("signed; it lacks {}", lacks(one)));
+    const Outcome<bool> enrolled = admitting.admit(one);
+    const std::string name =
+        fmt::format("chip {} ({} {})", id_of(one), printable(one.model), printable(one.serial));
+    if (!enrolled) {
+      if (failure) session.log(describe(*failure, session.language()));
+      failure = enrolled.error();
+      if (failure->subject != id_of(one)) failure->subject = name + ": " + failure->subject;
+      continue;
+    }
+    chips.push_back({{"chip", id_of(one)}, {"enrolled", *enrolled}});
+    text += fmt::format("{}: {}\n", name,
+                        *enrolled ? "enrolled" : fmt::format("signed; it lacks {}", lacks(one)));
   }
   Json out{{"chips", chips}, {"binds_at", nullptr}};
+  if (options.all) text += leave_out_uninvited(waiting);
   if (!waiting.helpers.empty()) {
-    DAYMARK_TRY(const std::vector<Byte> next, charter_with(charter, waiting.helpers));
-    DAYMARK_TRY(const std::string binds,
-                submit_amendment(options.authority, charter, next, keys, *clock));
-    out["binds_at"] = binds;
-    text += fmt::format(
-        "From {} on the charter names {} more; a majority of all witnesses then "
-        "cosigns each order.\n",
-        binds, waiting.helpers.size());
+    const Outcome<std::string> binds =
+        admit_helpers(options, waiting.helpers, charter, {keys, *clock, text});
+    if (binds) out["binds_at"] = *binds;
+    if (!binds && failure) session.log(describe(*failure, session.language()));
+    if (!binds) failure = binds.error();
   }
-  session.print(out, text);
+  if (failure && chips.empty() && out["binds_at"].is_null()) return std::unexpected(*failure);
+  if (failure) {
+    session.log(describe(*failure, session.language()));
+    out["error"] = error_json(failure->error.code, session.language());
+  }
+  session.print(out, text.empty() ? "Nobody waits.\n" : text);
+  return failure ? Exit::not_done : Exit::success;
+}
+
+Outcome<Exit> decline(const authority::AuthorityClient& client, const Waiting& chosen,
+                      const Session& session) {
+  Json declined = Json::array();
+  std::string text;
+  const auto remove = [&](std::string_view kind, ByteView id,
+                          const std::string& name) -> Outcome<void> {
+    DAYMARK_TRY(const std::string credential, client.decline(kind, id));
+    declined.push_back({{"name", name}, {"credential", credential}});
+    text += name + ": declined.";
+    if (!credential.empty()) {
+      text += " Its machine can ask again until you run daymark authority revoke " + credential;
+    }
+    text += "\n";
+    return {};
+  };
+  for (const Admission& one : chosen.chips)
+    DAYMARK_CHECK(remove("chip", crypto::chip_id(one.chip).view(), id_of(one)));
+  for (const Helper& one : chosen.helpers)
+    DAYMARK_CHECK(remove("helper", one.key.bytes, one.name));
+  session.print({{"declined", declined}}, text);
   return Exit::success;
 }
 
@@ -208,6 +283,7 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
   DAYMARK_TRY(Waiting waiting, ask_who_waits(client, charter));
   if (options.names.empty() && !options.all) return show_waiting(waiting, session);
   DAYMARK_CHECK(choose(options, waiting));
+  if (options.decline) return decline(client, waiting, session);
   return sign_for(options, std::move(waiting), charter, session);
 }
 
@@ -219,7 +295,12 @@ void add_admit(CLI::App& app, Session& session) {
       app.add_subcommand("admit", "Who waits to join the fleet, and your signature for them");
   CLI::Option* names = command->add_option(
       "names", options->names, "Serial number or id of a chip, name of a witness or beacon");
-  command->add_flag("--all", options->all, "For everybody who waits")->excludes(names);
+  command
+      ->add_flag("--all", options->all,
+                 "For every chip that waits, and every witness or beacon that its token invited")
+      ->excludes(names);
+  command->add_flag("--decline", options->decline, "Remove the named requests instead of signing")
+      ->needs(names);
   command->add_option(
       "--key", options->keys,
       std::string("Of a party (default: those in the installation): ") + signer_help);

@@ -16,6 +16,7 @@
 #include "daymark/agent/meter.h"
 #include "daymark/agent/round.h"
 #include "daymark/agent/transport.h"
+#include "daymark/agent/usage_recorder.h"
 #include "daymark/authority/several_authorities.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
@@ -89,6 +90,12 @@ Outcome<agent::MeterReading> meter_of(const AgentRunOptions& options, Clock& clo
   return agent::reading_of(std::make_shared<agent::RunningMeter>(std::move(meter)), 0);
 }
 
+/// Among the files that the agent keeps anyway.
+std::string beacons_file_of(const AgentRunOptions& options) {
+  if (!options.outbox.empty()) return options.outbox + "/beacons";
+  return (options.state_file.empty() ? options.socket : options.state_file) + ".beacons";
+}
+
 Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) {
   DAYMARK_TRY(agent::AgentOptions how, agent_options(options));
   // Before any thread begins, which would take the signals as they come.
@@ -113,15 +120,18 @@ Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) 
     DAYMARK_TRY(outbox, agent::Outbox::open(options.outbox));
   }
   peers.outbox = &outbox;
-  std::optional<usage::RecordFile> records;
+  peers.credential = main.credential_hash();
+  std::optional<agent::UsageRecorder> recorder;
   if (!options.records_file.empty()) {
-    DAYMARK_TRY(records, usage::RecordFile::open(options.records_file));
-    peers.keep_record = [&](ByteView record) { return records->append(record); };
+    DAYMARK_TRY(usage::RecordFile records, usage::RecordFile::open(options.records_file));
+    recorder.emplace(governor, std::move(records), random);
+    peers.count_usage = std::bind_front(&agent::UsageRecorder::count, &*recorder);
   }
   agent::Agent agent(std::move(how), std::move(peers));
   agent::Round round(
       agent, governor, main,
-      {options.label, options.beacons.empty(), options.state_file, options.metrics_file});
+      {options.label, options.beacons.empty(), options.state_file, options.metrics_file, "agent",
+       beacons_file_of(options), standby ? &*standby : nullptr});
   const AgentPlace place(options.socket);
   if (!place.is_first()) {
     write_log(LogLevel::info, "agent",
@@ -174,7 +184,8 @@ void add_agent(CLI::App& app, Session& session) {
   command->add_option("--metrics", options->metrics_file,
                       "Write figures for Prometheus' textfile collector to this file (*.prom)");
   command->add_option("--outbox", options->outbox,
-                      "Keep receipts in this folder until the authority has taken them");
+                      "Directory for receipts that the authority has not taken yet, and for the "
+                      "addresses of beacons");
   command->add_option("--ranging", options->ranging, "How often to range")->capture_default_str();
   command->add_option("--renewal", options->renewal, "How often to renew")->capture_default_str();
   command->add_flag("--busy-ranging", options->agent.patience.busy,

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/grant_folder.h"
+#include "daymark/authority/grant_json_internal.h"
 #include "daymark/authority/postgres/grants.h"
 #include "daymark/authority/postgres/state.h"
 #include "daymark/authority/service.h"
@@ -62,19 +63,9 @@ Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
     return refuse(errc::usage_wrong, "--chip", "an agent's chip or any; other roles have none");
   }
   if (!agent || options.chip == "any") return out;
+  if (options.chip == "own") return authority::GrantScope::of_host(authority::Purpose::host);
   DAYMARK_TRY(out.chip, chip_argument(options.chip));
   return out;
-}
-
-nlohmann::ordered_json grant_json(const authority::Grant& grant) {
-  nlohmann::ordered_json chip = nullptr;
-  if (grant.scope.role == authority::Role::agent) {
-    chip = grant.scope.chip ? to_hex(grant.scope.chip->view()) : "any";
-  }
-  return {{"id", grant.id()},
-          {"role", authority::name_of(grant.scope.role)},
-          {"chip", chip},
-          {"granted", to_rfc3339(grant.granted)}};
 }
 
 /// The file first: a credential that nobody holds must not be granted.
@@ -93,7 +84,7 @@ Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   }
   const authority::Grant granted{scope, hash, session.clock()->now()};
   DAYMARK_CHECK(grants.source->add(granted));
-  nlohmann::ordered_json out = grant_json(granted);
+  nlohmann::ordered_json out = authority::listed_grant(granted);
   out["file"] = options.out;
   session.print(
       out, fmt::format("{}: credential {} for role {}", options.out, granted.id(), options.role));
@@ -103,7 +94,14 @@ Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
 Outcome<Exit> revoke(const GrantPlace& place, const std::string& id, const Session& session) {
   DAYMARK_TRY(const OpenGrants grants, open_grants(place));
   DAYMARK_CHECK(grants.source->remove(id));
-  session.print({{"id", id}, {"revoked", true}}, fmt::format("credential {} is revoked", id));
+  std::string text = fmt::format("credential {} is revoked", id);
+  DAYMARK_TRY(const auto left, grants.source->current());
+  for (const authority::Grant& other : left->list()) {
+    if (other.granted_by != id) continue;
+    text += fmt::format("\nIt granted {} ({}), which stays valid.", other.id(),
+                        authority::name_of(other.scope.role));
+  }
+  session.print({{"id", id}, {"revoked", true}}, text);
   return Exit::success;
 }
 
@@ -113,11 +111,11 @@ Outcome<Exit> list_grants(const GrantPlace& place, const Session& session) {
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
   for (const authority::Grant& granted : grants->list()) {
-    nlohmann::ordered_json item = grant_json(granted);
-    text += fmt::format("{} {} {} since {}\n", granted.id(), item["role"].get<std::string>(),
-                        item["chip"].is_null() ? "" : item["chip"].get<std::string>(),
-                        to_rfc3339(granted.granted));
-    items.push_back(std::move(item));
+    text +=
+        fmt::format("{} {} {} since {}{}\n", granted.id(), authority::name_of(granted.scope.role),
+                    granted.scope.chip_text(), to_rfc3339(granted.granted),
+                    granted.granted_by.empty() ? "" : ", granted by " + granted.granted_by);
+    items.push_back(authority::listed_grant(granted));
   }
   session.print({{"grants", items}}, text.empty() ? "no credential was granted yet" : text);
   return Exit::success;
@@ -129,7 +127,9 @@ void add_grant(CLI::App& family, Session& session) {
   add_store_options(*command, options->place.folder, options->place.store);
   command->add_option("--role", options->role, "admin, operator, signer, agent, auditor or monitor")
       ->required();
-  command->add_option("--chip", options->chip, "For agents: the only chip, or any");
+  command->add_option(
+      "--chip", options->chip,
+      "For agents: one chip's id, own (the chips of the host that uses it), or any");
   command->add_option("--out", options->out, "File to write the credential to (mode 0600)")
       ->required();
   command->footer("Example: daymark authority grant --dir auth --role auditor --out auditor.cred");

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/log.h"
 #include "daymark/bundle/builder.h"
 #include "daymark/bundle/verify.h"
 #include "daymark/cbor/reader.h"
@@ -63,8 +64,11 @@ class Maker {
     for (std::vector<Byte>& receipt : receipts)
       builder_.add_receipt(std::move(receipt));
     DAYMARK_TRY(auto rangings, list("/ranging"));
-    for (std::vector<Byte>& receipt : rangings)
-      builder_.add_ranging(std::move(receipt));
+    // An earlier release stored whatever a host sent.
+    for (std::vector<Byte>& receipt : rangings) {
+      const Outcome<void> added = builder_.add_verified_ranging(std::move(receipt), chip);
+      if (!added) write_log(LogLevel::warning, "bundle", "left out: " + describe(added.error()));
+    }
     return add_device();
   }
 
@@ -82,7 +86,7 @@ class Maker {
     for (const std::vector<Byte>& receipt : receipts) {
       const auto order = bundle::receipted_order(receipt);
       if (!order || builder_.has_order(*order)) continue;
-      DAYMARK_TRY(const governor::OrderParts message, client_.message(to_hex(*order)));
+      DAYMARK_TRY(const governor::OrderParts message, client_.message(*order, chip));
       DAYMARK_CHECK(builder_.add_order(message));
     }
     return {};
@@ -120,7 +124,7 @@ class Maker {
   Outcome<std::vector<std::vector<Byte>>> list(const char* route) {
     DAYMARK_TRY(const std::string body, client_.get(chip_route() + route));
     cbor::Reader reader(bytes_of(body));
-    DAYMARK_TRY(const std::size_t count, about(reader.enter_array(bundle::parts_max), route));
+    DAYMARK_TRY(const std::size_t count, about(reader.enter_array(body.size()), route));
     std::vector<std::vector<Byte>> out;
     for (std::size_t i = 0; i < count; ++i) {
       DAYMARK_TRY(const ByteView item, about(reader.read_bytes(1, 4096), route));

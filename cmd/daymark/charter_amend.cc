@@ -2,6 +2,7 @@
 
 #include "authority_access.h"
 #include "charter_report.h"
+#include "order_summary.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -40,24 +41,6 @@ Outcome<std::vector<Byte>> amended(const order::Charter& current, const AmendOpt
   }
   crypto::SystemRandom random;
   return order::charter_new(spec, random);
-}
-
-std::string changes_text(const std::vector<order::CharterDifference>& changes) {
-  std::string out;
-  for (const order::CharterDifference& change : changes) {
-    out +=
-        fmt::format("  {}: {} -> {}\n", change.member, change.before.empty() ? "-" : change.before,
-                    change.after.empty() ? "-" : change.after);
-  }
-  return out;
-}
-
-nlohmann::ordered_json changes_json(const std::vector<order::CharterDifference>& changes) {
-  nlohmann::ordered_json out = nlohmann::ordered_json::array();
-  for (const order::CharterDifference& change : changes) {
-    out.push_back({{"member", change.member}, {"before", change.before}, {"after", change.after}});
-  }
-  return out;
 }
 
 Outcome<Exit> amend(const AmendOptions& options, const Session& session) {

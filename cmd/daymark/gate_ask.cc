@@ -35,7 +35,7 @@ std::string worth_of(std::string_view gate_name) {
 }
 
 Outcome<Exit> answer_question(const AskOptions& options, const Session& session) {
-  DAYMARK_TRY(const admission::Ask ask, home_ask());
+  DAYMARK_TRY(const admission::Ask ask, home_ask(session));
   const Outcome<void> asked = ask(options.question);
   if (asked) {
     session.print({{"verdict", "permitted"}, {"level", "L1"}}, "permitted");
@@ -83,22 +83,24 @@ Outcome<std::vector<admission::ChipDoor>> home_chips() {
   std::vector<admission::ChipDoor> out;
   out.reserve(home->chips.size());
   for (const installation::ContextChip& chip : home->chips)
-    out.push_back({chip.name, chip.governor, folder.chip(chip.name) + "/state.json"});
+    out.push_back({chip.name, chip.governor, folder.state(chip.name)});
   return out;
 }
 
-Outcome<admission::Ask> home_ask() {
+Outcome<admission::Ask> home_ask(const Session& session) {
   DAYMARK_TRY(std::optional<PodSetting> pods, read_pod_setting());
   Outcome<std::vector<admission::ChipDoor>> chips = home_chips();
   // A head node governs no chips.
   const bool has_none = !chips && chips.error().error.code == errc::usage_wrong;
   if (pods && has_none) chips = std::vector<admission::ChipDoor>();
   if (!chips) return std::unexpected(chips.error());
-  return [chips = *std::move(chips),
-          pods = std::move(pods)](const admission::Question& question) -> Outcome<void> {
+  return [chips = *std::move(chips), pods = std::move(pods),
+          clock = std::shared_ptr<Clock>(session.clock())](
+             const admission::Question& question) -> Outcome<void> {
     if (!pods) return admission::ask_chips(question, chips);
     DAYMARK_TRY(const admission::PodClient client, pod_client_of(*pods));
-    return admission::ask_with_pods(question, chips, client);
+    const admission::RegisterOutage outage = home_outage(*clock);
+    return admission::ask_with_pods(question, chips, client, &outage);
   };
 }
 

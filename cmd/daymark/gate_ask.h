@@ -16,7 +16,7 @@ namespace daymark::cli {
 /// What every gate asks before work starts here: the chips of this machine, and the register of
 /// pods where `daymark pod use` named one. Safe from several threads. Errors: as above, but for a
 /// machine without chips that has a register; those of read_pod_setting.
-[[nodiscard]] Outcome<admission::Ask> home_ask();
+[[nodiscard]] Outcome<admission::Ask> home_ask(const Session& session);
 
 void add_gate_ask(CLI::App& family, Session& session);
 

@@ -104,10 +104,10 @@ Exit leave_unjudged(const Failure& why, std::uint32_t count, const HookOptions& 
 }
 
 /// Errors: errc::admission_ungoverned where nobody can be asked; the chips' refusals.
-Outcome<void> ask_home(std::uint32_t count) {
+Outcome<void> ask_home(std::uint32_t count, const Session& session) {
   const auto chips = home_chips();
   const std::size_t governed = chips ? chips->size() : 0;
-  const Outcome<admission::Ask> ask = home_ask();
+  const Outcome<admission::Ask> ask = home_ask(session);
   if (!ask) {
     const bool is_none = ask.error().error.code == errc::usage_wrong;
     return refuse(errc::admission_ungoverned, home_folder(),
@@ -127,7 +127,7 @@ Exit judge_container(const HookOptions& options, const Session& session) {
     session.print({{"verdict", "free"}, {"accelerators", 0}}, "no accelerator, no question");
     return Exit::success;
   }
-  const Outcome<void> asked = ask_home(*count);
+  const Outcome<void> asked = ask_home(*count, session);
   if (!asked && asked.error().error.code == errc::admission_ungoverned)
     return leave_unjudged(asked.error(), *count, options, session);
   if (!asked) return refuse_container(asked.error(), *count, session);

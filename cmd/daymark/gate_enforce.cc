@@ -8,6 +8,7 @@
 #include "home.h"
 #include "pod_site.h"
 
+#include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
@@ -77,7 +78,8 @@ std::vector<permits::ChipDoor> doors_of(const std::vector<admission::ChipDoor>& 
   out.reserve(chips.size());
   for (const admission::ChipDoor& chip : chips) {
     out.push_back({chip.name, agent::socket_transport(chip.socket, governor_patience),
-                   admission::observed_last(chip.state_file)});
+                   admission::observed_last(chip.state_file),
+                   [file = chip.state_file] { return agent::was_absent(file); }});
   }
   return out;
 }

@@ -15,6 +15,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/random.h"
+#include "daymark/device/errors.h"
 #include "daymark/gate/errors.h"
 #include "daymark/gate/gate.h"
 #include "daymark/gate/levels.h"
@@ -75,6 +76,24 @@ Outcome<std::vector<std::string>> sockets_for(const GovernorAccess& access,
   if (!out.empty()) return out;
   DAYMARK_TRY(std::string one, socket_of(access));
   return std::vector{std::move(one)};
+}
+
+/// Leaves out the chips that must not answer for this job: those whose accelerator is absent, and
+/// those without limits where the licences of the others are too small for it.
+Outcome<void> keep_answering(std::vector<std::string>& sockets, std::uint32_t world_size) {
+  const std::string first = sockets.front();
+  std::erase_if(sockets, is_absent_at);
+  if (sockets.empty()) return refuse(errc::device_absent, first.substr(first.rfind('#') + 1));
+  if (sockets.size() == 1 || world_size == 1) return {};
+  std::vector<std::string> limited;
+  for (const std::string& socket : sockets) {
+    const auto status = governor::Client(agent::socket_transport(socket)).status();
+    if (status && governor::is_free(status->status.standing)) continue;
+    if (!status || world_size <= status->status.current.cluster_max) return {};
+    limited.push_back(socket);
+  }
+  if (!limited.empty()) sockets = std::move(limited);
+  return {};
 }
 
 /// One run of the command: what it tells, and where.
@@ -149,7 +168,10 @@ Outcome<Exit> run(RunOptions options, const Session& session) {
   options.gate.more_programs_files = options.programs;
   const std::optional<permits::KeptJob> job = own_job();
   if (job) options.gate.job = job->id;
-  DAYMARK_TRY(const std::vector<std::string> sockets, sockets_for(options.governor, job));
+  DAYMARK_TRY(std::vector<std::string> sockets, sockets_for(options.governor, job));
+  if (const Outcome<void> kept = keep_answering(sockets, options.gate.world_size); !kept) {
+    return print_refusal(kept.error(), options, session);
+  }
   if (!options.cache.empty()) {
     DAYMARK_CHECK(make_folder(options.cache));
     options.model.hashing.cache = options.cache + "/model.digests";

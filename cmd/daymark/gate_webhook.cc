@@ -133,7 +133,7 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   admission::ReviewRules rules;
   rules.names = admission::AcceleratorNames(std::move(settings.names));
   rules.exempt = std::move(settings.exempt);
-  DAYMARK_TRY(rules.ask, home_ask());
+  DAYMARK_TRY(rules.ask, home_ask(session));
   rules.foresee = home_foresight();
   rules.fetch = cluster_fetch(options.cluster);
   rules.language = session.language();
@@ -154,7 +154,7 @@ Outcome<Exit> answer_kueue(const KueueCommand& options, const Session& session) 
   how.names = admission::AcceleratorNames(std::move(settings.names));
   how.exempt = std::move(settings.exempt);
   how.language = session.language();
-  DAYMARK_TRY(how.ask, home_ask());
+  DAYMARK_TRY(how.ask, home_ask(session));
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   const std::unique_ptr<Clock> clock = session.clock();

@@ -1,8 +1,10 @@
 #include "home.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
+#include "daymark/agent/last_state.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -54,6 +56,17 @@ Outcome<std::string> chip_id_of(const std::string& text) {
     there += " " + chip.name;
   return refuse(errc::usage_wrong, "chip",
                 text + (found.empty() ? " is none of" : " could be any of") + there);
+}
+
+bool is_absent(const installation::ContextChip& chip) {
+  return agent::was_absent(installation::Folder(home_folder()).state(chip.name));
+}
+
+bool is_absent_at(const std::string& socket) {
+  const auto home = home_context();
+  return home && *home && std::ranges::any_of((*home)->chips, [&](const auto& chip) {
+           return chip.governor == socket && is_absent(chip);
+         });
 }
 
 Outcome<std::optional<installation::Context>> home_context() {

@@ -23,6 +23,12 @@ inline constexpr const char* home_help =
 /// Errors: errc::usage_wrong with the chips there are.
 [[nodiscard]] Outcome<std::string> chip_id_of(const std::string& text);
 
+/// Whether the accelerator of this chip of the default installation is not in the machine.
+[[nodiscard]] bool is_absent(const installation::ContextChip& chip);
+
+/// The same by the chip's socket; false for one that is not of the default installation.
+[[nodiscard]] bool is_absent_at(const std::string& socket);
+
 /// What `daymark up` left for commands in the default folder; none where it never ran there.
 /// Errors: those of read_text and parse_context.
 [[nodiscard]] Outcome<std::optional<installation::Context>> home_context();

@@ -114,7 +114,8 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
   DAYMARK_TRY(node::ServiceOptions how, service_options(options, folder, settings));
   how.open_drivers = drivers_of(options, *clock);
   DAYMARK_TRY(node::Service service,
-              node::Service::open(std::move(how), {clock.get(), &random, &authority}));
+              node::Service::open(std::move(how),
+                                  {clock.get(), &random, &authority, authority.credential_hash()}));
   options.stocktake.log = folder.log("stocktake");
   const std::jthread stocktakes = answer_stocktakes(options.stocktake, session);
   service.run(ending.get_token());

@@ -7,6 +7,7 @@
 #include "drafting.h"
 #include "home.h"
 #include "leaf_printer.h"
+#include "order_summary.h"
 #include "signers.h"
 #include <fmt/format.h>
 
@@ -138,6 +139,29 @@ Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
   return Exit::success;
 }
 
+struct OrderSummary {
+  nlohmann::ordered_json json;
+  std::string text;
+};
+
+/// What the order does and who has signed it; for an amendment also what it changes.
+Outcome<OrderSummary> summary_of(const order::OrderFile& file, const order::Charter& charter,
+                                 const std::string& name, Language language) {
+  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), name));
+  order::OrderView view;
+  view.order = &parsed;
+  view.charter = &charter;
+  view.content = file.content;
+  DAYMARK_TRY(view.signers, about(order::verify_signatures(file, charter), name));
+  OrderSummary out{nlohmann::ordered_json::parse(order::order_to_json(view)),
+                   order::describe_order(view, language)};
+  if (parsed.kind != order::OrderKind::amend) return out;
+  const auto changes = changes_of(charter, file.content);
+  out.json["changes"] = changes_json(changes);
+  out.text += changes_text(changes);
+  return out;
+}
+
 Outcome<Exit> sign(const SignOptions& options, const Session& session) {
   DAYMARK_TRY(order::OrderFile file, read_order(options.file));
   DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
@@ -150,8 +174,12 @@ Outcome<Exit> sign(const SignOptions& options, const Session& session) {
     DAYMARK_CHECK(order::sign_order(file, charter, *key));
   }
   DAYMARK_CHECK(write_file(options.file, order::print_order_file(file)));
-  session.print({{"file", options.file}, {"signatures", file.signatures.size()}},
-                denials + fmt::format("{}: {} signatures", options.file, file.signatures.size()));
+  DAYMARK_TRY(const OrderSummary summary,
+              summary_of(file, charter, options.file, session.language()));
+  session.print(
+      {{"file", options.file}, {"signatures", file.signatures.size()}, {"order", summary.json}},
+      fmt::format("{}{}{}: {} signatures", summary.text, denials, options.file,
+                  file.signatures.size()));
   return Exit::success;
 }
 
@@ -246,13 +274,9 @@ Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
   DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.file));
-  order::OrderView view;
-  view.order = &parsed;
-  view.charter = &charter;
-  view.content = file.content;
-  DAYMARK_TRY(view.signers, about(order::verify_signatures(file, charter), options.file));
-  session.print_text(order::order_to_json(view), order::describe_order(view, session.language()));
+  DAYMARK_TRY(const OrderSummary summary,
+              summary_of(file, charter, options.file, session.language()));
+  session.print(summary.json, summary.text);
   return Exit::success;
 }
 

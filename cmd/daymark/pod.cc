@@ -89,10 +89,10 @@ Outcome<Exit> renew_pod(const std::string& job, const std::string& life, const S
 Outcome<Exit> close_pod(const std::string& job, const Session& session) {
   DAYMARK_TRY(const admission::PodClient pods, home_pods());
   const Outcome<void> closed = pods.close(job);
-  // Each host of a job may close it, and the first one does.
+  // Each host of a job may close it, also after another one with its credential has.
   const bool is_closed = closed || closed.error().error.code == errc::pod_unknown;
   if (!is_closed) return std::unexpected(closed.error());
-  session.print({{"verdict", "closed"}, {"job", job}}, job + " has no pod any more");
+  session.print({{"verdict", "closed"}, {"job", job}}, job + " has no pod for this host any more");
   return Exit::success;
 }
 
@@ -160,7 +160,7 @@ void add_renew_and_close(CLI::App& family, Session& session) {
   renew->add_option("--for", *life, "From now on")->capture_default_str();
   renew->footer("Example: daymark pod renew --job slurm:12 --for 2d");
   session.on_run(*renew, [job, life, &session] { return renew_pod(*job, *life, session); });
-  CLI::App* close = family.add_subcommand("close", "End a job's pod");
+  CLI::App* close = family.add_subcommand("close", "End a job's pod, or this host's share in it");
   close->add_option("--job", *job, "As it was opened")->required();
   close->footer("Example: daymark pod close --job slurm:12");
   session.on_run(*close, [job, &session] { return close_pod(*job, session); });

@@ -12,6 +12,7 @@ Outcome<HostChips> HostChips::open() {
   if (!home) return out;
   out.clients_.reserve(home->chips.size());
   for (const installation::ContextChip& chip : home->chips) {
+    if (is_absent(chip)) continue;
     out.clients_.push_back(
         std::make_unique<governor::Client>(agent::socket_transport(chip.governor)));
     out.list_.push_back(out.clients_.back().get());

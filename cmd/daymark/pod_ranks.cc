@@ -20,7 +20,7 @@ namespace {
 std::string job_of(int process) {
   const Outcome<std::string> groups =
       read_text("/proc/" + std::to_string(process) + "/cgroup", 65'536);
-  return groups ? node::job_in_groups(*groups) : "";
+  return groups ? node::job_of_process_groups(*groups) : "";
 }
 
 Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
@@ -29,7 +29,7 @@ Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
   if (!pods && chips.list().empty()) return refuse(errc::pod_nowhere, machine_name());
   const std::unique_ptr<Clock> clock = session.clock();
   admission::RankJudge judge(machine_name() + "#nccl", pods ? &*pods : nullptr, chips.list(),
-                             *clock);
+                             *clock, home_outage(*clock));
   admission::RankDoorOptions options{.path = socket};
   // A container around this very process says nothing about jobs.
   options.job_of = [around = job_of(::getpid())](int process) {

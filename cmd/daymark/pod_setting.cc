@@ -39,6 +39,10 @@ Result<PodSetting> parse_setting(std::string_view text) {
 
 }  // namespace
 
+admission::RegisterOutage home_outage(Clock& clock) {
+  return {home_folder() + "/pods.outage", clock};
+}
+
 std::string home_pod_folder() {
   return home_folder() + "/pods";
 }

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "daymark/admission/pod_client.h"
+#include "daymark/admission/register_outage.h"
 
 namespace daymark::cli {
 
@@ -31,6 +32,9 @@ struct PodSetting {
 /// What the commands of `daymark pod` ask: that one, else the register that this machine serves.
 /// Errors: errc::pod_nowhere; as above.
 [[nodiscard]] Outcome<admission::PodClient> home_pods();
+
+/// What all gates of this machine know of a register that fails. `clock` outlives it.
+[[nodiscard]] admission::RegisterOutage home_outage(Clock& clock);
 
 /// The folder of a register that this machine serves.
 [[nodiscard]] std::string home_pod_folder();

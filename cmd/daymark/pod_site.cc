@@ -15,7 +15,8 @@ std::string machine_name() {
 SiteCount::SiteCount(std::optional<admission::PodClient> pods, HostChips chips, Clock& clock)
     : pods_(std::move(pods)),
       chips_(std::move(chips)),
-      judge_(machine_name() + "#gate", pods_ ? &*pods_ : nullptr, chips_.list(), clock) {}
+      judge_(machine_name() + "#gate", pods_ ? &*pods_ : nullptr, chips_.list(), clock,
+             home_outage(clock)) {}
 
 Outcome<std::unique_ptr<SiteCount>> SiteCount::open(Clock& clock) {
   DAYMARK_TRY(std::optional<admission::PodClient> pods, gate_pods());

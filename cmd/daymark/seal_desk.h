@@ -1,6 +1,8 @@
 // Where the owner of sealed data decides on requests: key, policy and log of releases.
 #pragma once
 
+#include <deque>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,8 +12,8 @@
 
 namespace daymark::cli {
 
-/// One key file and the log beside it. While it lives, no other program answers with this key. Not
-/// safe from several threads.
+/// One key file and the log beside it. Programs that answer with one key take turns. Not safe from
+/// several threads.
 class OwnerDesk {
  public:
   /// Errors: errc::secret_exposed, errc::sealing_form; those of
@@ -34,10 +36,14 @@ class OwnerDesk {
  private:
   OwnerDesk() = default;
 
-  net::Descriptor lock_;
+  [[nodiscard]] Outcome<void> catch_up();
+
+  std::string key_file_;
   sealing::OwnerKey key_;
   std::string log_file_;
-  std::vector<Byte> log_;
+  std::deque<std::vector<Byte>> pieces_;  ///< of the file; `log_` views them
+  std::optional<sealing::ReleaseLog> log_;
+  std::uintmax_t size_ = 0;  ///< of the file when it was last read or written
 };
 
 /// The log that lies beside a key.

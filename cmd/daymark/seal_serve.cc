@@ -38,7 +38,7 @@ net::HttpResponse refusal_response(const Failure& why) {
       forbidden, body.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
 }
 
-/// Key and log are opened anew for each request, so that `seal release` can answer in between.
+/// The key is locked for each request, so that `seal release` can answer in between.
 class ReleaseServer {
  public:
   ReleaseServer(const ServeReleaseOptions& options, const std::string& folder, Clock& clock,
@@ -68,8 +68,10 @@ class ReleaseServer {
 
  private:
   Outcome<sealing::ReleaseAnswer> decide(ByteView request) {
-    DAYMARK_TRY(OwnerDesk desk, OwnerDesk::open(options_.key));
-    return desk.answer({request, options_.policy, {}, clock_.now()});
+    if (!desk_) {
+      DAYMARK_TRY(desk_, OwnerDesk::open(options_.key));
+    }
+    return desk_->answer({request, options_.policy, {}, clock_.now()});
   }
 
   void note(const sealing::ReleaseAnswer& answer, const std::string& peer) const {
@@ -84,6 +86,7 @@ class ReleaseServer {
   const Session& session_;
   authority::WatchedGrants grants_;
   authority::Door door_;
+  std::optional<OwnerDesk> desk_;
 };
 
 /// What hosts show, made with the first start. The file first: a credential that nobody holds must

@@ -9,6 +9,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/ports.h"
@@ -55,7 +56,8 @@ class UnattendedSigner {
 
  private:
   Outcome<void> judge(const order::OrderFile& file, const order::BatchContent& content) {
-    DAYMARK_TRY(encoded_, client_.charter());
+    DAYMARK_TRY(std::vector<Byte> in_force, client_.charter());
+    if (in_force != encoded_) former_ = std::exchange(encoded_, std::move(in_force));
     DAYMARK_TRY(charter_, about(order::parse_charter(encoded_), "charter"));
     DAYMARK_TRY(const order::Order order, about(order::parse_order(file.payload), "draft"));
     const bool licences = order.kind == order::OrderKind::license &&
@@ -65,8 +67,38 @@ class UnattendedSigner {
     DenialCheck denials(client_, charter_);
     return check_leaves(client_, content, [&](const order::Leaf& leaf) -> Outcome<void> {
       DAYMARK_CHECK(order::keeps_rules(leaf, rules_));
+      DAYMARK_CHECK(check_unnamed_terms(leaf));
       return denials.see(leaf);
     });
+  }
+
+  /// The chip's last licence is only fetched for a leaf that is narrower than the rules say.
+  Outcome<void> check_unnamed_terms(const order::Leaf& leaf) {
+    std::string_view term = order::unnamed_term(leaf, rules_, nullptr, clock_.now());
+    if (term.empty()) return {};
+    DAYMARK_TRY(const auto parts, client_.leaf(leaf.chip));
+    const auto last = std::make_unique<order::Leaf>();
+    if (parts && prove_licence(*parts, *last) && last->chip == leaf.chip) {
+      term = order::unnamed_term(leaf, rules_, last.get(), clock_.now());
+    }
+    if (term.empty()) return {};
+    return refuse(errc::signing_rule, to_hex(leaf.chip.view()),
+                  fmt::format("{}, which the rules do not name", term));
+  }
+
+  /// The authority's word is not enough: the licence has to stand in the log, under the charter in
+  /// force or the one that the signer held before it.
+  Outcome<void> prove_licence(const governor::LeafParts& parts, order::Leaf& out) const {
+    const governor::OrderParts& batch = parts.batch;
+    DAYMARK_TRY(const order::SignedOrder read, order::parse_signed_order(batch.envelope));
+    const bool is_former = read.order.charter != charter_.hash;
+    DAYMARK_TRY(const order::Charter charter, order::parse_charter(is_former ? former_ : encoded_));
+    const auto scratch = std::make_unique<order::ProofScratch>();
+    DAYMARK_TRY(const order::ProvenOrder proven,
+                order::prove_any({batch.envelope, batch.proof, batch.salt, batch.content}, charter,
+                                 *scratch));
+    DAYMARK_CHECK(order::prove_leaf(parts.leaf, {parts.index, parts.path}, proven, out));
+    return {};
   }
 
   const authority::AuthorityClient& client_;
@@ -74,6 +106,7 @@ class UnattendedSigner {
   order::SigningRules rules_;
   Clock& clock_;
   std::vector<Byte> encoded_;
+  std::vector<Byte> former_;  ///< the charter that was in force before `encoded_`, if it saw one
   order::Charter charter_;
   Digest seen_{};
 };

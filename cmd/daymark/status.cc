@@ -19,6 +19,8 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+constexpr const char* absent_note = "The driver does not list this GPU, so it permits no jobs.";
+
 struct StatusOptions {
   std::string chip;
   std::string socket;
@@ -34,6 +36,7 @@ Outcome<agent::AgentState> ask(const std::string& socket) {
   out.chip = crypto::chip_id(identity.chip);
   DAYMARK_TRY(out.status, client.status());
   out.time = out.status.status.clock.latest;
+  out.absent = is_absent_at(socket);
   return out;
 }
 
@@ -51,6 +54,7 @@ std::string status_text(const agent::AgentState& state, Language language) {
   const governor::Status& status = state.status.status;
   std::string out =
       fmt::format("chip {}: {}\n", to_hex(state.chip.view()), agent::name_of(status.standing));
+  if (state.absent) out += fmt::format("  absent: {}\n", absent_note);
   if (status.reason != Errc{}) {
     out += fmt::format("  rule: {}: {}\n", entry_of(status.reason).name,
                        sentence(status.reason, language));
@@ -123,7 +127,11 @@ Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
       lines.back().state = "pending";
       lines.back().rule = "It waits until its parties have signed: daymark admit.";
     }
-    well = well && state && agent::may_work(state->status.status.standing);
+    if (state && state->absent) {
+      lines.back().state += " (absent)";
+      lines.back().rule = absent_note;
+    }
+    well = well && state && (state->absent || agent::may_work(state->status.status.standing));
   }
   session.print({{"authority", home->authority}, {"chips", chips}}, print_table(lines));
   return exit_of(well || !options.check);

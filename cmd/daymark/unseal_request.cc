@@ -64,7 +64,8 @@ Outcome<std::vector<Byte>> history_of(const UnsealRequestOptions& options,
   DAYMARK_TRY(const governor::Identity identity, governor::Client(transport).identify());
   auto out = collect_bundle(options.authority, crypto::chip_id(identity.chip), attestation);
   if (!out && out.error().error.code == errc::authority_refused) {
-    out.error().detail += "; operators and auditors may read them (--credential)";
+    out.error().detail +=
+        "; the chip's own host, operators and auditors may read them (--credential)";
   }
   return out;
 }

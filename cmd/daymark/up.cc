@@ -15,6 +15,7 @@
 #include "up_token.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
@@ -24,6 +25,7 @@
 #include "daymark/installation/start.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/signals.h"
+#include "daymark/order/check.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/log_disk.h"
 
@@ -48,6 +50,28 @@ UnixMillis wait_for_limits(const Folder& folder, const installation::Context& co
   for (int i = 0; i < looks && from.value == 0 && !stop.sleep(look_every); ++i)
     from = installation::limited_from(context);
   return from;
+}
+
+/// `up --parties` of an earlier release made such charters.
+bool is_unfair(const installation::Context& context) {
+  if (context.trial) return false;
+  const auto encoded =
+      authority::AuthorityClient(context.authority, {{}, {{}, context.tls_pin}}).charter();
+  if (!encoded) return false;
+  const Result<order::Charter> charter = order::parse_charter(*encoded);
+  return charter && !order::check_charter(*charter).empty();
+}
+
+/// Keeps the last part of each log that has grown large, as NAME.log.1. The parts append, so their
+/// files can be cut while they run.
+void rotate_logs(const Folder& folder) {
+  constexpr std::uintmax_t size_max = std::uintmax_t{16} << 20U;
+  std::error_code ignored;
+  for (const fs::directory_entry& file : fs::directory_iterator(folder.logs(), ignored)) {
+    if (file.path().extension() != ".log" || file.file_size(ignored) <= size_max) continue;
+    fs::copy_file(file, file.path().string() + ".1", fs::copy_options::overwrite_existing, ignored);
+    fs::resize_file(file, 0, ignored);
+  }
 }
 
 /// Until somebody stops it; `now_and_then` is done every few seconds.
@@ -91,6 +115,7 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
     return refuse(errc::usage_wrong, "--enforce", "the fleet that was joined issues its licences");
   }
   if (options.enforce) DAYMARK_CHECK(installation::enforce(folder, settings.chips.size()));
+  DAYMARK_CHECK(installation::upgrade_rules(folder));
   DAYMARK_CHECK(write_text(folder.process(), fmt::format("{}\n", ::getpid())));
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
@@ -113,12 +138,16 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
                                 return stop.sleep(std::chrono::milliseconds(span.value));
                               }});
   if (context) {
-    const UpReport report{folder, settings, *context, wait_for_limits(folder, *context, stop),
-                          clock->now()};
+    const UpReport report{folder,       settings,
+                          *context,     wait_for_limits(folder, *context, stop),
+                          clock->now(), is_unfair(*context)};
     session.print(report_json(report), report_text(report));
     if (!options.no_browser) show_console(report);
     if (background) DAYMARK_CHECK(background->ready(folder.log("up")));
-    look_after(parts, stop, [&] { return delete_handed_over(folder, *context, clock->now()); });
+    look_after(parts, stop, [&] {
+      rotate_logs(folder);
+      return delete_handed_over(folder, *context, clock->now());
+    });
   }
   parts.end(end_patience, let_pass);
   return context ? Outcome<void>{} : std::unexpected(context.error());

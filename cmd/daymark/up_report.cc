@@ -5,8 +5,10 @@
 #include "home.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/service.h"
 #include "daymark/base/time.h"
 #include "daymark/installation/enforcement.h"
+#include "daymark/installation/founding.h"
 
 namespace daymark::cli {
 
@@ -42,6 +44,19 @@ std::string parts_of(const installation::Settings& settings) {
   }
   if (settings.joined->duty == installation::Duty::host) return "one service for all chips";
   return std::string(name_of(settings.joined->duty));
+}
+
+/// What a trial is worth, and the amendment that ends it.
+std::string charter_note(const UpReport& report) {
+  if (report.settings.joined) return {};
+  if (report.is_unfair) return std::string(authority::unfair_charter_warning) + "\n";
+  if (!report.context.trial) return {};
+  if (installation::holds_parties(report.folder)) {
+    return "You hold all keys: this proves nothing to others yet.\n";
+  }
+  return "The charter is a trial, because the witness and the beacon run on this machine.\n"
+         "Once other operators' witnesses and beacons are admitted, end the trial with\n"
+         "daymark charter amend --trial no --faults 1.\n";
 }
 
 /// What somebody has to sign before this machine counts.
@@ -97,10 +112,7 @@ std::string report_text(const UpReport& report) {
       "  daymark status\n"
       "  daymark gate run -- PROGRAM\n",
       headline(report), report.folder.root(), report.context.charter, report.context.fingerprint,
-      parts_of(report.settings), report.context.authority, limits_of(report),
-      report.context.trial && !report.settings.joined
-          ? "You hold all keys: this proves nothing to others yet.\n"
-          : "",
+      parts_of(report.settings), report.context.authority, limits_of(report), charter_note(report),
       next);
 }
 

@@ -18,6 +18,7 @@ struct UpReport {
   const installation::Context& context;
   UnixMillis limited_from;  ///< 0 where the chips have no licence yet
   UnixMillis now;
+  bool is_unfair = false;  ///< the charter in force is no trial and fails its check
 };
 
 [[nodiscard]] nlohmann::ordered_json report_json(const UpReport& report);

@@ -91,7 +91,7 @@ Outcome<void> take_in_new_chips(const Folder& folder, Settings& settings) {
 
 /// What was decided when the folder was made stays: the charter says it. Who types the same --join
 /// again means the same fleet.
-Outcome<Settings> read_again(const Folder& folder, const UpOptions& options) {
+Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Random& random) {
   for (const auto& [name, value] :
        {std::pair{"--listen", options.listen}, std::pair{"--place", options.place},
         std::pair{"--chips", options.chips}, std::pair{"--parties", options.parties}}) {
@@ -104,9 +104,13 @@ Outcome<Settings> read_again(const Folder& folder, const UpOptions& options) {
   DAYMARK_CHECK(take_in_new_chips(folder, settings));
   if (options.join.empty()) return settings;
   DAYMARK_TRY(const Token token, read_token(options.join));
-  const bool same = settings.joined && settings.joined->authority == token.authority;
-  if (same) return settings;
-  return refuse(errc::installation_other, folder.root(), "name another --dir to join a fleet");
+  const bool same = settings.joined && settings.joined->authority == token.authority &&
+                    settings.joined->tls_pin == token.tls_pin;
+  if (!same) {
+    return refuse(errc::installation_other, folder.root(), "name another --dir to join a fleet");
+  }
+  DAYMARK_CHECK(installation::rejoin_fleet(folder, token, random));
+  return settings;
 }
 
 }  // namespace
@@ -119,7 +123,7 @@ Outcome<Settings> read_settings(const Folder& folder) {
 Outcome<Settings> open_settings(const Folder& folder, const UpOptions& options, UnixMillis now,
                                 Random& random) {
   std::error_code none;
-  if (std::filesystem::exists(folder.law(), none)) return read_again(folder, options);
+  if (std::filesystem::exists(folder.law(), none)) return read_again(folder, options, random);
   DAYMARK_TRY(const Settings settings, make_settings(options));
   if (options.join.empty()) {
     DAYMARK_CHECK(installation::found(folder, settings, now, random, options.parties));

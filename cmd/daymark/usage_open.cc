@@ -1,7 +1,9 @@
 #include "usage_open.h"
 
 #include <algorithm>
+#include <set>
 
+#include "arguments.h"
 #include "home.h"
 #include "usage_records.h"
 #include "usage_statement.h"
@@ -10,6 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/ledger/errors.h"
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/disclosure_choice.h"
 
@@ -29,8 +32,19 @@ Outcome<Exit> open_records(OpenOptions options, const Session& session) {
   DAYMARK_TRY(const HomeUsage home, home_usage({}));
   std::vector<usage::ShownRecords> shown;
   std::size_t count = 0;
-  for (const usage::AttestedRecords& chip : home.chips) {
-    usage::ShownRecords chosen = usage::choose_records(chip, options.choice, home.labels);
+  for (std::size_t i = 0; i < home.chips.size(); ++i) {
+    const auto choose = [&](const usage::AttestedRecords& from) {
+      return usage::choose_records(from, options.choice, home.labels);
+    };
+    usage::ShownRecords chosen;
+    for (const usage::AttestedRecords& series : home.series[i]) {
+      usage::ShownRecords other = choose(series);
+      if (other.places.size() > chosen.places.size()) chosen = std::move(other);
+    }
+    if (chosen.places.size() < choose(home.chips[i]).places.size()) {
+      return refuse(errc::ledger_not_counted, home.chips[i].chip.name,
+                    "records near the chosen ones are missing or were changed");
+    }
     if (chosen.places.empty()) continue;
     count += chosen.places.size();
     shown.push_back(std::move(chosen));
@@ -56,40 +70,64 @@ struct CheckOptions {
   StatementShape shape;
 };
 
-/// Whether the reader named each chip that signed.
-Outcome<bool> names_all(const std::vector<std::string>& trusted, const usage::UsageProof& proof) {
-  std::vector<std::string> ids;
+/// How the chips that signed compare with those that the reader named.
+struct NamedChips {
+  bool names_all = false;            ///< the reader named each chip that signed
+  std::vector<std::string> missing;  ///< named, and not in the proof
+};
+
+Outcome<NamedChips> compare_chips(const std::vector<std::string>& trusted,
+                                  const usage::UsageProof& proof) {
+  std::set<std::string> ids;
   for (const std::string& text : trusted) {
-    DAYMARK_TRY(std::string id, chip_id_of(text));
-    ids.push_back(std::move(id));
+    DAYMARK_TRY(const std::string id, chip_id_of(text));
+    DAYMARK_TRY(const ChipId chip, chip_argument(id));
+    ids.insert(to_hex(chip.view()));
   }
-  return std::ranges::all_of(proof.chips, [&](const usage::ProvenRecords& chip) {
-    return std::ranges::find(ids, to_hex(chip.id.view())) != ids.end();
-  });
+  std::size_t named = 0;
+  for (const usage::ProvenRecords& chip : proof.chips)
+    named += ids.erase(to_hex(chip.id.view()));
+  return NamedChips{named == proof.chips.size(), {ids.begin(), ids.end()}};
 }
 
-std::string words_for(const usage::UsageProof& proof, bool is_trusted) {
+std::string words_for(const usage::UsageProof& proof, const usage::Statement& statement,
+                      const NamedChips& named) {
   std::string out;
   for (const usage::ProvenRecords& chip : proof.chips) {
     out += fmt::format("{} is {}, and signed at level L{} at {} or later.\n", chip.chip.name,
                        to_hex(chip.id.view()), static_cast<unsigned>(chip.level),
                        to_rfc3339(chip.as_of));
   }
-  return out + (is_trusted ? "verified"
-                           : "consistent: everything fits these signatures. Whose chips they are "
-                             "the file can't prove: name those that you know by --chip");
+  for (const std::string& id : named.missing)
+    out += fmt::format("{} is not in this proof.\n", id);
+  if (!named.names_all) {
+    return out +
+           "consistent: everything fits these signatures. Whose chips they are the file can't "
+           "prove: name those that you know by --chip";
+  }
+  out += "verified";
+  if (!named.missing.empty()) {
+    out += fmt::format(" for {} of the {} chips that you named", proof.chips.size(),
+                       proof.chips.size() + named.missing.size());
+  }
+  std::optional<UnixMillis> up_to;
+  for (const usage::ChipCoverage& chip : statement.chips)
+    if (chip.up_to) up_to = std::min(*chip.up_to, up_to.value_or(*chip.up_to));
+  return up_to ? out + " up to " + to_rfc3339(*up_to) : out;
 }
 
 void print_checked(const usage::UsageProof& proof, const usage::Statement& statement,
-                   bool is_trusted, const Session& session) {
+                   const NamedChips& named, const Session& session) {
   auto json = nlohmann::ordered_json::parse(usage::to_json(statement));
-  json["result"] = is_trusted ? "verified" : "consistent";
+  json["result"] = named.names_all ? "verified" : "consistent";
+  json["missing"] = named.missing;
+  if (!named.missing.empty()) json["proven"] = false;
   for (std::size_t i = 0; i < proof.chips.size(); ++i) {
     json["chips"][i]["id"] = to_hex(proof.chips[i].id.view());
     json["chips"][i]["level"] = fmt::format("L{}", static_cast<unsigned>(proof.chips[i].level));
     json["chips"][i]["as_of"] = to_rfc3339(proof.chips[i].as_of);
   }
-  session.print(json, usage::to_text(statement) + words_for(proof, is_trusted));
+  session.print(json, usage::to_text(statement) + words_for(proof, statement, named));
 }
 
 Outcome<Exit> check_proof(CheckOptions options, const Session& session) {
@@ -107,9 +145,9 @@ Outcome<Exit> check_proof(CheckOptions options, const Session& session) {
   };
   DAYMARK_TRY(const usage::Statement statement,
               shaped_statement(options.shape, state, session.language()));
-  DAYMARK_TRY(const bool is_trusted, names_all(options.chips, *proof));
-  print_checked(*proof, statement, is_trusted, session);
-  return is_trusted ? Exit::success : Exit::not_done;
+  DAYMARK_TRY(const NamedChips named, compare_chips(options.chips, *proof));
+  print_checked(*proof, statement, named, session);
+  return named.names_all ? Exit::success : Exit::not_done;
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "daymark/governor/client.h"
 #include "daymark/installation/folder.h"
 #include "daymark/usage/accounting.h"
+#include "daymark/usage/ledger_checkpoints.h"
 #include "daymark/usage/record_file.h"
 
 namespace daymark::cli {
@@ -28,7 +29,7 @@ Outcome<usage::AttestedRecords> records_of(const installation::Folder& folder,
   out.chip.name = chip.name;
   out.chip.ledger = attested.content.ledger;
   out.attestation = std::move(attested.bytes);
-  DAYMARK_TRY(out.chip.records, usage::read_records(folder.records(chip.name)));
+  DAYMARK_TRY(out.chip.records, usage::read_intact_records(folder.records(chip.name)));
   const std::uint64_t counted = out.chip.ledger.size.value;
   if (out.chip.records.size() > counted) out.chip.records.resize(counted);
   return out;
@@ -69,6 +70,9 @@ Outcome<HomeUsage> home_usage(const LabelFiles& files) {
   HomeUsage out;
   for (const installation::ContextChip& chip : home->chips) {
     DAYMARK_TRY(usage::AttestedRecords records, records_of(folder, chip));
+    DAYMARK_TRY(const auto checkpoints,
+                usage::read_checkpoints(usage::checkpoint_file_of(folder.records(chip.name))));
+    out.series.push_back(usage::provable_series(records, checkpoints));
     out.chips.push_back(std::move(records));
   }
   DAYMARK_TRY(out.labels, labels_of(folder, files));

@@ -22,6 +22,8 @@ void add_label_options(CLI::App& command, LabelFiles& files);
 struct HomeUsage {
   std::vector<usage::AttestedRecords> chips;
   usage::JobLabels labels;
+  /// For each chip, its unbroken series of records: one, unless records were lost.
+  std::vector<std::vector<usage::AttestedRecords>> series;
 };
 
 /// Asks the chips first: what they count later is in no signature yet, and left out. Errors:

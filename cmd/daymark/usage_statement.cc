@@ -6,8 +6,10 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/ledger/errors.h"
 #include "daymark/report/usage_page.h"
 #include "daymark/usage/disclosure_choice.h"
+#include "daymark/usage/ledger_checkpoints.h"
 #include "daymark/usage/statement_columns.h"
 
 namespace daymark::cli {
@@ -35,14 +37,29 @@ std::vector<std::string> column_names() {
   return out;
 }
 
+/// The series that holds all of a chip's records of the month; null where one of them is lost.
+const usage::AttestedRecords* whole_month(const HomeUsage& home, std::size_t chip,
+                                          const std::string& month) {
+  const auto found = std::ranges::find_if(home.series[chip], [&](const auto& series) {
+    return usage::covers_month(series, usage::month_named(month), home.chips[chip].chip.ledger);
+  });
+  return found == home.series[chip].end() ? nullptr : &*found;
+}
+
 /// What a stranger needs to check the report: its records, what chips signed, and the labels that
-/// the report shows.
+/// the report shows. A chip that lost a record of the month is left out, and named.
 Outcome<void> write_proof(const std::string& file, const HomeUsage& home,
-                          const usage::StatementOptions& options) {
+                          const usage::StatementOptions& options, const Session& session) {
   std::vector<usage::ShownRecords> shown;
-  shown.reserve(home.chips.size());
-  for (const usage::AttestedRecords& chip : home.chips)
-    shown.push_back(usage::choose_whole_month(chip, usage::month_named(options.month)));
+  for (std::size_t i = 0; i < home.chips.size(); ++i) {
+    if (const usage::AttestedRecords* const series = whole_month(home, i, options.month)) {
+      shown.push_back(usage::choose_whole_month(*series, usage::month_named(options.month)));
+    } else {
+      session.log(home.chips[i].chip.name + " is left out of " + file +
+                  ": some of its records of this period are missing or were changed");
+    }
+  }
+  if (shown.empty()) return refuse(errc::ledger_not_counted, file, "try another --month");
   const usage::JobLabels labels = usage::labels_shown(shown, options, home.labels);
   DAYMARK_CHECK(write_usage_proof(file, shown, options.month, labels));
   return {};
@@ -55,13 +72,18 @@ Outcome<Exit> report_usage(const ReportOptions& options, const Session& session)
   chips.reserve(home.chips.size());
   for (const usage::AttestedRecords& chip : home.chips)
     chips.push_back(chip.chip);
-  const auto state = [&](const usage::StatementOptions& how) {
-    return usage::state_usage(chips, how, home.labels);
+  const auto state = [&](const usage::StatementOptions& how) -> Result<usage::Statement> {
+    DAYMARK_TRY(usage::Statement out, usage::state_usage(chips, how, home.labels));
+    for (std::size_t i = 0; i < out.chips.size(); ++i) {
+      if (whole_month(home, i, how.month) == nullptr) continue;
+      out.chips[i].is_proven = out.chips[i].is_complete = true;
+    }
+    return out;
   };
   DAYMARK_TRY(const usage::Statement statement,
               shaped_statement(options.shape, state, session.language()));
   if (!options.proof.empty()) {
-    DAYMARK_CHECK(write_proof(options.proof, home, statement.options));
+    DAYMARK_CHECK(write_proof(options.proof, home, statement.options, session));
   }
   session.print_text(usage::to_json(statement), usage::to_text(statement));
   return Exit::success;

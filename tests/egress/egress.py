@@ -22,7 +22,7 @@ def paths(text):
     for line in text.splitlines():
         if CALL.search(line):
             for found in PATH.findall(line):
-                if found.startswith('/') or found in ('add-checkpoint', 'checkpoint'):
+                if found.startswith('/') and not found.startswith('/proc/') or found in ('add-checkpoint', 'checkpoint'):
                     yield '/' + found.lstrip('/').split('/')[0].split('?')[0]
 
 

@@ -1,5 +1,5 @@
 # Whole-program tests: scripts over the real binary.
-set(programs catalogue classify compute cli help up metering host join backup alerts token_keys charters two_authorities findings kill9 full_disk log_monitor tpm_port governor_eat beacon_mesh kubernetes slurm usage_report reconcile drivers stocktake stocktake_judge stocktake_new egress dossier fleet device_gate seal seal_tpm models_gate serving pods supernode twin_collective twin_fleet twin_questions twin_step)
+set(programs isolation catalogue classify compute cli help up metering host join backup alerts token_keys charters two_authorities findings kill9 full_disk log_monitor tpm_port governor_eat beacon_mesh kubernetes slurm usage_report reconcile drivers stocktake stocktake_judge stocktake_new egress dossier fleet device_gate seal seal_tpm models_gate serving pods supernode twin_collective twin_fleet twin_questions twin_step)
 # A sanitizer keeps freed memory back: what its programs use says nothing. Others can't load its libraries. 128 answers take minutes,
 # and schedulers, engines and short permits don't wait for programs that start slowly.
 if(NOT DAYMARK_SANITIZE)

@@ -29,7 +29,7 @@ check() { # WHAT COMMAND… : must succeed
   fi
 }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
-token() { daymark --clock-file "$work/clock" up token --json | jq -r .token; }
+token() { daymark --clock-file "$work/clock" up token "$@" --json | jq -r .token; }
 all_are() { daymark --clock-file "$work/clock" status --json | jq -e --arg state "$1" '.chips | length > 0 and all(.state == $state)'; }
 
 up --listen "$address:7100" --chips simulated:1 >"$work/up" || exit 1
@@ -63,11 +63,11 @@ check "and knows its chips" at host all_are observing
 check "the fleet goes on" up
 
 # A witness and a beacon are named by an amendment, after its notice.
-check "a witness joins" at witness up --join "$(token)" --as witness --listen "$address:7200"
+check "a witness joins" at witness up --join "$(token --as witness)" --as witness --listen "$address:7200"
 json 0 '.helpers | length == 1 and .[0].kind == "witness"' admit
 json 0 '.binds_at != null' admit --all
 step 73
-check "a beacon joins" at beacon up --join "$(token)" --as beacon --listen "$address:7300" --place 48.1,11.6
+check "a beacon joins" at beacon up --join "$(token --as beacon)" --as beacon --listen "$address:7300" --place 48.1,11.6
 json 0 '.helpers | length == 1 and .[0].kind == "beacon"' admit
 json 0 '.binds_at != null' admit --all # both witnesses have cosigned it
 step 73
@@ -79,7 +79,7 @@ for name in owner maker regulator authority; do daymark keygen "$name" --out "$w
 mkdir "$work/public" && cp "$work/keys/"*.pub "$work/public"
 export DAYMARK_HOME=$work/homes/parties
 up --parties "$work/public" --chips simulated:1 >"$work/up"
-check "it is no trial, and its chip waits" jq -e '.trial == false and .chips[0].pending' "$work/up"
+check "one machine makes it a trial, and its chip waits" jq -e '.trial and .chips[0].pending' "$work/up"
 check "no party's secret is here" test ! -e "$DAYMARK_HOME/law/keys/owner.key"
 until_true sh -c 'daymark --clock-file "$0/clock" admit --json | jq -e ".chips | length == 1"' "$work"
 json 2 '.error.text | test("--key")' admit --all

@@ -71,10 +71,10 @@ refused pod_unknown pod show --job slurm:3
 check "a refusal says what it is worth" grep -q "L1, gate pod" <(daymark --clock-file "$work/clock" pod open --job slurm:3 --chips 1 2>/dev/null)
 check "also in Chinese" grep -q "所有作业合计" <(daymark --clock-file "$work/clock" --lang zh-Hans pod open --job slurm:3 --chips 1 2>/dev/null)
 
-# A crash loses nothing; without a register licensed chips take no new work.
+# A crash loses nothing, and stops no work before the notice period has passed.
 kill -9 "$server"
 { wait "$server"; } 2>/dev/null
-json 1 '.reason.name == "pod_silent"' gate ask --job slurm:3
+json 0 '.verdict == "permitted"' gate ask --job slurm:3
 check "the register goes on" serve
 json 0 '.chips == 384' pod list
 json 0 '.verdict == "open"' pod renew --job slurm:1 --for 2d
@@ -144,7 +144,7 @@ check "47 times 8 ranks form" until_true all_formed
 check "none was refused" test "$(cat "$work"/split.* | sort -u)" = 0
 json 0 '.chips == 377 and (.pods[] | select(.job == "parts") | .chips == 376 and .opened_by == "its ranks")' pod list
 check "the next eight don't" is "$(DAYMARK_JOB=parts nccl 5 '8*8')" "0 0 0 0 0 0 0 5 "
-check "nor does another job" is "$(DAYMARK_JOB=other nccl 5 8)" "5 "
+check "ranks that no chip backs keep no other job out" is "$(DAYMARK_JOB=other nccl 5 8)" "0 "
 exec 9>&-
 check "they are forgotten" until_true only_one
 json 0 '.running == false' down

@@ -53,7 +53,7 @@ wait_for proven # once the authority has the round trips
 json 0 '.released and .level == "L2" and (.trial | not)' seal release "$work/data.request" --key "$work/data.key"
 json 0 '.bytes == 7' unseal "$work/data.sealed" --grant "$work/data.grant" --governor "$work/g1.sock" --out "$work/open"
 json 0 '.result == "verified"' verify releases "$work/data.releases" --sealed "$work/data.sealed"
-# A host's own credential reads no records.
-as "agent-$(dm status --governor "$work/g1.sock" --json | jq -r .chip)" json 3 '.error.name == "authority_refused" and (.error.text | test("auditor"))' \
+# A host's own credential reads its records, but without the TPM document they prove too little.
+as "agent-$(dm status --governor "$work/g1.sock" --json | jq -r .chip)" json 1 '.clause == "policy.level"' \
   "${request[@]}" --out "$work/x.request"
 finish

@@ -1,0 +1,22 @@
+// What an order does, for those who sign it (PROTOCOL §12.2).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/order/charter_revision.h"
+
+namespace daymark::cli {
+
+/// One line for each difference between two charters.
+[[nodiscard]] std::string changes_text(const std::vector<order::CharterDifference>& changes);
+[[nodiscard]] nlohmann::ordered_json changes_json(
+    const std::vector<order::CharterDifference>& changes);
+
+/// What an amendment to `next` changes; nothing where `next` is no charter.
+[[nodiscard]] std::vector<order::CharterDifference> changes_of(const order::Charter& current,
+                                                               ByteView next);
+
+}  // namespace daymark::cli
