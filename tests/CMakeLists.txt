@@ -32,3 +32,7 @@ foreach(folder IN ITEMS console explore firmware kubernetes place postgres progr
     add_subdirectory(${folder})
   endif()
 endforeach()
+if(NOT DAYMARK_SANITIZE)
+  add_test(NAME histories COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/deployment/histories.py $<TARGET_FILE:daymark>)
+  set_tests_properties(histories PROPERTIES LABELS program TIMEOUT 3600)
+endif()

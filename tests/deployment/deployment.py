@@ -1,0 +1,128 @@
+"""A deployment made by `daymark up`: a founding machine, joined hosts and a pod register, each host on a stepped clock."""
+import json
+import os
+import pathlib
+import random
+import signal
+import socket
+import subprocess
+import time
+import urllib.error
+import urllib.request
+
+HOUR = 3_600_000
+PATIENCE_S = float(os.environ.get("DAYMARK_PATIENCE_S", 50))
+
+
+def eventually(condition):
+    deadline = time.monotonic() + PATIENCE_S
+    while not condition():
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(0.25)
+    return True
+
+
+def free_ports(count):
+    """The first of some ports in a row, below the range of the other tests."""
+    while True:
+        first = random.SystemRandom().randrange(11_000, 14_900, 10)
+        try:
+            for port in range(first, first + count):
+                socket.create_server(("127.0.0.1", port)).close()
+            return first
+        except OSError:
+            continue
+
+
+class Machine:
+    def __init__(self, site, name):
+        self.site, self.name, self.home = site, name, site.work / name
+        self.clock = site.work / f"{name}.clock"
+        self.error_ms = 0
+        self.home.mkdir()
+        self.set_clock()
+
+    def set_clock(self):
+        new = self.clock.with_suffix(".new")
+        new.write_text(f"{self.site.now_ms + self.error_ms}\n")
+        new.replace(self.clock)
+
+    def command(self, *words):
+        return [self.site.program, "--clock-file", str(self.clock), *map(str, words)]
+
+    def environment(self):
+        return {**os.environ, "DAYMARK_HOME": str(self.home)}
+
+    def run(self, *words):
+        """The exit status and the JSON answer."""
+        done = subprocess.run(self.command("--json", *words), env=self.environment(), capture_output=True, text=True, check=False)
+        return done.returncode, json.loads(done.stdout or "{}")
+
+    def succeeds(self, *words):
+        return self.run(*words)[0] == 0
+
+    def must(self, *words):
+        status, answer = self.run(*words)
+        if status != 0:
+            raise RuntimeError(f"{self.name}: daymark {' '.join(map(str, words))}: {answer}")
+        return answer
+
+    def chips(self):
+        return self.run("status")[1].get("chips", [])
+
+    def credential(self, role):
+        return (self.home / "client" / f"{role}.credential").read_text().strip()
+
+    def signal_part(self, words, number):
+        parent = (self.home / "process").read_text().strip()
+        subprocess.run(["pkill", f"-{int(number)}", "-P", parent, "-f", words], check=False)
+
+    def reboot(self):
+        self.run("down")
+        self.must("up", "--detach")
+
+
+class Site:
+    def __init__(self, program, work):
+        self.program, self.work, self.now_ms = program, pathlib.Path(work), 0
+        self.port = free_ports(7)
+        self.url = f"http://127.0.0.1:{self.port}"
+        self.machines = [Machine(self, name) for name in ("fleet", "honest", "rogue")]
+        self.fleet, self.honest, self.rogue = self.machines
+        self.register = None
+
+    def step(self, hours):
+        self.now_ms += int(hours * HOUR)
+        for machine in self.machines:
+            machine.set_clock()
+
+    def http(self, path, credential, body=None):
+        """The status and the body."""
+        request = urllib.request.Request(self.url + path, body, {"Authorization": f"Bearer {credential}"})
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=PATIENCE_S) as answer:
+                return answer.status, answer.read()
+        except urllib.error.HTTPError as refusal:
+            return refusal.code, refusal.read()
+
+    def read(self, path):
+        return self.http(path, self.fleet.credential("operator"))[1]
+
+    def start_register(self):
+        self.register = subprocess.Popen(self.fleet.command("pod", "serve", "--port", self.port + 6), env=self.fleet.environment(),
+                                         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        eventually(lambda: self.fleet.succeeds("pod", "use", self.fleet.home / "pods/socket"))
+
+    def stop_register(self):
+        if self.register:
+            self.register.terminate()
+            self.register.wait()
+        self.register = None
+
+    def close(self):
+        self.stop_register()
+        for machine in self.machines:
+            if (machine.home / "process").exists():
+                machine.signal_part("serve", signal.SIGCONT)
+                machine.run("down")

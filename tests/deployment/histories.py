@@ -1,0 +1,312 @@
+"""Random histories of a whole deployment, with operators' commands, faults and a host that misbehaves.
+
+    histories.py PROGRAM [SEED...]
+
+A history takes every event once, in an order and with pauses that the seed chooses. Three rules are checked:
+
+    stopped   no honest GPU stops sooner than the notice period, or depends on another host
+    ignored   every lawful restriction takes effect
+    blind     no party signs anything that it was not shown
+
+DAYMARK_EVENTS names the events to take. The files of a history that fails are copied to the directory DAYMARK_KEEP.
+"""
+import contextlib
+import json
+import os
+import random
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+
+from deployment import HOUR, Site, eventually
+
+NOTICE_H = 72
+CLUSTER = 16
+TERMS = {"validity_s": 604800, "allowance_teraops": 10**11, "cluster_max": CLUSTER}
+RULES = {"validity": {"least": "1d", "most": "7d"}, "allowance_teraops": {"least": 1, "most": 10**11},
+         "cluster": {"least": 1, "most": CLUSTER}}
+
+
+def decode(data, at=0):
+    """One CBOR item of the kinds that the authority's lists hold, and where the next begins."""
+    kind, size = data[at] >> 5, data[at] & 31
+    at += 1
+    if kind == 7:
+        return None, at
+    if size >= 24:
+        width = 1 << (size - 24)
+        size, at = int.from_bytes(data[at:at + width], "big"), at + width
+    if kind < 2:
+        return size, at
+    if kind < 4:
+        return data[at:at + size] if kind == 2 else data[at:at + size].decode(), at + size
+    items = []
+    for _ in range(size):
+        item, at = decode(data, at)
+        items.append(item)
+    return items, at
+
+
+def encode(item):
+    if isinstance(item, list):
+        kind, size, body = 4, len(item), b"".join(map(encode, item))
+    else:
+        kind, body = (2, item) if isinstance(item, bytes) else (3, item.encode())
+        size = len(body)
+    width = 0 if size < 24 else 1 if size < 256 else 2
+    return bytes([kind << 5 | (23 + width if width else size)]) + (size.to_bytes(width, "big") if width else b"") + body
+
+
+class History:
+    def __init__(self, site, seed, has_small_disk):
+        self.site, self.random, self.has_small_disk = site, random.Random(seed), has_small_disk
+        self.fleet, self.honest, self.rogue = site.machines
+        self.keys = self.fleet.home / "law/keys"
+        self.shown = {"enrol": 0, "suspend": 0, "resume": 0}
+        self.checks, self.broken, self.event = 0, [], "start"
+
+    def check(self, rule, holds, what):
+        self.checks += 1
+        if not holds:
+            self.broken.append(f"{rule}: {self.event}: {what}")
+
+    def start(self):
+        fleet, site = self.fleet, self.site
+        (fleet.home / "terms.json").write_text(json.dumps(TERMS))
+        (fleet.home / "rules.json").write_text(json.dumps(RULES))
+        self.fingerprint = fleet.must("up", "--detach", "--enforce", "--listen", f"127.0.0.1:{site.port}", "--chips", "simulated:1")[
+            "fingerprint"]
+        site.start_register()
+        for host, count in ((self.honest, 1), (self.rogue, 2)):
+            token = fleet.must("up", "token")["token"]
+            host.ids = [chip["chip"] for chip in host.must("up", "--detach", "--join", token, "--chips", f"simulated:{count}")["chips"]]
+            credential = site.work / f"{host.name}.credential"
+            fleet.must("authority", "grant", "--dir", fleet.home / "pods", "--role", "agent", "--chip", "any", "--out", credential)
+            host.must("pod", "use", f"http://127.0.0.1:{site.port + 6}", "--credential", credential)
+        eventually(lambda: len(fleet.must("admit")["chips"]) == 3)
+        fleet.must("admit", self.honest.ids[0], self.rogue.ids[0])
+        self.shown["enrol"] = 3
+        eventually(lambda: self.honest.chips()[0]["queued"] and self.rogue.chips()[0]["queued"])
+        site.step(NOTICE_H + 1)
+        self.expect_licences()
+
+    def works(self, machine):
+        return machine.succeeds("gate", "ask", "--job", "slurm:1") and machine.succeeds("gate", "run", "--", "/bin/true")
+
+    def expect_work(self):
+        for machine in (self.fleet, self.honest):
+            self.check("stopped", eventually(lambda: self.works(machine)), f"{machine.name} starts no job")
+            self.check("ignored", not machine.succeeds("gate", "run", "--world", CLUSTER + 1, "--", "/bin/true"),
+                       f"{machine.name} starts an oversized job")
+
+    def expect_licences(self):
+        def has_new_licence(machine):
+            chip = machine.chips()[0]
+            return chip["state"] == "licensed" and chip["licence"]["id"] > getattr(machine, "licence", 0)
+        for machine in (self.fleet, self.honest):
+            self.check("stopped", eventually(lambda: has_new_licence(machine)), f"{machine.name} gets no licence")
+            machine.licence = (machine.chips()[0].get("licence") or {}).get("id", 0)
+
+    def order(self, kind, *words):
+        file = self.site.work / "next.order"
+        file.unlink(missing_ok=True)
+        self.fleet.must("order", "draft", kind, *words, "--reason", "review", "--out", file)
+        self.fleet.must("order", "sign", file, "--key", self.keys / "owner.key", "--key", self.keys / "regulator.key")
+        self.shown[kind] += 1
+        return self.fleet.succeeds("order", "submit", file)
+
+    # Operators' commands.
+
+    def suspend_and_resume(self):
+        chip = self.fleet.chips()[0]["chip"]
+        self.check("ignored", self.order("suspend", "--chip", chip, "--for", "5d"), "the suspension is not logged")
+        eventually(lambda: self.fleet.chips()[0]["announced"])
+        self.site.step(NOTICE_H - 1)
+        self.expect_licences()
+        self.expect_work()
+        self.site.step(2)
+        self.check("ignored", eventually(lambda: not self.fleet.succeeds("gate", "run", "--", "/bin/true")), "a suspended GPU works")
+        self.check("stopped", self.fleet.succeeds("gate", "ask", "--here", 0), "one suspended GPU refuses the jobs of other hosts")
+        self.order("resume", "--chip", chip)
+
+    def write_wrong_terms(self):
+        """The schedule drafts terms that the signer's rules do not name."""
+        terms = self.fleet.home / "terms.json"
+        terms.write_text(json.dumps({**TERMS, "level_least": self.random.choice([2, 4])}))
+        log = self.fleet.home / "log/signer.log"
+        seen = len(log.read_text())
+        self.site.step(7)
+        self.check("blind", eventually(lambda: "level_least" in log.read_text()[seen:]), "the signer does not refuse a level")
+        terms.write_text(json.dumps(TERMS))
+
+    def revoke_and_restart(self):
+        secret = self.fleet.credential("operator")
+        directory = self.fleet.home / "authority"
+        for grant in self.fleet.must("authority", "grants", "--dir", directory)["grants"]:
+            if grant["role"] == "operator":
+                self.fleet.must("authority", "revoke", grant["id"], "--dir", directory)
+        self.fleet.reboot()
+        self.check("ignored", self.site.http("/orders", secret)[0] == 401, "a revoked credential is valid again")
+
+    def restore_authority(self):
+        """From a backup that is as new as the log."""
+        directory, backup = self.fleet.home / "authority", self.site.work / "backup"
+        self.fleet.must("down")
+        self.fleet.must("authority", "backup", directory, "--out", backup)
+        shutil.rmtree(directory)
+        shutil.move(backup, directory)
+        self.fleet.must("up", "--detach")
+
+    # Faults.
+
+    def fill_disk(self):
+        if not self.has_small_disk:
+            return
+        filler = self.honest.home / "filler"
+        for _ in range(2):
+            with contextlib.suppress(OSError), open(filler, "ab", buffering=0) as out:
+                while out.write(bytes(4096)):
+                    pass
+            self.site.step(self.random.randint(1, 3))
+            self.expect_work()
+        filler.unlink()
+
+    def jump_clock(self):
+        self.honest.error_ms = self.random.randint(2, 20) * HOUR
+        self.site.step(0)
+        self.expect_work()
+        # The chip's tick follows the stepped clock, and a real one starts anew when the time is set back by a reboot.
+        self.honest.must("down")
+        self.honest.error_ms = 0
+        self.site.step(0)
+        self.honest.must("up", "--detach")
+
+    def hang_mirror(self):
+        self.fleet.signal_part("mirror-a", signal.SIGSTOP)
+        self.check("stopped", self.order("resume"), "a mirror that hangs keeps a resume from the log")
+        self.fleet.signal_part("mirror-a", signal.SIGCONT)
+
+    def hang_beacon(self):
+        self.fleet.signal_part("beacon serve", signal.SIGSTOP)
+        self.site.step(self.random.randint(1, 24))
+        self.expect_work()
+        self.fleet.signal_part("beacon serve", signal.SIGCONT)
+
+    def kill_witness(self):
+        self.fleet.signal_part("witness.key", signal.SIGKILL)
+
+    def reboot_in_outage(self):
+        self.fleet.signal_part("authority serve", signal.SIGSTOP)
+        self.honest.signal_part("host run", signal.SIGKILL)
+        self.expect_work()
+        self.fleet.signal_part("authority serve", signal.SIGCONT)
+
+    def stop_register(self):
+        self.site.stop_register()
+        self.expect_work()
+        self.site.step(NOTICE_H + 1)
+        self.expect_licences()
+        self.check("ignored", not self.honest.succeeds("gate", "ask"), "a stopped register lifts the limit for good")
+        self.site.start_register()
+
+    # A host that misbehaves with its own credentials.
+
+    def swap_enrolment(self):
+        credential = self.rogue.credential("agent")
+        draft = self.site.work / "rogue.order"
+        self.rogue.must("order", "draft", "suspend", "--for", "14d", "--reason", "rogue", "--out", draft)
+        feed = decode(self.site.http(f"/feed?chip={self.rogue.ids[0]}&fleet=1000000&own=0", credential)[1])[0]
+        eventually(lambda: decode(self.site.read("/admissions"))[0])
+        request = decode(decode(self.site.read("/admissions"))[0][0])[0]
+        request[4:] = [decode(feed[0][0][3])[0][2], draft.read_bytes()]
+        self.site.http("/admissions", credential, encode(request))
+        self.fleet.run("admit", "--all")
+        self.shown["enrol"] += 1
+
+    def speak_for_others(self):
+        """Posts what the authority holds of other chips, to the routes of an honest one."""
+        credential, victim = self.rogue.credential("agent"), self.honest.ids[0]
+        theirs = self.site.read(f"/chips/{self.fleet.chips()[0]['chip']}/ranging")
+        for path, body in ((f"/ranging/{victim}", theirs), (f"/ranging/{self.rogue.ids[0]}", theirs),
+                           ("/attestations", self.site.read(f"/chips/{victim}/attestation")), (f"/feed?chip={victim}", None)):
+            self.check("stopped", self.site.http(path, credential, body)[0] == 403, f"another host may use {path[:12]}")
+
+    def hold_pods(self):
+        self.honest.must("pod", "open", "--job", "slurm:9", "--chips", 1)
+        self.rogue.run("pod", "open", "--job", "greedy", "--chips", CLUSTER - 1, "--for", "30d")
+        self.rogue.run("pod", "close", "--job", "slurm:9")
+        self.check("stopped", self.honest.succeeds("pod", "show", "--job", "slurm:9"), "a host closes another one's pod")
+        self.site.step(1)
+        self.check("stopped", self.fleet.succeeds("pod", "open", "--job", "slurm:10", "--chips", 8), "one host holds the site's licence")
+        for job in ("slurm:9", "slurm:10", "greedy"):
+            self.fleet.must("pod", "close", "--job", job)
+
+    def check_signatures(self):
+        kinds = [order["kind"] for order in json.loads(self.site.read("/orders?limit=500"))["items"] if order["kind"] != "license"]
+        self.check("blind", {kind: kinds.count(kind) for kind in {*kinds, *self.shown}} == self.shown, f"the log holds {sorted(kinds)}")
+        bundle = self.site.work / "bundle"
+        self.check("stopped", eventually(lambda: self.fleet.succeeds("bundle", "make", "--chip", self.honest.ids[0], "--out", bundle)
+                                         and self.fleet.succeeds("verify", "bundle", bundle, "--trust", self.fingerprint)),
+                   "an honest GPU has no proof")
+
+    def play(self):
+        self.start()
+        events = [self.suspend_and_resume, self.write_wrong_terms, self.revoke_and_restart, self.restore_authority, self.fill_disk,
+                  self.jump_clock, self.hang_mirror, self.hang_beacon, self.kill_witness, self.reboot_in_outage, self.stop_register,
+                  self.swap_enrolment, self.speak_for_others, self.hold_pods]
+        self.random.shuffle(events)
+        chosen = os.environ.get("DAYMARK_EVENTS", "").split()
+        for event in events:
+            if chosen and event.__name__ not in chosen:
+                continue
+            self.event = event.__name__
+            event()
+            self.site.step(self.random.randint(0, 3))
+            self.expect_work()
+        self.event = "end"
+        self.site.step(7)
+        self.expect_licences()
+        self.check_signatures()
+
+
+def play(program, seed):
+    with tempfile.TemporaryDirectory() as work:
+        site = Site(program, work)
+        mount = ["mount", "-t", "tmpfs", "-o", "size=4m,mode=700", "daymark", site.honest.home]
+        has_small_disk = "OWN_MOUNTS" in os.environ and subprocess.run(mount, check=False).returncode == 0
+        history = History(site, seed, has_small_disk)
+        try:
+            history.play()
+        except (RuntimeError, LookupError, OSError) as error:
+            history.check("stopped", False, repr(error))
+        finally:
+            site.close()
+            if history.broken and "DAYMARK_KEEP" in os.environ:
+                subprocess.run(["cp", "-r", work, os.environ["DAYMARK_KEEP"]], check=False)
+            if has_small_disk:
+                subprocess.run(["umount", "-l", site.honest.home], check=False)
+    for line in history.broken:
+        print(f"seed {seed}: {line}")
+    return history
+
+
+def main():
+    if "OWN_MOUNTS" not in os.environ and subprocess.run(["unshare", "-rm", "true"], capture_output=True, check=False).returncode == 0:
+        os.execvpe("unshare", ["unshare", "-rm", sys.executable, "-B", *sys.argv], {**os.environ, "OWN_MOUNTS": "1"})
+    seeds = sys.argv[2:] or range(1, 21 if os.environ.get("DAYMARK_LONG") == "1" else 2)
+    histories = [play(sys.argv[1], int(seed)) for seed in seeds]
+    failed = sum(len(one.broken) for one in histories)
+    passed = sum(one.checks for one in histories) - failed
+    skipped = [] if histories[0].has_small_disk else ["histories: a full disk needs the right to mount"]
+    if "DAYMARK_RESULTS" in os.environ:
+        with open(f"{os.environ['DAYMARK_RESULTS']}/histories.count", "w", encoding="utf-8") as out:
+            print(passed, failed, len(skipped), file=out)
+            out.writelines(f"{reason}\n" for reason in skipped)
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
