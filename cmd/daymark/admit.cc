@@ -209,19 +209,19 @@ Outcome<std::string> admit_helpers(const AdmitOptions& options, const std::vecto
   return binds;
 }
 
-Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order::Charter& charter,
-                       const Session& session) {
-  const std::vector<std::string> keys = options.keys.empty() ? home_keys() : options.keys;
-  if (keys.empty())
-    return refuse(errc::usage_wrong, "--key", "no party's key is in " + home_folder());
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  const std::unique_ptr<Clock> clock = session.clock();
-  Admitting admitting(client, charter, *clock);
-  DAYMARK_CHECK(admitting.open(keys));
+struct AdmittedChips {
+  Json chips;
+  std::string text;
+  std::optional<Failure> failure;  ///< the last one; earlier ones were logged
+};
+
+/// One request that fails keeps no other from being signed.
+AdmittedChips admit_chips(Admitting& admitting, std::vector<Admission>& waiting,
+                          const Session& session) {
   Json chips = Json::array();
   std::string text;
   std::optional<Failure> failure;
-  for (Admission& one : waiting.chips) {
+  for (Admission& one : waiting) {
     const Outcome<bool> enrolled = admitting.admit(one);
     const std::string name =
         fmt::format("chip {} ({} {})", id_of(one), printable(one.model), printable(one.serial));
@@ -235,8 +235,25 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
     text += fmt::format("{}: {}\n", name,
                         *enrolled ? "enrolled" : fmt::format("signed; it lacks {}", lacks(one)));
   }
+  return {std::move(chips), std::move(text), std::move(failure)};
+}
+
+Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order::Charter& charter,
+                       const Session& session) {
+  const std::vector<std::string> keys = options.keys.empty() ? home_keys() : options.keys;
+  if (keys.empty())
+    return refuse(errc::usage_wrong, "--key", "no party's key is in " + home_folder());
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  const std::unique_ptr<Clock> clock = session.clock();
+  Admitting admitting(client, charter, *clock);
+  DAYMARK_CHECK(admitting.open(keys));
+  auto [chips, text, failure] = admit_chips(admitting, waiting.chips, session);
   Json out{{"chips", chips}, {"binds_at", nullptr}};
-  if (options.all) text += leave_out_uninvited(waiting);
+  const std::string left_out = options.all ? leave_out_uninvited(waiting) : "";
+  text += left_out;
+  if (!left_out.empty() && !waiting.helpers.empty()) {
+    text += "That is possible once the following amendment binds.\n";
+  }
   if (!waiting.helpers.empty()) {
     const Outcome<std::string> binds =
         admit_helpers(options, waiting.helpers, charter, {keys, *clock, text});
@@ -263,7 +280,9 @@ Outcome<Exit> decline(const authority::AuthorityClient& client, const Waiting& c
     declined.push_back({{"name", name}, {"credential", credential}});
     text += name + ": declined.";
     if (!credential.empty()) {
-      text += " Its machine can ask again until you run daymark authority revoke " + credential;
+      text += fmt::format(
+          " To shut its machine out, run: daymark authority revoke {} --dir {}/authority",
+          credential, home_folder());
     }
     text += "\n";
     return {};

@@ -55,13 +55,16 @@ json 0 '.chips | all(.absent | not)' status
 
 # Tokens name what they invite, and yield a credential for one host.
 on witness json 0 . up --detach --join "$(token)" --as witness --listen "127.0.0.1:$((port + 10))"
-on beacon json 0 . up --detach --join "$(token --as beacon)" --as beacon --listen "127.0.0.1:$((port + 20))"
+invitation=$(token --as beacon)
+on beacon refused installation_token up --detach --join "$invitation" --chips simulated:1
+on beacon json 0 . up --detach --join "$invitation" --as beacon --listen "127.0.0.1:$((port + 20))"
 on gone json 0 . up --detach --join "$(token)" --chips simulated:1
 on host json 0 . up --detach --join "$(token)" --chips simulated:2
 eventually "three chips wait" shows '.chips | length == 3' admit
 gone=$(jq -r '.chips[0] | .id // .chip' "$work/gone/client/context.json")
-on gone json 0 . down
 json 0 '.declined[0].credential | length == 16' admit --decline "$gone"
+eventually "a declined chip cannot ask again" grep -q "declined this chip" "$work/gone/log/host.log"
+on gone json 0 . down
 json 0 '.binds_at and (.chips | length == 2)' admit --all
 eventually "the host's chips are enrolled" on host shows '.chips | all(.licence or .queued)' status
 skip 4400
@@ -83,7 +86,7 @@ on host json 0 . up --detach --join "$(token)"
 eventually "the new credential speaks for the chips" jq -e '.cycle > 2 and .problems == []' "$work/host/chips/gpu1/state.json"
 
 # One lost record spoils its own GPU and month. The recording starts to play with each start.
-month() { date -u -d "@$(($(date +%s) + $(<"$work/clock") / 1000 + ${1:-0} * 86400))" +%Y-%m; } # [DAYS]
+month() { date -u -d "@$(($(date +%s) + $(<"$work/clock") / 1000))" +%Y-%m; }
 records=$work/host/chips/gpu0/usage.records
 has_grown() { skip 2 && [ "$(stat -c %s "$records")" -gt $(($1 + 400)) ]; }
 use() { eventually "usage is counted" has_grown "$(stat -c %s "$records")"; }

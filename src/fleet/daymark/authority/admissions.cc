@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "daymark/authority/errors.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/timer.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
@@ -40,6 +41,9 @@ Outcome<void> check_owner_signed(const Admission& admission, const order::Charte
   const bool is_signed = owner && (signers >> *owner & 1U) != 0;
   return is_signed ? Outcome<void>{} : refuse(errc::authority_admission_order, "enrolment");
 }
+
+/// The subject of the host document that names the credential whose request was declined.
+constexpr std::string_view declined_subject = "declined";
 
 std::vector<Byte> bytes_from(ByteView bytes) {
   return {bytes.begin(), bytes.end()};
@@ -118,6 +122,11 @@ Outcome<Admission> Admissions::merged(const Admission& brought,
 
 /// A host asks for its own chips, and for those that nobody has brought yet.
 Outcome<void> Admissions::check_sponsor(const ChipId& chip, const Caller& caller) {
+  DAYMARK_TRY(const std::string declined, sponsor_of(chip, bytes_of(declined_subject)));
+  if (caller.role == Role::agent && !declined.empty() && declined == caller.grant) {
+    return refuse(errc::authority_role_denied, to_hex(chip.view()),
+                  "an operator has declined this chip");
+  }
   if (!caller.purpose) return caller.check_chip(chip);
   DAYMARK_TRY(const std::string sponsor, sponsor_of(chip));
   if (sponsor == caller.grant) return {};
@@ -198,7 +207,13 @@ Outcome<std::vector<Admission>> Admissions::waiting() {
 
 Outcome<void> Admissions::decline_chip(const ChipId& chip) {
   DAYMARK_TRY(const std::optional<Document> stored, find(chip));
-  return stored ? remove(*stored) : refuse(errc::authority_not_found, "admission");
+  if (!stored) return refuse(errc::authority_not_found, "admission");
+  // A host repeats its request every few seconds, and `admit --all` would sign it.
+  DAYMARK_TRY(const std::string sponsor, sponsor_of(chip));
+  DAYMARK_CHECK(
+      records_.put_document({DocumentKind::host, chip, bytes_from(bytes_of(declined_subject)),
+                             bytes_from(bytes_of(sponsor)), clock_.now()}));
+  return remove(*stored);
 }
 
 /// By any charter of the fleet: chips may still hold an earlier one.
@@ -246,7 +261,9 @@ Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) 
     // Every host can read announcements, and could bring back one that was dated ahead once.
     const bool may_be_replay = caller.role == Role::agent && sponsor != caller.grant &&
                                has_elapsed(minutes(5), helper.said + -minutes(1), now);
-    if (may_be_replay || !supersedes(helper, before, now)) return before;
+    if (may_be_replay || !supersedes(helper, before, now)) {
+      return before;
+    }
   } else {
     if (!is_named(message)) DAYMARK_CHECK(make_room_for_helper(caller));
     DAYMARK_CHECK(records_.put_document(

@@ -248,6 +248,12 @@ Outcome<void> AuthorityClient::post_ranging(const ChipId& chip,
   return {};
 }
 
+Outcome<void> AuthorityClient::join_as_host(const Digest& credential_hash) const {
+  const std::string body = fmt::format(R"({{"sha256":"{}","as":"host"}})", to_hex(credential_hash));
+  DAYMARK_CHECK(post("/join", bytes_of(body), json_type));
+  return {};
+}
+
 Outcome<void> AuthorityClient::join(const Digest& credential_hash) const {
   const std::string body = fmt::format(R"({{"sha256":"{}"}})", to_hex(credential_hash));
   DAYMARK_CHECK(post("/join", bytes_of(body), json_type));

@@ -95,6 +95,8 @@ class AuthorityClient final : public ChipServices {
   /// Spends the token that is this client's credential: from now on the credential with this hash
   /// is an agent's.
   [[nodiscard]] Outcome<void> join(const Digest& credential_hash) const;
+  /// As `join`, but a token that invites a witness or beacon is refused, and not spent.
+  [[nodiscard]] Outcome<void> join_as_host(const Digest& credential_hash) const;
   /// The chips that wait to be enrolled.
   [[nodiscard]] Outcome<std::vector<Admission>> admissions() const;
   /// Whether the chip is enrolled now.

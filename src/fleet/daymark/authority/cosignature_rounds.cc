@@ -50,7 +50,7 @@ CosignatureRounds::Answers CosignatureRounds::gather(
     Line& line = lines_[{peer.url, peer.vkey}];
     if (!line.thread.joinable()) {
       line.peer = peer;
-      line.thread = std::jthread([this, &line] { serve(line); });
+      line.thread = std::jthread(std::bind_front(&CosignatureRounds::serve, this, std::ref(line)));
     }
     if (line.answered == line.wanted && line.answer.cosigned) line.is_late = false;
     line.wanted = round_;

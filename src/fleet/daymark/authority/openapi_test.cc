@@ -444,7 +444,8 @@ TEST_F(AnswersTest, EveryRefusalHasTheDescribedMembers) {
 TEST_F(AnswersTest, WhoIsNotLetInGetsADescribedAnswer) {
   for_each_operation([&](const std::string& method, const std::string& path) {
     const Json& operation = api["paths"][path][method];
-    const net::HttpRequest request = request_of(upper(method), path, "");
+    net::HttpRequest request = request_of(upper(method), path, "");
+    if (path == "/orders/{order}/message") request.path = "/orders/" + suspension + "/message";
     if (operation["security"].empty()) return;
     expect_described(operation, authority.handle(request), path);
     for (const Role role : all_roles) {

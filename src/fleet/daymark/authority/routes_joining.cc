@@ -32,8 +32,12 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   if (has_elapsed(joining_time + hours(1), call.caller.granted + -hours(1), now)) {
     return refuse(errc::authority_credential_unknown, call.request->path, "the token is too old");
   }
-  const Grant agent{GrantScope::of_host(call.caller.purpose.value_or(Purpose::host)), hash, now,
-                    call.caller.grant};
+  const Purpose purpose = call.caller.purpose.value_or(Purpose::host);
+  if (purpose != Purpose::host && internal::text_member(document, "as").value_or("") == "host") {
+    return refuse(errc::authority_role_denied, call.request->path,
+                  "the token invites a " + std::string(name_of(purpose)) + ", not a host");
+  }
+  const Grant agent{GrantScope::of_host(purpose), hash, now, call.caller.grant};
   DAYMARK_CHECK(authority.exchange_grant(call.caller.grant, agent));
   return net::json_response(200, JoiningJson{{"role", name_of(Role::agent)}}.dump());
 }

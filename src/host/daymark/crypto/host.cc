@@ -71,7 +71,7 @@ Signature ed25519_sign(const SecretKey& key, std::span<const ByteView> parts) {
 /// therefore remembers recent public keys. It finds them by a hash of the seed and keeps no secret.
 PublicKey ed25519_public(const SecretKey& key) {
   struct Entry {
-    Digest seed_hash;
+    Digest seed_hash{};
     PublicKey public_key;
   };
 

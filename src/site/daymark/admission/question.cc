@@ -64,20 +64,20 @@ std::vector<ChipDoor> present_chips(std::span<const ChipDoor> chips) {
   return out;
 }
 
-Outcome<void> ask_chips(const Question& question, std::span<const ChipDoor> all) {
-  std::vector<ChipDoor> chips = present_chips(all);
+Outcome<void> ask_chips(const Question& question, std::span<const ChipDoor> chips) {
+  std::vector<ChipDoor> present = present_chips(chips);
   // For the size alone, the licences of a host without accelerators are better than none.
-  if (chips.empty() && question.chips_here == 0) chips.assign(all.begin(), all.end());
+  if (present.empty() && question.chips_here == 0) present.assign(chips.begin(), chips.end());
   const std::size_t needed = std::max<std::size_t>(question.chips_here, 1);
-  if (chips.size() < needed) {
-    return refuse(errc::admission_chips, question.job, std::to_string(chips.size()));
+  if (present.size() < needed) {
+    return refuse(errc::admission_chips, question.job, std::to_string(present.size()));
   }
   std::size_t willing = 0;
   std::optional<Failure> first;
   std::vector<const ChipDoor*> unwilling;
   Millis patience = first_patience;
   bool is_licensed = false;
-  for (const ChipDoor& chip : chips) {
+  for (const ChipDoor& chip : present) {
     const ChipAnswer answer = ask_chip(question, chip, patience);
     willing += answer.said ? 1U : 0U;
     is_licensed = is_licensed || (answer.said && !answer.is_free);

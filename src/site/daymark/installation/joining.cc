@@ -27,7 +27,7 @@ Outcome<std::vector<Byte>> check_server(const Token& token) {
 
 /// An answer that was lost is no loss: the credential opens the door all the same. One that the
 /// authority does not know may have been revoked, so it is replaced, once the token is accepted.
-Outcome<void> enter(const Folder& folder, const Token& token, Random& random) {
+Outcome<void> enter(const Folder& folder, const Token& token, Duty duty, Random& random) {
   DAYMARK_CHECK(make_folder(folder.client()));
   const std::string file = folder.credential("agent");
   const std::string next = file + ".new";
@@ -40,7 +40,8 @@ Outcome<void> enter(const Folder& folder, const Token& token, Random& random) {
     const std::string fresh = authority::make_credential(random);
     DAYMARK_CHECK(write_text(next, fresh + "\n", FileMode::secret));
     DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));
-    Outcome<void> joined = client_with(token, token.credential).join(hash);
+    const authority::AuthorityClient client = client_with(token, token.credential);
+    Outcome<void> joined = duty == Duty::host ? client.join_as_host(hash) : client.join(hash);
     if (!joined && joined.error().error.code == errc::authority_refused) {
       return refuse(errc::installation_token, token.authority, joined.error().detail);
     }
@@ -70,8 +71,10 @@ Outcome<void> make_duty_key(const Folder& folder, Duty duty, Random& random) {
 
 Outcome<void> rejoin_fleet(const Folder& folder, const Token& token, Random& random) {
   // Whoever starts the service with --join every time must get through an outage, too.
-  const bool is_reachable = client_with(token, {}).charter().has_value();
-  return is_reachable ? enter(folder, token, random) : Outcome<void>{};
+  if (!client_with(token, {}).charter()) return {};
+  DAYMARK_TRY(const std::string text, read_text(folder.settings()));
+  DAYMARK_TRY(const Settings settings, about(parse_settings(text), folder.settings()));
+  return enter(folder, token, settings.joined ? settings.joined->duty : Duty::host, random);
 }
 
 Outcome<void> join_fleet(const Folder& folder, Settings settings, const Token& token,
@@ -89,7 +92,7 @@ Outcome<void> join_fleet(const Folder& folder, Settings settings, const Token& t
   settings.joined->authority = token.authority;
   settings.joined->tls_pin = token.tls_pin;
   DAYMARK_CHECK(write_text(fresh.settings(), print_settings(settings)));
-  DAYMARK_CHECK(enter(folder, token, random));
+  DAYMARK_CHECK(enter(folder, token, settings.joined->duty, random));
   return keep_law(folder, fresh);
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 
 #include "daymark/admission/errors.h"
 #include "daymark/cbor/cose.h"
@@ -96,8 +97,8 @@ Outcome<std::vector<ChipDesk::Chip*>> ChipDesk::candidates(const JobQuestion& qu
     return chip->seen && !governor::is_free(chip->seen->standing);
   };
   const bool needs_licence = need.world > need.chips && std::ranges::any_of(present, is_limited);
-  for (Chip* const chip : present)
-    if (chip->is_held_by(question.job)) out.push_back(chip);
+  std::ranges::copy_if(present, std::back_inserter(out),
+                       [&](const Chip* chip) { return chip->is_held_by(question.job); });
   std::ranges::stable_partition(present, is_limited);
   for (Chip* const chip : present) {
     const bool may_answer = is_limited(chip) || !needs_licence || !out.empty();
