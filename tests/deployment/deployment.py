@@ -14,8 +14,8 @@ HOUR = 3_600_000
 PATIENCE_S = float(os.environ.get("DAYMARK_PATIENCE_S", 50))
 
 
-def eventually(condition):
-    deadline = time.monotonic() + PATIENCE_S
+def eventually(condition, seconds=PATIENCE_S):
+    deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
             return False

@@ -23,6 +23,7 @@ import tempfile
 from deployment import HOUR, Site, eventually
 
 NOTICE_H = 72
+BATCH_PERIOD_H = 7
 CLUSTER = 16
 TERMS = {"validity_s": 604800, "allowance_teraops": 10**11, "cluster_max": CLUSTER}
 RULES = {"validity": {"least": "1d", "most": "7d"}, "allowance_teraops": {"least": 1, "most": 10**11},
@@ -105,6 +106,10 @@ class History:
         def has_new_licence(machine):
             chip = machine.chips()[0]
             return chip["state"] == "licensed" and chip["licence"]["id"] > getattr(machine, "licence", 0)
+        # A batch that is drafted right after a step misses the requests that the step causes, and the clock stands still.
+        for _ in range(2):
+            if not eventually(lambda: has_new_licence(self.fleet) and has_new_licence(self.honest), seconds=8):
+                self.site.step(BATCH_PERIOD_H)
         for machine in (self.fleet, self.honest):
             self.check("stopped", eventually(lambda: has_new_licence(machine)), f"{machine.name} gets no licence")
             machine.licence = (machine.chips()[0].get("licence") or {}).get("id", 0)
@@ -123,8 +128,10 @@ class History:
         chip = self.fleet.chips()[0]["chip"]
         self.check("ignored", self.order("suspend", "--chip", chip, "--for", "5d"), "the suspension is not logged")
         eventually(lambda: self.fleet.chips()[0]["announced"])
-        self.site.step(NOTICE_H - 1)
+        binds_ms = self.site.now_ms + NOTICE_H * HOUR
+        self.site.step(NOTICE_H - 1 - 2 * BATCH_PERIOD_H)
         self.expect_licences()
+        self.site.step((binds_ms - self.site.now_ms) // HOUR - 1)
         self.expect_work()
         self.site.step(2)
         self.check("ignored", eventually(lambda: not self.fleet.succeeds("gate", "run", "--", "/bin/true")), "a suspended GPU works")
@@ -137,7 +144,7 @@ class History:
         terms.write_text(json.dumps({**TERMS, "level_least": self.random.choice([2, 4])}))
         log = self.fleet.home / "log/signer.log"
         seen = len(log.read_text())
-        self.site.step(7)
+        self.site.step(BATCH_PERIOD_H)
         self.check("blind", eventually(lambda: "level_least" in log.read_text()[seen:]), "the signer does not refuse a level")
         terms.write_text(json.dumps(TERMS))
 
@@ -266,7 +273,7 @@ class History:
             self.site.step(self.random.randint(0, 3))
             self.expect_work()
         self.event = "end"
-        self.site.step(7)
+        self.site.step(BATCH_PERIOD_H)
         self.expect_licences()
         self.check_signatures()
 
