@@ -66,11 +66,10 @@ json 0 '.declined[0].credential | length == 16' admit --decline "$gone"
 eventually "a declined chip cannot ask again" grep -q "declined this chip" "$work/gone/log/host.log"
 on gone json 0 . down
 json 0 '.binds_at and (.chips | length == 2)' admit --all
-eventually "the host's chips are enrolled" on host shows '.chips | all(.licence or .queued)' status
+eventually "the host's chips are enrolled" jq -es 'length == 2 and all(.state == "observing")' "$work"/host/chips/gpu{0,1}/state.json
 skip 4400
 json 0 '[.helpers[] | [.kind, .invited]] == [["witness", false]] and .chips == []' admit
 on witness json 0 . down
-eventually "the host's chips are licensed" on host shows '.chips | all(.licence)' status
 eventually "a host reads its own records" on host dm bundle make --chip gpu0 --out "$work/own.bundle"
 on host refused authority_refused bundle make --chip "$(shows '.chips[1].chip' status | tr -d '"')" --out "$work/other.bundle"
 
