@@ -276,9 +276,10 @@ Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) 
 Outcome<std::vector<std::vector<Byte>>> Admissions::helpers() {
   DAYMARK_TRY(auto kept, records_.documents(DocumentKind::helper, {}));
   std::vector<std::vector<Byte>> out;
-  for (Document& one : kept)
-    if (!is_over(one, helper_request_life) || is_named(one.body))
-      out.push_back(std::move(one.body));
+  for (Document& one : kept) {
+    const bool is_listed = !is_over(one, helper_request_life) || is_named(one.body);
+    if (is_listed) out.push_back(std::move(one.body));
+  }
   return out;
 }
 
