@@ -22,9 +22,9 @@ class LocalPods {
  public:
   LocalPods() { EXPECT_TRUE(opened_) << describe(opened_.error()); }
 
-  [[nodiscard]] PodClient client(PodRight right = PodRight::change) {
-    return PodClient([this, right](ByteView request) -> Outcome<std::vector<Byte>> {
-      return desk_.answer(request, right);
+  [[nodiscard]] PodClient client(PodRight right = PodRight::change, const PodCaller& caller = {}) {
+    return PodClient([this, right, caller](ByteView request) -> Outcome<std::vector<Byte>> {
+      return desk_.answer(request, right, caller);
     });
   }
 
@@ -97,6 +97,14 @@ TEST_F(CloudMatrixTest, TwoJobsShareIt) {
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.pods.at(1).signers, 184U);
   EXPECT_EQ(out.open_chips, 384U);
+}
+
+TEST_F(CloudMatrixTest, AHostStoresNoMoreSignaturesThanItCanHaveChips) {
+  const PodClient host = site.client(PodRight::change, {"host", false, 8});
+  EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok");
+  EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok")
+      << "the same again";
+  EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(1))), "pod_full");
 }
 
 TEST_F(CloudMatrixTest, ChipsRefuseWhatTheirHostExaggerates) {

@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* key_name = "register";
 constexpr std::size_t kept_size_max = 1UL << 30;
-constexpr std::uint64_t kept_version = 2;  // version 1 has no shares
+constexpr std::uint64_t kept_version = 3;  // version 1 has no shares, and 2 has no sole host
 
 std::string path_of(const std::string& folder, const JobId& job) {
   return folder + "/pods/" + to_hex(job.view());
@@ -67,7 +67,10 @@ Outcome<std::vector<pod::Opening>> read_openings(const std::string& folder, bool
   for (const auto& file : std::filesystem::directory_iterator(folder + "/pods", none)) {
     const auto job = from_hex_fixed<JobId::size>(file.path().filename().string());
     if (!job) continue;
-    DAYMARK_TRY(KeptPod kept, load_pod(folder, JobId{*job}));
+    Outcome<KeptPod> loaded = load_pod(folder, JobId{*job});
+    // The register may have removed it since the directory was listed.
+    if (!loaded && !std::filesystem::exists(file.path(), none)) continue;
+    DAYMARK_TRY(KeptPod kept, std::move(loaded));
     if (!names) {
       kept.opening.name.clear();
       kept.opening.salt = {};
@@ -113,7 +116,7 @@ Result<std::vector<KeptShare>> read_shares(cbor::Reader& in) {
 
 Outcome<void> save_pod(const std::string& folder, const KeptPod& kept) {
   const std::vector<Byte> content = cbor::encode([&](cbor::Writer& out) {
-    out.open_array(5);
+    out.open_array(6);
     out.put_unsigned(kept_version);
     out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(kept.until.value, 0)));
     out.put_bool(kept.counted);
@@ -121,6 +124,7 @@ Outcome<void> save_pod(const std::string& folder, const KeptPod& kept) {
     out.open_array(kept.shares.size());
     for (const KeptShare& share : kept.shares)
       put_share(out, share);
+    out.put_text(kept.sole_host);
   });
   return write_file(path_of(folder, kept.opening.job), content, FileMode::secret);
 }
@@ -131,7 +135,7 @@ Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job) {
   const auto parse = [&]() -> Result<KeptPod> {
     cbor::Reader in(content);
     KeptPod out;
-    DAYMARK_TRY(const std::size_t items, in.enter_array(5));
+    DAYMARK_TRY(const std::size_t items, in.enter_array(6));
     DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
     if (version == 0 || version > kept_version || items != 3 + version) return fail(errc::pod_form);
     DAYMARK_TRY(const std::uint64_t until, in.read_unsigned_up_to(cbor::millis_max));
@@ -141,10 +145,18 @@ Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job) {
     if (version > 1) {
       DAYMARK_TRY(out.shares, read_shares(in));
     }
+    if (version > 2) {
+      DAYMARK_TRY(out.sole_host, in.read_text(pod::job_name_max));
+    }
     DAYMARK_CHECK(in.expect_end());
     return out.opening.job == job ? Result<KeptPod>(std::move(out)) : fail(errc::pod_form);
   };
   return about(parse(), path);
+}
+
+void remove_pod(const std::string& folder, const JobId& job) {
+  std::error_code ignored;
+  std::filesystem::remove(path_of(folder, job), ignored);
 }
 
 Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random) {

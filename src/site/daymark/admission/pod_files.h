@@ -26,12 +26,16 @@ struct KeptPod {
   bool counted = false;
   pod::Opening opening;
   std::vector<KeptShare> shares = {};  // NOLINT(readability-redundant-member-init)
+  /// The credential with a quota that opened the pod, unless another one has joined it.
+  std::string sole_host = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Durable when it returns. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> save_pod(const std::string& folder, const KeptPod& kept);
 /// Errors: those of read_file, errc::pod_form, errc::cbor_*.
 [[nodiscard]] Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job);
+/// A file that cannot be removed stays until the register starts again.
+void remove_pod(const std::string& folder, const JobId& job);
 
 /// The log, which is made with its key where the folder has neither. Errors: errc::folder_locked,
 /// errc::log_missing where the log alone is gone; those of LogStore and of key files.

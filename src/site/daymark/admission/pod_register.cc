@@ -39,8 +39,13 @@ std::string counter_of(const std::string& host, const PodCaller& caller) {
 }  // namespace
 
 Outcome<PodRegister> PodRegister::open(const std::string& folder, Clock& clock, Random& random) {
+  return open(folder, clock, random, {});
+}
+
+Outcome<PodRegister> PodRegister::open(const std::string& folder, Clock& clock, Random& random,
+                                       const PodLimits& limits) {
   DAYMARK_TRY(tlog::LogStore log, open_pod_log(folder, random));
-  PodRegister out(folder, std::move(log), clock, random);
+  PodRegister out(folder, std::move(log), clock, random, limits);
   DAYMARK_CHECK(out.replay());
   return out;
 }
@@ -53,6 +58,7 @@ Outcome<void> PodRegister::replay() {
     book_.set(entry.job, entry.chips);
     if (entry.chips == 0) {
       open.erase(entry.job);
+      if (const auto kept = load_pod(folder_, entry.job)) retire(kept->sole_host, entry.job);
     } else {
       open.insert_or_assign(entry.job, entry);
     }
@@ -70,6 +76,7 @@ Outcome<void> PodRegister::load(const pod::Entry& entry) {
   held.bound = entry.bound;
   held.opened = entry.time;
   held.counted = kept.counted;
+  held.sole_host = std::move(kept.sole_host);
   held.opening = std::move(kept.opening);
   const Millis left = std::clamp(kept.until - clock_.now(), restart_grace, life_most);
   held.until = clock_.now() + left;
@@ -159,6 +166,32 @@ PodRegister::Held PodRegister::make(const std::string& job) {
   return out;
 }
 
+Outcome<PodRegister::Held*> PodRegister::enter(const std::string& job, const std::string& share,
+                                               const PodCaller& caller) {
+  auto found = pods_.find(job);
+  if (PodQuota::applies_to(caller) &&
+      (found == pods_.end() || !found->second.shares.contains(share))) {
+    std::size_t own = 0;
+    for (const auto& [name, held] : pods_)
+      for (const auto& [key, one] : held.shares)
+        own += one.credential == caller.credential ? 1U : 0U;
+    DAYMARK_CHECK(quota_.check_room(caller, own));
+  }
+  if (found == pods_.end()) {
+    found = pods_.emplace(job, make(job)).first;
+    if (PodQuota::applies_to(caller)) found->second.sole_host = caller.credential;
+  }
+  // No host can make the signatures of another one expire.
+  if (found->second.sole_host != caller.credential) found->second.sole_host.clear();
+  return &found->second;
+}
+
+void PodRegister::retire(const std::string& sole_host, const JobId& job) {
+  if (sole_host.empty()) return;
+  if (const std::optional<JobId> oldest = quota_.retire(sole_host, job))
+    remove_pod(folder_, *oldest);
+}
+
 void PodRegister::extend(Held& held, Millis life) {
   // People read whole seconds.
   held.until = {(clock_.now() + life).value / 1000 * 1000};
@@ -167,6 +200,7 @@ void PodRegister::extend(Held& held, Millis life) {
 
 Outcome<void> PodRegister::save(const Held& held) const {
   KeptPod kept{held.until, held.counted, held.opening};
+  kept.sole_host = held.sole_host;
   for (const auto& [name, share] : held.shares) {
     if (share.asked == 0) continue;
     const bool is_firm = share.claimed != 0 && share.claim_ends >= share.ends;
@@ -206,6 +240,8 @@ Outcome<void> PodRegister::grow(Held& held, std::uint32_t chips, const pod::Boun
   if (!held.opening.signatures.empty()) {
     DAYMARK_CHECK(set(held, 0, {}));
     held.opening = make(held.opening.name).opening;
+    for (auto& [name, share] : held.shares)
+      share.signatures = 0;
   }
   held.bound = limit;
   DAYMARK_CHECK(save(held));
@@ -226,15 +262,17 @@ Outcome<void> PodRegister::set(Held& held, std::uint32_t chips, Errc reason) {
   book_.set(job, chips);
   held.chips = chips;
   held.sum = entry.sum;
+  if (chips == 0) retire(held.sole_host, job);
   return {};
 }
 
 Outcome<PodPlace> PodRegister::open_pod(const PodWish& wish, const PodCaller& caller) {
   if (!is_wish(wish)) return refuse(errc::pod_wish, wish.job);
-  DAYMARK_TRY(Held * held, find(wish.job));
+  DAYMARK_TRY(const Held* const known, find(wish.job));
   // What its ranks opened goes over to whoever asks for the job as a whole.
-  const bool is_new = held == nullptr || held->counted;
-  if (held == nullptr) held = &pods_.emplace(wish.job, make(wish.job)).first->second;
+  const bool is_new = known == nullptr || known->counted;
+  DAYMARK_CHECK(quota_.charge(caller, PodQuota::Change::open));
+  DAYMARK_TRY(Held* const held, enter(wish.job, caller.credential, caller));
   const Held before = *held;
   if (const Outcome<void> joined = join(*held, wish, caller); !joined) {
     if (held->opening.job == before.opening.job) *held = before;
@@ -350,6 +388,11 @@ Outcome<std::uint32_t> PodRegister::sign(const JobId& job,
         std::ranges::find(all, signature.chip, &pod::ChipSignature::chip) != all.end();
     if (!is_there) all.push_back(std::move(signature));
   }
+  const auto added = static_cast<std::uint32_t>(all.size() - held.opening.signatures.size());
+  if (PodQuota::applies_to(caller)) {
+    if (shares.front()->signatures + added > caller.chips_max)
+      return refuse(errc::pod_full, found->first);
+  }
   // Whoever fills the pod with signatures of his own keeps out no other host's.
   const bool is_alone = shares.size() == held.shares.size() && held.shares.size() == 1;
   if (all.size() > held.chips && is_alone) return refuse(errc::pod_full, found->first);
@@ -359,6 +402,7 @@ Outcome<std::uint32_t> PodRegister::sign(const JobId& job,
   }
   std::swap(held.opening.signatures, all);
   const Outcome<void> saved = save(held);
+  if (saved && PodQuota::applies_to(caller)) shares.front()->signatures += added;
   if (saved) return own;
   std::swap(held.opening.signatures, all);
   return std::unexpected(saved.error());
@@ -367,16 +411,17 @@ Outcome<std::uint32_t> PodRegister::sign(const JobId& job,
 Outcome<void> PodRegister::count(const RankCount& count, const PodCaller& caller) {
   if (!pod::is_job_name(count.job) || count.host.empty()) return refuse(errc::pod_wish, count.job);
   DAYMARK_TRY(Held * held, find(count.job));
-  if (held == nullptr && count.ranks == HostRanks{}) return {};
-  if (held == nullptr) {
-    held = &pods_.emplace(count.job, make(count.job)).first->second;
-    held->counted = true;
-  }
+  const bool is_new = held == nullptr;
   const std::string host = counter_of(count.host, caller);
+  if (count.ranks != HostRanks{}) {
+    DAYMARK_TRY(held, enter(count.job, host, caller));
+  }
+  if (held == nullptr) return {};
+  if (is_new) held->counted = true;
   const HostRanks before = held->ranks.of(host);
   held->ranks.set(host, count.ranks, clock_.tick());
-  Outcome<void> out = follow(*held, count.bound);
-  if (!out) out = follow_own(*held, count, caller);
+  Outcome<void> out = charge_count(*held, count, caller);
+  if (out && !follow(*held, count.bound)) out = follow_own(*held, count, caller);
   if (!out) held->ranks.set(host, before, clock_.tick());
   if (out && count.ranks == HostRanks{}) {
     held->shares.erase(host);
@@ -391,6 +436,16 @@ Outcome<void> PodRegister::count(const RankCount& count, const PodCaller& caller
   }
   if (held->chips == 0) pods_.erase(count.job);
   return out;
+}
+
+/// A count that changes nothing is free, and so is a host's last one: running jobs repeat the first
+/// each minute, and the second gives room back.
+Outcome<void> PodRegister::charge_count(const Held& held, const RankCount& count,
+                                        const PodCaller& caller) {
+  const std::uint32_t ranks = held.ranks.total();
+  const bool shrinks = held.counted && ranks < held.chips && count.ranks != HostRanks{};
+  if (ranks <= held.chips && !shrinks) return {};
+  return quota_.charge(caller, PodQuota::Change::count);
 }
 
 /// A job that asked for its pod stays within it; any other has the pod that its ranks need.

@@ -20,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "daymark/admission/pod_quota.h"
 #include "daymark/admission/pod_ranks.h"
 #include "daymark/admission/pod_shares.h"
 #include "daymark/base/random.h"
@@ -88,9 +89,11 @@ class PodRegister {
   /// LogStore, read_key_pair and read_file.
   [[nodiscard]] static Outcome<PodRegister> open(const std::string& folder, Clock& clock,
                                                  Random& random);
+  [[nodiscard]] static Outcome<PodRegister> open(const std::string& folder, Clock& clock,
+                                                 Random& random, const PodLimits& limits);
 
   /// Opens the job's pod; where it is open the same place again, for its other hosts. Errors:
-  /// errc::pod_wish, errc::pod_other_size, errc::pod_sum, errc::file_not_written.
+  /// errc::pod_wish, errc::pod_other_size, errc::pod_sum, errc::pod_quota, errc::file_not_written.
   [[nodiscard]] Outcome<PodPlace> open_pod(const PodWish& wish, const PodCaller& caller = {});
 
   /// A host renews its own share, a trusted caller all. Errors: errc::pod_unknown, errc::pod_wish,
@@ -113,7 +116,7 @@ class PodRegister {
 
   /// Takes over a host's count. A job with a pod has to stay within it; any other gets one that
   /// grows and shrinks with its ranks. Where it is refused the former count stays. Errors:
-  /// errc::pod_wish, errc::pod_ranks, errc::pod_sum, errc::file_not_written.
+  /// errc::pod_wish, errc::pod_ranks, errc::pod_sum, errc::pod_quota, errc::file_not_written.
   [[nodiscard]] Outcome<void> count(const RankCount& count, const PodCaller& caller = {});
 
   /// Follows `open_pod` or `count`. Errors: errc::pod_unknown, errc::pod_foreign,
@@ -141,18 +144,30 @@ class PodRegister {
     bool counted = false;
     PodRanks ranks;
     PodShares shares;
+    std::string sole_host;  ///< as in KeptPod
 
     /// What `open` asked for; more than `chips` once the pod was cut down.
     [[nodiscard]] std::uint32_t asked() const;
   };
 
-  PodRegister(std::string folder, tlog::LogStore log, Clock& clock, Random& random)
-      : folder_(std::move(folder)), log_(std::move(log)), clock_(clock), random_(random) {}
+  PodRegister(std::string folder, tlog::LogStore log, Clock& clock, Random& random,
+              const PodLimits& limits)
+      : folder_(std::move(folder)),
+        log_(std::move(log)),
+        clock_(clock),
+        random_(random),
+        quota_(limits, clock) {}
 
   [[nodiscard]] Outcome<void> replay();
   [[nodiscard]] Outcome<void> load(const pod::Entry& entry);
   [[nodiscard]] Outcome<Held*> find(const std::string& job);
   [[nodiscard]] Held make(const std::string& job);
+  /// The pod in which the caller has, or may take, the share of this name; made where none is open.
+  [[nodiscard]] Outcome<Held*> enter(const std::string& job, const std::string& share,
+                                     const PodCaller& caller);
+  [[nodiscard]] Outcome<void> charge_count(const Held& held, const RankCount& count,
+                                           const PodCaller& caller);
+  void retire(const std::string& sole_host, const JobId& job);
   [[nodiscard]] Outcome<void> join(Held& held, const PodWish& wish, const PodCaller& caller);
   [[nodiscard]] Outcome<std::vector<PodShare*>> shares_of(Held& held, const PodCaller& caller);
   [[nodiscard]] std::uint32_t firm(const Held& held) const;
@@ -180,6 +195,7 @@ class PodRegister {
   tlog::LogStore log_;
   Clock& clock_;
   Random& random_;
+  PodQuota quota_;
   pod::Book book_;
   std::map<std::string, Held, std::less<>> pods_;  ///< by the name of the job
   std::uint32_t said_ = 0;                         ///< the largest bound that a host said

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/admission/pod_files.h"
+#include "daymark/admission/register_outage.h"
 #include "daymark/base/error_table.h"
 #include "daymark/crypto/random.h"
 #include "daymark/pod/errors.h"
@@ -42,7 +43,7 @@ class PodRegisterTest : public ::testing::Test {
 
   void restart() {
     pods.reset();
-    auto opened = PodRegister::open(folder.path(), clock, random);
+    auto opened = PodRegister::open(folder.path(), clock, random, limits);
     ASSERT_TRUE(opened) << describe(opened.error());
     pods = std::make_unique<PodRegister>(*std::move(opened));
   }
@@ -72,6 +73,7 @@ class PodRegisterTest : public ::testing::Test {
   tlog::testing::TemporaryFolder folder;
   SteppedTestClock clock;
   crypto::SeededRandom random{3};
+  PodLimits limits;
   std::unique_ptr<PodRegister> pods;
 };
 
@@ -284,6 +286,94 @@ TEST_F(PodRegisterTest, AStrangerNeitherEndsAPodNorTakesItsName) {
   EXPECT_EQ(sum(), 16U);
   ASSERT_TRUE(pods->close("job", {}, host));
   EXPECT_EQ(sum(), 0U);
+}
+
+/// Two hosts with a credential each, under small limits.
+class PodQuotaTest : public PodRegisterTest {
+ protected:
+  PodQuotaTest() {
+    limits = {{1, 6}, 3, 2};
+    restart();
+  }
+
+  [[nodiscard]] std::string_view open_as(const PodCaller& caller, const std::string& job) {
+    const auto place = pods->open_pod({job, 1, hours(1), licence}, caller);
+    return place ? "ok" : entry_of(place.error().error.code).name;
+  }
+
+  [[nodiscard]] std::string_view count_as(const PodCaller& caller, const std::string& host,
+                                          std::uint32_t ranks) {
+    const auto done = pods->count({"counted", host, {ranks, ranks}, licence}, caller);
+    return done ? "ok" : entry_of(done.error().error.code).name;
+  }
+
+  void run_job(const PodCaller& caller, const std::string& job) {
+    ASSERT_EQ(open_as(caller, job), "ok");
+    ASSERT_TRUE(pods->close(job, {}, caller));
+  }
+
+  [[nodiscard]] std::set<std::string> names_kept() {
+    std::set<std::string> out;
+    for (const auto record = export_pods(folder.path(), true);
+         const pod::Opening& one : record->openings)
+      out.insert(one.name);
+    return out;
+  }
+
+  const PodCaller busy{"busy", false, 64};
+  const PodCaller quiet{"quiet", false, 64};
+};
+
+TEST_F(PodQuotaTest, AHostThatFloodsTheLogIsSlowedAndNobodyElse) {
+  for (int job = 0; job < 6; ++job)
+    run_job(busy, "job");
+  EXPECT_EQ(open_as(busy, "job"), "pod_quota");
+  EXPECT_TRUE(is_pod_verdict(errc::pod_quota))
+      << "a flood must not count as an outage, which lifts the limit";
+  EXPECT_EQ(open_as(quiet, "other"), "ok");
+  for (int job = 0; job < 7; ++job)
+    run_job({"shared", false, 0}, "job");
+  clock.pass(seconds(1));
+  EXPECT_EQ(open_as(busy, "job"), "ok");
+}
+
+TEST_F(PodQuotaTest, ARunningJobOutlastsTheQuotaOfItsHost) {
+  for (std::uint32_t ranks = 8; ranks > 2; --ranks)
+    ASSERT_EQ(count_as(busy, "node", ranks), "ok");
+  EXPECT_EQ(count_as(busy, "node", 2), "pod_quota");
+  EXPECT_EQ(count_as(busy, "node", 4), "pod_quota");
+  EXPECT_EQ(count_as(busy, "node", 3), "ok");
+  EXPECT_EQ(open_as(busy, "scheduled"), "ok");
+  EXPECT_EQ(count_as(busy, "node", 0), "ok");
+  EXPECT_EQ(pods->list().size(), 1U);
+}
+
+TEST_F(PodQuotaTest, AHostHasFewSharesAtOnce) {
+  ASSERT_EQ(open_as(busy, "a"), "ok");
+  ASSERT_EQ(count_as(busy, "node0", 1), "ok");
+  ASSERT_EQ(count_as(busy, "node1", 1), "ok");
+  EXPECT_EQ(count_as(busy, "node2", 1), "pod_quota");
+  EXPECT_EQ(open_as(busy, "b"), "pod_quota");
+  EXPECT_EQ(open_as(busy, "a"), "ok");
+  EXPECT_EQ(pods->list().size(), 2U);
+  ASSERT_TRUE(pods->close("a", {}, busy));
+  EXPECT_EQ(open_as(busy, "b"), "ok");
+}
+
+TEST_F(PodQuotaTest, AHostExpiresOnlyItsOwnClosedPods) {
+  run_job(quiet, "quiet");
+  ASSERT_EQ(open_as(busy, "both"), "ok");
+  run_job(quiet, "both");
+  ASSERT_TRUE(pods->close("both", {}, busy));
+  for (const char* job : {"1", "2", "3"})
+    run_job(busy, job);
+  EXPECT_EQ(names_kept(), (std::set<std::string>{"quiet", "both", "2", "3"}));
+  restart();
+  run_job(busy, "4");
+  EXPECT_EQ(names_kept(), (std::set<std::string>{"quiet", "both", "3", "4"}));
+  const pod::Judgement out = judgement();
+  EXPECT_TRUE(out.findings.empty());
+  EXPECT_EQ(out.pods.size(), 6U) << "the log still holds every pod";
 }
 
 }  // namespace

@@ -29,6 +29,7 @@ struct PodShare {
   TickMillis ends;
   bool names_chips = false;           ///< it has said which of its chips work for the job
   std::set<crypto::PublicKey> chips;  ///< licensed ones
+  std::uint32_t signatures = 0;       ///< that it has added to the pod
 };
 
 /// By credential, and for counts by credential and host.
