@@ -102,7 +102,8 @@ Outcome<bool> Admissions::is_enrolled(const Admission& admission) {
   if (admission.order_file.empty()) return false;
   DAYMARK_TRY(const auto parsed, parse_file(admission.order_file));
   DAYMARK_TRY(const auto stored, records_.order(parsed->order.hash));
-  return stored.has_value();
+  // One that no witness cosigned in time never reaches the chip, so the parties must sign anew.
+  return stored && (stored->publication || clock_.now() < parsed->order.expires);
 }
 
 /// An enrolment that expired, or is for a charter that was amended, gives way to a new one.

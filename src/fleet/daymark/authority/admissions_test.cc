@@ -114,6 +114,23 @@ TEST_F(AdmissionsTest, AnEnrolmentThatExpiredIsDraftedAgain) {
   EXPECT_EQ(sign(admission, "authority"), "enrolled");
 }
 
+TEST_F(AdmissionsTest, AnEnrolmentThatExpiredWhileWitnessesWereDownIsDraftedAgain) {
+  Admission admission = ask(device);
+  ASSERT_EQ(sign(admission, "maker"), "pending");
+  ASSERT_EQ(sign(admission, "owner"), "pending");
+  office.down = office.everybody();
+  ASSERT_EQ(sign(admission, "authority"), "proof_quorum");
+  EXPECT_TRUE(desk.waiting()->empty()) << "it lacks no signature";
+  office.world.now = office.world.now + days(8);
+  office.down.clear();
+  EXPECT_EQ(hand_in(bare(admission)), "pending");
+  ASSERT_EQ(desk.waiting()->size(), 1U);
+  Admission again = desk.waiting()->front();
+  ASSERT_EQ(sign(again, "maker"), "pending");
+  ASSERT_EQ(sign(again, "owner"), "pending");
+  EXPECT_EQ(sign(again, "authority"), "enrolled");
+}
+
 TEST_F(AdmissionsTest, NobodySignsAnotherOrderInPlaceOfTheEnrolment) {
   Device other{office.world, 2};
   Admission theirs = ask(other);
