@@ -22,6 +22,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/installation/enforcement.h"
 #include "daymark/installation/errors.h"
+#include "daymark/installation/logs.h"
 #include "daymark/installation/start.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/signals.h"
@@ -60,18 +61,6 @@ bool is_unfair(const installation::Context& context) {
   if (!encoded) return false;
   const Result<order::Charter> charter = order::parse_charter(*encoded);
   return charter && !order::check_charter(*charter).empty();
-}
-
-/// Keeps the last part of each log that has grown large, as NAME.log.1. The parts append, so their
-/// files can be cut while they run.
-void rotate_logs(const Folder& folder) {
-  constexpr std::uintmax_t size_max = std::uintmax_t{16} << 20U;
-  std::error_code ignored;
-  for (const fs::directory_entry& file : fs::directory_iterator(folder.logs(), ignored)) {
-    if (file.path().extension() != ".log" || file.file_size(ignored) <= size_max) continue;
-    fs::copy_file(file, file.path().string() + ".1", fs::copy_options::overwrite_existing, ignored);
-    fs::resize_file(file, 0, ignored);
-  }
 }
 
 /// Until somebody stops it; `now_and_then` is done every few seconds.
@@ -145,7 +134,7 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
     if (!options.no_browser) show_console(report);
     if (background) DAYMARK_CHECK(background->ready(folder.log("up")));
     look_after(parts, stop, [&] {
-      rotate_logs(folder);
+      installation::rotate_logs(folder);
       return delete_handed_over(folder, *context, clock->now());
     });
   }

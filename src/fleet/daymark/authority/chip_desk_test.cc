@@ -143,5 +143,15 @@ TEST_F(ChipDeskTest, VerdictsOfOneChipAreKeptOnceEach) {
             "authority_chip_unknown");
 }
 
+TEST_F(ChipDeskTest, OnlyTheNewestVerdictsOfAChipAreKept) {
+  for (std::size_t i = 0; i < verdicts_kept + 2; ++i) {
+    device.wait(seconds(1));
+    ASSERT_EQ(verdict(desk.take_verdict(device.chip.id, bytes_of(std::to_string(i)))), "ok");
+  }
+  const auto kept = fleet.office.records->documents(DocumentKind::verdict, device.chip.id).value();
+  ASSERT_EQ(kept.size(), verdicts_kept);
+  EXPECT_EQ(text_of(kept.front().body), "2");
+}
+
 }  // namespace
 }  // namespace daymark::authority

@@ -22,8 +22,11 @@ void CosignatureRounds::serve(Line& line) {
     if (stopping_) return;
     const std::uint64_t round = line.wanted;
     const std::string checkpoint = checkpoint_;
+    std::mutex& server = servers_[line.peer.url];
     lock.unlock();
+    std::unique_lock turn(server);
     PeerAnswer answer = ask_(line.peer, checkpoint);
+    turn.unlock();
     lock.lock();
     line.answer = std::move(answer);
     line.answered = round;

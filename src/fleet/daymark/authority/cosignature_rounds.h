@@ -23,8 +23,8 @@ struct PeerAnswer {
   std::string head;  ///< the checkpoint that it serves, where it claims to be ahead of the log
 };
 
-/// Each peer has a thread and at most one request under way. A peer that answers late is then asked
-/// for the newest checkpoint, so it catches up. One round at a time.
+/// Each peer has a thread, and each server has at most one request under way. A peer that answers
+/// late is then asked for the newest checkpoint, so it catches up. One round at a time.
 class CosignatureRounds {
  public:
   /// Called from the peer's thread.
@@ -73,6 +73,9 @@ class CosignatureRounds {
   std::uint64_t round_ = 0;
   std::string checkpoint_;
   bool stopping_ = false;
+  /// By URL. One server may be both a witness and a mirror. Two requests at once would both name
+  /// the size that it last cosigned, and the second would be refused.
+  std::map<std::string, std::mutex> servers_;
   std::map<std::pair<std::string, std::string>, Line> lines_;  ///< by URL and key
 };
 

@@ -1,5 +1,7 @@
 #include "daymark/authority/cosignature_rounds.h"
 
+#include <atomic>
+#include <chrono>
 #include <future>
 
 #include <gtest/gtest.h>
@@ -30,6 +32,23 @@ TEST(CosignatureRounds, APeerThatHangsHoldsUpNobodyAndCatchesUp) {
   EXPECT_EQ(second[1].value().cosigned, "second");
   wakes.set_value();
   caught_up.get_future().wait();
+}
+
+// The pause gives a second request the time to overlap. A correct run does not depend on its
+// length.
+TEST(CosignatureRounds, AServerWithTwoKeysGetsOneRequestAtATime) {
+  std::atomic<int> under_way = 0;
+  CosignatureRounds rounds(
+      [&](const net::WitnessPeer&, const std::string& checkpoint) {
+        EXPECT_EQ(++under_way, 1);
+        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+        --under_way;
+        return PeerAnswer{checkpoint, {}};
+      },
+      {days(1), days(1)});
+  const auto answers = rounds.gather({{"server", "witness"}, {"server", "mirror"}}, "head",
+                                     [](const auto&) { return false; });
+  EXPECT_TRUE(answers[0] && answers[1]);
 }
 
 }  // namespace

@@ -122,6 +122,24 @@ TEST_F(GrantsTest, ADamagedFileIsRefused) {
   EXPECT_EQ(refused(""), errc::json_malformed);
 }
 
+TEST_F(GrantsTest, AnUnusedTokenIsDroppedAfterAWeek) {
+  Grants grants;
+  const auto grant_at = [&](Role role, Millis age) {
+    const Grant grant{
+        {role, {}}, credential_hash(make_credential(random)).value(), UnixMillis{1000} + age};
+    EXPECT_TRUE(grants.add(grant));
+    return grant.id();
+  };
+  const std::string token = grant_at(Role::newcomer, {});
+  const std::string auditor = grant_at(Role::auditor, {});
+  const std::string younger = grant_at(Role::newcomer, days(7));
+  EXPECT_TRUE(grants.find(token));
+  grant_at(Role::newcomer, days(8));
+  EXPECT_FALSE(grants.find(token));
+  EXPECT_TRUE(grants.find(auditor));
+  EXPECT_TRUE(grants.find(younger));
+}
+
 TEST_F(GrantsTest, ARevokedCredentialOpensNothing) {
   testing::KeyRing ring(random);
   const std::string one = ring.grant(Role::auditor);

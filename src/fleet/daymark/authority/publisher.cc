@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -27,24 +26,6 @@ class Stopwatch {
  private:
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
-
-/// One server may be both a witness and a mirror. Two requests at once would both name the size
-/// that it last cosigned, and the second would be refused.
-CosignatureRounds::Ask one_request_per_server(CosignatureRounds::Ask ask) {
-  struct Servers {
-    std::mutex mutex;
-    std::map<std::string, std::mutex> by_url;
-  };
-
-  return [ask = std::move(ask), servers = std::make_shared<Servers>()](
-             const net::WitnessPeer& peer, const std::string& checkpoint) {
-    std::unique_lock finding(servers->mutex);
-    std::mutex& server = servers->by_url[peer.url];
-    finding.unlock();
-    const std::scoped_lock lock(server);
-    return ask(peer, checkpoint);
-  };
-}
 
 /// Whether those who cosigned the note fill the quorum.
 bool is_filled(const tlog::Checkpoint& note, std::string_view policy_text) {
@@ -181,9 +162,8 @@ CosignatureRounds::Answers Publisher::gather(const std::vector<net::WitnessPeer>
     return out;
   }
   if (!rounds_) {
-    rounds_ = std::make_unique<CosignatureRounds>(
-        one_request_per_server(std::bind_front(&Publisher::ask, this)),
-        CosignatureRounds::Patience{});
+    rounds_ = std::make_unique<CosignatureRounds>(std::bind_front(&Publisher::ask, this),
+                                                  CosignatureRounds::Patience{});
   }
   const auto fills_both = [&](const CosignatureRounds::Answers& answers) {
     const std::string punctual = with_punctual(peers, checkpoint, answers);

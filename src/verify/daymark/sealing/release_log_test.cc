@@ -78,6 +78,30 @@ TEST(ReleaseLog, changes_with_no_byte_unseen) {
   }
 }
 
+TEST(ReleaseLog, is_not_filled_by_refused_requests) {
+  LogLife life;
+  const auto asked = life.host.ask(life.owner.header.id);
+  Request request = parse_request(asked.file).value();
+  const std::vector<Byte> padding(refused_request_kept, 0);
+  request.history = padding;
+  const std::vector<Byte> large = print_request(request);
+  const std::size_t size = life.owner.log.size();
+  ASSERT_FALSE(life.owner.answer(large, life.host.world.now).value().grant);
+  EXPECT_LT(life.owner.log.size() - size, 1024U);
+  ReleaseLog log = read_log(life.owner.log).value();
+  EXPECT_EQ(verdict(judge_log(log, testing::shipped_zone)), "ok");
+
+  // As if refusals had taken all their room.
+  const std::vector<Byte> ballast(refusals_size_max, 0);
+  log.entries.back().request = ballast;
+  const std::string& text = life.owner.header.header.policy;
+  const ReleasePolicy policy = parse_policy(text).value();
+  const JudgeQuestion question{policy, life.owner.header.id, life.host.world.now, {}, {}};
+  const ReleaseDesk desk{life.owner.key.sign, life.owner.key.data, log, text, question};
+  EXPECT_FALSE(answer_request(large, desk, life.owner.random)) << "it gets no entry";
+  EXPECT_EQ(verdict(answer_request(asked.file, desk, life.owner.random).value().grant), "ok");
+}
+
 TEST(ReleaseLog, is_judged_anew_by_strangers) {
   LogLife life;
   // An owner who signs that a refused request was met.
