@@ -1,4 +1,5 @@
 """A deployment made by `daymark up`: a founding machine, joined hosts and a pod register, each host on a stepped clock."""
+import contextlib
 import json
 import os
 import pathlib
@@ -74,9 +75,11 @@ class Machine:
     def credential(self, role):
         return (self.home / "client" / f"{role}.credential").read_text().strip()
 
+    def supervisor(self):
+        return int((self.home / "process").read_text())
+
     def signal_part(self, words, number):
-        parent = (self.home / "process").read_text().strip()
-        subprocess.run(["pkill", f"-{int(number)}", "-P", parent, "-f", words], check=False)
+        subprocess.run(["pkill", f"-{int(number)}", "-P", str(self.supervisor()), "-f", words], check=False)
 
     def reboot(self):
         self.run("down")
@@ -124,5 +127,7 @@ class Site:
         self.stop_register()
         for machine in self.machines:
             if (machine.home / "process").exists():
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(machine.supervisor(), signal.SIGCONT)
                 machine.signal_part("serve", signal.SIGCONT)
                 machine.run("down")

@@ -84,7 +84,7 @@ class History:
             token = fleet.must("up", "token")["token"]
             host.ids = [chip["chip"] for chip in host.must("up", "--detach", "--join", token, "--chips", f"simulated:{count}")["chips"]]
             credential = site.work / f"{host.name}.credential"
-            fleet.must("authority", "grant", "--dir", fleet.home / "pods", "--role", "agent", "--chip", "any", "--out", credential)
+            fleet.must("authority", "grant", "--dir", fleet.home / "pods", "--role", "agent", "--chip", "own", "--out", credential)
             host.must("pod", "use", f"http://127.0.0.1:{site.port + 6}", "--credential", credential)
         eventually(lambda: len(fleet.must("admit")["chips"]) == 3)
         fleet.must("admit", self.honest.ids[0], self.rogue.ids[0])
@@ -102,16 +102,21 @@ class History:
             self.check("ignored", not machine.succeeds("gate", "run", "--world", CLUSTER + 1, "--", "/bin/true"),
                        f"{machine.name} starts an oversized job")
 
+    def after_a_batch(self, condition):
+        """A batch that is drafted right after a step can miss what the step causes, and the clock stands still."""
+        for _ in range(2):
+            if eventually(condition, seconds=8):
+                return True
+            self.site.step(BATCH_PERIOD_H)
+        return eventually(condition)
+
     def expect_licences(self):
         def has_new_licence(machine):
             chip = machine.chips()[0]
             return chip["state"] == "licensed" and chip["licence"]["id"] > getattr(machine, "licence", 0)
-        # A batch that is drafted right after a step misses the requests that the step causes, and the clock stands still.
-        for _ in range(2):
-            if not eventually(lambda: has_new_licence(self.fleet) and has_new_licence(self.honest), seconds=8):
-                self.site.step(BATCH_PERIOD_H)
+        self.after_a_batch(lambda: has_new_licence(self.fleet) and has_new_licence(self.honest))
         for machine in (self.fleet, self.honest):
-            self.check("stopped", eventually(lambda: has_new_licence(machine)), f"{machine.name} gets no licence")
+            self.check("stopped", has_new_licence(machine), f"{machine.name} gets no licence")
             machine.licence = (machine.chips()[0].get("licence") or {}).get("id", 0)
 
     def order(self, kind, *words):
@@ -145,7 +150,7 @@ class History:
         log = self.fleet.home / "log/signer.log"
         seen = len(log.read_text())
         self.site.step(BATCH_PERIOD_H)
-        self.check("blind", eventually(lambda: "level_least" in log.read_text()[seen:]), "the signer does not refuse a level")
+        self.check("blind", self.after_a_batch(lambda: "level_least" in log.read_text()[seen:]), "the signer does not refuse a level")
         terms.write_text(json.dumps(TERMS))
 
     def revoke_and_restart(self):
@@ -181,14 +186,14 @@ class History:
         filler.unlink()
 
     def jump_clock(self):
-        self.honest.error_ms = self.random.randint(2, 20) * HOUR
-        self.site.step(0)
+        """The host's clock is far ahead while a licence arrives, and is put right without a restart."""
+        self.honest.error_ms = self.random.randint(20, 60) * 24 * HOUR
+        self.site.step(BATCH_PERIOD_H)
+        self.expect_licences()
         self.expect_work()
-        # The chip's tick follows the stepped clock, and a real one starts anew when the time is set back by a reboot.
-        self.honest.must("down")
         self.honest.error_ms = 0
-        self.site.step(0)
-        self.honest.must("up", "--detach")
+        self.site.step(BATCH_PERIOD_H)
+        self.expect_licences()
 
     def hang_mirror(self):
         self.fleet.signal_part("mirror-a", signal.SIGSTOP)
@@ -205,10 +210,14 @@ class History:
         self.fleet.signal_part("witness.key", signal.SIGKILL)
 
     def reboot_in_outage(self):
-        self.fleet.signal_part("authority serve", signal.SIGSTOP)
+        os.kill(self.fleet.supervisor(), signal.SIGSTOP)  # or it would restart the authority
+        self.fleet.signal_part("authority serve", signal.SIGKILL)
         self.honest.signal_part("host run", signal.SIGKILL)
         self.expect_work()
-        self.fleet.signal_part("authority serve", signal.SIGCONT)
+        self.site.step(self.random.randint(2, 24))
+        self.check("stopped", eventually(lambda: self.honest.chips()[0]["clock"]["fresh"]), "a restarted host finds no beacon")
+        os.kill(self.fleet.supervisor(), signal.SIGCONT)
+        eventually(lambda: self.fleet.succeeds("admit"))
 
     def stop_register(self):
         self.site.stop_register()
