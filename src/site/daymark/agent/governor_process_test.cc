@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/agent/governor_host.h"
 #include "daymark/agent/process_testing.h"
 #include "daymark/base/file.h"
 #include "daymark/governor/errors.h"
@@ -50,6 +51,21 @@ TEST_F(GovernorProcessTest, KeepsKeyAndStateOverARestart) {
   const auto enrolled = testing::enrol_with(world, client, nonce);
   ASSERT_EQ(verdict(enrolled), "ok");
   EXPECT_EQ(enrolled->content.standing, governor::Standing::observing);
+}
+
+TEST_F(GovernorProcessTest, RecoversByItselfOnceItCanSaveAgain) {
+  const std::string folder = options().folder;
+  GovernorGround ground;
+  ground.folder = folder;
+  auto host = GovernorHost::open(ground, clock, random);
+  ASSERT_EQ(verdict(host), "ok");
+  governor::Client client(host->transport());
+  std::filesystem::rename(folder, folder + ".away");
+  EXPECT_EQ(verdict(client.begin_enrolment()), "gov_storage");
+  std::filesystem::rename(folder + ".away", folder);
+  EXPECT_EQ(verdict(client.begin_enrolment()), "gov_storage") << "it may have lost a change";
+  host->advance();
+  EXPECT_EQ(verdict(client.begin_enrolment()), "ok");
 }
 
 TEST_F(GovernorProcessTest, OneGovernorPerFolder) {
