@@ -77,8 +77,9 @@ Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   DAYMARK_TRY(const Digest hash, authority::credential_hash(credential));
   DAYMARK_CHECK(write_new_file(options.out, bytes_of(credential + "\n"), FileMode::secret));
   const std::string& folder = options.place.folder;
-  if (std::error_code none;
-      !grants.session && !std::filesystem::exists(folder + "/authority.db", none)) {
+  if (std::error_code none; !grants.session &&
+                            !std::filesystem::exists(folder + "/authority.db", none) &&
+                            !std::filesystem::exists(folder + "/register.key", none)) {
     session.log("no authority has served from " + folder +
                 " yet: the credential is for the one that will");
   }

@@ -15,6 +15,7 @@
 #include "host_stocktake.h"
 #include "log_monitor.h"
 #include "pod_record.h"
+#include "pod_watch.h"
 #include "seal_log.h"
 #include "usage_classify.h"
 
@@ -130,6 +131,10 @@ void add_verify_pods(CLI::App& family, Session& session) {
 
 void add_verify_releases(CLI::App& family, Session& session) {
   add_omitted(family, session, {"releases"});
+}
+
+std::jthread watch_register_outage(const std::string& /*home*/, Clock& /*clock*/) {
+  return {};
 }
 
 const FileKind* kind_of_optional_file(ByteView /*content*/) {

@@ -4,6 +4,7 @@
 
 #include "arguments.h"
 #include "commands.h"
+#include "gate_ask.h"
 #include "pod_chips.h"
 #include "pod_ranks.h"
 #include "pod_record.h"
@@ -37,7 +38,8 @@ nlohmann::ordered_json place_json(const std::string& job, const admission::PodPl
 
 /// What the chips and the sum say is a verdict; that nobody could be asked is none.
 bool is_verdict(Errc code) {
-  constexpr std::array register_says{errc::pod_sum, errc::pod_other_size, errc::pod_full};
+  constexpr std::array register_says{errc::pod_sum, errc::pod_other_size, errc::pod_full,
+                                     errc::pod_quota};
   return entry_of(code).name.starts_with("gov_") ||
          std::ranges::find(register_says, code) != register_says.end();
 }
@@ -58,6 +60,21 @@ Outcome<void> check_job(const std::string& job) {
   return refuse(errc::usage_wrong, "--job", "1 to 200 bytes without control characters");
 }
 
+/// PROTOCOL §12.5: a register that does not answer has not said no.
+Outcome<Exit> open_without_register(const admission::Question& question, const Failure& silence,
+                                    const Session& session) {
+  DAYMARK_TRY(const std::optional<PodSetting> named, read_pod_setting());
+  if (!named) return std::unexpected(silence);
+  DAYMARK_TRY(const admission::Ask ask, home_ask(session));
+  if (const Outcome<void> asked = ask(question); !asked) return refuse_pod(asked.error(), session);
+  session.print(
+      {{"verdict", "permitted"}, {"job", question.job}, {"chips", question.chips}, {"level", "L1"}},
+      fmt::format("{} may start without a pod, because the register does not answer. This host "
+                  "decides by its own chips for the notice period.",
+                  question.job));
+  return Exit::success;
+}
+
 Outcome<Exit> open_pod(PodOptions options, const Session& session) {
   DAYMARK_CHECK(check_job(options.wish.job));
   DAYMARK_TRY(options.wish.life, duration_argument("--for", options.life));
@@ -66,7 +83,15 @@ Outcome<Exit> open_pod(PodOptions options, const Session& session) {
   const auto there = static_cast<std::uint32_t>(chips.list().size());
   const std::uint32_t here = options.here.value_or(std::min(there, options.wish.chips));
   const auto opened = admission::open_with_chips(pods, options.wish, here, chips.list());
+  if (!opened && opened.error().error.code == errc::pod_silent) {
+    const admission::Question question{.job = options.wish.job,
+                                       .chips = options.wish.chips,
+                                       .chips_here = here,
+                                       .may_share = true};
+    return open_without_register(question, opened.error(), session);
+  }
   if (!opened) return refuse_pod(opened.error(), session);
+  home_outage(*session.clock()).end();
   const admission::PodPlace& place = opened->place;
   auto json = place_json(options.wish.job, place);
   json["signed_by"] = opened->signers;
@@ -148,7 +173,7 @@ void add_open(CLI::App& family, Session& session) {
   command->footer(
       "Example: daymark pod open --job slurm:12 --chips 16 --here 8\n"
       "Each host of a job may say the same: they get one pod.\n"
-      "Exit status: 0 where it is open, 1 where it was refused");
+      "Exit status: 0 where the job may start, 1 where it was refused");
   session.on_run(*command, [options, &session] { return open_pod(*options, session); });
 }
 

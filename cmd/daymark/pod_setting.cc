@@ -1,8 +1,12 @@
 #include "pod_setting.h"
 
+#include <chrono>
+#include <condition_variable>
 #include <filesystem>
+#include <mutex>
 
 #include "home.h"
+#include "pod_watch.h"
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/grant_folder.h"
@@ -16,8 +20,14 @@ namespace {
 
 constexpr std::size_t setting_size_max = 65'536;
 
-std::string setting_file() {
-  return home_folder() + "/pods.json";
+constexpr std::chrono::seconds probe_every{5};
+
+std::string setting_file(const std::string& home = home_folder()) {
+  return home + "/pods.json";
+}
+
+std::string outage_file(const std::string& home) {
+  return home + "/pods.outage";
 }
 
 bool is_url(std::string_view at) {
@@ -37,10 +47,41 @@ Result<PodSetting> parse_setting(std::string_view text) {
   return PodSetting{word("at"), word("credential"), {word("tls_ca"), word("tls_pin")}, insecure};
 }
 
+Outcome<std::optional<PodSetting>> read_setting_in(const std::string& home) {
+  const std::string file = setting_file(home);
+  std::error_code none;
+  if (!std::filesystem::exists(file, none)) return std::optional<PodSetting>();
+  DAYMARK_TRY(const std::string text, read_text(file, setting_size_max));
+  DAYMARK_TRY(PodSetting setting, about(parse_setting(text), file));
+  return std::optional(std::move(setting));
+}
+
+bool register_answers(const std::string& home) {
+  const std::optional<PodSetting> setting = read_setting_in(home).value_or(std::nullopt);
+  if (!setting) return false;
+  const Outcome<admission::PodClient> client = pod_client_of(*setting);
+  return client && client->sum("");
+}
+
 }  // namespace
 
 admission::RegisterOutage home_outage(Clock& clock) {
-  return {home_folder() + "/pods.outage", clock};
+  return {outage_file(home_folder()), clock};
+}
+
+std::jthread watch_register_outage(const std::string& home, Clock& clock) {
+  return std::jthread([home, &clock](const std::stop_token& stop) {
+    std::mutex mutex;
+    std::condition_variable_any never;
+    std::unique_lock lock(mutex);
+    while (!stop.stop_requested()) {
+      std::error_code none;
+      if (std::filesystem::exists(outage_file(home), none) && register_answers(home)) {
+        admission::RegisterOutage(outage_file(home), clock).end();
+      }
+      (void)never.wait_for(lock, stop, probe_every, [] { return false; });
+    }
+  });
 }
 
 std::string home_pod_folder() {
@@ -48,11 +89,7 @@ std::string home_pod_folder() {
 }
 
 Outcome<std::optional<PodSetting>> read_pod_setting() {
-  std::error_code none;
-  if (!std::filesystem::exists(setting_file(), none)) return std::optional<PodSetting>();
-  DAYMARK_TRY(const std::string text, read_text(setting_file(), setting_size_max));
-  DAYMARK_TRY(PodSetting setting, about(parse_setting(text), setting_file()));
-  return std::optional(std::move(setting));
+  return read_setting_in(home_folder());
 }
 
 Outcome<void> write_pod_setting(const std::optional<PodSetting>& setting) {

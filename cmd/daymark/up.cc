@@ -8,6 +8,7 @@
 #include "detach.h"
 #include "handover.h"
 #include "home.h"
+#include "pod_watch.h"
 #include "scratch_folder.h"
 #include "stop_flag.h"
 #include "up_report.h"
@@ -133,6 +134,7 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
     session.print(report_json(report), report_text(report));
     if (!options.no_browser) show_console(report);
     if (background) DAYMARK_CHECK(background->ready(folder.log("up")));
+    const std::jthread watching = watch_register_outage(folder.root(), *clock);
     look_after(parts, stop, [&] {
       installation::rotate_logs(folder);
       return delete_handed_over(folder, *context, clock->now());

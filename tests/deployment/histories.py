@@ -222,9 +222,17 @@ class History:
     def stop_register(self):
         self.site.stop_register()
         self.expect_work()
+        self.check("stopped", self.honest.succeeds("pod", "open", "--job", "slurm:8", "--chips", 1), "a scheduler gets no answer")
+        self.check("ignored", not self.honest.succeeds("pod", "open", "--job", "slurm:8", "--chips", CLUSTER + 1),
+                   "a scheduler starts an oversized job")
         self.site.step(NOTICE_H + 1)
         self.expect_licences()
         self.check("ignored", not self.honest.succeeds("gate", "ask"), "a stopped register lifts the limit for good")
+        self.site.start_register()
+        # No job asks between the two outages.
+        eventually(lambda: not any((machine.home / "pods.outage").exists() for machine in self.site.machines))
+        self.site.stop_register()
+        self.check("stopped", self.honest.succeeds("gate", "ask"), "a second outage has no notice period")
         self.site.start_register()
 
     # A host that misbehaves with its own credentials.

@@ -10,13 +10,14 @@ Outcome<void> PodQuota::charge(const PodCaller& caller, Change change) {
   if (!applies_to(caller)) return {};
   const std::string budget = caller.credential + (change == Change::open ? "/open" : "/count");
   if (changes_->take(budget).value == 0) return {};
-  return refuse(errc::pod_quota, caller.credential,
-                fmt::format("more than {} change a second", limits_.changes.per_second));
+  return refuse(errc::pod_quota, "credential " + caller.credential,
+                "too many changes; try again in a second");
 }
 
 Outcome<void> PodQuota::check_room(const PodCaller& caller, std::size_t held) const {
   if (!applies_to(caller) || held < limits_.shares) return {};
-  return refuse(errc::pod_quota, caller.credential, fmt::format("{} pods are open", held));
+  return refuse(errc::pod_quota, "credential " + caller.credential,
+                fmt::format("it has {} open pods; close those that it no longer needs", held));
 }
 
 std::optional<JobId> PodQuota::retire(const std::string& credential, const JobId& job) {

@@ -60,7 +60,9 @@ Outcome<void> RegisterOutage::tolerate(const Failure& why,
     return {};
   }
   if (clock.now - *since < clock.notice) return {};
-  return refuse(errc::pod_silent, why.subject, "since " + to_rfc3339(*since));
+  const std::string cause =
+      why.error.code == errc::pod_silent ? "" : ", because of " + describe(why);
+  return refuse(errc::pod_silent, why.subject, "since " + to_rfc3339(*since) + cause);
 }
 
 void RegisterOutage::end() const {
