@@ -16,6 +16,7 @@ struct Replay {
   std::vector<usage::UsageInterval> intervals;
   std::size_t handed_out = 0;
   std::optional<UnixMillis> began;
+  UnixMillis last_read;
 
   [[nodiscard]] UnixMillis at(Millis offset) const {
     return began.value_or(UnixMillis{}) + (offset - intervals.front().start);
@@ -63,6 +64,9 @@ Outcome<MeterReading> replay_meter(const ReplayMeterOptions& options, Clock& clo
                           -> Outcome<std::vector<governor::UsageRequest>> {
     const UnixMillis now = clock.now();
     if (!replay->began) replay->began = now;
+    // A clock that was set back takes the recording with it, or nothing would be due until then.
+    if (now < replay->last_read) replay->began = *replay->began + (now - replay->last_read);
+    replay->last_read = now;
     std::vector<governor::UsageRequest> out;
     while (replay->is_due(now)) {
       out.push_back(reading_of(*replay, status.job));

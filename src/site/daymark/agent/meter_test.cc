@@ -60,6 +60,21 @@ TEST_F(MeterTest, HandsOutEachIntervalOnceWhenItHasEnded) {
   EXPECT_TRUE(read(status)->empty()) << "it is played once";
 }
 
+TEST_F(MeterTest, KeepsPlayingAfterTheClockWasSetBack) {
+  options.again = true;
+  const MeterReading read = meter();
+  const UnixMillis right = world.now;
+  EXPECT_TRUE(read(status)->empty());
+  world.now = right + days(400);
+  EXPECT_FALSE(read(status)->empty());
+  world.now = right;
+  EXPECT_TRUE(read(status)->empty());
+  world.now = right + minutes(1);
+  const auto next = read(status);
+  ASSERT_EQ(next->size(), 1U);
+  EXPECT_EQ(next->front().end, world.now);
+}
+
 TEST_F(MeterTest, SaysItsLevelAndTheJob) {
   const MeterReading read = meter();
   EXPECT_TRUE(read(status)->empty());
