@@ -150,6 +150,8 @@ free_base() { # a range of 40 ports that nobody listens at, below those that the
     for ((port = base; port < base + 40; ++port)); do
       ! grep -qx "$port" <<<"$used" || continue 2
     done
+    # The tests of one run share this directory, so two of them cannot take a range before either listens.
+    [ -z "${TEST_TMPDIR:-}" ] || mkdir "$TEST_TMPDIR/ports-$base" 2>/dev/null || continue
     echo "$base"
     return
   done
