@@ -56,11 +56,12 @@ Outcome<std::optional<PodSetting>> read_setting_in(const std::string& home) {
   return std::optional(std::move(setting));
 }
 
-bool register_answers(const std::string& home) {
+void end_outage_if_answered(const std::string& home, Clock& clock) {
+  if (std::error_code none; !std::filesystem::exists(outage_file(home), none)) return;
   const std::optional<PodSetting> setting = read_setting_in(home).value_or(std::nullopt);
-  if (!setting) return false;
+  if (!setting) return;
   const Outcome<admission::PodClient> client = pod_client_of(*setting);
-  return client && client->sum("");
+  if (client && client->sum("")) admission::RegisterOutage(outage_file(home), clock).end();
 }
 
 }  // namespace
@@ -75,10 +76,7 @@ std::jthread watch_register_outage(const std::string& home, Clock& clock) {
     std::condition_variable_any never;
     std::unique_lock lock(mutex);
     while (!stop.stop_requested()) {
-      std::error_code none;
-      if (std::filesystem::exists(outage_file(home), none) && register_answers(home)) {
-        admission::RegisterOutage(outage_file(home), clock).end();
-      }
+      end_outage_if_answered(home, clock);
       (void)never.wait_for(lock, stop, probe_every, [] { return false; });
     }
   });

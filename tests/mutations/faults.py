@@ -68,7 +68,8 @@ FAULTS = [
     ("usage may be counted twice", G + "governor_permits.cc", "  if (request.start < state_.usage_end) return fail(errc::gov_usage_order, field::time);\n", ""),
     ("usage is not charged to the licence", G + "governor_permits.cc", "add_capped(lease.used.value, work.value);", "add_capped(lease.used.value, 0);"),
     # Restrictions.
-    ("a notice runs during a suspension", G + "restrictions.cc", "  waiting.binds_at = std::max(waiting.binds_at, other.end + notice);\n", "  static_cast<void>(notice);\n"),
+    ("a notice runs during a suspension", G + "restrictions.cc",
+     "  waiting.binds_at = std::max(waiting.binds_at, other.end + notice);\n", "  static_cast<void>(notice);\n"),
     ("the year's suspensions are not bounded", G + "restrictions.cc", "std::min(suspension_budget(state, bounds, since), bounds.suspension_longest)", "std::max(suspension_budget(state, bounds, since), bounds.suspension_longest)"),
     ("what was served is forgotten", G + "restrictions.cc", "  state.served[state.served_count++] = served;\n", ""),
     ("a restriction starts an instant early", G + "restrictions.cc", "!has_started(one.binds_at, clock)", "clock.earliest < one.binds_at"),
@@ -81,7 +82,8 @@ FAULTS = [
     ("a later suspension leaves the one before in force", G + "restrictions.cc", "  if (place.is_active()) end_suspension(state, clock.fresh ? clock.latest : clock.earliest, notice);\n  place = {};\n", "  if (place.is_active()) return clock.fresh && notice.value < 0;\n  place = {};\n"),
     # Judgement.
     ("a licence counts without fresh time", G + "judge.cc", "  if (!facts.clock.fresh) return errc::gov_time_unknown;\n", ""),
-    ("a used-up licence counts", G + "judge.cc", "if (lease.is_used_up()) return errc::gov_allowance;", "if (lease.used > lease.allowance) return errc::gov_allowance;"),
+    ("a used-up licence counts", G + "judge.cc",
+     "if (lease.is_used_up()) return errc::gov_allowance;", "if (lease.used > lease.allowance) return errc::gov_allowance;"),
     ("a later licence ends the one that runs", G + "judge.cc", "  if (!runs && lease.not_after <= leaf.not_before) {", "  static_cast<void>(runs);\n  if (lease.not_after <= leaf.not_before) {"),
     ("a renewal gives its whole allowance again", G + "judge.cc", "share_of(leaf.allowance.value, added, whole)", "(added < whole ? leaf.allowance.value : leaf.allowance.value)"),
     ("silence frees from a suspension that the chip knows", G + "judge.cc", "facts.silence_observes && is_silence(state, facts.clock)", "facts.silence_observes"),

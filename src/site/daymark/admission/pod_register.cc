@@ -172,9 +172,10 @@ Outcome<PodRegister::Held*> PodRegister::enter(const std::string& job, const std
   if (PodQuota::applies_to(caller) &&
       (found == pods_.end() || !found->second.shares.contains(share))) {
     std::size_t own = 0;
-    for (const auto& [name, held] : pods_)
+    for (const auto& [name, held] : pods_) {
       for (const auto& [key, one] : held.shares)
         own += one.credential == caller.credential ? 1U : 0U;
+    }
     DAYMARK_CHECK(quota_.check_room(caller, own));
   }
   if (found == pods_.end()) {
