@@ -3,6 +3,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <filesystem>
+#include <functional>
 #include <mutex>
 
 #include "home.h"
@@ -64,6 +65,16 @@ void end_outage_if_answered(const std::string& home, Clock& clock) {
   if (client && client->sum("")) admission::RegisterOutage(outage_file(home), clock).end();
 }
 
+void watch(const std::stop_token& stop, const std::string& home, Clock& clock) {
+  std::mutex mutex;
+  std::condition_variable_any never;
+  std::unique_lock lock(mutex);
+  while (!stop.stop_requested()) {
+    end_outage_if_answered(home, clock);
+    (void)never.wait_for(lock, stop, probe_every, [] { return false; });
+  }
+}
+
 }  // namespace
 
 admission::RegisterOutage home_outage(Clock& clock) {
@@ -71,15 +82,7 @@ admission::RegisterOutage home_outage(Clock& clock) {
 }
 
 std::jthread watch_register_outage(const std::string& home, Clock& clock) {
-  return std::jthread([home, &clock](const std::stop_token& stop) {
-    std::mutex mutex;
-    std::condition_variable_any never;
-    std::unique_lock lock(mutex);
-    while (!stop.stop_requested()) {
-      end_outage_if_answered(home, clock);
-      (void)never.wait_for(lock, stop, probe_every, [] { return false; });
-    }
-  });
+  return std::jthread(watch, home, std::ref(clock));
 }
 
 std::string home_pod_folder() {
