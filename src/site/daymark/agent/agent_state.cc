@@ -15,6 +15,12 @@ Json time_or_null(UnixMillis time) {
   return time.value == 0 ? Json(nullptr) : Json(to_rfc3339(time));
 }
 
+Json clock_json(const governor::ClockReading& clock) {
+  return {{"fresh", clock.fresh},
+          {"earliest", time_or_null(clock.earliest)},
+          {"latest", time_or_null(clock.latest)}};
+}
+
 Json licence_json(const governor::HeldLicence& licence) {
   if (licence.id == 0) return nullptr;
   return {{"id", licence.id},
@@ -73,10 +79,7 @@ std::string agent_state_json(const AgentState& state) {
       {"next", name_of(status.next)},
       {"next_at", time_or_null(status.next_at)},
       {"next_in_ms", status.next_in.value},
-      {"clock",
-       {{"fresh", status.clock.fresh},
-        {"earliest", time_or_null(status.clock.earliest)},
-        {"latest", time_or_null(status.clock.latest)}}},
+      {"clock", clock_json(status.clock)},
       {"fleet_seq", status.fleet_head.seq},
       {"own_seq", status.own_head.seq},
       {"licence", licence_json(status.current)},

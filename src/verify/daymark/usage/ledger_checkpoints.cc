@@ -63,6 +63,11 @@ std::vector<const LedgerCheckpoint*> attested_by(const crypto::PublicKey& chip,
   return out;
 }
 
+/// A series of the same chip that begins at the checkpoint.
+AttestedRecords empty_series(const AttestedRecords& all, const LedgerCheckpoint& from) {
+  return {{all.chip.name, {}, {}}, all.key, {}, from.ledger};
+}
+
 }  // namespace
 
 std::string checkpoint_file_of(const std::string& records_file) {
@@ -113,7 +118,7 @@ std::vector<AttestedRecords> provable_series(const AttestedRecords& all,
   const auto reach = [&](const ledger::Head& head, const std::vector<Byte>& attestation) {
     rest = records_since(*from, rest);
     const std::optional<RecordSpan> between = records_up_to(*from, rest, head);
-    if (between && !continues) out.push_back({{all.chip.name, {}, {}}, all.key, {}, from->ledger});
+    if (between && !continues) out.push_back(empty_series(all, *from));
     continues = between.has_value();
     if (!between) return;
     AttestedRecords& series = out.back();
