@@ -1,13 +1,7 @@
 #include "pod_setting.h"
 
-#include <chrono>
-#include <condition_variable>
 #include <filesystem>
-#include <functional>
-#include <mutex>
 
-#include "home.h"
-#include "pod_watch.h"
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/grant_folder.h"
@@ -21,14 +15,8 @@ namespace {
 
 constexpr std::size_t setting_size_max = 65'536;
 
-constexpr std::chrono::seconds probe_every{5};
-
-std::string setting_file(const std::string& home = home_folder()) {
+std::string setting_file(const std::string& home) {
   return home + "/pods.json";
-}
-
-std::string outage_file(const std::string& home) {
-  return home + "/pods.outage";
 }
 
 bool is_url(std::string_view at) {
@@ -48,7 +36,21 @@ Result<PodSetting> parse_setting(std::string_view text) {
   return PodSetting{word("at"), word("credential"), {word("tls_ca"), word("tls_pin")}, insecure};
 }
 
-Outcome<std::optional<PodSetting>> read_setting_in(const std::string& home) {
+}  // namespace
+
+std::string outage_file(const std::string& home) {
+  return home + "/pods.outage";
+}
+
+admission::RegisterOutage home_outage(Clock& clock) {
+  return {outage_file(home_folder()), clock};
+}
+
+std::string home_pod_folder() {
+  return home_folder() + "/pods";
+}
+
+Outcome<std::optional<PodSetting>> read_pod_setting(const std::string& home) {
   const std::string file = setting_file(home);
   std::error_code none;
   if (!std::filesystem::exists(file, none)) return std::optional<PodSetting>();
@@ -57,48 +59,12 @@ Outcome<std::optional<PodSetting>> read_setting_in(const std::string& home) {
   return std::optional(std::move(setting));
 }
 
-void end_outage_if_answered(const std::string& home, Clock& clock) {
-  if (std::error_code none; !std::filesystem::exists(outage_file(home), none)) return;
-  const std::optional<PodSetting> setting = read_setting_in(home).value_or(std::nullopt);
-  if (!setting) return;
-  const Outcome<admission::PodClient> client = pod_client_of(*setting);
-  if (client && client->sum("")) admission::RegisterOutage(outage_file(home), clock).end();
-}
-
-void watch(const std::stop_token& stop, const std::string& home, Clock& clock) {
-  std::mutex mutex;
-  std::condition_variable_any never;
-  std::unique_lock lock(mutex);
-  while (!stop.stop_requested()) {
-    end_outage_if_answered(home, clock);
-    (void)never.wait_for(lock, stop, probe_every, [] { return false; });
-  }
-}
-
-}  // namespace
-
-admission::RegisterOutage home_outage(Clock& clock) {
-  return {outage_file(home_folder()), clock};
-}
-
-std::jthread watch_register_outage(const std::string& home, Clock& clock) {
-  return std::jthread(watch, home, std::ref(clock));
-}
-
-std::string home_pod_folder() {
-  return home_folder() + "/pods";
-}
-
-Outcome<std::optional<PodSetting>> read_pod_setting() {
-  return read_setting_in(home_folder());
-}
-
 Outcome<void> write_pod_setting(const std::optional<PodSetting>& setting) {
+  const std::string file = setting_file(home_folder());
   if (!setting) {
     std::error_code failed;
-    std::filesystem::remove(setting_file(), failed);
-    return failed ? refuse(errc::file_not_written, setting_file(), failed.message())
-                  : Outcome<void>();
+    std::filesystem::remove(file, failed);
+    return failed ? refuse(errc::file_not_written, file, failed.message()) : Outcome<void>();
   }
   DAYMARK_CHECK(make_folder(home_folder()));
   const nlohmann::ordered_json out{{"at", setting->at},
@@ -106,8 +72,7 @@ Outcome<void> write_pod_setting(const std::optional<PodSetting>& setting) {
                                    {"tls_ca", setting->trust.ca_file},
                                    {"tls_pin", setting->trust.pin},
                                    {"insecure_cleartext", setting->insecure_cleartext}};
-  return write_text(setting_file(),
-                    out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+  return write_text(file, out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
 }
 
 Outcome<admission::PodClient> pod_client_of(const PodSetting& setting) {

@@ -4,6 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "home.h"
+
 #include "daymark/admission/pod_client.h"
 #include "daymark/admission/register_outage.h"
 
@@ -18,7 +20,8 @@ struct PodSetting {
 };
 
 /// None where no register was named here. Errors: errc::json_malformed, those of read_text.
-[[nodiscard]] Outcome<std::optional<PodSetting>> read_pod_setting();
+[[nodiscard]] Outcome<std::optional<PodSetting>> read_pod_setting(
+    const std::string& home = home_folder());
 
 /// Replaces it; none: the gates ask no register any more. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> write_pod_setting(const std::optional<PodSetting>& setting);
@@ -32,6 +35,9 @@ struct PodSetting {
 /// What the commands of `daymark pod` ask: that one, else the register that this machine serves.
 /// Errors: errc::pod_nowhere; as above.
 [[nodiscard]] Outcome<admission::PodClient> home_pods();
+
+/// Exists while the installation in `home` finds its register failing.
+[[nodiscard]] std::string outage_file(const std::string& home);
 
 /// What all gates of this machine know of a register that fails. `clock` outlives it.
 [[nodiscard]] admission::RegisterOutage home_outage(Clock& clock);
