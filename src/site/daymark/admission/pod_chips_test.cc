@@ -1,6 +1,8 @@
 // CloudMatrix384: 384 governors in one process, as one job and as many.
 #include "daymark/admission/pod_chips.h"
 
+#include <filesystem>
+
 #include <gtest/gtest.h>
 
 #include "daymark/admission/pod_desk.h"
@@ -38,6 +40,8 @@ class LocalPods {
         .value();
   }
 
+  [[nodiscard]] std::string pods_directory() const { return folder_.path() + "/pods"; }
+
  private:
   tlog::testing::TemporaryFolder folder_;
   SystemClock clock_;
@@ -68,6 +72,17 @@ class CloudMatrixTest : public ::testing::Test {
 };
 
 std::unique_ptr<testing::Supernode> CloudMatrixTest::machine;
+
+TEST(PodDesk, GivesNoSumWhileItCannotStorePods) {
+  LocalPods site;
+  const PodClient pods = site.client();
+  std::filesystem::remove(site.pods_directory());
+  EXPECT_FALSE(pods.open({"a", 1, hours(1), {8}}));
+  EXPECT_FALSE(pods.sum("b"));
+  std::filesystem::create_directory(site.pods_directory());
+  EXPECT_TRUE(pods.sum("b"));
+  EXPECT_TRUE(std::filesystem::is_empty(site.pods_directory()));
+}
 
 TEST_F(CloudMatrixTest, WholeMachineIsOnePodAndTheNextChipIsRefused) {
   for (std::size_t i = 0; i < 48; ++i) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "daymark/base/errors.h"
 #include "daymark/pod/errors.h"
 
 namespace daymark::admission {
@@ -23,6 +24,7 @@ Outcome<std::vector<Byte>> done_answer(const Outcome<void>& done) {
 std::vector<Byte> PodDesk::answer(ByteView request, PodRight right, const PodCaller& caller) {
   const std::lock_guard lock(mutex_);
   Outcome<std::vector<Byte>> out = act(request, right, caller);
+  if (!out && out.error().error.code == errc::file_not_written) write_failed_ = true;
   return out ? *std::move(out) : pod_refusal(out.error());
 }
 
@@ -43,6 +45,10 @@ Outcome<std::vector<Byte>> PodDesk::look(PodOp op, cbor::Reader& in) {
   DAYMARK_TRY(const std::string_view job, in.read_text(pod::job_name_max));
   DAYMARK_CHECK(in.expect_end());
   if (op == PodOp::sum) {
+    // The sum lacks the jobs that could not be stored, and hosts would take it for the outage's
+    // end.
+    if (write_failed_) DAYMARK_CHECK(pods_.check_writable());
+    write_failed_ = false;
     return pod_answer([&](cbor::Writer& out) { put_sum(out, pods_.sum(std::string(job))); });
   }
   std::vector<PodView> list = pods_.list();

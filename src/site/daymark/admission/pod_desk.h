@@ -34,6 +34,7 @@ class PodDesk {
 
   std::mutex mutex_;
   PodRegister& pods_;
+  bool write_failed_ = false;
 };
 
 }  // namespace daymark::admission

@@ -159,6 +159,14 @@ void remove_pod(const std::string& folder, const JobId& job) {
   std::filesystem::remove(path_of(folder, job), ignored);
 }
 
+Outcome<void> check_pods_writable(const std::string& folder) {
+  const std::string probe = folder + "/pods/probe";
+  Outcome<void> written = write_text(probe, "probe\n");
+  std::error_code ignored;
+  std::filesystem::remove(probe, ignored);
+  return written;
+}
+
 Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random) {
   DAYMARK_CHECK(make_folder(folder + "/pods"));
   std::error_code none;

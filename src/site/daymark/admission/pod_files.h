@@ -36,6 +36,8 @@ struct KeptPod {
 [[nodiscard]] Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job);
 /// A file that cannot be removed stays until the register starts again.
 void remove_pod(const std::string& folder, const JobId& job);
+/// Whether a pod could be saved now. Errors: errc::file_not_written.
+[[nodiscard]] Outcome<void> check_pods_writable(const std::string& folder);
 
 /// The log, which is made with its key where the folder has neither. Errors: errc::folder_locked,
 /// errc::log_missing where the log alone is gone; those of LogStore and of key files.

@@ -502,6 +502,10 @@ PodSum PodRegister::sum(const std::string& job) {
   return {static_cast<std::uint32_t>(firm_others(own)), heard()};
 }
 
+Outcome<void> PodRegister::check_writable() const {
+  return check_pods_writable(folder_);
+}
+
 std::vector<PodView> PodRegister::list() {
   (void)expire();
   std::vector<PodView> out;

@@ -125,6 +125,9 @@ class PodRegister {
 
   [[nodiscard]] PodSum sum(const std::string& job);
 
+  /// Errors: errc::file_not_written.
+  [[nodiscard]] Outcome<void> check_writable() const;
+
   /// By name.
   [[nodiscard]] std::vector<PodView> list();
 
