@@ -7,6 +7,9 @@
 #include "daymark/admission/pod_files.h"
 #include "daymark/admission/register_outage.h"
 #include "daymark/base/error_table.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/cbor/encode.h"
 #include "daymark/crypto/random.h"
 #include "daymark/pod/errors.h"
 #include "daymark/pod/judge.h"
@@ -114,6 +117,23 @@ TEST_F(PodRegisterTest, WhatWasAcknowledgedOutlivesTheProcess) {
   restart();
   EXPECT_TRUE(pods->list().empty());
   EXPECT_EQ(open("b", 384), "ok");
+}
+
+TEST_F(PodRegisterTest, OpensAPodFileOfTheFirstVersion) {
+  ASSERT_EQ(open("a", 380), "ok");
+  const JobId job = pods->list().front().id;
+  const KeptPod kept = load_pod(folder.path(), job).value();
+  const std::vector<Byte> first = cbor::encode([&](cbor::Writer& out) {
+    out.open_array(4);
+    out.put_unsigned(1);
+    out.put_unsigned(static_cast<std::uint64_t>(kept.until.value));
+    out.put_bool(false);
+    pod::put_opening(out, kept.opening);
+  });
+  ASSERT_TRUE(write_file(folder.path() + "/pods/" + to_hex(job.view()), first));
+  restart();
+  EXPECT_EQ(open("b", 5), "pod_sum");
+  EXPECT_TRUE(pods->close("a", {}, {"host", false, 64})) << "its opener is not known";
 }
 
 TEST_F(PodRegisterTest, PodsEndWhereNobodyRenewsThem) {
