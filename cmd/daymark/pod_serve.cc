@@ -93,7 +93,7 @@ void add_use_register(CLI::App& family, Session& session) {
                       "For https: SHA-256 of its public key (daymark authority pin)");
   command->add_flag("--insecure-cleartext", setting->insecure_cleartext,
                     "Send the credential beyond this machine without TLS");
-  command->footer("Example: daymark pod use https://head:7443 --credential hosts.credential");
+  command->footer("Example: daymark pod use https://head:7443 --credential node7.credential");
   session.on_run(*command, [setting, &session] { return use_register(*setting, session); });
 }
 
