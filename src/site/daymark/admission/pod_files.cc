@@ -9,6 +9,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/crypto/key_file.h"
+#include "daymark/pod/entry.h"
 #include "daymark/pod/errors.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/log_copy.h"
