@@ -58,9 +58,12 @@ issuing=0
 advance 1
 issuing=1
 wait_state 1 grace
-chip_says restriction "Chip 1's licences add 25 000 tera-operations a day; its meter is fed with the recording until all is used up: grace runs until the next licence." \
-  "芯片 1 的许可每天增加 25 000 万亿次运算的额度；其计量由录制数据驱动，直至额度用尽：宽限期运行至下一次许可。" "晶片 1 的許可每天增加 25 000 兆次運算的額度；其計量由錄製資料驅動，直至額度用盡：寬限期運行至下一次許可。" 1
+chip_says restriction "Chip 1's licences add 25 000 tera-operations a day; its meter is fed with the recording until all is used up: grace runs until a licence covers the overdraft." \
+  "芯片 1 的许可每天增加 25 000 万亿次运算的额度；其计量由录制数据驱动，直至额度用尽：宽限期运行至新许可补足透支为止。" "晶片 1 的許可每天增加 25 000 兆次運算的額度；其計量由錄製資料驅動，直至額度用盡：寬限期運行至新許可補足透支為止。" 1
 mark "chip 1 has used up its allowance" "芯片 1 额度用尽" "晶片 1 額度用盡"
+raise_first_allowance
+advance 1
+wait_state 1 licensed
 
 suspend 2 "export review of chip 2" 12h owner regulator-a
 mark "suspension of chip 2 announced" "宣布暂停芯片 2" "宣布暫停晶片 2"

@@ -8,6 +8,7 @@ beacon_nodes=(gcp:asia-southeast1 gcp:asia-southeast2 aws:ap-southeast-3 aws:ap-
 site=aws:ap-southeast-1
 far_site=aws:ap-northeast-1
 act_number=0
+first_chip_allowance=25000
 step_number=0
 declare -A pid_of=() gate_of=()
 : >"$work/lanes.jsonl"
@@ -321,10 +322,15 @@ enrol_all() {
   terms
 }
 terms() { # EXTRA as JSON, merged in
-  jq -n --arg root "$(jq -r .program_root "$work/programs.json")" --arg one "${id_of[1]}" --argjson extra "${1:-{\}}" '
+  jq -n --arg root "$(jq -r .program_root "$work/programs.json")" --arg one "${id_of[1]}" --argjson extra "${1:-{\}}" \
+    --argjson allowance "$first_chip_allowance" '
     {validity_s:86400, allowance_teraops:1000000000, cluster_max:8, program_root:$root,
      fence:{faults:1, alternatives:[{needed:2, clauses:[{beacon:0,rtt_us:20000},{beacon:1,rtt_us:40000},{beacon:2,rtt_us:40000}]}]},
-     terms:{($one):{allowance_teraops:25000}}} * $extra' >"$work/terms.json"
+     terms:{($one):{allowance_teraops:$allowance}}} * $extra' >"$work/terms.json"
+}
+raise_first_allowance() { # so that its next licence covers the overdraft, whose size depends on when the first licence came
+  first_chip_allowance=1000000000
+  terms
 }
 issue_batch() {
   as operator dm order batch "$work/terms.json" --authority "$authority" --out "$work/batch.order" >"$work/batch.txt"
