@@ -12,7 +12,11 @@
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/page.h"
+#include "daymark/dossier/summary.h"
 #include "daymark/geo/borders.h"
+#include "daymark/stocktake/errors.h"
+#include "daymark/stocktake/shipping_list.h"
+#include "daymark/workbook/table_file.h"
 
 namespace daymark::cli {
 
@@ -27,6 +31,10 @@ struct DossierOptions {
   std::string blank;
   std::string as_of;
   std::string place;
+  std::string submitter;
+  std::string recipient;
+  std::string serials;
+  std::string max_age;
   std::vector<std::string> trust;
   bool with_evidence = false;
   bool forms = false;
@@ -128,6 +136,21 @@ Outcome<void> add_trust(const std::string& text, const std::string& from, dossie
   return {};
 }
 
+Outcome<std::vector<std::string>> read_serials(const std::string& path) {
+  DAYMARK_TRY(const std::string text, workbook::read_table(path, default_file_limit, ""));
+  DAYMARK_TRY(const stocktake::ShippingList list, stocktake::parse_shipping_list(text, path));
+  if (list.servers > 0) return refuse(errc::dossier_servers, path);
+  if (!list.without.empty()) {
+    return refuse(errc::shipping_serial, path,
+                  fmt::format("line {} names no serial", list.without.front()));
+  }
+  std::vector<std::string> out;
+  out.reserve(list.accelerators.size());
+  for (const stocktake::ExpectedAccelerator& one : list.accelerators)
+    out.push_back(one.serial);
+  return out;
+}
+
 Outcome<dossier::ExamineOptions> examine_options(const DossierOptions& options,
                                                  const Session& session) {
   dossier::ExamineOptions out;
@@ -137,6 +160,12 @@ Outcome<dossier::ExamineOptions> examine_options(const DossierOptions& options,
   }
   for (const std::string& text : options.trust)
     DAYMARK_CHECK(add_trust(text, options.from, out.trust));
+  if (!options.max_age.empty()) {
+    DAYMARK_TRY(out.max_age, duration_argument("--max-age", options.max_age));
+  }
+  if (!options.serials.empty()) {
+    DAYMARK_TRY(out.serials, read_serials(options.serials));
+  }
   if (options.place.empty()) return out;
   DAYMARK_TRY(out.place, place_named(options.place));
   return out;
@@ -156,6 +185,15 @@ std::string remake_command(const dossier::Dossier& made, const DossierOptions& o
   for (const dossier::TrustedKey& key : made.trust.keys)
     out += " --trust " + dossier::shell_word(key.file);
   if (!made.place.empty()) out += " --place " + dossier::shell_word(made.place);
+  const std::string serials = options.serials.empty() ? "" : travelling_serials;
+  for (const auto& [option, value] :
+       {std::pair("--serials", serials), std::pair("--max-age", options.max_age),
+        std::pair("--submitter", made.submitter), std::pair("--recipient", made.recipient)}) {
+    if (value.empty()) continue;
+    // shell_word would take a leading hyphen for the name of a file.
+    out += " " + (option + (value.starts_with('-') ? dossier::shell_word("=" + value)
+                                                   : " " + dossier::shell_word(value)));
+  }
   return out + fmt::format(" --lang {} --out ../again.html",
                            language_tags.at(static_cast<std::size_t>(language)));
 }
@@ -197,12 +235,14 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
   }
   DAYMARK_TRY(const dossier::ExamineOptions how, examine_options(options, session));
   DAYMARK_TRY(const dossier::Folder folder, folder_at(options.from));
-  DAYMARK_TRY(const dossier::Dossier made, dossier::make_dossier(std::move(form), folder, how));
+  DAYMARK_TRY(dossier::Dossier made, dossier::make_dossier(std::move(form), folder, how));
+  made.submitter = options.submitter;
+  made.recipient = options.recipient;
   DAYMARK_TRY(const std::string written, write_page(made, options, session.language()));
   session.print_text(
       dossier::to_json(made, session.language()),
       dossier::to_text(made, session.language()) + (written.empty() ? "" : "wrote " + written));
-  return exit_of(dossier::count_of(made, dossier::State::contradicted) == 0);
+  return exit_of(dossier::adverse_files(made) == 0);
 }
 
 }  // namespace
@@ -228,12 +268,23 @@ void add_dossier(CLI::App& app, Session& session) {
       ->allow_extra_args(false);
   command->add_option("--place", options->place,
                       "Where the accelerators are said to be: SG, or LAT,LON,KM");
-  command->add_option("--as-of", options->as_of, "Judge certificates at this time (RFC 3339)");
+  command->add_option(
+      "--as-of", options->as_of,
+      "Date of the dossier; later evidence does not count (RFC 3339; default: now)");
+  command->add_option("--max-age", options->max_age,
+                      "Older evidence does not count (default: 90d)");
+  command->add_option("--serials", options->serials,
+                      "The accelerators that you answer for, as CSV or a workbook (default: all "
+                      "that the evidence names)");
+  command->add_option("--submitter", options->submitter, "Who answers, for the cover");
+  command->add_option("--recipient", options->recipient, "Who asked, for the cover");
   command->add_option("--blank", options->blank,
                       "Write a file of answers to fill in, for what only people can say");
   command->footer(
       "Example: daymark dossier --form h20-buyers --from evidence --out dossier.html "
-      "--with-evidence");
+      "--with-evidence\nExit status: 1 if a file is invalid or contradicts an answer; 0 does not "
+      "mean "
+      "that anything is proved");
   session.on_run(*command, [options, &session] { return run_dossier(*options, session); });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "daymark/base/csv_cell.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -62,6 +63,12 @@ Outcome<void> copy_evidence(const dossier::Dossier& dossier, const TravellingFil
   }
   for (const dossier::TrustedKey& key : dossier.trust.keys)
     DAYMARK_CHECK(writer.add(key.file, key.content));
+  if (dossier.has_named_serials) {
+    std::string list = "serial\n";
+    for (const std::string& serial : dossier.serials)
+      list += csv_cell(serial) + "\n";
+    DAYMARK_CHECK(writer.add(travelling_serials, bytes_of(list)));
+  }
   if (files.form.empty()) return {};
   DAYMARK_TRY(const std::vector<Byte> form, read_file(files.form, dossier::form_size_max));
   return writer.add(fs::path(files.form).filename().string(), form);

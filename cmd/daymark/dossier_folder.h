@@ -11,6 +11,9 @@ namespace daymark::cli {
 /// errc::file_not_opened.
 [[nodiscard]] Outcome<dossier::Folder> folder_at(const std::string& path);
 
+/// The file in which the serials that the submitter named travel with a page.
+inline constexpr const char* travelling_serials = "dossier-serials.csv";
+
 /// What goes with a page that was written to a file.
 struct TravellingFiles {
   std::string from;  ///< the folder that was examined

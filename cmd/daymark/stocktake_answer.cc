@@ -10,6 +10,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/inspection/answer_report.h"
 #include "daymark/inspection/challenge_folder.h"
+#include "daymark/inspection/chassis.h"
 #include "daymark/inspection/voucher.h"
 
 namespace daymark::cli {
@@ -23,6 +24,7 @@ struct AnswerOptions {
   std::string out;
   std::string hall;
   std::string host;
+  std::string chassis;
   std::string tpm;
   std::string tpm_key;  ///< file to write it to
   bool anyway = false;
@@ -50,6 +52,16 @@ Outcome<inspection::Question> posed_question(const AnswerOptions& options) {
   out.digest = stocktake::digest_of_challenge(file);
   out.host = inspection::host_name(options.host);
   DAYMARK_TRY(out.hall, inspection::choose_hall(out.challenge, options.hall));
+  if (out.hall.size() > stocktake::name_size_max) {
+    return refuse(errc::usage_wrong, "--hall", "a name has at most 64 bytes");
+  }
+  if (options.chassis.empty()) {
+    out.chassis = inspection::read_chassis_serials(inspection::dmi_directory);
+  } else if (inspection::is_chassis_serial(options.chassis)) {
+    out.chassis = {options.chassis};
+  } else {
+    return refuse(errc::usage_wrong, "--chassis", "a serial has 1 to 64 ASCII characters");
+  }
   return out;
 }
 
@@ -105,15 +117,17 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
 void add_stocktake_answer(CLI::App& family, Session& session) {
   auto options = std::make_shared<AnswerOptions>();
   CLI::App* command = family.add_subcommand(
-      "answer", "Let this host's accelerators and its TPM sign that they are here");
+      "answer", "Answer an auditor's challenge with this host's accelerators and TPM");
   command->add_option("challenge", options->challenge, "From the auditor; - for standard input")
       ->required();
   command->add_option("--out", options->out,
                       "File or folder to write to, %N for this host's name, - for standard output "
                       "(default: beside the challenge, as NAME.HOST.answer)");
   command
-      ->add_option("--hall", options->hall,
-                   "Where this host stands: one of the challenge's halls (default: its only one)")
+      ->add_option(
+          "--hall", options->hall,
+          "The site of this host: one of the challenge's halls (default: its only one), or "
+          "the name in the auditor's list if the challenge has none")
       ->envname("DAYMARK_HALL");
   command
       ->add_option("--tpm", options->tpm,
@@ -121,9 +135,14 @@ void add_stocktake_answer(CLI::App& family, Session& session) {
       ->envname("DAYMARK_TPM");
   command->add_option("--tpm-key-out", options->tpm_key,
                       "Write the TPM's public key to this file as well: an auditor who has it from "
-                      "you counts what the TPM signs (--tpm-key)");
+                      "you recognises this host (--tpm-key)");
   command->add_option("--host", options->host,
                       "This host's name, where the machine's says nothing, as in a container");
+  command
+      ->add_option("--chassis", options->chassis,
+                   "This server's serial, for auditors who list servers (default: the firmware's, "
+                   "which only root can read)")
+      ->envname("DAYMARK_CHASSIS");
   command->add_flag("--anyway", options->anyway,
                     "Answer outside the stocktake's window as well, by this machine's clock");
   command->footer(

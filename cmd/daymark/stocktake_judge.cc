@@ -12,7 +12,7 @@
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judgement_print.h"
-#include "daymark/stocktake/page.h"
+#include "daymark/stocktake/working_paper.h"
 
 namespace daymark::cli {
 
@@ -28,6 +28,8 @@ struct JudgeArguments {
   std::string page;
   std::string csv;
   std::string record;
+  std::string tpm_authorities;
+  stocktake::WorkingPaper paper;
 };
 
 /// The judge of reports: under NVIDIA's root, or under that of a rehearsal.
@@ -60,7 +62,8 @@ class StocktakeCommand {
     DAYMARK_TRY(const stocktake::Judgement out, judge(asked, arguments_.record));
     const Language language = session_.language();
     if (!arguments_.page.empty()) {
-      DAYMARK_CHECK(write_text(arguments_.page, stocktake::render_page(out, language)));
+      DAYMARK_CHECK(
+          write_text(arguments_.page, stocktake::render_page(out, arguments_.paper, language)));
     }
     if (!arguments_.csv.empty()) {
       DAYMARK_CHECK(write_text(arguments_.csv, stocktake::to_csv(out, language)));
@@ -83,6 +86,10 @@ class StocktakeCommand {
       DAYMARK_TRY(std::vector<Byte> key, read_file(file, evidence::tpm_key_file_max));
       DAYMARK_CHECK(about(evidence::TpmKey::parse(key), file));
       asked.head.tpm_keys.push_back(std::move(key));
+    }
+    if (const std::string& file = arguments_.tpm_authorities; !file.empty()) {
+      DAYMARK_TRY(asked.head.tpm_authorities, read_text(file, evidence::authorities_text_max));
+      DAYMARK_CHECK(about(evidence::parse_pem_authorities(asked.head.tpm_authorities), file));
     }
     if (!arguments_.before.empty()) {
       DAYMARK_TRY(asked.head.before, read_before());
@@ -111,8 +118,9 @@ class StocktakeCommand {
   }
 
   Outcome<stocktake::Judgement> judge(const StocktakeCase& asked, const std::string& record) {
-    stocktake::JudgeOptions options{asked.head.as_of, verifier_, asked.head.rehearsal, nullptr,
-                                    asked.head.tpm_keys};
+    stocktake::JudgeOptions options{asked.head.as_of,     verifier_,
+                                    asked.head.rehearsal, nullptr,
+                                    asked.head.tpm_keys,  asked.head.tpm_authorities};
     std::optional<stocktake::Judgement> before;
     if (!asked.head.before.empty()) {
       DAYMARK_TRY(before,
@@ -158,12 +166,31 @@ class StocktakeCommand {
   const evidence::NvidiaVerifier* verifier_ = nullptr;
 };
 
+void add_page_options(CLI::App& command, JudgeArguments& arguments) {
+  CLI::Option* const page = command.add_option(
+      "--page", arguments.page, "Write a working paper (HTML) with totals and a sample to inspect");
+  const auto add = [&](const char* name, auto& value, const char* words) {
+    return command.add_option(name, value, words)->needs(page);
+  };
+  stocktake::WorkingPaper& paper = arguments.paper;
+  add("--auditor", paper.auditor, "Who counts, for the working paper");
+  add("--audited", paper.audited, "Whose accelerators are counted, for the working paper");
+  add("--confidence", paper.sample.confidence, "Confidence of the sample, in percent")
+      ->check(CLI::Range(50.0, 99.99))
+      ->capture_default_str();
+  add("--tolerance", paper.sample.tolerance,
+      "The share of absent accelerators that the sample must not miss, in percent")
+      ->check(CLI::Range(0.01, 50.0))
+      ->capture_default_str();
+}
+
 }  // namespace
 
 void add_stocktake_judge(CLI::App& family, Session& session) {
   auto arguments = std::make_shared<JudgeArguments>();
   CLI::App* command = family.add_subcommand(
-      "judge", "Which of the expected accelerators the answers show to be here");
+      "judge",
+      "Compare the answers with the list, and say what is proved and what is only reported");
   const auto add = [&](const char* name, auto& value, const char* words) {
     return command->add_option(name, value, words);
   };
@@ -177,19 +204,22 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
   add("--before", arguments->before,
       "The judgement before, a record or what --json printed: names what moved");
   add("--tpm-key", arguments->tpm_keys,
-      "A TPM's key that you know, with its public area: what it vouches for is L2; may be repeated")
+      "A TPM's key that you know, with its public area: its host's report is L2; may be repeated")
       ->allow_extra_args(false);
+  add("--tpm-authorities", arguments->tpm_authorities,
+      "Certificates of the TPM makers that you trust (PEM), to check endorsement certificates");
   add("--rehearsal-root", arguments->rehearsal_root,
       "Rehearsal only: judge reports under this root (PEM) instead of NVIDIA's");
   add("--as-of", arguments->as_of,
       "When certificates have to be valid (default: at the end of the window, or now)");
-  add("--page", arguments->page, "Write a page for people to this file as well");
+  add_page_options(*command, *arguments);
   add("--csv", arguments->csv, "Write a line for each accelerator to this file as well");
   add("--record", arguments->record,
       "Write challenge, list and answers to this file as well: whoever has it judges them anew");
   command->footer(
       "Example: daymark stocktake judge hall.challenge *.answer --page hall.html --record "
-      "hall.record\nExit status: 0 where everything expected is here and nothing else was found");
+      "hall.record\nExit status: 0 if every listed accelerator signed and nothing else was found, "
+      "else 1");
   session.on_run(*command,
                  [arguments, &session] { return StocktakeCommand(*arguments, session).run(); });
 }

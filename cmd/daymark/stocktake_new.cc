@@ -164,6 +164,7 @@ std::string text_of_papers(const NewStocktakeOptions& options,
                            const stocktake::ShippingList& papers) {
   std::string out = fmt::format("accelerators expected: {}, read from {}",
                                 papers.accelerators.size(), options.papers);
+  if (papers.servers > 0) out += fmt::format(" as a list of servers ({})", papers.servers);
   if (!papers.columns.empty()) {
     const auto quoted = [](const std::string& name) { return "\"" + name + "\""; };
     out += fmt::format(", {} {}", papers.columns.size() == 1 ? "column" : "columns",
@@ -184,10 +185,32 @@ std::string text_of_papers(const NewStocktakeOptions& options,
                            papers.doubled.size(), some_of(papers.doubled, doubled));
 }
 
+/// What the hosts have to state, so that the judge can compare it with the papers.
+std::string advice_for_hosts(const DraftStocktake& draft) {
+  std::string out;
+  if (draft.papers.servers > 0) {
+    out += "servers are matched by chassis serial: hosts must answer as root, or with --chassis\n";
+  }
+  const std::vector<stocktake::Hall>& asked = draft.challenge.halls;
+  std::vector<std::string> others = halls_in(draft.papers);
+  const std::size_t listed = others.size();
+  std::erase_if(others, [&](const std::string& name) {
+    return std::ranges::any_of(asked, [&](const stocktake::Hall& hall) {
+      return stocktake::normal_serial(hall.name) == stocktake::normal_serial(name);
+    });
+  });
+  if (others.empty()) return out;
+  if (asked.empty()) return out + "hosts should answer with --hall and one of the list's names\n";
+  return out + fmt::format("warning: no --hall has these names of the list: {}; {}\n",
+                           some_of(others, std::identity()),
+                           others.size() == listed ? "the list's sites will not be checked"
+                                                   : "their accelerators will count as moved");
+}
+
 std::string text_of_stocktake(const NewStocktakeOptions& options, const DraftStocktake& draft,
                               const std::string& list) {
   const stocktake::Challenge& challenge = draft.challenge;
-  std::string out = text_of_papers(options, draft.papers);
+  std::string out = text_of_papers(options, draft.papers) + advice_for_hosts(draft);
   out += fmt::format("hosts may answer from {} until {}\n", to_rfc3339(challenge.from),
                      to_rfc3339(challenge.until));
   if (challenge.beacons.empty()) {
@@ -211,6 +234,7 @@ nlohmann::ordered_json json_of_stocktake(const NewStocktakeOptions& options,
            {"from", to_rfc3339(challenge.from)},
            {"until", to_rfc3339(challenge.until)},
            {"accelerators", draft.papers.accelerators.size()},
+           {"servers", draft.papers.servers},
            {"columns", draft.papers.columns},
            {"listed_halls", halls_in(draft.papers)},
            {"lines_without_serial", draft.papers.without},
@@ -247,7 +271,8 @@ void add_stocktake_new(CLI::App& family, Session& session) {
     return command->add_option(name, value, words);
   };
   add("--list", options->papers,
-      "The papers: a table with a column of serials, as CSV or as a workbook (.xlsx)")
+      "The papers, as CSV or a workbook (.xlsx): serials of accelerators, or serials of servers "
+      "with a GPU count")
       ->required();
   add("--column", options->columns, "The column with the serials, where its name does not tell");
   add("--sheet", options->sheet, "The sheet of a workbook (default: the first with cells)");

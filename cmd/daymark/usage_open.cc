@@ -1,6 +1,7 @@
 #include "usage_open.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "arguments.h"
@@ -12,6 +13,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/ledger/errors.h"
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/disclosure_choice.h"
@@ -116,18 +118,56 @@ std::string words_for(const usage::UsageProof& proof, const usage::Statement& st
   return up_to ? out + " up to " + to_rfc3339(*up_to) : out;
 }
 
+/// The host's software holds a chip's key and counts its use, so usage is never more than reported.
+evidence::Basis basis_of_usage(const usage::UsageProof& proof, const usage::Statement& statement,
+                               const NamedChips& named) {
+  using evidence::Basis;
+  Basis out = Basis::not_shown().repeated(named.missing.size());
+  for (std::size_t i = 0; i < proof.chips.size(); ++i) {
+    const Basis one =
+        Basis::reported(evidence::Source::host, proof.chips[i].level, proof.chips[i].as_of);
+    if (statement.chips[i].up_to) {
+      out += Basis::not_shown();
+    } else {
+      out += named.names_all ? one : one.untrusted();
+    }
+  }
+  return out;
+}
+
+std::string usage_topic(const usage::Statement& statement, Language language) {
+  constexpr std::array<std::string_view, 3> part{"A part of the usage", "部分使用量", "部分使用量"};
+  constexpr std::array<std::string_view, 3> month{"Usage for the whole of {}", "{} 全月使用量",
+                                                  "{} 全月使用量"};
+  constexpr std::array<std::string_view, 3> all{"Usage up to the time of signing",
+                                                "截至签名时的使用量", "截至簽章時的使用量"};
+  const auto place = static_cast<std::size_t>(language);
+  if (!std::ranges::all_of(statement.chips, &usage::ChipCoverage::is_complete)) {
+    return std::string(part.at(place));
+  }
+  const std::string& asked = statement.options.month;
+  return fmt::format(fmt::runtime((asked.empty() ? all : month).at(place)), asked);
+}
+
 void print_checked(const usage::UsageProof& proof, const usage::Statement& statement,
                    const NamedChips& named, const Session& session) {
   auto json = nlohmann::ordered_json::parse(usage::to_json(statement));
   json["result"] = named.names_all ? "verified" : "consistent";
   json["missing"] = named.missing;
+  const evidence::Basis basis = basis_of_usage(proof, statement, named);
+  const Language language = session.language();
+  const std::string summary =
+      describe(basis, usage_topic(statement, language), language) + evidence::full_stop(language);
+  json["summary"] = summary;
+  json["basis"] = to_json(basis);
   if (!named.missing.empty()) json["proven"] = false;
   for (std::size_t i = 0; i < proof.chips.size(); ++i) {
     json["chips"][i]["id"] = to_hex(proof.chips[i].id.view());
     json["chips"][i]["level"] = fmt::format("L{}", static_cast<unsigned>(proof.chips[i].level));
     json["chips"][i]["as_of"] = to_rfc3339(proof.chips[i].as_of);
   }
-  session.print(json, usage::to_text(statement) + words_for(proof, statement, named));
+  session.print(json,
+                summary + "\n" + usage::to_text(statement) + words_for(proof, statement, named));
 }
 
 Outcome<Exit> check_proof(CheckOptions options, const Session& session) {

@@ -48,9 +48,9 @@ sources(src/host/daymark/crypto hash_host host seal)
 sources(src/host/daymark/cbor encode show)
 sources(src/host/daymark/tlog note_writer tiles tree)
 sources(src/host/daymark/order charter_print check check_log check_order check_second describe describe_json draft finding
-  finding_file lapse leaf_file named order_file phrases powers signed_file signer_sets)
+  finding_file lapse leaf_file named order_file phrases powers signed_file signer_sets voucher)
 sources(src/host/daymark/ranging receipt_verifier)
-sources(src/verify/daymark/evidence verdict pki/certificate pki/der pki/ocsp pki/pem pki/revocation nvidia/allowed nvidia/appraisal
+sources(src/verify/daymark/evidence basis basis_text verdict pki/certificate pki/der pki/ocsp pki/pem pki/revocation nvidia/allowed nvidia/appraisal
   nvidia/chain nvidia/comparison nvidia/device_identity nvidia/device_words nvidia/known_parts nvidia/manifest nvidia/nvidia
   nvidia/nvidia_root nvidia/opaque_data nvidia/part_values nvidia/reference nvidia/rim_verifier nvidia/signed_message
   nvidia/spdm_record nvidia/spdm_report nvidia/device_corim nvidia/rim pki/ecdsa tokens/cbor_tree tokens/corim_signed)

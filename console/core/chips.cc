@@ -9,6 +9,7 @@
 #include "daymark/governor/documents.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/leaf.h"
+#include "daymark/order/voucher.h"
 #include "daymark/ranging/errors.h"
 #include "daymark/ranging/receipt.h"
 
@@ -38,17 +39,11 @@ Outcome<Json> enrolment_json(Session& session, Question& item) {
   DAYMARK_TRY(const order::ProvenOrder proven, session.prove(parts));
   if (proven.order().kind != order::OrderKind::enrol) return refuse(errc::order_kind, "enrolment");
   DAYMARK_TRY(const order::EnrolContent content, order::parse_enrol(proven.content()));
-  DAYMARK_TRY(const cbor::Sign1 signed_voucher, cbor::parse_sign1(content.voucher));
-  Question voucher{cbor::Reader(signed_voucher.payload)};
-  DAYMARK_CHECK(voucher.in.enter_array_of(4));
-  DAYMARK_CHECK(voucher.digest());
-  DAYMARK_CHECK(voucher.digest());
-  DAYMARK_TRY(const std::string_view model, voucher.text());
-  DAYMARK_TRY(const std::string_view serial, voucher.text());
+  DAYMARK_TRY(const order::ChipLabel label, order::parse_chip_label(content.voucher));
   return Json{{"chip", to_hex(crypto::chip_id(content.chip).view())},
               {"order", to_hex(proven.order().hash)},
-              {"model", model},
-              {"serial", serial},
+              {"model", label.model},
+              {"serial", label.serial},
               {"logged", proven.logged_at().value}};
 }
 
@@ -137,7 +132,8 @@ Outcome<Json> leaf_json(const order::ProvenOrder& batch, Question& item) {
   return Json{{"chip", to_hex(leaf.chip.view())},  {"batch", to_hex(batch.order().hash)},
               {"logged", batch.logged_at().value}, {"denied", leaf.kind == order::LeafKind::denial},
               {"reason", leaf.denial_reason},      {"notAfter", leaf.not_after.value},
-              {"allowance", leaf.allowance.value}, {"clusterMax", leaf.cluster_max}};
+              {"allowance", leaf.allowance.value}, {"clusterMax", leaf.cluster_max},
+              {"notBefore", leaf.not_before.value}};
 }
 
 }  // namespace

@@ -60,7 +60,7 @@ step('a list is saved as CSV and as bundles that the program verifies', async ({
   await sees(page, '<img src=x onerror=alert(1)>');
   assert.match(
     (await saved(page, 'Save CSV')).toString(),
-    /\r\n\w{32},licensed,signed,.*,"'=1\+1,""two""",verified here,/,
+    /\r\n\w{32},licensed,signed,.*,"'=1\+1,""two""",signed,/,
   );
   await go(page, '#/fleet?q=rack002-0');
   const bundles = Object.entries(unzipSync(await saved(page, 'Save bundles')));

@@ -65,7 +65,7 @@ test("offline: the program's stocktake and dossier are shown as their word", () 
     const stocktake = run('stocktake judge hall.challenge node7.answer');
     const page = await open(`file://${savedPage}#/stocktake`, { offline: true });
     await bring(page, stocktake);
-    await sees(page, 'The report finds 0 of 2 present');
+    await sees(page, 'is only reported, not proved, for');
     assert.match((await saved(page, 'Save CSV')).toString(), /1650002,missing,"the file's word/);
     await inspect(page, 'stocktake');
 
@@ -77,7 +77,7 @@ test("offline: the program's stocktake and dossier are shown as their word", () 
       page,
       run(`dossier --form h20-buyers --from . --out dossier.html --trust ${shipped.trust}`),
     );
-    await sees(page, /The report calls \d+ of \d+ lines proved/);
+    await sees(page, /For 3 accelerators as of .*, 0 of \d+ checks are proved/);
     await nothingIsGreen(page);
     await inspect(page, 'dossier');
   }));

@@ -35,22 +35,27 @@ nvidia=data/evidence/nvidia
 mkdir "$work/proof"
 json 0 '.lines.proved == 0 and .lines.untestable == 1' dossier --form h20-buyers --from "$work/proof"
 cp $nvidia/h100-550.90.07/{report.hex,chain.pem,rim-driver.xml,rim-vbios.xml} "$work/proof"
-daymark audit host --json >"$work/proof/audit.txt"
+daymark audit host --json | jq '.time = "2025-08-20T12:00:00Z"' >"$work/proof/audit.txt"
 daymark dossier --form h20-buyers --blank "$work/proof/said.json" >/dev/null
 json 0 "$(state why statement missing)" dossier --form h20-buyers --from "$work/proof" --as-of $at
-jq '.by = "Ada <ada@example.org>" | .date = "2026-12-02" | .answers.why.text = "<script>alert(1)</script>"' "$work/proof/said.json" >"$work/filled"
+jq '.by = "Ada <ada@example.org>" | .date = "2025-08-20" | .answers.why.text = "<script>alert(1)</script>"' "$work/proof/said.json" >"$work/filled"
 mv "$work/filled" "$work/proof/said.json"
-json 0 "$(state why statement declared) and $(state problems genuine proved) and $(state problems firmware proved) and $(state problems host declared) and
+json 0 "$(state why statement declared) and $(state problems genuine missing) and $(state problems firmware missing) and $(state problems host declared) and
   $(state problems egress missing) and $(state problems back-door untestable)" dossier --form h20-buyers --from "$work/proof" --as-of $at
 json 3 '.error.name == "file_exists"' dossier --form h20-buyers --blank "$work/proof/said.json"
 
 # The page, its files, and the commands in it as a stranger types them.
 out=$work/out
 mkdir "$out"
-make_page() { daymark dossier --form h20-buyers --from "$work/proof" --as-of $at --out "$out/dossier.html" --with-evidence "$@"; }
+printf '%s\n' 'GPU S/N;Model' '0165-0001;H20' >"$work/ours.csv"
+make_page() {
+  daymark dossier --form h20-buyers --from "$work/proof" --as-of $at --out "$out/dossier.html" --with-evidence \
+    --serials "$work/ours.csv" --submitter "Site Ltd" --recipient 网信办 --max-age 30d "$@"
+}
 check "a page with evidence" make_page --lang zh-Hans
 in_page "$out/dossier.html" '&lt;script&gt;alert(1)'
 in_page "$out/dossier.html" "$(sha256sum "$work/proof/report.hex" | cut -d' ' -f1)"
+in_page "$out/dossier.html" '1, named by the submitter: 1650001'
 in_page "$out/dossier.html" '<body data-lang="zh-Hans">'
 check "one script alone" test "$(grep -c '<script' "$out/dossier.html")" = 1
 stranger() { (cd "$out/dossier.files" && DAYMARK_HOME=$work/none bash -c "$1"); }
@@ -59,7 +64,7 @@ jq_commands='[.clauses[].lines[].evidence[].check | select(. != null)] | unique[
 daymark dossier --form h20-buyers --from "$work/proof" --as-of $at --json | jq -r "$jq_commands" >"$work/commands"
 while read -r command; do check "$command" stranger "$command"; done <"$work/commands"
 check "there are commands" test -s "$work/commands"
-again=$(grep -o 'daymark dossier --form [^<]*again.html' "$out/dossier.html")
+again=$(grep -o 'daymark dossier --form [^<]*again.html' "$out/dossier.html" | sed "s/&#39;/'/g")
 check "the page again" stranger "$again"
 check "it is the same" cmp "$out/dossier.html" "$out/again.html"
 check "a second run replaces the files" make_page
@@ -70,12 +75,15 @@ json 3 '.error.name == "dossier_foreign_folder"' dossier --form h20-buyers --fro
 mkdir "$work/chip"
 cp examples/bundles/chip-2.bundle "$work/chip/history"
 charter=$(cat examples/bundles/fingerprint.txt)
-json 0 "$(state shutdown licence declared) and $(state shutdown commands declared)" dossier --form cac-h20 --from "$work/chip"
-json 0 "$(state shutdown licence proved) and $(state shutdown commands proved)" dossier --form cac-h20 --from "$work/chip" --trust "$charter"
-json 0 "$(state location place proved)" dossier --form chip-security-act --from "$work/chip" --trust "$charter" --place 1.35,103.82,5000
-json 1 "$(state location place contradicted)" dossier --form chip-security-act --from "$work/chip" --trust "$charter" --place DE
+chip=(--from "$work/chip" --as-of 2026-03-20T00:00:00Z)
+json 0 "$(state shutdown licence declared) and $(state shutdown commands declared)" dossier --form cac-h20 "${chip[@]}"
+chip+=(--trust "$charter")
+json 0 "$(state shutdown licence proved) and $(state shutdown commands declared) and (.disclosure | length) == 2" dossier --form cac-h20 "${chip[@]}"
+json 0 "$(state shutdown licence missing)" dossier --form cac-h20 "${chip[@]}" --max-age 1d
+json 0 "$(state location place declared)" dossier --form chip-security-act "${chip[@]}" --place 1.35,103.82,5000
+json 1 "$(state location place contradicted)" dossier --form chip-security-act "${chip[@]}" --place DE
 flip_byte "$work/chip/history" 5000
-json 1 "$(state shutdown commands contradicted)" dossier --form cac-h20 --from "$work/chip" --trust "$charter"
+json 1 "$(state shutdown commands missing)" dossier --form cac-h20 "${chip[@]}"
 
 # A stocktake by hosts' word alone, without its list, and with a serial that nobody has.
 export LD_LIBRARY_PATH DAYMARK_FAKE_NVML=$work/gpus
@@ -94,12 +102,12 @@ json 0 "$(state record stocktake missing)" dossier --form chip-security-act --fr
 echo 1650522000002 >>"$work/ship.csv"
 rm "$work/hall/node.answer"
 check "another stocktake" take_stock
-json 1 "$(state record stocktake contradicted)" dossier --form chip-security-act --from "$work/hall"
+json 0 "$(state record stocktake missing) and .serials == [\"1650522000001\", \"1650522000002\"]" dossier --form chip-security-act --from "$work/hall"
 
 # A forged report among good ones.
 mkdir "$work/proof/forged"
 cp $nvidia/bad-signature/{report.hex,chain.pem} "$work/proof/forged"
-json 1 "$(state problems genuine contradicted) and .clauses[2].lines[1].evidence[0].file == \"forged/report.hex\"" \
+json 1 "$(state problems genuine missing) and .clauses[2].lines[1].evidence[0].file == \"forged/report.hex\"" \
   dossier --form h20-buyers --from "$work/proof" --as-of $at
 rm -r "$work/proof/forged"
 
@@ -109,7 +117,7 @@ cat >"$work/mine.json" <<'JSON'
  "sources": [{"title": "Letter", "address": "https://example.org/", "date": "2026-12-01"}],
  "clauses": [{"id": "c1", "text": "Genuine?", "proof": ["genuine"]}]}
 JSON
-json 0 "$(state c1 genuine proved)" dossier --form "$work/mine.json" --from "$work/proof" --as-of $at --out "$work/mine.html"
+json 0 "$(state c1 genuine missing)" dossier --form "$work/mine.json" --from "$work/proof" --as-of $at --out "$work/mine.html"
 in_page "$work/mine.html" 'Mine &lt;b&gt;'
 sed -i 's/"genuine"\]/"genuin"]/' "$work/mine.json"
 json 3 '.error.name == "dossier_form"' dossier --form "$work/mine.json" --from "$work/proof"

@@ -88,7 +88,7 @@ level() { echo "([.accelerators[] | select(.serial == \"$1\") | .level] | unique
 known=()
 if [ ${#tpm[@]} != 0 ]; then
   known=(--tpm-key "$work/tpm.pub")
-  json 1 "$(standing 1650003 present) and $(level 1650003 L2)" "${judge[@]}" "${known[@]}"
+  json 1 "$(standing 1650003 unsigned) and $(level 1650003 L1) and any(.hosts[]; .tpm_certificate.name == \"stocktake_ek_missing\")" "${judge[@]}" "${known[@]}"
   json 1 "$(standing 1650003 unsigned)" "${judge[@]}"
 fi
 json 1 "$(standing 1650001 present) and $(level 1650001 L3) and $(standing 1650002 present) and $(standing 1650004 unsigned) and $(level 1650004 L0)

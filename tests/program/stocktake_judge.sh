@@ -51,15 +51,27 @@ json 1 '.counts.refused == 4 and .accelerators[0].reason.name == "chain_root"' s
 
 # What is missing, what moved, and several challenges of one window.
 json 1 '.counts.missing == 2' stocktake judge hall.challenge answers/hall.n1.answer "${root[@]}"
-mv n2.gpus n3.gpus
+machine n3 A1 A2 B1 B2
 answer hall.challenge n3 moved
 for before in first hall.record; do
-  json 1 '[.accelerators[] | select(.reason.name == "stocktake_moved") | .about] == ["n2", "n2"]' \
-    stocktake judge hall.challenge answers/hall.n1.answer moved/*.answer "${root[@]}" --before $before
+  json 1 '[.accelerators[] | select(.reason.name == "stocktake_moved") | .about] == ["n1", "n1", "n2", "n2"]' \
+    stocktake judge hall.challenge moved/*.answer "${root[@]}" --before $before
 done
 answer other.challenge n1 others
 json 1 '.expected == 8 and .counts.present == 4 and .counts.missing == 4 and .counts.twice == 0' \
   stocktake judge hall.challenge other.challenge answers others "${root[@]}"
+
+# A delivery note with servers, the working paper, and TPM makers that travel in the record.
+printf '%s\n' 'Server S/N,GPU count,Site' 'S-1,2,Singapore' >servers.csv
+json 0 '.servers == 1 and .accelerators == 2' stocktake new --list servers.csv --out servers.challenge
+mkdir servers
+DAYMARK_CHASSIS=S1 DAYMARK_HALL=Singapore answer servers.challenge n1 servers
+json 0 '.basis.proved == 2 and .accelerators[0].chassis == "S1" and .accelerators[0].hall == "Singapore"' \
+  stocktake judge servers.challenge servers "${root[@]}" --page servers.html --auditor "Audit Ltd" --confidence 99 \
+  --tpm-authorities maker.root.pem --record servers.record
+check "the working paper names the auditor and the confidence" grep -qzE 'Audit Ltd.*with 99 % confidence' servers.html
+json 0 .complete stocktake judge servers.record "${root[@]}"
+refused chain_pem stocktake judge servers.challenge servers --tpm-authorities papers.csv
 
 # Strange files are part of the judgement where they are answers, and a wrong use elsewhere.
 echo junk >answers/junk.answer

@@ -118,6 +118,7 @@ export interface Leaf {
   logged: number;
   denied: boolean;
   reason: string;
+  notBefore: number;
   notAfter: number;
   allowance: number;
   clusterMax: number;

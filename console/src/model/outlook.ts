@@ -10,6 +10,7 @@ export const concerns = [
   'stopped',
   'stopping',
   'silent',
+  'restricting',
   'unchecked',
   'working',
 ] as const;
@@ -25,6 +26,8 @@ export interface Outlook {
   /** Whether the standing is signed by a chip whose enrolment is proven. */
   isSigned: boolean;
   suspensions: Suspension[];
+  /** When the chip's first licence terms begin to bind it; 0 unless that lies ahead. */
+  termsBegin: number;
   concern: Concern;
 }
 
@@ -33,7 +36,7 @@ const licenceWarning = day;
 const lightKmPerNano = 0.000299792458;
 
 function concernOf(
-  { chip, standing, time, isSigned, suspensions }: Omit<Outlook, 'concern'>,
+  { chip, standing, time, isSigned, suspensions, termsBegin }: Omit<Outlook, 'concern'>,
   now: number,
 ): Concern {
   const { leaf, statement, faults } = chip;
@@ -45,15 +48,29 @@ function concernOf(
   if (now - time > silentAfter) return 'silent';
   if (standing === 'licensed' && leaf && (leaf.denied || leaf.notAfter < now + licenceWarning))
     return 'stopping';
+  if (termsBegin) return 'restricting';
   const leafWithheld = statement?.licence !== 0 && !leaf;
   return isSigned && !leafWithheld ? 'working' : 'unchecked';
 }
 
-export function outlookOf(chip: Chip, suspensions: Suspension[], now: number): Outlook {
+/** PROTOCOL §2.4: for a chip that only observes, any terms are narrower, and wait for the notice. */
+function beginOfTerms({ leaf }: Chip, standing: Standing, notice: number): number {
+  if (!leaf || leaf.denied || standing !== 'observing') return 0;
+  return Math.max(leaf.notBefore, leaf.logged + notice);
+}
+
+export function outlookOf(
+  chip: Chip,
+  suspensions: Suspension[],
+  now: number,
+  notice: number,
+): Outlook {
   const { model, serial } = chip.enrolment ?? chip.listed;
   const { standing, time } = chip.statement ?? chip.listed;
   const isSigned = Boolean(chip.statement && chip.enrolment);
-  const known = { chip, model, serial, standing, time, isSigned, suspensions };
+  const begin = beginOfTerms(chip, standing, notice);
+  const termsBegin = begin > now ? begin : 0;
+  const known = { chip, model, serial, standing, time, isSigned, suspensions, termsBegin };
   return Object.assign(known, { concern: concernOf(known, now) });
 }
 

@@ -41,7 +41,12 @@ export function snapshotOf(watch: Watch): Snapshot {
     now,
   );
   const all = [...fleet.chips.values()].map((chip) =>
-    outlookOf(chip, suspensions.of(chip.id), now),
+    outlookOf(
+      chip,
+      suspensions.of(chip.id),
+      now,
+      chip.leaf ? law.inForce(chip.leaf.logged).notice : 0,
+    ),
   );
   const outlooks = concerns.flatMap((concern) => all.filter((one) => one.concern === concern));
   const doubts = doubtsOf(watch);

@@ -1,21 +1,16 @@
 // Who vouches for a value, and as of when.
 import type { ComponentChildren } from 'preact';
 import { timeText } from '../base/time';
+import type { Basis } from '../model/basis';
 import type { Snapshot } from '../model/snapshot';
 import { say } from '../words/language';
 import { useSnapshot } from './hooks';
 
-export interface Basis {
-  by: keyof typeof signs;
-  /** 0 where no time belongs to it. */
-  asOf: number;
-}
-
 const signs = { verified: '✓', signed: 's', server: '?', file: '?' };
 
 /** Under a charter that the user did not name, every key is the server's choice. */
-export function trueBasis({ watch }: Snapshot, { by, asOf }: Basis): Basis {
-  return { by: watch.access.trust || by === 'file' ? by : 'server', asOf };
+export function trueBasis({ watch }: Snapshot, basis: Basis): Basis {
+  return watch.access.trust || basis.by === 'file' ? basis : { by: 'server', asOf: basis.asOf };
 }
 
 function basisText({ by, asOf }: Basis): string {

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
 import { day, hour, timeText } from '../base/time';
+import { basisOfHead } from '../model/basis';
 import type { Outlook } from '../model/outlook';
 import { say } from '../words/language';
 import { BasisLine } from './basis';
@@ -112,7 +113,7 @@ export function Forecast({ outlooks }: { outlooks: Outlook[] }) {
     <>
       <div class="plot" ref={box} role="img" aria-label={say('forecastNote')} />
       <p class="quiet">{say('forecastNote')}</p>
-      {isSure && watch.log.head && <BasisLine by="verified" asOf={watch.log.head.time} />}
+      {isSure && watch.log.head && <BasisLine {...basisOfHead(watch.log.head)} />}
     </>
   );
 }

@@ -116,7 +116,7 @@ export function DiscMap({ rangings, counted }: { rangings: Ranging[]; counted?: 
         <li class="quiet">{say('discNote')}</li>
       </ul>
       <BasisLine
-        by="verified"
+        by="signed"
         asOf={rangings.reduce((oldest, { time }) => Math.min(oldest, time), Infinity)}
       />
     </>

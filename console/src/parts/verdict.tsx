@@ -43,6 +43,7 @@ export function Verdict({ core, second, agreement }: Verdicts) {
   return (
     <>
       <Headline tone={tones[core.verdict]} text={say(`verdict.${core.verdict}`)}>
+        {holds && <p>{core.summary}</p>}
         <p>
           {core.part && (
             <>

@@ -1,8 +1,8 @@
 // What the fleet's list and a chip's own screen both say of a chip.
 import { timeText } from '../base/time';
+import { type Basis, basisInLog } from '../model/basis';
 import type { Concern, Outlook } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
-import type { Basis } from '../parts/basis';
 import type { Tone } from '../parts/blocks';
 import { say } from '../words/language';
 
@@ -10,6 +10,7 @@ const tones: Record<Concern, Tone> = {
   faulty: 'bad',
   stopped: 'bad',
   stopping: 'warn',
+  restricting: 'warn',
   silent: 'plain',
   unchecked: 'plain',
   working: 'good',
@@ -28,26 +29,28 @@ export function standingBasis({ isSigned, time }: Outlook): Basis {
   return { by: isSigned ? 'signed' : 'server', asOf: time };
 }
 
+/** The log proves that a maker vouched for model and serial, not that such a chip exists. */
 export function labelBasis({ chip: { enrolment } }: Outlook): Basis {
-  return { by: enrolment ? 'verified' : 'server', asOf: enrolment?.logged ?? 0 };
+  return { by: enrolment ? 'signed' : 'server', asOf: enrolment?.logged ?? 0 };
 }
 
 /** The next thing that proven orders do to the chip. */
 export function nextEvent(
-  { chip: { leaf }, suspensions: [first] }: Outlook,
+  { chip: { leaf }, suspensions: [first], termsBegin }: Outlook,
   now: number,
 ): (Basis & { text: string }) | undefined {
   if (first) {
-    const { binds, logged } = first.order;
+    const { binds } = first.order;
     const text =
       binds > now
         ? say('suspendedFrom', timeText(binds))
         : say('suspendedUntil', timeText(first.ends));
-    return { by: 'verified', asOf: logged, text };
+    return { ...basisInLog(first.order), text };
   }
   if (!leaf) return undefined;
+  if (termsBegin) return { ...basisInLog(leaf), text: say('termsFrom', timeText(termsBegin)) };
   const text = leaf.denied
     ? say('denied', leaf.reason)
     : say('licenceUntil', timeText(leaf.notAfter));
-  return { by: 'verified', asOf: leaf.logged, text };
+  return { ...basisInLog(leaf), text };
 }

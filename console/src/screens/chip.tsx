@@ -1,9 +1,10 @@
-// Chip: why may it work, where is it proven to be, what did it do?
+// Chip: why may it work, where is it reported to be, what did it do?
 import { hour, timeText } from '../base/time';
 import type { Statement } from '../core/questions';
+import { type Basis, basisInLog } from '../model/basis';
 import { collectBundle } from '../model/bundles';
 import type { Outlook } from '../model/outlook';
-import { type Basis, Fact, Mark } from '../parts/basis';
+import { Fact, Mark } from '../parts/basis';
 import { Card, Headline, IdLink, Progress } from '../parts/blocks';
 import { download } from '../parts/files';
 import { Forecast } from '../parts/forecast';
@@ -31,10 +32,7 @@ function Grounds({ outlook }: { outlook: Outlook }) {
         <br />
         {statement?.reason}
       </Fact>
-      <Fact
-        name={say('newestLicence')}
-        basis={leaf ? { by: 'verified', asOf: leaf.logged } : unlicensed}
-      >
+      <Fact name={say('newestLicence')} basis={leaf ? basisInLog(leaf) : unlicensed}>
         {leaf ? (
           <>
             {leaf.denied
@@ -46,7 +44,7 @@ function Grounds({ outlook }: { outlook: Outlook }) {
           say('none')
         )}
       </Fact>
-      <Fact name={say('kind.enrol')} basis={enrolment && labelBasis(outlook)}>
+      <Fact name={say('kind.enrol')} basis={enrolment && basisInLog(enrolment)}>
         {enrolment && <IdLink to="order" id={enrolment.order} />}
       </Fact>
     </dl>

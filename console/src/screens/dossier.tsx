@@ -1,6 +1,7 @@
 // A dossier (docs/formats/dossier.md), line by line.
-import { list, object, oneOf, optional, text } from '../base/shape';
-import { type Basis, BasisLine } from '../parts/basis';
+import { list, object, oneOf, optional, text, unsigned } from '../base/shape';
+import type { Basis } from '../model/basis';
+import { BasisLine } from '../parts/basis';
 import { Badge, Headline } from '../parts/blocks';
 import { type Column, List } from '../parts/list';
 import { Report } from '../parts/report';
@@ -19,6 +20,7 @@ const line = object({
   proof: text,
   state: oneOf(states),
   level: optional(text),
+  basis: optional(object({ asked: unsigned, proved: unsigned, reported: unsigned })),
   evidence: list(object({ file: text })),
   reason: sentence,
   get: sentence,
@@ -26,6 +28,7 @@ const line = object({
 const dossier = object({
   form: text,
   as_of: text,
+  summary: optional(text),
   clauses: list(object({ id: text, text, lines: list(line) })),
 });
 
@@ -37,7 +40,7 @@ function groundsOf({ evidence, reason, get }: Line): string {
     .join(', ');
 }
 
-function Dossier({ form, as_of, clauses }: ReturnType<typeof dossier>) {
+function Dossier({ form, as_of, summary, clauses }: ReturnType<typeof dossier>) {
   const rows = clauses.flatMap((clause) =>
     clause.lines.map((one) => ({ ...one, clause: `${clause.id}: ${clause.text}` })),
   );
@@ -55,6 +58,11 @@ function Dossier({ form, as_of, clauses }: ReturnType<typeof dossier>) {
       basis: () => basis,
       view: ({ state }) => <Badge tone={tones[state]}>{say(`line.${state}`)}</Badge>,
     },
+    {
+      title: say('shownFor'),
+      text: ({ basis: count }) =>
+        count ? `${count.proved + count.reported} / ${count.asked}` : '',
+    },
     { title: say('level'), text: ({ level }) => level ?? '' },
     {
       title: say('grounds'),
@@ -64,10 +72,7 @@ function Dossier({ form, as_of, clauses }: ReturnType<typeof dossier>) {
   ];
   return (
     <>
-      <Headline
-        tone="plain"
-        text={say('provedOf', rows.filter(({ state }) => state === 'proved').length, rows.length)}
-      >
+      <Headline tone="plain" text={summary ?? say('outdatedReport')}>
         <BasisLine {...basis} />
       </Headline>
       <List

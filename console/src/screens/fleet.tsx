@@ -1,6 +1,7 @@
 // Fleet: is anything stopping my chips, or about to?
 import { useMemo } from 'preact/hooks';
 import { timeText } from '../base/time';
+import { basisInLog, basisOfHead } from '../model/basis';
 import { type Concern, concerns, nearestRanging, type Outlook, radiusKm } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
 import { BasisLine, Mark } from '../parts/basis';
@@ -11,14 +12,22 @@ import { type Column, List } from '../parts/list';
 import { DiscMap } from '../parts/map';
 import { numberText, say, spanText } from '../words/language';
 import { labelBasis, nextEvent, standingBasis, standingText, toneOf } from './chip-facts';
-import { phaseOf, scopeText } from './orders';
+import { phaseOf, scopeText, WaitingTerms } from './orders';
 
 type Counts = Record<Concern, number>;
 
 const announcedShown = 5;
 
 function countsOf(outlooks: Outlook[]): Counts {
-  const counts = { faulty: 0, stopped: 0, stopping: 0, silent: 0, unchecked: 0, working: 0 };
+  const counts = {
+    faulty: 0,
+    stopped: 0,
+    stopping: 0,
+    restricting: 0,
+    silent: 0,
+    unchecked: 0,
+    working: 0,
+  };
   for (const { concern } of outlooks) counts[concern]++;
   return counts;
 }
@@ -29,7 +38,7 @@ function answerOf({ isSure, watch }: Snapshot, counts: Counts, announced: number
   if (counts.stopped) return ['bad', say('fleet.stopped', counts.stopped)];
   if (counts.stopping) return ['warn', say('fleet.stopping', counts.stopping)];
   if (!isSure || watch.fleet.checked === 0) return ['plain', say('fleet.unsure')];
-  if (announced) return ['warn', say('fleet.announced')];
+  if (announced || counts.restricting) return ['warn', say('fleet.announced')];
   return unknown ? ['plain', say('fleet.unknown', unknown)] : ['good', say('fleet.fine')];
 }
 
@@ -53,9 +62,10 @@ function Answer({ counts }: { counts: Counts }) {
               <bdi>{order.reason}</bdi>
             </q>
           )}{' '}
-          <Mark by="verified" asOf={order.logged} />
+          <Mark {...basisInLog(order)} />
         </p>
       ))}
+      <WaitingTerms />
       {announced.length > announcedShown && <a href="#/orders?phase=announced">{say('all')}</a>}
       <p class="quiet">
         {say(
@@ -65,8 +75,8 @@ function Answer({ counts }: { counts: Counts }) {
           log.progress?.read ?? log.entries.length,
         )}
       </p>
-      {snapshot.isSure && announced.length === 0 && (
-        <BasisLine by="verified" asOf={log.head?.time ?? 0} />
+      {snapshot.isSure && announced.length === 0 && log.head && (
+        <BasisLine {...basisOfHead(log.head)} />
       )}
     </Headline>
   );
@@ -100,7 +110,7 @@ function columnsOf(snapshot: Snapshot): Column<Outlook>[] {
       },
       basis: ({ chip }) => {
         const ranging = nearestRanging(chip);
-        return ranging && { by: 'verified', asOf: ranging.time };
+        return ranging && { by: 'signed', asOf: ranging.time };
       },
     },
     { title: say('asOf'), text: ({ time }) => timeText(time) },

@@ -3,11 +3,12 @@ import { useMemo } from 'preact/hooks';
 import { textOfFile } from '../base/bytes';
 import { timeText } from '../base/time';
 import { type Cosigner, type Head, orderKinds } from '../core/questions';
+import { basisOfHead } from '../model/basis';
 import { checkBundleCount, chipsOfOrders } from '../model/bundles';
 import { lawfulness, type LogEntry } from '../model/log';
 import type { Snapshot } from '../model/snapshot';
 import type { Watch } from '../model/watch';
-import { type Basis, Fact } from '../parts/basis';
+import { Fact } from '../parts/basis';
 import { Badge, Card, Headline, IdLink, Progress, type Tone } from '../parts/blocks';
 import { download, FileDrop, readFile } from '../parts/files';
 import { useSnapshot, useTask } from '../parts/hooks';
@@ -18,11 +19,6 @@ const kinds = [...orderKinds, 'appeal', 'finding', 'unreadable'] as const;
 const verdicts = ['lawful', 'unlawful', 'unjudged'] as const;
 const noteSizeMax = 32768;
 
-const basisOf = ({ cosigned, time }: Head): Basis => ({
-  by: cosigned ? 'verified' : 'signed',
-  asOf: time,
-});
-
 function answerOf({ watch: { log }, isSure }: Snapshot, unlawful: number): [Tone, string] {
   if (log.split) return ['bad', say('log.split')];
   if (unlawful) return ['bad', say('log.unlawful', unlawful)];
@@ -32,7 +28,7 @@ function answerOf({ watch: { log }, isSure }: Snapshot, unlawful: number): [Tone
 }
 
 function HeadFacts({ head }: { head: Head }) {
-  const basis = basisOf(head);
+  const basis = basisOfHead(head);
   const cosigners = (all: Cosigner[]) =>
     all.map(({ name, time }) => (
       <div key={name}>
@@ -101,7 +97,7 @@ function columnsOf(head: Head): Column<LogEntry>[] {
     {
       title: say('judged'),
       text: verdict,
-      basis: (entry) => (entry.refused ? undefined : basisOf(head)),
+      basis: (entry) => (entry.refused ? undefined : basisOfHead(head)),
       view: (entry) =>
         entry.refused ? <span class="prose notice bad">{verdict(entry)}</span> : verdict(entry),
     },

@@ -2,8 +2,9 @@
 import { useState } from 'preact/hooks';
 import { timeText } from '../base/time';
 import type { Order } from '../core/questions';
+import { type Basis, basisInLog } from '../model/basis';
 import { isSuspension } from '../model/suspensions';
-import { type Basis, BasisLine, Fact } from '../parts/basis';
+import { BasisLine, Fact } from '../parts/basis';
 import { Card, Command, Field, Headline, IdLink, Progress } from '../parts/blocks';
 import { useLoaded, useSnapshot } from '../parts/hooks';
 import { say, spanText } from '../words/language';
@@ -104,7 +105,7 @@ function Facts({ order, basis }: { order: Order; basis: Basis }) {
         {order.chips.map((chip) => [<IdLink key={chip} to="chip" id={chip} />, ' '])}
       </Fact>
       {appeal && (
-        <Fact name={say('kind.appeal')} basis={{ by: 'verified', asOf: appeal.logged }}>
+        <Fact name={say('kind.appeal')} basis={basisInLog(appeal)}>
           <bdi>{appeal.text}</bdi>
           <br />
           {say('term', timeText(appeal.term))}
@@ -124,10 +125,7 @@ export function OrderScreen({ subject }: { subject: string }) {
   const order = book.proven.get(subject) ?? loaded.value;
   if (!order) return <Progress of={{ ...loaded, busy: true }} />;
   const phase = phaseOf(order, snapshot);
-  const basis: Basis = {
-    by: order.logged ? 'verified' : 'signed',
-    asOf: order.logged || order.issued,
-  };
+  const basis = { ...basisInLog(order), asOf: order.logged || order.issued };
   const state =
     phase === 'announced'
       ? say('bindsIn', spanText(order.binds - snapshot.now))

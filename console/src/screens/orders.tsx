@@ -1,9 +1,11 @@
 // The list of orders that restrict or relieve.
 import { timeText } from '../base/time';
 import { type Order, orderKinds } from '../core/questions';
+import { basisInLog } from '../model/basis';
 import { chipsOfOrders } from '../model/bundles';
 import type { Snapshot } from '../model/snapshot';
 import { isSuspension } from '../model/suspensions';
+import { Mark } from '../parts/basis';
 import { Badge, IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
 import { type Column, List } from '../parts/list';
@@ -45,7 +47,7 @@ export function OrderList({ orders }: { orders: Order[] }) {
       title: say('screen.order'),
       text: ({ hash }) => hash,
       view: ({ hash }) => <IdLink to="order" id={hash} />,
-      basis: ({ logged }) => ({ by: 'verified', asOf: logged }),
+      basis: basisInLog,
     },
     { title: say('kind'), text: kindText },
     { title: say('scope'), text: scopeText },
@@ -93,6 +95,22 @@ export function OrderList({ orders }: { orders: Order[] }) {
   );
 }
 
+/** Licences are too many to list, but terms that are still to begin restrict as an order does. */
+export function WaitingTerms() {
+  const waiting = useSnapshot().outlooks.filter(({ termsBegin }) => termsBegin > 0);
+  const [first] = waiting.sort((a, b) => a.termsBegin - b.termsBegin);
+  const leaf = first?.chip.leaf;
+  if (!leaf) return null;
+  return (
+    <p>
+      <a href="#/fleet?concern=restricting">
+        {say('termsWaiting', waiting.length, timeText(first.termsBegin))}
+      </a>{' '}
+      <IdLink to="order" id={leaf.batch} /> <Mark {...basisInLog(leaf)} />
+    </p>
+  );
+}
+
 export function OrdersScreen() {
   const { book, log } = useSnapshot().watch;
   return (
@@ -110,6 +128,7 @@ export function OrdersScreen() {
           #{entry.index} {say(`kind.${entry.kind}`)} <IdLink to="order" id={entry.order} /> {why}
         </p>
       ))}
+      <WaitingTerms />
       {log.head ? (
         <OrderList orders={[...book.proven.values()]} />
       ) : (

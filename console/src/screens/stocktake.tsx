@@ -1,7 +1,8 @@
 // A stocktake's judgement (docs/formats/stocktake.md), beside the fleet's chips.
 import { useMemo } from 'preact/hooks';
-import { flag, list, object, oneOf, text } from '../base/shape';
-import { type Basis, BasisLine } from '../parts/basis';
+import { flag, list, object, oneOf, optional, text } from '../base/shape';
+import type { Basis } from '../model/basis';
+import { BasisLine } from '../parts/basis';
 import { Badge, Headline, IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
 import { type Column, List } from '../parts/list';
@@ -16,6 +17,7 @@ const findings = [
   'unexpected',
   'moved',
   'unsigned',
+  'vouched',
   'present',
 ] as const;
 const accelerator = object({
@@ -31,6 +33,8 @@ const judgement = object({
   title: text,
   as_of: text,
   rehearsal: flag,
+  complete: flag,
+  summary: optional(text),
   limits: list(text),
   accelerators: list(accelerator),
 });
@@ -68,6 +72,8 @@ function Judgement({
   title,
   as_of,
   rehearsal,
+  complete,
+  summary,
   limits,
   accelerators,
 }: ReturnType<typeof judgement>) {
@@ -78,12 +84,11 @@ function Judgement({
   );
   const chipOf = ({ serial }: Accelerator) => ids.get(serial.toLowerCase()) ?? '';
   const basis: Basis = { by: 'file', asOf: Date.parse(as_of) };
-  const present = accelerators.filter(({ standing }) => standing === 'present').length;
   return (
     <>
       <Headline
-        tone={present < accelerators.length ? 'warn' : 'plain'}
-        text={say('presentOf', present, accelerators.length)}
+        tone={complete && summary ? 'plain' : 'warn'}
+        text={summary ?? say('outdatedReport')}
       >
         <p>
           <bdi>{title}</bdi> {rehearsal && say('rehearsal')}

@@ -281,15 +281,15 @@ export const sentences = {
     '{0} 不是上述命令输出的 JSON。',
     '{0} 不是上述命令輸出的 JSON。',
   ],
-  presentOf: [
-    'The report finds {0} of {1} present.',
-    '报告称 {1} 块中有 {0} 块在场。',
-    '報告稱 {1} 塊中有 {0} 塊在場。',
+  outdatedReport: [
+    'An older version of Daymark wrote this report, and may have claimed too much. Run the command again.',
+    '本报告由旧版 Daymark 生成，结论可能过强。请重新运行该命令。',
+    '本報告由舊版 Daymark 產生，結論可能過強。請重新執行該命令。',
   ],
-  provedOf: [
-    'The report calls {0} of {1} lines proved.',
-    '报告称 {1} 项中有 {0} 项已证明。',
-    '報告稱 {1} 項中有 {0} 項已證明。',
+  termsWaiting: [
+    'Licence terms begin to bind {0} {0:chip|chips}, the first on {1}.',
+    '许可条款即将约束 {0} 块芯片，最早于 {1} 生效。',
+    '許可條款即將約束 {0} 塊晶片，最早於 {1} 生效。',
   ],
   rehearsal: [
     "(a rehearsal: not judged under the maker's root)",

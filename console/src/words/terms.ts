@@ -9,7 +9,7 @@ export const terms = {
   'screen.log': ['Log', '日志', '日誌'],
   'screen.proof': ['Proof', '证明', '證明'],
   'screen.stocktake': ['Stocktake', '盘点', '盤點'],
-  'screen.dossier': ['Dossier', '卷宗', '卷宗'],
+  'screen.dossier': ['Dossier', '答复材料', '答覆材料'],
   'screen.access': ['Access', '访问', '存取'],
 
   'by.verified': ['verified here', '已在本页核实', '已在本頁核實'],
@@ -46,7 +46,8 @@ export const terms = {
   'concern.faulty': ['Proof fails', '证明不成立', '證明不成立'],
   'concern.stopped': ['Stopped', '已停止', '已停止'],
   'concern.stopping': ['About to stop', '即将停止', '即將停止'],
-  'concern.silent': ['Silent over 6 h', '沉默超过 6 小时', '沉默超過 6 小時'],
+  'concern.restricting': ['Terms about to begin', '条款即将生效', '條款即將生效'],
+  'concern.silent': ['Silent over 6 h', '失联超过 6 小时', '失聯超過 6 小時'],
   'concern.unchecked': ['Not checked', '未核实', '未核實'],
   'concern.working': ['May work', '可以工作', '可以工作'],
 
@@ -56,7 +57,7 @@ export const terms = {
   'phase.ended': ['ended', '已结束', '已結束'],
 
   'fence.none': ['no fence is set', '未设围栏', '未設圍欄'],
-  'fence.inside': ['shown inside', '已证明在围栏内', '已證明在圍欄內'],
+  'fence.inside': ['reported inside', '自报在围栏内', '自報在圍欄內'],
   'fence.outside': ['not shown inside', '未能证明在围栏内', '未能證明在圍欄內'],
   'fence.stale': ['too few recent rangings', '近期测距过少', '近期測距過少'],
 
@@ -88,18 +89,19 @@ export const terms = {
   ],
   'role.newcomer': ['newcomer: joins once', '新成员：仅可加入一次', '新成員：僅可加入一次'],
 
-  'found.present': ['present', '在场', '在場'],
-  'found.unsigned': ['without a signature', '无签名', '無簽章'],
-  'found.missing': ['missing', '缺失', '缺失'],
+  'found.present': ['proved', '已证明', '已證明'],
+  'found.vouched': ['reported, with a known TPM', '主机自报（已知 TPM）', '主機自報（已知 TPM）'],
+  'found.unsigned': ['reported by the host', '主机自报', '主機自報'],
+  'found.missing': ['missing', '盘亏', '盤虧'],
   'found.twice': ['shown twice', '重复出示', '重複出示'],
-  'found.unexpected': ['unexpected', '不在清单上', '不在清單上'],
+  'found.unexpected': ['not on the list', '盘盈', '盤盈'],
   'found.moved': ['moved', '已移动', '已移動'],
-  'found.elsewhere': ['not shown to be here', '未能证明在此处', '未能證明在此處'],
+  'found.elsewhere': ['not shown to be here', '未能证明在位', '未能證明在位'],
   'found.refused': ['refused', '不予采信', '不予採信'],
 
   'line.proved': ['proved', '已证明', '已證明'],
-  'line.declared': ['declared', '仅声明', '僅聲明'],
-  'line.missing': ['missing', '缺失', '缺失'],
+  'line.declared': ['reported', '单方声明', '單方聲明'],
+  'line.missing': ['not shown', '未能证明', '未能證明'],
   'line.untestable': ['no test can show it', '任何测试都无法证明', '任何測試都無法證明'],
   'line.contradicted': ['contradicted', '与证据矛盾', '與證據矛盾'],
 } as const;

@@ -15,6 +15,7 @@
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/proven.h"
+#include "daymark/order/voucher.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::authority {
@@ -27,20 +28,6 @@ bool is_hopeless(Errc code) {
   const auto number = static_cast<unsigned>(code);
   const bool unlawful = number >= first_rule && number < first_rule + 100;
   return unlawful || code == errc::authority_order_late || code == errc::gov_charter_left;
-}
-
-/// Model and serial from the maker's voucher, for people.
-Result<void> read_voucher(ByteView voucher, ChipRecord& chip) {
-  DAYMARK_TRY(const cbor::Sign1 signed_voucher, cbor::parse_sign1(voucher));
-  cbor::Reader reader(signed_voucher.payload);
-  DAYMARK_CHECK(reader.enter_array_of(4));
-  DAYMARK_CHECK(reader.read_bytes(32, 32));
-  DAYMARK_CHECK(reader.read_bytes(32, 32));
-  DAYMARK_TRY(const std::string_view model, reader.read_text(64));
-  DAYMARK_TRY(const std::string_view serial, reader.read_text(64));
-  chip.model = model;
-  chip.serial = serial;
-  return ok();
 }
 
 /// Whether an order is kept in the index: it restricts or frees, and is no charter.
@@ -485,7 +472,10 @@ Outcome<void> OrderDesk::enrol(ByteView content) {
                   .slot = 0,
                   .model = {},
                   .serial = {}};
-  DAYMARK_CHECK(about(read_voucher(enrolment.voucher, chip), "voucher"));
+  DAYMARK_TRY(const order::ChipLabel label,
+              about(order::parse_chip_label(enrolment.voucher), "voucher"));
+  chip.model = label.model;
+  chip.serial = label.serial;
   DAYMARK_CHECK(join(std::move(chip)));
   return {};
 }

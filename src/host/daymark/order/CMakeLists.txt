@@ -3,7 +3,7 @@ daymark_library(order
     check.cc check_log.cc check_order.cc check_second.cc
     content_writer.cc describe.cc describe_json.cc draft.cc explain.cc signed_file.cc finding.cc finding_file.cc json_node.cc
     lapse.cc leaf_file.cc named.cc open_content.cc
-    order_file.cc phrases.cc powers.cc powers_text.cc signer_sets.cc signing_rules.cc
+    order_file.cc phrases.cc powers.cc powers_text.cc signer_sets.cc voucher.cc signing_rules.cc
 
   TESTS batch_test.cc charter_revision_test.cc charter_source_test.cc charter_text_test.cc
     check_order_test.cc check_test.cc powers_test.cc

@@ -164,6 +164,8 @@ std::string to_text(const AnswerReport& report, Language language) {
     out += fmt::format("It does not say where the host stands: name the hall by --hall ({}).\n",
                        fmt::join(halls | std::views::transform(&stocktake::Hall::name), ", "));
   }
+  if (!question.chassis.empty())
+    out += fmt::format("Chassis serial: {}\n", fmt::join(question.chassis, ", "));
   for (const Group& group : grouped(answer, language))
     out += text_of_group(group, language);
   if (!answer.survey.left_out.empty()) out += "\nNot in the answer\n";
@@ -183,6 +185,7 @@ std::string to_json(const AnswerReport& report, Language language) {
            {"challenge", to_hex(question.digest)},
            {"host", question.host},
            {"hall", question.hall},
+           {"chassis", question.chassis},
            {"accelerators", Json::array()},
            {"left_out", Json::array()},
            {"tpm", json_of_tpm(answer.tpm, language)},

@@ -37,6 +37,7 @@ std::vector<Byte> describe_host(const Question& question, const Survey& survey,
                                 const Digest& number) {
   evidence::HostDescription out;
   out.host = question.host;
+  out.chassis = question.chassis;
   out.driver = survey.driver;
   out.nonce.assign(number.begin(), number.end());
   for (const Accelerator& one : survey.accelerators)
@@ -101,7 +102,7 @@ Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now
 
 Outcome<std::string> choose_hall(const stocktake::Challenge& challenge, const std::string& named) {
   const std::vector<stocktake::Hall>& halls = challenge.halls;
-  if (halls.empty()) return std::string();
+  if (halls.empty()) return named;
   if (named.empty()) return halls.size() == 1 ? halls.front().name : std::string();
   const auto same = [&](const stocktake::Hall& hall) { return hall.name == named; };
   const auto alike = [&](const stocktake::Hall& hall) {

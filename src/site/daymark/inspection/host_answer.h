@@ -21,7 +21,9 @@ struct Question {
   stocktake::Challenge challenge;
   Digest digest{};   ///< of the challenge's file
   std::string host;  ///< this machine's name
-  std::string hall;  ///< one of the challenge's; may be empty
+  std::string hall;  ///< one of the challenge's, if it has any; may be empty
+  /// Serial numbers of this server.
+  std::vector<std::string> chassis = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Lets the host's TPM sign a description.
@@ -52,7 +54,7 @@ struct HostAnswer {
 [[nodiscard]] Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now);
 
 /// The hall as the challenge writes it, whatever the case of `named`; without a name the only hall,
-/// or none of several; none where the challenge has none and so judges no places. Errors:
+/// or none of several; `named` itself where the challenge has none. Errors:
 /// errc::inspection_hall with the names there are.
 [[nodiscard]] Outcome<std::string> choose_hall(const stocktake::Challenge& challenge,
                                                const std::string& named);

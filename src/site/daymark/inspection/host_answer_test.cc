@@ -129,7 +129,7 @@ TEST(HallChoice, TakesTheChallengesOwnNames) {
   EXPECT_EQ(choose_hall(challenge, "").value(), "HALL B") << "there is no other";
   challenge.halls.clear();
   EXPECT_EQ(choose_hall(challenge, "").value(), "");
-  EXPECT_EQ(choose_hall(challenge, "Hall B").value(), "") << "no place is judged";
+  EXPECT_EQ(choose_hall(challenge, "Hall B").value(), "Hall B") << "the list may name it";
 }
 
 }  // namespace

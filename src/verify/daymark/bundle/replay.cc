@@ -9,6 +9,7 @@
 #include "daymark/bundle/bound_proof.h"
 #include "daymark/bundle/contents.h"
 #include "daymark/bundle/errors.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/order/errors.h"
 #include "daymark/ranging/errors.h"
 
@@ -169,7 +170,8 @@ void Replay::note(const order::ProvenOrder& proven, const order::Charter& charte
                    to_short_hex(proven.order().hash), signer_names(proven.signers(), charter),
                    logged ? "public at " : "not logged when handed out, ",
                    logged ? to_rfc3339(proven.logged_at()) : "a relief"),
-       Level::host_signed, proven.logged_at(), false});
+       Level::host_signed, proven.logged_at(), false,
+       std::make_shared<const evidence::Basis>(evidence::Basis::logged(proven))});
 }
 
 Outcome<LeafFacts> Replay::prove_licence(const Part& batch, const Part& leaf,
@@ -186,7 +188,8 @@ Outcome<LeafFacts> Replay::prove_licence(const Part& batch, const Part& leaf,
               about(order::prove_leaf(file.leaf, file.where(), proven, *storage), leaf.name));
   if (found.leaf().chip != crypto::chip_id(*chip_)) return refuse(errc::bundle_chip, leaf.name);
   return LeafFacts{found.leaf().kind == order::LeafKind::licence, found.leaf().id,
-                   found.leaf().not_after, proven.logged_at()};
+                   found.leaf().not_after, proven.logged_at(),
+                   std::make_shared<const evidence::Basis>(evidence::Basis::logged(proven))};
 }
 
 Outcome<ranging::Receipt> Replay::verify_ranging(const Part& part) {

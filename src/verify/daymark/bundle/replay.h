@@ -25,6 +25,7 @@ struct LeafFacts {
   std::uint64_t id = 0;
   UnixMillis not_after;
   UnixMillis logged_at;
+  std::shared_ptr<const evidence::Basis> basis;
 };
 
 /// The first four bytes as hexadecimal, for sentences.

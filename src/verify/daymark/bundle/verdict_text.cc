@@ -3,6 +3,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
+#include "daymark/bundle/history.h"
 #include "daymark/bundle/verify.h"
 
 namespace daymark::bundle {
@@ -13,6 +14,29 @@ using Json = nlohmann::ordered_json;
 
 std::string level_name(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
+}
+
+evidence::Strength strength_of(const Statement& statement, const BundleVerdict& verdict) {
+  const bool counts = statement.basis && verdict.result != BundleResult::refused;
+  return counts ? statement.basis->strength() : evidence::Strength::not_shown;
+}
+
+/// The first sentence; for a bundle that was refused, the reason.
+std::string summary_of(const BundleVerdict& verdict, Language language) {
+  constexpr std::array<std::string_view, 3> proved{
+      "The public log proves the orders to chip {}, and its host reports that it obeyed no "
+      "others{}.",
+      "公开日志证明了发给芯片 {} 的命令，其主机自报该芯片未执行其他命令{}。",
+      "公開日誌證明了發給晶片 {} 的命令，其主機自報該晶片未執行其他命令{}。"};
+  constexpr std::array<std::string_view, 3> reported{
+      "The history of chip {} is only reported, not proved{}.",
+      "芯片 {} 的历史仅有声明而未经证明{}。", "晶片 {} 的歷史僅有聲明而未經證明{}。"};
+  const evidence::Basis history = history_of(verdict);
+  if (history.shown() == 0) return std::string(sentence(verdict.reason, language));
+  const bool is_public = publication_of(verdict).strength() == evidence::Strength::proved;
+  return fmt::format(
+      fmt::runtime((is_public ? proved : reported).at(static_cast<std::size_t>(language))),
+      verdict.chip, describe_source(history, language));
 }
 
 }  // namespace
@@ -29,7 +53,9 @@ std::string_view name_of(BundleResult result) {
 std::string to_text(const BundleVerdict& verdict, Language language) {
   const std::string part = verdict.part.empty() ? "" : fmt::format(" [{}]", verdict.part);
   std::string out =
-      fmt::format("{}{}: {}\n", name_of(verdict.result), part, sentence(verdict.reason, language));
+      fmt::format("{}{}: {}\n", name_of(verdict.result), part, summary_of(verdict, language));
+  if (history_of(verdict).shown() > 0)
+    out += fmt::format("{}\n", sentence(verdict.reason, language));
   out += fmt::format("charter {}\n", to_hex(verdict.charter));
   if (verdict.trial) {
     out +=
@@ -50,7 +76,8 @@ std::string to_json(const BundleVerdict& verdict, Language language) {
     statements.push_back({{"text", statement.text},
                           {"level", level_name(statement.level)},
                           {"as_of", dated ? Json(to_rfc3339(statement.as_of)) : Json(nullptr)},
-                          {"forgeable", statement.forgeable}});
+                          {"forgeable", statement.forgeable},
+                          {"strength", name_of(strength_of(statement, verdict))}});
   }
   return Json{{"verdict", name_of(verdict.result)},
               {"reason",
@@ -60,6 +87,9 @@ std::string to_json(const BundleVerdict& verdict, Language language) {
               {"part", verdict.part.empty() ? Json(nullptr) : Json(verdict.part)},
               {"charter", to_hex(verdict.charter)},
               {"trial", verdict.trial},
+              {"chip", verdict.chip.empty() ? Json(nullptr) : Json(verdict.chip)},
+              {"summary", summary_of(verdict, language)},
+              {"basis", to_json(history_of(verdict))},
               {"statements", statements}}
              .dump(2, ' ', false, nlohmann::json::error_handler_t::replace) +
          "\n";

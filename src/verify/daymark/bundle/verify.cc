@@ -5,17 +5,24 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/arrangement.h"
 #include "daymark/bundle/device_part.h"
 #include "daymark/bundle/errors.h"
 #include "daymark/bundle/replay.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/order/leaf_file.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::bundle {
 
 namespace {
+
+std::shared_ptr<const evidence::Basis> reported_by_host(Level level, UnixMillis time) {
+  return std::make_shared<const evidence::Basis>(
+      evidence::Basis::reported(evidence::Source::host, level, time));
+}
 
 /// One pass over the parts of one bundle.
 class Verification {
@@ -81,7 +88,7 @@ class Verification {
     const Level level = std::min(claims.level, Level::host_signed);
     statements_.push_back(
         {fmt::format("firmware {} of this chip {}", to_short_hex(claims.firmware), taken), level,
-         claims.clock.latest, true});
+         claims.clock.latest, true, reported_by_host(level, claims.clock.earliest)});
     return {};
   }
 
@@ -99,7 +106,7 @@ class Verification {
              "{} {} of this chip is in a public batch{}", facts.licence ? "licence" : "denial",
              facts.id,
              facts.licence ? ", valid until " + to_rfc3339(facts.not_after) : std::string()),
-         Level::host_signed, facts.logged_at, false});
+         Level::host_signed, facts.logged_at, false, facts.basis});
     return {};
   }
 
@@ -145,7 +152,7 @@ class Verification {
         {fmt::format("{}: round trip {:.3f} ms to the chip's key from {:.4f},{:.4f}", part.name,
                      static_cast<double>(receipt.least_round_trip.value) * 1e-6,
                      receipt.place.latitude * 1e-7, receipt.place.longitude * 1e-7),
-         Level::host_signed, receipt.time, true});
+         Level::host_signed, receipt.time, true, reported_by_host(Level::host_signed, {})});
   }
 
   /// Judged at the time that the chip attests: a time of its own would be anybody's to change.
@@ -187,6 +194,11 @@ BundleVerdict verify_bundle(ByteView bytes, const std::optional<Digest>& trust) 
   if (!done) return out;
   out.statements = verification.statements();
   out.trial = verification.replay().under_trial();
+  out.chip = to_hex(crypto::chip_id(*verification.replay().chip()).view());
+  for (Statement& one : out.statements) {
+    if (!one.basis || (trust == out.charter && !out.trial)) continue;
+    one.basis = std::make_shared<const evidence::Basis>(one.basis->untrusted());
+  }
   if (!trust) {
     out.result = BundleResult::consistent;
     out.reason = errc::bundle_untrusted;

@@ -1,6 +1,7 @@
 // Verifies a bundle offline: no network, no configuration but the fingerprint of a charter.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -8,6 +9,10 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/level.h"
 #include "daymark/bundle/format.h"
+
+namespace daymark::evidence {
+class Basis;
+}  // namespace daymark::evidence
 
 namespace daymark::bundle {
 
@@ -23,6 +28,8 @@ struct Statement {
   Level level = Level::declared;
   UnixMillis as_of;        ///< 0 where no time belongs to it
   bool forgeable = false;  ///< root on the chip's host could have forged it
+  /// Null where it says nothing about this chip.
+  std::shared_ptr<const evidence::Basis> basis = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct BundleVerdict {
@@ -35,6 +42,7 @@ struct BundleVerdict {
   /// The charter is a trial (PROTOCOL §1.2): one person may hold every key, so nothing of this
   /// proves anything to others.
   bool trial = false;
+  std::string chip = {};  // NOLINT(readability-redundant-member-init): its id; empty if refused
 };
 
 /// Every part is judged in its turn; the first that fails names the verdict. Pure and safe from

@@ -6,6 +6,7 @@
 
 #include "daymark/census/census_print.h"
 #include "daymark/census/figure_words_internal.h"
+#include "daymark/census/summary_internal.h"
 
 namespace daymark::census {
 
@@ -81,7 +82,9 @@ class CensusPage {
         "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
         "content=\"width=device-width,initial-scale=1\"><title>{}</title>{}</head>\n<body><main>\n",
         page_tags.at(language_), say(page_title), page_style);
-    out += fmt::format("<h1>{}</h1>\n<p class=\"lead\">{} {} {}</p>\n", say(page_title),
+    out += fmt::format("<h1>{}</h1>\n<p><b>{}</b></p>\n<p class=\"lead\">{} {} {}</p>\n",
+                       say(page_title),
+                       escape(internal::summary_of(census_, static_cast<Language>(language_))),
                        with(as_of_words, internal::time_words(census_.at)),
                        census_.since ? with(since_last_words, internal::time_words(*census_.since))
                                      : say(since_start_words),

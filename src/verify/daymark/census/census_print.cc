@@ -10,6 +10,7 @@
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/time.h"
 #include "daymark/census/figure_words_internal.h"
+#include "daymark/census/summary_internal.h"
 #include "daymark/census/words.h"
 
 namespace daymark::census {
@@ -89,7 +90,8 @@ std::string since_words(const Census& census) {
 
 std::string to_text(const Census& census, std::size_t rows_most) {
   std::string out =
-      fmt::format("As of {}, {}\n\n{:<34}{:>9}{:>10}   {}\n", internal::time_words(census.at),
+      fmt::format("{}\nAs of {}, {}\n\n{:<34}{:>9}{:>10}   {}\n",
+                  internal::summary_of(census, Language::english), internal::time_words(census.at),
                   since_words(census), "", "COUNT", "OF", "FAIL BY THEMSELVES");
   for (const Figure& figure : census.figures)
     if (internal::is_shown(figure)) out += figure_line(figure);
@@ -120,7 +122,9 @@ std::string to_json(const Census& census) {
                    {"normal", census.is_normal()},
                    {"yearly_failures", census.rate.yearly()},
                    {"source", census.rate.source},
-                   {"source_date", census.rate.date}};
+                   {"source_date", census.rate.date},
+                   {"summary", internal::summary_of(census, Language::english)},
+                   {"basis", to_json(internal::basis_of(census))}};
   for (const Figure& figure : census.figures)
     out["figures"][std::string(figure.name)] = figure_json(figure);
   out["silent_hosts"] = ordered_json::array();

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/charters.h"
 #include "daymark/bundle/contents.h"
@@ -13,6 +14,7 @@
 #include "daymark/governor/documents.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/signer_sets.h"
+#include "daymark/order/voucher.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::dossier::internal {
@@ -29,6 +31,15 @@ constexpr std::size_t quorums_said_max = 6;
 
 std::string day_of(UnixMillis time) {
   return to_rfc3339(time).substr(0, 10);
+}
+
+std::string signers_in_words(const order::Charter& charter, OrderKind kind) {
+  std::vector<std::string> quorums;
+  for (const tlog::MemberSet signers : order::minimal_signers(charter, kind))
+    quorums.push_back(order::names_of(charter, signers));
+  const bool many = quorums.size() > quorums_said_max;
+  if (many) quorums.resize(quorums_said_max);
+  return fmt::format("{}{}", fmt::join(quorums, ", "), many ? ", …" : "");
 }
 
 class FactReader {
@@ -81,6 +92,9 @@ class FactReader {
                 about(order::parse_enrol(parts.content), part.name));
     key_ = content.chip;
     out_.chip = crypto::chip_id(content.chip);
+    DAYMARK_TRY(const order::ChipLabel label,
+                about(order::parse_chip_label(content.voucher), part.name));
+    out_.serial = name_of_accelerator(std::string(label.serial), to_hex(out_.chip.view()));
     return {};
   }
 
@@ -96,7 +110,6 @@ class FactReader {
     DAYMARK_TRY(const governor::Attestation claims,
                 about(governor::verify_attestation(part.content, key_, *scratch), part.name));
     out_.level = std::min(claims.level, Level::host_signed);
-    out_.attested = claims.clock.latest;
     held_ = claims.charter;
     return {};
   }
@@ -114,12 +127,12 @@ class FactReader {
     out_.charter_name = charter->name;
     out_.faults = charter->faults;
     out_.unfair = order::judge_charter(*charter).findings;
-    std::vector<std::string> quorums;
-    for (const tlog::MemberSet signers : order::minimal_signers(*charter, OrderKind::suspend))
-      quorums.push_back(order::names_of(*charter, signers));
-    const bool many = quorums.size() > quorums_said_max;
-    if (many) quorums.resize(quorums_said_max);
-    out_.quorum = fmt::format("{}{}", fmt::join(quorums, ", "), many ? ", …" : "");
+    out_.quorum = signers_in_words(*charter, OrderKind::suspend);
+    out_.fence_quorum = signers_in_words(*charter, OrderKind::license);
+    std::vector<std::string> beacons;
+    for (const order::BeaconEntry& entry : charter->beacon_list())
+      beacons.push_back(fmt::format("{} ({})", entry.name, entry.operator_name));
+    out_.beacons = fmt::format("{}", fmt::join(beacons, ", "));
     return {};
   }
 
@@ -136,6 +149,7 @@ class FactReader {
   void read_timings() {
     std::ranges::sort(receipts_, std::ranges::greater(), &ranging::Receipt::time);
     if (receipts_.size() > timings_max) receipts_.resize(timings_max);
+    if (!receipts_.empty()) out_.timed = receipts_.front().time;
     for (const ranging::Receipt& receipt : receipts_) {
       const auto place =
           geo::LatLon::of(receipt.place.latitude * 1e-7, receipt.place.longitude * 1e-7);

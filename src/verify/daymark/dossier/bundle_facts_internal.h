@@ -15,18 +15,21 @@ namespace daymark::dossier::internal {
 
 struct BundleFacts {
   ChipId chip;
+  std::string serial;
   Level level = Level::declared;  ///< of the chip's attestation, as a bundle shows it
-  UnixMillis attested;
-  std::string orders;  ///< "enrol, 2 × suspend"
+  std::string orders;             ///< "enrol, 2 × suspend"
   /// "Example fleet (2026-03-01)", with an arrow to each that took it over.
   std::string holders;
   // Of the charter that the chip holds.
   std::string charter_name;
-  std::string quorum;  ///< who can suspend: "owner + regulator-a, …"
+  std::string quorum;        ///< who can suspend: "owner + regulator-a, …"
+  std::string fence_quorum;  ///< who can sign licences, and so set a fence
+  std::string beacons;       ///< "tokyo (operator-a), …"
   std::vector<order::CharterFinding> unfair;
   std::uint32_t faults = 0;
   /// Age counts from the newest of them.
   std::vector<locate::Measurement> timings;
+  UnixMillis timed;         ///< the newest of them
   bool has_report = false;  ///< of an accelerator beside it
 
   /// "≤ 427 km from 1.3403,103.7059"

@@ -1,19 +1,26 @@
 #include "daymark/dossier/dossier.h"
 
 #include <algorithm>
+#include <map>
 
+#include "daymark/base/time.h"
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/errors.h"
+#include "daymark/dossier/subject_internal.h"
 
 namespace daymark::dossier {
 
 namespace {
 
+using evidence::Basis;
+using internal::Serials;
+
 /// What people wrote, as findings about single clauses.
 class AnswerReader {
  public:
-  AnswerReader(const Form& form, std::vector<Exhibit>& exhibits)
-      : form_(form), exhibits_(exhibits) {}
+  AnswerReader(const Form& form, std::vector<Exhibit>& exhibits, const Serials& subject,
+               const ExamineOptions& options)
+      : form_(form), exhibits_(exhibits), subject_(subject), options_(options) {}
 
   void read(Exhibit& exhibit, ByteView content) {
     const auto answers = parse_answers(text_of(content), exhibit.name);
@@ -38,9 +45,19 @@ class AnswerReader {
     written.words = answer.text;
     written.by = answers.by + ", " + answers.date;
     written.clause = answer.clause;
+    internal::support(
+        written, subject_,
+        Basis::reported(evidence::Source::third_party, Level::declared, time_of(answers)));
+    internal::confine(written, subject_, options_);
     for (const std::string& file : answer.files)
       attach(exhibit, file, written);
     exhibit.findings.push_back(std::move(written));
+  }
+
+  /// A date has no time zone, and begins up to 14 hours earlier in the east than in UTC.
+  [[nodiscard]] UnixMillis time_of(const Answers& answers) const {
+    const UnixMillis day = from_rfc3339(answers.date + "T00:00:00Z").value_or(UnixMillis{});
+    return day - hours(14) <= options_.as_of ? std::min(day, options_.as_of) : day;
   }
 
   void attach(Exhibit& exhibit, const std::string& file, Finding& written) {
@@ -57,6 +74,8 @@ class AnswerReader {
 
   const Form& form_;
   std::vector<Exhibit>& exhibits_;
+  const Serials& subject_;
+  const ExamineOptions& options_;
 };
 
 bool answers_clause(const Finding& finding, Proof proof, const std::string& clause) {
@@ -73,45 +92,75 @@ bool stands_before(const Ground& a, const Ground& b) {
   return a.finding.level > b.finding.level;
 }
 
-State state_of(const Line& line) {
-  if (!kind_of(line.proof).is_testable()) return State::untestable;
-  if (line.grounds.empty()) return State::missing;
-  switch (line.grounds.front().finding.bearing) {
-    case Bearing::denies: return State::contradicted;
-    case Bearing::proves: return State::proved;
-    case Bearing::declares: return State::declared;
-    case Bearing::open: break;
-  }
-  return State::missing;
+State state_of(evidence::Strength strength) {
+  constexpr std::array<State, 4> states{State::contradicted, State::missing, State::declared,
+                                        State::proved};
+  return states.at(static_cast<std::size_t>(strength));
 }
 
-Line line_of(Proof proof, const Clause& clause, const std::vector<Exhibit>& exhibits) {
-  Line out;
-  out.proof = proof;
-  for (std::size_t i = 0; i < exhibits.size(); ++i) {
-    for (const Finding& finding : exhibits[i].findings) {
-      if (answers_clause(finding, proof, clause.id)) out.grounds.push_back({i, finding});
+/// What holds for each accelerator of the dossier.
+using ByAccelerator = std::map<std::string_view, Basis>;
+
+std::shared_ptr<const Basis> sum_of(const ByAccelerator& each) {
+  Basis out;
+  for (const auto& [serial, basis] : each)
+    out += basis;
+  return std::make_shared<const Basis>(out);
+}
+
+/// Each accelerator gets its best evidence, and the weakest accelerator decides.
+class ClauseJudge {
+ public:
+  ClauseJudge(const Clause& clause, const std::vector<Exhibit>& exhibits, const Serials& subject)
+      : clause_(clause), exhibits_(exhibits), subject_(subject) {}
+
+  void add_to(Dossier& out) && {
+    std::vector<Line>& lines = out.lines.emplace_back();
+    for (const Proof proof : clause_.proof)
+      lines.push_back(line_of(proof));
+    out.conclusions.push_back(sum_of(together_));
+    // A written answer stands with its clause whether it was asked for or not.
+    if (std::ranges::find(clause_.proof, Proof::statement) != clause_.proof.end()) return;
+    Line written = line_of(Proof::statement);
+    if (!written.grounds.empty()) lines.push_back(std::move(written));
+  }
+
+ private:
+  Line line_of(Proof proof) {
+    Line out;
+    out.proof = proof;
+    out.state = State::untestable;
+    if (!kind_of(proof).is_testable()) return out;
+    ByAccelerator each;
+    for (const std::string& serial : subject_)
+      each.emplace_hint(each.end(), serial, Basis::not_shown());
+    for (std::size_t i = 0; i < exhibits_.size(); ++i)
+      take(i, each, out);
+    std::ranges::stable_sort(out.grounds, stands_before);
+    out.basis = sum_of(each);
+    out.state = state_of(out.basis->strength());
+    out.level = out.basis->level();
+    for (const auto& [serial, basis] : each) {
+      const auto [known, is_first] = together_.try_emplace(serial, basis);
+      if (!is_first) known->second = known->second.with(basis);
+    }
+    return out;
+  }
+
+  void take(std::size_t exhibit, ByAccelerator& each, Line& line) const {
+    for (const Finding& finding : exhibits_[exhibit].findings) {
+      if (!answers_clause(finding, line.proof, clause_.id)) continue;
+      line.grounds.push_back({exhibit, finding});
+      for (const Support& one : finding.supports)
+        each.at(one.serial) = each.at(one.serial).or_else(*one.basis);
     }
   }
-  std::ranges::stable_sort(out.grounds, stands_before);
-  out.state = state_of(out);
-  if (out.state == State::proved || out.state == State::declared) {
-    out.level = out.grounds.front().finding.level;
-  }
-  return out;
-}
 
-/// A written answer stands with its clause whether it was asked for or not.
-std::vector<Line> lines_of(const Clause& clause, const std::vector<Exhibit>& exhibits) {
-  std::vector<Line> out;
-  out.reserve(clause.proof.size() + 1);
-  for (const Proof proof : clause.proof)
-    out.push_back(line_of(proof, clause, exhibits));
-  if (std::ranges::find(clause.proof, Proof::statement) != clause.proof.end()) return out;
-  Line written = line_of(Proof::statement, clause, exhibits);
-  if (!written.grounds.empty()) out.push_back(std::move(written));
-  return out;
-}
+  const Clause& clause_;
+  const std::vector<Exhibit>& exhibits_;
+  const Serials& subject_;
+  ByAccelerator together_;  ///< over the lines so far
+};
 
 }  // namespace
 
@@ -135,15 +184,21 @@ std::size_t count_of(const Dossier& dossier, State state) {
 
 Outcome<Dossier> make_dossier(Form form, const Folder& folder, const ExamineOptions& options) {
   Dossier out;
-  DAYMARK_TRY(out.exhibits, examine(folder, options));
-  AnswerReader answers(form, out.exhibits);
+  DAYMARK_TRY(internal::Examined examined, internal::examine_with_subject(folder, options));
+  out.exhibits = std::move(examined.exhibits);
+  const Serials& subject = examined.subject;
+  AnswerReader answers(form, out.exhibits, subject, options);
   for (Exhibit& exhibit : out.exhibits) {
     if (exhibit.kind != FileKind::answers) continue;
     const auto content = folder.read(exhibit.name);
     if (content) answers.read(exhibit, *content);
   }
   for (const Clause& clause : form.clauses)
-    out.lines.push_back(lines_of(clause, out.exhibits));
+    ClauseJudge(clause, out.exhibits, subject).add_to(out);
+  out.serials.assign(subject.begin(), subject.end());
+  std::erase(out.serials, internal::unnamed_accelerator);
+  out.has_named_serials = !options.serials.empty();
+  out.max_age = options.max_age;
   out.form = std::move(form);
   out.as_of = options.as_of;
   out.trust = options.trust;

@@ -15,7 +15,7 @@
 namespace daymark::dossier {
 
 enum class State : unsigned char {
-  contradicted,  ///< a file that should answer does not hold, or answers no
+  contradicted,  ///< a signed statement answers no
   proved,
   declared,  ///< somebody says so
   missing,
@@ -35,8 +35,10 @@ struct Ground {
 struct Line {
   Proof proof = Proof::genuine;
   State state = State::missing;
-  Level level = Level::declared;  ///< the highest that proves it
-  std::vector<Ground> grounds;    ///< what decided first
+  Level level = Level::declared;  ///< the weakest among the accelerators
+  std::vector<Ground> grounds;    ///< what speaks against it first
+  /// About all accelerators of the dossier; null where no test can show it.
+  std::shared_ptr<const evidence::Basis> basis;
 };
 
 struct Dossier {
@@ -46,6 +48,14 @@ struct Dossier {
   UnixMillis as_of;
   Trust trust;
   std::string place;  ///< as it was named; empty where it was not
+  /// The accelerators that it is about, ascending. One without a serial has its UUID or chip id.
+  std::vector<std::string> serials;
+  bool has_named_serials = false;  ///< by the submitter, and not taken from the files
+  Millis max_age;
+  std::string submitter;
+  std::string recipient;
+  /// For each clause: what holds for all of its testable questions together.
+  std::vector<std::shared_ptr<const evidence::Basis>> conclusions;
 };
 
 [[nodiscard]] std::size_t count_of(const Dossier& dossier, State state);

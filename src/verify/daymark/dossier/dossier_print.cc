@@ -1,10 +1,13 @@
 // A dossier as JSON and as text.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/dossier.h"
+#include "daymark/dossier/summary.h"
+#include "daymark/evidence/basis.h"
 
 namespace daymark::dossier {
 
@@ -37,13 +40,20 @@ class Printer {
   [[nodiscard]] OrderedJson document() const {
     OrderedJson clauses = OrderedJson::array();
     for (std::size_t i = 0; i < dossier_.lines.size(); ++i)
-      clauses.push_back(clause(dossier_.form.clauses[i], dossier_.lines[i]));
+      clauses.push_back(clause(i));
     OrderedJson files = OrderedJson::array();
     for (const Exhibit& exhibit : dossier_.exhibits)
       files.push_back(file(exhibit));
     return {{"form", dossier_.form.name},
             {"as_of", to_rfc3339(dossier_.as_of)},
             {"place", text_or_nothing(dossier_.place)},
+            {"summary", say(summary_of(dossier_))},
+            {"submitter", text_or_nothing(dossier_.submitter)},
+            {"recipient", text_or_nothing(dossier_.recipient)},
+            {"serials", dossier_.serials},
+            {"max_age_s", dossier_.max_age.value / 1000},
+            {"disclosure", disclosure()},
+            {"vulnerabilities", vulnerabilities()},
             {"lines", counts()},
             {"clauses", std::move(clauses)},
             {"files", std::move(files)}};
@@ -69,9 +79,32 @@ class Printer {
     return out;
   }
 
-  [[nodiscard]] OrderedJson clause(const Clause& clause, const std::vector<Line>& lines) const {
-    OrderedJson out{{"id", clause.id}, {"text", say(clause.text)}, {"lines", OrderedJson::array()}};
-    for (const Line& one : lines)
+  [[nodiscard]] OrderedJson disclosure() const {
+    OrderedJson out = OrderedJson::array();
+    for (const report::Translated& text : disclosure_of(dossier_))
+      out.push_back(say(text));
+    return out;
+  }
+
+  [[nodiscard]] OrderedJson vulnerabilities() const {
+    OrderedJson out = OrderedJson::array();
+    for (const KnownVulnerability& one : vulnerabilities_of(dossier_)) {
+      out.push_back({{"ids", one.ids},
+                     {"component", one.component},
+                     {"version", one.version},
+                     {"fixed_in", one.fixed_in},
+                     {"source", one.source}});
+    }
+    return out;
+  }
+
+  [[nodiscard]] OrderedJson clause(std::size_t place) const {
+    const Clause& clause = dossier_.form.clauses[place];
+    OrderedJson out{{"id", clause.id},
+                    {"text", say(clause.text)},
+                    {"conclusion", say(conclusion_of(dossier_, place))},
+                    {"lines", OrderedJson::array()}};
+    for (const Line& one : dossier_.lines[place])
       out["lines"].push_back(line(one));
     return out;
   }
@@ -83,6 +116,8 @@ class Printer {
         {"proof", kind.name},
         {"state", name_of(line.state)},
         {"level", has_level ? OrderedJson(level_name(line.level)) : OrderedJson(nullptr)},
+        {"basis",
+         line.basis && !dossier_.serials.empty() ? to_json(*line.basis) : OrderedJson(nullptr)},
         {"evidence", OrderedJson::array()}};
     for (const Ground& one : line.grounds)
       out["evidence"].push_back(ground(one));
@@ -128,7 +163,7 @@ std::string doubts_in_words(const Line& line, const Dossier& dossier, Language l
   for (const Ground& ground : line.grounds) {
     const Bearing bearing = ground.finding.bearing;
     if (bearing == Bearing::proves || bearing == Bearing::declares) continue;
-    out += fmt::format("{:21}{}: {}\n", "", dossier.exhibits[ground.exhibit].name,
+    out += fmt::format("{:8}{}: {}\n", "", dossier.exhibits[ground.exhibit].name,
                        sentence(ground.finding.reason, language));
   }
   return out;
@@ -146,15 +181,23 @@ std::string to_text(const Dossier& dossier, Language language) {
   const auto say = [&](const report::Translated& text) -> const std::string& {
     return text.at(static_cast<std::size_t>(language));
   };
-  std::string out;
+  std::string out = say(summary_of(dossier)) + "\n";
   for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
-    out += fmt::format("{}  {}\n", dossier.form.clauses[i].id, say(dossier.form.clauses[i].text));
+    out += fmt::format("\n{}  {}\n  {}\n", dossier.form.clauses[i].id,
+                       say(dossier.form.clauses[i].text), say(conclusion_of(dossier, i)));
     for (const Line& line : dossier.lines[i]) {
-      const bool proved = line.state == State::proved;
-      out += fmt::format("    {:<12} {:<2}  {}\n", name_of(line.state),
-                         proved ? level_name(line.level) : "", say(kind_of(line.proof).title));
+      const std::string extent = say(extent_of(line, dossier));
+      out += fmt::format("    {:<20} {}{}\n", say(title_of(line.state)),
+                         say(kind_of(line.proof).title), extent.empty() ? "" : " (" + extent + ")");
       out += doubts_in_words(line, dossier, language);
     }
+  }
+  out += "\n";
+  for (const KnownVulnerability& one : vulnerabilities_of(dossier)) {
+    const report::Translated form{"{}: {} {}, fixed in {}\n", "{}：{} {}，修复版本 {}\n",
+                                  "{}：{} {}，修正版本 {}\n"};
+    out += fmt::format(fmt::runtime(say(form)), fmt::join(one.ids, ", "), one.component,
+                       one.version, one.fixed_in);
   }
   for (const Exhibit& exhibit : dossier.exhibits) {
     if (exhibit.problem == Errc{}) continue;

@@ -6,6 +6,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/errors.h"
+#include "daymark/dossier/summary.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/outflow/errors.h"
 #include "daymark/outflow/record.h"
@@ -30,11 +31,16 @@ TEST(Dossier, NothingIsProvedByAnEmptyFolder) {
   EXPECT_EQ(state_in(dossier, Proof::back_door), State::untestable);
 }
 
-TEST(Dossier, AReportProvesAcceleratorAndFirmware) {
+Errc first_reason(const Dossier& dossier, Proof proof) {
+  return line_in(dossier, proof).grounds.at(0).finding.reason;
+}
+
+TEST(Dossier, AReportThatAnswersNoStocktakeProvesNothing) {
   const Dossier dossier = dossier_of(FolderInMemory().put_h100());
-  EXPECT_EQ(state_in(dossier, Proof::genuine), State::proved);
-  EXPECT_EQ(line_in(dossier, Proof::genuine).level, Level::device_attested);
-  EXPECT_EQ(state_in(dossier, Proof::firmware), State::proved);
+  for (const Proof proof : {Proof::genuine, Proof::firmware}) {
+    EXPECT_EQ(state_in(dossier, proof), State::missing);
+    EXPECT_EQ(first_reason(dossier, proof), errc::dossier_unbound);
+  }
   EXPECT_EQ(dossier.exhibits[1].command,
             "daymark evidence verify gpu.hex --chain gpu.pem --rim driver.xml --rim vbios.xml "
             "--as-of 2025-08-21T12:00:00Z");
@@ -47,8 +53,8 @@ TEST(Dossier, NamesOfFilesDecideNothing) {
       .copy("chain.hex", testing::h100 + "rim-driver.xml")
       .copy("sub/report.xml", testing::h100 + "chain.pem");
   const Dossier dossier = dossier_of(files);
-  EXPECT_EQ(state_in(dossier, Proof::genuine), State::proved);
-  EXPECT_EQ(state_in(dossier, Proof::firmware), State::proved);
+  EXPECT_EQ(first_reason(dossier, Proof::genuine), errc::dossier_unbound);
+  EXPECT_EQ(first_reason(dossier, Proof::firmware), errc::dossier_unbound);
 }
 
 TEST(Dossier, WhatIsNotThereIsMissingAndSaysWhy) {
@@ -60,7 +66,6 @@ TEST(Dossier, WhatIsNotThereIsMissingAndSaysWhy) {
             errc::evidence_chain_missing);
   alone.copy("gpu.pem", testing::h100 + "chain.pem");
   const Dossier without_values = dossier_of(alone);
-  EXPECT_EQ(state_in(without_values, Proof::genuine), State::proved);
   EXPECT_EQ(state_in(without_values, Proof::firmware), State::missing);
   EXPECT_EQ(line_in(without_values, Proof::firmware).grounds.at(0).finding.reason,
             errc::dossier_no_references);
@@ -72,23 +77,23 @@ TEST(Dossier, OldReferenceValuesAccuseNobody) {
   FolderInMemory files;
   files.put_h100();
   const Dossier dossier = dossier_of(files, options);
-  EXPECT_EQ(state_in(dossier, Proof::genuine), State::proved);
-  EXPECT_EQ(state_in(dossier, Proof::firmware), State::missing);
+  EXPECT_EQ(adverse_files(dossier), 0);
   EXPECT_EQ(line_in(dossier, Proof::firmware).grounds[0].finding.reason, errc::rim_expired);
 }
 
-TEST(Dossier, AForgedReportContradictsWhatAnotherProves) {
+TEST(Dossier, AForgedReportIsNamedButContradictsNothing) {
   FolderInMemory files;
   files.put_h100()
       .copy("forged.hex", "data/evidence/nvidia/bad-signature/report.hex")
       .copy("forged.pem", "data/evidence/nvidia/bad-signature/chain.pem");
   const Dossier dossier = dossier_of(files);
   const Line& line = line_in(dossier, Proof::genuine);
-  EXPECT_EQ(line.state, State::contradicted);
+  EXPECT_EQ(line.state, State::missing);
+  EXPECT_EQ(adverse_files(dossier), 1);
   ASSERT_EQ(line.grounds.size(), 2);
   EXPECT_EQ(dossier.exhibits[line.grounds[0].exhibit].name, "forged.hex");
   EXPECT_EQ(line.grounds[0].finding.reason, errc::evidence_signature);
-  EXPECT_EQ(line.grounds[1].finding.bearing, Bearing::proves);
+  EXPECT_EQ(line.grounds[1].finding.bearing, Bearing::open);
 }
 
 TEST(Dossier, AStrangersChainAccusesNobody) {
@@ -104,6 +109,7 @@ class BundleInDossier : public ::testing::Test {
   BundleInDossier() {
     files_.copy("chip.bundle", "examples/bundles/chip-2.bundle");
     options_.trust.charters = {testing::example_charter()};
+    options_.as_of = *from_rfc3339("2026-03-20T00:00:00Z");
   }
 
   /// At most so far from where the beacons of the example timed the chip.
@@ -121,20 +127,20 @@ TEST_F(BundleInDossier, ProvesUnderATrustedCharterAlone) {
   options_.trust = {};
   const Dossier strange = dossier_of(files_, options_);
   for (const Proof proof : {Proof::commands, Proof::custody, Proof::licence}) {
-    EXPECT_EQ(state_in(trusted, proof), State::proved);
+    EXPECT_EQ(state_in(trusted, proof), proof == Proof::commands ? State::declared : State::proved);
     EXPECT_EQ(line_in(trusted, proof).level, Level::host_signed);
     EXPECT_EQ(state_in(strange, proof), State::declared);
     EXPECT_TRUE(line_in(strange, proof)
                     .grounds[0]
                     .finding.by.ends_with(to_hex(testing::example_charter())));
   }
-  EXPECT_EQ(state_in(trusted, Proof::genuine), State::proved) << "by the report inside";
+  EXPECT_EQ(state_in(trusted, Proof::genuine), State::missing) << "nothing binds the report inside";
 }
 
 TEST_F(BundleInDossier, JudgesAPlaceThatWasNamed) {
   EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::missing);
   declare(1.35, 103.82, 5000);
-  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::proved);
+  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::declared);
   declare(52.5, 13.4, 500);
   EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::contradicted);
   declare(1.35, 103.82, 50);
@@ -142,23 +148,37 @@ TEST_F(BundleInDossier, JudgesAPlaceThatWasNamed) {
       << "the round trips allow more than that";
 }
 
-TEST_F(BundleInDossier, OneChangedByteContradicts) {
+TEST_F(BundleInDossier, AgesFromTheDateOfTheDossier) {
+  declare(1.35, 103.82, 5000);
+  for (const auto& [date, reason] : {std::pair("2032-01-01T00:00:00Z", errc::dossier_too_old),
+                                     std::pair("2025-08-21T12:00:00Z", errc::dossier_later)}) {
+    options_.as_of = *from_rfc3339(date);
+    const Dossier dossier = dossier_of(files_, options_);
+    for (const Proof proof : {Proof::place, Proof::commands, Proof::custody, Proof::licence}) {
+      EXPECT_EQ(state_in(dossier, proof), State::missing);
+      EXPECT_EQ(first_reason(dossier, proof), reason);
+    }
+  }
+}
+
+TEST_F(BundleInDossier, OneChangedByteMakesItCountForNothing) {
   files_["chip.bundle"][5000] ^= 1;
   const Dossier dossier = dossier_of(files_, options_);
-  EXPECT_EQ(state_in(dossier, Proof::commands), State::contradicted);
-  EXPECT_EQ(state_in(dossier, Proof::licence), State::contradicted);
-  files_["chip.bundle"].resize(3000);
-  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::custody), State::contradicted);
+  EXPECT_EQ(state_in(dossier, Proof::commands), State::missing);
+  EXPECT_EQ(state_in(dossier, Proof::licence), State::missing);
+  EXPECT_EQ(adverse_files(dossier), 1);
 }
 
 class OutflowInDossier : public ::testing::Test {
  protected:
-  OutflowInDossier() {
+  OutflowInDossier() { options_.as_of = *from_rfc3339("2026-12-24T00:00:00Z"); }
+
+  void record_for(Millis length) {
     outflow::Record record;
     record.host = "node7";
     record.asked = hours(24);
     const UnixMillis morning{1'796'083'200'000};
-    record.periods = {{morning, morning + hours(24), outflow::Way::programs, errc::egress_over}};
+    record.periods = {{morning, morning + length, outflow::Way::programs, errc::egress_over}};
     record.unseen = {errc::egress_unseen_root};
     crypto::SecretSigner signer(keys_.sign);
     const auto file = outflow::sign_record(record, signer);
@@ -172,16 +192,35 @@ class OutflowInDossier : public ::testing::Test {
   ExamineOptions options_ = testing::recorded_options();
 };
 
-TEST_F(OutflowInDossier, ProvesUnderItsKeyAndIsElseTheHostsWord) {
+TEST_F(OutflowInDossier, IsTheHostsWordUnderAnyKey) {
+  record_for(hours(24));
   const Dossier strange = dossier_of(files_, options_);
   EXPECT_EQ(state_in(strange, Proof::egress), State::declared);
   EXPECT_EQ(line_in(strange, Proof::egress).grounds[0].finding.by, "node7");
   const std::string text = crypto::print_public_keys(crypto::public_keys(keys_));
   const ByteView bytes = bytes_of(text);
   options_.trust.keys.push_back({"node7.pub", {bytes.begin(), bytes.end()}});
-  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::egress), State::proved);
+  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::egress), State::declared);
   files_["node7"].back() ^= 1;
-  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::egress), State::contradicted);
+  EXPECT_EQ(adverse_files(dossier_of(files_, options_)), 1);
+}
+
+TEST_F(OutflowInDossier, LessThanADayDoesNotCountAndTheLimitsAreShown) {
+  record_for(seconds(2));
+  const Line line = line_in(dossier_of(files_, options_), Proof::egress);
+  EXPECT_EQ(line.state, State::missing);
+  EXPECT_TRUE(line.grounds.at(0).finding.words[0].contains("/ 2 s,"));
+  EXPECT_TRUE(line.grounds.at(0).finding.words[0].contains(sentence(errc::egress_unseen_root)));
+}
+
+TEST_F(OutflowInDossier, CountsForTheAcceleratorsOfItsOwnHost) {
+  record_for(hours(24));
+  files_.put_host("node8", {"B1"});
+  EXPECT_EQ(first_reason(dossier_of(files_, options_), Proof::egress), errc::dossier_other_chips);
+  files_.put_host("NODE7.example.org", {"A1", "A2"});
+  const Dossier dossier = dossier_of(files_, options_);
+  EXPECT_EQ(extent_of(line_in(dossier, Proof::egress), dossier)[0], "for 1 of 3");
+  EXPECT_EQ(state_in(dossier, Proof::egress), State::missing);
 }
 
 TEST(Dossier, AnAuditIsTheHostsOwnWord) {
@@ -190,7 +229,7 @@ TEST(Dossier, AnAuditIsTheHostsOwnWord) {
                         "warnings": ["a", "b"], "levels": [], "management": {"functions": [
                         {"name": "Redfish", "state": "listening"},
                         {"name": "IPMI", "state": "present"}]}})");
-  const Dossier dossier = dossier_of(files);
+  const Dossier dossier = dossier_of(files, testing::december_options());
   EXPECT_EQ(state_in(dossier, Proof::host), State::declared);
   EXPECT_EQ(line_in(dossier, Proof::host).grounds[0].finding.words[0],
             "Warnings: 2. Versions with known vulnerabilities: 0. Management functions that stand "
@@ -204,7 +243,7 @@ TEST(Dossier, WrittenAnswersAreDeclarationsOfWhoeverSignedThem) {
       .put("said.json", R"({"format": "daymark answers v1", "by": "Ada", "date": "2026-12-02",
                             "answers": {"all": {"text": "Yes.", "files": ["lab.pdf"]}}})")
       .put("lab.pdf", "%PDF-1.7 what a laboratory found");
-  const Dossier dossier = dossier_of(files);
+  const Dossier dossier = dossier_of(files, testing::december_options());
   const Line& line = line_in(dossier, Proof::statement);
   EXPECT_EQ(line.state, State::declared);
   EXPECT_EQ(line.grounds[0].finding.by, "Ada, 2026-12-02");

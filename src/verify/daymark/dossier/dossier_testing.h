@@ -12,6 +12,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/dossier.h"
+#include "daymark/evidence/host_identity.h"
 
 namespace daymark::dossier::testing {
 
@@ -42,6 +43,16 @@ class FolderInMemory {
         .copy("vbios.xml", h100 + "rim-vbios.xml");
   }
 
+  /// What a host says of its H20s, unsigned.
+  FolderInMemory& put_host(const std::string& host, const std::vector<std::string>& serials) {
+    evidence::HostDescription described{host, "570.86.15", {}, {}};
+    for (const std::string& serial : serials)
+      described.devices.push_back({"NVIDIA H20", "GPU-" + serial, serial, "0000:3B:00.0", "96.00"});
+    return put(host + ".json", evidence::print_host_description(described));
+  }
+
+  void remove(const std::string& name) { files_.erase(name); }
+
   std::vector<Byte>& operator[](const std::string& name) { return files_.at(name); }
 
   [[nodiscard]] Folder folder() const {
@@ -64,6 +75,12 @@ class FolderInMemory {
 inline ExamineOptions recorded_options() {
   ExamineOptions out;
   out.as_of = *from_rfc3339("2025-08-21T12:00:00Z");
+  return out;
+}
+
+inline ExamineOptions december_options() {
+  ExamineOptions out;
+  out.as_of = *from_rfc3339("2026-12-25T00:00:00Z");
   return out;
 }
 

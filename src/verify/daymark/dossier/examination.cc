@@ -22,47 +22,41 @@ constexpr std::array<FileKind, 9> companions{
     FileKind::tpm_statement, FileKind::tpm_signature,       FileKind::tpm_values,
     FileKind::boot_log,      FileKind::stocktake_challenge, FileKind::stocktake_list};
 
-struct Assigned {
-  FileKind kind;
-  internal::Examiner examiner;
-};
-
-constexpr std::array<Assigned, 10> examiners{
-    {{FileKind::device_evidence, internal::examine_reports},
-     {FileKind::tpm_statement, internal::examine_tpm},
-     {FileKind::host_description, internal::examine_host_description},
-     {FileKind::token, internal::examine_token},
-     {FileKind::governor, internal::examine_governor},
-     {FileKind::usage, internal::examine_usage},
-     {FileKind::outflow, internal::examine_outflow},
-     {FileKind::host_audit, internal::examine_host_audit},
-     {FileKind::model_signature, internal::examine_model},
-     {FileKind::stocktake_record, internal::examine_stocktake_record}}};
-
 class Examination {
  public:
   Examination(const Folder& folder, const ExamineOptions& options,
               const evidence::Verifier& verifier)
-      : folder_(folder), scene_{options, verifier, {}, {}, {}, options.trust.chips} {}
+      : folder_(folder),
+        scene_{
+            options, verifier, {}, {}, {}, options.trust.chips, {}, internal::Equipment(options)} {}
 
-  std::vector<Exhibit> run() {
+  internal::Examined run() {
     for (const std::string& name : folder_.files)
       out_.push_back(look_at(name));
     read_companions();
-    // Bundles first: they tell which chips belong to a trusted charter.
-    each(FileKind::bundle, [&](const NamedContent& file, Exhibit& out) {
-      const auto chip = internal::examine_bundle(file, scene_, out);
-      if (chip) scene_.chips.push_back(*chip);
-    });
-    for (const Assigned& one : examiners) {
-      each(one.kind,
-           [&](const NamedContent& file, Exhibit& out) { one.examiner(file, scene_, out); });
-    }
+    // These name the accelerators and their hosts. Bundles also tell which chips are trusted.
+    examine_all(FileKind::bundle, internal::examine_bundle);
+    examine_all(FileKind::host_description, internal::examine_host_description);
+    examine_all(FileKind::stocktake_record, internal::examine_stocktake_record);
     internal::Stocktakes stocktakes(scene_);
     each(FileKind::stocktake_answer,
          [&](const NamedContent& file, Exhibit& out) { stocktakes.take(file, out); });
     std::move(stocktakes).finish(out_);
-    return std::move(out_);
+    examine_all(FileKind::host_audit, internal::examine_host_audit);
+    // These count for accelerators that the files above have named.
+    examine_all(FileKind::usage, internal::examine_usage);
+    examine_all(FileKind::device_evidence, internal::examine_reports);
+    examine_all(FileKind::tpm_statement, internal::examine_tpm);
+    examine_all(FileKind::token, internal::examine_token);
+    examine_all(FileKind::governor, internal::examine_governor);
+    examine_all(FileKind::outflow, internal::examine_outflow);
+    examine_all(FileKind::model_signature, internal::examine_model);
+    internal::Serials subject = scene_.equipment.subject();
+    for (Exhibit& exhibit : out_) {
+      for (Finding& finding : exhibit.findings)
+        internal::confine(finding, subject, scene_.options);
+    }
+    return {std::move(out_), std::move(subject)};
   }
 
  private:
@@ -100,6 +94,11 @@ class Examination {
     return *std::ranges::find(out_, name, &Exhibit::name);
   }
 
+  template <class Examiner>
+  void examine_all(FileKind kind, Examiner examiner) {
+    each(kind, [&](const NamedContent& file, Exhibit& out) { examiner(file, scene_, out); });
+  }
+
   template <class Work>
   void each(FileKind kind, Work work) {
     for (Exhibit& one : out_) {
@@ -121,10 +120,16 @@ class Examination {
 
 }  // namespace
 
-Outcome<std::vector<Exhibit>> examine(const Folder& folder, const ExamineOptions& options) {
+Outcome<internal::Examined> internal::examine_with_subject(const Folder& folder,
+                                                           const ExamineOptions& options) {
   if (folder.files.size() > files_max) return refuse(errc::dossier_size, "");
   DAYMARK_TRY(const evidence::Verifier verifier, evidence::Verifier::create());
   return Examination(folder, options, verifier).run();
+}
+
+Outcome<std::vector<Exhibit>> examine(const Folder& folder, const ExamineOptions& options) {
+  DAYMARK_TRY(internal::Examined out, internal::examine_with_subject(folder, options));
+  return std::move(out.exhibits);
 }
 
 }  // namespace daymark::dossier

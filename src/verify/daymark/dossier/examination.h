@@ -12,6 +12,10 @@
 #include "daymark/dossier/exhibit.h"
 #include "daymark/geo/zone.h"
 
+namespace daymark::evidence {
+class NvidiaVerifier;
+}  // namespace daymark::evidence
+
 namespace daymark::dossier {
 
 /// Most files of one folder, and the largest that is read.
@@ -38,10 +42,17 @@ struct DeclaredPlace {
 };
 
 struct ExamineOptions {
-  /// When certificates have to be valid.
+  /// The date of the dossier. Evidence from after it does not count.
   UnixMillis as_of;
   Trust trust;
   std::optional<DeclaredPlace> place;
+  Millis max_age = hours(std::int64_t{24} * 90);  ///< older evidence does not count
+  // NOLINTBEGIN(readability-redundant-member-init)
+  /// The accelerators that the dossier is about. Without any, it is about all that its files name.
+  std::vector<std::string> serials = {};
+  // NOLINTEND(readability-redundant-member-init)
+  /// Verifies the reports in stocktakes; null for NVIDIA's root.
+  const evidence::NvidiaVerifier* reports = nullptr;
 };
 
 struct Folder {

@@ -6,19 +6,19 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/time.h"
-#include "daymark/bundle/verify.h"
+#include "daymark/bundle/history.h"
 #include "daymark/dossier/bundle_facts_internal.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/scene_internal.h"
-#include "daymark/evidence/errors.h"
 #include "daymark/locate/verdict.h"
 
 namespace daymark::dossier::internal {
 
 namespace {
 
+using evidence::Basis;
 using evidence::NamedContent;
+using evidence::Source;
 
 /// Answered by bundles, and so by none that is broken.
 constexpr std::array<Proof, 3> bundle_proofs{Proof::custody, Proof::licence, Proof::commands};
@@ -33,22 +33,29 @@ class BundleExaminer {
     return verdict_.result == bundle::BundleResult::verified && !verdict_.trial;
   }
 
-  void say(Proof proof, Errc reason, const std::string& words) {
-    Finding finding = finding_by(is_trusted(), proof, reason, facts_.level);
-    if (verdict_.trial) finding.reason = errc::dossier_trial;
-    if (!is_trusted()) finding.by = facts_.charter_name + ", " + to_hex(verdict_.charter);
-    finding.words = in_every_language(words);
-    finding.as_of = facts_.attested;
+  /// Only the log's part of a bundle is proved. It is as old as the chip's attestation, which says
+  /// that no later order is left out.
+  [[nodiscard]] Basis logged() const {
+    return bundle::publication_of(verdict_).dated(bundle::history_of(verdict_).time());
+  }
+
+  void say(Proof proof, Errc reason, const std::string& words, const Basis& basis) {
+    Finding finding = finding_of(proof, Bearing::open, reason, facts_.level);
+    if (basis.shown() > 0 && !is_trusted()) {
+      finding.reason = verdict_.trial ? errc::dossier_trial : errc::dossier_stranger;
+      finding.by = facts_.charter_name + ", " + to_hex(verdict_.charter);
+    }
+    finding.words = in_every_language(facts_.serial + ": " + words);
+    support(finding, {facts_.serial}, is_trusted() ? basis : basis.untrusted());
     out_.findings.push_back(std::move(finding));
   }
 
   void say_licence() {
-    if (facts_.unfair.empty()) return say(Proof::licence, errc::dossier_quorum, facts_.quorum);
+    if (facts_.unfair.empty())
+      return say(Proof::licence, errc::dossier_quorum, facts_.quorum, logged());
     const order::CharterFinding& rule = facts_.unfair.front();
-    if (verdict_.trial) return say(Proof::licence, errc::dossier_trial, rule.detail);
-    Finding finding = finding_of(Proof::licence, Bearing::denies, rule.rule, facts_.level);
-    finding.words = in_every_language(rule.detail);
-    out_.findings.push_back(std::move(finding));
+    say(Proof::licence, rule.rule, rule.detail,
+        verdict_.trial ? logged() : Basis::contradicted(Source::log, logged().time()));
   }
 
   void say_place(const std::optional<DeclaredPlace>& place) {
@@ -65,11 +72,13 @@ class BundleExaminer {
     question.with_region = false;
     const auto judged = locate::judge("", facts_.timings, question);
     if (!judged) return;
-    say(Proof::place, judged->reason, place->text + ": " + facts_.nearest());
-    if (judged->verdict == geo::Verdict::inside) return;
-    const bool outside = judged->verdict == geo::Verdict::outside;
-    out_.findings.back().bearing = outside ? Bearing::denies : Bearing::open;
-    out_.findings.back().reason = judged->reason;
+    Basis basis = Basis::not_shown();
+    if (judged->verdict == geo::Verdict::inside) {
+      basis = Basis::reported(Source::host, Level::host_signed, facts_.timed);
+    } else if (judged->verdict == geo::Verdict::outside) {
+      basis = Basis::contradicted(Source::third_party, facts_.timed);
+    }
+    say(Proof::place, judged->reason, place->text + ": " + facts_.nearest(), basis);
   }
 
  private:
@@ -77,6 +86,21 @@ class BundleExaminer {
   BundleFacts facts_;
   Exhibit& out_;
 };
+
+report::Translated powers_in_words(const BundleFacts& facts) {
+  const report::Translated forms{
+      "Under the charter “{0}”, each of these groups can order a suspension: {1}. Each of these "
+      "can set a "
+      "geofence: {2}. These beacons measure the distance: {3}.",
+      "依章程“{0}”，以下任一组合可下令暂停：{1}。可设定地理围栏者：{2}。测量距离的信标：{3}。",
+      "依章程「{0}」，以下任一組合可下令暫停：{1}。可設定地理圍欄者：{2}。測量距離的信標：{3}。"};
+  report::Translated out;
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    out.at(i) = fmt::format(fmt::runtime(forms.at(i)), facts.charter_name, facts.quorum,
+                            facts.fence_quorum, facts.beacons.empty() ? "–" : facts.beacons);
+  }
+  return out;
+}
 
 bundle::BundleVerdict verdict_of(const NamedContent& file, const Scene& scene, Exhibit& out) {
   out.command = "daymark verify bundle " + shell_word(file.name);
@@ -89,7 +113,7 @@ bundle::BundleVerdict verdict_of(const NamedContent& file, const Scene& scene, E
 
 }  // namespace
 
-std::optional<ChipId> examine_bundle(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_bundle(const NamedContent& file, Scene& scene, Exhibit& out) {
   const bundle::BundleVerdict verdict = verdict_of(file, scene, out);
   auto facts = verdict.result == bundle::BundleResult::refused
                    ? Outcome<BundleFacts>(refuse(verdict.reason, file.name))
@@ -99,21 +123,21 @@ std::optional<ChipId> examine_bundle(const NamedContent& file, const Scene& scen
       out.findings.push_back(finding_of(proof, Bearing::denies, facts.error().error.code));
       out.findings.back().words = in_every_language(verdict.part);
     }
-    return std::nullopt;
+    return;
   }
-  const ChipId chip = facts->chip;
   if (facts->has_report) {
-    out.findings.push_back(finding_of(Proof::genuine, Bearing::proves, errc::evidence_genuine,
-                                      Level::device_attested));
+    out.findings.push_back(finding_of(Proof::genuine, Bearing::open, errc::dossier_unbound));
   }
-  const std::string taken = facts->orders;
-  const std::string held = facts->holders;
-  BundleExaminer examiner(verdict, *std::move(facts), out);
-  examiner.say(Proof::commands, errc::dossier_public_orders, taken);
-  examiner.say(Proof::custody, errc::dossier_held, held);
+  BundleExaminer examiner(verdict, *facts, out);
+  examiner.say(Proof::commands, errc::dossier_public_orders, facts->orders,
+               bundle::history_of(verdict));
+  examiner.say(Proof::custody, errc::dossier_held, facts->holders, examiner.logged());
   examiner.say_licence();
   examiner.say_place(scene.options.place);
-  return examiner.is_trusted() ? std::optional(chip) : std::nullopt;
+  out.powers = powers_in_words(*facts);
+  scene.equipment.add({facts->serial});
+  scene.serials[facts->chip] = facts->serial;
+  if (examiner.is_trusted()) scene.chips.push_back(facts->chip);
 }
 
 }  // namespace daymark::dossier::internal

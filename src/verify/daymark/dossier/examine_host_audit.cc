@@ -28,6 +28,35 @@ std::size_t vulnerable_versions(const AuditJson& audit) {
       [](const AuditJson& version) { return !list_in(version, "vulnerabilities").empty(); }));
 }
 
+std::string text_in(const AuditJson& object, const char* name) {
+  return object.is_object() ? daymark::internal::text_member(object, name).value_or("") : "";
+}
+
+std::vector<KnownVulnerability> vulnerabilities_in(const AuditJson& audit) {
+  std::vector<KnownVulnerability> out;
+  for (const AuditJson& version : list_in(audit, "versions")) {
+    for (const AuditJson& entry : list_in(version, "vulnerabilities")) {
+      out.push_back({text_in(version, "component"),
+                     text_in(version, "version"),
+                     {},
+                     text_in(entry, "before"),
+                     text_in(entry, "source")});
+      for (const AuditJson& id : list_in(entry, "ids"))
+        if (id.is_string()) out.back().ids.push_back(id.get<std::string>());
+    }
+  }
+  return out;
+}
+
+Serials serials_in(const AuditJson& audit) {
+  Serials out;
+  if (!audit.contains("driver")) return out;
+  for (const AuditJson& device : list_in(audit.at("driver"), "devices"))
+    out.insert(name_of_accelerator(text_in(device, "serial"), text_in(device, "uuid")));
+  out.erase("");
+  return out;
+}
+
 /// Management functions that are more than there: permitted, running or listening.
 std::string open_functions(const AuditJson& audit) {
   WordCount out;
@@ -60,13 +89,17 @@ report::Translated audit_in_words(const AuditJson& audit) {
 
 }  // namespace
 
-void examine_host_audit(const evidence::NamedContent& file, const Scene& /*scene*/, Exhibit& out) {
+void examine_host_audit(const evidence::NamedContent& file, Scene& scene, Exhibit& out) {
   const auto audit = daymark::internal::parse_json(evidence::plain_text(file.content));
   if (!audit) return;
   Finding finding = finding_of(Proof::host, Bearing::declares, errc::dossier_host_word);
   finding.words = audit_in_words(*audit);
-  const auto time = daymark::internal::text_member(*audit, "time");
-  if (time) finding.as_of = from_rfc3339(*time).value_or(UnixMillis{});
+  const Serials serials = serials_in(*audit);
+  if (!serials.empty()) scene.equipment.add_host("", serials);
+  const UnixMillis time = from_rfc3339(text_in(*audit, "time")).value_or(UnixMillis{});
+  support(finding, serials.empty() ? Serials{unnamed_accelerator} : serials,
+          evidence::Basis::reported(evidence::Source::host, Level::declared, time));
+  out.vulnerabilities = vulnerabilities_in(*audit);
   out.findings.push_back(std::move(finding));
 }
 

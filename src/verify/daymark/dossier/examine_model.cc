@@ -19,9 +19,11 @@ void examine_model(const evidence::NamedContent& file, const Scene& scene, Exhib
     if (!signed_model) continue;
     const evidence::ModelStatement& model = signed_model->statement();
     Finding finding =
-        finding_of(Proof::model, Bearing::proves, errc::dossier_model, Level::host_signed);
+        finding_of(Proof::model, Bearing::declares, errc::dossier_model, Level::host_signed);
     finding.words = in_every_language(fmt::format("{}: {}, SHA-256 {}", model.name,
                                                   model.resources.size(), to_hex(model.digest)));
+    support(finding, scene.equipment.subject(),
+            evidence::Basis::reported(evidence::Source::third_party, Level::host_signed, {}));
     out.findings.push_back(std::move(finding));
     out.command = "daymark model verify MODEL --bundle " + shell_word(file.name);
     name_file(out, "--key", key.file);

@@ -17,6 +17,15 @@ namespace {
 using evidence::NamedContent;
 
 constexpr std::size_t flows_said_max = 5;
+/// A day, less a minute: a recording of 24 h ends with its last look.
+constexpr Millis recorded_least = hours(24) - minutes(1);
+
+Millis time_recorded(const outflow::Record& record) {
+  Millis out;
+  for (const outflow::Period& period : record.periods)
+    out = out + (period.until - period.from);
+  return out;
+}
 
 /// Whether a trusted key of ours is this one.
 const TrustedKey* holder_of(const crypto::PublicKey& key, const Scene& scene) {
@@ -38,11 +47,22 @@ std::string flow_in_words(const outflow::Flow& flow) {
 /// How much, from when to when, and the largest flows.
 std::string outflow_in_words(const outflow::Record& record) {
   std::string out = fmt::format(
-      "{}: {}, {} – {}", record.host, outflow::bytes_in_words(outflow::total_of(record).bytes),
-      to_rfc3339(record.periods.front().from), to_rfc3339(record.periods.back().until));
+      "{}: {} / {}, {} – {}", record.host, outflow::bytes_in_words(outflow::total_of(record).bytes),
+      to_words(time_recorded(record)), to_rfc3339(record.periods.front().from),
+      to_rfc3339(record.periods.back().until));
   for (std::size_t i = 0; i < std::min(record.flows.size(), flows_said_max); ++i)
     out += "; " + flow_in_words(record.flows[i]);
   return out + (record.flows.size() > flows_said_max ? "; …" : "");
+}
+
+/// With what the recorder says that it could not see.
+report::Translated with_limits(const std::string& text, const outflow::Record& record) {
+  report::Translated out = in_every_language(text);
+  for (const Errc limit : record.unseen) {
+    for (std::size_t i = 0; i < out.size(); ++i)
+      out.at(i) += "\n" + sentences_of(limit).at(i);
+  }
+  return out;
 }
 
 }  // namespace
@@ -56,11 +76,15 @@ void examine_outflow(const NamedContent& file, const Scene& scene, Exhibit& out)
   }
   const TrustedKey* const key = holder_of(record->key, scene);
   const bool whole = outflow::gaps_of(record->record).empty();
-  Finding finding =
-      finding_by(key != nullptr, Proof::egress,
-                 whole ? errc::dossier_outflow : errc::dossier_outflow_gaps, Level::host_signed);
-  finding.words = in_every_language(outflow_in_words(record->record));
-  finding.as_of = record->record.periods.back().until;
+  const outflow::Record& said = record->record;
+  Finding finding = finding_of(Proof::egress, Bearing::open, errc::dossier_outflow_short);
+  if (time_recorded(said) >= recorded_least) {
+    finding = reported_by_host(key != nullptr, Proof::egress,
+                               whole ? errc::dossier_outflow : errc::dossier_outflow_gaps,
+                               scene.equipment.in_host(said.host), said.periods.back().until);
+  }
+  finding.words = with_limits(outflow_in_words(said), said);
+  finding.as_of = said.periods.back().until;
   if (key == nullptr) finding.by = record->record.host;
   out.findings.push_back(std::move(finding));
   if (key != nullptr) name_file(out, "--signer", key->file);

@@ -1,5 +1,5 @@
-// Evidence that somebody's key signed: TPMs, descriptions of hosts, tokens, governors. It proves
-// something under a key that is trusted, and is else the word of whoever holds the key.
+// Evidence that somebody's key signed: TPMs, descriptions of hosts, tokens, governors. No
+// accelerator signed it for this dossier, so it is reported at most.
 #include <algorithm>
 
 #include "daymark/base/hex.h"
@@ -71,7 +71,7 @@ Question question_at(const Scene& scene) {
 }
 
 Bearing bearing_of_signed(evidence::Verdict verdict) {
-  if (verdict == evidence::Verdict::genuine) return Bearing::proves;
+  if (verdict == evidence::Verdict::genuine) return Bearing::declares;
   return verdict == evidence::Verdict::refused ? Bearing::denies : Bearing::open;
 }
 
@@ -89,7 +89,7 @@ void add_tpm_parts(const std::string& name, const Scene& scene, Question& questi
 }
 
 void finish(const Outcome<EvidenceVerdict>& verdict, Proof proof, const KeyTrial& trial,
-            Exhibit& out) {
+            const Serials& serials, Exhibit& out) {
   if (!verdict) {
     out.problem = verdict.error().error.code;
     return;
@@ -97,19 +97,22 @@ void finish(const Outcome<EvidenceVerdict>& verdict, Proof proof, const KeyTrial
   Finding finding =
       finding_of(proof, bearing_of_signed(verdict->verdict), verdict->reason.code, verdict->level);
   finding.words = in_every_language(words_of(*verdict));
+  if (finding.bearing == Bearing::declares) {
+    const auto source =
+        proof == Proof::host ? evidence::Source::host : evidence::Source::third_party;
+    support(finding, serials, evidence::Basis::reported(source, verdict->level, {}));
+    if (trial.key() != nullptr) finding.by = trial.key()->file;
+  }
   out.findings.push_back(std::move(finding));
   if (trial.key() == nullptr) return;
   name_file(out, proof == Proof::host ? "--ak" : "--key", trial.key()->file);
 }
 
-std::string described(const NamedContent& file) {
-  const auto host = evidence::parse_host_description(file.content);
-  if (!host) return {};
+std::string described(const evidence::HostDescription& host) {
   WordCount products;
-  for (const evidence::ReportedDevice& device : host->devices)
+  for (const evidence::ReportedDevice& device : host.devices)
     products.add(device.product);
-  return (host->host.empty() ? "" : host->host + ": ") + products.text() + ", driver " +
-         host->driver;
+  return (host.host.empty() ? "" : host.host + ": ") + products.text() + ", driver " + host.driver;
 }
 
 }  // namespace
@@ -120,10 +123,10 @@ void examine_tpm(const NamedContent& file, const Scene& scene, Exhibit& out) {
   add_tpm_parts(file.name, scene, question, out);
   KeyTrial trial(file, scene, std::move(question));
   const auto verdict = trial.judge(use_tpm_key);
-  finish(verdict, Proof::host, trial, out);
+  finish(verdict, Proof::host, trial, scene.equipment.in_host(""), out);
 }
 
-void examine_host_description(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_host_description(const NamedContent& file, Scene& scene, Exhibit& out) {
   out.command = "daymark evidence verify " + shell_word(file.name);
   Question question = question_at(scene);
   if (const Companion* const quote = scene.beside(file.name, FileKind::tpm_statement)) {
@@ -141,8 +144,17 @@ void examine_host_description(const NamedContent& file, const Scene& scene, Exhi
   const bool refused = verdict->verdict == evidence::Verdict::refused;
   Finding finding = finding_of(Proof::genuine, refused ? Bearing::denies : Bearing::declares,
                                verdict->reason.code, verdict->level);
-  finding.words = in_every_language(described(file));
-  finding.by = described(file).substr(0, described(file).find(':'));
+  if (const auto host = evidence::parse_host_description(file.content)) {
+    Serials serials;
+    for (const evidence::ReportedDevice& device : host->devices)
+      serials.insert(name_of_accelerator(device.serial, device.uuid));
+    scene.equipment.add_host(host->host, serials);
+    finding.words = in_every_language(described(*host));
+    finding.by = host->host;
+    if (!refused)
+      support(finding, serials,
+              evidence::Basis::reported(evidence::Source::host, verdict->level, {}));
+  }
   out.findings.push_back(std::move(finding));
   if (trial.key() != nullptr) name_file(out, "--ak", trial.key()->file);
 }
@@ -153,11 +165,8 @@ void examine_token(const NamedContent& file, const Scene& scene, Exhibit& out) {
   const auto verdict = trial.judge(use_verifying_key);
   // Reference values are nobody's evidence.
   if (verdict && verdict->kind == "corim") return;
-  finish(verdict, Proof::genuine, trial, out);
-  const bool by_verifier = verdict && (verdict->kind == "ear" || verdict->kind == "nras");
-  if (!by_verifier || out.findings.back().bearing != Bearing::proves) return;
-  out.findings.back().bearing = Bearing::declares;
-  out.findings.back().by = trial.key()->file;
+  // A token names no serial.
+  finish(verdict, Proof::genuine, trial, {unnamed_accelerator}, out);
 }
 
 void examine_governor(const NamedContent& file, const Scene& scene, Exhibit& out) {

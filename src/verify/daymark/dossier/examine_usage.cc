@@ -63,11 +63,16 @@ void examine_usage(const NamedContent& file, const Scene& scene, Exhibit& out) {
   const bool trusted =
       !proof->chips.empty() &&
       std::ranges::all_of(proof->chips, [&](const auto& chip) { return scene.trusts(chip.id); });
-  Level level = Level::enforced;
-  for (const usage::ProvenRecords& chip : proof->chips)
-    level = std::min(level, chip.level);
-  Finding finding = finding_by(trusted, Proof::usage,
-                               complete ? errc::dossier_hours : errc::dossier_hours_partly, level);
+  Serials serials;
+  UnixMillis signed_at = proof->chips.front().as_of;
+  for (const usage::ProvenRecords& chip : proof->chips) {
+    const auto known = scene.serials.find(chip.id);
+    serials.insert(known == scene.serials.end() ? unnamed_accelerator : known->second);
+    signed_at = std::min(signed_at, chip.as_of);
+  }
+  Finding finding =
+      complete ? reported_by_host(trusted, Proof::usage, errc::dossier_hours, serials, signed_at)
+               : finding_of(Proof::usage, Bearing::open, errc::dossier_hours_partly);
   finding.words = in_every_language(hours_by_month(*proof));
   finding.by = trusted ? "" : ids_of(*proof);
   out.findings.push_back(std::move(finding));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,10 @@
 #include "daymark/base/level.h"
 #include "daymark/base/units.h"
 #include "daymark/dossier/proof.h"
+
+namespace daymark::evidence {
+class Basis;
+}  // namespace daymark::evidence
 
 namespace daymark::dossier {
 
@@ -48,8 +53,15 @@ enum class FileKind : unsigned char {
 /// Proves nothing.
 [[nodiscard]] FileKind recognise(ByteView content);
 
-/// What a file does to a question. One that is `open` was meant to answer it and does not.
+/// What a file does to a question. One that is `open` was meant to answer it and does not; one that
+/// `denies` is invalid, or answers no.
 enum class Bearing : unsigned char { proves, declares, open, denies };
+
+/// What a finding says about one accelerator.
+struct Support {
+  std::string serial;
+  std::shared_ptr<const evidence::Basis> basis;
+};
 
 struct Finding {
   Proof proof = Proof::genuine;
@@ -61,10 +73,23 @@ struct Finding {
   std::string by;                  ///< who says so, where nothing proves it
   std::string clause;              ///< the only one that it answers; empty: all
   std::vector<std::string> files;  ///< that go with it
+  /// The accelerators that it counts for. A finding without any counts for nothing.
+  std::vector<Support> supports;
 };
 
 [[nodiscard]] Finding finding_of(Proof proof, Bearing bearing, Errc reason,
                                  Level level = Level::declared);
+
+/// A version with known vulnerabilities that a host's audit found.
+struct KnownVulnerability {
+  std::string component;
+  std::string version;
+  std::vector<std::string> ids;  ///< CVE
+  std::string fixed_in;
+  std::string source;
+
+  friend auto operator<=>(const KnownVulnerability&, const KnownVulnerability&) = default;
+};
 
 struct Exhibit {
   std::string name;  ///< within the folder
@@ -76,6 +101,9 @@ struct Exhibit {
   std::vector<Finding> findings;
   std::string command;              ///< checks it offline, in the folder; may be empty
   std::vector<std::string> beside;  ///< files that the command names
+  std::vector<KnownVulnerability> vulnerabilities;
+  /// Of a bundle: who can suspend and locate the chip under its charter.
+  report::Translated powers;
 };
 
 /// One word for every language.

@@ -20,8 +20,8 @@ constexpr std::size_t clauses_max = 256;
 constexpr std::size_t sources_max = 32;
 constexpr std::size_t name_size_max = 64;
 
-constexpr std::array<std::string_view, 7> form_members{"format", "name",    "date",   "title",
-                                                       "status", "sources", "clauses"};
+constexpr std::array<std::string_view, 8> form_members{
+    "format", "name", "date", "title", "status", "sources", "clauses", "disclosure"};
 constexpr std::array<std::string_view, 3> source_members{"title", "address", "date"};
 constexpr std::array<std::string_view, 6> clause_members{"id",    "where", "text",
                                                          "quote", "note",  "proof"};
@@ -140,6 +140,7 @@ Outcome<Form> parse_form(std::string_view text, const std::string& subject) {
   DAYMARK_TRY(out.date, members.date("date"));
   DAYMARK_TRY(out.title, members.words("title"));
   DAYMARK_TRY(out.status, members.words("status", false));
+  DAYMARK_TRY(out.disclosure, members.words("disclosure", false));
   DAYMARK_CHECK(read_sources(members, place, out));
   DAYMARK_CHECK(read_clauses(members, place, out));
   return out;

@@ -35,6 +35,7 @@ struct Form {
   report::Translated status;  ///< what binds whom; may be empty
   std::vector<Source> sources;
   std::vector<Clause> clauses;
+  report::Translated disclosure;  ///< stands on the cover; may be empty
 
   /// Null where no clause has this id.
   [[nodiscard]] const Clause* find(std::string_view id) const;

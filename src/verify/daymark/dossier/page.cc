@@ -22,24 +22,12 @@ constexpr std::array<std::string_view, 3> page_tag_labels{"English", "简体", "
 const Translated kicker{"Dossier: answers with their evidence", "答复材料：附证据的回答",
                         "答覆材料：附證據的回答"};
 const Translated source_word{"Asked in", "问题出处", "問題出處"};
-const Translated judged_word{"Judged as of", "评判时间", "評判時間"};
 const Translated trusted_word{"Trusted by whoever made this", "制作者所信任的对象",
                               "製作者所信任的對象"};
 const Translated place_word{"Declared place", "声明的地点", "聲明的地點"};
 const Translated trust_note{"Ask their owners whether these are theirs: not this page.",
                             "请向其所有者核实，而不要以本页为准。",
                             "請向其所有者核實，而不要以本頁為準。"};
-const Translated again_title{"Check all of it", "全部检验", "全部檢驗"};
-const Translated again_text{
-    "Every command here runs without a network, in the folder with the files: where they came with "
-    "this page, it lies beside it and ends in .files. This one makes the page again, byte for "
-    "byte.",
-    "此处每条命令都可离线运行，须在存放文件的文件夹中执行：若文件随本页一同提供，该文件夹位于本页旁"
-    "边，"
-    "名称以 .files 结尾。下面这条命令会逐字节重新生成本页。",
-    "此處每條命令都可離線執行，須在存放檔案的資料夾中執行：若檔案隨本頁一同提供，該資料夾位於本頁旁"
-    "邊，"
-    "名稱以 .files 結尾。下面這條命令會逐位元組重新產生本頁。"};
 
 std::string language_switch() {
   std::string out = "<nav>";
@@ -76,8 +64,6 @@ std::string trust_html(const Trust& trust) {
 
 std::string facts_html(const Dossier& dossier) {
   std::string out = "<dl>" + sources_html(dossier.form);
-  out += fmt::format("<dt>{}</dt><dd>{}</dd>", say(judged_word),
-                     internal::time_in_words(dossier.as_of));
   if (!dossier.place.empty())
     out += fmt::format("<dt>{}</dt><dd>{}</dd>", say(place_word), escape(dossier.place));
   return out + trust_html(dossier.trust) + "</dl>\n";
@@ -96,11 +82,6 @@ std::string clause_html(std::size_t number, const Dossier& dossier) {
   return out + "</section>\n";
 }
 
-std::string again_html(const PageFrame& frame) {
-  return heading(again_title) +
-         fmt::format("<p>{}</p><pre>{}</pre>\n", say(again_text), escape(frame.remake));
-}
-
 }  // namespace
 
 std::string page_of(const Dossier& dossier, const PageFrame& frame) {
@@ -111,14 +92,14 @@ std::string page_of(const Dossier& dossier, const PageFrame& frame) {
       "data-lang=\"{0}\"><main>\n",
       page_tags.at(first), escape(dossier.form.title.at(first)), internal::page_style);
   out += language_switch();
-  out +=
-      fmt::format("<p class=\"soft\">{}</p>\n<h1>{}</h1>\n", say(kicker), say(dossier.form.title));
+  out += fmt::format("<div class=\"cover\"><p class=\"soft\">{}</p>\n<h1>{}</h1>\n{}</div>\n",
+                     say(kicker), say(dossier.form.title), internal::cover_html(dossier));
   if (!dossier.form.status[0].empty())
     out += fmt::format("<p class=\"soft\">{}</p>\n", say(dossier.form.status));
   out += facts_html(dossier) + internal::glance_html(dossier) + internal::legend_html();
   for (std::size_t i = 0; i < dossier.form.clauses.size(); ++i)
     out += clause_html(i, dossier);
-  out += internal::limits_html() + internal::files_html(dossier) + again_html(frame);
+  out += internal::limits_html() + internal::annexes_html(dossier, frame.remake);
   return out + "</main>" + std::string(internal::page_script) + "</body></html>\n";
 }
 

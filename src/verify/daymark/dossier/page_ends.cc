@@ -1,7 +1,9 @@
-// What stands behind the clauses of the page: the limits of all tests, and the files.
+// What stands behind the clauses of the page: the limits of all tests, and the annexes.
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "daymark/base/hex.h"
 #include "daymark/dossier/errors.h"
@@ -36,7 +38,21 @@ const std::array<Translated, 3> limits_texts{
       "能夠證明的範圍較窄：晶片執行何種韌體、接受過哪些命令、本機外送了什麼。後門必須在所有這些方"
       "面都不被察覺。"}}};
 
-const Translated files_title{"Files", "文件", "檔案"};
+const Translated serials_title{"Annex A: Accelerators", "附件 A：加速卡", "附件 A：加速卡"};
+const Translated files_title{"Annex B: Files", "附件 B：文件", "附件 B：檔案"};
+const Translated commands_title{"Annex C: Commands", "附件 C：命令", "附件 C：命令"};
+const Translated check_text{
+    "These commands check the files again, without a network. Run them in the directory with the "
+    "files. If the files came with this page, that directory is beside it and ends in .files.",
+    "以下命令可离线再次检验各文件，须在存放文件的目录中执行。若文件随本页一同提供，该目录位于本页旁"
+    "边，名称以 .files 结尾。",
+    "以下命令可離線再次檢驗各檔案，須在存放檔案的目錄中執行。若檔案隨本頁一同提供，該目錄位於本頁旁"
+    "邊，名稱以 .files 結尾。"};
+const Translated remake_text{"This command makes the page again, byte for byte.",
+                             "以下命令会逐字节重新生成本页。", "以下命令會逐位元組重新產生本頁。"};
+const Translated get_title{"For the submitter: how to add what is not shown",
+                           "供提交方参考：如何补充未能证明的内容",
+                           "供提交方參考：如何補充未能證明的內容"};
 const Translated file_word{"File", "文件", "檔案"};
 const Translated kind_word{"What it is", "类型", "類型"};
 
@@ -58,6 +74,34 @@ std::string row_html(const Exhibit& exhibit) {
   return out + "</td></tr>\n";
 }
 
+std::string files_html(const Dossier& dossier) {
+  std::string out = heading(files_title);
+  out += fmt::format("<table><thead><tr><th>{}, SHA-256</th><th>{}</th></tr></thead><tbody>",
+                     say(file_word), say(kind_word));
+  for (const Exhibit& exhibit : dossier.exhibits) {
+    if (is_listed(exhibit)) out += row_html(exhibit);
+  }
+  return out + "</tbody></table>\n";
+}
+
+std::string missing_html(const Dossier& dossier) {
+  std::set<Proof> missing;
+  for (const std::vector<Line>& lines : dossier.lines) {
+    for (const Line& line : lines)
+      if (line.state == State::missing) missing.insert(line.proof);
+  }
+  std::string out = missing.empty() ? "" : "<h3>" + say(get_title) + "</h3>\n";
+  for (const Proof proof : missing) {
+    const ProofKind& kind = kind_of(proof);
+    std::string commands = fmt::format("{}", fmt::join(kind.commands, "\n"));
+    const std::size_t place = commands.find("FORM");
+    if (place != std::string::npos) commands.replace(place, 4, dossier.form.name);
+    out += fmt::format("<p><b>{}</b>: {}</p><pre>{}</pre>\n", say(kind.title),
+                       say(sentences_of(kind.get)), escape(commands));
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string limits_html() {
@@ -68,14 +112,18 @@ std::string limits_html() {
   return out + "</ul>\n";
 }
 
-std::string files_html(const Dossier& dossier) {
-  std::string out = heading(files_title);
-  out += fmt::format("<table><thead><tr><th>{}, SHA-256</th><th>{}</th></tr></thead><tbody>",
-                     say(file_word), say(kind_word));
-  for (const Exhibit& exhibit : dossier.exhibits) {
-    if (is_listed(exhibit)) out += row_html(exhibit);
-  }
-  return out + "</tbody></table>\n";
+std::string annexes_html(const Dossier& dossier, const std::string& remake) {
+  std::string checks;
+  for (const Exhibit& exhibit : dossier.exhibits)
+    if (!exhibit.command.empty()) checks += escape(exhibit.command) + "\n";
+  std::string out = "<div class=\"annex\">" + heading(serials_title);
+  out += fmt::format(
+      "<p><code>{}</code></p>\n",
+      dossier.serials.empty() ? "–" : escape(fmt::format("{}", fmt::join(dossier.serials, ", "))));
+  out += files_html(dossier) + heading(commands_title);
+  if (!checks.empty()) out += fmt::format("<p>{}</p><pre>{}</pre>\n", say(check_text), checks);
+  out += fmt::format("<p>{}</p><pre>{}</pre>\n", say(remake_text), escape(remake));
+  return out + missing_html(dossier) + "</div>\n";
 }
 
 }  // namespace daymark::dossier::internal

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "daymark/dossier/dossier.h"
+#include "daymark/dossier/summary.h"
 
 namespace daymark::dossier::internal {
 
@@ -17,21 +17,22 @@ extern const std::string_view page_script;
 /// "<h2>…</h2>"
 [[nodiscard]] std::string heading(const report::Translated& text);
 
-[[nodiscard]] const report::Translated& title_of(State state);
-
 /// A state with a mark that paper shows as well; `text` is markup.
 [[nodiscard]] std::string mark_html(State state, const std::string& text);
 
-/// " L3", or nothing where nothing is proved.
-[[nodiscard]] std::string level_html(const Line& line);
+/// The mark of a line, with count, level and date.
+[[nodiscard]] std::string state_html(const Line& line, const Dossier& dossier);
 
-/// "2026-12-24 06:03 UTC"
-[[nodiscard]] std::string time_in_words(UnixMillis time);
+/// Who answers to whom, for which accelerators, and with which conclusions.
+[[nodiscard]] std::string cover_html(const Dossier& dossier);
 
-/// All clauses with their states, on the first page.
+/// The serials, the files, and all shell commands. `remake` makes the page again.
+[[nodiscard]] std::string annexes_html(const Dossier& dossier, const std::string& remake);
+
+/// All clauses with their states.
 [[nodiscard]] std::string glance_html(const Dossier& dossier);
 
-/// One question of a clause with its evidence, or how to get some.
+/// One question of a clause with its evidence.
 [[nodiscard]] std::string line_html(const Line& line, const Dossier& dossier);
 
 /// What states and levels mean.
@@ -39,8 +40,5 @@ extern const std::string_view page_script;
 
 /// Why nothing here says that there is no back door.
 [[nodiscard]] std::string limits_html();
-
-/// Those that say something, with what is wrong with them.
-[[nodiscard]] std::string files_html(const Dossier& dossier);
 
 }  // namespace daymark::dossier::internal

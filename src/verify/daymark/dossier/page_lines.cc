@@ -5,6 +5,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/dossier/page_internal.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/report/chart.h"
 
 namespace daymark::dossier::internal {
@@ -17,7 +18,7 @@ using report::Translated;
 /// Files shown beside one question; the list of files has them all.
 constexpr std::size_t grounds_shown_max = 8;
 
-const Translated by_text{"Declared by", "声明者", "聲明者"};
+const Translated by_text{"Reported by", "声明者", "聲明者"};
 const Translated as_of_word{"as of", "截至", "截至"};
 const Translated with_text{"With it", "附件", "附件"};
 const Translated more_text{"More files say so; the list of files has them all.",
@@ -49,8 +50,9 @@ std::string circumstances_html(const Finding& finding) {
   const auto add = [&](const std::string& part) { out += (out.empty() ? "" : " · ") + part; };
   if (!is_written(finding) && !finding.words[0].empty()) add(say(finding.words));
   if (!finding.by.empty()) add(say(by_text) + ": " + escape(finding.by));
-  if (finding.as_of.value != 0) add(say(as_of_word) + " " + time_in_words(finding.as_of));
-  return out.empty() ? out : "<p class=\"soft\">" + out + "</p>";
+  if (!is_written(finding) && finding.as_of.value != 0)
+    add(say(as_of_word) + " " + evidence::minute_in_words(finding.as_of));
+  return out.empty() ? out : "<p class=\"soft wrap\">" + out + "</p>";
 }
 
 std::string ground_html(const Ground& ground, const Dossier& dossier) {
@@ -59,18 +61,10 @@ std::string ground_html(const Ground& ground, const Dossier& dossier) {
   std::string out =
       fmt::format("<div class=\"ground\"><p class=\"wrap\">{}</p>",
                   say(is_written(finding) ? finding.words : sentences_of(finding.reason)));
+  if (is_written(finding) && finding.bearing == Bearing::open)
+    out += "<p>" + say(sentences_of(finding.reason)) + "</p>";
   out += circumstances_html(finding) + file_html(exhibit) + attachments_html(finding, dossier);
-  if (!exhibit.command.empty()) out += "<pre>" + escape(exhibit.command) + "</pre>";
   return out + "</div>";
-}
-
-std::string get_html(const ProofKind& kind, const std::string& form) {
-  std::string commands;
-  for (const std::string_view command : kind.commands)
-    commands += (commands.empty() ? "" : "\n") + std::string(command);
-  const std::size_t place = commands.find("FORM");
-  if (place != std::string::npos) commands.replace(place, 4, form);
-  return fmt::format("<p>{}</p><pre>{}</pre>", say(sentences_of(kind.get)), escape(commands));
 }
 
 }  // namespace
@@ -80,12 +74,13 @@ std::string line_html(const Line& line, const Dossier& dossier) {
   // What is kept on one sheet of paper: a heading with the first that stands below it.
   std::string out = fmt::format(
       "<div class=\"line {}\"><div class=\"keep\"><div class=\"head\"><h3>{}</h3>{}</div>",
-      name_of(line.state), say(kind.title),
-      mark_html(line.state, say(title_of(line.state)) + level_html(line)));
+      name_of(line.state), say(kind.title), state_html(line, dossier));
   if (line.state == State::proved) {
     out += fmt::format("<p>{} <span class=\"soft\">{}</span></p>", say(sentences_of(kind.shows)),
                        say(sentences_of(kind.lacks)));
   }
+  if (line.state == State::declared)
+    out += "<p class=\"soft\">" + say(sentences_of(kind.lacks)) + "</p>";
   if (line.state == State::untestable) out += "<p>" + say(sentences_of(kind.shows)) + "</p>";
   const std::size_t shown = std::min(line.grounds.size(), grounds_shown_max);
   if (shown > 0) out += ground_html(line.grounds.front(), dossier);
@@ -93,7 +88,6 @@ std::string line_html(const Line& line, const Dossier& dossier) {
   for (std::size_t i = 1; i < shown; ++i)
     out += ground_html(line.grounds[i], dossier);
   if (line.grounds.size() > shown) out += "<p>" + say(more_text) + "</p>";
-  if (line.state == State::missing) out += get_html(kind, dossier.form.name);
   return out + "</div>\n";
 }
 

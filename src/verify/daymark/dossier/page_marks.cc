@@ -1,7 +1,6 @@
 // States in the page: their marks, what they mean, and all of them at a glance.
 #include <fmt/format.h>
 
-#include "daymark/base/time.h"
 #include "daymark/dossier/page_internal.h"
 #include "daymark/report/chart.h"
 
@@ -15,23 +14,19 @@ using report::Translated;
 constexpr std::array<std::string_view, 3> span_tags{"en", "zh-Hans", "zh-Hant"};
 
 /// For paper without colours.
-constexpr std::array<std::string_view, 5> state_marks{"✗", "✓", "○", "–", "∅"};
-
-const std::array<Translated, 5> state_titles{
-    {{"contradicted", "有矛盾", "有矛盾"},
-     {"proved", "已证明", "已證明"},
-     {"declared", "已声明", "已聲明"},
-     {"missing", "缺失", "缺失"},
-     {"can't be shown by any test", "任何测试都无法证明", "任何測試都無法證明"}}};
+constexpr std::array<std::string_view, 5> state_marks{"✗", "✓", "○", "–", "?"};
 
 const std::array<Translated, 5> state_meanings{
-    {{"A file that should answer does not hold, or it answers no.",
-      "本应作答的文件不成立，或其答案为否定。", "本應作答的檔案不成立，或其答案為否定。"},
-     {"A signature was checked, and whoever has the file can check it again, offline.",
-      "签名已经检验；持有该文件者可离线再次检验。", "簽章已經檢驗；持有該檔案者可離線再次檢驗。"},
-     {"Somebody says so, and nothing here tests it.", "有人如此声明，此处未作检验。",
-      "有人如此聲明，此處未作檢驗。"},
-     {"No file answers it yet.", "尚无文件作答。", "尚無檔案作答。"},
+    {{"A signed statement answers no for at least one accelerator.",
+      "至少有一张加速卡存在相反的已签名陈述。", "至少有一張加速卡存在相反的已簽章陳述。"},
+     {"Every accelerator signed it in answer to a challenge, or the public log proves it.",
+      "每张加速卡均在应答盘点请求时自行签名，或由公开日志证明。",
+      "每張加速卡均在應答盤點請求時自行簽章，或由公開日誌證明。"},
+     {"A host, its TPM or a person says so, which is no proof.",
+      "由主机、其 TPM 或个人声明，不构成证明。", "由主機、其 TPM 或個人聲明，不構成證明。"},
+     {"Valid and recent evidence is lacking for at least one accelerator. This accuses nobody.",
+      "至少有一张加速卡缺少有效且近期的证据，这不构成指控。",
+      "至少有一張加速卡缺少有效且近期的證據，這不構成指控。"},
      {"It lies outside what any test can see.", "超出任何测试所能观察的范围。",
       "超出任何測試所能觀察的範圍。"}}};
 
@@ -44,9 +39,7 @@ const std::array<Translated, 5> level_meanings{
      {"enforced in firmware or silicon", "由固件或硅片强制执行", "由韌體或矽片強制執行"}}};
 
 const Translated marks_title{"What the marks mean", "标记的含义", "標記的含義"};
-const Translated commands_text{"The command below a file checks that file again, offline.",
-                               "文件下方的命令可离线再次检验该文件。",
-                               "檔案下方的命令可離線再次檢驗該檔案。"};
+const Translated glance_title{"Overview", "概览", "概覽"};
 const Translated levels_text{"Levels say what a proof rests on:", "级别说明证明的依据：",
                              "級別說明證明的依據："};
 
@@ -67,23 +60,15 @@ Translated levels_in_words() {
 
 }  // namespace
 
-const Translated& title_of(State state) {
-  return state_titles.at(static_cast<std::size_t>(state));
-}
-
 std::string mark_html(State state, const std::string& text) {
   return fmt::format("<span class=\"state {}\">{} {}</span>", name_of(state),
                      state_marks.at(static_cast<std::size_t>(state)), text);
 }
 
-std::string level_html(const Line& line) {
-  if (line.state != State::proved) return {};
-  return fmt::format(" L{}", static_cast<unsigned>(line.level));
-}
-
-std::string time_in_words(UnixMillis time) {
-  std::string out = to_rfc3339(time).substr(0, 16);
-  return out.replace(10, 1, " ") + " UTC";
+std::string state_html(const Line& line, const Dossier& dossier) {
+  const Translated extent = extent_of(line, dossier);
+  return mark_html(line.state,
+                   say(title_of(line.state)) + (extent[0].empty() ? "" : " " + say(extent)));
 }
 
 std::string say(const Translated& text) {
@@ -107,17 +92,18 @@ std::string legend_html() {
     out += fmt::format("<dt>{}</dt><dd>{}</dd>", mark_html(state, say(title_of(state))),
                        say(state_meanings.at(static_cast<std::size_t>(state))));
   }
-  return out + fmt::format("</dl><p class=\"soft\">{} {}</p>\n", say(commands_text),
-                           say(levels_in_words()));
+  return out + fmt::format("</dl><p class=\"soft\">{}</p>\n", say(levels_in_words()));
 }
 
 std::string glance_html(const Dossier& dossier) {
-  std::string out = "<table class=\"glance\"><tbody>";
+  std::string out = heading(glance_title) + "<table class=\"glance\"><tbody>";
   for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
-    out += fmt::format("<tr><td>{}.</td><td>{}</td><td>", i + 1, say(dossier.form.clauses[i].text));
-    for (const Line& line : dossier.lines[i])
-      out += mark_html(line.state, say(kind_of(line.proof).title) + level_html(line)) + "<br>";
-    out += "</td></tr>\n";
+    for (const Line& line : dossier.lines[i]) {
+      const bool is_first = &line == &dossier.lines[i].front();
+      out += fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n",
+                         is_first ? fmt::format("{}.", i + 1) : "", say(kind_of(line.proof).title),
+                         state_html(line, dossier));
+    }
   }
   return out + "</tbody></table>\n";
 }

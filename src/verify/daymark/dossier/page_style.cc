@@ -46,7 +46,10 @@ blockquote{margin:6px 0;padding-left:12px;border-left:3px solid var(--line)}
 table{border-collapse:collapse;width:100%;font-size:13.5px}th,td{text-align:left;
 vertical-align:top;padding:5px 10px 5px 0;border-bottom:1px solid var(--line)}
 th{color:var(--soft);font-weight:600}td{overflow-wrap:anywhere}li{margin:4px 0}
-.wrap{white-space:pre-line}
+.wrap{white-space:pre-line}.blank{border-bottom:1px solid var(--soft);max-width:50ch}
+.cover{border-bottom:2px solid var(--line);margin-bottom:20px}.cover ol{padding-left:20px}
+.cover .seal{border-top:1px solid var(--ink);margin:64px 0 20px auto;width:45%;font-size:13px}
+.cve td:last-child{white-space:nowrap}.cve td:first-child{width:58%}.annex h3{margin-top:20px}
 [data-l]{display:none}body[data-lang=en] [data-l=en],body[data-lang=zh-Hans] [data-l=zh-Hans],
 body[data-lang=zh-Hant] [data-l=zh-Hant]{display:inline}
 @page{size:A4;margin:16mm 15mm 18mm;@bottom-right{content:counter(page) " / " counter(pages);
@@ -55,7 +58,10 @@ font:9pt sans-serif;color:#5c6770}}
 --card:#fff;--code:#f4f6f7;--accent:#264653;--proved:#14594f;--declared:#6d4700;--missing:#444;
 --untestable:#4a3a5c;--contradicted:#8f2338}body{font-size:10.5pt}main{max-width:none;padding:0}
 nav{display:none}h1{font-size:18pt}h2{font-size:13pt;margin-top:16pt}h3,.line{font-size:10.5pt}
-.ground{font-size:9.5pt}
+.ground{font-size:9.5pt}.annex{break-before:page}.annex pre{break-inside:auto}
+.cover{break-after:page;border:0;margin:0;font-size:9pt;line-height:1.35}.cover h1{font-size:15pt}
+.cover h2{font-size:11pt;margin:8pt 0 2pt}.cover dl,.cover table{font-size:9pt;margin:6pt 0}
+.cover ol{margin:2pt 0}.cover td,.cover th{padding:2px 8px 2px 0}.cover .seal{margin:56px 0 0 auto}
 h1,h2,h3,.head,.where,.note,blockquote{break-after:avoid;break-inside:avoid}
 pre{break-before:avoid}.ground,pre,tr,li,dl{break-inside:avoid}.keep{break-inside:avoid}
 dl{grid-template-columns:fit-content(9em) 1fr}dl code{font-size:8pt}p{orphans:3;widows:3}

@@ -35,12 +35,35 @@ TEST(DossierPage, FetchesNothing) {
       << "links are spelled out";
 }
 
-TEST(DossierPage, ShowsHashLevelAndCommandBesideEachProof) {
+TEST(DossierPage, ShowsHashesAndKeepsCommandsToTheAnnex) {
   const std::string page = page_with(FolderInMemory().put_h100());
   const Dossier dossier = dossier_of(FolderInMemory().put_h100());
   EXPECT_TRUE(page.contains(to_hex(dossier.exhibits[1].sha256)));
   EXPECT_TRUE(page.contains("daymark evidence verify gpu.hex --chain gpu.pem"));
-  EXPECT_TRUE(page.contains("</span> L3</span>"));
+  EXPECT_GT(page.find("<pre>"), page.find("Annex C"));
+}
+
+TEST(DossierPage, TheCoverHasPartiesSerialsConclusionsAndVulnerabilities) {
+  FolderInMemory files;
+  files.put_host("n1", {"A1", "A2"}).copy("chip.bundle", "examples/bundles/chip-2.bundle");
+  files.put("audit",
+            R"({"time": "2026-12-24T05:20:23Z", "verified": false, "host": {}, "levels": [],
+    "versions": [{"component": "nvidia-driver", "version": "570.86.15",
+                  "vulnerabilities": [{"ids": ["CVE-2025-23244"], "before": "570.133.07"}]}]})");
+  const std::string text = read_text(testing::source_dir + "/data/dossier/cac-h20.json").value();
+  ExamineOptions options = testing::december_options();
+  options.max_age = hours(std::int64_t{24} * 365);
+  Dossier dossier = make_dossier(parse_form(text, "").value(), files.folder(), options).value();
+  dossier.submitter = "Site <Ltd>";
+  dossier.recipient = "The ministry";
+  const std::string page = page_of(dossier, {});
+  const std::string cover = page.substr(0, page.find("class=\"seal\""));
+  for (const char* part :
+       {"Site &lt;Ltd&gt;", "The ministry", "3, as the files name them: ", "A1, A2",
+        "2026-12-25 00:00 UTC", "does not support a full answer for 3 of 3",
+        "CVE-2025-23244</td><td>nvidia-driver 570.86.15</td><td>570.133.07",
+        "can itself locate and suspend", "can order a suspension: owner + "})
+    EXPECT_TRUE(cover.contains(part)) << part;
 }
 
 TEST(DossierPage, NeverCallsAChipFreeOfBackDoors) {
@@ -57,7 +80,7 @@ TEST(DossierPage, BeginsInTheLanguageThatWasAskedFor) {
   EXPECT_TRUE(page_with(files).contains(R"(<body data-lang="en">)"));
   const std::string chinese = page_with(files, Language::traditional_chinese);
   EXPECT_TRUE(chinese.contains(R"(<body data-lang="zh-Hant">)"));
-  EXPECT_TRUE(chinese.contains("任何測試都無法證明"));
+  EXPECT_TRUE(chinese.contains("無法驗證"));
   EXPECT_EQ(chinese, page_with(files, Language::traditional_chinese));
 }
 

@@ -12,9 +12,10 @@ namespace {
 using Commands = std::array<std::string_view, 1>;
 
 constexpr std::array<std::string_view, 2> report_commands{
-    "nvattest collect-evidence --format json > gpu.json",
+    "daymark stocktake judge hall.challenge *.answer --record hall.record",
     "daymark audit host --describe host.json"};
-constexpr Commands explain_commands{"daymark evidence explain gpu.json"};
+// It prints the versions whose reference values are needed.
+constexpr Commands version_commands{"daymark audit host"};
 constexpr Commands bundle_commands{"daymark bundle make --chip gpu0 --out gpu0.bundle"};
 constexpr std::array<std::string_view, 3> stocktake_commands{
     "daymark stocktake new --list shipping.csv --window 10m --out hall.challenge",
@@ -29,18 +30,18 @@ constexpr Commands statement_commands{"daymark dossier --form FORM --blank answe
 const std::array<ProofKind, 14> all_kinds{{
     {Proof::genuine,
      "genuine",
-     {"A genuine accelerator", "真实的加速器", "真實的加速器"},
+     {"A genuine accelerator", "原厂正品", "原廠正品"},
      errc::dossier_shows_genuine,
      errc::dossier_lacks_genuine,
      errc::dossier_get_genuine,
      report_commands},
     {Proof::firmware,
      "firmware",
-     {"Its maker's firmware", "制造商的固件", "製造商的韌體"},
+     {"The maker's firmware", "制造商的固件", "製造商的韌體"},
      errc::dossier_shows_firmware,
      errc::dossier_lacks_firmware,
      errc::dossier_get_firmware,
-     explain_commands},
+     version_commands},
     {Proof::place,
      "place",
      {"A place within a region", "位于某一区域之内", "位於某一區域之內"},

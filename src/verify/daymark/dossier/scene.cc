@@ -44,9 +44,13 @@ bool Scene::trusts(const ChipId& chip) const {
   return std::ranges::find(chips, chip) != chips.end();
 }
 
-Finding finding_by(bool is_trusted, Proof proof, Errc reason, Level level) {
-  if (is_trusted) return finding_of(proof, Bearing::proves, reason, level);
-  return finding_of(proof, Bearing::declares, errc::dossier_stranger, level);
+Finding reported_by_host(bool is_trusted, Proof proof, Errc reason, const Serials& serials,
+                         UnixMillis time) {
+  const auto basis = evidence::Basis::reported(evidence::Source::host, Level::host_signed, time);
+  Finding out = finding_of(proof, Bearing::declares, is_trusted ? reason : errc::dossier_stranger,
+                           Level::host_signed);
+  support(out, serials, is_trusted ? basis : basis.untrusted());
+  return out;
 }
 
 std::string WordCount::text() const {

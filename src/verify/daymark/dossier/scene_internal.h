@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/dossier/examination.h"
+#include "daymark/dossier/subject_internal.h"
 #include "daymark/evidence/verify.h"
 
 namespace daymark::dossier::internal {
@@ -29,7 +29,9 @@ struct Scene {
   std::map<FileKind, Companions> parts;
   std::vector<evidence::ReferenceFile> references;
   evidence::StapledAnswers answers;
-  std::vector<ChipId> chips;  ///< trusted: named, or enrolled under a trusted charter
+  std::vector<ChipId> chips;              ///< trusted: named, or enrolled under a trusted charter
+  std::map<ChipId, std::string> serials;  ///< of the chips that have a bundle
+  Equipment equipment;
 
   [[nodiscard]] const Companions& all(FileKind kind) const;
 
@@ -40,22 +42,19 @@ struct Scene {
   [[nodiscard]] bool trusts(const ChipId& chip) const;
 };
 
-using Examiner = void (*)(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-
 // Each fills in findings, command and what goes with it, or the problem.
 void examine_reports(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_tpm(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_host_description(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_token(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_governor(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_usage(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_outflow(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_host_audit(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_model(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 
-/// The chip of a bundle that holds under a trusted charter.
-[[nodiscard]] std::optional<ChipId> examine_bundle(const evidence::NamedContent& file,
-                                                   const Scene& scene, Exhibit& out);
+// These also add the accelerators that the file names to the scene.
+void examine_bundle(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
+void examine_host_description(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
+void examine_host_audit(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
 
 /// "8 × GH100 A01 GSP BROM, 2 × …" of equal words.
 class WordCount {
@@ -68,8 +67,10 @@ class WordCount {
   std::map<std::string, std::size_t> counts_;
 };
 
-/// Proves under a trusted key, and is else the word of whoever has it.
-[[nodiscard]] Finding finding_by(bool is_trusted, Proof proof, Errc reason, Level level);
+/// What a host signed, at L1: under a key that the reader does not know, `reason` gives way to
+/// that.
+[[nodiscard]] Finding reported_by_host(bool is_trusted, Proof proof, Errc reason,
+                                       const Serials& serials, UnixMillis time);
 
 /// Puts equal findings of many devices together.
 class Tally {

@@ -1,11 +1,11 @@
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/stocktakes_internal.h"
+#include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/stocktake/answer.h"
+#include "daymark/stocktake/judgement_print.h"
 #include "daymark/stocktake/record.h"
 
 namespace daymark::dossier::internal {
@@ -14,61 +14,12 @@ namespace {
 
 using evidence::NamedContent;
 using stocktake::Judgement;
-using stocktake::Standing;
 
 /// More answers than these are named by their folder.
 constexpr std::size_t answers_named_max = 4;
 
-struct StandingWords {
-  Standing standing{};
-  report::Translated words;
-};
-
-const std::array<StandingWords, 8> standing_words{
-    {{Standing::present, {"present", "在场", "在場"}},
-     {Standing::declared, {"by their host's word alone", "仅凭主机自述", "僅憑主機自述"}},
-     {Standing::missing, {"missing", "缺失", "缺失"}},
-     {Standing::twice, {"shown twice", "重复出现", "重複出現"}},
-     {Standing::unexpected, {"unexpected", "不在清单上", "不在清單上"}},
-     {Standing::moved, {"moved", "已移动", "已移動"}},
-     {Standing::elsewhere,
-      {"not shown to be in their hall", "未证明位于其机房", "未證明位於其機房"}},
-     {Standing::refused, {"with evidence that does not hold", "证据不成立", "證據不成立"}}}};
-
-report::Translated counts_in_words(const Judgement& judgement) {
-  report::Translated out;
-  for (const StandingWords& one : standing_words) {
-    const std::size_t count = stocktake::count_of(judgement, one.standing);
-    if (count == 0) continue;
-    for (std::size_t i = 0; i < out.size(); ++i)
-      out.at(i) += fmt::format("{}{} {}", out.at(i).empty() ? "" : ", ", count, one.words.at(i));
-  }
-  return out;
-}
-
-std::string hosts_in_words(const Judgement& judgement) {
-  WordCount out;
-  for (const stocktake::JudgedHost& host : judgement.hosts)
-    out.add(host.host);
-  return out.text();
-}
-
-Finding finding_of_judgement(const Judgement& judgement) {
-  const std::size_t signed_count = stocktake::count_of(judgement, Standing::present);
-  const std::size_t said = stocktake::count_of(judgement, Standing::declared);
-  Finding out = finding_of(Proof::stocktake, Bearing::denies, errc::dossier_stocktake_differs);
-  if (stocktake::is_complete(judgement)) {
-    Level level = Level::enforced;
-    for (const stocktake::JudgedAccelerator& one : judgement.accelerators)
-      level = std::min(level, one.level);
-    out = finding_of(Proof::stocktake, Bearing::proves, errc::dossier_stocktake, level);
-  } else if (said > 0 && signed_count + said == judgement.accelerators.size()) {
-    out = finding_of(Proof::stocktake, Bearing::declares, errc::dossier_stocktake_word);
-    out.by = hosts_in_words(judgement);
-  }
-  out.words = counts_in_words(judgement);
-  if (!judgement.challenges.empty()) out.as_of = judgement.challenges.front().until;
-  return out;
+bool is_tpm_authority(const TrustedKey& key) {
+  return evidence::parse_pem_authorities(text_of(key.content)).has_value();
 }
 
 /// Certificates have to be valid when the answers were made.
@@ -77,13 +28,18 @@ stocktake::JudgeOptions judge_options(const stocktake::Challenge& challenge, con
   out.as_of = std::min(scene.options.as_of, challenge.until);
   for (const TrustedKey& key : scene.options.trust.keys) {
     if (evidence::TpmKey::parse(key.content)) out.tpm_keys.push_back(key.content);
+    if (is_tpm_authority(key)) out.tpm_authorities.append(text_of(key.content)).append("\n");
   }
+  out.reports = scene.options.reports;
+  out.references = scene.references;
+  if (!scene.answers.empty()) out.revocation = &scene.answers;
   return out;
 }
 
 void name_tpm_keys(const Scene& scene, Exhibit& out) {
   for (const TrustedKey& key : scene.options.trust.keys) {
     if (evidence::TpmKey::parse(key.content)) name_file(out, "--tpm-key", key.file);
+    if (is_tpm_authority(key)) name_file(out, "--tpm-authorities", key.file);
   }
 }
 
@@ -101,6 +57,10 @@ const Companion* list_of(const stocktake::Challenge& challenge, const Scene& sce
 
 /// Errors: those of the parsers and of Judge::add.
 Result<Judgement> judge_record(const stocktake::Record& record, const Scene& scene) {
+  std::optional<Judgement> before;
+  if (!record.head.before.empty()) {
+    DAYMARK_TRY(before, stocktake::parse_judgement(record.head.before));
+  }
   std::optional<stocktake::Judge> judge;
   for (const stocktake::PosedFiles& files : record.head.challenges) {
     DAYMARK_TRY(const stocktake::Challenge challenge, stocktake::parse_challenge(files.challenge));
@@ -110,7 +70,9 @@ Result<Judgement> judge_record(const stocktake::Record& record, const Scene& sce
     if (judge) {
       DAYMARK_CHECK(judge->add(challenge, digest, list));
     } else {
-      judge.emplace(challenge, digest, list, judge_options(challenge, scene));
+      stocktake::JudgeOptions options = judge_options(challenge, scene);
+      options.before = before ? &*before : nullptr;
+      judge.emplace(challenge, digest, list, options);
     }
   }
   if (!judge) return fail(errc::dossier_list_missing);
@@ -121,7 +83,7 @@ Result<Judgement> judge_record(const stocktake::Record& record, const Scene& sce
 
 }  // namespace
 
-Stocktakes::Stocktakes(const Scene& scene) : scene_(scene) {
+Stocktakes::Stocktakes(Scene& scene) : scene_(scene) {
   for (const Companion& part : scene.all(FileKind::stocktake_challenge)) {
     const auto challenge = stocktake::parse_challenge(part.content);
     if (!challenge) continue;
@@ -155,7 +117,7 @@ void Stocktakes::finish_one(Stocktake& stocktake, Exhibit& out) const {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::open, why));
     return;
   }
-  out.findings.push_back(finding_of_judgement((*std::move(stocktake.judge)).finish()));
+  add_judgement((*std::move(stocktake.judge)).finish(), scene_.equipment, out);
   out.command = "daymark stocktake judge " + shell_word(out.name);
   if (stocktake.answers.size() > answers_named_max) stocktake.answers = {"."};
   for (const std::string& answer : stocktake.answers)
@@ -171,7 +133,7 @@ void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
   }
 }
 
-void examine_stocktake_record(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_stocktake_record(const NamedContent& file, Scene& scene, Exhibit& out) {
   out.command = "daymark stocktake judge " + shell_word(file.name);
   const auto record = stocktake::parse_record(file.content);
   if (record && record->head.rehearsal) {
@@ -181,7 +143,7 @@ void examine_stocktake_record(const NamedContent& file, const Scene& scene, Exhi
   const Result<Judgement> judgement =
       record ? judge_record(*record, scene) : Result<Judgement>(fail(record.error()));
   if (judgement) {
-    out.findings.push_back(finding_of_judgement(*judgement));
+    add_judgement(*judgement, scene.equipment, out);
     name_tpm_keys(scene, out);
   } else {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, judgement.error().code));

@@ -16,7 +16,7 @@ namespace daymark::dossier::internal {
 class Stocktakes {
  public:
   /// Challenges and lists are among the scene's parts.
-  explicit Stocktakes(const Scene& scene);
+  explicit Stocktakes(Scene& scene);
 
   void take(const evidence::NamedContent& answer, Exhibit& out);
 
@@ -33,10 +33,13 @@ class Stocktakes {
 
   void finish_one(Stocktake& stocktake, Exhibit& out) const;
 
-  const Scene& scene_;
+  Scene& scene_;
   std::map<Digest, Stocktake> by_challenge_;
 };
 
-void examine_stocktake_record(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
+void examine_stocktake_record(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
+
+/// Adds findings on the stocktake itself, on genuineness and on firmware.
+void add_judgement(const stocktake::Judgement& judgement, Equipment& equipment, Exhibit& out);
 
 }  // namespace daymark::dossier::internal

@@ -53,7 +53,7 @@ Line use_in(const std::vector<Byte>& proof, const ExamineOptions& options) {
   return line_in(dossier_of(files, options), Proof::usage);
 }
 
-TEST(DossierOfUse, ProvesHoursOfTrustedChips) {
+TEST(DossierOfUse, HoursAreReportedAtMost) {
   ExamineOptions options = testing::recorded_options();
   const Line strange = use_in(proof_of({0, 1}), options);
   EXPECT_EQ(strange.state, State::declared);
@@ -61,18 +61,20 @@ TEST(DossierOfUse, ProvesHoursOfTrustedChips) {
   EXPECT_EQ(strange.grounds[0].finding.by, to_hex(chip.view()));
   options.trust.chips = {chip};
   const Line known = use_in(proof_of({0, 1}), options);
-  EXPECT_EQ(known.state, State::proved);
+  EXPECT_EQ(known.state, State::declared);
   EXPECT_EQ(known.level, Level::host_signed);
   EXPECT_EQ(known.grounds[0].finding.reason, errc::dossier_hours);
   EXPECT_EQ(known.grounds[0].finding.words[0], "2026-11: 1.0 h, 2026-12: 1.0 h");
+  EXPECT_EQ(use_in(proof_of({1}), options).state, State::missing);
   EXPECT_EQ(use_in(proof_of({1}), options).grounds[0].finding.reason, errc::dossier_hours_partly);
 }
 
-TEST(DossierOfUse, AChangedRecordContradicts) {
+TEST(DossierOfUse, AChangedRecordIsInvalid) {
   std::vector<Byte> proof = proof_of({0, 1});
   proof.back() ^= 1;
   proof[proof.size() / 2] ^= 1;
-  EXPECT_EQ(use_in(proof, testing::recorded_options()).state, State::contradicted);
+  EXPECT_EQ(use_in(proof, testing::recorded_options()).grounds.at(0).finding.bearing,
+            Bearing::denies);
 }
 
 }  // namespace

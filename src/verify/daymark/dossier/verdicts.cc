@@ -8,15 +8,11 @@ using evidence::EvidenceVerdict;
 
 namespace {
 
-/// What else keeps firmware from being known lies with the reference values, not with the device.
-bool is_against_firmware(Errc reason) {
-  return reason == errc::rim_mismatch || reason == errc::rim_block_missing ||
-         reason == errc::rim_security_version;
-}
-
-Bearing bearing_of_known(const evidence::Answer& known) {
-  if (known.finding == evidence::Finding::held) return Bearing::proves;
-  return is_against_firmware(known.reason.code) ? Bearing::denies : Bearing::open;
+/// A report that holds does not count by itself: nothing shows whose it is, or how old.
+Finding finding_of_report(Proof proof, Bearing bearing, Errc reason, Level level) {
+  if (bearing == Bearing::proves)
+    return finding_of(proof, Bearing::open, errc::dossier_unbound, level);
+  return finding_of(proof, bearing, reason, level);
 }
 
 Bearing bearing_of(evidence::Finding finding) {
@@ -25,6 +21,15 @@ Bearing bearing_of(evidence::Finding finding) {
 }
 
 }  // namespace
+
+Bearing bearing_of_known(const evidence::Answer& known) {
+  if (known.finding == evidence::Finding::held) return Bearing::proves;
+  // What else keeps firmware from being known lies with the reference values, not with the device.
+  const Errc reason = known.reason.code;
+  const bool is_against = reason == errc::rim_mismatch || reason == errc::rim_block_missing ||
+                          reason == errc::rim_security_version;
+  return is_against ? Bearing::denies : Bearing::open;
+}
 
 std::string words_of(const EvidenceVerdict& verdict) {
   if (!verdict.device) return {};
@@ -41,12 +46,13 @@ void tally_device(const EvidenceVerdict& verdict, Tally& tally) {
   // A report that is no report was judged on its form alone.
   const bool unread = verdict.genuine.finding == evidence::Finding::not_judged;
   const Bearing genuine = unread ? Bearing::denies : bearing_of(verdict.genuine.finding);
-  tally.add(finding_of(Proof::genuine, genuine, reason, verdict.level), what);
+  tally.add(finding_of_report(Proof::genuine, genuine, reason, verdict.level), what);
   if (genuine != Bearing::proves) return;
   const bool asked = verdict.known.finding != evidence::Finding::not_judged;
   const Errc known = asked ? verdict.known.reason.code : errc::dossier_no_references;
-  tally.add(finding_of(Proof::firmware, bearing_of_known(verdict.known), known, verdict.level),
-            what);
+  tally.add(
+      finding_of_report(Proof::firmware, bearing_of_known(verdict.known), known, verdict.level),
+      what);
 }
 
 }  // namespace daymark::dossier::internal

@@ -34,15 +34,31 @@ bool has_only(const json& object, std::span<const std::string_view> names) {
   return true;
 }
 
+Result<std::string> printable_text(const json& value, bool needed) {
+  if (!value.is_string()) return bad_host();
+  const auto& text = value.get_ref<const std::string&>();
+  const bool plain = text.size() <= host_text_max && (!needed || !text.empty()) &&
+                     std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+  return plain ? Result<std::string>(text) : bad_host();
+}
+
 /// Printable ASCII; absent where the member is.
 Result<std::string> host_text(const json& object, const char* name, bool needed) {
   const auto found = object.find(name);
   if (found == object.end()) return needed ? Result<std::string>(bad_host()) : std::string();
-  if (!found->is_string()) return bad_host();
-  const auto& text = found->get_ref<const std::string&>();
-  const bool plain = text.size() <= host_text_max && (!needed || !text.empty()) &&
-                     std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
-  return plain ? Result<std::string>(text) : bad_host();
+  return printable_text(*found, needed);
+}
+
+Result<std::vector<std::string>> read_chassis(const json& object) {
+  std::vector<std::string> out;
+  const auto found = object.find("chassis");
+  if (found == object.end()) return out;
+  if (!found->is_array() || found->empty() || found->size() > host_chassis_max) return bad_host();
+  for (const json& one : *found) {
+    DAYMARK_TRY(std::string serial, printable_text(one, true));
+    out.push_back(std::move(serial));
+  }
+  return out;
 }
 
 Result<ReportedDevice> read_device(const json& object) {
@@ -118,6 +134,8 @@ class HostJudge {
   void tell_devices(const HostDescription& description) {
     if (!description.host.empty()) tell("host", description.host);
     tell("driver", description.driver);
+    for (const std::string& serial : description.chassis)
+      tell("chassis", serial);
     for (const ReportedDevice& one : description.devices) {
       tell("device",
            fmt::format("{} {} serial {} at {}, VBIOS {}", one.product, one.uuid,
@@ -197,7 +215,8 @@ class HostJudge {
 }  // namespace
 
 Result<HostDescription> parse_host_description(ByteView content) {
-  constexpr std::array<std::string_view, 5> names{"format", "host", "driver", "nonce", "devices"};
+  constexpr std::array<std::string_view, 6> names{"format", "host",    "driver",
+                                                  "nonce",  "chassis", "devices"};
   if (content.size() > host_description_max) return bad_host();
   DAYMARK_TRY(const json all, internal::parse_json(text_of(content)));
   if (!has_only(all, names)) return bad_host();
@@ -211,6 +230,7 @@ Result<HostDescription> parse_host_description(ByteView content) {
   if (!bytes || bytes->size() > host_nonce_max) return bad_host();
   out.nonce = *std::move(bytes);
   DAYMARK_TRY(out.devices, read_devices(all));
+  DAYMARK_TRY(out.chassis, read_chassis(all));
   return out;
 }
 
@@ -223,11 +243,12 @@ std::string print_host_description(const HostDescription& description) {
                        {"pci", one.pci},
                        {"vbios", one.vbios}});
   }
-  const nlohmann::ordered_json out{{"format", host_format},
-                                   {"host", description.host},
-                                   {"driver", description.driver},
-                                   {"nonce", to_hex(description.nonce)},
-                                   {"devices", std::move(devices)}};
+  nlohmann::ordered_json out{{"format", host_format},
+                             {"host", description.host},
+                             {"driver", description.driver},
+                             {"nonce", to_hex(description.nonce)},
+                             {"devices", std::move(devices)}};
+  if (!description.chassis.empty()) out["chassis"] = description.chassis;
   return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 

@@ -2,7 +2,7 @@
 // driver reports of the devices, as JSON, and who vouches for that report.
 //
 //   {"format": "daymark host v1", "driver": "550.90.07", "nonce": hex, "host": "…",
-//    "devices": [{"product", "uuid", "serial", "pci", "vbios"}, …]}
+//    "chassis": ["…"], "devices": [{"product", "uuid", "serial", "pci", "vbios"}, …]}
 //
 // A TPM vouches by a quote whose qualifying data is the SHA-256 of the file: L2. A key of the host
 // vouches by a signature over the file: L1. Nobody vouches: L0. docs/formats/evidence.md.
@@ -19,6 +19,7 @@ namespace daymark::evidence {
 
 inline constexpr std::size_t host_description_max = 64UL << 10;
 inline constexpr std::size_t host_devices_max = 64;
+inline constexpr std::size_t host_chassis_max = 2;
 
 /// As NVML reports it.
 struct ReportedDevice {
@@ -34,6 +35,8 @@ struct HostDescription {
   std::string driver;
   std::vector<Byte> nonce;  ///< of the asker; may be empty
   std::vector<ReportedDevice> devices;
+  /// Serial numbers of the server. Firmware may state one for the system and one for its chassis.
+  std::vector<std::string> chassis = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Errors: errc::host_form with the number of the device, errc::json_malformed. A UUID stands once.

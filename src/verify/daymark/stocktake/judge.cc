@@ -26,6 +26,11 @@ void append_to(std::vector<ExpectedAccelerator>& out, const ExpectedList& expect
   out.insert(out.end(), expected.accelerators.begin(), expected.accelerators.end());
 }
 
+bool checks_place(const Challenge& challenge) {
+  return !challenge.beacons.empty() && !challenge.halls.empty() &&
+         std::ranges::all_of(challenge.halls, [](const Hall& hall) { return hall.radius_km > 0; });
+}
+
 }  // namespace
 
 struct Judge::State {
@@ -45,7 +50,8 @@ struct Judge::State {
     out.title += (out.title.empty() || challenge.title.empty() ? "" : ", ") + challenge.title;
     out.expected += list.accelerators.size();
     out.challenges.push_back({challenge.title, digest, challenge.from, challenge.until,
-                              list.accelerators.size(), challenge.beacons.size()});
+                              list.accelerators.size(), challenge.beacons.size(),
+                              checks_place(challenge)});
   }
 
   /// Judges what waits on all cores, and keeps the order in which it came.
@@ -70,8 +76,9 @@ struct Judge::State {
 };
 
 std::string_view name_of(Standing standing) {
-  constexpr std::array<std::string_view, 8> names{"present",    "unsigned", "missing",   "twice",
-                                                  "unexpected", "moved",    "elsewhere", "refused"};
+  constexpr std::array<std::string_view, 9> names{"present",   "unsigned",   "missing",
+                                                  "twice",     "unexpected", "moved",
+                                                  "elsewhere", "refused",    "vouched"};
   return names.at(static_cast<std::size_t>(standing));
 }
 
@@ -105,6 +112,10 @@ Judge::Judge(const Challenge& challenge, const Digest& digest, const ExpectedLis
     if (key) state.questions.tpms.push_back({*std::move(key), encoded});
   }
   state.before = options.before;
+  state.questions.tpm_authorities = options.tpm_authorities;
+  state.questions.references = options.references;
+  state.questions.revocation = options.revocation;
+  state.out.sample_seed = crypto::sha256(expected.salt);
   state.out.challenge = digest;
   state.out.as_of = options.as_of;
   state.out.rehearsal = options.rehearsal;

@@ -12,6 +12,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -20,12 +21,15 @@
 #include "daymark/evidence/nvidia/nvidia.h"
 #include "daymark/stocktake/challenge.h"
 
+namespace daymark::evidence {
+class Basis;
+}  // namespace daymark::evidence
+
 namespace daymark::stocktake {
 
 /// What became of one accelerator.
 enum class Standing : unsigned char {
-  present,     ///< on the list, and shown at `level`: it signed itself, or a TPM that the auditor
-               ///< knows vouches for it
+  present,     ///< on the list, and it signed this challenge itself
   declared,    ///< on the list, and its host alone says that it is here
   missing,     ///< on the list, and in no answer
   twice,       ///< one key or one serial in two places
@@ -33,7 +37,8 @@ enum class Standing : unsigned char {
   moved,       ///< in another hall or host, or under another serial, than in the judgement before;
                ///< or in another hall than the list names
   elsewhere,   ///< its host is not shown to be within its hall's radius, by any beacon's round trip
-  refused,     ///< its evidence does not hold: stale, recorded, forged, of another device
+  refused,     ///< its evidence does not hold: stale, recorded, forged, of another device or model
+  vouched,     ///< on the list, and reported by a host whose TPM the auditor knows
 };
 
 /// "present", "unsigned", "missing" and so on: in JSON and CSV.
@@ -51,6 +56,19 @@ struct JudgedAccelerator {
   Digest device{};
   Error reason;       ///< the rule that decided
   std::string words;  ///< what the rule is about: the other place, the kilometres
+  // What the list says of it; empty where the list says nothing.
+  std::string listed_model;
+  std::string listed_hall;
+  std::string chassis;  ///< the listed server that it counts for; empty in a list of accelerators
+  /// It is not unexpected, but counts for no row of the list: another entry has taken the row, or
+  /// there is none. Without these and the unexpected ones, there is one entry for each row.
+  bool is_extra = false;
+  std::string chip;  ///< as its certificate names it: "GH100"; empty without a signature
+  /// When a beacon saw its answer, or else when the window opened; 0 without an answer.
+  UnixMillis time;
+  evidence::Answer firmware;  ///< compared with JudgeOptions::references
+  /// Null unless it signed this challenge.
+  std::shared_ptr<const evidence::Basis> proof;
 };
 
 /// One host's answer as a whole.
@@ -64,7 +82,8 @@ struct JudgedHost {
   Digest tpm{};                    ///< SHA-256 of the TPM's key; zeros where none vouches
   std::size_t accelerators = 0;    ///< that it describes
   Error reason;
-  bool refused = false;  ///< the answer as a whole does not hold
+  bool refused = false;    ///< the answer as a whole does not hold
+  Errc tpm_certificate{};  ///< errc::stocktake_ek_*; 0 where no TPM signed
 };
 
 /// What was asked.
@@ -75,6 +94,7 @@ struct JudgedChallenge {
   UnixMillis until;
   std::size_t expected = 0;
   std::size_t beacons = 0;
+  bool checks_place = false;  ///< beacons listen, and every hall has a radius
 };
 
 struct Judgement {
@@ -87,6 +107,8 @@ struct Judgement {
   bool rehearsal = false;  ///< reports were judged under another root than NVIDIA's
   std::vector<JudgedChallenge> challenges;
   std::size_t known_tpms = 0;  ///< that the auditor named
+  /// Draws the sample for inspection. It comes from the list's salt, which hosts do not know.
+  Digest sample_seed{};
 };
 
 [[nodiscard]] std::size_t count_of(const Judgement& judgement, Standing standing);
@@ -104,8 +126,16 @@ struct JudgeOptions {
   /// The last stocktake's, for what moved. Must outlive the judge.
   const Judgement* before = nullptr;
   /// TPM keys that the auditor knows, any form of TpmKey::parse: descriptions they signed are L2.
-  /// A bare key without its public area shows L1.
+  /// A bare key without its public area shows L1, as does a TPM whose certificate fails.
   std::vector<std::vector<Byte>> tpm_keys;
+  // NOLINTBEGIN(readability-redundant-member-init)
+  /// Certificates of TPM makers, PEM. Without them, issuers of endorsement certificates are not
+  /// checked.
+  std::string tpm_authorities = {};
+  /// Reference values for firmware, and revocation answers. Both must outlive the judge.
+  std::span<const evidence::ReferenceFile> references = {};
+  const evidence::StapledAnswers* revocation = nullptr;
+  // NOLINTEND(readability-redundant-member-init)
 };
 
 /// Checks that a challenge was made of this list. Errors: errc::stocktake_other_list.

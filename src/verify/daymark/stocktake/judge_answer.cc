@@ -1,9 +1,12 @@
 // One answer by itself: its form, what its host states, what its TPM and accelerators signed.
 #include <algorithm>
 
+#include "daymark/evidence/basis.h"
 #include "daymark/evidence/errors.h"
+#include "daymark/evidence/tpm/ek_certificate.h"
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judge_answer_internal.h"
+#include "daymark/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {
 
@@ -15,6 +18,20 @@ using evidence::Verdict;
 
 /// The kind whose reports evidence::NvidiaVerifier takes.
 constexpr std::string_view nvidia_kind = "nvidia-spdm";
+
+/// The largest servers hold so many, such as the DGX-2.
+constexpr std::size_t server_devices_most = 16;
+
+/// An answer does not link the certificate to the key that signed. That takes a credential
+/// activation, which is for the auditor to run before naming the key.
+Errc judge_endorsement(ByteView der, const Questions& questions) {
+  const auto certificate = evidence::read_ek_certificate(der);
+  if (!certificate) return errc::stocktake_ek_missing;
+  if (evidence::is_software_tpm(*certificate)) return errc::stocktake_ek_software;
+  if (questions.tpm_authorities.empty()) return errc::stocktake_ek_unchecked;
+  const auto issued = evidence::check_ek_issuer(der, questions.tpm_authorities, questions.as_of);
+  return issued ? errc::stocktake_ek_trusted : errc::stocktake_ek_issuer;
+}
 
 /// "GH100" of "GH100 A01 GSP BROM".
 std::string first_word(std::string_view text) {
@@ -42,11 +59,13 @@ class AnswerHearing {
       return refuse_all({errc::stocktake_other_challenge, no_field, 0});
     }
     judge_sighting(see_answer(questions_.challenges, posed->challenge, answer_));
+    out_.time = out_.host.time.value_or(posed->challenge.from);
     if (out_.host.refused) return;
     judge_description();
     for (SignedReport& one : answer_.statement.reports)
       judge_report(one);
     name_the_silent();
+    name_the_crowd();
   }
 
  private:
@@ -66,6 +85,8 @@ class AnswerHearing {
   void take_claims(const HostDescription& described) {
     out_.host.host = described.host;
     out_.host.accelerators = described.devices.size();
+    for (const std::string& chassis : described.chassis)
+      out_.servers.push_back(server_row(normal_serial(chassis)));
     out_.claims.reserve(described.devices.size());
     for (const evidence::ReportedDevice& one : described.devices) {
       Claim& claim = out_.claims.emplace_back();
@@ -116,18 +137,34 @@ class AnswerHearing {
     const EvidenceVerdict verdict = evidence::verify_host(evidence, options);
     out_.host.level = verdict.level;
     out_.host.reason = verdict.reason;
-    if (verdict.verdict != Verdict::refused && statement_.tpm) {
-      out_.host.tpm = crypto::sha256(known != nullptr ? known->encoded : statement_.tpm->key);
+    if (verdict.verdict == Verdict::refused) {
+      for (Claim& claim : out_.claims)
+        refuse(claim, verdict.reason);
+      return;
     }
-    for (Claim& claim : out_.claims)
-      take_hosts_word(claim, verdict);
+    const Errc worth =
+        statement_.tpm ? judge_tpm(*statement_.tpm, known) : errc::stocktake_host_word;
+    for (Claim& claim : out_.claims) {
+      claim.level = out_.host.level;
+      claim.reason.code = worth;
+    }
   }
 
-  static void take_hosts_word(Claim& claim, const EvidenceVerdict& verdict) {
-    if (verdict.verdict == Verdict::refused) return refuse(claim, verdict.reason);
-    claim.level = verdict.level;
-    claim.reason.code =
-        verdict.level >= Level::tpm_bound ? errc::stocktake_vouched : errc::stocktake_host_word;
+  /// What the word of a host with this TPM is worth. A certificate that fails costs it L2.
+  Errc judge_tpm(const TpmStatement& tpm, const KnownTpm* known) {
+    JudgedHost& host = out_.host;
+    host.tpm = crypto::sha256(known != nullptr ? known->encoded : tpm.key);
+    host.tpm_certificate = judge_endorsement(tpm.endorsement, questions_);
+    if (host.tpm_certificate != errc::stocktake_ek_missing) {
+      out_.endorsement = crypto::sha256(tpm.endorsement);
+    }
+    if (host.level < Level::tpm_bound) return errc::stocktake_host_word;
+    const bool is_hardware = host.tpm_certificate == errc::stocktake_ek_trusted ||
+                             host.tpm_certificate == errc::stocktake_ek_unchecked;
+    if (is_hardware) return errc::stocktake_vouched;
+    host.level = Level::host_signed;
+    host.reason.code = host.tpm_certificate;
+    return host.tpm_certificate;
   }
 
   /// The described device that a report belongs to by the host's word; a new one where there is
@@ -155,21 +192,38 @@ class AnswerHearing {
     }
     const evidence::NvidiaEvidence evidence{
         std::move(report.report), std::move(report.chain), {}, {}};
-    const EvidenceVerdict verdict =
-        questions_.reports->verify(evidence, {.nonce = number_, .as_of = questions_.as_of});
-    if (verdict.verdict == Verdict::refused) return refuse(claim, verdict.reason);
-    if (verdict.verdict == Verdict::undecided) {
-      if (claim.holds) claim.reason = verdict.reason;
-      return;
+    const evidence::CheckedReport checked = check(evidence);
+    const EvidenceVerdict& verdict = checked.verdict;
+    if (checked.basis.strength() == evidence::Strength::proved) {
+      take_signature(claim, checked);
+    } else if (verdict.verdict == Verdict::refused) {
+      refuse(claim, verdict.reason);
+    } else if (claim.holds) {
+      claim.reason = verdict.reason;
     }
-    take_signature(claim, *verdict.device);
   }
 
-  static void take_signature(Claim& claim, const evidence::GenuineDevice& device) {
+  /// Revocation answers that are about other devices leave a report as it is without them.
+  [[nodiscard]] evidence::CheckedReport check(const evidence::NvidiaEvidence& report) const {
+    evidence::VerifyOptions options{.nonce = number_, .as_of = questions_.as_of};
+    options.answers = questions_.revocation;
+    options.references = questions_.references;
+    evidence::CheckedReport out = check_report(*questions_.reports, report, options);
+    if (options.answers == nullptr || out.verdict.genuine.finding != evidence::Finding::unknown) {
+      return out;
+    }
+    options.answers = nullptr;
+    return check_report(*questions_.reports, report, options);
+  }
+
+  void take_signature(Claim& claim, const evidence::CheckedReport& checked) const {
+    const evidence::GenuineDevice& device = *checked.verdict.device;
     if (device.type != "gpu") return refuse(claim, {errc::stocktake_not_accelerator, no_field, 0});
     claim.holds = true;
     claim.level = Level::device_attested;
     claim.device = device.certified.device;
+    claim.firmware = checked.verdict.known;
+    claim.proof = std::make_shared<const evidence::Basis>(checked.basis.dated(out_.time));
     claim.chip = first_word(device.certified.model);
     claim.reason = {errc::stocktake_signed, no_field, 0};
     if (claim.model.empty()) claim.model = claim.chip;
@@ -180,6 +234,13 @@ class AnswerHearing {
     if (std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
     for (Claim& claim : out_.claims) {
       if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_silent, no_field, 0};
+    }
+  }
+
+  void name_the_crowd() {
+    if (out_.claims.size() <= server_devices_most) return;
+    for (Claim& claim : out_.claims) {
+      if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_crowded, no_field, 0};
     }
   }
 

@@ -29,6 +29,9 @@ struct Questions {
   const evidence::NvidiaVerifier* reports = nullptr;
   UnixMillis as_of;
   std::vector<KnownTpm> tpms;
+  std::string tpm_authorities;
+  std::span<const evidence::ReferenceFile> references;
+  const evidence::StapledAnswers* revocation = nullptr;
 };
 
 /// One accelerator in one answer.
@@ -41,6 +44,8 @@ struct Claim {
   Level level = Level::declared;
   bool holds = true;
   Error reason;
+  evidence::Answer firmware;
+  std::shared_ptr<const evidence::Basis> proof;
 
   [[nodiscard]] bool is_signed() const { return level == Level::device_attested; }
 };
@@ -54,6 +59,9 @@ struct Testimony {
   std::vector<Claim> claims;
   /// Why the host is not shown to be in its hall; code 0 where it is, or nobody asked.
   Error far{};
+  UnixMillis time;                   ///< as JudgedAccelerator::time
+  std::vector<std::string> servers;  ///< server_row of each chassis serial that it states
+  Digest endorsement{};              ///< SHA-256 of its TPM's certificate; zeros without one
 };
 
 /// Safe from several threads.
@@ -80,5 +88,12 @@ struct Sighting {
 /// Whether a model's name and a certified chip contradict each other; false wherever either is
 /// unknown here.
 [[nodiscard]] bool is_other_chip(std::string_view model, std::string_view chip);
+
+/// Whether the model that a host states is not the one on the list; false where the list names no
+/// model that is known here.
+[[nodiscard]] bool is_other_model(std::string_view listed, std::string_view stated);
+
+/// How many certified chips of this kind can share one board, and so one serial.
+[[nodiscard]] std::size_t chips_per_board(std::string_view chip);
 
 }  // namespace daymark::stocktake::internal

@@ -110,7 +110,7 @@ void add_refused(std::span<const Testimony> answers, const Listed& listed,
   for (const Testimony& answer : answers) {
     if (!answer.host.refused) continue;
     for (const Claim& claim : answer.claims) {
-      const bool is_asked = !listed.rows_of(claim.serial).empty();
+      const bool is_asked = !listed.rows_for(answer, claim).empty();
       if (is_asked && is_new(claim)) out.push_back({&answer, &claim});
     }
   }

@@ -1,5 +1,6 @@
 // Gives each accelerator its standing.
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -7,6 +8,7 @@
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judge_match_internal.h"
 #include "daymark/stocktake/judgement_words.h"
+#include "daymark/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {
 
@@ -32,11 +34,15 @@ class StandingJudge {
     out_.uuid = claim_.uuid;
     out_.level = claim_.level;
     out_.device = claim_.device;
+    out_.chip = claim_.chip;
+    out_.time = shown.answer->time;
+    out_.firmware = claim_.firmware;
+    out_.proof = claim_.proof;
   }
 
   JudgedAccelerator judge() && {
     const std::string& serial = claim_.serial;
-    rows_ = with_.listed.rows_of(serial);
+    rows_ = with_.listed.rows_for(*shown_.answer, claim_);
     if (!claim_.holds) {
       say(Standing::refused, claim_.reason.code);
       out_.reason = claim_.reason;
@@ -50,7 +56,7 @@ class StandingJudge {
     } else if (rows_.empty()) {
       say(Standing::unexpected,
           serial.empty() ? errc::stocktake_no_serial : errc::stocktake_unlisted);
-    } else if (!is_refuted_by_chip() && !is_moved()) {
+    } else if (!is_another_model() && !is_moved()) {
       judge_support();
     }
     return std::move(out_);
@@ -70,10 +76,16 @@ class StandingJudge {
     out_.words += (out_.words.empty() ? "" : ", ") + other;
   }
 
-  bool is_refuted_by_chip() {
-    const std::string& stated = rows_.front().model.empty() ? claim_.model : rows_.front().model;
-    if (!is_other_chip(stated, claim_.chip)) return false;
-    say(Standing::refused, errc::stocktake_other_model, claim_.chip + ", " + stated);
+  /// By its certificate, or by what its host states.
+  bool is_another_model() {
+    const std::string& listed = rows_.front().model;
+    for (const std::string& named : {listed, claim_.model}) {
+      if (!is_other_chip(named, claim_.chip)) continue;
+      say(Standing::refused, errc::stocktake_other_model, claim_.chip + ", " + named);
+      return true;
+    }
+    if (claim_.model == claim_.chip || !is_other_model(listed, claim_.model)) return false;
+    say(Standing::refused, errc::stocktake_stated_model, claim_.model + " ≠ " + listed);
     return true;
   }
 
@@ -87,7 +99,8 @@ class StandingJudge {
     const JudgedAccelerator* const before = with_.history.by_serial(claim_.serial);
     if (before != nullptr && is_changed_since(*before)) return true;
     const auto fits = [&](const ExpectedAccelerator& row) { return Listed::fits(row, host_.hall); };
-    if (host_.hall.empty() || std::ranges::any_of(rows_, fits)) return false;
+    const bool is_compared = !host_.hall.empty() && with_.listed.compares_halls();
+    if (!is_compared || std::ranges::any_of(rows_, fits)) return false;
     say(Standing::moved, errc::stocktake_other_hall, rows_.front().hall);
     return true;
   }
@@ -99,21 +112,23 @@ class StandingJudge {
       say(Standing::moved, errc::stocktake_replaced, old_place);
       return true;
     }
-    const bool is_there =
-        may_be_same(before.hall, host_.hall) && may_be_same(before.host, host_.host);
-    if (is_there) return false;
+    const bool is_same_host = may_be_same(before.host, host_.host) ||
+                              with_.history.is_same_host(before.host, *shown_.answer);
+    if (is_same_host &&
+        (may_be_same(before.hall, host_.hall) || is_same_hall(before.hall, host_.hall)))
+      return false;
     say(Standing::moved, errc::stocktake_moved, old_place);
     return true;
   }
 
-  /// By a signature of its own, or by a TPM that the auditor knows where nothing speaks against.
+  /// Only its own signature makes it present.
   void judge_support() {
     const JudgedAccelerator* const before = with_.history.by_serial(claim_.serial);
     const bool fell_silent = before != nullptr && before->device != Digest{};
     if (claim_.is_signed()) return say(Standing::present, errc::stocktake_signed);
     if (fell_silent) return say(Standing::declared, errc::stocktake_fell_silent);
     const bool is_vouched = claim_.reason.code == errc::stocktake_vouched;
-    say(is_vouched ? Standing::present : Standing::declared, claim_.reason.code);
+    say(is_vouched ? Standing::vouched : Standing::declared, claim_.reason.code);
   }
 
   const Comparison& with_;
@@ -123,50 +138,6 @@ class StandingJudge {
   std::span<const ExpectedAccelerator> rows_;
   JudgedAccelerator out_;
 };
-
-JudgedAccelerator missing_row(const ExpectedAccelerator& row, Errc code) {
-  JudgedAccelerator out;
-  out.serial = row.serial;
-  out.model = row.model;
-  out.hall = row.hall;
-  out.reason = reason_of(code);
-  out.words = row.note;
-  return out;
-}
-
-/// Rows of one serial for which nothing was shown. Each accelerator that was takes one, in its own
-/// hall if there is one.
-void add_missing(std::span<const ExpectedAccelerator> rows, std::vector<std::string> halls,
-                 std::vector<JudgedAccelerator>& out) {
-  const bool is_shown = !halls.empty();
-  std::vector<const ExpectedAccelerator*> left;
-  for (const ExpectedAccelerator& row : rows) {
-    const auto here = std::ranges::find_if(
-        halls, [&](const std::string& hall) { return Listed::fits(row, hall); });
-    here == halls.end() ? left.push_back(&row) : static_cast<void>(halls.erase(here));
-  }
-  left.resize(left.size() - std::min(left.size(), halls.size()));
-  for (std::size_t i = 0; i < left.size(); ++i) {
-    const bool is_doubled = is_shown || i > 0;
-    out.push_back(
-        missing_row(*left[i], is_doubled ? errc::stocktake_listed_twice : errc::stocktake_missing));
-  }
-}
-
-void add_all_missing(const Listed& listed, const std::vector<Shown>& shown, Judgement& out) {
-  std::map<std::string_view, std::vector<std::string>> halls;
-  for (const Shown& one : shown)
-    halls[one.claim->serial].push_back(one.answer->host.hall);
-  const auto rows = listed.rows();
-  for (std::size_t begin = 0, end = 0; begin < rows.size(); begin = end) {
-    while (end < rows.size() && rows[end].serial == rows[begin].serial)
-      ++end;
-    const auto found = halls.find(rows[begin].serial);
-    add_missing(rows.subspan(begin, end - begin),
-                found == halls.end() ? std::vector<std::string>{} : found->second,
-                out.accelerators);
-  }
-}
 
 /// Answers that don't hold, of hosts that gave another one which does.
 void forgive_second_tries(std::vector<Testimony>& answers) {
@@ -186,11 +157,6 @@ void forgive_second_tries(std::vector<Testimony>& answers) {
   }
 }
 
-std::size_t attention_rank(Standing standing) {
-  return static_cast<std::size_t>(std::ranges::find(attention_order, standing) -
-                                  attention_order.begin());
-}
-
 bool has_hall(std::span<const PosedChallenge> challenges, const std::string& name) {
   const auto is_it = [&](const Hall& one) { return is_same_hall(one.name, name); };
   return std::ranges::any_of(challenges, [&](const PosedChallenge& posed) {
@@ -203,12 +169,13 @@ bool has_hall(std::span<const PosedChallenge> challenges, const std::string& nam
 Listed::Listed(std::vector<ExpectedAccelerator> accelerators,
                std::span<const PosedChallenge> challenges)
     : rows_(std::move(accelerators)) {
-  std::map<std::string, bool> known;
-  for (ExpectedAccelerator& row : rows_) {
-    const auto [place, is_new] = known.try_emplace(row.hall, false);
-    if (is_new) place->second = has_hall(challenges, row.hall);
-    if (!place->second) row.hall.clear();
-  }
+  std::set<std::string> halls;
+  for (const ExpectedAccelerator& row : rows_)
+    halls.insert(row.hall);
+  const auto has_halls = [](const PosedChallenge& posed) { return !posed.challenge.halls.empty(); };
+  const auto is_asked = [&](const std::string& hall) { return has_hall(challenges, hall); };
+  compares_halls_ =
+      std::ranges::none_of(challenges, has_halls) || std::ranges::any_of(halls, is_asked);
   std::ranges::stable_sort(
       rows_, {}, [](const ExpectedAccelerator& row) { return std::tie(row.serial, row.hall); });
 }
@@ -218,6 +185,15 @@ std::span<const ExpectedAccelerator> Listed::rows_of(std::string_view serial) co
       rows_, serial, {},
       [](const ExpectedAccelerator& row) -> std::string_view { return row.serial; });
   return {found.begin(), found.end()};
+}
+
+std::span<const ExpectedAccelerator> Listed::rows_for(const Testimony& answer,
+                                                      const Claim& claim) const {
+  std::span<const ExpectedAccelerator> out;
+  if (chassis_of(claim.serial).empty()) out = rows_of(claim.serial);
+  for (const std::string& server : answer.servers)
+    if (out.empty()) out = rows_of(server);
+  return out;
 }
 
 bool Listed::fits(const ExpectedAccelerator& row, const std::string& hall) {
@@ -230,7 +206,8 @@ History::History(const Judgement* before) {
     const bool was_there = one.standing != Standing::missing && one.standing != Standing::refused &&
                            one.standing != Standing::twice;
     if (!was_there) continue;
-    if (!one.serial.empty()) serials_.try_emplace(one.serial, &one);
+    if (!one.serial.empty() && serials_.try_emplace(one.serial, &one).second)
+      ++host_sizes_[one.host];
     if (one.device != Digest{}) devices_.try_emplace(one.device, &one);
   }
 }
@@ -245,13 +222,28 @@ const JudgedAccelerator* History::by_device(const Digest& device) const {
   return found == devices_.end() ? nullptr : found->second;
 }
 
+bool History::is_same_host(const std::string& name, const Testimony& answer) const {
+  std::set<std::string_view> serials;
+  std::size_t common = 0;
+  for (const Claim& claim : answer.claims) {
+    const JudgedAccelerator* const before = by_serial(claim.serial);
+    if (serials.insert(claim.serial).second && before != nullptr && before->host == name) ++common;
+  }
+  return common > 0 && 2 * common > std::max(serials.size(), host_sizes_.at(name));
+}
+
+std::size_t attention_rank(Standing standing) {
+  return static_cast<std::size_t>(std::ranges::find(attention_order, standing) -
+                                  attention_order.begin());
+}
+
 void match_answers(std::vector<Testimony> answers, const Comparison& with, Judgement& out) {
   std::vector<Shown> shown = gather_shown(answers, with.listed);
   find_twice(shown, with.listed, with.history);
   out.accelerators.reserve(shown.size());
   for (const Shown& one : shown)
     out.accelerators.push_back(StandingJudge(with, one).judge());
-  add_all_missing(with.listed, shown, out);
+  assign_rows(shown, with.listed, out.accelerators);
   std::ranges::sort(out.accelerators, {}, [](const JudgedAccelerator& one) {
     return std::tuple(attention_rank(one.standing), std::string_view(one.hall),
                       std::string_view(one.host), std::string_view(one.serial),

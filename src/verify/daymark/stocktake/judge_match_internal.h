@@ -23,18 +23,26 @@ struct Shown {
 /// What the auditor's lists say, by serial.
 class Listed {
  public:
-  /// Halls are kept where `halls` has them, however they are written.
   Listed(std::vector<ExpectedAccelerator> accelerators, std::span<const PosedChallenge> challenges);
 
   [[nodiscard]] std::span<const ExpectedAccelerator> rows_of(std::string_view serial) const;
 
+  /// Those of its serial, or else those of its host as a server.
+  [[nodiscard]] std::span<const ExpectedAccelerator> rows_for(const Testimony& answer,
+                                                              const Claim& claim) const;
+
   [[nodiscard]] std::span<const ExpectedAccelerator> rows() const { return rows_; }
+
+  /// False where the challenges have halls and the list uses none of their names. Hosts must then
+  /// answer with names that can't be compared with the list's.
+  [[nodiscard]] bool compares_halls() const { return compares_halls_; }
 
   /// Whether a row names this hall, or none.
   [[nodiscard]] static bool fits(const ExpectedAccelerator& row, const std::string& hall);
 
  private:
   std::vector<ExpectedAccelerator> rows_;  ///< by serial, then hall
+  bool compares_halls_ = true;
 };
 
 /// What the judgement before said of those that were there.
@@ -46,9 +54,13 @@ class History {
   [[nodiscard]] const JudgedAccelerator* by_serial(const std::string& serial) const;
   [[nodiscard]] const JudgedAccelerator* by_device(const Digest& device) const;
 
+  /// Whether `answer` is of the host that was called `name`: both have mostly the same serials.
+  [[nodiscard]] bool is_same_host(const std::string& name, const Testimony& answer) const;
+
  private:
   std::map<std::string_view, const JudgedAccelerator*> serials_;
   std::map<Digest, const JudgedAccelerator*> devices_;
+  std::map<std::string_view, std::size_t> host_sizes_;
 };
 
 /// Each accelerator once for each host that shows it. Answers that are refused as a whole add those
@@ -56,8 +68,9 @@ class History {
 [[nodiscard]] std::vector<Shown> gather_shown(std::span<const Testimony> answers,
                                               const Listed& listed);
 
-/// Finds one key, one serial or one TPM in two places. Where one place is better supported than all
-/// others it keeps its standing: by a beacon, by the judgement before, by a signature, by the list.
+/// Finds one key, serial, chassis or TPM in two places. Where one place is better supported than
+/// all others it keeps its standing: by a beacon, by the judgement before, by a signature, by the
+/// list.
 void find_twice(std::vector<Shown>& shown, const Listed& listed, const History& history);
 
 /// What the answers are compared with.
@@ -65,6 +78,14 @@ struct Comparison {
   Listed listed;
   History history;
 };
+
+/// Gives each row of the list to the best supported accelerator that was shown for it, and adds the
+/// rows that are left as missing. `judged` has an entry for each of `shown`, in that order.
+void assign_rows(std::span<const Shown> shown, const Listed& listed,
+                 std::vector<JudgedAccelerator>& judged);
+
+/// The place of a standing in attention_order.
+[[nodiscard]] std::size_t attention_rank(Standing standing);
 
 /// Fills accelerators and hosts.
 void match_answers(std::vector<Testimony> answers, const Comparison& with, Judgement& out);

@@ -105,8 +105,9 @@ class NaiveMatcher {
       by_serial.push_back(one.claim.holds && !has_best_claim_to_serial(one));
     Lines out;
     for (std::size_t i = 0; i < lines_.size(); ++i)
-      out.insert(line_of_words(lines_[i].claim.serial, lines_[i].host,
-                               standing_of(lines_[i], lines_[i].is_twice || by_serial[i])));
+      out.insert(line_of_words(
+          lines_[i].claim.serial, lines_[i].host,
+          standing_of(lines_[i], lines_[i].is_twice || by_serial[i] || crowds_board(lines_[i]))));
     add_missing_lines(out);
     return out;
   }
@@ -141,6 +142,13 @@ class NaiveMatcher {
     return std::ranges::any_of(lines_, [&](const Line& other) {
       return &other != &one && other.is_signed() && other.claim.device == one.claim.device;
     });
+  }
+
+  [[nodiscard]] bool crowds_board(const Line& one) const {
+    const auto keys = std::ranges::count_if(lines_, [&](const Line& other) {
+      return other.is_signed() && other.host == one.host && other.claim.serial == one.claim.serial;
+    });
+    return one.is_signed() && keys > 1 && keys > std::ranges::count(serials_, one.claim.serial);
   }
 
   static int weight(const Line& one) { return (one.is_twice ? 0 : 2) + (one.is_signed() ? 1 : 0); }
@@ -364,6 +372,18 @@ TEST(JudgeMatch, ModelsAndChipsContradictOnlyWhereBothAreKnown) {
   EXPECT_FALSE(is_other_chip("H100", "GR100")) << "a chip of later years";
   EXPECT_FALSE(is_other_chip("H100 or B200", "GB100"));
   EXPECT_FALSE(is_other_chip("H100", "")) << "nothing signed";
+}
+
+TEST(JudgeMatch, AStatedModelDiffersOnlyFromAListedOneThatIsKnown) {
+  EXPECT_TRUE(is_other_model("NVIDIA H200 141GB", "NVIDIA H20"));
+  EXPECT_TRUE(is_other_model("h20", "NVIDIA H200"));
+  EXPECT_TRUE(is_other_model("B200", "GeForce GT 710"));
+  EXPECT_TRUE(is_other_model("Ascend 910B", "NVIDIA H20"));
+  EXPECT_FALSE(is_other_model("HGX H20 96GB", "NVIDIA H20-3e"));
+  EXPECT_FALSE(is_other_model("B200", "NVIDIA GB200"));
+  EXPECT_FALSE(is_other_model("Ascend 910B", "910B3"));
+  EXPECT_FALSE(is_other_model("920-23687-2530-000", "NVIDIA H20"));
+  EXPECT_FALSE(is_other_model("H20", "not stated"));
 }
 
 }  // namespace

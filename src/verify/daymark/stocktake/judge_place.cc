@@ -101,16 +101,14 @@ Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& chal
   Sighting out;
   const std::vector<Timing> timings = timings_of(challenge, answer);
   judge_time(challenge, timings, out);
+  // Otherwise a late host would do better by avoiding the beacons.
+  if (!challenge.beacons.empty() && timings.empty()) out.far.code = errc::stocktake_untimed;
   if (challenge.halls.empty()) return out;
   out.hall = hall_named(posed, challenge, answer.statement.hall);
   out.is_named = out.hall != nullptr;
   if (!out.is_named) out.hall = hall_fitting(challenge, timings);
   if (out.hall != nullptr && !timings.empty()) out.km_most = km_most_from(*out.hall, timings);
-  const bool is_asked = out.hall == nullptr || out.hall->radius_km > 0;
-  if (challenge.beacons.empty() || !is_asked) return out;
-  if (!out.km_most) {
-    out.far.code = errc::stocktake_untimed;
-  } else if (*out.km_most > out.hall->radius_km) {
+  if (out.km_most && out.hall->radius_km > 0 && *out.km_most > out.hall->radius_km) {
     out.far.code = errc::stocktake_far;
   }
   return out;

@@ -6,88 +6,25 @@
 #include "daymark/evidence/errors.h"
 #include "daymark/geo/lat_lon.h"
 #include "daymark/stocktake/errors.h"
-#include "daymark/stocktake/judge_testing.h"
+#include "daymark/stocktake/stocktake_testing.h"
 
 namespace daymark::stocktake {
 namespace {
 
+using testing::devices_of;
+using testing::find;
+using testing::maker;
+using testing::noon;
+using testing::Stocktake;
 using testing::TestBeacon;
 using testing::TestDevice;
 using testing::TestHost;
 using testing::TestTiming;
+using testing::told;
+using testing::vouching_host;
 
-constexpr UnixMillis noon = evidence::test_time;
 constexpr order::PlaceE7 shaoguan{248'104'000, 1'135'976'000};
 constexpr order::PlaceE7 beijing{399'042'000, 1'164'074'000};
-
-testing::TestMaker& maker() {
-  static testing::TestMaker the_maker;
-  return the_maker;
-}
-
-std::vector<TestDevice> devices_of(const std::vector<std::string>& serials,
-                                   bool is_signing = true) {
-  std::vector<TestDevice> out;
-  for (const std::string& serial : serials)
-    out.push_back({serial, is_signing});
-  return out;
-}
-
-/// A challenge, the auditor's list, and the answers.
-class Stocktake {
- public:
-  explicit Stocktake(const std::vector<std::string>& serials, std::string title = "spring") {
-    challenge.title = std::move(title);
-    challenge.from = noon - minutes(5);
-    challenge.until = noon + minutes(5);
-    for (const std::string& serial : serials)
-      list.accelerators.push_back({serial, {}, {}, {}});
-    options.as_of = noon;
-    options.reports = &maker().verifier();
-  }
-
-  [[nodiscard]] Digest digest() const { return digest_of_challenge(print_challenge(challenge)); }
-
-  void answer(const TestHost& host, const std::string& file = {}) {
-    files.emplace_back(file.empty() ? host.name + ".answer" : file,
-                       testing::answer_of(host, digest(), maker()));
-  }
-
-  [[nodiscard]] Judgement judge() const {
-    Judge judge(challenge, digest(), list, options);
-    for (const auto& [name, content] : files)
-      judge.take(name, content);
-    return std::move(judge).finish();
-  }
-
-  Challenge challenge;
-  ExpectedList list;
-  JudgeOptions options;
-  std::vector<std::pair<std::string, std::vector<Byte>>> files;
-};
-
-const JudgedAccelerator& find(const Judgement& judgement, const std::string& serial,
-                              const std::string& host = {}) {
-  static const JudgedAccelerator none;
-  for (const JudgedAccelerator& one : judgement.accelerators) {
-    if (one.serial == serial && (host.empty() || one.host == host)) return one;
-  }
-  ADD_FAILURE() << serial << " is in no line";
-  return none;
-}
-
-/// "present stocktake_signed", or with the words behind it.
-std::string told(const JudgedAccelerator& one) {
-  std::string out(name_of(one.standing));
-  out += " ";
-  out += entry_of(one.reason.code).name;
-  return one.words.empty() ? out : out + ": " + one.words;
-}
-
-std::string told(const Judgement& judgement, const std::string& serial,
-                 const std::string& host = {}) {
-  return told(find(judgement, serial, host));
-}
 
 TEST(Judge, SignedAcceleratorsArePresent) {
   Stocktake take({"A1", "A2"});
@@ -139,13 +76,14 @@ TEST(Judge, AKnownTpmVouchesAndAnUnknownOneDoesNot) {
   const evidence::TestTpm tpm("P-256");
   const evidence::TestTpm other("P-256");
   Stocktake take({"A1"});
-  take.answer({"node1", {}, devices_of({"A1"}, false), &tpm});
+  take.answer(vouching_host("node1", {"A1"}, tpm));
   EXPECT_EQ(told(take.judge(), "A1"), "unsigned stocktake_host_word");
   EXPECT_EQ(find(take.judge(), "A1").level, Level::host_signed);
   take.options.tpm_keys = {other.area()};
   EXPECT_EQ(told(take.judge(), "A1"), "unsigned stocktake_host_word");
   take.options.tpm_keys = {other.area(), tpm.area()};
-  EXPECT_EQ(told(take.judge(), "A1"), "present stocktake_vouched");
+  EXPECT_EQ(told(take.judge(), "A1"), "vouched stocktake_vouched");
+  EXPECT_FALSE(is_complete(take.judge()));
   EXPECT_EQ(find(take.judge(), "A1").level, Level::tpm_bound);
   take.options.tpm_keys = {tpm.spki()};
   EXPECT_EQ(find(take.judge(), "A1").level, Level::host_signed) << "a bare key";
@@ -386,7 +324,10 @@ TEST(Judge, AHostThatAnsweredAgainIsOne) {
 
 TEST(Judge, ChipsOfOneBoardShareASerial) {
   Stocktake take({"A1"});
-  take.answer({"node1", {}, {{"A1", true, "x", "GPU-1"}, {"A1", true, "y", "GPU-2"}}});
+  take.answer({"node1",
+               {},
+               {{"A1", true, "gb-x", "GPU-1", "NVIDIA GB200", "GB100 TEST BROM"},
+                {"A1", true, "gb-y", "GPU-2", "NVIDIA GB200", "GB100 TEST BROM"}}});
   EXPECT_TRUE(is_complete(take.judge()));
   take.list.accelerators.push_back({"A1", {}, {}, {}});
   EXPECT_TRUE(is_complete(take.judge())) << "two chips for two rows";
@@ -410,8 +351,8 @@ TEST(Judge, OneTpmForTwoHostsIsFound) {
   const evidence::TestTpm tpm("P-256");
   Stocktake take({"A1", "A2", "B1"});
   take.options.tpm_keys = {tpm.area()};
-  take.answer({"node1", {}, devices_of({"A1"}, false), &tpm});
-  EXPECT_EQ(told(take.judge(), "A1"), "present stocktake_vouched");
+  take.answer(vouching_host("node1", {"A1"}, tpm));
+  EXPECT_EQ(told(take.judge(), "A1"), "vouched stocktake_vouched");
   take.answer({"node2", {}, {{"A2", false}}, &tpm});
   take.answer({"node3", {}, {{"B1"}}, &tpm});
   const Judgement out = take.judge();
@@ -519,9 +460,9 @@ TEST(Judge, WhatWasDoubtfulBeforeAccusesNobody) {
   Stocktake take({"A1"});
   take.answer({"node2", {}, {{"A1"}}});
   Judgement old = take.judge();
-  old.accelerators.front().host = "node1";
+  old.accelerators.front().serial = "A2";
   take.options.before = &old;
-  EXPECT_EQ(told(take.judge(), "A1"), "moved stocktake_moved: node1");
+  EXPECT_EQ(told(take.judge(), "A1"), "moved stocktake_relabelled: A2");
   for (const Standing standing : {Standing::twice, Standing::refused, Standing::missing}) {
     old.accelerators.front().standing = standing;
     EXPECT_EQ(told(take.judge(), "A1"), "present stocktake_signed");
@@ -537,7 +478,9 @@ TEST(Judge, TheListsHallsAreComparedAsPeopleWriteThem) {
   const Judgement out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "A2"), "moved stocktake_other_hall: SOUTH");
-  EXPECT_EQ(told(out, "A3"), "present stocktake_signed") << "no hall of this challenge";
+  EXPECT_EQ(told(out, "A3"), "moved stocktake_other_hall: rack 7");
+  take.list.accelerators[0].hall = take.list.accelerators[1].hall = "rack 6";
+  EXPECT_EQ(told(take.judge(), "A3"), "present stocktake_signed") << "the list uses other names";
 }
 
 TEST(Judge, WhatIsNoAnswerIsPartOfTheJudgement) {

@@ -111,6 +111,8 @@ struct TestHost {
   std::vector<TestTiming> timings = {};
   /// Yesterday's number in place of today's.
   std::optional<Digest> stale_number = {};  // NOLINT(readability-redundant-member-init)
+  std::vector<Byte> endorsement = {};       // NOLINT(readability-redundant-member-init)
+  std::vector<std::string> chassis = {};    // NOLINT(readability-redundant-member-init)
 };
 
 [[nodiscard]] inline TestBeacon beacon_at(Byte seed, order::PlaceE7 place) {
@@ -147,6 +149,7 @@ struct TestHost {
   statement.hall = host.hall;
   const Digest number = number_for(challenge, statement.key);
   evidence::HostDescription description{host.name, "550.90.07", {number.begin(), number.end()}, {}};
+  description.chassis = host.chassis;
   for (const TestDevice& one : host.devices) {
     const std::string uuid = one.uuid.empty() ? "GPU-" + one.serial : one.uuid;
     description.devices.push_back({one.product, uuid, one.serial, "0000:3B:00.0", "96.00.88"});
@@ -158,6 +161,7 @@ struct TestHost {
   const std::string text = evidence::print_host_description(description);
   statement.description.assign(text.begin(), text.end());
   if (host.tpm != nullptr) statement.tpm = quote_of(*host.tpm, statement.description);
+  if (statement.tpm) statement.tpm->endorsement = host.endorsement;
   const std::vector<Byte> message = sign_statement(statement, secret);
   std::vector<BeaconReceipt> receipts;
   for (const TestTiming& one : host.timings) {

@@ -1,15 +1,34 @@
-// One key, one serial or one TPM in two places: of two such statements one at most is right.
+// One key, serial, chassis or TPM in two places: of two such statements one at most is right.
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judge_match_internal.h"
+#include "daymark/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {
 
 namespace {
 
 using Group = std::span<Shown* const>;
+/// By UUID and serial.
+using Devices = std::set<std::pair<std::string_view, std::string_view>>;
+
+Devices devices_of(const Testimony& answer) {
+  Devices out;
+  for (const Claim& claim : answer.claims)
+    out.emplace(claim.uuid, claim.serial);
+  return out;
+}
+
+const Digest& key_of_tpm(const Shown* one) {
+  return one->answer->host.tpm;
+}
+
+const Digest& certificate_of_tpm(const Shown* one) {
+  return one->answer->endorsement;
+}
 
 class TwiceFinder {
  public:
@@ -20,21 +39,38 @@ class TwiceFinder {
     if (group.size() > 1) settle(group, errc::stocktake_device_twice, by_itself);
   }
 
-  /// Chips of one board share a serial: a host is one side.
-  void judge_serial(Group group) const {
+  /// For those of one serial or of one listed server: a host is one side.
+  void judge_hosts(Group group, Errc rule) const {
     const auto elsewhere = [&](const Shown* one) { return !by_machine(*one, *group.front()); };
-    if (std::ranges::any_of(group, elsewhere)) {
-      settle(group, errc::stocktake_serial_twice, by_machine);
-    }
+    if (std::ranges::any_of(group, elsewhere)) settle(group, rule, by_machine);
   }
 
-  /// Nothing tells which of the hosts has it, since their accelerators signed nothing.
+  /// For those that signed under one serial in one host.
+  void judge_board(Group group) const {
+    const Claim& first = *group.front()->claim;
+    const std::size_t listed = listed_.rows_of(first.serial).size();
+    if (group.size() <= std::max(listed, chips_per_board(first.chip))) return;
+    for (Shown* const one : group)
+      blame(*one, errc::stocktake_serial_keys, *group.front());
+  }
+
+  /// Nothing tells which of the answers is right, since their accelerators signed nothing. A host
+  /// may answer again under another name with the same devices, or under its name with more of
+  /// them.
   static void judge_tpm(Group group) {
-    for (Shown* const one : group) {
-      const auto other = std::ranges::find_if(
-          group, [&](const Shown* candidate) { return !by_machine(*candidate, *one); });
-      if (other != group.end()) blame(*one, errc::stocktake_tpm_twice, **other);
-    }
+    const auto size = [](const Shown* one) { return one->answer->claims.size(); };
+    const Shown& fullest = **std::ranges::max_element(group, {}, size);
+    const Devices all = devices_of(*fullest.answer);
+    const auto differs = [&](const Shown* one) {
+      if (one->answer == fullest.answer) return false;
+      const Devices own = devices_of(*one->answer);
+      const bool is_same_name = one->answer->host.host == fullest.answer->host.host;
+      return is_same_name ? !std::ranges::includes(all, own) : own != all;
+    };
+    const auto other = std::ranges::find_if(group, differs);
+    if (other == group.end()) return;
+    for (Shown* const one : group)
+      blame(*one, errc::stocktake_tpm_twice, one->answer == fullest.answer ? **other : fullest);
   }
 
  private:
@@ -57,7 +93,7 @@ class TwiceFinder {
     const JudgedAccelerator* const before =
         claim.is_signed() ? history_.by_device(claim.device) : nullptr;
     const bool had_serial = before != nullptr && before->serial == claim.serial;
-    const auto rows = listed_.rows_of(claim.serial);
+    const auto rows = listed_.rows_for(*shown.answer, claim);
     const std::string& hall = shown.answer->host.hall;
     const bool is_listed_here = std::ranges::any_of(rows, [&](const ExpectedAccelerator& row) {
       return !row.hall.empty() && Listed::fits(row, hall);
@@ -117,14 +153,27 @@ void find_twice(std::vector<Shown>& shown, const Listed& listed, const History& 
   each_group(
       those(shown, [](const Shown& one) { return !one.claim->serial.empty(); }),
       [](const Shown* one) -> const std::string& { return one->claim->serial; },
-      [&](Group group) { finder.judge_serial(group); });
+      [&](Group group) { finder.judge_hosts(group, errc::stocktake_serial_twice); });
   each_group(
       those(shown,
-            [](const Shown& one) {
-              return !one.claim->is_signed() && one.answer->host.tpm != Digest{};
-            }),
-      [](const Shown* one) -> const Digest& { return one->answer->host.tpm; },
-      [](Group group) { TwiceFinder::judge_tpm(group); });
+            [](const Shown& one) { return one.claim->is_signed() && !one.claim->serial.empty(); }),
+      [](const Shown* one) {
+        return std::pair(one->machine, std::string_view(one->claim->serial));
+      },
+      [&](Group group) { finder.judge_board(group); });
+  const auto server_of = [&](const Shown* one) {
+    const auto rows = listed.rows_for(*one->answer, *one->claim);
+    return rows.empty() ? std::string_view() : chassis_of(rows.front().serial);
+  };
+  each_group(those(shown, [&](const Shown& one) { return !server_of(&one).empty(); }), server_of,
+             [&](Group group) { finder.judge_hosts(group, errc::stocktake_chassis_twice); });
+  // A TPM can have any number of keys, but its certificate gives it away.
+  for (const auto tpm_of : {key_of_tpm, certificate_of_tpm}) {
+    const auto is_asked = [&](const Shown& one) {
+      return !one.claim->is_signed() && tpm_of(&one) != Digest{};
+    };
+    each_group(those(shown, is_asked), tpm_of, TwiceFinder::judge_tpm);
+  }
 }
 
 }  // namespace daymark::stocktake::internal

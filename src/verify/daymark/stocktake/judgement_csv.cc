@@ -15,17 +15,20 @@ std::string csv_line(const JudgedAccelerator& one, Language language, std::strin
   const std::string device = one.device == Digest{} ? "" : to_hex(one.device);
   const std::string reason(sentence(one.reason.code, language));
   for (const std::string& text :
-       {one.serial, one.model, one.hall, one.host, one.uuid, device, reason, one.words}) {
+       {one.serial, one.model, one.hall, one.host, one.uuid, device, reason, one.words,
+        one.listed_model, one.listed_hall, one.chassis}) {
     out += ',';
     out += csv_cell(text);
   }
-  return out + "\r\n";
+  return out + (one.is_extra ? ",yes\r\n" : ",no\r\n");
 }
 
 }  // namespace
 
 std::string to_csv(const Judgement& judgement, Language language) {
-  std::string out = "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about\r\n";
+  std::string out =
+      "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about,"
+      "listed_model,listed_hall,chassis,extra\r\n";
   for (const JudgedAccelerator& one : judgement.accelerators)
     out += csv_line(one, language, judgement.rehearsal ? "rehearsal" : "NVIDIA");
   return out;

@@ -9,6 +9,7 @@
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judgement_print.h"
 #include "daymark/stocktake/judgement_words.h"
+#include "daymark/stocktake/totals.h"
 
 namespace daymark::stocktake {
 
@@ -43,7 +44,11 @@ ordered_json accelerator_json(const JudgedAccelerator& one, Language language) {
           {"uuid", one.uuid},
           {"device", digest_json(one.device)},
           {"reason", reason_json(one.reason, language)},
-          {"about", one.words}};
+          {"about", one.words},
+          {"listed_model", one.listed_model},
+          {"listed_hall", one.listed_hall},
+          {"chassis", one.chassis},
+          {"extra", one.is_extra}};
 }
 
 ordered_json host_json(const JudgedHost& one, Language language) {
@@ -56,7 +61,10 @@ ordered_json host_json(const JudgedHost& one, Language language) {
           {"time", one.time ? ordered_json(to_rfc3339(*one.time)) : ordered_json(nullptr)},
           {"tpm", digest_json(one.tpm)},
           {"accelerators", one.accelerators},
-          {"reason", reason_json(one.reason, language)}};
+          {"reason", reason_json(one.reason, language)},
+          {"tpm_certificate", one.tpm_certificate == Errc{}
+                                  ? ordered_json(nullptr)
+                                  : reason_json({one.tpm_certificate, no_field, 0}, language)}};
 }
 
 ordered_json challenge_json(const JudgedChallenge& one) {
@@ -123,12 +131,18 @@ std::string to_json(const Judgement& judgement, Language language) {
   ordered_json challenges = ordered_json::array();
   for (const JudgedChallenge& one : judgement.challenges)
     challenges.push_back(challenge_json(one));
-  const ordered_json head{
-      {"format", judgement_format},          {"complete", is_complete(judgement)},
-      {"rehearsal", judgement.rehearsal},    {"title", judgement.title},
-      {"challenges", std::move(challenges)}, {"as_of", to_rfc3339(judgement.as_of)},
-      {"expected", judgement.expected},      {"known_tpms", judgement.known_tpms},
-      {"counts", std::move(counts)},         {"limits", limits_of(judgement, language)}};
+  const ordered_json head{{"format", judgement_format},
+                          {"complete", is_complete(judgement)},
+                          {"rehearsal", judgement.rehearsal},
+                          {"title", judgement.title},
+                          {"challenges", std::move(challenges)},
+                          {"as_of", to_rfc3339(judgement.as_of)},
+                          {"expected", judgement.expected},
+                          {"known_tpms", judgement.known_tpms},
+                          {"summary", summary_of(judgement, language)},
+                          {"basis", to_json(basis_of(judgement))},
+                          {"counts", std::move(counts)},
+                          {"limits", limits_of(judgement, language)}};
   std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);
   out.resize(out.rfind('\n'));  // the brace that closes it
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };

@@ -31,7 +31,7 @@ Judgement complete() {
   out.expected = 2;
   out.accelerators = {
       accelerator("A1", Standing::present, errc::stocktake_signed, Level::device_attested),
-      accelerator("A2", Standing::present, errc::stocktake_vouched, Level::tpm_bound)};
+      accelerator("A2", Standing::vouched, errc::stocktake_vouched, Level::tpm_bound)};
   out.hosts.resize(1);
   out.hosts[0].file = "node1.answer";
   out.hosts[0].host = "node1";
@@ -53,11 +53,10 @@ Judgement troubled() {
 
 TEST(Judgement, TextCountsAndExplains) {
   const std::string good = to_text(complete());
-  EXPECT_TRUE(
-      good.starts_with("spring: 2 of 2 expected accelerators are here: 1 signed themselves "
-                       "(L3), for 1 a TPM vouches that the auditor knows (L2).\n"))
+  EXPECT_TRUE(good.starts_with(
+      "spring: An answer to this challenge is only reported, not proved, for 2 of 2"))
+      << "only the judge can make a proof\n"
       << good;
-  EXPECT_FALSE(good.contains("Needs attention"));
   const std::string bad = to_text(troubled());
   EXPECT_TRUE(bad.contains("      1  Missing\n")) << bad;
   EXPECT_TRUE(bad.contains("of which one at most is right: north, node7\n")) << bad;
@@ -72,7 +71,7 @@ TEST(Judgement, TextIsShortWhereMuchIsWrong) {
     out.accelerators[i].words = std::to_string(i);
   const std::string text = to_text(out);
   EXPECT_LT(std::ranges::count(text, '\n'), 40);
-  EXPECT_TRUE(text.contains("and 4980 more"));
+  EXPECT_TRUE(text.contains("and 4990 more"));
 }
 
 TEST(Judgement, RehearsalsSaySoEverywhere) {

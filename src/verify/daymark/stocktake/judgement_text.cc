@@ -6,6 +6,7 @@
 #include "daymark/report/story.h"
 #include "daymark/stocktake/judgement_print.h"
 #include "daymark/stocktake/judgement_words.h"
+#include "daymark/stocktake/totals.h"
 
 namespace daymark::stocktake {
 
@@ -21,6 +22,8 @@ const Translated more_text{"… and {} more: --csv FILE and --page FILE have the
                            "……另有 {} 个：--csv FILE 与 --page FILE 含全部内容",
                            "……另有 {} 個：--csv FILE 與 --page FILE 含全部內容"};
 const Translated others_text{" and {} more", " 等另外 {} 个", " 等另外 {} 個"};
+const Translated of_server_text{"server {}, {} accelerators", "服务器 {}，{} 张加速卡",
+                                "伺服器 {}，{} 張加速卡"};
 const Translated refused_answers_text{"Answers that do not hold", "不成立的应答", "不成立的應答"};
 const Translated text_limits_title{"What this can't show", "以上不能证明的内容",
                                    "以上不能證明的內容"};
@@ -50,7 +53,9 @@ class JudgementText {
     for (const Standing standing : attention_order) {
       const std::size_t count = count_of(judgement_, standing);
       if (count == 0 || standing == Standing::present) continue;
-      counts += fmt::format("  {:>7}  {}\n", count, title_of(standing, language_));
+      const std::size_t total = total_of(judgement_, standing);
+      counts += fmt::format("  {:>7}  {}{}\n", total, title_of(standing, language_),
+                            extra_words(judgement_, standing, language_));
     }
     return counts.empty() ? counts : "\n" + say(attention_text) + "\n" + counts + "\n" + lines();
   }
@@ -79,6 +84,10 @@ class JudgementText {
     const JudgedAccelerator& one = *group.first;
     std::string out = "  " + std::string(group.serials.front());
     if (group.serials.size() > 1) out += filled(others_text, group.serials.size() - 1);
+    if (!one.chassis.empty() && one.standing == Standing::missing) {
+      out =
+          "  " + fmt::format(fmt::runtime(say(of_server_text)), one.chassis, group.serials.size());
+    }
     const std::string place = place_words(one.hall, one.host);
     if (!place.empty()) out += ", " + place;
     return out + ": " + reason_words(one.reason, one.words, language_) + "\n";

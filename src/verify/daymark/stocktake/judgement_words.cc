@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include "daymark/report/story.h"
+#include "daymark/stocktake/errors.h"
+#include "daymark/stocktake/totals.h"
 
 namespace daymark::stocktake {
 
@@ -18,19 +20,27 @@ struct StandingWords {
   Translated meaning;
 };
 
-const StandingWords here_words{{"Here", "在此", "在此"},
-                               {"On the list, and shown by a signature.",
-                                "在清单上，并有签名证明。", "在清單上，並有簽章證明。"}};
-const StandingWords declared_words{
-    {"Without a signature", "没有签名", "沒有簽章"},
-    {"On the list, and their hosts say that they are here. Nobody known signed that: look at "
-     "them, or switch on confidential mode and ask again.",
-     "在清单上，其主机称它们在此，但没有已知方签名：请实地查看，或开启机密计算模式后重新询问。",
-     "在清單上，其主機稱它們在此，但沒有已知方簽章：請實地查看，或開啟機密運算模式後重新詢"
-     "問。"}};
+const StandingWords here_words{
+    {"Proved", "已证明", "已證明"},
+    {"They are on the list, and signed this challenge themselves.",
+     "它们在清单上，并自行签署了本次盘点请求。", "它們在清單上，並自行簽署了本次盤點請求。"}};
+const StandingWords vouched_words{
+    {"Reported, with a known TPM", "主机自报（已知 TPM）", "主機自報（已知 TPM）"},
+    {"A host that the auditor knows by its TPM reports them. They signed nothing, and root on that "
+     "host can report accelerators that do not exist: inspect the sample.",
+     "由审计方凭 TPM 识别的主机自报。加速卡本身未签名，该主机的 root "
+     "可以报告并不存在的加速卡：请实地抽查。",
+     "由稽核方憑 TPM 識別的主機自報。加速卡本身未簽章，該主機的 root "
+     "可以回報並不存在的加速卡：請實地抽查。"}};
+const StandingWords declared_words{{"Reported by the host", "主机自报", "主機自報"},
+                                   {"Only their hosts report them. Inspect the sample, or switch "
+                                    "on confidential mode and ask again.",
+                                    "仅由其主机自报：请实地抽查，或开启机密计算模式后重新盘点。",
+                                    "僅由其主機自報：請實地抽查，或開啟機密運算模式後重新盤點。"}};
 const StandingWords missing_words{
-    {"Missing", "缺失", "缺失"},
-    {"On the list, and in no answer. Switched off, under repair, or not here: ask for them.",
+    {"Missing", "盘亏", "盤虧"},
+    {"They are on the list and in no answer. They may be switched off, under repair or gone: ask "
+     "for them.",
      "在清单上，但不在任何应答中：可能已关机、在维修，或不在此处，请追问。",
      "在清單上，但不在任何應答中：可能已關機、在維修，或不在此處，請追問。"}};
 const StandingWords twice_words{
@@ -40,15 +50,15 @@ const StandingWords twice_words{
      "同一密钥、序列号或 TPM 出现在两处，至多一处属实；无法判断时两者均列出。",
      "同一金鑰、序號或 TPM 出現在兩處，至多一處屬實；無法判斷時兩者均列出。"}};
 const StandingWords unexpected_words{
-    {"Unexpected", "不在清单上", "不在清單上"},
+    {"Not on the list", "盘盈", "盤盈"},
     {"In an answer, and not on the list.", "出现在应答中，但不在清单上。",
      "出現在應答中，但不在清單上。"}};
 const StandingWords moved_words{
     {"Moved", "已移动", "已移動"},
-    {"Here, and not as the judgement before or the list has them.",
-     "在此，但与上次判定或清单不符。", "在此，但與上次判定或清單不符。"}};
+    {"They answered, but not as the earlier judgement or the list has them.",
+     "已应答，但与上次判定或清单不符。", "已應答，但與上次判定或清單不符。"}};
 const StandingWords elsewhere_words{
-    {"Not shown to be here", "未能证明在此", "未能證明在此"},
+    {"Not shown to be here", "未能证明在位", "未能證明在位"},
     {"They answered, and no beacon's round trip bounds their host to the hall. A long round "
      "trip accuses nobody: it may be the network's.",
      "它们已应答，但没有信标的往返时延能将其主机限定在机房内。时延长并不构成指控：可能是网络"
@@ -56,23 +66,26 @@ const StandingWords elsewhere_words{
      "它們已應答，但沒有信標的往返時延能將其主機限定在機房內。時延長並不構成指控：可能是網路"
      "所致。"}};
 const StandingWords refused_words{
-    {"Refused", "被拒绝", "被拒絕"},
-    {"Their evidence does not hold.", "其证据不成立。", "其證據不成立。"}};
+    {"Refused", "不予采信", "不予採信"},
+    {"Their evidence is invalid, late, or about another model.",
+     "其证据无效、逾期，或属于其他型号。", "其證據無效、逾期，或屬於其他型號。"}};
 
 const StandingWords& words_of_standing(Standing standing) {
-  static const std::array all{&here_words,       &declared_words, &missing_words,   &twice_words,
-                              &unexpected_words, &moved_words,    &elsewhere_words, &refused_words};
+  static const std::array all{&here_words,      &declared_words,   &missing_words,
+                              &twice_words,     &unexpected_words, &moved_words,
+                              &elsewhere_words, &refused_words,    &vouched_words};
   return *all.at(static_cast<std::size_t>(standing));
 }
 
-const Translated here_text{"{} of {} expected accelerators are here",
-                           "清单上的 {1} 个加速器中有 {0} 个在此",
-                           "清單上的 {1} 個加速器中有 {0} 個在此"};
-const Translated signed_text{"{} signed themselves (L3)", "{} 个自行签名（L3）",
-                             "{} 個自行簽章（L3）"};
-const Translated vouched_text{"for {} a TPM vouches that the auditor knows (L2)",
-                              "{} 个由审计方已知的 TPM 作证（L2）",
-                              "{} 個由稽核方已知的 TPM 作證（L2）"};
+const Translated placed_topic{"Presence at the site", "在位情况", "在位情況"};
+const Translated timed_topic{"An answer within the window", "时间窗口内的应答", "時間窗口內的應答"};
+const Translated untimed_topic{"An answer to this challenge", "对本次盘点请求的应答",
+                               "對本次盤點請求的應答"};
+const Translated timed_ending{". The place was not checked.", "。未核验地点。", "。未核驗地點。"};
+const Translated untimed_ending{". No beacon checked place or time.", "。没有信标核验地点和时间。",
+                                "。沒有信標核驗地點和時間。"};
+const Translated unexpected_text{" Not on the list: {}.", "盘盈 {} 张。", "盤盈 {} 張。"};
+const Translated rehearsal_mark{"(Rehearsal) ", "（演练）", "（演練）"};
 const Translated rehearsal_text{
     "Rehearsal: reports were judged under another root than NVIDIA's, and prove nothing about real "
     "accelerators.",
@@ -95,13 +108,30 @@ const Translated placeless_limit{
 const Translated untimed_limit{
     "{} of {} answers were seen by no beacon. They are younger than the challenge, and nothing "
     "shows that they were made before its window closed.",
-    "{1} 份应答中有 {0} 份未被信标看到：它们晚于挑战，但无法证明产生于时间窗口关闭之前。",
-    "{1} 份應答中有 {0} 份未被信標看到：它們晚於挑戰，但無法證明產生於時間窗口關閉之前。"};
+    "{1} 份应答中有 {0} 份未被信标看到：它们晚于盘点请求，但无法证明产生于时间窗口关闭之前。",
+    "{1} 份應答中有 {0} 份未被信標看到：它們晚於盤點請求，但無法證明產生於時間窗口關閉之前。"};
 const Translated silent_limit{
-    "{} accelerators signed nothing themselves. Another device in the place of one of them would "
-    "not be noticed.",
-    "{} 个加速器自身未签名：若以其他设备替换，不会被发现。",
-    "{} 個加速器自身未簽章：若以其他裝置替換，不會被發現。"};
+    "{} accelerators signed nothing themselves. Their hosts could report them even if they were "
+    "another model or did not exist.",
+    "{} 张加速卡自身未签名：即使它们是其他型号或并不存在，其主机也可以如此报告。",
+    "{} 張加速卡自身未簽章：即使它們是其他型號或並不存在，其主機也可以如此回報。"};
+const Translated hopper_limit{
+    "H20, H100, H200 and H800 all have the certificate of the GH100 chip. Which of them signed is "
+    "known only from the driver.",
+    "H20、H100、H200 和 H800 的证书都是 GH100 芯片的证书：签名的是哪一型号，仅来自驱动程序的说法。",
+    "H20、H100、H200 和 H800 的憑證都是 GH100 "
+    "晶片的憑證：簽章的是哪一型號，僅來自驅動程式的說法。"};
+const Translated site_limit{
+    "For {} accelerators the site on the list was not checked: their hosts named no site, or the "
+    "challenge uses other names.",
+    "有 {} 张加速卡未核对清单所列地点：其主机未注明地点，或盘点请求使用了其他名称。",
+    "有 {} 張加速卡未核對清單所列地點：其主機未註明地點，或盤點請求使用了其他名稱。"};
+const Translated tpm_limit{
+    "An answer does not prove that a TPM's key belongs to its endorsement certificate. That rests "
+    "on "
+    "how the auditor obtained the key.",
+    "应答不能证明 TPM 的密钥属于其背书证书：这取决于审计方如何取得该密钥。",
+    "應答不能證明 TPM 的金鑰屬於其背書憑證：這取決於稽核方如何取得該金鑰。"};
 const Translated purpose_limit{"Nothing here says what the accelerators are used for, or by whom.",
                                "此处不说明加速器的用途或使用者。",
                                "此處不說明加速器的用途或使用者。"};
@@ -115,11 +145,21 @@ std::string numbered(const Translated& text, Language language, const Values&...
   return fmt::format(fmt::runtime(in(text, language)), values...);
 }
 
-std::size_t present_at(const Judgement& judgement, Level level) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(judgement.accelerators, [&](const JudgedAccelerator& one) {
-        return one.standing == Standing::present && one.level == level;
-      }));
+bool is_site_unchecked(const JudgedAccelerator& one) {
+  return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
+         normal_serial(one.listed_hall) != normal_serial(one.hall);
+}
+
+/// What the answers of hosts with a known TPM leave open.
+void add_tpm_limits(const Judgement& judgement, Language language, std::vector<std::string>& out) {
+  if (count_of(judgement, Standing::vouched) == 0) return;
+  out.push_back(in(tpm_limit, language));
+  const auto is_unchecked = [](const JudgedHost& host) {
+    return host.tpm_certificate == errc::stocktake_ek_unchecked;
+  };
+  if (std::ranges::any_of(judgement.hosts, is_unchecked)) {
+    out.emplace_back(sentence(errc::stocktake_ek_unchecked, language));
+  }
 }
 
 bool says_it_is_here(const JudgedAccelerator& one) {
@@ -137,20 +177,18 @@ std::string meaning_of(Standing standing, Language language) {
 }
 
 std::string summary_of(const Judgement& judgement, Language language) {
-  const bool is_english = language == Language::english;
-  // A board with several chips may be one row of the list.
-  const std::size_t here = std::min(count_of(judgement, Standing::present), judgement.expected);
-  std::string out = numbered(here_text, language, here, judgement.expected);
-  std::string levels;
-  const auto add = [&](Level level, const Translated& text) {
-    const std::size_t count = present_at(judgement, level);
-    if (count == 0) return;
-    levels += (levels.empty() ? "" : (is_english ? ", " : "，")) + numbered(text, language, count);
-  };
-  add(Level::device_attested, signed_text);
-  add(Level::tpm_bound, vouched_text);
-  if (!levels.empty()) out += (is_english ? ": " : "：") + levels;
-  return out + (is_english ? "." : "。");
+  const std::vector<JudgedChallenge>& all = judgement.challenges;
+  const bool is_timed =
+      !all.empty() && std::ranges::all_of(all, [](const auto& one) { return one.beacons > 0; });
+  const bool is_placed = is_timed && std::ranges::all_of(all, &JudgedChallenge::checks_place);
+  const Translated& unplaced_topic = is_timed ? timed_topic : untimed_topic;
+  const Translated& unplaced_ending = is_timed ? timed_ending : untimed_ending;
+  std::string out = judgement.rehearsal ? in(rehearsal_mark, language) : "";
+  out += describe(basis_of(judgement), in(is_placed ? placed_topic : unplaced_topic, language),
+                  language);
+  out += is_placed ? evidence::full_stop(language) : in(unplaced_ending, language);
+  const std::size_t unexpected = count_of(judgement, Standing::unexpected);
+  return unexpected == 0 ? out : out + numbered(unexpected_text, language, unexpected);
 }
 
 std::string rehearsal_words(const Judgement& judgement, Language language) {
@@ -170,6 +208,12 @@ std::vector<std::string> limits_of(const Judgement& judgement, Language language
   out.push_back(in(untimed < answers ? helper_limit : placeless_limit, language));
   if (untimed > 0) out.push_back(numbered(untimed_limit, language, untimed, answers));
   if (silent > 0) out.push_back(numbered(silent_limit, language, silent));
+  add_tpm_limits(judgement, language, out);
+  const auto is_hopper = [](const JudgedAccelerator& one) { return one.chip.starts_with("GH1"); };
+  if (std::ranges::any_of(judgement.accelerators, is_hopper))
+    out.push_back(in(hopper_limit, language));
+  const auto unchecked = std::ranges::count_if(judgement.accelerators, is_site_unchecked);
+  if (unchecked > 0) out.push_back(numbered(site_limit, language, unchecked));
   out.push_back(in(purpose_limit, language));
   return out;
 }
@@ -177,7 +221,9 @@ std::vector<std::string> limits_of(const Judgement& judgement, Language language
 std::vector<JudgedGroup> groups_of(const Judgement& judgement, Standing standing) {
   const auto said_of = [](const JudgedAccelerator* one) {
     return std::tuple(std::string_view(one->hall), std::string_view(one->host), one->reason.code,
-                      std::string_view(one->words), one->level, std::string_view(one->model));
+                      std::string_view(one->words), one->level, std::string_view(one->model),
+                      std::string_view(one->listed_model), std::string_view(one->listed_hall),
+                      std::string_view(one->chassis));
   };
   std::vector<const JudgedAccelerator*> all;
   for (const JudgedAccelerator& one : judgement.accelerators) {
@@ -187,7 +233,8 @@ std::vector<JudgedGroup> groups_of(const Judgement& judgement, Standing standing
   std::vector<JudgedGroup> out;
   for (const JudgedAccelerator* const one : all) {
     if (out.empty() || said_of(out.back().first) != said_of(one)) out.push_back({one, {}});
-    out.back().serials.emplace_back(one->serial.empty() ? one->uuid : one->serial);
+    const std::string& nameless = one->uuid.empty() ? one->chassis : one->uuid;
+    out.back().serials.emplace_back(one->serial.empty() ? nameless : one->serial);
   }
   return out;
 }

@@ -11,9 +11,10 @@
 namespace daymark::stocktake {
 
 /// All standings, the one that needs attention most first, `present` last.
-inline constexpr std::array<Standing, 8> attention_order{
-    Standing::refused,    Standing::twice, Standing::elsewhere, Standing::missing,
-    Standing::unexpected, Standing::moved, Standing::declared,  Standing::present};
+inline constexpr std::array<Standing, 9> attention_order{
+    Standing::refused,  Standing::twice,      Standing::elsewhere,
+    Standing::missing,  Standing::unexpected, Standing::moved,
+    Standing::declared, Standing::vouched,    Standing::present};
 
 /// "Shown twice".
 [[nodiscard]] std::string title_of(Standing standing, Language language);
@@ -21,7 +22,7 @@ inline constexpr std::array<Standing, 8> attention_order{
 /// What the standing means and what to do about it, in a sentence or two.
 [[nodiscard]] std::string meaning_of(Standing standing, Language language);
 
-/// "510 of 512 expected accelerators are here: 400 signed themselves (L3), …"
+/// "Presence at the site is proved for 510 of 512 accelerators and not shown for 2 (source: …)."
 [[nodiscard]] std::string summary_of(const Judgement& judgement, Language language);
 
 /// Empty unless reports were judged under another root than NVIDIA's.
@@ -33,7 +34,7 @@ inline constexpr std::array<Standing, 8> attention_order{
 /// Accelerators of one host of which the same is to be said.
 struct JudgedGroup {
   const JudgedAccelerator* first = nullptr;
-  std::vector<std::string_view> serials;  ///< UUIDs of those that state none
+  std::vector<std::string_view> serials;  ///< else their UUID, or their server's serial
 };
 
 /// Those with one standing, by hall and host; views into the judgement.

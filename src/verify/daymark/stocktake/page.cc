@@ -10,6 +10,8 @@
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judgement_words.h"
 #include "daymark/stocktake/page_style_internal.h"
+#include "daymark/stocktake/totals.h"
+#include "daymark/stocktake/working_paper.h"
 
 namespace daymark::stocktake {
 
@@ -24,32 +26,31 @@ const Translated page_title{"Stocktake", "盘点", "盤點"};
 const Translated nothing_text{"Nothing needs attention.", "没有需要关注的内容。",
                               "沒有需要關注的內容。"};
 const Translated attention_title{"Needs attention", "需要关注", "需要關注"};
-const Translated here_title{"Here", "在此", "在此"};
 const Translated hosts_title{"The hosts' answers", "各主机的应答", "各主機的應答"};
 const Translated limits_title{"What this can't show", "以上不能证明的内容", "以上不能證明的內容"};
 const Translated levels_title{"Levels", "等级", "等級"};
 const Translated asked_title{"What was asked", "询问内容", "詢問內容"};
 const Translated serials_column{"Serials", "序列号", "序號"};
 const Translated model_column{"Model", "型号", "型號"};
-const Translated hall_column{"Hall", "机房", "機房"};
+const Translated hall_column{"Site", "地点", "地點"};
 const Translated host_column{"Host", "主机", "主機"};
 const Translated level_column{"Level", "等级", "等級"};
 const Translated why_column{"Why", "原因", "原因"};
 const Translated count_column{"Count", "数量", "數量"};
-const Translated word_column{"Its word", "主机说法", "主機說法"};
-const Translated km_column{"From the hall", "距机房", "距機房"};
-const Translated time_column{"Seen by a beacon", "信标看到时间", "信標看到時間"};
+const Translated km_column{"From the site", "距该地点", "距該地點"};
+const Translated time_column{"Seen by a beacon", "信标记录时间", "信標記錄時間"};
 const Translated file_column{"File", "文件", "檔案"};
 const Translated title_column{"Stocktake", "盘点", "盤點"};
 const Translated window_column{"Window", "时间窗口", "時間窗口"};
 const Translated expected_column{"On the list", "清单数量", "清單數量"};
-const Translated digest_column{"Challenge", "挑战", "挑戰"};
+const Translated digest_column{"Challenge", "盘点请求", "盤點請求"};
+const Translated listed_as_text{"listed as {}", "清单所列：{}", "清單所列：{}"};
 const Translated as_of_text{"Certificates were judged as of {}.", "证书按 {} 的有效性判定。",
                             "憑證按 {} 的有效性判定。"};
 
 /// What each level rests on, from L0 on; this judgement has no higher one than L3.
 const std::array<Translated, 4> level_words{
-    {{"L0: somebody says so", "L0：有人如此声称", "L0：有人如此聲稱"},
+    {{"L0: somebody says so", "L0：单方声明", "L0：單方聲明"},
      {"L1: signed by a key that the auditor does not know, and that whoever has the host can use",
       "L1：由审计方未知的密钥签名，控制主机者均可使用",
       "L1：由稽核方未知的金鑰簽章，控制主機者均可使用"},
@@ -63,10 +64,18 @@ std::string level_name(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
 }
 
+/// Unless one name is a part of the other and nothing speaks against it: "H20" and "NVIDIA H20".
+bool shows_listed_model(const JudgedAccelerator& one) {
+  const std::string stated = normal_serial(one.model);
+  const std::string listed = normal_serial(one.listed_model);
+  const bool is_alike = !stated.empty() && (stated.contains(listed) || listed.contains(stated));
+  return !is_alike || one.reason.code == errc::stocktake_stated_model;
+}
+
 class PageWriter {
  public:
-  PageWriter(const Judgement& judgement, Language language)
-      : judgement_(judgement), language_(language) {}
+  PageWriter(const Judgement& judgement, const WorkingPaper& paper, Language language)
+      : judgement_(judgement), paper_(paper), language_(language) {}
 
   [[nodiscard]] std::string write() const {
     const std::string name = escape(judgement_.title);
@@ -74,10 +83,13 @@ class PageWriter {
     return fmt::format(
                "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\"><meta "
                "name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{}</title>"
-               "{}</head>\n<body><main>\n<h1>{}</h1>\n<p class=\"lead\"><b>{}</b></p>\n",
+               "{}</head>\n<body><main>\n<h1>{}</h1>\n{}<p class=\"lead\"><b>{}</b></p>\n",
                page_tags.at(static_cast<std::size_t>(language_)), title, internal::page_style,
-               title, escape(summary_of(judgement_, language_))) +
-           alarm() + counts() + attention() + here() + hosts() + limits() + asked() +
+               title, internal::parties_html(judgement_, paper_, language_),
+               escape(summary_of(judgement_, language_))) +
+           alarm() + internal::totals_html(judgement_, language_) + counts() + attention() +
+           internal::sample_html(judgement_, paper_.sample, language_) + limits() +
+           internal::signatures_html(paper_, language_) + proved() + hosts() + levels() + asked() +
            "</main></body></html>\n";
   }
 
@@ -102,7 +114,7 @@ class PageWriter {
   [[nodiscard]] std::string counts() const {
     std::string out = "<div class=\"counts\">";
     const auto add = [&](Standing standing) {
-      const std::size_t count = count_of(judgement_, standing);
+      const std::size_t count = total_of(judgement_, standing);
       out += fmt::format("<div class=\"{}{}\"><b>{}</b>{}</div>", name_of(standing),
                          count == 0 ? " none" : "", count, title_of(standing, language_));
     };
@@ -116,20 +128,44 @@ class PageWriter {
   [[nodiscard]] std::string attention() const {
     std::string out;
     for (const Standing standing : attention_order) {
-      const std::size_t count = count_of(judgement_, standing);
-      if (standing == Standing::present || count == 0) continue;
-      out += fmt::format("<h3 class=\"{}\"><i></i>{}{}{}</h3>\n<p class=\"lead\">{}</p>\n",
-                         name_of(standing), title_of(standing, language_), colon(), count,
-                         meaning_of(standing, language_));
+      if (standing == Standing::present || count_of(judgement_, standing) == 0) continue;
+      out +=
+          fmt::format("<h3 class=\"{}\"><i></i>{}</h3>\n<p class=\"lead\">{}</p>\n",
+                      name_of(standing), counted_title(standing), meaning_of(standing, language_));
       out += accelerators(standing);
     }
-    if (out.empty()) out = "<p class=\"lead\">" + say(nothing_text) + "</p>\n";
-    return heading(attention_title) + out;
+    if (is_complete(judgement_)) out = "<p class=\"lead\">" + say(nothing_text) + "</p>\n";
+    return heading(attention_title) + out + refused_answers();
   }
 
-  [[nodiscard]] std::string here() const {
-    const bool is_any = count_of(judgement_, Standing::present) > 0;
-    return is_any ? heading(here_title) + accelerators(Standing::present) : "";
+  [[nodiscard]] std::string refused_answers() const {
+    std::string out;
+    for (const JudgedHost& host : judgement_.hosts) {
+      if (!host.refused) continue;
+      out += fmt::format("<li>{}{}{}</li>\n", escape(host.file), colon(),
+                         escape(reason_words(host.reason, {}, language_)));
+    }
+    return out.empty() ? out : "<ul>" + out + "</ul>\n";
+  }
+
+  /// "Shown twice: 2 (and 14 more that count for no row of the list)"
+  [[nodiscard]] std::string counted_title(Standing standing) const {
+    return fmt::format("{}{}{}{}", title_of(standing, language_), colon(),
+                       total_of(judgement_, standing),
+                       extra_words(judgement_, standing, language_));
+  }
+
+  [[nodiscard]] std::string proved() const {
+    if (count_of(judgement_, Standing::present) == 0) return {};
+    return "<h2>" + counted_title(Standing::present) + "</h2>\n" + accelerators(Standing::present);
+  }
+
+  /// With what the list says, where that is something else.
+  [[nodiscard]] std::string beside_listed(const std::string& stated,
+                                          const std::string& listed) const {
+    if (listed.empty() || normal_serial(listed) == normal_serial(stated)) return escape(stated);
+    return escape(stated) + (stated.empty() ? "" : "<br>") +
+           fmt::format(fmt::runtime(say(listed_as_text)), escape(listed));
   }
 
   [[nodiscard]] std::string table(const std::vector<const Translated*>& columns,
@@ -148,11 +184,15 @@ class PageWriter {
     for (const JudgedGroup& group : groups_of(judgement_, standing)) {
       const JudgedAccelerator& one = *group.first;
       std::string serials;
-      for (const std::string_view serial : group.serials)
-        serials += (serials.empty() ? "" : ", ") + escape(serial);
+      for (std::size_t i = 0; i < group.serials.size(); ++i) {
+        if (i > 0 && group.serials[i] == group.serials[i - 1]) continue;
+        serials += (i == 0 ? "" : ", ") + escape(group.serials[i]);
+      }
       rows += fmt::format(
           "<tr><td class=\"n\">{}</td><td>{}</td><td class=\"m\">{}</td><td>{}</td><td>{}</td>",
-          group.serials.size(), serials, escape(one.model), escape(one.hall), escape(one.host));
+          group.serials.size(), serials,
+          beside_listed(one.model, shows_listed_model(one) ? one.listed_model : ""),
+          beside_listed(one.hall, one.listed_hall), escape(one.host));
       rows += "<td>" + (standing == Standing::missing ? "" : level_name(one.level)) + "</td>";
       if (has_reason) rows += why_cell(one.reason, one.words);
       rows += "</tr>\n";
@@ -179,9 +219,10 @@ class PageWriter {
           one.time ? to_rfc3339(*one.time) : "", escape(one.file));
       // What an answer that holds is worth its level says.
       const bool is_told = one.refused || one.reason.code == errc::stocktake_again;
-      rows += (is_told ? why_cell(one.reason, {}) : "<td></td>") + "</tr>\n";
+      const Error told = is_told ? one.reason : Error{one.tpm_certificate, no_field, 0};
+      rows += (told.code == Errc{} ? "<td></td>" : why_cell(told, {})) + "</tr>\n";
     }
-    return heading(hosts_title) + table({&hall_column, &host_column, &count_column, &word_column,
+    return heading(hosts_title) + table({&hall_column, &host_column, &count_column, &level_column,
                                          &km_column, &time_column, &file_column, &why_column},
                                         rows);
   }
@@ -190,7 +231,11 @@ class PageWriter {
     std::string out = heading(limits_title) + "<ul>";
     for (const std::string& limit : limits_of(judgement_, language_))
       out += "<li>" + escape(limit) + "</li>\n";
-    out += "</ul>\n" + heading(levels_title) + "<ul>";
+    return out + "</ul>\n";
+  }
+
+  [[nodiscard]] std::string levels() const {
+    std::string out = heading(levels_title) + "<ul>";
     for (const Translated& level : level_words)
       out += "<li>" + say(level) + "</li>\n";
     return out + "</ul>\n";
@@ -213,13 +258,18 @@ class PageWriter {
   }
 
   const Judgement& judgement_;
+  const WorkingPaper& paper_;
   Language language_;
 };
 
 }  // namespace
 
 std::string render_page(const Judgement& judgement, Language language) {
-  return PageWriter(judgement, language).write();
+  return render_page(judgement, WorkingPaper{}, language);
+}
+
+std::string render_page(const Judgement& judgement, const WorkingPaper& paper, Language language) {
+  return PageWriter(judgement, paper, language).write();
 }
 
 }  // namespace daymark::stocktake

@@ -8,9 +8,9 @@
 
 namespace daymark::stocktake {
 
-/// A self-contained HTML page that follows the reader's choice of light or dark: counts, what needs
-/// attention with its reasons, what is here, the hosts, and what all this can't show. Names that
-/// hosts and lists state are escaped. The same judgement gives the same bytes.
+/// A self-contained HTML page that follows the reader's choice of light or dark: totals, what needs
+/// attention with its reasons, a sample to inspect, what all this can't show, and the hosts. Names
+/// that hosts and lists state are escaped. The same judgement gives the same bytes.
 [[nodiscard]] std::string render_page(const Judgement& judgement,
                                       Language language = Language::english);
 

@@ -31,13 +31,14 @@ std::vector<Byte> kept_bytes(ByteView bytes) {
 }
 
 void put_how(cbor::Writer& out, const RecordHead& head) {
-  out.open_array(how_items);
+  out.open_array(head.tpm_authorities.empty() ? how_items : how_items + 1);
   out.put_unsigned(static_cast<std::uint64_t>(head.as_of.value));
   out.put_bool(head.rehearsal);
   out.open_array(head.tpm_keys.size());
   for (const std::vector<Byte>& key : head.tpm_keys)
     out.put_bytes(key);
   head.before.empty() ? out.put_null() : out.put_text(head.before);
+  if (!head.tpm_authorities.empty()) out.put_bytes(bytes_of(head.tpm_authorities));
 }
 
 std::vector<Byte> print_head(const RecordHead& head, std::size_t answers) {
@@ -55,7 +56,8 @@ std::vector<Byte> print_head(const RecordHead& head, std::size_t answers) {
 }
 
 Result<void> read_how(cbor::Reader& in, RecordHead& out) {
-  DAYMARK_CHECK(in.enter_array_of(how_items));
+  DAYMARK_TRY(const std::size_t items, in.enter_array(how_items + 1));
+  if (items < how_items) return fail(errc::stocktake_record, no_field, in.offset());
   DAYMARK_TRY(const std::uint64_t as_of, in.read_unsigned_up_to(as_of_most));
   out.as_of.value = static_cast<std::int64_t>(as_of);
   DAYMARK_TRY(out.rehearsal, in.read_bool());
@@ -64,9 +66,14 @@ Result<void> read_how(cbor::Reader& in, RecordHead& out) {
     DAYMARK_TRY(const ByteView key, in.read_bytes(1, evidence_size_max));
     out.tpm_keys.push_back(kept_bytes(key));
   }
-  if (in.next_is_null()) return in.read_null();
-  DAYMARK_TRY(const std::string_view before, in.read_text(record_size_max));
-  out.before = before;
+  if (in.next_is_null()) {
+    DAYMARK_CHECK(in.read_null());
+  } else {
+    DAYMARK_TRY(out.before, in.read_text(record_size_max));
+  }
+  if (items == how_items) return ok();
+  DAYMARK_TRY(const ByteView authorities, in.read_bytes(1, record_size_max));
+  out.tpm_authorities = text_of(authorities);
   return ok();
 }
 

@@ -1,7 +1,8 @@
 // The record of a stocktake: all that a stranger needs to judge it anew, offline.
 //
 //   record = ["daymark-stocktake-record-v1", how, [+ [challenge, list]], [* [name, answer]]]
-//   how    = [as of ms, rehearsal, [* TPM key], judgement before as JSON, or null]
+//   how    = [as of ms, rehearsal, [* TPM key], judgement before as JSON, or null,
+//             ? certificates of TPM makers as PEM]
 //
 // Files stand in it as they were. The list gives the salt away, so that everybody sees that it was
 // fixed before the answers came. Which TPMs are known is the auditor's word; NVIDIA's root is the
@@ -33,6 +34,7 @@ struct RecordHead {
   std::vector<std::vector<Byte>> tpm_keys;
   std::string before;  ///< to_json of the judgement before; empty without one
   std::vector<PosedFiles> challenges;
+  std::string tpm_authorities = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct Record {

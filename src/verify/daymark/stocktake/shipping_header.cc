@@ -24,6 +24,13 @@ constexpr std::array<std::string_view, 29> other_words{
     "cpu",    "psu",     "disk",   "baseboard", "motherboard", "mainboard", "system", "box",
     "carton", "crate",   "pallet", "container", "count",       "quantity",  "服务器", "伺服器",
     "机柜",   "機櫃",    "主机",   "主機",      "节点"};
+constexpr std::array<std::string_view, 12> server_words{"chassis", "机箱",   "機箱", "server",
+                                                        "服务器",  "伺服器", "整机", "整機",
+                                                        "system",  "node",   "host", "主机"};
+constexpr std::array<std::string_view, 10> count_words{
+    "count", "qty", "quantity", "number of", "no. of", "num", "per", "anzahl", "数", "數"};
+constexpr std::array<std::string_view, 7> count_names{"gpus", "accelerators", "npus",    "cards",
+                                                      "卡数", "卡數",         "每台卡数"};
 constexpr std::array<std::string_view, 16> model_words{
     "model", "型号", "型號", "product", "产品",   "產品",        "part", "pn",
     "sku",   "type", "item", "品名",    "modell", "description", "描述", "モデル"};
@@ -97,6 +104,44 @@ std::vector<std::size_t> serial_columns(const Names& names) {
   return std::move(out);
 }
 
+/// "GPUs" or "GPU count". A plain "Quantity" on a delivery note counts servers.
+bool is_count_name(const ColumnName& name) {
+  if (is_serial_name(name)) return false;
+  return std::ranges::find(count_names, name.joined()) != count_names.end() ||
+         (rank_of(name, accelerator_words) && rank_of(name, count_words));
+}
+
+/// The column of servers' serials, where no column holds those of accelerators.
+std::optional<std::size_t> server_column(const Names& names) {
+  std::optional<std::size_t> out;
+  std::size_t least = server_words.size();
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const bool is_serial = is_serial_name(names[i]) || names[i].joined() == "servicetag";
+    const std::size_t rank = rank_of(names[i], server_words).value_or(server_words.size() - 1);
+    const bool is_other = rank_of(names[i], other_words) && !rank_of(names[i], server_words);
+    if (!is_serial || is_other || rank >= least) continue;
+    least = rank;
+    out = i;
+  }
+  const std::vector<std::size_t> serials = serial_columns(names);
+  const auto is_accelerator = [&](std::size_t i) {
+    return i != out || rank_of(names[i], accelerator_words);
+  };
+  const bool is_named_server = out && rank_of(names[*out], server_words);
+  // "GPU server serial" names both; "Server serial" beside "Serial" leaves the latter to the GPUs.
+  if (is_named_server && serials == std::vector{*out}) return out;
+  return std::ranges::any_of(serials, is_accelerator) ? std::nullopt : out;
+}
+
+/// "GPU model" comes before the model of the server.
+std::optional<std::size_t> model_column(const Names& names, const std::vector<std::size_t>& taken) {
+  std::vector<std::size_t> others = taken;
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (!rank_of(names[i], accelerator_words)) others.push_back(i);
+  const std::optional<std::size_t> own = surest_column(names, model_words, others);
+  return own ? own : surest_column(names, model_words, taken);
+}
+
 std::vector<std::size_t> asked_columns(const Names& names, const std::vector<std::string>& asked) {
   std::vector<std::size_t> out;
   for (const std::string& one : asked) {
@@ -153,10 +198,16 @@ ListColumns find_columns(const std::vector<std::string>& header,
   const Names names(header.begin(), header.end());
   ListColumns out;
   out.serials = asked.empty() ? serial_columns(names) : asked_columns(names, asked);
+  const auto count = std::ranges::find_if(names, is_count_name);
+  const std::optional<std::size_t> server = server_column(names);
+  if (asked.empty() && count != names.end() && server) {
+    out.serials = {*server};
+    out.count = static_cast<std::size_t>(count - names.begin());
+  }
   out.hall = surest_column(names, hall_words, out.serials);
   std::vector<std::size_t> taken = out.serials;
   if (out.hall) taken.push_back(*out.hall);
-  out.model = surest_column(names, model_words, taken);
+  out.model = model_column(names, taken);
   return out;
 }
 

@@ -34,6 +34,8 @@ struct ListColumns {
   std::vector<std::size_t> serials;  ///< ascending
   std::optional<std::size_t> model;
   std::optional<std::size_t> hall;
+  /// How many accelerators a server has. With it, `serials` is the one column of servers' serials.
+  std::optional<std::size_t> count;
 };
 
 /// Of a header. No serials where no column is known to hold them, or where several could.

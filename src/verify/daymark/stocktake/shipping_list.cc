@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <numeric>
 #include <spanstream>
 
@@ -9,8 +10,10 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/table_reader.h"
+#include "daymark/evidence/host_identity.h"
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/form_internal.h"
+#include "daymark/stocktake/server_rows.h"
 #include "daymark/stocktake/shipping_cell_internal.h"
 #include "daymark/stocktake/shipping_header_internal.h"
 #include "daymark/tlog/utf8_internal.h"
@@ -137,7 +140,7 @@ std::optional<ListHeader> find_header(const std::vector<ListLine>& lines,
   }
   if (out || !asked.empty()) return out;
   if (!std::ranges::all_of(lines, holds_serials_alone)) return std::nullopt;
-  return ListHeader{0, {""}, {{0}, {}, {}}, true};
+  return ListHeader{0, {""}, {{0}, {}, {}, {}}, true};
 }
 
 std::string names_in(const std::vector<ListLine>& lines) {
@@ -165,6 +168,27 @@ bool was_rounded(const DoubledSerial& doubled) {
          serial.find_first_not_of("0123456789") == std::string::npos;
 }
 
+/// "8", "8.0", "8卡" or "8 x H20".
+struct CountCell {
+  std::size_t count = 0;
+  std::string model;
+};
+
+std::optional<CountCell> read_count(std::string_view cell) {
+  CountCell out;
+  const auto [end, error] = std::from_chars(cell.data(), cell.data() + cell.size(), out.count);
+  if (error != std::errc{} || out.count > evidence::host_devices_max) return std::nullopt;
+  const std::string_view rest = trimmed(cell.substr(static_cast<std::size_t>(end - cell.data())));
+  for (const std::string_view times : {"x", "X", "×", "*"}) {
+    if (!rest.starts_with(times)) continue;
+    out.model = internal::fit_words(trimmed(rest.substr(times.size())), model_size_max);
+    return out;
+  }
+  constexpr std::array<std::string_view, 12> units{"",   ".0", ",0", ".00", ",00",  "卡",
+                                                   "张", "張", "块", "pcs", "GPUs", "GPU"};
+  return std::ranges::find(units, rest) == units.end() ? std::nullopt : std::optional(out);
+}
+
 /// Makes accelerators out of rows.
 class RowReader {
  public:
@@ -172,6 +196,7 @@ class RowReader {
       : header_(header), subject_(subject) {
     for (const std::size_t column : header.columns.serials) {
       columns_.push_back({column, true});
+      if (header.columns.count) continue;
       // A name over several columns stands in the first of them alone.
       for (std::size_t i = column + 1; i < header.names.size() && header.names[i].empty(); ++i)
         columns_.push_back({i, false});
@@ -241,10 +266,31 @@ class RowReader {
                     fmt::format("line {}{}: \"{}\"", line.number, where,
                                 internal::fit_words(cell, 2 * serial_size_max)));
     }
-    for (const std::string& serial : *serials)
-      add(serial, line, column);
-    if (out_.accelerators.size() > expected_max) return refuse(errc::shipping_size, subject_);
-    return serials->size();
+    const std::size_t before = out_.accelerators.size();
+    for (const std::string& serial : *serials) {
+      DAYMARK_CHECK(header_.columns.count ? add_server(serial, line, column)
+                                          : add(serial, line, column));
+    }
+    return out_.accelerators.size() - before;
+  }
+
+  Outcome<void> add_server(const std::string& chassis, const ListLine& line,
+                           const SerialColumn& column) {
+    const std::size_t place = *header_.columns.count;
+    const std::optional<CountCell> cell = read_count(line.cells[place]);
+    const std::string row = server_row(chassis);
+    if (!cell || row.size() > serial_size_max) {
+      const std::size_t wrong = cell ? column.place : place;
+      return refuse(cell ? errc::shipping_serial : errc::shipping_count, subject_,
+                    fmt::format("line {}, column {}: \"{}\"", line.number, header_.names[wrong],
+                                internal::fit_words(line.cells[wrong], 2 * serial_size_max)));
+    }
+    for (std::size_t i = 0; i < cell->count; ++i) {
+      DAYMARK_CHECK(add(row, line, column));
+      if (!cell->model.empty()) out_.accelerators.back().model = cell->model;
+    }
+    if (cell->count > 0) ++out_.servers;
+    return {};
   }
 
   static bool are_sure(const std::vector<std::string>& serials) {
@@ -252,7 +298,8 @@ class RowReader {
         serials, [](const std::string& one) { return one.size() >= sure_serial_least; });
   }
 
-  void add(const std::string& serial, const ListLine& line, const SerialColumn& column) {
+  Outcome<void> add(const std::string& serial, const ListLine& line, const SerialColumn& column) {
+    if (out_.accelerators.size() >= expected_max) return refuse(errc::shipping_size, subject_);
     const auto words = [&](const std::optional<std::size_t>& place, std::size_t most) {
       return place ? internal::fit_words(line.cells[*place], most) : std::string();
     };
@@ -260,6 +307,7 @@ class RowReader {
                                  words(header_.columns.hall, name_size_max),
                                  note_of(line, column)});
     lines_.push_back(line.number);
+    return {};
   }
 
   /// What no other member holds, with the names of the columns.
@@ -297,6 +345,11 @@ class RowReader {
     DoubledSerial& one = out_.doubled.emplace_back(out_.accelerators[places[0]].serial);
     for (const std::size_t i : places)
       one.lines.push_back(lines_[i]);
+    if (!header_.columns.count) return;
+    // A server has a row for each of its accelerators.
+    one.serial = std::string(chassis_of(one.serial));
+    one.lines.erase(std::ranges::unique(one.lines).begin(), one.lines.end());
+    if (one.lines.size() == 1) out_.doubled.pop_back();
   }
 
   const ListHeader& header_;

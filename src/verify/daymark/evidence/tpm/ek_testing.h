@@ -18,6 +18,7 @@ struct TestEndorsement {
   bool named = true;         ///< has the alternative name with the maker
   bool oaep = false;         ///< states the RSA key as one of RSAES-OAEP
   const char* purpose = "2.23.133.8.1";
+  const char* model = "ST33";
 };
 
 class TestMaker {
@@ -47,7 +48,7 @@ class TestMaker {
     const X509Owner made = begin(key.get());
     if (plan.oaep) restate(made.get(), key.get());
     add_purpose(made.get(), plan.purpose);
-    if (plan.named) add_names(made.get());
+    if (plan.named) add_names(made.get(), plan.model);
     X509_sign(made.get(), key_.get(), EVP_sha384());
     unsigned char* raw = nullptr;
     const int size = i2d_X509(made.get(), &raw);
@@ -83,7 +84,7 @@ class TestMaker {
     X509_add1_ext_i2d(certificate, NID_ext_key_usage, purposes.get(), 0, 0);
   }
 
-  static void add_names(X509* certificate) {
+  static void add_names(X509* certificate, std::string_view model) {
     const std::unique_ptr<GENERAL_NAMES, Freed<GENERAL_NAMES_free>> names(GENERAL_NAMES_new());
     X509_NAME* const name = X509_NAME_new();
     const auto add = [&](const char* oid, std::string_view value) {
@@ -92,7 +93,7 @@ class TestMaker {
                                  static_cast<int>(value.size()), -1, 0);
     };
     add("2.23.133.2.1", "id:53544D20");
-    add("2.23.133.2.2", "ST33");
+    add("2.23.133.2.2", model);
     add("2.23.133.2.3", "id:00010100");
     GENERAL_NAME* const entry = GENERAL_NAME_new();
     GENERAL_NAME_set0_value(entry, GEN_DIRNAME, name);

@@ -1,0 +1,32 @@
+// The first licence of a chip restricts it only after the notice. The page must announce that.
+import assert from 'node:assert/strict';
+import { go, sees } from './browser';
+import { Installation, until } from './installation';
+import { scene } from './scene';
+
+const step = scene(
+  'first terms',
+  () => new Installation(2),
+  async (fleet, open) => {
+    fleet.order(['authority'], 'license', '--for', '7d', '--cluster', '384');
+    await until(() => JSON.stringify(fleet.run('status')).includes('restriction_binds'));
+    return { page: await open(fleet.link()) };
+  },
+);
+
+step('terms that begin are the next event, and nothing is green', async ({ page }) => {
+  await sees(page, 'Licence terms begin to bind 2 chips');
+  assert.equal(await page.locator('tbody tr', { hasText: 'licence terms begin' }).count(), 2);
+  assert.equal(await page.locator('tbody .good, .headline.good').count(), 0);
+});
+
+step('only the log earns a check mark', async ({ page }) => {
+  const marks = await page.locator('tbody tr').first().locator('.mark').allInnerTexts();
+  // State, serial, model, next event, and the distance once a beacon has measured it.
+  assert.match(marks.join(''), /^sss✓s?$/);
+});
+
+step('the orders show the terms', async ({ page }) => {
+  await go(page, '#/orders');
+  await sees(page, 'Licence terms begin to bind 2 chips');
+});

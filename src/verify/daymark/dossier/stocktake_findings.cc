@@ -1,0 +1,150 @@
+// What the judgement of a stocktake says to the questions of a dossier, accelerator by accelerator.
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "daymark/dossier/errors.h"
+#include "daymark/dossier/stocktakes_internal.h"
+#include "daymark/dossier/verdicts_internal.h"
+#include "daymark/stocktake/judgement_words.h"
+#include "daymark/stocktake/totals.h"
+
+namespace daymark::dossier::internal {
+
+namespace {
+
+using evidence::Basis;
+using evidence::Strength;
+using stocktake::JudgedAccelerator;
+using stocktake::Judgement;
+using stocktake::Standing;
+
+/// A name for each entry. The accelerators that a listed server lacks have none, and get a number.
+std::vector<std::string> names_in(const Judgement& judgement) {
+  std::vector<std::string> out;
+  std::map<std::string_view, std::size_t> lacking;
+  for (const JudgedAccelerator& one : judgement.accelerators) {
+    out.push_back(name_of_accelerator(one.serial, one.uuid));
+    if (out.back().empty()) out.back() = fmt::format("{}#{}", one.chassis, ++lacking[one.chassis]);
+  }
+  return out;
+}
+
+report::Translated counts_in_words(const Judgement& judgement) {
+  report::Translated out;
+  for (const Standing standing : stocktake::attention_order) {
+    const std::size_t count = stocktake::total_of(judgement, standing);
+    if (stocktake::count_of(judgement, standing) == 0) continue;
+    for (std::size_t i = 0; i < out.size(); ++i) {
+      const auto language = static_cast<Language>(i);
+      out.at(i) +=
+          fmt::format("{}{}: {}{}", out.at(i).empty() ? "" : "; ", title_of(standing, language),
+                      count, extra_words(judgement, standing, language));
+    }
+  }
+  return out;
+}
+
+Finding finding_of_count(const Judgement& judgement) {
+  const Basis all = basis_of(judgement);
+  const auto is_invalid = [](const JudgedAccelerator& one) {
+    return one.standing == Standing::refused;
+  };
+  const auto differs = [](const JudgedAccelerator& one) {
+    return basis_of(one).strength() == Strength::contradicted;
+  };
+  const auto is_timed = [](const stocktake::JudgedChallenge& one) { return one.beacons > 0; };
+  Finding out =
+      finding_of(Proof::stocktake, Bearing::open, errc::dossier_stocktake_open, all.level());
+  if (std::ranges::any_of(judgement.accelerators, differs) ||
+      std::ranges::any_of(judgement.accelerators, is_invalid) ||
+      std::ranges::any_of(judgement.hosts, &stocktake::JudgedHost::refused)) {
+    out.bearing = Bearing::denies;
+    out.reason = errc::dossier_stocktake_differs;
+  } else if (all.strength() == Strength::proved) {
+    out.bearing = Bearing::proves;
+    out.reason = std::ranges::all_of(judgement.challenges, is_timed)
+                     ? errc::dossier_stocktake
+                     : errc::dossier_stocktake_untimed;
+  } else if (all.strength() == Strength::reported) {
+    out.bearing = Bearing::declares;
+    out.reason = errc::dossier_stocktake_word;
+  }
+  out.words = counts_in_words(judgement);
+  out.as_of = all.time();
+  return out;
+}
+
+/// One finding for all accelerators of which the same is said.
+class DeviceFindings {
+ public:
+  void add(const JudgedAccelerator& one, const std::string& name) {
+    if (one.standing == Standing::refused || one.standing == Standing::twice) return;
+    if (one.standing == Standing::missing) return;
+    if (!one.proof) {
+      return put(finding_of(Proof::genuine, Bearing::declares, errc::dossier_host_word, one.level),
+                 one, name, Basis::reported(evidence::Source::host, one.level, one.time));
+    }
+    put(finding_of(Proof::genuine, Bearing::proves, errc::dossier_shows_genuine, one.level), one,
+        name, *one.proof);
+    const bool was_compared = one.firmware.finding != evidence::Finding::not_judged;
+    const Bearing known = bearing_of_known(one.firmware);
+    Basis basis = known == Bearing::proves ? *one.proof : Basis::not_shown();
+    if (known == Bearing::denies) basis = Basis::contradicted(evidence::Source::chip, one.time);
+    const Errc reason = was_compared ? one.firmware.reason.code : errc::dossier_no_references;
+    put(finding_of(Proof::firmware, known, reason, one.level), one, name, basis);
+  }
+
+  void finish(std::vector<Finding>& out) && {
+    for (auto& [key, group] : groups_) {
+      group.finding.words = in_every_language(group.models.text());
+      out.push_back(std::move(group.finding));
+    }
+  }
+
+ private:
+  struct Group {
+    Finding finding;
+    WordCount models;
+  };
+
+  void put(const Finding& finding, const JudgedAccelerator& one, const std::string& name,
+           const Basis& basis) {
+    const auto key = std::tuple(finding.proof, finding.reason, finding.level);
+    Group& group = groups_.try_emplace(key, finding).first->second;
+    support(group.finding, {name}, basis);
+    group.models.add(one.model);
+  }
+
+  std::map<std::tuple<Proof, Errc, Level>, Group> groups_;
+};
+
+}  // namespace
+
+void add_judgement(const Judgement& judgement, Equipment& equipment, Exhibit& out) {
+  const std::vector<std::string> names = names_in(judgement);
+  Finding count = finding_of_count(judgement);
+  DeviceFindings devices;
+  std::map<std::string, Serials> hosts;
+  // A serial that the list has twice needs both rows.
+  std::map<std::string, Basis> rows;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const JudgedAccelerator& one = judgement.accelerators[i];
+    if (one.is_extra) continue;
+    const auto [row, is_new] = rows.try_emplace(names[i], basis_of(one));
+    if (!is_new) row->second = row->second.with(basis_of(one));
+    devices.add(one, names[i]);
+    equipment.add({names[i]});
+    if (!one.host.empty()) hosts[one.host].insert(names[i]);
+  }
+  for (const auto& [name, basis] : rows)
+    count.supports.push_back({name, std::make_shared<const Basis>(basis)});
+  for (const auto& [host, serials] : hosts)
+    equipment.add_host(host, serials);
+  out.findings.push_back(std::move(count));
+  std::move(devices).finish(out.findings);
+}
+
+}  // namespace daymark::dossier::internal

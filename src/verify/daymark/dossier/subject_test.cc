@@ -1,0 +1,190 @@
+// Evidence counts for the accelerators that it is about, and for no others.
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
+#include <unistd.h>
+
+#include "daymark/dossier/dossier_testing.h"
+#include "daymark/dossier/errors.h"
+#include "daymark/dossier/stocktakes_internal.h"
+#include "daymark/dossier/summary.h"
+#include "daymark/evidence/errors.h"
+#include "daymark/stocktake/judgement_print.h"
+#include "daymark/stocktake/record.h"
+#include "daymark/stocktake/stocktake_testing.h"
+
+namespace daymark::dossier::testing {
+namespace {
+
+using evidence::Strength;
+using stocktake::testing::devices_of;
+using stocktake::testing::noon;
+using stocktake::testing::Stocktake;
+
+ExamineOptions options_after_stocktake() {
+  ExamineOptions out;
+  out.as_of = noon + hours(1);
+  out.reports = &stocktake::testing::maker().verifier();
+  return out;
+}
+
+/// With the challenge made of its list, as the dossier checks that.
+Stocktake stocktake_of(const std::vector<std::string>& serials) {
+  Stocktake out(serials);
+  out.challenge.expected = stocktake::hash_serials(out.list);
+  return out;
+}
+
+FolderInMemory files_of(const Stocktake& take) {
+  FolderInMemory out;
+  out.put("a.challenge", text_of(print_challenge(take.challenge)));
+  out.put("a.list", text_of(print_expected(take.list)));
+  for (const auto& [name, content] : take.files)
+    out.put(name, text_of(content));
+  return out;
+}
+
+TEST(DossierSubject, AStrangersReportSaysNothingOfEightOthers) {
+  FolderInMemory files;
+  files.put_host("n1", {"1", "2", "3", "4", "5", "6", "7", "8"}).put_h100();
+  const Dossier dossier = dossier_of(files);
+  EXPECT_EQ(line_in(dossier, Proof::genuine).state, State::declared);
+  EXPECT_EQ(extent_of(line_in(dossier, Proof::genuine), dossier)[0], "for 8 of 8, L0");
+  EXPECT_EQ(line_in(dossier, Proof::firmware).state, State::missing);
+}
+
+TEST(DossierSubject, TheWeakestAcceleratorDecides) {
+  Stocktake take = stocktake_of({"A1", "A2"});
+  take.answer({"n1", {}, devices_of({"A1", "A2"})});
+  FolderInMemory files = files_of(take);
+  ExamineOptions options = options_after_stocktake();
+  const auto genuine = [&] { return line_in(dossier_of(files, options), Proof::genuine); };
+  EXPECT_EQ(genuine().state, State::proved);
+  EXPECT_EQ(genuine().level, Level::device_attested);
+  files.put_host("n2", {"B1"});
+  EXPECT_EQ(genuine().state, State::declared);
+  EXPECT_EQ(genuine().level, Level::declared);
+  options.serials = {"a-1", "A2"};
+  EXPECT_EQ(genuine().state, State::proved);
+  options.serials = {"A1", "C1"};
+  EXPECT_EQ(genuine().state, State::missing);
+  EXPECT_EQ(genuine().basis->count(Strength::proved), 1);
+}
+
+TEST(DossierSubject, FirmwareFollowsTheReportsOfAStocktake) {
+  Stocktake take = stocktake_of({"A1"});
+  take.answer({"n1", {}, devices_of({"A1"})});
+  FolderInMemory files = files_of(take);
+  files.copy("driver.xml", h100 + "rim-driver.xml");
+  const Dossier dossier = dossier_of(files, options_after_stocktake());
+  EXPECT_EQ(line_in(dossier, Proof::genuine).state, State::proved);
+  EXPECT_EQ(line_in(dossier, Proof::firmware).state, State::missing) << "for another driver";
+  EXPECT_NE(line_in(dossier, Proof::firmware).grounds.at(0).finding.reason,
+            errc::dossier_no_references);
+  const auto strength_with = [&](evidence::Finding finding, Errc reason) {
+    stocktake::Judgement judgement = take.judge();
+    judgement.accelerators.at(0).firmware = {finding, {reason, no_field, 0}};
+    internal::Equipment equipment({});
+    Exhibit exhibit;
+    internal::add_judgement(judgement, equipment, exhibit);
+    return std::ranges::find(exhibit.findings, Proof::firmware, &Finding::proof)
+        ->supports.at(0)
+        .basis->strength();
+  };
+  EXPECT_EQ(strength_with(evidence::Finding::held, errc::evidence_genuine), Strength::proved);
+  EXPECT_EQ(strength_with(evidence::Finding::failed, errc::rim_mismatch), Strength::contradicted);
+}
+
+TEST(DossierSubject, AStocktakeWithoutBeaconsIsNotCalledInTime) {
+  Stocktake take = stocktake_of({"A1"});
+  take.answer({"n1", {}, devices_of({"A1"})});
+  const Line line =
+      line_in(dossier_of(files_of(take), options_after_stocktake()), Proof::stocktake);
+  EXPECT_EQ(line.grounds.at(0).finding.reason, errc::dossier_stocktake_untimed);
+}
+
+TEST(DossierSubject, AHostBehindAFirewallIsNotAccused) {
+  Stocktake take = stocktake_of({"A1", "A2"});
+  take.challenge.beacons = {stocktake::testing::beacon_at(1, {}).entry};
+  take.answer({"n1", {}, devices_of({"A1"}, false)});
+  const Dossier dossier = dossier_of(files_of(take), options_after_stocktake());
+  EXPECT_EQ(line_in(dossier, Proof::stocktake).state, State::missing);
+  EXPECT_EQ(adverse_files(dossier), 0);
+}
+
+TEST(DossierSubject, ARecordIsComparedWithItsEarlierJudgement) {
+  Stocktake spring = stocktake_of({"A1"});
+  spring.answer({"n1", "Singapore", devices_of({"A1"})});
+  Stocktake take = stocktake_of({"A1"});
+  take.answer({"n1", "Shenzhen", devices_of({"A1"})});
+  const std::string path =
+      ::testing::TempDir() + "dossier-" + std::to_string(::getpid()) + ".record";
+  PosixCalls calls;
+  stocktake::RecordWriter writer(calls, path);
+  ASSERT_TRUE(writer.open({noon,
+                           false,
+                           {},
+                           to_json(spring.judge()),
+                           {{print_challenge(take.challenge), print_expected(take.list)}}},
+                          1));
+  ASSERT_TRUE(writer.add("n1.answer", take.files[0].second));
+  ASSERT_TRUE(writer.finish());
+  FolderInMemory files;
+  files.put("record", text_of(read_file(path).value()));
+  EXPECT_EQ(calls.unlink(path), 0);
+  EXPECT_EQ(line_in(dossier_of(files, options_after_stocktake()), Proof::stocktake).state,
+            State::contradicted);
+}
+
+/// Honest files about three accelerators, and files about others to put in their place.
+struct HonestDossier {
+  HonestDossier() {
+    Stocktake take = stocktake_of({"A1", "B1"});
+    take.answer({"n1", {}, devices_of({"A1"})});
+    take.answer({"n2", {}, devices_of({"B1"}, false)});
+    files = files_of(take);
+    files.put_host("n3", {"C1"})
+        .put(
+            "said",
+            R"({"format": "daymark answers v1", "by": "Office", "date": "2026-02-20", "answers": {"all": "Yes."}})");
+    Stocktake other = stocktake_of({"X1"});
+    other.answer({"x1", {}, devices_of({"X1"})});
+    strangers = files_of(other);
+    strangers.put_host("x2", {"X2"}).copy("gpu.hex", h100 + "report.hex");
+  }
+
+  FolderInMemory files;
+  FolderInMemory strangers;
+};
+
+RC_GTEST_PROP(DossierSubject, RemovingAgeingOrSwappingEvidenceNeverStrengthensALine, ()) {
+  static HonestDossier honest;
+  const auto one_of = [](const auto& items) {
+    return *rc::gen::resize(100, rc::gen::elementOf(items));
+  };
+  FolderInMemory files = honest.files;
+  ExamineOptions options = options_after_stocktake();
+  options.serials =
+      one_of(std::vector<std::vector<std::string>>{{"A1"}, {"A1", "B1"}, {"A1", "B1", "C1"}});
+  Dossier before = dossier_of(files, options);
+  for (int step = 0; step < 2; ++step) {
+    const std::string name = one_of(files.folder().files);
+    const int how = one_of(std::vector{0, 1, 2});
+    if (how == 0) files.remove(name);
+    if (how == 1) options.as_of = options.as_of + hours(24 * one_of(std::vector{1, 87, 91}));
+    if (how == 2) files[name] = honest.strangers[one_of(honest.strangers.folder().files)];
+    Dossier after = dossier_of(files, options);
+    for (const Line& line : after.lines.at(0)) {
+      if (!line.basis) continue;
+      const evidence::Basis& earlier = *line_in(before, line.proof).basis;
+      RC_ASSERT(line.basis->asked() == options.serials.size());
+      RC_ASSERT(line.basis->strength() <= earlier.strength());
+      RC_ASSERT(line.basis->shown() <= earlier.shown());
+      RC_ASSERT(line.basis->count(Strength::proved) <= earlier.count(Strength::proved));
+    }
+    RC_ASSERT(after.conclusions.at(0)->asked() == options.serials.size());
+    before = std::move(after);
+  }
+}
+
+}  // namespace
+}  // namespace daymark::dossier::testing

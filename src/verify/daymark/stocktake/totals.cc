@@ -1,0 +1,82 @@
+#include "daymark/stocktake/totals.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "daymark/stocktake/errors.h"
+
+namespace daymark::stocktake {
+
+using evidence::Basis;
+using evidence::Source;
+
+bool is_row(const JudgedAccelerator& one) {
+  return !one.is_extra && one.standing != Standing::unexpected;
+}
+
+Basis basis_of(const JudgedAccelerator& one) {
+  const Basis reported = Basis::reported(Source::host, one.level, one.time);
+  const Basis contradicted = Basis::contradicted(Source::host, one.time);
+  switch (one.standing) {
+    case Standing::present: return one.proof ? *one.proof : reported;
+    case Standing::vouched:
+    case Standing::declared: return reported;
+    case Standing::twice:
+    case Standing::moved:
+    case Standing::unexpected: return contradicted;
+    case Standing::missing:
+    case Standing::elsewhere:
+    case Standing::refused: break;
+  }
+  const bool is_other_model = one.reason.code == errc::stocktake_other_model ||
+                              one.reason.code == errc::stocktake_stated_model;
+  return is_other_model ? contradicted : Basis::not_shown();
+}
+
+Basis basis_of(const Judgement& judgement) {
+  Basis out;
+  for (const JudgedAccelerator& one : judgement.accelerators)
+    if (is_row(one)) out += basis_of(one);
+  return out;
+}
+
+std::size_t total_of(const Judgement& judgement, Standing standing) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      judgement.accelerators,
+      [&](const JudgedAccelerator& one) { return one.standing == standing && !one.is_extra; }));
+}
+
+std::string extra_words(const Judgement& judgement, Standing standing, Language language) {
+  constexpr std::array<std::string_view, 3> words{
+      " (and {} more that count for no row of the list)", "（另有 {} 项不对应清单中的任何一行）",
+      "（另有 {} 項不對應清單中的任何一列）"};
+  const std::size_t extra = count_of(judgement, standing) - total_of(judgement, standing);
+  if (extra == 0) return {};
+  return fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))), extra);
+}
+
+std::vector<SiteTotal> totals_by_site(const Judgement& judgement) {
+  std::map<std::pair<std::string, std::string>, SiteTotal> totals;
+  for (const JudgedAccelerator& one : judgement.accelerators) {
+    if (one.is_extra) continue;
+    const bool is_listed = is_row(one) || !one.chassis.empty();
+    const std::string& hall = is_listed ? one.listed_hall : one.hall;
+    const std::string& model = is_listed ? one.listed_model : one.model;
+    const auto key = std::pair(normal_serial(hall), normal_serial(model));
+    SiteTotal& total = totals.try_emplace(key, hall, model).first->second;
+    if (is_row(one)) {
+      total.rows += basis_of(one);
+    } else {
+      ++total.unexpected;
+    }
+  }
+  std::vector<SiteTotal> out;
+  out.reserve(totals.size());
+  for (auto& [key, total] : totals)
+    out.push_back(std::move(total));
+  return out;
+}
+
+}  // namespace daymark::stocktake
