@@ -9,7 +9,9 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/catalog/errors.h"
+#include "daymark/catalog/name_text_internal.h"
 #include "daymark/catalog/table.h"
+#include "daymark/catalog/training_runs.h"
 
 namespace daymark::catalog {
 
@@ -27,6 +29,9 @@ constexpr std::string_view clocks_header =
     "chip_id,units,ops_per_cycle_of_a_unit,clock_mhz,models,source,source_date,confidence,note";
 constexpr std::string_view other_figures_header =
     "chip_id,figure,value,source,source_date,confidence,note";
+constexpr std::string_view training_runs_header =
+    "model,name,chip_id,active_parameters_billions,tokens_trillions,chip_hours,best_mfu,source,"
+    "source_date,confidence,note";
 constexpr std::size_t max_table_bytes = 4UL << 20;
 
 /// "2025", "2025-07" or "2025-07-01".
@@ -50,26 +55,6 @@ bool is_id(std::string_view text) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.';
   };
   return !text.empty() && text.size() <= 64 && std::ranges::all_of(text, good);
-}
-
-std::string in_small_letters(std::string_view text) {
-  std::string out(text);
-  for (char& c : out)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return out;
-}
-
-/// "A100-SXM4-80GB" is the words A100, SXM4 and 80GB.
-std::vector<std::string_view> words_of(std::string_view name) {
-  constexpr std::string_view between = " -()";
-  std::vector<std::string_view> out;
-  while (true) {
-    const std::size_t begin = name.find_first_not_of(between);
-    if (begin == std::string_view::npos) return out;
-    const std::size_t end = std::min(name.find_first_of(between, begin), name.size());
-    out.push_back(name.substr(begin, end - begin));
-    name.remove_prefix(end);
-  }
 }
 
 /// The word that tells a chip from others: the first with a digit.
@@ -160,17 +145,6 @@ System read_system(RowReader& row) {
           row.figure(), row.figure(), row.provenance()};
 }
 
-/// "NVIDIA H100 80GB HBM3;NVIDIA H800" is two names.
-std::vector<std::string> names_in(std::string_view list) {
-  std::vector<std::string> out;
-  while (!list.empty()) {
-    const std::size_t end = std::min(list.find(';'), list.size());
-    out.emplace_back(list.substr(0, end));
-    list.remove_prefix(std::min(end + 1, list.size()));
-  }
-  return out;
-}
-
 PeakClock read_clock(RowReader& row) {
   const auto known = [&] {
     const Figure figure = row.figure();
@@ -178,6 +152,33 @@ PeakClock read_clock(RowReader& row) {
     return figure.value_or(0);
   };
   return {known(), known(), known(), names_in(row.text()), row.provenance()};
+}
+
+TrainingRun read_run(const Catalog& catalog, RowReader& row) {
+  constexpr double billion = 1e9;
+  constexpr double trillion = 1e12;
+  constexpr double seconds_of_hour = 3600;
+  const auto positive = [&] {
+    const double figure = row.figure().value_or(0);
+    if (figure <= 0) row.note_last({errc::number_malformed, field::figure, 0});
+    return figure;
+  };
+  TrainingRun out;
+  out.id = row.id();
+  out.name = row.text();
+  const Chip* const chip = catalog.find_chip(row.text());
+  if (chip != nullptr) out.chip = *chip;
+  const double peak = out.chip.bf16_tflops.value_or(0) * trillion;
+  if (peak <= 0) row.note_last({errc::catalog_unknown, field::entry_id, 0});
+  out.active_parameters = positive() * billion;
+  out.tokens = positive() * trillion;
+  out.chip_hours = positive();
+  const double possible = out.chip_hours * seconds_of_hour * peak;
+  if (possible > 0) out.mfu = 6 * out.active_parameters * out.tokens / possible;
+  out.best_mfu = std::max(out.mfu, row.figure().value_or(0));
+  if (out.best_mfu > 1) row.note_last({errc::number_malformed, field::figure, 0});
+  out.from = row.provenance();
+  return out;
 }
 
 /// Reads a table of entries with ids, each id once.
@@ -337,6 +338,14 @@ Outcome<Catalog> load_catalog(const std::string& folder) {
   DAYMARK_TRY(text.clocks, read_optional(folder + "/clocks.csv"));
   DAYMARK_TRY(text.other_figures, read_optional(folder + "/other_figures.csv"));
   return Catalog::parse(text);
+}
+
+Outcome<std::vector<TrainingRun>> load_training_runs(const std::string& folder) {
+  const std::string subject = "training_runs.csv";
+  DAYMARK_TRY(const Catalog catalog, load_catalog(folder));
+  DAYMARK_TRY(const std::string text, read_text(folder + "/" + subject, max_table_bytes));
+  return read_entries<TrainingRun>(text, training_runs_header, subject,
+                                   [&](RowReader& row) { return read_run(catalog, row); });
 }
 
 }  // namespace daymark::catalog

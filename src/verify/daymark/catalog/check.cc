@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/catalog/errors.h"
+#include "daymark/catalog/names.h"
 
 namespace daymark::catalog {
 
@@ -153,8 +153,7 @@ class Checker {
 }  // namespace
 
 Outcome<SystemCheck> check_system(const Catalog& catalog, std::string_view id) {
-  const System* const system = catalog.find_system(id);
-  if (system == nullptr) return refuse(errc::catalog_unknown, std::string(id));
+  DAYMARK_TRY(const System* const system, named_system(catalog, id));
   const Chip* const chip = catalog.find_chip(system->chip_id);
   return SystemCheck{system, chip, Checker(catalog, *system, chip).check()};
 }

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/catalog/check.h"
-#include "daymark/catalog/errors.h"
 #include "daymark/catalog/figure_text_internal.h"
+#include "daymark/catalog/names.h"
 
 namespace daymark::catalog {
 
@@ -83,10 +83,9 @@ std::vector<Line> lines_of(const System& system) {
   return out;
 }
 
-std::vector<Line> lines_of(const Catalog& catalog, std::string_view id) {
-  if (const System* const system = catalog.find_system(id)) return lines_of(*system);
-  if (const Chip* const chip = catalog.find_chip(id)) return lines_of(*chip);
-  return {};
+Outcome<std::vector<Line>> lines_of(const Catalog& catalog, std::string_view id) {
+  DAYMARK_TRY(const NamedEntry entry, named_entry(catalog, id));
+  return entry.system != nullptr ? lines_of(*entry.system) : lines_of(*entry.chip);
 }
 
 ordered_json json_of(const Figure& figure) {
@@ -165,8 +164,7 @@ std::string to_json(const SystemCheck& check) {
 }
 
 Outcome<std::string> show_text(const Catalog& catalog, std::string_view id) {
-  const std::vector<Line> lines = lines_of(catalog, id);
-  if (lines.empty()) return refuse(errc::catalog_unknown, std::string(id));
+  DAYMARK_TRY(const std::vector<Line> lines, lines_of(catalog, id));
   std::string out;
   for (const Line& line : lines) {
     const std::string value = line.is_figure ? amount(line.figure, line.unit) : line.text;
@@ -176,8 +174,7 @@ Outcome<std::string> show_text(const Catalog& catalog, std::string_view id) {
 }
 
 Outcome<std::string> show_json(const Catalog& catalog, std::string_view id) {
-  const std::vector<Line> lines = lines_of(catalog, id);
-  if (lines.empty()) return refuse(errc::catalog_unknown, std::string(id));
+  DAYMARK_TRY(const std::vector<Line> lines, lines_of(catalog, id));
   ordered_json out;
   for (const Line& line : lines) {
     if (!line.is_figure) {

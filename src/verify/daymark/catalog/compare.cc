@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "daymark/catalog/names.h"
+
 namespace daymark::catalog {
 
 namespace {
@@ -70,6 +72,21 @@ void compare_quantity(const Quantity& quantity, const std::vector<SystemCheck>& 
   out.per_watt.push_back(std::move(watt));
 }
 
+System as_system(const Chip& chip) {
+  const auto scaled = [](const Figure& figure) { return times(figure, thousand); };
+  System out;
+  out.id = out.chip_id = chip.id;
+  out.name = full_name(chip);
+  out.chips = 1;
+  out.bf16_pflops = scaled(chip.bf16_tflops);
+  out.mem_tb = scaled(chip.mem_gb);
+  out.mem_tb_per_s = scaled(chip.mem_gb_per_s);
+  out.scaleup_tb_per_s = scaled(chip.scaleup_gb_per_s);
+  out.power_kw = scaled(chip.tdp_w);
+  out.from = chip.from;
+  return out;
+}
+
 }  // namespace
 
 bool ComparedFigure::is_disputed() const {
@@ -82,7 +99,13 @@ Outcome<Comparison> compare_systems(const Catalog& catalog, std::span<const std:
   std::vector<SystemCheck> checks;
   Comparison out;
   for (const std::string& id : ids) {
-    DAYMARK_TRY(checks.emplace_back(), check_system(catalog, id));
+    DAYMARK_TRY(const NamedEntry entry, named_entry(catalog, id));
+    if (entry.chip != nullptr) {
+      out.single_chips.push_back(std::make_shared<const System>(as_system(*entry.chip)));
+      checks.push_back({out.single_chips.back().get(), entry.chip, {}});
+    } else {
+      DAYMARK_TRY(checks.emplace_back(), check_system(catalog, entry.system->id));
+    }
     out.systems.push_back(checks.back().system);
   }
   out.totals.push_back(

@@ -1,6 +1,7 @@
 // Systems side by side: published totals, the same from parts, and what one chip or watt gives.
 #pragma once
 
+#include <memory>
 #include <span>
 #include <string>
 #include <vector>
@@ -37,9 +38,11 @@ struct Comparison {
   std::vector<ComparedFigure> totals;
   std::vector<ComparedFigure> per_chip;
   std::vector<ComparedFigure> per_watt;
+  /// A chip is compared as a system of one chip. These are kept here for `systems` to point to.
+  std::vector<std::shared_ptr<const System>> single_chips = {};
 };
 
-/// The ids as they are asked for; the last is what the others are measured by. Errors:
+/// Compares systems or chips, given by id or name, with the last of them. Errors:
 /// errc::catalog_unknown.
 [[nodiscard]] Outcome<Comparison> compare_systems(const Catalog& catalog,
                                                   std::span<const std::string> ids);

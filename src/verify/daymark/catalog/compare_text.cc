@@ -112,7 +112,9 @@ std::string to_text(const Comparison& comparison) {
     heads += fmt::format("{:<{}}", system->id, value_width);
   }
   heads.erase(heads.find_last_not_of(' ') + 1);
-  out += heads + "\n" + table_rows(comparison.totals, "");
+  out += heads + "\n";
+  if (comparison.single_chips.size() < comparison.systems.size())
+    out += table_rows(comparison.totals, "");
   out += "of one chip\n" + table_rows(comparison.per_chip, "  ");
   out += "of one watt\n" + table_rows(comparison.per_watt, "  ");
   return out + disputes_of(comparison);

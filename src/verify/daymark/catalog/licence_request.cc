@@ -71,7 +71,7 @@ LicenceVerdict judge_request(const LicenceRequest& request, const LicenceLimits&
                              std::span<const ExportRule> rules, std::string_view day) {
   LicenceVerdict out;
   out.limits = check_limits(request, limits);
-  out.rules = judge_chip(rules, measure(*request.chip), day);
+  out.rules = judge_chip_of(request.chip->vendor, rules, measure(*request.chip), day);
   std::vector<Inside> all{inside_rules(out.rules.standing)};
   std::ranges::transform(out.limits, std::back_inserter(all), &LimitCheck::inside);
   const auto has = [&](Inside one) { return std::ranges::find(all, one) != all.end(); };

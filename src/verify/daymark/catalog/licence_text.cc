@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -42,8 +44,12 @@ std::string_view word_of(Inside inside) {
 std::string to_text(const LicenceRequest& request, const LicenceVerdict& verdict) {
   const std::string hours =
       request.hours ? fmt::format(" for {} hours", short_number(*request.hours)) : "";
-  std::string out = fmt::format("{}: {} x {}{}\n", word_of(verdict.inside), request.chips,
-                                request.chip->name, hours);
+  const bool is_over =
+      std::ranges::find(verdict.limits, Inside::no, &LimitCheck::inside) != verdict.limits.end();
+  const bool needs_licence = !is_over && verdict.rules.needs_licence() == Holds::yes;
+  std::string out = fmt::format("{}: {} x {}{}\n",
+                                needs_licence ? "needs an export licence" : word_of(verdict.inside),
+                                request.chips, request.chip->name, hours);
   for (const LimitCheck& check : verdict.limits)
     out += limit_text(check);
   if (verdict.limits.empty()) out += "  no limit of a licence was given\n";

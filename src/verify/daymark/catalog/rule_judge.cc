@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "daymark/catalog/figure_text_internal.h"
+#include "daymark/catalog/name_text_internal.h"
 
 namespace daymark::catalog {
 
@@ -87,6 +88,19 @@ RuleFinding find(const ExportRule& rule, const ChipMeasures& chip) {
   return out;
 }
 
+bool covers(const ExportRule& rule, std::string_view vendor) {
+  return vendor.empty() || rule.vendors.empty() ||
+         std::ranges::find(rule.vendors, in_small_letters(vendor), in_small_letters) !=
+             rule.vendors.end();
+}
+
+RuleFinding not_applied(const ExportRule& rule, std::string_view vendor) {
+  return {&rule, Holds::no,
+          fmt::format("does not apply to {} chips, only to those of {}", vendor,
+                      fmt::join(rule.vendors, ", ")),
+          false};
+}
+
 /// What the rules of one effect say together: one that holds is enough.
 Holds any_holds(const std::vector<RuleFinding>& findings, RuleEffect effect) {
   Holds out = Holds::no;
@@ -120,11 +134,22 @@ ChipMeasures measure(const Chip& chip) {
 
 RuleVerdict judge_chip(std::span<const ExportRule> rules, const ChipMeasures& chip,
                        std::string_view day) {
+  return judge_chip_of({}, rules, chip, day);
+}
+
+RuleVerdict judge_chip_of(std::string_view vendor, std::span<const ExportRule> rules,
+                          const ChipMeasures& chip, std::string_view day) {
   RuleVerdict out{std::string(day), Standing::undecided, {}};
-  for (const ExportRule& rule : rules)
-    if (rule.is_in_force(day)) out.findings.push_back(find(rule, chip));
+  for (const ExportRule& rule : rules) {
+    if (!rule.is_in_force(day)) continue;
+    out.findings.push_back(covers(rule, vendor) ? find(rule, chip) : not_applied(rule, vendor));
+  }
   out.standing = standing_of(out.findings);
   return out;
+}
+
+Holds RuleVerdict::needs_licence() const {
+  return findings.empty() ? Holds::unknown : any_holds(findings, RuleEffect::controlled);
 }
 
 std::vector<RuleFinding> RuleVerdict::grounds() const {

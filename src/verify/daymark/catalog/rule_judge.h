@@ -33,6 +33,7 @@ struct RuleFinding {
   const ExportRule* rule = nullptr;  ///< of the rules that were asked, which must outlive this
   Holds holds = Holds::no;
   std::string arithmetic;  ///< "TPP 2368 < 4800"
+  bool applies = true;     ///< false if the rule covers only the chips of other vendors
 };
 
 struct RuleVerdict {
@@ -43,6 +44,9 @@ struct RuleVerdict {
   /// What decided: the first rule that controls the chip, or those that missing figures leave open,
   /// or all that don't hold; for a controlled chip also what is judged case by case.
   [[nodiscard]] std::vector<RuleFinding> grounds() const;
+
+  /// Whether a rule controls the chip, however an application for a licence would be reviewed.
+  [[nodiscard]] Holds needs_licence() const;
 };
 
 /// A chip is free if no rule that controls holds; controlled if one does; and then judged case by
@@ -50,6 +54,11 @@ struct RuleVerdict {
 /// days of which the rules say nothing.
 [[nodiscard]] RuleVerdict judge_chip(std::span<const ExportRule> rules, const ChipMeasures& chip,
                                      std::string_view day);
+
+/// Like judge_chip(), but a rule that is limited to other vendors does not apply. An empty
+/// `vendor` is covered by every rule, which is what judge_chip() assumes.
+[[nodiscard]] RuleVerdict judge_chip_of(std::string_view vendor, std::span<const ExportRule> rules,
+                                        const ChipMeasures& chip, std::string_view day);
 
 /// "case by case"
 [[nodiscard]] std::string_view word_of(Standing standing);
@@ -64,8 +73,8 @@ struct ChipStandings {
 [[nodiscard]] std::string to_text(std::span<const ChipStandings> chips);
 
 /// {"chip","name","figures":{"tpp","performance_density","memory_gb_per_s","link_gb_per_s"},
-/// "standings":[{"on","standing","grounds":[{"rule_set","clause","line","holds","arithmetic",
-/// "source"}]}]}; unknown figures are null.
+/// "standings":[{"on","standing","needs_export_licence","grounds":[{"rule_set","clause","line",
+/// "holds","applies","arithmetic","source"}]}]}; unknown figures are null.
 [[nodiscard]] std::string to_json(const ChipStandings& chip);
 
 }  // namespace daymark::catalog

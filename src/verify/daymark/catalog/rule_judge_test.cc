@@ -21,10 +21,10 @@ const Catalog& judged_catalog() {
 }
 
 std::vector<Standing> history_of(const char* name) {
-  const ChipMeasures chip = measure(**judged_catalog().named_chip(name));
+  const Chip& chip = **judged_catalog().named_chip(name);
   std::vector<Standing> out;
   for (const std::string& day : days_of_change(shipped_rules()))
-    out.push_back(judge_chip(shipped_rules(), chip, day).standing);
+    out.push_back(judge_chip_of(chip.vendor, shipped_rules(), measure(chip), day).standing);
   return out;
 }
 
@@ -32,16 +32,32 @@ using enum Standing;
 using History = std::vector<Standing>;
 
 TEST(RuleJudge, TellsTheHistoryOfKnownChips) {
-  EXPECT_EQ(history_of("H20"), (History{free, free, controlled, case_by_case}));
-  EXPECT_EQ(history_of("A800"), (History{free, controlled, controlled, case_by_case}));
-  EXPECT_EQ(history_of("H100"), (History{controlled, controlled, controlled, case_by_case}));
-  EXPECT_EQ(history_of("MI325X"), (History{controlled, controlled, controlled, case_by_case}));
-  EXPECT_EQ(history_of("B200"), (History{controlled, controlled, controlled, controlled}));
+  EXPECT_EQ(history_of("H20"), (History{free, free, free, controlled, case_by_case}));
+  EXPECT_EQ(history_of("A800"), (History{free, controlled, controlled, controlled, case_by_case}));
+  EXPECT_EQ(history_of("H100"),
+            (History{controlled, controlled, controlled, controlled, case_by_case}));
+  EXPECT_EQ(history_of("MI325X"),
+            (History{controlled, controlled, controlled, controlled, case_by_case}));
+  EXPECT_EQ(history_of("B200"),
+            (History{controlled, controlled, controlled, controlled, controlled}));
+}
+
+TEST(RuleJudge, AppliesARuleOnlyToItsVendors) {
+  EXPECT_EQ(history_of("H800"), (History{free, controlled, controlled, controlled, case_by_case}));
+  EXPECT_EQ(history_of("910C"), History(5, controlled));
+  EXPECT_EQ(history_of("910B"), (History{free, free, controlled, controlled, controlled}));
+  const auto own =
+      parse_rules("clause,from,tpp_at_least,vendors\nours,2026-01-01,1,amd; nvidia\n", "own")
+          .value();
+  const ChipMeasures chip = measure(**judged_catalog().named_chip("H20"));
+  EXPECT_EQ(judge_chip_of("NVIDIA", own, chip, "2026-01-01").standing, controlled);
+  EXPECT_EQ(judge_chip_of("Huawei", own, chip, "2026-01-01").standing, free);
 }
 
 TEST(RuleJudge, LeavesOpenWhatMissingFiguresCouldChange) {
-  EXPECT_EQ(history_of("MI308X"), (History{undecided, undecided, controlled, undecided}));
-  EXPECT_EQ(history_of("L20"), (History{free, undecided, undecided, undecided}));
+  EXPECT_EQ(history_of("MI308X"),
+            (History{undecided, undecided, undecided, controlled, undecided}));
+  EXPECT_EQ(history_of("L20"), (History{free, free, undecided, undecided, undecided}));
   for (const Standing standing : history_of("S80"))
     EXPECT_EQ(standing, undecided);
 }
@@ -80,7 +96,7 @@ TEST(RuleJudge, DrawsTheLinesWhereTheRuleDoes) {
 
 TEST(RuleJudge, NamesTheRuleAndItsArithmetic) {
   const ChipMeasures chip = measure(**judged_catalog().named_chip("h20"));
-  const RuleVerdict early = judge_chip(shipped_rules(), chip, "2023-10-31");
+  const RuleVerdict early = judge_chip(shipped_rules(), chip, "2023-10-22");
   ASSERT_EQ(early.grounds().size(), 1U);
   EXPECT_EQ(early.grounds()[0].arithmetic, "TPP 2368 < 4800");
   const RuleVerdict letter = judge_chip(shipped_rules(), chip, "2025-12-31");

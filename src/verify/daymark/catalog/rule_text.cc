@@ -65,6 +65,7 @@ nlohmann::ordered_json ground_json(const RuleFinding& finding) {
   out["clause"] = finding.rule->clause;
   out["line"] = finding.rule->line;
   out["holds"] = holds_word(finding.holds);
+  out["applies"] = finding.applies;
   out["arithmetic"] = finding.arithmetic;
   out["source"] = finding.rule->from.source;
   return out;
@@ -86,6 +87,10 @@ nlohmann::ordered_json verdict_json(const RuleVerdict& verdict) {
   nlohmann::ordered_json out;
   out["on"] = verdict.day;
   out["standing"] = word_of(verdict.standing);
+  const Holds needed = verdict.needs_licence();
+  out["needs_export_licence"] = needed == Holds::unknown
+                                    ? nlohmann::ordered_json()
+                                    : nlohmann::ordered_json(needed == Holds::yes);
   out["grounds"] = nlohmann::ordered_json::array();
   for (const RuleFinding& finding : verdict.grounds())
     out["grounds"].push_back(ground_json(finding));

@@ -9,7 +9,7 @@
 
 namespace daymark::catalog {
 
-/// {"on","standing","grounds":[…]}
+/// {"on","standing","needs_export_licence","grounds":[…]}
 [[nodiscard]] nlohmann::ordered_json verdict_json(const RuleVerdict& verdict);
 
 /// The day with the standing, and a line for each ground.

@@ -12,6 +12,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/named_table.h"
 #include "daymark/catalog/errors.h"
+#include "daymark/catalog/name_text_internal.h"
 #include "daymark/catalog/table.h"
 
 namespace daymark::catalog {
@@ -51,14 +52,23 @@ enum RuleColumn : std::size_t {
   source_date_column,
   confidence_column,
   note_column,
+  vendors_column,
+  title_column,
   first_threshold_column
 };
 
 std::vector<Column> rule_columns() {
-  std::vector<Column> out{
-      {{"rule_set", "set"}, false},      {{"clause", "rule"}, true},        {{"effect"}, false},
-      {{"in_force_from", "from"}, true}, {{"replaced_on", "until"}, false}, {{"source"}, false},
-      {{"source_date"}, false},          {{"confidence"}, false},           {{"note"}, false}};
+  std::vector<Column> out{{{"rule_set", "set"}, false},
+                          {{"clause", "rule"}, true},
+                          {{"effect"}, false},
+                          {{"in_force_from", "from"}, true},
+                          {{"replaced_on", "until"}, false},
+                          {{"source"}, false},
+                          {{"source_date"}, false},
+                          {{"confidence"}, false},
+                          {{"note"}, false},
+                          {{"vendors"}, false},
+                          {{"title"}, false}};
   for (const ThresholdColumn& column : threshold_columns)
     out.push_back({{column.name}, false});
   return out;
@@ -108,6 +118,8 @@ Outcome<ExportRule> rule_in(const NamedTable& table) {
   DAYMARK_TRY(out.thresholds, thresholds_in(table));
   out.from = {text(source_column), text(source_date_column), text(confidence_column),
               text(note_column)};
+  out.vendors = names_in(table.cell(vendors_column));
+  out.title = text(title_column);
   return out;
 }
 

@@ -42,6 +42,10 @@ struct ExportRule {
   std::vector<Threshold> thresholds;  ///< all must hold
   Provenance from;                    ///< empty in people's own tables, if they like
   std::size_t line = 0;               ///< in the table, from 1
+  /// The vendors whose chips the rule covers. An empty list means all vendors.
+  std::vector<std::string> vendors = {};
+  /// What a sentence calls the rules, such as "US rules for China". It may be empty.
+  std::string title = {};
 
   /// `day` as YYYY-MM-DD.
   [[nodiscard]] bool is_in_force(std::string_view day) const;

@@ -17,7 +17,8 @@ TEST(Rules, AreShippedWithTheirSources) {
     EXPECT_TRUE(rule.from.confidence == "high" || rule.from.confidence == "medium");
   }
   EXPECT_EQ(days_of_change(rules),
-            (std::vector<std::string>{"2022-10-07", "2023-11-17", "2025-04-09", "2026-01-15"}));
+            (std::vector<std::string>{"2022-10-07", "2023-10-23", "2023-11-17", "2025-04-09",
+                                      "2026-01-15"}));
   EXPECT_TRUE(rules[0].is_in_force("2022-10-07"));
   EXPECT_TRUE(rules[0].is_in_force("2023-11-16"));
   EXPECT_FALSE(rules[0].is_in_force("2023-11-17"));
