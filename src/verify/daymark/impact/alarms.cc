@@ -8,6 +8,7 @@
 
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -145,6 +146,12 @@ Outcome<Answer> alarms_answer(const AlarmOptions& options) {
   const SimulatedLosses losses = simulate_losses(options);
   Answer out;
   out.question = "How many alarms about silent chips are false?";
+  out.summary = fmt::format(
+      "If {} of check-ins are lost and an alarm follows {} in a row, a fleet of {} raises an "
+      "estimated {} false alarms a year from lost messages and {} from broken chips.",
+      percent_words(options.loss), count_words(options.misses, "missed check-in"),
+      count_words(options.chips, "chip"), rounded_words(false_alarms(options, options.misses)),
+      rounded_words(options.chips * options.yearly_failures));
   out.given = {given_number("--chips", options.chips),
                given_span("--renewal", options.renewal),
                given_number("--loss", options.loss),

@@ -102,6 +102,7 @@ std::string number_words(double value) {
 
 std::string to_json(const Answer& answer) {
   ordered_json out;
+  out["summary"] = answer.summary;
   out["question"] = answer.question;
   out["given"] = ordered_json::object();
   for (const Given& given : answer.given)
@@ -117,7 +118,8 @@ std::string to_json(const Answer& answer) {
 }
 
 std::string to_text(const Answer& answer) {
-  std::string out = answer.question + "\n";
+  std::string out = answer.summary.empty() ? "" : answer.summary + "\n\n";
+  out += answer.question + "\n";
   std::string given;
   for (const Given& one : answer.given)
     given += fmt::format(" {} {}", one.name, one.value);
@@ -126,7 +128,8 @@ std::string to_text(const Answer& answer) {
   if (!answer.closed_form.empty()) out += fmt::format("Closed form: {}\n", answer.closed_form);
   if (!answer.simulation.empty()) {
     out += fmt::format("Simulated: {}. {}\n", answer.simulation,
-                       answer.agrees() ? "Both agree." : "Where they differ, see below.");
+                       answer.agrees() ? "It agrees with the formula, but neither is a measurement."
+                                       : "Where they differ, see below.");
   }
   for (const std::string& note : answer.notes)
     out += fmt::format("- {}\n", note);

@@ -35,6 +35,7 @@ struct Answer {
   std::string simulation;   ///< in a few words, with its seed
   std::vector<std::string> notes = {};
   report::Plot plot;
+  std::string summary = {};  ///< the answer in one sentence that can be quoted
 
   [[nodiscard]] bool agrees() const;
 };
@@ -42,11 +43,12 @@ struct Answer {
 /// Four digits that count: "17.36", "53,333", "3.4e-07".
 [[nodiscard]] std::string number_words(double value);
 
-/// {"question","given":{…},"figures":{NAME:{"value","simulated","unit","agrees"}},"closed_form",
-/// "simulation","notes","agrees"}. What was given stands under the option's name, "--mean-outage"
-/// as "mean_outage"; a figure that was not simulated has null there.
+/// {"summary","question","given":{…},"figures":{NAME:{"value","simulated","unit","agrees"}},
+/// "closed_form","simulation","notes","agrees"}. What was given stands under the option's name,
+/// "--mean-outage" as "mean_outage"; a figure that was not simulated has null there.
 [[nodiscard]] std::string to_json(const Answer& answer);
-/// The figures as a table, then how they were found. Figures that don't agree are marked.
+/// The summary, the figures as a table, and how they were found. Figures that don't agree are
+/// marked.
 [[nodiscard]] std::string to_text(const Answer& answer);
 
 }  // namespace daymark::impact

@@ -6,6 +6,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/impact/words.h"
+
 namespace daymark::impact {
 namespace {
 
@@ -55,6 +57,17 @@ TEST(Answer, NumbersShowFourDigitsThatCount) {
   EXPECT_EQ(number_words(2e18), "2e+18");
 }
 
+TEST(Answer, OpensWithItsSummary) {
+  Answer answer = answer_of(figure_of(6.5, 6.4));
+  answer.summary = "It takes an estimated 6.5 hours.";
+  EXPECT_TRUE(to_text(answer).starts_with(answer.summary + "\n"));
+  EXPECT_EQ(nlohmann::json::parse(to_json(answer))["summary"], answer.summary);
+  EXPECT_EQ(rounded_words(14.8e12), "14.8 trillion");
+  EXPECT_EQ(rounded_words(999'900), "1 million");
+  EXPECT_EQ(time_words(3600), "1 hour");
+  EXPECT_EQ(percent_words(0.99999), "more than 99.9%");
+}
+
 TEST(Answer, JsonHasEachFigureUnderItsName) {
   const auto out = nlohmann::json::parse(to_json(answer_of(figure_of(6.5, 6.4))));
   EXPECT_EQ(out["given"]["mean_outage"], "12h");
@@ -71,11 +84,11 @@ TEST(Answer, TextMarksWhatDiffers) {
   const std::string same = to_text(answer_of(figure_of(6.5, 6.4)));
   EXPECT_THAT(same, HasSubstr("the queue is empty after        6.5 h  6.4 h\n"));
   EXPECT_THAT(same, HasSubstr("--mean-outage 12h"));
-  EXPECT_THAT(same, HasSubstr("Both agree."));
+  EXPECT_THAT(same, HasSubstr("It agrees with the formula"));
   EXPECT_THAT(same, Not(HasSubstr("differs")));
   const std::string apart = to_text(answer_of(figure_of(6.5, 13)));
   EXPECT_THAT(apart, HasSubstr("13 h  differs\n"));
-  EXPECT_THAT(apart, Not(HasSubstr("Both agree.")));
+  EXPECT_THAT(apart, Not(HasSubstr("It agrees with the formula")));
 }
 
 }  // namespace

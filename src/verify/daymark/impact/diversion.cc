@@ -8,6 +8,7 @@
 
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -112,6 +113,12 @@ Outcome<void> check_diversion(const DiversionOptions& options) {
 void add_sample(const DiversionOptions& options, double sample, Answer& out) {
   const Diversion fleet{options.chips, options.diverted};
   const SimulatedShare drawn = simulate_samples(fleet, sample, options.seed);
+  out.summary = fmt::format(
+      "If {} of {} {} diverted, inspecting {} at random reveals the diversion with a calculated "
+      "probability of {}",
+      number_words(options.diverted), count_words(options.chips, "chip"),
+      options.diverted > 1 ? "are" : "is", count_words(sample, "chip"),
+      percent_words(1 - probability_to_miss(fleet, sample)));
   out.figures.push_back({"sample_wanted",
                          fmt::format("chips to look at, to find one of {} with {:.10g} %",
                                      number_words(options.diverted), options.confidence * 100),
@@ -131,6 +138,9 @@ void add_check_ins(const DiversionOptions& options, Answer& out) {
   const std::string within = given_span("", options.within).value;
   out.figures.push_back({"notice_mean_h", "a diverted chip is noticed at a check-in after", "h",
                          checks.renewal / checks.noticed, simulate_mean(checks, options.seed)});
+  out.summary +=
+      fmt::format(", and simulated check-ins notice a diverted chip after {} on average",
+                  time_words(out.figures.back().simulated.value_or(0) * seconds_in(hours(1))));
   const SimulatedShare one = simulate_first(checks, 1, options.seed);
   out.figures.push_back({"noticed_within", fmt::format("probability that it is within {}", within),
                          "", -std::expm1(missed), one.share, one.tolerance()});
@@ -209,6 +219,7 @@ Outcome<Answer> diversion_answer(const DiversionOptions& options) {
         "With --detection, how often a check-in notices a diverted chip, it says when they do. "
         "What beacons notice under attack is measured by daymark redteam location.");
   }
+  out.summary += ".";
   out.notes.emplace_back("A chip that is missing is no proof of diversion: see twin alarms.");
   out.plot = diversion_plot(options, sample);
   return out;

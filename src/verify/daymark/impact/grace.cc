@@ -7,6 +7,7 @@
 
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -138,6 +139,18 @@ void add_quorum(const Quorum& quorum, const order::Outages& outages, std::uint64
   out.given.push_back(given_span("--away", quorum.away));
 }
 
+std::string grace_summary(const GraceOptions& options, const order::Outages& outages,
+                          Millis wanted) {
+  return fmt::format(
+      "If issuing is down {} of the time in outages that average {}, licences valid for {} need {} "
+      "to keep the yearly risk that an outage stops a compliant chip within 1 in {}.",
+      percent_words(1 - outages.availability), span_words(outages.mean),
+      span_words(options.timing.validity),
+      wanted == Millis{} ? "no grace period, by this estimate,"
+                         : "an estimated grace period of " + span_words(wanted),
+      rounded_words(1 / options.risk));
+}
+
 report::Plot grace_plot(const GraceOptions& options, const order::Outages& outages, Millis wanted) {
   constexpr int steps = 12;
   const double most = 1.25 * std::max({hours_in(wanted), hours_in(options.timing.grace), 1.0});
@@ -180,6 +193,7 @@ Outcome<Answer> grace_answer(const GraceOptions& options) {
 
   Answer out;
   out.question = "How much grace saves every honest chip when licences can't be issued?";
+  out.summary = grace_summary(options, outages, grace_for(options.timing, slack));
   out.given = {given_span("--renewal", options.timing.renewal),
                given_span("--validity", options.timing.validity),
                given_span("--grace", options.timing.grace), given_number("--risk", options.risk),

@@ -7,6 +7,7 @@
 #include "daymark/base/time.h"
 #include "daymark/impact/errors.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -67,6 +68,10 @@ double seconds_in(Millis span) {
 double hours_in(Millis span) {
   constexpr double seconds_per_hour = 3600;
   return seconds_in(span) / seconds_per_hour;
+}
+
+std::string span_words(Millis span) {
+  return time_words(seconds_in(span));
 }
 
 Given given_number(const std::string& option, double value) {

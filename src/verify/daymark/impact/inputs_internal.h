@@ -35,6 +35,9 @@ inline constexpr Limits share_limits{0, 1};
 [[nodiscard]] double seconds_in(Millis span);
 [[nodiscard]] double hours_in(Millis span);
 
+/// "6 hours"
+[[nodiscard]] std::string span_words(Millis span);
+
 [[nodiscard]] Given given_number(const std::string& option, double value);
 [[nodiscard]] Given given_span(const std::string& option, Millis span);
 

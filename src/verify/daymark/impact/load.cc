@@ -7,6 +7,7 @@
 
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -217,6 +218,11 @@ Outcome<Answer> load_answer(const LoadOptions& options) {
   DAYMARK_CHECK(check_load(options));
   Answer out;
   out.question = "What does the fleet ask of authority, log and beacons?";
+  out.summary = fmt::format(
+      "A fleet of {} whose licences are renewed every {} sends the licensing authority an "
+      "estimated {} requests a second, against an assumed capacity of {} a second.",
+      count_words(options.chips, "chip"), span_words(options.renewal),
+      rounded_words(renewals_per_s(options)), rounded_words(options.capacity_per_s));
   out.given = {given_number("--chips", options.chips),
                given_span("--renewal", options.renewal),
                given_span("--issue-every", options.issue_every),

@@ -6,6 +6,7 @@
 
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -129,6 +130,13 @@ Outcome<Answer> recovery_answer(const RecoveryOptions& options) {
 
   Answer out;
   out.question = "How long does the authority need after an outage, until nobody waits?";
+  out.summary = fmt::format(
+      "In a simulation of {}, a licensing authority that serves {} a second clears its backlog {} "
+      "after an outage of {}, and {} for lack of a licence.",
+      count_words(options.chips, "chip"), count_words(options.capacity_per_s, "renewal"),
+      time_words(drawn.drain * seconds_in(hours(1))), span_words(options.outage),
+      drawn.stopped == 0 ? "no chip stops"
+                         : percent_words(drawn.stopped / part.chips) + " of the chips stop");
   out.given = {given_number("--chips", options.chips),
                given_span("--outage", options.outage),
                given_number("--capacity", options.capacity_per_s),

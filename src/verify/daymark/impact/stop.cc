@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include <fmt/format.h>
+
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -81,6 +84,14 @@ Outcome<Answer> stop_answer(const StopOptions& options) {
 
   Answer out;
   out.question = "When does the fleet stop, once no more licences are issued?";
+  const double hour = seconds_in(hours(1));
+  out.summary = fmt::format(
+      "In a simulation of {}{} with licences valid for {} and a grace period of {}, the first chip "
+      "stops {} after issuing ends and the last after {}.",
+      count_words(options.chips, "chip"),
+      options.powered < 1 ? ", powered " + percent_words(options.powered) + " of the time," : "",
+      span_words(options.timing.validity), span_words(options.timing.grace),
+      time_words(stops.front() * hour), time_words(stops.back() * hour));
   out.given = {
       given_number("--chips", options.chips), given_span("--renewal", options.timing.renewal),
       given_span("--validity", options.timing.validity),

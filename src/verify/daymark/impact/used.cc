@@ -9,6 +9,7 @@
 
 #include "daymark/impact/chance.h"
 #include "daymark/impact/inputs_internal.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::impact {
 
@@ -116,6 +117,27 @@ bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
   return declared <= high && declared >= counted.low;
 }
 
+std::string used_summary(const UsedOptions& options, const Bounds& most, bool fits) {
+  const ChipLimits& chip = options.chip;
+  std::string out = fmt::format(
+      "By an estimate from the data sheet, {} can have computed at most {} {}operations in {}",
+      count_words(options.chips, (chip.full_name.empty() ? chip.name : chip.full_name) + " chip"),
+      rounded_words(most.sure), chip.precision.empty() ? "" : chip.precision + " ",
+      span_words(options.time));
+  if (options.intensity)
+    out += fmt::format(" at {} per byte of memory traffic",
+                       count_words(*options.intensity, "operation"));
+  if (options.busy < 1)
+    out += fmt::format(" while busy {} of the time", percent_words(options.busy));
+  if (options.counted) {
+    out += fmt::format(", and telemetry counted {} to {}", rounded_words(options.counted->low),
+                       rounded_words(options.counted->high));
+  }
+  if (!options.declared) return out + ".";
+  return fmt::format("{}, so the declared {} operations are {} with these figures.", out,
+                     rounded_words(*options.declared), fits ? "consistent" : "inconsistent");
+}
+
 void add_given(const UsedOptions& options, Answer& out) {
   out.given = {{"--chip", options.chip.name},
                given_number("--chips", options.chips),
@@ -169,6 +191,7 @@ Outcome<UsedAnswer> used_answer(const UsedOptions& options) {
   }
   if (options.counted) add_counted(*options.counted, answer);
   out.fits = judge(options, most, answer);
+  answer.summary = used_summary(options, most, out.fits);
   answer.plot = used_plot(options);
   return out;
 }

@@ -18,6 +18,8 @@ struct ChipLimits {
   double flop_per_s = 0;
   std::optional<double> bytes_per_s;
   std::optional<double> watts;
+  std::string full_name = {};  ///< for the summary; `name` is used if this is empty
+  std::string precision = {};  ///< of `flop_per_s`, such as "bf16"
 };
 
 /// Operations by telemetry, which is the host's word.
