@@ -22,4 +22,12 @@ Outcome<Exit> print_answer(const Outcome<impact::Answer>& answer, const std::str
   return Exit::success;
 }
 
+void print_summarized(const std::string& summary, const nlohmann::ordered_json& document,
+                      const std::string& text, const Session& session) {
+  nlohmann::ordered_json whole;
+  whole["summary"] = summary;
+  whole.update(document);
+  session.print(whole, summary + "\n\n" + text);
+}
+
 }  // namespace daymark::cli

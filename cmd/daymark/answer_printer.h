@@ -19,4 +19,8 @@ void add_svg_option(CLI::App& command, std::string& file);
 [[nodiscard]] Outcome<Exit> print_answer(const Outcome<impact::Answer>& answer,
                                          const std::string& svg_file, const Session& session);
 
+/// Prints `summary` as the first paragraph of the text, or as the member "summary" of the document.
+void print_summarized(const std::string& summary, const nlohmann::ordered_json& document,
+                      const std::string& text, const Session& session);
+
 }  // namespace daymark::cli

@@ -1,5 +1,6 @@
-// daymark catalog show|check|compare|rules: chips and supernodes, whether their totals follow from
-// parts, and what export rules say of them.
+// daymark catalog list|show|check|compare|rules: chips and supernodes, whether their totals follow
+// from parts, and what export rules say of them.
+#include "answer_printer.h"
 #include "catalog_compare.h"
 #include "catalog_rules.h"
 #include "commands.h"
@@ -7,6 +8,8 @@
 #include <fmt/format.h>
 
 #include "daymark/catalog/check.h"
+#include "daymark/catalog/summary.h"
+#include "daymark/impact/words.h"
 
 namespace daymark::cli {
 
@@ -17,17 +20,39 @@ struct CatalogOptions {
   std::vector<std::string> ids;
 };
 
+Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session) {
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
+  nlohmann::ordered_json items = nlohmann::ordered_json::array();
+  std::string text = fmt::format("{:<8}{:<16}NAME\n", "KIND", "ID");
+  const auto add = [&](const char* kind, const std::string& id, const std::string& name) {
+    items.push_back({{"kind", kind}, {"id", id}, {"name", name}});
+    text += fmt::format("{:<8}{:<15} {}\n", kind, id, name);
+  };
+  for (const catalog::Chip& chip : loaded.chips())
+    add("chip", chip.id, catalog::full_name(chip));
+  for (const catalog::System& system : loaded.systems())
+    add("system", system.id, system.name);
+  const std::string summary =
+      fmt::format("The catalogue holds published figures for {} and {}.",
+                  impact::count_words(static_cast<double>(loaded.chips().size()), "chip"),
+                  impact::count_words(static_cast<double>(loaded.systems().size()), "system"));
+  print_summarized(summary, {{"items", items}}, text, session);
+  return Exit::success;
+}
+
 Outcome<Exit> show(const CatalogOptions& options, const Session& session) {
   DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
+  std::vector<catalog::NamedEntry> entries;
   for (const std::string& id : options.ids) {
+    DAYMARK_TRY(entries.emplace_back(), catalog::named_entry(loaded, id));
     DAYMARK_TRY(const std::string json, catalog::show_json(loaded, id));
     DAYMARK_TRY(const std::string words, catalog::show_text(loaded, id));
     items.push_back(nlohmann::ordered_json::parse(json));
     text += words;
   }
-  session.print({{"items", items}}, text);
+  print_summarized(catalog::summary_of(entries), {{"items", items}}, text, session);
   return Exit::success;
 }
 
@@ -36,13 +61,15 @@ Outcome<Exit> check(const CatalogOptions& options, const Session& session) {
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
   std::size_t deviations = 0;
+  std::vector<catalog::SystemCheck> checks;
   for (const std::string& id : options.ids) {
     DAYMARK_TRY(const catalog::SystemCheck result, catalog::check_system(loaded, id));
     items.push_back(nlohmann::ordered_json::parse(catalog::to_json(result)));
     text += catalog::to_text(result);
     deviations += catalog::deviations(result);
+    checks.push_back(result);
   }
-  session.print({{"items", items}}, text);
+  print_summarized(catalog::summary_of(checks), {{"items", items}}, text, session);
   return exit_of(deviations == 0);
 }
 
@@ -51,10 +78,20 @@ void add_catalog_verb(CLI::App& family, Session& session, const char* name, cons
   auto options = std::make_shared<CatalogOptions>();
   options->folder = data_path("catalog");
   CLI::App* command = family.add_subcommand(name, what);
-  command->add_option("id", options->ids, "Systems or chips, e.g. cm384 nvl72")->required();
+  command->add_option("id", options->ids, "Systems or chips by id or name, such as cm384 or H20")
+      ->required();
   command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
   command->footer(fmt::format("Example: daymark catalog {} cm384 nvl72", name));
   session.on_run(*command, [options, &session, work] { return work(*options, session); });
+}
+
+void add_catalog_list(CLI::App& family, Session& session) {
+  auto options = std::make_shared<CatalogOptions>();
+  options->folder = data_path("catalog");
+  CLI::App* command = family.add_subcommand("list", "List all chips and systems with their ids");
+  command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
+  command->footer("Example: daymark catalog list");
+  session.on_run(*command, [options, &session] { return list_entries(*options, session); });
 }
 
 }  // namespace
@@ -62,6 +99,7 @@ void add_catalog_verb(CLI::App& family, Session& session, const char* name, cons
 void add_catalog(CLI::App& app, Session& session) {
   CLI::App* family = app.add_subcommand("catalog", "Chips and supernodes, dated and sourced");
   family->require_subcommand(1);
+  add_catalog_list(*family, session);
   add_catalog_verb(*family, session, "show", "Print every figure with its source", show);
   add_catalog_verb(*family, session, "check",
                    "Recompute totals from parts; exit 1 where one deviates", check);

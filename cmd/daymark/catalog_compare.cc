@@ -7,6 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/catalog/compare.h"
+#include "daymark/catalog/summary.h"
 #include "daymark/report/plot.h"
 
 namespace daymark::cli {
@@ -41,7 +42,8 @@ void add_bars(const catalog::Comparison& comparison, const catalog::ComparedFigu
 
 report::BarChart comparison_chart(const catalog::Comparison& comparison) {
   report::BarChart chart;
-  chart.title = "Systems side by side";
+  chart.title = comparison.single_chips.size() < comparison.systems.size() ? "Systems side by side"
+                                                                           : "Chips side by side";
   chart.unit = fmt::format("times the figure of {}", comparison.systems.back()->id);
   for (const catalog::System* const system : comparison.systems)
     chart.series.push_back(system->name);
@@ -63,7 +65,9 @@ Outcome<Exit> print_comparison(const CompareOptions& options, const Session& ses
   DAYMARK_TRY(const catalog::Comparison comparison, catalog::compare_systems(loaded, options.ids));
   if (!options.svg.empty())
     DAYMARK_CHECK(write_text(options.svg, report::bars_svg(comparison_chart(comparison))));
-  session.print_text(catalog::to_json(comparison), catalog::to_text(comparison));
+  print_summarized(catalog::summary_of(comparison),
+                   nlohmann::ordered_json::parse(catalog::to_json(comparison)),
+                   catalog::to_text(comparison), session);
   return Exit::success;
 }
 
@@ -73,8 +77,10 @@ void add_catalog_compare(CLI::App& family, Session& session) {
   auto options = std::make_shared<CompareOptions>();
   options->folder = data_path("catalog");
   CLI::App* command = family.add_subcommand(
-      "compare", "Systems side by side, published and from parts, as multiples of the last");
-  command->add_option("id", options->ids, "Two systems or more, e.g. cm384 nvl72")
+      "compare", "Compare systems or chips, each as a multiple of the last one");
+  command
+      ->add_option("id", options->ids,
+                   "Two or more systems or chips, such as cm384 nvl72 or H20 H100")
       ->required()
       ->expected(2, 8);
   command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");

@@ -1,9 +1,11 @@
 #include "catalog_rules.h"
 
+#include "answer_printer.h"
 #include "data_files.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/catalog/rule_judge.h"
+#include "daymark/catalog/summary.h"
 
 namespace daymark::cli {
 
@@ -35,11 +37,13 @@ Outcome<Exit> tell_rules(const RulesOptions& options, const Session& session) {
     catalog::ChipStandings& item = items.emplace_back();
     DAYMARK_TRY(item.chip, loaded.named_chip(name));
     for (const std::string& day : days)
-      item.verdicts.push_back(catalog::judge_chip(rules, catalog::measure(*item.chip), day));
+      item.verdicts.push_back(
+          catalog::judge_chip_of(item.chip->vendor, rules, catalog::measure(*item.chip), day));
     document["items"].push_back(nlohmann::ordered_json::parse(catalog::to_json(item)));
   }
   document["notice"] = rules_notice;
-  session.print(document, catalog::to_text(items) + "\n" + rules_notice + "\n");
+  print_summarized(catalog::summary_of(items), document,
+                   catalog::to_text(items) + "\n" + rules_notice + "\n", session);
   return Exit::success;
 }
 

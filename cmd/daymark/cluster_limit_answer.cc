@@ -1,6 +1,8 @@
 #include "cluster_limit_answer.h"
 
+#include <algorithm>
 #include <cmath>
+#include <optional>
 
 #include "answer_printer.h"
 #include "data_files.h"
@@ -8,6 +10,9 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/catalog/errors.h"
+#include "daymark/catalog/names.h"
+#include "daymark/impact/words.h"
 #include "daymark/throughput/cluster_limit.h"
 
 namespace daymark::cli {
@@ -28,7 +33,7 @@ struct ClusterLimitOptions {
   double licensed = 0;
   double training_tokens = 0;
   double step_tokens = 16e6;
-  double mfu = 0.5;
+  std::optional<double> mfu;
   double days = 0;
   JoinedClusters joined{.clusters = 1};
   double link_gbit_per_s = 0;
@@ -42,7 +47,7 @@ Outcome<void> check_cluster(const ClusterLimitOptions& options) {
   const bool is_part = options.step_tokens >= 1 && options.step_tokens <= options.training_tokens;
   if (!is_part)
     return refuse(errc::usage_wrong, "--tokens", "from 1 to those of the whole training");
-  const bool is_share = options.mfu > 0 && options.mfu <= 1;
+  const bool is_share = !options.mfu || (*options.mfu > 0 && *options.mfu <= 1);
   if (!is_share) return refuse(errc::usage_wrong, "--mfu", "a share above 0, up to 1");
   if (!(options.days >= 0)) return refuse(errc::usage_wrong, "--days", "above 0");
   if (!(options.link_delay_ms >= 0))
@@ -50,17 +55,58 @@ Outcome<void> check_cluster(const ClusterLimitOptions& options) {
   return {};
 }
 
-Outcome<ClusterJob> cluster_job_of(const ClusterLimitOptions& options,
-                                   const throughput::Model& model) {
-  DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(options.machine.catalog));
-  DAYMARK_TRY(const catalog::Chip chip, throughput::chip_of(catalog, options.chip));
+/// A training job, with the efficiency that published runs suggest for it.
+struct RunEstimate {
+  throughput::Model model;
+  catalog::Chip chip;
+  ClusterJob job;   ///< at --mfu, or else at the most likely efficiency
+  ClusterJob fast;  ///< at the highest published efficiency
+  ClusterJob slow;  ///< at the lowest
+  std::optional<catalog::TrainingRun> published;  ///< a run of the same model
+};
+
+/// Small models use a cluster less efficiently, so their runs say little about a large model.
+std::vector<catalog::TrainingRun> comparable_runs(std::vector<catalog::TrainingRun> runs,
+                                                  const throughput::Model& model) {
+  constexpr double large = 30e9;
+  const auto is_small = [](const catalog::TrainingRun& run) {
+    return run.active_parameters < large;
+  };
+  if (model.active_parameters >= large && !std::ranges::all_of(runs, is_small))
+    std::erase_if(runs, is_small);
+  std::ranges::sort(runs, {}, &catalog::TrainingRun::mfu);
+  return runs;
+}
+
+Outcome<RunEstimate> estimate_run(const ClusterLimitOptions& options) {
+  MachineOptions machine = options.machine;
+  // Width and number of layers don't matter here.
+  if (machine.model.empty()) machine.layers = machine.hidden = 1;
+  RunEstimate out;
+  DAYMARK_TRY(out.model, chosen_model(machine));
+  DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(machine.catalog));
+  DAYMARK_TRY(out.chip, throughput::chip_of(catalog, options.chip));
   DAYMARK_TRY(const throughput::Format format, throughput::format_named(options.format));
   constexpr double operations = 6;
-  ClusterJob out;
-  out.operations = operations * model.active_parameters * options.training_tokens;
-  out.operations_per_step = operations * model.active_parameters * options.step_tokens;
-  DAYMARK_TRY(out.operations_per_s, throughput::peak_of(chip, format));
-  out.mfu = options.mfu;
+  out.job.operations = operations * out.model.active_parameters * options.training_tokens;
+  out.job.operations_per_step = operations * out.model.active_parameters * options.step_tokens;
+  DAYMARK_TRY(out.job.operations_per_s, throughput::peak_of(out.chip, format));
+
+  DAYMARK_TRY(const auto all, chosen_runs(machine));
+  const std::vector<catalog::TrainingRun> runs = comparable_runs(all, out.model);
+  if (runs.empty())
+    return refuse(errc::catalog_unknown, "training_runs.csv", "the table has no row");
+  const auto same = std::ranges::find(runs, out.model.id, &catalog::TrainingRun::id);
+  if (same != runs.end()) out.published = *same;
+  // Published shares are of the BF16 peak, even for a run in FP8. The 8-bit peaks are twice as
+  // high.
+  const double scale =
+      throughput::bytes_of(format) / throughput::bytes_of(throughput::Format::bf16);
+  out.fast = out.slow = out.job;
+  out.fast.mfu =
+      scale * std::ranges::max_element(runs, {}, &catalog::TrainingRun::best_mfu)->best_mfu;
+  out.slow.mfu = scale * runs.front().mfu;
+  out.job.mfu = options.mfu.value_or(scale * out.published.value_or(runs[runs.size() / 2]).mfu);
   return out;
 }
 
@@ -112,12 +158,12 @@ Outcome<report::Plot> days_plot(const ClusterJob& job, const ClusterLimitOptions
 }
 
 std::vector<impact::Given> cluster_limit_given(const ClusterLimitOptions& options,
-                                               const throughput::Model& model) {
+                                               const RunEstimate& estimate) {
   std::vector<impact::Given> out{{"--chip", options.chip},
                                  {"--licensed", fmt::format("{}", options.licensed)},
-                                 {"--model", model.id},
+                                 {"--model", estimate.model.id},
                                  {"--training-tokens", fmt::format("{}", options.training_tokens)},
-                                 {"--mfu", fmt::format("{}", options.mfu)}};
+                                 {"--mfu", fmt::format("{:g}", estimate.job.mfu)}};
   if (options.days > 0) out.push_back({"--days", fmt::format("{}", options.days)});
   if (options.joined.clusters < 2) return out;
   out.push_back({"--licences", std::to_string(options.joined.clusters)});
@@ -127,28 +173,96 @@ std::vector<impact::Given> cluster_limit_given(const ClusterLimitOptions& option
   return out;
 }
 
+/// How long the published run would take with this job's tokens and number of chips.
+double published_days(const catalog::TrainingRun& run, const ClusterLimitOptions& options) {
+  return run.chip_hours / options.licensed / 24 * options.training_tokens / run.tokens;
+}
+
+void add_days_range(const RunEstimate& estimate, const ClusterLimitOptions& options,
+                    impact::Answer& answer) {
+  answer.figures.push_back(plain_figure("days_low", "at the highest published efficiency", "days",
+                                        throughput::days_of(estimate.fast, options.licensed)));
+  answer.figures.push_back(plain_figure("days_high", "at the lowest published efficiency", "days",
+                                        throughput::days_of(estimate.slow, options.licensed)));
+  answer.notes.push_back(fmt::format(
+      "Published runs reached {} to {} of this format's peak. Other chips and software may reach "
+      "more or less.",
+      impact::percent_words(estimate.slow.mfu), impact::percent_words(estimate.fast.mfu)));
+  if (!estimate.published) return;
+  const catalog::TrainingRun& run = *estimate.published;
+  answer.figures.push_back(plain_figure("published_days", "the published run, scaled to this size",
+                                        "days", published_days(run, options)));
+  answer.notes.push_back(
+      fmt::format("The published {} run took {} hours of {} for {} tokens. Source: {}.", run.name,
+                  impact::number_words(run.chip_hours), catalog::full_name(run.chip),
+                  impact::rounded_words(run.tokens), run.from.source));
+  if (!options.mfu)
+    answer.notes.emplace_back(
+        "The first figure uses that run's efficiency, so the run is not an independent check of "
+        "it.");
+}
+
+std::string range_words(double low, double high) {
+  return impact::rounded_words(low) + " to " + impact::rounded_words(high);
+}
+
+Outcome<std::string> cluster_summary(const RunEstimate& estimate,
+                                     const ClusterLimitOptions& options,
+                                     const JoinedClusters& joined) {
+  const auto days = [&](const ClusterJob& job) {
+    return throughput::days_of(job, options.licensed);
+  };
+  std::string out = fmt::format(
+      "Training {} on {} tokens with {} takes an estimated {} days at the efficiency of published "
+      "runs",
+      model_words(estimate.model), impact::rounded_words(options.training_tokens),
+      chips_words(options.licensed, estimate.chip),
+      range_words(days(estimate.fast), days(estimate.slow)));
+  if (options.mfu) {
+    out +=
+        fmt::format(", or {} days at {} of peak performance",
+                    impact::rounded_words(days(estimate.job)), impact::percent_words(*options.mfu));
+  }
+  if (options.days > 0) {
+    out += fmt::format("; finishing in {} takes {} chips", impact::count_words(options.days, "day"),
+                       range_words(throughput::chips_for(estimate.fast, options.days),
+                                   throughput::chips_for(estimate.slow, options.days)));
+  }
+  if (joined.clusters > 1) {
+    DAYMARK_TRY(const JoinedTime fast,
+                throughput::joined_time(estimate.fast, options.licensed, joined));
+    DAYMARK_TRY(const JoinedTime slow,
+                throughput::joined_time(estimate.slow, options.licensed, joined));
+    out += fmt::format("; {} such clusters joined at {:g} Gbit/s take {} days", joined.clusters,
+                       options.link_gbit_per_s, range_words(fast.days, slow.days));
+  }
+  if (!estimate.published) return out + ".";
+  const catalog::TrainingRun& run = *estimate.published;
+  return fmt::format("{}; the published {} run corresponds to {} days on {}.", out, run.name,
+                     impact::rounded_words(published_days(run, options)),
+                     chips_words(options.licensed, run.chip));
+}
+
 Outcome<Exit> answer_cluster_limit(const ClusterLimitOptions& options, const Session& session) {
   DAYMARK_CHECK(check_cluster(options));
-  MachineOptions machine = options.machine;
-  // Width and number of layers don't matter here.
-  if (machine.model.empty()) machine.layers = machine.hidden = 1;
-  DAYMARK_TRY(const throughput::Model model, chosen_model(machine));
-  DAYMARK_TRY(const ClusterJob job, cluster_job_of(options, model));
+  DAYMARK_TRY(const RunEstimate estimate, estimate_run(options));
+  const ClusterJob& job = estimate.job;
   constexpr double bit_of_gbit = 1e9;
   constexpr double ms_of_s = 1e3;
   JoinedClusters joined = options.joined;
-  joined.exchanged_bytes = gradient_bytes * model.parameters;
+  joined.exchanged_bytes = gradient_bytes * estimate.model.parameters;
   joined.link_bit_per_s = options.link_gbit_per_s * bit_of_gbit;
   joined.link_delay_s = options.link_delay_ms / ms_of_s;
 
   impact::Answer answer;
   answer.question = "What does a limit on the size of a cluster cost this training run?";
-  answer.given = cluster_limit_given(options, model);
+  answer.given = cluster_limit_given(options, estimate);
   answer.figures.push_back(plain_figure("days", "one cluster of the licensed size takes", "days",
                                         throughput::days_of(job, options.licensed)));
   DAYMARK_TRY(const JoinedTime alone,
               throughput::joined_time(job, options.licensed, {.clusters = 1}));
   answer.figures.back().simulated = alone.simulated_days;
+  add_days_range(estimate, options, answer);
   if (options.days > 0) {
     answer.figures.push_back(
         plain_figure("chips_needed", "the smallest licence that meets the date", "accelerators",
@@ -162,8 +276,10 @@ Outcome<Exit> answer_cluster_limit(const ClusterLimitOptions& options, const Ses
     answer.closed_form += "; joined, 2 (k-1)/k S / b more for each exchange";
     answer.simulation += ", and each piece of each exchange on its way around their ring";
   }
-  answer.notes = {"The share of the peak (--mfu) is taken to be the same for clusters of any size.",
-                  "Modelled, not measured. docs/twin/steps.md has the assumptions."};
+  answer.notes.emplace_back(
+      "The share of the peak (--mfu) is taken to be the same for clusters of any size.");
+  answer.notes.emplace_back("Modelled, not measured. docs/twin/steps.md has the assumptions.");
+  DAYMARK_TRY(answer.summary, cluster_summary(estimate, options, joined));
   DAYMARK_TRY(answer.plot, days_plot(job, options, joined));
   return print_answer(answer, options.svg, session);
 }
@@ -187,13 +303,15 @@ void add_cluster_limit(CLI::App& family, Session& session) {
   CLI::App* command = family.add_subcommand(
       "cluster-limit", "What a limit on the size of a cluster costs a training run");
   options->machine.catalog = data_path("catalog");
-  command->add_option("--chip", options->chip, "Such as h100-sxm, h20-sxm, asc-910c")->required();
+  command->add_option("--chip", options->chip, "Such as H100, H20 or 910C")->required();
   command->add_option("--licensed", options->licensed, "Accelerators in one cluster")->required();
   add_model_options(*command, options->machine);
   command->add_option("--training-tokens", options->training_tokens, "Of the training, such as 15T")
       ->transform(large_number())
       ->required();
-  command->add_option("--mfu", options->mfu, "Share of the peak that the whole step reaches");
+  command->add_option(
+      "--mfu", options->mfu,
+      "Share of the peak that the whole run reaches (default: from published runs)");
   command->add_option("--format", options->format, "bf16, fp8 or int8");
   command->add_option("--days", options->days, "To tell the smallest licence that meets this date");
   command->add_option("--catalog", options->machine.catalog, "Folder with chips");

@@ -1,10 +1,13 @@
 #include "link_limit_answer.h"
 
+#include <algorithm>
+
 #include "answer_printer.h"
 #include "twin_step.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/impact/words.h"
 #include "daymark/throughput/link_limit.h"
 
 namespace daymark::cli {
@@ -95,6 +98,23 @@ std::vector<impact::Given> link_limit_given(const LinkLimitOptions& options,
   return out;
 }
 
+std::string link_limit_summary(const throughput::LinkLimit& limit,
+                               const throughput::Training& training, const LinkLimitCost& cost) {
+  std::vector<std::string> limits;
+  if (limit.scale_up_gb_per_s > 0)
+    limits.push_back(
+        fmt::format("{:g} GB/s one way within a server or supernode", limit.scale_up_gb_per_s));
+  if (limit.scale_out_gb_per_s > 0)
+    limits.push_back(
+        fmt::format("{:g} GB/s one way between servers or supernodes", limit.scale_out_gb_per_s));
+  const auto [least, most] = std::minmax({cost.slowdown(), cost.estimated_slowdown()});
+  const std::string from = impact::percent_words(least);
+  const std::string to = impact::percent_words(most);
+  return fmt::format(
+      "Limiting each chip's links to {} makes training {} take an estimated {} longer.",
+      fmt::join(limits, " and "), job_words(training), from == to ? to : from + " to " + to);
+}
+
 Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& session) {
   const throughput::LinkLimit& limit = options.limit;
   if (limit.scale_up_gb_per_s == 0 && limit.scale_out_gb_per_s == 0)
@@ -109,6 +129,7 @@ Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& 
   DAYMARK_TRY(const auto curve, throughput::cost_curve(training, step.layout, work, kind));
 
   impact::Answer answer;
+  answer.summary = link_limit_summary(limit, training, cost);
   answer.question = "What does a limit on the links between accelerators cost this job?";
   answer.given = link_limit_given(options, training, step);
   answer.figures = figures_of(cost);

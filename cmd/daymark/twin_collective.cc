@@ -11,9 +11,11 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/catalog/errors.h"
+#include "daymark/catalog/names.h"
 #include "daymark/collective/collective.h"
 #include "daymark/collective/errors.h"
 #include "daymark/fabric/errors.h"
+#include "daymark/impact/words.h"
 #include "daymark/report/plot.h"
 
 namespace daymark::cli {
@@ -89,16 +91,12 @@ Outcome<T> by_option(Outcome<T> answer) {
   return refuse(errc::usage_wrong, option, fmt::format("{}: {}", failure.subject, failure.detail));
 }
 
-Outcome<fabric::Fabric> chosen_fabric(const CollectiveOptions& options) {
-  DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(options.catalog));
-  std::uint32_t ranks = options.ranks;
-  const catalog::System* const system = catalog.find_system(options.system);
-  if (ranks == 0 && system != nullptr)
-    ranks = static_cast<std::uint32_t>(system->chips.value_or(0));
-  if (system != nullptr && ranks < 2) {
+Outcome<fabric::Fabric> chosen_fabric(const catalog::Catalog& catalog,
+                                      const catalog::System& system, std::uint32_t ranks) {
+  if (ranks == 0) ranks = static_cast<std::uint32_t>(system.chips.value_or(0));
+  if (ranks < 2)
     return refuse(errc::usage_wrong, "--ranks", "at least 2 accelerators work together");
-  }
-  return by_option(fabric::fabric_of(catalog, options.system, std::max(ranks, 2U)));
+  return by_option(fabric::fabric_of(catalog, system.id, ranks));
 }
 
 nlohmann::ordered_json time_members(const CollectiveTime& time) {
@@ -164,11 +162,10 @@ Outcome<void> draw_curve(const std::string& file, const std::string& title,
   return write_text(file, curve_svg(title, times, formulas));
 }
 
-Outcome<Exit> print_all(const std::string& title, const std::vector<SizedTime>& times,
+Outcome<Exit> print_all(const std::string& subject, const std::vector<SizedTime>& times,
                         const Session& session) {
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
-  std::string text =
-      fmt::format("{}\n{:>12} {:>12} {:>8}  {}\n", title, "bytes", "us", "GB/s", "by");
+  std::string text = fmt::format("{:>12} {:>12} {:>8}  {}\n", "bytes", "us", "GB/s", "by");
   for (const SizedTime& one : times) {
     nlohmann::ordered_json item;
     item["bytes"] = one.bytes;
@@ -179,17 +176,24 @@ Outcome<Exit> print_all(const std::string& title, const std::vector<SizedTime>& 
   }
   nlohmann::ordered_json document;
   document["items"] = std::move(items);
-  session.print(document, text + times.back().time.model + "\n");
+  const std::string summary = fmt::format("{} takes an estimated {} for 1 KiB and {} for 16 GiB.",
+                                          subject, impact::time_words(times.front().time.time_s),
+                                          impact::time_words(times.back().time.time_s));
+  print_summarized(summary, document, text + times.back().time.model + "\n", session);
   return Exit::success;
 }
 
-Outcome<Exit> print_one(const std::string& title, const CollectiveTime& time,
+Outcome<Exit> print_one(const std::string& subject, double bytes, const CollectiveTime& time,
                         const Session& session) {
-  session.print(time_members(time),
-                fmt::format("{}: {:.4g} ms by {}, bus bandwidth {:.4g} GB/s\n"
-                            "closed form {:.4g} ms, physical bound {:.4g} ms\n{}\n",
-                            title, time.time_s * 1e3, name_of(time.algorithm), time.busbw_gb_per_s,
-                            time.closed_form_s * 1e3, time.bound_s * 1e3, time.model));
+  const std::string summary =
+      fmt::format("{} takes an estimated {} for {} bytes.", subject,
+                  impact::time_words(time.time_s), impact::rounded_words(bytes));
+  print_summarized(summary, time_members(time),
+                   fmt::format("{:.4g} ms by {}, bus bandwidth {:.4g} GB/s\n"
+                               "closed form {:.4g} ms, physical bound {:.4g} ms\n{}\n",
+                               time.time_s * 1e3, name_of(time.algorithm), time.busbw_gb_per_s,
+                               time.closed_form_s * 1e3, time.bound_s * 1e3, time.model),
+                   session);
   return Exit::success;
 }
 
@@ -202,7 +206,12 @@ Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& s
   if (!options.all_sizes) {
     DAYMARK_TRY(what.bytes, size_argument(options.bytes));
   }
-  DAYMARK_TRY(const fabric::Fabric fabric, chosen_fabric(options));
+  DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(options.catalog));
+  DAYMARK_TRY(const catalog::System* const system,
+              by_option(catalog::named_system(catalog, options.system)));
+  DAYMARK_TRY(const fabric::Fabric fabric, chosen_fabric(catalog, *system, options.ranks));
+  const std::string subject = fmt::format("One {} among {} on the {}", name_of(what.operation),
+                                          impact::count_words(fabric.chips, "chip"), system->name);
   const std::string title =
       fmt::format("{} among {} of {}", name_of(what.operation), fabric.chips, fabric.system);
   std::vector<SizedTime> times;
@@ -210,9 +219,9 @@ Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& s
     DAYMARK_TRY(times, times_of_all_sizes(fabric, what));
   }
   if (!options.svg.empty()) DAYMARK_CHECK(draw_curve(options.svg, title, fabric, what, times));
-  if (options.all_sizes) return print_all(title, times, session);
+  if (options.all_sizes) return print_all(subject, times, session);
   DAYMARK_TRY(const CollectiveTime time, by_option(collective::time_of(fabric, what)));
-  return print_one(title, time, session);
+  return print_one(subject, what.bytes, time, session);
 }
 
 }  // namespace
@@ -222,7 +231,10 @@ void add_twin_collective(CLI::App& family, Session& session) {
   options->catalog = data_path("catalog");
   CLI::App* command = family.add_subcommand(
       "collective", "How long accelerators take for an operation in which all take part");
-  command->add_option("--system", options->system, "Such as cm384, nvl72, hgx-h100")->required();
+  command
+      ->add_option("--system", options->system,
+                   "A system or its chip, such as cm384, nvl72 or H100")
+      ->required();
   command
       ->add_option("--ranks", options->ranks,
                    "Accelerators that take part (default: all of one system)")

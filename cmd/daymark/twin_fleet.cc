@@ -1,7 +1,9 @@
 #include "twin_fleet.h"
 
+#include <algorithm>
 #include <cmath>
 
+#include "answer_printer.h"
 #include "arguments.h"
 #include "stop_flag.h"
 #include "twin_timing_fleet.h"
@@ -9,9 +11,11 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/progress.h"
+#include "daymark/impact/words.h"
 #include "daymark/net/signals.h"
 #include "daymark/threats/conducts.h"
 #include "daymark/twin/summary.h"
+#include "daymark/twin/timeline.h"
 
 namespace daymark::cli {
 
@@ -80,6 +84,27 @@ Outcome<twin::FleetOutcome> play_here(const twin::TwinPlan& plan, const std::sto
   return twin::play(plan, run);
 }
 
+std::string fleet_summary(const twin::FleetOutcome& outcome) {
+  const twin::HonestOutcome& honest = outcome.honest;
+  const auto chips = static_cast<double>(honest.chips + outcome.others.size());
+  const auto noticed = std::ranges::count(outcome.others, true, &twin::ChipOutcome::noticed);
+  const std::string others =
+      outcome.others.empty()
+          ? "no chip was stolen or misused"
+          : fmt::format("monitoring noticed {} of {}", noticed,
+                        impact::count_words(static_cast<double>(outcome.others.size()),
+                                            "stolen or misused chip"));
+  return fmt::format(
+      "In a simulation of {} over {}, compliant chips lost {} of their time to licensing, {}, and "
+      "the run had {} of Daymark's guarantees.",
+      impact::count_words(chips, "chip"),
+      impact::count_words(twin::in_hours(outcome.plan.span) / 24, "day"),
+      impact::percent_words(honest.hours > 0 ? honest.refused_hours / honest.hours : 0), others,
+      outcome.breaches.empty()
+          ? "no violation"
+          : impact::count_words(static_cast<double>(outcome.breaches.size()), "violation"));
+}
+
 Outcome<Exit> play_fleet(TwinFleetOptions options, const Session& session) {
   StopFlag stop;
   const net::StopSignals signals([&stop] { stop.set(); });
@@ -91,8 +116,9 @@ Outcome<Exit> play_fleet(TwinFleetOptions options, const Session& session) {
     const std::string picture = report::plot_svg(twin::load_plot(outcome));
     DAYMARK_CHECK(write_file(options.drawing.svg, bytes_of(picture)));
   }
-  session.print_text(twin::outcome_to_json(outcome),
-                     twin::to_text(outcome, replay_of(options, plan)));
+  print_summarized(fleet_summary(outcome),
+                   nlohmann::ordered_json::parse(twin::outcome_to_json(outcome)),
+                   twin::to_text(outcome, replay_of(options, plan)), session);
   return exit_of(outcome.breaches.empty());
 }
 

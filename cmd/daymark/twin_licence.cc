@@ -10,6 +10,7 @@
 #include "daymark/base/file.h"
 #include "daymark/catalog/compare.h"
 #include "daymark/catalog/licence_request.h"
+#include "daymark/catalog/summary.h"
 #include "daymark/report/plot.h"
 
 namespace daymark::cli {
@@ -52,7 +53,8 @@ Outcome<Exit> judge_licence(LicenceOptions options, const Session& session) {
   nlohmann::ordered_json document =
       nlohmann::ordered_json::parse(catalog::to_json(options.request, verdict));
   document["notice"] = rules_notice;
-  session.print(document, text + rules_notice + "\n");
+  print_summarized(catalog::summary_of(options.request, verdict), document,
+                   text + rules_notice + "\n", session);
   return exit_of(verdict.inside == catalog::Inside::yes);
 }
 

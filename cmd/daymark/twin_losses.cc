@@ -7,6 +7,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/catalog/catalog.h"
+#include "daymark/catalog/names.h"
 #include "daymark/census/failure_rate.h"
 #include "daymark/impact/alarms.h"
 #include "daymark/impact/diversion.h"
@@ -129,18 +130,18 @@ Outcome<impact::ChipLimits> chip_limits_of(const UsedTexts& options) {
   constexpr double giga = 1e9;
   constexpr double tera = 1e12;
   DAYMARK_TRY(const catalog::Catalog known, catalog::load_catalog(data_path("catalog")));
-  const catalog::Chip* chip = known.find_chip(options.chip);
-  if (chip == nullptr) chip = known.find_model(options.chip);
+  const catalog::Chip* const chip = known.named_chip(options.chip).value_or(nullptr);
   if (chip == nullptr) {
     return refuse(errc::usage_wrong, "--chip",
-                  options.chip + " is not in data/catalog/chips.csv: give an id as in h100-sxm");
+                  options.chip + " is not in the catalogue; daymark catalog list shows all chips");
   }
   const catalog::Figure peak = peak_of(*chip, options.precision);
   if (!peak) {
     return refuse(errc::usage_wrong, "--precision",
                   "the peak of " + chip->name + " in " + options.precision + " is not known");
   }
-  impact::ChipLimits out{chip->id, *peak * tera, {}, chip->tdp_w};
+  impact::ChipLimits out{chip->id,         *peak * tera, {}, chip->tdp_w, catalog::full_name(*chip),
+                         options.precision};
   if (chip->mem_gb_per_s) out.bytes_per_s = *chip->mem_gb_per_s * giga;
   return out;
 }

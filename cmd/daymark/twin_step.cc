@@ -1,10 +1,16 @@
 #include "twin_step.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <map>
 
+#include "answer_printer.h"
 #include "data_files.h"
+#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/catalog/names.h"
+#include "daymark/impact/words.h"
 #include "daymark/throughput/step_print.h"
 #include "daymark/workbook/table_file.h"
 
@@ -14,17 +20,38 @@ namespace {
 
 struct ModelServerOptions {
   MachineOptions machine;
-  throughput::Layout layout{.expert = 0};
+  throughput::Layout layout{.tensor = 0, .expert = 0};
   throughput::ServeWork work;
   std::string format = "fp8";
 };
+
+std::string step_summary(const throughput::StepReport& report,
+                         const std::vector<catalog::TrainingRun>& runs) {
+  const auto [least, most] = std::minmax({report.step.closed_form_s(), report.step.time_s()});
+  const std::string from = impact::rounded_words(least);
+  const std::string to = impact::rounded_words(most);
+  const std::string out =
+      fmt::format("A training step of {} tokens for {} takes an estimated {} seconds",
+                  impact::rounded_words(report.work.tokens), job_words(report.training),
+                  from == to ? to : from + " to " + to);
+  const auto run = std::ranges::find(runs, report.training.model.id, &catalog::TrainingRun::id);
+  if (run == runs.end()) return out + ".";
+  const double chips = report.training.fabric.chips;
+  const double seconds = run->chip_hours * 3600 / chips * report.work.tokens / run->tokens;
+  return fmt::format(
+      "{}; at the average pace of the published {} run, it would take {} seconds on {}.", out,
+      run->name, impact::rounded_words(seconds), chips_words(chips, run->chip));
+}
 
 Outcome<Exit> print_step(const TrainingOptions& options, const Session& session) {
   throughput::StepReport report;
   DAYMARK_TRY(report.training, chosen_machine(options.machine));
   DAYMARK_TRY(report.work, chosen_work(options));
   DAYMARK_TRY(report.step, throughput::best_step(report.training, options.layout, report.work));
-  session.print_text(throughput::to_json(report), throughput::to_text(report));
+  DAYMARK_TRY(const auto runs, chosen_runs(options.machine));
+  print_summarized(step_summary(report, runs),
+                   nlohmann::ordered_json::parse(throughput::to_json(report)),
+                   throughput::to_text(report), session);
   return Exit::success;
 }
 
@@ -33,8 +60,15 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
   report.work = options.work;
   DAYMARK_TRY(report.work.format, throughput::format_named(options.format));
   DAYMARK_TRY(report.system, chosen_machine(options.machine));
-  DAYMARK_TRY(report.serving, throughput::serving_of(report.system, options.layout, report.work));
-  session.print_text(throughput::to_json(report), throughput::to_text(report));
+  DAYMARK_TRY(report.serving, throughput::best_serving(report.system, options.layout, report.work));
+  const std::string summary = fmt::format(
+      "Serving {} generates an estimated {} tokens a second per chip, with {} per chip and {} "
+      "between the tokens of an answer.",
+      job_words(report.system), impact::rounded_words(report.serving.decode.tokens_per_s),
+      impact::count_words(report.work.requests, "concurrent request"),
+      impact::time_words(report.serving.token_s));
+  print_summarized(summary, nlohmann::ordered_json::parse(throughput::to_json(report)),
+                   throughput::to_text(report), session);
   return Exit::success;
 }
 
@@ -55,7 +89,9 @@ void add_model_server(CLI::App& family, Session& session) {
       family.add_subcommand("serve", "How many tokens a second a model server gives");
   throughput::ServeWork& work = options->work;
   add_machine_options(*command, options->machine);
-  command->add_option("--tp", options->layout.tensor, "Accelerators that share each matrix");
+  command->add_option(
+      "--tp", options->layout.tensor,
+      "Accelerators that share each matrix (default: the fastest number that fits)");
   command->add_option("--ep", options->layout.expert, "That share the experts (default: all)");
   command->add_option("--requests", work.requests, "Answered at once, for each accelerator");
   command->add_option("--context", work.context, "Tokens of each request in the cache");
@@ -93,7 +129,9 @@ void add_model_options(CLI::App& command, MachineOptions& options) {
 
 void add_machine_options(CLI::App& command, MachineOptions& options) {
   options.catalog = data_path("catalog");
-  command.add_option("--system", options.system, "Such as hgx-h100, nvl72, cm384")->required();
+  command
+      .add_option("--system", options.system, "A system or its chip, such as cm384, nvl72 or H100")
+      ->required();
   command.add_option("--chips", options.chips, "Accelerators that take part")->required();
   add_model_options(command, options);
   command.add_option("--layers", options.layers, "Of a model of one's own");
@@ -135,7 +173,8 @@ Outcome<throughput::Training> chosen_machine(const MachineOptions& options) {
   DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(options.catalog));
   throughput::Training out;
   DAYMARK_TRY(out.model, chosen_model(options));
-  DAYMARK_TRY(out.fabric, fabric::fabric_of(catalog, options.system, options.chips));
+  DAYMARK_TRY(const catalog::System* const system, catalog::named_system(catalog, options.system));
+  DAYMARK_TRY(out.fabric, fabric::fabric_of(catalog, system->id, options.chips));
   DAYMARK_TRY(out.chip, throughput::chip_of(catalog, out.fabric.chip));
   return out;
 }
@@ -145,6 +184,25 @@ Outcome<throughput::StepWork> chosen_work(const TrainingOptions& options) {
   DAYMARK_TRY(out.format, throughput::format_named(options.format));
   DAYMARK_TRY(out.tensor_algorithm, collective::algorithm_named(options.algorithm));
   return out;
+}
+
+Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& options) {
+  std::error_code error;
+  const bool has_runs = std::filesystem::exists(options.catalog + "/training_runs.csv", error);
+  return catalog::load_training_runs(has_runs ? options.catalog : data_path("catalog"));
+}
+
+std::string model_words(const throughput::Model& model) {
+  if (model.id != "own") return model.name;
+  return fmt::format("a model with {} parameters", impact::rounded_words(model.parameters));
+}
+
+std::string chips_words(double count, const catalog::Chip& chip) {
+  return impact::count_words(count, catalog::full_name(chip) + " chip");
+}
+
+std::string job_words(const throughput::Training& training) {
+  return model_words(training.model) + " on " + chips_words(training.fabric.chips, training.chip);
 }
 
 void add_twin_step(CLI::App& family, Session& session) {

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "session.h"
 
+#include "daymark/catalog/training_runs.h"
 #include "daymark/throughput/step.h"
 
 namespace daymark::cli {
@@ -44,5 +46,17 @@ void add_training_options(CLI::App& command, TrainingOptions& options);
 [[nodiscard]] Outcome<throughput::Model> chosen_model(const MachineOptions& options);
 [[nodiscard]] Outcome<throughput::Training> chosen_machine(const MachineOptions& options);
 [[nodiscard]] Outcome<throughput::StepWork> chosen_work(const TrainingOptions& options);
+
+/// The published runs of the chosen catalogue, or the shipped ones if it has no such table.
+[[nodiscard]] Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& options);
+
+/// "Llama 3 70B", or "a model with 30 billion parameters" if it has no name.
+[[nodiscard]] std::string model_words(const throughput::Model& model);
+
+/// "512 NVIDIA H100 SXM5 80GB chips"
+[[nodiscard]] std::string chips_words(double count, const catalog::Chip& chip);
+
+/// "Llama 3 70B on 512 NVIDIA H100 SXM5 80GB chips"
+[[nodiscard]] std::string job_words(const throughput::Training& training);
 
 }  // namespace daymark::cli

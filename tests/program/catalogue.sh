@@ -19,10 +19,22 @@ json 2 '.error.name == "usage_wrong"' catalog compare cm384
 refused catalog_unknown catalog compare cm384 cm385
 refused file_not_written catalog compare cm384 nvl72 --svg "$work/none/x.svg"
 
-# One chip under four generations of rules.
-json 0 '[.items[0].standings[].standing] == ["free", "free", "controlled", "case by case"]' catalog rules H20
+# Chips and systems go by their usual names, and each answer opens with its summary.
+json 0 '(.summary | startswith("The catalogue holds")) and any(.items[]; .id == "h20-sxm" and .kind == "chip")' catalog list
+json 0 '.items[0].chip == "h20-sxm" and (.summary | contains("NVIDIA H20 SXM 96GB has 148 TFLOPS"))' catalog show H20
+json 0 '.systems == ["cm384", "nvl72"] and (.summary | contains("1.667 times"))' catalog compare CloudMatrix384 'GB200 NVL72'
+json 0 '.figures.memory_gb_per_chip["h20-sxm"].times_reference == 1.2' catalog compare H20 H100
+if [ "$(daymark catalog compare H20 H100 | head -1)" = "$(jq -r .summary "$work/answer")" ]; then passed=$((passed + 1)); else
+  failed=$((failed + 1))
+  echo "the text does not open with the summary"
+fi
+
+# One chip under five generations of rules.
+json 0 '[.items[0].standings[].standing] == ["free", "free", "free", "controlled", "case by case"]' catalog rules H20
 json 0 '[.items[].standings[0].standing] == ["controlled", "free", "undecided"]' catalog rules h100 H800 MI308X --on 2022-12-31
 json 0 '.items[0].standings[0] | .standing == "undecided" and .grounds == []' catalog rules H20 --on 2001-01-01
+json 0 '.items[0].standings[0].standing == "controlled"' catalog rules H800 --on 2023-11-01
+json 0 '.items[0].standings[-1].standing == "controlled" and (.summary | contains("does not apply to Huawei"))' catalog rules 910C
 json 0 '.notice | contains("not legal advice")' catalog rules 910c --on 2025/4/9
 json 2 '.error.name == "usage_wrong"' catalog rules H20 --on yesterday
 refused catalog_unknown catalog rules H21
@@ -41,7 +53,8 @@ refused file_not_opened catalog rules H20 --rules "$work/none"
 request=(twin licence --chip H20 --chips 384 --hours 720)
 json 0 '.verdict == "inside" and .limits[1].asked == 909312' "${request[@]}" --max-chips 384 --max-tpp 1e6 --on 2024-06-01 --svg "$work/limits.svg"
 json 1 '.verdict == "outside" and .rules.standing == "free"' "${request[@]}" --max-chips 383 --on 2024-06-01
-json 1 '.verdict == "outside" and .rules.standing == "controlled"' "${request[@]}" --on 2025-06-01
+json 1 '.verdict == "outside" and (.rules | .standing == "controlled" and .needs_export_licence) and (.summary | contains("needs an export licence"))' \
+  "${request[@]}" --on 2025-06-01
 json 1 '.verdict == "undecided"' "${request[@]}" --on 2026-06-01
 json 1 '.verdict == "undecided" and .limits[0].asked == null' twin licence --chip H20 --chips 8 --max-hours 5 --on 2024-06-01
 json 2 '.error.name == "usage_wrong"' twin licence --chip H20 --chips -1

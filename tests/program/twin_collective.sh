@@ -13,7 +13,7 @@ wrong() { # MEMBER-TEXT OPTIONS… : wrong use, and a message that says this
   json 2 ".error.name == \"usage_wrong\" and (. | tostring | contains(\"$1\"))" twin collective "${@:2}"
 }
 
-members='keys == ["algorithm", "bound_s", "busbw_GBps", "closed_form_s", "model", "time_s"]'
+members='keys == ["algorithm", "bound_s", "busbw_GBps", "closed_form_s", "model", "summary", "time_s"]'
 for system in cm384 nvl72 hgx-h100 hgx-h200 hgx-h20; do
   for op in all-reduce all-gather reduce-scatter all-to-all dispatch combine; do
     collective "$members and .time_s >= .bound_s" --system "$system" --ranks 8 --op "$op" --bytes 1GiB
@@ -31,6 +31,7 @@ collective '(.items | length) == 25 and .items[0].bytes == 1024' --system nvl72 
 json 0 '.' twin collective --system cm384 --bytes 1e9
 grep -q '<svg' "$work/curve.svg" || { failed=$((failed + 1)); echo "no curve drawn"; }
 
+collective '.summary | test("CloudMatrix384.*estimated")' --system 910C --bytes 1GiB
 wrong cm384 --system cm385 --ranks 8 --bytes 1GiB
 wrong -- --ranks --system cm384 --ranks 1 --bytes 1GiB
 wrong -- --bytes --system cm384 --ranks 8 --bytes 1XB

@@ -29,6 +29,7 @@ json 0 '.model == "ours-7b"' twin step --system hgx-h100 --chips 8 --models "$wo
 
 json 0 '.decode.tokens_per_s_per_chip > 1943 and .decode.most_tokens_per_s_per_chip > .decode.tokens_per_s_per_chip' \
   twin serve --system cm384 --chips 160 --model deepseek-v3 --format int8 --requests 96 --drafted 1
+json 0 '.system == "hgx-h20" and .layout.tp > 1 and (.summary | contains("estimated"))' twin serve --system H20 --chips 8 --model 70b --requests 32
 refused throughput_memory twin serve --system hgx-h100 --chips 8 --model 70b --tp 8 --requests 1000
 refused throughput_unknown twin serve --system hgx-h100 --chips 8 --models "$work/models.csv" --model 7b
 
@@ -40,6 +41,12 @@ json 0 '.figures.slowdown_percent.simulated > 0' twin link-limit --system hgx-h1
 wrong twin link-limit --system hgx-h100 "${job[@]}"
 wrong twin link-limit --system hgx-h100 "${job[@]}" --scale-up-gb-per-s 900
 
+# Without --mfu the efficiency comes from published runs, whatever the format.
+published=(twin cluster-limit --chip H800 --licensed 2048 --model deepseek-v3 --training-tokens 14.8T)
+json 0 '[.figures | .days_low, .days, .published_days, .days_high | .value | round] == [44, 54, 54, 74]
+  and (.summary | test("estimated 43.6 to 74.3 days.*published.*54.2 days"))' "${published[@]}"
+json 0 '(.figures.days.value | round) == 54' "${published[@]}" --format fp8
+json 0 '(.figures.days.value | round) == 157' twin cluster-limit --chip H100 --licensed 8192 --model 405b --training-tokens 15.6T
 run=(--chip h100-sxm --licensed 8192 --model 405b --training-tokens 15.6T --mfu 0.4)
 json 0 '.figures | (.days.value | . > 135 and . < 136) and (.chips_needed.value | . > 20480 and . < 20600)' \
   twin cluster-limit "${run[@]}" --days 54

@@ -1,3 +1,6 @@
+#include <string>
+#include <type_traits>
+
 #include "daymark/twin/outcome.h"
 #include "daymark/twin/plan_json_internal.h"
 
@@ -94,6 +97,11 @@ static void list(Io& io, FleetOutcome& outcome) {
   io("log_entries", outcome.log_entries);
   io("governor_messages", outcome.governor_messages);
   io("ideal_signatures", outcome.ideal_signatures);
+  if constexpr (std::is_same_v<Io, internal::Reader>) {
+    // The output of `daymark twin fleet --json` also has a sentence, which is not needed here.
+    std::string summary;
+    io("summary", summary);
+  }
 }
 
 namespace {

@@ -4,6 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/twin/errors.h"
+#include "daymark/twin/outcome.h"
 #include "daymark/twin/timeline.h"
 
 namespace daymark::twin {
@@ -70,6 +71,11 @@ TEST(TimelineTest, TwoOfThreeWitnessesAndThreeOfFourBeaconsAreEnough) {
   EXPECT_TRUE(away.issues() && away.tells_time());
   away.witnesses[2] = away.beacons[0] = true;
   EXPECT_FALSE(away.issues() || away.tells_time());
+}
+
+TEST(OutcomeJson, AcceptsTheSummaryThatTheCommandAdds) {
+  EXPECT_EQ(outcome_from_json(R"({"summary":"A sentence.","log_entries":3})").value().log_entries,
+            3U);
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "daymark/throughput/format.h"
 
 #include "daymark/base/errors.h"
-#include "daymark/catalog/errors.h"
 #include "daymark/throughput/errors.h"
 
 namespace daymark::throughput {
@@ -35,8 +34,7 @@ Outcome<double> peak_of(const catalog::Chip& chip, Format format) {
 }
 
 Outcome<catalog::Chip> chip_of(const catalog::Catalog& catalog, std::string_view id) {
-  const catalog::Chip* const chip = catalog.find_chip(id);
-  if (chip == nullptr) return refuse(errc::catalog_unknown, std::string(id));
+  DAYMARK_TRY(const catalog::Chip* const chip, catalog.named_chip(id));
   if (!chip->mem_gb || !chip->mem_gb_per_s)
     return refuse(errc::throughput_unknown, chip->id, "memory");
   return *chip;

@@ -30,7 +30,7 @@ TEST(Layout, SaysWhichRuleIsBroken) {
             "--pp: 96 parts, but Llama 3 70B has 80 layers");
   EXPECT_EQ(rule_broken(512, {.expert = 8}, "70b"), "--ep: Llama 3 70B has no experts");
   EXPECT_EQ(rule_broken(512, {.expert = 3}, "deepseek-v3"),
-            "--ep: 256 experts of DeepSeek-V3 and R1 can't be shared equally by 3");
+            "--ep: 256 experts of DeepSeek-V3 can't be shared equally by 3");
   EXPECT_EQ(rule_broken(512, {.pipeline = 16, .expert = 64}, "deepseek-v3"),
             "--ep: 64 is no part of the 32 accelerators of a stage");
 }

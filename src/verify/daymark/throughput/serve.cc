@@ -1,6 +1,7 @@
 #include "daymark/throughput/serve.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 #include <fmt/format.h>
@@ -177,6 +178,19 @@ Outcome<Serving> serving_of(const Training& system, Layout wanted, const ServeWo
                           .copies = copies_of_token(experts, system.model.experts_per_token)},
                          work.prompt_tokens));
   return out;
+}
+
+Outcome<Serving> best_serving(const Training& system, Layout wanted, const ServeWork& work) {
+  if (wanted.tensor != 0) return serving_of(system, wanted, work);
+  constexpr std::uint32_t tensor_most = 8;
+  wanted.tensor = 1;
+  Outcome<Serving> best = serving_of(system, wanted, work);
+  while (++wanted.tensor <= std::min(tensor_most, system.fabric.domain)) {
+    if (!std::has_single_bit(wanted.tensor) || system.fabric.chips % wanted.tensor != 0) continue;
+    const Outcome<Serving> next = serving_of(system, wanted, work);
+    if (!best || (next && next->decode.tokens_per_s > best->decode.tokens_per_s)) best = next;
+  }
+  return best;
 }
 
 }  // namespace daymark::throughput

@@ -56,4 +56,9 @@ struct Serving {
 [[nodiscard]] Outcome<Serving> serving_of(const Training& system, Layout wanted,
                                           const ServeWork& work);
 
+/// Like serving_of(), but a tensor group of 0 is chosen: the size that fits into memory and
+/// generates the most tokens a second. If none fits, the error describes the largest group.
+[[nodiscard]] Outcome<Serving> best_serving(const Training& system, Layout wanted,
+                                            const ServeWork& work);
+
 }  // namespace daymark::throughput
