@@ -36,9 +36,10 @@ Outcome<Exit> tell_rules(const RulesOptions& options, const Session& session) {
   for (const std::string& name : options.chips) {
     catalog::ChipStandings& item = items.emplace_back();
     DAYMARK_TRY(item.chip, loaded.named_chip(name));
-    for (const std::string& day : days)
+    for (const std::string& day : days) {
       item.verdicts.push_back(
           catalog::judge_chip_of(item.chip->vendor, rules, catalog::measure(*item.chip), day));
+    }
     document["items"].push_back(nlohmann::ordered_json::parse(catalog::to_json(item)));
   }
   document["notice"] = rules_notice;

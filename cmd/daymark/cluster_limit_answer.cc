@@ -196,10 +196,11 @@ void add_days_range(const RunEstimate& estimate, const ClusterLimitOptions& opti
       fmt::format("The published {} run took {} hours of {} for {} tokens. Source: {}.", run.name,
                   impact::number_words(run.chip_hours), catalog::full_name(run.chip),
                   impact::rounded_words(run.tokens), run.from.source));
-  if (!options.mfu)
+  if (!options.mfu) {
     answer.notes.emplace_back(
         "The first figure uses that run's efficiency, so the run is not an independent check of "
         "it.");
+  }
 }
 
 std::string range_words(double low, double high) {

@@ -101,12 +101,14 @@ std::vector<impact::Given> link_limit_given(const LinkLimitOptions& options,
 std::string link_limit_summary(const throughput::LinkLimit& limit,
                                const throughput::Training& training, const LinkLimitCost& cost) {
   std::vector<std::string> limits;
-  if (limit.scale_up_gb_per_s > 0)
+  if (limit.scale_up_gb_per_s > 0) {
     limits.push_back(
         fmt::format("{:g} GB/s one way within a server or supernode", limit.scale_up_gb_per_s));
-  if (limit.scale_out_gb_per_s > 0)
+  }
+  if (limit.scale_out_gb_per_s > 0) {
     limits.push_back(
         fmt::format("{:g} GB/s one way between servers or supernodes", limit.scale_out_gb_per_s));
+  }
   const auto [least, most] = std::minmax({cost.slowdown(), cost.estimated_slowdown()});
   const std::string from = impact::percent_words(least);
   const std::string to = impact::percent_words(most);

@@ -90,7 +90,7 @@ std::string standing_clause(const std::string& subject, const Chip& chip,
                        verdict.findings.empty() ? "no rule is listed for that day"
                                                 : "one of its figures is not known");
   }
-  const std::string needs = subject + " is in a class that needs an export licence";
+  std::string needs = subject + " is in a class that needs an export licence";
   if (verdict.standing == Standing::case_by_case)
     return needs + ", which can be reviewed case by case";
   const auto is_closed = [](const RuleFinding& finding) {
@@ -134,9 +134,10 @@ std::string summary_of(const Comparison& comparison) {
 
 std::string summary_of(std::span<const ChipStandings> chips) {
   Phrases clauses;
-  for (const ChipStandings& one : chips)
+  for (const ChipStandings& one : chips) {
     clauses.push_back(
         standing_clause("the " + full_name(*one.chip), *one.chip, one.verdicts.back()));
+  }
   return fmt::format("By published figures and {}, {}.",
                      rules_phrase(chips.front().verdicts.back()), fmt::join(clauses, "; "));
 }

@@ -124,9 +124,10 @@ std::string used_summary(const UsedOptions& options, const Bounds& most, bool fi
       count_words(options.chips, (chip.full_name.empty() ? chip.name : chip.full_name) + " chip"),
       rounded_words(most.sure), chip.precision.empty() ? "" : chip.precision + " ",
       span_words(options.time));
-  if (options.intensity)
+  if (options.intensity) {
     out += fmt::format(" at {} per byte of memory traffic",
                        count_words(*options.intensity, "operation"));
+  }
   if (options.busy < 1)
     out += fmt::format(" while busy {} of the time", percent_words(options.busy));
   if (options.counted) {
