@@ -1,6 +1,7 @@
 // daymark dossier: a written list of questions, answered clause by clause.
 #include <algorithm>
 #include <filesystem>
+#include <map>
 
 #include "arguments.h"
 #include "commands.h"
@@ -136,7 +137,8 @@ Outcome<void> add_trust(const std::string& text, const std::string& from, dossie
   return {};
 }
 
-Outcome<std::vector<std::string>> read_serials(const std::string& path) {
+/// Models by serial.
+Outcome<std::map<std::string, std::string>> read_serials(const std::string& path) {
   DAYMARK_TRY(const std::string text, workbook::read_table(path, default_file_limit, ""));
   DAYMARK_TRY(const stocktake::ShippingList list, stocktake::parse_shipping_list(text, path));
   if (list.servers > 0) return refuse(errc::dossier_servers, path);
@@ -144,10 +146,9 @@ Outcome<std::vector<std::string>> read_serials(const std::string& path) {
     return refuse(errc::shipping_serial, path,
                   fmt::format("line {} names no serial", list.without.front()));
   }
-  std::vector<std::string> out;
-  out.reserve(list.accelerators.size());
+  std::map<std::string, std::string> out;
   for (const stocktake::ExpectedAccelerator& one : list.accelerators)
-    out.push_back(one.serial);
+    out.emplace(one.serial, one.model);
   return out;
 }
 
@@ -282,7 +283,7 @@ void add_dossier(CLI::App& app, Session& session) {
                       "Write a file of answers to fill in, for what only people can say");
   command->footer(
       "Example: daymark dossier --form h20-buyers --from evidence --out dossier.html "
-      "--with-evidence\nExit status: 1 if a file is invalid or contradicts an answer; 0 does not "
+      "--with-evidence\nExit status: 1 if evidence is invalid or contradicts an answer; 0 does not "
       "mean "
       "that anything is proved");
   session.on_run(*command, [options, &session] { return run_dossier(*options, session); });

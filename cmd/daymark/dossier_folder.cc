@@ -63,10 +63,10 @@ Outcome<void> copy_evidence(const dossier::Dossier& dossier, const TravellingFil
   }
   for (const dossier::TrustedKey& key : dossier.trust.keys)
     DAYMARK_CHECK(writer.add(key.file, key.content));
-  if (dossier.has_named_serials) {
-    std::string list = "serial\n";
-    for (const std::string& serial : dossier.serials)
-      list += csv_cell(serial) + "\n";
+  if (!dossier.named.empty()) {
+    std::string list = "serial,model\n";
+    for (const auto& [serial, model] : dossier.named)
+      list += csv_cell(serial) + "," + csv_cell(model) + "\n";
     DAYMARK_CHECK(writer.add(travelling_serials, bytes_of(list)));
   }
   if (files.form.empty()) return {};

@@ -27,7 +27,8 @@ struct LinkLimitOptions {
   std::string svg;
 };
 
-impact::AnswerFigure seconds(std::string name, std::string text, double closed, double simulated) {
+impact::AnswerFigure seconds_figure(std::string name, std::string text, double closed,
+                                    double simulated) {
   return {.name = std::move(name),
           .text = std::move(text),
           .unit = "s",
@@ -40,25 +41,26 @@ std::vector<impact::AnswerFigure> figures_of(const LinkLimitCost& cost) {
   const auto& [free, free_estimate] = cost.free;
   const auto& [limited, limited_estimate] = cost.limited;
   std::vector<impact::AnswerFigure> out{
-      seconds("step_s", "a step without the limit", free_estimate.time_s(), free.time_s()),
-      seconds("limited_step_s", "a step with it", limited_estimate.time_s(), limited.time_s()),
+      seconds_figure("step_s", "a step without the limit", free_estimate.time_s(), free.time_s()),
+      seconds_figure("limited_step_s", "a step with it", limited_estimate.time_s(),
+                     limited.time_s()),
       {.name = "slowdown_percent",
        .text = "more time",
        .unit = "%",
        .value = cost.estimated_slowdown() * percent,
        .simulated = cost.slowdown() * percent,
        .tolerance = collective_tolerance},
-      seconds("compute_s", "of it arithmetic", free_estimate.compute_s, free.compute_s),
-      seconds("tensor_s", "tensor groups", free_estimate.tensor_s, free.tensor.time_s),
-      seconds("limited_tensor_s", "tensor groups with the limit", limited_estimate.tensor_s,
-              limited.tensor.time_s),
-      seconds("data_s", "gradients", free_estimate.data_s, free.data.time_s),
-      seconds("limited_data_s", "gradients with the limit", limited_estimate.data_s,
-              limited.data.time_s)};
+      seconds_figure("compute_s", "of it arithmetic", free_estimate.compute_s, free.compute_s),
+      seconds_figure("tensor_s", "tensor groups", free_estimate.tensor_s, free.tensor.time_s),
+      seconds_figure("limited_tensor_s", "tensor groups with the limit", limited_estimate.tensor_s,
+                     limited.tensor.time_s),
+      seconds_figure("data_s", "gradients", free_estimate.data_s, free.data.time_s),
+      seconds_figure("limited_data_s", "gradients with the limit", limited_estimate.data_s,
+                     limited.data.time_s)};
   if (free.expert.time_s == 0) return out;
-  out.push_back(seconds("expert_s", "experts", free_estimate.expert_s, free.expert.time_s));
-  out.push_back(seconds("limited_expert_s", "experts with the limit", limited_estimate.expert_s,
-                        limited.expert.time_s));
+  out.push_back(seconds_figure("expert_s", "experts", free_estimate.expert_s, free.expert.time_s));
+  out.push_back(seconds_figure("limited_expert_s", "experts with the limit",
+                               limited_estimate.expert_s, limited.expert.time_s));
   return out;
 }
 

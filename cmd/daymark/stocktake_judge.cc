@@ -195,7 +195,7 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
     return command->add_option(name, value, words);
   };
   add("files", arguments->files,
-      "The challenge, then the answers, or folders with files that end in .answer. Several "
+      "The challenge, then the answers, or directories with answers. Several "
       "challenges of one window are judged together. Or a record alone")
       ->required();
   add("--list", arguments->lists,

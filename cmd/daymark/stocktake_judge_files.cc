@@ -48,12 +48,20 @@ struct SortedFiles {
   std::vector<std::string> records;
 };
 
+/// By its name, so that a broken one is reported, or by its content, since mail programs rename.
+bool is_answer_at(const fs::path& path) {
+  if (path.extension() == answer_ending) return true;
+  const auto first = read_beginning(path.string(), first_bytes);
+  return first && stocktake::is_answer_file(*first) && path.extension() != ".part";
+}
+
 Outcome<void> sort_folder(const std::string& folder, SortedFiles& out) {
   std::error_code error;
   std::vector<AnswerPath> found;
   for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end;
        at.increment(error)) {
-    if (at->path().extension() != answer_ending || !at->is_regular_file(error)) continue;
+    std::error_code none;
+    if (!at->is_regular_file(none) || !is_answer_at(at->path())) continue;
     found.push_back({at->path().string(), at->path().lexically_relative(folder).string()});
   }
   if (error) return refuse(errc::file_not_read, folder, error.message());

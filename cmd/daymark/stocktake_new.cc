@@ -112,7 +112,8 @@ Outcome<DraftStocktake> draft_stocktake(const NewStocktakeOptions& options, Unix
   DAYMARK_TRY(out.papers, read_papers(options));
   crypto::SystemRandom random;
   random.fill(challenge.number);
-  const stocktake::ExpectedList list{random.draw<sizeof(Digest)>(), out.papers.accelerators};
+  const stocktake::ExpectedList list{random.draw<sizeof(Digest)>(), out.papers.accelerators,
+                                     static_cast<std::uint32_t>(out.papers.without.size())};
   challenge.expected = stocktake::hash_serials(list);
   out.challenge_file = stocktake::print_challenge(challenge);
   out.list_file = stocktake::print_expected(list);
@@ -185,11 +186,20 @@ std::string text_of_papers(const NewStocktakeOptions& options,
                            papers.doubled.size(), some_of(papers.doubled, doubled));
 }
 
+bool names_a_server(const stocktake::ExpectedAccelerator& row) {
+  const std::string model = stocktake::normal_serial(row.model);
+  return model.contains("SERVER") || model.contains("服务器") || model.contains("伺服器");
+}
+
 /// What the hosts have to state, so that the judge can compare it with the papers.
 std::string advice_for_hosts(const DraftStocktake& draft) {
   std::string out;
   if (draft.papers.servers > 0) {
     out += "servers are matched by chassis serial: hosts must answer as root, or with --chassis\n";
+  } else if (std::ranges::any_of(draft.papers.accelerators, names_a_server)) {
+    out +=
+        "warning: the models look like servers, but each row counts as one accelerator: add a "
+        "column \"GPU count\"\n";
   }
   const std::vector<stocktake::Hall>& asked = draft.challenge.halls;
   std::vector<std::string> others = halls_in(draft.papers);

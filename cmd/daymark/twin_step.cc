@@ -62,11 +62,12 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
   DAYMARK_TRY(report.system, chosen_machine(options.machine));
   DAYMARK_TRY(report.serving, throughput::best_serving(report.system, options.layout, report.work));
   const std::string summary = fmt::format(
-      "Serving {} generates an estimated {} tokens a second per chip, with {} per chip and {} "
-      "between the tokens of an answer.",
-      job_words(report.system), impact::rounded_words(report.serving.decode.tokens_per_s),
+      "Serving {} with {} weights generates an estimated {} tokens a second per chip, with {} of "
+      "{} tokens each per chip and {} between the tokens of an answer.",
+      job_words(report.system), options.format,
+      impact::rounded_words(report.serving.decode.tokens_per_s),
       impact::count_words(report.work.requests, "concurrent request"),
-      impact::time_words(report.serving.token_s));
+      impact::number_words(report.work.context), impact::time_words(report.serving.token_s));
   print_summarized(summary, nlohmann::ordered_json::parse(throughput::to_json(report)),
                    throughput::to_text(report), session);
   return Exit::success;
@@ -94,11 +95,13 @@ void add_model_server(CLI::App& family, Session& session) {
       "Accelerators that share each matrix (default: the fastest number that fits)");
   command->add_option("--ep", options->layout.expert, "That share the experts (default: all)");
   command->add_option("--requests", work.requests, "Answered at once, for each accelerator");
-  command->add_option("--context", work.context, "Tokens of each request in the cache");
+  command->add_option("--context", work.context, "Tokens of each request in the cache")
+      ->capture_default_str();
   command->add_option("--prompt", work.prompt, "Tokens of a prompt");
   command->add_option("--prompt-tokens", work.prompt_tokens,
                       "Of prompts that an accelerator reads at once");
-  command->add_option("--format", options->format, "Of weights: bf16, fp8 or int8");
+  command->add_option("--format", options->format, "Of weights: bf16, fp8 or int8")
+      ->capture_default_str();
   command->add_option("--drafted", work.drafted, "Tokens guessed ahead in each pass");
   command->add_option("--accepted", work.accepted, "Share of them that are right");
   command->add_option("--overlap", work.overlap,

@@ -97,7 +97,9 @@ std::string standing_clause(const std::string& subject, const Chip& chip,
     return !finding.applies && finding.rule->effect == RuleEffect::case_by_case;
   };
   if (std::ranges::none_of(verdict.findings, is_closed)) return needs;
-  return fmt::format("{}, and case-by-case review does not apply to {} chips", needs, chip.vendor);
+  return fmt::format(
+      "{} wherever those rules reach it, and case-by-case review does not apply to {} chips", needs,
+      chip.vendor);
 }
 
 std::string limits_phrase(const std::vector<LimitCheck>& limits) {

@@ -153,7 +153,10 @@ class FactReader {
     for (const ranging::Receipt& receipt : receipts_) {
       const auto place =
           geo::LatLon::of(receipt.place.latitude * 1e-7, receipt.place.longitude * 1e-7);
-      if (!place) continue;
+      // `daymark up` without --place puts its beacon there.
+      const bool has_no_place = receipt.place.latitude == 0 && receipt.place.longitude == 0;
+      out_.has_placeless_beacon |= has_no_place;
+      if (!place || has_no_place) continue;
       locate::Measurement timing;
       timing.place = *place;
       timing.id = geo::to_text(*place);

@@ -29,8 +29,9 @@ struct BundleFacts {
   std::uint32_t faults = 0;
   /// Age counts from the newest of them.
   std::vector<locate::Measurement> timings;
-  UnixMillis timed;         ///< the newest of them
-  bool has_report = false;  ///< of an accelerator beside it
+  UnixMillis timed;                   ///< the newest of them
+  bool has_placeless_beacon = false;  ///< whose round trips are not among them
+  bool has_report = false;            ///< of an accelerator beside it
 
   /// "≤ 427 km from 1.3403,103.7059"
   [[nodiscard]] std::string nearest() const;

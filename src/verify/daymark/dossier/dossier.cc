@@ -197,7 +197,7 @@ Outcome<Dossier> make_dossier(Form form, const Folder& folder, const ExamineOpti
     ClauseJudge(clause, out.exhibits, subject).add_to(out);
   out.serials.assign(subject.begin(), subject.end());
   std::erase(out.serials, internal::unnamed_accelerator);
-  out.has_named_serials = !options.serials.empty();
+  out.named = options.serials;
   out.max_age = options.max_age;
   out.form = std::move(form);
   out.as_of = options.as_of;

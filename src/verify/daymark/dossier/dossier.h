@@ -6,6 +6,8 @@
 // Nothing in it calls a chip free of back doors: no file can show that.
 #pragma once
 
+#include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -50,7 +52,7 @@ struct Dossier {
   std::string place;  ///< as it was named; empty where it was not
   /// The accelerators that it is about, ascending. One without a serial has its UUID or chip id.
   std::vector<std::string> serials;
-  bool has_named_serials = false;  ///< by the submitter, and not taken from the files
+  std::map<std::string, std::string> named;  ///< ExamineOptions::serials
   Millis max_age;
   std::string submitter;
   std::string recipient;

@@ -200,7 +200,13 @@ std::string to_text(const Dossier& dossier, Language language) {
                        one.version, one.fixed_in);
   }
   for (const Exhibit& exhibit : dossier.exhibits) {
-    if (exhibit.problem == Errc{}) continue;
+    for (const Errc remark : unasked_remarks(dossier, exhibit))
+      out += fmt::format("{}: {}\n", exhibit.name, sentence(remark, language));
+    if (exhibit.problem == Errc{}) {
+      if (exhibit.kind == FileKind::other)
+        out += fmt::format("{}: {}\n", exhibit.name, say(title_of(exhibit.kind)));
+      continue;
+    }
     out += fmt::format("{}: {}{}\n", exhibit.name, sentence(exhibit.problem, language),
                        exhibit.problem_words.empty() ? "" : " (" + exhibit.problem_words + ")");
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -47,10 +48,9 @@ struct ExamineOptions {
   Trust trust;
   std::optional<DeclaredPlace> place;
   Millis max_age = hours(std::int64_t{24} * 90);  ///< older evidence does not count
-  // NOLINTBEGIN(readability-redundant-member-init)
-  /// The accelerators that the dossier is about. Without any, it is about all that its files name.
-  std::vector<std::string> serials = {};
-  // NOLINTEND(readability-redundant-member-init)
+  /// The accelerators that the dossier is about: their models, which may be empty, by serial.
+  /// Without any, it is about all that its files name.
+  std::map<std::string, std::string> serials = {};  // NOLINT(readability-redundant-member-init)
   /// Verifies the reports in stocktakes; null for NVIDIA's root.
   const evidence::NvidiaVerifier* reports = nullptr;
 };

@@ -51,15 +51,18 @@ class BundleExaminer {
   }
 
   void say_licence() {
-    if (facts_.unfair.empty())
+    if (facts_.unfair.empty() || verdict_.trial)
       return say(Proof::licence, errc::dossier_quorum, facts_.quorum, logged());
     const order::CharterFinding& rule = facts_.unfair.front();
-    say(Proof::licence, rule.rule, rule.detail,
-        verdict_.trial ? logged() : Basis::contradicted(Source::log, logged().time()));
+    say(Proof::licence, rule.rule, rule.detail, Basis::contradicted(Source::log, logged().time()));
   }
 
   void say_place(const std::optional<DeclaredPlace>& place) {
-    if (facts_.timings.empty()) return;
+    if (facts_.timings.empty()) {
+      if (!facts_.has_placeless_beacon) return;
+      out_.findings.push_back(finding_of(Proof::place, Bearing::open, errc::dossier_beacon_place));
+      return;
+    }
     if (!place) {
       Finding open = finding_of(Proof::place, Bearing::open, errc::dossier_region_unnamed);
       open.words = in_every_language(facts_.nearest());

@@ -6,6 +6,7 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/verdicts_internal.h"
 #include "daymark/evidence/host_identity.h"
+#include "daymark/stocktake/errors.h"
 
 namespace daymark::dossier::internal {
 
@@ -115,6 +116,23 @@ std::string described(const evidence::HostDescription& host) {
   return (host.host.empty() ? "" : host.host + ": ") + products.text() + ", driver " + host.driver;
 }
 
+/// Returns the accelerators that the host reports as the models that the submitter lists.
+Serials add_described(const evidence::HostDescription& host, Equipment& equipment, Exhibit& out) {
+  Serials all;
+  Serials matching;
+  for (const evidence::ReportedDevice& device : host.devices) {
+    const std::string& name = *all.insert(name_of_accelerator(device.serial, device.uuid)).first;
+    if (!equipment.is_other_model(name, device.product)) matching.insert(name);
+  }
+  equipment.add_host(host.host, all);
+  if (matching.size() < all.size()) {
+    out.findings.push_back(
+        finding_of(Proof::genuine, Bearing::denies, errc::stocktake_stated_model));
+    out.findings.back().words = in_every_language(described(host));
+  }
+  return matching;
+}
+
 }  // namespace
 
 void examine_tpm(const NamedContent& file, const Scene& scene, Exhibit& out) {
@@ -145,15 +163,11 @@ void examine_host_description(const NamedContent& file, Scene& scene, Exhibit& o
   Finding finding = finding_of(Proof::genuine, refused ? Bearing::denies : Bearing::declares,
                                verdict->reason.code, verdict->level);
   if (const auto host = evidence::parse_host_description(file.content)) {
-    Serials serials;
-    for (const evidence::ReportedDevice& device : host->devices)
-      serials.insert(name_of_accelerator(device.serial, device.uuid));
-    scene.equipment.add_host(host->host, serials);
+    const Serials serials = add_described(*host, scene.equipment, out);
     finding.words = in_every_language(described(*host));
     finding.by = host->host;
-    if (!refused)
-      support(finding, serials,
-              evidence::Basis::reported(evidence::Source::host, verdict->level, {}));
+    const auto basis = evidence::Basis::reported(evidence::Source::host, verdict->level, {});
+    if (!refused) support(finding, serials, basis);
   }
   out.findings.push_back(std::move(finding));
   if (trial.key() != nullptr) name_file(out, "--ak", trial.key()->file);

@@ -33,6 +33,10 @@ const Translated found_form{"{}, as the files name them: {}", "{} 张，取自�
 const Translated annex_hint{", … (Annex A)", "……（见附件 A）", "……（見附件 A）"};
 const Translated no_subject_text{"None is named.", "未指明。", "未指明。"};
 const Translated conclusions_title{"Conclusions", "结论", "結論"};
+const Translated conclusions_note{
+    "These conclusions rate the evidence. Nobody checked whether the written answers are true.",
+    "以上结论评价的是证据；书面答复是否属实未经核验。",
+    "以上結論評價的是證據；書面答覆是否屬實未經核驗。"};
 const Translated disclosure_title{"Disclosure", "披露事项", "揭露事項"};
 const Translated vulnerabilities_title{"Known vulnerabilities", "已知漏洞", "已知漏洞"};
 const std::array<Translated, 3> vulnerability_columns{
@@ -56,7 +60,7 @@ Translated subject_in_words(const Dossier& dossier) {
   const std::size_t count = dossier.serials.size();
   if (count == 0) return no_subject_text;
   const auto first = std::span(dossier.serials).first(std::min(count, cover_serials_max));
-  Translated out = dossier.has_named_serials ? named_form : found_form;
+  Translated out = dossier.named.empty() ? found_form : named_form;
   for (std::size_t i = 0; i < out.size(); ++i) {
     out.at(i) = fmt::format(fmt::runtime(out.at(i)), count, fmt::join(first, ", "));
     if (count > first.size()) out.at(i) += annex_hint.at(i);
@@ -70,9 +74,10 @@ std::string parties_html(const Dossier& dossier) {
                        value.empty() ? " class=\"blank\"" : "", value);
   };
   Translated time = age_form;
-  for (std::string& text : time)
+  for (std::string& text : time) {
     text = fmt::format(fmt::runtime(text), evidence::minute_in_words(dossier.as_of),
                        to_words(dossier.max_age));
+  }
   return "<dl>" + row(submitter_label, escape(dossier.submitter)) +
          row(recipient_label, escape(dossier.recipient)) +
          row(subject_label, say(subject_in_words(dossier))) + row(as_of_label, say(time)) +
@@ -86,7 +91,7 @@ std::string conclusions_html(const Dossier& dossier) {
     out += fmt::format("<li><b>{}</b><br>{}</li>\n", say(dossier.form.clauses[i].text),
                        say(conclusion_of(dossier, i)));
   }
-  return out + "</ol>\n";
+  return out + "</ol><p class=\"soft\">" + say(conclusions_note) + "</p>\n";
 }
 
 std::string vulnerabilities_html(const Dossier& dossier) {

@@ -43,11 +43,13 @@ const Translated files_title{"Annex B: Files", "附件 B：文件", "附件 B：
 const Translated commands_title{"Annex C: Commands", "附件 C：命令", "附件 C：命令"};
 const Translated check_text{
     "These commands check the files again, without a network. Run them in the directory with the "
-    "files. If the files came with this page, that directory is beside it and ends in .files.",
+    "files, which is beside this page and ends in .files if they came with it. For evidence that "
+    "is "
+    "only reported, a command may end with a status other than 0 although the file is intact.",
     "以下命令可离线再次检验各文件，须在存放文件的目录中执行。若文件随本页一同提供，该目录位于本页旁"
-    "边，名称以 .files 结尾。",
+    "边，名称以 .files 结尾。对于仅有声明的证据，即使文件完好，命令的退出状态也可能不为 0。",
     "以下命令可離線再次檢驗各檔案，須在存放檔案的目錄中執行。若檔案隨本頁一同提供，該目錄位於本頁旁"
-    "邊，名稱以 .files 結尾。"};
+    "邊，名稱以 .files 結尾。對於僅有聲明的證據，即使檔案完好，命令的結束狀態也可能不為 0。"};
 const Translated remake_text{"This command makes the page again, byte for byte.",
                              "以下命令会逐字节重新生成本页。", "以下命令會逐位元組重新產生本頁。"};
 const Translated get_title{"For the submitter: how to add what is not shown",
@@ -62,7 +64,7 @@ bool is_listed(const Exhibit& exhibit) {
   return exhibit.kind != FileKind::other || exhibit.problem != Errc{};
 }
 
-std::string row_html(const Exhibit& exhibit) {
+std::string row_html(const Exhibit& exhibit, const Dossier& dossier) {
   std::string out = fmt::format(
       "<tr><td><code>{}</code><br><code class=\"soft\">{}</code></td>"
       "<td>{}",
@@ -71,6 +73,8 @@ std::string row_html(const Exhibit& exhibit) {
     out += fmt::format("<br><span class=\"state contradicted\">!</span> {} {}",
                        say(sentences_of(exhibit.problem)), escape(exhibit.problem_words));
   }
+  for (const Errc remark : unasked_remarks(dossier, exhibit))
+    out += "<br>" + say(sentences_of(remark));
   return out + "</td></tr>\n";
 }
 
@@ -79,7 +83,7 @@ std::string files_html(const Dossier& dossier) {
   out += fmt::format("<table><thead><tr><th>{}, SHA-256</th><th>{}</th></tr></thead><tbody>",
                      say(file_word), say(kind_word));
   for (const Exhibit& exhibit : dossier.exhibits) {
-    if (is_listed(exhibit)) out += row_html(exhibit);
+    if (is_listed(exhibit)) out += row_html(exhibit, dossier);
   }
   return out + "</tbody></table>\n";
 }

@@ -48,6 +48,7 @@ TEST(DossierPage, TheCoverHasPartiesSerialsConclusionsAndVulnerabilities) {
   files.put_host("n1", {"A1", "A2"}).copy("chip.bundle", "examples/bundles/chip-2.bundle");
   files.put("audit",
             R"({"time": "2026-12-24T05:20:23Z", "verified": false, "host": {}, "levels": [],
+    "driver": {"devices": [{"serial": "A1"}]},
     "versions": [{"component": "nvidia-driver", "version": "570.86.15",
                   "vulnerabilities": [{"ids": ["CVE-2025-23244"], "before": "570.133.07"}]}]})");
   const std::string text = read_text(testing::source_dir + "/data/dossier/cac-h20.json").value();
@@ -58,12 +59,14 @@ TEST(DossierPage, TheCoverHasPartiesSerialsConclusionsAndVulnerabilities) {
   dossier.recipient = "The ministry";
   const std::string page = page_of(dossier, {});
   const std::string cover = page.substr(0, page.find("class=\"seal\""));
-  for (const char* part :
-       {"Site &lt;Ltd&gt;", "The ministry", "3, as the files name them: ", "A1, A2",
-        "2026-12-25 00:00 UTC", "does not support a full answer for 3 of 3",
-        "CVE-2025-23244</td><td>nvidia-driver 570.86.15</td><td>570.133.07",
-        "can itself locate and suspend", "can order a suspension: owner + "})
+  for (const char* part : {"Site &lt;Ltd&gt;", "The ministry", "3, as the files name them: ",
+                           "A1, A2", "2026-12-25 00:00 UTC", "is incomplete for 3 of 3",
+                           "CVE-2025-23244</td><td>nvidia-driver 570.86.15</td><td>570.133.07",
+                           "can itself locate and suspend", "can order a suspension: owner + "})
     EXPECT_TRUE(cover.contains(part)) << part;
+  options.serials = {{"Z1", ""}};
+  const std::string other = page_of(dossier_of(files, options), {});
+  EXPECT_FALSE(other.contains("CVE-2025")) << "the audit is of another host";
 }
 
 TEST(DossierPage, NeverCallsAChipFreeOfBackDoors) {

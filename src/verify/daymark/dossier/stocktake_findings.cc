@@ -8,6 +8,7 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/dossier/verdicts_internal.h"
+#include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judgement_words.h"
 #include "daymark/stocktake/totals.h"
 
@@ -80,9 +81,16 @@ Finding finding_of_count(const Judgement& judgement) {
 /// One finding for all accelerators of which the same is said.
 class DeviceFindings {
  public:
-  void add(const JudgedAccelerator& one, const std::string& name) {
-    if (one.standing == Standing::refused || one.standing == Standing::twice) return;
+  void add(const JudgedAccelerator& one, const std::string& name, const Equipment& equipment) {
     if (one.standing == Standing::missing) return;
+    if (one.standing == Standing::refused || one.standing == Standing::twice) {
+      return put(finding_of(Proof::genuine, Bearing::denies, one.reason.code), one, name,
+                 basis_of(one));
+    }
+    if (equipment.is_other_model(name, one.model)) {
+      return put(finding_of(Proof::genuine, Bearing::denies, errc::stocktake_stated_model), one,
+                 name, Basis::contradicted(evidence::Source::host, one.time));
+    }
     if (!one.proof) {
       return put(finding_of(Proof::genuine, Bearing::declares, errc::dossier_host_word, one.level),
                  one, name, Basis::reported(evidence::Source::host, one.level, one.time));
@@ -135,7 +143,7 @@ void add_judgement(const Judgement& judgement, Equipment& equipment, Exhibit& ou
     if (one.is_extra) continue;
     const auto [row, is_new] = rows.try_emplace(names[i], basis_of(one));
     if (!is_new) row->second = row->second.with(basis_of(one));
-    devices.add(one, names[i]);
+    devices.add(one, names[i], equipment);
     equipment.add({names[i]});
     if (!one.host.empty()) hosts[one.host].insert(names[i]);
   }

@@ -4,6 +4,7 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/subject_internal.h"
 #include "daymark/stocktake/challenge.h"
+#include "daymark/stocktake/models.h"
 
 namespace daymark::dossier::internal {
 
@@ -29,8 +30,13 @@ std::string name_of_accelerator(const std::string& serial, const std::string& ot
 }
 
 Equipment::Equipment(const ExamineOptions& options) {
-  for (const std::string& serial : options.serials)
-    asked_.insert(name_of_accelerator(serial, serial));
+  for (const auto& [serial, model] : options.serials)
+    models_[*asked_.insert(name_of_accelerator(serial, serial)).first] = model;
+}
+
+bool Equipment::is_other_model(const std::string& serial, const std::string& stated) const {
+  const auto listed = models_.find(serial);
+  return listed != models_.end() && stocktake::is_other_model(listed->second, stated);
 }
 
 void Equipment::add(const Serials& serials) {

@@ -33,12 +33,16 @@ class Equipment {
   /// Those that the submitter named, or else all that were added, or else unnamed_accelerator.
   [[nodiscard]] Serials subject() const;
 
+  /// Whether the submitter lists this accelerator as another model than `stated`.
+  [[nodiscard]] bool is_other_model(const std::string& serial, const std::string& stated) const;
+
   /// Those in the host of this name. Where no file knows the name, or `host` is empty: the subject,
   /// provided that all of it is in one host that has no other name.
   [[nodiscard]] Serials in_host(const std::string& host) const;
 
  private:
   Serials asked_;
+  std::map<std::string, std::string> models_;  ///< of those
   Serials found_;
   std::multimap<std::string, Serials> hosts_;  ///< by name without domain, in small letters
 };

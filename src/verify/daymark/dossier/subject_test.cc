@@ -63,11 +63,37 @@ TEST(DossierSubject, TheWeakestAcceleratorDecides) {
   files.put_host("n2", {"B1"});
   EXPECT_EQ(genuine().state, State::declared);
   EXPECT_EQ(genuine().level, Level::declared);
-  options.serials = {"a-1", "A2"};
+  options.serials = {{"a-1", "H100"}, {"A2", ""}};
   EXPECT_EQ(genuine().state, State::proved);
-  options.serials = {"A1", "C1"};
+  options.serials = {{"A1", ""}, {"C1", ""}};
   EXPECT_EQ(genuine().state, State::missing);
   EXPECT_EQ(genuine().basis->count(Strength::proved), 1);
+}
+
+TEST(DossierSubject, AnotherModelThanTheSubmitterListsIsNotGenuine) {
+  Stocktake take = stocktake_of({"A1"});
+  take.answer({"n1", {}, devices_of({"A1"})});
+  FolderInMemory files = files_of(take);
+  files.put_host("n1", {"A1"}).put_host("n2", {"B1"});
+  ExamineOptions options = options_after_stocktake();
+  options.serials = {{"A1", "H20"}, {"B1", "H200"}};
+  const Line line = line_in(dossier_of(files, options), Proof::genuine);
+  EXPECT_EQ(line.basis->count(Strength::contradicted), 1);
+  EXPECT_EQ(line.basis->count(Strength::not_shown), 1) << "a description is not signed";
+}
+
+TEST(DossierSubject, WhatTheFormDoesNotAskIsNotHidden) {
+  Stocktake take = stocktake_of({"A1"});
+  take.answer({"n1", {}, devices_of({"A1", "B1"})});
+  FolderInMemory files = files_of(take);
+  files.put("notes.txt", "no evidence");
+  Form form = form_of_everything();
+  form.clauses[0].proof = {Proof::statement};
+  const Dossier dossier = make_dossier(form, files.folder(), options_after_stocktake()).value();
+  EXPECT_EQ(adverse_files(dossier), 1);
+  const std::string text = to_text(dossier, Language::english);
+  EXPECT_TRUE(text.contains("a.challenge: The answers to the stocktake do not match")) << text;
+  EXPECT_TRUE(text.contains("notes.txt: not used")) << text;
 }
 
 TEST(DossierSubject, FirmwareFollowsTheReportsOfAStocktake) {
@@ -143,9 +169,9 @@ struct HonestDossier {
     take.answer({"n2", {}, devices_of({"B1"}, false)});
     files = files_of(take);
     files.put_host("n3", {"C1"})
-        .put(
-            "said",
-            R"({"format": "daymark answers v1", "by": "Office", "date": "2026-02-20", "answers": {"all": "Yes."}})");
+        .put("said",
+             R"({"format": "daymark answers v1", "by": "Office", "date": "2026-02-20",
+                "answers": {"all": "Yes."}})");
     Stocktake other = stocktake_of({"X1"});
     other.answer({"x1", {}, devices_of({"X1"})});
     strangers = files_of(other);
@@ -163,14 +189,15 @@ RC_GTEST_PROP(DossierSubject, RemovingAgeingOrSwappingEvidenceNeverStrengthensAL
   };
   FolderInMemory files = honest.files;
   ExamineOptions options = options_after_stocktake();
-  options.serials =
-      one_of(std::vector<std::vector<std::string>>{{"A1"}, {"A1", "B1"}, {"A1", "B1", "C1"}});
+  for (const char* serial : {"A1", "B1", "C1"})
+    if (options.serials.empty() || one_of(std::vector{0, 1}) == 1) options.serials[serial] = "";
   Dossier before = dossier_of(files, options);
   for (int step = 0; step < 2; ++step) {
     const std::string name = one_of(files.folder().files);
     const int how = one_of(std::vector{0, 1, 2});
     if (how == 0) files.remove(name);
-    if (how == 1) options.as_of = options.as_of + hours(24 * one_of(std::vector{1, 87, 91}));
+    if (how == 1)
+      options.as_of = options.as_of + hours(24 * one_of(std::vector<std::int64_t>{1, 87, 91}));
     if (how == 2) files[name] = honest.strangers[one_of(honest.strangers.folder().files)];
     Dossier after = dossier_of(files, options);
     for (const Line& line : after.lines.at(0)) {

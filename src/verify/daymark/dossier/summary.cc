@@ -35,13 +35,13 @@ const Translated adverse_form{" Files that are invalid or speak against an answe
                               "無效或與答覆相矛盾的檔案：{} 份。"};
 /// By evidence::Strength.
 const std::array<Translated, 4> conclusion_forms{
-    {{"Signed evidence contradicts the answer{}", "{}答复与已签名的证据相矛盾",
-      "{}答覆與已簽章的證據相矛盾"},
-     {"The evidence does not support a full answer{}", "{}证据不足以支持完整答复",
-      "{}證據不足以支持完整答覆"},
-     {"The answer is only reported, not proved{}", "{}答复仅有声明而未经证明",
-      "{}答覆僅有聲明而未經證明"},
-     {"What can be tested is proved{}", "{}可验证的内容均已证明", "{}可驗證的內容均已證明"}}};
+    {{"Signed evidence contradicts a check{}", "{}有核验项与已签名的证据相矛盾",
+      "{}有核驗項與已簽章的證據相矛盾"},
+     {"The evidence is incomplete{}", "{}证据不完整", "{}證據不完整"},
+     {"The evidence is only reported, not proved{}", "{}证据仅为声明而未经证明",
+      "{}證據僅為聲明而未經證明"},
+     {"Every check that can be tested is proved{}", "{}可验证的核验项均已证明",
+      "{}可驗證的核驗項均已證明"}}};
 const Translated share_form{" for {0} of {1} accelerators", "就 {1} 张加速卡中的 {0} 张而言，",
                             "就 {1} 張加速卡中的 {0} 張而言，"};
 const Translated no_test_form{"No evidence can answer this", "任何证据都无法回答此问题",
@@ -162,19 +162,28 @@ std::vector<Translated> disclosure_of(const Dossier& dossier) {
 std::vector<KnownVulnerability> vulnerabilities_of(const Dossier& dossier) {
   std::set<KnownVulnerability> out;
   for (const Exhibit& exhibit : dossier.exhibits)
-    out.insert(exhibit.vulnerabilities.begin(), exhibit.vulnerabilities.end());
+    if (counts(exhibit)) out.insert(exhibit.vulnerabilities.begin(), exhibit.vulnerabilities.end());
   return {out.begin(), out.end()};
 }
 
 std::size_t adverse_files(const Dossier& dossier) {
-  std::set<std::size_t> out;
-  for (const std::vector<Line>& lines : dossier.lines) {
-    for (const Line& line : lines) {
-      for (const Ground& ground : line.grounds)
-        if (ground.finding.bearing == Bearing::denies) out.insert(ground.exhibit);
-    }
+  return static_cast<std::size_t>(
+      std::ranges::count_if(dossier.exhibits, [](const Exhibit& exhibit) {
+        return std::ranges::find(exhibit.findings, Bearing::denies, &Finding::bearing) !=
+               exhibit.findings.end();
+      }));
+}
+
+std::set<Errc> unasked_remarks(const Dossier& dossier, const Exhibit& exhibit) {
+  std::set<Errc> out;
+  for (const Finding& finding : exhibit.findings) {
+    const auto asks = [&](const Clause& clause) {
+      return std::ranges::find(clause.proof, finding.proof) != clause.proof.end();
+    };
+    const bool matters = finding.bearing == Bearing::denies || !counts(exhibit);
+    if (matters && std::ranges::none_of(dossier.form.clauses, asks)) out.insert(finding.reason);
   }
-  return out.size();
+  return out;
 }
 
 }  // namespace daymark::dossier

@@ -1,6 +1,7 @@
 // What a dossier comes to, in sentences: the same on the terminal, in JSON and on the cover.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,10 +29,14 @@ namespace daymark::dossier {
 /// the form has none.
 [[nodiscard]] std::vector<report::Translated> disclosure_of(const Dossier& dossier);
 
-/// Of all audits of hosts, each once.
+/// Of all audits of hosts that count, each once.
 [[nodiscard]] std::vector<KnownVulnerability> vulnerabilities_of(const Dossier& dossier);
 
-/// How many files are invalid or speak against a question of the form.
+/// How many files are invalid or speak against a question, whether the form asks it or not.
 [[nodiscard]] std::size_t adverse_files(const Dossier& dossier);
+
+/// What no line shows of a file, because the form does not ask for it: why it speaks against a
+/// question, or why it counts for nothing.
+[[nodiscard]] std::set<Errc> unasked_remarks(const Dossier& dossier, const Exhibit& exhibit);
 
 }  // namespace daymark::dossier

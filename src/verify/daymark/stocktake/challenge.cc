@@ -13,6 +13,7 @@ namespace {
 
 constexpr internal::FileForm challenge_form{"daymark-stocktake-challenge-v1", 8};
 constexpr internal::FileForm list_form{"daymark-stocktake-list-v1", 3};
+constexpr internal::FileForm list_with_skipped_form{list_form.magic, 4};
 constexpr internal::WordSize name_size{1, name_size_max};
 constexpr std::int64_t latitude_most = 900'000'000;
 constexpr std::int64_t longitude_most = 1'800'000'000;
@@ -187,7 +188,8 @@ std::vector<Byte> print_challenge(const Challenge& challenge) {
 
 Result<ExpectedList> parse_expected(ByteView file) {
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, list_form));
+  const bool has_skipped = internal::begins_as(file, list_with_skipped_form);
+  DAYMARK_CHECK(internal::enter_file(in, has_skipped ? list_with_skipped_form : list_form));
   ExpectedList out;
   DAYMARK_TRY(out.salt, in.read_array_of_bytes<sizeof out.salt>());
   DAYMARK_TRY(const std::size_t count, in.enter_array(expected_max, field::stocktake_accelerator));
@@ -195,13 +197,18 @@ Result<ExpectedList> parse_expected(ByteView file) {
     DAYMARK_TRY(ExpectedAccelerator one, read_accelerator(in));
     out.accelerators.push_back(std::move(one));
   }
+  if (has_skipped) {
+    DAYMARK_TRY(const std::uint64_t skipped, in.read_unsigned_up_to(UINT32_MAX));
+    if (skipped == 0) return bad_form(in, field::stocktake_accelerator);
+    out.skipped_rows = static_cast<std::uint32_t>(skipped);
+  }
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
 
 std::vector<Byte> print_expected(const ExpectedList& list) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, list_form);
+    internal::open_file(out, list.skipped_rows == 0 ? list_form : list_with_skipped_form);
     out.put_bytes(list.salt);
     out.open_array(list.accelerators.size());
     for (const ExpectedAccelerator& one : list.accelerators) {
@@ -209,6 +216,7 @@ std::vector<Byte> print_expected(const ExpectedList& list) {
       for (const std::string* text : {&one.serial, &one.model, &one.hall, &one.note})
         out.put_text(*text);
     }
+    if (list.skipped_rows > 0) out.put_unsigned(list.skipped_rows);
   });
 }
 
@@ -217,7 +225,7 @@ bool is_challenge_file(ByteView file) {
 }
 
 bool is_expected_file(ByteView file) {
-  return internal::begins_as(file, list_form);
+  return internal::begins_as(file, list_form) || internal::begins_as(file, list_with_skipped_form);
 }
 
 }  // namespace daymark::stocktake

@@ -74,6 +74,7 @@ struct ExpectedAccelerator {
 struct ExpectedList {
   Digest salt{};
   std::vector<ExpectedAccelerator> accelerators;
+  std::uint32_t skipped_rows = 0;  ///< of the papers, because they had no serial
 };
 
 /// SHA-256("daymark stocktake serial v1" || 00 || salt || serial).

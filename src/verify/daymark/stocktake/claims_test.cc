@@ -22,6 +22,7 @@ std::string first_line(const Stocktake& take) {
 
 std::vector<std::string> numbered_serials(std::size_t count) {
   std::vector<std::string> out;
+  out.reserve(count);
   for (std::size_t i = 0; i < count; ++i)
     out.push_back("A" + std::to_string(i));
   return out;
@@ -38,7 +39,7 @@ TEST(Claims, TheFirstLineHasSubjectSourceAndTime) {
   take.answer({"n2", {}, devices_of({"A2"}, false)});
   EXPECT_EQ(
       first_line(take),
-      "An answer to this challenge is proved for 1 of 3 accelerators, only reported for 1 and "
+      "An answer that matches the list is proved for 1 of 3 accelerators, only reported for 1 and "
       "not shown for 1 (source: the accelerators' own signatures and host software; weakest "
       "level: L0; oldest evidence: 2026-02-25 06:08 UTC). No beacon checked place or time. "
       "Not on the list: 1.");
@@ -50,7 +51,8 @@ TEST(Claims, PresenceNeedsABeaconAndARadius) {
     take.challenge.beacons = {beacon_at_home().entry};
     take.challenge.halls = {{"home", {}, radius}};
     take.answer({"n1", "home", devices_of({"A1"}), nullptr, {{&beacon_at_home(), noon}}});
-    const char* const topic = radius == 0 ? "An answer within the window" : "Presence at the site";
+    const char* const topic =
+        radius == 0 ? "A timely answer that matches the list" : "Presence at the site";
     EXPECT_TRUE(first_line(take).starts_with(std::string(topic) + " is proved for 1 of 1"));
   }
 }

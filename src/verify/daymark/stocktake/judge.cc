@@ -49,6 +49,7 @@ struct Judge::State {
     posed.challenge.expected = {};
     out.title += (out.title.empty() || challenge.title.empty() ? "" : ", ") + challenge.title;
     out.expected += list.accelerators.size();
+    out.skipped_rows += list.skipped_rows;
     out.challenges.push_back({challenge.title, digest, challenge.from, challenge.until,
                               list.accelerators.size(), challenge.beacons.size(),
                               checks_place(challenge)});

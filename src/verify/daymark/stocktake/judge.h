@@ -109,6 +109,7 @@ struct Judgement {
   std::size_t known_tpms = 0;  ///< that the auditor named
   /// Draws the sample for inspection. It comes from the list's salt, which hosts do not know.
   Digest sample_seed{};
+  std::size_t skipped_rows = 0;  ///< of all lists
 };
 
 [[nodiscard]] std::size_t count_of(const Judgement& judgement, Standing standing);

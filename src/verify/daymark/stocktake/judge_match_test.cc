@@ -9,6 +9,7 @@
 
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judge_match_internal.h"
+#include "daymark/stocktake/models.h"
 
 namespace daymark::stocktake::internal {
 namespace {

@@ -1,5 +1,8 @@
 // Which accelerator counts for which row of the list. Every row is counted exactly once.
 #include <algorithm>
+#include <iterator>
+
+#include <fmt/format.h>
 
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judge_match_internal.h"
@@ -93,7 +96,10 @@ void assign_rows(std::span<const Shown> shown, const Listed& listed,
     const Errc of_server = is_shown ? errc::stocktake_server_short : errc::stocktake_server_missing;
     for (const ExpectedAccelerator* const row : left) {
       missing.push_back(missing_row(*row, !is_shown && row == left.front()));
-      if (!missing.back().chassis.empty()) missing.back().reason.code = of_server;
+      if (missing.back().chassis.empty()) continue;
+      missing.back().reason.code = of_server;
+      if (is_shown)
+        missing.back().words = fmt::format("{} / {}", rows.size() - left.size(), rows.size());
     }
   }
   std::ranges::move(missing, std::back_inserter(judged));

@@ -5,6 +5,7 @@
 
 #include "daymark/stocktake/errors.h"
 #include "daymark/stocktake/judge_match_internal.h"
+#include "daymark/stocktake/models.h"
 #include "daymark/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {

@@ -54,7 +54,7 @@ Judgement troubled() {
 TEST(Judgement, TextCountsAndExplains) {
   const std::string good = to_text(complete());
   EXPECT_TRUE(good.starts_with(
-      "spring: An answer to this challenge is only reported, not proved, for 2 of 2"))
+      "spring: An answer that matches the list is only reported, not proved, for 2 of 2"))
       << "only the judge can make a proof\n"
       << good;
   const std::string bad = to_text(troubled());

@@ -1,6 +1,7 @@
 #include "daymark/stocktake/judgement_words.h"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -78,9 +79,10 @@ const StandingWords& words_of_standing(Standing standing) {
 }
 
 const Translated placed_topic{"Presence at the site", "在位情况", "在位情況"};
-const Translated timed_topic{"An answer within the window", "时间窗口内的应答", "時間窗口內的應答"};
-const Translated untimed_topic{"An answer to this challenge", "对本次盘点请求的应答",
-                               "對本次盤點請求的應答"};
+const Translated timed_topic{"A timely answer that matches the list", "与清单相符且及时的应答",
+                             "與清單相符且及時的應答"};
+const Translated untimed_topic{"An answer that matches the list", "与清单相符的应答",
+                               "與清單相符的應答"};
 const Translated timed_ending{". The place was not checked.", "。未核验地点。", "。未核驗地點。"};
 const Translated untimed_ending{". No beacon checked place or time.", "。没有信标核验地点和时间。",
                                 "。沒有信標核驗地點和時間。"};
@@ -121,11 +123,6 @@ const Translated hopper_limit{
     "H20、H100、H200 和 H800 的证书都是 GH100 芯片的证书：签名的是哪一型号，仅来自驱动程序的说法。",
     "H20、H100、H200 和 H800 的憑證都是 GH100 "
     "晶片的憑證：簽章的是哪一型號，僅來自驅動程式的說法。"};
-const Translated site_limit{
-    "For {} accelerators the site on the list was not checked: their hosts named no site, or the "
-    "challenge uses other names.",
-    "有 {} 张加速卡未核对清单所列地点：其主机未注明地点，或盘点请求使用了其他名称。",
-    "有 {} 張加速卡未核對清單所列地點：其主機未註明地點，或盤點請求使用了其他名稱。"};
 const Translated tpm_limit{
     "An answer does not prove that a TPM's key belongs to its endorsement certificate. That rests "
     "on "
@@ -143,11 +140,6 @@ const std::string& in(const Translated& text, Language language) {
 template <class... Values>
 std::string numbered(const Translated& text, Language language, const Values&... values) {
   return fmt::format(fmt::runtime(in(text, language)), values...);
-}
-
-bool is_site_unchecked(const JudgedAccelerator& one) {
-  return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
-         normal_serial(one.listed_hall) != normal_serial(one.hall);
 }
 
 /// What the answers of hosts with a known TPM leave open.
@@ -212,8 +204,7 @@ std::vector<std::string> limits_of(const Judgement& judgement, Language language
   const auto is_hopper = [](const JudgedAccelerator& one) { return one.chip.starts_with("GH1"); };
   if (std::ranges::any_of(judgement.accelerators, is_hopper))
     out.push_back(in(hopper_limit, language));
-  const auto unchecked = std::ranges::count_if(judgement.accelerators, is_site_unchecked);
-  if (unchecked > 0) out.push_back(numbered(site_limit, language, unchecked));
+  std::ranges::move(caveats_of(judgement, language), std::back_inserter(out));
   out.push_back(in(purpose_limit, language));
   return out;
 }

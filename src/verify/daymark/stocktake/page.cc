@@ -37,6 +37,7 @@ const Translated host_column{"Host", "主机", "主機"};
 const Translated level_column{"Level", "等级", "等級"};
 const Translated why_column{"Why", "原因", "原因"};
 const Translated count_column{"Count", "数量", "數量"};
+const Translated host_level_column{"Level of the host", "主机等级", "主機等級"};
 const Translated km_column{"From the site", "距该地点", "距該地點"};
 const Translated time_column{"Seen by a beacon", "信标记录时间", "信標記錄時間"};
 const Translated file_column{"File", "文件", "檔案"};
@@ -222,9 +223,10 @@ class PageWriter {
       const Error told = is_told ? one.reason : Error{one.tpm_certificate, no_field, 0};
       rows += (told.code == Errc{} ? "<td></td>" : why_cell(told, {})) + "</tr>\n";
     }
-    return heading(hosts_title) + table({&hall_column, &host_column, &count_column, &level_column,
-                                         &km_column, &time_column, &file_column, &why_column},
-                                        rows);
+    return heading(hosts_title) +
+           table({&hall_column, &host_column, &count_column, &host_level_column, &km_column,
+                  &time_column, &file_column, &why_column},
+                 rows);
   }
 
   [[nodiscard]] std::string limits() const {

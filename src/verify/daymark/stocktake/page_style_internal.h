@@ -27,7 +27,8 @@ dt{color:var(--soft)}dd{margin:0;overflow-wrap:anywhere}.sum{font-weight:700}
 .blank{border-bottom:1px solid var(--soft);max-width:40ch}
 .signatures{display:grid;grid-template-columns:1fr 1fr;gap:32px;overflow-wrap:anywhere}
 .signatures p{border-top:1px solid var(--ink);margin:64px 0 0;color:var(--soft);font-size:13px}
-.vouched{--tone:#5f7482}.present{--tone:#2a9d8f}.unsigned{--tone:#7d97a5}.missing{--tone:#d1495b}.twice{--tone:#8d6cab}
+.vouched{--tone:#5f7482}.present{--tone:#2a9d8f}.unsigned{--tone:#7d97a5}
+.missing{--tone:#d1495b}.twice{--tone:#8d6cab}
 .unexpected{--tone:#3d7ea6}.moved{--tone:#e9a13b}.elsewhere{--tone:#b5651d}.refused{--tone:#a03344}
 .table{margin:10px 0;background:var(--card);border:1px solid var(--line);border-radius:10px;
 padding:10px 14px;overflow-x:auto}

@@ -81,7 +81,7 @@ TEST_F(ServersInAStocktake, ASurplusInOneDoesNotMakeUpForAnother) {
   const Judgement out = take_.judge();
   EXPECT_EQ(basis_of(out).shown(), 3U);
   EXPECT_EQ(told(out, "A3"), "unexpected stocktake_server_over: S1");
-  EXPECT_EQ(told(out, ""), "missing stocktake_server_short");
+  EXPECT_EQ(told(out, ""), "missing stocktake_server_short: 1 / 2");
 }
 
 TEST_F(ServersInAStocktake, TwoHostsCannotFillOneServer) {

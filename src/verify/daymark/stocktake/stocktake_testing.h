@@ -18,6 +18,7 @@ inline TestMaker& maker() {
 inline std::vector<TestDevice> devices_of(const std::vector<std::string>& serials,
                                           bool is_signing = true) {
   std::vector<TestDevice> out;
+  out.reserve(serials.size());
   for (const std::string& serial : serials)
     out.push_back({serial, is_signing});
   return out;

@@ -5,12 +5,38 @@
 
 #include <fmt/format.h>
 
+#include "daymark/report/story.h"
 #include "daymark/stocktake/errors.h"
 
 namespace daymark::stocktake {
 
 using evidence::Basis;
 using evidence::Source;
+
+namespace {
+
+const report::Translated site_limit{
+    "For {} accelerators the site on the list was not checked: their hosts named no site, or the "
+    "challenge uses other names.",
+    "有 {} 张加速卡未核对清单所列地点：其主机未注明地点，或盘点请求使用了其他名称。",
+    "有 {} 張加速卡未核對清單所列地點：其主機未註明地點，或盤點請求使用了其他名稱。"};
+const report::Translated skipped_limit{"Rows of the papers that had no serial are in no total: {}.",
+                                       "单据中没有序列号的行未计入任何合计：{} 行。",
+                                       "單據中沒有序號的列未計入任何合計：{} 列。"};
+
+bool is_site_unchecked(const JudgedAccelerator& one) {
+  return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
+         normal_serial(one.listed_hall) != normal_serial(one.hall);
+}
+
+/// "H20" and "NVIDIA H20" are one model.
+std::string model_key(const std::string& model) {
+  constexpr std::string_view maker = "NVIDIA";
+  const std::string out = normal_serial(model);
+  return out.starts_with(maker) ? out.substr(maker.size()) : out;
+}
+
+}  // namespace
 
 bool is_row(const JudgedAccelerator& one) {
   return !one.is_extra && one.standing != Standing::unexpected;
@@ -57,6 +83,17 @@ std::string extra_words(const Judgement& judgement, Standing standing, Language 
   return fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))), extra);
 }
 
+std::vector<std::string> caveats_of(const Judgement& judgement, Language language) {
+  std::vector<std::string> out;
+  const auto add = [&](const report::Translated& text, auto count) {
+    if (count == 0) return;
+    out.push_back(fmt::format(fmt::runtime(text.at(static_cast<std::size_t>(language))), count));
+  };
+  add(skipped_limit, judgement.skipped_rows);
+  add(site_limit, std::ranges::count_if(judgement.accelerators, is_site_unchecked));
+  return out;
+}
+
 std::vector<SiteTotal> totals_by_site(const Judgement& judgement) {
   std::map<std::pair<std::string, std::string>, SiteTotal> totals;
   for (const JudgedAccelerator& one : judgement.accelerators) {
@@ -64,7 +101,7 @@ std::vector<SiteTotal> totals_by_site(const Judgement& judgement) {
     const bool is_listed = is_row(one) || !one.chassis.empty();
     const std::string& hall = is_listed ? one.listed_hall : one.hall;
     const std::string& model = is_listed ? one.listed_model : one.model;
-    const auto key = std::pair(normal_serial(hall), normal_serial(model));
+    const auto key = std::pair(normal_serial(hall), model_key(model));
     SiteTotal& total = totals.try_emplace(key, hall, model).first->second;
     if (is_row(one)) {
       total.rows += basis_of(one);

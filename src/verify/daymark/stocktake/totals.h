@@ -25,6 +25,9 @@ namespace daymark::stocktake {
 [[nodiscard]] std::string extra_words(const Judgement& judgement, Standing standing,
                                       Language language);
 
+/// What a reader of the totals must know: rows that were left out, sites that were not checked.
+[[nodiscard]] std::vector<std::string> caveats_of(const Judgement& judgement, Language language);
+
 struct SiteTotal {
   /// As the list has them, or as the host states them for an unexpected accelerator.
   std::string hall;

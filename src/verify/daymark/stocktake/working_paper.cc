@@ -50,6 +50,13 @@ const Translated sample_text{
     "{2} % "
     "的信賴水準認為實盤加速卡中不在位的少於 {3} 張（{4} "
     "%，無條件進位）。若有一張不符，該結論即不成立。"};
+const Translated full_count_text{
+    "Inspect all {0} counted accelerators, and compare the printed serial and model. They are too "
+    "few for a sample with {2} % confidence.",
+    "请实地检查全部 {0} 张实盘加速卡，核对印刷的序列号和型号。其数量太少，无法以 {2} % "
+    "的置信度抽样。",
+    "請實地檢查全部 {0} 張實盤加速卡，核對印刷的序號和型號。其數量太少，無法以 {2} % "
+    "的信賴水準抽樣。"};
 const std::array<Translated, 5> sample_columns{{{"Serial", "序列号", "序號"},
                                                 {"Model", "型号", "型號"},
                                                 {"Site and host", "地点和主机", "地點和主機"},
@@ -119,9 +126,12 @@ std::string totals_html(const Judgement& judgement, Language language) {
   }
   rows += fmt::format("<tr class=\"sum\"><td>{}</td><td></td>{}</tr>\n",
                       paper_text(sum_label, language), total_cells(sum));
+  std::string caveats;
+  for (const std::string& caveat : caveats_of(judgement, language))
+    caveats += "<p><b>" + escape(caveat) + "</b></p>\n";
   return fmt::format(
-      "<h2>{}</h2>\n{}<p class=\"lead\">{}</p>\n", paper_text(totals_title, language),
-      paper_table(totals_columns, 2, rows, language), paper_text(totals_note, language));
+      "<h2>{}</h2>\n{}<p class=\"lead\">{}</p>\n{}", paper_text(totals_title, language),
+      paper_table(totals_columns, 2, rows, language), paper_text(totals_note, language), caveats);
 }
 
 std::string sample_html(const Judgement& judgement, const SamplePlan& plan, Language language) {
@@ -135,9 +145,10 @@ std::string sample_html(const Judgement& judgement, const SamplePlan& plan, Lang
                     escape(one->serial.empty() ? one->uuid : one->serial), escape(one->model),
                     escape(place_words(one->hall, one->host) + chassis));
   }
-  const std::string text = fmt::format(fmt::runtime(paper_text(sample_text, language)),
-                                       sample.drawn.size(), sample.population, plan.confidence,
-                                       tolerated_count(sample.population, plan), plan.tolerance);
+  const Translated& form = sample.drawn.size() == sample.population ? full_count_text : sample_text;
+  const std::string text =
+      fmt::format(fmt::runtime(paper_text(form, language)), sample.drawn.size(), sample.population,
+                  plan.confidence, tolerated_count(sample.population, plan), plan.tolerance);
   return fmt::format("<h2>{}</h2>\n<p class=\"lead\">{}</p>\n{}",
                      paper_text(sample_title, language), text,
                      paper_table(sample_columns, sample_columns.size(), rows, language));

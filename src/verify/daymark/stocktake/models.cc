@@ -1,12 +1,11 @@
-// Whether the chip that a certificate names, or the model that a host states, can be the model that
-// a list names.
+#include "daymark/stocktake/models.h"
+
 #include <algorithm>
 #include <array>
 #include <set>
+#include <string>
 
-#include "daymark/stocktake/judge_answer_internal.h"
-
-namespace daymark::stocktake::internal {
+namespace daymark::stocktake {
 
 namespace {
 
@@ -121,4 +120,4 @@ std::size_t chips_per_board(std::string_view chip) {
   return chip.starts_with("GH1") ? 1 : 2;
 }
 
-}  // namespace daymark::stocktake::internal
+}  // namespace daymark::stocktake
