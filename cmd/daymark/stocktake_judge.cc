@@ -1,6 +1,7 @@
 #include "stocktake_judge.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "arguments.h"
 #include "stocktake_judge_files.h"
@@ -55,6 +56,10 @@ class StocktakeCommand {
       : arguments_(arguments), session_(session) {}
 
   Outcome<Exit> run() {
+    const stocktake::SamplePlan& plan = arguments_.paper.sample;
+    if (std::isnan(plan.confidence + plan.tolerance)) {
+      return refuse(errc::usage_wrong, "--confidence and --tolerance", "each is a number");
+    }
     DAYMARK_TRY(const evidence::NvidiaVerifier verifier, make_verifier(arguments_.rehearsal_root));
     verifier_ = &verifier;
     DAYMARK_TRY(StocktakeCase asked, open_stocktake(arguments_.files, arguments_.lists));

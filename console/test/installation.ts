@@ -30,8 +30,8 @@ export class Installation {
   private readonly clock = `${this.folder}/clock`;
   private hall?: ChildProcess;
 
-  /** `hours` from the true time. */
-  constructor(chips: number, hours = 0) {
+  /** `hours` from the true time; `options` are those of `daymark up`. */
+  constructor(chips: number, hours = 0, ...options: string[]) {
     this.setClock(hours);
     this.started = this.run(
       'up',
@@ -42,6 +42,7 @@ export class Installation {
       `simulated:${chips}`,
       '--place',
       '1.35,103.82',
+      ...options,
     ) as Started;
   }
 

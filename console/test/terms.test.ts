@@ -6,9 +6,8 @@ import { scene } from './scene';
 
 const step = scene(
   'first terms',
-  () => new Installation(2),
+  () => new Installation(2, 0, '--enforce'),
   async (fleet, open) => {
-    fleet.order(['authority'], 'license', '--for', '7d', '--cluster', '384');
     await until(() => JSON.stringify(fleet.run('status')).includes('restriction_binds'));
     return { page: await open(fleet.link()) };
   },
@@ -21,7 +20,11 @@ step('terms that begin are the next event, and nothing is green', async ({ page 
 });
 
 step('only the log earns a check mark', async ({ page }) => {
-  const marks = await page.locator('tbody tr').first().locator('.mark').allInnerTexts();
+  const marks = await page
+    .locator('tbody tr', { hasText: 'licence terms begin' })
+    .first()
+    .locator('.mark')
+    .allInnerTexts();
   // State, serial, model, next event, and the distance once a beacon has measured it.
   assert.match(marks.join(''), /^sss✓s?$/);
 });

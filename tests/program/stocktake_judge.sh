@@ -73,6 +73,7 @@ json 0 '.basis.proved == 2 and .accelerators[0].chassis == "S1" and .accelerator
 check "the working paper names the auditor and the confidence" grep -qzE 'Audit Ltd.*with 99 % confidence' servers.html
 check "it says that a row had no serial" grep -q "no serial are in no total: 1" servers.html
 json 0 .complete stocktake judge servers.record "${root[@]}"
+json 2 .error stocktake judge servers.challenge servers --page servers.html --tolerance nan
 refused chain_pem stocktake judge servers.challenge servers --tpm-authorities papers.csv
 
 # Strange files are part of the judgement where they are answers, and a wrong use elsewhere.

@@ -86,6 +86,6 @@ check "and the chips work on" until_true all_are licensed
 
 # Proof for strangers, who learn that it is a trial.
 json 0 '.bytes > 1000' bundle make --chip "$chip" --out "$work/chip.bundle"
-json 0 '.verdict == "verified" and .trial' verify "$work/chip.bundle" --trust "$(jq -r .fingerprint "$work/up")"
+json 0 '.verdict == "verified" and .trial and all(.statements[]; .strength == "reported")' verify "$work/chip.bundle" --trust "$(jq -r .fingerprint "$work/up")"
 json 0 '.running == false' down
 finish

@@ -59,10 +59,12 @@ stranger() { # STATUS FILTER ARGUMENT… of usage check
   json "$1" "$2" usage check "${@:3}"
   DAYMARK_HOME=$home
 }
-stranger 3 '.result == "consistent" and .proven' "$work/report.proof"
+stranger 3 '.result == "consistent" and .proven and .basis.sources == ["unknown_signer"]' "$work/report.proof"
 stranger 0 '.result == "verified" and .chips[0].level == "L1"' "$work/report.proof" --chip "$ids" --by $by --csv "$work/again.csv"
 check "the stranger gets the same lines" cmp "$work/report.csv" "$work/again.csv"
 stranger 3 '.result == "consistent"' "$work/report.proof" --chip "${ids%%,*}"
+stranger 0 '.basis | .strength == "not_shown" and .proved == 0 and .reported == .asked - 1 and .sources == ["host"]' \
+  "$work/report.proof" --chip "$ids,00000000000000000000000000000001"
 cp "$work/report.proof" "$work/changed.proof"
 flip_byte "$work/changed.proof" 200
 stranger 1 '.result == "refused" and .reason.name' "$work/changed.proof"

@@ -7,6 +7,7 @@
 #include "daymark/bundle/arrangement.h"
 #include "daymark/bundle/bundle_testing.h"
 #include "daymark/bundle/errors.h"
+#include "daymark/bundle/history.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/errors.h"
@@ -197,6 +198,8 @@ TEST(VerifyBundle, TextAndJsonNameVerdictAndPart) {
   const BundleVerdict good = judge(life().parts);
   EXPECT_TRUE(to_text(good).starts_with("verified:")) << to_text(good);
   EXPECT_NE(to_json(good).find("\"verdict\": \"verified\""), std::string::npos);
+  EXPECT_EQ(history_of(good).strength(), evidence::Strength::reported);
+  EXPECT_TRUE(to_text(good).contains(good.chip));
   const BundleVerdict bad = judge(without("order 2: policy"));
   EXPECT_TRUE(to_text(bad).starts_with("refused [order 2: policy]:")) << to_text(bad);
   EXPECT_NE(to_json(bad).find("\"part\": \"order 2: policy\""), std::string::npos);

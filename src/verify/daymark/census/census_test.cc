@@ -88,6 +88,21 @@ TEST(Census, TellsPapersCustodyAndSilenceApart) {
   EXPECT_FALSE(chip_of(census, "G9").is_listed);
 }
 
+TEST(Census, TheFirstLineCountsOnlyRecentEvidenceFromBeforeItsTime) {
+  Fleet fleet;
+  fleet.list("gpus.csv", "Serial,Model\nG1,H100\nG2,H100\nG3,H100\nG4,H100\n");
+  fleet.hold(1, "G1", 1);
+  fleet.hold(2, "G2", 30);
+  fleet.hold(3, "G3", -1);
+  const std::string text = to_text(fleet.count(), 0);
+  const std::string first = text.substr(0, text.find('\n'));
+  EXPECT_TRUE(
+      first.contains("only reported, not proved, for 1 of 4 accelerators and not shown for 3 "
+                     "(source: the authority's records"))
+      << first;
+  EXPECT_TRUE(first.ends_with("the table counts them: 1.")) << first;
+}
+
 TEST(Census, AccusesNobodyOfWhatFailsByItself) {
   // 400 chips over a year at 10 %: some 38 fail.
   Fleet fleet;

@@ -91,8 +91,12 @@ const Translated& title_of(State state) {
 }
 
 bool counts(const Exhibit& exhibit) {
-  return std::ranges::any_of(exhibit.findings,
-                             [](const Finding& one) { return !one.supports.empty(); });
+  const auto says_something = [](const Support& one) {
+    return one.basis->strength() != evidence::Strength::not_shown;
+  };
+  return std::ranges::any_of(exhibit.findings, [&](const Finding& one) {
+    return std::ranges::any_of(one.supports, says_something);
+  });
 }
 
 Translated summary_of(const Dossier& dossier) {

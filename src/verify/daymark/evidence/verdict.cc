@@ -1,5 +1,7 @@
 #include "daymark/evidence/verdict.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -211,10 +213,21 @@ std::string listing(const EvidenceVerdict& verdict, Finding finding) {
   return fmt::format("  {}: {}\n", name_of(finding), out);
 }
 
+/// What a reader who quotes only the first line would otherwise take for shown.
+std::string_view caveat_of(const EvidenceVerdict& verdict) {
+  if (verdict.verdict != Verdict::genuine) return "";
+  if (verdict.kind == "host") return "; the devices are only reported by their host";
+  const bool may_be_old = std::ranges::any_of(verdict.grounds, [](const Ground& one) {
+    return one.question == "freshness" && one.finding == Finding::not_judged;
+  });
+  return may_be_old ? "; it may be old, because no challenge was checked" : "";
+}
+
 std::string text_of_one(const EvidenceVerdict& verdict, Language language) {
-  std::string out = fmt::format("{}: {} ({}) as of {}\n  {}\n", verdict.file,
-                                name_of(verdict.verdict), level_name(verdict.level),
-                                to_rfc3339(verdict.as_of), sentence(verdict.reason.code, language));
+  std::string out =
+      fmt::format("{}: {} ({}) as of {}{}\n  {}\n", verdict.file, name_of(verdict.verdict),
+                  level_name(verdict.level), to_rfc3339(verdict.as_of), caveat_of(verdict),
+                  sentence(verdict.reason.code, language));
   if (verdict.device) out += device_lines(*verdict.device);
   for (const Fact& fact : verdict.facts)
     out += fmt::format("  {}  {}\n", fact.name, fact.value);

@@ -113,7 +113,9 @@ Judge::Judge(const Challenge& challenge, const Digest& digest, const ExpectedLis
     if (key) state.questions.tpms.push_back({*std::move(key), encoded});
   }
   state.before = options.before;
-  state.questions.tpm_authorities = options.tpm_authorities;
+  if (!options.tpm_authorities.empty()) {
+    state.questions.tpm_authorities = evidence::EkAuthorities::create(options.tpm_authorities);
+  }
   state.questions.references = options.references;
   state.questions.revocation = options.revocation;
   state.out.sample_seed = crypto::sha256(expected.salt);

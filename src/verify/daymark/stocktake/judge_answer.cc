@@ -28,8 +28,9 @@ Errc judge_endorsement(ByteView der, const Questions& questions) {
   const auto certificate = evidence::read_ek_certificate(der);
   if (!certificate) return errc::stocktake_ek_missing;
   if (evidence::is_software_tpm(*certificate)) return errc::stocktake_ek_software;
-  if (questions.tpm_authorities.empty()) return errc::stocktake_ek_unchecked;
-  const auto issued = evidence::check_ek_issuer(der, questions.tpm_authorities, questions.as_of);
+  if (!questions.tpm_authorities) return errc::stocktake_ek_unchecked;
+  const Result<evidence::EkAuthorities>& makers = *questions.tpm_authorities;
+  const bool issued = makers && makers->check(der, questions.as_of);
   return issued ? errc::stocktake_ek_trusted : errc::stocktake_ek_issuer;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "daymark/evidence/nvidia/nvidia.h"
+#include "daymark/evidence/tpm/ek_authorities.h"
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/stocktake/answer.h"
 #include "daymark/stocktake/judge.h"
@@ -29,7 +30,8 @@ struct Questions {
   const evidence::NvidiaVerifier* reports = nullptr;
   UnixMillis as_of;
   std::vector<KnownTpm> tpms;
-  std::string tpm_authorities;
+  /// None where the auditor named none; an error where they can't be read.
+  std::optional<Result<evidence::EkAuthorities>> tpm_authorities;
   std::span<const evidence::ReferenceFile> references;
   const evidence::StapledAnswers* revocation = nullptr;
 };

@@ -27,7 +27,8 @@ TEST(Servers, PapersAreReadAsPeopleWriteThem) {
         "Delivery note\n\nChassis serial;Model;GPU model;GPUs\nS1;SYS-821;H20;2.0\nTotal;;;2\n",
         "Serial Number,Number of GPUs\nS1,2 x H20\nS2,0\n",
         "Service Tag,GPUs per server,GPU type\nS1,2,H20\n",
-        "GPU server serial,GPU qty,Product\nS1,2,H20\n", "服务器序列号,GPU数量,型号\nS1,2卡,H20\n"})
+        "GPU server serial,GPU qty,Product\nS1,2,H20\n",
+        "服务器序列号,GPU数量,型号\nS1,２卡,H20\n"})
     EXPECT_EQ(rows_in_papers(text), two) << text;
 }
 

@@ -174,7 +174,10 @@ struct CountCell {
   std::string model;
 };
 
-std::optional<CountCell> read_count(std::string_view cell) {
+std::optional<CountCell> read_count(const std::string& written) {
+  const bool is_full_width = written.starts_with("\xEF\xBC");
+  const std::string plain = is_full_width ? normal_serial(written) : written;
+  const std::string_view cell = plain;
   CountCell out;
   const auto [end, error] = std::from_chars(cell.data(), cell.data() + cell.size(), out.count);
   if (error != std::errc{} || out.count > evidence::host_devices_max) return std::nullopt;

@@ -9,6 +9,7 @@
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/openssl_internal.h"
 #include "daymark/evidence/pki/pem.h"
+#include "daymark/evidence/tpm/ek_authorities.h"
 #include "daymark/evidence/tpm/tpm_key.h"
 
 namespace daymark::evidence {
@@ -180,12 +181,24 @@ Result<EkCertificate> parse_ek_certificate(ByteView der) {
 
 Result<void> check_ek_issuer(ByteView der, std::string_view pem, UnixMillis time) {
   const ErrorQueueGuard queue;
+  if (!find_certificate(der).x509) return fail(errc::ek_certificate);
+  DAYMARK_TRY(const EkAuthorities authorities, EkAuthorities::create(pem));
+  return authorities.check(der, time);
+}
+
+Result<EkAuthorities> EkAuthorities::create(std::string_view pem) {
+  const ErrorQueueGuard queue;
+  DAYMARK_TRY(StoreOwner store, store_of(pem));
+  return EkAuthorities(std::move(store));
+}
+
+Result<void> EkAuthorities::check(ByteView der, UnixMillis time) const {
+  const ErrorQueueGuard queue;
   const FoundCertificate found = find_certificate(der);
   if (!found.x509) return fail(errc::ek_certificate);
-  DAYMARK_TRY(const StoreOwner store, store_of(pem));
   const StoreContextOwner context(X509_STORE_CTX_new());
   const bool ready =
-      context && X509_STORE_CTX_init(context.get(), store.get(), found.x509.get(), nullptr) == 1;
+      context && X509_STORE_CTX_init(context.get(), store_.get(), found.x509.get(), nullptr) == 1;
   if (!ready) return fail(errc::ek_chain);
   // What was given is trusted, whether it signed itself or not.
   X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(context.get());
