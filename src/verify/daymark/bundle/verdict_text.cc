@@ -21,6 +21,15 @@ evidence::Strength strength_of(const Statement& statement, const BundleVerdict& 
   return counts ? statement.basis->strength() : evidence::Strength::not_shown;
 }
 
+Json statement_json(const Statement& statement, const BundleVerdict& verdict) {
+  const bool dated = statement.as_of.value != 0;
+  return {{"text", statement.text},
+          {"level", level_name(statement.level)},
+          {"as_of", dated ? Json(to_rfc3339(statement.as_of)) : Json(nullptr)},
+          {"forgeable", statement.forgeable},
+          {"strength", name_of(strength_of(statement, verdict))}};
+}
+
 /// The first sentence; for a bundle that was refused, the reason.
 std::string summary_of(const BundleVerdict& verdict, Language language) {
   constexpr std::array<std::string_view, 3> proved{
@@ -71,19 +80,13 @@ std::string to_text(const BundleVerdict& verdict, Language language) {
 
 std::string to_json(const BundleVerdict& verdict, Language language) {
   Json statements = Json::array();
-  for (const Statement& statement : verdict.statements) {
-    const bool dated = statement.as_of.value != 0;
-    statements.push_back({{"text", statement.text},
-                          {"level", level_name(statement.level)},
-                          {"as_of", dated ? Json(to_rfc3339(statement.as_of)) : Json(nullptr)},
-                          {"forgeable", statement.forgeable},
-                          {"strength", name_of(strength_of(statement, verdict))}});
-  }
+  for (const Statement& statement : verdict.statements)
+    statements.push_back(statement_json(statement, verdict));
+  const Json reason{{"code", static_cast<unsigned>(verdict.reason)},
+                    {"name", entry_of(verdict.reason).name},
+                    {"text", sentence(verdict.reason, language)}};
   return Json{{"verdict", name_of(verdict.result)},
-              {"reason",
-               {{"code", static_cast<unsigned>(verdict.reason)},
-                {"name", entry_of(verdict.reason).name},
-                {"text", sentence(verdict.reason, language)}}},
+              {"reason", reason},
               {"part", verdict.part.empty() ? Json(nullptr) : Json(verdict.part)},
               {"charter", to_hex(verdict.charter)},
               {"trial", verdict.trial},

@@ -87,6 +87,14 @@ System as_system(const Chip& chip) {
   return out;
 }
 
+/// A chip has no parts to check. `out` keeps the system that stands for it.
+Outcome<SystemCheck> check_entry(const Catalog& catalog, std::string_view name, Comparison& out) {
+  DAYMARK_TRY(const NamedEntry entry, named_entry(catalog, name));
+  if (entry.chip == nullptr) return check_system(catalog, entry.system->id);
+  out.single_chips.push_back(std::make_shared<const System>(as_system(*entry.chip)));
+  return SystemCheck{out.single_chips.back().get(), entry.chip, {}};
+}
+
 }  // namespace
 
 bool ComparedFigure::is_disputed() const {
@@ -99,13 +107,7 @@ Outcome<Comparison> compare_systems(const Catalog& catalog, std::span<const std:
   std::vector<SystemCheck> checks;
   Comparison out;
   for (const std::string& id : ids) {
-    DAYMARK_TRY(const NamedEntry entry, named_entry(catalog, id));
-    if (entry.chip != nullptr) {
-      out.single_chips.push_back(std::make_shared<const System>(as_system(*entry.chip)));
-      checks.push_back({out.single_chips.back().get(), entry.chip, {}});
-    } else {
-      DAYMARK_TRY(checks.emplace_back(), check_system(catalog, entry.system->id));
-    }
+    DAYMARK_TRY(checks.emplace_back(), check_entry(catalog, id, out));
     out.systems.push_back(checks.back().system);
   }
   out.totals.push_back(

@@ -32,18 +32,19 @@ std::string text_in(const AuditJson& object, const char* name) {
   return object.is_object() ? daymark::internal::text_member(object, name).value_or("") : "";
 }
 
+KnownVulnerability vulnerability_of(const AuditJson& version, const AuditJson& entry) {
+  std::vector<std::string> ids;
+  for (const AuditJson& id : list_in(entry, "ids"))
+    if (id.is_string()) ids.push_back(id.get<std::string>());
+  return {text_in(version, "component"), text_in(version, "version"), std::move(ids),
+          text_in(entry, "before"), text_in(entry, "source")};
+}
+
 std::vector<KnownVulnerability> vulnerabilities_in(const AuditJson& audit) {
   std::vector<KnownVulnerability> out;
   for (const AuditJson& version : list_in(audit, "versions")) {
-    for (const AuditJson& entry : list_in(version, "vulnerabilities")) {
-      out.push_back({text_in(version, "component"),
-                     text_in(version, "version"),
-                     {},
-                     text_in(entry, "before"),
-                     text_in(entry, "source")});
-      for (const AuditJson& id : list_in(entry, "ids"))
-        if (id.is_string()) out.back().ids.push_back(id.get<std::string>());
-    }
+    for (const AuditJson& entry : list_in(version, "vulnerabilities"))
+      out.push_back(vulnerability_of(version, entry));
   }
   return out;
 }
