@@ -84,7 +84,8 @@ std::string rules_phrase(const RuleVerdict& verdict) {
 
 std::string standing_clause(const std::string& subject, const Chip& chip,
                             const RuleVerdict& verdict) {
-  if (verdict.needs_licence() == Holds::no) return subject + " needs no export licence";
+  if (verdict.needs_licence() == Holds::no)
+    return subject + " is below the thresholds for an export licence";
   if (verdict.needs_licence() == Holds::unknown) {
     return fmt::format("it is undecided whether {} needs an export licence, because {}", subject,
                        verdict.findings.empty() ? "no rule is listed for that day"
