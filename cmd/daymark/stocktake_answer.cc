@@ -1,7 +1,9 @@
 #include "stocktake_answer.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -81,6 +83,29 @@ Outcome<void> write_tpm_key(const std::string& file, const Outcome<stocktake::Tp
   return tpm ? write_file(file, tpm->key) : std::unexpected(tpm.error());
 }
 
+/// The UUIDs in an answer to this challenge; none for any other file.
+std::set<std::string> devices_in(ByteView file, const Digest& challenge) {
+  std::set<std::string> out;
+  const auto answer = stocktake::parse_answer(file);
+  if (!answer || answer->statement.challenge != challenge) return out;
+  const auto described = evidence::parse_host_description(answer->statement.description);
+  if (!described) return out;
+  for (const evidence::ReportedDevice& device : described->devices)
+    out.insert(device.uuid);
+  return out;
+}
+
+/// Cloned machines and containers share a name, and so the name of their answer's file.
+bool holds_another_hosts_answer(const std::string& file, ByteView own, const Digest& challenge) {
+  std::error_code none;
+  if (!std::filesystem::is_regular_file(file, none)) return false;
+  const auto earlier = read_file(file, stocktake::answer_size_max);
+  if (!earlier) return false;
+  const std::set<std::string> theirs = devices_in(*earlier, challenge);
+  const auto is_theirs = [&](const std::string& uuid) { return theirs.contains(uuid); };
+  return !theirs.empty() && std::ranges::none_of(devices_in(own, challenge), is_theirs);
+}
+
 /// Through ssh the answer comes back as output, and what it is worth beside it.
 Exit print_to_stream(const inspection::AnswerReport& report, const Session& session) {
   const std::vector<Byte>& file = report.answer.file;
@@ -105,6 +130,11 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
   if (!options.tpm_key.empty()) DAYMARK_CHECK(write_tpm_key(options.tpm_key, answer.tpm));
   if (is_streamed) return print_to_stream({question, answer, "standard output"}, session);
   const std::string file = answer_file(options, question.host);
+  if (holds_another_hosts_answer(file, answer.file, question.digest)) {
+    session.log(
+        "warning: this replaces an answer about other accelerators in " + file +
+        ". If two hosts have the same name, let both answer again with different --host names.");
+  }
   DAYMARK_CHECK(write_file(file, answer.file));
   const inspection::AnswerReport report{question, answer, file};
   session.print_text(inspection::to_json(report, session.language()),

@@ -61,13 +61,16 @@ answer other.challenge n1 others
 json 1 '.expected == 8 and .counts.present == 4 and .counts.missing == 4 and .counts.twice == 0' \
   stocktake judge hall.challenge other.challenge answers others "${root[@]}"
 
+as_clone() { DAYMARK_FAKE_NVML=$PWD/$1.gpus daymark stocktake answer other.challenge --host clone --tpm none 2>&1 | grep -c 'replaces an answer'; }
+check "only another host of the same name is warned" test "$(as_clone n1)$(as_clone n1)$(as_clone n2)" = 001
+
 # A delivery note with servers, the working paper, and TPM makers that travel in the record.
 printf '%s\n' 'Server S/N,GPU count,Site' 'S-1,2,Singapore' ',4,Johor' >servers.csv
 json 0 '.servers == 1 and .accelerators == 2' stocktake new --list servers.csv --out servers.challenge
 mkdir servers
 DAYMARK_CHASSIS=S1 DAYMARK_HALL=Singapore answer servers.challenge n1 servers
 mv servers/servers.n1.answer servers/mailed.txt
-json 0 '.basis.proved == 2 and .accelerators[0].chassis == "S1" and .accelerators[0].hall == "Singapore"' \
+json 0 '(.summary | endswith("without a serial: 1.")) and .basis.proved == 2 and .accelerators[0].chassis == "S1" and .accelerators[0].hall == "Singapore"' \
   stocktake judge servers.challenge servers "${root[@]}" --page servers.html --auditor "Audit Ltd" --confidence 99 \
   --tpm-authorities maker.root.pem --record servers.record
 check "the working paper names the auditor and the confidence" grep -qzE 'Audit Ltd.*with 99 % confidence' servers.html

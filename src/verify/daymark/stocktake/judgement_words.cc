@@ -87,6 +87,8 @@ const Translated timed_ending{". The place was not checked.", "。未核验地�
 const Translated untimed_ending{". No beacon checked place or time.", "。没有信标核验地点和时间。",
                                 "。沒有信標核驗地點和時間。"};
 const Translated unexpected_text{" Not on the list: {}.", "盘盈 {} 张。", "盤盈 {} 張。"};
+const Translated skipped_text{" Rows of the list without a serial: {}.",
+                              "清单中没有序列号的行：{} 行。", "清單中沒有序號的列：{} 列。"};
 const Translated rehearsal_mark{"(Rehearsal) ", "（演练）", "（演練）"};
 const Translated rehearsal_text{
     "Rehearsal: reports were judged under another root than NVIDIA's, and prove nothing about real "
@@ -179,6 +181,7 @@ std::string summary_of(const Judgement& judgement, Language language) {
   out += describe(basis_of(judgement), in(is_placed ? placed_topic : unplaced_topic, language),
                   language);
   out += is_placed ? evidence::full_stop(language) : in(unplaced_ending, language);
+  if (judgement.skipped_rows > 0) out += numbered(skipped_text, language, judgement.skipped_rows);
   const std::size_t unexpected = count_of(judgement, Standing::unexpected);
   return unexpected == 0 ? out : out + numbered(unexpected_text, language, unexpected);
 }
