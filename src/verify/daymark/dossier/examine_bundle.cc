@@ -92,11 +92,14 @@ class BundleExaminer {
 
 report::Translated powers_in_words(const BundleFacts& facts) {
   const report::Translated forms{
-      "Under the charter “{0}”, each of these groups can order a suspension: {1}. Each of these "
+      "A bundle states that under the charter “{0}”, each of these groups can order a suspension: "
+      "{1}. Each of these "
       "can set a "
       "geofence: {2}. These beacons measure the distance: {3}.",
-      "依章程“{0}”，以下任一组合可下令暂停：{1}。可设定地理围栏者：{2}。测量距离的信标：{3}。",
-      "依章程「{0}」，以下任一組合可下令暫停：{1}。可設定地理圍欄者：{2}。測量距離的信標：{3}。"};
+      "据证据包所载章程“{0}”，以下任一组合可下令暂停：{1}。可设定地理围栏者：{2}。测量距离的信标：{"
+      "3}。",
+      "據證據包所載章程「{0}」，以下任一組合可下令暫停：{1}。可設定地理圍欄者：{2}"
+      "。測量距離的信標：{3}。"};
   report::Translated out;
   for (std::size_t i = 0; i < out.size(); ++i) {
     out.at(i) = fmt::format(fmt::runtime(forms.at(i)), facts.charter_name, facts.quorum,
