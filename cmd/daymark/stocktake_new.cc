@@ -172,7 +172,7 @@ std::string text_of_papers(const NewStocktakeOptions& options,
                        some_of(papers.columns, quoted));
   }
   const std::vector<std::string> halls = halls_in(papers);
-  if (!halls.empty()) out += "\nhalls that it names: " + some_of(halls, std::identity());
+  if (!halls.empty()) out += "\nsites in the list: " + some_of(halls, std::identity());
   const auto line_of = [](std::uint64_t line) { return std::to_string(line); };
   if (!papers.without.empty()) {
     out += fmt::format("\nwarning: rows without a serial: {} (lines {})", papers.without.size(),
@@ -182,7 +182,7 @@ std::string text_of_papers(const NewStocktakeOptions& options,
   const auto doubled = [](const stocktake::DoubledSerial& one) {
     return fmt::format("{} (lines {})", one.serial, fmt::join(one.lines, ", "));
   };
-  return out + fmt::format("\nwarning: serials that stand there more than once: {}: {}\n",
+  return out + fmt::format("\nwarning: serials that appear more than once: {}: {}\n",
                            papers.doubled.size(), some_of(papers.doubled, doubled));
 }
 
