@@ -89,6 +89,15 @@ json 1 '[.chips[] | select(.standing == "missing") | .serial] == ["=165392"]' fl
 check "text in the census, too" grep -q ",'=165392," "$work/census.csv"
 check "a page without outside references" test "$(grep -cE 'src=|href=|url\(' "$work/census.html")" = 0
 
+# The beacon of `up` without --place is at 0°, 0°. That must not contradict a declared place.
+mkdir "$work/proof"
+place_is_open() {
+  daymark bundle make --chip gpu0 --out "$work/proof/gpu0.bundle" &&
+    daymark dossier --form cac-h20 --from "$work/proof" --place SG --json |
+    jq -e '.clauses[].lines[] | select(.proof == "place") | .state == "missing" and .evidence[0].reason.name == "dossier_beacon_place"'
+}
+check "a beacon without a position contradicts nothing" until_true place_is_open
+
 # Fourteen days later the hosts are silent, and one board went back.
 json 2 .error fleet return simulated-2 --key "$DAYMARK_HOME/law/keys/owner.key"
 json 3 '.error.name == "census_signer"' fleet return simulated-2 --key "$DAYMARK_HOME/law/keys/regulator.key" --out "$work/no.returned"
