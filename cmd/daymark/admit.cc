@@ -76,7 +76,7 @@ Exit show_waiting(const Waiting& waiting, const Session& session) {
                      {"model", one.model},
                      {"serial", one.serial},
                      {"lacks", lacks(one)}});
-    text += fmt::format("chip     {}  {} {}: lacks {}\n", id_of(one), printable(one.model),
+    text += fmt::format("GPU      {}  {} {}: needs {}\n", id_of(one), printable(one.model),
                         printable(one.serial), lacks(one));
   }
   for (const Helper& one : waiting.helpers) {
@@ -84,13 +84,14 @@ Exit show_waiting(const Waiting& waiting, const Session& session) {
                        {"name", one.name},
                        {"address", one.address},
                        {"invited", waiting.is_invited(one)}});
-    text += fmt::format("{:7}  {}  at {}{}\n", name_of(one.kind), one.name, one.address,
-                        waiting.is_invited(one) ? "" : ": not invited, so admitted only by name");
+    text +=
+        fmt::format("{:7}  {}  at {}{}\n", name_of(one.kind), one.name, one.address,
+                    waiting.is_invited(one) ? "" : ": not invited, so it must be admitted by name");
   }
   if (text.empty()) {
-    text = "Nobody waits.\n";
+    text = "Nothing is waiting to join.\n";
   } else {
-    text += "Sign for one by daymark admit NAME, for all by daymark admit --all.\n";
+    text += "Run `daymark admit NAME` to admit one, or `daymark admit --all` to admit all.\n";
   }
   session.print({{"chips", chips}, {"helpers", helpers}}, text);
   return Exit::success;
@@ -111,9 +112,13 @@ Outcome<void> choose(const AdmitOptions& options, Waiting& waiting) {
     std::ranges::copy_if(waiting.helpers, std::back_inserter(chosen.helpers),
                          [&](const Helper& one) { return one.name == name; });
     const std::size_t found = chosen.chips.size() + chosen.helpers.size() - before;
-    if (found == 0) return refuse(errc::usage_wrong, name, "nobody of this name waits");
+    if (found == 0)
+      return refuse(errc::usage_wrong, name,
+                    "No GPU, witness or beacon with this name is waiting to join. Run `daymark "
+                    "admit` to list the requests.");
     if (found > 1 && !options.decline)
-      return refuse(errc::usage_wrong, name, "several have this name: give the chip's id");
+      return refuse(errc::usage_wrong, name,
+                    "Several requests have this name. Use the chip ID instead.");
   }
   waiting = std::move(chosen);
   return {};
@@ -146,8 +151,10 @@ class Admitting {
       added = added || more;
     }
     if (!added) {
-      return refuse(errc::usage_wrong, id_of(admission),
-                    fmt::format("these keys have nothing to add: it lacks {}", lacks(admission)));
+      return refuse(
+          errc::usage_wrong, id_of(admission),
+          fmt::format("These keys can't add a signature to this request. It still needs {}.",
+                      lacks(admission)));
     }
     return client_.post_admission(admission);
   }
@@ -182,8 +189,9 @@ std::string leave_out_uninvited(Waiting& waiting) {
   std::string out;
   std::erase_if(waiting.helpers, [&](const Helper& one) {
     if (waiting.is_invited(one)) return false;
-    out += fmt::format("{0} {1} was not invited by its token. To admit it: daymark admit {1}\n",
-                       name_of(one.kind), one.name);
+    out += fmt::format(
+        "{0} {1} was not invited by its join token. To admit it, run: daymark admit {1}\n",
+        name_of(one.kind), one.name);
     return true;
   });
   return out;
@@ -203,8 +211,8 @@ Outcome<std::string> admit_helpers(const AdmitOptions& options, const std::vecto
               submit_amendment(options.authority, charter, next, with.keys, with.clock));
   with.text += changes_text(changes_of(charter, next));
   with.text += fmt::format(
-      "From {} on the charter names {} more; a majority of all witnesses then "
-      "cosigns each order.\n",
+      "From {} the charter lists {} more as witness or beacon. A majority of all witnesses must "
+      "then cosign each order.\n",
       binds, helpers.size());
   return binds;
 }
@@ -224,7 +232,7 @@ AdmittedChips admit_chips(Admitting& admitting, std::vector<Admission>& waiting,
   for (Admission& one : waiting) {
     const Outcome<bool> enrolled = admitting.admit(one);
     const std::string name =
-        fmt::format("chip {} ({} {})", id_of(one), printable(one.model), printable(one.serial));
+        fmt::format("GPU {} ({} {})", id_of(one), printable(one.model), printable(one.serial));
     if (!enrolled) {
       if (failure) session.log(describe(*failure, session.language()));
       failure = enrolled.error();
@@ -232,8 +240,9 @@ AdmittedChips admit_chips(Admitting& admitting, std::vector<Admission>& waiting,
       continue;
     }
     chips.push_back({{"chip", id_of(one)}, {"enrolled", *enrolled}});
-    text += fmt::format("{}: {}\n", name,
-                        *enrolled ? "enrolled" : fmt::format("signed; it lacks {}", lacks(one)));
+    text +=
+        fmt::format("{}: {}\n", name,
+                    *enrolled ? "enrolled" : fmt::format("signed; it still needs {}", lacks(one)));
   }
   return {std::move(chips), std::move(text), std::move(failure)};
 }
@@ -242,7 +251,8 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
                        const Session& session) {
   const std::vector<std::string> keys = options.keys.empty() ? home_keys() : options.keys;
   if (keys.empty())
-    return refuse(errc::usage_wrong, "--key", "no party's key is in " + home_folder());
+    return refuse(errc::usage_wrong, "--key",
+                  "Specify a party's signing key. None was found in " + home_folder());
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   const std::unique_ptr<Clock> clock = session.clock();
   Admitting admitting(client, charter, *clock);
@@ -252,7 +262,7 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
   const std::string left_out = options.all ? leave_out_uninvited(waiting) : "";
   text += left_out;
   if (!left_out.empty() && !waiting.helpers.empty()) {
-    text += "That is possible once the following amendment binds.\n";
+    text += "You can do that after the following amendment takes effect.\n";
   }
   if (!waiting.helpers.empty()) {
     const Outcome<std::string> binds =
@@ -266,7 +276,7 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
     session.log(describe(*failure, session.language()));
     out["error"] = error_json(failure->error.code, session.language());
   }
-  session.print(out, text.empty() ? "Nobody waits.\n" : text);
+  session.print(out, text.empty() ? "Nothing is waiting to join.\n" : text);
   return failure ? Exit::not_done : Exit::success;
 }
 
@@ -280,9 +290,9 @@ Outcome<Exit> decline(const authority::AuthorityClient& client, const Waiting& c
     declined.push_back({{"name", name}, {"credential", credential}});
     text += name + ": declined.";
     if (!credential.empty()) {
-      text += fmt::format(
-          " To shut its machine out, run: daymark authority revoke {} --dir {}/authority",
-          credential, home_folder());
+      text +=
+          fmt::format(" To block its machine, run: daymark authority revoke {} --dir {}/authority",
+                      credential, home_folder());
     }
     text += "\n";
     return {};
@@ -310,21 +320,26 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
 
 void add_admit(CLI::App& app, Session& session) {
   auto options = std::make_shared<AdmitOptions>();
-  CLI::App* command =
-      app.add_subcommand("admit", "Who waits to join the fleet, and your signature for them");
-  CLI::Option* names = command->add_option(
-      "names", options->names, "Serial number or id of a chip, name of a witness or beacon");
+  CLI::App* command = app.add_subcommand(
+      "admit", "List or admit the GPUs, witnesses and beacons that are waiting to join");
+  CLI::Option* names = command->add_option("names", options->names,
+                                           "Serial number or chip ID of a GPU, or name of a "
+                                           "witness or beacon. Omit it to list the requests");
   command
-      ->add_flag("--all", options->all,
-                 "For every chip that waits, and every witness or beacon that its token invited")
+      ->add_flag(
+          "--all", options->all,
+          "Admit every waiting GPU, and every witness or beacon that was invited by its join token")
       ->excludes(names);
-  command->add_flag("--decline", options->decline, "Remove the named requests instead of signing")
+  command
+      ->add_flag("--decline", options->decline,
+                 "Remove the named requests instead of admitting them")
       ->needs(names);
   command->add_option(
       "--key", options->keys,
-      std::string("Of a party (default: those in the installation): ") + signer_help);
+      std::string("A party's signing key (default: the keys in the local installation): ") +
+          signer_help);
   add_authority_options(*command, options->authority,
-                        "URL (default: that of the installation of `daymark up`)");
+                        "URL of the authority (default: the local installation's)");
   command->footer("Example: daymark admit --all");
   session.on_run(*command, [options, &session] { return admit(*options, session); });
 }

@@ -6,7 +6,10 @@ namespace {
 
 template <class T>
 Outcome<T> named(Result<T> value, const std::string& option, const std::string& text) {
-  if (!value) return refuse(errc::usage_wrong, option, "not understood: " + text);
+  if (!value) {
+    return refuse(errc::usage_wrong, option,
+                  "Expected a time such as 2027-01-31T12:00:00Z (RFC 3339), not " + text);
+  }
   return *value;
 }
 
@@ -19,8 +22,9 @@ Outcome<UnixMillis> time_argument(const std::string& option, const std::string& 
 Outcome<Millis> duration_argument(const std::string& option, const std::string& text) {
   const Result<Millis> span = parse_duration(text);
   if (span) return *span;
+  if (text.empty()) return refuse(errc::usage_wrong, option, "Specify a duration, such as 12h.");
   return refuse(errc::usage_wrong, option,
-                "a whole number with s, m, h or d behind it, as in 12h, not " + text);
+                "Expected a whole number followed by s, m, h or d, as in 12h, not " + text);
 }
 
 Outcome<ChipId> chip_argument(const std::string& text) {

@@ -23,8 +23,11 @@ template <std::size_t N>
 [[nodiscard]] Outcome<ByteArray<N>> hex_argument(const std::string& option,
                                                  const std::string& text) {
   const auto bytes = from_hex_fixed<N>(text);
-  if (!bytes)
-    return std::unexpected(Failure(errc::usage_wrong, option, "not hexadecimal: " + text));
+  if (!bytes) {
+    return std::unexpected(
+        Failure(errc::usage_wrong, option,
+                "Expected " + std::to_string(2 * N) + " hexadecimal digits, not " + text));
+  }
   return *bytes;
 }
 

@@ -92,14 +92,19 @@ class Drafter {
  private:
   Outcome<void> check_options(const order::Charter& charter) const {
     if (kind_ == OrderKind::release && options_.chips.empty()) {
-      return refuse(errc::usage_wrong, "--chip", "a release can't be undone: name each chip");
+      return refuse(errc::usage_wrong, "--chip",
+                    "A release can't be undone, so you must name each GPU with --chip.");
     }
     if (options_.until.empty()) return {};
     if (kind_ != OrderKind::policy) {
-      return refuse(errc::usage_wrong, "--until", "for policy; a suspension has --for");
+      return refuse(errc::usage_wrong, "--until",
+                    "This option applies only to policy orders. Use --for to set the duration of a "
+                    "suspension.");
     }
     if (charter.edition == order::Edition::first) {
-      return refuse(errc::usage_wrong, "--until", "a policy ends under second-edition charters");
+      return refuse(errc::usage_wrong, "--until",
+                    "A policy can have an end time only under a second-edition charter, and this "
+                    "fleet's charter is first-edition.");
     }
     return {};
   }
@@ -141,10 +146,13 @@ class Drafter {
 
   Outcome<std::vector<Byte>> scope() {
     if (options_.chips.size() > order::targets_max) {
-      return refuse(errc::usage_wrong, "--chip", "too many chips for one order");
+      return refuse(errc::usage_wrong, "--chip",
+                    "There are too many GPUs for one order. Split them across several orders.");
     }
     if (options_.reason.empty()) {
-      return refuse(errc::usage_wrong, "--reason", "say why: whoever may read the order reads it");
+      return refuse(errc::usage_wrong, "--reason",
+                    "This order needs a reason, for example --reason 'export review'. Everyone who "
+                    "may read the order can see it.");
     }
     order::ScopeContent out;
     out.reason = options_.reason;
@@ -180,7 +188,8 @@ class Drafter {
 
   Outcome<Digest> image_digest() const {
     if (options_.image.empty() == options_.digest.empty()) {
-      return refuse(errc::usage_wrong, "--image", "exactly one of --image and --digest");
+      return refuse(errc::usage_wrong, "--image",
+                    "A firmware order needs exactly one of --image and --digest.");
     }
     if (options_.image.empty()) return hex_argument<32>("--digest", options_.digest);
     DAYMARK_TRY(const std::vector<Byte> image, read_file(options_.image, governor_image_max));
@@ -190,7 +199,8 @@ class Drafter {
   Outcome<std::vector<Byte>> firmware() const {
     if (options_.attestations.size() != 2) {
       return refuse(errc::usage_wrong, "--attestation",
-                    "two, by different parties that built the image: daymark firmware attest");
+                    "A firmware order needs two attestations from different parties that built the "
+                    "image. Create them with `daymark firmware attest`.");
     }
     order::FirmwareContent out;
     DAYMARK_TRY(out.image, image_digest());
@@ -205,7 +215,8 @@ class Drafter {
   }
 
   Outcome<std::vector<Byte>> transfer() {
-    if (options_.chips.size() != 1) return refuse(errc::usage_wrong, "--chip", "exactly one");
+    if (options_.chips.size() != 1)
+      return refuse(errc::usage_wrong, "--chip", "A transfer order must name exactly one GPU.");
     DAYMARK_TRY(const std::vector<Byte> next, read_file(options_.new_charter, 4096));
     DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(next), "--new-charter"));
     Signers signers;

@@ -11,7 +11,8 @@
 namespace daymark::cli {
 
 void add_gate(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("gate", "Programs under the chip's permits");
+  CLI::App* family = app.add_subcommand(
+      "gate", "Enforce licence limits on programs, containers and scheduler jobs");
   family->require_subcommand(1);
   add_gate_run(*family, session);
   add_gate_approve(*family, session);

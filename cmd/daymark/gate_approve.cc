@@ -96,7 +96,7 @@ Outcome<order::PolicyContent> make_list(const std::vector<Approved>& entries,
 Outcome<Exit> approve(const ApproveOptions& options, const Session& session) {
   if (options.programs.empty() && options.bundles.empty() && options.libraries.empty()) {
     return refuse(errc::usage_wrong, "gate approve",
-                  "name programs, libraries (--library) or signed models (--bundle)");
+                  "Specify at least one program, library (--library) or signed model (--bundle).");
   }
   std::vector<gate::OpenedProgram> programs;
   programs.reserve(options.programs.size());
@@ -135,19 +135,19 @@ Outcome<Exit> approve(const ApproveOptions& options, const Session& session) {
 
 void add_gate_approve(CLI::App& family, Session& session) {
   auto options = std::make_shared<ApproveOptions>();
-  CLI::App* command = family.add_subcommand("approve", "Make a list of approved programs");
-  command->add_option("program", options->programs, "Executable files");
-  command->add_option("--out", options->out, "Where to write the list")->required();
+  CLI::App* command = family.add_subcommand("approve", "Create a list of approved programs");
+  command->add_option("program", options->programs, "Executable files to approve");
+  command->add_option("--out", options->out, "File to write the list to")->required();
   command->add_flag("--with-libraries", options->with_libraries,
-                    "Approve what the dynamic linker loads with the programs as well");
+                    "Also approve the shared libraries that the programs link to");
   command
       ->add_option("--library", options->libraries,
-                   "Approve this library, or all in this folder; repeatable")
+                   "Approve this library, or all libraries in this directory (repeatable)")
       ->allow_extra_args(false);
   command
       ->add_option("--bundle", options->bundles,
-                   "Approve the signed model of this bundle, whose files needn't be here; "
-                   "repeatable")
+                   "Approve the model that this signature bundle signs. The model's files are not "
+                   "needed (repeatable)")
       ->allow_extra_args(false);
   add_model_trust(*command, options->trust);
   command->footer(

@@ -63,7 +63,7 @@ Outcome<Exit> show_levels(const Session& session) {
                     {"holds", level.holds},
                     {"gone_round_by", level.round},
                     {"seen_by", level.seen}});
-    text += fmt::format("{}: {}\n  gone round by: {}\n  seen by: {}\n", level.name, level.holds,
+    text += fmt::format("{}: {}\n  bypassed by: {}\n  detected by: {}\n", level.name, level.holds,
                         level.round, level.seen);
   }
   text.pop_back();
@@ -77,7 +77,7 @@ Outcome<std::vector<admission::ChipDoor>> home_chips() {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
     return refuse(errc::usage_wrong, "gate",
-                  "no installation of `daymark up` is in " + home_folder());
+                  "Run `daymark up` first. There is no installation in " + home_folder());
   }
   const installation::Folder folder(home_folder());
   std::vector<admission::ChipDoor> out;
@@ -107,26 +107,30 @@ Outcome<admission::Ask> home_ask(const Session& session) {
 void add_gate_ask(CLI::App& family, Session& session) {
   auto options = std::make_shared<AskOptions>();
   admission::Question* const question = &options->question;
-  CLI::App* command = family.add_subcommand("ask", "Would the chips of this machine permit a job?");
+  CLI::App* command =
+      family.add_subcommand("ask", "Check whether this machine's GPUs would permit a job");
   command
-      ->add_option("--chips", question->chips,
-                   "Accelerators that are to work together, on all hosts")
+      ->add_option("--chips", question->chips, "Number of GPUs that the job uses across all hosts")
       ->capture_default_str();
-  command->add_option("--here", question->chips_here, "Of them on this host; 0: ask for later")
+  command
+      ->add_option("--here", question->chips_here,
+                   "Number of the job's GPUs on this host. Use 0 for a job that will start later")
       ->capture_default_str();
-  command->add_option("--class", question->job_class, "Declared job class, 0 to 31")
+  command
+      ->add_option("--class", question->job_class, "Job class that the job declares, from 0 to 31")
       ->check(CLI::Range(0, 31));
   command->add_option("--job", question->job, "The scheduler's name for the job");
-  command->add_flag("--may-share", question->may_share,
-                    "Count chips that have another job now: whoever asks knows which are free");
+  command->add_flag(
+      "--may-share", question->may_share,
+      "Also count GPUs that are running another job, because the caller knows which are free");
   command->add_flag("--queued", question->is_queued,
-                    "The job waits for its turn: don't add up other jobs with it");
-  command->add_option("--gate", options->gate, "End a refusal with what this gate is worth")
+                    "Treat the job as queued, and don't add running jobs to its GPU count");
+  command->add_option("--gate", options->gate, "Add a note on this gate's limits to a refusal")
       ->check(CLI::IsMember(gate_names()));
   command->footer("Example: daymark gate ask --chips 16 --here 8");
   session.on_run(*command, [options, &session] { return answer_question(*options, session); });
   CLI::App* levels =
-      family.add_subcommand("levels", "What each gate holds, and what gets round it");
+      family.add_subcommand("levels", "Show what each gate enforces and how it can be bypassed");
   levels->footer("Example: daymark gate levels");
   session.on_run(*levels, [&session] { return show_levels(session); });
 }

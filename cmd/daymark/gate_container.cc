@@ -72,7 +72,7 @@ Outcome<std::uint32_t> count_accelerators(const HookOptions& options, const Sess
 }
 
 std::string accelerators(std::size_t count) {
-  return fmt::format("{} accelerator{}", count, count == 1 ? "" : "s");
+  return fmt::format("{} GPU{}", count, count == 1 ? "" : "s");
 }
 
 /// Runtimes show the user what a hook says on stderr.
@@ -124,7 +124,8 @@ Exit judge_container(const HookOptions& options, const Session& session) {
   const Outcome<std::uint32_t> count = count_accelerators(options, session);
   if (!count) return leave_unjudged(count.error(), 0, options, session);
   if (*count == 0) {
-    session.print({{"verdict", "free"}, {"accelerators", 0}}, "no accelerator, no question");
+    session.print({{"verdict", "free"}, {"accelerators", 0}},
+                  "no permit needed: the container has no GPU");
     return Exit::success;
   }
   const Outcome<void> asked = ask_home(*count, session);
@@ -139,7 +140,8 @@ Exit judge_container(const HookOptions& options, const Session& session) {
 Outcome<Exit> run_hook(const HookOptions& options, const Session& session) {
   if (::isatty(STDIN_FILENO) == 1) {
     return refuse(errc::usage_wrong, "gate hook",
-                  "a container runtime starts it, with the container's state on standard input");
+                  "This command is meant to be run by a container runtime, with the container's "
+                  "state on standard input.");
   }
   try {
     return judge_container(options, session);
@@ -189,13 +191,14 @@ Outcome<Exit> write_cdi(const CdiOptions& options, const Session& session) {
   }
   const std::vector<std::string> beside = foreign_specifications();
   std::string text = options.out + ": " + accelerators(devices.size());
-  if (devices.empty()) text += ", since no device file of one is here: name them by --device";
+  if (devices.empty())
+    text += ", because no GPU device file was found. Specify the devices with --device.";
   for (const std::string& device : devices)
     text += fmt::format("\n  --device {}", device);
   for (const std::string& file : beside) {
     text += fmt::format(
-        "\n{} stays as it is, and brings the driver's libraries: to ask for a permit with its "
-        "devices, add --device {}={}",
+        "\n{} is unchanged and provides the driver's libraries. To request a permit when you use "
+        "its devices, add --device {}={}",
         file, admission::cdi_kind, admission::cdi_permit);
   }
   session.print({{"file", options.out}, {"devices", devices}, {"beside", beside}}, text);
@@ -205,34 +208,35 @@ Outcome<Exit> write_cdi(const CdiOptions& options, const Session& session) {
 void add_hook_options(CLI::App& command, HookOptions& options) {
   command
       .add_option("--device", options.devices,
-                  "A further accelerator: its file or numbers, /dev/fuse, 10:229 or 195:*; several "
-                  "times")
+                  "Treat this device as a GPU too. Give its file or numbers, such as /dev/fuse, "
+                  "10:229 or 195:* (repeatable)")
       ->expected(1)
       ->take_all();
   command
-      .add_option("--except", options.exceptions,
-                  "Ask nothing for containers with this annotation, NAME=VALUE; several times")
+      .add_option(
+          "--except", options.exceptions,
+          "Skip the check for containers with this annotation, given as NAME=VALUE (repeatable)")
       ->expected(1)
       ->take_all();
   command.add_flag("--strict", options.strict,
-                   "Refuse what can't be judged, such as a container with an accelerator where "
-                   "nothing is governed");
+                   "Refuse containers that can't be checked, such as one with a GPU on a machine "
+                   "that has no governor");
 }
 
 }  // namespace
 
 void add_gate_container(CLI::App& family, Session& session) {
   auto hook = std::make_shared<HookOptions>();
-  CLI::App* command =
-      family.add_subcommand("hook", "Asked by container runtimes: may this container start?");
+  CLI::App* command = family.add_subcommand(
+      "hook", "Decide whether a container may start (run as a hook by the container runtime)");
   add_hook_options(*command, *hook);
   command->footer("Example: daymark gate hook --device 10:229 <state.json");
   session.on_run(*command, [hook, &session] { return run_hook(*hook, session); });
   auto options = std::make_shared<CdiOptions>();
-  CLI::App* cdi =
-      family.add_subcommand("cdi", "Describe this machine's accelerators to container engines");
+  CLI::App* cdi = family.add_subcommand(
+      "cdi", "Write a Container Device Interface (CDI) specification for this machine's GPUs");
   add_hook_options(*cdi, options->hook);
-  cdi->add_option("--out", options->out, "Where to write the specification")->required();
+  cdi->add_option("--out", options->out, "File to write the specification to")->required();
   cdi->footer("Example: daymark gate cdi --out /etc/cdi/daymark.json");
   session.on_run(*cdi, [options, &session] { return write_cdi(*options, session); });
 }

@@ -103,7 +103,9 @@ void tell_journal(const permits::GateNote& note) {
 Outcome<void> hold_gate(enforce::KernelGate& gate, const EnforceOptions& options) {
   if (options.devices.empty()) DAYMARK_CHECK(gate.guard(enforce::accelerator_devices()));
   DAYMARK_TRY(const std::size_t again, gate.hold());
-  if (again > 0) write_log(LogLevel::warning, "gate", "it was taken off a slice, and is back");
+  if (again > 0)
+    write_log(LogLevel::warning, "gate",
+              "the gate had been detached from a slice and was attached again");
   return {};
 }
 
@@ -168,22 +170,27 @@ Outcome<Exit> run_enforce(const EnforceOptions& options, const Session& session)
 void add_gate_enforce(CLI::App& family, Session& session) {
   auto options = std::make_shared<EnforceOptions>();
   CLI::App* command = family.add_subcommand(
-      "enforce", "Let permitted jobs alone open accelerators: the kernel refuses all others");
+      "enforce", "Run the kernel gate (eBPF), which lets only permitted jobs open GPUs");
   command->add_option("--slice", options->slices,
-                      "Control groups to guard, with all below them (default: those of services, "
-                      "sessions, containers and pods)");
+                      "The cgroups to guard, including their descendants (default: those of "
+                      "services, sessions, containers and Kubernetes pods)");
   command->add_option("--devices", options->devices,
-                      "What to guard, such as 195:* or /dev/nvidia0 (default: all accelerators)");
+                      "Devices to guard, such as 195:* or /dev/nvidia0 (default: all GPUs)");
   command->add_option("--settings", options->settings,
-                      "What becomes of work without a permit (default: gate.json of the "
-                      "installation)");
-  command->add_option("--jobs", options->notes, "Folder where a scheduler's prolog notes jobs")
+                      "JSON file that sets what happens to jobs without a permit (default: the "
+                      "installation's gate.json)");
+  command
+      ->add_option("--jobs", options->notes,
+                   "Directory in which the scheduler's prolog records running jobs")
       ->envname("DAYMARK_JOBS")
       ->capture_default_str();
-  CLI::Option* pin_only = command->add_flag("--pin-only", options->pin_only,
-                                            "Only leave the gate for systemd to put on its slices");
-  CLI::Option* off = command->add_flag("--off", options->off, "Take the gate away");
-  command->add_flag("--show", options->show, "Say what is guarded, and who has a permit")
+  CLI::Option* pin_only = command->add_flag(
+      "--pin-only", options->pin_only,
+      "Only load and pin the eBPF program, so that systemd can attach it to slices");
+  CLI::Option* off = command->add_flag("--off", options->off, "Remove the gate from the kernel");
+  command
+      ->add_flag("--show", options->show,
+                 "Show the guarded devices and cgroups, and the jobs that have a permit")
       ->excludes(pin_only)
       ->excludes(off);
   off->excludes(pin_only);

@@ -82,16 +82,15 @@ ordered_json facts_json(const GateFacts& facts, const Session& session) {
 }
 
 std::string facts_text(const GateFacts& facts, const Session& session) {
-  std::string out = facts.gate.is_open_to_all
-                        ? "open to all: no chip limits anybody\n"
-                        : "closed: those with a permit open accelerators, nobody else\n";
+  std::string out = facts.gate.is_open_to_all ? "open to all: no GPU is enforcing limits\n"
+                                              : "closed: only jobs with a permit can open GPUs\n";
   std::vector<std::string> devices;
   devices.reserve(facts.gate.devices.size());
   for (const enforce::DeviceNumber device : facts.gate.devices)
     devices.push_back(enforce::to_text(device));
   out += fmt::format("devices: {}\n", fmt::join(devices, ", "));
   const std::vector<std::string>& groups = facts.gate.groups;
-  out += fmt::format("groups: {}\n",
+  out += fmt::format("cgroups: {}\n",
                      groups.empty() ? "none yet" : fmt::format("{}", fmt::join(groups, ", ")));
   if (!facts.gate.permits.empty()) out += "permits:\n";
   for (const enforce::Permit& permit : facts.gate.permits)
@@ -148,8 +147,9 @@ Outcome<Exit> remove_gate(const std::vector<std::string>& slices, const Session&
   DAYMARK_TRY(const std::vector<std::string> groups, enforce::remove_gate({.groups = slices}));
   thaw_jobs(groups, folder);
   session.print({{"gate", "none"}, {"taken_off", groups}},
-                groups.empty() ? "the gate is off; it was on no control group"
-                               : fmt::format("the gate is off: {}", fmt::join(groups, ", ")));
+                groups.empty() ? "the gate is off; it was not attached to any cgroup"
+                               : fmt::format("the gate is off; it was removed from {}",
+                                             fmt::join(groups, ", ")));
   return Exit::success;
 }
 

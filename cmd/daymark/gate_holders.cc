@@ -76,9 +76,9 @@ std::string permit_word(const std::optional<enforce::Standing>& standing) {
 }
 
 std::string holder_lines(const std::vector<HolderRow>& rows) {
-  if (rows.empty()) return "no process has an accelerator open";
+  if (rows.empty()) return "no process has a GPU open";
   constexpr auto line = "{:>8} {:>8}  {:<12} {:<16} {:<16} {}";
-  std::string out = fmt::format(line, "process", "user", "permit", "name", "devices", "group");
+  std::string out = fmt::format(line, "process", "user", "permit", "name", "devices", "cgroup");
   for (const HolderRow& row : rows) {
     const enforce::Holder& holder = row.holder;
     out += '\n';
@@ -117,8 +117,9 @@ Outcome<Exit> show_holders(const HoldersOptions& options, const Session& session
     is_good &= !would_be_refused(rows.back(), gate);
   }
   if (holders.unseen != 0) {
-    session.log(
-        fmt::format("{} processes of others were not looked at: run it as root", holders.unseen));
+    session.log(fmt::format(
+        "{} processes of other users could not be inspected. Run as root to include them.",
+        holders.unseen));
   }
   session.print({{"gate", gate.state}, {"holders", list}, {"unseen", holders.unseen}},
                 holder_lines(rows));
@@ -129,14 +130,15 @@ Outcome<Exit> show_holders(const HoldersOptions& options, const Session& session
 
 void add_gate_holders(CLI::App& family, Session& session) {
   auto options = std::make_shared<HoldersOptions>();
-  CLI::App* command =
-      family.add_subcommand("holders", "Who has an accelerator open now, and with which permit");
+  CLI::App* command = family.add_subcommand(
+      "holders", "List the processes that have a GPU open, and their permits");
   command->add_option("--devices", options->devices,
-                      "Look for these, such as 195:* or /dev/nvidia0 (default: all accelerators)");
-  command->add_option("--slice", options->slices,
-                      "Ask the gate on these control groups (default: any of the machine)");
+                      "Devices to look for, such as 195:* or /dev/nvidia0 (default: all GPUs)");
+  command->add_option(
+      "--slice", options->slices,
+      "Query the gate attached to these cgroups (default: any cgroup on this machine)");
   command->footer(
-      "Exit 1: somebody holds one without a permit, though the gate is closed.\n"
+      "Exits with status 1 if the gate is closed and a process has a GPU open without a permit.\n"
       "Example: daymark gate holders");
   session.on_run(*command, [options, &session] { return show_holders(*options, session); });
 }

@@ -20,8 +20,8 @@ std::string digest_text(const gate::SeenCode& code) {
 void add_gate_mapped(CLI::App& command, GateMappedOptions& options) {
   command
       .add_option("--mapped", options.mode,
-                  "Hold libraries and other code that the job maps against the lists: note what "
-                  "none approves, or have the job stand still for it")
+                  "Compare the libraries and other code that the job maps with the approved lists. "
+                  "'note' reports unapproved code, and 'refuse' freezes the job")
       ->check(CLI::IsMember({"note", refusing}));
 }
 
@@ -31,7 +31,8 @@ Outcome<std::unique_ptr<gate::MappedWatch>> mapped_watch(const GateMappedOptions
   if (options.mode.empty()) return nullptr;
   const bool refuses = options.mode == refusing;
   if (refuses && setting.lists.empty()) {
-    return refuse(errc::usage_wrong, "--mapped refuse", "name the lists by --programs");
+    return refuse(errc::usage_wrong, "--mapped refuse",
+                  "This mode needs a list of approved programs. Specify one with --programs.");
   }
   gate::MappedRules rules;
   rules.refuses = refuses;

@@ -12,10 +12,10 @@ void add_gate_model(CLI::App& command, GateModelOptions& options) {
   const std::size_t before = command.get_options().size();
   CLI::Option* const folder =
       command.add_option("--model", options.folder,
-                         "Start it only with this signed model (folder or file), whose entry "
-                         "must stand in the lists that the chip asks for");
+                         "Signed model (directory or file) to verify before the program starts. It "
+                         "must be on the approved lists that the GPU requires");
   CLI::Option* const bundle =
-      command.add_option("--bundle", options.bundle, "The model's signature")->needs(folder);
+      command.add_option("--bundle", options.bundle, "The model's signature bundle")->needs(folder);
   folder->needs(bundle);
   add_model_trust(command, options.trust);
   const std::vector<CLI::Option*> all = command.get_options();
@@ -45,8 +45,8 @@ void note_unnamed_model(const GateModelOptions& options, const std::vector<std::
     return argument.find(plain) != std::string::npos || argument.find(whole) != std::string::npos;
   };
   if (options.is_quiet || std::ranges::any_of(command, names_it)) return;
-  session.log("no argument of the program names " + plain +
-              ": which model it serves is its own word");
+  session.log("none of the program's arguments mentions " + plain +
+              ", so Daymark can't tell whether it serves this model");
 }
 
 nlohmann::ordered_json to_json(const HeldModel& held) {

@@ -194,7 +194,7 @@ Outcome<Exit> run(RunOptions options, const Session& session) {
   if (options.pass_status && !session.json()) return static_cast<Exit>(*status);
   nlohmann::ordered_json out{{"verdict", "ran"}, {"status", *status}, {"level", "L1"}};
   if (held.model) out["model"] = to_json(held);
-  session.print(out, fmt::format("ended with status {}", *status));
+  session.print(out, fmt::format("exited with status {}", *status));
   return options.pass_status ? static_cast<Exit>(*status) : exit_of(*status == 0);
 }
 
@@ -202,27 +202,33 @@ Outcome<Exit> run(RunOptions options, const Session& session) {
 
 void add_gate_run(CLI::App& family, Session& session) {
   auto options = std::make_shared<RunOptions>();
-  CLI::App* command = family.add_subcommand("run", "Run a program while the chip permits it");
+  CLI::App* command =
+      family.add_subcommand("run", "Run a program for as long as the GPU permits it");
   add_governor_options(*command, options->governor);
   command
       ->add_option("--programs", options->programs,
-                   "List of approved programs; several times: the licence's, the policy's, and "
-                   "those that wait to take their place")
+                   "List of approved programs. Repeat it for the licence's list, the policy's list "
+                   "and any lists that will replace them")
       ->expected(1)
       ->take_all();
-  command->add_option("--world", options->gate.world_size, "Chips that work together")
+  command
+      ->add_option("--world", options->gate.world_size, "Number of GPUs that the job uses together")
       ->capture_default_str();
-  command->add_option("--class", options->gate.job_class, "Declared job class, 0 to 31")
+  command
+      ->add_option("--class", options->gate.job_class,
+                   "Job class that the job declares, from 0 to 31")
       ->check(CLI::Range(0, 31));
-  command->add_option("--log", options->log_file, "Append what happens as JSON lines");
+  command->add_option("--log", options->log_file, "Append events to this file as JSON lines");
   command->add_flag("--pass-status", options->pass_status,
-                    "End with the program's own status, without a word; 1 where it was refused");
+                    "Exit silently with the program's own status, or with 1 if it was refused");
   add_gate_mapped(*command, options->mapped);
   command->add_option("--cache", options->cache,
-                      "Keep digests of the model's and of mapped files in this folder, so that "
-                      "the next job reads only what changed");
+                      "Cache the digests of model files and mapped files in this directory, so "
+                      "that the next job reads only changed files");
   add_gate_model(*command, options->model);
-  command->add_option("command", options->gate.command, "-- PROGRAM ARGUMENT…")->required();
+  command
+      ->add_option("command", options->gate.command, "Program to run and its arguments, after --")
+      ->required();
   command->positionals_at_end();
   command->footer(
       "Example: daymark gate run -- ./train\n"

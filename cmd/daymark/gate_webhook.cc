@@ -65,7 +65,7 @@ Outcome<admission::ClusterAccess> cluster_of(admission::ClusterAccess access) {
   // NOLINTEND(concurrency-mt-unsafe)
   if (host == nullptr || port == nullptr) {
     return refuse(errc::admission_cluster, "KUBERNETES_SERVICE_HOST",
-                  "outside a pod name --api-server, --token-file and --ca-file");
+                  "outside a Kubernetes pod, specify --api-server, --token-file and --ca-file");
   }
   const bool ipv6 = std::string_view(host).find(':') != std::string_view::npos;
   access.url = fmt::format("https://{}{}{}:{}", ipv6 ? "[" : "", host, ipv6 ? "]" : "", port);
@@ -99,9 +99,9 @@ Outcome<Exit> make_identity(const WebhookOptions& options, const Session& sessio
   DAYMARK_CHECK(write_new_file(key, bytes_of(made.key), FileMode::secret));
   DAYMARK_CHECK(write_new_file(certificate, bytes_of(made.certificate)));
   const std::string bundle = to_base64(bytes_of(made.certificate));
-  session.print(
-      {{"certificate", certificate}, {"key", key}, {"ca_bundle", bundle}},
-      fmt::format("{} and {} for {}\ncaBundle: {}", certificate, key, options.made.back(), bundle));
+  session.print({{"certificate", certificate}, {"key", key}, {"ca_bundle", bundle}},
+                fmt::format("wrote {} and {} for {}\ncaBundle: {}", certificate, key,
+                            options.made.back(), bundle));
   return Exit::success;
 }
 
@@ -126,8 +126,8 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   if (!options.made.empty()) return make_identity(options, session);
   if (options.tls.certificate_file.empty() || options.tls.key_file.empty()) {
     return refuse(errc::usage_wrong, "gate webhook",
-                  "the API server asks over TLS alone: name --tls-certificate and --tls-key, or "
-                  "make them by --self-signed");
+                  "The Kubernetes API server requires TLS. Specify --tls-certificate and "
+                  "--tls-key. You can create both files with --self-signed.");
   }
   DAYMARK_TRY(admission::WebhookSettings settings, settings_in(options.settings));
   admission::ReviewRules rules;
@@ -141,7 +141,7 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   DAYMARK_TRY(net::HttpServer server,
               net::HttpServer::listen(how, admission::webhook_handler(std::move(rules))));
   const net::StopSignals signals([&] { server.stop(); });
-  session.log("answers reviews at " + server.url() + "/admit");
+  session.log("serving admission reviews at " + server.url() + "/admit");
   server.run();
   return Exit::success;
 }
@@ -160,27 +160,29 @@ Outcome<Exit> answer_kueue(const KueueCommand& options, const Session& session) 
   const std::unique_ptr<Clock> clock = session.clock();
   admission::KueueController controller(
       std::move(how), admission::cluster_calls(cluster, ending.get_token()), *clock);
-  session.log("answers the admission check " + options.check + " at " + cluster.url);
+  session.log("handling the admission check " + options.check + " at " + cluster.url);
   admission::run_kueue(controller, ending.get_token());
   return Exit::success;
 }
 
 void add_settings_option(CLI::App& command, std::string& file) {
   command.add_option("--settings", file,
-                     "JSON: further accelerators by name, namespaces where anything may start");
+                     "JSON file that lists additional GPU resource names and exempt namespaces");
 }
 
 void add_cluster_options(CLI::App& command, admission::ClusterAccess& cluster) {
-  command.add_option("--api-server", cluster.url,
-                     "https://HOST:PORT (default: as every pod finds it)");
-  command.add_option("--token-file", cluster.token_file, "Token of a service account");
-  command.add_option("--ca-file", cluster.ca_file, "Certificate authority of the API server");
+  command.add_option(
+      "--api-server", cluster.url,
+      "URL of the Kubernetes API server, as https://HOST:PORT (default: the in-cluster address)");
+  command.add_option("--token-file", cluster.token_file,
+                     "File that contains a service account token");
+  command.add_option("--ca-file", cluster.ca_file, "CA certificate of the API server");
 }
 
 void add_gate_kueue(CLI::App& family, Session& session) {
   auto options = std::make_shared<KueueCommand>();
   CLI::App* command =
-      family.add_subcommand("kueue", "Answer an admission check of Kueue, as a controller");
+      family.add_subcommand("kueue", "Run a controller for a Kueue admission check");
   command->add_option("--check", options->check, "Name of the AdmissionCheck")
       ->capture_default_str();
   add_settings_option(*command, options->settings);
@@ -194,19 +196,22 @@ void add_gate_kueue(CLI::App& family, Session& session) {
 void add_gate_webhook(CLI::App& family, Session& session) {
   auto options = std::make_shared<WebhookOptions>();
   CLI::App* command = family.add_subcommand(
-      "webhook", "Answer the API server of Kubernetes before it takes work in");
-  command->add_option("--listen", options->listen, "HOST:PORT")->capture_default_str();
+      "webhook", "Run a Kubernetes admission webhook that checks GPU workloads");
+  command->add_option("--listen", options->listen, "Address to listen on, as HOST:PORT")
+      ->capture_default_str();
   command->add_option("--tls-certificate", options->tls.certificate_file,
-                      "Certificate chain (PEM); a renewed one is taken up as it appears");
-  command->add_option("--tls-key", options->tls.key_file, "Its key (PEM, mode 0600)");
+                      "Certificate chain (PEM). A renewed certificate is loaded automatically");
+  command->add_option("--tls-key", options->tls.key_file,
+                      "Private key for the certificate (PEM, mode 0600)");
   add_settings_option(*command, options->settings);
   add_cluster_options(*command, options->cluster);
   command
-      ->add_option("--self-signed", options->made,
-                   "Make tls.crt and tls.key in a folder for a name, and end")
+      ->add_option(
+          "--self-signed", options->made,
+          "Create a self-signed tls.crt and tls.key in DIR for the DNS name NAME, then exit")
       ->type_size(2)
       ->expected(1)
-      ->type_name("FOLDER NAME");
+      ->type_name("DIR NAME");
   command->footer(
       "Examples:\n"
       "  daymark gate webhook --self-signed . daymark-gate.daymark.svc\n"

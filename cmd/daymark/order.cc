@@ -64,7 +64,9 @@ Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& term
   LeafPrinter printer(out, session);
   DAYMARK_CHECK(look_at_leaves(client, drafted.content,
                                [&](const order::Leaf& leaf) { return printer.print(leaf); }));
-  printer.finish(fmt::format("{}: look at every leaf, then sign", out));
+  printer.finish(fmt::format(
+      "{}: review every leaf (one licence or denial per GPU), then sign with `daymark order sign`",
+      out));
   return Exit::success;
 }
 
@@ -76,7 +78,9 @@ Outcome<Exit> batch(const BatchOptions& options, const Session& session) {
 /// Terms of the command line: everything that is not named is free.
 Outcome<std::string> plain_terms(const DraftOptions& options) {
   if (options.lasting.empty()) {
-    return refuse(errc::usage_wrong, "--for", "how long the licences last, or a file of terms");
+    return refuse(
+        errc::usage_wrong, "--for",
+        "Specify how long the licences last, for example --for 30d, or give a terms file.");
   }
   DAYMARK_TRY(const Millis validity, duration_argument("--for", options.lasting));
   const nlohmann::json terms{{"validity_s", validity.value / 1000},
@@ -89,7 +93,8 @@ Outcome<std::string> plain_terms(const DraftOptions& options) {
 Outcome<Exit> draft(const DraftOptions& options, const Session& session) {
   if (options.kind != "license") {
     if (options.terms.empty()) return draft_order(options, session);
-    return refuse(errc::usage_wrong, "terms", "a file of terms is for license, and no other kind");
+    return refuse(errc::usage_wrong, "terms",
+                  "A terms file can only be used with `daymark order draft license`.");
   }
   if (options.terms.empty()) {
     DAYMARK_TRY(const std::string terms, plain_terms(options));
@@ -135,7 +140,7 @@ Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
   DAYMARK_CHECK(
       check_leaves(client, *content, [&](const order::Leaf& leaf) { return printer.print(leaf); }));
   printer.finish(
-      fmt::format("{}: {} leaves, one for each chip in custody", options.file, content->leaves));
+      fmt::format("{}: {} leaves, one for each GPU in custody", options.file, content->leaves));
   return Exit::success;
 }
 
@@ -188,13 +193,15 @@ std::string acceptance_text(const nlohmann::json& answer) {
     const auto value = answer.value(name, nlohmann::json());
     return value.is_string() ? value.get<std::string>() : value.dump();
   };
-  std::string out =
-      answer.value("logged_at", nlohmann::json()).is_string()
-          ? fmt::format("logged as entry {} at {}; binds at {}", member("index"),
-                        member("logged_at"), member("binds_at"))
-          : "accepted; it binds by its quorum and will be logged when the log is back";
+  std::string out = answer.value("logged_at", nlohmann::json()).is_string()
+                        ? fmt::format("logged as entry {} at {}; takes effect at {}",
+                                      member("index"), member("logged_at"), member("binds_at"))
+                        : "accepted; it takes effect on the quorum's signatures alone and will be "
+                          "logged when the log is available again";
   if (!answer.value("follows", true)) {
-    out += "\nchips with an image of release 810b736 don't take it: they need a newer draft";
+    out +=
+        "\nChips that run format version 1 firmware (commit 810b736) will not accept this order. "
+        "Draft it again for them.";
   }
   return out;
 }
@@ -257,14 +264,14 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   if (!options.out.empty()) {
     DAYMARK_CHECK(about(order::verify_appeal(entry, charter), "--key"));
     DAYMARK_CHECK(write_file(options.out, entry));
-    session.print({{"file", options.out}}, options.out + ": signed, and not submitted yet");
+    session.print({{"file", options.out}}, options.out + ": signed, but not submitted yet");
     return Exit::success;
   }
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string answer, client.submit_appeal(entry));
   DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
   session.print_text(answer,
-                     fmt::format("appeal {}: unless the suspension is confirmed, it ends {}",
+                     fmt::format("appeal {}: unless the suspension is confirmed, it ends at {}",
                                  said.value("hash", ""), said.value("term", "")));
   return Exit::success;
 }
@@ -281,12 +288,16 @@ Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
 }
 
 void add_firmware_options(CLI::App& command, DraftOptions& options) {
-  command.add_option("--image", options.image, "For firmware: file of the image");
-  command.add_option("--digest", options.digest, "Or its SHA-256");
-  command.add_option("--version", options.version, "For firmware: rises with every image");
-  command.add_option("--commit", options.commit, "For firmware: the source's commit");
+  command.add_option("--image", options.image, "Image file to approve (firmware orders)");
+  command.add_option("--digest", options.digest,
+                     "SHA-256 of the image, instead of --image (firmware orders)");
+  command.add_option("--version", options.version,
+                     "Version number, which must increase with every image (firmware orders)");
+  command.add_option("--commit", options.commit,
+                     "Source commit that the image was built from (firmware orders)");
   command.add_option("--attestation", options.attestations,
-                     "For firmware: file of a party that built it, twice");
+                     "Build attestation from `daymark firmware attest`. Give two, from different "
+                     "parties (firmware orders)");
 }
 
 void add_draft(CLI::App& family, Session& session) {
@@ -297,31 +308,49 @@ void add_draft(CLI::App& family, Session& session) {
       ->check(CLI::IsMember(
           {"suspend", "resume", "release", "policy", "firmware", "amend", "transfer", "license"}));
   command->add_option("terms", options->terms,
-                      "For license: JSON, see docs/operations.md; or --for");
-  add_authority_options(*command, options->authority, "URL, for charter and positions");
+                      "JSON file of licence terms, instead of --for (license orders; see "
+                      "docs/reference/settings.md)");
+  add_authority_options(*command, options->authority,
+                        "URL of the authority, which provides the charter and sequence numbers "
+                        "(default: the local installation's)");
   command->add_option("--chip", options->chips,
-                      "Chips that it names; none: the fleet, but for release");
-  command->add_option("--reason", options->reason, "Why, for everybody who may read it");
-  CLI::Option* lasting = command->add_option("--for", options->lasting,
-                                             "Length of a suspension or of licences, e.g. 12h");
-  command->add_option("--cluster", options->cluster, "For license: most chips that work together")
+                      "GPUs that the order applies to (default: the whole fleet; required for "
+                      "release and transfer)");
+  command->add_option("--reason", options->reason,
+                      "Reason for the order, visible to everyone who may read the order");
+  CLI::Option* lasting = command->add_option(
+      "--for", options->lasting, "Duration of the suspension or the licences, for example 12h");
+  command
+      ->add_option("--cluster", options->cluster,
+                   "Maximum number of GPUs that may work together (license orders)")
       ->capture_default_str();
   command
-      ->add_option("--allowance", options->allowance, "For license: 10^12 operations of each chip")
+      ->add_option("--allowance", options->allowance,
+                   "Compute allowance per GPU, in units of 10^12 operations (license orders)")
       ->capture_default_str();
   command
-      ->add_option("--confirms", options->confirms,
-                   "For suspend: the appeal after which the suspension stands")
+      ->add_option(
+          "--confirms", options->confirms,
+          "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
       ->excludes(lasting);
-  command->add_option("--expires", options->expires, "Time to enter the log, at most 14d")
+  command
+      ->add_option("--expires", options->expires,
+                   "How long the order may take to reach the log, at most 14d")
       ->capture_default_str();
-  command->add_option("--not-before", options->not_before, "Earliest binding time (RFC 3339)");
-  command->add_option("--programs", options->programs, "Approved programs, for policy");
-  command->add_option("--until", options->until,
-                      "End of a policy (RFC 3339); left out: 90 days after it binds");
+  command->add_option(
+      "--not-before", options->not_before,
+      "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
+  command->add_option("--programs", options->programs,
+                      "List of approved programs from `daymark gate approve` (policy orders)");
+  command->add_option(
+      "--until", options->until,
+      "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
   add_firmware_options(*command, *options);
-  command->add_option("--new-charter", options->new_charter, "For amend and transfer");
-  command->add_option("--new-owner-key", options->new_owner_key, "Consents to a transfer");
+  command->add_option("--new-charter", options->new_charter,
+                      "File of the new charter (amend and transfer orders)");
+  command->add_option(
+      "--new-owner-key", options->new_owner_key,
+      "The new owner's signing key, which consents to the transfer (transfer orders)");
   command->add_option("--out", options->out, "Order file to write")->required();
   command->footer(
       "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --chip 5c… "
@@ -336,8 +365,11 @@ void add_draft(CLI::App& family, Session& session) {
 
 void add_batch(CLI::App& family, Session& session) {
   auto options = std::make_shared<BatchOptions>();
-  CLI::App* command = family.add_subcommand("batch", "Draft licences for every enrolled chip");
-  command->add_option("terms", options->terms, "JSON, see docs/formats/api.md")->required();
+  CLI::App* command = family.add_subcommand("batch", "Draft licences for every enrolled GPU");
+  command
+      ->add_option("terms", options->terms,
+                   "JSON file of licence terms (see docs/reference/http-api.md)")
+      ->required();
   add_authority_options(*command, options->authority);
   command->add_option("--out", options->out, "Order file to write")->required();
   command->footer("Example: daymark order batch terms.json --authority URL --out batch.order");
@@ -346,7 +378,8 @@ void add_batch(CLI::App& family, Session& session) {
 
 void add_leaves(CLI::App& family, Session& session) {
   auto options = std::make_shared<SignOptions>();
-  CLI::App* command = family.add_subcommand("leaves", "Show and check every leaf of a batch");
+  CLI::App* command =
+      family.add_subcommand("leaves", "Show and verify every licence and denial in a batch");
   command->add_option("file", options->file, "Order file of the batch")->required();
   add_authority_options(*command, options->authority);
   command->footer("Example: daymark order leaves batch.order --authority URL --credential s.cred");
@@ -355,7 +388,9 @@ void add_leaves(CLI::App& family, Session& session) {
 
 void add_charter_source(CLI::App& command, SignOptions& options) {
   CLI::Option* file = command.add_option("--charter", options.charter, "Charter file");
-  CLI::Option* url = add_authority_options(command, options.authority, "Or the URL to ask");
+  CLI::Option* url =
+      add_authority_options(command, options.authority,
+                            "URL of the authority to fetch the charter from, instead of --charter");
   file->excludes(url);
   command.callback([file, url] {
     if (file->count() + url->count() == 0) throw CLI::RequiredError("--charter or --authority");
@@ -364,25 +399,28 @@ void add_charter_source(CLI::App& command, SignOptions& options) {
 
 void add_appeal(CLI::App& family, Session& session) {
   auto options = std::make_shared<AppealOptions>();
-  CLI::App* command = family.add_subcommand("appeal",
-                                            "The owner's public statement against a "
-                                            "suspension");
-  command->add_option("order", options->order, "Hash of the suspension")->required();
+  CLI::App* command = family.add_subcommand(
+      "appeal", "Appeal against a suspension with a public statement from the owner");
+  command->add_option("order", options->order, "Hash of the suspension order")->required();
   add_authority_options(*command, options->authority);
-  command->add_option("--key", options->key, std::string("The owner's ") + signer_help)->required();
-  command->add_option("--text", options->text, "What is said; everybody reads it")->required();
-  command->add_option("--charter", options->charter, "Charter file, instead of asking for it");
-  command->add_option("--out", options->out, "Write it to this file, for the console to submit");
+  command->add_option("--key", options->key, std::string("The owner's signing key: ") + signer_help)
+      ->required();
+  command->add_option("--text", options->text, "Text of the appeal, which is public")->required();
+  command->add_option("--charter", options->charter,
+                      "Charter file (default: fetch the charter from the authority)");
+  command->add_option("--out", options->out,
+                      "Write the appeal to this file instead of submitting it. You can submit the "
+                      "file in the console");
   command->footer(
-      "Example: daymark order appeal 4f…  --authority URL --key owner.key "
-      "--text 'the finding names another chip'");
+      "Example: daymark order appeal 4f… --authority URL --key owner.key --text 'the finding names "
+      "another GPU'");
   session.on_run(*command, [options, &session] { return appeal(*options, session); });
 }
 
 }  // namespace
 
 void add_order(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("order", "Orders, from the draft to the log");
+  CLI::App* family = app.add_subcommand("order", "Draft, sign, submit and inspect orders");
   family->require_subcommand(1);
   add_draft(*family, session);
   add_batch(*family, session);
@@ -390,20 +428,23 @@ void add_order(CLI::App& app, Session& session) {
   add_appeal(*family, session);
 
   auto signing = std::make_shared<SignOptions>();
-  CLI::App* sign_command = family->add_subcommand("sign", "Add signatures where the keys are");
+  CLI::App* sign_command = family->add_subcommand("sign", "Add signatures to an order file");
   sign_command->add_option("file", signing->file, "Order file")->required();
-  sign_command->add_option("--key", signing->keys, std::string("Each a ") + signer_help)
+  sign_command
+      ->add_option("--key", signing->keys, std::string("Signing key (repeatable): ") + signer_help)
       ->required();
   add_charter_source(*sign_command, *signing);
   sign_command->add_flag("--without-leaves", signing->without_leaves,
-                         "Sign a licence batch whose leaves somebody else looked at");
+                         "Sign a licence batch without checking its licences and denials, because "
+                         "someone else has reviewed them");
   sign_command->footer("Example: daymark order sign s.order --key owner.key --charter c.charter");
   sign_command->final_callback(
       [signing, &session] { session.run([&] { return sign(*signing, session); }); });
 
   auto path = std::make_shared<std::string>();
   auto access = std::make_shared<AuthorityAccess>();
-  CLI::App* submit_command = family->add_subcommand("submit", "Bring a signed order into the log");
+  CLI::App* submit_command = family->add_subcommand(
+      "submit", "Submit a signed order to the authority, which publishes it in the log");
   submit_command->add_option("file", *path, "Order file")->required();
   add_authority_options(*submit_command, *access);
   submit_command->footer("Example: daymark order submit s.order --authority URL");
@@ -411,7 +452,8 @@ void add_order(CLI::App& app, Session& session) {
                  [path, access, &session] { return submit(*path, *access, session); });
 
   auto shown = std::make_shared<SignOptions>();
-  CLI::App* show_command = family->add_subcommand("show", "Say in plain words what an order does");
+  CLI::App* show_command =
+      family->add_subcommand("show", "Explain what an order does and who has signed it");
   show_command->add_option("file", shown->file, "Order file, or the hash of a submitted order")
       ->required();
   add_charter_source(*show_command, *shown);

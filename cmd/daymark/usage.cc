@@ -53,26 +53,30 @@ void add_account(CLI::App& family, Session& session) {
   auto options = std::make_shared<UsageOptions>();
   constexpr double h100_tera_ops = 989.4;
   options->account.peak_tera_ops = h100_tera_ops;
-  CLI::App* command = family.add_subcommand("account", "Chip time, energy, operations");
+  CLI::App* command = family.add_subcommand(
+      "account", "Calculate GPU time, energy and operations from a telemetry file");
   command
       ->add_option("file", options->file,
-                   "Telemetry: Daymark's, nvidia-smi's, dcgmi's or what Prometheus keeps")
+                   "Telemetry file from Daymark, nvidia-smi, dcgmi or Prometheus")
       ->required();
   CLI::Option* peak =
       command
           ->add_option("--peak-tera-ops", options->account.peak_tera_ops,
-                       "10^12 operations a second of one chip; by default of the model that the "
-                       "telemetry names, else H100 BF16")
+                       "Peak performance of one GPU, in 10^12 operations per second (default: that "
+                       "of the model named in the telemetry, otherwise H100 BF16)")
           ->capture_default_str();
   command
-      ->add_option("--chip", options->chip, "The same by the catalogue: h100-sxm, \"NVIDIA H20\"…")
+      ->add_option("--chip", options->chip,
+                   "Take the peak performance from this catalogue model, for example h100-sxm or "
+                   "\"NVIDIA H20\"")
       ->excludes(peak);
   command->add_option("--peak-clock-mhz", options->account.peak_clock_mhz,
-                      "The clock at which it has that peak: with recorded clocks it narrows the "
-                      "bounds (default: the catalogue's)");
+                      "Clock speed in MHz at which the GPU reaches its peak. It narrows the bounds "
+                      "if the telemetry includes clock speeds (default: from the catalogue)");
   command
       ->add_option("--gap-seconds", options->gap_seconds,
-                   "Nothing is known between samples further apart")
+                   "Treat the time between two samples as unknown if they are more than this many "
+                   "seconds apart")
       ->check(CLI::Range(0.001, 86'400.0))
       ->capture_default_str();
   command->footer("Example: daymark usage account data/telemetry/h100_nanogpt_baseline.csv");
@@ -85,7 +89,7 @@ void add_account(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_usage(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("usage", "What accelerators were used for");
+  CLI::App* family = app.add_subcommand("usage", "Report and verify GPU usage");
   family->require_subcommand(1);
   add_account(*family, session);
   add_usage_classify(*family, session);

@@ -31,8 +31,8 @@ Outcome<Exit> classify(const ClassifyOptions& options, const Session& session) {
 
 /// How the model answers for each run that it has not seen.
 std::string unseen_in_words(const workload::Model& model) {
-  std::string out =
-      fmt::format("{:<16} {:<10} {:>8}  answers when it was left out\n", "run", "class", "windows");
+  std::string out = fmt::format("{:<16} {:<10} {:>8}  predictions when left out of training\n",
+                                "run", "class", "windows");
   for (const workload::UnseenRun& run : model.unseen) {
     out += fmt::format("{:<16} {:<10} {:>8} ", run.name, name_of(run.workload), run.windows);
     for (std::size_t i = 0; i < run.answers.size(); ++i) {
@@ -60,11 +60,17 @@ Outcome<Exit> learn(const LearnOptions& options, const Session& session) {
 void add_usage_classify(CLI::App& family, Session& session) {
   auto options = std::make_shared<ClassifyOptions>();
   options->model = data_path("workload/model.json");
-  CLI::App* command = family.add_subcommand(
-      "classify", "Training, inference, other computing or none: by likeness, no proof");
-  command->add_option("file", options->file, "Telemetry, as for usage account")->required();
+  CLI::App* command = family.add_subcommand("classify",
+                                            "Estimate whether telemetry shows training, inference, "
+                                            "other computing or none (not a proof)");
   command
-      ->add_option("--model", options->model, "What usage learn wrote (default: the shipped one)")
+      ->add_option("file", options->file,
+                   "Telemetry file, in any format that `daymark usage account` reads")
+      ->required();
+  command
+      ->add_option(
+          "--model", options->model,
+          "Model file from `daymark usage learn` (default: the model shipped with Daymark)")
       ->default_str("");
   command->footer("Example: daymark usage classify data/telemetry/h100_nanogpt_baseline.csv");
   session.on_run(*command, [options, &session] { return classify(*options, session); });
@@ -72,13 +78,16 @@ void add_usage_classify(CLI::App& family, Session& session) {
 
 void add_usage_learn(CLI::App& family, Session& session) {
   auto options = std::make_shared<LearnOptions>();
-  CLI::App* command =
-      family.add_subcommand("learn", "A model for usage classify, of runs whose class you know");
-  command->add_option("runs", options->runs, "Table of runs, as data/workload/runs.csv")
+  CLI::App* command = family.add_subcommand(
+      "learn", "Train a model for `daymark usage classify` on runs whose class you know");
+  command
+      ->add_option("runs", options->runs, "Table of runs, in the format of data/workload/runs.csv")
       ->required();
-  command->add_option("--telemetry", options->telemetry, "Folder of the files that it names")
+  command
+      ->add_option("--telemetry", options->telemetry,
+                   "Directory that contains the telemetry files named in the table")
       ->capture_default_str();
-  command->add_option("--out", options->out, "Where the model goes");
+  command->add_option("--out", options->out, "Model file to write");
   command->footer("Example: daymark usage learn runs.csv --telemetry recordings --out model.json");
   session.on_run(*command, [options, &session] { return learn(*options, session); });
 }

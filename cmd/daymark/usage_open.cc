@@ -45,7 +45,7 @@ Outcome<Exit> open_records(OpenOptions options, const Session& session) {
     }
     if (chosen.places.size() < choose(home.chips[i]).places.size()) {
       return refuse(errc::ledger_not_counted, home.chips[i].chip.name,
-                    "records near the chosen ones are missing or were changed");
+                    "records next to the selected ones are missing or were changed");
     }
     if (chosen.places.empty()) continue;
     count += chosen.places.size();
@@ -62,7 +62,7 @@ Outcome<Exit> open_records(OpenOptions options, const Session& session) {
   session.print(
       {{"file", options.out}, {"records", count}, {"labels", labels.size()}, {"bytes", bytes}},
       fmt::format("{}: {} records with their proof, {} bytes, {}", options.out, count, bytes,
-                  labels.empty() ? "no name of a job" : "with names of jobs"));
+                  labels.empty() ? "without job names" : "with job names"));
   return Exit::success;
 }
 
@@ -104,12 +104,12 @@ std::string words_for(const usage::UsageProof& proof, const usage::Statement& st
     out += fmt::format("{} is not in this proof.\n", id);
   if (!named.names_all) {
     return out +
-           "consistent: everything fits these signatures. Whose chips they are the file can't "
-           "prove: name those that you know by --chip";
+           "consistent: the records match the signatures, but the file can't prove whose GPUs "
+           "signed them. Pass the chip IDs that you trust with --chip.";
   }
   out += "verified";
   if (!named.missing.empty()) {
-    out += fmt::format(" for {} of the {} chips that you named", proof.chips.size(),
+    out += fmt::format(" for {} of the {} GPUs that you named", proof.chips.size(),
                        proof.chips.size() + named.missing.size());
   }
   std::optional<UnixMillis> up_to;
@@ -136,7 +136,7 @@ evidence::Basis basis_of_usage(const usage::UsageProof& proof, const usage::Stat
 }
 
 std::string usage_topic(const usage::Statement& statement, Language language) {
-  constexpr std::array<std::string_view, 3> part{"A part of the usage", "部分使用量", "部分使用量"};
+  constexpr std::array<std::string_view, 3> part{"Part of the usage", "部分使用量", "部分使用量"};
   constexpr std::array<std::string_view, 3> month{"Usage for the whole of {}", "{} 全月使用量",
                                                   "{} 全月使用量"};
   constexpr std::array<std::string_view, 3> all{"Usage up to the time of signing",
@@ -195,16 +195,19 @@ Outcome<Exit> check_proof(CheckOptions options, const Session& session) {
 void add_usage_open(CLI::App& family, Session& session) {
   auto options = std::make_shared<OpenOptions>();
   CLI::App* command = family.add_subcommand(
-      "open", "Show chosen records to others, with the proof that the chips counted them");
-  command->add_option("--job", options->choice.job, "Of this job alone: slurm:1234, or its id");
-  command->add_option("--month", options->month, "Of this month alone: 2026-12 (UTC)");
-  command->add_option("--chip", options->choice.chip, "Of this chip alone: gpu0");
+      "open", "Export selected usage records, with proof that the GPUs counted them");
+  command->add_option("--job", options->choice.job,
+                      "Export only this job, given by name (slurm:1234) or ID");
+  command->add_option("--month", options->month,
+                      "Export only this month (UTC), for example 2026-12");
+  command->add_option("--chip", options->choice.chip, "Export only this GPU, for example gpu0");
   command
       ->add_option("--number", options->choice.numbers,
-                   "Those with these places in a chip's ledger, from 0, separated by commas")
+                   "Export only the records at these positions in a GPU's ledger (comma-separated, "
+                   "starting at 0)")
       ->delimiter(',');
   command->add_flag("--with-label", options->with_label,
-                    "Tell name, user, account and partition of their jobs as well");
+                    "Include each job's name, user, account and partition");
   command->add_option("--out", options->out, "File to write")->required();
   command->footer("Example: daymark usage open --job slurm:1234 --with-label --out job.proof");
   session.on_run(*command, [options, &session] { return open_records(*options, session); });
@@ -213,12 +216,12 @@ void add_usage_open(CLI::App& family, Session& session) {
 void add_usage_check(CLI::App& family, Session& session) {
   auto options = std::make_shared<CheckOptions>();
   CLI::App* command = family.add_subcommand(
-      "check", "Verify what `usage report --sign` or `usage open` wrote, offline");
-  command->add_option("file", options->file, "The proof")->required();
+      "check", "Verify a proof from `usage report --sign` or `usage open`, offline");
+  command->add_option("file", options->file, "Proof file")->required();
   command
       ->add_option("--chip", options->chips,
-                   "Ids of the chips that you know, separated by commas: without them the answer "
-                   "is that all is consistent")
+                   "Chip IDs that you trust, separated by commas. Without them, the best possible "
+                   "result is 'consistent'")
       ->delimiter(',');
   add_shape_options(*command, options->shape);
   command->footer("Example: daymark usage check december.proof --by account --chip 5c1f…,77ab…");

@@ -49,7 +49,8 @@ Outcome<usage::Comparisons> against_power(const ReconcileOptions& options, const
 
 Outcome<Exit> reconcile(const ReconcileOptions& options, const Session& session) {
   if (options.sacct.empty() && options.power.empty()) {
-    return refuse(errc::usage_wrong, "reconcile", "name what to compare with: --sacct or --power");
+    return refuse(errc::usage_wrong, "reconcile",
+                  "Specify what to compare the usage with: --sacct FILE, --power FILE or both.");
   }
   DAYMARK_CHECK(month_argument(options.month));
   DAYMARK_TRY(HomeUsage home, home_usage({}));
@@ -73,16 +74,18 @@ Outcome<Exit> reconcile(const ReconcileOptions& options, const Session& session)
 void add_usage_reconcile(CLI::App& family, Session& session) {
   auto options = std::make_shared<ReconcileOptions>();
   CLI::App* command = family.add_subcommand(
-      "reconcile",
-      "Hold what the chips counted against Slurm's accounting and the machine's power");
-  command->add_option("--sacct", options->sacct,
-                      "What `sacct -P` printed, with JobIDRaw, AllocTRES and Elapsed");
+      "reconcile", "Compare recorded GPU usage with Slurm accounting and the machine's power log");
+  command->add_option(
+      "--sacct", options->sacct,
+      "File with the output of `sacct -P`, including JobIDRaw, AllocTRES and Elapsed");
   command->add_option("--month", options->month,
-                      "2026-12 (UTC): miss no jobs of other months in the accounting");
+                      "Month that the accounting covers (UTC), for example 2026-12. Jobs from "
+                      "other months are not reported as missing from it");
   command->add_option("--power", options->power,
-                      "The management controller's log of watts: a table with time and power");
-  command->add_option("--power-began", options->power_began,
-                      "When that log began, if it counts seconds from its start (RFC 3339)");
+                      "Power log from the management controller (BMC): a table of time and watts");
+  command->add_option(
+      "--power-began", options->power_began,
+      "Start time of the power log (RFC 3339), if its times are seconds since the start");
   command->footer(
       "Example: daymark usage reconcile --month 2026-12 --sacct sacct.txt --power bmc.csv");
   session.on_run(*command, [options, &session] { return reconcile(*options, session); });

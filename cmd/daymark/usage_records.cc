@@ -55,16 +55,20 @@ Outcome<usage::JobLabels> labels_of(const installation::Folder& folder, const La
 }  // namespace
 
 void add_label_options(CLI::App& command, LabelFiles& files) {
-  command.add_option("--labels", files.labels,
-                     "More labels of jobs: a kept copy of an installation's usage.labels");
-  command.add_option("--sacct", files.sacct,
-                     "What `sacct -P` printed: fills in user, account and partition");
+  command.add_option(
+      "--labels", files.labels,
+      "File of additional job labels, such as a saved copy of an installation's usage.labels");
+  command.add_option(
+      "--sacct", files.sacct,
+      "File with the output of `sacct -P`, used to fill in user, account and partition");
 }
 
 Outcome<HomeUsage> home_usage(const LabelFiles& files) {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
-    return refuse(errc::usage_wrong, home_folder(), "no installation of `daymark up` is there");
+    return refuse(errc::usage_wrong, home_folder(),
+                  "There is no installation in this directory. Create one with `daymark up`, or "
+                  "set DAYMARK_HOME.");
   }
   const installation::Folder folder(home_folder());
   HomeUsage out;
@@ -85,7 +89,8 @@ Outcome<std::size_t> write_usage_proof(const std::string& file,
   const Result<std::vector<Byte>> proof = usage::print_usage_proof(shown, month, labels);
   if (!proof) {
     return refuse(proof.error().code, file,
-                  "records are missing or were changed: `daymark usage report` names the chip");
+                  "records are missing or were changed; run `daymark usage report` to see which "
+                  "GPU is affected");
   }
   DAYMARK_CHECK(write_file(file, *proof));
   return proof->size();
@@ -94,7 +99,8 @@ Outcome<std::size_t> write_usage_proof(const std::string& file,
 Outcome<std::optional<usage::Month>> month_argument(const std::string& text) {
   if (text.empty()) return std::optional<usage::Month>();
   std::optional<usage::Month> out = usage::month_named(text);
-  if (!out) return refuse(errc::usage_wrong, "--month", "a month is written 2026-12: " + text);
+  if (!out)
+    return refuse(errc::usage_wrong, "--month", "Expected a month such as 2026-12, not " + text);
   return out;
 }
 

@@ -92,15 +92,17 @@ Outcome<Exit> report_usage(const ReportOptions& options, const Session& session)
 }  // namespace
 
 void add_shape_options(CLI::App& command, StatementShape& shape) {
-  command.add_option("--month", shape.month, "2026-12 (UTC); default: all");
+  command.add_option("--month", shape.month,
+                     "Month to report (UTC), for example 2026-12 (default: all months)");
   command
-      .add_option("--by", shape.by,
-                  "month, chip, job, user, account and partition, separated by commas")
+      .add_option(
+          "--by", shape.by,
+          "Columns to group by, separated by commas: month, chip, job, user, account, partition")
       ->delimiter(',')
       ->check(CLI::IsMember(column_names()))
       ->capture_default_str();
-  command.add_option("--csv", shape.csv, "Write the lines to this file as well");
-  command.add_option("--html", shape.html, "Write a page with plots to this file as well");
+  command.add_option("--csv", shape.csv, "Also write the report to this CSV file");
+  command.add_option("--html", shape.html, "Also write the report to this HTML file, with charts");
 }
 
 Outcome<usage::Statement> shaped_statement(const StatementShape& shape, const Stater& state,
@@ -122,12 +124,12 @@ Outcome<usage::Statement> shaped_statement(const StatementShape& shape, const St
 void add_usage_report(CLI::App& family, Session& session) {
   auto options = std::make_shared<ReportOptions>();
   CLI::App* command =
-      family.add_subcommand("report", "Hours and energy that the chips here counted and signed");
+      family.add_subcommand("report", "Report the GPU hours and energy recorded on this machine");
   add_shape_options(*command, options->shape);
   add_label_options(*command, options->labels);
   command->add_option("--sign", options->proof,
-                      "Write the records with what the chips signed to this file: whoever has it "
-                      "checks the report by `daymark usage check`");
+                      "Write the records and the GPUs' signatures to this file. Anyone can then "
+                      "verify the report with `daymark usage check`");
   command->footer(
       "Example: daymark usage report --month 2026-12 --by account,user --csv december.csv "
       "--html december.html --sign december.proof");
