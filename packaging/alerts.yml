@@ -1,41 +1,42 @@
-# Alerts for Prometheus: of the agents' figures (daymark up --figures, or agent run --metrics) and of an authority's /metrics.
+# Prometheus alert rules for Daymark. They use the agents' metrics (`daymark up --metrics` or
+# `daymark agent run --metrics`) and the authority's /metrics endpoint.
 groups:
   - name: daymark
     rules:
       - alert: DaymarkChipStands
         expr: daymark_chip_may_work == 0
         for: 1m
-        annotations: {summary: "Chip {{ $labels.chip }} permits no work: daymark why {{ $labels.chip }}"}
+        annotations: {summary: "GPU {{ $labels.chip }} is stopped. To see why, run: daymark why {{ $labels.chip }}"}
       - alert: DaymarkLicenceEnds
         expr: daymark_licence_left_seconds < 2 * 86400
         for: 1h
-        annotations: {summary: "Chip {{ $labels.chip }} has no new licence, and its own ends within two days"}
+        annotations: {summary: "The licence of GPU {{ $labels.chip }} expires within two days and has not been renewed"}
       - alert: DaymarkOrderAnnounced
         expr: daymark_restriction_in_seconds > 0
-        annotations: {summary: "An order against chip {{ $labels.chip }} binds soon: the owner can appeal"}
+        annotations: {summary: "An order that restricts GPU {{ $labels.chip }} takes effect soon. The owner can appeal against a suspension"}
       - alert: DaymarkTimeAges
         expr: daymark_time_fresh == 0
         for: 10m
-        annotations: {summary: "Chip {{ $labels.chip }} hears too few beacons and lives on grace"}
+        annotations: {summary: "GPU {{ $labels.chip }} reaches too few beacons and is using up its grace period"}
       - alert: DaymarkLogDiffers
         expr: daymark_log_consistent == 0
-        annotations: {summary: "The log lacks what chip {{ $labels.chip }} attests: keep both"}
+        annotations: {summary: "The log is inconsistent with the attestation of GPU {{ $labels.chip }}. Keep both as evidence"}
       - alert: DaymarkAgentSilent
         expr: time() - daymark_agent_seen_timestamp_seconds > 600
-        annotations: {summary: "No agent has served chip {{ $labels.chip }} for ten minutes"}
+        annotations: {summary: "No agent has served GPU {{ $labels.chip }} for ten minutes"}
       - alert: DaymarkAgentProblems
         expr: daymark_agent_problems > 0
         for: 1h
-        annotations: {summary: "The agent of chip {{ $labels.chip }} has had problems for an hour"}
+        annotations: {summary: "The agent of GPU {{ $labels.chip }} has been reporting problems for an hour"}
       - alert: DaymarkAcceleratorLost
         expr: daymark_accelerator_answers == 0
         for: 5m
-        annotations: {summary: "{{ $labels.name }} on {{ $labels.instance }} does not answer its driver"}
+        annotations: {summary: "{{ $labels.name }} on {{ $labels.instance }} is not responding to its driver"}
       - alert: DaymarkOrdersUnpublished
         expr: daymark_orders_pending > 0
         for: 10m
-        annotations: {summary: "Orders wait for witnesses or mirrors"}
+        annotations: {summary: "Orders have been waiting for witnesses or mirrors for ten minutes"}
       - alert: DaymarkNoLeader
         expr: max by (job) (daymark_leader) == 0
         for: 2m
-        annotations: {summary: "No replica of the authority extends the log: their stderr says why"}
+        annotations: {summary: "No authority replica is the leader, so nothing is added to the log. Check the replicas' stderr"}

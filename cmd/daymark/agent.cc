@@ -135,7 +135,7 @@ Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) 
   const AgentPlace place(options.socket);
   if (!place.is_first()) {
     write_log(LogLevel::info, "agent",
-              "another one serves this governor; both may, and neither harms the other");
+              "another agent already serves this governor; running both is harmless");
   }
   do {
     round.run(stop.token());
@@ -145,53 +145,64 @@ Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) 
 
 /// The option that asks for a driver.
 CLI::Option* add_meter_options(CLI::App& command, AgentRunOptions& options) {
-  CLI::Option* replay =
-      command.add_option("--replay-meter", options.meter.telemetry_file, "Recorded telemetry");
-  CLI::Option* live = command
-                          .add_option("--meter", options.live_meter,
-                                      "Meter the accelerator of --serial by its driver: nvidia")
-                          ->check(CLI::IsMember({"nvidia"}))
-                          ->excludes(replay);
+  CLI::Option* replay = command.add_option("--replay-meter", options.meter.telemetry_file,
+                                           "Replay this telemetry file instead of metering a GPU");
+  CLI::Option* live =
+      command
+          .add_option("--meter", options.live_meter,
+                      "Meter the GPU named by --serial through this vendor's driver")
+          ->check(CLI::IsMember({"nvidia"}))
+          ->excludes(replay);
   command.add_option("--records", options.records_file,
-                     "Keep the usage records that the chip counted in this file");
-  command.add_option("--nvml", options.nvml, "The driver's management library")
+                     "File in which to store the usage records that the governor has counted");
+  command.add_option("--nvml", options.nvml, "Name or path of NVIDIA's management library (NVML)")
       ->capture_default_str();
-  command.add_option("--replay-gpu", options.meter.gpu, "Whose samples of it");
-  command.add_flag("--replay-again", options.meter.again, "Begin the recording anew at its end");
+  command.add_option("--replay-gpu", options.meter.gpu, "Index of the GPU whose samples to replay");
+  command.add_flag("--replay-again", options.meter.again, "Restart the recording when it ends");
   return live;
 }
 
 }  // namespace
 
 void add_agent(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("agent", "Carries messages for one chip");
+  CLI::App* family =
+      app.add_subcommand("agent", "Relay messages between one GPU's governor and the fleet");
   family->require_subcommand(1);
   auto options = std::make_shared<AgentRunOptions>();
-  CLI::App* command = family->add_subcommand("run", "Range, renew, apply orders, attest");
-  command->add_option("--governor", options->socket, "The governor's socket")->required();
-  add_authority_options(*command, options->authority)->required();
+  CLI::App* command = family->add_subcommand("run",
+                                             "Run the agent, which measures round trips, renews "
+                                             "licences, applies orders and sends attestations");
+  command->add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_authority_options(*command, options->authority, "URL of the authority")->required();
   add_other_authority(*command, options->standby, "standby",
-                      "URL of another authority of the fleet, asked as well");
-  command->add_option("--beacon", options->beacons,
-                      "HOST:PORT, in the charter's order; without any, the authority is asked");
-  CLI::Option* model =
-      command->add_option("--model", options->label.model,
-                          "Ask for the chip's enrolment, until its parties have signed");
-  CLI::Option* serial =
-      command->add_option("--serial", options->label.serial, "The chip's serial number, for them")
-          ->needs(model);
-  command->add_option("--state", options->state_file, "Write what is known to this file");
+                      "URL of a second authority of the same fleet, which is also queried");
+  command->add_option(
+      "--beacon", options->beacons,
+      "Beacon addresses as HOST:PORT, in the charter's order (default: query the authority)");
+  CLI::Option* model = command->add_option(
+      "--model", options->label.model,
+      "Model of the GPU. If given, the agent requests enrolment until the parties have signed");
+  CLI::Option* serial = command
+                            ->add_option("--serial", options->label.serial,
+                                         "Serial number of the GPU, for the enrolment request")
+                            ->needs(model);
+  command->add_option("--state", options->state_file,
+                      "Write the agent's current state to this file");
   command->add_option("--metrics", options->metrics_file,
-                      "Write figures for Prometheus' textfile collector to this file (*.prom)");
-  command->add_option("--outbox", options->outbox,
-                      "Directory for receipts that the authority has not taken yet, and for the "
-                      "addresses of beacons");
-  command->add_option("--ranging", options->ranging, "How often to range")->capture_default_str();
-  command->add_option("--renewal", options->renewal, "How often to renew")->capture_default_str();
+                      "Write metrics to this file (*.prom) for the Prometheus textfile collector");
+  command->add_option(
+      "--outbox", options->outbox,
+      "Directory for receipts that the authority has not accepted yet, and for beacon addresses");
+  command->add_option("--ranging", options->ranging, "Interval between round-trip measurements")
+      ->capture_default_str();
+  command->add_option("--renewal", options->renewal, "Interval between licence renewals")
+      ->capture_default_str();
   command->add_flag("--busy-ranging", options->agent.patience.busy,
-                    "The governor looks for challenges without sleeping: a whole core for up to "
-                    "two seconds a beacon, for round trips that are kilometres shorter");
-  command->add_option("--poll-ms", options->poll_ms, "Real time between two cycles")
+                    "Make the governor busy-poll for challenges. This uses a full core for up to "
+                    "two seconds per beacon and tightens distance bounds by kilometres");
+  command
+      ->add_option("--poll-ms", options->poll_ms,
+                   "Interval between the agent's cycles, in milliseconds of real time")
       ->capture_default_str();
   add_meter_options(*command, *options)->needs(serial);
   command->footer("Example: daymark agent run --governor g.sock --authority URL");

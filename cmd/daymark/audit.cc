@@ -68,23 +68,30 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
 }  // namespace
 
 void add_audit(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("audit", "What a machine can offer as evidence");
+  CLI::App* family = app.add_subcommand(
+      "audit", "Inspect a machine's security features, outbound traffic and model servers");
   family->require_subcommand(1);
   add_audit_egress(*family, session);
   add_audit_serving(*family, session);
   auto options = std::make_shared<AuditOptions>();
-  CLI::App* command = family->add_subcommand(
-      "host", "Look at this host; changes nothing, sends nothing, asks the TPM nothing");
-  command->add_option("--list", options->list,
-                      "Known vulnerabilities (JSON); else the shipped list");
-  command->add_option("--management", options->management,
-                      "Management functions to look for (JSON); else the shipped list");
+  CLI::App* command = family->add_subcommand("host",
+                                             "Report which evidence this host can provide (changes "
+                                             "nothing, sends nothing and does not query the TPM)");
+  command->add_option(
+      "--list", options->list,
+      "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
+  command->add_option(
+      "--management", options->management,
+      "JSON file of management functions to look for (default: the list shipped with Daymark)");
   command->add_option("--egress", options->egress,
-                      "Show what `daymark audit egress` recorded here as well");
-  command->add_option("--root", options->root, "Look below this folder in place of /");
-  command->add_option("--nvml", options->nvml, "The driver's management library");
-  command->add_option("--describe", options->describe,
-                      "Write what the driver reports to this file, for a TPM's quote to commit to");
+                      "Also show this record from `daymark audit egress`");
+  command->add_option("--root", options->root,
+                      "Inspect the files under this directory instead of /");
+  command->add_option("--nvml", options->nvml,
+                      "Name or path of NVIDIA's management library (NVML)");
+  command->add_option(
+      "--describe", options->describe,
+      "Write the driver's description of the GPUs to this file, so that a TPM quote can cover it");
   command->footer("Example: daymark audit host --describe host.json");
   session.on_run(*command, [options, &session] { return audit(*options, session); });
 }

@@ -50,7 +50,7 @@ Outcome<std::string> record_folder(const std::string& record) {
   const fs::path folder = fs::absolute(record).parent_path();
   std::error_code none;
   if (!fs::is_directory(folder, none)) {
-    return refuse(errc::file_not_written, record, "there is no folder " + folder.string());
+    return refuse(errc::file_not_written, record, "there is no directory " + folder.string());
   }
   return folder.string();
 }
@@ -62,8 +62,10 @@ Outcome<std::string> key_in(const std::string& folder, const Session& session) {
   if (fs::exists(file, none)) return file;
   crypto::SystemRandom random;
   DAYMARK_CHECK(crypto::write_keys(crypto::generate_keys(own_key, random), folder));
-  session.log(fmt::format("made {0}/{1}.key, which signs the record: keep it; hand out {1}.pub",
-                          folder, own_key));
+  session.log(
+      fmt::format("created {0}/{1}.key to sign the record. Keep it secret, and give {1}.pub to "
+                  "anyone who verifies the record.",
+                  folder, own_key));
   return file;
 }
 
@@ -87,7 +89,7 @@ Outcome<std::unique_ptr<egress::Source>> open_source(const EgressOptions& option
   auto counted = egress::open_kernel_source({egress::find_group_root(), options.group});
   if (counted || !options.group.empty()) return counted;
   session.log(describe(counted.error(), session.language()));
-  session.log("looks at its TCP sockets once a second instead, which shows less");
+  session.log("polling the machine's TCP sockets once a second instead, which records less detail");
   return egress::open_table_source();
 }
 
@@ -98,7 +100,8 @@ Outcome<outflow::Record> plan_of(const EgressOptions& options) {
   out.group = egress::shown_name(options.group, outflow::unit_size_max);
   DAYMARK_TRY(out.asked, duration_argument("--for", options.span));
   if (out.asked > Millis{0}) return out;
-  return refuse(errc::usage_wrong, "--for", "longer than nothing: " + options.span);
+  return refuse(errc::usage_wrong, "--for",
+                "The duration must be greater than zero, such as 24h, not " + options.span);
 }
 
 Outcome<Exit> record_egress(const EgressOptions& options, const Session& session) {
@@ -119,7 +122,7 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
   how.open = [&] {
     auto source = open_source(options, session);
     if (source) {
-      session.log("records to " + options.out + "; Ctrl-C ends it and keeps what was seen");
+      session.log("recording to " + options.out + "; press Ctrl-C to stop and save the record");
     }
     return source;
   };
@@ -160,10 +163,12 @@ Outcome<Exit> judge_egress(const std::string& file, const std::string& signer,
   const bool is_known = !signer.empty();
   auto json = nlohmann::ordered_json::parse(outflow::to_json(*record, session.language()));
   json["result"] = is_known ? "verified" : "consistent";
-  session.print(json, outflow::to_text(*record, session.language()) +
-                          (is_known ? "verified"
-                                    : "consistent: as it was signed. Whose key that is the file "
-                                      "can't prove: name the one that you know by --signer"));
+  session.print(
+      json,
+      outflow::to_text(*record, session.language()) +
+          (is_known ? "verified"
+                    : "consistent: the record matches its signature, but the file can't prove "
+                      "whose key signed it. Pass the public key that you trust with --signer."));
   return is_known ? Exit::success : Exit::not_done;
 }
 
@@ -177,45 +182,56 @@ Outcome<outflow::SignedRecord> read_egress_record(const std::string& file) {
 void add_audit_egress(CLI::App& family, Session& session) {
   auto options = std::make_shared<EgressOptions>();
   CLI::App* command = family.add_subcommand(
-      "egress", "Record what leaves this machine: process, destination, bytes");
-  CLI::Option* out = command->add_option(
-      "--out", options->out, "Record to write; one that was broken off is gone on with");
-  command->add_option("--for", options->span, "How long")->capture_default_str()->needs(out);
+      "egress", "Record this machine's outbound traffic by process, destination and bytes");
+  CLI::Option* out =
+      command->add_option("--out", options->out,
+                          "Record file to write. An interrupted recording in this file is resumed");
+  command->add_option("--for", options->span, "How long to record")
+      ->capture_default_str()
+      ->needs(out);
   CLI::Option* group = command->add_option(
       "--cgroup", options->group,
-      "Watch this control group and all below (its folder), not the whole machine");
+      "Record only the cgroup in this directory and its descendants (default: the whole machine)");
   group->needs(out);
   command
-      ->add_option("--key", options->key,
-                   fmt::format("Who signs: {}; else egress.key beside the record, which is made "
-                               "where there is none",
-                               signer_help))
+      ->add_option(
+          "--key", options->key,
+          fmt::format(
+              "Signing key: {} (default: egress.key next to the record, created if it is missing)",
+              signer_help))
       ->needs(out);
-  command->add_option("--save-every", options->save_every, "What a crash loses at most")
+  command
+      ->add_option("--save-every", options->save_every,
+                   "Interval between saves, which is the most that a crash can lose")
       ->capture_default_str()
       ->needs(out);
   command
-      ->add_flag("--tables", options->only_tables,
-                 "Look at the kernel's TCP sockets even where it could count each packet")
+      ->add_flag(
+          "--tables", options->only_tables,
+          "Poll the kernel's TCP socket tables even if eBPF is available to count every packet")
       ->needs(out)
       ->excludes(group);
-  CLI::Option* show = command->add_option("--show", options->show, "Read a record")->excludes(out);
-  command->add_option("--csv", options->csv, "Write its flows to this file as well")->needs(show);
+  CLI::Option* show =
+      command->add_option("--show", options->show, "Print this record instead of recording")
+          ->excludes(out);
+  command->add_option("--csv", options->csv, "Also write the record's flows to this CSV file")
+      ->needs(show);
   command->footer("Example: daymark audit egress --for 24h --out egress.record");
   session.on_run(*command, [options, &session]() -> Outcome<Exit> {
     if (!options->show.empty()) return show_egress(*options, session);
     if (!options->out.empty()) return record_egress(*options, session);
     return refuse(errc::usage_wrong, "daymark audit egress",
-                  "name the record: --out FILE writes one, --show FILE reads one");
+                  "Use --out FILE to write a record, or --show FILE to read one.");
   });
 }
 
 void add_verify_egress(CLI::App& family, Session& session) {
   auto file = std::make_shared<std::string>();
   auto signer = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand("egress", "Check a record of what left a machine");
-  command->add_option("file", *file, "Record")->required();
-  command->add_option("--signer", *signer, "Public key that you know as the recorder's");
+  CLI::App* command =
+      family.add_subcommand("egress", "Verify a record of a machine's outbound traffic");
+  command->add_option("file", *file, "Record file from `daymark audit egress`")->required();
+  command->add_option("--signer", *signer, "Public key file of the signer that you trust");
   command->footer("Example: daymark verify egress egress.record --signer egress.pub");
   session.on_run(*command,
                  [file, signer, &session] { return judge_egress(*file, *signer, session); });

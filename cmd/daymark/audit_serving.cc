@@ -62,7 +62,7 @@ Outcome<std::vector<NamedServer>> named_servers(const ServingOptions& options) {
   for (const NamedServer& one : out) {
     if (net::parse_url(one.door.url)) continue;
     return refuse(errc::usage_wrong, fmt::format("--{}", name_of(one.kind)),
-                  "no address such as http://localhost:8000: " + one.door.url);
+                  "Expected a URL such as http://localhost:8000, not " + one.door.url);
   }
   return out;
 }
@@ -114,20 +114,22 @@ Outcome<Exit> audit_servers(const ServingOptions& options, const Session& sessio
 void add_audit_serving(CLI::App& family, Session& session) {
   auto options = std::make_shared<ServingOptions>();
   CLI::App* command = family.add_subcommand("serving",
-                                            "Look at model servers, Triton and vLLM: versions, "
-                                            "models, what stands open; changes nothing");
+                                            "Report the versions, models and exposed endpoints of "
+                                            "Triton and vLLM servers (changes nothing)");
   command
       ->add_option("--triton", options->triton,
-                   "Triton's HTTP address; repeatable. Without any address those that run here")
+                   "URL of a Triton server (repeatable). Without --triton or --vllm, the servers "
+                   "running on this machine are inspected")
       ->allow_extra_args(false);
-  command->add_option("--vllm", options->vllm, "vLLM's HTTP address; repeatable")
+  command->add_option("--vllm", options->vllm, "URL of a vLLM server (repeatable)")
       ->allow_extra_args(false);
-  command->add_option("--list", options->list,
-                      "Known vulnerabilities (JSON); else the shipped list");
+  command->add_option(
+      "--list", options->list,
+      "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
   command->add_option("--tls-ca", options->trust.ca_file,
-                      "For https: certificate authorities (PEM); else the system's");
+                      "CA certificates to trust for HTTPS, in PEM format (default: the system's)");
   command->add_option("--tls-pin", options->trust.pin,
-                      "For https: SHA-256 of the server's public key");
+                      "SHA-256 of the server's public key, for HTTPS");
   command->footer("Example: daymark audit serving --triton http://127.0.0.1:8000");
   session.on_run(*command, [options, &session] { return audit_servers(*options, session); });
 }

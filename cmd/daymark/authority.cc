@@ -24,49 +24,60 @@ Outcome<void> check_advertised(const authority::ServerOptions& options) {
     const bool is_everywhere = options.address == "0.0.0.0" || options.address == "::";
     if (options.store.empty() || !is_everywhere) return {};
     return refuse(errc::usage_wrong, "--advertise",
-                  "name the URL at which other replicas reach this one");
+                  "Specify the URL at which other replicas can reach this one, as http://HOST:PORT "
+                  "or https://HOST:PORT.");
   }
   const Result<net::Url> url = net::parse_url(options.advertise);
   if (url && url->tls != options.tls.empty()) return {};
   return refuse(errc::usage_wrong, "--advertise",
-                options.tls.empty() ? "write http://HOST:PORT" : "write https://HOST:PORT");
+                options.tls.empty()
+                    ? "Expected a URL of the form http://HOST:PORT, because TLS is off."
+                    : "Expected a URL of the form https://HOST:PORT, because TLS is on.");
 }
 
 void add_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<authority::ServerOptions>();
   auto leader = std::make_shared<AuthorityAccess>();
   auto every = std::make_shared<std::string>("1h");
-  CLI::App* command = family.add_subcommand("serve", "Take, publish and hand out orders");
+  CLI::App* command = family.add_subcommand(
+      "serve", "Run the authority, which accepts, publishes and distributes orders");
   add_store_options(*command, options->folder, options->store);
   command->add_option("--advertise", options->advertise,
                       "URL at which the other replicas reach this one");
-  command->add_option("--charter", options->charter_file, "The fleet's charter")->required();
+  command->add_option("--charter", options->charter_file, "Charter file")->required();
   command->add_option("--log-key", options->log_key_file, "The log's key (mode 0600)")->required();
-  command->add_option("--port", options->port, "Port; 0 chooses one")->capture_default_str();
-  command->add_option("--address", options->address, "Address")->capture_default_str();
-  command->add_option("--rate", options->rate.per_second, "Requests a second of one credential")
+  command->add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
+      ->capture_default_str();
+  command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
+  command->add_option("--rate", options->rate.per_second, "Requests per second per credential")
       ->check(CLI::Range(1U, 1'000'000U))
       ->capture_default_str();
-  command->add_option("--burst", options->rate.burst, "Requests of one credential at once")
+  command->add_option("--burst", options->rate.burst, "Burst size per credential")
       ->check(CLI::Range(1U, 1'000'000U))
       ->capture_default_str();
-  CLI::Option* certificate = command->add_option("--tls-cert", options->tls.certificate_file,
-                                                 "Certificate chain (PEM); clients use https");
-  CLI::Option* key =
-      command->add_option("--tls-key", options->tls.key_file, "Its key (PEM, mode 0600)");
+  CLI::Option* certificate =
+      command->add_option("--tls-cert", options->tls.certificate_file,
+                          "Certificate chain (PEM). Clients must then use HTTPS");
+  CLI::Option* key = command->add_option("--tls-key", options->tls.key_file,
+                                         "Private key for the certificate (PEM, mode 0600)");
   certificate->needs(key);
   key->needs(certificate);
-  CLI::Option* issue = command->add_option("--issue", options->issue_file,
-                                           "Draft licences by these terms (JSON) when chips wait "
-                                           "for them; signers add their signatures");
-  command->add_option("--issue-every", *every, "At most one batch in this time, but for new chips")
+  CLI::Option* issue =
+      command->add_option("--issue", options->issue_file,
+                          "JSON file of licence terms. The authority drafts licences with them "
+                          "when GPUs need one, and signers then add their signatures");
+  command
+      ->add_option("--issue-every", *every,
+                   "Minimum interval between licence batches, except for new GPUs")
       ->needs(issue)
       ->capture_default_str();
-  command->add_flag("--allow-public", options->allow_public, "Listen beyond loopback");
+  command->add_flag("--allow-public", options->allow_public,
+                    "Allow listening on addresses other than loopback");
   command->add_flag("--insecure-cleartext", options->insecure_cleartext,
-                    "Beyond loopback without TLS: whoever is on the path reads credentials");
+                    "Allow non-loopback connections without TLS. Anyone on the network path can "
+                    "read the credentials");
   add_other_authority(*command, *leader, "follow",
-                      "URL of another authority of the fleet, whose orders are taken over");
+                      "URL of another authority of the same fleet, whose orders this one copies");
   command->footer(
       "Example: daymark authority serve --dir auth --charter fleet.charter --log-key log.key");
   session.on_run(*command, [options, leader, every, &session]() -> Outcome<Exit> {
@@ -92,8 +103,9 @@ Outcome<Exit> print_pin(const std::string& file, const Session& session) {
 
 void add_pin(CLI::App& family, Session& session) {
   auto file = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand("pin", "The pin of a server's certificate");
-  command->add_option("certificate", *file, "PEM")->required();
+  CLI::App* command = family.add_subcommand(
+      "pin", "Print the pin (public key hash) of a server certificate, for --tls-pin");
+  command->add_option("certificate", *file, "Certificate file (PEM)")->required();
   command->footer("Example: daymark authority pin tls.pem");
   session.on_run(*command, [file, &session] { return print_pin(*file, session); });
 }
@@ -107,7 +119,7 @@ Outcome<Exit> check_copy(const std::string& folder, const std::string& charter_f
                  {"log", facts.log},
                  {"log_entries", facts.log_entries},
                  {"orders", facts.orders}},
-                fmt::format("{}: whole; log {} with {} entries, {} orders", folder, facts.log,
+                fmt::format("{}: intact; log {} with {} entries, {} orders", folder, facts.log,
                             facts.log_entries, facts.orders));
   return Exit::success;
 }
@@ -115,22 +127,26 @@ Outcome<Exit> check_copy(const std::string& folder, const std::string& charter_f
 void add_backup(CLI::App& family, Session& session) {
   auto folder = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand("backup", "Copy an authority's folder while it serves");
-  command->add_option("folder", *folder, "The authority's folder")->required();
-  command->add_option("--out", *out, "Folder to make")->required();
+  CLI::App* command =
+      family.add_subcommand("backup", "Back up an authority's directory while it is running");
+  command->add_option("folder", *folder, "The authority's directory")->required();
+  command->add_option("--out", *out, "Backup directory to create")->required();
   command->footer("Example: daymark authority backup auth --out backups/monday");
   session.on_run(*command, [folder, out, &session]() -> Outcome<Exit> {
     DAYMARK_CHECK(authority::back_up(*folder, *out));
-    session.print({{"backup", *out}}, *out + ": copied; daymark authority check reads it whole");
+    session.print({{"backup", *out}},
+                  *out + ": backup complete; verify it with `daymark authority check`");
     return Exit::success;
   });
 
   auto copy = std::make_shared<std::string>();
   auto charter = std::make_shared<std::string>();
-  CLI::App* check = family.add_subcommand(
-      "check", "Whether a folder that nobody serves from is whole, and as new as its log's heads");
-  check->add_option("folder", *copy, "The copy")->required();
-  check->add_option("--charter", *charter, "The fleet's charter, which names the log")->required();
+  CLI::App* check = family.add_subcommand("check",
+                                          "Check that a backup or a stopped authority's directory "
+                                          "is intact and up to date with its log's signed heads");
+  check->add_option("folder", *copy, "Directory to check")->required();
+  check->add_option("--charter", *charter, "The fleet's charter file, which identifies the log")
+      ->required();
   check->footer("Example: daymark authority check backups/monday --charter fleet.charter");
   session.on_run(*check,
                  [copy, charter, &session] { return check_copy(*copy, *charter, session); });
@@ -140,14 +156,14 @@ Outcome<Exit> move_store(const std::string& from, const std::string& to, const S
   SystemClock clock;
   crypto::SystemRandom random;
   DAYMARK_TRY(const authority::MoveReport moved, authority::move_fleet(from, to, clock, random));
-  session.print(
-      {{"from", moved.from},
-       {"to", moved.to},
-       {"orders", moved.orders},
-       {"chips", moved.chips},
-       {"paused_ms", moved.paused.value}},
-      fmt::format("{}: holds the fleet of {} now, {} chips and {} orders; writes paused for {} ms",
-                  moved.to, moved.from, moved.chips, moved.orders, moved.paused.value));
+  session.print({{"from", moved.from},
+                 {"to", moved.to},
+                 {"orders", moved.orders},
+                 {"chips", moved.chips},
+                 {"paused_ms", moved.paused.value}},
+                fmt::format("{}: now contains the fleet from {}, with {} GPUs and {} orders; "
+                            "writes were paused for {} ms",
+                            moved.to, moved.from, moved.chips, moved.orders, moved.paused.value));
   return Exit::success;
 }
 
@@ -155,9 +171,14 @@ void add_move(CLI::App& family, Session& session) {
   auto from = std::make_shared<std::string>();
   auto to = std::make_shared<std::string>();
   CLI::App* command = family.add_subcommand(
-      "move", "Move a fleet between a folder and PostgreSQL while it is served");
-  command->add_option("--from", *from, "The folder or postgres:// URL that holds it")->required();
-  command->add_option("--to", *to, "A folder or database that is empty, or that a fleet has left")
+      "move",
+      "Move a fleet's data between a directory and PostgreSQL while the authority is running");
+  command->add_option("--from", *from, "Directory or postgres:// URL that contains the fleet")
+      ->required();
+  command
+      ->add_option("--to", *to,
+                   "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
+                   "was moved out of")
       ->required();
   command->footer(
       "Example: daymark authority move --from auth --to postgres://daymark@db1,db2/fleet");
@@ -167,7 +188,8 @@ void add_move(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_authority(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("authority", "The server of a fleet");
+  CLI::App* family =
+      app.add_subcommand("authority", "Run and manage the authority, the fleet's server");
   family->require_subcommand(1);
   add_serve(*family, session);
   add_grants(*family, session);

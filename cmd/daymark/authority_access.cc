@@ -11,18 +11,18 @@ CLI::Option* add_authority_options(CLI::App& command, AuthorityAccess& access,
                                    const std::string& meaning) {
   command
       .add_option("--credential", access.credential_file,
-                  "File of the credential that the authority granted (mode 0600)")
+                  "Credential file granted by the authority (mode 0600)")
       ->envname("DAYMARK_CREDENTIAL");
   command
-      .add_option("--tls-ca", access.trust.ca_file,
-                  "For https: file of the certificate authorities that may certify it")
+      .add_option("--tls-ca", access.trust.ca_file, "File of CA certificates to trust for HTTPS")
       ->envname("DAYMARK_TLS_CA");
   command
-      .add_option("--tls-pin", access.trust.pin,
-                  "For https: SHA-256 of its public key (daymark authority pin)")
+      .add_option(
+          "--tls-pin", access.trust.pin,
+          "SHA-256 of the server's public key for HTTPS, as printed by `daymark authority pin`")
       ->envname("DAYMARK_TLS_PIN");
   command.add_flag("--insecure-cleartext", access.insecure_cleartext,
-                   "Send the credential beyond this machine without TLS");
+                   "Allow sending the credential to another machine without TLS");
   return command.add_option("--authority", access.url, meaning);
 }
 
@@ -32,10 +32,12 @@ CLI::Option* add_other_authority(CLI::App& command, AuthorityAccess& access,
   CLI::Option* url = command.add_option(option, access.url, meaning);
   command
       .add_option(option + "-credential", access.credential_file,
-                  "File of the credential that it granted (mode 0600)")
+                  "Credential file granted by that authority (mode 0600)")
       ->needs(url);
-  command.add_option(option + "-tls-ca", access.trust.ca_file, "As --tls-ca, for it")->needs(url);
-  command.add_option(option + "-tls-pin", access.trust.pin, "As --tls-pin, for it")->needs(url);
+  command.add_option(option + "-tls-ca", access.trust.ca_file, "Like --tls-ca, for that authority")
+      ->needs(url);
+  command.add_option(option + "-tls-pin", access.trust.pin, "Like --tls-pin, for that authority")
+      ->needs(url);
   return url;
 }
 
@@ -55,8 +57,10 @@ namespace {
 Outcome<authority::AuthorityClient> home_client(AuthorityAccess access) {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
-    return refuse(errc::usage_wrong, "--authority",
-                  "name its URL; no installation of `daymark up` is in " + home_folder());
+    return refuse(
+        errc::usage_wrong, "--authority",
+        "Specify the authority's URL, or run `daymark up` first. There is no installation in " +
+            home_folder());
   }
   access.url = home->authority;
   if (access.credential_file.empty()) access.credential_file = home->credential;

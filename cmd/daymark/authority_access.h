@@ -18,8 +18,9 @@ struct AuthorityAccess {
 };
 
 /// Adds --authority, which is returned, --credential, --tls-ca, --tls-pin and --insecure-cleartext.
-CLI::Option* add_authority_options(CLI::App& command, AuthorityAccess& access,
-                                   const std::string& meaning = "URL");
+CLI::Option* add_authority_options(
+    CLI::App& command, AuthorityAccess& access,
+    const std::string& meaning = "URL of the authority (default: the local installation's)");
 
 /// For one more authority: adds --NAME, which is returned, --NAME-credential, --NAME-tls-ca and
 /// --NAME-tls-pin.

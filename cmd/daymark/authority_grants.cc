@@ -56,11 +56,16 @@ struct GrantOptions {
 Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
   authority::GrantScope out;
   const auto role = authority::role_named(options.role);
-  if (!role) return refuse(errc::usage_wrong, "--role", "unknown: " + options.role);
+  if (!role)
+    return refuse(
+        errc::usage_wrong, "--role",
+        "Expected admin, operator, signer, agent, auditor or monitor, not " + options.role);
   out.role = *role;
   const bool agent = out.role == authority::Role::agent;
   if (agent == options.chip.empty()) {
-    return refuse(errc::usage_wrong, "--chip", "an agent's chip or any; other roles have none");
+    return refuse(errc::usage_wrong, "--chip",
+                  "The agent role needs --chip with a chip ID, 'own' or 'any'. Other roles don't "
+                  "accept this option.");
   }
   if (!agent || options.chip == "any") return out;
   if (options.chip == "own") return authority::GrantScope::of_host(authority::Purpose::host);
@@ -81,7 +86,7 @@ Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
                             !std::filesystem::exists(folder + "/authority.db", none) &&
                             !std::filesystem::exists(folder + "/register.key", none)) {
     session.log("no authority has served from " + folder +
-                " yet: the credential is for the one that will");
+                " yet; the credential will be valid for the authority that is started there");
   }
   const authority::Grant granted{scope, hash, session.clock()->now()};
   DAYMARK_CHECK(grants.source->add(granted));
@@ -99,7 +104,7 @@ Outcome<Exit> revoke(const GrantPlace& place, const std::string& id, const Sessi
   DAYMARK_TRY(const auto left, grants.source->current());
   for (const authority::Grant& other : left->list()) {
     if (other.granted_by != id) continue;
-    text += fmt::format("\nIt granted {} ({}), which stays valid.", other.id(),
+    text += fmt::format("\nIt was used to grant {} ({}), which stays valid.", other.id(),
                         authority::name_of(other.scope.role));
   }
   session.print({{"id", id}, {"revoked", true}}, text);
@@ -118,19 +123,21 @@ Outcome<Exit> list_grants(const GrantPlace& place, const Session& session) {
                     granted.granted_by.empty() ? "" : ", granted by " + granted.granted_by);
     items.push_back(authority::listed_grant(granted));
   }
-  session.print({{"grants", items}}, text.empty() ? "no credential was granted yet" : text);
+  session.print({{"grants", items}}, text.empty() ? "no credentials have been granted yet" : text);
   return Exit::success;
 }
 
 void add_grant(CLI::App& family, Session& session) {
   auto options = std::make_shared<GrantOptions>();
-  CLI::App* command = family.add_subcommand("grant", "Make a credential for a role");
+  CLI::App* command = family.add_subcommand("grant", "Create a credential for a role");
   add_store_options(*command, options->place.folder, options->place.store);
-  command->add_option("--role", options->role, "admin, operator, signer, agent, auditor or monitor")
+  command
+      ->add_option("--role", options->role,
+                   "Role to grant: admin, operator, signer, agent, auditor or monitor")
       ->required();
-  command->add_option(
-      "--chip", options->chip,
-      "For agents: one chip's id, own (the chips of the host that uses it), or any");
+  command->add_option("--chip", options->chip,
+                      "GPUs that an agent credential covers: one chip ID, 'own' (the GPUs of the "
+                      "host that uses it) or 'any'");
   command->add_option("--out", options->out, "File to write the credential to (mode 0600)")
       ->required();
   command->footer("Example: daymark authority grant --dir auth --role auditor --out auditor.cred");
@@ -143,12 +150,14 @@ void add_grants(CLI::App& family, Session& session) {
   add_grant(family, session);
   auto place = std::make_shared<GrantPlace>();
   auto id = std::make_shared<std::string>();
-  CLI::App* revoke_command = family.add_subcommand("revoke", "End a credential at once");
-  revoke_command->add_option("id", *id, "Id, as `authority grants` lists it")->required();
+  CLI::App* revoke_command = family.add_subcommand("revoke", "Revoke a credential immediately");
+  revoke_command->add_option("id", *id, "Credential ID, as listed by `daymark authority grants`")
+      ->required();
   add_store_options(*revoke_command, place->folder, place->store);
   revoke_command->footer("Example: daymark authority revoke 5c1f0a2b3c4d5e6f --dir auth");
   session.on_run(*revoke_command, [place, id, &session] { return revoke(*place, *id, session); });
-  CLI::App* list_command = family.add_subcommand("grants", "Who may call this authority");
+  CLI::App* list_command =
+      family.add_subcommand("grants", "List the credentials that this authority has granted");
   add_store_options(*list_command, place->folder, place->store);
   list_command->footer("Example: daymark authority grants --dir auth");
   session.on_run(*list_command, [place, &session] { return list_grants(*place, session); });

@@ -56,7 +56,9 @@ Outcome<void> range_peer(const std::string& address, beacon::PeerSession& sessio
 Outcome<beacon::MeshPeer> peer_of(const std::string& text, const order::Charter& charter,
                                   const crypto::PublicKey& self) {
   const std::size_t split = text.find('=');
-  if (split == std::string::npos) return refuse(errc::usage_wrong, "--peer", text);
+  if (split == std::string::npos) {
+    return refuse(errc::usage_wrong, "--peer", "Expected NAME=HOST:PORT, not " + text);
+  }
   const std::string name = text.substr(0, split);
   const std::string address = text.substr(split + 1);
   DAYMARK_CHECK(about(net::parse_endpoint(address), address));
@@ -81,12 +83,15 @@ Outcome<void> check_self(const order::Charter& charter, const beacon::BeaconSett
 
 void add_mesh_options(CLI::App& command, MeshArguments& arguments) {
   CLI::Option* charter =
-      command.add_option("--charter", arguments.charter, "Names beacons, keys and places");
-  CLI::Option* peers = command.add_option("--peer", arguments.peers,
-                                          "NAME=HOST:PORT: a beacon of the charter to range");
+      command.add_option("--charter", arguments.charter,
+                         "Charter file that lists the beacons with their keys and locations");
+  CLI::Option* peers = command.add_option(
+      "--peer", arguments.peers,
+      "Another beacon in the charter to measure round trips to, as NAME=HOST:PORT");
   CLI::Option* file = command.add_option("--mesh", arguments.file,
-                                         "Publish the receipts of the peers in this file");
-  command.add_option("--mesh-every", arguments.every, "How often")->capture_default_str();
+                                         "Write the receipts from the peers to this file");
+  command.add_option("--mesh-every", arguments.every, "Interval between measurements of the peers")
+      ->capture_default_str();
   file->needs(charter)->needs(peers);
   peers->needs(file);
   charter->needs(file);

@@ -71,19 +71,25 @@ void add_charter_verb(CLI::App& family, Session& session, const char* name, cons
 }  // namespace
 
 void add_charter(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("charter", "Who may do what to a fleet");
+  CLI::App* family = app.add_subcommand(
+      "charter", "Create, inspect and amend charters, which define who may do what to a fleet");
   family->require_subcommand(1);
   auto spec = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>("fleet.charter");
-  CLI::App* command = family->add_subcommand("new", "Make a charter from JSON and key files");
-  command->add_option("spec", *spec, "JSON, see docs/formats/charter.md")->required();
-  command->add_option("--out", *out, "Charter file to write; an older one is kept beside it")
+  CLI::App* command =
+      family->add_subcommand("new", "Create a charter from a JSON description and key files");
+  command->add_option("spec", *spec, "JSON description of the charter (see docs/spec/charter.md)")
+      ->required();
+  command
+      ->add_option("--out", *out,
+                   "Charter file to write. An existing file is kept as a numbered copy")
       ->capture_default_str();
   command->footer("Example: daymark charter new fleet.json --out fleet.charter");
   session.on_run(*command, [spec, out, &session] { return make_charter(*spec, *out, session); });
-  add_charter_verb(*family, session, "show", "Read a charter aloud, in plain words", show_charter);
+  add_charter_verb(*family, session, "show", "Explain a charter in plain language", show_charter);
   add_charter_verb(*family, session, "check",
-                   "Say what each party and helper could do alone, and which rule that breaks",
+                   "Show what each party, witness or beacon could do alone, and which fairness "
+                   "rules that breaks",
                    check_charter);
   add_charter_amend(*family, session);
 }

@@ -25,7 +25,8 @@ struct AmendOptions {
 
 Outcome<std::vector<Byte>> current_charter(const AmendOptions& options) {
   const bool both = !options.from.empty() && !options.authority.url.empty();
-  if (both) return refuse(errc::usage_wrong, "--from", "either a file or an authority");
+  if (both)
+    return refuse(errc::usage_wrong, "--from", "Use either --from or --authority, not both.");
   if (!options.from.empty()) return read_file(options.from, order::charter_size_max);
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   return client.charter();
@@ -49,7 +50,10 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> encoded, amended(current, options));
   DAYMARK_TRY(const order::Charter next, about(order::parse_charter(encoded), options.out));
   const auto changes = order::differences(current, next);
-  if (changes.size() == 1) return refuse(errc::usage_wrong, "charter amend", "nothing changes");
+  if (changes.size() == 1)
+    return refuse(errc::usage_wrong, "charter amend",
+                  "The amendment would change nothing. Specify at least one change, for example "
+                  "--end-date 2030-01-01.");
   // An amendment binds when the notice of the charter before is over.
   const UnixMillis binds = session.clock()->now() + current.bounds.notice;
   const CharterReport report(next, binds);
@@ -60,7 +64,7 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
     return Exit::negative;
   }
   if (next.silence.sunset <= binds) {
-    return refuse(errc::charter_sunset, "--sunset", to_rfc3339(next.silence.sunset));
+    return refuse(errc::charter_sunset, "--end-date", to_rfc3339(next.silence.sunset));
   }
   DAYMARK_TRY(const std::string kept, save_charter(options.out, encoded));
   document["charter"] = options.out;
@@ -81,21 +85,27 @@ void add_charter_amend(CLI::App& family, Session& session) {
   const auto kinds = order::change_kinds();
   options->values.resize(kinds.size());
   CLI::App* command = family.add_subcommand("amend", "Write the next revision of a charter");
-  command->add_option("file", options->out, "Charter file to write; an older one is kept beside it")
+  command
+      ->add_option("file", options->out,
+                   "Charter file to write. An existing file is kept as a numbered copy")
       ->required();
-  command->add_option("--from", options->from, "File of the charter in force");
-  add_authority_options(*command, options->authority, "Or the URL of the authority to ask for it");
+  command->add_option("--from", options->from, "File of the current charter");
+  add_authority_options(
+      *command, options->authority,
+      "URL of the authority to fetch the current charter from, instead of --from");
   for (std::size_t i = 0; i < kinds.size(); ++i) {
+    const std::string_view alias = kinds[i].name == "sunset" ? "--end-date," : "";
     command
-        ->add_option(fmt::format("--{}", kinds[i].name), options->values[i],
+        ->add_option(fmt::format("{}--{}", alias, kinds[i].name), options->values[i],
                      std::string(kinds[i].help))
         ->type_name(std::string(kinds[i].value))
         ->expected(1)
         ->take_all();
   }
   command->footer(
-      "Example: daymark charter amend next.charter --from fleet.charter --sunset 2030-01-01 "
-      "--bound notice=4d\nThen: daymark order draft amend --new-charter next.charter …");
+      "Example: daymark charter amend next.charter --from fleet.charter --end-date 2030-01-01 "
+      "--bound notice=4d\n"
+      "Then run: daymark order draft amend --new-charter next.charter …");
   session.on_run(*command, [options, &session] { return amend(*options, session); });
 }
 

@@ -92,10 +92,10 @@ std::string findings_text(const CharterReport& report, Language language) {
 
 std::string report_text(const CharterReport& report, Language language) {
   std::string out = findings_text(report, language);
-  if (report.judgement.findings.empty()) out = "fair: no rule of the charter is broken\n" + out;
+  if (report.judgement.findings.empty()) out = "fair: the charter breaks no fairness rule\n" + out;
   out += "\n" + order::print_powers(order::charter_powers(report.charter, report.from), language);
   if (report.judgement.advice.empty()) return out;
-  return out + "\nThe second edition would refuse it:\n" +
+  return out + "\nThe second-edition rules would reject this charter:\n" +
          lines_of_findings(report.judgement.advice, language);
 }
 
@@ -108,7 +108,8 @@ Outcome<std::string> save_charter(const std::string& file, ByteView encoded) {
 }
 
 std::string kept_text(const std::string& file, const std::string& kept) {
-  return kept.empty() ? "" : fmt::format("{} was there before and is kept as {}\n", file, kept);
+  return kept.empty() ? ""
+                      : fmt::format("{} already existed; the old file is kept as {}\n", file, kept);
 }
 
 }  // namespace daymark::cli

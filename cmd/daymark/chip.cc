@@ -69,7 +69,7 @@ Outcome<Exit> enroll(const EnrollOptions& options, const Session& session) {
                                 {options.model, options.serial}));
   const std::string id = to_hex(crypto::chip_id(key).view());
   session.print({{"chip", id}, {"key", to_hex(key.bytes)}, {"enrolled", true}},
-                fmt::format("chip {} is enrolled and pins charter", id));
+                fmt::format("GPU {} is enrolled under the charter", id));
   return Exit::success;
 }
 
@@ -105,7 +105,7 @@ Outcome<Exit> emergency(const EmergencyOptions& options, const Session& session)
   DAYMARK_TRY(const std::vector<Byte> grant, order::make_emergency(source, *key));
   DAYMARK_TRY(const Millis grace, chip.emergency(grant));
   session.print({{"chip", to_hex(source.chip.view())}, {"grace_s", grace.value / 1000}},
-                fmt::format("chip {} may run for {} s more without a licence",
+                fmt::format("GPU {} may run for {} s more without a licence",
                             to_hex(source.chip.view()), grace.value / 1000));
   return Exit::success;
 }
@@ -118,45 +118,51 @@ Outcome<Exit> list_chips(const AuthorityAccess& access, const Session& session) 
 }  // namespace
 
 void add_chip(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("chip", "Chips in custody");
+  CLI::App* family = app.add_subcommand("chip", "Enrol, list and inspect the fleet's GPUs");
   family->require_subcommand(1);
   auto options = std::make_shared<EnrollOptions>();
-  CLI::App* command = family->add_subcommand("enroll", "Bring a chip under a charter");
-  command->add_option("--governor", options->socket, "The governor's socket")->required();
+  CLI::App* command = family->add_subcommand("enroll", "Enrol a GPU under the fleet's charter");
+  command->add_option("--governor", options->socket, "Path of the governor's socket")->required();
   add_authority_options(*command, options->authority);
   command
-      ->add_option("--maker-key", options->maker_key,
-                   std::string("Vouches for chip and owner: ") + signer_help)
+      ->add_option(
+          "--maker-key", options->maker_key,
+          std::string("The maker's key, which vouches for the GPU and its owner: ") + signer_help)
       ->required();
   command
       ->add_option("--owner-key", options->owner_key,
-                   std::string("Consents to the charter: ") + signer_help)
+                   std::string("The owner's key, which consents to the charter: ") + signer_help)
       ->required();
-  command->add_option("--key", options->signers, std::string("Of each signer: ") + signer_help)
+  command
+      ->add_option(
+          "--key", options->signers,
+          std::string("Key of a party that signs the enrolment (repeatable): ") + signer_help)
       ->required();
-  command->add_option("--model", options->model, "Model in the voucher")->capture_default_str();
-  command->add_option("--serial", options->serial, "Serial number in the voucher")
+  command->add_option("--model", options->model, "GPU model to record in the maker's voucher")
+      ->capture_default_str();
+  command->add_option("--serial", options->serial, "Serial number to record in the maker's voucher")
       ->capture_default_str();
   command->add_option("--tpm-document", options->tpm_document,
-                      "Have the chip's TPM show itself (credential activation) and keep the "
-                      "record, signed by the maker, in this file");
+                      "Verify the host's TPM by credential activation, and write the maker's "
+                      "signed record of it to this file");
   command->footer("Example: daymark chip enroll --governor g.sock --authority URL …");
   session.on_run(*command, [options, &session] { return enroll(*options, session); });
 
   auto granted = std::make_shared<EmergencyOptions>();
   CLI::App* more = family->add_subcommand(
-      "emergency", "Running time that the owner grants on the spot, within the charter's hours");
+      "emergency", "Grant a GPU emergency running time as its owner, up to the charter's limit");
   add_governor_options(*more, granted->governor);
-  more->add_option("--key", granted->key, std::string("The owner's ") + signer_help)->required();
-  more->add_option("--for", granted->lasting, "Length, e.g. 2h")->required();
-  more->add_option("--text", granted->text, "Why, for the record")->required();
+  more->add_option("--key", granted->key, std::string("The owner's signing key: ") + signer_help)
+      ->required();
+  more->add_option("--for", granted->lasting, "Running time to grant, for example 2h")->required();
+  more->add_option("--text", granted->text, "Reason, which is recorded with the grant")->required();
   more->footer(
       "Example: daymark chip emergency --governor g.sock --key owner.key --for 2h "
       "--text 'the log is down'");
   session.on_run(*more, [granted, &session] { return emergency(*granted, session); });
 
   auto access = std::make_shared<AuthorityAccess>();
-  CLI::App* list = family->add_subcommand("list", "Every chip of the fleet");
+  CLI::App* list = family->add_subcommand("list", "List the fleet's GPUs");
   add_authority_options(*list, *access);
   list->footer("Example: daymark chip list --authority URL");
   session.on_run(*list, [access, &session] { return list_chips(*access, session); });

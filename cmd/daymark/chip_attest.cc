@@ -30,7 +30,8 @@ using Transport = governor::Transport;
 Outcome<void> add_file(const std::string& text, evidence::SubmoduleSet& out) {
   const std::size_t equals = text.find('=');
   if (equals == std::string::npos) {
-    return refuse(errc::usage_wrong, "--submodule", "not NAME=FILE: " + text);
+    return refuse(errc::usage_wrong, "--submodule",
+                  "Expected NAME=FILE, such as nvidia-gpu-0=report.json, not " + text);
   }
   const std::string file = text.substr(equals + 1);
   DAYMARK_TRY(const auto content, read_file(file, evidence::submodule_evidence_max));
@@ -115,13 +116,14 @@ Outcome<Exit> verify_tpm(const VerifyTpmOptions& options, const Session& session
 }  // namespace
 
 CLI::Option* add_tpm_trust(CLI::App& command, TpmTrust& trust) {
-  CLI::Option* const enrolment = command.add_option("--tpm-document", trust.enrolment,
-                                                    "The maker's record of the TPM (chip enroll)");
-  CLI::Option* const maker =
-      command.add_option("--maker", trust.maker, "The maker's public key, which signed it");
+  CLI::Option* const enrolment =
+      command.add_option("--tpm-document", trust.enrolment,
+                         "The maker's record of the TPM, from `daymark chip enroll`");
+  CLI::Option* const maker = command.add_option(
+      "--maker", trust.maker, "Public key of the maker that signed the TPM record");
   enrolment->needs(maker);
   command.add_option("--tpm-authorities", trust.authorities,
-                     "Authorities for endorsement certificates (PEM)");
+                     "CA certificates to trust for TPM endorsement certificates (PEM)");
   return enrolment;
 }
 
@@ -155,19 +157,19 @@ Outcome<evidence::TpmVerdict> ask_tpm_verdict(const std::string& socket, const T
 
 void add_chip_attest(CLI::App& family, Session& session) {
   auto options = std::make_shared<AttestOptions>();
-  CLI::App* command =
-      family.add_subcommand("attest",
-                            "Have a chip attest: bound to the TPM of its host, or with evidence "
-                            "that it names");
+  CLI::App* command = family.add_subcommand(
+      "attest", "Get an attestation from a GPU, bound to its host's TPM or to other evidence");
   add_governor_options(*command, options->governor);
-  command->add_option("--nonce", options->nonce, "Your challenge (64 hex digits); else drawn");
+  command->add_option("--nonce", options->nonce,
+                      "Nonce to include, as 64 hexadecimal digits (default: random)");
   command->add_option("--out", options->out, "File to write")->required();
-  command->add_flag("--eat", options->eat, "The chip's own attestation (EAT) alone");
-  command->add_option("--submodule", options->submodules,
-                      "NAME=FILE: evidence that the attestation is to name (device report, TPM's "
-                      "quote, token); at most 4; writes a detached EAT bundle");
+  command->add_flag("--eat", options->eat, "Write only the governor's own attestation token (EAT)");
+  command->add_option(
+      "--submodule", options->submodules,
+      "Evidence for the attestation to cover, as NAME=FILE: a device report, TPM quote or "
+      "attestation token. You can give up to 4. The output is a detached EAT bundle");
   command->add_option("--tpm-submodule", options->tpm,
-                      "Take the statements of the host's TPM along under this name");
+                      "Include evidence from the host's TPM as a submodule with this name");
   command->footer(
       "Example: daymark chip attest --governor g.sock --nonce 5c1f… "
       "--submodule nvidia-gpu-0=report.json --tpm-submodule tpm --out chip.eat");
@@ -176,11 +178,13 @@ void add_chip_attest(CLI::App& family, Session& session) {
 
 void add_verify_tpm(CLI::App& family, Session& session) {
   auto options = std::make_shared<VerifyTpmOptions>();
-  CLI::App* command = family.add_subcommand("tpm", "Check an attestation that is bound to a TPM");
-  command->add_option("file", options->file, "As chip attest wrote it")->required();
+  CLI::App* command = family.add_subcommand("tpm", "Verify an attestation that is bound to a TPM");
+  command->add_option("file", options->file, "Attestation file from `daymark chip attest`")
+      ->required();
   add_tpm_trust(*command, options->trust);
-  command->add_option("--nonce", options->nonce, "The challenge that you gave (64 hex digits)");
-  command->add_option("--as-of", options->as_of, "Judge certificates at this time (RFC 3339)");
+  command->add_option("--nonce", options->nonce, "Nonce that you sent, as 64 hexadecimal digits");
+  command->add_option("--as-of", options->as_of,
+                      "Check certificate validity at this time, in RFC 3339 format (default: now)");
   command->footer(
       "Example: daymark verify tpm chip.attested --tpm-document chip.tpm-enrolment "
       "--maker maker.pub --nonce 5c1f…");

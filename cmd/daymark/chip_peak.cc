@@ -37,7 +37,8 @@ Outcome<double> known_peak(const std::string& chip) {
   std::string there;
   for (const catalog::Chip& one : known.chips())
     there += one.bf16_tflops ? " " + one.id : "";
-  return refuse(errc::usage_wrong, "--chip", chip + " is none of" + there);
+  return refuse(errc::usage_wrong, "--chip",
+                chip + " is not in the catalogue with a known peak. Choose one of:" + there);
 }
 
 Outcome<double> highest_peak(const std::string& chip) {

@@ -52,7 +52,7 @@ class ChipHistory {
   [[nodiscard]] std::string json() const { return chip_.dump(2); }
 
   [[nodiscard]] std::string text() const {
-    std::string out = fmt::format("chip {}  {} {}\n", options_.chip, text_of(chip_, "model"),
+    std::string out = fmt::format("GPU {}  {} {}\n", options_.chip, text_of(chip_, "model"),
                                   text_of(chip_, "serial"));
     for (const PlainJson& order : chip_["orders"]) {
       out +=
@@ -136,13 +136,15 @@ Outcome<Exit> show_chip(const ShowOptions& options, const Session& session) {
 
 void add_chip_show(CLI::App& family, Session& session) {
   auto options = std::make_shared<ShowOptions>();
-  CLI::App* command =
-      family.add_subcommand("show", "A chip's custody: every order with its proof, and its state");
-  command->add_option("chip", options->chip, "Chip id (32 hex digits)")->required();
+  CLI::App* command = family.add_subcommand(
+      "show", "Show a GPU's state and every order that applies to it, with proof from the log");
+  command->add_option("chip", options->chip, "Chip ID (32 hexadecimal digits)")->required();
   add_authority_options(*command, options->authority);
   command->add_option("--charter", options->charter,
-                      "Whose witnesses count; without it the authority's own word");
-  command->add_option("--proofs", options->proofs, "Folder for entries and proofs");
+                      "Charter file that lists the witnesses you trust (default: the charter that "
+                      "the authority reports)");
+  command->add_option("--proofs", options->proofs,
+                      "Directory to save the log entries and their proofs in");
   command->footer("Example: daymark chip show 5c1f… --authority URL --charter fleet.charter");
   session.on_run(*command, [options, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(options->chip, chip_id_of(options->chip));

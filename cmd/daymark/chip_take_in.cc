@@ -33,7 +33,9 @@ Outcome<governor::OrderParts> find_transfer(const authority::AuthorityClient& fo
     if (names && order.value("kind", "") == "transfer") newest = order.value("hash", "");
   }
   if (newest.empty())
-    return refuse(errc::usage_wrong, chip, "no transfer of it is on record there");
+    return refuse(errc::usage_wrong, chip,
+                  "The former authority has no record of a transfer of this GPU. Check the chip ID "
+                  "and --from.");
   return former.message(newest);
 }
 
@@ -44,7 +46,8 @@ Outcome<std::vector<Byte>> charter_of(const governor::OrderParts& transfer,
               file.empty() ? former.charter() : read_file(file, order::charter_size_max));
   DAYMARK_TRY(const auto parsed, authority::reopen(transfer));
   if (crypto::sha256(charter) == parsed->order.charter) return charter;
-  return refuse(errc::order_charter, "--charter", "give the file of the charter that it names");
+  return refuse(errc::order_charter, "--charter",
+                "specify the charter file under which the transfer was signed");
 }
 
 Outcome<Exit> take_in(const TakeInOptions& options, const Session& session) {
@@ -55,7 +58,7 @@ Outcome<Exit> take_in(const TakeInOptions& options, const Session& session) {
   DAYMARK_TRY(handover.transfer, find_transfer(former, options.chip));
   DAYMARK_TRY(handover.charter, charter_of(handover.transfer, former, options.charter));
   DAYMARK_TRY(const std::string answer, client.take_in(handover));
-  session.print_text(answer, fmt::format("chip {} is licensed here from now on", options.chip));
+  session.print_text(answer, fmt::format("GPU {} is now licensed by this fleet", options.chip));
   return Exit::success;
 }
 
@@ -63,14 +66,15 @@ Outcome<Exit> take_in(const TakeInOptions& options, const Session& session) {
 
 void add_chip_take_in(CLI::App& family, Session& session) {
   auto options = std::make_shared<TakeInOptions>();
-  CLI::App* command =
-      family.add_subcommand("take-in", "License a chip that another fleet transferred to this one");
-  command->add_option("chip", options->chip, "Chip id")->required();
+  CLI::App* command = family.add_subcommand(
+      "take-in", "Accept a GPU that another fleet has transferred to this one");
+  command->add_option("chip", options->chip, "Chip ID")->required();
   add_authority_options(*command, options->authority);
   add_other_authority(*command, options->former, "from", "URL of the former fleet's authority")
       ->required();
-  command->add_option("--charter", options->charter,
-                      "The former fleet's charter, where it was amended since");
+  command->add_option(
+      "--charter", options->charter,
+      "The former fleet's charter at the time of the transfer, if it has been amended since");
   command->footer("Example: daymark chip take-in ID --from OLD_URL --authority URL");
   session.on_run(*command, [options, &session] { return take_in(*options, session); });
 }

@@ -136,8 +136,8 @@ std::vector<geo::LatLon> places_of(const locate::FenceTask& task) {
 /// With the discs of the first alternative; what all but the dispensable ones allow is shaded.
 report::MapScene scene_of_fence(const locate::CompiledFence& fence, const locate::FenceTask& task) {
   report::MapScene out;
-  out.title = "fence " + task.zone.describe();
-  out.subtitle = fence.holds() ? "honest chips pass" : "refused";
+  out.title = "geofence " + task.zone.describe();
+  out.subtitle = fence.holds() ? "GPUs at the declared sites pass" : "refused";
   out.zone = task.zone;
   if (fence.holds()) out.verdict = geo::Verdict::inside;
   out.sites = places_of(task);
@@ -155,8 +155,8 @@ report::MapScene scene_of_fence(const locate::CompiledFence& fence, const locate
 
 report::MapScene scene_of_plan(const locate::FencePlan& plan, const locate::FenceTask& task) {
   report::MapScene out;
-  out.title = "plan for a fence " + task.zone.describe();
-  out.subtitle = "each post proves the sites that it serves";
+  out.title = "plan for a geofence " + task.zone.describe();
+  out.subtitle = "each beacon location proves the location of the sites that it serves";
   out.zone = task.zone;
   out.sites = places_of(task);
   for (const locate::PlannedPost& post : plan.posts) {
@@ -196,19 +196,26 @@ Outcome<Exit> plan(const FenceOptions& options, const Session& session) {
 }
 
 void add_zone_options(CLI::App& command, FenceOptions& options) {
-  CLI::Option* near = command.add_option("--near", options.near, "LAT,LON: centre of a circle");
-  CLI::Option* within = command.add_option("--within", options.within_km, "Its radius in km");
+  CLI::Option* near =
+      command.add_option("--near", options.near, "Centre of a circular zone, as LAT,LON");
+  CLI::Option* within =
+      command.add_option("--within", options.within_km, "Radius of the circular zone, in km");
   near->needs(within);
   within->needs(near);
   CLI::Option* country =
-      command.add_option("--country", options.countries, "ISO 3166 codes: the union of them")
+      command
+          .add_option("--country", options.countries,
+                      "Countries in the zone, as ISO 3166 codes separated by commas")
           ->delimiter(',');
-  CLI::Option* polygon =
-      command.add_option("--polygon", options.polygon, "GeoJSON file: polygons, joined to it");
+  CLI::Option* polygon = command.add_option("--polygon", options.polygon,
+                                            "GeoJSON file of polygons to add to the zone");
   for (CLI::Option* excluded :
-       {command.add_option("--not-country", options.not_countries, "Anywhere but in these")
+       {command
+            .add_option("--not-country", options.not_countries,
+                        "Make the zone everywhere except these countries")
             ->delimiter(','),
-        command.add_option("--not-polygon", options.not_polygon, "Anywhere but in this file's")})
+        command.add_option("--not-polygon", options.not_polygon,
+                           "Make the zone everywhere except the polygons in this GeoJSON file")})
     excluded->excludes(near)->excludes(country)->excludes(polygon);
 }
 
@@ -217,26 +224,42 @@ void add_common_options(CLI::App& command, const std::shared_ptr<FenceOptions>& 
   options->law_nodes = data_path("rtt/cloud/nodes.csv");
   options->law_rtt = data_path("rtt/cloud/rtt.csv");
   add_zone_options(command, *options);
-  command.add_option("--charter", options->charter, "Charter whose beacons stand")
-      ->excludes(command.add_option("--beacons", options->beacons,
-                                    "CSV of them: id,lat,lon,operator; in the charter's order"));
-  command.add_option("--sites", options->sites, "CSV: id,lat,lon,chips")->required();
-  command.add_option("--rtt", options->rtt, "Delays that the sites measured: site,beacon,rtt_ms");
-  command.add_option("--law-nodes", options->law_nodes, "Known paths teach how long others take");
-  command.add_option("--law-rtt", options->law_rtt, "Their round trips (CSV)");
-  command.add_option("--speed", options->speed, "fiber, light or km per ms, one way")
+  command.add_option("--charter", options->charter, "Charter file that lists the existing beacons")
+      ->excludes(command.add_option(
+          "--beacons", options->beacons,
+          "CSV file of the beacons in the charter's order, with columns id,lat,lon,operator"));
+  command
+      .add_option("--sites", options->sites, "CSV file of the sites, with columns id,lat,lon,chips")
+      ->required();
+  command.add_option(
+      "--rtt", options->rtt,
+      "CSV file of round-trip times measured at the sites, with columns site,beacon,rtt_ms");
+  command.add_option("--law-nodes", options->law_nodes,
+                     "CSV file of reference nodes, used to estimate unmeasured round-trip times "
+                     "(default: the data shipped with Daymark)");
+  command.add_option("--law-rtt", options->law_rtt,
+                     "CSV file of round-trip times between the reference nodes");
+  command
+      .add_option("--speed", options->speed,
+                  "Maximum one-way signal speed: fiber, light, or a number in km per ms")
       ->capture_default_str();
-  command.add_option("--faults", options->faults, "Operators of beacons that may lie")
+  command
+      .add_option("--faults", options->faults, "Number of beacon operators that may be dishonest")
       ->check(CLI::Range(0, 8))
       ->capture_default_str();
-  command.add_option("--fail-at-most", options->fail_percent, "Percent of the time")
+  command
+      .add_option("--fail-at-most", options->fail_percent,
+                  "Maximum percentage of the time for which an honest GPU may fail the geofence")
       ->check(CLI::Range(0.0, 100.0))
       ->capture_default_str();
-  command.add_option("--age", options->age_s, "Seconds: oldest receipt when a permit is asked for")
+  command
+      .add_option("--age", options->age_s,
+                  "Maximum age of a beacon receipt when a permit is requested, in seconds")
       ->check(CLI::Range(0.0, 1e6))
       ->capture_default_str();
-  command.add_option("--svg", options->svg, "Write a map to this file");
-  command.add_option("--borders", options->borders, "Borders to judge countries by");
+  command.add_option("--svg", options->svg, "Write an SVG map to this file");
+  command.add_option("--borders", options->borders,
+                     "File of country borders (default: the data shipped with Daymark)");
 }
 
 void require_zone(const FenceOptions& options) {
@@ -249,14 +272,18 @@ void require_zone(const FenceOptions& options) {
 }  // namespace
 
 void add_fence(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("fence", "Fences that chips check by themselves");
+  CLI::App* family =
+      app.add_subcommand("fence", "Compile and plan geofences that governors enforce themselves");
   family->require_subcommand(1);
   auto compiled = std::make_shared<FenceOptions>();
-  CLI::App* command = family->add_subcommand("compile", "A zone into limits of round trips");
+  CLI::App* command = family->add_subcommand(
+      "compile", "Convert a geographic zone into limits on round-trip times");
   add_common_options(*command, compiled);
-  command->add_option("--out", compiled->out, "Write the member \"fence\" of a batch's terms");
+  command->add_option("--out", compiled->out,
+                      "Write the \"fence\" field for a licence terms file to this file");
   command->footer(
-      "Ends with 1, and writes no --out, if honest chips would fail the fence too often.\n"
+      "Exits with status 1 and writes no --out file if honest GPUs would fail the geofence too "
+      "often.\n"
       "Example: daymark fence compile --not-country CN --charter fleet.charter --sites s.csv");
   command->callback([compiled, &session] {
     require_zone(*compiled);
@@ -265,9 +292,9 @@ void add_fence(CLI::App& app, Session& session) {
     session.run([&] { return compile(*compiled, session); });
   });
   auto planned = std::make_shared<FenceOptions>();
-  command = family->add_subcommand("plan", "Where beacons would have to stand");
+  command = family->add_subcommand("plan", "Calculate where a geofence needs beacons");
   add_common_options(*command, planned);
-  command->add_option("--cost", planned->cost, "Of one beacon")->capture_default_str();
+  command->add_option("--cost", planned->cost, "Cost of one beacon")->capture_default_str();
   command->footer(
       "Example: daymark fence plan --country DE --sites s.csv --beacons b.csv --cost 20000");
   command->callback([planned, &session] {

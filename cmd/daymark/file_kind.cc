@@ -30,10 +30,10 @@ struct Member {
 };
 
 const std::vector<Beginning>& beginnings() {
-  static const FileKind opening{"a key that opens", "it signs nothing", {}};
-  static const FileKind credential{"a credential", "it is for --credential", {}};
-  static const FileKind proof{"a proof of the log", "see daymark log verify", {}};
-  static const FileKind chain{"a certificate chain", "it is for --chain", {}};
+  static const FileKind opening{"a decryption key", "it can't be used for signing", {}};
+  static const FileKind credential{"a credential", "use it with --credential", {}};
+  static const FileKind proof{"a log inclusion proof", "see daymark log verify", {}};
+  static const FileKind chain{"a certificate chain", "use it with --chain", {}};
   static const std::vector<Beginning> all{{"daymark-opening-key", opening},
                                           {"daymark-credential-", credential},
                                           {"c2sp.org/tlog-proof", proof},
@@ -43,10 +43,10 @@ const std::vector<Beginning>& beginnings() {
 
 const std::vector<Member>& members() {
   static const FileKind charter{
-      "the source of a charter", "daymark charter new makes the charter of it", {}, true};
+      "the source of a charter", "create the charter from it with daymark charter new", {}, true};
   static const FileKind terms{
-      "terms of licences", "they are for daymark order draft license", {}, true};
-  static const FileKind rules{"the rules of a signer", "they are for daymark signer run", {}, true};
+      "a licence terms file", "use it with daymark order draft license", {}, true};
+  static const FileKind rules{"a signer's rules file", "use it with daymark signer run", {}, true};
   static const std::vector<Member> all{
       {"parties", charter}, {"validity_s", terms}, {"validity", rules}};
   return all;
@@ -101,7 +101,7 @@ const FileKind* kind_of_file(const std::string& path) {
   }
   if (const FileKind* const found = kind_of_binary(bytes_of(text))) return found;
   static const FileKind evidence{
-      "evidence of a device", "see daymark evidence verify", {"evidence", "verify"}};
+      "device evidence", "see daymark evidence verify", {"evidence", "verify"}};
   return evidence::parse_evidence_file(bytes_of(text)) ? &evidence : nullptr;
 }
 

@@ -19,7 +19,7 @@ const FileKind* kind_of_stocktake(ByteView content) {
       "the record of a stocktake", "see daymark stocktake judge", {"stocktake", "judge"}};
   static const FileKind challenge{"a stocktake's challenge", "see daymark stocktake answer", {}};
   static const FileKind answer{"an answer to a stocktake", "see daymark stocktake judge", {}};
-  static const FileKind list{"an auditor's list", "it is for daymark stocktake judge --list", {}};
+  static const FileKind list{"an auditor's list", "use it with daymark stocktake judge --list", {}};
   if (stocktake::is_record_file(content)) return &record;
   // Damaged ones are no other kind for the commands that take them.
   if (stocktake::parse_challenge(content)) return &challenge;
@@ -29,9 +29,9 @@ const FileKind* kind_of_stocktake(ByteView content) {
 
 const FileKind* kind_of_sealing(ByteView content) {
   static const FileKind data{"sealed data", "see daymark unseal", {}};
-  static const FileKind key{"the key of sealed data", "it is for daymark seal release --key", {}};
+  static const FileKind key{"the key of sealed data", "use it with daymark seal release --key", {}};
   static const FileKind request{"a request for sealed data", "see daymark seal release", {}};
-  static const FileKind grant{"a grant of sealed data", "it is for daymark unseal --grant", {}};
+  static const FileKind grant{"a grant of sealed data", "use it with daymark unseal --grant", {}};
   static const FileKind log{
       "a log of releases", "see daymark verify releases", {"verify", "releases"}};
   if (sealing::parse_header(content)) return &data;
@@ -45,10 +45,11 @@ const FileKind* kind_of_sealing(ByteView content) {
 
 const FileKind* kind_of_optional_file(ByteView content) {
   static const FileKind egress{
-      "a record of what left a machine", "see daymark verify egress", {"verify", "egress"}};
-  static const FileKind pods{"a log of pods", "see daymark verify pods", {"verify", "pods"}};
+      "a record of outbound traffic", "see daymark verify egress", {"verify", "egress"}};
+  static const FileKind pods{
+      "a log of cluster allocations", "see daymark verify pods", {"verify", "pods"}};
   static const FileKind supernode{
-      "the proof of a supernode", "see daymark verify supernode", {"verify", "supernode"}};
+      "a supernode proof", "see daymark verify supernode", {"verify", "supernode"}};
   if (supernode::is_proof_file(content)) return &supernode;
   if (const FileKind* const kind = kind_of_stocktake(content)) return kind;
   if (const FileKind* const kind = kind_of_sealing(content)) return kind;

@@ -23,7 +23,9 @@ struct CharterPlace {
 
   void add_to(CLI::App& command) {
     CLI::Option* const by_file = command.add_option("--charter", file, "Charter file");
-    add_authority_options(command, authority, "Or the URL to ask")->excludes(by_file);
+    add_authority_options(command, authority,
+                          "URL of the authority to fetch the charter from, instead of --charter")
+        ->excludes(by_file);
   }
 
   [[nodiscard]] Outcome<std::vector<Byte>> read() const {
@@ -87,8 +89,8 @@ Outcome<Exit> draft_finding(const FindingOptions& options, const Session& sessio
   session.print({{"file", options.file},
                  {"notice", to_hex(order::notice_hash(bytes))},
                  {"answer_until", to_rfc3339(notice.answer_until)}},
-                fmt::format("{}: give it to the owner, who may answer until {}", options.file,
-                            to_rfc3339(notice.answer_until)));
+                fmt::format("{}: send this notice to the owner, who may answer until {}",
+                            options.file, to_rfc3339(notice.answer_until)));
   return Exit::success;
 }
 
@@ -112,7 +114,9 @@ Outcome<order::FindingFile> decided_in(const FindingOptions& options, const orde
   const auto notice = order::parse_notice_file(bytes);
   if (!notice) return about(order::parse_finding_file(bytes), options.file);
   if (options.decision.empty()) {
-    return refuse(errc::usage_wrong, "--decision", "the first signer says what is decided");
+    return refuse(errc::usage_wrong, "--decision",
+                  "The first signer must state the decision, for example --decision 'The GPU left "
+                  "its geofence.'");
   }
   order::Decision decision;
   decision.decided = second_of(clock.now());
@@ -127,14 +131,14 @@ Outcome<order::FindingFile> decided_in(const FindingOptions& options, const orde
 std::string finding_text(const order::Finding& finding) {
   const order::FindingNotice& notice = finding.notice;
   std::string out = fmt::format("finding {}\nabout {}\nrule {}: {}\n", to_hex(finding.hash),
-                                notice.chip ? "chip " + to_hex(notice.chip->view()) : "the fleet",
+                                notice.chip ? "GPU " + to_hex(notice.chip->view()) : "the fleet",
                                 notice.code, notice.rule);
   for (const order::Evidence& one : notice.evidence)
     out += fmt::format("evidence {}\n", to_hex(one.digest));
   out += finding.answer ? fmt::format("the owner answered: {}\n", *finding.answer)
-                        : fmt::format("no answer; the owner could answer until {}\n",
+                        : fmt::format("no answer; the owner's deadline was {}\n",
                                       to_rfc3339(notice.answer_until));
-  return out + fmt::format("decided {}: {}: {}\nappeal until {}\n",
+  return out + fmt::format("decided {}: {}: {}\nmay be appealed until {}\n",
                            to_rfc3339(finding.decision.decided),
                            finding.decision.denies ? "denial" : "dismissed", finding.decision.text,
                            to_rfc3339(finding.decision.appeal_until));
@@ -164,7 +168,7 @@ Outcome<Exit> submit_finding(const FindingOptions& options, const Session& sessi
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.charter.authority));
   DAYMARK_TRY(const std::string answer, client.submit_finding(bytes));
   DAYMARK_TRY(const auto said, about(internal::parse_json(answer), "authority"));
-  session.print_text(answer, fmt::format("finding {} is on record since {}", said.value("hash", ""),
+  session.print_text(answer, fmt::format("finding {} was logged at {}", said.value("hash", ""),
                                          said.value("logged_at", "")));
   return Exit::success;
 }
@@ -192,7 +196,10 @@ Outcome<Exit> show_finding(const FindingOptions& options, const Session& session
   DAYMARK_TRY(const order::VerifiedFinding verified,
               about(order::verify_finding(file, charter), options.file));
   const order::Finding& finding = verified.finding();
-  if (hash && finding.hash != *hash) return refuse(errc::usage_wrong, options.file);
+  if (hash && finding.hash != *hash) {
+    return refuse(errc::usage_wrong, options.file,
+                  "The authority returned a finding with a different hash.");
+  }
   session.print({{"finding", to_hex(finding.hash)},
                  {"chip", finding.notice.chip ? to_hex(finding.notice.chip->view()) : ""},
                  {"code", finding.notice.code},
@@ -203,40 +210,49 @@ Outcome<Exit> show_finding(const FindingOptions& options, const Session& session
                  {"appeal_until", to_rfc3339(finding.decision.appeal_until)},
                  {"signers", order::names_of(charter, verified.signers())},
                  {"logged_at", logged}},
-                finding_text(finding) +
-                    fmt::format("signed by {}{}", order::names_of(charter, verified.signers()),
-                                logged.empty() ? "" : "; on record since " + logged));
+                finding_text(finding) + fmt::format("signed by {}{}",
+                                                    order::names_of(charter, verified.signers()),
+                                                    logged.empty() ? "" : "; logged at " + logged));
   return Exit::success;
 }
 
 void add_finding_draft(CLI::App& family, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  CLI::App* command = family.add_subcommand("draft", "Write a notice to the owner");
+  CLI::App* command = family.add_subcommand(
+      "draft", "Write a notice that tells the owner about an alleged violation");
   options->charter.add_to(*command);
-  command->add_option("--chip", options->chip, "Chip that it is about; none: the fleet");
-  command->add_option("--code", options->code, "Name of the rule, e.g. fence.left")->required();
-  command->add_option("--rule", options->rule, "The rule as a sentence")->required();
-  command->add_option("--attestation", options->attestations, "Evidence: an attestation's file");
-  command->add_option("--receipt", options->receipts, "Evidence: a receipt's file");
-  command->add_option("--verdict", options->verdicts, "Evidence: a verdict's file");
-  command->add_option("--evidence", options->others, "Evidence: another file");
-  command->add_option("--answer-within", options->answer_within, "Time for the owner's answer")
+  command->add_option("--chip", options->chip,
+                      "Chip ID of the GPU that the finding concerns (default: the whole fleet)");
+  command->add_option("--code", options->code, "Short name of the rule, for example fence.left")
+      ->required();
+  command->add_option("--rule", options->rule, "The rule, written as a sentence")->required();
+  command->add_option("--attestation", options->attestations,
+                      "Attestation file to cite as evidence");
+  command->add_option("--receipt", options->receipts, "Beacon receipt file to cite as evidence");
+  command->add_option("--verdict", options->verdicts, "Verdict file to cite as evidence");
+  command->add_option("--evidence", options->others, "Any other file to cite as evidence");
+  command->add_option("--answer-within", options->answer_within, "How long the owner has to answer")
       ->capture_default_str();
   command->add_option("--out", options->file, "Notice file to write")->required();
   command->footer(
-      "Example: daymark finding draft --charter c.charter --chip 5c… --code fence.left "
-      "--rule 'The chip left its fence.' --verdict v.json --out n.finding");
+      "Example: daymark finding draft --charter c.charter --chip 5c… --code fence.left --rule 'The "
+      "GPU left its geofence.' --verdict v.json --out n.finding");
   session.on_run(*command, [options, &session] { return draft_finding(*options, session); });
 }
 
 void add_finding_sign(CLI::App& family, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  CLI::App* command = family.add_subcommand("sign", "Decide, or agree with what was decided");
+  CLI::App* command = family.add_subcommand(
+      "sign", "Record and sign a decision, or add your signature to an existing one");
   command->add_option("file", options->file, "Notice or finding file")->required();
-  command->add_option("--key", options->keys, std::string("Each a ") + signer_help)->required();
-  command->add_option("--decision", options->decision, "What is decided, by the first signer");
-  command->add_flag("--dismiss", options->dismiss, "Nothing is denied for it");
-  command->add_option("--appeal-within", options->appeal_within, "Time for the owner's appeal")
+  command
+      ->add_option("--key", options->keys, std::string("Signing key (repeatable): ") + signer_help)
+      ->required();
+  command->add_option("--decision", options->decision,
+                      "Text of the decision. The first signer must provide it");
+  command->add_flag("--dismiss", options->dismiss,
+                    "Dismiss the case, so that the finding can't be used to deny a licence");
+  command->add_option("--appeal-within", options->appeal_within, "How long the owner has to appeal")
       ->capture_default_str();
   options->charter.add_to(*command);
   command->footer("Example: daymark finding sign n.finding --key maker.key --charter c.charter");
@@ -246,31 +262,34 @@ void add_finding_sign(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_finding(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("finding", "Findings, which alone a denial may cite");
+  CLI::App* family = app.add_subcommand(
+      "finding", "Draft, answer, sign and submit findings, the only grounds for denying a licence");
   family->require_subcommand(1);
   add_finding_draft(*family, session);
   add_finding_sign(*family, session);
 
   auto answered = std::make_shared<FindingOptions>();
-  CLI::App* answer = family->add_subcommand("answer", "The owner's answer to a notice");
+  CLI::App* answer = family->add_subcommand("answer", "Answer a notice as the owner");
   answer->add_option("file", answered->file, "Notice file")->required();
-  answer->add_option("--key", answered->keys, std::string("The owner's ") + signer_help)
+  answer
+      ->add_option("--key", answered->keys, std::string("The owner's signing key: ") + signer_help)
       ->required()
       ->expected(1);
-  answer->add_option("--text", answered->text, "What the owner says")->required();
+  answer->add_option("--text", answered->text, "Text of the owner's answer")->required();
   answer->footer("Example: daymark finding answer n.finding --key owner.key --text '…'");
   session.on_run(*answer, [answered, &session] { return answer_finding(*answered, session); });
 
   auto submitted = std::make_shared<FindingOptions>();
-  CLI::App* submit = family->add_subcommand("submit", "Bring a signed finding on record");
+  CLI::App* submit = family->add_subcommand("submit", "Submit a signed finding to the log");
   submit->add_option("file", submitted->file, "Finding file")->required();
   add_authority_options(*submit, submitted->charter.authority);
   submit->footer("Example: daymark finding submit n.finding --authority URL");
   session.on_run(*submit, [submitted, &session] { return submit_finding(*submitted, session); });
 
   auto shown = std::make_shared<FindingOptions>();
-  CLI::App* show = family->add_subcommand("show", "Verify a finding and say what it says");
-  show->add_option("file", shown->file, "Finding file, or the hash of one on record")->required();
+  CLI::App* show = family->add_subcommand("show", "Verify a finding and print its contents");
+  show->add_option("file", shown->file, "Finding file, or the hash of a logged finding")
+      ->required();
   shown->charter.add_to(*show);
   show->footer("Example: daymark finding show 4f… --authority URL");
   session.on_run(*show, [shown, &session] { return show_finding(*shown, session); });

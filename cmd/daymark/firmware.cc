@@ -24,7 +24,7 @@ struct FirmwareOptions {
 };
 
 Outcome<Exit> build(const FirmwareOptions& options, const Session& session) {
-  session.log("firmware: building from a copy of the sources, which takes a minute");
+  session.log("firmware: building from a copy of the source code; this takes about a minute");
   DAYMARK_TRY(const auto image, build_image(options.source));
   DAYMARK_CHECK(write_file(options.image, image));
   const std::string digest = to_hex(crypto::sha256(image));
@@ -34,17 +34,18 @@ Outcome<Exit> build(const FirmwareOptions& options, const Session& session) {
 }
 
 std::string verdict_of(const std::vector<Byte>& image, const std::vector<Byte>& built) {
-  if (image == built) return "The image is what this source gives.";
+  if (image == built) return "The image matches the build from this source.";
   const std::size_t shorter = std::min(image.size(), built.size());
   const auto differs =
       std::mismatch(image.begin(), image.begin() + static_cast<long>(shorter), built.begin());
-  return fmt::format("The image is NOT what this source gives: they differ from byte {} on.",
-                     differs.first - image.begin());
+  return fmt::format(
+      "The image does NOT match the build from this source. The first difference is at byte {}.",
+      differs.first - image.begin());
 }
 
 Outcome<Exit> verify_image(const FirmwareOptions& options, const Session& session) {
   DAYMARK_TRY(const auto image, read_file(options.image, image_size_max));
-  session.log("firmware: building from a copy of the sources, which takes a minute");
+  session.log("firmware: building from a copy of the source code; this takes about a minute");
   DAYMARK_TRY(const auto built, build_image(options.source));
   const bool same = image == built;
   const std::string digest = to_hex(crypto::sha256(image));
@@ -59,11 +60,14 @@ Outcome<Exit> verify_image(const FirmwareOptions& options, const Session& sessio
 }
 
 void add_source(CLI::App& command, FirmwareOptions& options) {
-  command.add_option("--source", options.source.folder, "Daymark's sources")->capture_default_str();
-  command.add_option("--arch", options.source.machine, "The chip's machine")
+  command
+      .add_option("--source", options.source.folder,
+                  "Directory that contains Daymark's source code")
+      ->capture_default_str();
+  command.add_option("--arch", options.source.machine, "Processor architecture of the chip")
       ->check(CLI::IsMember({"rv64", "rv32"}))
       ->capture_default_str();
-  command.add_option("--part", options.source.part, "Which image of the chip")
+  command.add_option("--part", options.source.part, "Firmware image to build")
       ->check(CLI::IsMember({"governor", "first_stage"}))
       ->capture_default_str();
 }
@@ -71,19 +75,21 @@ void add_source(CLI::App& command, FirmwareOptions& options) {
 }  // namespace
 
 void add_firmware(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("firmware", "The governor's image for a chip");
+  CLI::App* family =
+      app.add_subcommand("firmware", "Build, verify and install the governor's firmware image");
   family->require_subcommand(1);
   auto building = std::make_shared<FirmwareOptions>();
-  CLI::App* build_command = family->add_subcommand("build", "Build the image, always the same");
-  build_command->add_option("--out", building->image, "File of the image")->required();
+  CLI::App* build_command =
+      family->add_subcommand("build", "Build the firmware image reproducibly");
+  build_command->add_option("--out", building->image, "Firmware image file")->required();
   add_source(*build_command, *building);
   build_command->footer("Example: daymark firmware build --source . --out governor.bin");
   session.on_run(*build_command, [building, &session] { return build(*building, session); });
 
   auto verifying = std::make_shared<FirmwareOptions>();
-  CLI::App* verify_command =
-      family->add_subcommand("verify", "Whether an image is what a source gives, bit for bit");
-  verify_command->add_option("image", verifying->image, "File of the image")->required();
+  CLI::App* verify_command = family->add_subcommand(
+      "verify", "Check that an image matches a build from source, bit for bit");
+  verify_command->add_option("image", verifying->image, "Firmware image file")->required();
   add_source(*verify_command, *verifying);
   verify_command->footer("Example: daymark firmware verify governor.bin --source .");
   session.on_run(*verify_command,

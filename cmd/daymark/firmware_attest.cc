@@ -28,7 +28,7 @@ struct BuiltImage {
 Outcome<bool> is_reproduced(const BuiltImage& options, const std::vector<Byte>& image,
                             const Session& session) {
   if (options.built) return true;
-  session.log("firmware: building from a copy of the sources, which takes a minute");
+  session.log("firmware: building from a copy of the source code; this takes about a minute");
   DAYMARK_TRY(const std::vector<Byte> built, build_image(options.source));
   return built == image;
 }
@@ -43,7 +43,7 @@ Outcome<Exit> attest_image(const BuiltImage& options, const Session& session) {
   const std::string digest = to_hex(firmware.image);
   if (!reproduced) {
     session.print({{"reproduced", false}, {"digest", digest}},
-                  "The image is NOT what this source gives: nothing was signed.");
+                  "The image does NOT match the build from this source, so nothing was signed.");
     return Exit::negative;
   }
   Signers signers;
@@ -59,20 +59,28 @@ Outcome<Exit> attest_image(const BuiltImage& options, const Session& session) {
 
 void add_firmware_attest(CLI::App& family, Session& session) {
   auto options = std::make_shared<BuiltImage>();
-  CLI::App* command =
-      family.add_subcommand("attest", "Build an image and sign that this source gives it");
-  command->add_option("image", options->image, "File of the image")->required();
-  command->add_option("--source", options->source.folder, "Daymark's sources")
+  CLI::App* command = family.add_subcommand(
+      "attest", "Rebuild an image and sign a statement that it matches the source");
+  command->add_option("image", options->image, "Firmware image file")->required();
+  command
+      ->add_option("--source", options->source.folder,
+                   "Directory that contains Daymark's source code")
       ->capture_default_str();
-  command->add_option("--arch", options->source.machine, "The chip's machine")
+  command->add_option("--arch", options->source.machine, "Processor architecture of the chip")
       ->check(CLI::IsMember({"rv64", "rv32"}))
       ->capture_default_str();
-  command->add_flag("--built", options->built, "You built it already: daymark firmware build");
-  command->add_option("--version", options->version, "Number of the image, as in the order")
+  command->add_flag(
+      "--built", options->built,
+      "Skip the rebuild, because you built this image yourself with `daymark firmware build`");
+  command
+      ->add_option("--version", options->version,
+                   "Version number of the image, which must match the firmware order")
       ->required();
-  command->add_option("--commit", options->commit, "The source's commit")->required();
-  command->add_option("--key", options->key, std::string("A party's ") + signer_help)->required();
-  command->add_option("--out", options->out, "File of the attestation")->required();
+  command->add_option("--commit", options->commit, "Source commit that the image was built from")
+      ->required();
+  command->add_option("--key", options->key, std::string("A party's signing key: ") + signer_help)
+      ->required();
+  command->add_option("--out", options->out, "Attestation file to write")->required();
   command->footer(
       "Example: daymark firmware attest governor.bin --source . --version 12 --commit 4f1c… "
       "--key maker.key --out maker.attestation");

@@ -41,10 +41,11 @@ std::string_view sentence_of(MakerVerdict verdict) {
   switch (verdict) {
     case MakerVerdict::of_this_maker: return "The maker certified this identity and first stage.";
     case MakerVerdict::not_of_this_maker:
-      return "The certificate does NOT show this identity and first stage to be the maker's.";
+      return "The certificate does NOT show that the maker certified this identity and first "
+             "stage.";
     case MakerVerdict::not_judged: break;
   }
-  return "Consistent; whose identity it is was not judged (--chain and --root).";
+  return "Consistent, but the maker was not verified. Use --chain and --root to verify it.";
 }
 
 Exit exit_of_maker(MakerVerdict verdict) {
@@ -86,8 +87,8 @@ Outcome<Exit> install(const InstallOptions& options, const Session& session) {
   DAYMARK_CHECK(governor::install_image(agent::socket_transport(options.socket), image));
   const std::string digest = to_hex(crypto::sha256(image));
   session.print({{"image", options.image}, {"digest", digest}, {"bytes", image.size()}},
-                fmt::format("{} bytes put in; digest {}\nIf that is the approved one, it starts "
-                            "when the chip starts next.\n",
+                fmt::format("{} bytes installed; digest {}\nIf this is the approved image, it will "
+                            "run the next time the chip starts.\n",
                             image.size(), digest));
   return Exit::success;
 }
@@ -106,19 +107,20 @@ Outcome<governor::ImageClaim> ask_image_claim(const std::string& socket) {
 
 void add_firmware_chip(CLI::App& family, Session& session) {
   auto asking = std::make_shared<IdentifyOptions>();
-  CLI::App* ask = family.add_subcommand("identify", "Which image a chip runs, as it signs itself");
-  ask->add_option("--governor", asking->socket, "The governor's socket")->required();
+  CLI::App* ask = family.add_subcommand(
+      "identify", "Show which firmware image a chip runs, from its signed statement");
+  ask->add_option("--governor", asking->socket, "Path of the governor's socket")->required();
   CLI::Option* chain = ask->add_option("--chain", asking->chain, "The chip's certificate (PEM)");
-  CLI::Option* root = ask->add_option("--root", asking->root, "The maker's root (PEM)");
+  CLI::Option* root = ask->add_option("--root", asking->root, "The maker's root certificate (PEM)");
   chain->needs(root);
   root->needs(chain);
   ask->footer("Example: daymark firmware identify --governor g.sock --chain c.pem --root ca.pem");
   session.on_run(*ask, [asking, &session] { return identify(*asking, session); });
 
   auto putting = std::make_shared<InstallOptions>();
-  CLI::App* put = family.add_subcommand("install", "Put an approved image into a chip");
-  put->add_option("image", putting->image, "File of the image")->required();
-  put->add_option("--governor", putting->socket, "The governor's socket")->required();
+  CLI::App* put = family.add_subcommand("install", "Install an approved firmware image on a chip");
+  put->add_option("image", putting->image, "Firmware image file")->required();
+  put->add_option("--governor", putting->socket, "Path of the governor's socket")->required();
   put->footer("Example: daymark firmware install governor.bin --governor g.sock");
   session.on_run(*put, [putting, &session] { return install(*putting, session); });
 }

@@ -72,15 +72,16 @@ Outcome<Exit> run_governor(GovernorRunOptions options, const Session& session) {
   DAYMARK_TRY(agent::GovernorProcess process,
               agent::GovernorProcess::open(options.governor, *clock, random));
   const net::StopSignals signals([&] { process.stop(); });
-  const std::string tpm =
-      process.tpm_name().empty() ? "" : process.tpm_name() + ", key sealed to it and in memory, ";
+  const std::string tpm = process.tpm_name().empty()
+                              ? ""
+                              : process.tpm_name() + ", key sealed to the TPM and held in memory, ";
   fmt::print("governor: chip {} at {} (host process, {}level L{})\n",
              to_hex(crypto::chip_id(process.chip_key()).view()), options.governor.socket, tpm,
              static_cast<unsigned>(process.level()));
   if (!tpm.empty()) {
     fmt::print(
-        "governor: before an update of dbx, shim or secure boot keys, run daymark governor "
-        "reseal --governor {}: without it the key does not open after the reboot\n",
+        "governor: before you update dbx, shim or the Secure Boot keys, run `daymark governor "
+        "reseal --governor {}`. Otherwise the key can't be unsealed after the reboot.\n",
         options.governor.socket);
   }
   std::fflush(stdout);
@@ -101,32 +102,33 @@ Outcome<Exit> reseal(const ResealOptions& options, const Session& session) {
   if (!options.spare.empty()) {
     DAYMARK_TRY(const std::vector<Byte> file, tpm::ask_spare(transport));
     DAYMARK_CHECK(write_new_file(options.spare, file, FileMode::secret));
-    session.print(
-        {{"spare", options.spare}},
-        fmt::format("{}: with this file as chip.tpm in the governor's folder its key opens "
-                    "however this machine boots.\nKeep it elsewhere: who has it and this "
-                    "machine has the key.\n",
-                    options.spare));
+    session.print({{"spare", options.spare}},
+                  fmt::format("{}: copy this file to chip.tpm in the governor's directory to "
+                              "unseal the key in any boot state.\nStore it on another machine. "
+                              "Anyone with both this file and this machine can obtain the key.\n",
+                              options.spare));
     return Exit::success;
   }
   DAYMARK_TRY(const unsigned resets, tpm::ask_next_boots(transport));
   session.print(
       {{"resets", resets}},
-      fmt::format("The key opens however this machine boots, for its next {} resets. Update "
-                  "and reboot now: the first start binds it to the new state.\n",
-                  resets));
+      fmt::format(
+          "The key can be unsealed in any boot state for the next {} resets. Update and reboot "
+          "now. The governor seals the key to the new boot state when it next starts.\n",
+          resets));
   return Exit::success;
 }
 
 void add_reseal(CLI::App& family, Session& session) {
   auto options = std::make_shared<ResealOptions>();
-  CLI::App* command = family.add_subcommand(
-      "reseal",
-      "Before an update of dbx, shim or secure boot keys: keeps the key in its TPM usable");
-  command->add_option("--governor", options->governor, "Socket of a governor with a TPM")
+  CLI::App* command =
+      family.add_subcommand("reseal",
+                            "Keep the TPM-sealed key usable across an update of dbx, shim or the "
+                            "Secure Boot keys (run this before the update)");
+  command->add_option("--governor", options->governor, "Socket of a governor that uses a TPM")
       ->required();
   command->add_option("--spare", options->spare,
-                      "Write a file that opens the key after an update that nobody announced");
+                      "Write a recovery file that can unseal the key after an unplanned update");
   command->footer("Example: daymark governor reseal --governor g.sock && fwupdmgr update");
   session.on_run(*command, [options, &session] { return reseal(*options, session); });
 }
@@ -134,31 +136,40 @@ void add_reseal(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_governor(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("governor", "The enforcement core of one chip");
+  CLI::App* family = app.add_subcommand(
+      "governor", "Run the governor, which enforces licences and orders for one GPU");
   family->require_subcommand(1);
   auto options = std::make_shared<GovernorRunOptions>();
-  CLI::App* command = family->add_subcommand("run", "As a host process: level L1");
-  command->add_option("--dir", options->governor.folder, "Folder of key and state")->required();
-  command->add_option("--socket", options->governor.socket, "Socket to answer at")->required();
-  command->add_option("--maker", options->maker_file, "The maker's public key")->required();
+  CLI::App* command =
+      family->add_subcommand("run", "Run a governor as a process on the host (level L1)");
+  command
+      ->add_option("--dir", options->governor.folder, "Directory for the governor's key and state")
+      ->required();
+  command->add_option("--socket", options->governor.socket, "Path of the socket to listen on")
+      ->required();
+  command->add_option("--maker", options->maker_file, "The maker's public key file")->required();
   CLI::Option* peak =
-      command->add_option("--peak-tera-ops", options->peak_tera_ops, "The chip's peak per second")
+      command
+          ->add_option("--peak-tera-ops", options->peak_tera_ops,
+                       "Peak performance of the GPU, in 10^12 operations per second")
           ->capture_default_str();
   command
       ->add_option("--chip", options->chip,
-                   "The same by the catalogue; for an unknown model the greatest that is known")
+                   "Take the peak performance from this catalogue model. An unknown model gets the "
+                   "highest peak in the catalogue")
       ->excludes(peak);
-  CLI::Option* firmware = command->add_option("--firmware", options->firmware,
-                                              "Run this image in QEMU; --dir holds its flash");
+  CLI::Option* firmware =
+      command->add_option("--firmware", options->firmware,
+                          "Run this firmware image in QEMU, with its flash storage in --dir");
   command
       ->add_option("--tpm", options->governor.tcti,
-                   "TPM 2.0 (swtpm:… or device:/dev/tpmrm0): counter and attestations are the "
-                   "TPM's. It has no Ed25519: the chip's key is sealed to it, and root can read it "
-                   "from memory while the governor runs")
+                   "TPM 2.0 to use for the counter and attestations (swtpm:… or "
+                   "device:/dev/tpmrm0). The TPM has no Ed25519, so the governor's key is only "
+                   "sealed to it: root can read the key from memory while the governor runs")
       ->excludes(firmware);
   command
       ->add_option("--tpm-counter", options->governor.counter_index,
-                   "NV index of the counter, made at the first start")
+                   "TPM NV index of the counter, which is created at the first start")
       ->capture_default_str();
   command->footer("Example: daymark governor run --dir g --socket g.sock --maker maker.pub");
   session.on_run(*command, [options, &session] { return run_governor(*options, session); });

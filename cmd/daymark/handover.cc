@@ -39,7 +39,7 @@ Outcome<std::vector<Byte>> next_charter(const order::Charter& current,
   const auto party =
       std::ranges::find(spec.parties, options.party, [](const auto& one) { return one.key.name; });
   if (party == spec.parties.end()) {
-    return refuse(errc::usage_wrong, "party", "the charter has none called " + options.party);
+    return refuse(errc::usage_wrong, "party", "The charter has no party called " + options.party);
   }
   DAYMARK_TRY(party->key, crypto::read_public_keys(options.keys.front()));
   party->key.name = options.party;
@@ -56,7 +56,7 @@ Outcome<Exit> hand_party_over(const HandoverOptions& options, const Session& ses
   std::error_code none;
   if (std::filesystem::exists(record_of(folder), none)) {
     return refuse(errc::installation_other, record_of(folder),
-                  "another handover is on its way; wait until it binds");
+                  "another handover is pending; wait until it takes effect");
   }
   DAYMARK_TRY(const authority::AuthorityClient client, client_of({}));
   DAYMARK_TRY(const std::vector<Byte> encoded, client.charter());
@@ -66,8 +66,8 @@ Outcome<Exit> hand_party_over(const HandoverOptions& options, const Session& ses
   DAYMARK_TRY(const std::string binds, submit_amendment({}, current, next, home_keys(), *clock));
   const nlohmann::ordered_json record{{"party", options.party}, {"binds_at", binds}};
   DAYMARK_CHECK(write_text(record_of(folder), record.dump(2) + "\n"));
-  session.print(record, fmt::format("From {} on {} signs by its own key; then the keys here are "
-                                    "deleted, if daymark up runs.",
+  session.print(record, fmt::format("From {}, {} signs with its new key. Its old keys on this "
+                                    "machine are deleted after that, if `daymark up` is running.",
                                     binds, options.party));
   return Exit::success;
 }
@@ -92,23 +92,29 @@ Outcome<void> delete_handed_over(const Folder& folder, const installation::Conte
   // Another amendment may have come first: then the old key still counts.
   const auto parties = std::span(charter.parties).first(charter.party_count);
   if (std::ranges::any_of(parties, [&](const auto& one) { return one.key == old.sign; })) {
-    return refuse(errc::installation_other, record, "the charter in force still names the old key");
+    return refuse(errc::installation_other, record, "the current charter still lists the old key");
   }
   for (const std::string& name : {party, party + "-spare"})
     std::filesystem::remove(folder.secret_key(name), none);
   std::filesystem::remove(record, none);
   if (none) return refuse(errc::file_not_written, record, none.message());
   write_log(LogLevel::info, "up",
-            "the keys of " + party + " were handed over and are deleted here");
+            "the keys of " + party + " were handed over and have been deleted from this machine");
   return {};
 }
 
 void add_handover(CLI::App& up, Session& session) {
   auto options = std::make_shared<HandoverOptions>();
-  CLI::App* command = up.add_subcommand(
-      "handover", "Give a party's say to its owner's key, by an amendment that binds after notice");
-  command->add_option("party", options->party, "owner, maker, regulator or authority")->required();
-  command->add_option("keys", options->keys, "Its new public key, and a spare")
+  CLI::App* command = up.add_subcommand("handover",
+                                        "Hand a party's role over to a new key, with an amendment "
+                                        "that takes effect after the notice period");
+  command
+      ->add_option("party", options->party,
+                   "Party to hand over: owner, maker, regulator or authority")
+      ->required();
+  command
+      ->add_option("keys", options->keys,
+                   "The party's new public key file, optionally followed by a spare key")
       ->required()
       ->expected(1, 2);
   command->footer("Example: daymark up handover owner owner.pub owner-spare.pub");

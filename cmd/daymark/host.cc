@@ -102,7 +102,7 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
   std::error_code none;
   if (!std::filesystem::exists(folder.settings(), none)) {
     return refuse(errc::installation_none, folder.root(),
-                  "make one by `daymark up`, which also runs this service");
+                  "run `daymark up`, which creates an installation and also runs this service");
   }
   // Before any thread begins, which would take the signals as they come.
   std::stop_source ending;
@@ -125,33 +125,40 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
 }  // namespace
 
 void add_host(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("host", "The accelerators of this machine");
+  CLI::App* family = app.add_subcommand("host", "Inspect, govern and meter this machine's GPUs");
   family->require_subcommand(1);
   auto options = std::make_shared<HostRunOptions>();
   CLI::App* command = family->add_subcommand(
-      "run", "Govern and meter all of them in one service, as `daymark up` does");
+      "run", "Govern and meter all GPUs on this machine in one service, as `daymark up` does");
   command->add_option("--dir", options->folder, home_help);
   command->add_option("--from-exporter", options->exporter,
-                      "Read http://HOST:PORT/metrics of DCGM's exporter, not the driver");
-  command->add_option("--every", options->period, "How often to sample")->capture_default_str();
-  command
-      ->add_option("--poll", options->poll, "How often to ask the authority while nothing changes")
+                      "Read telemetry from the DCGM exporter at this URL "
+                      "(http://HOST:PORT/metrics) instead of the driver");
+  command->add_option("--every", options->period, "Interval between telemetry samples")
       ->capture_default_str();
-  command->add_option("--figures", options->figures,
-                      "HOST:PORT at which Prometheus finds /metrics; none by default");
+  command
+      ->add_option("--poll", options->poll,
+                   "Interval between queries to the authority while nothing changes")
+      ->capture_default_str();
+  command->add_option("--metrics,--figures", options->figures,
+                      "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");
   command->add_flag("--allow-public", options->allow_public,
-                    "Let others than this machine read them");
-  command->add_option("--jobs", options->notes, "Folder where a scheduler's prolog notes jobs")
+                    "Allow other machines to read the metrics");
+  command
+      ->add_option("--jobs", options->notes,
+                   "Directory in which the scheduler's prolog records running jobs")
       ->envname("DAYMARK_JOBS")
       ->capture_default_str();
   command
       ->add_option("--stocktake", options->stocktake.folder,
-                   "Folder where challenges appear: each is answered beside it, once")
+                   "Directory to watch for stocktake (inventory audit) challenges. Each is "
+                   "answered once, in the same directory")
       ->envname("DAYMARK_STOCKTAKE");
   command
-      ->add_option("--hall", options->stocktake.hall, "Where this machine stands, for stocktakes")
+      ->add_option("--site,--hall", options->stocktake.hall,
+                   "Name of the site where this machine is installed, for stocktakes")
       ->envname("DAYMARK_HALL");
-  command->footer("Example: daymark host run --figures 127.0.0.1:9400");
+  command->footer("Example: daymark host run --metrics 127.0.0.1:9400");
   session.on_run(*command, [options, &session] { return run_host(*options, session); });
   add_host_show(*family, session);
 }

@@ -96,7 +96,7 @@ std::string board_line(const std::string& driver, const device::Inventory& inven
 std::string link_line(const device::Inventory& inventory) {
   std::map<std::string, unsigned> ends;
   for (const device::Link& link : inventory.links)
-    ++ends[fmt::format("{} to a {}", link.kind, link.peer.empty() ? "chip" : link.peer)];
+    ++ends[fmt::format("{} to a {}", link.kind, link.peer.empty() ? "GPU" : link.peer)];
   Words out;
   for (const auto& [end, count] : ends)
     out.add(fmt::format("{} x ", count), end);
@@ -140,7 +140,7 @@ std::string shown_text(const ShownChip& chip) {
 /// Both forms of the answer, made side by side.
 struct HostReport {
   Json vendors = Json::array();
-  std::string text = "Accelerators of this machine. All of it is the host's word (L1).\n";
+  std::string text = "GPUs on this machine. All values are self-reported by the host (L1).\n";
 };
 
 Json problem_json(const Failure& failure, const Session& session) {
@@ -170,7 +170,7 @@ Outcome<Exit> show_host(const Session& session) {
         {{"vendor", vendor.name}, {"problem", nullptr}, {"chips", Json::array()}});
     if (vendor.driver) {
       const unsigned count = (*vendor.driver)->chips();
-      out.text += fmt::format("{}: {} accelerator{}\n", vendor.name, count, count == 1 ? "" : "s");
+      out.text += fmt::format("{}: {} GPU{}\n", vendor.name, count, count == 1 ? "" : "s");
       add_chips(**vendor.driver, session, out);
     } else {
       out.text +=
@@ -187,7 +187,7 @@ Outcome<Exit> show_host(const Session& session) {
 
 void add_host_show(CLI::App& family, Session& session) {
   CLI::App* command = family.add_subcommand(
-      "show", "What they are, what they are linked to and what they do, by their drivers");
+      "show", "Show each GPU's identity, links and load, as reported by its driver");
   command->footer("Example: daymark host show --json");
   session.on_run(*command, [&session] { return show_host(session); });
 }

@@ -22,7 +22,9 @@ struct KeygenOptions {
 /// A party whose signing key is on a token: its public keys, and the key that opens.
 Outcome<Exit> keygen_on_token(const KeygenOptions& options, const Session& session) {
   if (!token::is_token_uri(options.token)) {
-    return refuse(errc::usage_wrong, "--token", "not a pkcs11: URI");
+    return refuse(
+        errc::usage_wrong, "--token",
+        "Expected a PKCS#11 URI that starts with pkcs11: (see docs/guides/production.md).");
   }
   Signers signers;
   DAYMARK_TRY(const auto signer, signers.open(options.token));
@@ -62,11 +64,16 @@ Outcome<Exit> keygen(const KeygenOptions& options, const Session& session) {
 void add_keygen(CLI::App& app, Session& session) {
   auto options = std::make_shared<KeygenOptions>();
   CLI::App* command =
-      app.add_subcommand("keygen", "Make a key pair: NAME.key (mode 0600) and NAME.pub");
-  command->add_option("name", options->name, "1 to 32 of a-z, 0-9, '.', '-'")->required();
-  command->add_option("--out", options->folder, "Folder to write to")->capture_default_str();
-  command->add_option("--token", options->token,
-                      "pkcs11: URI of the signing key; only the key that opens is made");
+      app.add_subcommand("keygen", "Create a key pair: NAME.key (mode 0600) and NAME.pub");
+  command
+      ->add_option("name", options->name,
+                   "Name of the key: 1 to 32 characters from a-z, 0-9, '.' and '-'")
+      ->required();
+  command->add_option("--out", options->folder, "Directory to write the key files to")
+      ->capture_default_str();
+  command->add_option(
+      "--token", options->token,
+      "pkcs11: URI of an existing signing key in an HSM. Only the decryption key is then created");
   command->footer("Example: daymark keygen regulator-a --out keys");
   session.on_run(*command, [options, &session] { return keygen(*options, session); });
 }

@@ -26,8 +26,8 @@ std::string terms_text(const order::Leaf& leaf) {
   if (leaf.link_megabytes_per_second != 0) {
     out += fmt::format(", links up to {} MB/s", leaf.link_megabytes_per_second);
   }
-  if (leaf.has_fence) out += ", inside its fence";
-  if (leaf.program_root != Digest{}) out += ", programs of " + to_hex(leaf.program_root);
+  if (leaf.has_fence) out += ", inside its geofence";
+  if (leaf.program_root != Digest{}) out += ", approved program list " + to_hex(leaf.program_root);
   if (leaf.level_least != 0) out += fmt::format(", at level L{} or above", leaf.level_least);
   if (leaf.job_classes != ~std::uint32_t{0})
     out += fmt::format(", job classes {:#x}", leaf.job_classes);

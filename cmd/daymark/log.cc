@@ -69,22 +69,29 @@ Outcome<Exit> verify_proof(const VerifyOptions& options, const Session& session)
 }  // namespace
 
 void add_log(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("log", "The public log");
+  CLI::App* family =
+      app.add_subcommand("log", "Fetch and verify proofs from the public log, and monitor it");
   family->require_subcommand(1);
   auto wanted = std::make_shared<ProofOptions>();
-  CLI::App* command = family->add_subcommand("proof", "Fetch an order's entry and its proof");
+  CLI::App* command =
+      family->add_subcommand("proof", "Fetch an order's log entry and its inclusion proof");
   command->add_option("order", wanted->order, "Hash of the order")->required();
   add_authority_options(*command, wanted->authority);
-  command->add_option("--out", wanted->out, "Stem of the files to write")->required();
+  command
+      ->add_option("--out", wanted->out,
+                   "Prefix of the files to write: PREFIX.entry and PREFIX.tlog-proof")
+      ->required();
   command->footer("Example: daymark log proof 5c1f… --authority URL --out suspend");
   session.on_run(*command, [wanted, &session] { return proof(*wanted, session); });
 
   auto given = std::make_shared<VerifyOptions>();
-  CLI::App* check = family->add_subcommand("verify", "Check a proof offline, under a charter");
-  check->add_option("--proof", given->proof, "*.tlog-proof")->required();
-  check->add_option("--entry", given->entry, "The entry's bytes")->required();
-  check->add_option("--charter", given->charter, "Whose witnesses count")->required();
-  check->add_flag("--mirrors", given->mirrors, "Demand the mirrors as well");
+  CLI::App* check =
+      family->add_subcommand("verify", "Verify an inclusion proof offline against a charter");
+  check->add_option("--proof", given->proof, "Proof file (*.tlog-proof)")->required();
+  check->add_option("--entry", given->entry, "Log entry file (*.entry)")->required();
+  check->add_option("--charter", given->charter, "Charter file that lists the witnesses you trust")
+      ->required();
+  check->add_flag("--mirrors", given->mirrors, "Also require the mirrors' signatures");
   check->footer("Example: daymark log verify --proof s.tlog-proof --entry s.entry --charter c");
   session.on_run(*check, [given, &session] { return verify_proof(*given, session); });
   add_log_bench(*family, session);

@@ -96,7 +96,10 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
     ratio.push_back(rate.log / rate.limit);
   }
   DAYMARK_TRY(const std::vector<double> times, proof_times(command, signer));
-  if (times.empty()) return refuse(errc::usage_wrong, "--for", "too short for one entry");
+  if (times.empty())
+    return refuse(
+        errc::usage_wrong, "--for",
+        "This duration is too short to log a single entry. Use a longer one, such as 5s.");
   session.print({{"appends_per_s", median_of(log)},
                  {"limit_per_s", median_of(limit)},
                  {"ratio", median_of(ratio)},
@@ -105,9 +108,9 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
                  {"proof_p99_ms", at_share(times, 0.99)},
                  {"proof_samples", times.size()},
                  {"witnesses", command.witnesses.size()}},
-                fmt::format("{:.0f} durable appends a second under signed heads, the limit is "
-                            "{:.0f}: ratio {:.2f} (medians of {} rounds)\n"
-                            "entry to proof with {} witnesses: p50 {:.1f} ms, p99 {:.1f} ms of {}",
+                fmt::format("{:.0f} durable appends per second with signed heads; the limit is "
+                            "{:.0f}, a ratio of {:.2f} (medians of {} rounds)\nlatency from entry "
+                            "to proof with {} witnesses: p50 {:.1f} ms, p99 {:.1f} ms ({} samples)",
                             median_of(log), median_of(limit), median_of(ratio), rates.size(),
                             command.witnesses.size(), at_share(times, 0.50), at_share(times, 0.99),
                             times.size()));
@@ -118,19 +121,25 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
 
 void add_log_bench(CLI::App& family, Session& session) {
   auto options = std::make_shared<BenchCommand>();
-  CLI::App* command =
-      family.add_subcommand("bench", "Durable appends beside the limit; entry to proof");
-  command->add_option("--dir", options->appends.folder, "An empty folder on the disk in question")
+  CLI::App* command = family.add_subcommand(
+      "bench", "Measure the log's append throughput and its latency from entry to proof");
+  command
+      ->add_option("--dir", options->appends.folder,
+                   "Empty directory on the disk that you want to measure")
       ->required();
-  command->add_option("--key", options->key, "A log key made for this")->required();
-  command->add_option("--for", options->seconds, "Time for each part")->capture_default_str();
-  command->add_option("--batch", options->appends.batch, "Entries in one append")
+  command->add_option("--key", options->key, "Log key file created only for this benchmark")
+      ->required();
+  command->add_option("--for", options->seconds, "Duration of each of the two measurements")
+      ->capture_default_str();
+  command->add_option("--batch", options->appends.batch, "Number of entries per append")
       ->check(CLI::Range(1, 65536))
       ->capture_default_str();
-  command->add_option("--entry-bytes", options->appends.entry_bytes, "Size of an entry")
+  command->add_option("--entry-bytes", options->appends.entry_bytes, "Size of each entry, in bytes")
       ->check(CLI::Range(8, 65535))
       ->capture_default_str();
-  command->add_option("--rate", options->latency.entries_per_second, "Entries a second to prove")
+  command
+      ->add_option("--rate", options->latency.entries_per_second,
+                   "Entries per second during the latency measurement")
       ->check(CLI::Range(1.0, 1e6))
       ->capture_default_str();
   command->add_option("--witness", options->witnesses, "URL of a witness of this log");

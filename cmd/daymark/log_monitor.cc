@@ -195,7 +195,7 @@ Outcome<Exit> watch_once(Watch& watch, const Session& session) {
        {"root", to_hex(head.root)},
        {"complete", done.has_value()},
        {"alarms", list}},
-      text + fmt::format("{} entries verified, {} alarms", head.size.value, alarms.size()));
+      text + fmt::format("{} entries verified, {} alerts", head.size.value, alarms.size()));
   return exit_of(alarms.empty());
 }
 
@@ -227,25 +227,33 @@ Outcome<Exit> run_monitor(const MonitorCommand& command, const Session& session)
 
 void add_log_monitor(CLI::App& family, Session& session) {
   auto options = std::make_shared<MonitorCommand>();
-  CLI::App* command = family.add_subcommand("monitor", "Follow a log and raise alarms");
-  CLI::Option* charter = command->add_option("--charter", options->charter, "The fleet's first");
-  CLI::Option* policy =
-      command->add_option("--policy", options->policy, "Or a tlog-policy: heads and entries alone");
+  CLI::App* command = family.add_subcommand("monitor", "Follow a log and raise alerts");
+  CLI::Option* charter =
+      command->add_option("--charter", options->charter, "File of the fleet's first charter");
+  CLI::Option* policy = command->add_option(
+      "--policy", options->policy,
+      "tlog-policy file, instead of --charter. Only the log's heads and entries are then verified");
   charter->excludes(policy);
-  command->add_option("--dir", options->folder, "Folder of its memory")->required();
+  command->add_option("--dir", options->folder, "Directory for the monitor's state")->required();
   command
-      ->add_option("--log-url", options->log_urls,
-                   "Where the log is served; several times where the charter names several, in its "
-                   "order")
+      ->add_option(
+          "--log-url", options->log_urls,
+          "URL of the log. If the charter lists several logs, repeat this option in the same order")
       ->expected(1)
       ->take_all();
-  command->add_option("--chip", options->chips, "A chip that you follow");
-  command->add_option("--key", options->key, "Your key: opens what is sealed to you");
-  command->add_option("--also-head", options->heads, "A head from elsewhere (a signed note)");
-  command->add_option("--attestation", options->attestations, "A chip's attestation");
-  command->add_option("--leaf", options->leaves, "The newest leaf file that a chip got");
-  command->add_flag("--once", options->once, "One round; exit 1 if there is an alarm");
-  command->add_option("--every", options->every, "Time between two rounds")->capture_default_str();
+  command->add_option("--chip", options->chips, "Chip ID of a GPU to follow (repeatable)");
+  command->add_option("--key", options->key,
+                      "Your key file, used to decrypt orders that are sealed to you");
+  command->add_option("--also-head", options->heads,
+                      "File with a signed log head from another source, to compare with the log");
+  command->add_option("--attestation", options->attestations,
+                      "Attestation file from a GPU, to compare with the log");
+  command->add_option(
+      "--leaf", options->leaves,
+      "Latest leaf file (licence or denial) that a GPU received, to compare with the log");
+  command->add_flag("--once", options->once,
+                    "Check once, and exit with status 1 if there is an alert");
+  command->add_option("--every", options->every, "Interval between checks")->capture_default_str();
   command->footer(
       "Example: daymark log monitor --charter fleet.charter --dir watch --key owner.key "
       "--log-url http://127.0.0.1:7100 --chip 5c1f… --once --json");

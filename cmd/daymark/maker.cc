@@ -36,7 +36,7 @@ Outcome<Exit> make_root(const MakerOptions& options, const Session& session) {
   if (!root) return std::unexpected(Failure(root.error(), "--name"));
   DAYMARK_CHECK(write_text(options.out, *root));
   session.print({{"file", options.out}, {"name", maker.name}},
-                fmt::format("{}: root of {}\n", options.out, maker.name));
+                fmt::format("{}: root certificate of {}\n", options.out, maker.name));
   return Exit::success;
 }
 
@@ -59,27 +59,29 @@ Outcome<Exit> certify(const MakerOptions& options, const Session& session) {
 }
 
 void add_key(CLI::App& command, MakerOptions& options) {
-  command.add_option("--key", options.key, "The maker's secret key (keygen)")->required();
-  command.add_option("--out", options.out, "File of the certificate (PEM)")->required();
+  command.add_option("--key", options.key, "The maker's secret key file, from `daymark keygen`")
+      ->required();
+  command.add_option("--out", options.out, "Certificate file to write (PEM)")->required();
 }
 
 }  // namespace
 
 void add_maker(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("maker", "Certificates of a chip maker");
+  CLI::App* family = app.add_subcommand("maker", "Issue certificates as a chip maker");
   family->require_subcommand(1);
   auto rooting = std::make_shared<MakerOptions>();
-  CLI::App* ca = family->add_subcommand("ca", "A root certificate for the maker's key");
+  CLI::App* ca = family->add_subcommand("ca", "Create a root certificate for the maker's key");
   add_key(*ca, *rooting);
-  ca->add_option("--name", rooting->name, "Name in the certificate; without, the key's");
+  ca->add_option("--name", rooting->name,
+                 "Name to put in the certificate (default: the key's name)");
   ca->footer("Example: daymark maker ca --key keys/maker.key --out maker-ca.pem");
   session.on_run(*ca, [rooting, &session] { return make_root(*rooting, session); });
 
   auto certifying = std::make_shared<MakerOptions>();
   CLI::App* chip = family->add_subcommand("certify", "Certify the identity of a running chip");
   add_key(*chip, *certifying);
-  chip->add_option("--ca", certifying->root, "The maker's root (PEM)")->required();
-  chip->add_option("--governor", certifying->socket, "The governor's socket")->required();
+  chip->add_option("--ca", certifying->root, "The maker's root certificate (PEM)")->required();
+  chip->add_option("--governor", certifying->socket, "Path of the governor's socket")->required();
   chip->footer(
       "Example: daymark maker certify --key maker.key --ca maker-ca.pem --governor g.sock "
       "--out chip.pem");

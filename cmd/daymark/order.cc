@@ -200,8 +200,8 @@ std::string acceptance_text(const nlohmann::json& answer) {
                           "logged when the log is available again";
   if (!answer.value("follows", true)) {
     out +=
-        "\nChips that run format version 1 firmware (commit 810b736) will not accept this order. "
-        "Draft it again for them.";
+        "\nChips with a first-edition firmware image will not accept this order. If the fleet has "
+        "any, draft the order again.";
   }
   return out;
 }
@@ -316,10 +316,9 @@ void add_draft(CLI::App& family, Session& session) {
   command->add_option("--chip", options->chips,
                       "GPUs that the order applies to (default: the whole fleet; required for "
                       "release and transfer)");
-  command->add_option("--reason", options->reason,
-                      "Reason for the order, visible to everyone who may read the order");
-  CLI::Option* lasting = command->add_option(
-      "--for", options->lasting, "Duration of the suspension or the licences, for example 12h");
+  command->add_option("--reason", options->reason, "Reason, visible to all who may read it");
+  CLI::Option* lasting = command->add_option("--for", options->lasting,
+                                             "Duration of the suspension or licences, e.g. 12h");
   command
       ->add_option("--cluster", options->cluster,
                    "Maximum number of GPUs that may work together (license orders)")
@@ -341,13 +340,12 @@ void add_draft(CLI::App& family, Session& session) {
       "--not-before", options->not_before,
       "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
   command->add_option("--programs", options->programs,
-                      "List of approved programs from `daymark gate approve` (policy orders)");
+                      "List from `daymark gate approve` (policy orders)");
   command->add_option(
       "--until", options->until,
       "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
   add_firmware_options(*command, *options);
-  command->add_option("--new-charter", options->new_charter,
-                      "File of the new charter (amend and transfer orders)");
+  command->add_option("--new-charter", options->new_charter, "New charter (amend, transfer)");
   command->add_option(
       "--new-owner-key", options->new_owner_key,
       "The new owner's signing key, which consents to the transfer (transfer orders)");

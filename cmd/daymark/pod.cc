@@ -57,7 +57,9 @@ Outcome<Exit> refuse_pod(const Failure& why, const Session& session) {
 
 Outcome<void> check_job(const std::string& job) {
   if (pod::is_job_name(job)) return {};
-  return refuse(errc::usage_wrong, "--job", "1 to 200 bytes without control characters");
+  return refuse(errc::usage_wrong, "--job",
+                "A job name must be 1 to 200 bytes long and contain no control characters, for "
+                "example slurm:12.");
 }
 
 /// PROTOCOL §12.5: a register that does not answer has not said no.
@@ -69,9 +71,10 @@ Outcome<Exit> open_without_register(const admission::Question& question, const F
   if (const Outcome<void> asked = ask(question); !asked) return refuse_pod(asked.error(), session);
   session.print(
       {{"verdict", "permitted"}, {"job", question.job}, {"chips", question.chips}, {"level", "L1"}},
-      fmt::format("{} may start without a pod, because the register does not answer. This host "
-                  "decides by its own chips for the notice period.",
-                  question.job));
+      fmt::format(
+          "{} may start without an allocation, because the cluster quota service is not "
+          "responding. For the length of the notice period, this host checks only its own GPUs.",
+          question.job));
   return Exit::success;
 }
 
@@ -95,8 +98,8 @@ Outcome<Exit> open_pod(PodOptions options, const Session& session) {
   const admission::PodPlace& place = opened->place;
   auto json = place_json(options.wish.job, place);
   json["signed_by"] = opened->signers;
-  session.print(json, fmt::format("{} has a pod of {} accelerators until {}; with it {} are at "
-                                  "work, and {} of this machine signed for that",
+  session.print(json, fmt::format("{} has an allocation of {} GPUs until {}; {} GPUs are now in "
+                                  "use in total, and {} on this machine signed for the allocation",
                                   options.wish.job, place.chips, to_rfc3339(place.until), place.sum,
                                   opened->signers));
   return Exit::success;
@@ -107,7 +110,7 @@ Outcome<Exit> renew_pod(const std::string& job, const std::string& life, const S
   DAYMARK_TRY(const admission::PodClient pods, home_pods());
   DAYMARK_TRY(const admission::PodPlace place, pods.renew(job, span));
   session.print(place_json(job, place),
-                fmt::format("{} keeps its pod until {}", job, to_rfc3339(place.until)));
+                fmt::format("{} keeps its allocation until {}", job, to_rfc3339(place.until)));
   return Exit::success;
 }
 
@@ -117,7 +120,8 @@ Outcome<Exit> close_pod(const std::string& job, const Session& session) {
   // Each host of a job may close it, also after another one with its credential has.
   const bool is_closed = closed || closed.error().error.code == errc::pod_unknown;
   if (!is_closed) return std::unexpected(closed.error());
-  session.print({{"verdict", "closed"}, {"job", job}}, job + " has no pod for this host any more");
+  session.print({{"verdict", "closed"}, {"job", job}},
+                job + " no longer has an allocation on this host");
   return Exit::success;
 }
 
@@ -145,7 +149,7 @@ Outcome<Exit> list_pods(const std::string& only, const Session& session) {
     items.push_back(view_json(pod));
     sum += pod.chips;
     text += fmt::format("{:>8}  {}  until {}{}\n", pod.chips, pod.job, to_rfc3339(pod.until),
-                        pod.counted ? ", counted by its ranks" : "");
+                        pod.counted ? ", counted from its ranks" : "");
   }
   if (!only.empty()) {
     text.pop_back();
@@ -153,51 +157,59 @@ Outcome<Exit> list_pods(const std::string& only, const Session& session) {
     return Exit::success;
   }
   session.print({{"chips", sum}, {"pods", std::move(items)}},
-                fmt::format("{}{:>8}  accelerators at work", text, sum));
+                fmt::format("{}{:>8}  GPUs in use", text, sum));
   return Exit::success;
 }
 
 void add_open(CLI::App& family, Session& session) {
   auto options = std::make_shared<PodOptions>();
-  CLI::App* command =
-      family.add_subcommand("open", "Ask for the accelerators of a job, beside all other jobs");
-  command->add_option("--job", options->wish.job, "The scheduler's name for it: slurm:12")
+  CLI::App* command = family.add_subcommand(
+      "open", "Request an allocation of GPUs for a job, counted together with all other jobs");
+  command
+      ->add_option("--job", options->wish.job,
+                   "The scheduler's name for the job, for example slurm:12")
       ->required();
-  command->add_option("--chips", options->wish.chips, "Accelerators that it has, on all hosts")
+  command
+      ->add_option("--chips", options->wish.chips,
+                   "Number of GPUs that the job uses across all hosts")
       ->required()
       ->check(CLI::Range(1U, pod::chips_max));
   command->add_option("--here", options->here,
-                      "Of them on this machine, which sign (default: as many as it has)");
-  command->add_option("--for", options->life, "It ends then where nobody renews it")
+                      "Number of the job's GPUs on this machine, which sign the request (default: "
+                      "all of them, up to --chips)");
+  command->add_option("--for", options->life, "How long the allocation lasts unless it is renewed")
       ->capture_default_str();
   command->footer(
-      "Example: daymark pod open --job slurm:12 --chips 16 --here 8\n"
-      "Each host of a job may say the same: they get one pod.\n"
-      "Exit status: 0 where the job may start, 1 where it was refused");
+      "Example: daymark pod open --job slurm:12 --chips 16 --here 8\nEvery host of a job can run "
+      "the same command, and they share one allocation.\n"
+      "Exits with status 0 if the job may start, or 1 if it was refused.");
   session.on_run(*command, [options, &session] { return open_pod(*options, session); });
 }
 
 void add_renew_and_close(CLI::App& family, Session& session) {
   auto job = std::make_shared<std::string>();
   auto life = std::make_shared<std::string>("24h");
-  CLI::App* renew = family.add_subcommand("renew", "Keep a pod open for longer");
-  renew->add_option("--job", *job, "As it was opened")->required();
-  renew->add_option("--for", *life, "From now on")->capture_default_str();
+  CLI::App* renew = family.add_subcommand("renew", "Extend a job's allocation");
+  renew->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
+  renew->add_option("--for", *life, "New duration of the allocation, counted from now")
+      ->capture_default_str();
   renew->footer("Example: daymark pod renew --job slurm:12 --for 2d");
   session.on_run(*renew, [job, life, &session] { return renew_pod(*job, *life, session); });
-  CLI::App* close = family.add_subcommand("close", "End a job's pod, or this host's share in it");
-  close->add_option("--job", *job, "As it was opened")->required();
+  CLI::App* close =
+      family.add_subcommand("close", "Release a job's allocation, or this host's share of it");
+  close->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
   close->footer("Example: daymark pod close --job slurm:12");
   session.on_run(*close, [job, &session] { return close_pod(*job, session); });
 }
 
 void add_lists(CLI::App& family, Session& session) {
-  CLI::App* list = family.add_subcommand("list", "Which jobs are at work, and their sum");
+  CLI::App* list =
+      family.add_subcommand("list", "List the allocations and the total number of GPUs in use");
   list->footer("Example: daymark pod list");
   session.on_run(*list, [&session] { return list_pods("", session); });
   auto job = std::make_shared<std::string>();
-  CLI::App* show = family.add_subcommand("show", "The pod of one job");
-  show->add_option("--job", *job, "As it was opened")->required();
+  CLI::App* show = family.add_subcommand("show", "Show one job's allocation");
+  show->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
   show->footer("Example: daymark pod show --job slurm:12");
   session.on_run(*show, [job, &session] { return list_pods(*job, session); });
 }
@@ -205,7 +217,8 @@ void add_lists(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_pod(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("pod", "The chips of one job, and the sum of all jobs");
+  CLI::App* family = app.add_subcommand(
+      "pod", "Manage GPU allocations, which enforce the cluster limit across all jobs");
   family->require_subcommand(1);
   add_open(*family, session);
   add_renew_and_close(*family, session);

@@ -43,7 +43,7 @@ Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
                                     return judge.take(job, ranks);
                                   }));
   const net::StopSignals signals([&] { door.stop(); });
-  session.print({{"socket", socket}}, "ranks are counted at " + socket);
+  session.print({{"socket", socket}}, "listening for rank counts at " + socket);
   (void)std::fflush(stdout);
   door.run();
   return Exit::success;
@@ -54,8 +54,10 @@ Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
 void add_pod_ranks(CLI::App& family, Session& session) {
   auto socket = std::make_shared<std::string>("/run/daymark-ranks/socket");
   CLI::App* command = family.add_subcommand(
-      "ranks", "Count the ranks of this machine's jobs, which NCCL's plugin tells");
-  command->add_option("--socket", *socket, "Where the plugin finds it; all users may connect")
+      "ranks", "Count the ranks that the NCCL plugin reports for this machine's jobs");
+  command
+      ->add_option("--socket", *socket,
+                   "Path of the socket that the plugin connects to. All users may connect")
       ->envname("DAYMARK_RANKS")
       ->capture_default_str();
   command->footer("Example: daymark pod ranks --socket /run/daymark-ranks/socket");

@@ -26,8 +26,8 @@ Outcome<Exit> write_log_record(PodLogOptions options, const Session& session) {
   DAYMARK_CHECK(write_file(options.out, bytes));
   session.print(
       {{"record", options.out}, {"entries", record.entries.size()}, {"bytes", bytes.size()}},
-      fmt::format("{}: {} entries; daymark verify {} judges it", options.out, record.entries.size(),
-                  options.out));
+      fmt::format("{}: {} entries; to verify them, run: daymark verify {}", options.out,
+                  record.entries.size(), options.out));
   return Exit::success;
 }
 
@@ -83,8 +83,8 @@ Outcome<Exit> verify_pods(const JudgePodsOptions& options, const Session& sessio
   std::string text = pod::to_text(*judged, session.language()) + result;
   if (holds && !is_known) {
     text +=
-        ": it adds up. Whose register it is the file can't prove: name the key that you know by "
-        "--signer";
+        ": the totals are correct, but the file can't prove which quota service signed it. Pass "
+        "the public key that you trust with --signer.";
   }
   session.print(json, text);
   if (!holds) return Exit::negative;
@@ -95,11 +95,13 @@ Outcome<Exit> verify_pods(const JudgePodsOptions& options, const Session& sessio
 
 void add_pod_log(CLI::App& family, Session& session) {
   auto options = std::make_shared<PodLogOptions>();
-  CLI::App* command =
-      family.add_subcommand("log", "Write the register's log to a file that anybody can judge");
-  command->add_option("--dir", options->folder, "As for pod serve, which may go on meanwhile");
-  command->add_option("--out", options->out, "Record to write")->required();
-  command->add_flag("--names", options->names, "Show the names of jobs in it");
+  CLI::App* command = family.add_subcommand(
+      "log", "Export the cluster quota service's log to a file that anyone can verify");
+  command->add_option("--dir", options->folder,
+                      "The quota service's directory, as given to `daymark pod serve`. The service "
+                      "can keep running");
+  command->add_option("--out", options->out, "Record file to write")->required();
+  command->add_flag("--names", options->names, "Include job names in the record");
   command->footer("Example: daymark pod log --out site.pods");
   session.on_run(*command, [options, &session] { return write_log_record(*options, session); });
 }
@@ -107,14 +109,16 @@ void add_pod_log(CLI::App& family, Session& session) {
 void add_verify_pods(CLI::App& family, Session& session) {
   auto options = std::make_shared<JudgePodsOptions>();
   CLI::App* command = family.add_subcommand(
-      "pods", "Recompute that no more accelerators worked together than the licence allows");
-  command->add_option("file", options->file, "What `daymark pod log` wrote")->required();
-  command->add_option("--signer", options->signer,
-                      "The register's public key that you know (register.pub in its folder)");
-  command->add_option("--cluster", options->cluster,
-                      "The licence's largest cluster that you know, whatever hosts said of it");
+      "pods", "Verify that no more GPUs worked together than the licence allows");
+  command->add_option("file", options->file, "Record file from `daymark pod log`")->required();
+  command->add_option(
+      "--signer", options->signer,
+      "Public key of the quota service that you trust (register.pub in its directory)");
+  command->add_option(
+      "--cluster", options->cluster,
+      "Cluster limit to verify against, regardless of the limit that the hosts reported");
   command->add_option("--before", options->before,
-                      "An earlier record of the same register, which this one has to go on from");
+                      "Earlier record from the same quota service, which this record must extend");
   command->footer("Example: daymark verify pods site.pods --cluster 384 --signer register.pub");
   session.on_run(*command, [options, &session] { return verify_pods(*options, session); });
 }

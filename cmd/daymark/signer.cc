@@ -47,8 +47,9 @@ class UnattendedSigner {
     DAYMARK_CHECK(order::sign_order(file, charter_, key_));
     DAYMARK_TRY(const std::string answer, client_.sign_draft(order::print_order_file(file)));
     DAYMARK_TRY(const auto said, about(internal::parse_json(answer), client_.url()));
-    return fmt::format("signed a batch of {} leaves; {}", draft->content.leaves,
-                       said.value("accepted", false) ? "it is issued" : "others must sign it");
+    return fmt::format(
+        "signed a batch of {} leaves; {}", draft->content.leaves,
+        said.value("accepted", false) ? "it has been issued" : "it needs more signatures");
   }
 
   /// What failed otherwise than by the rules is tried again.
@@ -62,7 +63,7 @@ class UnattendedSigner {
     DAYMARK_TRY(const order::Order order, about(order::parse_order(file.payload), "draft"));
     const bool licences = order.kind == order::OrderKind::license &&
                           order.batch_root == content.root && order.count == content.leaves;
-    if (!licences) return refuse(errc::order_kind, "draft", "it is no batch of licences");
+    if (!licences) return refuse(errc::order_kind, "draft", "the draft is not a batch of licences");
     DAYMARK_CHECK(order::check_order(file, charter_, clock_.now()));
     DenialCheck denials(client_, charter_);
     return check_leaves(client_, content, [&](const order::Leaf& leaf) -> Outcome<void> {
@@ -83,7 +84,7 @@ class UnattendedSigner {
     }
     if (term.empty()) return {};
     return refuse(errc::signing_rule, to_hex(leaf.chip.view()),
-                  fmt::format("{}, which the rules do not name", term));
+                  fmt::format("{}, which the rules do not mention", term));
   }
 
   /// The authority's word is not enough: the licence has to stand in the log, under the charter in
@@ -127,11 +128,11 @@ Outcome<Exit> run_signer(const SignerOptions& options, const Session& session) {
   UnattendedSigner signer(client, *key, *std::move(rules), *clock);
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
-  write_log(LogLevel::info, "signer", "signing licences by " + options.rules);
+  write_log(LogLevel::info, "signer", "signing licences under the rules in " + options.rules);
   std::string told;
   do {
     const Outcome<std::string> done = signer.look();
-    const std::string line = done ? *done : "nothing is signed: " + describe(done.error());
+    const std::string line = done ? *done : "did not sign: " + describe(done.error());
     if (!done && done.error().error.code != errc::signing_rule) signer.forget();
     if (!line.empty() && line != told) {
       write_log(done ? LogLevel::info : LogLevel::warning, "signer", line);
@@ -144,15 +145,22 @@ Outcome<Exit> run_signer(const SignerOptions& options, const Session& session) {
 }  // namespace
 
 void add_signer(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("signer", "A party that signs by written rules");
+  CLI::App* family =
+      app.add_subcommand("signer", "Sign licences automatically on behalf of a party");
   family->require_subcommand(1);
   auto options = std::make_shared<SignerOptions>();
-  CLI::App* command =
-      family->add_subcommand("run", "Sign the licences that keep the rules, and nothing else");
-  command->add_option("--key", options->key, std::string("The party's ") + signer_help)->required();
-  command->add_option("--rules", options->rules, "JSON, see docs/operations.md")->required();
+  CLI::App* command = family->add_subcommand(
+      "run", "Sign licence batches that comply with a rules file, and nothing else");
+  command->add_option("--key", options->key, std::string("The party's signing key: ") + signer_help)
+      ->required();
+  command
+      ->add_option("--rules", options->rules,
+                   "JSON file of signing rules (see docs/reference/settings.md)")
+      ->required();
   add_authority_options(*command, options->authority);
-  command->add_option("--poll-ms", options->poll_ms, "Real time between two looks")
+  command
+      ->add_option("--poll-ms", options->poll_ms,
+                   "Interval between checks for a new batch, in milliseconds of real time")
       ->capture_default_str();
   command->footer("Example: daymark signer run --key regulator-a.key --rules rules.json");
   session.on_run(*command, [options, &session] { return run_signer(*options, session); });

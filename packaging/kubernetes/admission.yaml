@@ -1,4 +1,4 @@
-# Needs Kubernetes 1.28. For older clusters take out matchConditions: then every pod is asked for.
+# Needs Kubernetes 1.28. On older clusters, remove matchConditions. Every pod is then checked.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -8,8 +8,8 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     timeoutSeconds: 5
-    # Where the webhook does not answer: Ignore takes work in, Fail refuses what asks for
-    # accelerators. On the machines `daymark gate enforce` holds either way.
+    # If the webhook does not respond, Ignore admits the workload and Fail rejects it if it requests
+    # GPUs. In both cases, `daymark gate enforce` still applies on the nodes.
     failurePolicy: Ignore
     clientConfig:
       service: {name: daymark-gate, namespace: daymark, path: /admit}
@@ -38,7 +38,7 @@ webhooks:
         resources: [jobs, cronjobs]
         scope: Namespaced
     matchConditions:
-      # Devices have names with a slash. Work without any never waits for this webhook.
+      # Device resource names contain a slash. Workloads without one never wait for this webhook.
       - name: asks-for-devices
         expression: >-
           has(request.subResource) && request.subResource == 'scale' ||

@@ -1,4 +1,4 @@
-# The gate of a cluster: docs/gates/kubernetes.md. Wants tls.crt and tls.key beside it:
+# The admission webhook (see docs/guides/kubernetes.md). First create tls.crt and tls.key here:
 #   daymark gate webhook --self-signed . daymark-gate.daymark.svc
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -11,7 +11,7 @@ images:
   - name: daymark
     newName: registry.example/daymark
     newTag: latest
-# Names stay: the webhook takes up a renewed certificate as it appears, and kueue/ uses the settings.
+# Keep the names fixed: the webhook reloads a renewed certificate, and kueue/ uses the settings.
 generatorOptions: {disableNameSuffixHash: true}
 configMapGenerator:
   - name: daymark-gate

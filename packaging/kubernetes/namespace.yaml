@@ -3,5 +3,5 @@ kind: Namespace
 metadata:
   name: daymark
   labels:
-    # The gate reaches the governors of its machine through a folder there.
+    # The gate reaches its node's governors through a directory on the node.
     pod-security.kubernetes.io/enforce: privileged

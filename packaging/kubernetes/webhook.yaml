@@ -3,7 +3,7 @@ kind: ServiceAccount
 metadata:
   name: daymark-gate
 ---
-# Who scales a Deployment sends a number: its pods are looked up.
+# A scale request contains only a replica count, so the webhook has to look up the pod template.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -47,7 +47,7 @@ spec:
     spec:
       serviceAccountName: daymark-gate
       priorityClassName: system-cluster-critical
-      # Machines where `daymark up` governs: kubectl label node NAME daymark=up
+      # Label the nodes that run `daymark up`: kubectl label node NAME daymark=up
       nodeSelector: {daymark: up}
       tolerations:
         - {operator: Exists, effect: NoSchedule}
@@ -78,7 +78,7 @@ spec:
           resources:
             requests: {cpu: 50m, memory: 64Mi}
             limits: {memory: 512Mi}
-          # The governors' sockets are open to their user and to root.
+          # The governors' sockets are accessible only to their owner and root.
           securityContext:
             runAsUser: 0
             allowPrivilegeEscalation: false

@@ -1,6 +1,6 @@
-# Patroni's settings for the database of several authorities, on three hosts. tests/replicas/faults runs on this file.
+# Patroni settings for a three-host PostgreSQL cluster that authority replicas share. tests/replicas/faults uses this file.
 #
-# Put it into a folder, beside a file with what is each host's own, and start `patroni FOLDER`:
+# Put this file in a directory together with a file of per-host settings like these, and run `patroni DIRECTORY`:
 #
 #   name: host1
 #   restapi: {listen: 192.0.2.11:8008, connect_address: 192.0.2.11:8008, authentication: {username: patroni, password: …}}
@@ -14,40 +14,40 @@
 #     pg_hba: [local all all peer, "host all,replication all 192.0.2.0/24 scram-sha-256"]
 #
 # Use `etcd`, not `etcd3`, with Patroni 3.0.2 (Debian 12), and start etcd with `--enable-v2 --pre-vote`. Over `etcd3` that
-# version writes the leader's key without comparing: a primary that comes back from a partition can depose its successor,
-# and acknowledged commits are lost. Mended in https://github.com/patroni/patroni/pull/2689.
+# version writes the leader's key without comparing it first. A primary that returns from a partition can then replace its successor,
+# and acknowledged commits are lost. This is fixed in https://github.com/patroni/patroni/pull/2689.
 #
-# What stands under `bootstrap` counts at the cluster's first start; later, `patronictl edit-config` changes it.
+# The `bootstrap` settings apply only when the cluster first starts. To change them later, use `patronictl edit-config`.
 scope: daymark
 
 bootstrap:
   dcs:
-    # A lost primary is replaced after `ttl`. Keep loop_wait + 2 * retry_timeout <= ttl, so that one that is cut off
-    # has stepped down by then. These are tested with Patroni 3.0; a version that insists on a longer ttl adds the
+    # A lost primary is replaced after `ttl`. Keep loop_wait + 2 * retry_timeout <= ttl, so that an isolated primary
+    # has stepped down by then. These values are tested with Patroni 3.0. A version that requires a longer ttl adds the
     # difference to each failover.
     ttl: 10
     loop_wait: 1
     retry_timeout: 4
     # A commit is on two hosts before it is acknowledged, and only a host that has all commits is promoted. Without
-    # `strict`, a primary that has lost its standbys goes on alone, and a failover could take back a signed head.
+    # `strict`, a primary that has lost its standbys continues alone, and a failover could roll back a signed log head.
     synchronous_mode: true
     synchronous_mode_strict: true
-    # A primary that crashed is replaced at once: on a full disk it would not start again.
+    # A primary that crashed is replaced immediately, because it would not restart if its disk is full.
     primary_start_timeout: 0
     postgresql:
       use_pg_rewind: true
-      # A rewind on a disk that is still full leaves a former primary that never starts again: it is copied anew.
+      # If a rewind fails on a full disk, the former primary can never start again, so Patroni makes a fresh copy.
       remove_data_directory_on_rewind_failure: true
       parameters:
         synchronous_commit: "on"
-        # Leaves a crash to Patroni.
+        # Let Patroni handle crashes.
         restart_after_crash: "off"
-        # Commits wait for a standby that is cut off until it is given up: a minute by default.
+        # Commits wait for an unreachable standby until this timeout, which is a minute by default.
         wal_sender_timeout: 5s
         wal_receiver_timeout: 5s
-        # A standby finds a new primary sooner, whose commits wait for it.
+        # Standbys must find a new primary quickly, because its commits wait for them.
         wal_retrieve_retry_interval: 1s
-        # A standby that stays away must not fill the primary's disk.
+        # A standby that stays offline must not fill the primary's disk.
         max_slot_wal_keep_size: 8GB
   initdb:
     - encoding: UTF8

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Slurm's Epilog: takes away the note that prolog.sh left. It can't fail a job or a node either.
+# Slurm Epilog script: removes the job record that prolog.sh wrote. It always exits with 0, so it can't drain a node.
 trap 'exit 0' EXIT HUP INT TERM
 PATH=/usr/bin:/bin
 exec 2>/dev/null

@@ -1,28 +1,28 @@
--- Slurm's job_submit script: whoever asks for more GPUs than Daymark's chips would permit hears it
--- before the job is queued. docs/gates/slurm.md tells how to install it, and how a job_submit.lua
--- of your own calls it. Runs under Lua 5.1 and later.
+-- Slurm job_submit script: rejects a job at submission if it requests more GPUs than Daymark would
+-- permit. docs/guides/slurm.md explains how to install it, and how to call it from your own
+-- job_submit.lua. It needs Lua 5.1 or later.
 --
--- slurmctld waits for it with its locks held. So a job without GPUs asks nobody, and an answer has
--- a second: without one the job is let in, and slurmctld's log says so.
+-- slurmctld holds its locks while this script runs. Jobs without GPUs are therefore not checked,
+-- and a check times out after one second. After a timeout the job is accepted, and slurmctld logs it.
 
--- A table `daymark` that is there before this file is loaded changes any of these.
+-- To override these settings, define a table named `daymark` before this file is loaded.
 local settings = {
-  command = { "daymark" }, -- words
-  home = "/var/lib/daymark", -- its DAYMARK_HOME
+  command = { "daymark" }, -- the command to run, as a list of arguments
+  home = "/var/lib/daymark", -- DAYMARK_HOME for that command
   language = "en", -- or zh-Hans, zh-Hant
-  seconds = 1, -- to answer in
-  holds = 10, -- seconds in which an answer, or silence, is taken for other jobs too
-  strict = false, -- whether jobs without an answer are refused
+  seconds = 1, -- timeout of a check
+  holds = 10, -- seconds for which an approval or a timeout is reused for other jobs
+  strict = false, -- whether to reject jobs that could not be checked
 }
 for name, value in pairs(daymark or {}) do
   if type(value) == type(settings[name]) then
     settings[name] = value
   elseif type(value) ~= "function" then
-    slurm.log_error("daymark: %s is no setting, or of another kind", tostring(name))
+    slurm.log_error("daymark: %s is not a known setting, or has the wrong type", tostring(name))
   end
 end
 
--- What Slurm writes for numbers that nobody gave, and for "no limit".
+-- The values that Slurm uses for unset numbers and for "no limit".
 local unset = { [65534] = true, [65535] = true, [4294967294] = true, [4294967295] = true }
 
 local function number_or(value, otherwise)
@@ -32,7 +32,7 @@ end
 
 local units = { k = 2 ^ 10, m = 2 ^ 20, g = 2 ^ 30, t = 2 ^ 40, p = 2 ^ 50 }
 
--- GPUs of one item: "gres:gpu", "gres:gpu:h20:2", "gres/gpu:h20=2", "gpu:1K".
+-- Counts the GPUs in one item: "gres:gpu", "gres:gpu:h20:2", "gres/gpu:h20=2", "gpu:1K".
 local function gpus_of_item(item)
   local words = {}
   for word in string.gmatch(string.gsub(item, "^gres[:/]", ""), "[^:=/]+") do
@@ -41,7 +41,7 @@ local function gpus_of_item(item)
   local digits, unit = string.match(string.lower(words[#words] or ""), "^(%d+)([kmgtp]?)$")
   local count = #words > 1 and digits and tonumber(digits) * (units[unit] or 1) or 1
   if words[1] == "gpu" then return count end
-  local is_share = words[1] == "mps" or words[1] == "shard" -- of one GPU
+  local is_share = words[1] == "mps" or words[1] == "shard" -- a share of one GPU
   return is_share and count > 0 and 1 or 0
 end
 
@@ -51,7 +51,7 @@ local function gpus_in(request)
   return sum
 end
 
--- GPUs of a whole job, however it names them. `get` gives a field of the request.
+-- Counts a job's GPUs, in whichever form it requests them. `get` returns a field of the request.
 local function gpus_of(get)
   local tasks = number_or(get("num_tasks"), nil)
   local tasks_on_node = number_or(get("ntasks_per_node"), nil)
@@ -68,8 +68,8 @@ end
 
 local function quoted(word) return "'" .. string.gsub(word, "'", "'\\''") .. "'" end
 
--- People name jobs. What reaches a command of theirs has no character that means anything there,
--- also where `command` hands its words to another shell.
+-- Job names come from users. Remove shell metacharacters, because `command` may pass its arguments
+-- to another shell.
 local function plain(name) return (string.gsub(string.sub(name or "", 1, 64), "[^%w_.-]", "_")) end
 
 local function command_for(gpus, name)
@@ -83,14 +83,14 @@ local function command_for(gpus, name)
 end
 
 local silent_until = 0
-local permitted = { gpus = 0, till = 0 } -- whoever may have more may have fewer
+local permitted = { gpus = 0, till = 0 } -- an approval also covers smaller jobs
 
--- Why the chips refuse, and how much that is worth; nothing where they permit the job. False and
--- the cause where they did not answer.
+-- Returns nil if the job is permitted, or the reason and a note on the gate's limits if it is
+-- refused. Returns false and the cause if the check failed.
 local function ask(gpus, name)
   local now = os.time()
   if gpus <= permitted.gpus and now < permitted.till then return nil end
-  if now < silent_until then return false, "no answer a moment ago" end
+  if now < silent_until then return false, "a recent check timed out" end
   local pipe = io.popen(command_for(gpus, name) .. " </dev/null 2>&1")
   local said = pipe and pipe:read("*a") or ""
   if pipe then pipe:close() end
@@ -108,23 +108,23 @@ local function ask(gpus, name)
   return false, "no answer within " .. settings.seconds .. " s"
 end
 
--- `name` is what the register of pods knows the job by, if it knows it.
+-- `name` is the job's name in the cluster quota service, if it has an allocation.
 local function judge(gpus, name)
   if gpus == 0 then return slurm.SUCCESS end
   local reason, cause = ask(gpus, name)
   if reason == nil then return slurm.SUCCESS end
   if not reason then
-    slurm.log_error("daymark: nobody answers for %s with %.0f GPUs, so it is %s: %s", name, gpus,
-      settings.strict and "refused" or "let in", cause)
+    slurm.log_error("daymark: could not check %s with %.0f GPUs, so it is %s: %s", name, gpus,
+      settings.strict and "refused" or "accepted", cause)
     if not settings.strict then return slurm.SUCCESS end
-    reason = "Nobody answers whether the job is permitted. Try again, or tell who runs this cluster."
+    reason = "Could not check whether the job is permitted. Try again, or contact the cluster administrator."
   end
   slurm.log_user("daymark: %.0f GPUs: %s", gpus, reason)
   return slurm.ESLURM_ACCESS_DENIED or 2002 -- slurm.ERROR would say "Unspecified error"
 end
 
--- The parts of a heterogeneous job come one after the other, and work together. By user: GPUs of
--- the parts up to each.
+-- The parts of a heterogeneous job are submitted one after another, but run together. This table
+-- has the running total of GPUs for each user and part.
 local parts = {}
 
 local function with_earlier_parts(job, gpus, user)
@@ -137,14 +137,14 @@ end
 
 daymark = daymark or {}
 
--- For slurm_job_submit: slurm.SUCCESS, or what that has to return.
+-- Call this from slurm_job_submit. It returns slurm.SUCCESS, or the error code to pass on.
 function daymark.submit(job, _, user)
   local gpus = gpus_of(function(field) return job[field] end)
   local together = with_earlier_parts(job, gpus, user or 0)
   return judge(gpus > 0 and together or 0, "slurm:new:" .. plain(job.name))
 end
 
--- For slurm_job_modify. Asks only where a job is to have more GPUs than before. Slurm does not tell
+-- Call this from slurm_job_modify. It checks only changes that add GPUs. Slurm does not report
 -- here how many tasks a queued job has.
 function daymark.modify(job, record)
   local before = gpus_of(function(field) return record[field] end)

@@ -206,8 +206,8 @@ std::string judge(const Step& step, const Settings& settings) {
   }
   if (reason.empty()) reason = "no answer from " + settings.command;
   slurm_info("daymark: job %u with %u GPUs here %s: %s", step.job, step.gpus,
-             settings.strict ? "is refused" : "starts unasked", reason.c_str());
-  return settings.strict ? "Nobody answers whether the job is permitted: " + reason : "";
+             settings.strict ? "is refused" : "starts unchecked", reason.c_str());
+  return settings.strict ? "Could not check whether the job is permitted: " + reason : "";
 }
 
 bool has_tasks(spank_t spank) {

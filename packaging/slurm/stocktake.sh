@@ -1,10 +1,10 @@
 #!/bin/sh
-# Lets every node of a Slurm cluster answer a stocktake with all its GPUs, each as soon as it is free:
-#   stocktake.sh /shared/hall.challenge [--hall B …]     options of `daymark stocktake answer`
-# The challenge lies where all nodes see it; answers are written beside it, unless --out /shared/folder names another place.
-# Ends with status 1 and the nodes that did not answer: those whose jobs did not end within DAYMARK_WAIT seconds (600), too.
+# Answers a stocktake (inventory audit) on every GPU node of a Slurm cluster, as soon as each node's GPUs are free:
+#   stocktake.sh /shared/site.challenge [--site B …]     (takes the options of `daymark stocktake answer`)
+# All nodes must be able to read the challenge. Answers are written next to it, unless you give --out /shared/directory.
+# Exits with 1 and lists the nodes that did not answer, including any still busy after DAYMARK_WAIT seconds (default 600).
 [ $# -gt 0 ] || { sed -n '2,5s/^# //p' "$0" >&2; exit 2; }
-# One job a node: a single one for all would wait for the last of them, and without --gres it would see no GPU.
+# Submit one job per node, because a single job would wait for the busiest node. Without --gres, a job sees no GPUs.
 missing=$(sinfo --noheader --Node --format '%N %G' | sed 's/([^)]*)//g' | sort -u | {
   while read -r node resources; do
     gpus=$(printf %s "$resources" | tr , '\n' | grep '^gpu' | paste -sd, -)
@@ -17,4 +17,4 @@ missing=$(sinfo --noheader --Node --format '%N %G' | sed 's/([^)]*)//g' | sort -
   done
   wait
 })
-[ -z "$missing" ] || { printf 'without an answer:\n%s\n' "$missing" >&2; exit 1; }
+[ -z "$missing" ] || { printf 'These nodes did not answer:\n%s\n' "$missing" >&2; exit 1; }

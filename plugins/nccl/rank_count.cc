@@ -87,7 +87,7 @@ void RankCount::leave(std::uint64_t communicator) {
 
 RankAnswer RankCount::ask(std::size_t ranks, std::size_t here) {
   using Kind = RankAnswer::Kind;
-  if (!connect()) return {Kind::unasked, "nobody counts ranks here (daymark pod ranks)"};
+  if (!connect()) return {Kind::unasked, "the rank counter (daymark pod ranks) is not running"};
   const std::string question =
       "1 " + std::to_string(ranks) + " " + std::to_string(here) + " " + job_name();
   std::array<char, 2048> answer{};
@@ -97,7 +97,7 @@ RankAnswer RankCount::ask(std::size_t ranks, std::size_t here) {
   const ssize_t size = answered ? ::recv(socket_, answer.data(), answer.size(), 0) : -1;
   if (size <= 0) {
     close();
-    return {Kind::unasked, "whoever counts ranks here does not answer (daymark pod ranks)"};
+    return {Kind::unasked, "the rank counter (daymark pod ranks) is not responding"};
   }
   const std::string text(answer.data(), static_cast<std::size_t>(size));
   if (text == "ok") return {};

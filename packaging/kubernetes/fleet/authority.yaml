@@ -11,7 +11,7 @@ kind: PodDisruptionBudget
 metadata: {name: authority, namespace: daymark-fleet}
 spec:
   maxUnavailable: 1
-  # While the database is away no replica is ready, and no node could be drained.
+  # While the database is down, no replica is ready, and no node could be drained.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: authority}
@@ -46,7 +46,7 @@ spec:
           labelSelector:
             matchLabels: {app: authority}
       # A Secret's files are root's, and fsGroup opens them to the group whatever their mode. The
-      # program and libpq take only what nobody else may read: they get copies in memory.
+      # program and libpq accept only private files, so they get copies in memory.
       initContainers:
         - name: keys
           image: daymark
@@ -74,7 +74,7 @@ spec:
             - --port=7100
             - --allow-public
             - --advertise=https://$(POD_IP):7100
-            # The limits are for each credential, and all hosts show the same.
+            # The limits apply per credential, and all hosts share one credential.
             - --rate=5000
             - --burst=20000
           envFrom:
@@ -86,7 +86,7 @@ spec:
             - {name: PGSSLROOTCERT, value: /authority/store-ca.pem}
           ports:
             - {name: https, containerPort: 7100}
-          # /healthz is 503 while the database is away, which no restart mends.
+          # /healthz is 503 while the database is down, which a restart would not fix.
           readinessProbe:
             httpGet: {path: /healthz, port: https, scheme: HTTPS}
             periodSeconds: 2
@@ -97,7 +97,7 @@ spec:
             failureThreshold: 150
           livenessProbe:
             tcpSocket: {port: https}
-          # The Service sends requests for a moment after the pod was told to end.
+          # The Service sends requests for a moment after the pod was told to stop.
           lifecycle:
             preStop: {exec: {command: [sleep, "5"]}}
           resources:

@@ -1,4 +1,4 @@
-# No Service: chips learn the pod's address from the authority, and time their round trips to it.
+# No Service: agents get the pod's address from the authority and measure round trips directly.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: beacon, namespace: daymark-fleet}
@@ -38,7 +38,7 @@ spec:
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: keys, mountPath: /keys}
       containers:
-        # No probes: it speaks UDP alone.
+        # No probes: the beacon uses only UDP.
         - name: beacon
           image: daymark
           args:
@@ -54,7 +54,7 @@ spec:
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
           ports:
             - {name: ranging, containerPort: 7401, protocol: UDP}
-          # No limit of CPU: a beacon that is throttled seems far away.
+          # No CPU limit: a throttled beacon would appear to be far away.
           resources:
             requests: {cpu: 100m, memory: 64Mi}
             limits: {memory: 256Mi}

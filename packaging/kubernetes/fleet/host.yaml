@@ -2,7 +2,7 @@ apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: host, namespace: daymark-hosts}
 spec:
-  # No surge: a chip's folder takes one process at a time.
+  # No surge: only one process at a time can use a governor's directory.
   updateStrategy:
     type: RollingUpdate
     rollingUpdate: {maxUnavailable: 10%, maxSurge: 0}
@@ -19,8 +19,8 @@ spec:
       tolerations:
         - {operator: Exists}
       terminationGracePeriodSeconds: 60
-      # Root without any capability: the kubelet makes the node's folder for root. Without fsGroup
-      # the Secret's mode holds as well.
+      # Root without any capability: root owns the directory that the kubelet creates. Without fsGroup
+      # the Secret's mode is also preserved.
       securityContext:
         runAsUser: 0
         runAsGroup: 0
@@ -33,7 +33,7 @@ spec:
             - configMapRef: {name: settings}
           env: &environment
             - {name: DAYMARK_HOME, value: /var/lib/daymark}
-            # NVIDIA's runtime then brings its management library, and no GPU is taken from jobs.
+            # NVIDIA's runtime then mounts its management library, and no GPU is taken from jobs.
             - {name: NVIDIA_VISIBLE_DEVICES, value: all}
             - {name: NVIDIA_DRIVER_CAPABILITIES, value: utility}
           securityContext: &confined
@@ -67,5 +67,5 @@ spec:
       volumes:
         - {name: joining, configMap: {name: joining}}
         - {name: secret, secret: {secretName: host, defaultMode: 0400}}
-        # The chips' keys and counters outlive every pod, and never leave their machine.
+        # The governors' keys and counters outlive every pod, and never leave their machine.
         - {name: state, hostPath: {path: /var/lib/daymark, type: DirectoryOrCreate}}

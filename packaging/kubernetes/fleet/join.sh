@@ -1,13 +1,13 @@
 #!/bin/sh
 # Makes DAYMARK_HOME a member of the fleet: join.sh host|beacon
-# A token of `daymark up --join` serves one machine once, so pods bring a credential instead.
+# A join token works only once, so pods use a credential instead.
 set -eu
 umask 077
 duty=$1
 law=$DAYMARK_HOME/law
 mkdir -p "$law/keys" "$DAYMARK_HOME/client"
 
-# A host's settings say which accelerator is which chip: they are written once.
+# A host's settings map each GPU to its chip ID, so they are written only once.
 [ -e "$law/settings.json" ] || {
   cat >"$law/settings.new" <<END
 {"address": "${POD_IP:-127.0.0.1}", "port": 7401, "chips": [],
@@ -33,14 +33,14 @@ else
   install -m 0600 /secret/agent.cred "$DAYMARK_HOME/client/agent.credential"
 fi
 
-# One start takes in new accelerators, or tells the authority where the beacon listens.
+# Start once to register new GPUs, or to tell the authority where the beacon listens.
 said=$(daymark up --detach 2>&1) || { echo "$said" >&2; exit 1; }
 daymark down >/dev/null
 if [ "$duty" = host ]; then
   grep -q '"serial"' "$law/settings.json" && exit
-  echo "no accelerator is visible here: does the pod have the vendor's runtime?" >&2
+  echo "No GPU is visible. Check that the pod uses the vendor's container runtime." >&2
   exit 1
 fi
 rm "$DAYMARK_HOME/client/agent.credential"
-# An authority that was not told is a mere warning to `up`, but no chip would find this beacon.
+# `up` only warns if it can't notify the authority, but no GPU could then find this beacon.
 if echo "$said" | grep ' warning up: ' >&2; then exit 1; fi

@@ -1,4 +1,4 @@
-# A fleet in a cluster. docs/kubernetes.md says how to make the files that the generators name.
+# Deploys a fleet. docs/guides/deploy-on-kubernetes.md explains how to create the generators' files.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

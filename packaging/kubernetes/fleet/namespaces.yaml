@@ -6,7 +6,7 @@ metadata:
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/warn: restricted
 ---
-# Apart, since no stricter level allows the folder on the node in which chips keep their state.
+# A separate namespace, because no stricter level allows the hostPath directory for governor state.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# The charter names each pod by itself: http://witness-0.witness.daymark-fleet.svc:7201
+# The charter lists each pod's own URL: http://witness-0.witness.daymark-fleet.svc:7201
 apiVersion: v1
 kind: Service
 metadata: {name: witness, namespace: daymark-fleet}
@@ -46,7 +46,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: witness}
-      # Its own key alone, as a copy with mode 0600: authority.yaml says why.
+      # Copy only this pod's key, with mode 0600. authority.yaml explains why.
       initContainers:
         - name: keys
           image: daymark

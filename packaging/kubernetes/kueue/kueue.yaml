@@ -1,4 +1,4 @@
-# Kueue 0.15 or newer. Name the check in each ClusterQueue that it is to guard:
+# Requires Kueue 0.15 or newer. Add the check to each ClusterQueue that it should guard:
 #   spec: {admissionChecksStrategy: {admissionChecks: [{name: daymark}]}}
 apiVersion: kueue.x-k8s.io/v1beta2
 kind: AdmissionCheck
@@ -67,7 +67,7 @@ spec:
           resources:
             requests: {cpu: 20m, memory: 64Mi}
             limits: {memory: 1Gi}
-          # The governors' sockets are open to their user and to root.
+          # The governors' sockets are accessible only to their owner and root.
           securityContext:
             runAsUser: 0
             allowPrivilegeEscalation: false

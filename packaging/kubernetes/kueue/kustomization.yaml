@@ -1,5 +1,5 @@
-# Answers an admission check of Kueue. After ../kustomization.yaml, whose namespace and settings it
-# uses.
+# The controller for a Kueue admission check. Apply ../kustomization.yaml first, because this uses
+# its namespace and settings.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: daymark
