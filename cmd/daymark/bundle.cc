@@ -67,7 +67,9 @@ class Maker {
     // An earlier release stored whatever a host sent.
     for (std::vector<Byte>& receipt : rangings) {
       const Outcome<void> added = builder_.add_verified_ranging(std::move(receipt), chip);
-      if (!added) write_log(LogLevel::warning, "bundle", "left out: " + describe(added.error()));
+      if (!added)
+        write_log(LogLevel::warning, "bundle",
+                  "omitted from the bundle: " + describe(added.error()));
     }
     return add_device();
   }
@@ -98,7 +100,7 @@ class Maker {
       DAYMARK_TRY(const std::string charter, client_.get("/charter?hash=" + to_hex(*missing)));
       // An older authority answers with the charter in force, whatever it is asked.
       if (crypto::sha256(bytes_of(charter)) != *missing) {
-        return refuse(errc::order_charter, to_hex(*missing), "give this charter by --charter");
+        return refuse(errc::order_charter, to_hex(*missing), "pass this charter with --charter");
       }
       DAYMARK_CHECK(builder_.add_charter(copy(charter)));
     }
@@ -198,19 +200,23 @@ Outcome<std::vector<Byte>> collect_bundle(const AuthorityAccess& authority, cons
 }
 
 void add_bundle(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("bundle", "Proof for strangers");
+  CLI::App* family =
+      app.add_subcommand("bundle", "Create evidence bundles that third parties can verify offline");
   family->require_subcommand(1);
   auto options = std::make_shared<MakeOptions>();
-  CLI::App* command = family->add_subcommand("make", "Collect what proves one chip's history");
+  CLI::App* command =
+      family->add_subcommand("make", "Collect the evidence of one GPU's history into a bundle");
   add_authority_options(*command, options->authority);
-  command->add_option("--chip", options->chip, "Its name, its id, or the beginning of it")
+  command->add_option("--chip", options->chip, "The GPU's name, its chip ID, or a prefix of the ID")
       ->required();
   command->add_option("--charter", options->charter,
-                      "The fleet's first charter, where the authority does not hand it out");
-  CLI::Option* report = command->add_option("--report", options->report, "Device evidence");
-  CLI::Option* chain = command->add_option("--chain", options->chain, "Its chain (PEM)");
+                      "The fleet's first charter file, if the authority does not serve it");
+  CLI::Option* report = command->add_option(
+      "--report", options->report, "Attestation report from the device, to include in the bundle");
+  CLI::Option* chain =
+      command->add_option("--chain", options->chain, "Certificate chain for --report (PEM)");
   report->needs(chain);
-  command->add_option("--out", options->out, "Bundle to write")->required();
+  command->add_option("--out", options->out, "Bundle file to write")->required();
   command->footer("Example: daymark bundle make --authority URL --chip 5c1f… --out c.bundle");
   session.on_run(*command, [options, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(options->chip, chip_id_of(options->chip));
@@ -218,11 +224,11 @@ void add_bundle(CLI::App& app, Session& session) {
     return make(*options, session);
   });
 
-  CLI::App* verification = app.add_subcommand("verify", "Check what others hand you, offline");
+  CLI::App* verification = app.add_subcommand("verify", "Verify evidence from others, offline");
   verification->require_subcommand(1);
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>();
-  CLI::App* check = verification->add_subcommand("bundle", "Check a bundle");
+  CLI::App* check = verification->add_subcommand("bundle", "Verify a bundle of one GPU's history");
   check->add_option("file", *file, "Bundle")->required();
   check->add_option("--trust", *trust, "Fingerprint of the charter that you trust");
   check->footer("Example: daymark verify bundle chip.bundle --trust 3ba5…");

@@ -8,29 +8,35 @@ namespace daymark::gate {
 namespace {
 
 constexpr std::array<GateLevel, 9> levels{{
-    {GateKind::program, "program", "A program starts, and goes on, while the chip permits it.",
-     "starting the program directly", "unaccounted use in the chip's ledger"},
-    {GateKind::devices, "devices", "The kernel opens accelerators to permitted jobs alone.",
-     "root that leaves the slice; a group that is not guarded; a descriptor that was open before",
-     "holders without a permit, in `gate holders`"},
-    {GateKind::slurm, "slurm", "Slurm queues and starts no job that the chips would refuse.",
-     "a program that Slurm did not start", "use without a job in the usage records"},
+    {GateKind::program, "program",
+     "A program starts and keeps running only while the GPU permits it.",
+     "starting the program directly", "unaccounted usage in the GPU's ledger"},
+    {GateKind::devices, "devices", "The kernel lets only jobs with a permit open a GPU.",
+     "root leaving the slice, a cgroup that is not guarded, or a file descriptor that was already "
+     "open",
+     "processes without a permit in `gate holders`"},
+    {GateKind::slurm, "slurm", "Slurm does not queue or start a job that the GPUs would refuse.",
+     "starting a program outside Slurm", "usage without a job in the usage records"},
     {GateKind::container, "container",
-     "No container with an accelerator starts that the chips would refuse.",
-     "an engine that is told to use no hooks, or runs without root",
-     "use without a permit in the usage records"},
-    {GateKind::kubernetes, "kubernetes", "The cluster takes in no work beyond the licence.",
-     "a process outside Kubernetes, or a privileged pod that asks for no accelerator",
-     "use without a pod in the usage records"},
-    {GateKind::pod, "pod", "The chips of all jobs together stay within the licence.",
-     "a job that asks nobody", "chips at work that no entry of the log names"},
-    {GateKind::nccl, "nccl", "A communicator beyond the licence does not form.",
-     "an unset environment; another library", "ranks that no entry of the log names"},
-    {GateKind::model, "model", "A server starts with a signed, approved model.",
-     "starting the server directly", "a server without a permit"},
-    {GateKind::data, "data", "Sealed data opens for governors that meet its owner's policy.",
-     "root there, who keeps what was once open",
-     "the owner's log of releases, which names the chip"},
+     "A container that uses a GPU does not start if the GPUs would refuse it.",
+     "a container engine that has hooks disabled or runs rootless",
+     "usage without a permit in the usage records"},
+    {GateKind::kubernetes, "kubernetes",
+     "The cluster does not admit workloads that exceed the licence.",
+     "a process outside Kubernetes, or a privileged pod that requests no GPU",
+     "usage without a pod in the usage records"},
+    {GateKind::pod, "pod", "The total number of GPUs in all jobs stays within the licence.",
+     "a job that does not contact the cluster quota service",
+     "busy GPUs that are not listed in any log entry"},
+    {GateKind::nccl, "nccl", "An NCCL communicator that exceeds the licence cannot be created.",
+     "unsetting the environment variables, or using another library",
+     "ranks that are not listed in any log entry"},
+    {GateKind::model, "model", "An inference server starts only with a signed, approved model.",
+     "starting the server directly", "a server running without a permit"},
+    {GateKind::data, "data",
+     "Sealed data can be decrypted only where the governor meets the data owner's policy.",
+     "root on that host, who can keep data once it is decrypted",
+     "the owner's release log, which names the GPU"},
 }};
 
 }  // namespace
@@ -46,8 +52,8 @@ const GateLevel& level_of(GateKind kind) {
 std::string level_note(GateKind kind) {
   const GateLevel& level = level_of(kind);
   std::string out = "(L1, gate ";
-  out.append(level.name).append("; gone round by ").append(level.round);
-  out.append("; seen by ").append(level.seen).append(")");
+  out.append(level.name).append("; can be bypassed by ").append(level.round);
+  out.append("; detectable through ").append(level.seen).append(")");
   return out;
 }
 

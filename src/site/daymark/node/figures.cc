@@ -35,21 +35,23 @@ const std::array dcgm_families{
                [](const ChipReading& chip) { return chip.condition.memory_mhz; }},
     DcgmFamily{"DCGM_FI_DEV_GPU_TEMP", "Temperature (C)",
                [](const ChipReading& chip) { return chip.condition.celsius; }},
-    DcgmFamily{"DCGM_FI_DEV_MEMORY_TEMP", "Temperature of the memory (C)",
+    DcgmFamily{"DCGM_FI_DEV_MEMORY_TEMP", "Memory temperature (C)",
                [](const ChipReading& chip) { return chip.condition.memory_celsius; }},
     DcgmFamily{"DCGM_FI_DEV_POWER_USAGE", "Power (W)",
                [](const ChipReading& chip) { return chip.sample.watts; }},
-    DcgmFamily{"DCGM_FI_DEV_TOTAL_ENERGY_CONSUMPTION", "Energy since the driver was loaded (mJ)",
+    DcgmFamily{"DCGM_FI_DEV_TOTAL_ENERGY_CONSUMPTION",
+               "Energy used since the driver was loaded (mJ)",
                [](const ChipReading& chip) { return times(chip.sample.energy_joules, 1000); }},
-    DcgmFamily{"DCGM_FI_DEV_GPU_UTIL", "Time in which a program ran (%)",
+    DcgmFamily{"DCGM_FI_DEV_GPU_UTIL", "Share of time in which a program was running (%)",
                [](const ChipReading& chip) { return times(chip.sample.busy, 100); }},
-    DcgmFamily{"DCGM_FI_DEV_MEM_COPY_UTIL", "Time in which memory was used (%)",
+    DcgmFamily{"DCGM_FI_DEV_MEM_COPY_UTIL", "Share of time in which memory was read or written (%)",
                [](const ChipReading& chip) { return times(chip.condition.memory_busy, 100); }},
     DcgmFamily{"DCGM_FI_DEV_FB_FREE", "Free memory (MiB)",
                [](const ChipReading& chip) { return mebibytes(chip.condition.memory_free); }},
     DcgmFamily{"DCGM_FI_DEV_FB_USED", "Used memory (MiB)",
                [](const ChipReading& chip) { return mebibytes(chip.condition.memory_used); }},
-    DcgmFamily{"DCGM_FI_PROF_PIPE_TENSOR_ACTIVE", "Time in which tensor pipes worked (0 to 1)",
+    DcgmFamily{"DCGM_FI_PROF_PIPE_TENSOR_ACTIVE",
+               "Share of time in which the tensor pipes were active (0 to 1)",
                [](const ChipReading& chip) { return chip.sample.tensor_active; }},
 };
 
@@ -90,7 +92,7 @@ std::string accelerator_figures(std::span<const ChipFigures> chips, const std::s
   for (const DcgmFamily& family : dcgm_families)
     add_family(family, chips, host, out);
   if (chips.empty()) return out.finish();
-  out.gauge("accelerator_answers", "1 while the accelerator can be read");
+  out.gauge("accelerator_answers", "1 if the GPU can be read, otherwise 0");
   for (const ChipFigures& chip : chips)
     out.sample(chip.reading ? 1 : 0, fmt::format(R"(name="{}")", escaped(chip.name)));
   return out.finish();

@@ -238,7 +238,7 @@ Outcome<void> Service::Core::listen_for_figures() {
 
 net::HttpResponse Service::Core::answer_http(const net::HttpRequest& request) const {
   if (request.path == "/healthz") return health();
-  if (request.path != "/metrics") return net::text_response(404, "figures are at /metrics");
+  if (request.path != "/metrics") return net::text_response(404, "Metrics are served at /metrics.");
   return {200, std::string(openmetrics_type), figures(), {}};
 }
 

@@ -27,11 +27,11 @@ GateNote note_of(const CountedAttempt& attempt) {
   GateNote out{GateEvent::attempt};
   out.detail = what.program;
   if (what.process != 0) out.detail += fmt::format(" (process {})", what.process);
-  if (!what.user.empty()) out.detail += " of " + what.user;
-  out.detail += attempt.refused ? " was refused " : " opened ";
+  if (!what.user.empty()) out.detail += " run by " + what.user;
+  out.detail += attempt.refused ? " was denied access to " : " opened ";
   out.detail += fmt::format("device {} without a permit, ", what.device);
   out.detail += what.times == 1 ? "once" : fmt::format("{} times", what.times);
-  if (!what.group.empty()) out.detail += ", in " + what.group;
+  if (!what.group.empty()) out.detail += ", in cgroup " + what.group;
   return out;
 }
 
@@ -134,7 +134,8 @@ class Enforcing {
         attempts_.add(attempt, now);
       if (seen->lost > 0) {
         take({.event = GateEvent::trouble,
-              .detail = fmt::format("{} attempts were too many to be noted", seen->lost)});
+              .detail = fmt::format("{} attempts were not recorded because there were too many",
+                                    seen->lost)});
       }
     }
     for (const CountedAttempt& attempt : attempts_.take(now, is_last)) {

@@ -74,7 +74,8 @@ Outcome<ByteArray<32>> open_secret(const std::string& path, Random& random) {
   }
   DAYMARK_TRY(const std::vector<Byte> bytes, read_secret(path));
   ByteArray<32> out{};
-  if (bytes.size() != out.size()) return refuse(errc::file_not_read, path, "it has another length");
+  if (bytes.size() != out.size())
+    return refuse(errc::file_not_read, path, "the file has the wrong length");
   std::ranges::copy(bytes, out.begin());
   return out;
 }

@@ -19,16 +19,16 @@ struct EventWords {
 };
 
 constexpr std::array<EventWords, 12> events{{
-    {"open", "the gate is open to all: no chip limits anybody"},
-    {"closed", "the gate is closed: jobs with a permit open accelerators, nobody else"},
+    {"open", "the gate is open: no GPU is enforcing limits"},
+    {"closed", "the gate is closed: only jobs with a permit can open a GPU"},
     {"permitted", "is permitted"},
-    {"refused", "gets no permit"},
-    {"ended", "has no permit any more"},
+    {"refused", "was refused a permit"},
+    {"ended", "no longer has a permit"},
     {"asked", "was asked to save its work"},
-    {"frozen", "stands still until it has a permit"},
-    {"thawed", "goes on"},
-    {"killed", "was ended"},
-    {"gone", "has ended"},
+    {"frozen", "is frozen until it has a permit"},
+    {"thawed", "was resumed"},
+    {"killed", "was terminated"},
+    {"gone", "has exited"},
     {"attempt", ""},
     {"trouble", ""},
 }};

@@ -51,7 +51,8 @@ std::string set_permit(Millis span, GateSettings& out) {
 }
 
 std::string set_services(const json& value, GateSettings& out) {
-  constexpr const char* rule = R"(names with their number of accelerators: {"train.service": 8})";
+  constexpr const char* rule =
+      "an object that maps service names to GPU counts, such as {\"train.service\": 8}";
   if (!value.is_object()) return rule;
   for (const auto& [pattern, chips] : value.items()) {
     const bool fits = chips.is_number_unsigned() && chips.get<std::uint64_t>() >= 1 &&
@@ -67,7 +68,7 @@ Setter names(std::vector<std::string> GateSettings::* member) {
     const bool fits = value.is_array() && std::ranges::all_of(value, [](const json& name) {
                         return name.is_string() && !name.get<std::string>().empty();
                       });
-    if (!fits) return R"(a list of names: ["…"])";
+    if (!fits) return "a list of names, such as [\"a\", \"b\"]";
     out.*member = value.get<std::vector<std::string>>();
     return {};
   };
@@ -114,13 +115,15 @@ std::vector<std::string> all_keepers(const GateSettings& settings) {
 
 Outcome<GateSettings> parse_gate_settings(const std::string& text, const std::string& file) {
   DAYMARK_TRY(const json document, about(internal::parse_json(text), file));
-  if (!document.is_object()) return refuse(errc::permits_settings, file, "the whole must be {…}");
+  if (!document.is_object())
+    return refuse(errc::permits_settings, file, "the file must contain a JSON object");
   GateSettings out;
   for (const auto& [name, value] : document.items()) {
     const auto setter = setters().find(name);
     if (setter == setters().end()) {
-      return refuse(errc::permits_settings, file,
-                    fmt::format("{} is none of {}", name, names_of_members()));
+      return refuse(
+          errc::permits_settings, file,
+          fmt::format("{} is not a known setting; the settings are {}", name, names_of_members()));
     }
     const std::string rule = setter->second(value, out);
     if (!rule.empty()) {

@@ -36,7 +36,8 @@ TEST(GateSettings, AFileMayNameWhatItLikesOf) {
 }
 
 TEST(GateSettings, AMistakeIsNamedWithWhatItShouldBe) {
-  EXPECT_TRUE(said_to(R"({"frezee":true})").contains("frezee is none of always, ask, drain"));
+  EXPECT_TRUE(said_to(R"({"frezee":true})")
+                  .contains("frezee is not a known setting; the settings are always, ask, drain"));
   EXPECT_TRUE(said_to(R"({"freeze":"no"})").contains(R"(freeze must be true or false, not "no")"));
   EXPECT_TRUE(said_to(R"({"drain":5})").contains("drain must be a duration such as 90s"));
   EXPECT_TRUE(said_to(R"({"permit":"1s"})").contains("permit must be 2s or longer"));

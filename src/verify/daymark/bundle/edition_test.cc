@@ -254,7 +254,7 @@ TEST_F(EditionTest, AfterAnAmendmentTheBundleBeginsWithTheFirstCharter) {
   amend(Edition::first);
   take(log_firmware(2));
   expect_taken({"order 1: enrol", "order 2: suspend", "order 3: amend", "order 4: firmware"},
-               "followed the fleet's orders up to number 2 and its own up to number 2");
+               "followed the fleet's orders up to number 2 and its own orders up to number 2");
 }
 
 TEST_F(EditionTest, AChipThatWasEnrolledAfterAnAmendmentHasABundle) {

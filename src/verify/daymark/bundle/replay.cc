@@ -107,7 +107,7 @@ Outcome<void> Replay::follow(const order::ProvenOrder& proven, const std::string
   order::StreamHead* head = &fleet_;
   order::StreamHead place{order.seq, order.prev};
   if (!order.has_prev) {
-    if (!chip_) return refuse(errc::bundle_part_missing, name, "no enrolment before it");
+    if (!chip_) return refuse(errc::bundle_part_missing, name, "no enrolment order precedes it");
     const ChipId chip = crypto::chip_id(*chip_);
     DAYMARK_TRY(const auto target, about(target_in(order.kind, proven.content(), chip), name));
     if (!target) return refuse(errc::bundle_chip, name);
@@ -129,7 +129,7 @@ Outcome<std::string> Replay::check_attested(const governor::Attestation& claims,
   const order::Charter* const charter = charters_.find(claims.charter);
   if (charter != nullptr) hold(*charter);
   const std::string followed =
-      fmt::format("followed the fleet's orders up to number {} and its own up to number {}",
+      fmt::format("followed the fleet's orders up to number {} and its own orders up to number {}",
                   claims.fleet_head.seq, claims.own_head.seq);
   if (!chained) {
     // One that came later and was handed no order of the fleet's stands where it began.
@@ -168,8 +168,8 @@ void Replay::note(const order::ProvenOrder& proven, const order::Charter& charte
   statements_.push_back(
       {fmt::format("{} order {}, signed by {}, {}{}", order::name_of(proven.order().kind),
                    to_short_hex(proven.order().hash), signer_names(proven.signers(), charter),
-                   logged ? "public at " : "not logged when handed out, ",
-                   logged ? to_rfc3339(proven.logged_at()) : "a relief"),
+                   logged ? "published at " : "not yet in the log when it was delivered, ",
+                   logged ? to_rfc3339(proven.logged_at()) : "it relaxes restrictions"),
        Level::host_signed, proven.logged_at(), false,
        std::make_shared<const evidence::Basis>(evidence::Basis::logged(proven))});
 }

@@ -33,13 +33,13 @@ Json statement_json(const Statement& statement, const BundleVerdict& verdict) {
 /// The first sentence; for a bundle that was refused, the reason.
 std::string summary_of(const BundleVerdict& verdict, Language language) {
   constexpr std::array<std::string_view, 3> proved{
-      "The public log proves the orders to chip {}, and its host reports that it obeyed no "
+      "The public log proves the orders for GPU {}, and its host reports that it obeyed no "
       "others{}.",
-      "公开日志证明了发给芯片 {} 的命令，其主机自报该芯片未执行其他命令{}。",
-      "公開日誌證明了發給晶片 {} 的命令，其主機自報該晶片未執行其他命令{}。"};
+      "公开日志证明了发给加速卡 {} 的指令；据主机自报，该加速卡未执行其他指令{}。",
+      "公開日誌證明了發給加速卡 {} 的指令；據主機自報，該加速卡未執行其他指令{}。"};
   constexpr std::array<std::string_view, 3> reported{
-      "The history of chip {} is only reported, not proved{}.",
-      "芯片 {} 的历史仅有声明而未经证明{}。", "晶片 {} 的歷史僅有聲明而未經證明{}。"};
+      "The history of GPU {} is only reported, not proved{}.",
+      "加速卡 {} 的历史仅为单方声明，未经证明{}。", "加速卡 {} 的歷史僅為單方聲明，未經證明{}。"};
   const evidence::Basis history = history_of(verdict);
   if (history.shown() == 0) return std::string(sentence(verdict.reason, language));
   const bool is_public = publication_of(verdict).strength() == evidence::Strength::proved;
@@ -68,7 +68,8 @@ std::string to_text(const BundleVerdict& verdict, Language language) {
   out += fmt::format("charter {}\n", to_hex(verdict.charter));
   if (verdict.trial) {
     out +=
-        "The charter is a trial: one person may hold every key, so this proves nothing to others\n";
+        "This is a trial charter. One person may hold all of its keys, so the bundle proves "
+        "nothing to third parties.\n";
   }
   for (const Statement& statement : verdict.statements) {
     out += fmt::format("  {} {}{}{}\n", level_name(statement.level), statement.text,

@@ -87,7 +87,7 @@ class Verification {
     // A bundle carries no statements of a TPM: a higher level that the chip claims is not shown.
     const Level level = std::min(claims.level, Level::host_signed);
     statements_.push_back(
-        {fmt::format("firmware {} of this chip {}", to_short_hex(claims.firmware), taken), level,
+        {fmt::format("firmware {} of this GPU {}", to_short_hex(claims.firmware), taken), level,
          claims.clock.latest, true, reported_by_host(level, claims.clock.earliest)});
     return {};
   }
@@ -103,7 +103,7 @@ class Verification {
     if (facts.id != licence_) return refuse(errc::bundle_licence, leaf->name);
     statements_.push_back(
         {fmt::format(
-             "{} {} of this chip is in a public batch{}", facts.licence ? "licence" : "denial",
+             "{} {} for this GPU is in a published batch{}", facts.licence ? "licence" : "denial",
              facts.id,
              facts.licence ? ", valid until " + to_rfc3339(facts.not_after) : std::string()),
          Level::host_signed, facts.logged_at, false, facts.basis});
@@ -149,7 +149,7 @@ class Verification {
 
   void note_ranging(const Part& part, const ranging::Receipt& receipt) {
     statements_.push_back(
-        {fmt::format("{}: round trip {:.3f} ms to the chip's key from {:.4f},{:.4f}", part.name,
+        {fmt::format("{}: round trip of {:.3f} ms to the GPU's key from {:.4f},{:.4f}", part.name,
                      static_cast<double>(receipt.least_round_trip.value) * 1e-6,
                      receipt.place.latitude * 1e-7, receipt.place.longitude * 1e-7),
          Level::host_signed, receipt.time, true, reported_by_host(Level::host_signed, {})});
@@ -162,7 +162,8 @@ class Verification {
     DAYMARK_TRY(const Part* chain, only(PartKind::device_chain));
     DAYMARK_CHECK(judge_device(*report, *chain, attested_));
     statements_.push_back(
-        {"a recorded report of a genuine accelerator lies beside it; nothing binds it to this chip",
+        {"the bundle includes a recorded report from a genuine device, but nothing links that "
+         "report to this GPU",
          Level::device_attested, attested_, false});
     return {};
   }

@@ -88,7 +88,7 @@ class BarPainter {
       svg.rectangle({std::min(zero, end), top}, {width, bar_height},
                     fmt::format(R"(fill="{}")", plot_colour(series)));
     }
-    svg.text({std::max(zero, end) + 7, top + 12}, is_known ? plot_number(value) : "not known",
+    svg.text({std::max(zero, end) + 7, top + 12}, is_known ? plot_number(value) : "unknown",
              is_known ? R"(fill="#0f172a")" : R"(fill="#64748b")");
   }
 

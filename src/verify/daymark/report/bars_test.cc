@@ -16,12 +16,12 @@ TEST(Bars, AreAsLongAsTheirValues) {
   EXPECT_TRUE(svg.contains(R"(width="602.0" height="16.0")"));
   EXPECT_TRUE(svg.contains(R"(width="301.0" height="16.0")"));
   EXPECT_TRUE(svg.contains(">100</text>") && svg.contains(">50</text>") && svg.contains(">0<"));
-  EXPECT_FALSE(svg.contains("not known"));
+  EXPECT_FALSE(svg.contains("unknown"));
 }
 
 TEST(Bars, SayWhatIsUnknown) {
   const std::string svg = bars_svg({"", "", {"x"}, {{"a", {std::nan("")}}, {"b", {-3}}}});
-  EXPECT_TRUE(svg.contains("not known"));
+  EXPECT_TRUE(svg.contains("unknown"));
   EXPECT_TRUE(svg.contains(">-3</text>"));
   EXPECT_FALSE(svg.contains("nan"));
   EXPECT_TRUE(is_inert_svg(svg));

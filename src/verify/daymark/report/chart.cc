@@ -185,7 +185,7 @@ std::string timeline_svg(std::span<const Lane> lanes, std::span<const Mark> mark
     }
   }
   const double bottom = mark_space + lane_height * static_cast<double>(lanes.size());
-  std::string out = head(bottom + 50, "States of the chips over time");
+  std::string out = head(bottom + 50, "GPU states over time");
   out += day_axis(range, mark_space, bottom);
   for (std::size_t i = 0; i < lanes.size(); ++i) {
     out += lane_svg(lanes[i], range, mark_space + lane_height * static_cast<double>(i) + 3);

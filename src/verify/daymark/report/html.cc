@@ -57,15 +57,15 @@ document.querySelectorAll('nav button').forEach(b=>b.addEventListener('click',
 show(document.body.dataset.lang);
 </script>)";
 
-const Translated timeline_title{"What each chip was allowed to do, over time",
-                                "各芯片在不同时间的许可状态", "各晶片在不同時間的許可狀態"};
+const Translated timeline_title{"What each GPU was allowed to do over time",
+                                "各加速卡在不同时间的许可状态", "各加速卡在不同時間的許可狀態"};
 const Translated throughput_title{"Throughput of the real workloads", "真实工作负载的吞吐量",
                                   "真實工作負載的吞吐量"};
-const Translated map_title{"Where the measured delays place the machine",
+const Translated map_title{"Where the machine can be, given the measured delays",
                            "实测时延所限定的机器位置", "實測時延所限定的機器位置"};
 const Translated limits_title{"What this does not show", "本报告不能证明的内容",
                               "本報告不能證明的內容"};
-const Translated closing_title{"Check it yourself", "自行验证", "自行驗證"};
+const Translated closing_title{"Verify it yourself", "自行验证", "自行驗證"};
 const Translated forge_text{"root on the host could forge this", "主机 root 用户可伪造此项",
                             "主機 root 使用者可偽造此項"};
 const Translated as_of_text{"as of", "截至", "截至"};

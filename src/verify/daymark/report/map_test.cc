@@ -50,7 +50,7 @@ TEST(Map, ShowsDiscsRegionZoneAndLandmarks) {
   EXPECT_LT(svg.size(), 600'000U);
   EXPECT_EQ(svg, map_svg(one, borders())) << "the same bytes again";
   one.declared = frankfurt;
-  EXPECT_NE(map_svg(one, borders()).find("declared place"), std::string::npos);
+  EXPECT_NE(map_svg(one, borders()).find("declared location"), std::string::npos);
 }
 
 TEST(Map, IsSelfContained) {
@@ -59,14 +59,14 @@ TEST(Map, IsSelfContained) {
   EXPECT_EQ(count(svg, "http"), 1U) << "the name space alone";
   EXPECT_EQ(svg.find("href"), std::string::npos);
   EXPECT_EQ(svg.find("<script"), std::string::npos);
-  EXPECT_NE(svg.find("not in)"), std::string::npos);
+  EXPECT_NE(svg.find("to be ruled out"), std::string::npos);
 }
 
 TEST(Map, SpeaksThreeLanguages) {
   const geo::Zone zone = geo::Zone::in(borders().country("GB").value());
   const MapScene one = scene("gcp:europe-west2", zone, 0);
   EXPECT_NE(map_svg(one, borders(), Language::simplified_chinese).find("未定"), std::string::npos);
-  EXPECT_NE(map_svg(one, borders(), Language::traditional_chinese).find("延遲所允許"),
+  EXPECT_NE(map_svg(one, borders(), Language::traditional_chinese).find("與時延相符"),
             std::string::npos);
 }
 

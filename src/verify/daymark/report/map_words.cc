@@ -10,16 +10,15 @@ namespace {
 using Words = std::array<std::string_view, 3>;
 
 constexpr std::array<Words, 8> words{{
-    {"all places that the delays allow", "延迟所允许的全部地点", "延遲所允許的全部地點"},
-    {"the zone asked about", "所询问的区域", "所詢問的區域"},
-    {"the country asked about (not in)", "所询问的国家或地区（不在其中）",
-     "所詢問的國家或地區（不在其中）"},
-    {"farthest an answer can have come from, decisive", "应答可能来自的最远处，起决定作用",
-     "應答可能來自的最遠處，起決定作用"},
-    {"the same, not decisive", "同上，不起决定作用", "同上，不起決定作用"},
-    {"landmark with its round trip", "地标及其往返时间", "地標及其往返時間"},
-    {"best guess, grants nothing", "最佳猜测，不授予任何权限", "最佳猜測，不授予任何權限"},
-    {"declared place", "声明的地点", "聲明的地點"},
+    {"all locations consistent with the delays", "与时延相符的所有位置", "與時延相符的所有位置"},
+    {"the zone being checked", "待验证的区域", "待驗證的區域"},
+    {"the country to be ruled out", "待排除的国家或地区", "待排除的國家或地區"},
+    {"maximum distance from a landmark (decisive)", "距地标的最大距离（决定结论）",
+     "距地標的最大距離（決定結論）"},
+    {"maximum distance (not decisive)", "最大距离（不决定结论）", "最大距離（不決定結論）"},
+    {"landmark and its round-trip time", "地标及其往返时间", "地標及其往返時間"},
+    {"best estimate (not proof)", "最佳估计（不构成证明）", "最佳估計（不構成證明）"},
+    {"declared location", "申报位置", "申報位置"},
 }};
 
 constexpr std::array<Words, 3> verdicts{{

@@ -43,9 +43,9 @@ void draw_axes(SvgWriter& svg, const Axes& axes) {
     svg.text({tick.x - 8, tick.y + 4}, fmt::format("{:.0f} %", share * 100),
              R"(text-anchor="end" font-size="12" fill="#334155")");
   }
-  svg.text({origin.x + extent.x, origin.y + 44}, "hours since issuing stopped",
+  svg.text({origin.x + extent.x, origin.y + 44}, "hours since the last licence was issued",
            R"(text-anchor="end" font-size="12" fill="#334155")");
-  svg.text({origin.x, origin.y - extent.y - 16}, "chips still running",
+  svg.text({origin.x, origin.y - extent.y - 16}, "GPUs still running",
            R"(font-size="12" fill="#334155")");
 }
 
@@ -60,7 +60,8 @@ void mark_stop(SvgWriter& svg, const Axes& axes, const order::LapseTimes& times,
 
 std::string timing_chart(const order::LapseTimes& times) {
   const std::string label = fmt::format(
-      "The first chip stops after {:.1f} h, the median after {:.1f} h, the last after {:.1f} h",
+      "The first GPU stops after {:.1f} h, half have stopped after {:.1f} h, and the last stops "
+      "after {:.1f} h",
       in_hours(times.first), in_hours(times.median), in_hours(times.last));
   SvgWriter svg(canvas.x, canvas.y, label);
   svg.rectangle({0, 0}, canvas, R"(fill="#ffffff")");

@@ -10,7 +10,7 @@ TEST(TimingChart, PlacesTheCurveWhereTheTimesAre) {
   ASSERT_TRUE(times);
   const std::string svg = timing_chart(*times);
   EXPECT_TRUE(svg.starts_with("<svg"));
-  EXPECT_NE(svg.find("first chip stops after 66.0 h"), std::string::npos);
+  EXPECT_NE(svg.find("first GPU stops after 66.0 h"), std::string::npos);
   // 66 of 79.2 hours on 660 pixels from 60 on, at full height; 72 of them at none.
   EXPECT_NE(svg.find("610"), std::string::npos);
   EXPECT_NE(svg.find("660"), std::string::npos);

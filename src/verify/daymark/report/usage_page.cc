@@ -47,32 +47,35 @@ th{color:var(--soft);font-weight:600}.n{text-align:right}tfoot td{font-weight:60
 li{margin:4px 0}
 </style>)";
 
-const Translated usage_title{"What accelerators were used for", "加速器用途", "加速器用途"};
+const Translated usage_title{"GPU usage report", "加速卡用量报告", "加速卡用量報告"};
 const Translated by_month_title{"Hours by month", "各月小时数", "各月小時數"};
-const Translated by_chip_title{"Hours by chip", "各芯片小时数", "各晶片小時數"};
-const Translated table_title{"All lines", "明细", "明細"};
-const Translated covered_title{"What the chips signed", "芯片签名的内容", "晶片簽章的內容"};
-const Translated proven_text{"The chips' signatures cover every record.", "芯片签名涵盖每条记录。",
-                             "晶片簽章涵蓋每筆記錄。"};
+const Translated by_chip_title{"Hours by GPU", "各加速卡小时数", "各加速卡小時數"};
+const Translated table_title{"Details", "明细", "明細"};
+const Translated covered_title{"Signatures", "签名情况", "簽章情況"};
+const Translated proven_text{"The GPUs' signatures cover every record.",
+                             "加速卡的签名涵盖每条记录。", "加速卡的簽章涵蓋每筆記錄。"};
 const Translated partial_text{
-    "The chips' signatures cover every record here; others are not shown.",
-    "芯片签名涵盖此处每条记录；其他记录未显示。", "晶片簽章涵蓋此處每筆記錄；其他記錄未顯示。"};
-const Translated unproven_text{"Not everything here is covered by a signature: see below.",
-                               "并非所有内容都有签名：见下文。", "並非所有內容都有簽章：見下文。"};
+    "The GPUs' signatures cover every record in this report. Other records are not included.",
+    "加速卡的签名涵盖本报告中的每条记录；其他记录未列入。",
+    "加速卡的簽章涵蓋本報告中的每筆記錄；其他記錄未列入。"};
+const Translated unproven_text{
+    "Some records in this report are not covered by a signature. See below.",
+    "并非所有内容都有签名：见下文。", "並非所有內容都有簽章：見下文。"};
 const Translated covers_text{"{}: the signature covers {} of {} records",
                              "{}：签名涵盖 {} 条记录，共 {} 条",
                              "{}：簽章涵蓋 {} 筆記錄，共 {} 筆"};
-const Translated doubtful_text{"{}: not proven: {} of {} records are kept, or one was changed",
-                               "{}：未证明：保留 {} 条记录，共 {} 条，或有记录被更改",
-                               "{}：未證明：保留 {} 筆記錄，共 {} 筆，或有記錄被更改"};
+const Translated doubtful_text{
+    "{}: not proven: {} of {} records are available; a record is missing or was changed",
+    "{}：未证明：保留 {} 条记录，共 {} 条，或有记录被更改",
+    "{}：未證明：保留 {} 筆記錄，共 {} 筆，或有記錄被更改"};
 const Translated no_job_text{"no job", "无作业", "無作業"};
-const Translated not_known_text{"not known", "未知", "未知"};
+const Translated not_known_text{"unknown", "未知", "未知"};
 const Translated total_text{"total", "合计", "合計"};
-const Translated refused_title{"Refused attempts to open an accelerator", "被拒绝的加速器打开尝试",
-                               "被拒絕的加速器開啟嘗試"};
+const Translated refused_title{"Refused attempts to open a GPU", "被拒绝的加速卡访问",
+                               "被拒絕的加速卡存取"};
 const std::map<std::string_view, Translated> column_titles{
     {"month", {"Month", "月份", "月份"}},
-    {"chip", {"Chip", "芯片", "晶片"}},
+    {"chip", {"GPU", "加速卡", "加速卡"}},
     {"job", {"Job", "作业", "作業"}},
     {"user", {"User", "用户", "使用者"}},
     {"account", {"Account", "账户", "帳戶"}},
@@ -82,7 +85,7 @@ const std::map<std::string_view, Translated> column_titles{
     {"process", {"Process", "进程", "處理程序"}},
     {"device", {"Device", "设备", "裝置"}},
     {"times", {"Times", "次数", "次數"}},
-    {"group", {"Control group", "控制组", "控制群組"}},
+    {"group", {"cgroup", "cgroup", "cgroup"}},
     {"hours", {"Hours", "小时", "小時"}},
     {"kwh", {"kWh", "千瓦时", "千瓦時"}},
     {"low", {"Tera-ops, low", "万亿次运算（下限）", "兆次運算（下限）"}},

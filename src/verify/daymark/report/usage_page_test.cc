@@ -64,7 +64,7 @@ TEST(UsagePage, SaysWhatIsNotProven) {
   UsagePage doubtful = page();
   EXPECT_TRUE(render_usage_page(doubtful).contains("cover every record"));
   doubtful.table.chips[0] = {"gpu0", 5, 4, {}, true, false};
-  EXPECT_TRUE(render_usage_page(doubtful).contains("others are not shown"));
+  EXPECT_TRUE(render_usage_page(doubtful).contains("Other records are not included"));
   doubtful.table.chips[0] = {"gpu0", 5, 4, {}, false, false};
   EXPECT_TRUE(render_usage_page(doubtful).contains("not proven: 4 of 5"));
   EXPECT_TRUE(render_usage_page(doubtful, Language::simplified_chinese).contains("未证明"));

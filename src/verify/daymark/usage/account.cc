@@ -53,7 +53,7 @@ std::string header_fault(std::istream& input, const Error& error) {
   input.read(name.data(), static_cast<std::streamsize>(name.size()));
   name.resize(static_cast<std::size_t>(input.gcount()));
   name.resize(std::min(name.find_first_of(",;\t\r\n"), name.size()));
-  return fmt::format("\"{}\" is no name of a column, or stands twice", name);
+  return fmt::format("\"{}\" is not a known column name, or appears twice", name);
 }
 
 }  // namespace

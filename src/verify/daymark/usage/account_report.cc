@@ -33,15 +33,15 @@ std::string_view name_of(Basis basis) {
 std::string_view explanation_of(Basis basis) {
   switch (basis) {
     case Basis::tensor_activity:
-      return "Operations are tensor activity times peak, at the recorded clock or, without one, "
-             "any in the stated range.";
+      return "Operations are calculated as tensor activity times peak performance, at the recorded "
+             "clock speed or, if none was recorded, at any speed in the stated range.";
     case Basis::utilisation:
-      return "Tensor activity was not recorded: the low bound is 0, the high bound counts every "
-             "second in which a program ran as work at peak.";
+      return "Tensor activity was not recorded, so the lower bound is 0 and the upper bound "
+             "assumes peak performance whenever a program was running.";
     case Basis::nothing: break;
   }
-  return "Parts of the time were not recorded: there the low bound is 0 and the high bound is "
-         "peak.";
+  return "Some periods were not recorded. For those, the lower bound is 0 and the upper bound "
+         "assumes peak performance.";
 }
 
 Basis weakest(const Account& account) {
@@ -124,30 +124,32 @@ std::vector<std::string> remarks_on(const Account& account) {
   for (const ChipAccount& chip : account.chips) {
     if (chip.counter_in_millijoules) {
       out.push_back(
-          fmt::format("GPU {}: the energy counter is in millijoules, as its power shows; "
-                      "it was converted.",
+          fmt::format("GPU {}: the power readings show that the energy counter is in millijoules, "
+                      "so it was converted.",
                       chip.gpu));
     }
     if (chip.unknown >= seconds(1)) {
-      out.push_back(
-          fmt::format("GPU {}: nothing is known of {:.1f} s: no sample, or sensors that contradict "
-                      "each other. There it may have worked at peak.",
-                      chip.gpu, seconds_of(chip.unknown)));
+      out.push_back(fmt::format(
+          "GPU {}: there is no usable data for {:.1f} s, because samples are missing or sensors "
+          "contradict each other. The GPU may have run at peak performance in that time.",
+          chip.gpu, seconds_of(chip.unknown)));
     }
     if (is_slower_than_gap(chip, account.options)) {
       out.push_back(
-          fmt::format("GPU {}: its samples are {:.0f} s apart, and more than {:.0f} s count as a "
-                      "gap: --gap-seconds sets another limit.",
+          fmt::format("GPU {}: its samples are {:.0f} s apart, and any interval over {:.0f} s "
+                      "counts as a gap. Use --gap-seconds to change this limit.",
                       chip.gpu, rhythm_of(chip), seconds_of(account.options.gap)));
     }
     if (chip.energy_unknown > Millis{}) {
-      out.push_back(fmt::format("GPU {}: neither power nor energy in {:.1f} s; it counts as none.",
-                                chip.gpu, seconds_of(chip.energy_unknown)));
+      out.push_back(
+          fmt::format("GPU {}: neither power nor energy was recorded for {:.1f} s, so no energy is "
+                      "counted for that time.",
+                      chip.gpu, seconds_of(chip.energy_unknown)));
     }
     if (contradicts(chip)) {
       out.push_back(
-          fmt::format("GPU {}: the energy counter says {:.0f} J and power over time "
-                      "{:.0f} J: one of them is wrong.",
+          fmt::format("GPU {}: the energy counter shows {:.0f} J, but the power readings add up to "
+                      "{:.0f} J. One of them is wrong.",
                       chip.gpu, *chip.counter_joules, chip.integrated_joules));
     }
   }
@@ -155,10 +157,11 @@ std::vector<std::string> remarks_on(const Account& account) {
   if (notes.missing > 0) out.push_back(fmt::format("Cells without a value: {}.", notes.missing));
   if (notes.impossible > 0) {
     out.push_back(
-        fmt::format("Cells whose value can't be true, taken for none: {}.", notes.impossible));
+        fmt::format("Cells with an impossible value, treated as empty: {}.", notes.impossible));
   }
   if (notes.assumed_seconds)
-    out.emplace_back("The recorder wrote no times: its rounds count as one second each.");
+    out.emplace_back(
+        "The recording has no timestamps, so each round of samples counts as one second.");
   return out;
 }
 
@@ -230,8 +233,8 @@ std::string to_json(const Account& account, const std::string& file) {
 std::string to_text(const Account& account, const std::string& file) {
   const ledger::Sums& total = account.total;
   std::string out = fmt::format(
-      "{}: {} chip{}, {:.1f} chip-hours, {:.3f} kWh, {} to {} tera-operations (L0: the host's "
-      "word)\n",
+      "{}: {} GPU{}, {:.1f} GPU-hours, {:.3f} kWh, {} to {} tera-operations (L0: self-reported by "
+      "the host)\n",
       file, account.chips.size(), account.chips.size() == 1 ? "" : "s",
       static_cast<double>(total.chip_millis.value) / 3.6e6,
       static_cast<double>(total.joules.value) / 3.6e6, total.ops_low.value, total.ops_high.value);

@@ -24,11 +24,11 @@ ordered_json comparison_json(const Comparison& one) {
 
 std::string comparison_text(const Comparison& one) {
   const std::string told =
-      one.told ? fmt::format("{:.2f} {} are told; {:.2f} to {:.2f} would agree", *one.told,
-                             one.unit, one.accepted.low, one.accepted.high)
-               : "nothing is told";
-  return fmt::format("{}: {}: {:.2f} {} are counted, {}.\n  Likely: {}.\n", one.subject,
-                     one.quantity, one.counted, one.unit, told, one.cause);
+      one.told ? fmt::format("the other source reports {:.2f} {} ({:.2f} to {:.2f} would agree)",
+                             *one.told, one.unit, one.accepted.low, one.accepted.high)
+               : "the other source reports nothing";
+  return fmt::format("{}: {}: Daymark counted {:.2f} {}, but {}.\n  Likely cause: {}.\n",
+                     one.subject, one.quantity, one.counted, one.unit, told, one.cause);
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ std::string to_text(const Comparisons& comparisons) {
   std::string out;
   for (const Comparison& one : comparisons)
     out += one.agrees() ? "" : comparison_text(one);
-  return out + fmt::format("{} of {} figures agree.\n",
+  return out + fmt::format("{} of {} values agree.\n",
                            std::ranges::count_if(comparisons, &Comparison::agrees),
                            comparisons.size());
 }

@@ -23,23 +23,22 @@ double share_of_machine(double whole, const AccountedJob& job) {
 
 std::string cause_of_time(const AccountedJob& job, double counted) {
   if (!job.gpu_seconds) {
-    return "the accounting has no GPUs: slurm.conf needs AccountingStorageTRES=gres/gpu, and sacct "
-           "the columns AllocTRES and Elapsed";
+    return "the accounting data lists no GPUs. Set AccountingStorageTRES=gres/gpu in slurm.conf, "
+           "and include the columns AllocTRES and Elapsed in the sacct output";
   }
-  if (job.state.starts_with("RUNNING")) return "it still ran when sacct was asked";
+  if (job.state.starts_with("RUNNING")) return "the job was still running when sacct was run";
   const double told = share_of_machine(*job.gpu_seconds, job) / seconds_an_hour;
   if (job.nodes > 1 && counted > 0) {
-    return fmt::format("its GPUs were not spread evenly over its {} machines", job.nodes);
+    return fmt::format("the job's GPUs were not spread evenly over its {} machines", job.nodes);
   }
   if (counted == 0) {
-    return "no record names it: it ran on another machine, before the chips were metered, or "
+    return "no usage record names this job. It ran on another machine, before metering began, or "
            "without Daymark's prolog";
   }
   return counted < told
-             ? "for a part of its time nothing was counted: the service stood still, or a GPU was "
-               "lost"
-             : "it used GPUs that Slurm did not give it (ConstrainDevices=yes in cgroup.conf "
-               "prevents that), or its epilog did not run";
+             ? "part of the job was not metered, because the service was stopped or a GPU was lost"
+             : "the job used GPUs that Slurm did not allocate to it (ConstrainDevices=yes in "
+               "cgroup.conf prevents that), or its epilog did not run";
 }
 
 Comparison time_of(const std::string& name, const AccountedJob& job, const ledger::Sums& use) {
@@ -61,11 +60,11 @@ Comparison energy_of(const std::string& name, const AccountedJob& job, const led
   out.accepted = {range.low / joules_a_kilowatt_hour, range.high / joules_a_kilowatt_hour};
   if (told < range.low) {
     out.cause =
-        "Slurm's meter sees less than the GPUs: acct_gather_energy/rapl counts processors alone";
+        "Slurm's energy meter misses the GPUs: acct_gather_energy/rapl measures only the CPUs";
   } else if (told > range.high) {
     out.cause =
-        "Slurm counts the whole machine for each job on it: the figure holds for a job that has "
-        "the machine for itself";
+        "Slurm charges the whole machine's energy to each job on it, so its value is only correct "
+        "for a job that has the machine to itself";
   }
   return out;
 }
@@ -78,8 +77,8 @@ Comparison unaccounted(const StatementLine& line) {
           hours_of(line.use),
           {},
           {},
-          "the accounting does not have it: ask sacct for the whole time (-S, -E), for all users "
-          "(-a), and for JobIDRaw, which jobs of an array need"};
+          "the job is missing from the accounting data. Run sacct for the whole period (-S, -E) "
+          "and for all users (-a), and include JobIDRaw, which array jobs need"};
 }
 
 }  // namespace

@@ -65,11 +65,11 @@ Minutes shared_minutes(std::span<const ChipRecords> chips, std::span<const Power
 
 std::string cause_of_power(const Comparison& one) {
   if (one.told < one.accepted.low) {
-    return "GPUs can't draw more than their machine: the log is of another one or in another time "
-           "zone, or it counts one of several supplies";
+    return "GPUs cannot draw more power than their machine, so the power log is from another "
+           "machine, uses another time zone, or covers only one of several power supplies";
   }
-  if (one.counted == 0) return "nothing was counted: the service stood still";
-  return "a GPU worked that is not counted here, or the processors did most of the work";
+  if (one.counted == 0) return "nothing was metered, because the service was stopped";
+  return "a GPU that is not metered here was in use, or the CPUs did most of the work";
 }
 
 /// The mean of minutes that follow one another in the log.

@@ -53,13 +53,13 @@ TEST(ReconcilePower, WorkThatIsNotCountedIsFound) {
   const Comparisons out = compare_power(eight_gpus(60, 110), samples).value();
   ASSERT_EQ(out.size(), 2U);
   EXPECT_EQ(out[1].subject, "2026-12-24T00:20:00Z to 2026-12-24T00:35:00Z");
-  EXPECT_TRUE(out[1].cause.contains("not counted here"));
+  EXPECT_TRUE(out[1].cause.contains("not metered here"));
 }
 
 TEST(ReconcilePower, GpusCannotDrawMoreThanTheirMachine) {
   const Comparisons out = compare_power(eight_gpus(60, 418), machine_at(2600)).value();
   EXPECT_FALSE(all_agree(out));
-  EXPECT_TRUE(out[0].cause.contains("one of several supplies"));
+  EXPECT_TRUE(out[0].cause.contains("one of several power supplies"));
 }
 
 TEST(ReconcilePower, TimesThatDoNotMeetAreToldApart) {

@@ -39,8 +39,8 @@ TEST_F(ReconcileTest, TimeAgreesWithinTwoPercentAndAMinute) {
   EXPECT_FALSE(all_agree(compare(accounted(16.4))));
   const Comparisons less = compare(accounted(12));
   ASSERT_EQ(less.size(), 1U) << "what Slurm did not run is no difference";
-  EXPECT_TRUE(less[0].cause.contains("did not give it"));
-  EXPECT_TRUE(compare(accounted(20))[0].cause.contains("stood still"));
+  EXPECT_TRUE(less[0].cause.contains("did not allocate to it"));
+  EXPECT_TRUE(compare(accounted(20))[0].cause.contains("was stopped"));
 }
 
 TEST_F(ReconcileTest, OfSeveralMachinesOneShareCounts) {
@@ -56,7 +56,7 @@ TEST_F(ReconcileTest, SaysWhyTheAccountingMayLackGpus) {
   const Comparisons out = compare(job);
   EXPECT_FALSE(all_agree(out));
   EXPECT_TRUE(out[0].cause.contains("AccountingStorageTRES=gres/gpu"));
-  EXPECT_TRUE(to_text(out).contains("nothing is told"));
+  EXPECT_TRUE(to_text(out).contains("reports nothing"));
   EXPECT_TRUE(nlohmann::json::parse(to_json(out))["comparisons"][0]["told"].is_null());
 }
 
@@ -66,7 +66,7 @@ TEST_F(ReconcileTest, NamesJobsThatOneSideLacks) {
   const Comparisons out = compare_jobs(statement, {{{"8", accounted(3)}, {"9", accounted(0)}}, 0});
   ASSERT_EQ(out.size(), 2U) << "a job without a GPU is none of ours";
   EXPECT_TRUE(out[0].cause.contains("JobIDRaw")) << out[0].subject;
-  EXPECT_TRUE(out[1].cause.contains("no record names it")) << out[1].subject;
+  EXPECT_TRUE(out[1].cause.contains("no usage record names this job")) << out[1].subject;
 }
 
 TEST_F(ReconcileTest, EnergyMayHoldTheMachineAroundTheGpus) {
@@ -79,7 +79,7 @@ TEST_F(ReconcileTest, EnergyMayHoldTheMachineAroundTheGpus) {
   job.joules = gpu_joules * 0.3;
   EXPECT_TRUE(compare(job)[1].cause.contains("rapl"));
   job.joules = gpu_joules * 4;
-  EXPECT_TRUE(compare(job)[1].cause.contains("for itself"));
+  EXPECT_TRUE(compare(job)[1].cause.contains("to itself"));
 }
 
 }  // namespace

@@ -100,8 +100,8 @@ TEST(Recorders, ACounterInMillijoulesIsConvertedAndTold) {
 }
 
 TEST(Recorders, CounterAndPowerThatDisagreeAreNamed) {
-  EXPECT_TRUE(to_text(*account_text(counted(300)), "x").contains("one of them is wrong"));
-  EXPECT_FALSE(to_text(*account_text(counted(402)), "x").contains("one of them is wrong"));
+  EXPECT_TRUE(to_text(*account_text(counted(300)), "x").contains("One of them is wrong"));
+  EXPECT_FALSE(to_text(*account_text(counted(402)), "x").contains("One of them is wrong"));
 }
 
 TEST(Recorders, PowerOfWorkWithoutWorkIsAGapAndNeverIdle) {
@@ -111,7 +111,7 @@ TEST(Recorders, PowerOfWorkWithoutWorkIsAGapAndNeverIdle) {
   ASSERT_TRUE(account);
   EXPECT_EQ(account->chips[0].unknown, seconds(60));
   EXPECT_EQ(account->chips[0].basis, Basis::utilisation) << "it was recorded, if wrongly";
-  EXPECT_TRUE(to_text(*account, "x").contains("nothing is known of 60.0 s"));
+  EXPECT_TRUE(to_text(*account, "x").contains("no usable data for 60.0 s"));
   ASSERT_EQ(account->chips[0].unknown_spans.size(), 1U);
   EXPECT_EQ(account->chips[0].unknown_spans[0].end, seconds(60));
   EXPECT_GT(account->chips[0].use.ops_high.value, 0U);

@@ -81,13 +81,14 @@ TEST(RefusedAttempt, StandsApartFromWhatChipsWereUsedFor) {
   EXPECT_EQ(named.lines[0].records, 1U);
   ASSERT_EQ(named.refusals.size(), 1U);
   EXPECT_TRUE(named.is_proven());
-  EXPECT_TRUE(to_text(named).contains("my_trainer_ of ada (process 4242), device 195:0, 3 times"));
+  EXPECT_TRUE(
+      to_text(named).contains("my_trainer_ run by ada (process 4242), device 195:0, 3 times"));
   EXPECT_TRUE(to_json(named).contains("\"process\": 4242"));
 
   // A stranger without labels learns that it was one, and no name.
   const Statement strange = state_usage(chips, by_job).value();
   EXPECT_EQ(strange.lines.size(), 1U);
-  EXPECT_TRUE(to_text(strange).contains("gpu0: no label tells whose"));
+  EXPECT_TRUE(to_text(strange).contains("gpu0: no details are available"));
   EXPECT_TRUE(state_usage(chips, {.month = "2026-11"}, {}).value().refusals.empty());
 }
 

@@ -73,7 +73,7 @@ std::string harmless(std::string text) {
 /// For people: what an empty cell and `not_known` mean.
 std::string shown(const std::string& text) {
   if (text.empty()) return "(no job)";
-  return text == not_known ? "(not known)" : harmless(text);
+  return text == not_known ? "(unknown)" : harmless(text);
 }
 
 std::string in_capitals(std::string_view name) {
@@ -105,34 +105,34 @@ std::string figures(const ledger::Sums& use) {
 std::string words_of(const ChipCoverage& chip) {
   if (chip.is_proven && chip.is_complete && chip.up_to) {
     return fmt::format(
-        "{}: its signature covers {} records, only up to {}: the month had not ended.\n", chip.name,
-        chip.kept, to_rfc3339(*chip.up_to));
+        "{}: the signature covers {} records, but only up to {}, because the month had not "
+        "ended.\n",
+        chip.name, chip.kept, to_rfc3339(*chip.up_to));
   }
   if (chip.is_proven && chip.kept == chip.counted)
-    return fmt::format("{}: its signature covers each record ({}).\n", chip.name, chip.kept);
+    return fmt::format("{}: the signature covers every record ({}).\n", chip.name, chip.kept);
   if (chip.is_proven) {
-    return fmt::format(
-        "{}: its signature covers each of these {} records, of {} that it counted. "
-        "{}\n",
-        chip.name, chip.kept, chip.counted,
-        chip.is_complete ? "No other one belongs here." : "Others are not shown.");
+    return fmt::format("{}: the signature covers these {} records, out of {} in total. {}\n",
+                       chip.name, chip.kept, chip.counted,
+                       chip.is_complete ? "None of the others belongs in this report."
+                                        : "The others are not included.");
   }
   return fmt::format(
-      "{}: not proven: {} of its {} records are kept, or one is not as it was counted. By its "
-      "signature it worked {:.2f} hours in all.\n",
+      "{}: not proven: {} of its {} records are available; a record is missing or was changed. Its "
+      "signed total is {:.2f} hours.\n",
       chip.name, chip.kept, chip.counted, hours_of(chip.totals));
 }
 
 std::string words_of(const StatementRefusal& refusal) {
   const RefusedAttempt& what = refusal.what;
   std::string out = fmt::format("  {} {}: ", to_rfc3339(what.when), refusal.chip);
-  if (what.device.empty()) return out + "no label tells whose\n";
+  if (what.device.empty()) return out + "no details are available for this attempt\n";
   out += harmless(what.program);
-  if (!what.user.empty()) out += " of " + harmless(what.user);
+  if (!what.user.empty()) out += " run by " + harmless(what.user);
   if (what.process != 0) out += fmt::format(" (process {})", what.process);
   out += fmt::format(", device {}, ", what.device);
   out += what.times == 1 ? "once" : fmt::format("{} times", what.times);
-  if (!what.group.empty()) out += ", in " + harmless(what.group);
+  if (!what.group.empty()) out += ", in cgroup " + harmless(what.group);
   return out + "\n";
 }
 
@@ -142,9 +142,9 @@ std::string refusals_text(const Statement& statement) {
   const std::size_t count = statement.refusals.size();
   if (count == 0) return {};
   const std::size_t first = count > most ? count - most : 0;
-  std::string out =
-      fmt::format("Refused attempts to open an accelerator: {}{}\n", count,
-                  first == 0 ? "" : fmt::format("; the last {}, all with --json", most));
+  std::string out = fmt::format(
+      "Refused attempts to open a GPU: {}{}\n", count,
+      first == 0 ? "" : fmt::format(" (showing the last {}; use --json to list all)", most));
   for (std::size_t i = first; i < count; ++i)
     out += words_of(statement.refusals[i]);
   return out;
