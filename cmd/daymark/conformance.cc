@@ -62,20 +62,19 @@ Outcome<Exit> conformance(const ConformanceOptions& options, const Session& sess
 
 void add_conformance(CLI::App& app, Session& session) {
   auto options = std::make_shared<ConformanceOptions>();
-  CLI::App* command =
-      app.add_subcommand("conformance", "Run foreign test vectors; exit 1 if one fails");
+  CLI::App* command = app.add_subcommand(
+      "conformance", "Run third-party test vectors, and exit with status 1 if any fails");
   command
-      ->add_option(
-          "topic", options->topic,
-          "merkle, tlog, cbor, ed25519, ecdsa, cose, eat, corim, ear, oms, nvidia, switch, rim, "
-          "ocsp, spdm or tpm")
+      ->add_option("topic", options->topic,
+                   "What to test: merkle, tlog, cbor, ed25519, ecdsa, cose, eat, corim, ear, oms, "
+                   "nvidia, switch, rim, ocsp, spdm or tpm")
       ->required()
       ->check(CLI::IsMember({"merkle", "tlog", "cbor", "ed25519", "ecdsa", "cose", "eat", "corim",
                              "ear", "oms", "nvidia", "switch", "rim", "ocsp", "spdm", "tpm"}));
   command
       ->add_option("path", options->paths,
-                   "Vector files in the upstream's own form; for tlog, nvidia, switch, rim, ocsp, "
-                   "spdm and tpm folders of them")
+                   "Test vector files in their upstream format; for tlog, nvidia, switch, rim, "
+                   "ocsp, spdm and tpm, directories of such files")
       ->required();
   command->footer("Example: daymark conformance ed25519 ed25519_test.json");
   session.on_run(*command, [options, &session] { return conformance(*options, session); });

@@ -89,7 +89,8 @@ Outcome<void> read_answers(const EvidenceOptions& options, Asked& out) {
   const auto nonce = from_hex(options.ocsp_nonce);
   if (!nonce || nonce->empty() || nonce->size() > 32) {
     return refuse(errc::usage_wrong, "--ocsp-nonce",
-                  "1 to 32 bytes in hexadecimal: " + options.ocsp_nonce);
+                  "--ocsp-nonce must be 1 to 32 bytes in hexadecimal, such as 00112233, but got: " +
+                      options.ocsp_nonce);
   }
   out.question.answers_nonce = *nonce;
   return {};
@@ -196,7 +197,9 @@ Outcome<Verdicts> judge(const evidence::Verifier& verifier, const std::string& f
   const auto content = evidence::unwrapped(std::move(written));
   auto out = verifier.verify({file, content, kind_asked(kind, content)}, question);
   if (out || out.error().error.code != errc::challenge_report) return out;
-  return refuse(errc::usage_wrong, "--nonce", "reports answer 32 bytes");
+  return refuse(
+      errc::usage_wrong, "--nonce",
+      "--nonce must be 32 bytes (64 hexadecimal digits) for an NVIDIA attestation report.");
 }
 
 /// A file that can't be judged, among others that can.
@@ -242,41 +245,45 @@ Outcome<Exit> explain(const std::string& file, const Session& session) {
 void add_verify(CLI::App& family, Session& session) {
   auto options = std::make_shared<EvidenceOptions>();
   CLI::App* command =
-      family.add_subcommand("verify", "Judge attestation reports and reference values offline");
+      family.add_subcommand("verify", "Verify attestation reports and reference values offline");
   command
       ->add_option("file", options->files,
-                   "Raw or hex report, NVIDIA's JSON array, reference values (XML), a TPM's "
-                   "statement, a description of a host (JSON), a token (COSE: PSA, EAT, CoRIM), "
-                   "an attestation result (EAR), or a governor's attestation (EAT, alone or with "
-                   "its submodules)")
+                   "Files to verify: an NVIDIA report (raw, hexadecimal or JSON array), reference "
+                   "values (XML), a TPM statement, a host description (JSON), an attestation token "
+                   "(COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a governor's "
+                   "attestation (EAT, with or without its submodules)")
       ->required();
   command
       ->add_option("--kind", options->kind,
-                   "nvidia, tpm, host, token or governor; else told by the file")
+                   "Kind of evidence: nvidia, tpm, host, token or governor (default: detected from "
+                   "the file)")
       ->check(CLI::IsMember({"nvidia", "tpm", "host", "token", "governor"}));
   command->add_option("--chain", options->chain, "Certificate chain (PEM, leaf first)");
   command->add_option("--rim", options->references,
                       "Reference values (SWID XML, or signed CoRIM); repeatable");
   command->add_option(
       "--key", options->key,
-      "The public key that signed the token or the governor's attestation (PEM or JWK)");
+      "Public key of the signer of the attestation token or governor's attestation (PEM or JWK)");
   command->add_option("--rim-key", options->rim_key,
-                      "The public key that signed the CoRIM (PEM or JWK)");
+                      "Public key of the CoRIM's signer (PEM or JWK)");
   command->add_option("--ocsp", options->answers,
-                      "Revocation answer (DER, or base64 of it); repeatable");
+                      "OCSP revocation response (DER or base64); repeatable");
   command->add_option("--ocsp-nonce", options->ocsp_nonce,
-                      "The number that was sent to the responders (hexadecimal)");
-  command->add_option("--nonce", options->nonce, "The challenge that you drew (hexadecimal)");
-  command->add_option("--as-of", options->as_of,
-                      "Judge certificates, answers and signers at this time (RFC 3339)");
-  command->add_option("--policy", options->policy, "What you allow (JSON)");
+                      "The nonce that was sent in the OCSP requests (hexadecimal)");
+  command->add_option("--nonce", options->nonce,
+                      "The nonce that you sent to the device as a challenge (hexadecimal)");
+  command->add_option(
+      "--as-of", options->as_of,
+      "Check the validity of certificates, OCSP responses and signers at this time (RFC 3339)");
+  command->add_option("--policy", options->policy, "Policy file that lists what you accept (JSON)");
   add_tpm_options(*command, options->tpm);
   add_governor_options(*command, options->governor);
   CLI::Option* const ear =
       command->add_flag("--ear", options->ear, "Print an attestation result (EAR, unsigned JSON)");
   command
       ->add_flag("--ear-draft", options->ear_draft,
-                 "By the names of the present IETF draft, not of Veraison's releases")
+                 "With --ear, use the field names of the current IETF draft instead of those of "
+                 "Veraison's releases")
       ->needs(ear);
   command->footer(
       "Example: daymark evidence verify report.hex --chain chain.pem --rim driver.xml "
@@ -286,12 +293,12 @@ void add_verify(CLI::App& family, Session& session) {
 
 void add_explain(CLI::App& family, Session& session) {
   auto file = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand(
-      "explain",
-      "Print every field of a governor's attestation, report, token, CoRIM, reference values, an "
-      "OCSP answer, a TPM's "
-      "statement, key, signature or event log");
-  command->add_option("file", *file, "The file; nothing in it is verified")->required();
+  CLI::App* command =
+      family.add_subcommand("explain",
+                            "Print every field of an evidence file: a governor's attestation, a "
+                            "report, an attestation token, a CoRIM, reference values, an OCSP "
+                            "response, or a TPM statement, key, signature or event log");
+  command->add_option("file", *file, "File to decode; its contents are not verified")->required();
   command->footer("Example: daymark evidence explain report.hex");
   session.on_run(*command, [file, &session] { return explain(*file, session); });
 }
@@ -299,7 +306,8 @@ void add_explain(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_evidence(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("evidence", "What devices say of themselves");
+  CLI::App* family =
+      app.add_subcommand("evidence", "Verify and inspect attestation evidence from devices");
   family->require_subcommand(1);
   add_verify(*family, session);
   add_explain(*family, session);

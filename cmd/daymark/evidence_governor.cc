@@ -18,7 +18,10 @@ Outcome<void> add_challenge(const std::string& text,
   const std::size_t equals = text.find('=');
   const std::string name = text.substr(0, equals);
   if (equals == std::string::npos || !evidence::is_submodule_name(name)) {
-    return refuse(errc::usage_wrong, option, "not NAME=HEX: " + text);
+    return refuse(
+        errc::usage_wrong, option,
+        "--submodule-nonce must have the form NAME=HEX, such as tpm=5c1f5c1f5c1f5c1f, but got: " +
+            text);
   }
   DAYMARK_TRY(evidence::Challenge challenge, challenge_argument(option, text.substr(equals + 1)));
   out.insert_or_assign(name, std::move(challenge));
@@ -50,25 +53,29 @@ Outcome<evidence::Challenge> challenge_argument(const std::string& option,
                                                 const std::string& text) {
   auto challenge = evidence::Challenge::from_text(text);
   if (challenge) return *std::move(challenge);
-  return refuse(errc::usage_wrong, option, "8 to 64 bytes in hexadecimal: " + text);
+  return refuse(
+      errc::usage_wrong, option,
+      "A nonce must be 8 to 64 bytes in hexadecimal, such as 5c1f5c1f5c1f5c1f, but got: " + text);
 }
 
 void add_governor_options(CLI::App& command, GovernorFiles& files) {
   constexpr auto group = "Governor";
-  command.add_option("--chip", files.chip, "The chip that you mean (id), in place of --key")
+  command
+      .add_option("--chip", files.chip,
+                  "Chip ID of the GPU that you expect; an alternative to --key")
       ->group(group);
   command
       .add_option("--max-age", files.age,
-                  "How old the attestation may be by the chip's own clock, e.g. 10m")
+                  "Maximum age of the attestation by the governor's own clock, such as 10m")
       ->group(group);
   command
       .add_option("--submodule-key", files.submodule_key,
-                  "The public key that signed tokens among the submodules (PEM or JWK)")
+                  "Public key of the signer of attestation tokens in the submodules (PEM or JWK)")
       ->group(group);
   command
       .add_option("--submodule-nonce", files.submodule_nonces,
-                  "NAME=HEX: the challenge that you gave for one submodule, in place of the one "
-                  "that follows from --nonce; repeatable")
+                  "NAME=HEX: the nonce that you sent to one submodule, if it was not derived from "
+                  "--nonce; repeatable")
       ->group(group);
 }
 
@@ -92,9 +99,11 @@ Outcome<void> read_governor_options(const GovernorFiles& files,
 void add_evidence_nonce(CLI::App& family, Session& session) {
   auto options = std::make_shared<NonceOptions>();
   CLI::App* command = family.add_subcommand(
-      "nonce", "The challenge for the evidence of a submodule, out of that for the governor");
-  command->add_option("name", options->names, "Names of submodules")->required();
-  command->add_option("--nonce", options->nonce, "Your challenge for the governor (hexadecimal)")
+      "nonce", "Derive the nonce for a submodule's evidence from the governor's nonce");
+  command->add_option("name", options->names, "Names of the submodules")->required();
+  command
+      ->add_option("--nonce", options->nonce,
+                   "The nonce that you send to the governor (hexadecimal)")
       ->required();
   command->footer("Example: daymark evidence nonce --nonce 5c1f… nvidia-gpu-0 tpm");
   session.on_run(*command, [options, &session] { return print_nonces(*options, session); });

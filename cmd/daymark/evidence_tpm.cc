@@ -77,21 +77,26 @@ void add_tpm_options(CLI::App& command, TpmFiles& files) {
     return command.add_option(name, value, words)->group("TPM");
   };
   add("--signature", files.signature,
-      "Signature of a raw TPM statement, or of a host's description");
+      "Signature file for a raw TPM statement or a host description");
   add("--ak", files.key, "The attestation key that you trust (TPM public area, DER or PEM)");
-  add("--pcrs", files.pcrs, "PCR values (a file of tpm2_quote, what tpm2_pcrread prints, or JSON)");
-  add("--event-log", files.event_log, "Event log of the boot (crypto-agile form)");
+  add("--pcrs", files.pcrs, "PCR values (a tpm2_quote file, tpm2_pcrread output, or JSON)");
+  add("--event-log", files.event_log, "Boot event log (crypto-agile format)");
   add("--ek", files.endorsement, "Endorsement certificate (DER or PEM)");
-  add("--authorities", files.authorities, "Authorities for endorsement certificates (PEM)");
-  add("--reference-pcrs", files.reference, "PCR values that you expect (the last two)");
-  add("--quote", files.quote, "The TPM's quote over a description of a host");
-  CLI::Option* const maker = add("--maker", files.maker, "Who signed the enrolment (public key)");
-  add("--enrolment", files.enrolment, "The maker's record of a TPM, in place of --ak")
+  add("--authorities", files.authorities,
+      "CA certificates that you trust to issue endorsement certificates (PEM)");
+  add("--reference-pcrs", files.reference,
+      "PCR values that you expect (tpm2_pcrread output, or JSON)");
+  add("--quote", files.quote, "TPM quote that covers a host description");
+  CLI::Option* const maker =
+      add("--maker", files.maker, "Public key of the maker who signed the --enrolment record");
+  add("--enrolment", files.enrolment,
+      "The maker's enrolment record for the TPM; an alternative to --ak")
       ->needs(maker);
-  CLI::Option* const challenger = add("--challenger", files.challenger,
-                                      "Who signed the transcript of an activation (public key)");
+  CLI::Option* const challenger =
+      add("--challenger", files.challenger,
+          "Public key of the challenger who signed the --activation transcript");
   add("--activation", files.activation,
-      "A challenger's transcript of an activated credential, in place of --ak")
+      "A challenger's transcript of a TPM credential activation; an alternative to --ak")
       ->needs(challenger);
 }
 

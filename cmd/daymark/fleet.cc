@@ -65,15 +65,15 @@ nlohmann::ordered_json to_document(const TimingOptions& options, const TimingAns
 std::string to_words(const TimingOptions& options, const TimingAnswer& answer) {
   const bool enough = answer.times.first >= answer.slack_wanted;
   return fmt::format(
-      "After issuing stops the first chip stops after {:.1f} h, the median after {:.1f} h, the "
-      "last "
-      "after {:.1f} h.\n"
-      "An outage of {:.1f} h is survived by every chip; a chip revoked by silence runs on as "
-      "long.\n"
-      "With availability {} and outages of {} on average an honest chip lapses within a year with\n"
-      "  probability {:.2g} (random phase), {:.2g} (worst phase). All chips lapse together: do not "
-      "multiply by their number.\n"
-      "For {:.2g} a year the slack must be {:.1f} h: this one is {}.\n",
+      "If no more licences are issued, the first GPU stops after {:.1f} h, half have stopped after "
+      "{:.1f} h, and the last stops after {:.1f} h.\n"
+      "Every GPU survives an outage of {:.1f} h (the slack). A GPU whose licence is deliberately "
+      "not renewed also keeps running that long.\n"
+      "With availability {} and a mean outage of {}, the probability that a compliant GPU lapses "
+      "within a year is\n"
+      "  {:.2g} (at a random point in its renewal cycle) or {:.2g} (at the worst point). All GPUs "
+      "lapse together, so do not multiply this by their number.\n"
+      "For a yearly risk of {:.2g}, the slack must be {:.1f} h. The current slack is {}.\n",
       in_hours(answer.times.first), in_hours(answer.times.median), in_hours(answer.times.last),
       in_hours(answer.times.first), options.availability, options.outage, answer.risk.any_chip,
       answer.risk.first_chip, options.risk, in_hours(answer.slack_wanted),
@@ -93,24 +93,36 @@ Outcome<Exit> timing(const TimingOptions& options, const Session& session) {
 }  // namespace
 
 void add_fleet(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("fleet", "Which accelerators there are, and who is there");
+  CLI::App* family = app.add_subcommand(
+      "fleet", "Import inventory lists and check which GPUs in the fleet are present");
   family->require_subcommand(1);
   add_fleet_import(*family, session);
   add_fleet_census(*family, session);
   add_fleet_return(*family, session);
   auto options = std::make_shared<TimingOptions>();
-  CLI::App* command = family->add_subcommand("timing", "When chips lapse, meant or by mischance");
-  command->add_option("--renewal", options->renewal, "R: a chip asks once in this time")
+  CLI::App* command = family->add_subcommand(
+      "timing",
+      "Calculate when GPUs stop if their licences are not renewed, deliberately or in an outage");
+  command
+      ->add_option("--renewal", options->renewal,
+                   "Renewal interval (R): how often a GPU requests a licence")
       ->capture_default_str();
-  command->add_option("--validity", options->validity, "V: a licence lasts")->capture_default_str();
-  command->add_option("--grace", options->grace, "G: powered time after it")->capture_default_str();
-  command->add_option("--availability", options->availability, "Share of time that issuing works")
+  command->add_option("--validity", options->validity, "Validity (V): how long a licence lasts")
       ->capture_default_str();
-  command->add_option("--outage", options->outage, "Mean length of an outage")
+  command
+      ->add_option("--grace", options->grace,
+                   "Grace period (G): powered-on time allowed after a licence expires")
       ->capture_default_str();
-  command->add_option("--risk", options->risk, "Yearly probability of a lapse that is acceptable")
+  command
+      ->add_option("--availability", options->availability,
+                   "Fraction of the time in which licences can be issued (0 to 1)")
       ->capture_default_str();
-  command->add_option("--svg", options->svg_file, "Also draw the share of running chips");
+  command->add_option("--outage", options->outage, "Mean duration of an outage")
+      ->capture_default_str();
+  command->add_option("--risk", options->risk, "Acceptable probability of a lapse per year")
+      ->capture_default_str();
+  command->add_option("--svg", options->svg_file,
+                      "Write a chart of the share of GPUs still running to this SVG file");
   command->footer(
       "Example: daymark fleet timing --renewal 6h --validity 24h --grace 48h --availability 0.9999 "
       "--outage 1h");

@@ -64,10 +64,11 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
   const census::Census census = census::take_census(input);
   DAYMARK_CHECK(write_files(options, census, session.language()));
   std::string notes;
-  if (!asks_places) notes = "What beacons measured was not looked at: --places does it.\n";
+  if (!asks_places)
+    notes = "Beacon measurements were not checked. Add --locations to check them.\n";
   if (options.keep) {
     DAYMARK_TRY(const std::string file, write_census(census::kept_of(census)));
-    notes += "Kept for the next one to count from: " + file + "\n";
+    notes += "Saved as the baseline for the next census: " + file + "\n";
   }
   const bool json = session.json();
   session.print_text(json ? census::to_json(census) : "",
@@ -80,22 +81,28 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
 void add_fleet_census(CLI::App& family, Session& session) {
   auto options = std::make_shared<CensusOptions>();
   CLI::App* command = family.add_subcommand(
-      "census", "Who is there: in the papers, enrolled, attested, silent, missing");
-  command->add_option("--at", options->at, "As of this time (RFC 3339; default: now)");
-  command->add_option("--within", options->within, "How old a chip's newest attestation may be")
-      ->capture_default_str();
-  command->add_flag("--keep", options->keep, "The next census counts from this one");
+      "census", "Count the GPUs that are listed, enrolled, attested, silent or missing");
+  command->add_option("--at", options->at,
+                      "Take the census as of this time (RFC 3339; default: now)");
   command
-      ->add_option("--yearly-failures", options->yearly_percent,
-                   "How many of a hundred fail in a year (default: data/fleet/failures.csv)")
+      ->add_option("--within", options->within,
+                   "Maximum age of a GPU's latest attestation before the GPU counts as silent")
+      ->capture_default_str();
+  command->add_flag("--keep", options->keep, "Save this census as the baseline for the next one");
+  command
+      ->add_option(
+          "--yearly-failures", options->yearly_percent,
+          "Expected percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
       ->check(CLI::Range(0.001, 100.0));
-  command->add_flag("--places", options->places,
-                    "Look for keys in two places by beacons, also in a large fleet: 100 a second");
-  command->add_option("--rows", options->rows, "Most accelerators to name")->capture_default_str();
-  command->add_option("--csv", options->csv, "Write all accelerators to this file as well");
-  command->add_option("--html", options->html, "Write a page to this file as well");
+  command->add_flag("--locations,--places", options->places,
+                    "Use beacon measurements to find keys that are in two locations, even in a "
+                    "fleet of more than 256 GPUs (checks about 100 GPUs per second)");
+  command->add_option("--rows", options->rows, "Maximum number of GPUs to list by name")
+      ->capture_default_str();
+  command->add_option("--csv", options->csv, "Also write all GPUs to this CSV file");
+  command->add_option("--html", options->html, "Also write a report to this HTML file");
   add_authority_options(*command, options->authority,
-                        "URL (default: that of the installation of `daymark up`)");
+                        "URL of the authority (default: the one started by `daymark up`)");
   command->footer("Example: daymark fleet census --keep --csv december.csv --html december.html");
   session.on_run(*command, [options, &session] { return count_fleet(*options, session); });
 }

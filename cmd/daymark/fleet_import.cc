@@ -57,7 +57,9 @@ Outcome<void> name_column(const std::string& text, census::ReadOptions& out) {
   if (sign == std::string::npos || sign + 1 == text.size() || fact == facts.end()) {
     return refuse(
         errc::usage_wrong, "--column",
-        fmt::format("{}: FACT=NAME, where FACT is one of {}", text, fmt::join(facts, ", ")));
+        fmt::format(
+            "--column {} is not valid. Use FACT=NAME, such as serial=SN, where FACT is one of {}.",
+            text, fmt::join(facts, ", ")));
   }
   std::string name = text.substr(sign + 1);
   std::ranges::transform(name, name.begin(), [](char c) {
@@ -72,7 +74,10 @@ Outcome<void> name_column(const std::string& text, census::ReadOptions& out) {
 Outcome<std::vector<Byte>> bytes_of_charter(const std::string& asked) {
   if (!asked.empty()) return read_file(asked, order::charter_size_max);
   DAYMARK_TRY(const auto home, home_context());
-  if (!home) return refuse(errc::usage_wrong, "--charter", "it says who may sign a returned board");
+  if (!home)
+    return refuse(errc::usage_wrong, "--charter",
+                  "Pass the charter with --charter. It is needed to check who may sign a board "
+                  "return record.");
   return read_file(home->charter, order::charter_size_max);
 }
 
@@ -101,15 +106,14 @@ Imported describe_list(const census::Reading& reading, bool is_known) {
                   {"signer", reading.list.signer}, {"replaces", is_known},
                   {"passed_over", passed.count}};
   out.text = fmt::format("{}: {}", reading.list.file, name_of(reading.list.kind));
-  if (accelerators > 0 || machines == 0)
-    out.text += ", " + census::counted(accelerators, "accelerator");
+  if (accelerators > 0 || machines == 0) out.text += ", " + census::counted(accelerators, "GPU");
   if (machines > 0) out.text += ", " + census::counted(machines, "machine");
   if (!reading.list.signer.empty()) out.text += ", signed by " + reading.list.signer;
   if (passed.count > 0) {
-    out.text += fmt::format("; {} about something else, the first is line {}: {}",
+    out.text += fmt::format("; skipped {} without a GPU, first at line {}: {}",
                             census::counted(passed.count, "line"), passed.line, passed.words);
   }
-  out.text += is_known ? "; in place of what it said before\n" : "\n";
+  out.text += is_known ? "; replaces the earlier import\n" : "\n";
   return out;
 }
 
@@ -119,7 +123,8 @@ Outcome<void> forget(const std::vector<std::string>& names, std::vector<List>& l
     std::string there;
     for (const List& list : lists)
       there.append(" ").append(list.file);
-    const std::string why = there.empty() ? ": no list is kept" : " is none of";
+    const std::string why = there.empty() ? " cannot be removed, because no list has been imported."
+                                          : " is not an imported list. The imported lists are:";
     return refuse(errc::usage_wrong, "--forget", fmt::format("{}{}{}", name, why, there));
   }
   return {};
@@ -142,9 +147,10 @@ Outcome<Imported> take_files(const ImportOptions& options, const Session& sessio
 }
 
 std::string_view what_was_done(const ImportOptions& options) {
-  if (options.apply) return "The lists are kept. Who is there: daymark fleet census\n";
+  if (options.apply)
+    return "The lists were saved. Run `daymark fleet census` to see which GPUs are present.\n";
   const bool is_change = !options.files.empty() || !options.forgotten.empty();
-  return is_change ? "Nothing was changed: --apply does it.\n" : "";
+  return is_change ? "Nothing was changed. Add --apply to save the changes.\n" : "";
 }
 
 Outcome<Exit> import_lists(ImportOptions options, const Session& session) {
@@ -174,28 +180,29 @@ Outcome<Exit> import_lists(ImportOptions options, const Session& session) {
 void add_fleet_import(CLI::App& family, Session& session) {
   auto options = std::make_shared<ImportOptions>();
   CLI::App* command = family.add_subcommand(
-      "import", "Take in what lists name: NetBox, tables, nvidia-smi, sinfo, kubectl");
-  command->add_option(
-      "files", options->files,
-      "CSV, .xlsx or JSON; nvidia-smi -q -x; sinfo; kubectl get nodes -o json; none: "
-      "what is kept");
-  command->add_flag("--apply", options->apply, "Keep the lists; without it nothing is changed");
-  command->add_option("--forget", options->forgotten, "A list that no longer holds")
+      "import", "Import inventory lists from NetBox, spreadsheets, nvidia-smi, sinfo or kubectl");
+  command->add_option("files", options->files,
+                      "Files to import: CSV, .xlsx, JSON, or the output of nvidia-smi -q -x, sinfo "
+                      "or kubectl get nodes -o json. Without files, show the saved lists");
+  command->add_flag("--apply", options->apply,
+                    "Save the lists; without this option nothing is changed");
+  command->add_option("--forget", options->forgotten, "Name of an imported list to remove")
       ->expected(1)
       ->take_all();
   command->add_option("--host", options->reading.host,
-                      "Host of a list that names none (default: the file's name)");
+                      "Host name for a list that does not contain one (default: the file name)");
   command
       ->add_option("--column", options->columns,
-                   "A column of a table by its name, e.g. serial=Kennung")
+                   "FACT=NAME: the table column that contains a fact, such as serial=SN")
       ->expected(1)
       ->take_all();
-  command->add_option("--sheet", options->reading.sheet, "Sheet of a workbook");
+  command->add_option("--sheet", options->reading.sheet, "Sheet to read from an .xlsx workbook");
   command->add_flag("--every-line", options->reading.every_line,
-                    "Also lines that seem to be about something else");
-  command->add_option("--charter", options->charter,
-                      "Says who signed a returned board (default: the installation's)");
-  command->add_option("--csv", options->csv, "Write the accelerators to this file as well");
+                    "Also import lines that do not seem to describe a GPU");
+  command->add_option(
+      "--charter", options->charter,
+      "Charter file used to verify board return records (default: the installation's)");
+  command->add_option("--csv", options->csv, "Also write the GPUs to this CSV file");
   command->footer("Example: daymark fleet import netbox-inventory.csv smi/*.xml sinfo.txt --apply");
   session.on_run(*command, [options, &session] { return import_lists(*options, session); });
 }

@@ -58,8 +58,8 @@ Outcome<void> write_map(const LocateOptions& options, const locate::PlaceVerdict
 Outcome<Exit> locate_node(const LocateOptions& options, const Session& session) {
   DAYMARK_TRY(const locate::DelayMatrix matrix, locate::load_matrix(options.nodes, options.rtt));
   if (matrix.unanswered > 0) {
-    session.log(
-        fmt::format("{}: {} rows without an answer are left out", options.rtt, matrix.unanswered));
+    session.log(fmt::format("{}: skipped {} rows that have no measured delay", options.rtt,
+                            matrix.unanswered));
   }
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
   DAYMARK_TRY(geo::Zone zone, zone_of(options, borders));
@@ -82,28 +82,40 @@ Outcome<Exit> locate_node(const LocateOptions& options, const Session& session) 
 void add_locate(CLI::App& app, Session& session) {
   auto options = std::make_shared<LocateOptions>();
   options->borders = data_path("borders/countries.txt");
-  CLI::App* command = app.add_subcommand("locate", "Where delays prove a node to be");
-  command->add_option("--nodes", options->nodes, "CSV: id,lat,lon,city,country");
-  command->add_option("--rtt", options->rtt, "CSV: src,dst,min_rtt_ms");
-  command->add_option("--target", options->target, "Node that is looked for");
-  CLI::Option* near = command->add_option("--near", options->near, "LAT,LON: centre of a circle");
-  CLI::Option* within = command->add_option("--within", options->within_km, "Its radius in km");
+  CLI::App* command =
+      app.add_subcommand("locate", "Check what round-trip times prove about a node's location");
+  command->add_option("--nodes", options->nodes,
+                      "CSV file of nodes, with the columns id,lat,lon,city,country");
+  command->add_option("--rtt", options->rtt,
+                      "CSV file of round-trip times, with the columns src,dst,min_rtt_ms");
+  command->add_option("--target", options->target, "ID of the node to locate");
+  CLI::Option* near = command->add_option(
+      "--near", options->near, "LAT,LON: check whether the node is in a circle with this centre");
+  CLI::Option* within =
+      command->add_option("--within", options->within_km, "Radius of the --near circle, in km");
   near->needs(within);
   within->needs(near);
   CLI::Option* country = command->add_option("--country", options->country, "ISO 3166 code");
   CLI::Option* not_country =
-      command->add_option("--not-country", options->not_country, "Anywhere but in this country");
+      command->add_option("--not-country", options->not_country,
+                          "Check that the node is outside this country (ISO 3166 code)");
   near->excludes(country)->excludes(not_country);
   country->excludes(not_country);
-  command->add_option("--speed", options->speed, "fiber, light or km per ms, one way")
+  command
+      ->add_option("--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms")
       ->capture_default_str();
-  command->add_option("--faults", options->faults, "Landmarks that may lie")->capture_default_str();
-  command->add_option("--landmarks", options->landmarks, "nearest:K, random:K:SEED or all")
+  command->add_option("--faults", options->faults, "Number of landmarks that may be dishonest")
+      ->capture_default_str();
+  command
+      ->add_option("--landmarks", options->landmarks,
+                   "Landmarks to use: nearest:K, random:K:SEED or all")
       ->capture_default_str();
   command->add_flag("--guess", options->guess,
-                    "Also a calibrated guess, which grants nothing; takes a second");
-  command->add_option("--svg", options->svg, "Write a map to this file");
-  command->add_option("--borders", options->borders, "Borders to judge countries by");
+                    "Also print a calibrated estimate of the location, which is not proof (takes "
+                    "about a second)");
+  command->add_option("--svg", options->svg, "Write a map to this SVG file");
+  command->add_option("--borders", options->borders, "File of country borders");
   command->footer(
       "Example: daymark locate --nodes data/rtt/cloud/nodes.csv --rtt data/rtt/cloud/rtt.csv "
       "--target aws:ap-southeast-1 --near 1.35,103.82 --within 500 --svg map.svg");

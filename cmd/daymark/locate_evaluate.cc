@@ -34,8 +34,8 @@ locate::Progress progress_of(const Session& session) {
 Outcome<Exit> evaluate_matrix(EvaluateOptions options, const Session& session) {
   DAYMARK_TRY(const locate::DelayMatrix matrix, locate::load_matrix(options.nodes, options.rtt));
   if (matrix.unanswered > 0) {
-    session.log(
-        fmt::format("{}: {} rows without an answer are left out", options.rtt, matrix.unanswered));
+    session.log(fmt::format("{}: skipped {} rows that have no measured delay", options.rtt,
+                            matrix.unanswered));
   }
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
   locate::EvaluateRequest& request = options.request;
@@ -60,31 +60,46 @@ Outcome<Exit> evaluate_matrix(EvaluateOptions options, const Session& session) {
 void add_locate_evaluate(CLI::App& locate, Session& session) {
   auto options = std::make_shared<EvaluateOptions>();
   options->borders = data_path("borders/countries.txt");
-  CLI::App* command =
-      locate.add_subcommand("evaluate", "What the delays prove about each of their nodes");
-  command->add_option("--nodes", options->nodes, "CSV: id,lat,lon,city,country")->required();
-  command->add_option("--rtt", options->rtt, "CSV: src,dst,min_rtt_ms")->required();
-  command->add_option("--within", options->request.within_km, "Radii in km")
+  CLI::App* command = locate.add_subcommand(
+      "evaluate", "Evaluate how well a set of round-trip times locates each of its nodes");
+  command
+      ->add_option("--nodes", options->nodes,
+                   "CSV file of nodes, with the columns id,lat,lon,city,country")
+      ->required();
+  command
+      ->add_option("--rtt", options->rtt,
+                   "CSV file of round-trip times, with the columns src,dst,min_rtt_ms")
+      ->required();
+  command->add_option("--within", options->request.within_km, "Radii of the circles to test, in km")
       ->delimiter(',')
       ->capture_default_str();
-  command->add_option("--country", options->request.countries, "ISO 3166 codes of fences")
+  command
+      ->add_option("--country", options->request.countries,
+                   "Countries to test as geofences (ISO 3166 codes)")
       ->delimiter(',')
       ->capture_default_str();
-  command->add_option("--speed", options->speed, "fiber, light or km per ms, one way")
+  command
+      ->add_option("--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms")
       ->capture_default_str();
-  command->add_option("--faults", options->request.faults, "Landmarks that may lie")
+  command
+      ->add_option("--faults", options->request.faults, "Number of landmarks that may be dishonest")
       ->capture_default_str();
-  command->add_option("--landmarks", options->landmarks, "nearest:K, random:K:SEED or all")
+  command
+      ->add_option("--landmarks", options->landmarks,
+                   "Landmarks to use: nearest:K, random:K:SEED or all")
       ->capture_default_str();
-  command->add_option("--threads", options->request.threads, "0: as many as there are cores")
+  command->add_option("--threads", options->request.threads, "Number of threads; 0 uses all cores")
       ->capture_default_str();
-  command->add_flag("--verdicts-only", options->verdicts_only, "Neither estimates nor areas");
+  command->add_flag("--verdicts-only", options->verdicts_only,
+                    "Compute only verdicts, without estimates or areas");
   command->add_flag("--suspects", options->suspects,
-                    "Also the nodes whose declared place others contradict");
-  command->add_option("--borders", options->borders, "Borders to judge countries by");
+                    "Also list nodes whose declared location is contradicted by other nodes");
+  command->add_option("--borders", options->borders, "File of country borders");
   command->footer(
-      "Ends with 1 if a verdict was false. Example: daymark locate evaluate --nodes "
-      "data/rtt/cloud/nodes.csv --rtt data/rtt/cloud/rtt.csv --speed fiber --within 500,1000");
+      "Exits with status 1 if any verdict was false.\n"
+      "Example: daymark locate evaluate --nodes data/rtt/cloud/nodes.csv --rtt "
+      "data/rtt/cloud/rtt.csv --speed fiber --within 500,1000");
   session.on_run(*command, [options, &session] { return evaluate_matrix(*options, session); });
 }
 

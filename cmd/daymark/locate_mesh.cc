@@ -63,8 +63,8 @@ Outcome<Exit> judge_meshes(const MeshOptions& options, const Session& session) {
   auto document = nlohmann::ordered_json::parse(locate::to_json(report, matrix));
   document["pairs"] = matrix.delays.size();
   document["meshes"] = std::move(list);
-  const std::string pairs = fmt::format("{} pairs of {} beacons were timed\n", matrix.delays.size(),
-                                        matrix.nodes.nodes().size());
+  const std::string pairs = fmt::format("Round trips were measured for {} pairs of {} beacons.\n",
+                                        matrix.delays.size(), matrix.nodes.nodes().size());
   session.print(document, pairs + locate::to_text(report, matrix));
   return exit_of(report.suspects.empty());
 }
@@ -73,16 +73,24 @@ Outcome<Exit> judge_meshes(const MeshOptions& options, const Session& session) {
 
 void add_locate_mesh(CLI::App& locate, Session& session) {
   auto options = std::make_shared<MeshOptions>();
-  CLI::App* command = locate.add_subcommand("mesh", "Which beacons' places their peers contradict");
-  command->add_option("files", options->files, "What beacons published")->required();
-  command->add_option("--charter", options->charter, "Names beacons, keys and places")->required();
-  command->add_option("--speed", options->speed, "fiber, light or km per ms, one way")
+  CLI::App* command = locate.add_subcommand(
+      "mesh", "Find beacons whose declared location is contradicted by other beacons");
+  command->add_option("files", options->files, "Measurement files published by the beacons")
+      ->required();
+  command
+      ->add_option("--charter", options->charter,
+                   "Charter file that lists the beacons, their keys and their locations")
+      ->required();
+  command
+      ->add_option("--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms")
       ->capture_default_str();
-  command->add_option("--nodes-out", options->nodes_out, "Write the beacons as CSV, too");
-  command->add_option("--rtt-out", options->rtt_out, "Write the delays as CSV, too");
+  command->add_option("--nodes-out", options->nodes_out, "Also write the beacons to this CSV file");
+  command->add_option("--rtt-out", options->rtt_out,
+                      "Also write the round-trip times to this CSV file");
   command->footer(
-      "Ends with 1 if a place is contradicted. Example: daymark locate mesh --charter "
-      "fleet.charter b1.mesh b2.mesh b3.mesh");
+      "Exits with status 1 if a location is contradicted.\n"
+      "Example: daymark locate mesh --charter fleet.charter b1.mesh b2.mesh b3.mesh");
   session.on_run(*command, [options, &session] { return judge_meshes(*options, session); });
 }
 

@@ -37,13 +37,17 @@ Outcome<Exit> show_reach(const ReachOptions& options, const Session& session) {
 void add_locate_reach(CLI::App& locate, Session& session) {
   auto options = std::make_shared<ReachOptions>();
   options->borders = data_path("borders/countries.txt");
-  CLI::App* command = locate.add_subcommand("reach", "What a delay from one place proves");
+  CLI::App* command =
+      locate.add_subcommand("reach", "Show what a delay measured from one location can prove");
   command->add_option("--from", options->from, "LAT,LON")->required();
-  command->add_option("--ms", options->delays, "Delays in ms")->delimiter(',')->required();
-  command->add_option("--places", options->places, "CSV of places: id,lat,lon,city,country");
-  command->add_option("--borders", options->borders, "Borders to judge countries by");
+  command->add_option("--ms", options->delays, "Delays in ms, separated by commas")
+      ->delimiter(',')
+      ->required();
+  command->add_option("--locations,--places", options->places,
+                      "CSV file of locations to compare, with the columns id,lat,lon,city,country");
+  command->add_option("--borders", options->borders, "File of country borders");
   command->footer(
-      "Example: daymark locate reach --from 24.8104,113.5976 --ms 10,5,3 --places "
+      "Example: daymark locate reach --from 24.8104,113.5976 --ms 10,5,3 --locations "
       "data/rtt/places-shaoguan.csv");
   session.on_run(*command, [options, &session] { return show_reach(*options, session); });
 }

@@ -30,9 +30,9 @@ std::string text_of_verdict(const evidence::ModelVerdict& verdict, const Session
       verdict.name, verdict.files, verdict.bytes, verdict.digest, verdict.statement, verdict.signer,
       verdict.certificate);
   for (const std::string& path : verdict.ignored)
-    out += fmt::format("\n  left out by the signer, not judged  {}", path);
+    out += fmt::format("\n  excluded by the signer, not verified  {}", path);
   for (const std::string& path : verdict.left_out)
-    out += fmt::format("\n  not signed, left out  {}", path);
+    out += fmt::format("\n  not signed, ignored  {}", path);
   for (const evidence::ProofGround& one : verdict.proof.grounds)
     out += fmt::format("\n  {}: {}, {}", one.question, evidence::name_of(one.finding), one.words);
   return out;
@@ -64,11 +64,13 @@ Outcome<Exit> sign_folder(const ModelOptions& options, const Session& session) {
 }
 
 void add_hashing(CLI::App& command, ModelOptions& options) {
-  command.add_option("folder", options.folder, "The model: a folder, or one file")->required();
+  command.add_option("directory", options.folder, "The model's directory, or a single model file")
+      ->required();
   command.add_option("--threads", options.hashing.threads,
-                     "Files hashed at once (default: all cores)");
-  command.add_option("--cache", options.hashing.cache,
-                     "Keep digests of finished files here, and go on from them");
+                     "Number of files to hash in parallel (default: the number of cores)");
+  command.add_option(
+      "--cache", options.hashing.cache,
+      "Cache the digests of finished files here, so that an interrupted run can resume");
 }
 
 void add_sign(CLI::App& family, Session& session) {
@@ -77,8 +79,8 @@ void add_sign(CLI::App& family, Session& session) {
   add_hashing(*command, *options);
   command->add_option("--key", options->key, "Private key (PKCS#8 PEM, mode 0600; P-256, P-384, …)")
       ->required();
-  command->add_option("--out", options->bundle, "The bundle to write")->required();
-  add_ignored_paths(*command, options->ignored, "Leave this path out; repeatable");
+  command->add_option("--out", options->bundle, "Signature bundle to write")->required();
+  add_ignored_paths(*command, options->ignored, "Path to exclude from the signature; repeatable");
   command->footer("Example: daymark model sign llama/ --key maker.pem --out llama/model.sig");
   session.on_run(*command, [options, &session] { return sign_folder(*options, session); });
 }
@@ -86,7 +88,7 @@ void add_sign(CLI::App& family, Session& session) {
 void add_verify_model(CLI::App& family, Session& session) {
   auto options = std::make_shared<ModelOptions>();
   CLI::App* command =
-      family.add_subcommand("verify", "Verify that a model is whole and the one that was signed");
+      family.add_subcommand("verify", "Verify that a model is complete and matches its signature");
   add_hashing(*command, *options);
   command->add_option("--bundle", options->bundle, "OpenSSF model signature (Sigstore bundle)")
       ->required();
@@ -98,7 +100,7 @@ void add_verify_model(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_model(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("model", "Models signed and verified whole");
+  CLI::App* family = app.add_subcommand("model", "Sign and verify the files of an AI model");
   family->require_subcommand(1);
   add_sign(*family, session);
   add_verify_model(*family, session);

@@ -37,22 +37,24 @@ void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const
 void add_model_trust(CLI::App& command, ModelTrustOptions& options) {
   command.add_option("--key", options.key, "The signer's public key (PEM or JWK)");
   command.add_option("--ca", options.authorities,
-                     "Certificates to which the signer's must lead (PEM)");
+                     "CA certificates that the signer's certificate must chain to (PEM)");
   command.add_option("--trust-root", options.trust_root,
-                     "Sigstore's trusted_root.json: logs, authorities, certificate logs");
+                     "Sigstore's trusted_root.json, which lists the trusted transparency logs, "
+                     "authorities and certificate logs");
   command.add_option("--log-key", options.log_keys,
                      "Public key of a transparency log (PEM); repeatable");
   command.add_option("--tsa", options.timestamp_authority,
                      "Certificates of a timestamp authority (PEM)");
   command.add_option("--identity", options.identity,
-                     "Whom the certificate must name (address or URI)");
-  command.add_option("--issuer", options.issuer, "Who must vouch for that name (URL)");
+                     "Identity that the signer's certificate must contain (email address or URI)");
+  command.add_option("--issuer", options.issuer,
+                     "Issuer that must have confirmed that identity (URL)");
   add_ignored_paths(command, options.ignored,
-                    "Where files may lie that were not signed; repeatable. What git and Hugging "
-                    "Face put there is left out always");
-  command.add_option("--as-of", options.as_of,
-                     "Judge certificates at this time, where nothing in the bundle vouches for "
-                     "one (RFC 3339)");
+                    "Path that may contain unsigned files; repeatable. Files added by git and "
+                    "Hugging Face are always ignored");
+  command.add_option(
+      "--as-of", options.as_of,
+      "Check certificates at this time if the bundle has no trusted timestamp (RFC 3339)");
 }
 
 Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
@@ -60,7 +62,9 @@ Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
   evidence::ModelTrust out;
   const int ways = int{!options.key.empty()} + int{!options.authorities.empty()};
   if (ways > 1 || (ways == 0 && options.trust_root.empty())) {
-    return refuse(errc::usage_wrong, "--key", "give --key, --ca or --trust-root");
+    return refuse(errc::usage_wrong, "--key",
+                  "Specify whom to trust with --key, --ca or --trust-root. You cannot combine "
+                  "--key and --ca.");
   }
   DAYMARK_TRY(out.root, root_of(options));
   out.identity = options.identity;

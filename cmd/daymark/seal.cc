@@ -11,18 +11,19 @@ namespace daymark::cli {
 
 void add_seal(CLI::App& app, Session& session) {
   auto options = std::make_shared<SealOptions>();
-  CLI::App* command =
-      app.add_subcommand("seal", "Encrypt data that open for chips of your choice alone");
-  CLI::Option* data = command->add_option("data", options->data, "File or folder");
-  command->add_option("--policy", options->policy,
-                      "To whom the key may go: JSON (docs/formats/sealed.md)");
+  CLI::App* command = app.add_subcommand(
+      "seal", "Encrypt data so that its key is released only to GPUs that meet your policy");
+  CLI::Option* data = command->add_option("data", options->data, "File or directory to encrypt");
+  command->add_option(
+      "--policy", options->policy,
+      "Policy that defines which GPUs may receive the key (JSON; see docs/spec/sealed-data.md)");
   command->add_option("--out", options->out,
-                      "The sealed file to write (default: beside the data, ending in .sealed)");
+                      "Sealed file to write (default: next to the data, ending in .sealed)");
   command->add_option("--key", options->key,
-                      "Your key to write (default: beside the sealed file, ending in .key)");
+                      "Key file to write (default: next to the sealed file, ending in .key)");
   command->footer(
       "Example: daymark seal records/ --policy policy.json --out records.sealed\n"
-      "A policy: {\"charter\": \"3ba5…\", \"licence\": true, \"lasts\": \"8h\",\n"
+      "Example policy: {\"charter\": \"3ba5…\", \"licence\": true, \"lasts\": \"8h\",\n"
       "  \"zone\": {\"near\": \"1.35,103.82\", \"within_km\": 500}}");
   add_seal_release(*command, session);
   add_seal_log(*command, session);
@@ -33,7 +34,7 @@ void add_seal(CLI::App& app, Session& session) {
   command->callback([options, command, &session] {
     if (!command->get_subcommands().empty()) return;
     if (options->data.empty() || options->policy.empty()) {
-      throw CLI::RequiredError("the data with --policy");
+      throw CLI::RequiredError("A file or directory to seal, together with --policy,");
     }
     session.run([&] { return seal_data(*options, session); });
   });

@@ -135,16 +135,17 @@ Outcome<Exit> seal_data(const SealOptions& options, const Session& session) {
     return std::unexpected(finished.error());
   }
   const std::string id = to_hex(crypto::sha256(key.header));
-  session.print({{"sealed", names.out},
-                 {"key", names.key},
-                 {"id", id},
-                 {"files", count.files},
-                 {"bytes", count.bytes}},
-                fmt::format("{}: {} files, {} bytes, for the host\n"
-                            "{}: the key, for you alone; without it nobody opens the data\n"
-                            "next, on the host: daymark unseal --request {}",
-                            names.out, count.files, count.bytes, names.key,
-                            fs::path(names.out).filename().string()));
+  session.print(
+      {{"sealed", names.out},
+       {"key", names.key},
+       {"id", id},
+       {"files", count.files},
+       {"bytes", count.bytes}},
+      fmt::format("{}: {} files, {} bytes. Send this file to the host.\n"
+                  "{}: the key. Keep it secret; the data cannot be decrypted without it.\n"
+                  "Next, run this on the host: daymark unseal --request {}",
+                  names.out, count.files, count.bytes, names.key,
+                  fs::path(names.out).filename().string()));
   return Exit::success;
 }
 

@@ -52,7 +52,7 @@ nlohmann::ordered_json json_of_log(const ReleaseLog& log, Language language) {
 
 std::string text_of_log(const ReleaseLog& log) {
   std::string out = fmt::format("sealed data {}\n", to_hex(log.sealed.id));
-  if (log.entries.empty()) return out + "no request was answered\n";
+  if (log.entries.empty()) return out + "No requests have been answered yet.\n";
   for (const sealing::LogEntry& entry : log.entries)
     out += line_of_release(entry.release);
   return out;
@@ -128,19 +128,21 @@ Outcome<Exit> verify_releases(const JudgeLogOptions& options, const Session& ses
 
 void add_seal_log(CLI::App& family, Session& session) {
   auto file = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand("log", "What became of every request for the data");
-  command->add_option("file", *file, "The log, or the key that it lies beside")->required();
+  CLI::App* command =
+      family.add_subcommand("log", "List every request for the sealed data and its outcome");
+  command->add_option("file", *file, "The release log, or the key file next to it")->required();
   command->footer("Example: daymark seal log data.key");
   session.on_run(*command, [file, &session] { return show_releases(*file, session); });
 }
 
 void add_verify_releases(CLI::App& family, Session& session) {
   auto options = std::make_shared<JudgeLogOptions>();
-  CLI::App* command =
-      family.add_subcommand("releases", "Check a log of what was released to which chip");
-  command->add_option("file", options->file, "The log")->required();
-  command->add_option("--sealed", options->sealed, "The sealed data that it has to be about");
-  command->add_option("--grant", options->grants, "A release that it must not lack; repeatable");
+  CLI::App* command = family.add_subcommand(
+      "releases", "Verify a log of which GPUs received the key to sealed data");
+  command->add_option("file", options->file, "The release log")->required();
+  command->add_option("--sealed", options->sealed, "Sealed file that the log must refer to");
+  command->add_option("--grant", options->grants,
+                      "Grant file whose release must be in the log; repeatable");
   command->footer("Example: daymark verify releases data.releases --sealed data.sealed");
   session.on_run(*command, [options, &session] { return verify_releases(*options, session); });
 }

@@ -48,7 +48,7 @@ Exit print_release_refusal(const sealing::ReleaseAnswer& answer, const std::stri
   json["reason"] = error_json(why.error.code, session.language());
   json["detail"] = why.detail;
   json["log"] = log;
-  session.print(json, fmt::format("not released: {}\nnoted as entry {} of {}",
+  session.print(json, fmt::format("not released: {}\nrecorded as entry {} of {}",
                                   describe(why, session.language()), answer.release.number, log));
   return Exit::negative;
 }
@@ -56,11 +56,11 @@ Exit print_release_refusal(const sealing::ReleaseAnswer& answer, const std::stri
 std::string text_of_grant(const nlohmann::ordered_json& json) {
   const auto text = [&](const char* name) { return json[name].get<std::string>(); };
   return fmt::format(
-      "{}: released to chip {} until {} ({}: root on its host can keep what is open)\n"
-      "{}noted as entry {} of {}",
+      "{}: released to GPU {} until {} ({}: root on its host can keep the decrypted data)\n"
+      "{}recorded as entry {} of {}",
       text("grant"), text("chip"), text("ends"), text("level"),
       json["trial"].get<bool>()
-          ? "the fleet's charter is a trial: one person may hold every key of it\n"
+          ? "The fleet has a trial charter, so one person may hold all of its keys.\n"
           : "",
       json["number"].get<std::uint64_t>(), text("log"));
 }
@@ -94,16 +94,18 @@ Outcome<Exit> release_data(const ReleaseOptions& options, const Session& session
 void add_seal_release(CLI::App& family, Session& session) {
   auto options = std::make_shared<ReleaseOptions>();
   CLI::App* command = family.add_subcommand(
-      "release", "Give the key to a host whose chip meets the policy, and note it");
-  command->add_option("request", options->request, "From the host (daymark unseal --request)")
+      "release", "Release the key to a host whose GPU meets the policy, and log the decision");
+  command
+      ->add_option("request", options->request,
+                   "Request file from the host, written by `daymark unseal --request`")
       ->required();
-  command->add_option("--key", options->key, "The key that daymark seal left you")->required();
+  command->add_option("--key", options->key, "Key file written by `daymark seal`")->required();
   command->add_option("--policy", options->policy,
-                      "Another policy than the one that the data were sealed under");
+                      "Policy file to use instead of the one that the data was sealed with");
   command->add_option("--challenge", options->challenge,
-                      "What you gave the host to attest, in hexadecimal");
+                      "The nonce that you gave the host to attest (hexadecimal)");
   command->add_option("--out", options->out,
-                      "The grant to write (default: beside the request, ending in .grant)");
+                      "Grant file to write (default: next to the request, ending in .grant)");
   command->footer("Example: daymark seal release data.request --key data.key --out data.grant");
   session.on_run(*command, [options, &session] { return release_data(*options, session); });
 }

@@ -124,7 +124,8 @@ Outcome<Exit> serve_releases(ServeReleaseOptions options, const Session& session
                   http, [&](const net::HttpRequest& request) { return releases.answer(request); }));
   const net::StopSignals signals([&] { server.stop(); });
   session.print({{"url", server.url()}, {"credential", credential}},
-                fmt::format("releases at {}; hosts show {}", server.url(), credential));
+                fmt::format("Serving key requests at {}. Hosts authenticate with the credential {}",
+                            server.url(), credential));
   server.run();
   return Exit::success;
 }
@@ -134,22 +135,25 @@ Outcome<Exit> serve_releases(ServeReleaseOptions options, const Session& session
 void add_seal_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<ServeReleaseOptions>();
   net::HttpServerOptions& http = options->http;
-  CLI::App* command =
-      family.add_subcommand("serve", "Answer requests over HTTP, as release answers files");
-  command->add_option("--key", options->key, "The key that daymark seal left you")->required();
+  CLI::App* command = family.add_subcommand(
+      "serve", "Answer key requests over HTTP, with the same checks as `daymark seal release`");
+  command->add_option("--key", options->key, "Key file written by `daymark seal`")->required();
   command->add_option("--policy", options->policy,
-                      "Another policy than the one that the data were sealed under");
+                      "Policy file to use instead of the one that the data was sealed with");
   command->add_option("--port", http.port, "Port")->required();
   command->add_option("--address", http.address, "Address")->capture_default_str();
-  CLI::Option* certificate = command->add_option("--tls-cert", http.tls.certificate_file,
-                                                 "Certificate chain (PEM); hosts use https");
+  CLI::Option* certificate =
+      command->add_option("--tls-cert", http.tls.certificate_file,
+                          "TLS certificate chain (PEM); hosts then connect with https");
   CLI::Option* key =
-      command->add_option("--tls-key", http.tls.key_file, "Its key (PEM, mode 0600)");
+      command->add_option("--tls-key", http.tls.key_file, "TLS private key (PEM, mode 0600)");
   certificate->needs(key);
   key->needs(certificate);
-  command->add_flag("--allow-public", http.allow_public, "Listen beyond loopback");
+  command->add_flag("--allow-public", http.allow_public,
+                    "Allow listening on addresses other than loopback");
   command->add_flag("--insecure-cleartext", options->insecure_cleartext,
-                    "Beyond loopback without TLS: whoever is on the path reads credentials");
+                    "Allow a non-loopback address without TLS; anyone on the network path can then "
+                    "read credentials");
   command->footer(
       "Example: daymark seal serve --key data.key --port 7443 --address 192.0.2.1 --allow-public\n"
       "  --tls-cert tls.pem --tls-key tls.key\n"

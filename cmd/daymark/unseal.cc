@@ -50,12 +50,13 @@ Outcome<Exit> unseal(UnsealWords& words, const Session& session) {
   if (words.request) return request_release(words.ask, session);
   if (words.grant.empty() && words.owner.url.empty()) {
     return refuse(errc::usage_wrong, "daymark unseal",
-                  "--request asks the owner for the data, and --grant opens them; or --owner URL "
-                  "does both");
+                  "Use --request to write a request for the data's owner, then --grant to decrypt "
+                  "the data with the owner's answer. Or use --owner URL to do both.");
   }
   if (words.open.command.empty() == words.open.out.empty()) {
     return refuse(errc::usage_wrong, "daymark unseal",
-                  "either --out, or the program that gets the data behind --");
+                  "Give either --out PATH to write the data to disk, or -- PROGRAM to pass it to a "
+                  "program, but not both.");
   }
   // Before anything is released for it.
   std::error_code none;
@@ -69,28 +70,33 @@ void add_request_options(CLI::App& command, UnsealWords& words) {
   const auto add = [&](const char* name, std::string& value, const char* help) {
     command.add_option(name, value, help)->group(group);
   };
-  add("--challenge", words.ask.challenge, "What the owner wants attested, in hexadecimal");
+  add("--challenge", words.ask.challenge,
+      "The nonce that the owner asked you to attest (hexadecimal)");
   add("--tpm-document", words.ask.tpm_document,
-      "The maker's record of the chip's TPM (chip enroll): for a policy that asks for L2");
+      "The maker's record of the host's TPM, from `daymark chip enroll`; needed if the policy "
+      "requires L2");
 }
 
 void add_opening_options(CLI::App& command, UnsealWords& words) {
   constexpr auto group = "Grant";
-  command.add_option("--room", words.open.room, "Memory for the data of a program: 50%, 200g")
+  command
+      .add_option("--room", words.open.room,
+                  "Memory limit for the decrypted data passed to a program, such as 50% or 200g")
       ->capture_default_str()
       ->group(group);
   command
       .add_option("--notice", words.open.notice,
-                  "How long before the release ends the program is asked to end")
+                  "How long before the release expires the program is asked to exit")
       ->capture_default_str()
       ->group(group);
   command
       .add_flag("--keep-key", words.open.keep_key,
-                "Let the grant open the data again before it ends")
+                "Allow the grant to be used again until it expires")
       ->group(group);
   command
       .add_flag("--pass-status", words.open.pass_status,
-                "End with the program's own status, without a word; 1 where the release ended it")
+                "Exit with the program's own status and print nothing; exit with 1 if the program "
+                "was stopped because the release expired")
       ->group(group);
 }
 
@@ -98,26 +104,30 @@ void add_opening_options(CLI::App& command, UnsealWords& words) {
 
 void add_unseal(CLI::App& app, Session& session) {
   auto words = std::make_shared<UnsealWords>();
-  CLI::App* command = app.add_subcommand("unseal", "Ask for sealed data, and open them");
-  command->add_option("sealed", words->open.sealed, "From the owner")->required();
+  CLI::App* command =
+      app.add_subcommand("unseal", "Request the key to sealed data, and decrypt the data");
+  command->add_option("sealed", words->open.sealed, "Sealed file from the data's owner")
+      ->required();
   CLI::Option* request =
-      command->add_flag("--request", words->request, "Write a request for the owner");
-  CLI::Option* grant = command->add_option("--grant", words->grant, "The owner's answer");
-  CLI::Option* owner =
-      add_other_authority(*command, words->owner, "owner",
-                          "URL of the owner's `daymark seal serve`: asks it, and opens");
+      command->add_flag("--request", words->request, "Write a request file to send to the owner");
+  CLI::Option* grant = command->add_option(
+      "--grant", words->grant, "Grant file that the owner sent in answer to your request");
+  CLI::Option* owner = add_other_authority(
+      *command, words->owner, "owner",
+      "URL of the owner's `daymark seal serve`, to request the key and decrypt in one step");
   request->excludes(grant)->excludes(owner);
   grant->excludes(owner);
   command->add_option("--out", words->open.out,
-                      "File or folder to write: the request, or the data");
+                      "File or directory to write the request or the decrypted data to");
   add_governor_options(*command, words->open.governor);
-  add_authority_options(*command, words->ask.authority,
-                        "URL of the chip's authority, for a request (default: of `daymark up`)");
+  add_authority_options(
+      *command, words->ask.authority,
+      "URL of the GPU's authority, used for a request (default: the one started by `daymark up`)");
   add_request_options(*command, *words);
   add_opening_options(*command, *words);
   command->add_option("command", words->open.command,
-                      "-- PROGRAM ARGUMENT…: gets the data in memory, at {} or $DAYMARK_DATA, "
-                      "until the release ends");
+                      "-- PROGRAM ARGUMENT…: program to run. It finds the decrypted data in "
+                      "memory, at {} or $DAYMARK_DATA, until the release expires");
   command->footer(
       "Examples:\n"
       "  daymark unseal --request data.sealed --out data.request\n"

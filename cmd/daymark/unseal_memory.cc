@@ -16,7 +16,8 @@ namespace {
 std::unexpected<Failure> no_memory_folder(const std::string& what) {
   return refuse(
       errc::grant_memory, what,
-      net::os_error_text() + "; as root it works on more systems, and --out writes to a disk");
+      net::os_error_text() +
+          "; running as root works on more systems, or use --out to write the data to disk");
 }
 
 Outcome<void> write_id_map(const char* file, const std::string& content) {

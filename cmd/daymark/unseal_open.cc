@@ -47,7 +47,8 @@ Outcome<Exit> unseal_to(const UnsealOptions& options, const Session& session) {
   DAYMARK_TRY(const OpenedRelease opened,
               open_release(options.sealed, options.grant, options.governor));
   if (!opened.grant.policy.programs.empty()) {
-    return refuse(errc::grant_program, "--out", "name one of them behind -- in place of --out");
+    return refuse(errc::grant_program, "--out",
+                  "run one of the allowed programs after -- instead of using --out");
   }
   const std::unique_ptr<Clock> clock = session.clock();
   const ReleaseTime time(*clock, opened.grant.life);
@@ -62,7 +63,7 @@ Outcome<Exit> unseal_to(const UnsealOptions& options, const Session& session) {
   const std::string ends = to_rfc3339(opened.grant.ends);
   session.print(
       {{"out", options.out}, {"files", count.files}, {"bytes", count.bytes}, {"ends", ends}},
-      fmt::format("{}: {} files, {} bytes, released until {}: delete them by then", options.out,
+      fmt::format("{}: {} files, {} bytes, released until {}. Delete them by then.", options.out,
                   count.files, count.bytes, ends));
   return Exit::success;
 }

@@ -65,7 +65,7 @@ Outcome<std::vector<Byte>> history_of(const UnsealRequestOptions& options,
   auto out = collect_bundle(options.authority, crypto::chip_id(identity.chip), attestation);
   if (!out && out.error().error.code == errc::authority_refused) {
     out.error().detail +=
-        "; the chip's own host, operators and auditors may read them (--credential)";
+        "; only the GPU's own host, operators and auditors may read its records (use --credential)";
   }
   return out;
 }
@@ -121,16 +121,17 @@ Outcome<Exit> request_release(const UnsealRequestOptions& options, const Session
   const Outcome<void> met = foresee(request.file, sealed, policy, session.clock()->now());
   nlohmann::ordered_json json{
       {"request", out}, {"sealed", to_hex(sealed.found.id)}, {"meets", met.has_value()}};
-  std::string text =
-      fmt::format("{}: for the owner of the data, within {}\n", out, to_words(policy.request_age));
+  std::string text = fmt::format("{}: send this request to the data's owner within {}\n", out,
+                                 to_words(policy.request_age));
   if (!met) {
     json["clause"] = met.error().subject;
     json["reason"] = error_json(met.error().error.code, session.language());
-    text += fmt::format("by the policy in the sealed data it would be refused: {}\n",
+    text += fmt::format("The policy in the sealed file would refuse this request: {}\n",
                         describe(met.error(), session.language()));
   }
-  text += fmt::format("next, with the answer: daymark unseal {} --grant GRANT --out FOLDER",
-                      options.sealed);
+  text +=
+      fmt::format("When you have the grant, run: daymark unseal {} --grant GRANT --out DIRECTORY",
+                  options.sealed);
   session.print(json, text);
   return exit_of(met.has_value());
 }

@@ -95,7 +95,7 @@ class ReleaseWatch {
     if (asked_at_ || (stops == 0 && left > notice_)) return;
     if (stops == 0) {
       session.log(
-          fmt::format("the release ends in {}: the program is asked to end", to_words(left)));
+          fmt::format("the release expires in {}; asking the program to exit", to_words(left)));
     }
     asked_at_ = left;
     program_.ask_end();
@@ -132,7 +132,7 @@ Outcome<Exit> unseal_for(const UnsealOptions& options, const Session& session) {
   const ReleaseTime time(*clock, opened.grant.life);
   DAYMARK_TRY(const MemoryFolder memory, MemoryFolder::make(options.room));
   if (memory.may_swap() && has_swap()) {
-    session.log("the data lie in memory that this system may write to its swap disk");
+    session.log("the decrypted data is in memory that this system may write to swap");
   }
   const std::string place = memory.path() + "/" + name_of_data(options.sealed);
   DAYMARK_CHECK(unpack_to_memory(opened, place));

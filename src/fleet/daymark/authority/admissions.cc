@@ -126,7 +126,7 @@ Outcome<void> Admissions::check_sponsor(const ChipId& chip, const Caller& caller
   DAYMARK_TRY(const std::string declined, sponsor_of(chip, bytes_of(declined_subject)));
   if (caller.role == Role::agent && !declined.empty() && declined == caller.grant) {
     return refuse(errc::authority_role_denied, to_hex(chip.view()),
-                  "an operator has declined this chip");
+                  "an operator has declined this GPU");
   }
   if (!caller.purpose) return caller.check_chip(chip);
   DAYMARK_TRY(const std::string sponsor, sponsor_of(chip));

@@ -193,7 +193,7 @@ Outcome<void> check_fence(const order::Fence& fence, const order::Charter& chart
     return {};
   }
   return refuse(errc::charter_stop_before_notice, "terms",
-                fmt::format("fence: {} < N = {}", to_words(lasting), to_words(bounds.notice)));
+                fmt::format("geofence: {} < N = {}", to_words(lasting), to_words(bounds.notice)));
 }
 
 /// The member that lets a licence permit nothing.

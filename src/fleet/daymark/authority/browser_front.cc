@@ -22,7 +22,8 @@ net::HttpResponse console_page(const std::string& file) {
   Outcome<std::string> page = read_text(file, console_size_max);
   if (!page) {
     return error_response(
-        Failure(errc::authority_not_found, "GET /", "no console here: script/console builds it"));
+        Failure(errc::authority_not_found, "GET /",
+                "The web console is not installed here. Build it with script/console."));
   }
   // Both policies hold (CSP3 §8.1): the served page reaches this server alone.
   std::string policies =

@@ -31,7 +31,7 @@ class Publishing {
     if (report->unpublished.empty()) told_.clear();
     for (const PendingReport::Unpublished& order : report->unpublished) {
       const std::string line =
-          fmt::format("order {} is not public{}: {}", to_hex(order.hash),
+          fmt::format("order {} is not published{}: {}", to_hex(order.hash),
                       order.hopeless ? " and never will be" : " yet", describe(order.why));
       if (std::exchange(told_[order.hash], line) != line) {
         write_log(LogLevel::warning, "authority", line);
@@ -109,7 +109,7 @@ class Issuing {
     const Outcome<bool> drafted = draft();
     trouble_.note(drafted);
     if (drafted && *drafted) {
-      write_log(LogLevel::info, "authority", "a batch of licences waits for its signatures");
+      write_log(LogLevel::info, "authority", "a batch of licences is waiting for signatures");
     }
     return false;
   }
@@ -126,7 +126,7 @@ class Issuing {
 
   const ServerOptions& options_;
   Authority& authority_;
-  TroubleLog trouble_{"no licences are drafted: "};
+  TroubleLog trouble_{"cannot draft licences: "};
 };
 
 }  // namespace

@@ -12,10 +12,11 @@ void put_count(Exposition& out, std::uint64_t count, std::string_view label,
 }
 
 void put_peers(Exposition& out, const Figures& figures) {
-  out.gauge("peers", "Witnesses and mirrors that the charter names.");
+  out.gauge("peers", "Number of witnesses and mirrors listed in the charter.");
   put_count(out, figures.witnesses.of, "kind", "witness");
   put_count(out, figures.mirrors.of, "kind", "mirror");
-  out.gauge("peers_reachable", "Those that answered when they were asked last.");
+  out.gauge("peers_reachable",
+            "Number of witnesses and mirrors that responded to the last request.");
   put_count(out, figures.witnesses.reachable, "kind", "witness");
   put_count(out, figures.mirrors.reachable, "kind", "mirror");
 }
@@ -28,10 +29,11 @@ std::string metrics_text(const Figures& figures) {
   const auto gauge = [&](std::string_view name, std::uint64_t count, std::string_view help) {
     out.gauge(name, help, static_cast<double>(count));
   };
-  gauge("log_entries", figures.log_entries, "Entries of the log.");
-  gauge("chips", records.chips, "Chips that were enrolled.");
-  gauge("chips_released", records.chips_released, "Of them, chips that were released.");
-  gauge("orders_pending", records.orders_pending, "Orders that wait for witnesses.");
+  gauge("log_entries", figures.log_entries, "Number of entries in the log.");
+  gauge("chips", records.chips, "Number of GPUs that have been enrolled.");
+  gauge("chips_released", records.chips_released,
+        "Number of enrolled GPUs that have been released.");
+  gauge("orders_pending", records.orders_pending, "Number of orders waiting for witnesses.");
   out.counter("orders", "Orders accepted.");
   for (std::size_t kind = 1; kind < records.orders.size(); ++kind) {
     put_count(out, records.orders[kind], "kind",
@@ -39,11 +41,12 @@ std::string metrics_text(const Figures& figures) {
   }
   put_peers(out, figures);
   if (const std::optional<Leadership>& leadership = figures.leadership) {
-    gauge("leader", leadership->is_leader ? 1 : 0, "Whether this replica extends the log.");
-    out.gauge("leader_term", "Rises whenever the lease is taken.",
+    gauge("leader", leadership->is_leader ? 1 : 0,
+          "1 if this replica is the leader, which appends to the log.");
+    out.gauge("leader_term", "Leader term; increases each time a replica acquires the lease.",
               static_cast<double>(leadership->term));
   }
-  out.counter("answers", "HTTP answers since the start.");
+  out.counter("answers", "HTTP responses since the authority started.");
   for (const auto& [status, count] : figures.answers)
     put_count(out, count, "status", std::to_string(status));
   return out.finish();

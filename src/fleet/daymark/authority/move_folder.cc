@@ -29,7 +29,7 @@ Outcome<tlog::FolderLock> wait_for_lock(const std::string& folder) {
     if (lock || lock.error().error.code != errc::folder_locked) return lock;
     if (i == attempts) {
       return refuse(errc::folder_locked, folder,
-                    "stop or upgrade the authority that serves from it");
+                    "stop or upgrade the authority that is using this directory");
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(30));
   }

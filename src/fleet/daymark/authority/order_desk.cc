@@ -162,7 +162,7 @@ Outcome<void> OrderDesk::check_only_amendment() {
   const UnixMillis now = clock_.now();
   if (const DatedCharter* const waiting = charters_.waiting(now)) {
     return refuse(errc::authority_amendment_waits, "order",
-                  "it binds at " + to_rfc3339(waiting->from));
+                  "the amendment takes effect at " + to_rfc3339(waiting->from));
   }
   DAYMARK_TRY(const order::Charter in_force, about(charter(), "charter"));
   DAYMARK_TRY(const std::vector<StoredOrder> pending, records_.pending_orders());
@@ -170,7 +170,7 @@ Outcome<void> OrderDesk::check_only_amendment() {
     if (stored.kind != order::OrderKind::amend) continue;
     const Outcome<std::unique_ptr<ParsedFile>> parsed = parse_file(stored.file);
     if (parsed && judge(**parsed, in_force, now)) {
-      return refuse(errc::authority_amendment_waits, "order", "it is not public yet");
+      return refuse(errc::authority_amendment_waits, "order", "the amendment is not published yet");
     }
   }
   return {};
@@ -348,7 +348,7 @@ Outcome<ChipRecord> OrderDesk::take_in(const governor::OrderParts& transfer,
                                        const order::Charter& former) {
   DAYMARK_TRY(const std::unique_ptr<ParsedFile> parsed, reopen(transfer));
   if (parsed->order.kind != order::OrderKind::transfer) {
-    return refuse(errc::order_kind_forbidden, "order", "it is no transfer");
+    return refuse(errc::order_kind_forbidden, "order", "it is not a transfer order");
   }
   DAYMARK_CHECK(check_logged(transfer, former));
   DAYMARK_TRY(const order::TransferContent content,

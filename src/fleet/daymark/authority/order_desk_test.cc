@@ -305,7 +305,8 @@ TEST_F(OrderDeskTest, ASecondAmendmentWaitsForTheFirst) {
   next.name = "March";
   const auto second = office.submit(office.world.amend(next), {"owner", "regulator-a"});
   ASSERT_EQ(verdict(second), "authority_amendment_waits");
-  EXPECT_EQ(second.error().detail, "it binds at " + to_rfc3339(first->publication->binds_at));
+  EXPECT_EQ(second.error().detail,
+            "the amendment takes effect at " + to_rfc3339(first->publication->binds_at));
   ++next.revision;
   EXPECT_EQ(verdict(office.submit(office.world.amend(next), {"owner", "regulator-a"})),
             "authority_amendment_waits");
@@ -325,7 +326,7 @@ TEST_F(OrderDeskTest, AnAmendmentThatWaitsForWitnessesIsTheFirstToo) {
   next.name = "Another";
   const auto second = office.submit(office.world.amend(next), {"owner", "regulator-a"});
   ASSERT_EQ(verdict(second), "authority_amendment_waits");
-  EXPECT_EQ(second.error().detail, "it is not public yet");
+  EXPECT_EQ(second.error().detail, "the amendment is not published yet");
   // Once its time is over it keeps nobody waiting.
   office.world.now = office.world.now + days(1);
   EXPECT_EQ(verdict(office.submit(office.world.amend(next), {"owner", "regulator-a"})),

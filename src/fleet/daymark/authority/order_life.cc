@@ -49,10 +49,10 @@ std::optional<LifeEvent> witnessed(const LifeFacts& facts, const Publication& pu
   if (!checkpoint) return std::nullopt;
   const std::string witnesses = cosigners(*checkpoint, facts.charter->log_policy);
   const std::string mirrors = cosigners(*checkpoint, facts.charter->mirror_policy);
-  return LifeEvent{
-      "witnessed", publication.logged_at,
-      fmt::format("by {}; kept by {}", witnesses.empty() ? "no known witness" : witnesses,
-                  mirrors.empty() ? "no known mirror" : mirrors)};
+  return LifeEvent{"witnessed", publication.logged_at,
+                   fmt::format("cosigned by {}; stored by {}",
+                               witnesses.empty() ? "no known witness" : witnesses,
+                               mirrors.empty() ? "no known mirror" : mirrors)};
 }
 
 void add_publication(const LifeFacts& facts, std::vector<LifeEvent>& out) {

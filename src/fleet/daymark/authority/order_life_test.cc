@@ -62,8 +62,8 @@ TEST_F(OrderLifeTest, NamesWhoWitnessedAndWhoKeepsTheEntry) {
   office.down = {"http://w1", "http://n"};
   const std::string time = to_rfc3339(office.world.now);
   ASSERT_EQ(verdict(suspend()), "ok");
-  EXPECT_EQ(event("witnessed").detail,
-            "by w0.example " + time + ", w2.example " + time + "; kept by m.example " + time);
+  EXPECT_EQ(event("witnessed").detail, "cosigned by w0.example " + time + ", w2.example " + time +
+                                           "; stored by m.example " + time);
 }
 
 TEST_F(OrderLifeTest, CosignaturesOfStrangersAreNotShown) {
@@ -76,7 +76,7 @@ TEST_F(OrderLifeTest, CosignaturesOfStrangersAreNotShown) {
   const auto all = life_of({&parsed, &charter, "owner", &stored, {}, {}});
   const auto found = std::ranges::find(all, "witnessed", &LifeEvent::name);
   ASSERT_NE(found, all.end());
-  EXPECT_EQ(found->detail, "by no known witness; kept by no known mirror");
+  EXPECT_EQ(found->detail, "cosigned by no known witness; stored by no known mirror");
 }
 
 TEST_F(OrderLifeTest, AnOrderThatWaitsForWitnessesIsSubmittedAndNoMore) {

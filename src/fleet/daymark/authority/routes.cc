@@ -70,7 +70,8 @@ Outcome<ChipId> allowed_chip(Authority& authority, const RouteCall& call) {
 /// The same for the records of a chip, which a credential for any chip has never been able to read.
 Outcome<ChipId> readable_chip(Authority& authority, const RouteCall& call) {
   if (call.caller.role == Role::agent && !call.caller.chip) {
-    return refuse(errc::authority_role_denied, call.request->path, "agent for any chip");
+    return refuse(errc::authority_role_denied, call.request->path,
+                  "the credential is for an agent of any GPU, not of one specific GPU");
   }
   return allowed_chip(authority, call);
 }

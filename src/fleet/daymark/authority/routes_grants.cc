@@ -17,7 +17,8 @@ Outcome<GrantScope> asked_scope(const nlohmann::json& body) {
   if (!role) return refuse(errc::json_malformed, "role", "unknown");
   const Result<std::string> chip = internal::text_member(body, "chip");
   if (chip.has_value() != (role == Role::agent)) {
-    return refuse(errc::json_malformed, "chip", "an agent's chip or any; other roles have none");
+    return refuse(errc::json_malformed, "chip",
+                  "an agent needs a chip ID or \"any\"; other roles must not have one");
   }
   if (chip && *chip == "own") return GrantScope::of_host(Purpose::host);
   if (!chip || *chip == "any") return GrantScope{*role, std::nullopt};
@@ -44,7 +45,8 @@ Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& cal
   DAYMARK_TRY(const auto grants, authority.grants().current());
   const std::optional<Grant> known = grants->find(asked.id());
   if (known && (known->hash != asked.hash || known->scope != asked.scope)) {
-    return refuse(errc::json_malformed, "sha256", "granted otherwise: make a new credential");
+    return refuse(errc::json_malformed, "sha256",
+                  "this credential is already granted with different rights; create a new one");
   }
   if (!known) DAYMARK_CHECK(authority.grants().add(asked));
   return net::json_response(200, listed_grant(known.value_or(asked)).dump());

@@ -30,12 +30,13 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   DAYMARK_TRY(const Digest hash, about(from_hex_fixed<32>(text), "sha256"));
   const UnixMillis now = authority.clock().now();
   if (has_elapsed(joining_time + hours(1), call.caller.granted + -hours(1), now)) {
-    return refuse(errc::authority_credential_unknown, call.request->path, "the token is too old");
+    return refuse(errc::authority_credential_unknown, call.request->path,
+                  "the join token has expired");
   }
   const Purpose purpose = call.caller.purpose.value_or(Purpose::host);
   if (purpose != Purpose::host && internal::text_member(document, "as").value_or("") == "host") {
     return refuse(errc::authority_role_denied, call.request->path,
-                  "the token invites a " + std::string(name_of(purpose)) + ", not a host");
+                  "the join token is for a " + std::string(name_of(purpose)) + ", not a host");
   }
   const Grant agent{GrantScope::of_host(purpose), hash, now, call.caller.grant};
   DAYMARK_CHECK(authority.exchange_grant(call.caller.grant, agent));

@@ -34,7 +34,7 @@ Outcome<std::string> origin_of(const order::Charter& charter, const crypto::KeyP
   for (const tlog::VerifierKey& log : policy.logs()) {
     if (log.key == mine) return std::string(log.name);
   }
-  return refuse(errc::note_vkey, key.name, "the charter names no log with this key");
+  return refuse(errc::note_vkey, key.name, "the charter lists no log with this key");
 }
 
 /// How the server reaches its peers. Once it is to stop it asks nobody any more.
@@ -121,7 +121,7 @@ class ServiceKeeper {
     if (!resumed && knows_one && resumed.error().error.code == errc::authority_moved)
       return resumed;
     trouble_.note(resumed);
-    if (resumed) write_log(LogLevel::info, "authority", "serves again");
+    if (resumed) write_log(LogLevel::info, "authority", "serving requests again");
     return {};
   }
 

@@ -24,7 +24,7 @@ Outcome<bool> is_in_folder(const std::string& folder, const store::PostgresUrl& 
   DAYMARK_TRY(const StoreState here, folder_state(folder));
   if (here.residence == Residence::vacant) return false;
   if (here.residence == Residence::home && there == Residence::home) {
-    return refuse(errc::authority_store_taken, url.name(), folder + " holds a fleet as well");
+    return refuse(errc::authority_store_taken, url.name(), folder + " also contains a fleet");
   }
   // A folder that was left must not be followed by a new fleet in a database that is empty.
   return here.residence == Residence::home || there == Residence::vacant;
@@ -52,7 +52,7 @@ Outcome<void> check_fairness(const order::Charter& charter, bool is_new_fleet) {
   if (findings.empty()) return {};
   if (is_new_fleet) {
     return refuse(findings.front().rule, "charter",
-                  "see daymark charter check; mend the charter, or mark it as a trial");
+                  "run `daymark charter check`, then fix the charter or mark it as a trial");
   }
   write_log(LogLevel::warning, "authority", unfair_charter_warning);
   return {};

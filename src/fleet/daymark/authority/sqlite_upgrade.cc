@@ -106,7 +106,7 @@ Outcome<void> move_leaves(Database& db, LeafArchive* archive) {
   DAYMARK_TRY(const auto files, licence_files(db));
   if (files.empty()) return {};
   if (archive == nullptr)
-    return refuse(errc::store_schema, db.path(), "its leaves need an archive");
+    return refuse(errc::store_schema, db.path(), "its licence leaves need an archive");
   for (const std::vector<Byte>& file : files)
     DAYMARK_CHECK(move_batch(db, *archive, file));
   return {};

@@ -21,9 +21,10 @@ std::string start_line(const BeaconOptions& options, const net::Endpoint& local)
   const order::PlaceE7& place = options.settings.place;
   constexpr double unit = 1e-7;
   std::string line =
-      fmt::format("beacon {}: listening on udp {}, place {:.4f} {:.4f}", options.name,
+      fmt::format("beacon {}: listening on udp {}, location {:.4f} {:.4f}", options.name,
                   net::print_endpoint(local), unit * place.latitude, unit * place.longitude);
-  if (options.settings.simulated_fault.any()) line += ", SIMULATED FAULT: signs what is not so";
+  if (options.settings.simulated_fault.any())
+    line += ", SIMULATED FAULT: this beacon signs false statements";
   return line;
 }
 
@@ -35,12 +36,12 @@ std::string beacon_metrics(const std::string& name, const BeaconCounters& counte
   const auto count = [&](std::string_view family, std::string_view help, std::uint64_t value) {
     out.counter(family, help, static_cast<double>(value));
   };
-  out.gauge("ranging_open", "Sessions that are held now", static_cast<double>(open_sessions));
-  count("ranging_sessions", "Sessions begun since the start", counters.sessions);
+  out.gauge("ranging_open", "Sessions currently open", static_cast<double>(open_sessions));
+  count("ranging_sessions", "Sessions opened since the beacon started", counters.sessions);
   count("ranging_receipts", "Receipts signed", counters.receipts);
-  count("ranging_refused", "Openings that were not valid, too many, or without room",
+  count("ranging_refused", "Session requests refused as invalid, too frequent or over capacity",
         counters.refused);
-  count("ranging_wrong_answers", "Answers that did not fit their challenge",
+  count("ranging_wrong_answers", "Responses that did not match their challenge",
         counters.wrong_answers);
   return out.finish();
 }

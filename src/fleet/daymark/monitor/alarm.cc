@@ -42,12 +42,12 @@ std::string order_line(const AlarmOrder& order, UnixMillis now) {
   std::string out = fmt::format("  {} order {}, entry {}\n", order::name_of(order.kind),
                                 to_hex(order.hash), order.entry.value);
   for (const ChipId& chip : order.chips)
-    out += fmt::format("  chip {}\n", to_hex(chip.view()));
+    out += fmt::format("  GPU {}\n", to_hex(chip.view()));
   if (!order.reason.empty()) out += fmt::format("  reason: {}\n", order.reason);
   if (order.binds_at.value == 0) return out;
   const Millis left = order.binds_at - now;
   const bool ahead = left.value > 0;
-  return out + fmt::format("  binds at {} ({}{})\n", to_rfc3339(order.binds_at),
+  return out + fmt::format("  takes effect at {} ({}{})\n", to_rfc3339(order.binds_at),
                            ahead ? "in " : "since ", to_words(ahead ? left : -left));
 }
 
@@ -66,7 +66,7 @@ std::string to_json(const Alarm& alarm, UnixMillis now, Language language) {
 }
 
 std::string to_text(const Alarm& alarm, UnixMillis now, Language language) {
-  std::string out = fmt::format("ALARM {}: {}: {}\n", entry_of(alarm.code).name, alarm.subject,
+  std::string out = fmt::format("ALERT {}: {}: {}\n", entry_of(alarm.code).name, alarm.subject,
                                 sentence(alarm.code, language));
   if (alarm.cause) {
     out += fmt::format("  {}: {}\n", entry_of(*alarm.cause).name, sentence(*alarm.cause, language));

@@ -248,7 +248,7 @@ std::optional<Alarm> FleetView::name_targets(const AlarmOrder& about, const orde
   const std::vector<ChipId>& chips = facts_->following.chips;
   if (chips.empty()) return std::nullopt;
   if (opened == nullptr) {
-    return alarm_about(errc::monitor_sealed, about, fmt::format("up to {} chips", order.count));
+    return alarm_about(errc::monitor_sealed, about, fmt::format("up to {} GPUs", order.count));
   }
   AlarmOrder naming = about;
   for (const ChipId& chip : named_in(order.kind, opened->content)) {
@@ -269,7 +269,7 @@ std::optional<Alarm> FleetView::check_batch(const AlarmOrder& about,
   if (order.count >= static_cast<std::uint64_t>(due)) return std::nullopt;
   return alarm_about(
       errc::monitor_batch_short, about,
-      fmt::format("{} enrolments stand before it, it has {} leaves", due, order.count));
+      fmt::format("{} enrolments precede it, but it has {} leaves", due, order.count));
 }
 
 std::optional<crypto::PublicKey> FleetView::key_of(const ChipId& chip) const {
@@ -307,7 +307,7 @@ std::optional<Alarm> FleetView::check_denial(const order::Leaf& leaf,
     if (!fault) return std::nullopt;
   }
   Alarm out(errc::monitor_finding, subject);
-  out.detail = fmt::format("chip {}: {}; {}", to_hex(leaf.chip.view()), leaf.denial_reason,
+  out.detail = fmt::format("GPU {}: {}; {}", to_hex(leaf.chip.view()), leaf.denial_reason,
                            cites ? "finding " + to_hex(leaf.finding) : "no finding is cited");
   out.cause = fault;
   return out;
@@ -329,8 +329,7 @@ Result<std::vector<Alarm>> FleetView::check_leaf(const order::LeafFile& file,
   if (later > 0) {
     out.emplace_back(errc::monitor_leaf_missing, subject);
     out.back().detail = fmt::format(
-        "chip {}: its leaf is of entry {}; {} later batches, the last "
-        "is entry {}",
+        "GPU {}: its latest leaf is in entry {}; there are {} later batches, the last in entry {}",
         chip, found->entry.value, later, batches_.back().entry.value);
   }
   if (auto alarm = check_denial(*leaf, subject)) out.push_back(*std::move(alarm));

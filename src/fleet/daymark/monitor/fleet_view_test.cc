@@ -238,7 +238,7 @@ TEST_F(Fleet, CountsTheLeavesOfABatch) {
   EXPECT_EQ("", testing::names(take(batch({0, 1, 2}))));
   const auto alarms = take(batch({1, 2}));
   ASSERT_EQ("monitor_batch_short", testing::names(alarms));
-  EXPECT_EQ("3 enrolments stand before it, it has 2 leaves", alarms[0].detail);
+  EXPECT_EQ("3 enrolments precede it, but it has 2 leaves", alarms[0].detail);
 }
 
 TEST_F(Fleet, ForgivesABatchThatWasDraftedBeforeAnEnrolment) {

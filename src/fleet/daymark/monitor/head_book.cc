@@ -61,7 +61,7 @@ Alarm contradiction(Errc code, const KnownHead& a, const KnownHead* b) {
   out.detail = fmt::format("{}, size {}", a.origin, a.head.size.value);
   out.evidence.push_back(a.text);
   if (b != nullptr) {
-    out.detail += fmt::format("; against {}, size {}", b->source, b->head.size.value);
+    out.detail += fmt::format("; compared with {}, size {}", b->source, b->head.size.value);
     out.evidence.push_back(b->text);
   }
   return out;

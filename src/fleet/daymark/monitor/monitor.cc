@@ -213,8 +213,8 @@ Outcome<void> Monitor::pursue(const KnownHead& head, LogSource& log,
     refuted_.insert(head.text);
     const KnownHead* const confirmed = book_.newest_of(tree_);
     Alarm alarm(errc::monitor_history, head.source);
-    alarm.detail =
-        fmt::format("size {} does not continue size {}", head.head.size.value, tree_.size().value);
+    alarm.detail = fmt::format("size {} is not an extension of size {}", head.head.size.value,
+                               tree_.size().value);
     alarm.evidence = {head.text};
     if (confirmed != nullptr) alarm.evidence.push_back(confirmed->text);
     return raise(std::move(alarm));
@@ -310,7 +310,7 @@ Outcome<void> Monitor::check_attestation(ByteView attestation, const std::string
   DAYMARK_TRY(const tlog::TreeHead head, attested_head(attestation, source));
   if (confirms(head)) return {};
   Alarm alarm(head.size > tree_.size() ? errc::monitor_withheld : errc::monitor_history, source);
-  alarm.detail = fmt::format("the chip relied on a head of size {}", head.size.value);
+  alarm.detail = fmt::format("the GPU relied on a log head of size {}", head.size.value);
   return raise(std::move(alarm));
 }
 

@@ -130,10 +130,12 @@ void WitnessService::Core::remember(std::string_view request, std::string_view c
 
 std::string WitnessService::Core::metrics() const {
   Exposition out(ExpositionForm::open_metrics);
-  out.counter("heads_cosigned", "Heads of logs cosigned since the start.",
+  out.counter("heads_cosigned", "Log heads cosigned since the witness started.",
               static_cast<double>(cosigned));
-  out.counter("heads_refused", "Heads that were not cosigned.", static_cast<double>(refused));
-  out.gauge("head_cosigned_timestamp_seconds", "When the last head was cosigned; 0: never.",
+  out.counter("heads_refused", "Log heads that the witness did not cosign.",
+              static_cast<double>(refused));
+  out.gauge("head_cosigned_timestamp_seconds",
+            "Unix time at which the last log head was cosigned, or 0 if none was.",
             static_cast<double>(last_cosigned.value) / 1000);
   return out.finish();
 }

@@ -36,7 +36,7 @@ class Watch final : public nlohmann::json_sax<json> {
 
   bool key(string_t& name) override {
     if (keys_.back().insert(name).second) return true;
-    trouble_ = "the member \"" + name + "\" stands twice in one object";
+    trouble_ = "the field \"" + name + "\" appears twice in one object";
     return false;
   }
 
@@ -59,7 +59,7 @@ class Watch final : public nlohmann::json_sax<json> {
   bool open() {
     keys_.emplace_back();
     if (keys_.size() <= depth_most_) return true;
-    trouble_ = fmt::format("more than {} lists and objects inside one another", depth_most_);
+    trouble_ = fmt::format("lists and objects are nested more than {} levels deep", depth_most_);
     return false;
   }
 

@@ -53,8 +53,9 @@ TEST(Json, SaysWhereASourceBreaks) {
   EXPECT_EQ(said(" \n"), "it is empty");
   EXPECT_TRUE(said("{\"a\": [1,\n2,]}").starts_with("line 2, column 3: unexpected ']'"));
   EXPECT_TRUE(said("{\n // x\n}").starts_with("line 2, column 2: "));
-  EXPECT_EQ(said("{\"a\": 1, \"a\": 2}"), "the member \"a\" stands twice in one object");
-  EXPECT_TRUE(said(nested(json_depth_max + 1)).starts_with("more than 32 "));
+  EXPECT_EQ(said("{\"a\": 1, \"a\": 2}"), "the field \"a\" appears twice in one object");
+  EXPECT_TRUE(
+      said(nested(json_depth_max + 1)).starts_with("lists and objects are nested more than 32 "));
   EXPECT_EQ(read_json("", "x.json").error().subject, "x.json");
 }
 

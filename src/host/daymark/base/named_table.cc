@@ -62,7 +62,7 @@ bool is_utf8(std::string_view text) {
 
 /// A value as a message shows it.
 std::string shown(std::string_view cell) {
-  if (!is_utf8(cell)) return "text that is not UTF-8: save the table as CSV UTF-8";
+  if (!is_utf8(cell)) return "the text is not UTF-8; save the table as CSV UTF-8";
   std::size_t end = std::min(cell.size(), shown_max);
   while (end < cell.size() && (static_cast<unsigned char>(cell[end]) & 0xC0U) == 0x80)
     --end;
@@ -94,15 +94,17 @@ Failure NamedTable::missing(const std::string& first) const {
   std::string wanted;
   for (const Column& column : columns_)
     if (column.is_needed) wanted += (wanted.empty() ? "" : ", ") + std::string(column.names[0]);
-  return {errc::csv_malformed, subject_,
-          fmt::format("no line names the columns {}; the first is {}", wanted, shown(first))};
+  return {
+      errc::csv_malformed, subject_,
+      fmt::format("no header line has the columns {}; the first line is {}", wanted, shown(first))};
 }
 
 Outcome<bool> NamedTable::read_row() {
   const Result<bool> read = reader_.next(cells_);
   if (read || read.error().code != errc::csv_malformed) return about(read, subject_);
-  const std::string_view cause = reader_.is_quote_open() ? "the quotes of a cell do not end"
-                                                         : "longer than 64 KiB: is it a table?";
+  const std::string_view cause = reader_.is_quote_open()
+                                     ? "a quoted cell has no closing quote"
+                                     : "longer than 64 KiB; check that the file is a table";
   return std::unexpected(
       Failure(read.error(), subject_, fmt::format("line {}: {}", reader_.line(), cause)));
 }
@@ -131,14 +133,14 @@ Outcome<bool> NamedTable::next() {
     cells_.pop_back();
   ++rows_;
   if (cells_.size() != width_) {
-    return refuse(
-        errc::csv_malformed, subject_,
-        fmt::format("line {} has {} cells, the header {}", reader_.line(), cells_.size(), width_));
+    return refuse(errc::csv_malformed, subject_,
+                  fmt::format("line {} has {} cells, but the header has {}", reader_.line(),
+                              cells_.size(), width_));
   }
   if (is_total(cells_.front())) {
-    return refuse(
-        errc::csv_malformed, subject_,
-        fmt::format("line {} holds a total, {}: delete it", reader_.line(), shown(cells_.front())));
+    return refuse(errc::csv_malformed, subject_,
+                  fmt::format("line {} contains a total ({}); delete that line", reader_.line(),
+                              shown(cells_.front())));
   }
   const auto other = std::ranges::find_if_not(cells_, is_utf8);
   if (other == cells_.end()) return true;

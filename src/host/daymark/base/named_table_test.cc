@@ -31,13 +31,14 @@ TEST(NamedTable, FindsColumnsByName) {
 }
 
 TEST(NamedTable, SaysWhatIsWrong) {
-  EXPECT_EQ(row_of("id,lon\na,1\n"), "no line names the columns id, lat; the first is \"id,lon\"");
-  EXPECT_EQ(row_of(""), "no line names the columns id, lat; the first is \"\"");
-  EXPECT_EQ(row_of("id,lat\na\n"), "line 2 has 1 cells, the header 2");
+  EXPECT_EQ(row_of("id,lon\na,1\n"),
+            "no header line has the columns id, lat; the first line is \"id,lon\"");
+  EXPECT_EQ(row_of(""), "no header line has the columns id, lat; the first line is \"\"");
+  EXPECT_EQ(row_of("id,lat\na\n"), "line 2 has 1 cells, but the header has 2");
   EXPECT_EQ(row_of("id,lat,note\na,1,Z\xFCrich\n"),
-            "line 2: text that is not UTF-8: save the table as CSV UTF-8");
-  EXPECT_EQ(row_of("id,lat\nTotal:,1\n"), "line 2 holds a total, \"Total:\": delete it");
-  EXPECT_EQ(row_of("id,lat\n合计,1\n"), "line 2 holds a total, \"合计\": delete it");
+            "line 2: the text is not UTF-8; save the table as CSV UTF-8");
+  EXPECT_EQ(row_of("id,lat\nTotal:,1\n"), "line 2 contains a total (\"Total:\"); delete that line");
+  EXPECT_EQ(row_of("id,lat\n合计,1\n"), "line 2 contains a total (\"合计\"); delete that line");
   EXPECT_EQ(row_of("id,lat\ntotally,1\n"), "totally/1.000000/");
   EXPECT_EQ(row_of("id,lat\n"), "no row");
   for (const char* number : {"", "x", "1 2", "nan", "inf", "\"1,5\"", "--1"})

@@ -53,7 +53,7 @@ Outcome<FileStorage> FileStorage::open(const std::string& folder) {
   if (lock < 0) return refuse(errc::gov_storage, path);
   FileStorage out(folder, lock);
   if (::flock(lock, LOCK_EX | LOCK_NB) != 0) {
-    return refuse(errc::gov_storage, path, "another governor runs in this folder");
+    return refuse(errc::gov_storage, path, "another governor is running in this directory");
   }
   return out;
 }

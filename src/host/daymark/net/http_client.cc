@@ -282,7 +282,7 @@ Outcome<std::string> body_of(HttpResponse response, const std::string& url) {
   const std::string_view coding = header_of(response.headers, "Content-Encoding");
   if (!coding.empty() && coding != "identity") {
     return refuse(errc::net_http_malformed, url,
-                  fmt::format("it is compressed ({}), which nobody asked for", coding));
+                  fmt::format("the response is compressed ({}), which was not requested", coding));
   }
   if (response.status == 200) return std::move(response.body);
   const std::string first_line =

@@ -113,7 +113,8 @@ struct Shared {
 
   [[nodiscard]] HttpResponse answer(const HttpRequest& request) const {
     if (is_local_only && !is_local_host(header_of(request.headers, "Host"))) {
-      return text_response(421, "This server answers to localhost only; see --allow-public.");
+      return text_response(421,
+                           "This server only accepts requests for localhost; see --allow-public.");
     }
     try {
       return handler(request);

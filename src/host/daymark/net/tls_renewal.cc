@@ -58,7 +58,7 @@ void RenewedContext::renew() {
     write_log(LogLevel::info, "tls", identity_.certificate_file + " was renewed and is in use");
   }
   if (std::exchange(told_, trouble) != trouble && !trouble.empty())
-    write_log(LogLevel::warning, "tls", "the renewed certificate is not taken yet: " + trouble);
+    write_log(LogLevel::warning, "tls", "the renewed certificate is not in use yet: " + trouble);
 }
 
 }  // namespace daymark::net::internal

@@ -51,7 +51,7 @@ Outcome<void> remove_stale(const std::string& path, const sockaddr_un& address) 
 
   if (::lstat(path.c_str(), &info) != 0) return {};
   if (!S_ISSOCK(info.st_mode)) {
-    return refuse(errc::net_not_listening, path, "something else than a socket has this name");
+    return refuse(errc::net_not_listening, path, "the path exists and is not a socket");
   }
   if (connect_unix(address).is_open() || errno != ECONNREFUSED) {
     return refuse(errc::net_address_in_use, path);

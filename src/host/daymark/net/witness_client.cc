@@ -49,7 +49,8 @@ Outcome<std::string> request_cosignature(const WitnessPeer& witness,
   if (is_size(answer)) {
     DAYMARK_TRY(const TreeSize told, about(tlog::parse_witness_size(answer.body), url));
     if (told > checkpoint.head.size) {
-      return refuse(errc::net_witness_ahead, url, fmt::format("it cosigned {}", told.value));
+      return refuse(errc::net_witness_ahead, url,
+                    fmt::format("it has already cosigned size {}", told.value));
     }
     DAYMARK_TRY(answer, ask(url, request, checkpoint.head, told, limits));
   }

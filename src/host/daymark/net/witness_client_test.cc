@@ -117,7 +117,7 @@ TEST_F(WitnessClient, NamesAWitnessThatIsAhead) {
   const auto refused = request(5, 5);
   ASSERT_FALSE(refused);
   EXPECT_EQ(errc::net_witness_ahead, refused.error().error.code);
-  EXPECT_EQ("it cosigned 9", refused.error().detail);
+  EXPECT_EQ("it has already cosigned size 9", refused.error().detail);
 }
 
 TEST_F(WitnessClient, NamesARefusal) {

@@ -165,7 +165,7 @@ Outcome<void> Link::wait() {
   const auto events = static_cast<short>(unsent == 0 ? POLLIN : POLLIN | POLLOUT);
   pollfd socket{pq.PQsocket(connection_.get()), events, 0};
   const int ready = ::poll(&socket, 1, static_cast<int>(patience_.value));
-  if (ready == 0) return broken(fmt::format("no answer for {} ms", patience_.value));
+  if (ready == 0) return broken(fmt::format("no response for {} ms", patience_.value));
   const bool heard = ready > 0 ? pq.PQconsumeInput(connection_.get()) == 1 : errno == EINTR;
   return heard ? Outcome<void>{} : broken();
 }

@@ -195,7 +195,7 @@ Outcome<sqlite3_stmt*> Database::start(std::string_view sql, std::span<const Val
     return refuse(errc::internal, path_, "the statement is in use by an outer query");
   }
   if (std::cmp_not_equal(::sqlite3_bind_parameter_count(statement), values.size())) {
-    return refuse(errc::internal, path_, "another number of values than the statement takes");
+    return refuse(errc::internal, path_, "the number of values does not match the statement");
   }
   int index = 0;
   for (const Value& value : values)

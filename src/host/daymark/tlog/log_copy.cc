@@ -44,7 +44,7 @@ Outcome<void> copy_log(const std::string& from, const std::string& to) {
     DAYMARK_CHECK(copy_once(from, to));
     if (head_in(from) == before) return {};
   }
-  return refuse(errc::file_not_read, from, "its journal is folded too often");
+  return refuse(errc::file_not_read, from, "its journal was compacted too often during the copy");
 }
 
 }  // namespace daymark::tlog

@@ -51,12 +51,13 @@ Outcome<CK_FUNCTION_LIST*> load_calls(const std::string& path) {
     return refuse(errc::token_module_missing, path, said == nullptr ? "" : said);
   }
   void* const symbol = ::dlsym(library, "C_GetFunctionList");
-  if (symbol == nullptr) return refuse(errc::token_module_wrong, path, "no C_GetFunctionList");
+  if (symbol == nullptr)
+    return refuse(errc::token_module_wrong, path, "C_GetFunctionList is missing");
   // POSIX: what dlsym returns for a function is its address.
   const auto get = std::bit_cast<CK_C_GetFunctionList>(symbol);
   CK_FUNCTION_LIST* calls = nullptr;
   const bool answered = get(&calls) == CKR_OK && is_usable(calls);
-  if (!answered) return refuse(errc::token_module_wrong, path, "its functions are not complete");
+  if (!answered) return refuse(errc::token_module_wrong, path, "its function list is incomplete");
   return calls;
 }
 

@@ -120,7 +120,7 @@ std::uint32_t Need::chips() const {
 
 std::string Need::words() const {
   const std::uint32_t number = chips();
-  std::string out = fmt::format("{} accelerator{}", number, number == 1 ? "" : "s");
+  std::string out = fmt::format("{} GPU{}", number, number == 1 ? "" : "s");
   if (pods > 1) out += fmt::format(" in {} pods", pods);
   return out;
 }

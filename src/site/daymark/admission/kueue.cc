@@ -131,13 +131,13 @@ Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::
 }
 
 CheckVerdict judge_workload(const WaitingWorkload& workload, const Ask& ask, Language language) {
-  if (workload.need.parts == 0) return {CheckState::ready, "It asks for no accelerators."};
+  if (workload.need.parts == 0) return {CheckState::ready, "The workload requests no GPUs."};
   const Question question{.job = "kubernetes:" + workload.space + "/" + workload.name,
                           .chips = workload.need.chips(),
                           .chips_here = 0};
   const std::string asked = workload.need.words();
   const Outcome<void> answer = ask(question);
-  if (answer) return {CheckState::ready, "The chips permit " + asked + "."};
+  if (answer) return {CheckState::ready, "The governors permit " + asked + "."};
   return {state_after(answer.error().error.code),
           fmt::format("{}: {} {}", asked, describe(answer.error(), language),
                       gate::level_note(gate::GateKind::kubernetes))};
@@ -178,7 +178,7 @@ Outcome<std::optional<std::string>> activate_check(std::string_view text, std::s
       OrderedJson::array({{{"type", "Active"},
                            {"status", "True"},
                            {"reason", "Active"},
-                           {"message", "Daymark's gate asks the chips."},
+                           {"message", "Daymark checks each workload against the GPUs' licences."},
                            {"lastTransitionTime", moment(now)},
                            {"observedGeneration", count_member(metadata, "generation", 1)}}});
   return dumped(out);

@@ -38,7 +38,7 @@ std::string version_of(const json& object) {
 std::string said_by(const net::HttpResponse& answer) {
   const Result<json> status = internal::parse_json(answer.body);
   const std::string message = status ? string_member(*status, "message") : std::string();
-  return fmt::format("{} {}", answer.status, message.empty() ? "without a message" : message);
+  return fmt::format("{} {}", answer.status, message.empty() ? "(no message)" : message);
 }
 
 /// The answer's document.
@@ -103,7 +103,9 @@ Outcome<void> KueueController::find_version() {
     for (const json& served : part_of(group, "versions"))
       if (api_.empty() && part_of(served, "version") == known) api_ = known;
   }
-  if (api_.empty()) return refuse(errc::admission_kueue, "kueue.x-k8s.io", "v1beta2 is not served");
+  if (api_.empty())
+    return refuse(errc::admission_kueue, "kueue.x-k8s.io",
+                  "the cluster does not serve API version v1beta2");
   return {};
 }
 
@@ -112,7 +114,8 @@ Outcome<void> KueueController::keep_active() {
   const ClusterCalls::Answer answer = cluster_.get(path);
   if (answer && answer->status == 404) {
     api_.clear();  // Or its version is no longer served.
-    return refuse(errc::admission_check, options_.check, "make it: docs/gates/kubernetes.md");
+    return refuse(errc::admission_check, options_.check,
+                  "create it as described in docs/guides/kubernetes.md");
   }
   DAYMARK_CHECK(document_of(answer, path));
   DAYMARK_TRY(const auto object, activate_check(answer->body, api_, clock_.now()));
@@ -197,12 +200,13 @@ Outcome<void> KueueController::decide(const json& object) {
   const auto read = read_workload(object, options_.check, options_.names);
   // One that can't be read must not hold up the others.
   if (!read)
-    write_log(LogLevel::warning, "kueue", "a workload is passed over: " + describe(read.error()));
+    write_log(LogLevel::warning, "kueue", "skipping a workload: " + describe(read.error()));
   const std::optional<WaitingWorkload> waiting = read ? *read : std::nullopt;
   if (!waiting) return {};
   const bool exempt = std::ranges::find(options_.exempt, waiting->space) != options_.exempt.end();
-  const CheckVerdict verdict = exempt ? CheckVerdict{CheckState::ready, "Its namespace is exempt."}
-                                      : judge_workload(*waiting, options_.ask, options_.language);
+  const CheckVerdict verdict =
+      exempt ? CheckVerdict{CheckState::ready, "The workload's namespace is exempt."}
+             : judge_workload(*waiting, options_.ask, options_.language);
   if (verdict.state == CheckState::pending) {
     undecided_.insert(
         path_of(fmt::format("namespaces/{}/workloads/{}", waiting->space, waiting->name)));

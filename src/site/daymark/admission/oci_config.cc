@@ -151,13 +151,14 @@ Outcome<OciState> parse_oci_state(std::string_view text) {
   const std::string subject = "the container's state";
   DAYMARK_TRY(const json document, daymark::internal::read_json(text, subject));
   OciState out{text_at(document, "id"), text_at(document, "bundle")};
-  if (out.bundle.empty()) return refuse(errc::json_malformed, subject, "it names no bundle");
+  if (out.bundle.empty())
+    return refuse(errc::json_malformed, subject, "the bundle field is missing");
   return out;
 }
 
 Outcome<OciConfig> parse_oci_config(std::string_view text, const std::string& file) {
   DAYMARK_TRY(const json document, daymark::internal::read_json(text, file));
-  if (!document.is_object()) return refuse(errc::json_malformed, file, "it is no object");
+  if (!document.is_object()) return refuse(errc::json_malformed, file, "expected a JSON object");
   const OciReader reader(document, file);
   OciConfig out;
   DAYMARK_TRY(out.rules, reader.list<DeviceRule>({"linux", "resources", "devices"}, read_rule));

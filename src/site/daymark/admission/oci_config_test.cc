@@ -112,7 +112,7 @@ TEST(OciConfig, TwiceNamedAndDeeplyNestedMembersAreRefused) {
   EXPECT_THAT(twice.error().detail, HasSubstr("\"linux\""));
   const auto deep = parse(R"({"a":)" + std::string(100'000, '['));
   ASSERT_FALSE(deep);
-  EXPECT_THAT(deep.error().detail, HasSubstr("inside one another"));
+  EXPECT_THAT(deep.error().detail, HasSubstr("levels deep"));
   EXPECT_FALSE(parse("[]"));
 }
 

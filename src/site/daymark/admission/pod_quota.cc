@@ -16,8 +16,9 @@ Outcome<void> PodQuota::charge(const PodCaller& caller, Change change) {
 
 Outcome<void> PodQuota::check_room(const PodCaller& caller, std::size_t held) const {
   if (!applies_to(caller) || held < limits_.shares) return {};
-  return refuse(errc::pod_quota, "credential " + caller.credential,
-                fmt::format("it has {} open pods; close those that it no longer needs", held));
+  return refuse(
+      errc::pod_quota, "credential " + caller.credential,
+      fmt::format("it has {} open allocations; close those that are no longer needed", held));
 }
 
 std::optional<JobId> PodQuota::retire(const std::string& credential, const JobId& job) {

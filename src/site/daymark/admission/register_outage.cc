@@ -56,7 +56,7 @@ Outcome<void> RegisterOutage::tolerate(const Failure& why,
   if (!since || *since > clock.now + hours(1)) {
     // Where the disk is full as well, the outage begins with the next job.
     (void)write_text(file_, to_rfc3339(clock.now));
-    record("this host decides by its own chips from now on: " + describe(why));
+    record("this host now decides using only its own GPUs: " + describe(why));
     return {};
   }
   if (clock.now - *since < clock.notice) return {};
@@ -67,7 +67,7 @@ Outcome<void> RegisterOutage::tolerate(const Failure& why,
 
 void RegisterOutage::end() const {
   std::error_code none;
-  if (std::filesystem::remove(file_, none)) record("the register answers again");
+  if (std::filesystem::remove(file_, none)) record("the cluster quota service is responding again");
 }
 
 }  // namespace daymark::admission

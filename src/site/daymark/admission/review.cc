@@ -118,7 +118,7 @@ Outcome<Review> read_review(std::string_view body, const ReviewRules& rules) {
   const json& request = part_of(*document, "request");
   Review out;
   out.uid = name_member(request, "uid");
-  if (out.uid.empty()) return refuse(errc::admission_review, "request.uid", "it is missing");
+  if (out.uid.empty()) return refuse(errc::admission_review, "request.uid", "the field is missing");
   out.space = name_member(request, "namespace");
   const bool is_scale = part_of(request, "subResource") == "scale";
   const std::string kind = is_scale ? name_member(part_of(request, "resource"), "resource")
@@ -148,14 +148,15 @@ Verdict judge_review(const Review& review, const ReviewRules& rules) {
   if (!review.asks_more || exempt) return {};
   const Question question = question_of(review);
   if (const Outcome<void> asked = rules.ask(question); !asked) {
-    return {.refusal = fmt::format("daymark: {} asks for {}: {} {}", review.words,
+    return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.words,
                                    review.need.words(), describe(asked.error(), rules.language),
                                    gate::level_note(gate::GateKind::kubernetes))};
   }
   const Outcome<void> later = rules.foresee ? rules.foresee(question) : Outcome<void>();
   if (later) return {};
-  return {.warning = fmt::format("daymark only observes now, and would refuse {}: {}", review.words,
-                                 sentence(later.error().error.code, rules.language))};
+  return {.warning =
+              fmt::format("daymark is in observe-only mode; otherwise it would refuse {}: {}",
+                          review.words, sentence(later.error().error.code, rules.language))};
 }
 
 json answer_of(const Review& review, const Verdict& verdict) {

@@ -58,11 +58,11 @@ TEST(Review, WorkBeyondTheLicenceIsRefusedWithReasonAndLevel) {
   const json pod = answer_to(recorded("1.20/create-pod-big.json"), licence.rules());
   EXPECT_EQ(pod["status"]["code"], 403);
   const std::string message = pod["status"]["message"];
-  for (const char* part : {"Pod default/big asks for 16 accelerators",
-                           "more chips than the licence", "(L1, gate kubernetes; gone round by"})
+  for (const char* part : {"Pod default/big requests 16 GPUs", "more chips than the licence",
+                           "(L1, gate kubernetes; can be bypassed by"})
     EXPECT_NE(message.find(part), std::string::npos) << message;
   const json job = answer_to(recorded("1.20/create-job-train.json"), licence.rules());
-  EXPECT_NE(job["status"]["message"].get<std::string>().find("16 accelerators in 4 pods"),
+  EXPECT_NE(job["status"]["message"].get<std::string>().find("16 GPUs in 4 pods"),
             std::string::npos);
   ASSERT_EQ(licence.asked.size(), 2U);
   EXPECT_EQ(licence.asked[0].job, "kubernetes:default/big");
@@ -117,7 +117,7 @@ TEST(Review, ScalingIsJudgedByTheObjectThatIsScaled) {
   };
   const json response = answer_to(body, rules);
   EXPECT_EQ(response["allowed"], false);
-  EXPECT_NE(response["status"]["message"].get<std::string>().find("20 accelerators in 5 pods"),
+  EXPECT_NE(response["status"]["message"].get<std::string>().find("20 GPUs in 5 pods"),
             std::string::npos);
   const std::string down = changed("1.34/update-scale-serve.json",
                                    {{"request", {{"object", {{"spec", {{"replicas", 1}}}}}}}});

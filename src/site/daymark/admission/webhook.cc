@@ -34,7 +34,7 @@ net::HttpHandler webhook_handler(ReviewRules rules) {
   return [rules = std::move(rules)](const net::HttpRequest& request) {
     if (request.path == "/admit") return answer_admit(request, rules);
     if (request.path == "/healthz") return net::text_response(200, "ok");
-    return status_answer(404, "NotFound", "Reviews are answered at /admit.");
+    return status_answer(404, "NotFound", "Send admission reviews to /admit.");
   };
 }
 

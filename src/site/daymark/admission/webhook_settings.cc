@@ -20,7 +20,8 @@ constexpr double most_chips_a_unit = 1024;
 Outcome<std::vector<AcceleratorName>> read_resources(const json& value, const std::string& file) {
   if (!value.is_object()) {
     return refuse(errc::admission_settings, file,
-                  "resources: give each name its number of chips, {\"example.com/npu\": 1}");
+                  "resources must map each resource name to its number of GPUs, such as "
+                  "{\"example.com/npu\": 1}");
   }
   std::vector<AcceleratorName> out;
   out.reserve(value.size());
@@ -29,8 +30,8 @@ Outcome<std::vector<AcceleratorName>> read_resources(const json& value, const st
     const bool fits = number >= 0 && number <= most_chips_a_unit;
     if (!fits || std::ranges::count(name, '*') > 1 || name.empty()) {
       return refuse(errc::admission_settings, file,
-                    fmt::format("resources: \"{}\" is {}; a name has at most one *, and a unit is "
-                                "0 to 1024 chips",
+                    fmt::format("resources: \"{}\" is {}; a name may contain at most one *, and "
+                                "its value must be 0 to 1024 GPUs",
                                 name, internal::shown_json(chips)));
     }
     out.push_back({name, static_cast<std::uint32_t>(std::llround(number * chip_parts))});
@@ -47,7 +48,8 @@ Outcome<std::vector<std::string>> read_names(const json& value, const std::strin
                        });
   if (is_list) return value.get<std::vector<std::string>>();
   return refuse(errc::admission_settings, file,
-                "exempt_namespaces: a list of names, [\"ci\"], not " + internal::shown_json(value));
+                "exempt_namespaces must be a list of names such as [\"ci\"], not " +
+                    internal::shown_json(value));
 }
 
 }  // namespace
@@ -55,7 +57,8 @@ Outcome<std::vector<std::string>> read_names(const json& value, const std::strin
 Outcome<WebhookSettings> parse_webhook_settings(std::string_view text, const std::string& file) {
   DAYMARK_TRY(const json document, internal::read_json(text, file));
   if (!document.is_object())
-    return refuse(errc::admission_settings, file, "it is no object: {\"resources\": {…}}");
+    return refuse(errc::admission_settings, file,
+                  "expected a JSON object such as {\"resources\": {…}}");
   WebhookSettings out;
   for (const auto& [name, value] : document.items()) {
     if (name == "resources") {
@@ -64,7 +67,7 @@ Outcome<WebhookSettings> parse_webhook_settings(std::string_view text, const std
       DAYMARK_TRY(out.exempt, read_names(value, file));
     } else {
       return refuse(errc::admission_settings, file,
-                    "\"" + name + "\" is neither resources nor exempt_namespaces");
+                    "\"" + name + "\" is not a known setting; use resources or exempt_namespaces");
     }
   }
   return out;

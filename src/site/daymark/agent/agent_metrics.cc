@@ -43,27 +43,30 @@ struct Family {
 };
 
 const std::array gauges{
-    Family{"chip_may_work", "1 while the chip permits work",
+    Family{"chip_may_work", "1 if the GPU permits work, otherwise 0",
            [](const AgentState& state) -> Figure {
              return !state.absent && may_work(state.status.status.standing);
            }},
-    Family{"chip_absent", "1 while the driver does not list the accelerator",
+    Family{"chip_absent", "1 if the driver does not list the GPU, otherwise 0",
            [](const AgentState& state) -> Figure { return state.absent; }},
-    Family{"licence_left_seconds", "Until the licence ends", licence_left},
-    Family{"restriction_in_seconds", "Until an announced order binds", next_restriction},
-    Family{"grace_left_seconds", "Powered time without licence or time that is left",
+    Family{"licence_left_seconds", "Seconds until the licence expires", licence_left},
+    Family{"restriction_in_seconds", "Seconds until the next announced restriction takes effect",
+           next_restriction},
+    Family{"grace_left_seconds",
+           "Remaining grace period: seconds of powered-on time allowed without a licence or signed "
+           "time",
            [](const AgentState& state) -> Figure {
              return in_seconds(state.status.status.grace_left);
            }},
-    Family{"time_fresh", "1 while the chip has young signed times",
+    Family{"time_fresh", "1 if the GPU has recent signed timestamps, otherwise 0",
            [](const AgentState& state) -> Figure { return state.status.status.clock.fresh; }},
-    Family{"agent_problems", "Steps that did not work in the last round",
+    Family{"agent_problems", "Number of steps that failed in the agent's last round",
            [](const AgentState& state) -> Figure {
              return static_cast<double>(state.problems.size());
            }},
-    Family{"log_consistent", "1 while the log has what the chip attests",
+    Family{"log_consistent", "1 if the GPU's attestation is consistent with the log, otherwise 0",
            [](const AgentState& state) -> Figure { return state.consistent; }},
-    Family{"agent_seen_timestamp_seconds", "When the last round began",
+    Family{"agent_seen_timestamp_seconds", "Unix time at which the agent's last round began",
            [](const AgentState& state) -> Figure {
              return static_cast<double>(state.time.value) / 1000;
            }},
@@ -84,12 +87,12 @@ void add_agent_metrics(std::span<const AgentState* const> states, Exposition& ou
     for (const AgentState* state : states)
       if (const Figure value = family.value(*state)) out.sample(*value, chip_label(*state));
   }
-  out.gauge("chip_state", "The chip's state, as a label");
+  out.gauge("chip_state", "The GPU's state, given in the state label");
   for (const AgentState* state : states) {
     const auto word = name_of(state->status.status.standing);
     out.sample(1, fmt::format("{},state=\"{}\"", chip_label(*state), word));
   }
-  out.counter("refusals", "What the chip refused");
+  out.counter("refusals", "Number of refusals by the GPU's governor");
   for (const AgentState* state : states)
     out.sample(static_cast<double>(state->status.status.refusal_total), chip_label(*state));
 }

@@ -128,30 +128,32 @@ Json management_json(const HostAudit& audit) {
 }
 
 std::string management_lines(const HostAudit& audit) {
-  std::string out = fmt::format("Management functions, list of {}\n", audit.management_as_of);
+  std::string out =
+      fmt::format("Remote management functions (list dated {})\n", audit.management_as_of);
   for (const ManagementFinding& one : audit.management) {
     out += fmt::format("  {} ({}, {}): {}\n", one.function.name, one.function.vendor,
                        one.function.kind, name_of(one.state));
     for (const std::string& sentence : one.here)
-      out += fmt::format("    here     {}\n", sentence);
+      out += fmt::format("    found    {}\n", sentence);
     out += fmt::format("    can      {}\n", one.function.can);
     for (const std::string& sentence : one.shut)
-      out += fmt::format("    shut     {}\n", sentence);
+      out += fmt::format("    disable  {}\n", sentence);
     out += fmt::format("    source   {}\n", one.function.sources.front());
   }
   return out + fmt::format(
-                   "  {} of the {} on the list show here. What runs inside chips and management "
-                   "controllers shows nothing: this proves no function absent\n",
+                   "  Found {} of the {} listed functions. Software inside chips and management "
+                   "controllers is not visible to this audit, so it does not prove that any "
+                   "function is absent.\n",
                    audit.management.size(), audit.management_looked_for);
 }
 
 std::string version_line(const AuditedVersion& one) {
   if (!one.finding.branch_listed) {
-    return fmt::format("  {} {}: the list says nothing about this branch\n", one.component,
+    return fmt::format("  {} {}: the list does not cover this release branch\n", one.component,
                        one.version);
   }
   if (one.finding.matches.empty()) {
-    return fmt::format("  {} {}: nothing on the list\n", one.component, one.version);
+    return fmt::format("  {} {}: no listed vulnerability\n", one.component, one.version);
   }
   std::string out;
   for (const Vulnerability& entry : one.finding.matches) {
@@ -162,8 +164,8 @@ std::string version_line(const AuditedVersion& one) {
 }
 
 std::string_view state_of(const LevelReadiness& one) {
-  if (one.reachable()) return "within reach";
-  return one.missing.empty() ? "unknown" : "something is missing";
+  if (one.reachable()) return "achievable";
+  return one.missing.empty() ? "unknown" : "requirements are missing";
 }
 
 std::string level_lines(const LevelReadiness& one) {
@@ -200,22 +202,22 @@ std::string to_json(const HostAudit& audit) {
 }
 
 std::string to_text(const HostAudit& audit) {
-  std::string out =
-      fmt::format("This host's own word about itself, {}; nothing is verified or sent\n",
-                  to_rfc3339(audit.time));
+  std::string out = fmt::format(
+      "Self-reported by this host at {}. Nothing was verified, and nothing was sent anywhere.\n",
+      to_rfc3339(audit.time));
   for (const evidence::ReportedDevice& one : audit.nvml.devices) {
     out += fmt::format("  {} {} serial {} at {}, VBIOS {}\n", one.product, one.uuid,
                        one.serial.empty() ? "not stated" : one.serial, one.pci, one.vbios);
   }
-  out += fmt::format("Known vulnerabilities, list of {}\n",
-                     audit.list_as_of.empty() ? "no date" : audit.list_as_of);
-  if (audit.versions.empty()) out += "  no driver and no inference server was found\n";
+  out += fmt::format("Known vulnerabilities (list date: {})\n",
+                     audit.list_as_of.empty() ? "unknown" : audit.list_as_of);
+  if (audit.versions.empty()) out += "  no driver or inference server was found\n";
   for (const AuditedVersion& one : audit.versions)
     out += version_line(one);
-  out += "Switches\n";
+  out += "Security settings\n";
   for (const std::string& sentence : audit.warnings)
     out += fmt::format("  {}\n", sentence);
-  if (audit.warnings.empty()) out += "  none that stands open\n";
+  if (audit.warnings.empty()) out += "  no insecure setting was found\n";
   out += "Levels\n";
   for (const LevelReadiness& one : audit.levels)
     out += level_lines(one);

@@ -26,9 +26,9 @@ LevelReadiness declared_level(const HostAudit& audit) {
   LevelReadiness out{Level::declared, {}, {}};
   const bool any = !audit.nvml.devices.empty() || !audit.files.accelerators.empty();
   note(out, any,
-       fmt::format("{} accelerators by the driver, {} on the PCI bus", audit.nvml.devices.size(),
+       fmt::format("the driver lists {} GPUs, and the PCI bus has {}", audit.nvml.devices.size(),
                    audit.files.accelerators.size()),
-       "no NVIDIA accelerator was found: there is nothing to declare");
+       "no NVIDIA GPU was found, so there is nothing to declare");
   return out;
 }
 
@@ -40,30 +40,31 @@ const std::string& reason_of_silence(const HostAudit& audit) {
 
 LevelReadiness signed_level(const HostAudit& audit) {
   LevelReadiness out{Level::host_signed, {}, {}};
-  note(out, !audit.nvml.devices.empty(), "the driver reports identities, which the host can sign",
+  note(out, !audit.nvml.devices.empty(),
+       "the driver reports device identities, which the host can sign",
        fmt::format("the driver reports no device ({})", reason_of_silence(audit)));
   return out;
 }
 
 void note_tpm(LevelReadiness& out, const HostFiles& files) {
   if (files.tpm_version.empty() && files.tpm_shown) {
-    out.unknown.emplace_back("this kernel does not say which version its TPM has");
+    out.unknown.emplace_back("this kernel does not report the TPM version");
     return;
   }
   note(out, files.tpm_version == "2", "a TPM 2.0",
-       files.tpm_version.empty() ? "no TPM is shown by the kernel" : "the TPM is older than 2.0");
+       files.tpm_version.empty() ? "the kernel reports no TPM" : "the TPM is older than 2.0");
 }
 
 void note_banks(LevelReadiness& out, const HostFiles& files) {
   if (files.tpm_banks.empty() && files.tpm_shown) {
     out.unknown.push_back(
-        fmt::format("this kernel ({}) does not show the TPM's PCR banks, as those since 5.12 do: "
-                    "tpm2_getcap pcrs names them, and SHA-256 or SHA-384 is needed",
+        fmt::format("this kernel ({}) does not list the TPM's PCR banks (Linux 5.12 and later do); "
+                    "run tpm2_getcap pcrs to check for a SHA-256 or SHA-384 bank",
                     files.kernel.empty() ? "version unknown" : files.kernel));
     return;
   }
-  note(out, has_bank(files, "sha256") || has_bank(files, "sha384"), "PCRs of SHA-256 or SHA-384",
-       "no bank of PCRs with SHA-256 or SHA-384 is shown; SHA-1 is not taken");
+  note(out, has_bank(files, "sha256") || has_bank(files, "sha384"), "a SHA-256 or SHA-384 PCR bank",
+       "no SHA-256 or SHA-384 PCR bank was found; SHA-1 is not accepted");
 }
 
 LevelReadiness tpm_level(const HostAudit& audit) {
@@ -71,10 +72,10 @@ LevelReadiness tpm_level(const HostAudit& audit) {
   LevelReadiness out{Level::tpm_bound, {}, {}};
   note_tpm(out, files);
   note_banks(out, files);
-  note(out, files.tpm_device, "the device /dev/tpmrm0", "the device /dev/tpmrm0 is not there");
+  note(out, files.tpm_device, "the device /dev/tpmrm0", "the device /dev/tpmrm0 does not exist");
   // What makes a quote say more; without it L2 stands all the same.
   if (files.event_log.empty()) {
-    out.present.emplace_back("a crypto-agile event log of the boot");
+    out.present.emplace_back("a boot event log in the crypto-agile format");
   }
   if (files.secure_boot == Switch::on) out.present.emplace_back("Secure Boot is on");
   return out;
@@ -85,18 +86,20 @@ LevelReadiness device_level(const HostAudit& audit) {
   const device::Protection& state = audit.nvml.protection;
   const bool over_pcie = state.protected_pcie.value_or(false);
   note(out, over_pcie || state.confidential.value_or(false),
-       over_pcie ? "protected PCIe is on: signed reports can be asked for"
-                 : "confidential computing is on: signed reports can be asked for",
-       state.confidential ? "confidential computing is off: a Hopper signs no report then"
-                          : "the driver does not say whether confidential computing is on");
+       over_pcie ? "protected PCIe is on, so signed reports can be requested"
+                 : "confidential computing is on, so signed reports can be requested",
+       state.confidential
+           ? "confidential computing is off, and Hopper GPUs do not sign reports without it"
+           : "the driver does not report whether confidential computing is on");
   if (state.developer_mode.value_or(false)) {
-    out.missing.emplace_back("the mode for developers is on: measurements do not match then");
+    out.missing.emplace_back(
+        "developer mode is on, so measurements will not match the reference values");
   }
   return out;
 }
 
 LevelReadiness enforced_level() {
-  return {Level::enforced, {}, {"no accelerator runs this governor in its firmware or silicon"}};
+  return {Level::enforced, {}, {"no GPU runs Daymark's governor in its firmware or silicon"}};
 }
 
 void add_version(HostAudit& out, const VulnerabilityList& list, std::string_view component,
@@ -114,26 +117,28 @@ void add_warnings(HostAudit& out) {
   const HostFiles& files = out.files;
   warn_if(out, files.secure_boot == Switch::off, "Secure Boot is off: any kernel can be booted");
   warn_if(out, files.secure_boot == Switch::unknown,
-          files.efi ? "Secure Boot is unknown: its variable can't be read"
-                    : "Secure Boot is unknown: the machine shows no EFI");
+          files.efi ? "the Secure Boot state is unknown: its EFI variable cannot be read"
+                    : "the Secure Boot state is unknown: no EFI was found on this machine");
   warn_if(out, files.setup_mode == Switch::on,
           "Secure Boot is in setup mode: its keys can be replaced");
   warn_if(out, files.iommu_groups == 0,
-          "the kernel shows no IOMMU group: devices may reach all memory");
+          "the kernel reports no IOMMU group: devices may be able to access all memory");
   warn_if(out, files.lockdown == "none",
           "kernel lockdown is off: root can change the running kernel");
   warn_if(out, files.ptrace_scope == 0,
-          "any process may debug others of its user (ptrace_scope 0)");
-  warn_if(out, files.sysrq == 1, "all functions of the magic SysRq key are on");
-  warn_if(out, files.kexec_disabled == 0, "root may start another kernel without a boot (kexec)");
+          "any process can debug other processes of the same user (ptrace_scope 0)");
+  warn_if(out, files.sysrq == 1, "all magic SysRq functions are enabled");
+  warn_if(out, files.kexec_disabled == 0,
+          "root can start another kernel without rebooting (kexec)");
   warn_if(out, !files.event_log.empty(),
-          fmt::format("the boot's event log is of no use: {}", files.event_log));
+          fmt::format("the boot event log cannot be used: {}", files.event_log));
   warn_if(out, !out.nvml_cause.empty(), out.nvml_cause);
-  warn_if(out, has_bank(files, "sha384") && !has_bank(files, "sha256"),
-          "the TPM has no PCR bank of SHA-256, without which governor run --tpm seals no key");
+  warn_if(
+      out, has_bank(files, "sha384") && !has_bank(files, "sha256"),
+      "the TPM has no SHA-256 PCR bank, which `daymark governor run --tpm` needs to seal its key");
   const bool counts =
       out.nvml_problem.empty() && out.nvml.devices.size() != files.accelerators.size();
-  warn_if(out, counts, "the driver and the PCI bus show different numbers of accelerators");
+  warn_if(out, counts, "the driver and the PCI bus report different numbers of GPUs");
 }
 
 }  // namespace

@@ -74,7 +74,7 @@ TEST_F(HostAuditTest, AnEmptyHostOffersNothing) {
   for (const LevelReadiness& level : audit.levels)
     EXPECT_FALSE(level.reachable());
   EXPECT_TRUE(audit.versions.empty());
-  EXPECT_TRUE(warns("Secure Boot is unknown"));
+  EXPECT_TRUE(warns("Secure Boot state is unknown"));
   EXPECT_TRUE(warns("no IOMMU group"));
 }
 
@@ -126,7 +126,7 @@ TEST_F(HostAuditTest, Switches) {
   put(secure_boot, std::string_view("\6\0\0\0\0", 5));
   EXPECT_TRUE(warns("Secure Boot is off"));
   put(secure_boot, "longer than a switch");
-  EXPECT_TRUE(warns("Secure Boot is unknown"));
+  EXPECT_TRUE(warns("Secure Boot state is unknown"));
   put("/sys/kernel/security/lockdown", "[none] integrity confidentiality\n");
   EXPECT_TRUE(warns("lockdown is off"));
   put("/proc/sys/kernel/yama/ptrace_scope", "0\n");
@@ -179,11 +179,11 @@ TEST_F(HostAuditTest, WhatAnOldKernelDoesNotShowIsUnknown) {
 
 TEST_F(HostAuditTest, TheGovernorNeedsSha256) {
   put_good_host();
-  EXPECT_FALSE(warns("no PCR bank of SHA-256"));
+  EXPECT_FALSE(warns("no SHA-256 PCR bank"));
   std::filesystem::remove_all(root + "/sys/class/tpm/tpm0/pcr-sha256");
   put("/sys/class/tpm/tpm0/pcr-sha384/0", "00\n");
   EXPECT_TRUE(audit_host(sources).levels[2].reachable());
-  EXPECT_TRUE(warns("no PCR bank of SHA-256"));
+  EXPECT_TRUE(warns("no SHA-256 PCR bank"));
 }
 
 TEST_F(HostAuditTest, Sha1AloneIsNoL2) {
@@ -235,7 +235,7 @@ TEST_F(HostAuditTest, PrintsAsJsonAndText) {
   EXPECT_EQ(json["accelerators"][0]["device_id"], "0x2329");
   const std::string text = to_text(audit);
   EXPECT_NE(text.find("CVE-2025-23280"), std::string::npos);
-  EXPECT_NE(text.find("a Hopper signs no report"), std::string::npos);
+  EXPECT_NE(text.find("Hopper GPUs do not sign reports"), std::string::npos);
 }
 
 TEST_F(HostAuditTest, ChangesNothing) {
@@ -307,7 +307,8 @@ TEST(Vulnerabilities, NameWhatIsWrong) {
   };
   EXPECT_EQ(said("2025-10-10", "10/10/2025"),
             "list.json: entry 1: published is \"10/10/2025\", not a date such as 2026-01-31");
-  EXPECT_EQ(said("\"branch\"", "\"line\""), "list.json: entry 1: branch is missing, or no text");
+  EXPECT_EQ(said("\"branch\"", "\"line\""),
+            "list.json: entry 1: branch is missing or is not a string");
   EXPECT_TRUE(said("]\n}", "],\n}").starts_with("list.json: line "));
 }
 

@@ -50,7 +50,7 @@ ListeningPlace place_in(const std::string& text) {
 }
 
 std::string words_for(const ListeningPlace& place) {
-  return place.is_every ? fmt::format("every address, port {}", place.port)
+  return place.is_every ? fmt::format("all addresses, port {}", place.port)
                         : fmt::format("{}:{}", place.address, place.port);
 }
 

@@ -87,14 +87,14 @@ class ManagementSearch {
 
   void add_files(const std::string& pattern, ManagementFinding& out) const {
     for (const std::string& path : paths_like(root_, pattern))
-      note(out, ManagementState::present, path + " is there");
+      note(out, ManagementState::present, path + " exists");
   }
 
   void add_doors(const std::string& pattern, ManagementFinding& out) const {
     for (const std::string& path : paths_like(root_, pattern)) {
       note(out, ManagementState::permitted,
-           path + (root_.is_for_everybody(path) ? " opens for every user"
-                                                : " opens, though not for every user"));
+           path + (root_.is_for_everybody(path) ? " can be opened by any user"
+                                                : " can be opened, but not by every user"));
     }
   }
 
@@ -103,7 +103,7 @@ class ManagementSearch {
     const std::string wanted = fmt::format("{}: {}", setting.name, setting.value);
     for (std::string line; std::getline(lines, line);) {
       if (line == wanted)
-        note(out, ManagementState::permitted, fmt::format("{} says {}", setting.file, wanted));
+        note(out, ManagementState::permitted, fmt::format("{} contains {}", setting.file, wanted));
     }
   }
 
@@ -121,12 +121,12 @@ class ManagementSearch {
     });
     if (!is_there) return;
     if (root_.link("/etc/systemd/system/" + unit) == "/dev/null") {
-      note(out, ManagementState::present, unit + " is masked: it can't be started");
+      note(out, ManagementState::present, unit + " is masked and cannot be started");
     } else if (is_wanted(unit)) {
-      note(out, ManagementState::present, unit + " starts with the machine");
+      note(out, ManagementState::present, unit + " starts at boot");
       out.shut.push_back("systemctl disable --now " + unit);
     } else {
-      note(out, ManagementState::present, unit + " is installed, and does not start by itself");
+      note(out, ManagementState::present, unit + " is installed but does not start automatically");
     }
   }
 
@@ -145,11 +145,11 @@ class ManagementSearch {
     places.erase(again.begin(), again.end());
     if (!places.empty()) {
       note(out, ManagementState::listening,
-           fmt::format("{} runs, and listens at {}", name, fmt::join(places, " and ")));
+           fmt::format("{} is running and listens on {}", name, fmt::join(places, " and ")));
     } else {
       note(out, ManagementState::running,
-           name + (is_readable ? " runs, and takes no TCP connections"
-                               : " runs; whether it listens only root can see"));
+           name + (is_readable ? " is running and accepts no TCP connections"
+                               : " is running; run this audit as root to see whether it listens"));
     }
   }
 
@@ -168,7 +168,7 @@ class ManagementSearch {
     }
     if (addresses.empty()) return;
     note(out, ManagementState::present,
-         fmt::format("sent {} to {} addresses while egress was recorded",
+         fmt::format("sent {} to {} addresses while outbound traffic was being recorded",
                      outflow::bytes_in_words(bytes), addresses.size()));
   }
 

@@ -45,12 +45,12 @@ class ManagementReader {
     ManagementList out;
     const auto date = internal::text_member(all, "as_of");
     constexpr std::size_t date_size = 10;
-    if (!date || date->size() != date_size) return bad("as_of is no date such as 2026-01-31");
+    if (!date || date->size() != date_size) return bad("as_of must be a date such as 2026-01-31");
     out.as_of = *date;
     const auto entries = all.find("functions");
     const bool good = entries != all.end() && entries->is_array() && all.size() == 2 &&
                       entries->size() <= functions_max;
-    if (!good) return bad("it has other members than as_of and functions, a list");
+    if (!good) return bad("the file must have exactly two fields: as_of, and the list functions");
     for (const json& entry : *entries) {
       ++number_;
       DAYMARK_TRY(out.functions.emplace_back(), read_function(entry));
@@ -69,7 +69,8 @@ class ManagementReader {
     std::size_t known = 0;
     for (const TextMember& member : texts) {
       auto text = internal::text_member(entry, member.name);
-      if (!text || text->empty()) return bad(fmt::format("{} is missing, or no text", member.name));
+      if (!text || text->empty())
+        return bad(fmt::format("{} is missing or is not a string", member.name));
       out.*member.place = *std::move(text);
       ++known;
     }
@@ -82,7 +83,7 @@ class ManagementReader {
       DAYMARK_TRY(out.settings, read_settings(entry["settings"]));
       ++known;
     }
-    if (known != entry.size()) return bad("it has a member that is unknown");
+    if (known != entry.size()) return bad("it has an unknown field");
     return checked(std::move(out));
   }
 
@@ -91,17 +92,20 @@ class ManagementReader {
         !entry.sources.empty() && std::ranges::all_of(entry.sources, [](const std::string& one) {
           return one.starts_with("https://");
         });
-    if (!is_sourced) return bad("sources is no list of addresses with https://");
+    if (!is_sourced) return bad("sources must be a list of https:// URLs");
     const bool shows = !entry.processes.empty() || !entry.units.empty() || !entry.files.empty() ||
                        !entry.doors.empty() || !entry.settings.empty();
-    if (!shows) return bad("it has neither processes, units, files, doors nor settings");
+    if (!shows)
+      return bad(
+          "it needs at least one of \"processes\", \"units\", \"files\", \"doors\" and "
+          "\"settings\"");
     return entry;
   }
 
   Outcome<std::vector<std::string>> read_texts(const json& items, const char* name) const {
     std::vector<std::string> out;
     for (const json& item : items) {
-      if (!item.is_string()) return bad(fmt::format("{} is no list of texts", name));
+      if (!item.is_string()) return bad(fmt::format("{} must be a list of strings", name));
       out.push_back(item.get<std::string>());
     }
     return out;
@@ -113,7 +117,8 @@ class ManagementReader {
       const auto file = internal::text_member(item, "file");
       const auto name = internal::text_member(item, "name");
       const auto value = internal::text_member(item, "value");
-      if (!file || !name || !value) return bad("a setting needs file, name and value");
+      if (!file || !name || !value)
+        return bad("each setting needs the fields file, name and value");
       out.push_back({*file, *name, *value});
     }
     return out;

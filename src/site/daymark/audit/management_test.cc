@@ -67,9 +67,10 @@ TEST_F(ManagementTest, AnEmptyHostShowsNone) {
 
 TEST_F(ManagementTest, AProcessIsAskedWhereItListens) {
   put("/proc/7/comm", "nv-hostengine\n");
-  EXPECT_EQ(only(), "running: nv-hostengine runs; whether it listens only root can see;");
+  EXPECT_EQ(only(),
+            "running: nv-hostengine is running; run this audit as root to see whether it listens;");
   link("/proc/7/fd/0", "/dev/null");
-  EXPECT_EQ(only(), "running: nv-hostengine runs, and takes no TCP connections;");
+  EXPECT_EQ(only(), "running: nv-hostengine is running and accepts no TCP connections;");
   link("/proc/7/fd/5", "socket:[4711]");
   link("/proc/7/fd/6", "socket:[4712]");
   const std::string head = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when\n";
@@ -79,14 +80,15 @@ TEST_F(ManagementTest, AProcessIsAskedWhereItListens) {
           "   0: 0100007F:15B3 00000000:0000 0A 00000000:00000000 00:00000000 00000000 0 0 4711 1\n"
           "   1: 0100007F:15B4 0100007F:15B3 01 00000000:00000000 00:00000000 00000000 0 0 4712 1\n"
           "   2: 00000000:0016 00000000:0000 0A 00000000:00000000 00:00000000 00000000 0 0 9 1\n");
-  EXPECT_EQ(only(), "listening: nv-hostengine runs, and listens at 127.0.0.1:5555;");
+  EXPECT_EQ(only(), "listening: nv-hostengine is running and listens on 127.0.0.1:5555;");
   put("/proc/7/net/tcp6", head +
                               "   0: 00000000000000000000000000000000:15B3 "
                               "00000000000000000000000000000000:0000 0A 00000000:00000000 "
                               "00:00000000 00000000 0 0 4712 1\n");
-  EXPECT_EQ(only(),
-            "listening: nv-hostengine runs, and listens at 127.0.0.1:5555 and every address, port "
-            "5555;");
+  EXPECT_EQ(
+      only(),
+      "listening: nv-hostengine is running and listens on 127.0.0.1:5555 and all addresses, port "
+      "5555;");
 }
 
 TEST_F(ManagementTest, NamesOfProcessesAreCutAsTheKernelDoes) {
@@ -98,22 +100,22 @@ TEST_F(ManagementTest, NamesOfProcessesAreCutAsTheKernelDoes) {
 
 TEST_F(ManagementTest, AUnitStartsWithTheMachineOrNot) {
   put("/lib/systemd/system/rdc.service", "[Service]\n");
-  EXPECT_EQ(only(), "present: rdc.service is installed, and does not start by itself;");
+  EXPECT_EQ(only(), "present: rdc.service is installed but does not start automatically;");
   EXPECT_EQ(found()[0].shut.size(), 1U);
   link("/etc/systemd/system/multi-user.target.wants/rdc.service",
        "/lib/systemd/system/rdc.service");
-  EXPECT_EQ(only(), "present: rdc.service starts with the machine;");
+  EXPECT_EQ(only(), "present: rdc.service starts at boot;");
   EXPECT_EQ(found()[0].shut.back(), "systemctl disable --now rdc.service");
   link("/etc/systemd/system/rdc.service", "/dev/null");
-  EXPECT_EQ(only(), "present: rdc.service is masked: it can't be started;");
+  EXPECT_EQ(only(), "present: rdc.service is masked and cannot be started;");
 }
 
 TEST_F(ManagementTest, DoorsSayForWhomTheyOpen) {
   put("/dev/ipmi0", "");
   fs::permissions(root + "/dev/ipmi0", fs::perms::owner_read | fs::perms::owner_write);
-  EXPECT_EQ(only(), "permitted: /dev/ipmi0 opens, though not for every user;");
+  EXPECT_EQ(only(), "permitted: /dev/ipmi0 can be opened, but not by every user;");
   fs::permissions(root + "/dev/ipmi0", fs::perms::others_write, fs::perm_options::add);
-  EXPECT_EQ(only(), "permitted: /dev/ipmi0 opens for every user;");
+  EXPECT_EQ(only(), "permitted: /dev/ipmi0 can be opened by any user;");
 }
 
 TEST_F(ManagementTest, PathsMayHaveAnythingInAPart) {
@@ -141,7 +143,8 @@ TEST_F(ManagementTest, WhatAProcessSentIsToldAlsoWhenItIsGone) {
   record.flows = {{{"fleetint", "", "", here, 443, 6, false}, {1500, 3}, {}, {}},
                   {{"fleetint", "", "", there, 443, 6, false}, {500, 3}, {}, {}},
                   {{"curl", "", "", there, 443, 6, false}, {900, 3}, {}, {}}};
-  EXPECT_EQ(only(&record), "present: sent 2.0 kB to 2 addresses while egress was recorded;");
+  EXPECT_EQ(only(&record),
+            "present: sent 2.0 kB to 2 addresses while outbound traffic was being recorded;");
   EXPECT_TRUE(found().empty());
 }
 
@@ -154,18 +157,19 @@ TEST_F(ManagementTest, ListsOfOtherShapesAreRefused) {
     return read ? std::string("ok") : read.error().detail;
   };
   EXPECT_EQ(said("NVIDIA", "AMD"), "ok");
-  EXPECT_EQ(said("\"as_of\"", "\"date\""), "as_of is no date such as 2026-01-31");
-  EXPECT_EQ(said("\"can\"", "\"may\""), "entry 1: can is missing, or no text");
-  EXPECT_EQ(said("\"units\"", "\"services\""), "entry 1: it has a member that is unknown");
-  EXPECT_EQ(said("https://", "http://"), "entry 1: sources is no list of addresses with https://");
-  EXPECT_EQ(said("[\"nv-hostengine\"]", "[1]"), "entry 1: processes is no list of texts");
+  EXPECT_EQ(said("\"as_of\"", "\"date\""), "as_of must be a date such as 2026-01-31");
+  EXPECT_EQ(said("\"can\"", "\"may\""), "entry 1: can is missing or is not a string");
+  EXPECT_EQ(said("\"units\"", "\"services\""), "entry 1: it has an unknown field");
+  EXPECT_EQ(said("https://", "http://"), "entry 1: sources must be a list of https:// URLs");
+  EXPECT_EQ(said("[\"nv-hostengine\"]", "[1]"), "entry 1: processes must be a list of strings");
   EXPECT_NE(said("\"functions\": [", "\"functions\": [,"), "ok");
   EXPECT_EQ(read_management(R"({"as_of":"2026-01-31","functions":[{"name":"a","of":"b","kind":"c",)"
                             R"("can":"d","shut":"e","sources":["https://x"]}]})",
                             "list.json")
                 .error()
                 .detail,
-            "entry 1: it has neither processes, units, files, doors nor settings");
+            "entry 1: it needs at least one of \"processes\", \"units\", \"files\", \"doors\" and "
+            "\"settings\"");
 }
 
 }  // namespace

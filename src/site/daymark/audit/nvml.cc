@@ -10,17 +10,18 @@ namespace daymark::audit {
 std::string nvml_cause(int code) {
   switch (code) {
     case device::nvml_code::driver_not_loaded:
-      return "the driver's kernel module is not loaded: load it (modprobe nvidia), or look into "
-             "the kernel's log for why it does not start (code 9)";
+      return "the driver's kernel module is not loaded; run modprobe nvidia, or check the kernel "
+             "log to see why it fails to load (code 9)";
     case device::nvml_code::version_mismatch:
-      return "library and kernel module of the driver are of different versions, as after an "
-             "upgrade: reboot, or load the module anew (code 18)";
+      return "the driver's library and kernel module have different versions, which can happen "
+             "after an upgrade; reboot or reload the module (code 18)";
     case device::nvml_code::no_permission:
-      return "this user may not open the driver's devices /dev/nvidia*: run it as another (code 4)";
+      return "this user is not allowed to open /dev/nvidia*; run the command as a user who is "
+             "(code 4)";
     case device::nvml_code::gpu_is_lost:
-      return "a GPU fell off the bus: reboot, and look into the kernel's log for Xid errors (code "
+      return "a GPU has fallen off the bus; reboot, and check the kernel log for Xid errors (code "
              "15)";
-    default: return fmt::format("the library says code {} (nvmlReturn_t in nvml.h)", code);
+    default: return fmt::format("the library returned code {} (nvmlReturn_t in nvml.h)", code);
   }
 }
 

@@ -84,13 +84,13 @@ bool is_date(std::string_view text) {
 /// The first member that is not as it should be, with its value; empty where all are.
 std::string trouble_with(const Vulnerability& entry) {
   if (!numbers_of(entry.before))
-    return fmt::format("before is \"{}\", not numbers between dots", entry.before);
+    return fmt::format("before is \"{}\", not a version number such as 1.2.3", entry.before);
   if (!entry.from.empty() && !numbers_of(entry.from))
-    return fmt::format("from is \"{}\", not numbers between dots", entry.from);
+    return fmt::format("from is \"{}\", not a version number such as 1.2.3", entry.from);
   if (!is_date(entry.published))
     return fmt::format("published is \"{}\", not a date such as 2026-01-31", entry.published);
   if (!entry.source.starts_with("https://"))
-    return fmt::format("source is \"{}\", not an address with https://", entry.source);
+    return fmt::format("source is \"{}\", not an https:// URL", entry.source);
   return {};
 }
 
@@ -102,7 +102,7 @@ Outcome<std::vector<std::string>> read_ids(const json& entry, std::size_t number
       out.push_back(id.is_string() ? id.get<std::string>() : std::string());
   }
   const bool is_good = !out.empty() && std::ranges::find(out, "") == out.end();
-  if (!is_good) return bad_entry(number, "ids is no list of names");
+  if (!is_good) return bad_entry(number, "ids must be a list of names");
   return out;
 }
 
@@ -114,7 +114,8 @@ Outcome<Vulnerability> read_entry(const json& entry, std::size_t number) {
                                            &out.source};
   for (std::size_t i = 0; i < names.size(); ++i) {
     auto text = daymark::internal::text_member(entry, names.at(i));
-    if (!text) return bad_entry(number, fmt::format("{} is missing, or no text", names.at(i)));
+    if (!text)
+      return bad_entry(number, fmt::format("{} is missing or is not a string", names.at(i)));
     *places.at(i) = *std::move(text);
   }
   DAYMARK_TRY(out.ids, read_ids(entry, number));
@@ -122,14 +123,14 @@ Outcome<Vulnerability> read_entry(const json& entry, std::size_t number) {
   for (const auto& [name, place] : {std::pair("from", &out.from), std::pair("what", &out.what)}) {
     if (!entry.contains(name)) continue;
     auto text = daymark::internal::text_member(entry, name);
-    if (!text) return bad_entry(number, fmt::format("{} is no text", name));
+    if (!text) return bad_entry(number, fmt::format("{} must be a string", name));
     *place = *std::move(text);
     ++known;
   }
   if (entry.size() != known) {
     return bad_entry(number,
-                     "it has more members than component, branch, from, before, ids, published, "
-                     "what and source");
+                     "only these fields are allowed: component, branch, from, before, ids, "
+                     "published, what and source");
   }
   const std::string trouble = trouble_with(out);
   return trouble.empty() ? Outcome<Vulnerability>(std::move(out)) : bad_entry(number, trouble);
@@ -142,12 +143,12 @@ bool is_of_branch(const Vulnerability& entry, std::string_view version) {
 Outcome<VulnerabilityList> list_in(const json& all) {
   VulnerabilityList out;
   const auto as_of = daymark::internal::text_member(all, "as_of");
-  if (!as_of || !is_date(*as_of)) return bad_list("as_of is no date such as 2026-01-31");
-  if (all.size() != 2) return bad_list("it has more members than as_of and entries");
+  if (!as_of || !is_date(*as_of)) return bad_list("as_of must be a date such as 2026-01-31");
+  if (all.size() != 2) return bad_list("only the fields as_of and entries are allowed");
   out.as_of = *as_of;
   const auto entries = all.find("entries");
   if (entries == all.end() || !entries->is_array() || entries->size() > entries_max)
-    return bad_list(fmt::format("entries is no list of at most {}", entries_max));
+    return bad_list(fmt::format("entries must be a list of at most {} items", entries_max));
   out.entries.reserve(entries->size());
   for (const json& entry : *entries) {
     DAYMARK_TRY(out.entries.emplace_back(), read_entry(entry, out.entries.size()));

@@ -53,7 +53,7 @@ Outcome<std::unique_ptr<Driver>> open_amd(const std::string& library, Clock& clo
   if (!functions) return refuse(errc::device_library_missing, library);
   const int code = functions->call("amdsmi_init", gpus_alone).value_or(-1);
   if (code != 0) {
-    return refuse(errc::device_library_refused, library, fmt::format("amdsmi says {}", code));
+    return refuse(errc::device_library_refused, library, fmt::format("amdsmi returned {}", code));
   }
   auto chips = internal::amd_chips(find_gpus(*functions), find_year(*functions));
   return internal::make_driver({"amd", "amdsmi"}, *std::move(functions), std::move(chips), clock);

@@ -43,7 +43,7 @@ Outcome<std::unique_ptr<Driver>> open_ascend(const std::string& library, Clock& 
   if (!functions) return refuse(errc::device_library_missing, library);
   const int code = functions->call("dcmi_init").value_or(-1);
   if (code != 0) {
-    return refuse(errc::device_library_refused, library, fmt::format("DCMI says {}", code));
+    return refuse(errc::device_library_refused, library, fmt::format("DCMI returned {}", code));
   }
   auto chips = internal::ascend_chips(find_npus(*functions));
   return internal::make_driver({"ascend", "DCMI"}, *std::move(functions), std::move(chips), clock);

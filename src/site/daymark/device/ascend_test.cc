@@ -76,7 +76,7 @@ TEST_F(Ascend, LosesOneChipOrOneValueAlone) {
   const auto lost = driver->sample(1);
   ASSERT_FALSE(lost);
   EXPECT_EQ(lost.error().error.code, errc::device_lost);
-  EXPECT_EQ(lost.error().detail, "DCMI says -8008");
+  EXPECT_EQ(lost.error().detail, "DCMI returned -8008");
 }
 
 TEST_F(Ascend, SaysWhyThereIsNoLibrary) {

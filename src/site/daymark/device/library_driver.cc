@@ -12,7 +12,7 @@ Outcome<void> LibraryDriver::check(unsigned chip) const {
 
 std::unexpected<Failure> LibraryDriver::refused(Errc error, unsigned chip, int code) const {
   return refuse(error, fmt::format("{} chip {}", names_.vendor, chip),
-                fmt::format("{} says {}", names_.library, code));
+                fmt::format("{} returned {}", names_.library, code));
 }
 
 usage::Sample LibraryDriver::begin_sample(unsigned chip, TickMillis now) const {

@@ -136,7 +136,7 @@ Outcome<std::unique_ptr<Driver>> open_nvidia(const std::string& library, Clock& 
   if (opened) return std::make_unique<NvidiaDriver>(*std::move(opened), clock);
   const int code = opened.error();
   if (code == nvml_code::library_not_found) return refuse(errc::device_library_missing, library);
-  return refuse(errc::device_library_refused, library, fmt::format("NVML says {}", code));
+  return refuse(errc::device_library_refused, library, fmt::format("NVML returned {}", code));
 }
 
 }  // namespace daymark::device

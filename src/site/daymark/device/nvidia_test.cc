@@ -228,7 +228,7 @@ TEST_F(Nvidia, NamesTheOneThatFellOffTheBus) {
   const auto lost = driver->sample(1);
   ASSERT_FALSE(lost);
   EXPECT_EQ(lost.error().error.code, errc::device_lost);
-  EXPECT_EQ(lost.error().detail, "NVML says 15");
+  EXPECT_EQ(lost.error().detail, "NVML returned 15");
 }
 
 TEST_F(Nvidia, SaysWhyThereIsNoLibrary) {

@@ -25,7 +25,7 @@ TEST(Vendors, StandForThemselves) {
   EXPECT_EQ(found[1].name, "amd");
   EXPECT_EQ(found[1].driver.error().error.code, errc::device_library_missing);
   EXPECT_EQ(found[2].driver.error().error.code, errc::device_library_refused);
-  EXPECT_EQ(found[2].driver.error().detail, "DCMI says -8001");
+  EXPECT_EQ(found[2].driver.error().detail, "DCMI returned -8001");
 }
 
 }  // namespace

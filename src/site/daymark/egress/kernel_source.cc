@@ -210,7 +210,7 @@ class KernelSource final : public Source {
 }  // namespace
 
 Outcome<std::unique_ptr<Source>> open_kernel_source(const KernelWatch& watch) {
-  if (watch.root.empty()) return refuse(errc::bpf_refused, "cgroup2", "it is mounted nowhere");
+  if (watch.root.empty()) return refuse(errc::bpf_refused, "cgroup2", "it is not mounted");
   DAYMARK_TRY(const Descriptor group, open_group(watch.group.empty() ? watch.root : watch.group));
   DAYMARK_TRY(Counting counting, start_counting(group.get(), watch.flows));
   return std::make_unique<KernelSource>(std::move(counting), watch);

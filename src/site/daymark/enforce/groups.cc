@@ -88,7 +88,7 @@ bool wait_for(const std::string& folder, std::string_view state, Millis patience
 
 Outcome<std::string> find_group(const std::string& named) {
   const std::string root = egress::find_group_root();
-  if (root.empty()) return refuse(errc::enforce_group, named, "cgroup2 is mounted nowhere");
+  if (root.empty()) return refuse(errc::enforce_group, named, "cgroup2 is not mounted");
   const bool is_whole = (named + "/").starts_with(root + "/");
   std::string out = fs::path(is_whole ? named : root + "/" + named).lexically_normal().string();
   while (out.size() > 1 && out.ends_with('/'))

@@ -130,13 +130,13 @@ std::string to_json(std::span<const ServerReport> reports, const std::string& as
 std::string to_text(std::span<const ServerReport> reports, const std::string& as_of,
                     Language language) {
   std::string out = fmt::format(
-      "Known vulnerabilities by the list of {}; a version that it says "
-      "nothing about is not thereby safe\n",
+      "Known vulnerabilities are from the list dated {}. A version that is not listed is not "
+      "necessarily safe.\n",
       as_of);
   for (const ServerReport& one : reports)
     out += report_text(one, language);
   if (reports.empty())
-    out += "No Triton and no vLLM server shows here: --triton and --vllm name one\n";
+    out += "No Triton or vLLM server was found. Use --triton or --vllm to specify one.\n";
   out.pop_back();
   return out;
 }

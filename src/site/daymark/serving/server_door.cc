@@ -49,7 +49,7 @@ Outcome<nlohmann::json> json_in(Outcome<net::HttpResponse> answer, const std::st
   }
   DAYMARK_TRY(const std::string body, net::body_of(*std::move(answer), path));
   auto out = daymark::internal::parse_json(body);
-  if (!out) return refuse(errc::serving_answer, path, "it is no JSON");
+  if (!out) return refuse(errc::serving_answer, path, "the response is not JSON");
   return *std::move(out);
 }
 

@@ -36,11 +36,10 @@ Outcome<OpenedFile> open_file(Tpm& tpm, const Sealed& sealed, const std::string&
   unbound.pcrs = 0;
   const auto others = unseal_secrets(tpm, unbound, path);
   if (others) return OpenedFile{*others, true};
-  return refuse(
-      errc::tpm_unsealed_not, path,
-      "boot as before, or put the spare file there that `daymark governor reseal --spare` "
-      "wrote (" +
-          secrets.error().detail + ")");
+  return refuse(errc::tpm_unsealed_not, path,
+                "restore the previous boot configuration, or replace this file with the spare "
+                "written by `daymark governor reseal --spare` (" +
+                    secrets.error().detail + ")");
 }
 
 /// Whether a boot has come since the grace was given; a spare never waits for one.
@@ -68,7 +67,8 @@ Outcome<void> reseal_chip_key(Tpm& tpm, const ChipKey& key, SealSpan span,
   DAYMARK_TRY(SealedSecrets again, unseal_secrets(tpm, file.key, path));
   const bool same = crypto::equal_secret(again.chip.seed, key.secrets.chip.seed);
   crypto::erase(again.chip.seed);
-  if (!same) return refuse(errc::tpm_refused, "Unseal", "not what was sealed");
+  if (!same)
+    return refuse(errc::tpm_refused, "Unseal", "the unsealed data differs from what was sealed");
   return write_file(path, fresh, FileMode::secret);
 }
 

@@ -123,9 +123,9 @@ Outcome<Held> load_sealed(ESYS_CONTEXT* context, const HeldKey& storage, const S
   const TSS2_RC loaded = Esys_Load(context, storage.object.handle(), ESYS_TR_PASSWORD, ESYS_TR_NONE,
                                    ESYS_TR_NONE, &hidden, &area, &handle);
   if (loaded != TSS2_RC_SUCCESS) {
-    return refuse(
-        errc::tpm_unsealed_not, "Load",
-        std::string("another TPM sealed it, or this one was cleared: ") + Tss2_RC_Decode(loaded));
+    return refuse(errc::tpm_unsealed_not, "Load",
+                  std::string("it was sealed by another TPM, or this TPM was cleared: ") +
+                      Tss2_RC_Decode(loaded));
   }
   return Held(context, handle, internal::Keeps::transient);
 }

@@ -93,7 +93,7 @@ class Counting {
         place_held(one, *held);
       } else {
         one.standing = Standing::away;
-        one.cause = "attests under another key: " + group.chips.front()->id;
+        one.cause = "attests with a different key: " + group.chips.front()->id;
       }
       put(std::move(one));
     }
@@ -135,7 +135,7 @@ class Counting {
     const auto gone = std::ranges::find_if(causes, [&](const Cause& cause) {
       return cause.explains && (cause.kind != "finding" || !is_heard(held));
     });
-    if (held.is_torn) chip.cause = "no single place agrees with what beacons measured of it";
+    if (held.is_torn) chip.cause = "no single location is consistent with its beacon measurements";
     if (!causes.empty()) chip.cause = cause_words(gone == causes.end() ? causes.back() : *gone);
     if (gone != causes.end()) {
       chip.standing = Standing::away;
@@ -154,7 +154,7 @@ class Counting {
     chip.standing = was_silent ? Standing::silent_before : Standing::silent;
     if (held.attests && !held.heard) {
       chip.standing = Standing::away;
-      chip.cause = "attests without a signed time: no beacon answers it";
+      chip.cause = "attests without a signed timestamp, because no beacon responds to it";
     } else if (is_told_away(chip)) {
       chip.standing = Standing::away;
     }

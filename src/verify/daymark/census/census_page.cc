@@ -39,38 +39,43 @@ overflow:hidden;margin-top:6px}.bar i{background:var(--there);print-color-adjust
 tr.look .bar i{background:var(--look)}
 </style>)";
 
-const Translated page_title{"Census of the fleet", "机群普查", "機群普查"};
+const Translated page_title{"Fleet census", "机群普查", "機群普查"};
 const Translated as_of_words{"As of {}.", "截至 {}。", "截至 {}。"};
-const Translated since_last_words{"Counted since the census of {}.", "自 {} 的普查起计。",
-                                  "自 {} 的普查起計。"};
-const Translated since_start_words{"Counted since each was enrolled: no earlier census is kept.",
-                                   "自各自登记起计：没有保存更早的普查。",
-                                   "自各自登記起計：沒有保存更早的普查。"};
-const Translated verdict_normal{"Nothing here is more than what fails by itself.",
-                                "此处没有超出自然故障的情况。", "此處沒有超出自然故障的情況。"};
-const Translated look_words{"Something here is more than what fails by itself: see below.",
-                            "此处有超出自然故障的情况：见下文。",
-                            "此處有超出自然故障的情況：見下文。"};
+const Translated since_last_words{"Changes are counted since the census of {}.",
+                                  "自 {} 的普查起计。", "自 {} 的普查起計。"};
+const Translated since_start_words{
+    "No earlier census was saved, so each GPU is counted since its enrolment.",
+    "没有保存更早的普查，因此自各加速卡登记之日起计。",
+    "沒有儲存更早的普查，因此自各加速卡登記之日起計。"};
+const Translated verdict_normal{"Nothing here exceeds what normal hardware failures would explain.",
+                                "各项数量均未超出正常硬件故障的预期范围。",
+                                "各項數量均未超出正常硬體故障的預期範圍。"};
+const Translated look_words{
+    "Some counts exceed what normal hardware failures would explain. See below.",
+    "部分数量超出正常硬件故障的预期范围，详见下文。",
+    "部分數量超出正常硬體故障的預期範圍，詳見下文。"};
 const Translated count_head{"Count", "数量", "數量"};
 const Translated of_head{"Of", "总数", "總數"};
-const Translated honest_head{"Fail by themselves", "自然故障", "自然故障"};
-const Translated hosts_title{"Silent as a whole", "整机无声", "整機無聲"};
-const Translated host_words{"{}: all {}. That is one cause, and not their failing.",
-                            "{}：全部 {} 个。这是同一个原因，而非各自故障。",
-                            "{}：全部 {} 個。這是同一個原因，而非各自故障。"};
-const Translated chips_title{"To look at", "需要查看", "需要查看"};
-const Translated rest_words{"{} more are in the CSV.", "其余 {} 个见 CSV。", "其餘 {} 個見 CSV。"};
+const Translated honest_head{"Expected failures", "预期故障数", "預期故障數"};
+const Translated hosts_title{"Hosts on which every GPU is silent", "整机失联", "整機失聯"};
+const Translated host_words{
+    "{}: all {} GPUs are silent. This points to one common cause, not to separate failures.",
+    "{}：全部 {} 张加速卡失联。这指向同一个原因，而非各卡分别故障。",
+    "{}：全部 {} 張加速卡失聯。這指向同一個原因，而非各卡分別故障。"};
+const Translated chips_title{"GPUs to investigate", "待核查的加速卡", "待核查的加速卡"};
+const Translated rest_words{"{} more are listed in the CSV file.", "其余 {} 个见 CSV。",
+                            "其餘 {} 個見 CSV。"};
 const Translated accuses_nobody{
-    "Silence proves nothing against anybody: a chip that failed, a host that is off and a chip "
-    "that was taken away look alike from here.",
-    "无声不能证明任何人有过错：故障的芯片、关闭的主机和被取走的芯片在此看来相同。",
-    "無聲不能證明任何人有過錯：故障的晶片、關閉的主機和被取走的晶片在此看來相同。"};
-const std::array<Translated, 6> chip_heads{{{"Standing", "状态", "狀態"},
+    "Silence is not evidence of wrongdoing. This census cannot distinguish between a failed GPU, a "
+    "host that is switched off and a GPU that was removed.",
+    "失联不能证明任何人有过错：本普查无法区分加速卡故障、主机关机和加速卡被移走。",
+    "失聯不能證明任何人有過錯：本普查無法區分加速卡故障、主機關機和加速卡被移走。"};
+const std::array<Translated, 6> chip_heads{{{"State", "状态", "狀態"},
                                             {"Serial number", "序列号", "序號"},
                                             {"Model", "型号", "型號"},
-                                            {"Place", "位置", "位置"},
-                                            {"Last heard", "最近证明", "最近證明"},
-                                            {"On record", "记录", "紀錄"}}};
+                                            {"Location", "位置", "位置"},
+                                            {"Last attested", "最近证明", "最近證明"},
+                                            {"Recorded reason", "记录的原因", "記錄的原因"}}};
 
 class CensusPage {
  public:

@@ -56,7 +56,7 @@ std::string figure_line(const Figure& figure) {
   std::string out =
       fmt::format("{:<34}{:>9}{:>10}", internal::words_of(figure.name)[0], figure.count, figure.of);
   if (figure.honest) out += fmt::format("   {}", internal::failures_words(*figure.honest));
-  return out + (figure.is_normal ? "\n" : "   <- look\n");
+  return out + (figure.is_normal ? "\n" : "   <- check\n");
 }
 
 /// What a line of text calls an accelerator.
@@ -68,7 +68,7 @@ std::string chip_line(const CountedChip& chip) {
   for (const Fact fact : {Fact::model, Fact::host, Fact::site, Fact::rack})
     if (!chip.facts[fact].empty()) out += ", " + chip.facts[fact];
   if (!chip.chip.empty()) {
-    out += chip.heard ? "; heard " + internal::time_words(*chip.heard) : "; never heard";
+    out += chip.heard ? "; last attested " + internal::time_words(*chip.heard) : "; never attested";
   }
   if (!chip.cause.empty()) out += "; " + chip.cause;
   return out + (chip.from.empty() ? "\n" : " [" + chip.from + "]\n");
@@ -83,7 +83,7 @@ bool is_told(const Census& census, const CountedChip& chip) {
 
 std::string since_words(const Census& census) {
   return census.since ? "since the census of " + internal::time_words(*census.since)
-                      : "since each was enrolled: no earlier census is kept";
+                      : "since each GPU was enrolled (no earlier census was saved)";
 }
 
 }  // namespace
@@ -92,12 +92,13 @@ std::string to_text(const Census& census, std::size_t rows_most) {
   std::string out =
       fmt::format("{}\nAs of {}, {}\n\n{:<34}{:>9}{:>10}   {}\n",
                   internal::summary_of(census, Language::english), internal::time_words(census.at),
-                  since_words(census), "", "COUNT", "OF", "FAIL BY THEMSELVES");
+                  since_words(census), "", "COUNT", "OF", "EXPECTED FAILURES");
   for (const Figure& figure : census.figures)
     if (internal::is_shown(figure)) out += figure_line(figure);
   for (const SilentHost& host : census.silent_hosts) {
-    out += fmt::format("{}: all {} are silent. That is one cause, and not their failing.\n",
-                       host.name, host.count);
+    out += fmt::format(
+        "{}: all {} GPUs are silent. This points to one common cause, not to separate failures.\n",
+        host.name, host.count);
   }
   std::size_t left = 0;
   std::string rows;
@@ -106,10 +107,11 @@ std::string to_text(const Census& census, std::size_t rows_most) {
     if (++left <= rows_most) rows += chip_line(chip);
   }
   if (!rows.empty()) out += "\n" + rows;
-  if (left > rows_most) out += fmt::format("  … {} more: --csv FILE has all\n", left - rows_most);
+  if (left > rows_most)
+    out += fmt::format("  … and {} more; use --csv FILE to list all\n", left - rows_most);
   out += "\n" + internal::rate_words(census.rate) + "\n";
   if (census.contradictions > 0) {
-    out += fmt::format("{} among the lists: daymark fleet import\n",
+    out += fmt::format("{} between the inventory lists; run `daymark fleet import` for details\n",
                        counted(census.contradictions, "contradiction"));
   }
   return out;

@@ -97,10 +97,10 @@ TEST(Census, TheFirstLineCountsOnlyRecentEvidenceFromBeforeItsTime) {
   const std::string text = to_text(fleet.count(), 0);
   const std::string first = text.substr(0, text.find('\n'));
   EXPECT_TRUE(
-      first.contains("only reported, not proved, for 1 of 4 accelerators and not shown for 3 "
+      first.contains("only reported, not proved, for 1 of 4 GPUs and not shown for 3 "
                      "(source: the authority's records"))
       << first;
-  EXPECT_TRUE(first.ends_with("the table counts them: 1.")) << first;
+  EXPECT_TRUE(first.ends_with("are counted in the table: 1.")) << first;
 }
 
 TEST(Census, AccusesNobodyOfWhatFailsByItself) {

@@ -9,19 +9,20 @@ namespace daymark::census::internal {
 
 const report::Translated& words_of(std::string_view figure) {
   static const std::map<std::string_view, report::Translated> words{
-      {"exported", {"in the papers", "清单所列", "清單所列"}},
+      {"exported", {"in the inventory lists", "清单所列", "清單所列"}},
       {"enrolled", {"enrolled", "已登记", "已登記"}},
-      {"attested", {"attested lately", "近期已证明", "近期已證明"}},
-      {"inside", {"in their fence", "在围栏内", "在圍欄內"}},
-      {"outside", {"outside its fence", "在围栏外", "在圍欄外"}},
-      {"silent", {"silent", "无声", "無聲"}},
-      {"missing", {"in the papers alone", "仅见于清单", "僅見於清單"}},
-      {"silent_before", {"silent, as before", "无声，与上次相同", "無聲，與上次相同"}},
+      {"attested", {"attested recently", "近期已证明", "近期已證明"}},
+      {"inside", {"inside their geofence", "在地理围栏内", "在地理圍欄內"}},
+      {"outside", {"outside its geofence", "在地理围栏外", "在地理圍欄外"}},
+      {"silent", {"silent", "失联", "失聯"}},
+      {"missing", {"only in the lists", "仅见于清单", "僅見於清單"}},
+      {"silent_before", {"silent, as in the last census", "失联，与上次相同", "失聯，與上次相同"}},
       {"missing_before",
-       {"in the papers alone, as before", "仅见于清单，与上次相同", "僅見於清單，與上次相同"}},
-      {"explained", {"away by an order or record", "按命令或记录离开", "按命令或紀錄離開"}},
+       {"only in the lists, as before", "仅见于清单，与上次相同", "僅見於清單，與上次相同"}},
+      {"explained",
+       {"absent, with an order or record", "不在位，有指令或记录说明", "不在位，有指令或紀錄說明"}},
       {"shown", {"on a host, not enrolled", "主机可见，未登记", "主機可見，未登記"}},
-      {"two_places", {"one key in two places", "同一密钥见于两处", "同一金鑰見於兩處"}}};
+      {"two_places", {"one key in two locations", "同一密钥见于两处", "同一金鑰見於兩處"}}};
   return words.at(figure);
 }
 
@@ -41,8 +42,9 @@ std::string failures_words(const HonestFailures& honest) {
 }
 
 std::string rate_words(const FailureRate& rate, Language language) {
-  static const report::Translated words{
-      "GPUs fail at {:.1f} % a year", "GPU 每年的故障率为 {:.1f} %", "GPU 每年的故障率為 {:.1f} %"};
+  static const report::Translated words{"Assumed GPU failure rate is {:.1f} % a year",
+                                        "假定加速卡的年故障率为 {:.1f} %",
+                                        "假定加速卡的年故障率為 {:.1f} %"};
   constexpr double percent = 100;
   std::string out = fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))),
                                 rate.yearly() * percent);

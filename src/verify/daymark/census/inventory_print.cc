@@ -45,7 +45,7 @@ std::string statement_words(const Statement& said, std::span<const List> lists) 
 std::string contradiction_line(const SameContradiction& same, std::span<const List> lists) {
   const Contradiction& one = *same.first;
   const std::string others =
-      same.count > 1 ? fmt::format("; {} more as this one", same.count - 1) : "";
+      same.count > 1 ? fmt::format("; {} more like this", same.count - 1) : "";
   return fmt::format("  {}: {}: {}, {}{}\n", one.about, one.what, statement_words(one.one, lists),
                      statement_words(one.other, lists), others);
 }
@@ -67,17 +67,18 @@ std::size_t count_sites(const Inventory& inventory) {
 std::string to_text(const Inventory& inventory, std::span<const List> lists,
                     std::size_t rows_most) {
   const std::size_t sites = count_sites(inventory);
-  std::string out = fmt::format(
-      "Together: {} ({} with a serial number, {} with a uuid) on {}{}\n",
-      counted(count_all(inventory), "accelerator"), count_of_fact(inventory, Fact::serial),
-      count_of_fact(inventory, Fact::uuid), counted(inventory.machines, "machine"),
-      sites == 0 ? "" : " in " + counted(sites, "site"));
+  std::string out =
+      fmt::format("Total: {} ({} with a serial number, {} with a UUID) on {}{}\n",
+                  counted(count_all(inventory), "GPU"), count_of_fact(inventory, Fact::serial),
+                  count_of_fact(inventory, Fact::uuid), counted(inventory.machines, "machine"),
+                  sites == 0 ? "" : " in " + counted(sites, "site"));
   const std::vector<SameContradiction> all = without_repeats(inventory);
   if (all.empty()) return out;
   out += counted(inventory.contradictions.size(), "contradiction") + ":\n";
   for (const SameContradiction& same : std::span(all).first(std::min(rows_most, all.size())))
     out += contradiction_line(same, lists);
-  if (all.size() > rows_most) out += fmt::format("  … {} more: --json\n", all.size() - rows_most);
+  if (all.size() > rows_most)
+    out += fmt::format("  … and {} more; use --json to list all\n", all.size() - rows_most);
   return out;
 }
 

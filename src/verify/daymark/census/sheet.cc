@@ -117,7 +117,7 @@ class SheetReader {
     const std::string& model = entry.facts[Fact::model];
     if (!entry.is_named() && entry.facts[Fact::host].empty()) {
       return pass_over(out_, entry.line,
-                       model.empty() ? "neither a serial number nor a host" : model);
+                       model.empty() ? "it has neither a serial number nor a host" : model);
     }
     // Without a serial, a uuid or a number the row is about its host, or an accelerator whose
     // serial was left out.

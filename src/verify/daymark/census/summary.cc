@@ -42,7 +42,7 @@ std::string summary_of(const Census& census, Language language) {
   static const report::Translated topic{"Presence as of {}", "截至 {} 的在位情况",
                                         "截至 {} 的在位情況"};
   static const report::Translated later{
-      " Attestations from after that time do not count here, but the table counts them: {}.",
+      " Attestations made after that time are not counted here, but are counted in the table: {}.",
       "此处不计该时间之后的证明，下表则计入：{} 份。",
       "此處不計該時間之後的證明，下表則計入：{} 份。"};
   const auto place = static_cast<std::size_t>(language);

@@ -21,9 +21,7 @@ struct SourcePhrase {
 };
 
 constexpr std::array<SourcePhrase, 6> source_phrases{
-    {{Source::chip,
-      "chip",
-      {"the accelerators' own signatures", "加速卡自身的签名", "加速卡自身的簽章"}},
+    {{Source::chip, "chip", {"the GPUs' own signatures", "加速卡自身的签名", "加速卡自身的簽章"}},
      {Source::log, "log", {"the public log", "公开日志", "公開日誌"}},
      {Source::host, "host", {"host software", "主机软件", "主機軟體"}},
      {Source::authority,
@@ -32,25 +30,25 @@ constexpr std::array<SourcePhrase, 6> source_phrases{
      {Source::third_party, "third_party", {"a person or organisation", "个人或机构", "個人或機構"}},
      {Source::unknown_signer,
       "unknown_signer",
-      {"an unconfirmed signer", "未经确认的签名方", "未經確認的簽章方"}}}};
+      {"an unconfirmed signer", "未经确认的签名者", "未經確認的簽章者"}}}};
 
 // The arguments are the topic, a count and the number of accelerators.
-constexpr Phrase proved_lead{"{0} is proved for {1} of {2} accelerators",
+constexpr Phrase proved_lead{"{0} is proved for {1} of {2} GPUs",
                              "{0}：{2} 张加速卡中，{1} 张已证明",
                              "{0}：{2} 張加速卡中，{1} 張已證明"};
-constexpr Phrase reported_lead{"{0} is only reported, not proved, for {1} of {2} accelerators",
-                               "{0}：{2} 张加速卡中，{1} 张仅有声明而未经证明",
-                               "{0}：{2} 張加速卡中，{1} 張僅有聲明而未經證明"};
-constexpr Phrase nothing_lead{"{0} is shown for {1} of {2} accelerators",
+constexpr Phrase reported_lead{"{0} is only reported, not proved, for {1} of {2} GPUs",
+                               "{0}：{2} 张加速卡中，{1} 张仅为单方声明，未经证明",
+                               "{0}：{2} 張加速卡中，{1} 張僅為單方聲明，未經證明"};
+constexpr Phrase nothing_lead{"{0} is shown for {1} of {2} GPUs",
                               "{0}：{2} 张加速卡中，{1} 张有证据支持",
                               "{0}：{2} 張加速卡中，{1} 張有證據支持"};
 /// By Strength.
 constexpr std::array<Phrase, 3> other_counts{
     {{"contradicted for {}", "{} 张与证据矛盾", "{} 張與證據矛盾"},
      {"not shown for {}", "{} 张未能证明", "{} 張未能證明"},
-     {"only reported for {}", "{} 张仅有声明", "{} 張僅有聲明"}}};
+     {"only reported for {}", "{} 张仅为单方声明", "{} 張僅為單方聲明"}}};
 
-constexpr Phrase no_evidence_phrase{" (no evidence counts)", "（无有效证据）", "（無有效證據）"};
+constexpr Phrase no_evidence_phrase{" (no valid evidence)", "（无有效证据）", "（無有效證據）"};
 constexpr Phrase sources_phrase{" (source: {}", "（来源：{}", "（來源：{}"};
 constexpr Phrase level_phrase{"; weakest level: L{}", "；最低等级：L{}", "；最低等級：L{}"};
 constexpr Phrase time_phrase{"; oldest evidence: {})", "；最早证据：{}）", "；最早證據：{}）"};

@@ -86,7 +86,7 @@ Result<Explanation> explain_ocsp(ByteView der) {
   add_line(out, "produced at", to_rfc3339(answer.produced_at));
   for (const OcspSingle& one : answer.statuses) {
     add_line(out, fmt::format("certificate {}", to_hex(one.id.serial)), status_words(one));
-    add_line(out, "  named by", one.id.uses_sha384() ? "SHA-384" : "another hash than SHA-384");
+    add_line(out, "  named by", one.id.uses_sha384() ? "SHA-384" : "a hash other than SHA-384");
     add_line(out, "  issuer's name", to_hex(one.id.issuer_name_hash));
     add_line(out, "  issuer's key", to_hex(one.id.issuer_key_hash));
   }

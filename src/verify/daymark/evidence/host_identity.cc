@@ -157,7 +157,7 @@ class HostJudge {
     if (!evidence_.signature.empty()) return judge_signature();
     out_.grounds.push_back({"signature", Finding::absent});
     settle(Verdict::undecided, Level::declared, Finding::unknown);
-    tell("worth", "L0: a file says so; nobody signed it");
+    tell("worth", "L0: an unsigned file");
     return ok();
   }
 
@@ -173,7 +173,7 @@ class HostJudge {
     DAYMARK_TRY(const TpmKey key, ground("key", TpmKey::parse(*options_.key)));
     DAYMARK_CHECK(ground("signature", key.verify(evidence_.description, evidence_.signature)));
     settle(Verdict::genuine, Level::host_signed, Finding::held);
-    tell("worth", "L1: the host's software says so, and root on it can say anything");
+    tell("worth", "L1: self-reported by the host's software, which root on the host can falsify");
     return ok();
   }
 
@@ -201,9 +201,9 @@ class HostJudge {
       out_.reason = quote.reason;
       out_.genuine.reason = quote.reason;
     }
-    tell("worth", bound ? "L2: a host with this TPM says so of its devices, which signed nothing; "
-                          "another device in their place would not be noticed"
-                        : "L1: whoever holds this key says so");
+    tell("worth", bound ? "L2: self-reported by a host with this TPM; the devices signed nothing, "
+                          "so a substituted device would not be detected"
+                        : "L1: stated by whoever holds this key");
     return ok();
   }
 

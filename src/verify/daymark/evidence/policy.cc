@@ -35,7 +35,7 @@ std::unexpected<Failure> policy_refused(std::string words) {
 
 Outcome<std::vector<std::string>> read_texts(const std::string& name, const nlohmann::json& value) {
   const auto refused = [&] {
-    return policy_refused(fmt::format("\"{}\" must be a list of at most {} texts: [\"…\"]", name,
+    return policy_refused(fmt::format("\"{}\" must be a list of at most {} strings: [\"…\"]", name,
                                       policy_entries_max));
   };
   if (!value.is_array() || value.size() > policy_entries_max) return refused();
@@ -85,7 +85,8 @@ Outcome<std::vector<AllowedPcr>> read_pcrs(const std::vector<std::string>& texts
   for (const std::string& text : texts) {
     auto pcr = pcr_of(text);
     if (!pcr) {
-      return policy_refused(fmt::format("\"{}\" is not bank:number:digest, as SHA256:7:…", text));
+      return policy_refused(
+          fmt::format("\"{}\" must have the form bank:number:digest, such as SHA256:7:…", text));
     }
     out.push_back(*std::move(pcr));
   }
@@ -95,8 +96,8 @@ Outcome<std::vector<AllowedPcr>> read_pcrs(const std::vector<std::string>& texts
 Outcome<void> check_demands(const std::vector<std::string>& questions) {
   for (const std::string& question : questions) {
     if (std::ranges::find(demandable, question) != demandable.end()) continue;
-    return policy_refused(
-        fmt::format("\"{}\" can't be demanded, only {}", question, fmt::join(demandable, ", ")));
+    return policy_refused(fmt::format("\"{}\" cannot be demanded; the choices are {}", question,
+                                      fmt::join(demandable, ", ")));
   }
   return {};
 }
@@ -121,7 +122,7 @@ Outcome<void> read_member(const std::string& name, const nlohmann::json& value,
                           EvidencePolicy& out) {
   // A member that is not understood might be a demand: refused rather than passed over.
   if (std::ranges::find(policy_members, name) == policy_members.end()) {
-    return policy_refused(fmt::format("\"{}\" is no member of a policy; these are: {}", name,
+    return policy_refused(fmt::format("\"{}\" is not a policy field; the fields are: {}", name,
                                       fmt::join(policy_members, ", ")));
   }
   DAYMARK_TRY(auto texts, read_texts(name, value));

@@ -184,7 +184,7 @@ std::string comparison_lines(const Comparison& comparison) {
   add("reference indexes that differ", comparison.mismatched);
   add("reference indexes without a block", comparison.missing);
   add("reference indexes claimed twice", comparison.conflicting);
-  add("reference indexes passed over, video decoder off", comparison.skipped);
+  add("reference indexes skipped because the video decoder is off", comparison.skipped);
   add("blocks without a reference value", comparison.uncovered);
   return out;
 }
@@ -197,7 +197,8 @@ std::string reference_line(const UsedReference& one) {
 std::string revocation_line(const RevocationFinding& one, Language language) {
   std::string out = fmt::format("  certificate  {} {} \"{}\": {}", one.chain, one.number,
                                 one.certificate, revocation_status(one));
-  if (one.next_update) out += fmt::format(", answer until {}", to_rfc3339(*one.next_update));
+  if (one.next_update)
+    out += fmt::format(", response valid until {}", to_rfc3339(*one.next_update));
   if (!one.good()) out += fmt::format(". {}", sentence(one.reason.code, language));
   return out + "\n";
 }

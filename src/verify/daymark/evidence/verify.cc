@@ -57,7 +57,7 @@ Outcome<TpmQuoteEvidence> gather(ByteView statement, const std::string& name,
 /// A chip's key is Ed25519.
 Outcome<crypto::PublicKey> chip_key_of(const VerifyingKey& key) {
   if (key.kind() != KeyKind::ed25519) {
-    return refuse(errc::verifying_key, "key", "a governor signs by Ed25519");
+    return refuse(errc::verifying_key, "key", "a governor's key must be Ed25519");
   }
   crypto::PublicKey out;
   out.bytes = array_of<sizeof out.bytes>(key.spki().last(sizeof out.bytes));

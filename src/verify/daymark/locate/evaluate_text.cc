@@ -75,9 +75,10 @@ std::string zone_line(const ZoneTally& zone) {
 
 std::string estimate_text(const EstimateTally& tally) {
   return fmt::format(
-      "estimate (grants nothing): error median {:.0f} km, 90 % {:.0f} km; at the quickest landmark "
-      "{:.0f} and {:.0f}\n  50 % regions hold {:.1f}%, median {:.0f} km2; 90 % regions hold "
-      "{:.1f}%, median {:.0f} km2\n",
+      "estimate (not proof): median error {:.0f} km, 90th percentile {:.0f} km; using only the "
+      "fastest landmark, {:.0f} and {:.0f} km\n"
+      "  50 % regions contain {:.1f}% of the nodes, median area {:.0f} km2; 90 % regions contain "
+      "{:.1f}%, median area {:.0f} km2\n",
       tally.error_km.median, tally.error_km.p90, tally.nearest_km.median, tally.nearest_km.p90,
       100 * tally.held50, tally.area50_km2.median, 100 * tally.held90, tally.area90_km2.median);
 }
@@ -112,22 +113,22 @@ std::string to_json(const Evaluation& evaluation) {
 std::string to_text(const Evaluation& evaluation) {
   std::string out = fmt::format(
       "{} nodes, {} delays; {:.1f} km/ms, {} faulty operators, landmarks {}\n"
-      "zone              inside outside undecided  proven where declared          false\n",
+      "zone              inside outside undecided  proved where declared          false\n",
       evaluation.nodes, evaluation.rows, evaluation.request.speed.km_per_ms,
       evaluation.request.faults, to_text(evaluation.request.selection));
   for (const ZoneTally& zone : evaluation.zones)
     out += zone_line(zone);
   out += fmt::format(
-      "proven not in mainland China: {} of {} nodes elsewhere; of {}, the "
-      "delays allow both\n",
+      "proved to be outside mainland China: {} of {} nodes located elsewhere; for {}, the delays "
+      "allow either\n",
       evaluation.exclusion.proven, evaluation.exclusion.nodes, evaluation.exclusion.straddling);
   out += fmt::format("nodes with a false verdict: {} (so at most {:.2f}% at 95 % confidence)\n",
                      evaluation.wrong.size(), 100 * bound_of(evaluation.wrong_bound()));
   out += fmt::format("nodes with an empty region: {}\n", evaluation.refuted.size());
-  out += fmt::format("a verdict takes {:.2f} ms, 99 % {:.2f} ms\n", evaluation.verdict_ms.median,
-                     evaluation.verdict_p99_ms);
+  out += fmt::format("time per verdict: median {:.2f} ms, 99th percentile {:.2f} ms\n",
+                     evaluation.verdict_ms.median, evaluation.verdict_p99_ms);
   if (evaluation.region_km2.count > 0)
-    out += fmt::format("region: median {:.0f} km2\n", evaluation.region_km2.median);
+    out += fmt::format("median area of a region: {:.0f} km2\n", evaluation.region_km2.median);
   if (evaluation.estimate) out += estimate_text(*evaluation.estimate);
   return out;
 }

@@ -121,8 +121,7 @@ TEST(Fence, IsRefusedWithTheMissingBeaconNamed) {
     mended.beacons.push_back({"new", place, "beta"});
     EXPECT_TRUE(compile_fence(mended, exact_law()).value().holds()) << azimuth;
   }
-  EXPECT_NE(to_text(fence, task).find("missing: beacons of 1 further operators"),
-            std::string::npos);
+  EXPECT_NE(to_text(fence, task).find("missing: beacons from 1 more operators"), std::string::npos);
   // Where the zone is too small for any answer, no beacon helps.
   task.zone = within(at(49.8, 9.9), 100);
   EXPECT_FALSE(compile_fence(task, exact_law()).value().sites[0].missing->possible);

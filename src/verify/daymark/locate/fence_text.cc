@@ -45,23 +45,25 @@ FenceJson missing_json(const std::optional<MissingBeacons>& missing) {
 
 std::string missing_text(const MissingBeacons& missing, const FenceSite& site) {
   if (missing.operators == 0) {
-    return fmt::format("no beacon is missing for {}, but the fence has no alternative left",
+    return fmt::format("{} needs no more beacons, but the geofence has no alternative left",
                        site.id);
   }
   if (!missing.possible)
-    return fmt::format("no beacon, however near to {}, would be answered soon enough", site.id);
+    return fmt::format("no beacon would get a fast enough response, however close it is to {}",
+                       site.id);
   return fmt::format(
-      "missing: beacons of {} further operators within {:.1f} km of {}, answered "
-      "within {:.2f} ms",
+      "missing: beacons from {} more operators within {:.1f} km of {}, with round trips of at most "
+      "{:.2f} ms",
       missing.operators, floor_tenths(missing.within_km), site.id,
       std::floor(missing.rtt_ms * 100) / 100);
 }
 
 std::string_view conclusion_of(const CompiledFence& fence) {
-  if (fence.choices.empty()) return "refused: no beacon is asked, so it would prove nothing\n";
-  if (!fence.holds()) return "refused: honest chips would fail it too often\n";
-  return "the fence holds: it proves that a key answers from within, as long as no more operators "
-         "lie\n";
+  if (fence.choices.empty())
+    return "refused: the geofence uses no beacon, so it would prove nothing\n";
+  if (!fence.holds()) return "refused: compliant GPUs would fail this geofence too often\n";
+  return "the geofence is valid: it proves that a key responds from inside the zone, unless more "
+         "operators lie than it allows for\n";
 }
 
 std::string dump(const FenceJson& json) {
@@ -92,16 +94,16 @@ std::string to_json(const CompiledFence& fence, const FenceTask& task) {
                             {"missing", missing_json(site.missing)}});
   }
   out["receipts_age_s"] = task.age_s;
-  out["proves"] = "that the key answered from within the zone when the receipts were made";
+  out["proves"] = "that the key responded from inside the zone when the receipts were made";
   out["cannot_prove"] =
-      "where the chip is whose key was copied, or that more operators than the "
-      "stated number did not lie";
+      "where a GPU is if its key was copied, or that no more than the stated number of operators "
+      "lied";
   return dump(out);
 }
 
 std::string to_text(const CompiledFence& fence, const FenceTask& task) {
   std::string out =
-      fmt::format("fence {}: {} alternatives, operators that may lie: {}, {:.1f} km/ms\n",
+      fmt::format("geofence {}: {} alternatives, operators that may lie: {}, {:.1f} km/ms\n",
                   task.zone.describe(), fence.choices.size(), task.faults, task.speed.km_per_ms);
   for (const FenceChoice& choice : fence.choices) {
     out += fmt::format("  at least {} of:", choice.needed);
@@ -111,10 +113,11 @@ std::string to_text(const CompiledFence& fence, const FenceTask& task) {
   }
   for (const SiteFence& site : fence.sites) {
     const FenceSite& named = task.sites[site.site];
-    out += fmt::format("{}: honest chips fail {:.1f}% of the time ({}); {:.0f} km to the edge\n",
-                       named.id, 100 * site.fails,
-                       site.measured > 0 ? "as measured" : "by the law of paths",
-                       std::floor(site.depth_km));
+    out += fmt::format(
+        "{}: compliant GPUs fail {:.1f}% of the time ({}); {:.0f} km to the zone boundary\n",
+        named.id, 100 * site.fails,
+        site.measured > 0 ? "as measured" : "estimated with the network path model",
+        std::floor(site.depth_km));
     if (site.missing) out += "  " + missing_text(*site.missing, named) + '\n';
   }
   out += conclusion_of(fence);
@@ -149,17 +152,17 @@ std::string to_json(const FencePlan& plan, const FenceTask& task) {
 }
 
 std::string to_text(const FencePlan& plan, const FenceTask& task) {
-  std::string out = fmt::format("plan for {}: {} posts, cost {:g}\n", task.zone.describe(),
-                                plan.posts.size(), plan.cost);
+  std::string out = fmt::format("plan for {}: {} beacon locations, cost {:g}\n",
+                                task.zone.describe(), plan.posts.size(), plan.cost);
   for (const PlannedPost& post : plan.posts) {
-    out += fmt::format("  at {}: beacons of {} operators for {} sites, cost {:g}\n", post.near,
+    out += fmt::format("  at {}: beacons from {} operators for {} sites, cost {:g}\n", post.near,
                        post.operators, post.serves.size(), post.cost);
   }
   for (const SitePlan& site : plan.sites) {
     const FenceSite& named = task.sites[site.site];
-    out += fmt::format("{}: {:.0f} km to the edge, ", named.id, std::floor(site.depth_km));
+    out += fmt::format("{}: {:.0f} km to the zone boundary, ", named.id, std::floor(site.depth_km));
     out += site.missing.operators == 0
-               ? "enough beacons stand already\n"
+               ? "there are already enough beacons\n"
                : fmt::format("{}; cost {:g}\n", missing_text(site.missing, named), site.cost);
   }
   return out;

@@ -52,7 +52,7 @@ struct BadLine {
 
 TEST(NodeTable, NamesTheCulprit) {
   for (const BadLine& bad : {
-           BadLine{"x,1,2,y", errc::csv_malformed, "line 5 has 4 cells, the header 5"},
+           BadLine{"x,1,2,y", errc::csv_malformed, "line 5 has 4 cells, but the header has 5"},
            {",1,2,y,ZA", errc::csv_malformed, "line 5, column id: \"\""},
            {"a\tb,1,2,y,ZA", errc::csv_malformed, "line 5, column id: \"a\tb\""},
            {"x,91,2,y,ZA", errc::place_malformed, "line 5, column lat: \"91\""},
@@ -105,7 +105,7 @@ TEST(Delays, NameTheCulprit) {
   for (const BadLine& bad : {
            BadLine{"d,b,1", errc::locate_row_node, "line 3, column src: \"d\""},
            {"b,d,1", errc::locate_row_node, "line 3, column dst: \"d\""},
-           {"b,c", errc::csv_malformed, "line 3 has 2 cells, the header 3"},
+           {"b,c", errc::csv_malformed, "line 3 has 2 cells, but the header has 3"},
            {"b,c,0", errc::locate_delay, "line 3, column min_rtt_ms: \"0\""},
            {"b,c,-2", errc::locate_delay, "line 3, column min_rtt_ms: \"-2\""},
            {"b,c,inf", errc::locate_delay, "line 3, column min_rtt_ms: \"inf\""},

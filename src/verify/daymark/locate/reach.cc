@@ -109,9 +109,10 @@ std::string to_json(const Reach& reach) {
 }
 
 std::string to_text(const Reach& reach) {
-  std::string out =
-      fmt::format("from {}\n   ms  meant as     km/ms   radius  area 1000 km2  what follows\n",
-                  to_text(reach.from));
+  std::string out = fmt::format(
+      "from {}\n"
+      "   ms  read as      km/ms   radius  area 1000 km2  conclusion\n",
+      to_text(reach.from));
   for (const ReachCircle& circle : reach.circles) {
     const std::string proves = circle.within.empty()
                                    ? fmt::format("allows {}", fmt::join(circle.countries, " "))
@@ -121,7 +122,7 @@ std::string to_text(const Reach& reach) {
                        circle.area_km2 / 1000, proves);
   }
   if (reach.places.empty()) return out;
-  out += "place              km  least round trip in glass  at the speed of light\n";
+  out += "location           km    min. round trip in fibre  at the speed of light\n";
   for (const ReachPlace& place : reach.places) {
     out += fmt::format("{:<14} {:6.0f} {:22.2f} ms {:19.2f} ms\n", place.id, place.km,
                        place.least_rtt_fiber_ms, place.least_rtt_light_ms);

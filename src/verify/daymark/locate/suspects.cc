@@ -168,29 +168,30 @@ std::string to_json(const SuspectReport& report, const DelayMatrix& matrix) {
 }
 
 std::string to_text(const SuspectReport& report, const DelayMatrix& matrix) {
-  if (report.suspects.empty()) return "no declared place is contradicted\n";
+  if (report.suspects.empty()) return "no declared location is contradicted\n";
   const std::vector<Node>& nodes = matrix.nodes.nodes();
   std::string out = fmt::format(
-      "{} pairs of {} nodes are farther apart than their delays allow; at least {} declared places "
-      "are wrong, or a delay is\n",
+      "{} pairs among {} nodes are farther apart than their delays allow; at least {} declared "
+      "locations are wrong, or a delay is wrong\n",
       report.contradictions, report.contradicted, report.least_wrong);
   for (const Suspect& suspect : report.suspects) {
     const Node& node = nodes[suspect.node];
     const Contradiction& worst = suspect.evidence.front();
     const std::size_t other = worst.source == suspect.node ? worst.target : worst.source;
     out += fmt::format(
-        "  {:<8} {} ({}, {}): {} contradictions; {:.3f} ms from {} ({}), {:.0f} km "
-        "away by declaration, {:.0f} km at most\n",
+        "  {:<8} {} ({}, {}): {} contradictions; {:.3f} ms from {} ({}), declared {:.0f} km away, "
+        "but the delay allows at most {:.0f} km\n",
         doubt_name(suspect.doubt), node.id, node.city, node.country, suspect.evidence.size(),
         worst.rtt_ms, nodes[other].id, nodes[other].city, worst.apart_km, worst.reach_km);
     if (!suspect.allowed) continue;
     out +=
-        fmt::format("           the landmarks beyond suspicion allow it within {:.0f} km of {}\n",
+        fmt::format("           the landmarks that are not suspect put it within {:.0f} km of {}\n",
                     std::ceil(suspect.allowed->radius_km), to_text(suspect.allowed->centroid));
   }
   out +=
-      "certain: every smallest set of wrong places that explains all this holds the node.\n"
-      "possible: some do; delays can't tell which end is wrong.\n";
+      "certain: the node is in every smallest set of wrong locations that explains the "
+      "contradictions.\n"
+      "possible: the node is in some of those sets; delays cannot show which end is wrong.\n";
   return out;
 }
 

@@ -78,22 +78,21 @@ std::string to_text(const PlaceVerdict& verdict, Language language) {
   std::string out = fmt::format("{}: {} ({})\n{}\n", verdict.target, to_text(verdict.verdict),
                                 verdict.zone, sentence(verdict.reason, language));
   if (verdict.region) {
-    out += fmt::format("allowed: within {:.0f} km of {}, at most {:.0f} km2\n",
+    out += fmt::format("possible region: within {:.0f} km of {}, at most {:.0f} km2\n",
                        std::ceil(verdict.region->radius_km), to_text(verdict.region->centroid),
                        std::ceil(verdict.region->area_km2));
   }
   if (verdict.estimate)
-    out += fmt::format("best guess (grants nothing): {}\n", to_text(*verdict.estimate));
+    out += fmt::format("best estimate (not proof): {}\n", to_text(*verdict.estimate));
   if (verdict.calibrated) {
     out += fmt::format(
-        "calibrated guess (grants nothing): {}; every second time within {:.0f} km2, nine times in "
-        "ten within {:.0f} km2\n",
+        "calibrated estimate (not proof): {}; 50 % region {:.0f} km2, 90 % region {:.0f} km2\n",
         to_text(verdict.calibrated->place), std::ceil(verdict.calibrated->half.area_km2),
         std::ceil(verdict.calibrated->ninety.area_km2));
   }
   for (const LandmarkReport& one : verdict.landmarks) {
     if (!one.decisive) continue;
-    out += fmt::format("  by {}: {:.3f} ms, so within {:.1f} km\n", one.id, one.rtt_ms,
+    out += fmt::format("  from {}: {:.3f} ms, so within {:.1f} km\n", one.id, one.rtt_ms,
                        one.radius_km + 0.05);
   }
   out += fmt::format("level L{}, {} km/ms one way, at most {} faulty operators\n",

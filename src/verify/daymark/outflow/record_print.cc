@@ -86,7 +86,7 @@ Json flow_json(const Flow& flow) {
 std::string destination(const FlowKey& key) {
   const std::string address = to_text(key.address);
   const std::string protocol = protocol_name(key.protocol);
-  if (key.served) return fmt::format("{} {}, asked at port {}", protocol, address, key.port);
+  if (key.served) return fmt::format("{} {}, inbound to port {}", protocol, address, key.port);
   if (key.port == 0) return fmt::format("{} {}", protocol, address);
   if (key.address.is_v6) return fmt::format("{} [{}]:{}", protocol, address, key.port);
   return fmt::format("{} {}:{}", protocol, address, key.port);
@@ -107,7 +107,7 @@ std::string flow_lines(const Record& record) {
                        sender(flow.key), destination(flow.key), flow.key.unit);
   }
   if (record.flows.size() > flows_shown) {
-    out += fmt::format("  and {} smaller ones: --csv and --json list them\n",
+    out += fmt::format("  and {} smaller flows; use --csv or --json to list them\n",
                        record.flows.size() - flows_shown);
   }
   return out;
@@ -116,11 +116,12 @@ std::string flow_lines(const Record& record) {
 std::string outside_lines(const Record& record) {
   std::string out;
   if (record.small.packets > 0) {
-    out += fmt::format("  {} of small flows that larger ones took the place of\n",
-                       bytes_in_words(record.small.bytes));
+    out += fmt::format(
+        "  {} in small flows that were dropped from the list to make room for larger ones\n",
+        bytes_in_words(record.small.bytes));
   }
   if (record.unheld.packets > 0) {
-    out += fmt::format("  {} for which the kernel's table had no place: to whom is not known\n",
+    out += fmt::format("  {} to unknown destinations, because the kernel's table was full\n",
                        bytes_in_words(record.unheld.bytes));
   }
   return out;
@@ -128,7 +129,7 @@ std::string outside_lines(const Record& record) {
 
 std::string interface_lines(const Record& record) {
   if (record.interfaces.empty()) return {};
-  std::string out = "Sent by interfaces, whoever it was for\n ";
+  std::string out = "Total sent per network interface, to any destination\n ";
   const std::size_t count = std::min(interfaces_shown, record.interfaces.size());
   for (const Interface& one : std::span(record.interfaces).first(count))
     out += fmt::format(" {} {};", one.name, bytes_in_words(one.bytes));
@@ -141,8 +142,8 @@ std::string time_lines(const Record& record, Language language) {
   std::string out;
   for (const Period& one : record.periods) {
     out += fmt::format("  {} to {}: {}\n", to_rfc3339(one.from), to_rfc3339(one.until),
-                       one.way == Way::programs ? "each packet counted in the kernel"
-                                                : "the kernel's TCP sockets looked at");
+                       one.way == Way::programs ? "every packet was counted in the kernel"
+                                                : "the kernel's TCP sockets were sampled");
   }
   for (const Gap& one : gaps_of(record)) {
     out += fmt::format("  gap {} to {}: {}\n", to_rfc3339(one.from), to_rfc3339(one.until),
@@ -194,15 +195,15 @@ std::string to_json(const SignedRecord& record, Language language) {
 
 std::string to_text(const SignedRecord& record, Language language) {
   const Record& from = record.record;
-  std::string out = fmt::format("What left {}{}, by its own word (L1)\n", from.host,
-                                from.group.empty() ? "" : ", control group " + from.group);
+  std::string out = fmt::format("Outbound traffic from {}{}, self-reported by the host (L1)\n",
+                                from.host, from.group.empty() ? "" : ", cgroup " + from.group);
   out += time_lines(from, language);
-  out += fmt::format("{} left; {} more stayed on loopback\n", bytes_in_words(total_of(from).bytes),
-                     bytes_in_words(from.loopback.bytes));
+  out += fmt::format("{} sent; another {} stayed on loopback\n",
+                     bytes_in_words(total_of(from).bytes), bytes_in_words(from.loopback.bytes));
   if (!from.flows.empty()) out += flow_lines(from);
   out += outside_lines(from);
   out += interface_lines(from);
-  out += "What this can't show\n";
+  out += "What this record cannot show\n";
   for (const Errc code : from.unseen)
     out += fmt::format("  {}\n", sentence(code, language));
   return out;

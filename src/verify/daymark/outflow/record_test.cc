@@ -146,7 +146,7 @@ TEST_F(RecordTest, PrintsForPeopleAndPrograms) {
   const std::string text = to_text(record, Language::english);
   for (const char* words :
        {"tcp 192.0.2.2:22", "kworker/0:1 (python3.11)", "udp [2001:db8::]:53", "(unknown)",
-        "tcp 192.0.2.9, asked at port 8443", "gap ", "12.0 MB", "eth0 13.0 MB"})
+        "tcp 192.0.2.9, inbound to port 8443", "gap ", "12.0 MB", "eth0 13.0 MB"})
     EXPECT_NE(text.find(words), std::string::npos) << words << " is not in\n" << text;
   EXPECT_NE(to_text(record, Language::simplified_chinese).find("断电"), std::string::npos);
 }

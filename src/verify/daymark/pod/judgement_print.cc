@@ -66,20 +66,21 @@ std::string to_json(const Judgement& judgement, Language language) {
 }
 
 std::string to_text(const Judgement& judgement, Language language) {
-  std::string out = fmt::format("pods: {}; signed for by licensed accelerators: {}\n",
+  std::string out = fmt::format("allocations: {}; signed by licensed GPUs: {}\n",
                                 judgement.pods.size(), signed_pods(judgement));
   if (judgement.most > 0) {
-    out += fmt::format("at most {} accelerators were at work together, at {}\n", judgement.most,
+    out += fmt::format("at most {} GPUs were in use at once, at {}\n", judgement.most,
                        to_rfc3339(judgement.most_at));
   }
   if (judgement.noted > 0) {
-    out += fmt::format("opened beyond a licence by accelerators that only observe: {}\n",
+    out += fmt::format("allocations that exceeded a licence on GPUs in observe-only mode: {}\n",
                        judgement.noted);
   }
   if (judgement.unbounded > 0) {
-    out +=
-        fmt::format("opened where no host said what the licence allows: {}; say it by --cluster\n",
-                    judgement.unbounded);
+    out += fmt::format(
+        "allocations for which no host reported the licence limit: {}; give the limit with "
+        "--cluster\n",
+        judgement.unbounded);
   }
   const std::size_t shown = std::min(findings_shown, judgement.findings.size());
   for (const Finding& finding : std::span(judgement.findings).first(shown)) {
@@ -87,7 +88,7 @@ std::string to_text(const Judgement& judgement, Language language) {
                        sentence(finding.code, language));
   }
   if (shown < judgement.findings.size()) {
-    out += fmt::format("and {} more: --json lists them\n", judgement.findings.size() - shown);
+    out += fmt::format("and {} more; use --json to list them\n", judgement.findings.size() - shown);
   }
   return out;
 }

@@ -114,7 +114,7 @@ class HistoryReader {
 Outcome<ChipHistory> read_history(ByteView bundle, const HistoryQuestion& question) {
   const bundle::BundleVerdict verdict = bundle::verify_bundle(bundle, question.charter);
   if (verdict.result != bundle::BundleResult::verified) {
-    return refuse(verdict.reason, clause, "the chip's history, " + verdict.part);
+    return refuse(verdict.reason, clause, "the GPU's history, " + verdict.part);
   }
   DAYMARK_TRY(const std::vector<Part> parts, bundle::parse_bundle(bundle));
   const auto attested = std::ranges::find(parts, PartKind::attestation, &Part::kind);

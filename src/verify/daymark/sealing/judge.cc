@@ -40,11 +40,11 @@ Outcome<void> judge_claims(const governor::Attestation& claims, const ReleasePol
   if (!claims.clock.fresh) return refuse(errc::release_time, to_hex(chip.view()));
   if (!lists(policy.standings, claims.standing)) {
     return refuse(errc::release_standing, "policy.standings",
-                  fmt::format("the chip is {}", name_of(claims.standing)));
+                  fmt::format("the GPU is {}", name_of(claims.standing)));
   }
   if (policy.licence && claims.standing != governor::Standing::licensed) {
     return refuse(errc::release_licence, "policy.licence",
-                  fmt::format("the chip is {}", name_of(claims.standing)));
+                  fmt::format("the GPU is {}", name_of(claims.standing)));
   }
   if (!policy.firmware.empty() && !lists(policy.firmware, claims.firmware)) {
     return refuse(errc::release_firmware, "policy.firmware", to_hex(claims.firmware));
@@ -101,15 +101,15 @@ class RequestJudge {
     const governor::ClockReading& clock = claims_.clock;
     if (!clock.fresh) return refuse(errc::release_time, "attestation");
     if (clock.earliest > question_.now + clocks_differ_most) {
-      return refuse(
-          errc::release_later, "attestation",
-          fmt::format("{} there, {} here", to_rfc3339(clock.earliest), to_rfc3339(question_.now)));
+      return refuse(errc::release_later, "attestation",
+                    fmt::format("the GPU's clock shows {}, this machine's clock {}",
+                                to_rfc3339(clock.earliest), to_rfc3339(question_.now)));
     }
     const Millis age = question_.now - clock.earliest;
     if (age > policy_.request_age) {
-      return refuse(
-          errc::release_age, "policy.request_age",
-          fmt::format("{} ago, and {} are allowed", to_words(age), to_words(policy_.request_age)));
+      return refuse(errc::release_age, "policy.request_age",
+                    fmt::format("made {} ago, but the limit is {}", to_words(age),
+                                to_words(policy_.request_age)));
     }
     out_.ends_ = question_.now + policy_.lasts;
     return {};
@@ -132,8 +132,8 @@ class RequestJudge {
     if (question_.now >= history.licensed_until) {
       return refuse(errc::release_licence, "policy.licence",
                     history.licensed_until.value == 0
-                        ? "the last answer that it took from the authority was a denial"
-                        : "it ended at " + to_rfc3339(history.licensed_until));
+                        ? "the last answer that it accepted from the authority was a denial"
+                        : "it expired at " + to_rfc3339(history.licensed_until));
     }
     out_.ends_ = std::min(out_.ends_, history.licensed_until);
     return {};
@@ -142,10 +142,11 @@ class RequestJudge {
   Outcome<void> judge_level(const internal::ChipHistory& history) {
     if (policy_.level < Level::tpm_bound) return {};
     constexpr const char* clause = "policy.level";
-    if (!request_.tpm) return refuse(errc::release_level, clause, "no TPM vouches for it");
+    if (!request_.tpm)
+      return refuse(errc::release_level, clause, "the request has no TPM attestation");
     const auto attested = evidence::parse_tpm_attested(request_.tpm->attested);
     if (!attested || attested->attestation != request_.attestation) {
-      return refuse(errc::release_level, clause, "the TPM vouches for another attestation");
+      return refuse(errc::release_level, clause, "the TPM signed a different attestation");
     }
     evidence::TpmJudgeOptions how;
     how.enrolment = request_.tpm->enrolment;

@@ -22,7 +22,7 @@ Outcome<OpenedGrant> open_grant(const Grant& grant, const OpeningQuestion& quest
   out.ends = release.released->ends;
   out.life = out.ends - claims.clock.latest;
   if (out.life <= Millis{0}) {
-    return refuse(errc::grant_over, "grant", "it ended at " + to_rfc3339(out.ends));
+    return refuse(errc::grant_over, "grant", "it expired at " + to_rfc3339(out.ends));
   }
   DAYMARK_TRY(std::vector<Byte> key, about(crypto::open(grant.sealed, question.secret), "grant"));
   const bool is_key = key.size() == sizeof(DataKey);

@@ -56,7 +56,7 @@ class Packer {
     const fs::file_status behind = fs::status(path, failed);
     if (failed || !fs::exists(behind)) {
       const std::string why =
-          fs::is_symlink(itself) ? "it is a link that leads nowhere" : failed.message();
+          fs::is_symlink(itself) ? "it is a broken symbolic link" : failed.message();
       return refuse(errc::file_not_read, path.string(), why);
     }
     const bool is_linked_folder = fs::is_symlink(itself) && fs::is_directory(behind);
@@ -65,7 +65,7 @@ class Packer {
     }
     if (fs::is_regular_file(behind)) return add_file(path, name, behind.permissions());
     return refuse(errc::sealing_special, path.string(),
-                  is_linked_folder ? "it is a link to a folder" : "");
+                  is_linked_folder ? "it is a symbolic link to a directory" : "");
   }
 
   [[nodiscard]] const ContentCount& count() const { return count_; }

@@ -109,8 +109,8 @@ Outcome<ZoneClause> read_zone(const JsonNode& node) {
                     static_cast<int>(out.fence);
   if (asked == 1) return out;
   return refuse(errc::json_malformed, node.path(),
-                "one of: \"fence\": true; not_countries; or countries, near with within_km and "
-                "polygon, which together are one zone");
+                "give exactly one of: \"fence\": true; not_countries; or a zone made of countries, "
+                "near with within_km, and polygon");
 }
 
 Outcome<std::vector<Standing>> read_standings(const JsonNode& root) {

@@ -106,7 +106,7 @@ StreamOpener::~StreamOpener() {
 
 std::unexpected<Failure> StreamOpener::broken() const {
   return refuse(errc::sealed_broken, "sealed data",
-                fmt::format("from byte {} of its content on", number_ * chunk_content));
+                fmt::format("starting at byte {} of its content", number_ * chunk_content));
 }
 
 Outcome<ByteView> StreamOpener::next() {

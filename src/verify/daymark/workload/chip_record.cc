@@ -71,12 +71,13 @@ Verdict ChipRecord::verdict(const Model& model) const {
 std::vector<std::string> ChipRecord::figures_in_words(Workload workload) const {
   std::vector<std::string> out;
   if (const auto active = tensor_active_.value())
-    out.push_back(fmt::format("tensor pipes worked {} of the time", per_cent(*active)));
+    out.push_back(fmt::format("tensor pipes were active {} of the time", per_cent(*active)));
   if (const auto memory = memory_.value())
-    out.push_back(fmt::format("memory was busy {} as long as the chip", per_cent(*memory)));
+    out.push_back(fmt::format("memory was busy for {} of the GPU's busy time", per_cent(*memory)));
   if (with_rhythm_ > working_windows_ * at_least_half) {
-    out.push_back(fmt::format("power swings every {:.1f} s{}", *rhythm_seconds_.value(),
-                              workload == Workload::training ? ", like steps of training" : ""));
+    out.push_back(
+        fmt::format("power fluctuates every {:.1f} s{}", *rhythm_seconds_.value(),
+                    workload == Workload::training ? ", which resembles training steps" : ""));
   }
   return out;
 }
@@ -86,7 +87,7 @@ std::vector<std::string> ChipRecord::grounds(const Verdict& verdict, const Model
   if (!working) return {"neither utilisation nor tensor activity was recorded"};
   std::vector<std::string> out{fmt::format("a program ran {} of the time", per_cent(*working))};
   if (contradicted_windows_ > 0)
-    out.emplace_back("it drew the power of work at 0 % utilisation: a sensor is stuck");
+    out.emplace_back("it drew working-level power at 0 % utilisation, so a sensor is stuck");
   if (working_windows_ == 0) return out;
   std::ranges::move(figures_in_words(verdict.workload), std::back_inserter(out));
   const KnownRun* const closest =
@@ -94,7 +95,8 @@ std::vector<std::string> ChipRecord::grounds(const Verdict& verdict, const Model
   if (closest != nullptr)
     out.push_back(fmt::format("closest known run: {} ({})", closest->name, closest->what));
   if (!tensor_.value()) {
-    out.emplace_back("tensor activity was not recorded: without it serving looks like training");
+    out.emplace_back(
+        "tensor activity was not recorded, and without it inference looks like training");
   } else if (verdict.workload == Workload::undecided) {
     out.push_back(fmt::format("training {:.2f}, inference {:.2f}, other {:.2f}: too close to tell",
                               likeness_[0] / working_windows_, likeness_[1] / working_windows_,

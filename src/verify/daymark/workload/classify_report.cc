@@ -53,8 +53,8 @@ std::string to_text(const std::vector<Verdict>& verdicts, const Model& model) {
       out += fmt::format("      {}\n", ground);
   }
   return out + fmt::format(
-                   "A class is a likeness to {} known runs, by the host's own telemetry: by "
-                   "itself it accuses nobody.\n",
+                   "A class shows similarity to {} known runs, based on the host's self-reported "
+                   "telemetry. On its own it is not evidence of wrongdoing.\n",
                    model.runs.size());
 }
 

@@ -74,7 +74,7 @@ TEST(Classify, JsonHasTheMembersThatAreDocumented) {
   EXPECT_GT(json[0]["confidence"], 0.75);
   EXPECT_EQ(json[0]["share"]["training"], 1.0);
   EXPECT_TRUE(json[0]["grounds"][0].is_string());
-  EXPECT_TRUE(to_text(*verdicts, shipped_model()).contains("accuses nobody"));
+  EXPECT_TRUE(to_text(*verdicts, shipped_model()).contains("not evidence of wrongdoing"));
 }
 
 TEST(Classify, NothingAndTimeThatGoesBackAreRefused) {

@@ -14,13 +14,14 @@ Outcome<void> Leader::step() {
     if (holds(*token)) return {};
     close();
     parts_.lease.abandon(*token);
-    write_log(LogLevel::warning, "authority", "leads no more");
+    write_log(LogLevel::warning, "authority", "this replica is no longer the leader");
   }
   const LeaseView lease = parts_.lease.view();
   if (!lease.token) return {};
   Outcome<void> done = open(*lease.token);
   if (done) {
-    write_log(LogLevel::info, "authority", fmt::format("leads, in term {}", lease.term));
+    write_log(LogLevel::info, "authority",
+              fmt::format("this replica is the leader for term {}", lease.term));
   } else {
     close();
     parts_.lease.abandon(*lease.token);

@@ -37,7 +37,7 @@ Outcome<void> Lease::step(const ReplicaAddress& self) {
   const bool has_slowed = slowdown_.has_slowed(asked, now);
   if (seen.token && has_slowed) {
     write_log(LogLevel::warning, "authority",
-              "the database has become slow to reach: another replica may lead");
+              "the database is responding slowly; another replica may become the leader");
     return resign();
   }
   if (seen.token) return now - changed_ >= beat_period ? beat(self) : Outcome<void>{};

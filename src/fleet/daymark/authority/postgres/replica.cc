@@ -60,9 +60,9 @@ Outcome<void> warn_of_lagging_standbys(store::Postgres& database) {
               database.number("SELECT count(*) FROM pg_stat_replication "
                               "WHERE current_setting('synchronous_standby_names') = ''"));
   if (lagging == 0) return {};
-  write_log(
-      LogLevel::warning, "authority",
-      database.name() + ": no standby is synchronous: a failover may lose what was acknowledged");
+  write_log(LogLevel::warning, "authority",
+            database.name() +
+                ": there is no synchronous standby, so a failover may lose acknowledged writes");
   return {};
 }
 
@@ -227,8 +227,8 @@ class Replica final : public Service, private Replication {
   std::string pin_;
   std::atomic<bool> must_resign_{false};
   std::atomic<bool> has_left_{false};
-  TroubleLog lease_trouble_{"the lease is not kept: "};
-  TroubleLog log_trouble_{"the log is not taken over: "};
+  TroubleLog lease_trouble_{"cannot maintain the leader lease: "};
+  TroubleLog log_trouble_{"cannot take over the log: "};
   std::optional<RetryLoop> leasing_;
   std::optional<RetryLoop> leading_;
 };

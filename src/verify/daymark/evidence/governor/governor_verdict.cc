@@ -134,7 +134,7 @@ class GovernorJudge {
       named("the asker, by its id");
       return stated;
     }
-    tell("chip named by", "nobody: whoever made this key could have signed");
+    tell("chip named by", "nobody: anyone could have created this key and signed with it");
     out_.genuine = {Finding::unknown, {errc::governor_unnamed, field::key_to_verify, 0}};
     return stated;
   }
@@ -235,11 +235,11 @@ class GovernorJudge {
                                     to_rfc3339(claims.clock.latest))
                       : fmt::format("not fresh; not before {}", to_rfc3339(claims.clock.earliest)));
     tell("firmware", to_hex(claims.firmware));
-    tell("level it states", fmt::format("L{}, its own word", static_cast<unsigned>(claims.level)));
+    tell("level it states", fmt::format("L{}, self-reported", static_cast<unsigned>(claims.level)));
     tell("counter", fmt::format("{}", claims.counter));
     tell("worth",
-         "L1: whoever holds the chip's key said so; it binds its submodules to this "
-         "nonce and judges none of them");
+         "L1: signed by whoever holds the GPU's key; the attestation ties its submodules to this "
+         "nonce but does not verify them");
   }
 
   void tell(std::string name, std::string value) {

@@ -17,14 +17,15 @@ void list_unjudged(const ModelBundle& bundle, const TrustedRoot& root, ModelProo
     out.grounds.push_back({question, Finding::not_judged, {}, std::move(words)});
   };
   if (root.logs.empty() && !bundle.log_entries.empty()) {
-    list("log entry", fmt::format("{} entries, and no log was given", bundle.log_entries.size()));
+    list("log entry",
+         fmt::format("{} entries, but no trusted log was given", bundle.log_entries.size()));
   }
   if (root.timestamp_authorities.empty() && !bundle.timestamps.empty()) {
-    list("timestamp",
-         fmt::format("{} timestamps, and no authority was given", bundle.timestamps.size()));
+    list("timestamp", fmt::format("{} timestamps, but no timestamp authority was given",
+                                  bundle.timestamps.size()));
   }
   for (const std::string& name : root.unread)
-    list("log key", fmt::format("{}: its key or id is of a kind that is not read here", name));
+    list("log key", fmt::format("{}: its key or ID has an unsupported type", name));
 }
 
 Result<void> judge_entries(const ModelBundle& bundle, const TrustedRoot& root,
@@ -39,7 +40,7 @@ Result<void> judge_entries(const ModelBundle& bundle, const TrustedRoot& root,
     }
     if (!verified) {
       out.grounds.push_back({"log entry", Finding::unknown, verified.error(),
-                             "by a log that the root does not name"});
+                             "from a log that is not in the trust root"});
       continue;
     }
     ++held;
@@ -49,15 +50,16 @@ Result<void> judge_entries(const ModelBundle& bundle, const TrustedRoot& root,
         {"log entry",
          Finding::held,
          {},
-         fmt::format("{}, entry {}, taken in {}", verified->log(), entry.index,
-                     time ? "at " + to_rfc3339(*time) : "at a time that nothing vouches for")});
+         fmt::format("{}, entry {}, logged {}", verified->log(), entry.index,
+                     time ? "at " + to_rfc3339(*time) : "at an unverified time")});
   }
   if (held == 0) return fail(errc::sigstore_log_unknown, field::logged_signature);
   // Who logs sees one history; who verifies offline sees one checkpoint.
-  out.grounds.push_back({"one history",
-                         Finding::not_judged,
-                         {},
-                         "whether the log shows others the same history can't be seen offline"});
+  out.grounds.push_back(
+      {"one history",
+       Finding::not_judged,
+       {},
+       "an offline check cannot show whether the log presents the same history to others"});
   out.grounds.push_back({"envelope hash",
                          Finding::not_judged,
                          {},
@@ -68,7 +70,7 @@ Result<void> judge_entries(const ModelBundle& bundle, const TrustedRoot& root,
 ProofGround timestamp_ground(const Result<UnixMillis>& time) {
   if (time) return {"timestamp", Finding::held, {}, to_rfc3339(*time)};
   return {"timestamp", Finding::unknown, time.error(),
-          "by an authority that the root does not name for that time"};
+          "from an authority that the trust root does not list for that time"};
 }
 
 Result<void> judge_timestamps(const ModelBundle& bundle, const TrustedRoot& root,

@@ -90,7 +90,7 @@ Outcome<std::vector<ModelResource>> matched_resources(const std::vector<ModelFil
       return refuse(errc::model_missing, out[i].name);
     }
     if (i >= out.size() || files[i].name < out[i].name) {
-      return refuse(errc::model_unlisted, files[i].name, "--ignore leaves out what was not signed");
+      return refuse(errc::model_unlisted, files[i].name, "use --ignore to skip unsigned files");
     }
   }
   return out;
@@ -113,7 +113,7 @@ Failure refusal_in_words(const Error& reason, std::string_view bundle) {
     return {reason, "", certificate_span_words(parsed->certificates)};
   }
   if (parsed->certificates.empty()) return {reason, "", "the key " + parsed->key_hint};
-  return {reason, "", "certificates, for which --ca or --trust-root says whom to trust"};
+  return {reason, "", "it names certificates; use --ca or --trust-root to specify whom to trust"};
 }
 
 ModelVerdict conclude_model(const VerifiedStatement& verified, const ModelTrust& trust,

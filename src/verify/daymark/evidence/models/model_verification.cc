@@ -69,13 +69,18 @@ Result<void> judge_certificate_log(const ModelBundle& bundle, const ModelSigner&
                                    const ModelTrust& trust, ModelProof& out) {
   if (!trust.by_root()) return ok();
   if (trust.root.certificate_logs.empty()) {
-    out.grounds.push_back(
-        {"certificate log", Finding::not_judged, {}, "the root names no log of certificates"});
+    out.grounds.push_back({"certificate log",
+                           Finding::not_judged,
+                           {},
+                           "the trust root lists no certificate transparency log"});
     return ok();
   }
   DAYMARK_CHECK(check_certificate_logged(bundle.certificates.front(), *signer.issuer_key,
                                          trust.root.certificate_logs));
-  out.grounds.push_back({"certificate log", Finding::held, {}, "promised by a log of the root"});
+  out.grounds.push_back({"certificate log",
+                         Finding::held,
+                         {},
+                         "a log in the trust root promised to include the certificate"});
   return ok();
 }
 

@@ -65,9 +65,9 @@ bool is_held(const EvidenceVerdict& verdict, std::string_view question) {
 
 /// What answers a question that a policy demands.
 std::string_view remedy_of(std::string_view question) {
-  if (question == "freshness") return ": give the challenge (--nonce)";
-  if (question == "revocation") return ": give revocation answers (--ocsp)";
-  if (question == "known") return ": give reference values (--rim)";
+  if (question == "freshness") return ": pass the nonce with --nonce";
+  if (question == "revocation") return ": pass OCSP responses with --ocsp";
+  if (question == "known") return ": pass reference values with --rim";
   return "";
 }
 

@@ -28,7 +28,7 @@ Result<std::vector<PartValue>> all_values(const VerifyOptions& options) {
 void add_words(const PartComparison& comparison, EvidenceVerdict& verdict) {
   verdict.facts.push_back(
       {"reference values",
-       fmt::format("{} parts match, {} differ, {} are not named by the report", comparison.matched,
+       fmt::format("{} parts match, {} differ, {} are not in the report", comparison.matched,
                    comparison.differing.size(), comparison.elsewhere)});
   for (const std::string& part : comparison.differing)
     verdict.facts.push_back({"differs", part});

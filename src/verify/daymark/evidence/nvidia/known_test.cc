@@ -199,8 +199,9 @@ TEST(Allowed, PoliciesThatSayMoreThanIsUnderstoodAreRefused) {
 TEST(Allowed, RefusedPoliciesNameWhatIsWrong) {
   const auto words = [](const char* text) { return read_policy(text, "p.json").error(); };
   EXPECT_EQ(words(R"({"model": ["GH100"]})").subject, "p.json");
-  EXPECT_TRUE(words(R"({"model": ["GH100"]})").detail.starts_with("\"model\" is no member"));
-  EXPECT_TRUE(words(R"({"demand": ["luck"]})").detail.contains("\"luck\" can't be demanded"));
+  EXPECT_TRUE(
+      words(R"({"model": ["GH100"]})").detail.starts_with("\"model\" is not a policy field"));
+  EXPECT_TRUE(words(R"({"demand": ["luck"]})").detail.contains("\"luck\" cannot be demanded"));
   EXPECT_TRUE(words(R"({"modes": "any"})").detail.contains("\"modes\" must be a list"));
   EXPECT_TRUE(read_policy("\xEF\xBB\xBF{\"models\": [\"GH100\"]}"));
 }

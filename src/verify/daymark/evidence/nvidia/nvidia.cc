@@ -80,7 +80,7 @@ class Hearing {
     if (!prefix) {
       note(question, Finding::not_judged);
       verdict_.facts.push_back(
-          {"architecture", "stated as " + shown_text(stated) + ", which is not known here"});
+          {"architecture", "stated as " + shown_text(stated) + ", which is not recognised"});
       return ok();
     }
     return noted(question, device.model.starts_with(*prefix)

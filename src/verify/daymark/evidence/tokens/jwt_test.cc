@@ -170,7 +170,8 @@ TEST(NrasAnswers, AreJudgedByTheirSignedResult) {
   EXPECT_EQ(found.verdict, Verdict::genuine);
   EXPECT_EQ(found.level, Level::declared);
   EXPECT_EQ(found.known.reason.code, errc::ear_affirming);
-  EXPECT_EQ(found.facts.back().value, "the token beside it is the one that the result names");
+  EXPECT_EQ(found.facts.back().value,
+            "the accompanying token is the one that the result refers to");
   EXPECT_EQ(judged_text(nras_answer("false", device)).reason.code, errc::ear_not_affirming);
   EXPECT_EQ(judged_text(good, "00010203aabbccde").reason.code, errc::token_nonce);
   EXPECT_EQ(judged_text(device).kind, "nras");
@@ -178,7 +179,7 @@ TEST(NrasAnswers, AreJudgedByTheirSignedResult) {
   std::string swapped = good;
   swapped.replace(swapped.rfind("\"}]"), 0, "AA");
   EXPECT_EQ(judged_text(swapped).facts.back().value,
-            "the token beside it is another than the result names, and was not read");
+            "the accompanying token is not the one that the result refers to, and was not read");
 }
 
 TEST(NrasAnswers, AreExplained) {

@@ -47,8 +47,8 @@ std::string_view device_token_words(const NrasAnswer& answer, std::string_view n
   if (token == answer.devices.end()) return "digest of a token that was not given";
   const auto stated = from_hex(sha256);
   const bool same = stated && equal(*stated, crypto::sha256(bytes_of(token->second)));
-  return same ? "the token beside it is the one that the result names"
-              : "the token beside it is another than the result names, and was not read";
+  return same ? "the accompanying token is the one that the result refers to"
+              : "the accompanying token is not the one that the result refers to, and was not read";
 }
 
 }  // namespace daymark::evidence

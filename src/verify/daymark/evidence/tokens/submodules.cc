@@ -33,7 +33,7 @@ SubmoduleVerdict settled_claims(const Result<Claims>& claims, const TokenOptions
   if (claims->not_before && options.as_of < *claims->not_before) {
     return settled_submodule(Verdict::refused, rule_words(kind, errc::token_not_yet));
   }
-  return settled_submodule(Verdict::genuine, "claims, signed with the token around them");
+  return settled_submodule(Verdict::genuine, "claims, signed as part of the enclosing token");
 }
 
 SubmoduleVerdict judge_claims(const CborItem& value, const TokenOptions& options) {
@@ -48,10 +48,10 @@ bool failed_at(const EvidenceVerdict& verdict, std::string_view question) {
 
 SubmoduleVerdict judge_nested(ByteView content, const TokenOptions& options) {
   if (!is_token_file(content)) {
-    return settled_submodule(Verdict::undecided, "a token of a kind that is not known here");
+    return settled_submodule(Verdict::undecided, "a token of an unsupported kind");
   }
   if (options.depth + 1 >= submodule_depth_max) {
-    return settled_submodule(Verdict::undecided, "a token too deep inside others");
+    return settled_submodule(Verdict::undecided, "a token that is nested too deeply");
   }
   TokenOptions inner = options;
   inner.nonce.reset();
@@ -59,7 +59,8 @@ SubmoduleVerdict judge_nested(ByteView content, const TokenOptions& options) {
   const EvidenceVerdict found = verify_token("", content, inner);
   const std::string kind = found.kind == "unknown" ? "token" : std::string(found.kind);
   if (failed_at(found, "signature")) {
-    return settled_submodule(Verdict::undecided, kind + " by a key that nobody named, or altered");
+    return settled_submodule(Verdict::undecided,
+                             kind + " signed by a key that was not given, or altered");
   }
   return settled_submodule(found.verdict, rule_words(kind, found.reason.code));
 }
@@ -68,7 +69,7 @@ SubmoduleVerdict judge_nested(ByteView content, const TokenOptions& options) {
 SubmoduleVerdict judge_listed(const CborItem& value, const TokenOptions& options) {
   const auto items = value.items();
   if (!items || items->size() != 2) {
-    return settled_submodule(Verdict::undecided, "a list of a kind that is not known here");
+    return settled_submodule(Verdict::undecided, "a list of an unsupported kind");
   }
   const auto kind = items->front().text(token_size_max);
   const auto text = items->back().text(token_size_max);
@@ -99,7 +100,7 @@ SubmoduleVerdict judge_submodule(const CborItem& value, const TokenOptions& opti
   }
   // RFC 9711 §7.3.2: CBOR-Token-Inside-CBOR-Token.
   if (const auto bytes = value.bytes(0, token_size_max)) return judge_nested(*bytes, options);
-  return settled_submodule(Verdict::undecided, "a kind that is not known here");
+  return settled_submodule(Verdict::undecided, "an unsupported kind");
 }
 
 }  // namespace
@@ -113,7 +114,7 @@ SubmoduleVerdict judge_json_submodule(const JsonSubmodule& submodule, const Toke
   }
   const auto bytes = from_base64url(submodule.content);
   if (submodule.form == cbor && bytes) return judge_nested(*bytes, options);
-  return settled_submodule(Verdict::undecided, "a kind that is not known here");
+  return settled_submodule(Verdict::undecided, "an unsupported kind");
 }
 
 std::vector<SubmoduleVerdict> judge_submodules(const CborTree& claims,

@@ -64,8 +64,9 @@ TEST(Submodules, ATokenMayStandThereByItsTag) {
             Told("genuine (eat: token_genuine)", Verdict::genuine));
   EXPECT_EQ(submodule_of(tagged_value(outer_key(), {{4, number_value(now - 1)}})),
             Told("refused (eat: token_expired)", Verdict::refused));
-  EXPECT_EQ(submodule_of(tagged_value(TestKey(), {{4, number_value(now)}})),
-            Told("undecided (token by a key that nobody named, or altered)", Verdict::genuine));
+  EXPECT_EQ(
+      submodule_of(tagged_value(TestKey(), {{4, number_value(now)}})),
+      Told("undecided (token signed by a key that was not given, or altered)", Verdict::genuine));
   EXPECT_EQ(submodule_of([](cbor::Writer& out) {
               out.put_tag(602);
               out.open_array(0);
@@ -77,7 +78,7 @@ TEST(Submodules, EachHasAVerdictOfItsOwn) {
   using Told = std::pair<std::string, Verdict>;
   const std::int64_t now = judged_at.value / 1000;
   EXPECT_EQ(submodule_of(claims_value({{4, number_value(now)}})),
-            Told("genuine (claims, signed with the token around them)", Verdict::genuine));
+            Told("genuine (claims, signed as part of the enclosing token)", Verdict::genuine));
   EXPECT_EQ(submodule_of(claims_value({{4, number_value(now - 1)}})),
             Told("refused (claims: token_expired)", Verdict::refused));
   EXPECT_EQ(submodule_of(claims_value({{263, number_value(9)}})),
@@ -89,8 +90,9 @@ TEST(Submodules, EachHasAVerdictOfItsOwn) {
   EXPECT_EQ(judged_token(with_submodule(nested_value(outer_key(), {{4, number_value(now - 1)}})))
                 .reason.code,
             errc::token_submodule);
-  EXPECT_EQ(submodule_of(nested_value(TestKey(), {{4, number_value(now)}})),
-            Told("undecided (token by a key that nobody named, or altered)", Verdict::genuine));
+  EXPECT_EQ(
+      submodule_of(nested_value(TestKey(), {{4, number_value(now)}})),
+      Told("undecided (token signed by a key that was not given, or altered)", Verdict::genuine));
 }
 
 TEST(Submodules, JsonTokensStandThereAsText) {
@@ -105,7 +107,7 @@ TEST(Submodules, JsonTokensStandThereAsText) {
   EXPECT_EQ(submodule_of(text_value(R"(["DIGEST",["SHA-256","00"]])")),
             Told("undecided (digest of a token that was not given)", Verdict::genuine));
   EXPECT_EQ(submodule_of(text_value("nothing known")),
-            Told("undecided (a kind that is not known here)", Verdict::genuine));
+            Told("undecided (an unsupported kind)", Verdict::genuine));
 }
 
 TEST(Submodules, WhatIsElsewhereOrUnknownIsNamed) {
@@ -121,8 +123,7 @@ TEST(Submodules, WhatIsElsewhereOrUnknownIsNamed) {
               out.put_text("<eat/>");
             }).first,
             "undecided (unknown kind \"XML\")");
-  EXPECT_EQ(submodule_of(bytes_value(9, 1)).first,
-            "undecided (a token of a kind that is not known here)");
+  EXPECT_EQ(submodule_of(bytes_value(9, 1)).first, "undecided (a token of an unsupported kind)");
 }
 
 TEST(Submodules, TokensInsideOneAnotherEnd) {

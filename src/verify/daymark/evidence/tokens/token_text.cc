@@ -31,7 +31,7 @@ std::string component_words(const PsaComponent& component) {
 }
 
 std::string submodule_words(const EarSubmodule& submodule) {
-  if (submodule.nested) return "a token or result inside, not judged";
+  if (submodule.nested) return "a nested token or result, not verified";
   std::string out(name_of(submodule.status));
   for (const TrustClaim& claim : submodule.vector)
     out += fmt::format(", {} {} ({})", claim.name, claim.value, name_of(tier_of(claim.value)));

@@ -47,7 +47,7 @@ TEST_F(EkCertificateTest, ACertificateMayNameNoMaker) {
   ASSERT_TRUE(certificate);
   EXPECT_TRUE(certificate->manufacturer.empty());
   EXPECT_EQ(name_of_tpm(*certificate),
-            "TPM of a maker whom its certificate does not name, issued by CN=Maker of TPMs");
+            "TPM whose certificate names no maker, issued by CN=Maker of TPMs");
   EkCertificate google = *certificate;
   google.issuer = "CN=EK/AK CA Intermediate,OU=Google Cloud,O=Google LLC,C=US";
   EXPECT_TRUE(is_software_tpm(google));

@@ -28,10 +28,10 @@ void tell_activation(const VerifiedTpmActivation& verified, std::vector<Fact>& o
   if (key) out.push_back({"attestation key's name", to_hex(key->name())});
   const auto& certificate = verified.certificate();
   out.push_back({"TPM", certificate ? name_of_tpm(*certificate)
-                                    : "maker unknown: no endorsement certificate was shown"});
+                                    : "maker unknown: no endorsement certificate was given"});
   out.push_back({"worth",
-                 "the challenger's word that this TPM opened the credential; the challenger knows "
-                 "the secret too"});
+                 "the challenger reports that this TPM decrypted the credential, but the "
+                 "challenger also knows the secret"});
 }
 
 }  // namespace

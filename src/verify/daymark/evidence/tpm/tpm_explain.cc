@@ -197,7 +197,8 @@ Result<Explanation> explain_tpm_public(ByteView area) {
     out.view("y", parsed.y);
   }
   const std::vector<Byte> name = name_of_public(parsed.name_hash, area);
-  out.add("name (computed)", 0, 0, name.empty() ? "none: not a hash that is taken" : to_hex(name));
+  out.add("name (computed)", 0, 0,
+          name.empty() ? "none: this hash algorithm is not accepted" : to_hex(name));
   return Explanation{"TPM public area", "offset", out.take()};
 }
 

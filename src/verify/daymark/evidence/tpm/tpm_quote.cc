@@ -247,7 +247,7 @@ class QuoteJudge {
       DAYMARK_CHECK(follow(bank, replayed, trail));
     }
     tell("event log",
-         fmt::format("{} events lead to {} quoted PCRs{}{}", log.events.size(), trail.led,
+         fmt::format("{} events reproduce {} quoted PCRs{}{}", log.events.size(), trail.led,
                      trail.unexplained.empty() ? "" : "; no event for ", trail.unexplained));
     return ok();
   }
@@ -291,7 +291,8 @@ class QuoteJudge {
     }
     tell("TPM", name_of_tpm(*certificate_));
     if (is_software_tpm(*certificate_)) {
-      tell("software TPM", "whoever runs it can make it say anything; it shows no hardware");
+      tell("software TPM",
+           "whoever runs it can make it sign anything, so it is no evidence of hardware");
     }
     if (options_.authorities.empty()) {
       skip("issuer");
@@ -388,8 +389,9 @@ class QuoteJudge {
       out_.reason = *open_;
     }
     out_.genuine = {named_ && !open_ ? Finding::held : Finding::unknown, out_.reason};
-    tell("worth", bound ? "L2: a host with this TPM said so; which program spoke is not shown"
-                        : "L1: whoever holds this key said so");
+    tell("worth",
+         bound ? "L2: stated by a host with this TPM; which program made the statement is not shown"
+               : "L1: stated by whoever holds this key");
   }
 
   const TpmQuoteEvidence& evidence_;

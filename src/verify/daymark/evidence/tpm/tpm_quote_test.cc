@@ -265,7 +265,7 @@ TEST(TpmQuote, EventLogsLeadToQuotedValues) {
   plan.evidence.attest = quote_over(selection, plan.evidence.pcrs, tpm_alg::sha256, test_nonce);
   plan.sign();
   EXPECT_EQ(plan.reason(), "quote_genuine");
-  EXPECT_EQ(fact(plan.verdict(), "event log"), "3 events lead to 2 quoted PCRs; no event for 7");
+  EXPECT_EQ(fact(plan.verdict(), "event log"), "3 events reproduce 2 quoted PCRs; no event for 7");
   plan.evidence.event_log.pop_back();
   EXPECT_EQ(plan.reason(), "tpmlog_form");
   QuotePlan wider("P-256", good_attributes, tpm_alg::sha384);

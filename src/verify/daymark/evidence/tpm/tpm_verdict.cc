@@ -121,7 +121,7 @@ TpmVerdict judge_tpm_attested(ByteView encoded, const TpmJudgeOptions& options) 
 std::string name_of_tpm(const EkCertificate& certificate) {
   const std::string_view kind = is_software_tpm(certificate) ? "software TPM" : "TPM";
   if (certificate.manufacturer.empty()) {
-    return fmt::format("{} of a maker whom its certificate does not name, issued by {}", kind,
+    return fmt::format("{} whose certificate names no maker, issued by {}", kind,
                        certificate.issuer);
   }
   return fmt::format("{} of {} {}", kind, certificate.manufacturer, certificate.model);
