@@ -58,7 +58,7 @@ async function measureFleet(fleet: Installation, open: Open) {
   console.log(`  ${(first.millis / plain).toFixed(2)} times daymark chip list`);
   const searches = ['r', 'rack', 'rack01', 'ascend rack1', 'nothing', ''];
   report('filter while it verifies', await filterTime(page, searches), 100);
-  const all = await shownAfter(page, `${count} of ${count} chips`);
+  const all = await shownAfter(page, `${count} of ${count} GPUs`);
   report('every proof of them verified', all.millis);
   report('  longest stall', all.stall);
   report('filter', await filterTime(page, searches), 100);
@@ -76,7 +76,10 @@ async function measureLog(fleet: Installation, open: Open) {
     Array.from({ length: sample }, () => verify(null, model, publicKey, signature)),
   );
   const page = await open(`${await server.listen()}/#/log?trust=${fleet.started.fingerprint}`);
-  const { millis, stall } = await shownAfter(page, 'One history, all 100,000 entries');
+  const { millis, stall } = await shownAfter(
+    page,
+    'The log is consistent, and all 100,000 entries',
+  );
   report('100,000 entries of two signatures verified', millis, 60_000);
   console.log(
     `  ${(millis / ((bare / sample) * 2 * entries)).toFixed(2)} times OpenSSL's signatures alone, on one core`,

@@ -36,7 +36,7 @@ async function typeCommand(page: Page, fleet: Installation, content?: Buffer): P
 
 async function draftAndSign(page: Page, fleet: Installation, reason: string): Promise<string> {
   await page.getByLabel('Reason').fill(reason);
-  await press(page, 'Show what it does');
+  await press(page, 'Preview');
   await sees(page, `Reason: ${reason}`);
   return typeCommand(page, fleet, await saved(page, 'Save for signing'));
 }
@@ -49,14 +49,14 @@ async function submit(page: Page, fleet: Installation, file: string, cosigner?: 
 }
 
 step('a link signs one tab in, once', async ({ page, open, link }) => {
-  await sees(page, 'Nothing stops your chips');
+  await sees(page, 'No GPU is stopped, and no stop has been announced');
   await inspect(page, 'first-view');
   assert.doesNotMatch(
     page.url() + JSON.stringify(await page.context().storageState()),
     /daymark-credential/,
   );
   const second = await open(link);
-  await sees(second, 'This link was used already');
+  await sees(second, 'This link has already been used');
   await inspect(second, 'sign-in');
   await second.close();
 });
@@ -73,25 +73,25 @@ step('daymark up opens the page from a terminal', async ({ fleet, open }) => {
   await until(() => existsSync(`${browser}.html`));
   assert.equal(statSync(`${browser}.html`).mode & 0o777, 0o600);
   const page = await open(`file://${browser}.html`);
-  await sees(page, 'Nothing stops your chips');
+  await sees(page, 'No GPU is stopped, and no stop has been announced');
   await page.close();
 });
 
 step('a suspension is drafted, signed elsewhere and submitted', async ({ page, fleet }) => {
   await go(page, '#/draft?chips=nobody');
   await page.getByLabel('Reason').fill('x');
-  await press(page, 'Show what it does');
-  await sees(page, '“nobody” fits 0');
-  await page.getByLabel('Chips, by').fill('SIMULATED-0，\nsimulated-1 simulated-0');
+  await press(page, 'Preview');
+  await sees(page, '“nobody” matches 0');
+  await page.getByLabel('GPUs, by').fill('SIMULATED-0，\nsimulated-1 simulated-0');
   const file = await draftAndSign(page, fleet, written);
-  await sees(page, 'Binds 3 d after it is logged');
+  await sees(page, 'Takes effect 3 d after it is logged');
   await bring(page, readFileSync(fleet.key('owner')));
-  await sees(page, 'This is a key');
+  await sees(page, 'This file is a key');
   await bring(page, readFileSync(file));
-  await sees(page, "don't fill the quorum");
+  await sees(page, 'do not meet the quorum');
   await inspect(page, 'draft');
   await submit(page, fleet, file, 'regulator');
-  await sees(page, 'Suspension · 2 chips · binds in');
+  await sees(page, 'Suspension · 2 GPUs · takes effect in');
   await until(() => JSON.stringify(fleet.run('status')).includes(page.url().slice(-64)));
 });
 
@@ -99,20 +99,20 @@ step('it is appealed, confirmed and lifted', async ({ page, fleet }) => {
   const suspension = new URL(page.url()).hash;
   await page.getByLabel('Or appeal').fill(`-${written}`);
   await submit(page, fleet, await typeCommand(page, fleet));
-  await sees(page, `-${written}Unless its quorum confirms it`);
+  await sees(page, `-${written}Unless a quorum confirms it`);
   await inspect(page, 'appealed');
   await page.getByRole('link', { name: 'Confirm the suspension' }).click();
   await submit(page, fleet, await draftAndSign(page, fleet, 'it stands'), 'regulator');
-  await sees(page, '2 chips · took effect');
+  await sees(page, '2 GPUs · took effect');
   await go(page, suspension);
-  await page.getByRole('link', { name: 'Draft a resume' }).click();
+  await page.getByRole('link', { name: 'Draft a resume order' }).click();
   await submit(page, fleet, await draftAndSign(page, fleet, 'settled'), 'regulator');
-  await sees(page, 'Resume · 2 chips');
+  await sees(page, 'Resume · 2 GPUs');
   await go(page, '#/orders');
   await sees(page, /^ended$/);
   await inspect(page, 'orders');
   await go(page, '#/fleet');
-  await sees(page, 'Nothing stops your chips');
+  await sees(page, 'No GPU is stopped, and no stop has been announced');
 });
 
 step(
@@ -123,9 +123,9 @@ step(
     const credential = await page.locator('.command').innerText();
     await inspect(page, 'access');
     const auditor = await open(`file://${savedPage}#/fleet`);
-    await auditor.getByLabel('Address').fill(fleet.started.authority);
+    await auditor.getByLabel('Authority URL').fill(fleet.started.authority);
     await signIn(auditor, credential, fleet.started.fingerprint.toUpperCase());
-    await sees(auditor, 'Nothing stops your chips');
+    await sees(auditor, 'No GPU is stopped, and no stop has been announced');
     page.once('dialog', (dialog) => void dialog.accept());
     await page.getByRole('row', { name: 'auditor' }).getByRole('button').click();
     await sees(auditor, 'revoked');
@@ -147,10 +147,10 @@ step("a signer sees orders, and standings as the server's word", async ({ fleet,
   );
   const page = await open(fleet.started.authority);
   await signIn(page, readText(`${fleet.folder}/signer`), fleet.started.fingerprint);
-  await sees(page, 'No order stops your chips; 2 are silent or not checked');
+  await sees(page, 'No order is stopping your GPUs, but 2 are out of contact or not checked');
   await nothingIsGreen(page);
   await go(page, '#/access');
-  await sees(page, 'revoked by an admin');
+  await sees(page, 'Only an admin can grant and revoke');
   await page.close();
 });
 
@@ -169,18 +169,18 @@ step(
     fleet.run('keygen', 'regulator', '--out', 'new');
     fleet.run('up', 'handover', 'regulator', 'new/regulator.pub');
     await go(page, '#/fleet');
-    await sees(page, 'A change is announced');
+    await sees(page, 'a change has been announced');
     fleet.setClock(73);
     fleet.order(['owner', 'maker'], 'suspend', '--for', '5d', '--reason', 'under the next charter');
     await page.reload();
-    await sees(page, '2 chips are about to stop');
+    await sees(page, '2 GPUs are about to stop');
     fleet.setClock(146);
-    await sees(page, '2 chips are stopped');
+    await sees(page, '2 GPUs are stopped');
     await page.locator('tbody a').first().click();
     await sees(page, 'amend order');
     await sees(page, 'Verified under your charter');
     await go(page, '#/log');
-    await sees(page, 'One history, all 8 entries');
+    await sees(page, 'The log is consistent, and all 8 entries');
   },
 );
 
@@ -193,6 +193,6 @@ step("signing out ends the tab's credential", async ({ page, fleet }) => {
   await Promise.all([page.waitForEvent('load'), press(page, 'Sign out')]);
   assert.equal(count(), before - 1);
   await go(page, '#/log');
-  await sees(page, '1 entry rests on a charter that is not proven here');
+  await sees(page, '1 entry depends on a charter that this page has not verified');
   await nothingIsGreen(page);
 });

@@ -40,8 +40,8 @@ async function tabTo(page: Page, selector: string) {
 }
 
 step('silent chips are not green', async ({ page }) => {
-  await sees(page, 'No order stops your chips; 5 are silent');
-  await page.getByRole('link', { name: '5 Silent' }).click();
+  await sees(page, 'No order is stopping your GPUs, but 5 are out of contact');
+  await page.getByRole('link', { name: '5 No contact' }).click();
   await sees(page, '5 rows');
   assert.equal(await page.locator('tbody .good, .headline.good').count(), 0);
 });
@@ -52,7 +52,7 @@ step('filter and page are in the address', async ({ page }) => {
   await press(page, 'Next');
   await page.reload();
   await sees(page, '248 rows, page 2 of 10');
-  await sees(page, '1,000 of 1,000 chips');
+  await sees(page, '1,000 of 1,000 GPUs');
 });
 
 step('a list is saved as CSV and as bundles that the program verifies', async ({ page, fleet }) => {
@@ -88,8 +88,8 @@ step('a suspension is announced while the page is open', async (stage) => {
     '--reason',
     'export review',
   );
-  await sees(page, '32 chips are about to stop');
-  await sees(page, /binds in (2 d 23|3 d 0) h/);
+  await sees(page, '32 GPUs are about to stop');
+  await sees(page, /takes effect in (2 d 23|3 d 0) h/);
   await page.locator('.counts .good').waitFor();
   await page.setViewportSize({ width: 1280, height: 1000 });
   await page.evaluate(() => scrollTo(0, 0));
@@ -109,14 +109,14 @@ step('the keyboard alone leads from fleet to chip, order and log', async ({ page
   await page.keyboard.type('simulated-0');
   await follow('tbody a', 'Both verifiers agree', 'chip');
   await sees(page, 'Verified under your charter');
-  await follow('tbody a', 'These signatures suffice', 'order');
-  await follow('nav [href="#/log"]', 'One history, all 1,002 entries', 'log');
+  await follow('tbody a', 'The order has enough signatures', 'order');
+  await follow('nav [href="#/log"]', 'The log is consistent, and all 1,002 entries', 'log');
 });
 
 for (const [locale, colorScheme, width, stopping, agree] of [
-  ['en', 'dark', 360, '32 chips are about to stop', 'Both verifiers agree'],
-  ['zh-CN', 'light', 360, '32 块芯片即将停止', '两个核实程序结论一致'],
-  ['zh-TW', 'dark', 1280, '32 塊晶片即將停止', '兩個核實程式結論一致'],
+  ['en', 'dark', 360, '32 GPUs are about to stop', 'Both verifiers agree'],
+  ['zh-CN', 'light', 360, '32 块加速卡即将停止', '两个核实程序结论一致'],
+  ['zh-TW', 'dark', 1280, '32 張加速卡即將停止', '兩個核實程式結論一致'],
 ] as const) {
   step(`${locale}, ${colorScheme}, ${width} px wide`, async ({ fleet, open, chip, order }) => {
     const page = await open(fleet.link(), {
@@ -144,8 +144,8 @@ for (const [locale, colorScheme, width, stopping, agree] of [
 step('the server goes and comes back', async ({ page, fleet }) => {
   await go(page, '#/fleet?q=rack003-0');
   fleet.run('down');
-  await sees(page, 'The authority does not answer');
-  await sees(page, '32 chips are about to stop');
+  await sees(page, 'The authority is not responding');
+  await sees(page, '32 GPUs are about to stop');
   await nothingIsGreen(page);
   await inspect(page, 'server-gone');
   fleet.run('up', '--detach');

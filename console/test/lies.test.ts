@@ -53,8 +53,8 @@ step(
     };
     for (const told of [undefined, await liar.truth(`/orders/${items[0].hash}/message`)]) {
       await visit('fleet', () => liar.lies.set(`/orders/${order}/message`, () => told));
-      await sees(page, 'The server gives no proof for 1 entry');
-      await sees(page, '3 of 3 chips');
+      await sees(page, 'The server provided no proof for 1 log entry');
+      await sees(page, '3 of 3 GPUs');
       await nothingIsGreen(page);
     }
   },
@@ -62,7 +62,7 @@ step(
 
 step('it shows the log as it was before the suspension', async ({ page, liar, visit, entries }) => {
   await visit('fleet', () => liar.tellLog(entries.slice(0, 3)));
-  await sees(page, '1 chip has seen a longer or another log');
+  await sees(page, '1 GPU has seen a log that is longer than, or different from');
   await nothingIsGreen(page);
 });
 
@@ -73,20 +73,20 @@ step('it leaves a chip out', async ({ page, liar, visit }) => {
       rowsChanged((rows) => rows.slice(0, 2)),
     ),
   );
-  await sees(page, 'The server shows no chip for 1 enrolment');
+  await sees(page, '1 enrolment for which the server lists no GPU');
   await nothingIsGreen(page);
 });
 
 step("it changes a chip's statement, or gives it another chip's", async ({ page, liar, visit }) => {
   await visit('fleet', () => liar.lies.set('/statements', byteChanged(40)));
-  await sees(page, "The server's proof fails for 1 chip.");
+  await sees(page, "The server's proof is invalid for 1 GPU.");
   await visit('fleet', () =>
     liar.lies.set(
       '/statements',
       rowsChanged((rows) => rows.reverse()),
     ),
   );
-  await sees(page, "The server's proof fails for 2 chips.");
+  await sees(page, "The server's proof is invalid for 2 GPUs.");
 });
 
 step('it brings another charter', async ({ page, liar, visit }) => {
@@ -107,14 +107,14 @@ step(
   'it serves other entries than it signed for, or a head without witnesses',
   async ({ page, liar, visit }) => {
     await visit('log', () => liar.lies.set(tilePath(0, 4), byteChanged(300)));
-    await sees(page, 'not those that the log signed for');
+    await sees(page, "do not match the log's signed checkpoint");
     await nothingIsGreen(page);
     await visit('log', () =>
       liar.lies.set('/checkpoint', (truth) =>
         Buffer.from(truth.toString().replace(/— witness.*\n/, '')),
       ),
     );
-    await sees(page, 'still lacks cosignatures');
+    await sees(page, 'does not yet have all the cosignatures');
     await nothingIsGreen(page);
   },
 );
@@ -123,10 +123,10 @@ step(
   'it logs an order without its quorum, then takes it back',
   async ({ page, liar, visit, entries, extra }) => {
     await visit('log', () => liar.tellLog([...entries, extra(['owner'])]));
-    await sees(page, '1 entry breaks the charter');
+    await sees(page, '1 entry violates the charter');
     await inspect(page, 'unlawful');
     liar.lies.clear();
-    await sees(page, 'The server shows 4 entries, but the log has signed for 5');
+    await sees(page, 'The server shows 4 entries, but the log has signed a checkpoint with 5');
   },
 );
 
@@ -138,7 +138,7 @@ step(
       await visit('log?kind=suspend', () => liar.tellLog(long));
       await sees(page, '304 entries');
       await liar.tellLog(other);
-      await sees(page, `two histories, of 304 and of ${other.length} entries`);
+      await sees(page, `two conflicting histories, with 304 and ${other.length} entries`);
       await nothingIsGreen(page);
       await inspect(page, 'split');
       await page.reload();
@@ -153,7 +153,7 @@ step(
     await visit('log');
     const older = (await liar.checkpoint(entries.slice(0, 3))).toString();
     await bring(page, Buffer.from(`\uFEFF${older.replaceAll('\n', '\r\n')}`, 'utf16le'));
-    await sees(page, 'of the same history');
+    await sees(page, 'is consistent with this log');
     await bring(page, await liar.checkpoint(entries.slice(1)));
     await sees(page, 'The log has split');
   },

@@ -11,7 +11,7 @@ test('offline: a bundle holds, and does not with one byte changed', () =>
     const page = await open(`file://${savedPage}#/proof?trust=${shipped.trust}`, { offline: true });
     const bundle = readFileSync(shipped.bundle);
     await bring(page, bundle, 'chip-2.bundle');
-    await sees(page, 'Consistent, trust not judged');
+    await sees(page, 'Consistent, but not checked against a trusted charter');
     await nothingIsGreen(page);
     await page.getByLabel('Fingerprint').fill(shipped.trust);
     await sees(page, 'Verified under your charter');
@@ -27,12 +27,12 @@ test('offline: a bundle holds, and does not with one byte changed', () =>
       [...bundle].map((byte, at) => (at === 4000 ? byte ^ 1 : byte)),
     );
     await page.locator('.drop').dispatchEvent('drop', { dataTransfer });
-    await sees(page, /order 1: enrol: A part of the bundle is not/);
+    await sees(page, /order 1: enrol: A part of the bundle does not match/);
     await nothingIsGreen(page);
     await inspect(page, 'proof-refused');
     for (const [size, cause] of [
       [0, 'is empty'],
-      [99, "is no chip's bundle"],
+      [99, 'is not a GPU evidence bundle'],
       [17 << 20, 'is too large'],
     ] as const) {
       const file = `${scratchFolder()}/wrong`;
@@ -41,7 +41,7 @@ test('offline: a bundle holds, and does not with one byte changed', () =>
       await sees(page, cause);
     }
     await page.getByLabel('Language').selectOption('zh-Hant');
-    await sees(page, '這個檔案屬實嗎');
+    await sees(page, '核實證據包');
   }));
 
 test("offline: the program's stocktake and dossier are shown as their word", () =>
@@ -66,7 +66,10 @@ test("offline: the program's stocktake and dossier are shown as their word", () 
     const page = await open(`file://${savedPage}#/stocktake`, { offline: true });
     await bring(page, stocktake);
     await sees(page, 'is only reported, not proved, for');
-    assert.match((await saved(page, 'Save CSV')).toString(), /1650002,missing,"the file's word/);
+    assert.match(
+      (await saved(page, 'Save CSV')).toString(),
+      /1650002,missing,"reported in the file/,
+    );
     await inspect(page, 'stocktake');
 
     await go(page, '#/dossier');

@@ -14,14 +14,14 @@ const step = scene(
 );
 
 step('terms that begin are the next event, and nothing is green', async ({ page }) => {
-  await sees(page, 'Licence terms begin to bind 2 chips');
-  assert.equal(await page.locator('tbody tr', { hasText: 'licence terms begin' }).count(), 2);
+  await sees(page, 'Licence terms will take effect for 2 GPUs');
+  assert.equal(await page.locator('tbody tr', { hasText: 'licence terms take effect' }).count(), 2);
   assert.equal(await page.locator('tbody .good, .headline.good').count(), 0);
 });
 
 step('only the log earns a check mark', async ({ page }) => {
   const marks = await page
-    .locator('tbody tr', { hasText: 'licence terms begin' })
+    .locator('tbody tr', { hasText: 'licence terms take effect' })
     .first()
     .locator('.mark')
     .allInnerTexts();
@@ -31,5 +31,5 @@ step('only the log earns a check mark', async ({ page }) => {
 
 step('the orders show the terms', async ({ page }) => {
   await go(page, '#/orders');
-  await sees(page, 'Licence terms begin to bind 2 chips');
+  await sees(page, 'Licence terms will take effect for 2 GPUs');
 });

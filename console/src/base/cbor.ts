@@ -82,7 +82,7 @@ class Reader {
       const start = this.at;
       const key = this.item(depth);
       const encoded = toHex(this.bytes.subarray(start, this.at));
-      if (encoded <= before) throw new Error('CBOR keys do not ascend');
+      if (encoded <= before) throw new Error('CBOR keys are not in ascending order');
       before = encoded;
       pairs.set(key, this.item(depth));
     }
@@ -99,7 +99,7 @@ function sizeOf(value: number | bigint): number {
 export function decode(bytes: Bytes): Item {
   const reader = new Reader(bytes);
   const item = reader.item(0);
-  if (reader.at !== bytes.length) throw new Error('CBOR has bytes behind its end');
+  if (reader.at !== bytes.length) throw new Error('CBOR has trailing bytes');
   return item;
 }
 

@@ -66,7 +66,7 @@ export function optional<T>(shape: Shape<T>): Shape<T | undefined> {
 
 export function list<T>(shape: Shape<T>, most = Infinity): Shape<T[]> {
   return (value) => {
-    must(Array.isArray(value) && value.length <= most, 'a list is expected, or a shorter one');
+    must(Array.isArray(value) && value.length <= most, 'a list is missing or too long');
     return value.map((one) => shape(one));
   };
 }

@@ -8,7 +8,7 @@ export const SnapshotContext = createContext<Snapshot | undefined>(undefined);
 
 export function useSnapshot(): Snapshot {
   const snapshot = useContext(SnapshotContext);
-  must(snapshot, 'a screen stands outside the page');
+  must(snapshot, 'a screen was rendered outside the page');
   return snapshot;
 }
 

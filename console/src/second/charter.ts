@@ -14,18 +14,21 @@ export function keysOf(...parties: Party[]): string[] {
 
 export function partyOf(charter: Charter, key: string): string {
   const party = charter.parties.find((one) => keysOf(one).includes(key));
-  must(party, 'signed by a stranger');
+  must(party, 'the signing key is not one of the expected keys');
   return party.name;
 }
 
 export function readCharter(encoded: Bytes) {
   must(encoded.length <= 4096, 'the charter is too long');
   const charter = parse(grammar.charter, encoded);
-  must((charter.edition === 1) === (charter.trial === undefined), 'a charter of another edition');
+  must(
+    (charter.edition === 1) === (charter.trial === undefined),
+    "the charter's fields do not match its edition",
+  );
   const [owner, secondOwner] = charter.parties.filter(({ role }) => role === 'owner');
-  must(owner && !secondOwner, 'a charter has one owner');
+  must(owner && !secondOwner, 'a charter must have exactly one owner');
   const keys = keysOf(...charter.parties);
-  must(new Set(keys).size === keys.length, 'one key serves two parties');
+  must(new Set(keys).size === keys.length, 'two parties share a key');
   const names = charter.parties.map(({ name }) => name);
   return {
     ...charter,
@@ -45,11 +48,11 @@ export function readNextCharter(encoded: Bytes, binds: number): Charter {
   const { notice, grace, licenceLongest, renewal, timeAge, fenceAge } = next.bounds;
   must(
     Math.min(licenceLongest - renewal, timeAge, fenceAge) + grace >= notice,
-    'a stop before the notice',
+    'GPUs could stop before the notice period ends',
   );
-  must(2 * renewal < licenceLongest + grace, 'one missed round stops chips');
+  must(2 * renewal < licenceLongest + grace, 'one missed renewal would stop GPUs');
   const operators = new Set(next.beacons.map(({ operator }) => operator));
-  must(next.faults >= 1 && operators.size > 3 * next.faults, 'too few operators of beacons');
-  must(next.silence.sunset > binds + notice, 'the sunset comes too soon');
+  must(next.faults >= 1 && operators.size > 3 * next.faults, 'there are too few beacon operators');
+  must(next.silence.sunset > binds + notice, "the charter's end date is too early");
   return next;
 }

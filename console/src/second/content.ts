@@ -34,7 +34,7 @@ function checkConsent(message: Bytes, charter: Charter, chip: string, nonce: str
   const given = parse(grammar.consent, payload);
   const fits =
     chipId(given.chip) === chip && given.charter === charter.hash && given.nonce === nonce;
-  must(fits, 'the consent is to something else');
+  must(fits, "the owner's consent does not match");
 }
 
 function enrol({ charter, content }: Case): Named {
@@ -45,25 +45,37 @@ function enrol({ charter, content }: Case): Named {
     grammar.voucher,
     openSign1(voucher, 'daymark voucher v1', [maker.key]).payload,
   );
-  must(vouched.chip === chip && vouched.owner === owner, 'the voucher is for something else');
-  must(keysOf(charter.owner).includes(owner), 'the chip has another owner');
+  must(
+    vouched.chip === chip && vouched.owner === owner,
+    'the voucher is for a different GPU or owner',
+  );
+  must(keysOf(charter.owner).includes(owner), 'the GPU has a different owner');
   checkConsent(consent, charter, chipId(chip), nonce);
   const said = parse(grammar.answer, openSign1(answer, 'daymark enrol answer v1', [chip]).payload);
-  must(said.nonce === nonce && said.charter === charter.hash, 'the answer is to something else');
+  must(
+    said.nonce === nonce && said.charter === charter.hash,
+    "the GPU's response does not match this enrolment",
+  );
   return { count: 1, enrolledKey: chip };
 }
 
 function license({ order, content }: Case): Named {
   const { root, leaves } = parse(grammar.batch, content);
-  must(root === order.batchRoot, 'another batch');
+  must(root === order.batchRoot, 'the batch does not match the order');
   return { count: leaves };
 }
 
 function policy({ content }: Case): Named {
   const { root, programs } = parse(grammar.policy, content);
-  must(ascend(programs.map((one) => grammar.program(one).digest)), 'programs do not ascend');
+  must(
+    ascend(programs.map((one) => grammar.program(one).digest)),
+    'the programs are not in ascending order',
+  );
   const leaves = programs.map((one) => leafHash(trees.programs, encode(one)));
-  must(rootOf(trees.programs, leaves) === root, 'other programs');
+  must(
+    rootOf(trees.programs, leaves) === root,
+    'the list of programs does not match its root hash',
+  );
   return { count: 0 };
 }
 
@@ -71,17 +83,20 @@ function firmware({ charter, content }: Case): Named {
   const { image, version, commit, builds } = parse(grammar.firmware, content);
   const builders = builds.map((build) => {
     const { payload, key } = openSign1(build, 'daymark build v1', charter.keys);
-    must(equal(payload, encode([image, version, commit])), 'another image was built');
+    must(
+      equal(payload, encode([image, version, commit])),
+      'the build statement is for a different image',
+    );
     return partyOf(charter, key);
   });
-  must(new Set(builders).size === 2, 'two parties build an image');
+  must(new Set(builders).size === 2, 'two different parties must build the image');
   return { count: 0 };
 }
 
 function scope({ order, content }: Case): Named {
   const { targets, appeal } = parse(grammar.scope, content);
-  must(ascend(targets.map(({ chip }) => chip)), 'targets do not ascend');
-  must((targets.length === 0) === (order.prev !== undefined), 'another scope');
+  must(ascend(targets.map(({ chip }) => chip)), 'the targets are not in ascending order');
+  must((targets.length === 0) === (order.prev !== undefined), 'the order has the wrong scope');
   const confirms = order.kind === 'suspend' && order.until === 0;
   must(confirms === (appeal !== undefined), 'only a confirmation names an appeal');
   return { count: targets.length && 10 ** Math.ceil(Math.log10(targets.length)), targets };
@@ -90,7 +105,10 @@ function scope({ order, content }: Case): Named {
 function transfer({ charter, content, noticeEnd }: Case): Named {
   const { target, fleet, consent, charter: encoded } = parse(grammar.transfer, content);
   const next = readNextCharter(encoded, noticeEnd);
-  must(next.fleet === fleet && fleet !== charter.fleet, 'a transfer goes to another fleet');
+  must(
+    next.fleet === fleet && fleet !== charter.fleet,
+    'a transfer must name a different fleet, the one in its new charter',
+  );
   checkConsent(consent, next, target.chip, target.prev);
   return { count: 1, targets: [target], nextCharter: next };
 }
@@ -98,7 +116,7 @@ function transfer({ charter, content, noticeEnd }: Case): Named {
 function amend({ charter, content, noticeEnd }: Case): Named {
   const next = readNextCharter(content, noticeEnd);
   const follows = next.revision === charter.revision + 1 && next.edition >= charter.edition;
-  must(next.fleet === charter.fleet && follows, 'not the next charter');
+  must(next.fleet === charter.fleet && follows, 'the new charter does not follow the current one');
   return { count: 0, nextCharter: next };
 }
 
@@ -116,6 +134,6 @@ const rules = {
 
 export function checkContent(what: Case): Named {
   const named = rules[what.order.kind](what);
-  must(named.count === what.order.count, 'the public count is another');
+  must(named.count === what.order.count, 'the public count does not match the content');
   return named;
 }

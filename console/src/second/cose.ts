@@ -21,7 +21,7 @@ export type Sign = ReturnType<typeof signShape>;
 
 function untag(message: Bytes, tag: number): unknown {
   const found = decode(message);
-  must(found instanceof Tagged && found.tag === tag, 'another kind of message');
+  must(found instanceof Tagged && found.tag === tag, 'the message has the wrong type');
   return found.item;
 }
 
@@ -30,7 +30,7 @@ function namedKey(header: Bytes, keys: string[]): string {
   must(map instanceof Map && map.size === 2 && map.get(1) === -8, 'another algorithm');
   const id = hex(8)(map.get(4));
   const key = keys.find((one) => keyId(one) === id);
-  must(key, 'signed by a stranger');
+  must(key, 'the signing key is not one of the expected keys');
   return key;
 }
 
@@ -39,7 +39,7 @@ export function openSign1(message: Bytes, purpose: string, keys: string[]) {
   const { header, payload, signature } = sign1Shape(untag(message, 18));
   const key = namedKey(header, keys);
   const covered = encode(['Signature1', header, utf8(purpose), payload]);
-  must(isSigned(key, covered, signature), 'a signature does not hold');
+  must(isSigned(key, covered, signature), 'a signature is invalid');
   return { payload, key };
 }
 
@@ -52,7 +52,7 @@ export function signingKeys(message: Sign, purpose: string, keys: string[]): str
   return message.signers.map(({ header, signature }) => {
     const key = namedKey(header, keys);
     const covered = encode(['Signature', message.header, header, utf8(purpose), message.payload]);
-    must(isSigned(key, covered, signature), 'a signature does not hold');
+    must(isSigned(key, covered, signature), 'a signature is invalid');
     return key;
   });
 }

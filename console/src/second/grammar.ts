@@ -32,7 +32,7 @@ function plainText(most: number): Shape<string> {
     const encoded = bytes(1, most)(utf8(text(value)));
     must(
       encoded.every((byte) => byte >= 0x20 && byte !== 0x7f),
-      'a control character',
+      'the text contains a control character',
     );
     return text(value);
   };

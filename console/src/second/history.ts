@@ -41,13 +41,16 @@ export class History {
     must(!this.hasGap || (edition === 2 && this.enrolment?.edition === 2), 'an order is missing');
     if (charter) this.comeUnder(charter);
     if (edition === 2) {
-      must(charter?.edition === 2 && same(taken, this.chain.at(-1)), 'the chip took other orders');
+      must(
+        charter?.edition === 2 && same(taken, this.chain.at(-1)),
+        'the GPU accepted different orders',
+      );
       return;
     }
     const handedNone =
       same(heads.fleet, start) && same(this.heads.fleet, this.enrolment?.fleetHead);
     const followed = handedNone || same(heads.fleet, this.heads.fleet);
-    must(followed && same(heads.own, this.heads.own), 'the chip followed other orders');
+    must(followed && same(heads.own, this.heads.own), 'the GPU applied different orders');
   }
 
   passedThrough(taken?: Link): boolean {
@@ -75,7 +78,7 @@ export class History {
   private advance({ order, targets, hash }: ProvenOrder) {
     const stream = order.prev ? 'fleet' : 'own';
     const place = order.prev ? order : targets?.find(({ chip }) => chip === chipId(this.chipKey));
-    must(place, 'an order for another chip');
+    must(place, 'an order is for a different GPU');
     const head = this.heads[stream];
     const follows = place.seq === head.count + 1 && place.prev === head.hash;
     this.hasGap ||= !follows && this.chain.length === 0;

@@ -37,7 +37,7 @@ export function rootOf(tree: number, leaves: string[]): string {
 export function rootByPath(tree: number, leaf: string, { index, size, path }: Inclusion): string {
   must(index < size && Number.isSafeInteger(size), 'the leaf lies outside its tree');
   const sibling = path.at(-1);
-  must((size === 1) === (sibling === undefined), 'the path has another length');
+  must((size === 1) === (sibling === undefined), 'the Merkle path has the wrong length');
   if (sibling === undefined) return leaf;
   const left = leftSize(size);
   const below = (index: number, size: number) =>

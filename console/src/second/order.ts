@@ -28,37 +28,46 @@ function bindsUnlogged({ kind }: Order, { edition }: Charter): boolean {
 function checkQuorum({ kind }: Order, charter: Charter, signers: string[]) {
   must(
     signers.length > 0 && new Set(signers).size === signers.length,
-    'a party signed twice, or none',
+    'a party signed twice, or no party signed',
   );
   const quorum = charter.quorums.get(kind);
-  must(quorum, 'nobody may order this');
+  must(quorum, 'the charter has no quorum for this type of order');
   must(quorum.isMetBy(signers), 'the quorum is not met');
   const alone = signers.some((signer) => quorum.isMetBy([signer]));
-  must(!alone || !restrictions.includes(kind), 'one party restricts alone');
+  must(!alone || !restrictions.includes(kind), 'a single party cannot impose a restriction');
   const final = kind === 'release' && charter.edition === 2;
   if (final || kind === 'amend' || kind === 'transfer') {
-    must(signers.includes(charter.owner.name) && signers.length > 1, 'the owner and one more sign');
+    must(
+      signers.includes(charter.owner.name) && signers.length > 1,
+      'the owner and one other party must sign',
+    );
   }
 }
 
 function checkIssue(order: Order, charter: Charter, logged: number) {
   const first = charter.edition === 1;
   const ahead = first ? 365 * day : charter.bounds.notice + 30 * day;
-  must(order.issued <= logged + day && order.notBefore <= order.issued + ahead, 'dated ahead');
+  must(
+    order.issued <= logged + day && order.notBefore <= order.issued + ahead,
+    'the order is dated too far in the future',
+  );
   if (order.kind === 'resume') return;
   const life = order.expires - order.issued;
-  must(life > 0 && life <= (first ? 365 : 14) * day, 'it expires out of bounds');
-  must(logged < order.expires || bindsUnlogged(order, charter), 'logged too late');
+  must(life > 0 && life <= (first ? 365 : 14) * day, 'the expiry time is out of range');
+  must(
+    logged < order.expires || bindsUnlogged(order, charter),
+    'the order was logged after it expired',
+  );
 }
 
 function checkEnd({ kind, until, notBefore }: Order, charter: Charter, binds: number) {
   if (kind === 'suspend' && until === 0) {
-    must(notBefore === 0, 'a confirmation does not wait');
+    must(notBefore === 0, 'a confirmation cannot have a start time');
   } else if (kind === 'suspend' || (kind === 'policy' && charter.edition === 2)) {
     const longest = kind === 'suspend' ? charter.bounds.suspensionLongest : 365 * day;
-    must(until > binds && until - binds <= longest, 'it ends out of bounds');
+    must(until > binds && until - binds <= longest, 'the end time is out of range');
   } else {
-    must(until === 0, 'this kind has no end');
+    must(until === 0, 'this type of order cannot have an end time');
   }
 }
 
@@ -71,7 +80,7 @@ export function readOrder(part: Bytes) {
 function loggedTime({ order, envelope, proof }: ReturnType<typeof readOrder>, charter: Charter) {
   if (!proof && bindsUnlogged(order, charter)) return order.issued;
   const { logged, mirrored } = proveLogged(envelope, proof, charter);
-  must(mirrored || order.kind === 'license', 'no mirror keeps it');
+  must(mirrored || order.kind === 'license', 'no mirror has cosigned the entry');
   return logged;
 }
 
@@ -79,13 +88,19 @@ export function proveOrder(part: Bytes, charters: Map<string, Charter>): ProvenO
   const read = readOrder(part);
   const { order, signed, salt, content } = read;
   const charter = charters.get(order.charter);
-  must(charter?.fleet === order.fleet, 'made under another charter');
-  must(taggedHash('daymark content v1', salt, content) === order.commitment, 'another content');
+  must(charter?.fleet === order.fleet, 'the order was issued under a different charter');
+  must(
+    taggedHash('daymark content v1', salt, content) === order.commitment,
+    "the content does not match the order's commitment",
+  );
   must(
     (order.kind === 'license') === (order.batchRoot !== undefined),
     'only licences have batches',
   );
-  must(!(order.prev ? neverFleet : alwaysFleet).includes(order.kind), 'another scope');
+  must(
+    !(order.prev ? neverFleet : alwaysFleet).includes(order.kind),
+    'the order has the wrong scope',
+  );
   const keys = signingKeys(signed, purpose, charter.keys);
   checkQuorum(
     order,

@@ -27,7 +27,7 @@ export function partHash(kind: number, name: string, content: Bytes): string {
 function nameOf(kind: PartKind, number: number, content: Bytes): string {
   if (kind === 'order') return `order ${number}: ${readOrder(content).order.kind}`;
   if (kind === 'receipt' || kind === 'ranging') return `${kind} ${number}`;
-  must(number === 1, 'a part twice');
+  must(number === 1, 'a part appears twice');
   return kind;
 }
 
@@ -44,13 +44,13 @@ export function readParts(bundle: Bytes, visit: (name: string) => void): Part[] 
     visit(name);
     must(
       content && partHash(entry.kind, name, content) === hash,
-      'not the part that the list names',
+      'the part does not match the list of parts',
     );
     must(entry.kind >= before, 'parts are out of order');
     number = entry.kind === before ? number + 1 : 1;
     before = entry.kind;
     const kind = numbered(grammar.partKinds, 1)(entry.kind);
-    must(name === nameOf(kind, number, content), 'the part has another name');
+    must(name === nameOf(kind, number, content), 'the part has the wrong name');
     return { kind, name, content };
   });
 }

@@ -16,8 +16,8 @@ const keyTypes = { log: 1, witness: 4 };
 function noteKey(vkey: string, type: number): NoteKey {
   const [name = '', id = '', ...rest] = vkey.split('+');
   const typed = fromBase64(rest.join('+'));
-  must(typed.length === 33 && typed[0] === type, 'a key of another type');
-  must(hashOf(utf8(`${name}\n`), typed).slice(0, 8) === id, 'a key with another id');
+  must(typed.length === 33 && typed[0] === type, 'a key has the wrong type');
+  must(hashOf(utf8(`${name}\n`), typed).slice(0, 8) === id, 'a key does not match its ID');
   return { name, id, key: toHex(typed.subarray(1)) };
 }
 
@@ -33,7 +33,7 @@ export class Policy {
   constructor(source: string, parties: string[] = []) {
     for (const name of parties) this.define(name);
     for (const line of source.split('\n')) this.read(line.split(/[ \t]/).filter(Boolean));
-    must(this.quorum, 'a policy without a quorum');
+    must(this.quorum, 'the witness policy has no quorum');
   }
 
   isMetBy(present: string[]): boolean {
@@ -48,7 +48,7 @@ export class Policy {
     } else if (word === 'group') {
       this.addGroup(name, value, members);
     } else if (!word.startsWith('#')) {
-      must(word === 'quorum' && !this.quorum && !value, 'a policy with an unknown line');
+      must(word === 'quorum' && !this.quorum && !value, 'the witness policy has an unknown line');
       this.quorum = this.rule(name);
     }
   }
@@ -56,7 +56,7 @@ export class Policy {
   private addWitness(name: string, added: NoteKey) {
     must(
       [...this.witnesses.values()].every(({ key }) => key !== added.key),
-      'one key twice',
+      'a key is listed twice',
     );
     this.witnesses.set(name, added);
     this.define(name);
@@ -64,9 +64,9 @@ export class Policy {
 
   private addGroup(name: string, threshold: string, members: string[]) {
     const needed = { any: 1, all: members.length }[threshold] ?? Number(threshold);
-    must(needed >= 1 && needed <= members.length, 'a threshold that nobody can meet');
+    must(needed >= 1 && needed <= members.length, 'a threshold is out of range');
     const rules = members.map((member) => {
-      must(!this.grouped.has(member), 'a member that counts twice');
+      must(!this.grouped.has(member), 'a group member is counted twice');
       this.grouped.add(member);
       return this.rule(member);
     });
@@ -74,13 +74,13 @@ export class Policy {
   }
 
   private define(name: string, rule: Rule = (present) => present.includes(name)) {
-    must(!this.rules.has(name), 'one name twice');
+    must(!this.rules.has(name), 'a name is defined twice');
     this.rules.set(name, rule);
   }
 
   private rule(name: string): Rule {
     const rule = this.rules.get(name);
-    must(rule, 'an unknown name');
+    must(rule, 'a name is not defined');
     return rule;
   }
 }

@@ -27,7 +27,7 @@ function parseSignature(text: string) {
 
 function parseProof(text: string) {
   const found = text.length <= 8192 && proofForm.exec(text);
-  must(found, 'the proof has another form');
+  must(found, 'the proof is malformed');
   const [, index, path = '', body = '', origin, size, root = '', signatures = ''] = found;
   return {
     index: Number(index),
@@ -49,7 +49,7 @@ function checkBound(proof: Proof, { witnesses, mirrors }: Charter) {
   const keys = [...witnesses.logs, ...witnesses.witnesses.values(), ...mirrors.witnesses.values()];
   const expected = new Set(keys.filter((key) => signatureBy(proof, key)).map(labelOf));
   const found = proof.signatures.map(({ label }) => label);
-  must(found.join('\n') === [...expected].join('\n'), 'a signature that nobody judges');
+  must(found.join('\n') === [...expected].join('\n'), 'the checkpoint has an unexpected signature');
 }
 
 function checkLog(proof: Proof, policy: Policy) {
@@ -57,7 +57,7 @@ function checkLog(proof: Proof, policy: Policy) {
     const signature = log.name === proof.origin && signatureBy(proof, log);
     return signature ? [isSigned(log.key, utf8(proof.body), signature)] : [];
   });
-  must(verdicts.length > 0 && verdicts.every(Boolean), 'the log did not sign');
+  must(verdicts.length > 0 && verdicts.every(Boolean), "the log's signature is missing or invalid");
 }
 
 /** PROTOCOL §2.6: the earliest time at which the quorum stood; undefined where it does not. */
@@ -67,7 +67,7 @@ function quorumTime(proof: Proof, policy: Policy): number | undefined {
     if (!signature) return [];
     const time = BigInt(`0x${toHex(signature.subarray(0, 8))}`);
     const covered = utf8(`cosignature/v1\ntime ${time}\n${proof.body}`);
-    must(isSigned(witness.key, covered, signature.subarray(8)), 'a cosignature does not hold');
+    must(isSigned(witness.key, covered, signature.subarray(8)), 'a cosignature is invalid');
     return time > 0 ? [{ member, time: Number(time) }] : [];
   });
   const until = (end: number) =>
@@ -81,8 +81,11 @@ export function proveLogged(entry: Bytes, text: string, charter: Charter) {
   const proof = parseProof(text);
   checkBound(proof, charter);
   checkLog(proof, charter.witnesses);
-  must(rootByPath(trees.log, leafHash(trees.log, entry), proof) === proof.root, 'not in the log');
+  must(
+    rootByPath(trees.log, leafHash(trees.log, entry), proof) === proof.root,
+    'the entry is not in the log',
+  );
   const logged = quorumTime(proof, charter.witnesses);
-  must(logged !== undefined, 'too few witnesses');
+  must(logged !== undefined, 'too few witnesses have cosigned');
   return { logged, mirrored: quorumTime(proof, charter.mirrors) !== undefined };
 }

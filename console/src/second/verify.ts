@@ -34,7 +34,7 @@ class Verification {
     this.current = hasDevice ? 'device chain' : 'device report';
     must(hasDevice === this.has('device chain'), 'the part is missing');
     this.current = 'charter';
-    must(trust === undefined || trust === first.hash, 'not the charter that you trust');
+    must(trust === undefined || trust === first.hash, 'this is not the charter that you trust');
     return { verdict: trust ? 'verified' : 'consistent', charter: first.hash, hasDevice };
   }
 
@@ -71,7 +71,7 @@ class Verification {
   private checkAttestation(): grammar.Attestation {
     const payload = this.byChip(this.only('attestation'), 'daymark attestation v1');
     const claims = parse(grammar.attestation, payload);
-    must(claims.ueid === `01${this.history.chipKey}`, 'of another chip');
+    must(claims.ueid === `01${this.history.chipKey}`, 'it belongs to a different GPU');
     this.history.checkAttested(claims, this.charters.get(claims.charter));
     return claims;
   }
@@ -81,27 +81,27 @@ class Verification {
     const { order } = proveOrder(this.only('batch'), this.charters);
     const file = parse(grammar.leafFile, this.only('leaf'));
     const root = rootByPath(trees.batch, leafHash(trees.batch, file.leaf), file);
-    must(root === order.batchRoot && file.size === order.count, 'not in the batch');
+    must(root === order.batchRoot && file.size === order.count, 'it is not in the batch');
     const leaf = parse(grammar.leaf, file.leaf);
     must(
       leaf.kind === 'denial' ? leaf.denial : !leaf.denial && leaf.notBefore < leaf.notAfter,
-      'neither licence nor denial',
+      'it is neither a licence nor a denial',
     );
-    must(leaf.chip === chipId(this.history.chipKey), 'of another chip');
-    must(leaf.id === attested, 'not the leaf that the chip attests');
+    must(leaf.chip === chipId(this.history.chipKey), 'it belongs to a different GPU');
+    must(leaf.id === attested, 'it is not the leaf that the GPU attests');
   }
 
   private checkReceipts() {
     let before = -1;
     for (const part of this.each('receipt')) {
       const receipt = parse(grammar.receipt, this.byChip(part, 'daymark order receipt v1'));
-      must(receipt.chip === chipId(this.history.chipKey), 'of another chip');
+      must(receipt.chip === chipId(this.history.chipKey), 'it belongs to a different GPU');
       must(
         receipt.edition === 1 || this.history.passedThrough(receipt.taken),
-        'of another history',
+        'it belongs to a different order history',
       );
       const place = this.history.orders.indexOf(receipt.order);
-      must(place > before, 'for no order here, or out of order');
+      must(place > before, 'it matches no order in the bundle, or is out of sequence');
       before = place;
     }
   }
@@ -121,15 +121,21 @@ class Verification {
         signed.payload,
       );
       const beacon = beacons.find(({ key }) => key === signed.key);
-      must(beacon?.latitude === latitude && beacon.longitude === longitude, 'from another place');
+      must(
+        beacon?.latitude === latitude && beacon.longitude === longitude,
+        "the beacon's location does not match the charter",
+      );
       const inclusion = { index, size, path: toHex(path).match(/.{1,64}/g) ?? [] };
       must(
         rootByPath(trees.rangings, leafHash(trees.rangings, leaf), inclusion) === hash,
-        'not in the batch',
+        'it is not in the batch',
       );
-      must(parse(grammar.rangingLeaf, leaf).chip === this.history.chipKey, 'of another chip');
+      must(
+        parse(grammar.rangingLeaf, leaf).chip === this.history.chipKey,
+        'it belongs to a different GPU',
+      );
       const place = String(timeMillis).padStart(20, '0') + toHex(leaf);
-      must(place > before, 'twice, or out of order');
+      must(place > before, 'it is duplicated or out of sequence');
       before = place;
     }
   }

@@ -13,7 +13,7 @@ test('every phrase has the same values in all three languages', () => {
 });
 
 test('words follow their number, and values are no patterns', () => {
-  assert.deepEqual([say('chipCount', 1), say('chipCount', 1200)], ['1 chip', '1,200 chips']);
+  assert.deepEqual([say('chipCount', 1), say('chipCount', 1200)], ['1 GPU', '1,200 GPUs']);
   assert.equal(say('denied', '{0} $&'), 'not renewed: {0} $&');
 });
 
