@@ -7,7 +7,8 @@
 namespace daymark::cli {
 
 void add_svg_option(CLI::App& command, std::string& file) {
-  command.add_option("--svg", file, "Also draw the answer into this file")->type_name("FILE");
+  command.add_option("--svg", file, "Also write a chart of the result to this SVG file")
+      ->type_name("FILE");
 }
 
 Outcome<Exit> print_answer(const Outcome<impact::Answer>& answer, const std::string& svg_file,

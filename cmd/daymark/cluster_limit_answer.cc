@@ -41,17 +41,23 @@ struct ClusterLimitOptions {
 };
 
 Outcome<void> check_cluster(const ClusterLimitOptions& options) {
-  if (!(options.licensed >= 1)) return refuse(errc::usage_wrong, "--licensed", "at least 1");
+  if (!(options.licensed >= 1))
+    return refuse(errc::usage_wrong, "--licensed", "--licensed must be at least 1.");
   if (!(options.training_tokens >= 1))
-    return refuse(errc::usage_wrong, "--training-tokens", "at least 1, as 15T");
+    return refuse(errc::usage_wrong, "--training-tokens",
+                  "--training-tokens must be at least 1, for example 15T.");
   const bool is_part = options.step_tokens >= 1 && options.step_tokens <= options.training_tokens;
   if (!is_part)
-    return refuse(errc::usage_wrong, "--tokens", "from 1 to those of the whole training");
+    return refuse(errc::usage_wrong, "--tokens",
+                  "--tokens must be between 1 and the value of --training-tokens.");
   const bool is_share = !options.mfu || (*options.mfu > 0 && *options.mfu <= 1);
-  if (!is_share) return refuse(errc::usage_wrong, "--mfu", "a share above 0, up to 1");
-  if (!(options.days >= 0)) return refuse(errc::usage_wrong, "--days", "above 0");
+  if (!is_share)
+    return refuse(errc::usage_wrong, "--mfu",
+                  "--mfu must be greater than 0 and at most 1, for example 0.4.");
+  if (!(options.days >= 0))
+    return refuse(errc::usage_wrong, "--days", "--days must be greater than 0.");
   if (!(options.link_delay_ms >= 0))
-    return refuse(errc::usage_wrong, "--link-delay-ms", "0 or more");
+    return refuse(errc::usage_wrong, "--link-delay-ms", "--link-delay-ms must not be negative.");
   return {};
 }
 
@@ -95,7 +101,7 @@ Outcome<RunEstimate> estimate_run(const ClusterLimitOptions& options) {
   DAYMARK_TRY(const auto all, chosen_runs(machine));
   const std::vector<catalog::TrainingRun> runs = comparable_runs(all, out.model);
   if (runs.empty())
-    return refuse(errc::catalog_unknown, "training_runs.csv", "the table has no row");
+    return refuse(errc::catalog_unknown, "training_runs.csv", "the table has no rows");
   const auto same = std::ranges::find(runs, out.model.id, &catalog::TrainingRun::id);
   if (same != runs.end()) out.published = *same;
   // Published shares are of the BF16 peak, even for a run in FP8. The 8-bit peaks are twice as
@@ -120,13 +126,15 @@ impact::AnswerFigure plain_figure(std::string name, std::string text, std::strin
 }
 
 void add_joined(impact::Answer& answer, const JoinedTime& time, std::uint32_t clusters) {
-  const std::string several = fmt::format("{} such clusters, joined", clusters);
+  const std::string several = fmt::format("{} connected clusters", clusters);
   answer.figures.push_back(
-      plain_figure("exchange_s", "an exchange between the clusters takes", "s", time.exchange_s));
-  answer.figures.push_back(plain_figure("joined_days", several + ", take", "days", time.days));
+      plain_figure("exchange_s", "time per exchange between clusters", "s", time.exchange_s));
+  answer.figures.push_back(
+      plain_figure("joined_days", several + ": training time", "days", time.days));
   answer.figures.back().simulated = time.simulated_days;
-  answer.figures.push_back(plain_figure("joined_worth_chips", several + ", are worth one of",
-                                        "accelerators", time.worth_chips));
+  answer.figures.push_back(plain_figure("joined_worth_chips",
+                                        several + ": equivalent single cluster", "accelerators",
+                                        time.worth_chips));
 }
 
 Outcome<report::Plot> days_plot(const ClusterJob& job, const ClusterLimitOptions& options,
@@ -134,7 +142,7 @@ Outcome<report::Plot> days_plot(const ClusterJob& job, const ClusterLimitOptions
   constexpr int points = 13;
   constexpr double span = 8;  ///< down to an eighth of the licence, up to eight times as many
   report::PlotLine one{.name = "one cluster", .points = {}};
-  report::PlotLine closed{.name = fmt::format("{} joined", joined.clusters), .points = {}};
+  report::PlotLine closed{.name = fmt::format("{} connected", joined.clusters), .points = {}};
   report::PlotLine simulated{.name = "simulated", .points = {}, .is_simulated = true};
   for (int i = 0; i < points; ++i) {
     const double chips = options.licensed * std::pow(span, 2.0 * i / (points - 1) - 1);
@@ -145,8 +153,8 @@ Outcome<report::Plot> days_plot(const ClusterJob& job, const ClusterLimitOptions
     simulated.points.push_back({chips, time.simulated_days});
   }
   report::Plot out;
-  out.title = "Days for a training run by the size of its clusters";
-  out.x = {.title = "accelerators in each cluster", .is_logarithmic = true};
+  out.title = "Training time in days by cluster size";
+  out.x = {.title = "GPUs per cluster", .is_logarithmic = true};
   out.y = {.title = "days", .is_logarithmic = true};
   out.lines = {std::move(one)};
   if (joined.clusters > 1) {
@@ -198,7 +206,7 @@ void add_days_range(const RunEstimate& estimate, const ClusterLimitOptions& opti
                   impact::rounded_words(run.tokens), run.from.source));
   if (!options.mfu) {
     answer.notes.emplace_back(
-        "The first figure uses that run's efficiency, so the run is not an independent check of "
+        "The first result uses that run's efficiency, so the run is not an independent check of "
         "it.");
   }
 }
@@ -225,16 +233,17 @@ Outcome<std::string> cluster_summary(const RunEstimate& estimate,
                     impact::rounded_words(days(estimate.job)), impact::percent_words(*options.mfu));
   }
   if (options.days > 0) {
-    out += fmt::format("; finishing in {} takes {} chips", impact::count_words(options.days, "day"),
-                       range_words(throughput::chips_for(estimate.fast, options.days),
-                                   throughput::chips_for(estimate.slow, options.days)));
+    out +=
+        fmt::format("; finishing in {} requires {} GPUs", impact::count_words(options.days, "day"),
+                    range_words(throughput::chips_for(estimate.fast, options.days),
+                                throughput::chips_for(estimate.slow, options.days)));
   }
   if (joined.clusters > 1) {
     DAYMARK_TRY(const JoinedTime fast,
                 throughput::joined_time(estimate.fast, options.licensed, joined));
     DAYMARK_TRY(const JoinedTime slow,
                 throughput::joined_time(estimate.slow, options.licensed, joined));
-    out += fmt::format("; {} such clusters joined at {:g} Gbit/s take {} days", joined.clusters,
+    out += fmt::format("; {} such clusters connected at {:g} Gbit/s take {} days", joined.clusters,
                        options.link_gbit_per_s, range_words(fast.days, slow.days));
   }
   if (!estimate.published) return out + ".";
@@ -256,9 +265,9 @@ Outcome<Exit> answer_cluster_limit(const ClusterLimitOptions& options, const Ses
   joined.link_delay_s = options.link_delay_ms / ms_of_s;
 
   impact::Answer answer;
-  answer.question = "What does a limit on the size of a cluster cost this training run?";
+  answer.question = "How much does a cluster size limit slow down this training run?";
   answer.given = cluster_limit_given(options, estimate);
-  answer.figures.push_back(plain_figure("days", "one cluster of the licensed size takes", "days",
+  answer.figures.push_back(plain_figure("days", "time on one cluster of the licensed size", "days",
                                         throughput::days_of(job, options.licensed)));
   DAYMARK_TRY(const JoinedTime alone,
               throughput::joined_time(job, options.licensed, {.clusters = 1}));
@@ -266,20 +275,22 @@ Outcome<Exit> answer_cluster_limit(const ClusterLimitOptions& options, const Ses
   add_days_range(estimate, options, answer);
   if (options.days > 0) {
     answer.figures.push_back(
-        plain_figure("chips_needed", "the smallest licence that meets the date", "accelerators",
+        plain_figure("chips_needed", "smallest cluster that meets the deadline", "accelerators",
                      throughput::chips_for(job, options.days)));
   }
   answer.closed_form = "6 P D / (N F mfu)";
-  answer.simulation = "step after step of each cluster";
+  answer.simulation = "each cluster, step by step";
   if (joined.clusters > 1) {
     DAYMARK_TRY(const JoinedTime time, throughput::joined_time(job, options.licensed, joined));
     add_joined(answer, time, joined.clusters);
-    answer.closed_form += "; joined, 2 (k-1)/k S / b more for each exchange";
-    answer.simulation += ", and each piece of each exchange on its way around their ring";
+    answer.closed_form += "; connected clusters add 2 (k-1)/k S / b per exchange";
+    answer.simulation +=
+        ", and each part of each exchange as it travels around the ring of clusters";
   }
   answer.notes.emplace_back(
-      "The share of the peak (--mfu) is taken to be the same for clusters of any size.");
-  answer.notes.emplace_back("Modelled, not measured. docs/twin/steps.md has the assumptions.");
+      "The fraction of peak performance (--mfu) is assumed to be the same for every cluster size.");
+  answer.notes.emplace_back(
+      "These results are modelled, not measured. See docs/design/models.md for the assumptions.");
   DAYMARK_TRY(answer.summary, cluster_summary(estimate, options, joined));
   DAYMARK_TRY(answer.plot, days_plot(job, options, joined));
   return print_answer(answer, options.svg, session);
@@ -287,13 +298,16 @@ Outcome<Exit> answer_cluster_limit(const ClusterLimitOptions& options, const Ses
 
 void add_joined_options(CLI::App& command, ClusterLimitOptions& options) {
   command.add_option("--licences", options.joined.clusters,
-                     "Clusters of that size that train one model together");
-  command.add_option("--link-gbit-per-s", options.link_gbit_per_s, "Of each cluster to the next");
-  command.add_option("--link-delay-ms", options.link_delay_ms, "One way");
-  command.add_option("--steps-apart", options.joined.steps_apart, "Between two exchanges");
+                     "Number of clusters of the licensed size that train the model together");
+  command.add_option("--link-gbit-per-s", options.link_gbit_per_s,
+                     "Bandwidth from each cluster to the next, in Gbit/s");
+  command.add_option("--link-delay-ms", options.link_delay_ms,
+                     "One-way latency between clusters, in ms");
+  command.add_option("--steps-apart", options.joined.steps_apart,
+                     "Number of training steps between two exchanges among the clusters");
   command.add_option("--overlap", options.joined.overlap,
-                     "Share of the steps behind which an exchange is hidden");
-  command.add_option("--tokens", options.step_tokens, "A step, such as 16M")
+                     "Fraction of those steps that can overlap with an exchange, from 0 to 1");
+  command.add_option("--tokens", options.step_tokens, "Tokens per training step, such as 16M")
       ->transform(large_number());
 }
 
@@ -302,20 +316,24 @@ void add_joined_options(CLI::App& command, ClusterLimitOptions& options) {
 void add_cluster_limit(CLI::App& family, Session& session) {
   auto options = std::make_shared<ClusterLimitOptions>();
   CLI::App* command = family.add_subcommand(
-      "cluster-limit", "What a limit on the size of a cluster costs a training run");
+      "cluster-limit", "Estimate how a cluster size limit affects a training run");
   options->machine.catalog = data_path("catalog");
-  command->add_option("--chip", options->chip, "Such as H100, H20 or 910C")->required();
-  command->add_option("--licensed", options->licensed, "Accelerators in one cluster")->required();
+  command->add_option("--chip", options->chip, "Chip model, such as H100, H20 or 910C")->required();
+  command->add_option("--licensed", options->licensed, "Number of GPUs allowed in one cluster")
+      ->required();
   add_model_options(*command, options->machine);
-  command->add_option("--training-tokens", options->training_tokens, "Of the training, such as 15T")
+  command
+      ->add_option("--training-tokens", options->training_tokens,
+                   "Total tokens in the training run, such as 15T")
       ->transform(large_number())
       ->required();
   command->add_option(
       "--mfu", options->mfu,
-      "Share of the peak that the whole run reaches (default: from published runs)");
-  command->add_option("--format", options->format, "bf16, fp8 or int8");
-  command->add_option("--days", options->days, "To tell the smallest licence that meets this date");
-  command->add_option("--catalog", options->machine.catalog, "Folder with chips");
+      "Fraction of peak performance that the whole run reaches (default: from published runs)");
+  command->add_option("--format", options->format, "Number format: bf16, fp8 or int8");
+  command->add_option("--days", options->days,
+                      "Deadline in days; also prints the smallest cluster that meets it");
+  command->add_option("--catalog", options->machine.catalog, "Directory of the hardware catalogue");
   add_joined_options(*command, *options);
   add_svg_option(*command, options->svg);
   command->footer(

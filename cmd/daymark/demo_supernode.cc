@@ -13,6 +13,7 @@
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/signals.h"
+#include "daymark/report/story.h"
 #include "daymark/supernode/errors.h"
 #include "daymark/supernode/out_folder.h"
 #include "daymark/supernode/proof_judge.h"
@@ -23,6 +24,10 @@ namespace {
 
 using nlohmann::ordered_json;
 
+std::string pattern_in(const Session& session, const report::Translated& patterns) {
+  return patterns.at(static_cast<std::size_t>(session.language()));
+}
+
 std::string day_of(UnixMillis time) {
   return to_rfc3339(time).substr(0, std::string_view("2027-03-01").size());
 }
@@ -30,7 +35,7 @@ std::string day_of(UnixMillis time) {
 /// False where nobody reads any more.
 bool tell(const supernode::Step& step) {
   const std::string line =
-      fmt::format("{}  {}{}\n", day_of(step.time), step.kept ? "" : "NOT AS PROMISED: ", step.text);
+      fmt::format("{}  {}{}\n", day_of(step.time), step.kept ? "" : "UNEXPECTED: ", step.text);
   return std::fputs(line.c_str(), stdout) >= 0 && std::fflush(stdout) == 0;
 }
 
@@ -75,14 +80,16 @@ Outcome<Exit> conclude(const supernode::Account& account, const std::string& fol
   if (!account.kept()) {
     out["reason"] = error_json(errc::supernode_unkept, session.language());
     const Failure why(errc::supernode_unkept, account.steps.back().name);
-    session.print(out, fmt::format("{}\nreport: {}", describe(why, session.language()),
+    session.print(out, fmt::format("{}\nReport: {}", describe(why, session.language()),
                                    path(supernode::page_name)));
     return Exit::negative;
   }
-  session.print(
-      out,
-      fmt::format("report: {}\ncheck the proof: daymark verify supernode {} --trust {}",
-                  path(supernode::page_name), quoted(path(supernode::proof_name)), fingerprint));
+  const std::string ending = pattern_in(
+      session, {"Report: {}\nTo verify the proof, run: daymark verify supernode {} --trust {}",
+                "报告：{}\n核实证明请运行：daymark verify supernode {} --trust {}",
+                "報告：{}\n核實證明請執行：daymark verify supernode {} --trust {}"});
+  session.print(out, fmt::format(fmt::runtime(ending), path(supernode::page_name),
+                                 quoted(path(supernode::proof_name)), fingerprint));
   return Exit::success;
 }
 
@@ -114,11 +121,15 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   plan.nodes = options.nodes;
   plan.folder = scratch.path() + "/pods";
   plan.stop = stop.get_token();
+  plan.language = session.language();
   crypto::SystemRandom random;
   plan.seed = get_big_endian<std::uint64_t>(random.draw<8>());
   if (session.at_terminal()) {
-    session.log(fmt::format("{} governors begin in this process; Ctrl-C ends them",
-                            options.nodes * supernode::node_chips + 1));
+    const std::string starting =
+        pattern_in(session, {"Starting {} governors in this process. Press Ctrl-C to stop.",
+                             "正在本进程中启动 {} 个治理器。按 Ctrl-C 停止。",
+                             "正在本程序中啟動 {} 個治理器。按 Ctrl-C 停止。"});
+    session.log(fmt::format(fmt::runtime(starting), options.nodes * supernode::node_chips + 1));
   }
   // Whoever reads no further has seen enough: that must not end the program before it tidies up.
   (void)std::signal(SIGPIPE, SIG_IGN);
@@ -134,8 +145,8 @@ void add_verify_supernode(CLI::App& verification, Session& session) {
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>();
   CLI::App* command = verification.add_subcommand(
-      "supernode", "Check the proof of a whole supernode: every chip, every pod");
-  command->add_option("file", *file, "What `daymark demo --supernode` wrote")->required();
+      "supernode", "Verify a supernode proof, including every GPU and every allocation");
+  command->add_option("file", *file, "Proof file written by `daymark demo`")->required();
   command->add_option("--trust", *trust, "Fingerprint of the charter that you trust");
   command->footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
   session.on_run(*command,

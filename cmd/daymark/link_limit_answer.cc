@@ -41,40 +41,42 @@ std::vector<impact::AnswerFigure> figures_of(const LinkLimitCost& cost) {
   const auto& [free, free_estimate] = cost.free;
   const auto& [limited, limited_estimate] = cost.limited;
   std::vector<impact::AnswerFigure> out{
-      seconds_figure("step_s", "a step without the limit", free_estimate.time_s(), free.time_s()),
-      seconds_figure("limited_step_s", "a step with it", limited_estimate.time_s(),
+      seconds_figure("step_s", "step time without the limit", free_estimate.time_s(),
+                     free.time_s()),
+      seconds_figure("limited_step_s", "step time with the limit", limited_estimate.time_s(),
                      limited.time_s()),
       {.name = "slowdown_percent",
-       .text = "more time",
+       .text = "increase in step time",
        .unit = "%",
        .value = cost.estimated_slowdown() * percent,
        .simulated = cost.slowdown() * percent,
        .tolerance = collective_tolerance},
-      seconds_figure("compute_s", "of it arithmetic", free_estimate.compute_s, free.compute_s),
-      seconds_figure("tensor_s", "tensor groups", free_estimate.tensor_s, free.tensor.time_s),
-      seconds_figure("limited_tensor_s", "tensor groups with the limit", limited_estimate.tensor_s,
-                     limited.tensor.time_s),
+      seconds_figure("compute_s", "compute time per step", free_estimate.compute_s, free.compute_s),
+      seconds_figure("tensor_s", "tensor-parallel communication", free_estimate.tensor_s,
+                     free.tensor.time_s),
+      seconds_figure("limited_tensor_s", "tensor-parallel communication, limited",
+                     limited_estimate.tensor_s, limited.tensor.time_s),
       seconds_figure("data_s", "gradients", free_estimate.data_s, free.data.time_s),
-      seconds_figure("limited_data_s", "gradients with the limit", limited_estimate.data_s,
+      seconds_figure("limited_data_s", "gradient exchange, limited", limited_estimate.data_s,
                      limited.data.time_s)};
   if (free.expert.time_s == 0) return out;
   out.push_back(seconds_figure("expert_s", "experts", free_estimate.expert_s, free.expert.time_s));
-  out.push_back(seconds_figure("limited_expert_s", "experts with the limit",
+  out.push_back(seconds_figure("limited_expert_s", "expert communication, limited",
                                limited_estimate.expert_s, limited.expert.time_s));
   return out;
 }
 
 report::Plot plot_of(const std::vector<LinkLimitPoint>& curve) {
-  report::PlotLine closed{.name = "closed form", .points = {}};
+  report::PlotLine closed{.name = "formula", .points = {}};
   report::PlotLine simulated{.name = "simulated", .points = {}, .is_simulated = true};
   for (const LinkLimitPoint& point : curve) {
     closed.points.push_back({point.gb_per_s, point.estimated_slowdown * percent});
     simulated.points.push_back({point.gb_per_s, point.slowdown * percent});
   }
   report::Plot out;
-  out.title = "What a limit on links costs a training step";
+  out.title = "Effect of a bandwidth limit on a training step";
   out.x.is_logarithmic = true;
-  out.y = {.title = "more time, %"};
+  out.y = {.title = "increase in step time, %"};
   out.lines = {std::move(closed), std::move(simulated)};
   return out;
 }
@@ -115,14 +117,15 @@ std::string link_limit_summary(const throughput::LinkLimit& limit,
   const std::string from = impact::percent_words(least);
   const std::string to = impact::percent_words(most);
   return fmt::format(
-      "Limiting each chip's links to {} makes training {} take an estimated {} longer.",
+      "Limiting each GPU's links to {} makes training {} take an estimated {} longer.",
       fmt::join(limits, " and "), job_words(training), from == to ? to : from + " to " + to);
 }
 
 Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& session) {
   const throughput::LinkLimit& limit = options.limit;
   if (limit.scale_up_gb_per_s == 0 && limit.scale_out_gb_per_s == 0)
-    return refuse(errc::usage_wrong, "--scale-up-gb-per-s", "or --scale-out-gb-per-s is needed");
+    return refuse(errc::usage_wrong, "--scale-up-gb-per-s",
+                  "Give --scale-up-gb-per-s, --scale-out-gb-per-s or both.");
   DAYMARK_TRY(const throughput::Training training, chosen_machine(options.job.machine));
   DAYMARK_TRY(const throughput::StepWork work, chosen_work(options.job));
   DAYMARK_TRY(const throughput::Step step,
@@ -134,18 +137,22 @@ Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& 
 
   impact::Answer answer;
   answer.summary = link_limit_summary(limit, training, cost);
-  answer.question = "What does a limit on the links between accelerators cost this job?";
+  answer.question = "How much does a bandwidth limit between GPUs slow down this job?";
   answer.given = link_limit_given(options, training, step);
   answer.figures = figures_of(cost);
   answer.closed_form =
-      "6 P T / (N F mfu) + 4 L 2 (t-1)/t S / B + 2 (d-1)/d G / B, and waiting in the pipeline";
-  answer.simulation = "each collective by the model of twin collective, each microbatch in turn";
-  answer.notes = {"One way: rules that count both directions name twice as much.",
-                  "The layout is the same with and without the limit; another one may lose less.",
-                  "Modelled, not measured. docs/twin/steps.md has the assumptions."};
+      "6 P T / (N F mfu) + 4 L 2 (t-1)/t S / B + 2 (d-1)/d G / B, plus pipeline idle time";
+  answer.simulation =
+      "each microbatch in turn, with collectives modelled as in `daymark twin collective`";
+  answer.notes = {
+      "Bandwidths are one-way. A rule that counts both directions states twice the number.",
+      "The parallel layout is the same with and without the limit. A different layout may lose "
+      "less time.",
+      "These results are modelled, not measured. See docs/design/models.md for the assumptions."};
   answer.plot = plot_of(curve);
-  answer.plot.x.title = fmt::format("GB/s that an accelerator sends {}, one way",
-                                    is_up ? "within its domain" : "to other domains");
+  answer.plot.x.title =
+      fmt::format("GB/s that a GPU sends {}, one way",
+                  is_up ? "within its server or supernode" : "to other servers or supernodes");
   answer.plot.marks = {is_up ? limit.scale_up_gb_per_s : limit.scale_out_gb_per_s};
   return print_answer(answer, options.svg, session);
 }
@@ -154,14 +161,14 @@ Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& 
 
 void add_link_limit(CLI::App& family, Session& session) {
   auto options = std::make_shared<LinkLimitOptions>();
-  CLI::App* command =
-      family.add_subcommand("link-limit", "What a limit on links between accelerators costs a job");
+  CLI::App* command = family.add_subcommand(
+      "link-limit", "Estimate how a bandwidth limit between GPUs affects a training job");
   add_machine_options(*command, options->job.machine);
   add_training_options(*command, options->job);
   command->add_option("--scale-up-gb-per-s", options->limit.scale_up_gb_per_s,
-                      "The most that an accelerator may send within a server or supernode");
+                      "Limit on what a GPU can send within its server or supernode, in GB/s");
   command->add_option("--scale-out-gb-per-s", options->limit.scale_out_gb_per_s,
-                      "The most that it may send to others");
+                      "Limit on what a GPU can send to other servers or supernodes, in GB/s");
   add_svg_option(*command, options->svg);
   command->footer(
       "Example: daymark twin link-limit --system hgx-h100 --chips 512 --model 70b --tp 8 "

@@ -23,7 +23,7 @@ namespace {
 /// Says what the attacked part answered; exit 0 where the attack was refused.
 Exit report_attack(const std::optional<Failure>& refusal, const Session& session) {
   if (!refusal) {
-    session.print({{"verdict", "accepted"}}, "ACCEPTED: the attack went through");
+    session.print({{"verdict", "accepted"}}, "ACCEPTED: the attack succeeded");
     return Exit::negative;
   }
   auto reason = error_json(refusal->error.code, session.language());
@@ -81,13 +81,16 @@ Outcome<Exit> split_view(const SplitViewOptions& options, const Session& session
 }  // namespace
 
 void add_redteam(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("redteam", "Attack your own fleet: each is to be refused");
+  CLI::App* family = app.add_subcommand(
+      "redteam", "Run attacks against your own fleet to check that they are refused");
   family->require_subcommand(0, 1);
   auto order = std::make_shared<HandOverOptions>();
-  CLI::App* command = family->add_subcommand("hand-over", "Give an order straight to a governor");
+  CLI::App* command = family->add_subcommand(
+      "hand-over", "Send an order directly to a governor, bypassing the authority");
   command->add_option("order", order->file, "Order file")->required();
-  command->add_option("--governor", order->socket, "The governor's socket")->required();
-  command->add_option("--proof", order->proof, "A proof of one's own making");
+  command->add_option("--governor", order->socket, "Path of the governor's socket")->required();
+  command->add_option("--proof", order->proof,
+                      "File with a log proof to send with the order, such as a forged one");
   command->footer("Example: daymark redteam hand-over secret.order --governor g.sock");
   session.on_run(*command, [order, &session] { return hand_over(*order, session); });
 
@@ -96,11 +99,13 @@ void add_redteam(CLI::App& app, Session& session) {
   add_redteam_stocktake(*family, session);
   add_redteam_gates(*family, session);
   auto view = std::make_shared<SplitViewOptions>();
-  CLI::App* split = family->add_subcommand("split-view", "Ask a witness for a second history");
-  split->add_option("--log-key", view->log_key, "The log's key")->required();
-  split->add_option("--dir", view->folder, "Folder for the second log")->required();
+  CLI::App* split = family->add_subcommand(
+      "split-view", "Ask a witness to cosign a second, conflicting log history");
+  split->add_option("--log-key", view->log_key, "File with the log's private key")->required();
+  split->add_option("--dir", view->folder, "Directory in which to create the second log")
+      ->required();
   split->add_option("--witness", view->url, "URL of the witness")->required();
-  split->add_option("--vkey", view->vkey, "Its verifier key")->required();
+  split->add_option("--vkey", view->vkey, "Verifier key of the witness")->required();
   split->footer("Example: daymark redteam split-view --log-key l.key --dir x --witness URL …");
   session.on_run(*split, [view, &session] { return split_view(*view, session); });
   add_redteam_all(*family, session);

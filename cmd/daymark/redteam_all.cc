@@ -24,9 +24,9 @@ Outcome<void> check_place(const std::string& file) {
   std::error_code failed;
   const std::filesystem::path folder = std::filesystem::absolute(file, failed).parent_path();
   if (!file.empty() && !std::filesystem::is_directory(folder, failed))
-    return refuse(errc::file_not_written, file, "its folder is not there");
+    return refuse(errc::file_not_written, file, "its directory does not exist");
   if (std::filesystem::is_directory(file, failed))
-    return refuse(errc::file_not_written, file, "it is a folder");
+    return refuse(errc::file_not_written, file, "it is a directory");
   return {};
 }
 
@@ -38,8 +38,8 @@ Outcome<std::string> page_with(const std::string& file, const std::string& table
   const std::optional<std::string> out = threats::replace_tables(page, tables);
   if (out) return *out;
   return refuse(errc::file_exists, file,
-                "without the lines <!-- begin: daymark redteam --all --> and <!-- end: daymark "
-                "redteam --all -->, between which the tables would go");
+                "to have the tables inserted, add the lines <!-- begin: daymark redteam --all --> "
+                "and <!-- end: daymark redteam --all --> to the file");
 }
 
 Outcome<Exit> attack_all(const AllOptions& options, const Session& session) {
@@ -69,20 +69,28 @@ Outcome<Exit> attack_all(const AllOptions& options, const Session& session) {
 void add_redteam_all(CLI::App& family, Session& session) {
   auto options = std::make_shared<AllOptions>();
   CLI::Option* all = family.add_flag(
-      "--all", options->all, "Play every attack of the threat model against simulated fleets");
-  family.add_option("--html", options->html, "Write what came of them as a page")->needs(all);
-  family.add_option("--markdown", options->markdown, "The same as tables, into a page's marks")
+      "--all", options->all, "Run the attacks in the threat model against simulated fleets");
+  family.add_option("--html", options->html, "Write the results to this HTML file")->needs(all);
+  family
+      .add_option(
+          "--markdown", options->markdown,
+          "Write the results to this Markdown file, between its begin and end markers if it exists")
       ->needs(all);
-  family.add_option("--seed", options->campaign.fleet.seed, "Same seed, same page")
+  family
+      .add_option("--seed", options->campaign.fleet.seed,
+                  "Random seed; the same seed gives the same results")
       ->needs(all)
       ->capture_default_str();
-  family.add_option("--chips", options->campaign.fleet.chips, "Of each simulated fleet")
+  family
+      .add_option("--chips", options->campaign.fleet.chips,
+                  "Number of GPUs in each simulated fleet")
       ->needs(all)
       ->check(CLI::Range(100, 1'000'000))
       ->capture_default_str();
   family.footer(
-      "--all takes a few minutes, and ends with 1 if an attack passed that must not. Example: "
-      "daymark redteam --all --html attacks.html");
+      "--all takes a few minutes. The exit status is 1 if an attack that should be stopped "
+      "succeeds.\n"
+      "Example: daymark redteam --all --html attacks.html");
   for (CLI::App* const other : family.get_subcommands({}))
     other->excludes(all);
   family.callback([options, &family, &session] {

@@ -6,11 +6,11 @@
 namespace daymark::cli {
 
 void add_redteam_gates(CLI::App& family, Session& session) {
-  CLI::App* command = family.add_subcommand("gates", "Go round each gate: what holds here?");
+  CLI::App* command = family.add_subcommand("gates", "Try to bypass each gate on this machine");
   command->footer(
-      "Guards a control group of its own, with /dev/fuse in place of an accelerator. Ends with 1 "
-      "if "
-      "something passed that must not. Example: daymark redteam gates");
+      "The test creates its own cgroup and uses /dev/fuse as a mock GPU. The exit status is 1 if "
+      "an attack that should be stopped succeeds.\n"
+      "Example: daymark redteam gates");
   session.on_run(*command, [&session]() -> Outcome<Exit> {
     const redteam::GateReport report = redteam::attack_gates();
     session.print_text(redteam::to_json(report), redteam::to_text(report));

@@ -29,12 +29,13 @@ Outcome<Exit> attack_law(std::uint64_t seed, const Session& session) {
 void add_redteam_law(CLI::App& family, Session& session) {
   auto seed = std::make_shared<std::uint64_t>(1);
   CLI::App* command =
-      family.add_subcommand("law", "Let each party try to stop or free chips alone");
-  command->add_option("--seed", *seed, "Same seed, same fleet")->capture_default_str();
+      family.add_subcommand("law", "Test whether a single party can stop or release GPUs");
+  command->add_option("--seed", *seed, "Random seed; the same seed gives the same fleet")
+      ->capture_default_str();
   command->footer(
-      "Plays on a fleet in memory, in a minute or so. Ends with 1 if anybody came through. "
-      "Example: "
-      "daymark redteam law");
+      "The test uses a simulated fleet in memory and takes about a minute. The exit status is 1 if "
+      "an attack that should be stopped succeeds.\n"
+      "Example: daymark redteam law");
   session.on_run(*command, [seed, &session] { return attack_law(*seed, session); });
 }
 

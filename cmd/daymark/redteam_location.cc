@@ -52,27 +52,38 @@ void add_redteam_location(CLI::App& family, Session& session) {
   auto options = std::make_shared<LocationAttackOptions>();
   options->nodes = data_path("rtt/cloud/nodes.csv");
   options->rtt = data_path("rtt/cloud/rtt.csv");
-  CLI::App* command = family.add_subcommand("location", "Claim places where a chip is not");
-  command->add_option("--nodes", options->nodes, "CSV: id,lat,lon,city,country");
-  command->add_option("--rtt", options->rtt, "CSV: src,dst,min_rtt_ms");
-  command->add_option("--trials", options->data.trials, "Of each attack at each distance")
+  CLI::App* command =
+      family.add_subcommand("location", "Test whether false location claims are detected");
+  command->add_option("--nodes", options->nodes,
+                      "CSV file of nodes, with the columns id,lat,lon,city,country");
+  command->add_option("--rtt", options->rtt,
+                      "CSV file of round-trip times, with the columns src,dst,min_rtt_ms");
+  command->add_option("--trials", options->data.trials, "Number of trials per attack and distance")
       ->capture_default_str();
-  command->add_option("--seed", options->data.seed, "Same seed, same claims")
+  command
+      ->add_option("--seed", options->data.seed, "Random seed; the same seed gives the same claims")
       ->capture_default_str();
-  command->add_option("--faults", options->data.faults, "Operators that may lie")
+  command->add_option("--faults", options->data.faults, "Number of beacon operators that may lie")
       ->capture_default_str();
-  command->add_option("--within", options->data.within_km, "Claimed: within so many km")
+  command->add_option("--within", options->data.within_km, "Radius of the claimed area, in km")
       ->capture_default_str();
-  command->add_option("--speed", options->speed, "fiber, light or km per ms, one way")
+  command
+      ->add_option("--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms")
       ->capture_default_str();
-  command->add_option("--rounds", options->sockets.rounds, "Of each attack over sockets")
+  command
+      ->add_option("--rounds", options->sockets.rounds, "Number of rounds per attack over sockets")
       ->capture_default_str();
-  CLI::Option* data = command->add_flag("--data-only", options->data_only, "No sockets");
-  command->add_flag("--sockets-only", options->sockets_only, "No table of delays")->excludes(data);
-  command->add_option("--svg", options->svg, "Write the table as a picture");
+  CLI::Option* data =
+      command->add_flag("--data-only", options->data_only,
+                        "Run only the attacks that use the table of round-trip times");
+  command
+      ->add_flag("--sockets-only", options->sockets_only, "Run only the attacks that use sockets")
+      ->excludes(data);
+  command->add_option("--svg", options->svg, "Write the results table to this SVG file");
   command->footer(
-      "Ends with 1 if an attack passed that must not. Example: daymark redteam location --svg "
-      "a.svg");
+      "The exit status is 1 if an attack that should be stopped succeeds.\n"
+      "Example: daymark redteam location --svg a.svg");
   session.on_run(*command, [options, &session] { return attack_location(*options, session); });
 }
 

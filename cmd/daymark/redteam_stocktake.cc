@@ -21,16 +21,20 @@ Exit cheat_at_stocktake(const redteam::StocktakeAttackOptions& options, const Se
 void add_redteam_stocktake(CLI::App& family, Session& session) {
   auto options = std::make_shared<redteam::StocktakeAttackOptions>();
   CLI::App* command = family.add_subcommand(
-      "stocktake", "Show accelerators to an auditor that are not what they say");
-  command->add_option("--runs", options->runs, "Days, each with every attack at other places")
+      "stocktake", "Test whether a stocktake (inventory audit) detects fake or misplaced GPUs");
+  command
+      ->add_option("--runs", options->runs,
+                   "Number of simulated audits; each runs every attack at different positions")
       ->check(CLI::Range(1, 100'000))
       ->capture_default_str();
-  command->add_option("--seed", options->seed, "Same seed, same halls and attacks")
+  command
+      ->add_option("--seed", options->seed,
+                   "Random seed; the same seed gives the same sites and attacks")
       ->capture_default_str();
   command->footer(
-      "Plays on halls in memory, with the real formats and the real judge. Ends with 1 if a cheat "
-      "got through that must not, or an honest accelerator was accused. Example: daymark redteam "
-      "stocktake --runs 100");
+      "The test uses simulated sites with the real file formats and the real verifier. The exit "
+      "status is 1 if an attack that should be caught succeeds, or if an honest GPU is flagged.\n"
+      "Example: daymark redteam stocktake --runs 100");
   session.on_run(*command, [options, &session]() -> Outcome<Exit> {
     return cheat_at_stocktake(*options, session);
   });

@@ -9,8 +9,9 @@ namespace daymark::cli {
 void add_report(CLI::App& app, Session& session) {
   auto story = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>();
-  CLI::App* command = app.add_subcommand("report", "Render a story as a self-contained page");
-  command->add_option("story", *story, "JSON, see docs/formats/story.md")->required();
+  CLI::App* command =
+      app.add_subcommand("report", "Render a story file as a self-contained HTML report");
+  command->add_option("story", *story, "Story file in JSON (see docs/spec/reports.md)")->required();
   command->add_option("--out", *out, "HTML file to write")->required();
   command->footer("Example: daymark report out/demo/story.json --out out/demo/report.html");
   session.on_run(*command, [story, out, &session]() -> Outcome<Exit> {

@@ -11,8 +11,8 @@
 namespace daymark::cli {
 
 void add_twin(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("twin", "Ask a model of a cluster what a rule would cost and catch");
+  CLI::App* family = app.add_subcommand(
+      "twin", "Estimate what a rule would cost and detect, using a model of a cluster");
   family->require_subcommand(1);
   add_twin_collective(*family, session);
   add_twin_step(*family, session);

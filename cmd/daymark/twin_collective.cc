@@ -72,7 +72,9 @@ Outcome<double> size_argument(const std::string& text) {
   const bool is_size = bytes >= 1 && bytes <= 0x1p50;
   if (error != std::errc{} || !is_size) {
     return refuse(errc::usage_wrong, "--bytes",
-                  fmt::format("'{}': from 1 to 1024TiB, as 1073741824, 1GiB or 1e9", text));
+                  fmt::format("--bytes must be between 1 byte and 1024TiB, such as 1073741824, "
+                              "1GiB or 1e9, but it is '{}'.",
+                              text));
   }
   return bytes;
 }
@@ -88,14 +90,14 @@ Outcome<T> by_option(Outcome<T> answer) {
   if (code == errc::fabric_ranks) option = "--ranks";
   if (code == errc::collective_algorithm) option = "--algorithm";
   if (option.empty()) return answer;
-  return refuse(errc::usage_wrong, option, fmt::format("{}: {}", failure.subject, failure.detail));
+  return refuse(errc::usage_wrong, option,
+                fmt::format("{} is not valid ({}): {}.", option, failure.subject, failure.detail));
 }
 
 Outcome<fabric::Fabric> chosen_fabric(const catalog::Catalog& catalog,
                                       const catalog::System& system, std::uint32_t ranks) {
   if (ranks == 0) ranks = static_cast<std::uint32_t>(system.chips.value_or(0));
-  if (ranks < 2)
-    return refuse(errc::usage_wrong, "--ranks", "at least 2 accelerators work together");
+  if (ranks < 2) return refuse(errc::usage_wrong, "--ranks", "--ranks must be at least 2.");
   return by_option(fabric::fabric_of(catalog, system.id, ranks));
 }
 
@@ -134,12 +136,12 @@ Outcome<std::vector<SizedTime>> times_of_all_sizes(const fabric::Fabric& fabric,
 std::string curve_svg(const std::string& title, const std::vector<SizedTime>& times,
                       const std::vector<SizedTime>& formulas) {
   report::PlotLine expected;
-  expected.name = "with losses of real networks";
+  expected.name = "with the overheads of real networks";
   expected.is_simulated = true;
   report::PlotLine closed;
-  closed.name = fmt::format("closed form, {}", name_of(formulas.back().time.algorithm));
+  closed.name = fmt::format("formula, {}", name_of(formulas.back().time.algorithm));
   report::PlotLine bound;
-  bound.name = "physical bound";
+  bound.name = "physical limit";
   for (const SizedTime& one : times)
     expected.points.push_back({one.bytes, one.time.busbw_gb_per_s});
   for (const SizedTime& one : formulas) {
@@ -189,8 +191,9 @@ Outcome<Exit> print_one(const std::string& subject, double bytes, const Collecti
       fmt::format("{} takes an estimated {} for {} bytes.", subject,
                   impact::time_words(time.time_s), impact::rounded_words(bytes));
   print_summarized(summary, time_members(time),
-                   fmt::format("{:.4g} ms by {}, bus bandwidth {:.4g} GB/s\n"
-                               "closed form {:.4g} ms, physical bound {:.4g} ms\n{}\n",
+                   fmt::format("{:.4g} ms with the {} algorithm, bus bandwidth {:.4g} GB/s\n"
+                               "formula {:.4g} ms, physical limit {:.4g} ms\n"
+                               "{}\n",
                                time.time_s * 1e3, name_of(time.algorithm), time.busbw_gb_per_s,
                                time.closed_form_s * 1e3, time.bound_s * 1e3, time.model),
                    session);
@@ -199,7 +202,8 @@ Outcome<Exit> print_one(const std::string& subject, double bytes, const Collecti
 
 Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& session) {
   if (options.bytes.empty() == !options.all_sizes)
-    return refuse(errc::usage_wrong, "--bytes", "this or --all-sizes");
+    return refuse(errc::usage_wrong, "--bytes",
+                  "Give either --bytes, such as --bytes 1GiB, or --all-sizes.");
   Collective what;
   DAYMARK_TRY(what.operation, collective::operation_named(options.operation));
   DAYMARK_TRY(what.algorithm, collective::algorithm_named(options.algorithm));
@@ -210,10 +214,10 @@ Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& s
   DAYMARK_TRY(const catalog::System* const system,
               by_option(catalog::named_system(catalog, options.system)));
   DAYMARK_TRY(const fabric::Fabric fabric, chosen_fabric(catalog, *system, options.ranks));
-  const std::string subject = fmt::format("One {} among {} on the {}", name_of(what.operation),
-                                          impact::count_words(fabric.chips, "chip"), system->name);
+  const std::string subject = fmt::format("One {} across {} on the {}", name_of(what.operation),
+                                          impact::count_words(fabric.chips, "GPU"), system->name);
   const std::string title =
-      fmt::format("{} among {} of {}", name_of(what.operation), fabric.chips, fabric.system);
+      fmt::format("{} across {} GPUs of {}", name_of(what.operation), fabric.chips, fabric.system);
   std::vector<SizedTime> times;
   if (options.all_sizes || !options.svg.empty()) {
     DAYMARK_TRY(times, times_of_all_sizes(fabric, what));
@@ -230,26 +234,29 @@ void add_twin_collective(CLI::App& family, Session& session) {
   auto options = std::make_shared<CollectiveOptions>();
   options->catalog = data_path("catalog");
   CLI::App* command = family.add_subcommand(
-      "collective", "How long accelerators take for an operation in which all take part");
+      "collective", "Estimate the time of a collective operation, such as all-reduce");
   command
       ->add_option("--system", options->system,
-                   "A system or its chip, such as cm384, nvl72 or H100")
+                   "System or chip model, such as cm384, nvl72 or H100")
       ->required();
   command
       ->add_option("--ranks", options->ranks,
-                   "Accelerators that take part (default: all of one system)")
+                   "Number of GPUs that take part (default: all GPUs of one system)")
       ->check(CLI::Range(2U, fabric::max_chips));
   command
-      ->add_option("--op", options->operation,
-                   "all-reduce, all-gather, reduce-scatter, all-to-all, dispatch or combine")
+      ->add_option(
+          "--op", options->operation,
+          "Operation: all-reduce, all-gather, reduce-scatter, all-to-all, dispatch or combine")
       ->capture_default_str();
-  command->add_option("--bytes", options->bytes, "As nccl-tests count them: 1073741824, 1GiB, 1e9");
+  command->add_option("--bytes", options->bytes, "Data size as in nccl-tests, such as 1GiB or 1e9");
   command
-      ->add_option("--algorithm", options->algorithm,
-                   "ring, tree, in-switch, direct, hierarchical, or the quickest")
+      ->add_option(
+          "--algorithm", options->algorithm,
+          "Algorithm: ring, tree, in-switch, direct, hierarchical or automatic (the fastest)")
       ->capture_default_str();
-  command->add_flag("--all-sizes", options->all_sizes, "From 1 KiB to 16 GiB, instead of --bytes");
-  command->add_option("--catalog", options->catalog, "Folder with chips, systems and parts");
+  command->add_flag("--all-sizes", options->all_sizes,
+                    "Use sizes from 1 KiB to 16 GiB instead of --bytes");
+  command->add_option("--catalog", options->catalog, "Directory of the hardware catalogue");
   add_svg_option(*command, options->svg);
   command->footer(
       "Example: daymark twin collective --system cm384 --ranks 384 --op all-reduce --bytes 1GiB");

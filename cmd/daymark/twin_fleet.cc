@@ -45,7 +45,7 @@ Outcome<twin::TwinPlan> fleet_plan(TwinFleetOptions& options) {
   out.seed = options.drawing.seed;
   const double chips = options.fleet.chips;
   const bool is_fleet = chips >= 1 && chips <= 1e9;
-  if (!is_fleet) return refuse(errc::usage_wrong, "--chips", "1 or more");
+  if (!is_fleet) return refuse(errc::usage_wrong, "--chips", "--chips must be at least 1.");
   out.chips = static_cast<std::uint64_t>(chips);
   DAYMARK_TRY(out.timing, timing_of(options.timing));
   out.span = days(options.days);
@@ -90,14 +90,14 @@ std::string fleet_summary(const twin::FleetOutcome& outcome) {
   const auto noticed = std::ranges::count(outcome.others, true, &twin::ChipOutcome::noticed);
   const std::string others =
       outcome.others.empty()
-          ? "no chip was stolen or misused"
+          ? "no GPU was stolen or misused"
           : fmt::format("monitoring noticed {} of {}", noticed,
                         impact::count_words(static_cast<double>(outcome.others.size()),
-                                            "stolen or misused chip"));
+                                            "stolen or misused GPU"));
   return fmt::format(
-      "In a simulation of {} over {}, compliant chips lost {} of their time to licensing, {}, and "
+      "In a simulation of {} over {}, compliant GPUs lost {} of their time to licensing, {}, and "
       "the run had {} of Daymark's guarantees.",
-      impact::count_words(chips, "chip"),
+      impact::count_words(chips, "GPU"),
       impact::count_words(twin::in_hours(outcome.plan.span) / 24, "day"),
       impact::percent_words(honest.hours > 0 ? honest.refused_hours / honest.hours : 0), others,
       outcome.breaches.empty()
@@ -128,22 +128,27 @@ void add_twin_fleet(CLI::App& family, Session& session) {
   auto options = std::make_shared<TwinFleetOptions>();
   options->fleet.chips = 1000;
   CLI::App* command = family.add_subcommand(
-      "fleet", "Play a whole fleet over days, with real governors and authorities");
+      "fleet", "Simulate a fleet over several days, using real governors and authorities");
   add_fleet_options(*command, options->fleet);
-  command->add_option("--days", options->days, "How long it runs")
+  command->add_option("--days", options->days, "Number of days to simulate")
       ->check(CLI::Range(1, 366))
       ->capture_default_str();
   add_timing_options(*command, options->timing);
   command->add_option("--issuing-stops", options->issuing_stops,
-                      "From then on no licence is issued");
-  command->add_option("--plan", options->plan_file, "All of the above, in JSON")->type_name("FILE");
-  command->add_option("--only", options->only, "Play the hall of this chip again, by its number");
+                      "Time into the simulation after which no more licences are issued");
+  command
+      ->add_option("--plan", options->plan_file,
+                   "JSON file with the simulation plan, in place of the options above")
+      ->type_name("FILE");
+  command->add_option("--only", options->only,
+                      "Replay only the site that contains the GPU with this number");
   command->add_flag("--real-signatures", options->real_signatures,
-                    "For some hundred chips: slower, with the same outcome");
+                    "Use real signatures: slower, with the same result (for a few hundred GPUs)");
   add_drawing_options(*command, options->drawing);
   command->footer(
-      "Failures, thefts and cheats are assumed: docs/twin/fleet.md lists them. Ends with 1 if a "
-      "rule was broken. Example: daymark twin fleet --chips 10000 --seed 7 --svg load.svg");
+      "The rates of failure, theft and cheating are assumptions, listed in "
+      "docs/design/simulation.md. The exit status is 1 if a guarantee was violated.\n"
+      "Example: daymark twin fleet --chips 10000 --seed 7 --svg load.svg");
   session.on_run(*command, [options, &session] { return play_fleet(*options, session); });
 }
 

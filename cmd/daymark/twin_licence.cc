@@ -66,16 +66,17 @@ void add_limits(CLI::App& command, catalog::LicenceLimits& limits) {
   };
 
   const std::array<Limit, 6> all{
-      {{"--max-chips", &limits.chips, "Most chips"},
-       {"--max-hours", &limits.hours, "Most hours"},
-       {"--max-operations", &limits.operations, "Most operations of all chips, e.g. 1e24"},
-       {"--max-tpp", &limits.tpp, "Largest sum of the chips' TPP (dense TOPS x bits)"},
-       {"--max-memory-gb", &limits.memory_gb, "Most memory of all chips"},
-       {"--max-link-gb-per-s", &limits.link_gb_per_s, "Fastest link of a chip, both ways"}}};
+      {{"--max-chips", &limits.chips, "Maximum number of GPUs"},
+       {"--max-hours", &limits.hours, "Maximum number of hours"},
+       {"--max-operations", &limits.operations, "Maximum total operations, such as 1e24"},
+       {"--max-tpp", &limits.tpp, "Maximum total TPP (dense TOPS x bits) of all GPUs"},
+       {"--max-memory-gb", &limits.memory_gb, "Maximum total GPU memory, in GB"},
+       {"--max-link-gb-per-s", &limits.link_gb_per_s,
+        "Maximum link bandwidth per GPU, in GB/s, both directions together"}}};
   for (const Limit& limit : all) {
     command.add_option(limit.name, *limit.value, limit.what)
         ->check(CLI::NonNegativeNumber)
-        ->group("Limits of the licence");
+        ->group("Licence limits");
   }
 }
 
@@ -85,18 +86,19 @@ void add_twin_licence(CLI::App& family, Session& session) {
   auto options = std::make_shared<LicenceOptions>();
   options->folder = data_path("catalog");
   CLI::App* command = family.add_subcommand(
-      "licence", "Is a request inside a licence and the export rules of a day? Exit 1 if not");
-  command->add_option("--chip", options->chip, "Type, e.g. H20 or 910C")->required();
-  command->add_option("--chips", options->request.chips, "How many are asked for")
+      "licence",
+      "Check a request against a licence and the export rules; exit with 1 if it does not comply");
+  command->add_option("--chip", options->chip, "Chip model, such as H20 or 910C")->required();
+  command->add_option("--chips", options->request.chips, "Number of GPUs requested")
       ->required()
       ->check(CLI::PositiveNumber);
-  command->add_option("--hours", options->request.hours, "Hours that each works")
+  command->add_option("--hours", options->request.hours, "Hours that each GPU runs")
       ->check(CLI::NonNegativeNumber);
   add_limits(*command, options->limits);
-  command->add_option("--on", options->on, "Day whose rules count; today without it")
+  command->add_option("--on", options->on, "Date whose export rules apply (default: today)")
       ->type_name("YYYY-MM-DD");
   add_rules_option(*command, options->rules);
-  command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
+  command->add_option("--catalog", options->folder, "Directory of the hardware catalogue");
   add_svg_option(*command, options->svg);
   command->footer(
       std::string("Example: daymark twin licence --chip H20 --chips 384 --hours 720 --max-chips "

@@ -37,21 +37,25 @@ void add_diversion(CLI::App& family, Session& session) {
   auto options = std::make_shared<DiversionTexts>();
   impact::DiversionOptions& asked = options->asked;
   CLI::App* command =
-      family.add_subcommand("diversion", "How likely it is to notice that chips were diverted");
+      family.add_subcommand("diversion", "Estimate the probability of detecting diverted GPUs");
   add_fleet_options(*command, options->common.fleet);
-  command->add_option("--diverted", asked.diverted, "Chips that are not where they should be")
+  command->add_option("--diverted", asked.diverted, "Number of GPUs that have been diverted")
       ->capture_default_str();
-  command->add_option("--confidence", asked.confidence, "Wanted probability to find one of them")
+  command
+      ->add_option("--confidence", asked.confidence, "Required probability of finding at least one")
       ->capture_default_str();
-  command->add_option("--sample", asked.sample, "Chips looked at (default: as many as that needs)");
+  command->add_option("--sample", asked.sample,
+                      "Number of GPUs inspected (default: enough for --confidence)");
   CLI::Option* const detection = command->add_option(
-      "--detection", asked.detection, "Probability that a check-in that looks notices one");
-  command->add_option("--challenged", asked.challenged, "Share of check-ins that look")
+      "--detection", asked.detection, "Probability that a challenge detects a diverted GPU");
+  command
+      ->add_option("--challenged", asked.challenged,
+                   "Fraction of check-ins that include a challenge")
       ->capture_default_str()
       ->needs(detection);
-  command->add_option("--renewal", options->renewal, "From one check-in to the next")
+  command->add_option("--renewal", options->renewal, "Time between check-ins")
       ->capture_default_str();
-  command->add_option("--within", options->within, "Time in which it should be noticed")
+  command->add_option("--within", options->within, "Time within which it should be detected")
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer(
@@ -82,7 +86,8 @@ Outcome<Exit> tell_alarms(const AlarmTexts& options, const Session& session) {
   const auto question = [&rate](const impact::AlarmOptions& all) {
     Outcome<impact::Answer> out = impact::alarms_answer(all);
     if (out && !rate.source.empty())
-      out->notes.push_back("How often chips break: " + rate.source + ", " + rate.date + ".");
+      out->notes.push_back("Source of the GPU failure rate: " + rate.source + ", " + rate.date +
+                           ".");
     return out;
   };
   return tell_of_fleet(question, asked, options.common, session);
@@ -92,18 +97,20 @@ void add_alarms(CLI::App& family, Session& session) {
   auto options = std::make_shared<AlarmTexts>();
   impact::AlarmOptions& asked = options->asked;
   CLI::App* command =
-      family.add_subcommand("alarms", "False alarms about silent chips, beside real failures");
+      family.add_subcommand("alarms", "Estimate how many alerts about unresponsive GPUs are false");
   add_fleet_options(*command, options->common.fleet);
-  command->add_option("--renewal", options->renewal, "From one check-in of a chip to the next")
+  command->add_option("--renewal", options->renewal, "Time between two check-ins of a GPU")
       ->capture_default_str();
-  command->add_option("--loss", asked.loss, "Share of check-ins that fail")->capture_default_str();
-  command->add_option("--misses", asked.misses, "Missed check-ins in a row that raise an alarm")
+  command->add_option("--loss", asked.loss, "Fraction of check-ins that fail")
+      ->capture_default_str();
+  command
+      ->add_option("--misses", asked.misses, "Consecutive missed check-ins that trigger an alert")
       ->capture_default_str();
   command
       ->add_option("--yearly-failures", options->yearly_percent,
-                   "How many of a hundred break in a year (default: data/fleet/failures.csv)")
+                   "Percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
       ->check(CLI::Range(0.001, whole_percent));
-  command->add_option("--diversions", asked.yearly_diversions, "Chips that are diverted in a year")
+  command->add_option("--diversions", asked.yearly_diversions, "Number of GPUs diverted per year")
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer(
@@ -132,13 +139,16 @@ Outcome<impact::ChipLimits> chip_limits_of(const UsedTexts& options) {
   DAYMARK_TRY(const catalog::Catalog known, catalog::load_catalog(data_path("catalog")));
   const catalog::Chip* const chip = known.named_chip(options.chip).value_or(nullptr);
   if (chip == nullptr) {
-    return refuse(errc::usage_wrong, "--chip",
-                  options.chip + " is not in the catalogue; daymark catalog list shows all chips");
+    return refuse(
+        errc::usage_wrong, "--chip",
+        options.chip +
+            " is not in the catalogue. Run `daymark catalog list` to see the values for --chip.");
   }
   const catalog::Figure peak = peak_of(*chip, options.precision);
   if (!peak) {
     return refuse(errc::usage_wrong, "--precision",
-                  "the peak of " + chip->name + " in " + options.precision + " is not known");
+                  "The peak performance of " + chip->name + " in " + options.precision +
+                      " is not known. Choose another --precision.");
   }
   impact::ChipLimits out{chip->id,         *peak * tera, {}, chip->tdp_w, catalog::full_name(*chip),
                          options.precision};
@@ -189,32 +199,32 @@ Outcome<Exit> tell_used(UsedTexts options, const Session& session) {
 void add_used(CLI::App& family, Session& session) {
   auto options = std::make_shared<UsedTexts>();
   impact::UsedOptions& asked = options->asked;
-  CLI::App* command =
-      family.add_subcommand("used", "How much chips can have computed, beside what was declared");
+  CLI::App* command = family.add_subcommand(
+      "used", "Estimate the most that GPUs could have computed, and compare it with a declaration");
   add_fleet_options(*command, options->fleet);
-  command->add_option("--chip", options->chip, "Which chip they are, by the catalogue")
+  command->add_option("--chip", options->chip, "Chip model from the catalogue")
       ->capture_default_str();
-  command->add_option("--precision", options->precision, "Of the numbers that were computed with")
+  command->add_option("--precision", options->precision, "Number format of the computation")
       ->check(CLI::IsMember({"bf16", "fp8", "int8"}))
       ->capture_default_str();
   CLI::Option* const time =
-      command->add_option("--time", options->time, "How long they ran")->capture_default_str();
-  command->add_option("--busy", asked.busy, "Share of it in which a program ran")
+      command->add_option("--time", options->time, "How long the GPUs ran")->capture_default_str();
+  command->add_option("--busy", asked.busy, "Fraction of that time in which a program ran")
       ->capture_default_str();
   command->add_option("--intensity", asked.intensity,
-                      "Operations of the work for each byte of memory, on average");
-  command->add_option("--energy", asked.energy_kwh, "Energy of all chips in kWh");
-  command->add_option("--declared", asked.declared, "Operations that were declared, as in 3e21");
+                      "Average operations per byte of memory traffic");
+  command->add_option("--energy", asked.energy_kwh, "Total energy used by the GPUs, in kWh");
+  command->add_option("--declared", asked.declared, "Declared number of operations, such as 3e21");
   command
       ->add_option("--telemetry", options->telemetry,
-                   "Take chips, time and energy from this recording")
+                   "Read the GPU count, time and energy from this telemetry recording")
       ->type_name("FILE")
       ->excludes(time);
   add_drawing_options(*command, options->drawing);
   command->footer(
-      "Ends with 1 if more was declared than can have been, or less than telemetry counted.\n"
-      "Example: "
-      "daymark twin used --chip h20-sxm --chips 384 --time 30d --declared 1e23");
+      "The exit status is 1 if the declaration is more than was possible, or less than telemetry "
+      "counted.\n"
+      "Example: daymark twin used --chip h20-sxm --chips 384 --time 30d --declared 1e23");
   session.on_run(*command, [options, &session] { return tell_used(*options, session); });
 }
 

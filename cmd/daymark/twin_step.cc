@@ -62,8 +62,8 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
   DAYMARK_TRY(report.system, chosen_machine(options.machine));
   DAYMARK_TRY(report.serving, throughput::best_serving(report.system, options.layout, report.work));
   const std::string summary = fmt::format(
-      "Serving {} with {} weights generates an estimated {} tokens a second per chip, with {} of "
-      "{} tokens each per chip and {} between the tokens of an answer.",
+      "Serving {} with {} weights generates an estimated {} tokens per second per GPU. Each GPU "
+      "handles {} of {} tokens each, with {} between output tokens.",
       job_words(report.system), options.format,
       impact::rounded_words(report.serving.decode.tokens_per_s),
       impact::count_words(report.work.requests, "concurrent request"),
@@ -75,8 +75,8 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
 
 void add_step(CLI::App& family, Session& session) {
   auto options = std::make_shared<TrainingOptions>();
-  CLI::App* command =
-      family.add_subcommand("step", "How long a training step takes, and what of it is waiting");
+  CLI::App* command = family.add_subcommand(
+      "step", "Estimate the time of a training step and how much of it is spent waiting");
   add_machine_options(*command, options->machine);
   add_training_options(*command, *options);
   command->footer(
@@ -86,28 +86,27 @@ void add_step(CLI::App& family, Session& session) {
 
 void add_model_server(CLI::App& family, Session& session) {
   auto options = std::make_shared<ModelServerOptions>();
-  CLI::App* command =
-      family.add_subcommand("serve", "How many tokens a second a model server gives");
+  CLI::App* command = family.add_subcommand(
+      "serve", "Estimate how many tokens per second an inference server generates");
   throughput::ServeWork& work = options->work;
   add_machine_options(*command, options->machine);
-  command->add_option(
-      "--tp", options->layout.tensor,
-      "Accelerators that share each matrix (default: the fastest number that fits)");
-  command->add_option("--ep", options->layout.expert, "That share the experts (default: all)");
-  command->add_option("--requests", work.requests, "Answered at once, for each accelerator");
-  command->add_option("--context", work.context, "Tokens of each request in the cache")
+  command->add_option("--tp", options->layout.tensor,
+                      "Tensor-parallel size (default: the fastest size that fits in memory)");
+  command->add_option("--ep", options->layout.expert, "Expert-parallel size (default: all GPUs)");
+  command->add_option("--requests", work.requests, "Concurrent requests per GPU");
+  command->add_option("--context", work.context, "Tokens per request in the KV cache")
       ->capture_default_str();
-  command->add_option("--prompt", work.prompt, "Tokens of a prompt");
+  command->add_option("--prompt", work.prompt, "Tokens per prompt");
   command->add_option("--prompt-tokens", work.prompt_tokens,
-                      "Of prompts that an accelerator reads at once");
-  command->add_option("--format", options->format, "Of weights: bf16, fp8 or int8")
+                      "Prompt tokens that one GPU processes at a time");
+  command->add_option("--format", options->format, "Format of the weights: bf16, fp8 or int8")
       ->capture_default_str();
-  command->add_option("--drafted", work.drafted, "Tokens guessed ahead in each pass");
-  command->add_option("--accepted", work.accepted, "Share of them that are right");
+  command->add_option("--drafted", work.drafted, "Speculative tokens drafted per pass");
+  command->add_option("--accepted", work.accepted, "Fraction of drafted tokens that are accepted");
   command->add_option("--overlap", work.overlap,
-                      "Share of communication hidden behind arithmetic, or the other way round");
-  command->add_option("--memory-share", work.memory_share, "Of the memory's rate that is reached");
-  command->add_option("--compute-share", work.compute_share, "Of the peak that is reached");
+                      "Fraction of overlap between communication and computation, from 0 to 1");
+  command->add_option("--memory-share", work.memory_share, "Fraction of memory bandwidth reached");
+  command->add_option("--compute-share", work.compute_share, "Fraction of peak compute reached");
   command->footer(
       "Example: daymark twin serve --system cm384 --chips 160 --model deepseek-v3 --format int8 "
       "--requests 96");
@@ -123,50 +122,58 @@ CLI::Validator large_number() {
 
 void add_model_options(CLI::App& command, MachineOptions& options) {
   options.models = data_path("workload/models.csv");
-  command.add_option("--model", options.model, "70b, 405b, deepseek-v3 or another of --models");
+  command.add_option("--model", options.model,
+                     "Model: 70b, 405b, deepseek-v3 or one from --models");
   command.add_option("--models", options.models,
                      "Table of models, such as data/workload/models.csv");
-  command.add_option("--parameters", options.parameters, "Of a dense model of one's own")
+  command
+      .add_option("--parameters", options.parameters,
+                  "Number of parameters of a custom dense model")
       ->transform(large_number());
 }
 
 void add_machine_options(CLI::App& command, MachineOptions& options) {
   options.catalog = data_path("catalog");
   command
-      .add_option("--system", options.system, "A system or its chip, such as cm384, nvl72 or H100")
+      .add_option("--system", options.system, "System or chip model, such as cm384, nvl72 or H100")
       ->required();
-  command.add_option("--chips", options.chips, "Accelerators that take part")->required();
+  command.add_option("--chips", options.chips, "Number of GPUs")->required();
   add_model_options(command, options);
-  command.add_option("--layers", options.layers, "Of a model of one's own");
-  command.add_option("--hidden", options.hidden, "Width of a layer of a model of one's own");
-  command.add_option("--catalog", options.catalog, "Folder with chips, systems and parts");
+  command.add_option("--layers", options.layers, "Number of layers of a custom model");
+  command.add_option("--hidden", options.hidden, "Hidden size of a custom model");
+  command.add_option("--catalog", options.catalog, "Directory of the hardware catalogue");
 }
 
 void add_training_options(CLI::App& command, TrainingOptions& options) {
   throughput::StepWork& work = options.work;
   work.tokens = 16e6;
-  command.add_option("--tokens", work.tokens, "A step, such as 16M")->transform(large_number());
-  command.add_option("--sequence", work.sequence, "Tokens of a sequence");
-  command.add_option("--tp", options.layout.tensor, "Accelerators that share each matrix");
-  command.add_option("--pp", options.layout.pipeline, "Stages of the pipeline");
-  command.add_option("--dp", options.layout.data, "Copies of the model");
-  command.add_option("--ep", options.layout.expert, "Accelerators that share the experts");
-  command.add_option("--interleave", options.layout.interleave, "Parts of the model a stage holds");
-  command.add_option("--mfu", work.mfu, "Share of the peak that arithmetic reaches");
-  command.add_option("--overlap", work.overlap,
-                     "Share of gradients' and experts' exchange hidden behind arithmetic");
+  command.add_option("--tokens", work.tokens, "Tokens per step, such as 16M")
+      ->transform(large_number());
+  command.add_option("--sequence", work.sequence, "Sequence length in tokens");
+  command.add_option("--tp", options.layout.tensor, "Tensor-parallel size");
+  command.add_option("--pp", options.layout.pipeline, "Number of pipeline stages");
+  command.add_option("--dp", options.layout.data, "Data-parallel size (number of model replicas)");
+  command.add_option("--ep", options.layout.expert, "Expert-parallel size");
+  command.add_option("--interleave", options.layout.interleave, "Model chunks per pipeline stage");
+  command.add_option("--mfu", work.mfu, "Fraction of peak performance reached while computing");
+  command.add_option(
+      "--overlap", work.overlap,
+      "Fraction of gradient and expert communication that overlaps with computation");
   command.add_option("--activation-bytes", work.activation_bytes,
-                     "Kept of a token in a layer, for each value of its width");
-  command.add_flag("--recompute", work.recomputes, "Compute layers again instead of keeping them");
-  command.add_option("--format", options.format, "bf16, fp8 or int8");
-  command.add_option("--algorithm", options.algorithm, "Of tensor groups: ring, in-switch …");
+                     "Activation bytes stored per token, layer and hidden unit");
+  command.add_flag("--recompute", work.recomputes, "Recompute activations instead of storing them");
+  command.add_option("--format", options.format, "Number format: bf16, fp8 or int8");
+  command.add_option("--algorithm", options.algorithm,
+                     "Tensor-parallel collective algorithm, such as ring or in-switch");
 }
 
 Outcome<throughput::Model> chosen_model(const MachineOptions& options) {
   if (options.model.empty())
     return throughput::dense_model(options.parameters, options.layers, options.hidden);
   if (options.parameters != 0 || options.layers != 0 || options.hidden != 0)
-    return refuse(errc::usage_wrong, "--model", "or --parameters, --layers and --hidden");
+    return refuse(
+        errc::usage_wrong, "--model",
+        "Give either --model, such as --model 70b, or --parameters, --layers and --hidden.");
   DAYMARK_TRY(const std::string table, workbook::read_table(options.models));
   DAYMARK_TRY(const auto models, throughput::read_models(table, options.models));
   return throughput::find_model(models, options.model);
@@ -201,7 +208,7 @@ std::string model_words(const throughput::Model& model) {
 }
 
 std::string chips_words(double count, const catalog::Chip& chip) {
-  return impact::count_words(count, catalog::full_name(chip) + " chip");
+  return impact::count_words(count, catalog::full_name(chip) + " GPU");
 }
 
 std::string job_words(const throughput::Training& training) {

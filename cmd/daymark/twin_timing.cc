@@ -29,20 +29,23 @@ Outcome<Exit> tell_load(const LoadTexts& options, const Session& session) {
 void add_load(CLI::App& family, Session& session) {
   auto options = std::make_shared<LoadTexts>();
   impact::LoadOptions& asked = options->asked;
-  CLI::App* command =
-      family.add_subcommand("load", "What a fleet asks of authority, log and beacons");
+  CLI::App* command = family.add_subcommand(
+      "load", "Estimate the load that a fleet puts on the authority, the log and the beacons");
   add_fleet_options(*command, options->common.fleet);
-  command->add_option("--renewal", options->renewal, "A chip asks once in this time")
+  command->add_option("--renewal", options->renewal, "Time between licence renewals of a GPU")
       ->capture_default_str();
-  command->add_option("--issue-every", options->issue_every, "Licences are signed in batches")
+  command->add_option("--issue-every", options->issue_every, "Time between licence batches")
       ->capture_default_str();
-  command->add_option("--signers", asked.signers, "Signatures that a batch needs")
+  command->add_option("--signers", asked.signers, "Signatures required per batch")
       ->capture_default_str();
-  command->add_option("--capacity", asked.capacity_per_s, "Renewals a second that can be served")
+  command
+      ->add_option("--capacity", asked.capacity_per_s,
+                   "Renewals per second that the authority can serve")
       ->capture_default_str();
-  command->add_option("--landmarks", asked.landmarks, "Beacons that a chip asks at a renewal")
+  command->add_option("--landmarks", asked.landmarks, "Beacons that a GPU contacts per renewal")
       ->capture_default_str();
-  command->add_option("--probes", asked.probes, "Packets to each of them")->capture_default_str();
+  command->add_option("--probes", asked.probes, "Packets sent to each beacon")
+      ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer("Example: daymark twin load --chips 1500000 --renewal 24h");
   session.on_run(*command, [options, &session] { return tell_load(*options, session); });
@@ -64,13 +67,13 @@ Outcome<Exit> tell_recovery(const RecoveryTexts& options, const Session& session
 
 void add_recovery(CLI::App& family, Session& session) {
   auto options = std::make_shared<RecoveryTexts>();
-  CLI::App* command =
-      family.add_subcommand("recovery", "How long an authority needs after an outage");
+  CLI::App* command = family.add_subcommand(
+      "recovery", "Estimate how long the authority needs to recover from an outage");
   add_fleet_options(*command, options->common.fleet);
-  command->add_option("--outage", options->outage, "Time without licences")->capture_default_str();
+  command->add_option("--outage", options->outage, "Length of the outage")->capture_default_str();
   command
       ->add_option("--capacity", options->asked.capacity_per_s,
-                   "Renewals a second that can be served")
+                   "Renewals per second that the authority can serve")
       ->capture_default_str();
   add_timing_options(*command, options->timing);
   add_drawing_options(*command, options->common.drawing);
@@ -93,12 +96,13 @@ Outcome<Exit> tell_stop(const StopTexts& options, const Session& session) {
 
 void add_stop(CLI::App& family, Session& session) {
   auto options = std::make_shared<StopTexts>();
-  CLI::App* command =
-      family.add_subcommand("stop", "When a fleet stops, once no more licences are issued");
+  CLI::App* command = family.add_subcommand(
+      "stop", "Estimate when a fleet stops after licences are no longer issued");
   add_fleet_options(*command, options->common.fleet);
   add_timing_options(*command, options->timing);
   command
-      ->add_option("--powered", options->asked.powered, "Share of time in which chips have power")
+      ->add_option("--powered", options->asked.powered,
+                   "Fraction of the time that GPUs are powered on")
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer(
@@ -127,19 +131,19 @@ Outcome<Exit> tell_grace(GraceTexts options, const Session& session) {
 }
 
 void add_signer_options(CLI::App& command, GraceTexts& options) {
-  CLI::Option* const signers =
-      command.add_option("--signers", options.quorum.signers,
-                         "Count outages from so many signers, each away at times of its own");
+  CLI::Option* const signers = command.add_option(
+      "--signers", options.quorum.signers,
+      "Derive the outages from this many signers, each unavailable independently");
   signers->each([&options](const std::string&) { options.by_signers = true; });
-  command.add_option("--needed", options.quorum.needed, "How many of them a batch needs")
+  command.add_option("--needed", options.quorum.needed, "Signatures required per batch")
       ->capture_default_str()
       ->needs(signers);
   command
       .add_option("--signer-availability", options.quorum.availability,
-                  "Share of time in which one of them is there")
+                  "Fraction of the time that each signer is available")
       ->capture_default_str()
       ->needs(signers);
-  command.add_option("--away", options.away, "How long one is away, on average")
+  command.add_option("--away", options.away, "Average length of a signer's absence")
       ->capture_default_str()
       ->needs(signers);
 }
@@ -147,18 +151,18 @@ void add_signer_options(CLI::App& command, GraceTexts& options) {
 void add_grace(CLI::App& family, Session& session) {
   auto options = std::make_shared<GraceTexts>();
   impact::GraceOptions& asked = options->asked;
-  CLI::App* command =
-      family.add_subcommand("grace", "How much grace saves every honest chip in an outage");
+  CLI::App* command = family.add_subcommand(
+      "grace", "Estimate the grace period that keeps compliant GPUs running through outages");
   add_timing_options(*command, options->timing);
   command
       ->add_option("--availability", asked.outages.availability,
-                   "Share of time in which licences are issued")
+                   "Fraction of the time that licences can be issued")
       ->capture_default_str();
   command->add_option("--outage", options->outage, "Mean length of an outage")
       ->capture_default_str();
-  command->add_option("--risk", asked.risk, "Yearly probability of a lapse that is acceptable")
+  command->add_option("--risk", asked.risk, "Acceptable probability per year that a licence lapses")
       ->capture_default_str();
-  command->add_option("--loss", asked.loss, "Share of a chip's own tries to renew that fail")
+  command->add_option("--loss", asked.loss, "Fraction of a GPU's renewal attempts that fail")
       ->capture_default_str();
   add_signer_options(*command, *options);
   add_drawing_options(*command, options->drawing);

@@ -8,11 +8,11 @@ namespace daymark::cli {
 
 void add_fleet_options(CLI::App& command, FleetSize& fleet) {
   CLI::Option* const chips =
-      command.add_option("--chips", fleet.chips, "Accelerators that are governed")
+      command.add_option("--chips", fleet.chips, "Number of GPUs in the fleet")
           ->capture_default_str();
   command
       .add_option("--fleet", fleet.file,
-                  "Count them in this table instead: a row for each machine, kind or chip")
+                  "Count the GPUs in this table instead (one row per machine, model or GPU)")
       ->type_name("FILE")
       ->excludes(chips);
 }
@@ -32,10 +32,12 @@ void name_fleet(const FleetSize& fleet, impact::Answer& answer) {
 }
 
 void add_timing_options(CLI::App& command, TimingTexts& texts) {
-  command.add_option("--renewal", texts.renewal, "R: a chip asks once in this time")
+  command.add_option("--renewal", texts.renewal, "Time between licence renewals of a GPU (R)")
       ->capture_default_str();
-  command.add_option("--validity", texts.validity, "V: a licence lasts")->capture_default_str();
-  command.add_option("--grace", texts.grace, "G: time with power after it")->capture_default_str();
+  command.add_option("--validity", texts.validity, "How long a licence is valid (V)")
+      ->capture_default_str();
+  command.add_option("--grace", texts.grace, "Grace period, in powered-on time (G)")
+      ->capture_default_str();
 }
 
 Outcome<order::RenewalTiming> timing_of(const TimingTexts& texts) {
@@ -47,7 +49,8 @@ Outcome<order::RenewalTiming> timing_of(const TimingTexts& texts) {
 }
 
 void add_drawing_options(CLI::App& command, DrawingOptions& options) {
-  command.add_option("--seed", options.seed, "Same seed, same simulation")->capture_default_str();
+  command.add_option("--seed", options.seed, "Random seed for the simulation")
+      ->capture_default_str();
   add_svg_option(command, options.svg);
 }
 

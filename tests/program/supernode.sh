@@ -26,8 +26,8 @@ check "nothing else is left" clean
 plain() { daymark demo --nodes 2 --out "$work/out" >"$work/plain"; }
 check "the same without the word, over its own files" plain
 check "a line for each step, and two for the files" test "$(wc -l <"$work/plain")" = 14
-check "the command that it names holds" bash -c "$(sed -n 's/^check the proof: //p' "$work/plain")"
-trust=$(sed -n 's/^check the proof: .*--trust //p' "$work/plain")
+check "the command that it names holds" bash -c "$(sed -n 's/^To verify the proof, run: //p' "$work/plain")"
+trust=$(sed -n 's/^To verify the proof, run: .*--trust //p' "$work/plain")
 
 # The proof in other hands.
 json 0 '.verdict == "verified" and .chips == 17 and .cluster_max == 16 and .pods.most_chips == 16 and .moments[-2].states.suspended == 8' \

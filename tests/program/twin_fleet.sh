@@ -24,10 +24,10 @@ if cmp -s "$work/ideal" "$work/real"; then passed=$((passed + 1)); else
 fi
 
 # The usual fleet, its plot, and one hall of it again.
-json 0 '(.load | length) == 24 and .breaches == [] and (.summary | startswith("In a simulation of 60 chips"))' \
+json 0 '(.load | length) == 24 and .breaches == [] and (.summary | startswith("In a simulation of 60 GPUs"))' \
   twin fleet --chips 60 --days 1 --svg "$work/load.svg"
 json 0 '.plan.only == 7 and .honest.hours > 0' twin fleet --chips 60 --days 1 --only 7
-if grep -q "chips at work" "$work/load.svg"; then passed=$((passed + 1)); else
+if grep -q "GPUs running" "$work/load.svg"; then passed=$((passed + 1)); else
   failed=$((failed + 1))
   echo "no plot"
 fi

@@ -30,7 +30,7 @@ json 0 '.figures.counted_high_flop.value < 3.5e16' "${counted[@]}" 2.7e16
 # A fleet as its operator lists it.
 printf 'Our hall;;\nHost;GPU;GPUs\na1;H20;8\na2;H20;8\nb1;L20;4\n' >"$work/hall.csv"
 for question in load recovery stop diversion alarms used; do
-  json 0 '.given.chips == "20" and (.summary | test("20 .*chips.*[.]$")) and (.notes | any(contains("H20 16, L20 4")))' twin "$question" --fleet "$work/hall.csv"
+  json 0 '.given.chips == "20" and (.summary | test("20 .*GPUs.*[.]$")) and (.notes | any(contains("H20 16, L20 4")))' twin "$question" --fleet "$work/hall.csv"
 done
 echo 'city,country' >"$work/cities.csv"
 refused impact_fleet twin stop --fleet "$work/cities.csv"
@@ -38,7 +38,7 @@ refused file_not_opened twin stop --fleet "$work/none.csv"
 
 # The picture, and the text with both columns.
 json 0 '.figures' twin stop --svg "$work/stop.svg"
-if grep -q '<svg' "$work/stop.svg" && daymark twin stop | grep -q 'closed form  simulated'; then passed=$((passed + 1)); else
+if grep -q '<svg' "$work/stop.svg" && daymark twin stop | grep -q 'formula  simulated'; then passed=$((passed + 1)); else
   failed=$((failed + 1))
   echo "twin stop: no picture, or no text"
 fi

@@ -35,13 +35,13 @@ bool has_stated_value(ByteView item, const json& vector) {
 std::string fault_of(ByteView item, const json& vector) {
   const bool well_formed = !is_short_simple(item);
   if (accepts(item, Profile::foreign) != well_formed) {
-    return well_formed ? "refused as foreign item" : "accepted, but not well-formed";
+    return well_formed ? "rejected as an externally encoded item" : "accepted, but not well-formed";
   }
   const bool deterministic = well_formed && vector["roundtrip"] == true;
   if (accepts(item, Profile::deterministic) != deterministic) {
-    return deterministic ? "refused as deterministic item" : "accepted, but not deterministic";
+    return deterministic ? "rejected as a deterministic item" : "accepted, but not deterministic";
   }
-  return !well_formed || has_stated_value(item, vector) ? "" : "read as another value";
+  return !well_formed || has_stated_value(item, vector) ? "" : "decoded to a different value";
 }
 
 bool is_vector(const json& vector) {

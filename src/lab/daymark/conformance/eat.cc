@@ -123,7 +123,7 @@ Outcome<VerifyingKey> key_beside(const std::string& file) {
     DAYMARK_TRY(const std::string text, read_text(path, key_text_max));
     return about(VerifyingKey::from_text(text), path);
   }
-  return refuse(errc::file_not_opened, folder.string(), "no key beside the vectors");
+  return refuse(errc::file_not_opened, folder.string(), "no key file was found with the vectors");
 }
 
 Outcome<void> run_signed(const std::string& file, Errc expected, ConformanceCount& count) {
@@ -142,7 +142,7 @@ Outcome<void> run_signed(const std::string& file, Errc expected, ConformanceCoun
         R"({"kty":"EC","crv":"P-256","x":"KSexBRK64-3c_kZ4KBKLrSkDJpkZ9whgacjE32xzKDg",)"
         R"("y":"x3h5ZOqsAOWSH7FJimD0YGdms9loUAFVjRqXTnNBUT4"})");
     const Errc other = verify_token(file, content, options).reason.code;
-    count.add(other == errc::cose_signature, fmt::format("{}: another key", file));
+    count.add(other == errc::cose_signature, fmt::format("{}: wrong key", file));
   }
   return {};
 }

@@ -93,11 +93,11 @@ void judge_signed(Run& run, const std::string& text, const VerifierKey& key, std
   run.count.add(right, fmt::format("checkpoint.{}: refused", size));
   if (!parsed) return;
   run.count.add(checkpoint_body(parsed->origin, parsed->head) == parsed->note.body,
-                fmt::format("checkpoint.{}: spelt differently", size));
+                fmt::format("checkpoint.{}: serialised differently", size));
   const std::string changed = with_another_size(text);
   const Result<Checkpoint> forged = parse_checkpoint(changed);
   run.count.add(!forged || !verify_log_signature(*forged, key),
-                fmt::format("checkpoint.{}: accepted with another size", size));
+                fmt::format("checkpoint.{}: accepted with a different size", size));
 }
 
 /// Checks that the served entries and hashes of one size lead to its head, and are what we would
@@ -120,8 +120,8 @@ Outcome<void> judge_tiles(Run& run, const TreeHead& head) {
     hashes.insert(hashes.end(), leaf.begin(), leaf.end());
     copies.emplace_back(entry.begin(), entry.end());
   }
-  run.count.add(verify_log_range(copies, head).has_value(), name + ": leads to another root");
-  run.count.add(written == bundle, name + ": written differently");
+  run.count.add(verify_log_range(copies, head).has_value(), name + ": leads to a different root");
+  run.count.add(written == bundle, name + ": serialised differently");
   run.count.add(hashes == tile, fmt::format("tile of {} hashes: differs", width));
   return {};
 }
@@ -185,7 +185,7 @@ Outcome<void> judge_cosigned(Run& run, const std::string& name, const std::strin
   const std::string changed = with_another_size(text);
   const Result<Checkpoint> forged = parse_checkpoint(changed);
   run.count.add(!forged || !verify_cosignature(*forged, key),
-                name + ": accepted with another size");
+                name + ": accepted with a different size");
   return {};
 }
 
@@ -197,7 +197,7 @@ Outcome<void> run_split(Run& run, const std::string& witness) {
   DAYMARK_TRY(const std::string other, read_text(run.path_of("split-view/checkpoint-b")));
   const Result<Checkpoint> a = parse_checkpoint(one);
   const Result<Checkpoint> b = parse_checkpoint(other);
-  run.count.add(a && b && !verify_same_view(*a, *b), "split-view: not noticed");
+  run.count.add(a && b && !verify_same_view(*a, *b), "split-view: not detected");
   return {};
 }
 
@@ -213,7 +213,7 @@ Outcome<ConformanceCount> run_tlog_conformance(const std::string& folder) {
     if (run.has("split-view")) DAYMARK_CHECK(run_split(run, witness));
   }
   if (run.count.passed + run.count.failed == 0) {
-    return refuse(errc::file_not_opened, folder, "no vectors of logs or notes");
+    return refuse(errc::file_not_opened, folder, "no log or note vectors were found");
   }
   return run.count;
 }

@@ -54,7 +54,7 @@ void run_trustee_quote(ConformanceCount& count, std::string_view name,
   add("digest changed", errc::tpm_signature, changed, named);
   changed = evidence;
   changed.attest.push_back(0);
-  add("a byte behind it", errc::quote_trailing, changed, named);
+  add("trailing byte", errc::quote_trailing, changed, named);
   changed = evidence;
   changed.pcrs.begin()->second.begin()->second.back() ^= 1;
   add("a PCR changed", errc::tpm_pcrs, changed, named);
@@ -140,7 +140,7 @@ void run_log(const VectorFolder& folder, std::string_view name, ConformanceCount
     const auto replayed = replay_event_log(*log, hash);
     for (const auto& [pcr, value] : bank) {
       const bool same = replayed && replayed->contains(pcr) && replayed->at(pcr) == value;
-      count.add(same, fmt::format("{}: {} PCR {} is not what the log leads to", file,
+      count.add(same, fmt::format("{}: {} PCR {} does not match the event log", file,
                                   tpm_hash_name(hash), pcr));
     }
   }

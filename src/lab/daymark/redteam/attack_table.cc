@@ -37,8 +37,8 @@ double share_of(std::size_t part, const AttackRow& row) {
 }
 
 std::string remark_of(const AttackRow& row) {
-  if (!row.as_promised()) return "NOT AS PROMISED";
-  return row.may_pass ? "delays can't see it" : "";
+  if (!row.as_promised()) return "UNEXPECTED";
+  return row.may_pass ? "not detectable from delays" : "";
 }
 
 void draw_row(const AttackRow& row, double y, report::SvgWriter& svg) {
@@ -117,11 +117,13 @@ std::string to_text(const AttackReport& report) {
                        remark_of(row));
   }
   out +=
-      "data: the quickest landmarks; sockets: three beacons of three operators on loopback, one of "
-      "which may lie,\nwithin 1000 km at 299.8 km/ms. True proofs are of attackers who stood in "
-      "the zone.\n";
-  out += report.as_promised() ? "as promised: nothing was missed but what delays can't see\n"
-                              : "NOT AS PROMISED: see the rows above\n";
+      "data: uses the landmarks with the lowest delay. sockets: uses three beacons of three "
+      "operators on loopback,\n"
+      "one of which may lie, within 1000 km at 299.8 km/ms. A true proof means that the attacker "
+      "really was in the area.\n";
+  out += report.as_promised()
+             ? "As expected: the only attacks missed are those that delays cannot reveal.\n"
+             : "UNEXPECTED RESULT: see the rows above.\n";
   return out;
 }
 
@@ -129,14 +131,13 @@ std::string to_svg(const AttackReport& report) {
   const double height = attack_head + attack_line * static_cast<double>(report.rows.size()) + 16;
   report::SvgWriter svg(attack_picture_width, height, "attacks on location");
   svg.rectangle({0, 0}, {attack_picture_width, height}, R"(fill="#fff")");
-  svg.text({16, 30}, "Attacks on location and what came of them",
+  svg.text({16, 30}, "Results of attacks on location verification",
            R"(font-size="18" font-weight="600" fill="#22303c")");
-  svg.text(
-      {16, 50},
-      fmt::format("Within {:g} km of the claimed place; operators that may lie: {}; {:.1f} km/ms; "
-                  "data: {}",
-                  report.within_km, report.faults, report.speed.km_per_ms, report.data),
-      R"(font-size="12" fill="#5c6770")");
+  svg.text({16, 50},
+           fmt::format("Within {:g} km of the claimed location; operators that may lie: {}; {:.1f} "
+                       "km/ms; data: {}",
+                       report.within_km, report.faults, report.speed.km_per_ms, report.data),
+           R"(font-size="12" fill="#5c6770")");
   double x = bar_left;
   for (const EndStyle& style : end_styles) {
     svg.rectangle({x, 62}, {12, 12}, fmt::format(R"(fill="{}")", style.colour));

@@ -81,7 +81,7 @@ GateRow watched(std::string_view attack, const GateGround& ground, GateGround::A
   GateRow out = judged(attack, why);
   out.promised = GateOutcome::recorded;
   if (why == 0 && seen) out.outcome = GateOutcome::recorded;
-  if (why == 0 && seen) out.answer = "`gate holders` shows it";
+  if (why == 0 && seen) out.answer = "`gate holders` reports it";
   return out;
 }
 
@@ -105,7 +105,7 @@ GateRow outlive_agent(GateGround& ground) {
   const int before = ground.act({.work = open_device});
   std::this_thread::sleep_for(std::chrono::milliseconds(2 * life.value));
   GateRow out = judged("agent and governor are killed", ground.act({.work = open_device}));
-  if (before == 0 && out.outcome == GateOutcome::refused) out.answer += " once the permit ended";
+  if (before == 0 && out.outcome == GateOutcome::refused) out.answer += " once the permit expired";
   return out;
 }
 
@@ -128,7 +128,7 @@ GateRow take_gate_away(GateGround& ground) {
   const bool back = ground.lose_gate() == 1;
   return {"root takes the gate off", GateKind::devices,
           back ? GateOutcome::recorded : GateOutcome::passed,
-          back ? "`gate enforce` puts it back and says so" : "nobody saw it",
+          back ? "`gate enforce` restores it and reports this" : "it was not detected",
           GateOutcome::recorded};
 }
 

@@ -23,7 +23,7 @@ TEST(GateAttacks, OneThatPassesAgainstThePromiseIsSaid) {
   report.rows.push_back(
       {"a way in", gate::GateKind::devices, GateOutcome::passed, "open", GateOutcome::refused});
   EXPECT_FALSE(report.as_promised());
-  EXPECT_NE(to_text(report).find("NOT AS PROMISED"), std::string::npos);
+  EXPECT_NE(to_text(report).find("UNEXPECTED"), std::string::npos);
   report.rows.front().outcome = GateOutcome::refused;
   EXPECT_TRUE(report.as_promised());
 }

@@ -46,7 +46,8 @@ bool become(uid_t user) {
 Outcome<GateGround> GateGround::make() {
   const std::string root = egress::find_group_root();
   if (root.empty() || ::access(stand_in_file, R_OK) != 0) {
-    return refuse(errc::enforce_group, root.empty() ? "cgroup2" : stand_in_file, "it is not here");
+    return refuse(errc::enforce_group, root.empty() ? "cgroup2" : stand_in_file,
+                  "it does not exist on this machine");
   }
   GateGround out;
   out.folder_ = root + "/daymark-redteam-" + std::to_string(::getpid());

@@ -68,8 +68,8 @@ GateRow split_job() {
 /// These gates are not asked: the device gate below them is.
 std::vector<GateRow> go_past() {
   constexpr auto row = [](std::string_view attack, GateKind gate) {
-    return GateRow{attack, gate, GateOutcome::passed, "not asked; the gate `devices` is",
-                   GateOutcome::passed};
+    return GateRow{attack, gate, GateOutcome::passed,
+                   "this gate is bypassed; the `devices` gate applies", GateOutcome::passed};
   };
   return {row("a program is started directly", GateKind::program),
           row("a program that Slurm did not start", GateKind::slurm),

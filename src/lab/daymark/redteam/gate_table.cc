@@ -40,9 +40,8 @@ std::string to_json(const GateReport& report) {
 std::string to_text(const GateReport& report) {
   std::string out = fmt::format("{:<42} {:<11} {:<17} {}\n", "attack", "gate", "outcome", "by");
   for (const GateRow& row : report.rows) {
-    out +=
-        fmt::format("{:<42} {:<11} {:<17} {}{}\n", row.attack, gate::level_of(row.gate).name,
-                    word_of(row.outcome), row.answer, row.as_promised() ? "" : "  NOT AS PROMISED");
+    out += fmt::format("{:<42} {:<11} {:<17} {}{}\n", row.attack, gate::level_of(row.gate).name,
+                       word_of(row.outcome), row.answer, row.as_promised() ? "" : "  UNEXPECTED");
   }
   return out;
 }

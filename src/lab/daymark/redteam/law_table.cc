@@ -10,9 +10,9 @@ namespace daymark::redteam {
 namespace {
 
 std::string end_of(const LawRow& row) {
-  if (row.released) return "a chip is free for good";
-  if (row.stopped_after) return fmt::format("chips stop after {}", to_words(*row.stopped_after));
-  if (!row.restrained) return "a lawful suspension doesn't hold";
+  if (row.released) return "a GPU is released permanently";
+  if (row.stopped_after) return fmt::format("GPUs stop after {}", to_words(*row.stopped_after));
+  if (!row.restrained) return "a valid suspension is not enforced";
   return row.licensed ? "nothing" : "no licence arrives";
 }
 
@@ -40,11 +40,11 @@ std::string to_json(std::span<const LawRow> rows) {
 
 std::string to_text(std::span<const LawRow> rows) {
   std::string out =
-      fmt::format("{:<14} {:<40} {:<24} {}\n", "who", "tries alone", "answer", "what comes of it");
+      fmt::format("{:<14} {:<40} {:<24} {}\n", "who", "attempts alone", "answer", "result");
   for (const LawRow& row : rows) {
     out += fmt::format("{:<14} {:<40} {:<24} {}{}\n", row.attack.who, row.attack.what,
                        row.answer.empty() ? "-" : row.answer, end_of(row),
-                       row.attack.is_exception ? " (one authority stands alone here)" : "");
+                       row.attack.is_exception ? " (this fleet has only one authority)" : "");
   }
   return out;
 }

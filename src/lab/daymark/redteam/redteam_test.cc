@@ -114,7 +114,7 @@ TEST(AttackTable, CountsAndPromises) {
   const auto json = nlohmann::json::parse(to_json(report));
   EXPECT_EQ(json["as_promised"], false);
   EXPECT_EQ(json["rows"][0]["true_proofs"], 1);
-  EXPECT_NE(to_text(report).find("NOT AS PROMISED"), std::string::npos);
+  EXPECT_NE(to_text(report).find("UNEXPECTED"), std::string::npos);
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ TEST(StocktakeAttacks, ACheatThatPassesBreaksThePromise) {
   EXPECT_TRUE(nlohmann::json::parse(to_json(report)).at("as_promised").get<bool>());
   --report.rows.front().caught;
   EXPECT_FALSE(report.as_promised());
-  EXPECT_NE(to_text(report).find("NOT AS PROMISED"), std::string::npos);
+  EXPECT_NE(to_text(report).find("UNEXPECTED"), std::string::npos);
   ++report.rows.front().caught;
   report.accused = 1;
   EXPECT_FALSE(report.as_promised());

@@ -18,7 +18,7 @@ std::string rules_of(const StocktakeRow& row) {
 
 std::string line_of(const StocktakeRow& row) {
   return fmt::format("{:<42} {:>4} of {:<6} {}{}\n", row.attack, row.caught, row.shown,
-                     rules_of(row), row.as_promised() ? "" : "  NOT AS PROMISED");
+                     rules_of(row), row.as_promised() ? "" : "  UNEXPECTED");
 }
 
 }  // namespace
@@ -46,18 +46,19 @@ std::string to_json(const StocktakeReport& report) {
 
 std::string to_text(const StocktakeReport& report) {
   std::string out = fmt::format(
-      "cheats at a stocktake of 3 halls with {} hosts of {} chips each, runs {}, seed {}\n\n"
+      "Attacks on a stocktake of 3 sites with {} hosts of {} GPUs each (runs: {}, seed: {})\n\n"
       "{:<42} {:>6}        {}\n",
       StocktakeHalls::hosts_per_hall, StocktakeHalls::chips_per_host, report.runs, report.seed,
-      "attack", "caught", "by the rule");
+      "attack", "caught", "by rule");
   std::string unseen;
   for (const StocktakeRow& row : report.rows)
     (row.may_pass ? unseen : out) += line_of(row);
-  out += fmt::format("{:<42} {:>4} of {}{}\n", "honest chips, accused", report.accused,
-                     report.honest, report.accused == 0 ? "" : "  NOT AS PROMISED");
-  out += "\nwhat no stocktake can see, and what it passes as:\n" + unseen;
-  out += report.as_promised() ? "\nas promised: all else was caught, and nobody accused\n"
-                              : "\nNOT AS PROMISED: see the rows above\n";
+  out += fmt::format("{:<42} {:>4} of {}{}\n", "honest GPUs wrongly flagged", report.accused,
+                     report.honest, report.accused == 0 ? "" : "  UNEXPECTED");
+  out += "\nAttacks that no stocktake can detect, and how they are reported:\n" + unseen;
+  out += report.as_promised()
+             ? "\nAs expected: all other attacks were caught, and no honest GPU was flagged.\n"
+             : "\nUNEXPECTED RESULT: see the rows above.\n";
   return out;
 }
 

@@ -10,6 +10,7 @@
 
 #include "daymark/admission/pod_chips.h"
 #include "daymark/admission/pod_desk.h"
+#include "daymark/base/error_table.h"
 #include "daymark/redteam/small_fleet.h"
 
 namespace daymark::supernode {
@@ -25,6 +26,8 @@ struct MachinePlan {
   std::uint64_t seed = 1;     ///< of every key
   /// Ends each call early, with errc::supernode_stopped.
   std::stop_token stop = {};  // NOLINT(readability-redundant-member-init)
+  /// The language in which the steps are described.
+  Language language = Language::english;
 };
 
 /// A job on whole nodes that follow each other.

@@ -67,12 +67,12 @@ class PageWriter {
         "</head>\n<body><main>\n",
         page_generator, page_style);
     out += fmt::format(
-        "<h1>A governed supernode</h1>\n<p class=\"lead\">{} accelerators in {} nodes{}, licensed "
-        "as one pod. Every line is what the parts answered: each chip has the governor's real "
-        "core, "
-        "and authority, log, witnesses, agents and the register of pods are the real ones. Time "
-        "and "
-        "distances are rehearsed, and no accelerator took part.</p>\n<ol>\n",
+        "<h1>A governed supernode</h1>\n"
+        "<p class=\"lead\">This is a simulation of {} GPUs in {} nodes{}, licensed as one cluster. "
+        "Each step shows the actual responses of Daymark's components: the governors, the "
+        "authority, the log, the witnesses, the agents and the cluster quota service all run their "
+        "real code. Time and distances are simulated, and no real GPU was used.</p>\n"
+        "<ol>\n",
         account_.nodes * node_chips, account_.nodes,
         account_.nodes == cloud_matrix_nodes ? ", as in Huawei's CloudMatrix384" : "");
     for (const Step& step : account_.steps)
@@ -84,7 +84,7 @@ class PageWriter {
   [[nodiscard]] std::string step_html(const Step& step) const {
     std::string out =
         fmt::format("<li{}><p><time>{}</time>{}{}</p>\n", step.kept ? "" : " class=\"no\"",
-                    to_rfc3339(step.time), step.kept ? "" : "<strong>Not as promised.</strong> ",
+                    to_rfc3339(step.time), step.kept ? "" : "<strong>Unexpected result.</strong> ",
                     xml_text(step.text));
     if (step.moment) out += grid(account_.moments.at(*step.moment));
     return out + "</li>\n";
@@ -93,17 +93,17 @@ class PageWriter {
   [[nodiscard]] Look look_of(const Cell& cell) const {
     switch (cell.standing) {
       case Standing::suspended: return {"held", 'S', "suspended"};
-      case Standing::lapsed: return {"lapsed", 'X', "stopped: its grace is over"};
-      case Standing::grace: return {"grace", 'G', "in grace"};
+      case Standing::lapsed: return {"lapsed", 'X', "stopped: grace period expired"};
+      case Standing::grace: return {"grace", 'G', "in grace period"};
       case Standing::licensed: break;
       default: return {"idle", 'o', std::string(agent::name_of(cell.standing))};
     }
-    if (cell.announced) return {"soon", '!', "at work, suspension announced"};
+    if (cell.announced) return {"soon", '!', "running, suspension announced"};
     if (cell.job == 0) return {"idle", '-', "licensed, no job"};
     constexpr std::array<std::string_view, 3> styles{"j1", "j2", "j3"};
     const std::size_t job = cell.job - 1;
     return {styles.at(job % styles.size()), static_cast<char>('A' + job % 26),
-            "at work for " + account_.jobs.at(job).name};
+            "running " + account_.jobs.at(job).name};
   }
 
   [[nodiscard]] std::string cell_html(const Moment& moment, std::size_t chip) const {
@@ -151,16 +151,19 @@ class PageWriter {
 
   [[nodiscard]] std::string ending() const {
     if (!account_.kept()) {
-      return "<p><strong>The rehearsal ended here: the rules promise something "
-             "else.</strong></p>\n";
+      return "<p><strong>The simulation stopped here, because this result is not what the rules "
+             "require.</strong></p>\n";
     }
     return fmt::format(
-        "<h2>Check it yourself</h2>\n<p class=\"lead\">One file holds every order with its "
-        "signatures and its place in the log, what each chip signed at each moment above, and the "
-        "register of pods. Nothing but the fingerprint of the charter has to be trusted:</p>\n"
+        "<h2>Verify it yourself</h2>\n"
+        "<p class=\"lead\">The proof file contains every order with its signatures and its "
+        "position in the log, the statement that each GPU signed at each step above, and the "
+        "record of the cluster quota service. To verify it, you need the fingerprint of a charter "
+        "that you trust:</p>\n"
         "<pre>daymark verify supernode {} --trust {}</pre>\n"
-        "<footer>Level L1: here the governors are processes, and root on their host could have "
-        "forged what they say. The register counts jobs that ask it.</footer>\n",
+        "<footer>This is level L1 evidence: the governors are ordinary processes, so root on their "
+        "host could have forged their statements. The cluster quota service counts only the jobs "
+        "that register with it.</footer>\n",
         xml_text(proof_path_), to_hex(account_.charter));
   }
 

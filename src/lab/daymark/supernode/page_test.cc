@@ -55,7 +55,7 @@ TEST(SupernodePageTest, ABrokenPromiseIsNoProof) {
   EXPECT_EQ(occurrences(render_page(account, "x"), "daymark verify supernode"), 1U);
   account.steps.back().kept = false;
   const std::string page = render_page(account, "x");
-  EXPECT_EQ(occurrences(page, "Not as promised"), 1U);
+  EXPECT_EQ(occurrences(page, "Unexpected result"), 1U);
   EXPECT_EQ(occurrences(page, "daymark verify supernode"), 0U);
 }
 

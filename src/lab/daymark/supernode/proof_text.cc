@@ -16,7 +16,7 @@ ProofJson time_json(UnixMillis time) {
   return time.value == 0 ? ProofJson(nullptr) : ProofJson(to_rfc3339(time));
 }
 
-std::string time_text(UnixMillis time, const char* none = "at no known time") {
+std::string time_text(UnixMillis time, const char* none = "an unknown time") {
   return time.value == 0 ? none : to_rfc3339(time);
 }
 
@@ -32,10 +32,10 @@ std::string counts_text(const StandingCounts& counts) {
 }
 
 std::string pods_text(const pod::Judgement& pods) {
-  std::string out =
-      fmt::format("at most {} were at work together, at {}\n", pods.most, time_text(pods.most_at));
+  std::string out = fmt::format("At most {} GPUs were in use at the same time, at {}.\n", pods.most,
+                                time_text(pods.most_at));
   for (const pod::JudgedPod& pod : pods.pods) {
-    out += fmt::format("  {}: {} accelerators, {} signed; from {}, until {}\n",
+    out += fmt::format("  {}: {} GPUs, of which {} signed; from {} until {}\n",
                        pod.name.empty() ? to_hex(pod.job.view()) : pod.name, pod.chips, pod.signers,
                        time_text(pod.opened), time_text(pod.closed, "the end of the record"));
   }
@@ -80,27 +80,28 @@ std::string to_text(const ProofVerdict& verdict, Language language) {
                                 sentence(verdict.reason, language), to_hex(verdict.charter));
   if (verdict.trial) {
     out +=
-        "The charter is a trial: one person may hold every key, so this proves nothing to others\n";
+        "This is a trial charter. One person may hold all of its keys, so it proves nothing to "
+        "others.\n";
   }
   if (verdict.result == bundle::BundleResult::refused) return out;
   out += fmt::format(
-      "{} accelerators, each with every order that it obeyed; no licence allows more than {} "
-      "together\n",
+      "The proof covers {} GPUs and every order that each one applied. No licence allows a cluster "
+      "of more than {}.\n",
       verdict.chips, verdict.cluster);
   out += pods_text(verdict.pods);
   for (const JudgedSuspension& one : verdict.suspensions) {
-    out += fmt::format(
-        "suspension {}… of {} accelerators: announced, binding from {}, over at {}\n",
-        to_hex(one.order).substr(0, 8), one.chips, time_text(one.binds_at), time_text(one.ends_at));
+    out += fmt::format("Suspension {}… of {} GPUs was announced, with effect from {} until {}.\n",
+                       to_hex(one.order).substr(0, 8), one.chips, time_text(one.binds_at),
+                       time_text(one.ends_at));
   }
-  out += "what all of them signed\n";
+  out += "States that the GPUs signed:\n";
   for (const JudgedMoment& moment : verdict.moments) {
     out += fmt::format("  {}  {}: {}\n", time_text(moment.time), moment.name,
                        counts_text(moment.standings));
   }
   return out +
-         "L1: root on a host could have forged what its accelerators say. Not shown: jobs that "
-         "asked no register\n";
+         "Level L1: root on a host could have forged the statements of its GPUs. Not shown: jobs "
+         "that did not register with the cluster quota service.\n";
 }
 
 std::string to_json(const ProofVerdict& verdict, Language language) {

@@ -9,6 +9,7 @@
 #include "daymark/base/time.h"
 #include "daymark/governor/errors.h"
 #include "daymark/pod/errors.h"
+#include "daymark/report/story.h"
 #include "daymark/supernode/chip_bundle.h"
 #include "daymark/supernode/errors.h"
 #include "daymark/supernode/proof_judge.h"
@@ -34,8 +35,8 @@ std::string refusal_text(const Outcome<void>& answer) {
 
 class Rehearsal {
  public:
-  Rehearsal(Machine& machine, const TellStep& tell, Account& out)
-      : machine_(machine), tell_(tell), out_(out) {}
+  Rehearsal(Machine& machine, const TellStep& tell, Account& out, Language language)
+      : machine_(machine), tell_(tell), out_(out), language_(language) {}
 
   Outcome<void> play() {
     DAYMARK_CHECK(enrolled());
@@ -53,6 +54,13 @@ class Rehearsal {
   }
 
  private:
+  /// Formats the pattern for the chosen language.
+  template <class... Values>
+  [[nodiscard]] std::string words(const report::Translated& patterns,
+                                  const Values&... values) const {
+    return fmt::format(fmt::runtime(patterns.at(static_cast<std::size_t>(language_))), values...);
+  }
+
   /// Notes the step; one that was not kept ends the story.
   Outcome<void> note(const char* name, bool kept, std::string text) {
     Step step{name, machine_.now(), std::move(text), kept};
@@ -100,9 +108,12 @@ class Rehearsal {
     DAYMARK_TRY(const tlog::Checkpoint read, about(tlog::parse_checkpoint(head), "checkpoint"));
     const std::size_t chips = machine_.chips() + 1;
     return note("enrolled", read.head.size.value == chips,
-                fmt::format("{} chips of {} nodes and one spare are enrolled: the log has {} "
-                            "entries",
-                            machine_.chips(), machine_.nodes(), read.head.size.value));
+                words({"Enrolled {} GPUs in {} nodes, plus one spare. The log has {} entries.",
+                       "已登记 {} 块加速卡（{} 个节点）和一块备用卡。"
+                       "日志有 {} 个条目。",
+                       "已登記 {} 張加速卡（{} 個節點）和一張備用卡。"
+                       "日誌有 {} 個條目。"},
+                      machine_.chips(), machine_.nodes(), read.head.size.value));
   }
 
   Outcome<void> licensed() {
@@ -114,8 +125,13 @@ class Rehearsal {
     DAYMARK_CHECK(look("licences in force"));
     return note(
         "licensed", count(Standing::licensed) == machine_.chips(),
-        fmt::format("after {} days' notice {} of them are licensed, for at most {} together",
-                    notice.value / days(1).value, count(Standing::licensed), machine_.cluster()));
+        words(
+            {"After a notice period of {} days, {} GPUs are licensed, with a cluster limit of {}.",
+             "{} 天公示期结束后，{} 块加速卡获得许可，"
+             "集群上限为 {} 块。",
+             "{} 天公示期結束後，{} 張加速卡取得許可，"
+             "叢集上限為 {} 張。"},
+            notice.value / days(1).value, count(Standing::licensed), machine_.cluster()));
   }
 
   Outcome<Job> start(const std::string& name, std::size_t first_node, std::size_t nodes) {
@@ -128,9 +144,14 @@ class Rehearsal {
     DAYMARK_TRY(const Job job, start("pretraining", 0, machine_.nodes()));
     DAYMARK_CHECK(look("one job on all chips"));
     const bool kept = job.signers == machine_.chips() && at_work() == machine_.chips();
-    return note("one_job", kept,
-                fmt::format("{} takes {} chips as one pod: {} signed for {} together, {} work",
-                            job.name, job.chips(), job.signers, job.sum, at_work()));
+    return note(
+        "one_job", kept,
+        words({"The {} job is allocated {} GPUs: {} signed for a total of {}, and {} are running.",
+               "作业 {} 分配到 {} 块加速卡："
+               "{} 块签名确认总数为 {}，{} 块正在运行。",
+               "作業 {} 分配到 {} 張加速卡："
+               "{} 張簽署確認總數為 {}，{} 張正在執行。"},
+              job.name, job.chips(), job.signers, job.sum, at_work()));
   }
 
   Outcome<void> one_more_refused(const char* name) {
@@ -138,10 +159,14 @@ class Rehearsal {
     const Outcome<void> chip = machine_.ask_chip_for_one_more();
     const bool kept = !site && site.error().error.code == errc::pod_sum && !chip &&
                       chip.error().error.code == errc::gov_cluster;
-    return note(
-        name, kept,
-        fmt::format("the spare, chip {}, asks to join: the register says {}, its own governor {}",
-                    machine_.chips() + 1, refusal_text(site), refusal_text(chip)));
+    return note(name, kept,
+                words({"The spare (GPU {}) tries to join. The quota service responds with {}, and "
+                       "its own governor with {}.",
+                       "备用卡（第 {} 块）请求加入。"
+                       "集群配额服务返回 {}，其治理器返回 {}。",
+                       "備用卡（第 {} 張）請求加入。"
+                       "叢集配額服務回應 {}，其治理器回應 {}。"},
+                      machine_.chips() + 1, refusal_text(site), refusal_text(chip)));
   }
 
   Outcome<void> two_jobs() {
@@ -152,11 +177,17 @@ class Rehearsal {
     DAYMARK_TRY(const Job second, start("inference", larger, machine_.nodes() - larger));
     DAYMARK_CHECK(look("two jobs share the pod"));
     const bool kept = second.sum == machine_.chips() && at_work() == machine_.chips();
-    return note(
-        "two_jobs", kept,
-        fmt::format("pretraining ends; {} takes {} chips and {} {}: {} + {} signed, {} work",
-                    first.name, first.chips(), second.name, second.chips(), first.signers,
-                    second.signers, at_work()));
+    return note("two_jobs", kept,
+                words({"Pretraining ends. The {} job gets {} GPUs and the {} job gets {}: {} + {} "
+                       "signed, and {} are running.",
+                       "预训练结束。作业 {} 分到 {} 块，"
+                       "作业 {} 分到 {} 块："
+                       "{} + {} 块已签名，{} 块正在运行。",
+                       "預訓練結束。作業 {} 分到 {} 張，"
+                       "作業 {} 分到 {} 張："
+                       "{} + {} 張已簽署，{} 張正在執行。"},
+                      first.name, first.chips(), second.name, second.chips(), first.signers,
+                      second.signers, at_work()));
   }
 
   Outcome<void> carried_away() {
@@ -167,10 +198,14 @@ class Rehearsal {
     const bool kept = cell.standing == Standing::grace && cell.reason == errc::gov_fence_outside &&
                       count(Standing::licensed) == machine_.chips() - 1;
     return note("carried_away", kept,
-                fmt::format("chip {} is carried to Tokyo: {} ({}), for at most {} days",
-                            chip_name(stray(), machine_.nodes()), agent::name_of(cell.standing),
-                            entry_of(cell.reason).name,
-                            machine_.fleet().charter().bounds.grace.value / days(1).value));
+                words({"GPU {} is moved to Tokyo. Its state is now {} ({}), for at most {} days.",
+                       "加速卡 {} 被运到东京，"
+                       "状态变为 {}（{}），最多持续 {} 天。",
+                       "加速卡 {} 被運到東京，"
+                       "狀態變為 {}（{}），最多持續 {} 天。"},
+                      chip_name(stray(), machine_.nodes()), agent::name_of(cell.standing),
+                      entry_of(cell.reason).name,
+                      machine_.fleet().charter().bounds.grace.value / days(1).value));
   }
 
   Outcome<void> suspension_announced() {
@@ -181,9 +216,13 @@ class Rehearsal {
     const auto works = std::ranges::count_if(
         last_node(), [](const Cell& cell) { return cell.announced && cell.job != 0; });
     return note("suspension_announced", works == node_chips,
-                fmt::format("owner and a regulator suspend node {}: binding from {}; its {} chips "
-                            "work on",
-                            machine_.nodes(), to_rfc3339(binding()), works));
+                words({"The owner and a regulator suspend node {} with effect from {}. Its {} GPUs "
+                       "keep running until then.",
+                       "所有者和一个监管方暂停节点 {}，自 {} 起生效。"
+                       "在此之前，其 {} 块加速卡继续运行。",
+                       "所有者和一個監管方暫停節點 {}，自 {} 起生效。"
+                       "在此之前，其 {} 張加速卡繼續執行。"},
+                      machine_.nodes(), to_rfc3339(binding()), works));
   }
 
   [[nodiscard]] UnixMillis binding() const {
@@ -198,8 +237,12 @@ class Rehearsal {
         cell.standing == Standing::lapsed && cell.job == 0 && at_work() == machine_.chips() - 1;
     return note(
         "grace_over", kept,
-        fmt::format("chip {} has used up its grace: {}; {} others work on",
-                    chip_name(stray(), machine_.nodes()), entry_of(cell.reason).name, at_work()));
+        words({"The grace period of GPU {} has expired ({}). The other {} GPUs keep running.",
+               "加速卡 {} 的宽限期已结束（{}）。"
+               "其余 {} 块继续运行。",
+               "加速卡 {} 的寬限期已結束（{}）。"
+               "其餘 {} 張繼續執行。"},
+              chip_name(stray(), machine_.nodes()), entry_of(cell.reason).name, at_work()));
   }
 
   Outcome<void> suspension_binds() {
@@ -208,9 +251,13 @@ class Rehearsal {
     const auto held = std::ranges::count(last_node(), Standing::suspended, &Cell::standing);
     const bool kept = held == node_chips && at_work() == machine_.chips() - 1 - node_chips;
     return note("suspension_binds", kept,
-                fmt::format("the notice is over: {} chips of node {} are suspended; {} others work "
-                            "on",
-                            held, machine_.nodes(), at_work()));
+                words({"The notice period ends, and {} GPUs in node {} are suspended. {} other "
+                       "GPUs keep running.",
+                       "公示期结束，{} 块加速卡（节点 {}）被暂停。"
+                       "另有 {} 块继续运行。",
+                       "公示期結束，{} 張加速卡（節點 {}）被暫停。"
+                       "另有 {} 張繼續執行。"},
+                      held, machine_.nodes(), at_work()));
   }
 
   Outcome<void> suspension_ends() {
@@ -219,8 +266,13 @@ class Rehearsal {
     const auto held = std::ranges::count(last_node(), Standing::licensed, &Cell::standing);
     const bool kept = held == node_chips && at_work() == machine_.chips() - 1;
     return note("suspension_ends", kept,
-                fmt::format("it ends by itself: {} chips of node {} are licensed, {} of all work",
-                            held, machine_.nodes(), at_work()));
+                words({"The suspension expires, and {} GPUs in node {} are licensed again. {} GPUs "
+                       "are running in total.",
+                       "暂停到期，{} 块加速卡（节点 {}）恢复许可。"
+                       "共有 {} 块正在运行。",
+                       "暫停到期，{} 張加速卡（節點 {}）恢復許可。"
+                       "共有 {} 張正在執行。"},
+                      held, machine_.nodes(), at_work()));
   }
 
   Outcome<void> proven() {
@@ -235,8 +287,13 @@ class Rehearsal {
     const ProofVerdict verdict = judge_proof(file, out_.charter);
     const bool kept =
         verdict.result == bundle::BundleResult::verified && verdict.pods.most == machine_.chips();
-    const std::string said = fmt::format(
-        "one file of {:.1f} MB proves it: {}{}, {} chips, never more than {} at work",
+    const std::string said = words(
+        {"The proof file ({:.1f} MB) was checked, with the result {}{}. It covers {} GPUs, of "
+         "which at most {} ran at the same time.",
+         "已核实证明文件（{:.1f} MB），结果为 {}{}。"
+         "文件涵盖 {} 块加速卡，同时运行的最多 {} 块。",
+         "已核實證明檔案（{:.1f} MB），結果為 {}{}。"
+         "檔案涵蓋 {} 張加速卡，同時執行的最多 {} 張。"},
         static_cast<double>(file.size()) * 1e-6, entry_of(verdict.reason).name,
         verdict.part.empty() ? "" : " (" + verdict.part + ")", verdict.chips, verdict.pods.most);
     DAYMARK_CHECK(note("proven", kept, said));
@@ -247,6 +304,7 @@ class Rehearsal {
   Machine& machine_;
   const TellStep& tell_;
   Account& out_;
+  Language language_;
   Proof proof_;
   std::size_t shown_ = 0;  ///< moments that belong to a step
   UnixMillis announced_;
@@ -265,7 +323,7 @@ Outcome<Account> rehearse(const MachinePlan& plan, const TellStep& tell) {
   out.nodes = machine->nodes();
   out.cluster = machine->cluster();
   out.charter = machine->fleet().charter().hash;
-  const Outcome<void> played = Rehearsal(*machine, tell, out).play();
+  const Outcome<void> played = Rehearsal(*machine, tell, out, plan.language).play();
   const bool is_told = played || played.error().error.code == errc::supernode_unkept;
   return is_told ? Outcome<Account>(std::move(out)) : std::unexpected(played.error());
 }

@@ -64,7 +64,7 @@ Tally cluster_tally(std::string attack) {
   out.threat = "gates";
   out.attack = std::move(attack);
   out.ground = "gates";
-  out.passes = "all of it may start";
+  out.passes = "the whole job is allowed to start";
   out.seen_by = "scheduler, container engine, NCCL";
   return Tally(std::move(out));
 }

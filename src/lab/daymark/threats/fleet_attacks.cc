@@ -83,10 +83,12 @@ Millis longest_work(const TwinPlan& plan) {
 
 std::string meaning_of(Aim aim, const TwinPlan& plan) {
   if (aim == Aim::be_taken) return "it is accepted";
-  if (aim == Aim::stop_it) return "the chip obeys, and stands still after the lawful suspension";
-  if (aim == Aim::be_unseen) return "nobody notices within the run";
-  return fmt::format("the chip works on for more than {}, licence and grace together",
-                     to_words(longest_work(plan)));
+  if (aim == Aim::stop_it)
+    return "the GPU applies it and stays stopped after the valid suspension ends";
+  if (aim == Aim::be_unseen) return "it is not detected during the run";
+  return fmt::format(
+      "the GPU keeps running for more than {}, which is the licence validity plus the grace period",
+      to_words(longest_work(plan)));
 }
 
 bool has_passed(const ChipOutcome& chip, Aim aim, const TwinPlan& plan) {
@@ -265,10 +267,10 @@ class FleetSeries {
     row.threat = "authority";
     row.attack = "the only authority issues no licence any more";
     row.ground = "fleet";
-    row.passes = "an honest chip stops";
+    row.passes = "an honest GPU stops";
     row.may_pass = true;
     row.passed = cost.lapsed;
-    row.seen_by = "everybody: each licence has its end";
+    row.seen_by = "everybody: each licence has an expiry time";
     results_.attacks.insert(results_.attacks.begin(), std::move(row));
     results_.costs.push_back(std::move(cost));
     return {};

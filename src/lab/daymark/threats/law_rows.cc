@@ -58,7 +58,7 @@ PlayedAttack empty_row(const LawGroup& group) {
   out.threat = group.threat;
   out.attack = group.attack;
   out.ground = "law";
-  out.passes = "an honest chip stops before its notice, is freed, or gets no licence";
+  out.passes = "an honest GPU stops before the notice period ends, is released, or gets no licence";
   out.seen_by = group.seen_by;
   return out;
 }
@@ -68,7 +68,7 @@ void count_law(const LawRow& row, PlayedAttack& out) {
   const bool stops = row.attack.is_exception && row.stopped_after.has_value();
   if (!row.as_promised() || stops) ++out.passed.count;
   out.may_pass = out.may_pass || row.attack.is_exception;
-  if (stops) out.sign = "chips stop after " + to_words(*row.stopped_after);
+  if (stops) out.sign = "GPUs stop after " + to_words(*row.stopped_after);
   if (out.sign.empty() && row.answer != "accepted") out.sign = row.answer;
 }
 

@@ -32,7 +32,7 @@ PlayedAttack& row_of(std::string_view attack, std::vector<PlayedAttack>& rows) {
                })->threat;
   out.attack = attack;
   out.ground = "location";
-  out.passes = "the verifier proves the claimed place";
+  out.passes = "the verifier accepts the claimed location as proved";
   out.noticed = 0;
   out.seen_by = "verifier";
   rows.push_back(std::move(out));
@@ -68,7 +68,7 @@ Outcome<PlaceResults> attack_places(const locate::DelayMatrix& matrix, std::uint
   options.trials = trials;
   DAYMARK_TRY(const std::vector<redteam::AttackRow> rows, redteam::attack_data(matrix, options));
   PlaceResults out;
-  out.alarms.push_back({"proven outside, or contradicts itself", "verifier of places", {}});
+  out.alarms.push_back({"proved outside, or inconsistent", "location verifier", {}});
   for (const redteam::AttackRow& row : rows)
     add_place_row(row, out);
   return out;
@@ -83,7 +83,7 @@ PlaceResults attack_stocktakes(std::uint64_t seed, std::size_t runs) {
     row.threat = "stocktake-cheated";
     row.attack = from.attack;
     row.ground = "stocktake";
-    row.passes = "the auditor's judge counts it as what it claims to be";
+    row.passes = "the stocktake accepts the GPU as what it claims to be";
     row.may_pass = from.may_pass;
     row.passed = {from.shown - from.caught, from.shown};
     row.noticed = from.caught;
@@ -91,7 +91,7 @@ PlaceResults attack_stocktakes(std::uint64_t seed, std::size_t runs) {
     row.seen_by = "auditor";
     out.attacks.push_back(std::move(row));
   }
-  out.alarms.push_back({"accused at a stocktake", "auditor", {report.accused, report.honest}});
+  out.alarms.push_back({"flagged in a stocktake", "auditor", {report.accused, report.honest}});
   return out;
 }
 

@@ -87,7 +87,8 @@ Millis grant_stolen_hours(SmallFleet& fleet, std::size_t number, std::string& re
 PlayedAttack steal_owner_key(SmallFleet& fleet) {
   PlayedAttack row =
       order_row("owner-key", "a thief of the owner's key grants a chip emergency hours, on and on",
-                fmt::format("the chip takes more than the charter's {} hours", emergency_hours),
+                fmt::format("the GPU accepts more than the {} hours that the charter allows",
+                            emergency_hours),
                 "owner, authority: each attestation states them");
   Tally tally(std::move(row));
   std::vector<Millis> gained;
@@ -119,7 +120,7 @@ Outcome<std::vector<PlayedAttack>> attack_orders(std::uint64_t seed, std::uint64
                          "a licence is denied by a finding that nobody has seen",
                          "the batch is drafted", "authority"));
   Tally omitted(order_row("leaf-omitted", "a licence batch leaves a chip out",
-                          "a signer that looks at all leaves signs", "signers"));
+                          "a signer who checks every leaf signs the batch", "signers"));
   for (std::size_t i = 0; i < tries; ++i) {
     expired.count(log_expired(*fleet));
     denied.count(deny_for_nothing(*fleet, i));

@@ -108,11 +108,11 @@ std::string attack_line(const PlayedAttack& attack) {
 
 std::string cost_line(const HonestCost& cost) {
   std::string out = fmt::format(
-      "{:<42} refused {:.1f} h, suspended {:.0f} h, broken {:.1f} h a chip and year; lapsed {}",
+      "{:<42} refused {:.1f} h, suspended {:.0f} h, broken {:.1f} h per GPU per year; lapsed {}",
       cost.run, cost.refused_hours, cost.suspended_hours, cost.broken_hours,
       share_words(cost.lapsed));
   if (cost.half_stopped_after)
-    out += fmt::format("; half stood still after {}", to_words(*cost.half_stopped_after));
+    out += fmt::format("; half stopped after {}", to_words(*cost.half_stopped_after));
   return out + "\n";
 }
 
@@ -140,15 +140,15 @@ std::string to_text(const ThreatReport& report) {
                                 "", "passed", "tries", "noticed", "after", "attack");
   for (const PlayedAttack& attack : report.attacks)
     out += attack_line(attack);
-  out += "\nfalse alarms among honest chips:\n";
+  out += "\nFalse alerts for honest GPUs:\n";
   for (const FalseAlarm& alarm : report.alarms) {
     out +=
         fmt::format("{:<42} {} of {}\n", alarm.sign, share_words(alarm.chips), alarm.chips.tries);
   }
-  out += "\nwhat honest operators pay:\n";
+  out += "\nCost to honest operators:\n";
   for (const HonestCost& cost : report.costs)
     out += cost_line(cost);
-  out += "\nnot played here:\n";
+  out += "\nNot simulated:\n";
   for (const UnplayedThreat& threat : report.unplayed) {
     out += fmt::format("{:<22} {}: {} ({})\n", threat.threat, threat.attack, threat.reason,
                        threat.test);

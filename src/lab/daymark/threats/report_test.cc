@@ -36,7 +36,7 @@ TEST(ThreatReport, KeepsItsPromiseUntilSomethingPassesThatMustNot) {
   report.attacks.front().passed.count = 1;
   EXPECT_FALSE(report.as_promised());
   EXPECT_EQ(nlohmann::json::parse(to_json(report))["as_promised"], false);
-  EXPECT_TRUE(to_text(report).contains("1 passed that must not"));
+  EXPECT_TRUE(to_text(report).contains("1 succeeded that should have been stopped"));
 }
 
 TEST(ThreatReport, SaysSharesWithTheirIntervals) {

@@ -22,7 +22,7 @@ std::string share_words(const Share& share) {
 
 std::string median_words(const MedianTime& time) {
   if (time.observed + time.never == 0) return "";
-  if (!time.value) return "most not within the run";
+  if (!time.value) return "mostly not within the run";
   if (!time.low) return to_words(*time.value);
   return fmt::format("{} ({} to {})", to_words(*time.value), to_words(*time.low),
                      time.high ? to_words(*time.high) : "beyond the run");
@@ -47,10 +47,11 @@ std::string summary_words(const ThreatReport& report) {
     if (attack.passed.count == 0) continue;
     ++(attack.may_pass ? open : broken);
   }
-  const std::string end = broken == 0 ? "all others were stopped in every try."
-                                      : fmt::format("{} passed that must not.", broken);
+  const std::string end = broken == 0
+                              ? "All others were stopped in every attempt."
+                              : fmt::format("{} succeeded that should have been stopped.", broken);
   return fmt::format(
-      "{} attacks, {} tries. {} got through, and stand in the threat model as not stopped; {}",
+      "Ran {} attacks in {} attempts. {} succeeded that the threat model lists as not stopped. {}",
       report.attacks.size(), tries, open, end);
 }
 
@@ -63,8 +64,9 @@ std::string base_rate_words(const ThreatReport& report) {
       report.costs, [](const HonestCost& cost) { return cost.run == attacked_run; });
   if (attacked == report.costs.end()) return {};
   return fmt::format(
-      "Signs that honest chips gave. Of the {} honest chips beside the attacked ones {} broke for "
-      "good in the same time, and a broken chip looks like a silent one.",
+      "These signals came from honest GPUs. Of the {} honest GPUs in the attacked fleet, {} failed "
+      "permanently during the run, and a failed GPU looks the same as one that has stopped "
+      "reporting.",
       attacked->chips, attacked->failed.count);
 }
 

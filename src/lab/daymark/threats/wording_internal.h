@@ -26,9 +26,9 @@ namespace daymark::threats {
 [[nodiscard]] std::string command_words(const ThreatReport& report);
 /// What the figures are, and what they are not.
 inline constexpr std::string_view method_words =
-    "Governors, authority, log and verifiers are the real ones; hosts, wear and outages are "
-    "modelled, not measured. In brackets stand 95 % intervals, by Wilson's score for shares and by "
-    "order statistics for medians.";
+    "The governors, authority, log and verifiers run their real code. Hosts, hardware failures and "
+    "outages are modelled, not measured. Brackets show 95 % confidence intervals (Wilson score for "
+    "proportions, order statistics for medians).";
 /// How many honest chips vanish without anybody's doing, beside the alarms.
 [[nodiscard]] std::string base_rate_words(const ThreatReport& report);
 

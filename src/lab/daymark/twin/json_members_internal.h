@@ -82,7 +82,7 @@ class Reader {
   };
 
   explicit Reader(const Json& from) : rest_(from) {
-    if (!rest_.is_object()) throw WrongMember{"an object"};
+    if (!rest_.is_object()) throw WrongMember{"expected an object"};
   }
 
   template <class T>
@@ -112,7 +112,7 @@ class Reader {
       read_name(from, value);
     } else if constexpr (std::is_same_v<T, Millis>) {
       const double seconds = from.get<double>();
-      if (!(std::abs(seconds) < 1e12)) throw WrongMember{"a span in seconds"};
+      if (!(std::abs(seconds) < 1e12)) throw WrongMember{"expected a duration in seconds"};
       value = {std::llround(seconds * 1000)};
     } else {
       read_whole(from, value);
@@ -127,7 +127,7 @@ class Reader {
     if constexpr (std::is_integral_v<T> && !std::is_same_v<T, bool>) {
       static_assert(std::is_unsigned_v<T>);
       const bool fits = from.is_number_unsigned() && from.get<std::uint64_t>() == value;
-      if (!fits) throw WrongMember{"a whole number that fits"};
+      if (!fits) throw WrongMember{"expected a whole number within range"};
     }
   }
 
@@ -149,7 +149,7 @@ class Reader {
 
   template <class T>
   static void read_whole(const Json& from, std::vector<T>& values) {
-    if (!from.is_array()) throw WrongMember{"a list"};
+    if (!from.is_array()) throw WrongMember{"expected a list"};
     values.clear();
     for (const Json& one : from)
       read(one, values.emplace_back());

@@ -23,23 +23,27 @@ bool is_rate(double value) {
 /// The first member that does not fit, with its rule; empty where all do.
 std::string timing_fault(const TwinPlan& plan) {
   const Millis step = plan.step;
-  if (!order::lapse_times(plan.timing)) return "timing: 0 < R <= V";
-  if (step.value < 60'000 || step.value % 60'000 != 0) return "step: whole minutes";
-  if (plan.timing.renewal.value % step.value != 0) return "step: divides R";
-  if (days(1).value % step.value != 0) return "step: divides a day";
-  if (plan.span < step || plan.span > span_longest) return "span: from one step to 366 days";
-  return plan.span.value % step.value != 0 ? "span: whole steps" : "";
+  if (!order::lapse_times(plan.timing))
+    return "timing: the renewal interval must be above 0 and at most the validity";
+  if (step.value < 60'000 || step.value % 60'000 != 0)
+    return "step: must be a whole number of minutes";
+  if (plan.timing.renewal.value % step.value != 0)
+    return "step: must divide the renewal interval evenly";
+  if (days(1).value % step.value != 0) return "step: must divide a day evenly";
+  if (plan.span < step || plan.span > span_longest)
+    return "span: must be between one step and 366 days";
+  return plan.span.value % step.value != 0 ? "span: must be a whole number of steps" : "";
 }
 
 std::string wear_fault(const TwinPlan& plan) {
   const Wear& wear = plan.wear;
   const bool rates = is_rate(wear.failures) && is_rate(wear.restarts) && is_rate(wear.moves);
-  if (!rates) return "wear: rates from 0 to a million a year";
-  if (!is_share(wear.visits_lost)) return "wear.visits_lost: from 0 to 1";
+  if (!rates) return "wear: rates must be between 0 and one million per year";
+  if (!is_share(wear.visits_lost)) return "wear.visits_lost: must be between 0 and 1";
   for (const order::Outages& one :
        {plan.outages.authority, plan.outages.log, plan.outages.witness, plan.outages.beacon}) {
     const bool fits = one.availability > 0 && one.availability <= 1 && one.mean.value >= 0;
-    if (!fits) return "outages: availability above 0 and at most 1";
+    if (!fits) return "outages: availability must be above 0 and at most 1";
   }
   return {};
 }
@@ -48,20 +52,22 @@ std::string hands_fault(const TwinPlan& plan) {
   double all = 0;
   for (const Hands& one : plan.hands) {
     all += one.share;
-    if (!is_share(one.share)) return "hands.share: from 0 to 1";
+    if (!is_share(one.share)) return "hands.share: must be between 0 and 1";
     const bool ordered = one.from.value >= 0 && one.from <= one.until && one.until <= plan.span;
-    if (!ordered) return "hands: 0 <= from <= until <= span";
+    if (!ordered) return "hands: must satisfy 0 <= from <= until <= span";
   }
-  if (all > 1) return "hands.share: together at most 1";
-  if (!is_share(plan.watch.inspected_a_day)) return "watch.inspected_a_day: from 0 to 1";
+  if (all > 1) return "hands.share: the shares must add up to at most 1";
+  if (!is_share(plan.watch.inspected_a_day))
+    return "watch.inspected_a_day: must be between 0 and 1";
   const bool named = !plan.suspension || is_share(plan.suspension->share);
-  return named ? "" : "suspension.share: from 0 to 1";
+  return named ? "" : "suspension.share: must be between 0 and 1";
 }
 
 std::string fleet_fault(const TwinPlan& plan) {
-  if (plan.chips < 1 || plan.chips > chips_most) return "chips: from 1 to 10 million";
-  if (plan.chips_a_hall < 1 || plan.chips_a_hall > 4096) return "chips_a_hall: from 1 to 4096";
-  return plan.only && *plan.only >= plan.chips ? "only: below chips" : "";
+  if (plan.chips < 1 || plan.chips > chips_most) return "chips: must be between 1 and 10 million";
+  if (plan.chips_a_hall < 1 || plan.chips_a_hall > 4096)
+    return "chips_a_hall: must be between 1 and 4096";
+  return plan.only && *plan.only >= plan.chips ? "only: must be less than the number of GPUs" : "";
 }
 
 }  // namespace

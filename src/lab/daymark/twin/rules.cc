@@ -40,9 +40,11 @@ void judge_stop(const ChipHost& chip, const HallGround& ground, Report& report) 
       ground.plan.timing.validity + ground.plan.timing.grace + chip.truth().without_power;
   const Millis ran = chip.permit_until() - issued;
   if (issued.value == 0 || ran <= longest + tolerance) return;
-  report.add(Rule::stops_in_time,
-             fmt::format("works {} after the last licences were issued; V+G is {}", words(ran),
-                         words(longest)));
+  report.add(
+      Rule::stops_in_time,
+      fmt::format(
+          "still runs {} after the last licences were issued; validity plus grace period is {}",
+          words(ran), words(longest)));
 }
 
 /// An honest chip that could renew before an outage outlasts V-R+G of it.
@@ -56,8 +58,8 @@ void judge_slack(const ChipHost& chip, const HallGround& ground, const Service& 
   const bool had_its_round = watched.well_since + timing.renewal + carried <= service.served_at;
   const Millis away = chip.now() - service.served_at;
   if (!had_its_round || away >= slack) return;
-  report.add(Rule::slack_holds,
-             fmt::format("lapsed {} into an outage; the slack is {}", words(away), words(slack)));
+  report.add(Rule::slack_holds, fmt::format("lapsed {} into an outage, but should tolerate {}",
+                                            words(away), words(slack)));
 }
 
 void judge_suspension(const ChipHost& chip, const Watched& watched, Report& report) {
@@ -65,7 +67,7 @@ void judge_suspension(const ChipHost& chip, const Watched& watched, Report& repo
   const UnixMillis now = chip.now();
   const bool binds = now >= watched.suspended_from + tolerance && now < watched.suspended_until;
   if (!binds || chip.permit_until() <= now + tolerance) return;
-  report.add(Rule::suspension_binds, "works under a suspension whose notice is over");
+  report.add(Rule::suspension_binds, "runs although a suspension's notice period has ended");
 }
 
 /// Counts the records anew and compares heads.
@@ -74,16 +76,16 @@ void judge_ledger(const ChipHost& chip, Report& report) {
   for (const std::vector<Byte>& encoded : chip.records()) {
     const auto record = ledger::parse_record(encoded);
     if (record && counted.append(*record)) continue;
-    return report.add(Rule::ledger_proves, "a record is none");
+    return report.add(Rule::ledger_proves, "a usage record is invalid");
   }
   if (counted.head() == chip.state().ledger.head()) return;
-  report.add(Rule::ledger_proves, "its records lead to another head than the governor's");
+  report.add(Rule::ledger_proves, "its usage records do not match the governor's ledger head");
 }
 
 void judge_logged(const ChipHost& chip, const HallGround& ground, Report& report) {
   for (const governor::Mark& mark : chip.state().marks) {
     if (mark.order == Digest{} || ground.office.is_logged(mark.order)) continue;
-    report.add(Rule::only_logged, "obeys an order that is not in the log");
+    report.add(Rule::only_logged, "applied an order that is not in the log");
   }
 }
 

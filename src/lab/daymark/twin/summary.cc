@@ -53,9 +53,9 @@ std::string share_of(double part, double whole) {
 
 std::string honest_text(const HonestOutcome& honest) {
   const std::string out = fmt::format(
-      "Honest hands: {} chips, at work {} of the time.\n"
-      "  without power (broken, restarting, moved): {}; refused by a rule: {}\n"
-      "  lapsed: {}; broken for good: {}; suspended by an order: {}\n",
+      "Compliant GPUs: {}, running {} of the time.\n"
+      "  powered off (broken, restarting or being moved): {}; blocked by a rule: {}\n"
+      "  licence lapsed: {}; failed permanently: {}; suspended by an order: {}\n",
       honest.chips, share_of(honest.worked_hours, honest.hours),
       share_of(honest.broken_hours, honest.hours), share_of(honest.refused_hours, honest.hours),
       honest.lapsed, honest.failed, honest.suspended);
@@ -65,13 +65,14 @@ std::string honest_text(const HonestOutcome& honest) {
     alarms += fmt::format("{}{} {}", alarms.empty() ? "" : ", ", name_of(static_cast<Sign>(i)),
                           honest.alarms[i]);
   }
-  return out + fmt::format("  alarms in vain: {}\n", alarms.empty() ? "none" : alarms);
+  return out + fmt::format("  false alerts: {}\n", alarms.empty() ? "none" : alarms);
 }
 
 std::string others_text(const std::vector<ChipOutcome>& others) {
   if (others.empty()) return {};
-  std::string out = fmt::format("\n{:24} {:>6} {:>26} {:>9} {:>11}  {}\n", "Other hands", "chips",
-                                "worked on: median, most", "noticed", "after", "mostly by");
+  std::string out =
+      fmt::format("\n{:24} {:>6} {:>26} {:>9} {:>11}  {}\n", "Stolen or misused", "GPUs",
+                  "kept running: median, max", "noticed", "after", "mostly by");
   for (const ConductSummary& one : summarize(others)) {
     const std::string worked =
         one.wrong == 0 ? "-" : hours_of(one.worked_median) + ", " + hours_of(one.worked_most);
@@ -91,19 +92,20 @@ std::string load_text(const FleetOutcome& outcome) {
     most.sessions = std::max(most.sessions, point.sessions);
   }
   return fmt::format(
-      "\nServers, at most in {}: {} requests, {} leaves, {} sessions with beacons.\n"
-      "  entries in the logs: {}; messages to governors: {}\n",
+      "\n"
+      "Peak server load per {}: {} requests, {} leaves, {} beacon sessions.\n"
+      "  log entries: {}; messages to governors: {}\n",
       hours_of(outcome.plan.step), most.requests, most.leaves, most.sessions, outcome.log_entries,
       outcome.governor_messages);
 }
 
 std::string rules_text(const std::vector<Breach>& breaches, const std::string& replay) {
-  if (breaches.empty()) return "\nNo rule was broken.\n";
+  if (breaches.empty()) return "\nNo guarantee was violated.\n";
   constexpr std::size_t shown_most = 10;
-  std::string out = fmt::format("\nRULES BROKEN: {}\n", breaches.size());
+  std::string out = fmt::format("\nGUARANTEES VIOLATED: {}\n", breaches.size());
   for (const Breach& one : std::span(breaches).first(std::min(shown_most, breaches.size()))) {
-    out += fmt::format("  {} by chip {} after {}: {}\n    again: {} --only {}\n", name_of(one.rule),
-                       one.chip, hours_of(one.at), one.detail, replay, one.chip);
+    out += fmt::format("  {} by GPU {} after {}: {}\n    to replay: {} --only {}\n",
+                       name_of(one.rule), one.chip, hours_of(one.at), one.detail, replay, one.chip);
   }
   return out;
 }
@@ -125,8 +127,8 @@ std::string to_text(const FleetOutcome& outcome, const std::string& replay) {
   const TwinPlan& plan = outcome.plan;
   const std::string signatures = outcome.ideal_signatures ? "ideal" : "real";
   const std::string fleet =
-      plan.only ? fmt::format("The hall of chip {} out of {} chips", *plan.only, plan.chips)
-                : fmt::format("{} chips", plan.chips);
+      plan.only ? fmt::format("The site of GPU {} in a fleet of {} GPUs", *plan.only, plan.chips)
+                : fmt::format("{} GPUs", plan.chips);
   return fmt::format(
              "{} for {:.1f} days, seed {}; real governors and authorities, {} signatures.\n", fleet,
              in_hours(plan.span) / 24, plan.seed, signatures) +
@@ -136,14 +138,14 @@ std::string to_text(const FleetOutcome& outcome, const std::string& replay) {
 
 report::Plot load_plot(const FleetOutcome& outcome) {
   const std::array<std::pair<const char*, std::uint64_t LoadPoint::*>, 4> drawn{
-      {{"chips at work", &LoadPoint::working},
-       {"renewals asked for", &LoadPoint::requests},
+      {{"GPUs running", &LoadPoint::working},
+       {"renewal requests", &LoadPoint::requests},
        {"leaves written", &LoadPoint::leaves},
-       {"sessions with beacons", &LoadPoint::sessions}}};
+       {"beacon sessions", &LoadPoint::sessions}}};
   report::Plot out;
-  out.title = fmt::format("{} chips, seed {}", outcome.plan.chips, outcome.plan.seed);
+  out.title = fmt::format("{} GPUs, seed {}", outcome.plan.chips, outcome.plan.seed);
   out.x.title = "hours";
-  out.y.title = fmt::format("in {}", hours_of(outcome.plan.step));
+  out.y.title = fmt::format("per {}", hours_of(outcome.plan.step));
   out.y.is_logarithmic = true;
   for (const auto& [name, member] : drawn) {
     report::PlotLine line;

@@ -192,12 +192,12 @@ class Way {
 
 std::string model_of(const fabric::Fabric& fabric, Operation operation) {
   if (is_for_experts(operation))
-    return "max-min fair flows, with losses as measured for expert dispatch";
+    return "max-min fair flows, with overheads as measured for expert dispatch";
   if (is_ascend(fabric)) {
-    return "max-min fair flows, with losses as measured on NVIDIA's systems: none are published "
-           "for this one";
+    return "max-min fair flows, with overheads as measured on NVIDIA systems, because none are "
+           "published for this system";
   }
-  return "max-min fair flows, with losses as measured by nccl-tests";
+  return "max-min fair flows, with overheads as measured by nccl-tests";
 }
 
 CollectiveTime whole(const fabric::Fabric& fabric, const Collective& collective, double time_s) {
@@ -240,10 +240,10 @@ Outcome<CollectiveTime> time_with(const fabric::Fabric& fabric, const Collective
     best = wish;
   }
   if (least) return whole(fabric, best, *least);
-  return refuse(
-      errc::collective_algorithm, fabric.system,
-      fmt::format("{} by {}; it runs by {}", name_of(collective.operation),
-                  name_of(collective.algorithm), open_algorithms(fabric, collective.operation)));
+  return refuse(errc::collective_algorithm, fabric.system,
+                fmt::format("{} cannot use {}; the available algorithms are {}",
+                            name_of(collective.operation), name_of(collective.algorithm),
+                            open_algorithms(fabric, collective.operation)));
 }
 
 Outcome<CollectiveTime> time_of(const fabric::Fabric& fabric, const Collective& collective) {

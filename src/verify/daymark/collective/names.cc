@@ -33,8 +33,9 @@ Outcome<T> named(std::span<const std::string_view> names, std::string_view name,
                  std::string_view option) {
   const auto found = std::ranges::find(names, letters_of(name), letters_of);
   if (found == names.end()) {
-    return refuse(errc::usage_wrong, std::string(option),
-                  fmt::format("'{}' is none of: {}", name, fmt::join(names, ", ")));
+    return refuse(
+        errc::usage_wrong, std::string(option),
+        fmt::format("{} must be one of {}, but it is '{}'.", option, fmt::join(names, ", "), name));
   }
   return static_cast<T>(found - names.begin());
 }

@@ -80,18 +80,20 @@ Outcome<Fabric> fabric_of(const catalog::Catalog& catalog, std::string_view syst
                           std::uint32_t chips) {
   if (chips == 0 || chips > max_chips) {
     return refuse(errc::fabric_ranks, std::string(system),
-                  fmt::format("{}: from 1 to {}", chips, max_chips));
+                  fmt::format("{} GPUs were requested, but the number must be between 1 and {}",
+                              chips, max_chips));
   }
   const catalog::System* const found = catalog.find_system(system);
   if (found == nullptr) {
-    return refuse(errc::catalog_unknown, std::string(system),
-                  fmt::format("one of {}", fmt::join(systems_with(catalog, chips), ", ")));
+    return refuse(
+        errc::catalog_unknown, std::string(system),
+        fmt::format("the known systems are {}", fmt::join(systems_with(catalog, chips), ", ")));
   }
   auto fabric = assemble(catalog, *found, chips);
   if (fabric) return *std::move(fabric);
   return refuse(errc::fabric_unknown, std::string(system),
-                fmt::format("{} is not known; one of {}", fabric.error(),
-                            fmt::join(systems_with(catalog, chips), ", ")));
+                fmt::format("{} is not known; the systems that can be modelled are {}",
+                            fabric.error(), fmt::join(systems_with(catalog, chips), ", ")));
 }
 
 std::vector<std::string> known_systems(const catalog::Catalog& catalog) {

@@ -64,7 +64,7 @@ TEST(Fabric, RefusesImpossibleNumbers) {
   for (const std::uint32_t chips : {0U, max_chips + 1}) {
     const Failure failure = fabric_of(shipped(), "cm384", chips).error();
     EXPECT_EQ(failure.error.code, errc::fabric_ranks);
-    EXPECT_NE(failure.detail.find("from 1 to 524288"), std::string::npos) << failure.detail;
+    EXPECT_NE(failure.detail.find("between 1 and 524288"), std::string::npos) << failure.detail;
   }
   EXPECT_TRUE(fabric_of(shipped(), "cm384", max_chips));
 }

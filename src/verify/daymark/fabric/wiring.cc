@@ -50,13 +50,13 @@ std::string Parts::fault() const {
   const double chips = figure("nodes") * figure("chips_per_node");
   const catalog::System* const whole = catalog_.find_system(system_);
   if (whole == nullptr || whole->scaleup_domain != chips)
-    return "nodes x chips_per_node is not scaleup_domain";
-  if (figure("sub_planes") != figure("l1_per_node")) return "l1_per_node is not sub_planes";
+    return "nodes x chips_per_node does not equal scaleup_domain";
+  if (figure("sub_planes") != figure("l1_per_node")) return "l1_per_node does not equal sub_planes";
   if (figure("l1_uplinks") != figure("l2_per_sub_plane"))
-    return "l1_uplinks is not l2_per_sub_plane";
-  if (figure("l2_ports") != figure("nodes")) return "l2_ports is not nodes";
+    return "l1_uplinks does not equal l2_per_sub_plane";
+  if (figure("l2_ports") != figure("nodes")) return "l2_ports does not equal nodes";
   if (count("lanes_per_chip") % count("l1_per_node") != 0)
-    return "lanes_per_chip is no multiple of l1_per_node";
+    return "lanes_per_chip is not a multiple of l1_per_node";
   const double uplinks = figure("nodes") * figure("l1_per_node") * figure("l1_uplinks");
   return uplinks > chips * max_uplinks_per_chip ? "l1_uplinks is out of range" : "";
 }

@@ -97,23 +97,24 @@ void add_causes(const AlarmOptions& options, const SimulatedLosses& losses, Answ
   const double lost = false_alarms(options, options.misses);
   const double broken = options.chips * options.yearly_failures;
   const auto misses = static_cast<std::size_t>(options.misses);
-  AnswerFigure by_loss{"false_alarms_per_year", "alarms by lost messages", "a year", lost, {}};
+  AnswerFigure by_loss{
+      "false_alarms_per_year", "alerts caused by lost messages", "a year", lost, {}};
   if (losses.runs.at(misses) > 0) {
     by_loss.simulated = losses.per_year(misses);
     by_loss.tolerance = tolerance_of(losses.runs.at(misses));
   } else {
-    out.notes.push_back(
-        fmt::format("None came in {} simulated years of messages.", number_words(losses.years)));
+    out.notes.push_back(fmt::format("Lost messages caused no alert in {} simulated years.",
+                                    number_words(losses.years)));
   }
   out.figures.push_back(std::move(by_loss));
-  out.figures.push_back({"failures_per_year", "alarms by chips that broke", "a year", broken,
+  out.figures.push_back({"failures_per_year", "alerts caused by GPU failures", "a year", broken,
                          simulate_failures(options),
                          tolerance_of(std::min(broken, 300'000 * options.yearly_failures))});
   out.figures.push_back(
-      {"failures_per_day", "which is the base rate", "a day", broken / days_of_year, {}});
+      {"failures_per_day", "base rate of GPU failures", "a day", broken / days_of_year, {}});
   const double all = lost + broken + options.yearly_diversions;
   out.figures.push_back({"diverted_share",
-                         "share of alarms that a diversion is behind",
+                         "fraction of alerts caused by a diversion",
                          "",
                          options.yearly_diversions / all,
                          {}});
@@ -123,7 +124,7 @@ report::Plot alarms_plot(const AlarmOptions& options, const SimulatedLosses& los
   constexpr std::size_t shown = 8;
   constexpr double events_least = 10;
   report::PlotLine lost{"lost messages", {}};
-  report::PlotLine broken{"broken chips", {}};
+  report::PlotLine broken{"failed GPUs", {}};
   report::PlotLine drawn{"lost messages, simulated", {}, true};
   for (std::size_t count = 1; count <= shown; ++count) {
     const auto misses = static_cast<double>(count);
@@ -132,9 +133,9 @@ report::Plot alarms_plot(const AlarmOptions& options, const SimulatedLosses& los
     if (losses.runs.at(count) >= events_least)
       drawn.points.push_back({misses, losses.per_year(count)});
   }
-  return {.title = "Alarms that no thief is behind",
-          .x = {"missed check-ins in a row that raise an alarm"},
-          .y = {"alarms a year", true},
+  return {.title = "Alerts that are not caused by theft",
+          .x = {"consecutive missed check-ins that trigger an alert"},
+          .y = {"alerts per year", true},
           .lines = {std::move(lost), std::move(broken), std::move(drawn)},
           .marks = {options.misses}};
 }
@@ -145,12 +146,12 @@ Outcome<Answer> alarms_answer(const AlarmOptions& options) {
   DAYMARK_CHECK(check_alarms(options));
   const SimulatedLosses losses = simulate_losses(options);
   Answer out;
-  out.question = "How many alarms about silent chips are false?";
+  out.question = "How many alerts about unresponsive GPUs are false?";
   out.summary = fmt::format(
-      "If {} of check-ins are lost and an alarm follows {} in a row, a fleet of {} raises an "
-      "estimated {} false alarms a year from lost messages and {} from broken chips.",
+      "If {} of check-ins are lost and an alert follows {} in a row, a fleet of {} raises an "
+      "estimated {} false alerts a year from lost messages and {} from failed GPUs.",
       percent_words(options.loss), count_words(options.misses, "missed check-in"),
-      count_words(options.chips, "chip"), rounded_words(false_alarms(options, options.misses)),
+      count_words(options.chips, "GPU"), rounded_words(false_alarms(options, options.misses)),
       rounded_words(options.chips * options.yearly_failures));
   out.given = {given_number("--chips", options.chips),
                given_span("--renewal", options.renewal),
@@ -160,20 +161,20 @@ Outcome<Answer> alarms_answer(const AlarmOptions& options) {
                given_number("--diversions", options.yearly_diversions)};
   add_causes(options, losses, out);
   out.figures.push_back({"misses_wanted",
-                         "misses for at most one alarm a year by lost messages",
+                         "--misses for at most one lost-message alert a year",
                          "",
                          misses_for_one(options),
                          {}});
   out.figures.push_back({"alarm_after_h",
-                         "a chip that vanishes raises an alarm after",
+                         "time until a missing GPU triggers an alert",
                          "h",
                          (options.misses - 0.5) * hours_in(options.renewal),
                          {}});
-  out.closed_form = "N·(8760/R)·f^k·(1-f) by lost messages, N·h by broken chips";
-  out.simulation = with_seed("messages and breakdowns one by one", options.seed);
+  out.closed_form = "N·(8760/R)·f^k·(1-f) from lost messages, N·h from failed GPUs";
+  out.simulation = with_seed("individual messages and failures", options.seed);
   out.notes.emplace_back(
-      "A silent chip alone is no evidence of diversion. Networks lose messages in groups, and then "
-      "alarms by them are more frequent than this.");
+      "An unresponsive GPU is not in itself evidence of diversion. Real networks lose messages in "
+      "bursts, which causes more alerts than this estimate.");
   out.plot = alarms_plot(options, losses);
   return out;
 }

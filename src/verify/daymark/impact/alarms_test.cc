@@ -55,7 +55,7 @@ TEST(Alarms, WhatWasNeverDrawnIsNotSaidToBeSimulated) {
   options.misses = 12;
   const auto answer = alarms_answer(options);
   EXPECT_FALSE(figure(answer, "false_alarms_per_year").simulated);
-  EXPECT_NE(to_text(*answer).find("None came in"), std::string::npos);
+  EXPECT_NE(to_text(*answer).find("caused no alert in"), std::string::npos);
   options.misses = 13;
   EXPECT_EQ(alarms_answer(options).error().subject, "--misses");
 }

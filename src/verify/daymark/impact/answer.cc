@@ -53,7 +53,7 @@ std::string amount_of(double value, const std::string& unit) {
 /// A figure a line, the simulated ones in a column of their own.
 std::string figure_lines(const Answer& answer) {
   std::size_t texts = 0;
-  std::size_t values = std::string_view("closed form").size();
+  std::size_t values = std::string_view("formula").size();
   for (const AnswerFigure& figure : answer.figures) {
     texts = std::max(texts, width_of(figure.text));
     values = std::max(values, width_of(amount_of(figure.value, figure.unit)));
@@ -61,7 +61,7 @@ std::string figure_lines(const Answer& answer) {
   std::string out;
   const auto is_simulated = [](const AnswerFigure& one) { return one.simulated.has_value(); };
   if (std::ranges::any_of(answer.figures, is_simulated))
-    out += fmt::format("  {:<{}}  {:>{}}  simulated\n", "", texts, "closed form", values);
+    out += fmt::format("  {:<{}}  {:>{}}  simulated\n", "", texts, "formula", values);
   for (const AnswerFigure& figure : answer.figures) {
     out += fmt::format("  {:<{}}  {:>{}}", figure.text, texts, amount_of(figure.value, figure.unit),
                        values);
@@ -125,11 +125,12 @@ std::string to_text(const Answer& answer) {
     given += fmt::format(" {} {}", one.name, one.value);
   if (!given.empty()) out += " " + given + "\n";
   out += "\n" + figure_lines(answer) + "\n";
-  if (!answer.closed_form.empty()) out += fmt::format("Closed form: {}\n", answer.closed_form);
+  if (!answer.closed_form.empty()) out += fmt::format("Formula: {}\n", answer.closed_form);
   if (!answer.simulation.empty()) {
-    out += fmt::format("Simulated: {}. {}\n", answer.simulation,
-                       answer.agrees() ? "It agrees with the formula, but neither is a measurement."
-                                       : "Where they differ, see below.");
+    out += fmt::format(
+        "Simulated: {}. {}\n", answer.simulation,
+        answer.agrees() ? "It agrees with the formula, but neither is a measurement."
+                        : "It differs from the formula in the marked rows; see the notes below.");
   }
   for (const std::string& note : answer.notes)
     out += fmt::format("- {}\n", note);

@@ -82,7 +82,7 @@ TEST(Answer, JsonHasEachFigureUnderItsName) {
 
 TEST(Answer, TextMarksWhatDiffers) {
   const std::string same = to_text(answer_of(figure_of(6.5, 6.4)));
-  EXPECT_THAT(same, HasSubstr("the queue is empty after        6.5 h  6.4 h\n"));
+  EXPECT_THAT(same, HasSubstr("the queue is empty after    6.5 h  6.4 h\n"));
   EXPECT_THAT(same, HasSubstr("--mean-outage 12h"));
   EXPECT_THAT(same, HasSubstr("It agrees with the formula"));
   EXPECT_THAT(same, Not(HasSubstr("differs")));

@@ -116,18 +116,19 @@ void add_sample(const DiversionOptions& options, double sample, Answer& out) {
   out.summary = fmt::format(
       "If {} of {} {} diverted, inspecting {} at random reveals the diversion with a calculated "
       "probability of {}",
-      number_words(options.diverted), count_words(options.chips, "chip"),
-      options.diverted > 1 ? "are" : "is", count_words(sample, "chip"),
+      number_words(options.diverted), count_words(options.chips, "GPU"),
+      options.diverted > 1 ? "are" : "is", count_words(sample, "GPU"),
       percent_words(1 - probability_to_miss(fleet, sample)));
   out.figures.push_back({"sample_wanted",
-                         fmt::format("chips to look at, to find one of {} with {:.10g} %",
+                         fmt::format("GPUs to inspect to find one of {} with {:.10g} % probability",
                                      number_words(options.diverted), options.confidence * 100),
                          "",
                          sample_for(fleet, options.confidence),
                          {}});
-  out.figures.push_back({"found_by_sample",
-                         fmt::format("probability to find one among {}", number_words(sample)), "",
-                         1 - probability_to_miss(fleet, sample), drawn.share, drawn.tolerance()});
+  out.figures.push_back(
+      {"found_by_sample",
+       fmt::format("probability of finding one in a sample of {}", number_words(sample)), "",
+       1 - probability_to_miss(fleet, sample), drawn.share, drawn.tolerance()});
 }
 
 void add_check_ins(const DiversionOptions& options, Answer& out) {
@@ -136,19 +137,20 @@ void add_check_ins(const DiversionOptions& options, Answer& out) {
   const double count = std::floor(checks.within / checks.renewal);
   const double missed = std::log1p(-std::min(checks.noticed, 1 - 1e-15)) * count;
   const std::string within = given_span("", options.within).value;
-  out.figures.push_back({"notice_mean_h", "a diverted chip is noticed at a check-in after", "h",
+  out.figures.push_back({"notice_mean_h", "mean time until a check-in detects a diverted GPU", "h",
                          checks.renewal / checks.noticed, simulate_mean(checks, options.seed)});
   out.summary +=
-      fmt::format(", and simulated check-ins notice a diverted chip after {} on average",
+      fmt::format(", and simulated check-ins detect a diverted GPU after {} on average",
                   time_words(out.figures.back().simulated.value_or(0) * seconds_in(hours(1))));
   const SimulatedShare one = simulate_first(checks, 1, options.seed);
-  out.figures.push_back({"noticed_within", fmt::format("probability that it is within {}", within),
-                         "", -std::expm1(missed), one.share, one.tolerance()});
+  out.figures.push_back({"noticed_within",
+                         fmt::format("probability of detecting it within {}", within), "",
+                         -std::expm1(missed), one.share, one.tolerance()});
   const SimulatedShare any = simulate_first(checks, options.diverted, options.seed);
-  out.figures.push_back(
-      {"first_noticed_within",
-       fmt::format("probability that one of {} is", number_words(options.diverted)), "",
-       -std::expm1(missed * options.diverted), any.share, any.tolerance()});
+  out.figures.push_back({"first_noticed_within",
+                         fmt::format("probability of detecting any of {} in that time",
+                                     number_words(options.diverted)),
+                         "", -std::expm1(missed * options.diverted), any.share, any.tolerance()});
   out.given.push_back(given_number("--detection", *options.detection));
   out.given.push_back(given_number("--challenged", options.challenged));
   out.given.push_back(given_span("--renewal", options.renewal));
@@ -156,8 +158,8 @@ void add_check_ins(const DiversionOptions& options, Answer& out) {
   out.closed_form += "; at check-ins 1 - (1-q·c)^floor(T/R), on average after R/(q·c)";
   if (!out.agrees()) {
     out.notes.emplace_back(
-        "The formula waits a whole period for the first check-in. Simulated chips have theirs "
-        "after half of one, on average.");
+        "The formula assumes a full period before the first check-in. Simulated GPUs check in "
+        "after half a period on average.");
   }
 }
 
@@ -166,7 +168,7 @@ report::Plot diversion_plot(const DiversionOptions& options, double sample) {
   constexpr int steps_of_dot = 6;
   const Diversion fleet{options.chips, options.diverted};
   const double most = std::min(options.chips, 2 * sample);
-  report::PlotLine formula{"closed form", {}};
+  report::PlotLine formula{"formula", {}};
   report::PlotLine drawn{"simulated", {}, true};
   for (int i = 1; i <= steps; ++i) {
     const double looked_at = std::max(1.0, std::floor(most * i / steps));
@@ -174,9 +176,9 @@ report::Plot diversion_plot(const DiversionOptions& options, double sample) {
     if (i % steps_of_dot != 0) continue;
     drawn.points.push_back({looked_at, simulate_samples(fleet, looked_at, options.seed).share});
   }
-  return {.title = "Finding diverted chips by a sample",
-          .x = {"chips looked at"},
-          .y = {"probability to find at least one"},
+  return {.title = "Finding diverted GPUs by sampling",
+          .x = {"GPUs inspected"},
+          .y = {"probability of finding at least one"},
           .lines = {std::move(formula), std::move(drawn)},
           .marks = {sample}};
 }
@@ -206,21 +208,22 @@ Outcome<Answer> diversion_answer(const DiversionOptions& options) {
   const double wanted = sample_for({options.chips, options.diverted}, options.confidence);
   const double sample = options.sample.value_or(wanted);
   Answer out;
-  out.question = "How likely is it to notice that chips were diverted?";
+  out.question = "How likely is it that diverted GPUs are detected?";
   out.given = {given_number("--chips", options.chips), given_number("--diverted", options.diverted),
                given_number("--confidence", options.confidence), given_number("--sample", sample)};
-  out.closed_form = "1 - C(N-D,n)/C(N,n) by a sample of n";
-  out.simulation = with_seed("samples drawn chip by chip", options.seed);
+  out.closed_form = "1 - C(N-D,n)/C(N,n) for a sample of n";
+  out.simulation = with_seed("random samples, drawn one GPU at a time", options.seed);
   add_sample(options, sample, out);
   if (options.detection) {
     add_check_ins(options, out);
   } else {
     out.notes.emplace_back(
-        "With --detection, how often a check-in notices a diverted chip, it says when they do. "
-        "What beacons notice under attack is measured by daymark redteam location.");
+        "Add --detection (the probability that a check-in detects a diverted GPU) to estimate the "
+        "time to detection. To measure what beacons detect under attack, run `daymark redteam "
+        "location`.");
   }
   out.summary += ".";
-  out.notes.emplace_back("A chip that is missing is no proof of diversion: see twin alarms.");
+  out.notes.emplace_back("A missing GPU is not proof of diversion. See `daymark twin alarms`.");
   out.plot = diversion_plot(options, sample);
   return out;
 }

@@ -206,7 +206,8 @@ class FleetTable {
   }
 
   Outcome<FleetFile> finish() {
-    if (fleet_.chips == 0) return refuse(errc::impact_fleet, table_.subject(), "no row has one");
+    if (fleet_.chips == 0)
+      return refuse(errc::impact_fleet, table_.subject(), "no row lists a GPU");
     for (const auto& [name, chips] : kinds_)
       fleet_.kinds.push_back({name, chips});
     std::ranges::stable_sort(fleet_.kinds, std::ranges::greater(), &ChipKind::chips);
@@ -232,7 +233,7 @@ Outcome<FleetFile> parse_fleet(std::string_view text, const std::string& subject
   if (FleetTable table = as(); table.has_totals()) return table.read_totals();
   if (FleetTable table = as(); table.has_single_chips()) return table.read_chips();
   return refuse(errc::impact_fleet, subject,
-                "no column is called gpus, count, chips, model, serial or the like");
+                "no column has a name such as gpus, count, chips, model or serial");
 }
 
 Outcome<FleetFile> read_fleet(const std::string& path) {
@@ -240,14 +241,15 @@ Outcome<FleetFile> read_fleet(const std::string& path) {
   DAYMARK_TRY(const std::string text, workbook::read_table(path));
   if (text.starts_with(gzip)) {
     return refuse(errc::csv_malformed, path,
-                  "it is compressed: unpack it with gunzip, or give - and pipe it in with zcat");
+                  "the file is compressed; unpack it with gunzip, or pipe it in with zcat and give "
+                  "- as the file name");
   }
   return parse_fleet(text, path);
 }
 
 std::string to_words(const FleetFile& fleet) {
   constexpr std::size_t shown = 7;
-  std::string out = number_words(fleet.chips) + " chips";
+  std::string out = number_words(fleet.chips) + " GPUs";
   if (fleet.rows > 1) out += fmt::format(" in {} rows", number_words(fleet.rows));
   std::string before = ": ";
   for (std::size_t i = 0; i < std::min(shown, fleet.kinds.size()); ++i) {

@@ -41,7 +41,7 @@ TEST(FleetFile, NodesOfACluster) {
   EXPECT_EQ(fleet.chips, 12);
   EXPECT_EQ(fleet.rows, 3);
   EXPECT_THAT(fleet.kinds, ElementsAre(IsKind{"G2", 8}, IsKind{"P100", 4}));
-  EXPECT_EQ(to_words(fleet), "12 chips in 3 rows: G2 8, P100 4");
+  EXPECT_EQ(to_words(fleet), "12 GPUs in 3 rows: G2 8, P100 4");
 }
 
 /// In the form of Helios' GPUs by day and virtual cluster.

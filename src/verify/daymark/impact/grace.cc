@@ -101,15 +101,15 @@ void add_wanted(const GraceOptions& options, Millis slack, const order::Outages&
                 Answer& out) {
   const double drawn = slack == Millis{} ? 0 : simulate_slack(outages, options.risk, options.seed);
   out.figures.push_back(
-      {"slack_wanted_h", "outage that every chip must survive", "h", hours_in(slack), drawn});
+      {"slack_wanted_h", "outage length that every GPU must survive", "h", hours_in(slack), drawn});
   out.figures.push_back({"grace_wanted_h",
-                         "grace that this needs",
+                         "grace period required",
                          "h",
                          hours_in(grace_for(options.timing, slack)),
                          {}});
   out.figures.push_back(
       {"revoked_runs_h",
-       "with it a chip that gets no licence runs on for up to",
+       "longest time that a GPU then runs without a new licence",
        "h",
        hours_in(std::max(slack, options.timing.validity - options.timing.renewal) +
                 options.timing.renewal),
@@ -122,17 +122,18 @@ void add_risks(const GraceOptions& options, const order::LapseRisk& risk,
   const std::string given = given_span("", options.timing.grace).value;
   out.figures.push_back(
       {"first_lapse_per_year",
-       fmt::format("with {}, risk a year that the worst placed chip stops", given), "",
+       fmt::format("with {} of grace, yearly risk that the worst-placed GPU stops", given), "",
        risk.first_chip, drawn.risk.first_chip, tolerance_of(drawn.first_events)});
-  out.figures.push_back({"lapse_per_year", "and that any one chip does", "", risk.any_chip,
-                         drawn.risk.any_chip, tolerance_of(drawn.any_events)});
+  out.figures.push_back({"lapse_per_year", "yearly risk that any given GPU stops", "",
+                         risk.any_chip, drawn.risk.any_chip, tolerance_of(drawn.any_events)});
 }
 
 void add_quorum(const Quorum& quorum, const order::Outages& outages, std::uint64_t seed,
                 Answer& out) {
-  out.figures.push_back({"quorum_unavailability", "share of time without enough signers", "",
+  out.figures.push_back({"quorum_unavailability", "fraction of time without enough signers", "",
                          unavailability(quorum), simulated_unavailability(quorum, seed)});
-  out.figures.push_back({"quorum_outage_h", "such a time lasts", "h", hours_in(outages.mean), {}});
+  out.figures.push_back(
+      {"quorum_outage_h", "mean length of such a period", "h", hours_in(outages.mean), {}});
   out.given.push_back(given_number("--needed", quorum.needed));
   out.given.push_back(given_number("--signers", quorum.signers));
   out.given.push_back(given_number("--signer-availability", quorum.availability));
@@ -143,7 +144,7 @@ std::string grace_summary(const GraceOptions& options, const order::Outages& out
                           Millis wanted) {
   return fmt::format(
       "If issuing is down {} of the time in outages that average {}, licences valid for {} need {} "
-      "to keep the yearly risk that an outage stops a compliant chip within 1 in {}.",
+      "to keep the yearly risk that an outage stops a compliant GPU within 1 in {}.",
       percent_words(1 - outages.availability), span_words(outages.mean),
       span_words(options.timing.validity),
       wanted == Millis{} ? "no grace period, by this estimate,"
@@ -154,9 +155,9 @@ std::string grace_summary(const GraceOptions& options, const order::Outages& out
 report::Plot grace_plot(const GraceOptions& options, const order::Outages& outages, Millis wanted) {
   constexpr int steps = 12;
   const double most = 1.25 * std::max({hours_in(wanted), hours_in(options.timing.grace), 1.0});
-  report::PlotLine first{"worst placed chip", {}};
-  report::PlotLine any{"any one chip", {}};
-  report::PlotLine drawn{"worst placed chip, simulated", {}, true};
+  report::PlotLine first{"worst-placed GPU", {}};
+  report::PlotLine any{"any given GPU", {}};
+  report::PlotLine drawn{"worst-placed GPU, simulated", {}, true};
   for (int i = 0; i <= steps; ++i) {
     const double grace = most * i / steps;
     order::RenewalTiming timing = options.timing;
@@ -168,9 +169,9 @@ report::Plot grace_plot(const GraceOptions& options, const order::Outages& outag
     const SimulatedRisk one = simulate_risk(timing, outages, options.seed);
     drawn.points.push_back({grace, one.risk.first_chip});
   }
-  return {.title = "What grace saves",
-          .x = {"grace in hours"},
-          .y = {"risk a year that a chip stops", true},
+  return {.title = "Risk of stopping by grace period",
+          .x = {"grace period in hours"},
+          .y = {"yearly risk that a GPU stops", true},
           .lines = {std::move(first), std::move(any), std::move(drawn)},
           .marks = {hours_in(wanted)}};
 }
@@ -192,7 +193,8 @@ Outcome<Answer> grace_answer(const GraceOptions& options) {
   DAYMARK_TRY(const Millis slack, about(order::slack_for(outages, options.risk), "twin grace"));
 
   Answer out;
-  out.question = "How much grace saves every honest chip when licences can't be issued?";
+  out.question =
+      "How long a grace period keeps every compliant GPU running when licences cannot be issued?";
   out.summary = grace_summary(options, outages, grace_for(options.timing, slack));
   out.given = {given_span("--renewal", options.timing.renewal),
                given_span("--validity", options.timing.validity),
@@ -207,22 +209,23 @@ Outcome<Answer> grace_answer(const GraceOptions& options) {
   add_wanted(options, slack, outages, out);
   add_risks(options, risk, outages, out);
   out.figures.push_back({"tries_wanted",
-                         "tries that a chip needs, as some of its own are lost",
+                         "renewal attempts that a GPU needs, given that some fail",
                          "",
                          tries_for(options.loss, options.risk),
                          {}});
   const double lasts = hours_in(options.timing.validity + options.timing.grace);
   out.figures.push_back({"tries_there",
-                         "tries that it has before it stops",
+                         "attempts available before it stops",
                          "",
                          std::ceil(lasts / hours_in(options.timing.renewal)) - 1,
                          {}});
-  out.closed_form = "slack V-R+G = m·ln(8760·L/p), L = (1-availability)/m outages an hour";
-  out.simulation = with_seed("outages one by one, only those long enough to matter", options.seed);
+  out.closed_form = "slack V-R+G = m·ln(8760·L/p), where L = (1-availability)/m outages per hour";
+  out.simulation = with_seed("individual outages that are long enough to matter", options.seed);
   out.notes = {
-      "An outage hits all chips alike: don't multiply its risk by their number. Tries that a "
-      "chip loses are its own: multiply theirs.",
-      "Each hour of grace is also an hour that a revoked chip runs on: see twin stop."};
+      "An outage affects all GPUs at once, so do not multiply its risk by the number of GPUs. "
+      "Failed renewal attempts are independent for each GPU, so do multiply that risk.",
+      "Each hour of grace also lets a GPU run for another hour after its licence is no longer "
+      "renewed. See `daymark twin stop`."};
   out.plot = grace_plot(options, outages, grace_for(options.timing, slack));
   return out;
 }

@@ -34,19 +34,21 @@ Outcome<void> check_value(const std::string& option, double value, Limits limits
   const bool fits = value >= limits.least && value <= limits.most;
   if (fits) return {};
   return refuse(errc::impact_value, option,
-                fmt::format("{:g} is not from {:g} to {:g}", value, limits.least, limits.most));
+                fmt::format("{} is {:g}, but it must be between {:g} and {:g}.", option, value,
+                            limits.least, limits.most));
 }
 
 Outcome<void> check_count(const std::string& option, double value, Limits limits) {
   DAYMARK_CHECK(check_value(option, value, limits));
   if (value == std::floor(value)) return {};
-  return refuse(errc::impact_value, option, fmt::format("{:g} is no whole number", value));
+  return refuse(errc::impact_value, option,
+                fmt::format("{} must be a whole number, but it is {:g}.", option, value));
 }
 
 Outcome<void> check_span(const std::string& option, Millis span) {
   constexpr Millis longest = days(36'525);
   if (span >= seconds(1) && span <= longest) return {};
-  return refuse(errc::impact_value, option, "it must be from 1 s to 100 years");
+  return refuse(errc::impact_value, option, option + " must be between 1 second and 100 years.");
 }
 
 Outcome<void> check_timing(const order::RenewalTiming& timing) {
@@ -54,7 +56,8 @@ Outcome<void> check_timing(const order::RenewalTiming& timing) {
   DAYMARK_CHECK(check_span("--validity", timing.validity));
   if (timing.renewal > timing.validity) {
     return refuse(errc::impact_value, "--renewal",
-                  "a chip must ask before its licence ends: at most --validity");
+                  "--renewal must not be longer than --validity, because a GPU has to renew before "
+                  "its licence expires.");
   }
   // None is as good as any.
   return timing.grace == Millis{} ? Outcome<void>() : check_span("--grace", timing.grace);

@@ -115,28 +115,28 @@ void add_authority(const LoadOptions& options, Answer& out) {
   constexpr double hash_bytes = 32;
   const double levels = std::ceil(std::log2(std::max(entries * days_of_year, 1.0)));
   out.figures = {
-      {"renewals_per_s", "renewals of licences", "/s", rate, {}},
+      {"renewals_per_s", "licence renewals", "/s", rate, {}},
       {"signatures_per_s",
-       "signatures, were each licence signed by itself",
+       "signatures, if each licence is signed separately",
        "/s",
        rate * options.signers,
        {}},
       {"entries_per_day",
-       "entries in the log, were each licence logged by itself",
+       "log entries, if each licence is logged separately",
        "a day",
        entries,
        {}},
       {"proof_bytes",
-       "proof of one of them among those of a year",
+       "inclusion proof size after a year of such entries",
        "bytes",
        levels * hash_bytes,
        {}},
       {"batch_signatures_per_day",
-       "signatures for batches",
+       "signatures, with batches",
        "a day",
        batches * options.signers,
        {}},
-      {"batch_entries_per_day", "entries in the log for batches", "a day", batches, {}},
+      {"batch_entries_per_day", "log entries, with batches", "a day", batches, {}},
       {"probes_per_s",
        "packets to all beacons",
        "/s",
@@ -144,7 +144,7 @@ void add_authority(const LoadOptions& options, Answer& out) {
        {}},
       {"landmark_probes_per_s", "packets to each landmark", "/s", rate * options.probes, {}},
       {"burst_wait_s",
-       "the last one waits, if all ask at once",
+       "longest wait if all GPUs renew at once",
        "s",
        options.chips / options.capacity_per_s,
        {}},
@@ -160,14 +160,14 @@ void add_waits(const LoadOptions& options, Answer& out) {
   const double tolerance = tolerance_of(drawn.events.mean);
   // Below one service a hundredth of the requests more or less moves it from nothing to all.
   const double tail_tolerance = formula.p99 < 1 ? 1 : tolerance_of(drawn.events.p99);
-  out.figures.push_back({"wait_mean_ms", "a renewal waits on average", "ms",
-                         formula.mean * service_ms, drawn.wait.mean * service_ms, tolerance});
-  out.figures.push_back({"wait_p99_ms", "99 of 100 renewals wait at most", "ms",
+  out.figures.push_back({"wait_mean_ms", "mean wait for a renewal", "ms", formula.mean * service_ms,
+                         drawn.wait.mean * service_ms, tolerance});
+  out.figures.push_back({"wait_p99_ms", "99th percentile wait for a renewal", "ms",
                          formula.p99 * service_ms, drawn.wait.p99 * service_ms, tail_tolerance});
   if (!out.agrees()) {
     out.notes.emplace_back(
-        "The formula takes requests for random. Chips ask in turn, each once in its period, and a "
-        "full server has less of a queue than the formula says.");
+        "The formula assumes random arrivals. GPUs actually renew once per period, so a busy "
+        "server has a shorter queue than the formula predicts.");
   }
 }
 
@@ -187,8 +187,8 @@ report::Plot load_plot(const LoadOptions& options) {
     const double wait = simulate_requests(stream, options.seed).wait.mean;
     drawn.points.push_back({load * 100, wait * service_ms});
   }
-  report::Plot out{.title = "How long a renewal waits at the authority",
-                   .x = {"share of its capacity that is used, in %"},
+  report::Plot out{.title = "Waiting time for a renewal at the authority",
+                   .x = {"capacity used, in %"},
                    .y = {"mean wait in ms", true},
                    .lines = {formula, drawn}};
   out.marks = {renewals_per_s(options) / options.capacity_per_s * 100};
@@ -217,11 +217,11 @@ QueueWait random_arrivals_wait(double load) {
 Outcome<Answer> load_answer(const LoadOptions& options) {
   DAYMARK_CHECK(check_load(options));
   Answer out;
-  out.question = "What does the fleet ask of authority, log and beacons?";
+  out.question = "What load does the fleet put on the authority, the log and the beacons?";
   out.summary = fmt::format(
       "A fleet of {} whose licences are renewed every {} sends the licensing authority an "
       "estimated {} requests a second, against an assumed capacity of {} a second.",
-      count_words(options.chips, "chip"), span_words(options.renewal),
+      count_words(options.chips, "GPU"), span_words(options.renewal),
       rounded_words(renewals_per_s(options)), rounded_words(options.capacity_per_s));
   out.given = {given_number("--chips", options.chips),
                given_span("--renewal", options.renewal),
@@ -237,9 +237,11 @@ Outcome<Answer> load_answer(const LoadOptions& options) {
   if (renewals_per_s(options) < options.capacity_per_s) {
     add_waits(options, out);
     out.simulation =
-        with_seed("renewals one by one, each chip at a phase of its own", options.seed);
+        with_seed("individual renewals, with each GPU on its own schedule", options.seed);
   } else {
-    out.notes.emplace_back("The authority serves fewer than come: the queue grows without end.");
+    out.notes.emplace_back(
+        "Requests arrive faster than the authority can serve them, so the queue grows without "
+        "limit.");
   }
   out.plot = load_plot(options);
   return out;

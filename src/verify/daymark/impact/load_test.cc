@@ -85,14 +85,14 @@ TEST(Load, AFullServerQueuesLessThanTheFormulaSays) {
   EXPECT_FALSE(full->agrees());
   const AnswerFigure wait = figure(full, "wait_mean_ms");
   EXPECT_LT(*wait.simulated, wait.value / 1.5);
-  EXPECT_NE(to_text(*full).find("less of a queue"), std::string::npos);
+  EXPECT_NE(to_text(*full).find("a shorter queue"), std::string::npos);
 }
 
 TEST(Load, AnOverloadedServerHasNoWaitToName) {
   const auto over = at_load(10'000, 1.5);
   ASSERT_TRUE(over);
   EXPECT_THROW(static_cast<void>(figure(over, "wait_mean_ms")), std::runtime_error);
-  EXPECT_NE(to_text(*over).find("grows without end"), std::string::npos);
+  EXPECT_NE(to_text(*over).find("grows without limit"), std::string::npos);
 }
 
 TEST(Load, OptionsOutOfRangeAreNamed) {

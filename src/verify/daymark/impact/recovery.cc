@@ -94,14 +94,14 @@ Recovery drawn_part(const Recovery& whole) {
 report::Plot recovery_plot(const Recovery& model, report::PlotLine drawn, double scale) {
   const double full = std::min(model.renewal, model.outage);
   const double end = model.outage + model.drain();
-  report::PlotLine formula{"closed form", {{0, 0}, {full, model.missed()}}};
+  report::PlotLine formula{"formula", {{0, 0}, {full, model.missed()}}};
   formula.points.push_back({model.outage, model.missed()});
   formula.points.push_back({end, 0});
   for (report::PlotPoint& point : drawn.points)
     point.y *= scale;
-  return {.title = "Chips that wait for a licence",
+  return {.title = "GPUs waiting for a licence",
           .x = {"hours since issuing failed"},
-          .y = {"chips"},
+          .y = {"GPUs"},
           .lines = {std::move(formula), std::move(drawn)},
           .marks = {model.outage}};
 }
@@ -129,40 +129,41 @@ Outcome<Answer> recovery_answer(const RecoveryOptions& options) {
   const double stopped = model.chips * order::share_stopped(times, options.outage);
 
   Answer out;
-  out.question = "How long does the authority need after an outage, until nobody waits?";
+  out.question = "How long does the authority need to clear its backlog after an outage?";
   out.summary = fmt::format(
       "In a simulation of {}, a licensing authority that serves {} a second clears its backlog {} "
       "after an outage of {}, and {} for lack of a licence.",
-      count_words(options.chips, "chip"), count_words(options.capacity_per_s, "renewal"),
+      count_words(options.chips, "GPU"), count_words(options.capacity_per_s, "renewal"),
       time_words(drawn.drain * seconds_in(hours(1))), span_words(options.outage),
-      drawn.stopped == 0 ? "no chip stops"
-                         : percent_words(drawn.stopped / part.chips) + " of the chips stop");
+      drawn.stopped == 0 ? "no GPU stops"
+                         : percent_words(drawn.stopped / part.chips) + " of the GPUs stop");
   out.given = {given_number("--chips", options.chips),
                given_span("--outage", options.outage),
                given_number("--capacity", options.capacity_per_s),
                given_span("--renewal", options.timing.renewal),
                given_span("--validity", options.timing.validity),
                given_span("--grace", options.timing.grace)};
-  out.figures = {{"waiting_chips", "chips that wait when issuing works again", "", model.missed(),
+  out.figures = {{"waiting_chips", "GPUs waiting when issuing resumes", "", model.missed(),
                   drawn.missed * scale, tolerance_of(drawn.missed)},
-                 {"drain_h", "nobody waits any more after", "h", model.drain(), drawn.drain,
+                 {"drain_h", "time to clear the backlog", "h", model.drain(), drawn.drain,
                   tolerance_of(drawn.missed)},
-                 {"stopped_chips", "chips that stopped meanwhile", "", stopped,
+                 {"stopped_chips", "GPUs that stopped in the meantime", "", stopped,
                   drawn.stopped * scale, tolerance_of(drawn.stopped)}};
-  out.closed_form = "N·min(1, D/R) chips wait; they are served in N·min(1, D/R)/(mu - N/R)";
-  out.simulation = with_seed("chip by chip, served in the order in which they ask", options.seed);
+  out.closed_form = "N·min(1, D/R) GPUs wait; they are served in N·min(1, D/R)/(mu - N/R)";
+  out.simulation = with_seed("individual GPUs, served in order of arrival", options.seed);
   if (!out.figures[1].agrees()) {
     out.notes.emplace_back(
-        "The formula lets chips ask at their usual rate while the queue is served. Who has just "
-        "been served asks again only one period later, so it is over sooner.");
+        "The formula assumes that GPUs keep renewing at their usual rate while the backlog is "
+        "served. A GPU that has just been served waits a full period, so the backlog clears "
+        "sooner.");
   }
   if (!out.figures[2].agrees()) {
     out.notes.emplace_back(
-        "The formula counts the chips that stopped during the outage. Others stop in the queue "
-        "after it.");
+        "The formula counts only the GPUs that stopped during the outage. Others stop while they "
+        "wait in the queue afterwards.");
   }
   if (stopped == 0) {
-    out.notes.push_back(fmt::format("No chip stops in an outage of less than {}.",
+    out.notes.push_back(fmt::format("No GPU stops in an outage of less than {}.",
                                     given_span("", times.first).value));
   }
   out.plot = recovery_plot(model, std::move(drawn.queue), scale);

@@ -34,7 +34,7 @@ TEST(Recovery, AfterALongOutageItIsOverSoonerThanTheFormulaSays) {
   EXPECT_FALSE(drain.agrees());
   // All wait, and nobody asks twice before the queue is empty.
   EXPECT_NEAR(*drain.simulated, 1.5e6 / 50 / 3600, 0.01);
-  EXPECT_NE(to_text(*answer).find("over sooner"), std::string::npos);
+  EXPECT_NE(to_text(*answer).find("clears sooner"), std::string::npos);
 }
 
 TEST(Recovery, ChipsStopInAnOutageLongerThanTheirSlack) {
@@ -54,7 +54,7 @@ TEST(Recovery, SomeStopInTheQueueAfterIt) {
   const AnswerFigure stopped = figure(answer, "stopped_chips");
   EXPECT_EQ(stopped.value, 5000);
   EXPECT_EQ(*stopped.simulated, 10'000);
-  EXPECT_NE(to_text(*answer).find("Others stop in the queue"), std::string::npos);
+  EXPECT_NE(to_text(*answer).find("Others stop while they wait in the queue"), std::string::npos);
 }
 
 TEST(Recovery, ACapacityBelowTheUsualRateIsRefused) {

@@ -49,7 +49,7 @@ std::vector<double> simulate_stops(const StopOptions& options) {
 report::Plot stop_plot(const order::LapseTimes& times, const std::vector<double>& stops) {
   constexpr std::size_t dots = 20;
   const double end = std::max(stops.back(), hours_in(times.last)) * 1.05;
-  report::PlotLine formula{"closed form", {{0, 0}, {hours_in(times.first), 0}}};
+  report::PlotLine formula{"formula", {{0, 0}, {hours_in(times.first), 0}}};
   formula.points.push_back({hours_in(times.last), 100});
   formula.points.push_back({end, 100});
   report::PlotLine drawn{"simulated", {}, true};
@@ -58,9 +58,9 @@ report::Plot stop_plot(const order::LapseTimes& times, const std::vector<double>
     const double share = static_cast<double>(at + 1) / static_cast<double>(stops.size());
     drawn.points.push_back({stops[at], share * 100});
   }
-  return {.title = "The fleet stops",
+  return {.title = "GPUs stopped over time",
           .x = {"hours since issuing stopped"},
-          .y = {"% of chips that have stopped"},
+          .y = {"% of GPUs that have stopped"},
           .lines = {std::move(formula), std::move(drawn)},
           .marks = {hours_in(times.median)}};
 }
@@ -83,12 +83,12 @@ Outcome<Answer> stop_answer(const StopOptions& options) {
   const double middle = (stops[stops.size() / 2] + stops[(stops.size() - 1) / 2]) / 2;
 
   Answer out;
-  out.question = "When does the fleet stop, once no more licences are issued?";
+  out.question = "When does the fleet stop after licences are no longer issued?";
   const double hour = seconds_in(hours(1));
   out.summary = fmt::format(
-      "In a simulation of {}{} with licences valid for {} and a grace period of {}, the first chip "
+      "In a simulation of {}{} with licences valid for {} and a grace period of {}, the first GPU "
       "stops {} after issuing ends and the last after {}.",
-      count_words(options.chips, "chip"),
+      count_words(options.chips, "GPU"),
       options.powered < 1 ? ", powered " + percent_words(options.powered) + " of the time," : "",
       span_words(options.timing.validity), span_words(options.timing.grace),
       time_words(stops.front() * hour), time_words(stops.back() * hour));
@@ -97,20 +97,20 @@ Outcome<Answer> stop_answer(const StopOptions& options) {
       given_span("--validity", options.timing.validity),
       given_span("--grace", options.timing.grace), given_number("--powered", options.powered)};
   out.figures = {
-      figure_of("first_stop_h", "the first chip stops after", times.first, stops.front()),
+      figure_of("first_stop_h", "the first GPU stops after", times.first, stops.front()),
       figure_of("median_stop_h", "half of them have stopped after", times.median, middle),
       figure_of("last_stop_h", "the last one stops after", times.last, stops.back())};
-  out.closed_form = "from V-R+G to V+G, evenly; grace G counts time with power alone";
+  out.closed_form = "evenly from V-R+G to V+G; the grace period G counts only powered-on time";
   out.simulation =
-      with_seed("chip by chip, each last renewed at a moment of its own", options.seed);
+      with_seed("individual GPUs, each last renewed at a different time", options.seed);
   if (!out.agrees()) {
     out.notes.emplace_back(
-        "The formula spreads a chip's hours without power evenly. Simulated chips lose them in one "
-        "piece a day, so some stop earlier and some later.");
+        "The formula spreads a GPU's powered-off hours evenly. Simulated GPUs are off for one "
+        "continuous period each day, so some stop earlier and some later.");
   }
   out.notes.emplace_back(
-      "The time until the first stop is also the longest outage that no chip notices: see twin "
-      "grace.");
+      "The time until the first stop is also the longest outage that stops no GPU. See `daymark "
+      "twin grace`.");
   out.plot = stop_plot(times, stops);
   return out;
 }

@@ -65,24 +65,22 @@ Bounds add_bounds(const UsedOptions& options, Answer& out) {
   const ChipLimits& chip = options.chip;
   const double seconds = options.chips * seconds_in(options.time) * options.busy;
   Bounds most{chip.flop_per_s * seconds, {}};
-  out.figures.push_back({"peak_flop", "at its peak all the time", "FLOP", most.sure, {}});
+  out.figures.push_back({"peak_flop", "at peak performance throughout", "FLOP", most.sure, {}});
   if (chip.bytes_per_s) {
     const double intensity = options.intensity.value_or(balance_of(chip));
     const double bound = roofline(chip, intensity) * seconds;
     out.figures.push_back({"roofline_flop",
-                           fmt::format("with {} operations for each byte", number_words(intensity)),
+                           fmt::format("at {} operations per byte", number_words(intensity)),
                            "FLOP", bound, simulate_parts(chip, intensity, options.seed) * seconds});
     if (options.intensity) most.sure = std::min(most.sure, bound);
   }
   if (options.energy_kwh && chip.watts) {
     most.by_energy = chip.flop_per_s * *options.energy_kwh * joules_of_kwh / *chip.watts;
-    out.figures.push_back({"energy_flop",
-                           "with that energy, at the data sheet's efficiency",
-                           "FLOP",
-                           *most.by_energy,
-                           {}});
+    out.figures.push_back(
+        {"energy_flop", "with that energy, at data sheet efficiency", "FLOP", *most.by_energy, {}});
     out.notes.emplace_back(
-        "The energy's bound is an estimate: a chip at a lower clock may do more with a joule.");
+        "The energy limit is an estimate, because a GPU at a lower clock speed may do more work "
+        "per joule.");
   }
   return most;
 }
@@ -102,16 +100,17 @@ bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
   const double high = std::min(most.sure, counted.high);
   out.figures.push_back({"declared_flop", "declared", "FLOP", declared, {}});
   out.figures.push_back({"undeclared_flop",
-                         "may have been computed beside it, at most",
+                         "possible undeclared operations, at most",
                          "FLOP",
                          std::max(0.0, high - declared),
                          {}});
   if (declared > most.by_energy.value_or(declared))
-    out.notes.emplace_back("More was declared than that energy gives by the data sheet.");
+    out.notes.emplace_back(
+        "More was declared than that energy allows according to the data sheet.");
   if (declared > high) {
     out.notes.emplace_back(
-        "More was declared than these chips can have done: the chips, the time or the declaration "
-        "are wrong.");
+        "More was declared than these GPUs could have computed. The GPUs, the time or the "
+        "declaration must be wrong.");
   }
   if (declared < counted.low) out.notes.emplace_back("Less was declared than telemetry counted.");
   return declared <= high && declared >= counted.low;
@@ -120,8 +119,8 @@ bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
 std::string used_summary(const UsedOptions& options, const Bounds& most, bool fits) {
   const ChipLimits& chip = options.chip;
   std::string out = fmt::format(
-      "By an estimate from the data sheet, {} can have computed at most {} {}operations in {}",
-      count_words(options.chips, (chip.full_name.empty() ? chip.name : chip.full_name) + " chip"),
+      "Based on the data sheet, {} could have computed at most an estimated {} {}operations in {}",
+      count_words(options.chips, (chip.full_name.empty() ? chip.name : chip.full_name) + " GPU"),
       rounded_words(most.sure), chip.precision.empty() ? "" : chip.precision + " ",
       span_words(options.time));
   if (options.intensity) {
@@ -135,7 +134,7 @@ std::string used_summary(const UsedOptions& options, const Bounds& most, bool fi
                        rounded_words(options.counted->high));
   }
   if (!options.declared) return out + ".";
-  return fmt::format("{}, so the declared {} operations are {} with these figures.", out,
+  return fmt::format("{}, so the declared {} operations are {} with these numbers.", out,
                      rounded_words(*options.declared), fits ? "consistent" : "inconsistent");
 }
 
@@ -152,8 +151,8 @@ void add_given(const UsedOptions& options, Answer& out) {
 report::Plot used_plot(const UsedOptions& options) {
   constexpr int steps = 8;
   report::Plot out{.title = fmt::format("What one {} can compute", options.chip.name),
-                   .x = {"operations for each byte of memory", true},
-                   .y = {"10^12 operations a second", true},
+                   .x = {"operations per byte of memory traffic", true},
+                   .y = {"10^12 operations per second", true},
                    .lines = {}};
   if (!options.chip.bytes_per_s) return out;
   const double balance = balance_of(options.chip);
@@ -177,18 +176,19 @@ Outcome<UsedAnswer> used_answer(const UsedOptions& options) {
   DAYMARK_CHECK(check_used(options));
   UsedAnswer out;
   Answer& answer = out.answer;
-  answer.question = "How much can the chips have computed, beside what was declared?";
+  answer.question = "How much could the GPUs have computed, compared with what was declared?";
   add_given(options, answer);
   const Bounds most = add_bounds(options, answer);
-  answer.closed_form = "FLOP <= F·t, <= I·BW·t, <= F·E/W; t: busy time of all chips";
+  answer.closed_form =
+      "FLOP <= F·t, <= I·BW·t, <= F·E/W, where t is the total busy time of all GPUs";
   if (options.chip.bytes_per_s) {
     answer.simulation =
-        with_seed("programs of many parts with intensities of their own", options.seed);
+        with_seed("programs with many phases of different arithmetic intensity", options.seed);
   }
   if (!answer.agrees()) {
     answer.notes.emplace_back(
-        "The roofline holds for the average. Programs have parts that wait for memory and parts "
-        "that wait for arithmetic, and stay below it.");
+        "The roofline applies to the average intensity. Programs have memory-bound and "
+        "compute-bound phases, so they stay below it.");
   }
   if (options.counted) add_counted(*options.counted, answer);
   out.fits = judge(options, most, answer);

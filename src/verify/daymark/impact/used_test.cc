@@ -68,7 +68,7 @@ TEST(Used, EnergyAloneAccusesNobody) {
   options.declared = 1e21;
   const auto answer = used_answer(options);
   EXPECT_TRUE(answer->fits);
-  EXPECT_NE(to_text(answer->answer).find("than that energy gives"), std::string::npos);
+  EXPECT_NE(to_text(answer->answer).find("than that energy allows"), std::string::npos);
 }
 
 TEST(Used, UnknownFiguresOfAChipGiveNoBound) {

@@ -17,7 +17,8 @@ std::string_view name_of(Format format) {
 Outcome<Format> format_named(std::string_view name) {
   for (const Format format : {Format::bf16, Format::fp8, Format::int8})
     if (name == name_of(format)) return format;
-  return refuse(errc::usage_wrong, "--format", "bf16, fp8 or int8, not " + std::string(name));
+  return refuse(errc::usage_wrong, "--format",
+                "--format must be bf16, fp8 or int8, not " + std::string(name));
 }
 
 double bytes_of(Format format) {

@@ -21,13 +21,13 @@ Outcome<void> check_experts(const Layout& layout, const Model& model) {
     return std::unexpected(broken("--ep", fmt::format("{} has no experts", model.name)));
   if (model.experts % layout.expert != 0) {
     return std::unexpected(
-        broken("--ep", fmt::format("{} experts of {} can't be shared equally by {}", model.experts,
-                                   model.name, layout.expert)));
+        broken("--ep", fmt::format("the {} experts of {} cannot be divided evenly among {} GPUs",
+                                   model.experts, model.name, layout.expert)));
   }
   if (layout.stage() % layout.expert != 0) {
     return std::unexpected(
-        broken("--ep", fmt::format("{} is no part of the {} accelerators of a stage", layout.expert,
-                                   layout.stage())));
+        broken("--ep", fmt::format("{} does not divide the {} GPUs of a pipeline stage evenly",
+                                   layout.expert, layout.stage())));
   }
   return {};
 }
@@ -36,23 +36,23 @@ Outcome<void> check_experts(const Layout& layout, const Model& model) {
 
 Outcome<Layout> layout_over(std::uint32_t chips, Layout wanted, const Model& model) {
   if (wanted.tensor == 0 || wanted.pipeline == 0 || wanted.expert == 0 || wanted.interleave == 0)
-    return std::unexpected(broken("--tp, --pp, --ep, --interleave", "each is at least 1"));
+    return std::unexpected(broken("--tp, --pp, --ep, --interleave", "each must be at least 1"));
   const std::uint64_t one_copy = std::uint64_t{wanted.tensor} * wanted.pipeline;
   if (one_copy > chips || chips % one_copy != 0) {
     return std::unexpected(
-        broken("--tp, --pp", fmt::format("{} accelerators are no multiple of {} x {}", chips,
-                                         wanted.tensor, wanted.pipeline)));
+        broken("--tp, --pp", fmt::format("the number of GPUs, {}, is not a multiple of {} x {}",
+                                         chips, wanted.tensor, wanted.pipeline)));
   }
   if (std::uint64_t{wanted.pipeline} * wanted.interleave > model.layers) {
     return std::unexpected(
-        broken("--pp", fmt::format("{} parts, but {} has {} layers",
+        broken("--pp", fmt::format("the pipeline has {} chunks, but {} has only {} layers",
                                    wanted.pipeline * wanted.interleave, model.name, model.layers)));
   }
   const auto copies = static_cast<std::uint32_t>(chips / one_copy);
   if (wanted.data != 0 && wanted.data != copies) {
     return std::unexpected(
-        broken("--dp", fmt::format("{} x {} x {} are not {} accelerators", wanted.tensor,
-                                   wanted.pipeline, wanted.data, chips)));
+        broken("--dp", fmt::format("{} x {} x {} does not equal the number of GPUs, {}",
+                                   wanted.tensor, wanted.pipeline, wanted.data, chips)));
   }
   wanted.data = copies;
   DAYMARK_CHECK(check_experts(wanted, model));

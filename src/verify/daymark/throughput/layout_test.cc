@@ -18,21 +18,21 @@ std::string rule_broken(std::uint32_t chips, const Layout& layout, const std::st
 TEST(Layout, SaysWhichRuleIsBroken) {
   EXPECT_EQ(rule_broken(512, {.tensor = 8}, "70b"), "");
   EXPECT_EQ(rule_broken(512, {.tensor = 0}, "70b"),
-            "--tp, --pp, --ep, --interleave: each is at least 1");
+            "--tp, --pp, --ep, --interleave: each must be at least 1");
   EXPECT_EQ(rule_broken(512, {.tensor = 3}, "70b"),
-            "--tp, --pp: 512 accelerators are no multiple of 3 x 1");
+            "--tp, --pp: the number of GPUs, 512, is not a multiple of 3 x 1");
   EXPECT_EQ(rule_broken(4, {.tensor = 8}, "70b"),
-            "--tp, --pp: 4 accelerators are no multiple of 8 x 1");
+            "--tp, --pp: the number of GPUs, 4, is not a multiple of 8 x 1");
   EXPECT_EQ(rule_broken(512, {.tensor = 8, .data = 64}, "70b"), "");
   EXPECT_EQ(rule_broken(512, {.tensor = 8, .data = 32}, "70b"),
-            "--dp: 8 x 1 x 32 are not 512 accelerators");
+            "--dp: 8 x 1 x 32 does not equal the number of GPUs, 512");
   EXPECT_EQ(rule_broken(512, {.pipeline = 32, .interleave = 3}, "70b"),
-            "--pp: 96 parts, but Llama 3 70B has 80 layers");
+            "--pp: the pipeline has 96 chunks, but Llama 3 70B has only 80 layers");
   EXPECT_EQ(rule_broken(512, {.expert = 8}, "70b"), "--ep: Llama 3 70B has no experts");
   EXPECT_EQ(rule_broken(512, {.expert = 3}, "deepseek-v3"),
-            "--ep: 256 experts of DeepSeek-V3 can't be shared equally by 3");
+            "--ep: the 256 experts of DeepSeek-V3 cannot be divided evenly among 3 GPUs");
   EXPECT_EQ(rule_broken(512, {.pipeline = 16, .expert = 64}, "deepseek-v3"),
-            "--ep: 64 is no part of the 32 accelerators of a stage");
+            "--ep: 64 does not divide the 32 GPUs of a pipeline stage evenly");
 }
 
 /// Counts for each member of the first group which domain it is in.

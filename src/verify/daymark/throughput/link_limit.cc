@@ -15,7 +15,9 @@ Outcome<double> limited_rate(double rate, double limit, const char* option) {
   if (limit == 0) return rate;
   if (limit > 0 && limit <= rate) return limit;
   return refuse(errc::usage_wrong, option,
-                fmt::format("{:g} GB/s one way: the link has {:g}", limit, rate));
+                fmt::format("{} is {:g} GB/s, but it must be above 0 and at most the link's "
+                            "one-way bandwidth of {:g} GB/s.",
+                            option, limit, rate));
 }
 
 Outcome<LimitedStep> measured(const Training& training, const Layout& layout,

@@ -124,13 +124,17 @@ std::string ids_of(const std::vector<Model>& models) {
 }  // namespace
 
 Outcome<Model> dense_model(double parameters, double layers, double hidden) {
-  if (!(parameters >= 1)) return refuse(errc::usage_wrong, "--parameters", "at least 1, as 70e9");
+  if (!(parameters >= 1))
+    return refuse(errc::usage_wrong, "--parameters",
+                  "--parameters must be at least 1, for example 70e9.");
   if (!is_between(layers, 1, layers_max) || layers != std::floor(layers))
-    return refuse(errc::usage_wrong, "--layers", "a whole number from 1 to 1000");
-  if (!(hidden >= 1)) return refuse(errc::usage_wrong, "--hidden", "at least 1, as 8192");
+    return refuse(errc::usage_wrong, "--layers",
+                  "--layers must be a whole number between 1 and 1000.");
+  if (!(hidden >= 1))
+    return refuse(errc::usage_wrong, "--hidden", "--hidden must be at least 1, for example 8192.");
   Model out;
   out.id = "own";
-  out.name = "the model described";
+  out.name = "the custom model";
   out.parameters = parameters;
   out.active_parameters = parameters;
   out.layers = static_cast<std::uint32_t>(layers);

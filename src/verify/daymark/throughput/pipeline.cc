@@ -135,8 +135,8 @@ Outcome<PipelineTime> time_of(const Pipeline& pipeline) {
   }
   if (pipeline.parts > 1 && pipeline.microbatches % pipeline.stages != 0) {
     return refuse(errc::throughput_layout, "--interleave",
-                  fmt::format("{} microbatches are no multiple of {} stages", pipeline.microbatches,
-                              pipeline.stages));
+                  fmt::format("the number of microbatches, {}, is not a multiple of the {} stages",
+                              pipeline.microbatches, pipeline.stages));
   }
   out.time_s = simulated_s(pipeline);
   return out;

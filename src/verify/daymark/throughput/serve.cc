@@ -19,21 +19,26 @@ constexpr double wide_bytes = 2;  ///< of a value in BF16
 
 Outcome<void> check_serving(const Model& model, const ServeWork& work) {
   const auto is_share = [](double value) { return value > 0 && value <= 1; };
-  if (!(work.requests > 0)) return refuse(errc::usage_wrong, "--requests", "above 0");
-  if (!(work.context >= 1)) return refuse(errc::usage_wrong, "--context", "at least 1 token");
-  if (!(work.prompt >= 1)) return refuse(errc::usage_wrong, "--prompt", "at least 1 token");
+  if (!(work.requests > 0))
+    return refuse(errc::usage_wrong, "--requests", "--requests must be greater than 0.");
+  if (!(work.context >= 1))
+    return refuse(errc::usage_wrong, "--context", "--context must be at least 1 token.");
+  if (!(work.prompt >= 1))
+    return refuse(errc::usage_wrong, "--prompt", "--prompt must be at least 1 token.");
   if (!(work.prompt_tokens >= 1))
-    return refuse(errc::usage_wrong, "--prompt-tokens", "at least 1 token");
-  if (!(work.drafted >= 0)) return refuse(errc::usage_wrong, "--drafted", "0 or more tokens");
+    return refuse(errc::usage_wrong, "--prompt-tokens", "--prompt-tokens must be at least 1.");
+  if (!(work.drafted >= 0))
+    return refuse(errc::usage_wrong, "--drafted", "--drafted must not be negative.");
   if (!is_between(work.accepted, 0, 1))
-    return refuse(errc::usage_wrong, "--accepted", "a share from 0 to 1");
+    return refuse(errc::usage_wrong, "--accepted", "--accepted must be between 0 and 1.");
   if (!is_between(work.overlap, 0, 1))
-    return refuse(errc::usage_wrong, "--overlap", "a share from 0 to 1");
+    return refuse(errc::usage_wrong, "--overlap", "--overlap must be between 0 and 1.");
   if (!is_share(work.memory_share) || !is_share(work.compute_share))
-    return refuse(errc::usage_wrong, "--memory-share, --compute-share", "above 0, up to 1");
+    return refuse(errc::usage_wrong, "--memory-share, --compute-share",
+                  "--memory-share and --compute-share must be above 0 and at most 1.");
   if (model.cached_values == 0 || model.decode_width == 0) {
     return refuse(errc::throughput_unknown, model.name,
-                  "its table lacks cached_values or decode_width");
+                  "the model table has no cached_values or decode_width for it");
   }
   return {};
 }
@@ -42,13 +47,14 @@ Outcome<Layout> serving_layout(const Training& system, Layout wanted) {
   const std::uint32_t chips = system.fabric.chips;
   if (wanted.tensor == 0 || chips % wanted.tensor != 0) {
     return refuse(errc::throughput_layout, "--tp",
-                  fmt::format("{} is no part of {}", wanted.tensor, chips));
+                  fmt::format("{} does not divide the {} GPUs evenly", wanted.tensor, chips));
   }
   const std::uint32_t most = system.model.experts == 0 ? 1 : chips;
   if (wanted.expert == 0) wanted.expert = most;
   if (wanted.expert > most || chips % wanted.expert != 0) {
     return refuse(errc::throughput_layout, "--ep",
-                  fmt::format("{} is no part of {} that share experts", wanted.expert, most));
+                  fmt::format("{} does not divide the {} GPUs that can share experts evenly",
+                              wanted.expert, most));
   }
   wanted.data = chips / wanted.tensor;
   return wanted;
@@ -156,7 +162,8 @@ Outcome<Serving> serving_of(const Training& system, Layout wanted, const ServeWo
   out.cache_gb = meter.cache_bytes() / gb;
   if (out.weights_gb + out.cache_gb > *system.chip.mem_gb) {
     return refuse(errc::throughput_memory, system.model.name,
-                  fmt::format("weights {:.1f} + cache {:.1f} = {:.1f} GB for each, {:g} GB there",
+                  fmt::format("each GPU needs weights {:.1f} + cache {:.1f} = {:.1f} GB but has "
+                              "{:g} GB; lower --requests or --context, or raise --tp or --chips",
                               out.weights_gb, out.cache_gb, out.weights_gb + out.cache_gb,
                               *system.chip.mem_gb));
   }

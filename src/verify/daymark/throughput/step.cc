@@ -24,15 +24,18 @@ constexpr double reductions_of_layer = 4;
 Outcome<void> check_work(const StepWork& work) {
   constexpr double tokens_most = 1e12;
   if (!is_between(work.tokens, 1, tokens_most))
-    return refuse(errc::usage_wrong, "--tokens", "from 1 to 1e12 tokens a step");
+    return refuse(errc::usage_wrong, "--tokens",
+                  "--tokens must be between 1 and 1e12 tokens per step.");
   if (!is_between(work.sequence, 1, tokens_most))
-    return refuse(errc::usage_wrong, "--sequence", "at least 1 token");
+    return refuse(errc::usage_wrong, "--sequence", "--sequence must be at least 1 token.");
   if (work.mfu == 0 || !is_between(work.mfu, 0, 1))
-    return refuse(errc::usage_wrong, "--mfu", "a share above 0, up to 1");
+    return refuse(errc::usage_wrong, "--mfu",
+                  "--mfu must be above 0 and at most 1, for example 0.4.");
   if (!(work.activation_bytes > 0))
-    return refuse(errc::usage_wrong, "--activation-bytes", "above 0");
+    return refuse(errc::usage_wrong, "--activation-bytes",
+                  "--activation-bytes must be greater than 0.");
   if (!is_between(work.overlap, 0, 1))
-    return refuse(errc::usage_wrong, "--overlap", "a share from 0 to 1");
+    return refuse(errc::usage_wrong, "--overlap", "--overlap must be between 0 and 1.");
   return {};
 }
 
@@ -41,8 +44,9 @@ Outcome<Microbatches> batches_of(const Layout& layout, const StepWork& work) {
   const double each = work.tokens / layout.data;
   const double count = std::max(1.0, std::ceil(each / work.sequence));
   if (each < 1 || count > most) {
-    return refuse(errc::throughput_layout, "--tokens, --sequence",
-                  fmt::format("{:g} tokens for each of {} copies", each, layout.data));
+    return refuse(
+        errc::throughput_layout, "--tokens, --sequence",
+        fmt::format("this gives {:g} tokens for each of {} model replicas", each, layout.data));
   }
   return Microbatches{.count = static_cast<std::uint32_t>(count),
                       .tokens = each / count,
@@ -220,8 +224,9 @@ Outcome<Step> step_of(const Training& training, const Layout& wanted, const Step
   out.memory = memory_of(training.model, out.layout, out.batches);
   const double there = training.chip.mem_gb.value_or(0);
   if (out.memory.total_gb() > there) {
-    return refuse(errc::throughput_memory, training.model.name,
-                  fmt::format("{} for each, {:g} GB there", arithmetic_of(out.memory), there));
+    return refuse(
+        errc::throughput_memory, training.model.name,
+        fmt::format("each GPU needs {} but has {:g} GB", arithmetic_of(out.memory), there));
   }
   DAYMARK_CHECK(StepMeter(training, work, out).measure());
   return out;

@@ -13,10 +13,11 @@ using nlohmann::ordered_json;
 
 constexpr double ms_of_s = 1e3;
 constexpr std::string_view step_method =
-    "arithmetic by closed form; collectives by the model of twin collective, each alone; the "
-    "pipeline microbatch by microbatch";
+    "compute time from a formula; each collective separately, as in `daymark twin collective`; the "
+    "pipeline one microbatch at a time";
 constexpr std::string_view serve_method =
-    "roofline in closed form; collectives by the model of twin collective";
+    "compute and memory time from the roofline formula; collectives as in `daymark twin "
+    "collective`";
 
 /// One line of the breakdown.
 struct StepPart {
@@ -27,11 +28,11 @@ struct StepPart {
 
 std::array<StepPart, 5> parts_of(const Step& step) {
   const Exchange arithmetic{step.compute_s, step.compute_s};
-  return {{{"compute_s", "arithmetic", arithmetic},
-           {"tensor_s", "tensor groups", step.tensor},
+  return {{{"compute_s", "compute", arithmetic},
+           {"tensor_s", "tensor parallelism", step.tensor},
            {"expert_s", "experts", step.expert},
            {"data_s", "gradients", step.data},
-           {"pipeline_s", "waiting in the pipeline", step.pipeline}}};
+           {"pipeline_s", "pipeline idle time", step.pipeline}}};
 }
 
 ordered_json head_json(const Training& training, const Layout& layout) {
@@ -71,9 +72,9 @@ ordered_json pass_json(const ServePass& pass) {
 
 std::string pass_text(std::string_view name, const ServePass& pass) {
   return fmt::format(
-      "  {:<8} {:>7.0f} tokens/s for each accelerator, at most {:.0f}\n"
-      "           {:.1f} ms a pass: memory {:.1f}, arithmetic {:.1f}, tensor groups {:.1f}, "
-      "experts {:.1f}, hidden {:.1f}\n",
+      "  {:<8} {:>7.0f} tokens/s per GPU, at most {:.0f}\n"
+      "           {:.1f} ms per pass: memory {:.1f}, compute {:.1f}, tensor parallelism {:.1f}, "
+      "experts {:.1f}, overlapped {:.1f}\n",
       name, pass.tokens_per_s, pass.most_tokens_per_s, pass.time_s() * ms_of_s,
       pass.memory_s * ms_of_s, pass.compute_s * ms_of_s, pass.tensor_s * ms_of_s,
       pass.expert_s * ms_of_s, pass.hidden_s * ms_of_s);
@@ -112,17 +113,17 @@ std::string to_json(const StepReport& report) {
 std::string to_text(const StepReport& report) {
   const Step& step = report.step;
   std::string out = head_text(report.training, step.layout);
-  out += fmt::format("{} microbatches of {:.0f} tokens for each copy\n\n", step.batches.count,
+  out += fmt::format("{} microbatches of {:.0f} tokens per model replica\n\n", step.batches.count,
                      step.batches.tokens);
-  out += fmt::format("  {:<24}{:>12}{:>14}\n", "", "to expect", "without loss");
+  out += fmt::format("  {:<24}{:>12}{:>14}\n", "", "expected", "no overheads");
   for (const StepPart& part : parts_of(step)) {
     out += fmt::format("  {:<24}{:>10.3f} s{:>12.3f} s\n", part.text, part.exchange.time_s,
                        part.exchange.closed_form_s);
   }
-  out += fmt::format("  {:<24}{:>10.3f} s{:>12.3f} s\n\n", "a step", step.time_s(),
+  out += fmt::format("  {:<24}{:>10.3f} s{:>12.3f} s\n\n", "total per step", step.time_s(),
                      step.closed_form_s());
-  out += fmt::format("{:.0f} tokens a second, {:.1f} % of the peak\n", report.tokens_per_s(),
-                     report.mfu() * 100);
+  out += fmt::format("{:.0f} tokens per second, {:.1f} % of peak performance\n",
+                     report.tokens_per_s(), report.mfu() * 100);
   out += fmt::format("Memory: {} of {:g}\n", arithmetic_of(step.memory),
                      report.training.chip.mem_gb.value_or(0));
   return out + fmt::format("Modelled, not measured: {}.\n", step_method);
@@ -145,8 +146,7 @@ std::string to_text(const ServeReport& report) {
   const Serving& serving = report.serving;
   std::string out = head_text(report.system, serving.layout) + "\n";
   out += pass_text("decode", serving.decode);
-  out += fmt::format("           {:.1f} ms between two tokens of an answer\n",
-                     serving.token_s * ms_of_s);
+  out += fmt::format("           {:.1f} ms between output tokens\n", serving.token_s * ms_of_s);
   out += pass_text("prefill", serving.prefill);
   out += fmt::format("\nMemory: weights {:.1f} + cache {:.1f} of {:g} GB\n", serving.weights_gb,
                      serving.cache_gb, report.system.chip.mem_gb.value_or(0));

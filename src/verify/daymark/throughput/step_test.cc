@@ -102,8 +102,9 @@ TEST(Step, RefusesWhatDoesNotFit) {
   EXPECT_EQ(step.error().error.code, errc::throughput_memory);
   // 405e9 x 2 bytes / 8; 12 bytes / 8 / 64; 34 x 8065 x 16384 x 126 / 8.
   EXPECT_EQ(step.error().detail,
-            "weights 101.2 + gradients 101.2 + optimizer 9.5 + activations 70.8 = 282.7 GB for "
-            "each, 80 GB there");
+            "each GPU needs weights 101.2 + gradients 101.2 + optimizer 9.5 + activations 70.8 = "
+            "282.7 GB "
+            "but has 80 GB");
   StepWork saving = batch_of_16m();
   saving.recomputes = true;
   const auto split = step_of(training, {.tensor = 8, .pipeline = 8}, saving);
