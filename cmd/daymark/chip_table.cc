@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "localised.h"
+#include "status_text.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/words.h"
@@ -27,17 +29,26 @@ std::string rule_named(const std::string& name, Language language) {
   return found == table.end() ? name : std::string(sentence(found->code, language));
 }
 
+/// Terminal columns. fmt pads by display width, so the padding that it adds gives the width.
+std::size_t cell_width(const std::string& text) {
+  return 2 * text.size() - fmt::formatted_size("{:{}}", text, text.size());
+}
+
 }  // namespace
 
-std::string print_table(const std::vector<ChipLine>& lines) {
-  const ChipLine head{"NAME", "CHIP", "STATE", "WHY", "NEXT"};
-  std::size_t name = head.name.size();
-  std::size_t state = head.state.size();
-  std::size_t next = head.next.size();
+std::string print_table(const std::vector<ChipLine>& lines, Language language) {
+  const ChipLine head{localised(language, {"NAME", "名称", "名稱"}),
+                      localised(language, {"CHIP ID", "芯片 ID", "晶片 ID"}),
+                      localised(language, {"STATE", "状态", "狀態"}),
+                      localised(language, {"REASON", "原因", "原因"}),
+                      localised(language, {"NEXT", "下一事件", "下一事件"})};
+  std::size_t name = cell_width(head.name);
+  std::size_t state = cell_width(head.state);
+  std::size_t next = cell_width(head.next);
   for (const ChipLine& line : lines) {
-    name = std::max(name, line.name.size());
-    state = std::max(state, line.state.size());
-    next = std::max(next, line.next.size());
+    name = std::max(name, cell_width(line.name));
+    state = std::max(state, cell_width(line.state));
+    next = std::max(next, cell_width(line.next));
   }
   std::string out;
   const auto put = [&](const ChipLine& line) {
@@ -52,12 +63,12 @@ std::string print_table(const std::vector<ChipLine>& lines) {
 
 ChipLine line_of(const std::string& name, const agent::AgentState& state, Language language) {
   const governor::Status& status = state.status.status;
-  ChipLine out{
-      name, to_hex(state.chip.view()), std::string(agent::name_of(status.standing)), {}, {}};
+  ChipLine out{name,
+               to_hex(state.chip.view()),
+               state_label(agent::name_of(status.standing), language),
+               {},
+               next_event_text(status, language)};
   if (status.reason != Errc{}) out.rule = sentence(status.reason, language);
-  if (status.next != governor::NextEvent::none) {
-    out.next = fmt::format("{} in {}", agent::name_of(status.next), to_words(status.next_in));
-  }
   return out;
 }
 
@@ -70,11 +81,14 @@ std::string table_of(const nlohmann::json& answer, Language language) {
     const nlohmann::json leaf = item.value("leaf", nlohmann::json());
     ChipLine line{text_in(item, "serial"), text_in(item, "chip"), text_in(attested, "state"),
                   rule_named(text_in(attested, "reason"), language), text_in(leaf, "not_after")};
-    if (!line.next.empty()) line.next = "licence until " + line.next;
-    if (line.state.empty()) line.state = "not heard of";
+    if (!line.next.empty()) {
+      line.next = localised(language, {"licence ends at {}", "许可于 {} 到期", "許可於 {} 到期"},
+                            line.next);
+    }
+    line.state = state_label(line.state.empty() ? "no report" : line.state, language);
     lines.push_back(std::move(line));
   }
-  return print_table(lines);
+  return print_table(lines, language);
 }
 
 }  // namespace

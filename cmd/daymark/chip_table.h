@@ -19,7 +19,7 @@ struct ChipLine {
   std::string next;  ///< what is due
 };
 
-[[nodiscard]] std::string print_table(const std::vector<ChipLine>& lines);
+[[nodiscard]] std::string print_table(const std::vector<ChipLine>& lines, Language language);
 
 /// As its governor says it.
 [[nodiscard]] ChipLine line_of(const std::string& name, const agent::AgentState& state,

@@ -9,6 +9,7 @@
 #include "commands.h"
 #include "data_files.h"
 #include "home.h"
+#include "localised.h"
 #include <fmt/format.h>
 #include <spawn.h>
 #include <sys/wait.h>
@@ -50,7 +51,7 @@ Outcome<std::string> console_link(const installation::Folder& folder,
 }
 
 /// In a session of its own and with no signal blocked, so that it outlives a Ctrl-C here.
-Outcome<void> start_browser(std::string file) {
+Outcome<void> start_browser(std::string file, Language language) {
   std::string browser = environment_text("BROWSER");
   if (browser.empty()) browser = "xdg-open";
   std::string shell = "/bin/sh";
@@ -69,7 +70,10 @@ Outcome<void> start_browser(std::string file) {
   ::posix_spawnattr_destroy(&how);
   if (status == 0) ::waitpid(child, &status, 0);
   if (status == 0) return {};
-  return refuse(errc::file_not_opened, browser, "daymark console --link prints the address");
+  return refuse(errc::file_not_opened, browser,
+                localised(language, {"run `daymark console --link` and open that link in a browser",
+                                     "请运行 `daymark console --link`，再用浏览器打开该链接",
+                                     "請執行 `daymark console --link`，再用瀏覽器開啟該連結"}));
 }
 
 Outcome<Exit> save_console(const std::string& file, const Session& session) {
@@ -81,13 +85,21 @@ Outcome<Exit> save_console(const std::string& file, const Session& session) {
 }
 
 Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session) {
+  const Language language = session.language();
   if (std::error_code none; !std::filesystem::exists(console_file(), none)) {
-    return refuse(errc::file_not_opened, "console.html", "script/console builds it");
+    return refuse(errc::file_not_opened, "console.html",
+                  localised(language, {"build the web console with script/console",
+                                       "请运行 script/console 构建网页控制台",
+                                       "請執行 script/console 建置網頁主控台"}));
   }
   if (!options.save.empty()) return save_console(options.save, session);
   const installation::Folder folder(home_folder());
   DAYMARK_TRY(const auto context, home_context());
-  if (!context) return refuse(errc::installation_none, folder.root(), "daymark up makes one");
+  if (!context) {
+    return refuse(errc::installation_none, folder.root(),
+                  localised(language, {"run `daymark up` first", "请先运行 `daymark up`",
+                                       "請先執行 `daymark up`"}));
+  }
   const UnixMillis now = session.clock()->now();
   if (options.link) {
     DAYMARK_TRY(const std::string link, console_link(folder, *context, now));
@@ -95,10 +107,21 @@ Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session)
     return Exit::success;
   }
   if (!has_browser()) {
-    return refuse(errc::usage_wrong, "console", "no desktop here: --link prints the address");
+    return refuse(
+        errc::usage_wrong, "console",
+        localised(language,
+                  {"This session has no desktop to open a browser on. Run `daymark console --link` "
+                   "to print a link instead.",
+                   "当前会话没有桌面，无法打开浏览器。请改用 `daymark console --link` 输出链接。",
+                   "目前的工作階段沒有桌面，無法開啟瀏覽器。請改用 `daymark console --link` "
+                   "輸出連結。"}));
   }
-  DAYMARK_CHECK(open_console(folder, *context, now));
-  session.print({{"console", context->authority + "/"}}, "opened " + context->authority + "/");
+  DAYMARK_CHECK(open_console(folder, *context, now, language));
+  session.print(
+      {{"console", context->authority + "/"}},
+      localised(language,
+                {"Opened {}/ in your browser.", "已在浏览器中打开 {}/。", "已在瀏覽器中開啟 {}/。"},
+                context->authority));
   return Exit::success;
 }
 
@@ -118,23 +141,27 @@ bool has_browser() {
 
 /// By way of a secret file: every user of a machine can read a program's arguments.
 Outcome<void> open_console(const installation::Folder& folder, const installation::Context& context,
-                           UnixMillis now) {
+                           UnixMillis now, Language language) {
   DAYMARK_TRY(const std::string link, console_link(folder, context, now));
   const std::string file = folder.client() + "/open-console.html";
   const std::string page = fmt::format(R"(<meta http-equiv="refresh" content="0;url={}">)", link);
   DAYMARK_CHECK(write_text(file, page, FileMode::secret));
-  return start_browser(file);
+  return start_browser(file, language);
 }
 
 void add_console(CLI::App& app, Session& session) {
   auto options = std::make_shared<ConsoleOptions>();
-  CLI::App* command = app.add_subcommand("console", "Look at the fleet in a browser");
-  CLI::Option* link =
-      command->add_flag("--link", options->link, "Print a link that signs one browser tab in");
-  command->add_option("--save", options->save, "Write the page as one file that trusts no server")
+  CLI::App* command = app.add_subcommand("console", "Open the web console in a browser");
+  CLI::Option* link = command->add_flag(
+      "--link", options->link, "Print a one-time sign-in link instead of opening a browser");
+  command
+      ->add_option("--save", options->save,
+                   "Save the console to this HTML file, so that you need not trust a server's copy")
       ->excludes(link);
   command->footer("Example: daymark console");
-  session.on_run(*command, [options, &session] { return run_console(*options, session); });
+  session.on_run(*command, [options, &session] {
+    return localised_outcome(session.language(), run_console(*options, session));
+  });
 }
 
 }  // namespace daymark::cli

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
 #include "daymark/installation/context.h"
@@ -19,6 +20,7 @@ namespace daymark::cli {
 /// Starts the user's browser on the console, signed in. Errors: those of grant_anew and
 /// write_text, errc::file_not_opened where no browser starts.
 [[nodiscard]] Outcome<void> open_console(const installation::Folder& folder,
-                                         const installation::Context& context, UnixMillis now);
+                                         const installation::Context& context, UnixMillis now,
+                                         Language language);
 
 }  // namespace daymark::cli

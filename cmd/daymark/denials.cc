@@ -31,7 +31,9 @@ Outcome<void> DenialCheck::see(const order::Leaf& leaf) {
 
 std::string DenialCheck::text() const {
   if (without_finding_ == 0) return lines_;
-  return lines_ + fmt::format("denied without a request, or as released: {}\n", without_finding_);
+  return lines_ +
+         fmt::format("GPUs denied because they sent no renewal request or were released: {}\n",
+                     without_finding_);
 }
 
 Outcome<order::Finding> DenialCheck::proven(const Digest& hash, const std::string& chip) {

@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "localised.h"
+
 #include "daymark/agent/last_state.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -45,17 +47,32 @@ std::vector<std::string> home_keys() {
   return out;
 }
 
+Outcome<installation::ContextChip> home_chip(const installation::Context& home,
+                                             const std::string& text, Language language) {
+  const auto found = installation::chips_named(home, text);
+  if (found.size() == 1) return found.front();
+  std::string names;
+  for (const installation::ContextChip& chip : found.empty() ? home.chips : found)
+    names += (names.empty() ? "" : ", ") + chip.name;
+  const report::Translated unknown{"This machine has no GPU called {}. Its GPUs are: {}.",
+                                   "本机没有名为 {} 的加速卡。现有加速卡：{}。",
+                                   "本機沒有名為 {} 的加速卡。現有加速卡：{}。"};
+  const report::Translated ambiguous{"{} matches more than one GPU: {}.",
+                                     "{} 匹配到多张加速卡：{}。", "{} 符合多張加速卡：{}。"};
+  if (names.empty()) names = localised(language, {"none", "无", "無"});
+  return refuse(errc::usage_wrong, "chip",
+                localised(language, found.empty() ? unknown : ambiguous, text, names));
+}
+
 Outcome<std::string> chip_id_of(const std::string& text) {
   if (from_hex_fixed<16>(text)) return text;
   DAYMARK_TRY(const auto home, home_context());
-  if (!home) return refuse(errc::usage_wrong, "chip", "an id has 32 hexadecimal digits: " + text);
-  const auto found = installation::chips_named(*home, text);
-  if (found.size() == 1) return found.front().id;
-  std::string there;
-  for (const installation::ContextChip& chip : found.empty() ? home->chips : found)
-    there += " " + chip.name;
-  return refuse(errc::usage_wrong, "chip",
-                text + (found.empty() ? " is none of" : " could be any of") + there);
+  if (!home) {
+    return refuse(errc::usage_wrong, "chip",
+                  text + " is not a chip ID. A chip ID has 32 hexadecimal digits.");
+  }
+  DAYMARK_TRY(const installation::ContextChip chip, home_chip(*home, text, Language::english));
+  return chip.id;
 }
 
 bool is_absent(const installation::ContextChip& chip) {

@@ -5,19 +5,26 @@
 #include <string>
 #include <vector>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
 #include "daymark/installation/context.h"
 
 namespace daymark::cli {
 
 inline constexpr const char* home_help =
-    "Its folder (default: DAYMARK_HOME, or .daymark in your home folder)";
+    "Installation directory (default: $DAYMARK_HOME, or ~/.daymark)";
 
 /// `asked`, else the default, as an absolute path.
 [[nodiscard]] std::string home_folder(const std::string& asked = {});
 
 /// The secret keys of owner, maker, regulator and authority that lie in the default installation.
 [[nodiscard]] std::vector<std::string> home_keys();
+
+/// The one GPU of `home` that has this name, chip ID or start of a chip ID. Errors:
+/// errc::usage_wrong, listing the GPUs to choose from.
+[[nodiscard]] Outcome<installation::ContextChip> home_chip(const installation::Context& home,
+                                                           const std::string& text,
+                                                           Language language);
 
 /// The id of a chip that is named by it, or by name or beginning in the default installation.
 /// Errors: errc::usage_wrong with the chips there are.

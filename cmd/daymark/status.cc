@@ -4,8 +4,9 @@
 #include "chip_attest.h"
 #include "chip_table.h"
 #include "commands.h"
-#include "governor_access.h"
 #include "home.h"
+#include "localised.h"
+#include "status_text.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/agent.h"
@@ -18,8 +19,6 @@ namespace daymark::cli {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-constexpr const char* absent_note = "The driver does not list this GPU, so it permits no jobs.";
 
 struct StatusOptions {
   std::string chip;
@@ -40,36 +39,6 @@ Outcome<agent::AgentState> ask(const std::string& socket) {
   return out;
 }
 
-std::string time_text(UnixMillis time) {
-  return time.value == 0 ? "no stated time" : to_rfc3339(time);
-}
-
-std::string next_text(const governor::Status& status) {
-  if (status.next == governor::NextEvent::none) return "nothing is due";
-  return fmt::format("{} at {} (in {})", agent::name_of(status.next), time_text(status.next_at),
-                     to_words(status.next_in));
-}
-
-std::string status_text(const agent::AgentState& state, Language language) {
-  const governor::Status& status = state.status.status;
-  std::string out =
-      fmt::format("chip {}: {}\n", to_hex(state.chip.view()), agent::name_of(status.standing));
-  if (state.absent) out += fmt::format("  absent: {}\n", absent_note);
-  if (status.reason != Errc{}) {
-    out += fmt::format("  rule: {}: {}\n", entry_of(status.reason).name,
-                       sentence(status.reason, language));
-  }
-  out += fmt::format("  next: {}\n", next_text(status));
-  for (std::size_t i = 0; i < status.pending_count; ++i) {
-    const governor::Announced& order = status.pending[i];
-    out += fmt::format("  announced: {} {} binds at {}\n", order::name_of(order.kind),
-                       to_hex(order.order), time_text(order.binds_at));
-  }
-  if (status.queued.id == 0) return out;
-  return out + fmt::format("  announced: narrower terms of licence {} bind at {}\n",
-                           status.queued.id, time_text(status.queued.not_before));
-}
-
 /// The level that the chip's words have for whoever asks here.
 struct ShownLevel {
   Json document;
@@ -78,10 +47,15 @@ struct ShownLevel {
 
 Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
                              const Session& session) {
+  const Language language = session.language();
   Json document;
   document["level"] = "L1";
   if (tpm.enrolment.empty()) {
-    return ShownLevel{std::move(document), "  level: L1, root on the host could forge this\n"};
+    return ShownLevel{
+        std::move(document),
+        localised(language, {"  level: L1, so root on the host could forge this status\n",
+                             "  保证级别：L1，主机的 root 用户可以伪造此状态\n",
+                             "  保證等級：L1，主機的 root 使用者可以偽造此狀態\n"})};
   }
   DAYMARK_TRY(const evidence::TpmVerdict verdict,
               ask_tpm_verdict(socket, tpm, session.clock()->now()));
@@ -91,49 +65,84 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
   if (!bound) {
     return ShownLevel{
         std::move(document),
-        fmt::format("  level: L0, {}\n", sentence(verdict.reason.code, session.language()))};
+        localised(language, {"  level: L0, {}\n", "  保证级别：L0，{}\n", "  保證等級：L0，{}\n"},
+                  sentence(verdict.reason.code, language))};
   }
-  const std::string_view boot = verdict.boot_changed ? "; booted otherwise than at enrolment" : "";
-  return ShownLevel{std::move(document),
-                    fmt::format("  level: L2, bound to {}{}\n",
-                                evidence::name_of_tpm(*verdict.certificate), boot)};
+  std::string text = localised(language,
+                               {"  level: L2, bound to {}\n", "  保证级别：L2，已绑定到 {}\n",
+                                "  保證等級：L2，已綁定到 {}\n"},
+                               evidence::name_of_tpm(*verdict.certificate));
+  if (verdict.boot_changed) {
+    text += localised(language,
+                      {"  The host's boot measurements have changed since enrolment.\n",
+                       "  主机的启动度量值与登记时不同。\n", "  主機的開機度量值與登記時不同。\n"});
+  }
+  return ShownLevel{std::move(document), std::move(text)};
+}
+
+/// The table row of one GPU of the local installation.
+ChipLine home_line(const installation::ContextChip& chip, const Outcome<agent::AgentState>& state,
+                   Language language) {
+  if (!state) {
+    return {chip.name,
+            chip.id,
+            state_label("unreachable", language),
+            describe(localised_failure(language, state.error()), language),
+            {}};
+  }
+  ChipLine line = line_of(chip.name, *state, language);
+  if (state->status.status.standing == governor::Standing::unprovisioned) {
+    line.state = state_label("pending", language);
+    line.rule = localised(language, {"The parties must approve this GPU with `daymark admit`.",
+                                     "须由签署方运行 `daymark admit` 批准此加速卡。",
+                                     "須由簽署方執行 `daymark admit` 核准此加速卡。"});
+  }
+  if (state->absent) {
+    line.state += localised(language, {" (absent)", "（不在位）", "（不在位）"});
+    line.rule = absent_gpu_text(language);
+  }
+  return line;
+}
+
+/// The local installation, which status and why use unless the command line names another source.
+Outcome<installation::Context> required_home(Language language) {
+  DAYMARK_TRY(auto home, home_context());
+  if (home) return *std::move(home);
+  return refuse(
+      errc::usage_wrong, "status",
+      localised(
+          language,
+          {"There is no Daymark installation in {}. Start one with `daymark up`, or give a "
+           "governor's socket with --governor.",
+           "{} 中没有 Daymark 安装。请运行 `daymark up`，或用 --governor 指定治理器的套接字。",
+           "{} 中沒有 Daymark 安裝。請執行 `daymark up`，或用 --governor 指定治理器的通訊端。"},
+          home_folder()));
+}
+
+/// The socket that --governor gives, or else that of the named GPU in the local installation.
+Outcome<std::string> chosen_socket(const StatusOptions& options, Language language) {
+  if (!options.socket.empty()) return options.socket;
+  DAYMARK_TRY(const installation::Context home, required_home(language));
+  DAYMARK_TRY(const installation::ContextChip chip, home_chip(home, options.chip, language));
+  return chip.governor;
 }
 
 /// Every chip of the installation of `daymark up`.
 Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
-  DAYMARK_TRY(const auto home, home_context());
-  if (!home) {
-    return refuse(
-        errc::usage_wrong, "status",
-        "name --governor or --authority; no installation of `daymark up` is in " + home_folder());
-  }
+  const Language language = session.language();
+  DAYMARK_TRY(const installation::Context home, required_home(language));
   std::vector<ChipLine> lines;
   Json chips = Json::array();
   bool well = true;
-  for (const installation::ContextChip& chip : home->chips) {
+  for (const installation::ContextChip& chip : home.chips) {
     const Outcome<agent::AgentState> state = ask(chip.governor);
     Json document{{"name", chip.name}, {"chip", chip.id}, {"state", "unreachable"}};
     if (state) document.update(Json::parse(agent::agent_state_json(*state)));
     chips.push_back(std::move(document));
-    lines.push_back(state ? line_of(chip.name, *state, session.language())
-                          : ChipLine{chip.name,
-                                     chip.id,
-                                     "unreachable",
-                                     describe(state.error(), session.language()),
-                                     {}});
-    const bool pending =
-        state && state->status.status.standing == governor::Standing::unprovisioned;
-    if (pending) {
-      lines.back().state = "pending";
-      lines.back().rule = "It waits until its parties have signed: daymark admit.";
-    }
-    if (state && state->absent) {
-      lines.back().state += " (absent)";
-      lines.back().rule = absent_note;
-    }
+    lines.push_back(home_line(chip, state, language));
     well = well && state && (state->absent || agent::may_work(state->status.status.standing));
   }
-  session.print({{"authority", home->authority}, {"chips", chips}}, print_table(lines));
+  session.print({{"authority", home.authority}, {"chips", chips}}, print_table(lines, language));
   return exit_of(well || !options.check);
 }
 
@@ -145,12 +154,12 @@ Outcome<Exit> show_fleet(const StatusOptions& options, const Session& session) {
 Outcome<Exit> show_status(const StatusOptions& options, const Session& session) {
   if (!options.authority.url.empty()) return show_fleet(options, session);
   if (options.socket.empty() && options.chip.empty()) return show_home(options, session);
-  DAYMARK_TRY(const std::string socket, socket_of({options.socket, options.chip}));
+  DAYMARK_TRY(const std::string socket, chosen_socket(options, session.language()));
   DAYMARK_TRY(const agent::AgentState state, ask(socket));
   DAYMARK_TRY(const ShownLevel level, level_of(socket, options.tpm, session));
   Json out = Json::parse(agent::agent_state_json(state));
   out.update(level.document);
-  session.print(out, status_text(state, session.language()) + level.text);
+  session.print(out, gpu_status_text(state, session.language()) + level.text);
   return exit_of(!options.check || agent::may_work(state.status.status.standing));
 }
 
@@ -164,36 +173,49 @@ Outcome<Json> order_facts(const StatusOptions& options, bool asks_home, const Di
   return Json(document);
 }
 
-/// What ends the present state, by the rules of PROTOCOL; one sentence each.
-std::vector<std::string> lifts(const governor::Status& status) {
-  switch (status.standing) {
-    case governor::Standing::suspended:
-      return {fmt::format("it ends by itself at {}", time_text(status.suspended_until)),
-              "resume ends it at once, by its quorum alone, even with the log down"};
-    case governor::Standing::lapsed: return {"a new licence, answering the chip's renewal request"};
-    case governor::Standing::grace:
-      return {"a new licence; young signed times or receipts of beacons, where those are missing"};
-    default: return {};
+/// One line with the signers of an order and the reason that they gave.
+std::string signers_line(const Digest& hash, const Json& facts, Language language) {
+  if (!facts.contains("signers")) {
+    return localised(language,
+                     {"  order {}: add --authority to see who signed it and why\n",
+                      "  指令 {}：加上 --authority 可查看签署方和理由\n",
+                      "  指令 {}：加上 --authority 可查看簽署方和理由\n"},
+                     to_hex(hash));
   }
-}
-
-/// The chip's socket, and whether somebody can be asked about its orders.
-Outcome<std::string> socket_of_chip(const StatusOptions& options, bool& asks_home) {
-  asks_home = options.socket.empty() && options.authority.url.empty();
-  return socket_of({options.socket, options.socket.empty() ? options.chip : ""});
+  // dump() escapes any control characters in the authority's reply.
+  std::string signers;
+  for (const Json& name : facts["signers"])
+    signers += (signers.empty() ? "" : ", ") + name.dump();
+  std::erase(signers, '"');
+  std::string out = localised(
+      language, {"  order {}: signed by {}", "  指令 {}：由 {} 签署", "  指令 {}：由 {} 簽署"},
+      to_hex(hash), signers);
+  if (const Json reason = facts.value("reason", Json()); reason.is_string()) {
+    out +=
+        localised(language, {", with the reason {}", "，理由为 {}", "，理由為 {}"}, reason.dump());
+  }
+  return out + "\n";
 }
 
 Outcome<Exit> why(const StatusOptions& options, const Session& session) {
-  bool asks_home = false;
-  DAYMARK_TRY(const std::string socket, socket_of_chip(options, asks_home));
+  const Language language = session.language();
+  const bool asks_home = options.socket.empty() && options.authority.url.empty();
+  DAYMARK_TRY(const std::string socket, chosen_socket(options, language));
   DAYMARK_TRY(const agent::AgentState state, ask(socket));
   const governor::Status& status = state.status.status;
   const bool meant = options.socket.empty() || to_hex(state.chip.view()).starts_with(options.chip);
-  if (!meant) return refuse(errc::usage_wrong, socket, "another chip answers at this socket");
+  if (!meant) {
+    return refuse(errc::usage_wrong, socket,
+                  localised(language,
+                            {"The governor at {} belongs to GPU {}, not to {}.",
+                             "{} 上的治理器属于加速卡 {}，而不是 {}。",
+                             "{} 上的治理器屬於加速卡 {}，而不是 {}。"},
+                            socket, to_hex(state.chip.view()), options.chip));
+  }
   Json out = Json::parse(agent::agent_state_json(state));
   DAYMARK_TRY(const ShownLevel level, level_of(socket, options.tpm, session));
   out.update(level.document);
-  std::string text = status_text(state, session.language()) + level.text;
+  std::string text = gpu_status_text(state, language) + level.text;
   out["orders"] = Json::array();
   std::vector<Digest> hashes;
   if (status.suspending != Digest{}) hashes.push_back(status.suspending);
@@ -202,13 +224,11 @@ Outcome<Exit> why(const StatusOptions& options, const Session& session) {
   for (const Digest& hash : hashes) {
     DAYMARK_TRY(const Json facts, order_facts(options, asks_home, hash));
     out["orders"].push_back(facts);
-    text += fmt::format("  order {}: signed by {}, reason {}\n", to_hex(hash),
-                        facts.value("signers", Json::array()).dump(),
-                        facts.value("reason", Json("not known here")).dump());
+    text += signers_line(hash, facts, language);
   }
-  out["lifted_by"] = lifts(status);
-  for (const std::string& way : lifts(status))
-    text += "  lifted by: " + way + "\n";
+  out["lifted_by"] = remedies_of(status, Language::english);
+  for (const std::string& way : remedies_of(status, language))
+    text += localised(language, {"  remedy: {}\n", "  解除方法：{}\n", "  解除方法：{}\n"}, way);
   session.print(out, text);
   return Exit::success;
 }
@@ -217,27 +237,43 @@ Outcome<Exit> why(const StatusOptions& options, const Session& session) {
 
 void add_status(CLI::App& app, Session& session) {
   auto options = std::make_shared<StatusOptions>();
-  CLI::App* status = app.add_subcommand("status", "What holds, and what lapses or binds next");
-  CLI::Option* socket =
-      status->add_option("--governor", options->socket, "One chip, by its socket");
-  CLI::Option* url = add_authority_options(*status, options->authority, "The whole fleet");
+  CLI::App* status =
+      app.add_subcommand("status", "List the GPUs, their state and what happens next");
+  CLI::Option* socket = status->add_option("--governor", options->socket,
+                                           "Show one GPU, given the path of its governor's socket");
+  CLI::Option* url = add_authority_options(*status, options->authority,
+                                           "Show the whole fleet, given its authority's URL");
   socket->excludes(url);
-  status->add_option("--chip", options->chip, "One chip of `daymark up`, by name or id")
+  status
+      ->add_option("--chip", options->chip,
+                   "Show one GPU of this machine, given its name or chip ID")
       ->excludes(socket)
       ->excludes(url);
-  status->add_flag("--check", options->check, "End with 1 unless every shown chip may work")
+  status
+      ->add_flag("--check", options->check,
+                 "Exit with status 1 unless every GPU is observing, licensed or released")
       ->excludes(url);
   add_tpm_trust(*status, options->tpm)->needs(socket);
   status->footer("Example: daymark status");
-  session.on_run(*status, [options, &session] { return show_status(*options, session); });
+  session.on_run(*status, [options, &session] {
+    return localised_outcome(session.language(), show_status(*options, session));
+  });
 
   auto asked = std::make_shared<StatusOptions>();
-  CLI::App* command = app.add_subcommand("why", "Which rule decided, who signed, what lifts it");
-  command->add_option("chip", asked->chip, "Its name, its id, or the beginning of it")->required();
-  command->add_option("--governor", asked->socket, "The chip's socket");
-  add_authority_options(*command, asked->authority, "URL, to say who signed");
+  CLI::App* command = app.add_subcommand(
+      "why", "Explain a GPU's state, who restricted it and how to lift the restriction");
+  command
+      ->add_option("chip", asked->chip,
+                   "The GPU's name, its chip ID, or at least four leading digits of the ID")
+      ->required();
+  command->add_option("--governor", asked->socket,
+                      "Path of the governor's socket (default: from the local installation)");
+  add_authority_options(*command, asked->authority,
+                        "URL of the authority, to look up who signed the orders");
   command->footer("Example: daymark why gpu0");
-  session.on_run(*command, [asked, &session] { return why(*asked, session); });
+  session.on_run(*command, [asked, &session] {
+    return localised_outcome(session.language(), why(*asked, session));
+  });
 }
 
 }  // namespace daymark::cli

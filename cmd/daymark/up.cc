@@ -8,6 +8,7 @@
 #include "detach.h"
 #include "handover.h"
 #include "home.h"
+#include "localised.h"
 #include "pod_watch.h"
 #include "scratch_folder.h"
 #include "stop_flag.h"
@@ -90,8 +91,9 @@ void show_console(const UpReport& report) {
   std::error_code none;
   const bool wanted = ::isatty(STDOUT_FILENO) == 1 && has_browser() && !report.settings.joined;
   if (!wanted || !fs::exists(console_file(), none)) return;
-  const Outcome<void> opened = open_console(report.folder, report.context, report.now);
-  if (!opened) write_log(LogLevel::warning, "up", describe(opened.error()));
+  const Outcome<void> opened =
+      open_console(report.folder, report.context, report.now, report.language);
+  if (!opened) write_log(LogLevel::warning, "up", describe(opened.error(), report.language));
 }
 
 /// Runs the installation until somebody stops it.
@@ -102,7 +104,13 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
   const std::unique_ptr<Clock> clock = session.clock();
   DAYMARK_TRY(const Settings settings, open_settings(folder, options, clock->now(), random));
   if (options.enforce && settings.joined) {
-    return refuse(errc::usage_wrong, "--enforce", "the fleet that was joined issues its licences");
+    return refuse(
+        errc::usage_wrong, "--enforce",
+        localised(options.language,
+                  {"--enforce cannot be used on a machine that joined a fleet, because the fleet's "
+                   "authority issues its licences.",
+                   "已加入机群的机器不能使用 --enforce，因为其许可由机群的管理机构签发。",
+                   "已加入機群的機器不能使用 --enforce，因為其許可由機群的管理機構簽發。"}));
   }
   if (options.enforce) DAYMARK_CHECK(installation::enforce(folder, settings.chips.size()));
   DAYMARK_CHECK(installation::upgrade_rules(folder));
@@ -128,9 +136,10 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
                                 return stop.sleep(std::chrono::milliseconds(span.value));
                               }});
   if (context) {
-    const UpReport report{folder,       settings,
-                          *context,     wait_for_limits(folder, *context, stop),
-                          clock->now(), is_unfair(*context)};
+    const UpReport report{folder,          settings,
+                          *context,        wait_for_limits(folder, *context, stop),
+                          clock->now(),    is_unfair(*context),
+                          options.language};
     session.print(report_json(report), report_text(report));
     if (!options.no_browser) show_console(report);
     if (background) DAYMARK_CHECK(background->ready(folder.log("up")));
@@ -161,14 +170,20 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
 
 /// Asks the installation of a folder to end, and waits until it has.
 Outcome<Exit> down(const std::string& asked, const Session& session) {
+  const Language language = session.language();
   const Folder folder(home_folder(asked));
   std::error_code none;
   if (!fs::exists(folder.law(), none)) {
-    return refuse(errc::installation_none, folder.root(), "name its folder by --dir");
+    return refuse(errc::installation_none, folder.root(),
+                  localised(language, {"give the installation directory with --dir",
+                                       "请用 --dir 指定安装目录", "請用 --dir 指定安裝目錄"}));
   }
   if (tlog::FolderLock::take(folder.root())) {
     session.print({{"folder", folder.root()}, {"running", false}},
-                  folder.root() + ": nothing runs here");
+                  localised(language,
+                            {"Daymark is not running in {}.", "{} 中的 Daymark 未在运行。",
+                             "{} 中的 Daymark 未在執行。"},
+                            folder.root()));
     return Exit::success;
   }
   DAYMARK_TRY(const std::string text, read_text(folder.process(), 32));
@@ -181,7 +196,11 @@ Outcome<Exit> down(const std::string& asked, const Session& session) {
   for (int i = 0; i < longest_wait; ++i) {
     std::this_thread::sleep_for(look_every);
     if (!tlog::FolderLock::take(folder.root())) continue;
-    session.print({{"folder", folder.root()}, {"running", false}}, folder.root() + ": ended");
+    session.print({{"folder", folder.root()}, {"running", false}},
+                  localised(language,
+                            {"Stopped Daymark in {}.", "已停止 {} 中的 Daymark。",
+                             "已停止 {} 中的 Daymark。"},
+                            folder.root()));
     return Exit::success;
   }
   return refuse(errc::installation_slow, folder.root());
@@ -191,45 +210,58 @@ Outcome<Exit> down(const std::string& asked, const Session& session) {
 
 void add_up(CLI::App& app, Session& session) {
   auto options = std::make_shared<UpOptions>();
-  CLI::App* command = app.add_subcommand("up", "Govern this machine: everything it takes, at once");
+  CLI::App* command =
+      app.add_subcommand("up", "Start Daymark on this machine and monitor its GPUs");
   CLI::Option* folder = command->add_option("--dir", options->folder, home_help);
   command->add_option("--listen", options->listen,
-                      "HOST:PORT of a new installation; the other parts take the next four ports");
+                      "HOST:PORT to listen on; the next four ports are also used (first start "
+                      "only; default: 127.0.0.1, port 7100 or the next free range)");
   command->add_option("--chips", options->chips,
-                      "Of a new installation: detect, simulated:N or replay:FILE");
-  command->add_option("--place", options->place, "LAT,LON of a new installation's beacon");
-  command->add_option("--parties", options->parties,
-                      "Folder with the public keys of a new installation's parties, whose secrets "
-                      "are elsewhere: owner.pub, maker.pub, regulator.pub, authority.pub");
-  CLI::Option* join =
-      command->add_option("--join", options->join,
-                          "Token of `daymark up token`: join that fleet instead of making one");
-  command->add_option("--as", options->duty, "What to join as: host, witness or beacon")
+                      "GPUs to use: detect, simulated:N or replay:FILE (first start only; default: "
+                      "detect, which simulates eight GPUs if it finds none)");
+  command->add_option(
+      "--location,--place", options->place,
+      "LAT,LON of this machine's beacon, in degrees (first start only; default: 0,0)");
+  command->add_option(
+      "--parties", options->parties,
+      "Directory with the parties' public keys: owner.pub, maker.pub, regulator.pub and "
+      "authority.pub (first start only; default: generate all keys on this machine)");
+  CLI::Option* join = command->add_option(
+      "--join", options->join,
+      "Join an existing fleet with this token from `daymark up token`, or a file that contains it");
+  command->add_option("--as", options->duty, "Role to join as: host, witness or beacon")
       ->needs(join)
       ->capture_default_str();
   command->add_flag("--enforce", options->enforce,
-                    "License the chips and limit them by terms.json, after the charter's notice");
-  command->add_option("--figures", options->figures,
-                      "HOST:PORT at which Prometheus finds this machine's accelerators");
-  command->add_option("--from-exporter", options->exporter,
-                      "Read them from http://HOST:PORT/metrics of DCGM's exporter");
-  command->add_option("--every", options->period, "How often to sample accelerators (1s)");
-  command->add_flag("--ephemeral", options->ephemeral, "Keep nothing after the end")
+                    "Issue licences and enforce the limits in terms.json after the notice period");
+  command->add_option("--metrics,--figures", options->figures,
+                      "HOST:PORT on which to serve GPU metrics for Prometheus (default: off)");
+  command->add_option(
+      "--from-exporter", options->exporter,
+      "Read GPU telemetry from a DCGM exporter at http://HOST:PORT/metrics instead of the driver");
+  command->add_option("--every", options->period, "Interval between GPU samples (default: 1s)");
+  command
+      ->add_flag("--ephemeral", options->ephemeral,
+                 "Use a temporary directory and delete it on exit")
       ->excludes(folder);
-  command->add_flag("--detach", options->detach, "Go on in the background; end it by daymark down");
-  command->add_flag("--no-browser", options->no_browser, "Don't open the console");
+  command->add_flag("--detach", options->detach, "Run in the background until `daymark down`");
+  command->add_flag("--no-browser", options->no_browser, "Do not open the web console");
   command->footer("Example: daymark up");
   add_handover(*command, session);
   add_up_token(*command, session);
   command->callback([options, command, &session] {
-    if (command->get_subcommands().empty()) session.run([&] { return up(*options, session); });
+    if (!command->get_subcommands().empty()) return;
+    options->language = session.language();
+    session.run([&] { return localised_outcome(options->language, up(*options, session)); });
   });
 
   auto ended = std::make_shared<std::string>();
-  CLI::App* end = app.add_subcommand("down", "End what daymark up started");
+  CLI::App* end = app.add_subcommand("down", "Stop the services that `daymark up` started");
   end->add_option("--dir", *ended, home_help);
   end->footer("Example: daymark down");
-  session.on_run(*end, [ended, &session] { return down(*ended, session); });
+  session.on_run(*end, [ended, &session] {
+    return localised_outcome(session.language(), down(*ended, session));
+  });
 }
 
 }  // namespace daymark::cli

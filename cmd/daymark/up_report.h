@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/units.h"
 #include "daymark/installation/context.h"
 #include "daymark/installation/folder.h"
@@ -19,6 +20,7 @@ struct UpReport {
   UnixMillis limited_from;  ///< 0 where the chips have no licence yet
   UnixMillis now;
   bool is_unfair = false;  ///< the charter in force is no trial and fails its check
+  Language language = Language::english;
 };
 
 [[nodiscard]] nlohmann::ordered_json report_json(const UpReport& report);

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include <fmt/format.h>
+#include "localised.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -26,10 +26,17 @@ using installation::Token;
 constexpr unsigned port_step = 10;
 
 /// Charters and tokens name the address, so it must be one that others can reach.
-Outcome<void> listen_at(const std::string& listen, Settings& out) {
+Outcome<void> listen_at(const std::string& listen, Language language, Settings& out) {
   DAYMARK_TRY(const net::Endpoint asked, about(net::parse_endpoint(listen), "--listen"));
   if (asked.address == ByteArray<16>{}) {
-    return refuse(errc::usage_wrong, "--listen", "name the address by which others reach it");
+    return refuse(
+        errc::usage_wrong, "--listen",
+        localised(
+            language,
+            {"--listen needs the address that other machines connect to, such as 192.0.2.7:7100, "
+             "not a wildcard address.",
+             "--listen 需要其他机器连接本机所用的地址（如 192.0.2.7:7100），不能是通配地址。",
+             "--listen 需要其他機器連線到本機所用的位址（如 192.0.2.7:7100），不能是萬用位址。"}));
   }
   const std::string text = net::print_endpoint(asked);
   out.address = text.substr(0, text.rfind(':'));
@@ -37,12 +44,15 @@ Outcome<void> listen_at(const std::string& listen, Settings& out) {
   out.port = asked.port;
   const auto used = installation::used_port(out.address, out.port);
   if (!used) return {};
-  return refuse(errc::installation_port, out.endpoint(*used - out.port), "choose --listen");
+  return refuse(
+      errc::installation_port, out.endpoint(*used - out.port),
+      localised(language, {"choose another port with --listen", "请用 --listen 选择其他端口",
+                           "請用 --listen 選擇其他連接埠"}));
 }
 
 /// Where the new installation listens: as asked, or the first range from 7100 on that is free.
-Outcome<void> choose_ports(const std::string& listen, Settings& out) {
-  if (!listen.empty()) return listen_at(listen, out);
+Outcome<void> choose_ports(const UpOptions& options, Settings& out) {
+  if (!options.listen.empty()) return listen_at(options.listen, options.language, out);
   while (installation::used_port(out.address, out.port)) {
     if (out.port > 60'000) return refuse(errc::installation_port, out.endpoint(0));
     out.port = static_cast<std::uint16_t>(out.port + port_step);
@@ -54,13 +64,19 @@ Outcome<Settings> make_settings(const UpOptions& options) {
   Settings out;
   if (!options.join.empty()) {
     const auto duty = installation::duty_named(options.duty);
-    if (!duty) return refuse(errc::usage_wrong, "--as", "host, witness or beacon");
+    if (!duty) {
+      return refuse(
+          errc::usage_wrong, "--as",
+          localised(options.language, {"--as must be host, witness or beacon.",
+                                       "--as 的值必须是 `host`、`witness` 或 `beacon`。",
+                                       "--as 的值必須是 `host`、`witness` 或 `beacon`。"}));
+    }
     out.joined = {*duty, {}, {}};
   }
   const bool governs = !out.joined || out.joined->duty == Duty::host;
-  if (!out.joined || !governs) DAYMARK_CHECK(choose_ports(options.listen, out));
+  if (!out.joined || !governs) DAYMARK_CHECK(choose_ports(options, out));
   if (!options.place.empty()) {
-    DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::parse(options.place), "--place"));
+    DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::parse(options.place), "--location"));
     out.latitude = place.latitude();
     out.longitude = place.longitude();
   }
@@ -93,11 +109,15 @@ Outcome<void> take_in_new_chips(const Folder& folder, Settings& settings) {
 /// again means the same fleet.
 Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Random& random) {
   for (const auto& [name, value] :
-       {std::pair{"--listen", options.listen}, std::pair{"--place", options.place},
+       {std::pair{"--listen", options.listen}, std::pair{"--location", options.place},
         std::pair{"--chips", options.chips}, std::pair{"--parties", options.parties}}) {
     if (!value.empty() && options.join.empty()) {
       return refuse(errc::installation_other, folder.root(),
-                    fmt::format("leave {} out, or name another --dir", name));
+                    localised(options.language,
+                              {"{} only applies to the first start; omit it, or use another --dir",
+                               "{} 仅用于首次启动；请去掉该选项，或用 --dir 指定其他目录",
+                               "{} 僅用於首次啟動；請移除該選項，或用 --dir 指定其他目錄"},
+                              name));
     }
   }
   DAYMARK_TRY(Settings settings, read_settings(folder));
@@ -107,7 +127,10 @@ Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Ran
   const bool same = settings.joined && settings.joined->authority == token.authority &&
                     settings.joined->tls_pin == token.tls_pin;
   if (!same) {
-    return refuse(errc::installation_other, folder.root(), "name another --dir to join a fleet");
+    return refuse(errc::installation_other, folder.root(),
+                  localised(options.language, {"use another --dir to join this fleet",
+                                               "要加入此机群，请用 --dir 指定其他目录",
+                                               "要加入此機群，請用 --dir 指定其他目錄"}));
   }
   DAYMARK_CHECK(installation::rejoin_fleet(folder, token, random));
   return settings;

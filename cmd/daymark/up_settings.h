@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/random.h"
 #include "daymark/base/units.h"
@@ -26,6 +27,7 @@ struct UpOptions {
   bool ephemeral = false;
   bool detach = false;
   bool no_browser = false;
+  Language language = Language::english;
 };
 
 /// Those of the folder, which is made where it has none. Errors: errc::installation_other where the

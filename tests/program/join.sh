@@ -38,7 +38,7 @@ if [ "$address" != 127.0.0.1 ]; then
   check "whose key stays with the user" test "$(stat -c %a "$DAYMARK_HOME/law/tls.key")" = 600
 fi
 
-# A second host: the server shows itself first, the token opens the door once, and the chips wait for the parties.
+# A second host: the server shows itself first, the token works once, and the chips wait for the parties.
 token=$(token)
 at host up --join "$token" --chips simulated:2 >"$work/host"
 check "it joins as a host" jq -e '.joined == "host" and (.chips | length == 2 and all(.pending))' "$work/host"

@@ -23,7 +23,7 @@ all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 
 # A first start: two chips under a trial that observes.
-up --chips simulated:2 --place 1.35,103.82 >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
+up --chips simulated:2 --location 1.35,103.82 >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
 check "what up says" jq -e '.trial and .limited_from == null and (.chips | length) == 2 and (.fingerprint | length) == 64' "$work/up"
 check "both observe" all_are observing
 json 0 '.chips | map(.name) == ["gpu0", "gpu1"]' status --check
@@ -45,7 +45,7 @@ check "the folder stays with its user" test "$(stat -c %a "$DAYMARK_HOME/law/key
 
 # A part that dies comes back.
 kill -9 "$(pgrep -f "beacon serve.*$DAYMARK_HOME")"
-check "a dead part is told" until_true grep -q "beacon ended with status 137" "$DAYMARK_HOME/log/up.log"
+check "a dead part is told" until_true grep -q "beacon exited with status 137" "$DAYMARK_HOME/log/up.log"
 check "and comes back" until_true pgrep -f "beacon serve.*$DAYMARK_HOME"
 
 # It ends whole, whichever way, and goes on.

@@ -16,7 +16,7 @@ namespace daymark::installation {
 namespace {
 
 constexpr unsigned recorded_chips = 8;  // in the recording that is shipped
-constexpr unsigned simulated_max = 64;
+constexpr unsigned simulated_max = 64;  // also stated in chips_usage
 constexpr std::string_view simulated = "simulated:";
 constexpr std::string_view replay = "replay:";
 
@@ -36,8 +36,7 @@ Outcome<std::vector<GovernedChip>> count_of(std::string_view text) {
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
   const bool whole = error == std::errc{} && end == text.data() + text.size();
   if (!whole || count == 0 || count > simulated_max) {
-    return refuse(errc::usage_wrong, "--chips",
-                  fmt::format("simulated:N with N from 1 to {}", simulated_max));
+    return refuse(errc::usage_wrong, "--chips", std::string(chips_usage));
   }
   return simulated_chips(count);
 }
@@ -94,7 +93,7 @@ Outcome<std::vector<GovernedChip>> choose_chips(const std::string& wish,
   }
   if (wish.starts_with(simulated)) return count_of(std::string_view(wish).substr(simulated.size()));
   if (wish.starts_with(replay)) return chips_in(wish.substr(replay.size()));
-  return refuse(errc::usage_wrong, "--chips", "detect, simulated:N or replay:FILE, not " + wish);
+  return refuse(errc::usage_wrong, "--chips", std::string(chips_usage));
 }
 
 Outcome<std::vector<GovernedChip>> find_new_chips(const std::vector<GovernedChip>& chips,

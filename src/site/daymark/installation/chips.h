@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "daymark/base/failure.h"
@@ -9,6 +10,10 @@
 #include "daymark/installation/settings.h"
 
 namespace daymark::installation {
+
+/// The detail of errc::usage_wrong from choose_chips.
+inline constexpr std::string_view chips_usage =
+    "--chips must be detect, simulated:N with N from 1 to 64, or replay:FILE.";
 
 /// "detect": the accelerators of all vendors that are here, else eight simulated ones.
 /// "simulated:N": N that replay the shipped recording of eight H100s. "replay:FILE": one for each

@@ -22,7 +22,8 @@ authority::AuthorityClient client_with(const Token& token, const std::string& cr
 Outcome<std::vector<Byte>> check_server(const Token& token) {
   DAYMARK_TRY(std::vector<Byte> charter, client_with(token, {}).charter());
   if (crypto::sha256(charter) == token.charter) return charter;
-  return refuse(errc::installation_charter, token.authority, "ask for a new token");
+  return refuse(errc::installation_charter, token.authority,
+                "create a new token with `daymark up token`");
 }
 
 /// An answer that was lost is no loss: the credential opens the door all the same. One that the

@@ -43,7 +43,7 @@ void Supervisor::note_death(Running& one, int status, TickMillis now) {
   one.wait = restart_wait(one.wait, now - one.since);
   one.since = now;
   one.process.reset();
-  tell_(one.part.name + " ended with status " + std::to_string(status) + " and starts again in " +
+  tell_(one.part.name + " exited with status " + std::to_string(status) + " and will restart in " +
         to_words(one.wait) + "; see " + one.part.command.log_file);
 }
 

@@ -75,7 +75,7 @@ TEST(Supervisor, StartsWhatDiedAgainAfterItsWait) {
   stage.ended["a"] = 3;
   parts.look(at(100));
   EXPECT_EQ(parts.down(), std::vector<std::string>{"a"});
-  EXPECT_EQ(stage.told.back(), "a ended with status 3 and starts again in 1 s; see log");
+  EXPECT_EQ(stage.told.back(), "a exited with status 3 and will restart in 1 s; see log");
   parts.look(at(1099));
   EXPECT_EQ(parts.down().size(), 1U) << "its wait is not over";
   parts.look(at(1100));
