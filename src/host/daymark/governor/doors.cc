@@ -17,10 +17,10 @@ constexpr PartSet set_of(std::initializer_list<Part> parts) {
 }
 
 constexpr std::array<std::string_view, part_count> part_names{
-    "nonce",    "life",   "charter",  "own position", "fleet position", "checkpoint",
-    "licence",  "used",   "denial",   "request",      "places",         "suspension",
-    "taken",    "policy", "firmware", "grace",        "emergency",      "ledger",
-    "refusals", "clock",  "session",  "permit"};
+    "nonce",       "lifecycle",      "charter",  "chip position", "fleet position", "checkpoint",
+    "licence",     "allowance used", "denial",   "request",       "latest orders",  "suspension",
+    "order chain", "policy",         "firmware", "grace",         "emergency",      "ledger",
+    "refusals",    "clock",          "session",  "permit"};
 
 /// What time brings about, and so whatever teaches the chip the time: starts, ends, terms that
 /// waited, a charter, the sunset.
@@ -31,82 +31,89 @@ constexpr PartSet due =
 /// Of every order: its record, and what its time in the log brings about.
 constexpr PartSet any_order = due | set_of({Part::own_position, Part::checkpoint});
 
-constexpr std::string_view anybody = "anybody on the channel";
-constexpr std::string_view any_life = "-";
+constexpr std::string_view anybody = "any caller";
+constexpr std::string_view any_life = "None.";
 
 constexpr std::array<Door, op_max> message_table{{
     {1, "identify", anybody, any_life, 0},
-    {2, "charter", anybody, "the chip holds a charter", 0},
+    {2, "charter", anybody, "The chip has a charter.", 0},
     {3, "status", anybody, any_life, 0},
-    {4, "attest", anybody, "its nonce has 8 to 64 bytes; at most 4 submodules, none twice", 0},
-    {5, "enrol_begin", anybody, "unprovisioned", set_of({Part::nonce})},
+    {4, "attest", anybody,
+     "The nonce has 8 to 64 bytes. There are at most 4 submodules, all different.", 0},
+    {5, "enrol_begin", anybody, "The chip is unprovisioned.", set_of({Part::nonce})},
     {6, "enrol_answer", anybody,
-     "unprovisioned; a nonce was drawn; a charter of the right form. The answer binds nobody alone",
+     "The chip is unprovisioned and has drawn a nonce. The charter is well formed. The answer "
+     "alone commits nobody.",
      0},
-    {7, "enrol", "maker, owner and the charter's quorum together",
-     "unprovisioned; a nonce was drawn; the order is proven: maker's voucher, owner's consent, "
-     "this "
-     "chip's answer, quorum, log, witnesses, mirror",
+    {7, "enrol", "the maker, the owner and the charter's quorum",
+     "The chip is unprovisioned and has drawn a nonce. The order has the maker's voucher, the "
+     "owner's consent, this chip's answer and its quorum. It is logged and cosigned by the "
+     "witnesses and a mirror.",
      set_of({Part::nonce, Part::life, Part::charter, Part::own_position, Part::checkpoint,
              Part::taken, Part::clock})},
-    {8, "apply", "the quorum of the order's kind, with log, witnesses and mirror",
-     "enrolled; the order is lawful and in the log, under the charter that held then; it is for "
-     "the "
-     "fleet or names this chip; then as in the second table",
+    {8, "apply", "the quorum for the kind of order, the log, the witnesses and a mirror",
+     "The chip is enrolled. The order is valid and logged under the charter that was then in "
+     "force, and is for the fleet or this chip. The next table has further conditions.",
      0},
-    {9, "renew", anybody, "enrolled", set_of({Part::request})},
-    {10, "accept_leaf", "the quorum for licences, with log and witnesses",
-     "enrolled; batch proven; the leaf is in it, for this chip, answers the open request, permits "
-     "some work for no longer than the charter's V, and names no order that the chip lacks",
+    {9, "renew", anybody, "The chip is enrolled.", set_of({Part::request})},
+    {10, "accept_leaf", "the licence quorum, the log and the witnesses",
+     "The chip is enrolled, and the leaf is in a proven batch. The leaf is for this chip, answers "
+     "the open request, permits some work, lasts no longer than the charter allows, and names no "
+     "order that the chip lacks.",
      due | set_of({Part::used, Part::denial, Part::emergency, Part::checkpoint})},
     {11, "permit", anybody,
-     "neither suspended nor lapsed; no other job runs; level, program, size and class as the "
-     "licence "
-     "and a policy in force say; time left before what was announced",
+     "The chip is neither suspended nor lapsed, and no other job is running. The licence and "
+     "policy allow the level, program, size and class. Time remains before any announced "
+     "restriction.",
      set_of({Part::permit, Part::grace, Part::refusals})},
-    {12, "permit_renew", anybody, "that job runs; else as permit",
+    {12, "permit_renew", anybody, "The job is running, and the conditions of `permit` are met.",
      set_of({Part::permit, Part::grace, Part::refusals})},
-    {13, "permit_end", anybody, "that job runs", set_of({Part::permit, Part::grace})},
+    {13, "permit_end", anybody, "The job is running.", set_of({Part::permit, Part::grace})},
     {14, "record_usage", anybody,
-     "enrolled; not before the end of the last record, nor far beyond the chip's time; no "
-     "more than the chip's peak",
+     "The chip is enrolled. The record starts no earlier than the end of the previous one, ends at "
+     "most an hour after the chip's time, and does not exceed the chip's peak rate.",
      set_of({Part::ledger, Part::used, Part::licence, Part::grace})},
-    {15, "range_open", anybody, "enrolled; a beacon of the charter", set_of({Part::session})},
-    {16, "range_accept", "that beacon", "enrolled; an open session", set_of({Part::session})},
-    {17, "range_answer", anybody, "enrolled; a session with a key", 0},
-    {18, "range_receipt", "that beacon; at most f lie",
-     "enrolled; an open session; signed by that beacon, for this chip, its place and this nonce",
+    {15, "range_open", anybody, "The chip is enrolled, and the charter lists the beacon.",
+     set_of({Part::session})},
+    {16, "range_accept", "the beacon", "The chip is enrolled, and a session is open.",
+     set_of({Part::session})},
+    {17, "range_answer", anybody, "The chip is enrolled, and the session has a key.", 0},
+    {18, "range_receipt", "the beacon (at most f operators may lie)",
+     "The chip is enrolled, and a session is open. The receipt names this chip, the beacon's "
+     "location and the session's nonce.",
      due | set_of({Part::session})},
-    {19, "appeal", "the owner, with log and witnesses",
-     "enrolled; against a suspension that is announced or active, before it would be over",
+    {19, "appeal", "the owner, the log and the witnesses",
+     "The chip is enrolled. The suspension is announced or active, and the appeal precedes its "
+     "end.",
      set_of({Part::suspension})},
     {20, "emergency", "the owner",
-     "enrolled; ever licensed; not suspended; names what was granted before; within the charter's "
-     "hours since the last accepted licence",
+     "The chip is enrolled, has had a licence and is not suspended. The grant is for this chip and "
+     "states what was granted before. The grants since the last accepted licence stay within the "
+     "charter's hours.",
      set_of({Part::grace, Part::emergency})},
 }};
 
 constexpr std::array<Door, order::order_kind_count> order_table{{
-    {1, "enrol", "see message 7", "has a door of its own: refused by apply", 0},
-    {2, "license", "see message 10", "has a door of its own: refused by apply", 0},
-    {3, "policy", "quorum of a restriction, two parties at least",
-     "the latest issued counts; it binds after the notice", any_order},
-    {4, "firmware", "quorum of a restriction, two parties at least",
-     "two build attestations; the latest issued counts", any_order},
-    {5, "suspend", "quorum of a restriction, two parties at least",
-     "names this chip or the fleet; ends; no longer than the charter allows; the latest issued "
-     "counts. A confirmation names an appeal",
+    {1, "enrol", "see message 7", "Always refused by `apply`. Use message 7.", 0},
+    {2, "license", "see message 10", "Always refused by `apply`. Use message 10.", 0},
+    {3, "policy", "its quorum, with at least two parties",
+     "The most recently issued order counts. It takes effect after the notice period.", any_order},
+    {4, "firmware", "its quorum, with at least two parties",
+     "It has two build attestations. The most recently issued order counts.", any_order},
+    {5, "suspend", "its quorum, with at least two parties",
+     "It names this chip or the fleet, and ends within the charter's limit. The most recently "
+     "issued order counts. A confirmation names an appeal.",
      any_order},
-    {6, "resume", "quorum of a relief; a log's proof may follow later",
-     "names this chip or the fleet; lifts what was issued before it", any_order},
-    {7, "transfer", "quorum of a restriction and the new owner",
-     "names this chip; the first logged counts", any_order},
-    {8, "amend", "quorum of the charter that holds, the owner in it",
-     "the next revision of the same fleet; the first logged counts", any_order},
-    {9, "release",
-     "the owner and one more party, in the log; under a first-edition charter the quorum "
-     "of a relief",
-     "names this chip", any_order},
+    {6, "resume", "its quorum (the log proof may follow later)",
+     "It names this chip or the fleet. It lifts suspensions that were issued before it.",
+     any_order},
+    {7, "transfer", "its quorum, with at least two parties, and the new owner",
+     "It names this chip. The first logged transfer counts.", any_order},
+    {8, "amend", "the current charter's quorum, including the owner",
+     "It carries the next revision of this fleet's charter. The first logged amendment counts.",
+     any_order},
+    {9, "release", "the owner, one more party and the log (first edition: only its quorum)",
+     "It names this chip.", any_order},
 }};
 
 /// Each number once and in sequence, so that no message type is without its entry.
@@ -173,23 +180,32 @@ std::string listed(PartSet parts) {
 std::string row(const Door& door) {
   const PartSet all = (PartSet{1} << part_count) - 1;
   const bool apart = door.name == "apply";
-  const std::string never = apart ? "what its kind does not name" : listed(all & ~door.changes);
-  const std::string changes = apart ? "by kind, see below" : listed(door.changes);
+  const std::string never =
+      apart ? "anything not listed for the kind" : listed(all & ~door.changes);
+  const std::string changes = apart ? "depends on the kind (next table)" : listed(door.changes);
   return fmt::format("| {} `{}` | {} | {} | {} | {} |\n", door.number, door.name, door.who,
                      door.needs, changes, door.changes == 0 && !apart ? "anything" : never);
 }
 
-constexpr std::string_view head = R"(# Every door of the chip
+constexpr std::string_view head = R"(# Messages that a chip accepts
 
-Printed by `explore --command-list` from `src/host/daymark/governor/doors.cc`. A test fails where
-both differ, and the exploration of the core ([exploration.md](exploration.md)) fails where a
-message was seen to change what its row doesn't name.
+This page lists every message that a chip's governor accepts, and what each can change.
+[The governor](governor.md) specifies their encoding. The page is generated by
+`explore --command-list` from `src/host/daymark/governor/doors.cc`. A test fails if the page is out
+of date, and [model checking](../design/model-checking.md) fails if a message changes anything that
+its row does not list.
 
-Whoever holds the channel may send anything. What a message takes to be obeyed is in it, and proven
-there. A message that is refused changes nothing but the record of refusals. **No message changes**
-the chip's key, the maker's key, the digest of the running image, the level, the peak, or the save
-counter other than upwards; there is none that reads a key or sets a clock. Before each message the
-chip looks at its own tick, and what is due by then happens whatever the message says.
+Anyone with access to the channel may send any message. Authority comes only from the signatures and
+proofs inside it. A refused message changes nothing except the record of refusals.
+
+No message changes the chip's key, the maker's key, the digest of the running image, the assurance
+level or the peak rate. No message decreases the save counter, reads a private key or sets a clock.
+Before each message, the chip reads its own timer and applies any change that has become due.
+
+The tables name parts of the chip's state. `nonce` is the enrolment nonce, `request` is the open
+renewal request, and `session` is a session with a beacon. `lifecycle` records whether the chip is
+unprovisioned, enrolled or released. The two positions are those in the order streams, and
+`latest orders` holds the latest order of each kind.
 
 )";
 
@@ -203,27 +219,29 @@ struct ImageDoorRow {
 
 constexpr std::array<ImageDoorRow, 2> image_doors{{
     {"21 `image_piece`",
-     "a proven `firmware` order has bound whose image does not run; pieces come in sequence",
-     "the slot of the flash that does not run", "anything else; which image starts"},
-    {"22 `image_statement`", "a nonce of 8 to 64 bytes", "nothing", "anything"},
+     "A proven `firmware` order has taken effect, and its image is not running yet. Pieces arrive "
+     "in sequence.",
+     "the inactive flash slot", "anything else, including which image starts"},
+    {"22 `image_statement`", "The nonce has 8 to 64 bytes.", "nothing", "anything"},
 }};
 
 constexpr std::string_view image_head = R"(
 ## Messages to the image
 
-Of a chip that runs as firmware; a governor on a host refuses both. They change nothing of what is
-named above.
+Only a chip that runs the governor as firmware accepts these messages. A governor on a host refuses
+both. They change none of the state listed above.
 
 )";
 
 constexpr std::string_view image_foot = R"(
-Which image starts: the maker's, until the running image has sealed that such an order has bound,
-and the image it names lies in a slot; then that one, three times at most until it has answered,
-and none before it ever again ([firmware.md](firmware.md#the-first-stage)).
+The maker's image starts until the running image seals a record that a `firmware` order has taken
+effect and the approved image is in a slot. The chip then tries the new image up to three times.
+Once the new image has answered a request, no earlier image ever starts again
+([Firmware](../design/firmware.md)).
 )";
 
 constexpr std::string_view columns =
-    "takes the word of | is refused unless | can change | can never change |\n"
+    "Authorised by | Conditions | Can change | Can never change |\n"
     "| --- | --- | --- | --- | --- |\n";
 
 }  // namespace
@@ -271,20 +289,20 @@ PartSet changed_parts(const State& a, const State& b) {
 
 std::string print_doors() {
   std::string out{head};
-  out += "## Messages\n\n| message | " + std::string(columns);
+  out += "## Messages\n\n| Message | " + std::string(columns);
   for (const Door& door : message_table)
     out += row(door);
   out += "\n## Orders inside `apply`\n\n";
-  out += "Parties and quorums are those of the charter that the order names.\n\n| order | ";
+  out += "The charter that the order names defines the parties and quorums.\n\n| Order | ";
   out += columns;
   for (const Door& door : order_table)
     out += row(door);
   out +=
-      "\n`clock`, `session` and `permit` are lost with power; all else is saved before the answer, "
-      "but for `refusals`, which are saved\nwith the next change.\n";
-  out += std::string(image_head) + "| message | " + std::string(columns);
+      "\n`clock`, `session` and `permit` are lost when power is lost. `refusals` is saved with "
+      "the next\nchange. Everything else is saved before the chip responds.\n";
+  out += std::string(image_head) + "| Message | " + std::string(columns);
   for (const ImageDoorRow& door : image_doors) {
-    out += fmt::format("| {} | anybody | {} | {} | {} |\n", door.name, door.needs, door.changes,
+    out += fmt::format("| {} | any caller | {} | {} | {} |\n", door.name, door.needs, door.changes,
                        door.never);
   }
   out += image_foot;

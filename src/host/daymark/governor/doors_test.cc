@@ -15,10 +15,10 @@ namespace {
 using namespace daymark::governor::testing;
 
 TEST(DoorsTest, TheDocumentIsTheTable) {
-  std::ifstream file(std::string(DAYMARK_SOURCE_DIR) + "/docs/command-list.md");
+  std::ifstream file(std::string(DAYMARK_SOURCE_DIR) + "/docs/spec/governor-messages.md");
   std::stringstream text;
   text << file.rdbuf();
-  EXPECT_EQ(text.str(), print_doors()) << "explore --command-list > docs/command-list.md";
+  EXPECT_EQ(text.str(), print_doors()) << "explore --command-list > docs/spec/governor-messages.md";
 }
 
 /// What read_op knows has a row, and nothing else has.

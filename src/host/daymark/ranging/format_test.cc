@@ -1,4 +1,4 @@
-// The diagrams of docs/formats/ranging.md against what the code writes.
+// The diagrams of docs/spec/ranging.md against what the code writes.
 #include <algorithm>
 #include <charconv>
 #include <map>
@@ -98,7 +98,7 @@ std::vector<Byte> expected_of(const Field& field, const Contents& contents, std:
 }
 
 const std::string& document() {
-  static const std::string text = read_text(DAYMARK_SOURCE_DIR "/docs/formats/ranging.md").value();
+  static const std::string text = read_text(DAYMARK_SOURCE_DIR "/docs/spec/ranging.md").value();
   return text;
 }
 
