@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Does every chip end where the log says? A model of the law of chips (docs/protocol.md).
+"""Does every chip end where the log says? A model of the law of chips (docs/spec/protocol.md).
 
     python3 tests/model/law.py [HISTORIES] [SEED] [--fault NAME] [--faults]
 

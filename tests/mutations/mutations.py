@@ -2,8 +2,8 @@
 
 BUILD is a configured tree in which `explore`, `governor_test` and `base_test` were built. The tree itself stays untouched: each fault
 is compiled from a copy of its one source and linked before the libraries. The exploration is asked first, the tests where it saw
-nothing. WORDs choose faults by their names; A:B takes the faults from A to before B. Prints a table for docs/exploration.md and the
-seconds it took; ends with 1 where a fault went unnoticed.
+nothing. WORDs choose faults by their names; A:B takes the faults from A to before B. Prints a table of the results and the
+elapsed time, and exits with 1 if a fault was not detected. See docs/design/model-checking.md.
 """
 import pathlib
 import re

@@ -27,12 +27,15 @@ json 0 '.as_promised and ([.attacks[] | select(.passed.count > 0)] | all(.may_pa
 holds grep -q '</html>' "$work/page.html"
 holds test "$(grep -cE 'https?://|<script' "$work/page.html")" = 0
 
-# The page in docs has the rows that the command prints; its figures are of larger fleets.
+# The Markdown tables list the same attacks as the JSON output.
 rows() { sed -nE 's/^\| (.*) \| \[([a-z-]+)\]\(threat-model.md#.*/\2 \1/p' "$1" | sort; }
 jq -r '.attacks[] | .threat + " " + .attack' "$work/answer" | sort >"$work/printed"
 rows "$work/page.md" >"$work/written"
-rows docs/redteam.md >"$work/documented"
 holds test -s "$work/printed"
 holds diff "$work/printed" "$work/written"
-holds diff "$work/printed" "$work/documented"
+
+# Every threat in the output is a row of the threat model, and every row is either simulated or listed as not simulated.
+jq -r '.attacks[], .not_played[] | .threat' "$work/answer" | sort -u >"$work/covered"
+sed -nE 's/^\| <a id="([a-z-]+)">.*/\1/p' docs/design/threat-model.md | sort >"$work/documented"
+holds diff "$work/covered" "$work/documented"
 finish

@@ -18,7 +18,7 @@ struct ModelRow {
 /// All rows of all tables of the threat model, by the names that stand before them.
 std::vector<ModelRow> model_rows() {
   constexpr std::string_view before = "| <a id=\"";
-  const auto page = read_text(DAYMARK_SOURCE_DIR "/docs/threat-model.md");
+  const auto page = read_text(DAYMARK_SOURCE_DIR "/docs/design/threat-model.md");
   EXPECT_TRUE(page);
   std::vector<ModelRow> out;
   std::istringstream lines(page.value_or(""));
