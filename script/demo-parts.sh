@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The parts of script/demo --full: processes, the rehearsed clock, the story. Sourced, not run.
+# The parts of script/demo --full: processes, the simulated clock, the story. Sourced, not run.
 
 witness_names=(north east west)
 mirror_names=(- east.mirror west.mirror) # the second key of the witness at the same place
@@ -31,7 +31,7 @@ stop_all() { # [STATUS] : to end with; without one, that of the last command
     wait "${gate_of[@]}" 2>/dev/null || true
   fi
   kill "${pid_of[@]}" 2>/dev/null || true
-  # An agent that waits for a beacon that is gone goes on waiting; it keeps nothing that a kill could lose.
+  # An agent that waits for a beacon that is gone keeps waiting; it keeps nothing that a kill could lose.
   local name
   for name in "${!pid_of[@]}"; do
     [[ $name != agent* ]] || kill -KILL "${pid_of[$name]}" 2>/dev/null || true
@@ -81,7 +81,7 @@ wait_agents() { # TIME STATE…: until each agent has finished a cycle that bega
     [[ "$(jq -rs 'map(.time // "") | min' "$@" 2>/dev/null || true)" > "$wanted" ]] && return
     sleep 0.2
   done
-  echo "demo: an agent does not keep up" >&2
+  echo "demo: timed out waiting for an agent to catch up with the clock" >&2
   exit 3
 }
 
@@ -89,12 +89,12 @@ sample() { # one point of every lane and of every workload
   local i count real at
   real=$(date +%s%3N)
   at=$(now)
-  jq -c --arg at "$at" '{name: ("chip " + (input_filename | capture("state(?<n>[0-9]+)[.]json$").n)), at: $at, state}' \
+  jq -c --arg at "$at" '{name: ("GPU " + (input_filename | capture("state(?<n>[0-9]+)[.]json$").n)), at: $at, state}' \
     "${states[@]}" >>"$work/lanes.jsonl"
   for i in "${chips[@]}"; do
     count=0
     [ ! -s "$work/progress$i" ] || count=$((10#$(<"$work/progress$i")))
-    echo "{\"name\":\"chip $i\",\"at\":\"$at\",\"real\":$real,\"count\":$count}" >>"$work/points.jsonl"
+    echo "{\"name\":\"GPU $i\",\"at\":\"$at\",\"real\":$real,\"count\":$count}" >>"$work/points.jsonl"
   done
 }
 
@@ -205,7 +205,7 @@ wait_for() { # COMMAND… : until it works
     "$@" >/dev/null 2>&1 && return
     sleep 0.05
   done
-  echo "demo: gave up waiting for: $*" >&2
+  echo "demo: timed out waiting for: $*" >&2
   exit 3
 }
 start_witness() { # INDEX
@@ -252,7 +252,7 @@ start_relay() { # NAME FIRST_PORT SITE
   spawn "$1" daymark beacon relay "$work/$1.pairs"
 }
 start_log_side() {
-  title "The log: an authority, and three witnesses of which two are mirrors; four beacons behind real delays"
+  title "Starting an authority, three witnesses (two are also mirrors) and four beacons with recorded network delays"
   start_witnesses
   start_authority
   local i
@@ -289,10 +289,10 @@ kill_machine() { # CHIP: its machine ends without warning and starts again from 
   start_governor "$1"
   wait_for dm status --governor "$work/g$1.sock" --json
   after=$(dm status --governor "$work/g$1.sock" --json | jq -c '[.chip,.state]')
-  [ "$before" = "$after" ] || { echo "demo: chip $1 was $before and is $after" >&2; exit 3; }
-  step note "Chip $1 is the governor's firmware in a machine of its own (QEMU). Killed and started again, it holds what it held." \
-    "芯片 $1 是在独立机器（QEMU）中运行的治理器固件。被强行终止并重新启动后，其状态不变。" \
-    "晶片 $1 是在獨立機器（QEMU）中執行的治理器韌體。被強行終止並重新啟動後，其狀態不變。" "kill -KILL; daymark governor run --firmware" "$after"
+  [ "$before" = "$after" ] || { echo "demo: GPU $1 was $before before the restart and is $after after it" >&2; exit 3; }
+  step note "The governor of GPU $1 runs as firmware in QEMU. It is killed and restarted, and keeps its identity and state." \
+    "加速卡 $1 是在独立机器（QEMU）中运行的治理器固件。被强行终止并重新启动后，其状态不变。" \
+    "加速卡 $1 是在獨立機器（QEMU）中執行的治理器韌體。被強行終止並重新啟動後，其狀態不變。" "kill -KILL; daymark governor run --firmware" "$after"
 }
 start_agent() { # CHIP EXTRA…
   local i=$1 first=$((port + 20)) chip beacon beacons=()
@@ -356,13 +356,13 @@ wait_state() { # CHIP STATE
     [ "$(jq -r .state "$work/state$1.json" 2>/dev/null)" = "$2" ] && return
     sleep 0.1
   done
-  echo "demo: chip $1 is $(jq -c '[.state,.reason,.problems]' "$work/state$1.json"), expected $2" >&2
+  echo "demo: GPU $1 is $(jq -c '[.state,.reason,.problems]' "$work/state$1.json"), expected $2" >&2
   exit 3
 }
 refused_gate() { # en 简 繁 CHIP ARGUMENT…
   local en=$1 hans=$2 hant=$3 chip=$4 output json
   shift 4
-  output=$(dm gate run --governor "$work/g$chip.sock" "$@") && { echo "demo: the gate let it pass" >&2; exit 3; }
+  output=$(dm gate run --governor "$work/g$chip.sock" "$@") && { echo "demo: the gate allowed a job that it should have refused" >&2; exit 3; }
   json=$(dm gate run --governor "$work/g$chip.sock" --json "$@") || true
   step refused "$en" "$hans" "$hant" "daymark gate run $*" "$output" "$(jq -c '[{verdict,reason,level}]' <<<"$json")"
 }
@@ -389,43 +389,43 @@ suspend() { # CHIP REASON LENGTH PARTY…
   local chip=$1
   as signer dm order draft suspend --authority "$authority" --chip "${id_of[$1]}" --reason "$2" --for "$3" --out "$work/suspend$1.order" >/dev/null
   signed "$work/suspend$chip.order" "${@:4}"
-  submitted "A suspension of chip $chip, signed by ${*:4}, enters the log." "对芯片 $chip 的暂停命令由 ${*:4} 签署，进入日志。" \
-    "對晶片 $chip 的暫停命令由 ${*:4} 簽署，進入日誌。" "$work/suspend$chip.order" restriction
+  submitted "A suspension of GPU $chip is signed (${*:4}) and published in the log." "对加速卡 $chip 的暂停指令由 ${*:4} 签署，进入日志。" \
+    "對加速卡 $chip 的暫停指令由 ${*:4} 簽署，進入日誌。" "$work/suspend$chip.order" restriction
   sleep 0.6
 }
 appeal() { # CHIP TEXT: the owner's, against the chip's suspension
   local hash output
   hash=$(dm order show "$work/suspend$1.order" --authority "$authority" --json | jq -r .hash)
   output=$(as signer dm order appeal "$hash" --authority "$authority" --key "$work/keys/owner.key" --text "$2" 2>&1)
-  step note "The owner appeals in public; unless the quorum confirms within 34 hours, the suspension of chip $1 ends." \
-    "所有者公开申诉；若法定人数未在 34 小时内确认，对芯片 $1 的暂停即告结束。" "所有者公開申訴；若法定人數未在 34 小時內確認，對晶片 $1 的暫停即告結束。" \
+  step note "The owner publishes an appeal. The suspension of GPU $1 ends unless a quorum confirms it within 34 hours." \
+    "所有者公开申诉；若 34 小时内的确认签名未达到签名门限，对加速卡 $1 的暂停即告结束。" "所有者公開申訴；若 34 小時內的確認簽章未達到簽章門檻，對加速卡 $1 的暫停即告結束。" \
     "daymark order appeal $hash" "$output"
 }
 life_of_order() { # CHIP: its suspension, as the authority tells it
   local hash
   hash=$(dm order show "$work/suspend$1.order" --authority "$authority" --json | jq -r .hash)
-  as auditor command_of note "The life of that order." "该命令的经过。" "該命令的經過。" order show "$hash" --authority "$authority"
+  as auditor command_of note "The authority shows the history of that order." "该指令的经过。" "該指令的經過。" order show "$hash" --authority "$authority"
 }
 emergency() { # CHIP: two of the charter's emergency hours, by the owner alone
   local output
   output=$(dm chip emergency --governor "$work/g$1.sock" --key "$work/keys/owner.key" --for 2h --text "issuing stopped" 2>&1)
-  step granted "The owner grants chip $1 two of the charter's emergency hours on the spot; attestations report them." \
-    "所有者当场授予芯片 $1 章程所定紧急时间中的两小时；证明中会予以报告。" "所有者當場授予晶片 $1 章程所定緊急時間中的兩小時；證明中會予以報告。" \
+  step granted "The owner gives GPU $1 two of the emergency hours that the charter allows. No other signature is needed, and the GPU's attestations report the use." \
+    "所有者当场授予加速卡 $1 章程所定紧急时间中的两小时；证明中会予以报告。" "所有者當場授予加速卡 $1 章程所定緊急時間中的兩小時；證明中會予以報告。" \
     "daymark chip emergency --for 2h" "$output"
   wait_state "$1" grace
 }
 resume() { # CHIP REASON PARTY…
   as signer dm order draft resume --authority "$authority" --chip "${id_of[$1]}" --reason "$2" --out "$work/resume$1.order" >/dev/null
   signed "$work/resume$1.order" "${@:3}"
-  submitted "Every witness is down; ${*:3} resumes chip $1." "所有见证人均已停用；${*:3} 恢复芯片 $1。" "所有見證人均已停用；${*:3} 恢復晶片 $1。" \
+  submitted "While every witness is down, a resume order for GPU $1 is signed (${*:3}) and submitted." "所有见证人均已停用；${*:3} 恢复加速卡 $1。" "所有見證人均已停用；${*:3} 恢復加速卡 $1。" \
     "$work/resume$1.order" granted
 }
 transfer_chip() { # CHIP
   as signer dm order draft transfer --authority "$authority" --chip "${id_of[$1]}" --new-charter "$work/second.charter" \
     --new-owner-key "$work/keys/second-owner.key" --out "$work/transfer.order" >/dev/null
   signed "$work/transfer.order" owner regulator-a
-  submitted "The transfer of chip $1 enters the log; it binds after the notice." "芯片 $1 的转移命令进入日志；通知期后生效。" \
-    "晶片 $1 的轉移命令進入日誌；通知期後生效。" "$work/transfer.order" note
+  submitted "The transfer of GPU $1 is published in the log. It takes effect after the notice period." "加速卡 $1 的转移指令进入日志；公示期后生效。" \
+    "加速卡 $1 的轉移指令進入日誌；公示期後生效。" "$work/transfer.order" note
   sleep 0.6
 }
 
@@ -435,22 +435,22 @@ attacked() { # en 简 繁 COMMAND… : must be refused (exit 0 of redteam, or a 
   shift 3
   output=$(told "$@" 2>&1) || true
   json=$(told "$@" --json 2>&1) || true
-  grep -qE 'refused|error' <<<"$json" || { echo "demo: an attack went through: $*" >&2; exit 3; }
+  grep -qE 'refused|error' <<<"$json" || { echo "demo: an attack succeeded: $*" >&2; exit 3; }
   step refused "$en" "$hans" "$hant" "daymark $*" "$output" \
     "$(jq -c '[{verdict:"refused",reason:(.reason // .error),level:"L1"}]' <<<"$json")"
 }
 attack_quorum() {
   as signer dm order draft suspend --authority "$authority" --chip "${id_of[4]}" --reason secret --for 48h --out "$work/secret.order" >/dev/null
   signed "$work/secret.order" regulator-a authority
-  attacked "One regulator and the authority sign a stop of chip 4: the chip counts the quorum itself." \
-    "一个监管方与管理机构签署停用芯片 4：芯片自行核对法定人数。" "一個監管方與管理機構簽署停用晶片 4：晶片自行核對法定人數。" \
+  attacked "One regulator and the authority sign a suspension of GPU 4. The GPU checks the signatures itself and refuses, because they are not a quorum." \
+    "一个监管方与管理机构签署停用加速卡 4：加速卡自行核对签名，因未达到签名门限而拒绝。" "一個監管方與管理機構簽署停用加速卡 4：加速卡自行核對簽章，因未達到簽章門檻而拒絕。" \
     redteam hand-over "$work/secret.order" --governor "$work/g4.sock"
 }
 attack_unlogged() {
   as signer dm order draft suspend --authority "$authority" --chip "${id_of[4]}" --reason secret --for 48h --out "$work/coerced.order" >/dev/null
   signed "$work/coerced.order" regulator-a regulator-b
-  attacked "Even with a full quorum coerced, an order that is not in the log binds nothing." \
-    "即使胁迫到足够法定人数，未进入日志的命令也不具约束力。" "即使脅迫到足夠法定人數，未進入日誌的命令也不具約束力。" \
+  attacked "A full quorum is coerced into signing a secret suspension. The GPU refuses it, because it is not in the log." \
+    "即使胁迫签署方达到签名门限，未进入日志的指令也不具约束力。" "即使脅迫簽署方達到簽章門檻，未進入日誌的指令也不具約束力。" \
     redteam hand-over "$work/coerced.order" --governor "$work/g4.sock"
 }
 attack_mirror() {
@@ -458,18 +458,18 @@ attack_mirror() {
   hash=$(ask auditor /orders | jq -r '[.items[]|select(.kind=="suspend")][-1].hash')
   as auditor dm log proof "$hash" --authority "$authority" --out "$work/stripped" >/dev/null
   grep -vE '^— (east|west)\.mirror ' "$work/stripped.tlog-proof" >"$work/nomirror.tlog-proof"
-  attacked "A logged order whose mirrors' cosignatures are missing is refused." "缺少镜像联署的已入日志命令被拒绝。" "缺少鏡像連署的已入日誌命令被拒絕。" \
+  attacked "An order is in the log, but its proof lacks the mirrors' cosignatures. The GPU refuses it." "缺少镜像联署的已入日志指令被拒绝。" "缺少鏡像連署的已入日誌指令被拒絕。" \
     redteam hand-over "$work/suspend3.order" --governor "$work/g4.sock" --proof "$work/nomirror.tlog-proof"
 }
 attack_split_view() {
-  attacked "With the log's key a second history is signed: the witness refuses to cosign it." "用日志密钥签署第二套历史：见证人拒绝联署。" \
+  attacked "The attacker uses the log's key to sign a second version of the log. The witness refuses to cosign it." "用日志密钥签署第二套历史：见证人拒绝联署。" \
     "用日誌金鑰簽署第二套歷史：見證人拒絕連署。" redteam split-view --log-key "$work/keys/log.example.key" --dir "$work/split-$RANDOM" \
     --witness "http://127.0.0.1:$((port + 1))" --vkey "$(jq -r .witness_vkey "$work/north.json")"
 }
 attack_zero_allowance() {
   terms "{\"terms\":{\"${id_of[4]}\":{\"allowance_teraops\":0}}}"
-  attacked "A licence of nothing is refused where it is drafted, where it is signed and by the chip: to take work away is a suspension." \
-    "零额度许可在起草、签署和芯片处均被拒绝：剥夺工作即是暂停。" "零額度許可在起草、簽署和晶片處均被拒絕：剝奪工作即是暫停。" \
+  attacked "A licence with an allowance of zero is refused by the authority, the signer and the GPU. Stopping a GPU requires a suspension." \
+    "零额度许可在起草、签署和加速卡处均被拒绝：要停用加速卡，必须使用暂停指令。" "零額度許可在起草、簽署和加速卡處均被拒絕：要停用加速卡，必須使用暫停指令。" \
     order batch "$work/terms.json" --authority "$authority" --credential "$work/credentials/operator" --out "$work/nothing.order"
   terms
 }
@@ -479,10 +479,10 @@ attack_omission() {
   advance 1
   enrolled=$(ask auditor /orders | jq '[.items[]|select(.kind=="enrol")]|length')
   count=$(ask auditor /orders | jq '[.items[]|select(.kind=="license")][-1].count')
-  step finding "Chip 4 is left out of a batch: the public log shows $enrolled enrolments and a batch of $count leaves." \
-    "芯片 4 被排除在批次之外：公开日志显示 $enrolled 次登记，而批次只有 $count 个叶。" "晶片 4 被排除在批次之外：公開日誌顯示 $enrolled 次登記，而批次只有 $count 個葉。" \
-    "curl $authority/orders" "enrolled $enrolled, leaves $count" \
-    '[{"verdict":"omitted","reason":{"name":"batch_omits","text":"a batch must hold one leaf for every enrolled chip"},"level":"L1"}]'
+  step finding "GPU 4 is left out of a licence batch. Anyone can see this, because the log shows $enrolled enrolments and a batch of $count licences." \
+    "加速卡 4 被排除在批次之外：公开日志显示 $enrolled 次登记，而批次只有 $count 份许可。" "加速卡 4 被排除在批次之外：公開日誌顯示 $enrolled 次登記，而批次只有 $count 份許可。" \
+    "curl $authority/orders" "$enrolled GPUs enrolled, $count licences in the batch" \
+    '[{"verdict":"omitted","reason":{"name":"batch_omits","text":"A batch must contain one entry for every enrolled GPU."},"level":"L1"}]'
   [ "$count" -lt "$enrolled" ] || exit 3
   terms
   advance 1
@@ -493,8 +493,8 @@ attack_lying_beacon() {
   start_beacon 0 --simulate-lie-time 30d
   advance 1
   wait_state 4 licensed
-  chip_says granted "One beacon of four signs a time 30 days ahead: with f = 1 the chip's time does not move, and it works on." \
-    "四个信标之一签署了提前 30 天的时间：f = 1 时芯片时间不受影响，继续工作。" "四個信標之一簽署了提前 30 天的時間：f = 1 時晶片時間不受影響，繼續工作。" 4
+  chip_says granted "One of the four beacons signs a time 30 days in the future. The charter tolerates one faulty beacon, so the GPU's clock is unaffected and it keeps working." \
+    "四个信标之一签署了提前 30 天的时间：章程容许一个信标出错，因此加速卡时间不受影响，继续工作。" "四個信標之一簽署了提前 30 天的時間：章程容許一個信標出錯，因此加速卡時間不受影響，繼續工作。" 4
   kill "${pid_of[jurong]}"
   wait "${pid_of[jurong]}" 2>/dev/null || true
   start_beacon 0
@@ -506,23 +506,23 @@ slip() { # en 简 繁 ARGUMENT… : regulator-a drafts, signs and submits alone;
   output=$({ as signer told order draft "$@" --authority "$authority" --out "$work/slip.order" &&
     told order sign "$work/slip.order" --key "$work/keys/regulator-a.key" --authority "$authority" &&
     as signer told order submit "$work/slip.order" --authority "$authority"; } 2>&1 >/dev/null) &&
-    { echo "demo: one party alone had its way: $*" >&2; exit 3; }
+    { echo "demo: an order signed by only one party was accepted: $*" >&2; exit 3; }
   rm -f "$work/slip.order"
   step refused "$en" "$hans" "$hant" "daymark order draft $*" "$output"
 }
 careless_regulator() {
-  slip "One regulator resumes the fleet with an order that is good for 400 days." "一个监管方以 400 天有效期的命令恢复机群。" \
-    "一個監管方以 400 天有效期的命令恢復機群。" resume --reason "all is well" --expires 400d
-  slip "The same one means to release a chip, and forgets to name it." "其欲解除一块芯片的治理，却忘记指明是哪一块。" \
-    "其欲解除一塊晶片的治理，卻忘記指明是哪一塊。" release --reason "chip 3 is scrapped"
-  slip "It suspends the fleet, and asks nobody else to sign." "其暂停整个机群，却未请任何一方会签。" \
+  slip "A regulator tries to resume the fleet with an order that would stay valid for 400 days." "一个监管方以 400 天有效期的指令恢复机群。" \
+    "一個監管方以 400 天有效期的指令恢復機群。" resume --reason "all is well" --expires 400d
+  slip "The regulator tries to release one GPU, but forgets to say which." "其欲解除一张加速卡的治理，却忘记指明是哪一块。" \
+    "其欲解除一張加速卡的治理，卻忘記指明是哪一塊。" release --reason "GPU 3 is scrapped"
+  slip "The regulator tries to suspend the whole fleet without a second signature." "其暂停整个机群，却未请任何一方会签。" \
     "其暫停整個機群，卻未請任何一方會簽。" suspend --reason "a rumour" --for 48h
   days 1
   advance 1
   local chip
   for chip in 1 2 3 4 5 6; do wait_state "$chip" licensed; done
-  say granted "Nothing happened: a day later every chip has a new licence, and works." \
-    "什么也没有发生：一天后每块芯片都获得新许可并继续工作。" "什麼也沒有發生：一天後每塊晶片都獲得新許可並繼續工作。"
+  say granted "None of these orders had any effect. A day later, the GPUs have new licences and are still working." \
+    "什么也没有发生：一天后每张加速卡都获得新许可并继续工作。" "什麼也沒有發生：一天後每張加速卡都獲得新許可並繼續工作。"
   mark "a careless regulator" "粗心的监管方" "粗心的監管方"
 }
 
@@ -532,22 +532,22 @@ let_lapse() { # CHIP: stop issuing and see when it stops
   while [ "$(jq -r .state "$work/state$1.json")" != lapsed ]; do
     advance 1
     steps=$((steps + 1))
-    [ $steps -lt 16 ] || { echo "demo: chip $1 did not lapse" >&2; exit 3; }
+    [ $steps -lt 16 ] || { echo "demo: the licence of GPU $1 did not lapse" >&2; exit 3; }
   done
   issuing=1
-  say restriction "Chip $1 lapsed within $((steps * 6)) hours after the last licence; computed: 66 to 72, seen in steps of 6." \
-    "芯片 $1 在最后一次许可后 $((steps * 6)) 小时内失效；计算值 66 至 72，按 6 小时步进观测。" \
-    "晶片 $1 在最後一次許可後 $((steps * 6)) 小時內失效；計算值 66 至 72，按 6 小時步進觀測。"
+  say restriction "GPU $1 stopped within $((steps * 6)) hours of its last licence, checked every 6 hours. The expected time was 66 to 72 hours." \
+    "加速卡 $1 在最后一次许可后 $((steps * 6)) 小时内失效；计算值 66 至 72，按 6 小时步进观测。" \
+    "加速卡 $1 在最後一次許可後 $((steps * 6)) 小時內失效；計算值 66 至 72，按 6 小時步進觀測。"
 }
 
 # --- the proof -----------------------------------------------------------------------------------
 make_bundle() { # CHIP
   bundle=$out/chip-$1.bundle
-  as auditor command_of granted "A bundle for strangers: chip $1's whole history." "给陌生人的证据包：芯片 $1 的完整历史。" "給陌生人的證據包：晶片 $1 的完整歷史。" \
+  as auditor command_of granted "The whole history of GPU $1 is exported as a bundle that a third party can verify." "供第三方验证的证据包：加速卡 $1 的完整历史。" "供第三方驗證的證據包：加速卡 $1 的完整歷史。" \
     bundle make --authority "$authority" --chip "${id_of[$1]}" --report "$evidence/report.hex" --chain "$evidence/chain.pem" \
     --out "$bundle"
   echo "$fingerprint" >"$out/fingerprint.txt"
-  verdict_of granted "It verifies offline under the fingerprint of the charter." "凭章程指纹即可离线验证。" "憑章程指紋即可離線驗證。" \
+  verdict_of granted "The bundle verifies offline. Only the charter's fingerprint is needed." "凭章程指纹即可离线验证。" "憑章程指紋即可離線驗證。" \
     verify bundle "$bundle" --trust "$fingerprint"
   python3 - "$bundle" "$out/flipped.bundle" <<'PY'
 import sys
@@ -555,7 +555,7 @@ data = bytearray(open(sys.argv[1], "rb").read())
 data[len(data) // 2] ^= 1
 open(sys.argv[2], "wb").write(data)
 PY
-  verdict_of refused "One flipped bit, and the part is named." "翻转一位，即指出出错部分。" "翻轉一位，即指出出錯部分。" \
+  verdict_of refused "After one bit is flipped, verification fails and names the damaged part." "翻转一位，即指出出错部分。" "翻轉一位，即指出出錯部分。" \
     verify bundle "$out/flipped.bundle" --trust "$fingerprint"
   daymark verify bundle "$bundle" --trust "$fingerprint" >/dev/null
   ! daymark verify bundle "$out/flipped.bundle" --trust "$fingerprint" >/dev/null

@@ -64,28 +64,28 @@ step "Enrol eight GPUs" "登记八块 GPU" "登記八塊 GPU"
 run up --detach --chips simulated:8
 expect 'fingerprint +([0-9a-f]{64})'
 fingerprint=${BASH_REMATCH[1]}
-wait_until 8 ' observing '
+wait_until 8 '  observing '
 record_command status
 result granted "8 simulated H100s are enrolled under a charter, which says who must sign each kind of order." \
-  "8 块模拟 H100 已按章程登记；章程规定每类命令须由谁签署。" "8 塊模擬 H100 已按章程登記；章程規定每類命令須由誰簽署。"
+  "8 块模拟 H100 已按章程登记；章程规定每类指令须由谁签署。" "8 塊模擬 H100 已按章程登記；章程規定每類指令須由誰簽署。"
 
 step "Verify a real H100's attestation report" "验证真实 H100 的证明报告" "驗證真實 H100 的證明報告"
 evidence=data/evidence/nvidia/h100-550.90.07
 run evidence verify $evidence/report.hex --chain $evidence/chain.pem --as-of 2025-08-21T12:00:00Z
 expect ': genuine .* as of ([0-9-]+).*driver +([0-9.]+)'
 day=${BASH_REMATCH[1]} driver=${BASH_REMATCH[2]}
-result granted "A GPU certified by NVIDIA signed it (driver $driver), as of $day. Revocation was not checked." \
+result granted "A GPU certified by NVIDIA signed the report (driver $driver), as of $day. Revocation was not checked." \
   "截至 $day，该报告由 NVIDIA 认证的 GPU 签署（驱动 $driver）。未检查吊销状态。" "截至 $day，該報告由 NVIDIA 認證的 GPU 簽署（驅動 $driver）。未檢查撤銷狀態。"
 
 step "Issue a licence" "签发许可" "簽發許可"
-# The charter of `daymark up` lets a GPU go on working when its licence ends. This amendment makes it stop.
+# The charter of `daymark up` lets a GPU keep working when its licence ends. This amendment makes it stop.
 run charter amend "$work/next.charter" --from "$DAYMARK_HOME/law/fleet.charter" --silence lapse
 order amend owner regulator --new-charter "$work/next.charter"
 quietly down
 run up --detach --enforce
-wait_until 8 restriction_binds
+wait_until 8 'takes effect in [0-9]'
 advance_clock 73
-wait_until 8 ' licensed '
+wait_until 8 '  licensed '
 record_command status
 output=$(<"$DAYMARK_HOME/terms.json")
 expect '"validity_s": ([0-9]+).*"cluster_max": ([0-9]+)'
@@ -103,7 +103,7 @@ result granted "A cloud server answered a probe in Singapore in $delay ms, so it
 
 step "Meter a real training run" "计量一次真实训练" "計量一次真實訓練"
 run usage account data/telemetry/h100_nanogpt_baseline.csv
-expect ': ([0-9]+) chips, ([0-9.]+) chip-hours, ([0-9.]+) kWh'
+expect ': ([0-9]+) GPUs, ([0-9.]+) GPU-hours, ([0-9.]+) kWh'
 gpus=${BASH_REMATCH[1]} used=${BASH_REMATCH[2]} energy=${BASH_REMATCH[3]}
 result note "Training nanoGPT on $gpus H100s used $used GPU hours and $energy kWh, according to the host's telemetry." \
   "据主机遥测，在 $gpus 块 H100 上训练 nanoGPT 用了 $used GPU 小时和 $energy 千瓦时。" "據主機遙測，在 $gpus 塊 H100 上訓練 nanoGPT 用了 $used GPU 小時和 $energy 千瓦時。"
@@ -118,10 +118,10 @@ step "Suspend a GPU with notice, appeal and resume" "经公示暂停 GPU，申�
 order suspend maker regulator --chip gpu1 --for 7d --reason "export review"
 run gate run --chip gpu1 -- true
 result restriction "The maker and the regulator suspend gpu1. It keeps working during 3 days of notice." \
-  "制造商与监管方暂停 gpu1；3 天通知期内它照常工作。" "製造商與監管方暫停 gpu1；3 天通知期內它照常工作。"
+  "制造商与监管方暂停 gpu1；3 天公示期内它照常工作。" "製造商與監管方暫停 gpu1；3 天公示期內它照常工作。"
 advance_clock 73
 wait_until 1 '^gpu1 .* suspended '
-wait_until 7 ' licensed '
+wait_until 7 '  licensed '
 record_command status
 refused gov_suspended gate run --chip gpu1 -- true
 result restriction "Then it refuses jobs, while the other 7 GPUs stay licensed." \
@@ -130,9 +130,9 @@ quietly order show "$work/suspend.order" --json
 expect '"hash": "([0-9a-f]{64})"'
 run order appeal "${BASH_REMATCH[1]}" --key "$keys/owner.key" --text "the export licence is valid"
 order resume owner regulator --chip gpu1 --reason "the review found nothing"
-wait_until 8 ' licensed '
+wait_until 8 '  licensed '
 run gate run --chip gpu1 -- true
-result granted "The owner appeals, the regulator agrees to resume it, and gpu1 works again." \
+result granted "The owner appeals, the regulator agrees to lift the suspension, and gpu1 works again." \
   "所有者提出申诉，监管方同意恢复，gpu1 重新工作。" "所有者提出申訴，監管方同意恢復，gpu1 重新工作。"
 
 step "Let a licence lapse" "让许可失效" "讓許可失效"
@@ -140,7 +140,7 @@ rm "$DAYMARK_HOME/terms.json" # without terms, no licence is issued
 quietly down
 quietly up --detach
 advance_clock $((11 * 24))
-wait_until 8 ' lapsed '
+wait_until 8 '  lapsed '
 record_command status
 refused gov_lapsed gate run --chip gpu0 -- true
 result restriction "No licence is renewed. 11 days later all 8 licences have lapsed, and jobs are refused." \
@@ -159,8 +159,8 @@ quietly down
 run verify bundle "$bundle" --trust "$fingerprint"
 expect 'verified: .* obeyed these ([0-9]+) orders and no others'
 orders=${BASH_REMATCH[1]}
-result granted "With all servers stopped, the bundle verifies: gpu1 signed that it obeyed $orders public orders and no others." \
-  "所有服务器停止后，证据包通过验证：gpu1 签名确认只执行了 $orders 条公开命令。" "所有伺服器停止後，證據包通過驗證：gpu1 簽名確認只執行了 $orders 條公開命令。"
+result granted "With all servers stopped, the bundle verifies: gpu1 signed that it applied $orders public orders and no others." \
+  "所有服务器停止后，证据包通过验证：gpu1 签名确认只执行了 $orders 条公开指令。" "所有伺服器停止後，證據包通過驗證：gpu1 簽名確認只執行了 $orders 條公開指令。"
 
 write_report "daymark verify bundle out/demo/gpu1.bundle --trust $fingerprint"
 program=$(shown build/dev/cmd/daymark/daymark)

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # script/demo and script/demo-quick.sh set work, out, hours and output
-# Prints the steps of script/demo-quick.sh and collects them for the report (docs/formats/story.md).
+# Prints the steps of script/demo-quick.sh and collects them for the report (docs/spec/reports.md).
 acts=()
 steps=()
 step_title=
@@ -69,7 +69,7 @@ write_report() { # CLOSING_COMMAND
   $(translated "The three recordings come from other machines, and nothing ties them to the simulated GPUs. Nobody signed the round-trip times or the telemetry." \
     "三份录制数据来自其他机器，与模拟 GPU 没有关联。往返时延和遥测数据均未经签名。" "三份錄製資料來自其他機器，與模擬 GPU 沒有關聯。往返時延和遙測資料均未經簽名。"),
   $(translated "Jobs were started through daymark gate run. A job that is started directly is not checked, and root on a host can bypass every gate." \
-    "作业通过 daymark gate run 启动。直接启动的作业不受检查，主机 root 用户可绕过所有门控。" "作業透過 daymark gate run 啟動。直接啟動的作業不受檢查，主機 root 使用者可繞過所有門控。"),
+    "作业通过 daymark gate run 启动。直接启动的作业不受检查，主机 root 用户可绕过所有准入控制。" "作業透過 daymark gate run 啟動。直接啟動的作業不受檢查，主機 root 使用者可繞過所有准入控制。"),
   $(translated "Nothing here shows that a GPU's own firmware has no back door." \
     "本演示不能证明 GPU 自身的固件没有后门。" "本示範不能證明 GPU 自身的韌體沒有後門。")
 ],
