@@ -46,6 +46,12 @@ bool programs_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
   return newer.program_root == Digest{} || newer.program_root == older.program_root;
 }
 
+/// The mask 0 permits every class.
+bool classes_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
+  const std::uint32_t before = older.job_classes == 0 ? ~std::uint32_t{0} : older.job_classes;
+  return newer.job_classes == 0 || (before & ~newer.job_classes) == 0;
+}
+
 /// 0 stands for "not bounded".
 bool link_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
   if (newer.link_megabytes_per_second == 0) return true;
@@ -125,7 +131,7 @@ Millis grace_of(const order::Charter& charter) {
 bool nowhere_narrower(const order::Leaf& newer, const order::Leaf& older) {
   return newer.cluster_max >= older.cluster_max && link_no_narrower(newer, older) &&
          fence_no_narrower(newer, older) && programs_no_narrower(newer, older) &&
-         newer.level_least <= older.level_least && (older.job_classes & ~newer.job_classes) == 0;
+         newer.level_least <= older.level_least && classes_no_narrower(newer, older);
 }
 
 bool permits_nothing(const order::Leaf& leaf) {

@@ -254,6 +254,15 @@ TEST_P(LicencesTest, EachTermAloneMakesALeafNarrower) {
   EXPECT_TRUE(narrower([](order::Leaf& l) { l.program_root.front() ^= 1; }));
 }
 
+TEST_P(LicencesTest, TheMaskZeroIsWiderThanAnyListOfJobClasses) {
+  device.license({.length = days(3), .job_classes = 0});
+  const order::Leaf every_class = state().current.leaf;
+  order::Leaf one_class = every_class;
+  one_class.job_classes = 1;
+  EXPECT_FALSE(nowhere_narrower(one_class, every_class));
+  EXPECT_TRUE(nowhere_narrower(every_class, one_class));
+}
+
 TEST_P(LicencesTest, AcceptingRefillsGraceAndChainsTheLeaf) {
   device.license({.length = days(1)});
   const Digest chain = state().licence_chain;
