@@ -35,6 +35,11 @@ JobId JobFinder::job_on(device::Driver& driver, unsigned chip) {
   return holders.job.empty() ? JobId{} : id_of({{}, holders.job, {}, {}, {}});
 }
 
+JobId JobFinder::scheduled_job_on(unsigned chip) {
+  const JobNote* const note = notes_.job_on(chip);
+  return note == nullptr ? JobId{} : id_of(note->label);
+}
+
 /// Several jobs may share a chip.
 std::string JobFinder::job_of(const std::vector<int>& processes) const {
   std::set<std::string> names;

@@ -36,6 +36,9 @@ class JobFinder {
   /// number.
   [[nodiscard]] JobId job_on(device::Driver& driver, unsigned chip);
 
+  /// Like job_on, but only from the scheduler's records. A simulated GPU has no processes.
+  [[nodiscard]] JobId scheduled_job_on(unsigned chip);
+
  private:
   /// The processes that held a chip when it was looked at last, and their job.
   struct Holders {

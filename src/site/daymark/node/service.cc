@@ -98,14 +98,14 @@ class Metering {
       const GovernedChip& chip = options_.chips[i];
       if (!chip.is_simulated()) live.chips.push_back({chip.serial, accounts_[i], chip.model});
     }
+    DAYMARK_TRY(auto labels,
+                usage::JobLabelFile::open(installation::Folder(options_.folder).labels()));
+    finder_ =
+        std::make_shared<JobFinder>(JobFolders{options_.notes}, std::move(labels), *peers.random);
     if (live.chips.empty()) return {};
     live.open = options_.open_drivers;
     live.period = options_.sample_period;
-    DAYMARK_TRY(auto labels,
-                usage::JobLabelFile::open(installation::Folder(options_.folder).labels()));
-    live.job = [finder = std::make_shared<JobFinder>(JobFolders{options_.notes}, std::move(labels),
-                                                     *peers.random)](
-                   device::Driver& driver, unsigned chip) { return finder->job_on(driver, chip); };
+    live.job = std::bind_front(&JobFinder::job_on, finder_);
     DAYMARK_TRY(agent::LiveMeter meter, agent::LiveMeter::create(std::move(live), *peers.clock));
     meter.sample();  // The first round has to know which accelerators are absent.
     meter_ = std::make_shared<agent::RunningMeter>(std::move(meter));
@@ -120,9 +120,18 @@ class Metering {
     const GovernedChip& metered = options_.chips[chip];
     if (!metered.is_simulated()) return agent::reading_of(meter_, place_of(chip));
     const bool shipped = metered.recording == installation::shipped_recording;
-    return agent::replay_meter({shipped ? options_.recording : metered.recording, metered.gpu,
-                                accounts_[chip].peak_tera_ops, true},
-                               clock);
+    DAYMARK_TRY(agent::MeterReading replay,
+                agent::replay_meter({shipped ? options_.recording : metered.recording, metered.gpu,
+                                     accounts_[chip].peak_tera_ops, true},
+                                    clock));
+    // Beside real GPUs, the scheduler's GPU numbers mean those.
+    if (meter_) return replay;
+    return agent::MeterReading(
+        [replay = std::move(replay), finder = finder_, chip](governor::Status status) {
+          const JobId scheduled = finder->scheduled_job_on(static_cast<unsigned>(chip));
+          if (scheduled != JobId{}) status.job = scheduled;
+          return replay(status);
+        });
   }
 
   /// None where the accelerator does not answer, or is simulated.
@@ -148,6 +157,7 @@ class Metering {
 
   const ServiceOptions& options_;
   std::vector<usage::AccountOptions> accounts_;
+  std::shared_ptr<JobFinder> finder_;  ///< Used by the live meter, or else by the agents' thread.
   std::shared_ptr<agent::RunningMeter> meter_;
 };
 
