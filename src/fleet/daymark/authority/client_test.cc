@@ -160,7 +160,7 @@ TEST_F(ClientTest, ARefusalCarriesTheAuthoritysSentence) {
   fleet.office.world.sign(file, {"owner"});
   const auto refused = client.submit(order::print_order_file(file));
   ASSERT_EQ(verdict(refused), "authority_refused");
-  EXPECT_NE(refused.error().detail.find(entry_of(errc::order_quorum).english), std::string::npos);
+  EXPECT_TRUE(refused.error().detail.contains("; only owner has signed. Add a signature"));
   EXPECT_EQ(verdict(client.message(std::string(64, '0'))), "authority_not_found");
   EXPECT_EQ(verdict(client.message("xyz")), "authority_refused");
   EXPECT_EQ(verdict(client.post_receipt(bytes_of("x"))), "authority_refused");

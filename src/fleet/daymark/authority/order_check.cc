@@ -5,6 +5,7 @@
 #include "daymark/governor/judge.h"
 #include "daymark/order/check.h"
 #include "daymark/order/errors.h"
+#include "daymark/order/missing_signatures.h"
 #include "daymark/order/named.h"
 
 namespace daymark::authority {
@@ -21,6 +22,13 @@ Outcome<void> check_leaf(const order::Leaf& leaf, const order::Charter& charter,
   return leaf.not_after > now ? Outcome<void>{} : refuse(errc::gov_leaf_over, chip);
 }
 
+std::unexpected<Failure> too_few_signatures(const ParsedFile& parsed,
+                                            const order::Charter& charter) {
+  const tlog::MemberSet signers = order::verify_signatures(parsed.file, charter).value_or(0);
+  return refuse(errc::order_quorum, "",
+                order::missing_signatures(charter, parsed.order.kind, signers));
+}
+
 }  // namespace
 
 Outcome<std::unique_ptr<ParsedFile>> parse_file(ByteView bytes) {
@@ -32,7 +40,7 @@ Outcome<std::unique_ptr<ParsedFile>> parse_file(ByteView bytes) {
 
 Outcome<order::Lawful> judge(const ParsedFile& parsed, const order::Charter& charter,
                              UnixMillis logged_at) {
-  if (parsed.file.signatures.empty()) return refuse(errc::order_quorum, "order");
+  if (parsed.file.signatures.empty()) return too_few_signatures(parsed, charter);
   DAYMARK_TRY(const std::vector<Byte> envelope, about(order::envelope_of(parsed.file), "order"));
   const auto scratch = std::make_unique<order::ProofScratch>();
   DAYMARK_CHECK(about(order::parse_signed_order_into(envelope, scratch->order), "order"));
@@ -41,7 +49,10 @@ Outcome<order::Lawful> judge(const ParsedFile& parsed, const order::Charter& cha
                               .charter = &charter,
                               .logged = {logged_at, logged_at},
                               .disclosed = &disclosed};
-  return about(order::check_lawful(what, scratch->policy, scratch->rest), "order");
+  const Result<order::Lawful> lawful = order::check_lawful(what, scratch->policy, scratch->rest);
+  if (!lawful && lawful.error().code == errc::order_quorum)
+    return too_few_signatures(parsed, charter);
+  return about(lawful, "order");
 }
 
 Outcome<void> check_next_charter(const ParsedFile& parsed) {

@@ -46,6 +46,75 @@ std::string without_controls(std::string text) {
   return text;
 }
 
+/// The offset of these errors is a position in a binary file. A name that ends in "_" is a prefix.
+constexpr auto binary_errors = std::to_array<std::string_view>({"bundle_malformed",
+                                                                "cbor_",
+                                                                "charter_malformed",
+                                                                "compute_answer_form",
+                                                                "compute_form",
+                                                                "corim_",
+                                                                "cose_",
+                                                                "egress_record",
+                                                                "leaf_malformed",
+                                                                "mesh_malformed",
+                                                                "order_content",
+                                                                "order_malformed",
+                                                                "quote_",
+                                                                "receipt_malformed",
+                                                                "report_",
+                                                                "spdm_",
+                                                                "stocktake_form",
+                                                                "tile_malformed",
+                                                                "token_claim",
+                                                                "tpm_structure",
+                                                                "tpmlog_"});
+
+/// The offset that comes with these fields numbers an item, such as a PCR or a line.
+struct NumberedField {
+  std::string_view label;
+  std::string_view item;
+  std::uint32_t added = 0;  ///< 1 if the code counts from 0 and people count from 1.
+};
+
+constexpr auto numbered_fields = std::to_array<NumberedField>({
+    {"PCR", "PCR"},
+    {"reference index", "index"},
+    {"line of the reference values", "line"},
+    {"line", "line"},
+    {"entry", "entry"},
+    {"opened row", "opened row", 1},
+});
+
+/// Where the error is, for example "PCR 7" or "nonce, byte 12". It is empty if nothing is known.
+std::string position_of(const Error& error) {
+  const std::string_view name = entry_of(error.code).name;
+  const std::string_view label = label_of(error.field);
+  const auto numbered = std::ranges::find(numbered_fields, label, &NumberedField::label);
+  const bool has_number = (error.offset != 0 || label == "PCR") && name != "compute_answer_form" &&
+                          name != "locate_table_size";
+  if (numbered != numbered_fields.end() && has_number)
+    return fmt::format("{} {}", numbered->item, error.offset + numbered->added);
+  const bool in_binary = std::ranges::any_of(binary_errors, [&](std::string_view listed) {
+    return listed.ends_with('_') ? name.starts_with(listed) : name == listed;
+  });
+  if (in_binary && !label.empty()) return fmt::format("{}, byte {}", label, error.offset);
+  if (name.starts_with("chain_") && name != "chain_pem" && error.offset > 0)
+    return fmt::format("certificate {}", error.offset + 1);
+  const bool adds_nothing =
+      label.empty() || entry_of(error.code).english.contains(label) || name == "order_quorum";
+  return adds_nothing ? "" : fmt::format("field: {}", label);
+}
+
+/// The sentence of these errors is generic and their detail is a whole explanation, so the detail
+/// is enough for a reader who knows its language.
+bool detail_suffices(const Failure& failure, Language language) {
+  const std::string_view name = entry_of(failure.error.code).name;
+  if (name != "usage_wrong" && name != "authority_refused" && name != "order_quorum") return false;
+  const auto is_translated = [](char c) { return static_cast<unsigned char>(c) >= 0xE4; };
+  return !failure.detail.empty() &&
+         (language == Language::english || std::ranges::any_of(failure.detail, is_translated));
+}
+
 constexpr auto entries = make_entries();
 constexpr auto fields = make_fields();
 
@@ -83,10 +152,14 @@ std::string_view sentence(Errc code, Language language) {
 std::string describe(const Failure& failure, Language language) {
   std::string out;
   if (!failure.subject.empty()) out += failure.subject + ": ";
-  out += sentence(failure.error.code, language);
-  if (const auto label = label_of(failure.error.field); !label.empty()) {
-    out += fmt::format(" (field {}, byte {})", label, failure.error.offset);
+  if (detail_suffices(failure, language)) {
+    const bool names_subject =
+        failure.detail.starts_with(failure.subject + " ") || failure.subject == "daymark";
+    return without_controls(names_subject ? failure.detail : out + failure.detail);
   }
+  out += sentence(failure.error.code, language);
+  if (const std::string position = position_of(failure.error); !position.empty())
+    out += fmt::format(" ({})", position);
   if (!failure.detail.empty()) out += fmt::format(" [{}]", failure.detail);
   return without_controls(std::move(out));
 }

@@ -1,4 +1,4 @@
-// The host's table of all errors: stable number, name and one sentence in three languages.
+// The host's table of all errors: stable number, name and message in three languages.
 #pragma once
 
 #include <span>
@@ -33,8 +33,8 @@ struct ErrorEntry {
 /// The table's sentence for `code`.
 [[nodiscard]] std::string_view sentence(Errc code, Language language = Language::english);
 
-/// One sentence with subject, field and offset: "order.cose: order_expired: … (field expires, byte
-/// 12)".
+/// The message for people: "SUBJECT: SENTENCE (POSITION) [DETAIL]". The position has a byte offset
+/// only if a binary file is malformed.
 [[nodiscard]] std::string describe(const Failure& failure, Language language = Language::english);
 
 /// "en", "zh-Hans", "zh-Hant" and common spellings of POSIX locales ("zh_TW.UTF-8"); English for

@@ -56,19 +56,18 @@ TEST(ErrorTable, NumbersAndNamesAreUnique) {
   }
 }
 
-/// One sentence: a stop at its end and none before.
+/// Whole sentences: the text ends with one full stop and has no stray space.
 bool is_sentence(std::string_view text, std::string_view stop) {
   if (text.size() <= stop.size() || !text.ends_with(stop)) return false;
   text.remove_suffix(stop.size());
-  return !text.ends_with(stop) && text.front() != ' ' && !text.ends_with(' ') &&
-         !text.contains(std::string(stop) + " ");
+  return !text.ends_with(stop) && text.front() != ' ' && !text.ends_with(' ');
 }
 
 bool is_ascii(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return c >= ' ' && c < '\x7F'; });
 }
 
-TEST(ErrorTable, EverySentenceIsOneInItsLanguage) {
+TEST(ErrorTable, EveryMessageIsWholeSentencesInItsLanguage) {
   for (const ErrorEntry& entry : error_table()) {
     EXPECT_TRUE(is_sentence(entry.english, ".")) << entry.name;
     EXPECT_TRUE(is_sentence(entry.simplified_chinese, "。")) << entry.name;
@@ -110,15 +109,49 @@ TEST(ErrorTable, UnknownNumbersAreInternal) {
   EXPECT_EQ(label_of(field::line), "line");
 }
 
-TEST(Describe, NamesSubjectFieldAndOffset) {
-  const Failure failure(Error{errc::hex_malformed, field::text, 12}, "key.pub", "said so");
-  EXPECT_EQ(describe(failure),
-            "key.pub: The text is not hexadecimal of the required length. (field text, byte 12) "
-            "[said so]");
-  EXPECT_EQ(describe(Failure(errc::hex_malformed, "")),
-            "The text is not hexadecimal of the required length.");
-  EXPECT_EQ(describe(Failure(errc::file_exists, "x"), Language::traditional_chinese),
-            "x: 檔案已存在，不會覆寫。");
+const ErrorEntry& named(std::string_view name) {
+  return *std::ranges::find(error_table(), name, &ErrorEntry::name);
+}
+
+/// What describe() adds to the table's sentence.
+std::string position(std::string_view name, std::string_view label, std::uint32_t offset) {
+  std::uint16_t id = 1;
+  while (label_of(FieldId{id}) != label)
+    ++id;
+  return describe(Error{named(name).code, FieldId{id}, offset}).substr(named(name).english.size());
+}
+
+TEST(Describe, NamesSubjectAndDetail) {
+  const std::string text(sentence(errc::file_exists));
+  EXPECT_EQ(describe(Failure(errc::file_exists, "key.pub", "why")), "key.pub: " + text + " [why]");
+  EXPECT_EQ(describe(Failure(errc::file_exists, "")), text);
+  EXPECT_TRUE(describe(Failure(errc::file_exists, "x"), Language::traditional_chinese)
+                  .starts_with("x: 檔案已存在"));
+}
+
+TEST(Describe, ShowsAByteOffsetOnlyForAMalformedBinaryFile) {
+  EXPECT_EQ(position("cbor_type", "nonce", 12), " (nonce, byte 12)");
+  EXPECT_EQ(position("bundle_malformed", "bundle part", 40), " (bundle part, byte 40)");
+  EXPECT_EQ(position("order_quorum", "parties", 0), "");
+  EXPECT_EQ(position("order_bounds", "not before", 0), " (field: not before)");
+  EXPECT_EQ(position("place_malformed", "nonce", 3), " (field: nonce)");
+}
+
+TEST(Describe, DoesNotCallANumberAByteOffset) {
+  EXPECT_EQ(position("tpmlog_mismatch", "PCR", 7), " (PCR 7)");
+  EXPECT_EQ(position("rim_xml", "line of the reference values", 9), " (line 9)");
+  EXPECT_EQ(position("chain_expired", "certificate", 2), " (certificate 3)");
+}
+
+TEST(Describe, LeavesOutAGenericSentenceIfTheDetailExplains) {
+  const Failure failure(errc::usage_wrong, "--for", "Give a duration such as 12h.");
+  EXPECT_EQ(describe(failure), "--for: Give a duration such as 12h.");
+  EXPECT_EQ(describe(Failure(errc::usage_wrong, "--for", "--for is empty.")), "--for is empty.");
+  const std::string_view chinese = sentence(errc::usage_wrong, Language::simplified_chinese);
+  EXPECT_TRUE(describe(failure, Language::simplified_chinese).contains(chinese));
+  EXPECT_EQ(
+      describe(Failure(errc::usage_wrong, "--for", "请给出时长。"), Language::simplified_chinese),
+      "--for: 请给出时长。");
 }
 
 TEST(Describe, ReadsLanguageTags) {

@@ -126,7 +126,7 @@ consteval bool complete(const std::array<Door, N>& table) {
 
 static_assert(complete(message_table));
 static_assert(complete(order_table));
-static_assert(static_cast<std::uint8_t>(Op::emergency) == op_max, "the last door");
+static_assert(static_cast<std::uint8_t>(Op::emergency) == op_max, "the last operation");
 static_assert(static_cast<std::size_t>(Part::permit) + 1 == part_count);
 // The table's names, where the numbers could be mistaken.
 static_assert(message_table[static_cast<std::size_t>(Op::apply) - 1].name == "apply");

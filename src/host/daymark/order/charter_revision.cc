@@ -33,7 +33,7 @@ struct Assignment {
 Outcome<Assignment> split_assignment(const std::string& text) {
   const std::size_t at = text.find('=');
   if (at == std::string::npos || at == 0 || at + 1 == text.size()) {
-    return wrong("must have the form NAME=VALUE: " + text);
+    return wrong("The value must have the form NAME=VALUE: " + text);
   }
   return Assignment{text.substr(0, at), text.substr(at + 1)};
 }
@@ -54,7 +54,8 @@ Outcome<std::uint32_t> whole_number(const std::string& text) {
   std::uint32_t out = 0;
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, out);
-  if (error != std::errc() || stop != end) return wrong("not a whole number: " + text);
+  if (error != std::errc() || stop != end)
+    return wrong("The value must be a whole number: " + text);
   return out;
 }
 
@@ -64,7 +65,7 @@ Outcome<std::int32_t> degrees_e7(const std::string& text, double most) {
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, out);
   const bool read = error == std::errc() && stop == end && std::abs(out) <= most;
-  if (!read) return wrong("not in degrees: " + text);
+  if (!read) return wrong("The value must be in decimal degrees: " + text);
   return static_cast<std::int32_t>(std::llround(out * e7));
 }
 
@@ -72,7 +73,7 @@ Outcome<std::int32_t> degrees_e7(const std::string& text, double most) {
 Outcome<void> require_word(const std::string& text) {
   const auto visible = [](char c) { return static_cast<unsigned char>(c) > ' ' && c != 0x7F; };
   if (!text.empty() && std::ranges::all_of(text, visible)) return {};
-  return wrong("must be one word: " + text);
+  return wrong("The value must be one word: " + text);
 }
 
 /// Policies have lines; an option has them between semicolons.
@@ -127,7 +128,7 @@ void put_named(std::vector<Item>& items, Item item) {
 template <class Item>
 Outcome<void> remove_named(std::vector<Item>& items, const std::string& name) {
   const auto known = find_named(items, name);
-  if (known == items.end()) return wrong("the charter names none of this name: " + name);
+  if (known == items.end()) return wrong("The charter has no entry with this name: " + name);
   items.erase(known);
   return {};
 }
@@ -142,7 +143,7 @@ bool same_bounds(const Bounds& a, const Bounds& b) {
 /// Bounds that nobody chose are those of the edition.
 Outcome<void> set_edition(const Revision& at, const std::string& value) {
   CharterSpec& spec = at.spec;
-  if (value != "2") return wrong("the next edition is 2, and none leads back");
+  if (value != "2") return wrong("A charter can only be changed to edition 2.");
   if (same_bounds(spec.bounds, default_bounds(spec.edition))) {
     spec.bounds = default_bounds(Edition::second);
   }
@@ -151,8 +152,9 @@ Outcome<void> set_edition(const Revision& at, const std::string& value) {
 }
 
 Outcome<void> set_trial(const Revision& at, const std::string& value) {
-  if (value != "yes" && value != "no") return wrong("must be yes or no: " + value);
-  if (at.spec.edition == Edition::first) return wrong("the first edition knows no trials");
+  if (value != "yes" && value != "no") return wrong("The value must be yes or no: " + value);
+  if (at.spec.edition == Edition::first)
+    return wrong("A charter of edition 1 cannot be marked as a trial.");
   at.spec.trial = value == "yes";
   return {};
 }
@@ -164,9 +166,9 @@ Outcome<void> remove_party(const Revision& at, const std::string& value) {
 Outcome<void> add_party(const Revision& at, const std::string& value) {
   DAYMARK_TRY(const Assignment given, split_assignment(value));
   const auto role = std::ranges::find(internal::role_words, given.name);
-  if (role == internal::role_words.end()) return wrong("no such role: " + given.name);
+  if (role == internal::role_words.end()) return wrong("This role is unknown: " + given.name);
   const std::vector<std::string> files = split_commas(given.value);
-  if (files.size() > 2) return wrong("a party has one spare");
+  if (files.size() > 2) return wrong("A party can have only one spare key.");
   PartySpec party;
   party.role = static_cast<Role>(role - internal::role_words.begin());
   DAYMARK_TRY(party.key, at.keys(files.front()));
@@ -174,7 +176,7 @@ Outcome<void> add_party(const Revision& at, const std::string& value) {
     DAYMARK_TRY(party.spare, at.keys(files.back()));
   }
   const bool known = find_named(at.spec.parties, party.key.name) != at.spec.parties.end();
-  if (known) return wrong("there is a party of this name; --key changes its key");
+  if (known) return wrong("A party with this name exists. Use --key to change its key.");
   at.spec.parties.push_back(std::move(party));
   return {};
 }
@@ -184,7 +186,8 @@ Outcome<std::pair<PartySpec*, crypto::PublicKeys>> party_keys(const Revision& at
                                                               const std::string& value) {
   DAYMARK_TRY(const Assignment given, split_assignment(value));
   const auto party = find_named(at.spec.parties, given.name);
-  if (party == at.spec.parties.end()) return wrong("no such party: " + given.name);
+  if (party == at.spec.parties.end())
+    return wrong("The charter has no party with this name: " + given.name);
   DAYMARK_TRY(crypto::PublicKeys keys, at.keys(given.value));
   return std::pair(&*party, std::move(keys));
 }
@@ -218,7 +221,8 @@ Outcome<WitnessSpec> read_peer(std::string name, const std::string& value) {
 
 Outcome<void> require_listed(const std::optional<std::string>& policy, std::string_view option) {
   if (!policy) return {};
-  return wrong(fmt::format("this policy was written by hand: give it whole by --{}", option));
+  return wrong(
+      fmt::format("This is a custom policy. Give the whole new policy with --{}.", option));
 }
 
 Outcome<void> remove_log(const Revision& at, const std::string& value) {
@@ -276,7 +280,8 @@ Outcome<void> remove_beacon(const Revision& at, const std::string& value) {
 Outcome<void> put_beacon(const Revision& at, const std::string& value) {
   DAYMARK_TRY(const Assignment given, split_assignment(value));
   const std::vector<std::string> parts = split_commas(given.value);
-  if (parts.size() != 4) return wrong("must have the form NAME=OPERATOR,FILE,LAT,LON: " + value);
+  if (parts.size() != 4)
+    return wrong("The value must have the form NAME=OPERATOR,FILE,LAT,LON: " + value);
   BeaconSpec beacon;
   beacon.name = given.name;
   beacon.operator_name = parts[0];
@@ -296,7 +301,7 @@ Outcome<void> set_faults(const Revision& at, const std::string& value) {
 Outcome<void> set_quorum(const Revision& at, const std::string& value) {
   DAYMARK_TRY(const Assignment given, split_assignment(value));
   const auto kind = kind_named(given.name);
-  if (!kind) return wrong("no such kind of order: " + given.name);
+  if (!kind) return wrong("This kind of order is unknown: " + given.name);
   if (given.value == "default") {
     at.spec.quorums.erase(*kind);
   } else {
@@ -308,21 +313,23 @@ Outcome<void> set_quorum(const Revision& at, const std::string& value) {
 Outcome<void> set_bound(const Revision& at, const std::string& value) {
   DAYMARK_TRY(const Assignment given, split_assignment(value));
   const auto span = parse_duration(given.value);
-  if (!span || span->value % 1000 != 0) return wrong("no span of whole seconds: " + given.value);
+  if (!span || span->value % 1000 != 0)
+    return wrong("The value must be a duration in whole seconds, such as 12h: " + given.value);
   if (given.name == "lapsed_longest") {
     at.spec.silence.lapsed_longest = *span;
     return {};
   }
   const auto* const word =
       std::ranges::find(internal::bound_words, given.name, &internal::BoundWord::word);
-  if (word == internal::bound_words.end()) return wrong("no such bound: " + given.name);
+  if (word == internal::bound_words.end()) return wrong("This bound is unknown: " + given.name);
   at.spec.bounds.*word->member = *span;
   return {};
 }
 
 Outcome<void> set_silence(const Revision& at, const std::string& value) {
   const auto* const word = std::ranges::find(internal::silence_words, value);
-  if (word == internal::silence_words.end()) return wrong("observe, lapse or extended_grace");
+  if (word == internal::silence_words.end())
+    return wrong("The value must be observe, lapse or extended_grace.");
   at.spec.silence.action = static_cast<OnSilence>(word - internal::silence_words.begin());
   return {};
 }
@@ -330,7 +337,8 @@ Outcome<void> set_silence(const Revision& at, const std::string& value) {
 /// A day is its first moment.
 Outcome<void> set_sunset(const Revision& at, const std::string& value) {
   const auto time = from_rfc3339(value.contains('T') ? value : value + "T00:00:00Z");
-  if (!time || time->value % 1000 != 0) return wrong("no day and no time (RFC 3339): " + value);
+  if (!time || time->value % 1000 != 0)
+    return wrong("The value must be a date or time, such as 2030-01-01: " + value);
   at.spec.silence.sunset = *time;
   return {};
 }
@@ -341,8 +349,8 @@ Outcome<void> set_emergency(const Revision& at, const std::string& value) {
 }
 
 constexpr auto kinds = std::to_array<ChangeKind>({
-    {"edition", "2", "Rules of the second edition; quorums and bounds that nobody chose follow"},
-    {"trial", "yes|no", "Mark it as a trial, or remove the mark"},
+    {"edition", "2", "Change to edition 2, including its default quorums and bounds"},
+    {"trial", "yes|no", "Mark the charter as a trial, or remove the mark"},
     {"remove-party", "NAME", "Remove a party"},
     {"remove-log", "NAME", "Remove a log, by the name of its key"},
     {"remove-witness", "NAME", "Remove a witness"},
@@ -354,15 +362,16 @@ constexpr auto kinds = std::to_array<ChangeKind>({
     {"log", "VKEY[,URL]", "Add a log, or replace the one of this name"},
     {"witness", "NAME=VKEY[,URL]", "Add or replace a witness"},
     {"mirror", "NAME=VKEY[,URL]", "Add or replace a mirror"},
-    {"log-policy", "LINE;LINE…", "The whole log policy, where it isn't charter new's"},
-    {"mirror-policy", "LINE;LINE…", "The whole mirror policy, likewise"},
+    {"log-policy", "LINE;LINE…", "Replace the log policy with a custom one"},
+    {"mirror-policy", "LINE;LINE…", "Replace the mirror policy with a custom one"},
     {"beacon", "NAME=OPERATOR,FILE,LAT,LON", "Add or replace a beacon"},
-    {"faults", "N", "f: so many operators of beacons may fail"},
-    {"quorum", "KIND=LINE;LINE…", "A quorum, or default for the one by roles"},
-    {"bound", "NAME=SPAN", "A bound, e.g. notice=4d"},
-    {"silence", "ACTION", "observe, lapse or extended_grace"},
+    {"faults", "N", "Number of beacon operators that may fail or lie"},
+    {"quorum", "KIND=LINE;LINE…",
+     "Set the quorum for a kind of order; KIND=default restores the default"},
+    {"bound", "NAME=SPAN", "Set a time limit of the charter, for example notice=4d"},
+    {"silence", "ACTION", "What GPUs do if no licence arrives: observe, lapse or extended_grace"},
     {"sunset", "TIME", "When the charter ends, e.g. 2030-01-01"},
-    {"emergency-hours", "N", "Chip-hours that the owner may grant itself"},
+    {"emergency-hours", "N", "GPU hours of emergency permits that the owner may issue"},
 });
 
 constexpr std::array<Apply, kinds.size()> functions = {
@@ -445,7 +454,8 @@ std::span<const ChangeKind> change_kinds() {
 Outcome<void> change(CharterSpec& spec, const Change& change, const KeyReader& keys) {
   const auto* const kind = std::ranges::find(kinds, change.kind, &ChangeKind::name);
   const std::string option = fmt::format("--{}", change.kind);
-  if (kind == kinds.end()) return refuse(errc::usage_wrong, option, "no such change");
+  if (kind == kinds.end())
+    return refuse(errc::usage_wrong, option, "This part of a charter cannot be amended.");
   const Revision at{spec, keys};
   Outcome<void> done =
       functions.at(static_cast<std::size_t>(kind - kinds.begin()))(at, change.value);

@@ -232,7 +232,7 @@ TEST_F(CheckTest, PrintsOneSentence) {
   set(changed, OrderKind::suspend, "quorum maker");
   world.set_charter(changed);
   EXPECT_EQ(print_finding(check_charter(world.charter()).front()),
-            "charter_one_party_restricts: One party alone could restrict a chip. "
+            "charter_one_party_restricts: A single party could restrict a GPU. "
             "(suspend: maker)");
 }
 

@@ -26,7 +26,7 @@ bool JsonNode::has(std::string_view name) const {
 }
 
 Outcome<JsonNode> JsonNode::at(std::string_view name) const {
-  if (!has(name)) return refuse(errc::json_malformed, path_of(name), "it is missing");
+  if (!has(name)) return refuse(errc::json_malformed, path_of(name), "this field is missing");
   return JsonNode(*value_->find(name), path_of(name));
 }
 
@@ -34,7 +34,7 @@ Outcome<void> JsonNode::has_only(std::initializer_list<std::string_view> names) 
   if (!value_->is_object()) return refused();
   for (const auto& [name, value] : value_->items()) {
     if (std::ranges::find(names, name) == names.end()) {
-      return refuse(errc::json_malformed, path_of(name), "no member of this name is known here");
+      return refuse(errc::json_malformed, path_of(name), "this field is unknown");
     }
   }
   return {};
@@ -108,8 +108,9 @@ Outcome<std::size_t> JsonNode::word(std::span<const std::string_view> words) con
     std::string known;
     for (const std::string_view one : words)
       if (!one.empty()) known += (known.empty() ? "" : ", ") + std::string(one);
-    return refuse(errc::json_malformed, path_,
-                  fmt::format("{} is none of {}", daymark::internal::shown_json(*value_), known));
+    return refuse(
+        errc::json_malformed, path_,
+        fmt::format("{} is not one of {}", daymark::internal::shown_json(*value_), known));
   }
   return static_cast<std::size_t>(at - words.begin());
 }

@@ -127,7 +127,7 @@ const crypto::KeyPair& Office::keys(std::string_view party) const {
 
 Outcome<void> Office::make_charter(const TwinPlan& plan) {
   order::CharterSpec spec;
-  spec.name = "A hall of the fleet twin";
+  spec.name = "A site of the fleet twin";
   spec.edition = order::Edition::second;
   spec.bounds = order::default_bounds(spec.edition);
   spec.bounds.notice = notice_of(plan);

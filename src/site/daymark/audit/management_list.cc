@@ -97,8 +97,8 @@ class ManagementReader {
                        !entry.doors.empty() || !entry.settings.empty();
     if (!shows)
       return bad(
-          "it needs at least one of \"processes\", \"units\", \"files\", \"doors\" and "
-          "\"settings\"");
+          "it needs at least one of `processes`, `units`, `files`, `doors` and "
+          "`settings`");
     return entry;
   }
 
