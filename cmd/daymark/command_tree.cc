@@ -15,16 +15,28 @@ struct Group {
 
 const std::vector<Group>& groups() {
   static const std::vector<Group> all{
-      {"Start", {"up", "down", "console", "status", "why", "demo"}},
-      {"Work", {"gate", "pod", "chip", "usage", "seal", "unseal"}},
-      {"Law and keys", {"charter", "order", "admit", "finding", "keygen", "signer", "maker"}},
-      {"Servers", {"authority", "witness", "beacon", "host", "governor", "agent", "firmware"}},
-      {"Prove", {"verify", "stocktake", "dossier", "bundle", "evidence", "model", "log", "audit"}},
-      {"Study",
-       {"locate", "fence", "fleet", "catalog", "twin", "redteam", "report", "conformance",
-        "completion", "man"}}};
+      {"Get started", {"up", "status", "why", "console", "down"}},
+      {"Track GPUs and their use", {"usage", "chip", "fleet", "stocktake", "locate", "audit"}},
+      {"Limit GPU use", {"order", "gate", "pod", "fence", "finding", "seal", "unseal"}},
+      {"Manage the charter and keys", {"charter", "admit", "keygen", "signer", "maker"}},
+      {"Verify evidence", {"verify", "bundle", "evidence", "model", "log", "dossier"}},
+      {"Run one service by hand",
+       {"authority", "witness", "beacon", "host", "governor", "agent", "firmware"}},
+      {"Estimate, simulate and test",
+       {"catalog", "twin", "demo", "report", "redteam", "conformance"}},
+      {"Set up the shell", {"completion", "man"}}};
   return all;
 }
+
+/// Prints the commands before the options, which a newcomer does not need yet.
+class CommandsFirst : public CLI::Formatter {
+ public:
+  std::string make_help(const CLI::App* app, std::string name,
+                        CLI::AppFormatMode mode) const override {
+    return make_description(app) + make_usage(app, name) + make_subcommands(app, mode) +
+           make_groups(app, mode) + "\n" + make_footer(app);
+  }
+};
 
 /// Letters to add, leave out, change or swap with the next until `a` is `b` (Damerau, Levenshtein).
 std::size_t slips(const std::string& a, const std::string& b) {
@@ -63,9 +75,14 @@ std::string closest(const std::vector<const CLI::App*>& commands, const std::str
 
 void group_commands(CLI::App& app) {
   for (const Group& group : groups()) {
-    for (const char* const name : group.commands)
-      app.get_subcommand(name)->group(group.name);
+    for (const char* const name : group.commands) {
+      // CLI11 lists commands in the order in which they were added.
+      const CLI::App_p command = app.get_subcommand_ptr(name);
+      app.remove_subcommand(command.get());
+      app.add_subcommand(command)->group(group.name);
+    }
   }
+  app.formatter(std::make_shared<CommandsFirst>());
 }
 
 std::vector<const CLI::App*> commands_of(const CLI::App& app) {

@@ -34,7 +34,8 @@ Outcome<Exit> write_pages(const CLI::App& app, const std::string& folder, const 
 }  // namespace
 
 void add_documentation(CLI::App& app, Session& session) {
-  CLI::App* completion = app.add_subcommand("completion", "Completion for bash and zsh");
+  CLI::App* completion =
+      app.add_subcommand("completion", "Print the completion script for bash and zsh");
   completion->footer("Example: source <(daymark completion)");
   session.on_run(*completion, [&app, &session]() -> Outcome<Exit> {
     const std::string script = bash_completion(app);
@@ -43,7 +44,7 @@ void add_documentation(CLI::App& app, Session& session) {
   });
   auto folder = std::make_shared<std::string>();
   CLI::App* man = app.add_subcommand("man", "Write the man pages");
-  man->add_option("--out", *folder, "Folder of the pages")->required();
+  man->add_option("--out", *folder, "Directory to write the pages to")->required();
   man->footer("Example: daymark man --out man1");
   session.on_run(*man, [&app, folder, &session] { return write_pages(app, *folder, session); });
 }

@@ -9,6 +9,7 @@
 #include "command_tree.h"
 #include "commands.h"
 #include "file_kind.h"
+#include "usage_error.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -87,9 +88,8 @@ Exit explain(const CLI::App& app, const CLI::ParseError& error, const Words& wor
   }
   const std::string meant = daymark::cli::meant_command(
       app, {words.begin() + static_cast<std::ptrdiff_t>(place_of_command(words)), words.end()});
-  const std::string advice = meant.empty() ? "" : "; did you mean: " + meant;
-  return session.report(
-      daymark::Failure(daymark::errc::usage_wrong, "daymark", error.what() + advice));
+  const std::string text = daymark::cli::usage_error_text(app, error, meant, session.language());
+  return session.report(daymark::Failure(daymark::errc::usage_wrong, "", text));
 }
 
 /// `verify FILE` is the command that judges a file of its kind.
@@ -120,10 +120,13 @@ void add_commands(CLI::App& app, Session& session, const Words& words) {
   for (const Family& family : families)
     family.add(app, session);
   daymark::cli::group_commands(app);
+  app.footer(
+      "Run `daymark COMMAND --help` for a command's options and an example.\n"
+      "Exit status: 0 success, 1 negative or undecided result, 2 usage error, 3 failure.");
 }
 
 int run(const Words& typed) {
-  CLI::App app("Governance of AI accelerators that works in daylight", "daymark");
+  CLI::App app("Daymark tracks and limits the use of GPUs and other AI accelerators.", "daymark");
   app.set_version_flag("--version", DAYMARK_VERSION);
   app.require_subcommand(1);
   app.fallthrough();
@@ -145,7 +148,7 @@ int main(int argc, char** argv) {
   try {
     return run(Words(argv + 1, argv + argc));
   } catch (const std::exception& unexpected) {
-    fmt::print(stderr, "daymark: stopped by an unexpected condition: {}\n", unexpected.what());
+    fmt::print(stderr, "daymark: internal error: {}\n", unexpected.what());
     return static_cast<int>(Exit::not_done);
   }
 }

@@ -69,8 +69,7 @@ std::string man_page(const CLI::App& command, const std::string& words) {
   out += commands_section(command, words) + options_section(command);
   if (!command.get_footer().empty()) out += ".SH EXAMPLE\n" + plain(command.get_footer()) + "\n";
   return out +
-         ".SH EXIT STATUS\n0 success; 1 a negative or undecided verdict; 2 wrong use; 3 it could "
-         "not be done.\n";
+         ".SH EXIT STATUS\n0 success; 1 negative or undecided result; 2 usage error; 3 failure.\n";
 }
 
 std::string bash_completion(const CLI::App& app) {

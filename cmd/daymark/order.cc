@@ -183,8 +183,8 @@ Outcome<Exit> sign(const SignOptions& options, const Session& session) {
               summary_of(file, charter, options.file, session.language()));
   session.print(
       {{"file", options.file}, {"signatures", file.signatures.size()}, {"order", summary.json}},
-      fmt::format("{}{}{}: {} signatures", summary.text, denials, options.file,
-                  file.signatures.size()));
+      fmt::format("{}{}{}: {} signature{}", summary.text, denials, options.file,
+                  file.signatures.size(), file.signatures.size() == 1 ? "" : "s"));
   return Exit::success;
 }
 
@@ -270,9 +270,9 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string answer, client.submit_appeal(entry));
   DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
-  session.print_text(answer,
-                     fmt::format("appeal {}: unless the suspension is confirmed, it ends at {}",
-                                 said.value("hash", ""), said.value("term", "")));
+  session.print_text(
+      answer, fmt::format("appeal {}: unless the suspension is confirmed, it ends no later than {}",
+                          said.value("hash", ""), said.value("term", "")));
   return Exit::success;
 }
 

@@ -18,24 +18,24 @@ namespace {
 std::string doubt_about_clock(const std::string& path) {
   std::error_code none;
   if (!std::filesystem::exists(path, none))
-    return ", which is not there yet: until then it is the machine's";
+    return ". The file does not exist yet, so the offset is 0";
   std::ifstream file(path);
   std::int64_t millis = 0;
   std::string more;
   const bool is_number = static_cast<bool>(file >> millis) && !(file >> more);
   return is_number
              ? ""
-             : ", which holds no whole number of milliseconds: until then it is the machine's";
+             : ". The file does not contain a whole number of milliseconds, so the offset is 0";
 }
 
 }  // namespace
 
 void Session::add_options(CLI::App& app) {
-  app.add_flag("--json", json_, "Print exactly one JSON document on stdout, on errors too");
+  app.add_flag("--json", json_, "Print one JSON document on stdout, even for an error");
   app.add_option("--lang", language_,
-                 "Language of reasons and reports: en, zh-Hans, zh-Hant (default: LANG)");
+                 "Language of messages and reports: en, zh-Hans or zh-Hant (default: from LANG)");
   app.add_option("--clock-file", clock_file_,
-                 "Simulation only: add the milliseconds in this file to the machine's clock");
+                 "For simulations: move the clock by the milliseconds in this file");
 }
 
 Language Session::language() const {

@@ -23,7 +23,8 @@ struct WitnessOptions {
 Outcome<std::vector<witness::WatchedLog>> watched_logs(const WitnessOptions& options) {
   const std::size_t urls = options.log_urls.size();
   if (urls != 0 && urls != options.log_vkeys.size()) {
-    return refuse(errc::usage_wrong, "--log-url", "one for each --log, in the same order");
+    return refuse(errc::usage_wrong, "--log-url",
+                  "Give one --log-url for each --log, in the same order.");
   }
   std::vector<witness::WatchedLog> out;
   out.reserve(options.log_vkeys.size());
@@ -56,27 +57,35 @@ Outcome<Exit> serve_witness(WitnessOptions options, const Session& session) {
 }  // namespace
 
 void add_witness(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("witness", "Witnesses and mirrors of logs");
+  CLI::App* family = app.add_subcommand("witness", "Run a witness or a mirror of the public log");
   family->require_subcommand(1);
   auto options = std::make_shared<WitnessOptions>();
-  CLI::App* command = family->add_subcommand("serve", "Check consistency and cosign");
-  command->add_option("--key", options->key_file, "The witness's key (mode 0600)")->required();
-  command->add_option("--dir", options->witness.folder, "Folder of its memory")->required();
-  command->add_option("--log", options->log_vkeys, "Verifier key of each log it watches")
+  CLI::App* command =
+      family->add_subcommand("serve", "Check that the log only grows, and cosign it");
+  command->add_option("--key", options->key_file, "Secret key file of the witness (mode 0600)")
       ->required();
-  command->add_flag("--mirror", options->witness.mirror, "Store and serve entries, then cosign");
+  command->add_option("--dir", options->witness.folder, "Directory for the witness's state")
+      ->required();
+  command->add_option("--log", options->log_vkeys, "Verifier key of a log to cosign (repeatable)")
+      ->required();
+  command->add_flag("--mirror", options->witness.mirror,
+                    "Act as a mirror: store and serve the entries before cosigning");
   command->add_option("--mirror-key", options->mirror_key_file,
-                      "A mirror's own key; --key then cosigns as a witness");
-  command->add_option("--log-url", options->log_urls, "Where a mirror fetches the tiles of each");
+                      "Separate key for the mirror; --key then cosigns as a witness");
+  command->add_option("--log-url", options->log_urls,
+                      "URL from which a mirror fetches the entries, one for each --log");
   command->add_option("--tls-ca", options->trust.ca_file,
-                      "For https there: file of the certificate authorities that may certify it");
+                      "CA certificates to trust for an https --log-url");
   command->add_option("--tls-pin", options->trust.pin,
-                      "For https there: SHA-256 of its public key (daymark authority pin)");
-  command->add_option("--port", options->witness.server.port, "Port; 0 chooses one")
+                      "Key pin for an https --log-url, from `daymark authority pin`");
+  command
+      ->add_option("--port", options->witness.server.port,
+                   "Port to listen on; 0 chooses a free one")
       ->capture_default_str();
-  command->add_option("--address", options->witness.server.address, "Address")
+  command->add_option("--address", options->witness.server.address, "IP address to listen on")
       ->capture_default_str();
-  command->add_flag("--allow-public", options->witness.server.allow_public, "Beyond loopback");
+  command->add_flag("--allow-public", options->witness.server.allow_public,
+                    "Allow an address other than loopback");
   command->footer("Example: daymark witness serve --key w1.key --dir w1 --log 'log.example+…'");
   session.on_run(*command, [options, &session] { return serve_witness(*options, session); });
 }

@@ -21,10 +21,15 @@ says() { # STATUS PATTERN COMMAND… : one line on stderr that holds the pattern
 holds() { if "$@"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$*"; fi; }
 
 daymark --help >"$work/help"
-holds test "$(grep -cE '^(Start|Work|Law and keys|Servers|Prove|Study):' "$work/help")" = 6
-says 2 'did you mean: daymark status' statsu
-says 2 'did you mean: daymark charter check' charter chek
-says 2 'not expected|required' frobnicate
+holds test "$(awk '/^  / { print $1 }' "$work/help" | head -n 5 | xargs)" = "up status why console down"
+holds test "$(grep -c '^Subcommands:' "$work/help")" = 0 # Every command is in a group.
+says 2 '^daymark: A command is missing or unknown. Did you mean .daymark status.' statsu
+says 2 'Did you mean .daymark charter check.' charter chek
+says 2 'See .daymark --help' frobnicate
+says 2 '^daymark: --out is required. See .daymark order draft --help' order draft suspend
+says 2 '^daymark: 缺少 --out。用法见 .daymark order draft --help' --lang zh-Hans order draft suspend
+says 2 'pause is not one of suspend,' order draft pause --out x
+says 2 '^daymark: --out needs a value' order draft suspend --out
 
 daymark keygen owner --out "$work" >/dev/null
 says 3 'this is a public key; the secret one' witness serve --key "$work/owner.pub" --dir "$work/w" --log x
@@ -35,7 +40,7 @@ says 2 'as in 12h, not 12' fleet timing --renewal 12
 says 2 'daymark up' chip list
 says 2 'daymark up' status
 says 0 'no authority has served from' authority grant --dir "$work/nowhere" --role monitor --out "$work/credential"
-says 0 'is not there yet' --clock-file "$work/missing" authority grant --dir "$work/nowhere" --role monitor --out "$work/another"
+says 0 'does not exist yet' --clock-file "$work/missing" authority grant --dir "$work/nowhere" --role monitor --out "$work/another"
 
 daymark completion >"$work/completion"
 holds bash -n "$work/completion"
