@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(daymark VERSION 0.1.0 LANGUAGES C CXX ASM
+project(daymark VERSION 0.2.0 LANGUAGES C CXX ASM
   DESCRIPTION "Governance of AI accelerators that works in daylight")
 
 set(DAYMARK_DEVELOPER ${PROJECT_IS_TOP_LEVEL} CACHE STRING

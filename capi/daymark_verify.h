@@ -104,7 +104,7 @@ int daymark_verify_model(const struct daymark_model_request* request, char** jso
 
 void daymark_free(char* json);
 
-/* "0.1.0": never freed. */
+/* "0.2.0": never freed. */
 const char* daymark_version(void);
 
 #ifdef __cplusplus

@@ -7,12 +7,19 @@ KINDS = "h|cc|c|md|py|sh|cmake|inc|def"
 NAMED = re.compile(rf"(?<![\w./<>{{}}*$~-])(?:\.\./)*((?:[\w.-]+/)*[\w-]+(?:\.[\w-]+)*\.(?:{KINDS}))(?![\w/*])")
 COMMENT = re.compile(r"^\s*(?://|\*|/\*|#(?!\s*(?:include|define|if|e|pragma|undef)))(.*)$")
 LINK = re.compile(r"\]\(([^)#\s]+)(?:#[^)\s]*)?\)")
+SECTION_LINK = re.compile(r"\]\(([^)#:\s]*)#([^)\s]+)\)")
+
+
+def anchors(page: pathlib.Path) -> set[str]:
+    """The names that GitHub gives to the page's headings."""
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in re.findall(r"^#+ (.*)", page.read_text(), re.M)}
 
 
 class NamedFiles:
     """Finds what is meant by a name: from the root, from the file's own folder, from a module's."""
 
-    def __init__(self, names):
+    def __init__(self, root, names):
+        self.root = root
         self.whole = set(names)
         self.ends = set()
         for name in names:
@@ -28,10 +35,17 @@ class NamedFiles:
         for number, line in enumerate(text.splitlines(), 1):
             if document:
                 yield from ((number, f"names {name}, which is no file") for name in self.broken_links(file, line))
+                yield from ((number, f"links to {link}, which is no heading") for link in self.broken_section_links(file, line))
             comment = line if document else (COMMENT.match(line) or [None, ""])[1]
             for name in NAMED.findall(re.sub(r"\S*://\S*", "", comment)):
                 if not self.exists(name):
                     yield number, f"names {name}, which is no file"
+
+    def broken_section_links(self, file, line):
+        for target, anchor in SECTION_LINK.findall(line):
+            page = (self.root / file).parent / target if target else self.root / file
+            if page.is_file() and anchor not in anchors(page):
+                yield f"{target}#{anchor}"
 
     def broken_links(self, file, line):
         folder = pathlib.PurePosixPath(file).parent

@@ -2,7 +2,8 @@
 
 Module order without upward edges or cycles, reserved modules, file <= 600 lines, function <= 60,
 nesting <= 3, parameters <= 5, line <= 100 columns, no left-over markers, no absolute machine paths,
-no name in anonymous namespaces of two sources of one target, no file named that does not exist.
+no name in anonymous namespaces of two sources of one target, no file named that does not exist,
+no private word in the manual or in a message.
 Prints each breach as FILE:LINE: rule and ends with "N passed, M failed".
 """
 import pathlib
@@ -12,6 +13,7 @@ import sys
 
 from anonymous import Clashes
 from named_files import NamedFiles
+from private_words import check_private_words
 
 FILE_LINES, FUNCTION_LINES, NESTING, PARAMETERS, COLUMNS = 600, 60, 3, 5, 100
 # The order in which src/CMakeLists.txt names them.
@@ -207,7 +209,7 @@ def main():
     failed = passed = 0
     graph, clashes = {}, Clashes(root)
     names = tracked(root)
-    files = NamedFiles(names)
+    files = NamedFiles(root, names)
     for name in names:
         if name.startswith(("build/", "out/", "data/", "tests/vectors/")):
             continue
@@ -216,7 +218,7 @@ def main():
         except UnicodeDecodeError:
             continue
         code = name.endswith((".h", ".cc", ".c"))
-        breaches = list(check_words(name, text))
+        breaches = [*check_words(name, text), *check_private_words(name, text)]
         if name.endswith((".h", ".cc", ".c", ".md", ".py", ".sh")):
             breaches += files.check(name, text)
         if code:

@@ -26,6 +26,11 @@ PLANTED = {
     "columns": ("src/host/daymark/base/x.cc", "int a = " + "1" * 100 + ";\n", "columns"),
     "named file": ("docs/x.md", "See y.md.\n", "names y.md, which is no file"),
     "broken link": ("docs/x.md", "See [y](../y).\n", "names ../y, which is no file"),
+    "broken section link": ("docs/x.md", "# Set it up\nSee [this](#set-it-up) and [that](x.md#set-up).\n", "links to x.md#set-up, which"),
+    "private word in a page": ("docs/x.md", "`--hall` and a back door\nare in a Folder.\n", 'x.md:2: private word "Folder": write "directory"'),
+    "private word in help": ("cmd/daymark/x.cc", 'auto folder = f("folder");\nauto help = "Print the figures";\n', 'x.cc:2: private word "figures"'),
+    "private word in an error": ("src/chip/daymark/base/errors/x.def", 'DAYMARK_ERROR(1, x, "Start it anew.")\n', 'private word "anew"'),
+    "private word in the console": ("console/src/x.ts", "const x = ['A rehearsal'];\n", 'private word "rehearsal"'),
     "named in a comment": ("src/host/daymark/base/x.cc", "// As order/order.h has it.\n", "is no file"),
     "marker": ("src/host/daymark/base/x.cc", "// TO" "DO later\n", "left-over"),
     "path": ("script/x", "cd /wor" "k/main\n", "machine path"),
@@ -144,6 +149,9 @@ def main():
     code, out = run("src/fleet/daymark/authority/x.cc", '#include "daymark/lanes/verifier.h"\n')
     if code != 0:
         failed.append(f"authority may not use lanes: {out}")
+    code, out = run("cmd/daymark/x.cc", '// The folder.\nauto x = f("--site,--hall", "folder", "No back door in {folder} or a data hall");\n')
+    if code != 0:
+        failed.append(f"names taken for private words: {out}")
     for what, (name, content, expected) in PLANTED.items():
         code, out = run(name, content)
         if code == 0 or expected not in out:
@@ -159,7 +167,7 @@ def main():
             failed.append("cycle not caught")
     for line in failed:
         print(line)
-    print(f"{len(PLANTED) + cases + 3 - len(failed)} passed, {len(failed)} failed")
+    print(f"{len(PLANTED) + cases + 4 - len(failed)} passed, {len(failed)} failed")
     sys.exit(bool(failed))
 
 
