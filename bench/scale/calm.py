@@ -138,12 +138,12 @@ def limits(layout: Layout) -> dict[str, float]:
     replicas = GIVEN["database_connections"] // GIVEN["connections_a_replica"]
     reading_s = (GIVEN["million_failover_s"] - GIVEN["lease_s"]) / 1e6
     return {
-        f"the locks of {replicas:.0f} replicas, all that a database admits":
+        f"Locks of {replicas:.0f} replicas (the database's maximum)":
             replicas / lock_share(layout),
-        "the primary's cores": GIVEN["database_cores_most"] / database_cores(layout),
-        "its WAL": GIVEN["database_wal_mb_s"] * 1e6 / wal_bytes(layout),
-        "its disk, after a year": GIVEN["database_disk_tb"] * 1e12 / (stored_bytes() * YEAR_S),
-        "a signer needs longer than the hour": GIVEN["batch_s"] / (signer_s() + draft_s(layout)),
-        "a draft holds the leader's lock for 30 s": GIVEN["timeout_s"] / draft_s(layout),
-        "a new leader needs 30 s": (GIVEN["timeout_s"] - GIVEN["lease_s"]) / reading_s,
+        "Database cores": GIVEN["database_cores_most"] / database_cores(layout),
+        "WAL throughput": GIVEN["database_wal_mb_s"] * 1e6 / wal_bytes(layout),
+        "Disk space after a year": GIVEN["database_disk_tb"] * 1e12 / (stored_bytes() * YEAR_S),
+        "Signing takes over an hour": GIVEN["batch_s"] / (signer_s() + draft_s(layout)),
+        "Drafting blocks orders for 30 s": GIVEN["timeout_s"] / draft_s(layout),
+        "Failover takes 30 s": (GIVEN["timeout_s"] - GIVEN["lease_s"]) / reading_s,
     }

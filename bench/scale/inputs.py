@@ -1,11 +1,11 @@
-"""The figures of inputs.toml under their names, and the layouts that are compared."""
+"""The values of inputs.toml by name, and the layouts that are compared."""
 import pathlib
 import tomllib
 from typing import NamedTuple
 
 
 def read(path: pathlib.Path) -> dict[str, float]:
-    """A figure in a table of its own is named with that: `feed.wal`, `trips.feed`."""
+    """A value in a nested table gets the table's name as a prefix: `feed.wal`, `trips.feed`."""
     ways = tomllib.loads(path.read_text())
     entries = [entry for way in ways.values() for group in way.values() for entry in group.items()]
     out: dict[str, float] = {}

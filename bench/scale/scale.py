@@ -1,4 +1,4 @@
-"""The tables of docs/scale.md: scale.py prints them, scale.py --update PAGE puts them there."""
+"""Print the tables of docs/design/scale.md, or write them into it: scale.py [--update PAGE]"""
 import functools
 import math
 import pathlib
@@ -36,39 +36,38 @@ def requests() -> str:
         return [*hourly, calm.trips(route), calm.commits(route), *lock_ms]
 
     rows = [[ASKED[route], *map(rounded, figures(route))] for route in calm.ROUTES]
-    return table(["a chip asks", "an hour, poll 1 min", "poll 10 min", "round trips", "commits",
-                  "lock, ms: central, split", "guarded", "spread"], rows)
+    return table(["Request", "Per hour, 1 min polls", "10 min polls", "Round trips", "Commits",
+                  "Lock (ms): central, split", "guarded", "spread"], rows)
 
 
 def load() -> str:
     stored = CHIPS * calm.stored_bytes()
     rows: dict[str, Callable[[Layout], float]] = {
-        "connections a second": lambda one: CHIPS * calm.total(one, lambda _: 1),
-        "commits a second": lambda one: CHIPS * calm.total(one, calm.commits),
-        "replicas": lambda one: one.fleets * (calm.serving_replicas(one) + 1),
-        "busy cores: replicas": lambda one: CHIPS * calm.replica_cores(one),
-        "busy cores: primaries": lambda one: CHIPS * calm.database_cores(one),
-        "to and from chips, TB a day":
+        "Connections per second": lambda one: CHIPS * calm.total(one, lambda _: 1),
+        "Commits per second": lambda one: CHIPS * calm.total(one, calm.commits),
+        "Replicas": lambda one: one.fleets * (calm.serving_replicas(one) + 1),
+        "Busy replica cores": lambda one: CHIPS * calm.replica_cores(one),
+        "Busy database cores": lambda one: CHIPS * calm.database_cores(one),
+        "Agent traffic (TB/day)":
             lambda one: CHIPS * (calm.up_bytes(one) + calm.down_bytes(one)) * calm.DAY_S / 1e12,
-        "to and from databases, TB a day":
+        "Database traffic (TB/day)":
             lambda one: CHIPS * calm.inner_bytes(one) * calm.DAY_S / 1e12,
-        "WAL, TB a day": lambda one: CHIPS * calm.wal_bytes(one) * calm.DAY_S / 1e12,
-        "stored, GB a day": lambda _: stored * calm.DAY_S / 1e9,
-        "stored, TB a year": lambda _: stored * calm.YEAR_S / 1e12,
-        "from draft to signature, minutes": lambda one: calm.issue_s(one) / 60,
-        "**US cents a chip and year**": lambda one: sum(calm.dollars(one).values()) * 100 / CHIPS,
-        "of that for traffic": lambda one: calm.dollars(one)["traffic"] * 100 / CHIPS,
+        "WAL (TB/day)": lambda one: CHIPS * calm.wal_bytes(one) * calm.DAY_S / 1e12,
+        "Storage (TB/year)": lambda _: stored * calm.YEAR_S / 1e12,
+        "Batch signing (minutes)": lambda one: calm.issue_s(one) / 60,
+        "**US cents per GPU per year**": lambda one: sum(calm.dollars(one).values()) * 100 / CHIPS,
+        "Of which traffic": lambda one: calm.dollars(one)["traffic"] * 100 / CHIPS,
     }
-    return table(["10 million chips", *(one.name for one in LAYOUTS)],
+    return table(["10 million GPUs", *(one.name for one in LAYOUTS)],
                  [[name, *(rounded(row(one)) for one in LAYOUTS)] for name, row in rows.items()])
 
 
 def renewals_alone() -> str:
     singly_us = (calm.work_ms("renewal") + calm.work_ms("leaf")) * 1000 + 2 * GIVEN["connection_us"]
-    ways = {"in groups, folders (the one machine)": GIVEN["storm_renewal_us"],
-            "in groups, PostgreSQL": GIVEN["grouped_renewal_us"],
-            "one post and one fetch for each, as agents do": singly_us}
-    return table(["renewals and nothing else", "µs each", "cores for 10 million an hour"],
+    ways = {"Grouped, stored in a directory": GIVEN["storm_renewal_us"],
+            "Grouped, stored in PostgreSQL": GIVEN["grouped_renewal_us"],
+            "One at a time, as agents send them": singly_us}
+    return table(["Renewals only", "µs each", "Cores for 10 million per hour"],
                  [[way, rounded(us), rounded(CHIPS * us / 3600e6)] for way, us in ways.items()])
 
 
@@ -78,10 +77,10 @@ def limits() -> str:
         return f"**{rounded(most)}**" if most < layout.chips else rounded(most)
 
     allowed = [GIVEN["credential_rate"] / calm.total(one, lambda _: 1) for one in LAYOUTS]
-    rows = [["one replica's lock", *(rounded(1 / calm.lock_share(one)) for one in LAYOUTS)],
-            ["one credential's rate, at one replica", *map(rounded, allowed)]]
+    rows = [["One replica's lock", *(rounded(1 / calm.lock_share(one)) for one in LAYOUTS)],
+            ["One credential's rate limit per replica", *map(rounded, allowed)]]
     rows += [[part, *(cell(one, part) for one in LAYOUTS)] for part in calm.limits(SPLIT)]
-    return table(["chips that use it up", *(one.name for one in LAYOUTS)], rows)
+    return table(["Limit, in GPUs", *(one.name for one in LAYOUTS)], rows)
 
 
 @functools.cache
@@ -90,8 +89,9 @@ def storms() -> dict[str, tuple[storm.Storm, storm.Outcome]]:
     calmly = storm.Storm(SPLIT, SPLIT.chips / calm.serving_replicas(SPLIT), 1, SPLIT.poll_s)
     hurried = calmly._replace(in_turn=int(GIVEN["chips_a_host"]), rest_s=GIVEN["hurried_rest_s"])
     cases = {"`agent run`": (calmly, 4000),
-             "the same, a third of the replicas": (calmly._replace(chips=3 * calmly.chips), 4000),
-             "`host run`, chips in grace": (hurried, 100)}
+             "`agent run`, a third of the replicas":
+                 (calmly._replace(chips=3 * calmly.chips), 4000),
+             "`host run`, GPUs in grace": (hurried, 100)}
     return {name: (case, storm.simulate(case, processes, SEED))
             for name, (case, processes) in cases.items()}
 
@@ -104,8 +104,8 @@ def recovery() -> str:
              *map(pair, storm.closed_form(case), drawn),
              f"{math.ceil(storm.half_licensed_s(case) / 360) / 10:g} h"]
             for name, (case, drawn) in storms().items()]
-    return table(["the first hour", "connections a second", "lock held, %", "refused, %",
-                  "chips in the next batch, %", "half have a licence after"], rows)
+    return table(["First hour", "Connections per second", "Lock busy (%)", "Refused (%)",
+                  "GPUs in next batch (%)", "Half licensed after"], rows)
 
 
 def tables() -> list[str]:

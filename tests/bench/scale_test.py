@@ -1,4 +1,4 @@
-"""docs/scale.md shows what bench/scale prints, and its closed forms agree with simulations."""
+"""docs/design/scale.md shows what bench/scale prints, and its formulas agree with simulations."""
 import collections
 import pathlib
 import sys
@@ -36,12 +36,12 @@ class Scale(unittest.TestCase):
             self.assertAlmostEqual(one, other, delta=0.04, msg=name)
 
     def test_page_has_the_printed_tables_and_no_other(self) -> None:
-        page = (ROOT / "docs/scale.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/design/scale.md").read_text(encoding="utf-8")
         self.assertEqual("\n".join(scale.TABLE.findall(page)), "\n".join(scale.tables()))
 
     def test_update_mends_a_figure_and_leaves_the_text(self) -> None:
         page = f"Before.\n\n{scale.load()}\nAfter.\n"
-        stale = page.replace("| replicas | ", "| replicas | 9")
+        stale = page.replace("| Replicas | ", "| Replicas | 9")
         self.assertNotEqual(stale, page)
         self.assertEqual(scale.updated(stale), page)
 
