@@ -67,7 +67,7 @@ ChipLine line_of(const std::string& name, const agent::AgentState& state, Langua
                to_hex(state.chip.view()),
                state_label(agent::name_of(status.standing), language),
                {},
-               next_event_text(status, language)};
+               upcoming_text(status, language)};
   if (status.reason != Errc{}) out.rule = sentence(status.reason, language);
   return out;
 }

@@ -108,7 +108,7 @@ Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session)
   }
   if (!has_browser()) {
     return refuse(
-        errc::usage_wrong, "console",
+        errc::usage_wrong, {},
         localised(language,
                   {"This session has no desktop to open a browser on. Run `daymark console --link` "
                    "to print a link instead.",

@@ -60,7 +60,7 @@ Outcome<installation::ContextChip> home_chip(const installation::Context& home,
   const report::Translated ambiguous{"{} matches more than one GPU: {}.",
                                      "{} 匹配到多张加速卡：{}。", "{} 符合多張加速卡：{}。"};
   if (names.empty()) names = localised(language, {"none", "无", "無"});
-  return refuse(errc::usage_wrong, "chip",
+  return refuse(errc::usage_wrong, {},
                 localised(language, found.empty() ? unknown : ambiguous, text, names));
 }
 
@@ -68,7 +68,7 @@ Outcome<std::string> chip_id_of(const std::string& text) {
   if (from_hex_fixed<16>(text)) return text;
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
-    return refuse(errc::usage_wrong, "chip",
+    return refuse(errc::usage_wrong, {},
                   text + " is not a chip ID. A chip ID has 32 hexadecimal digits.");
   }
   DAYMARK_TRY(const installation::ContextChip chip, home_chip(*home, text, Language::english));

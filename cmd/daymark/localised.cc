@@ -52,13 +52,15 @@ std::string localised_duration(Language language, Millis span) {
 }
 
 Failure localised_failure(Language language, Failure failure) {
-  if (failure.detail.empty()) return failure;
-  // An authority explains a refusal with an English sentence of the error table.
-  const auto errors = error_table();
-  const auto quoted = std::ranges::find(errors, failure.detail, &ErrorEntry::english);
-  failure.detail =
-      std::string(quoted == errors.end() ? translation_in(known_details, failure.detail, language)
-                                         : sentence(quoted->code, language));
+  std::string& detail = failure.detail;
+  // A refusal from an authority ends with an English sentence of the error table.
+  for (const ErrorEntry& error : error_table()) {
+    const std::string_view english = error.english;
+    if (english.empty() || !detail.ends_with(english)) continue;
+    detail.replace(detail.size() - english.size(), english.size(), sentence(error.code, language));
+    return failure;
+  }
+  detail = std::string(translation_in(known_details, detail, language));
   return failure;
 }
 

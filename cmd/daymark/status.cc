@@ -109,7 +109,7 @@ Outcome<installation::Context> required_home(Language language) {
   DAYMARK_TRY(auto home, home_context());
   if (home) return *std::move(home);
   return refuse(
-      errc::usage_wrong, "status",
+      errc::usage_wrong, {},
       localised(
           language,
           {"There is no Daymark installation in {}. Start one with `daymark up`, or give a "
@@ -205,7 +205,7 @@ Outcome<Exit> why(const StatusOptions& options, const Session& session) {
   const governor::Status& status = state.status.status;
   const bool meant = options.socket.empty() || to_hex(state.chip.view()).starts_with(options.chip);
   if (!meant) {
-    return refuse(errc::usage_wrong, socket,
+    return refuse(errc::usage_wrong, {},
                   localised(language,
                             {"The governor at {} belongs to GPU {}, not to {}.",
                              "{} 上的治理器属于加速卡 {}，而不是 {}。",

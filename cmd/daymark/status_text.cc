@@ -23,11 +23,15 @@ report::Translated announced_name(order::OrderKind kind) {
   }
 }
 
+bool is_order_next(const governor::Status& status) {
+  return status.pending_count > 0 && status.pending[0].binds_at == status.next_at;
+}
+
 /// The next restriction is the first announced order, or else the queued licence.
 std::string next_restriction(const governor::Status& status, Language language) {
-  const bool is_order = status.pending_count > 0 && status.pending[0].binds_at == status.next_at;
-  return localised(language, is_order ? announced_name(status.pending[0].kind)
-                                      : report::Translated{"new licence", "新许可", "新許可"});
+  return localised(language, is_order_next(status)
+                                 ? announced_name(status.pending[0].kind)
+                                 : report::Translated{"new licence", "新许可", "新許可"});
 }
 
 /// {0} is the time left and {1} is the next restriction.
@@ -95,6 +99,17 @@ std::string next_event_text(const governor::Status& status, Language language) {
   return localised(language, next_event_format(status.next),
                    localised_duration(language, status.next_in),
                    next_restriction(status, language));
+}
+
+std::string upcoming_text(const governor::Status& status, Language language) {
+  std::string out = next_event_text(status, language);
+  const bool knows_time = status.clock.earliest.value > 0;
+  if (status.pending_count == 0 || is_order_next(status) || !knows_time) return out;
+  const governor::Announced& order = status.pending[0];
+  return out + localised(language, {"; ", "；", "；"}) +
+         localised(language, next_event_format(governor::NextEvent::restriction_binds),
+                   localised_duration(language, order.binds_at - status.clock.earliest),
+                   localised(language, announced_name(order.kind)));
 }
 
 std::string absent_gpu_text(Language language) {

@@ -16,6 +16,9 @@ namespace daymark::cli {
 /// "suspension takes effect in 5 h 59 min", or empty if nothing is scheduled.
 [[nodiscard]] std::string next_event_text(const governor::Status& status, Language language);
 
+/// The next event, followed by the first announced order if that comes later.
+[[nodiscard]] std::string upcoming_text(const governor::Status& status, Language language);
+
 /// Explains why a GPU that the driver no longer lists runs no jobs.
 [[nodiscard]] std::string absent_gpu_text(Language language);
 

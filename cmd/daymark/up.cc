@@ -105,7 +105,7 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
   DAYMARK_TRY(const Settings settings, open_settings(folder, options, clock->now(), random));
   if (options.enforce && settings.joined) {
     return refuse(
-        errc::usage_wrong, "--enforce",
+        errc::usage_wrong, {},
         localised(options.language,
                   {"--enforce cannot be used on a machine that joined a fleet, because the fleet's "
                    "authority issues its licences.",

@@ -30,7 +30,7 @@ Outcome<void> listen_at(const std::string& listen, Language language, Settings& 
   DAYMARK_TRY(const net::Endpoint asked, about(net::parse_endpoint(listen), "--listen"));
   if (asked.address == ByteArray<16>{}) {
     return refuse(
-        errc::usage_wrong, "--listen",
+        errc::usage_wrong, {},
         localised(
             language,
             {"--listen needs the address that other machines connect to, such as 192.0.2.7:7100, "
@@ -66,7 +66,7 @@ Outcome<Settings> make_settings(const UpOptions& options) {
     const auto duty = installation::duty_named(options.duty);
     if (!duty) {
       return refuse(
-          errc::usage_wrong, "--as",
+          errc::usage_wrong, {},
           localised(options.language, {"--as must be host, witness or beacon.",
                                        "--as 的值必须是 `host`、`witness` 或 `beacon`。",
                                        "--as 的值必須是 `host`、`witness` 或 `beacon`。"}));

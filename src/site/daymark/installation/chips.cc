@@ -36,7 +36,7 @@ Outcome<std::vector<GovernedChip>> count_of(std::string_view text) {
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
   const bool whole = error == std::errc{} && end == text.data() + text.size();
   if (!whole || count == 0 || count > simulated_max) {
-    return refuse(errc::usage_wrong, "--chips", std::string(chips_usage));
+    return refuse(errc::usage_wrong, {}, std::string(chips_usage));
   }
   return simulated_chips(count);
 }
@@ -93,7 +93,7 @@ Outcome<std::vector<GovernedChip>> choose_chips(const std::string& wish,
   }
   if (wish.starts_with(simulated)) return count_of(std::string_view(wish).substr(simulated.size()));
   if (wish.starts_with(replay)) return chips_in(wish.substr(replay.size()));
-  return refuse(errc::usage_wrong, "--chips", std::string(chips_usage));
+  return refuse(errc::usage_wrong, {}, std::string(chips_usage));
 }
 
 Outcome<std::vector<GovernedChip>> find_new_chips(const std::vector<GovernedChip>& chips,
