@@ -1,5 +1,5 @@
 """Every path that a client of the program asks for, and every source that opens a socket, is listed in
-docs/data-flows.md: egress.py SOURCE_DIR"""
+docs/reference/data-flows.md: egress.py SOURCE_DIR"""
 
 import pathlib
 import re
@@ -41,17 +41,17 @@ def socket_sources(root):
 
 def main():
     root = pathlib.Path(sys.argv[1])
-    listed = (root / 'docs' / 'data-flows.md').read_text(encoding='utf-8')
+    listed = (root / 'docs' / 'reference' / 'data-flows.md').read_text(encoding='utf-8')
     found = {path: source.name for source in sources(root) for path in paths(source.read_text(encoding='utf-8'))}
     missing = {path: name for path, name in found.items() if f'`{path}`' not in listed}
     for path, name in sorted(missing.items()):
-        print(f'{name}: {path} is not listed in docs/data-flows.md')
+        print(f'{name}: {path} is not listed in docs/reference/data-flows.md')
     if len(found) < 8:
         sys.exit(f'found only {len(found)} paths: the clients are written in another way now')
     openers = list(socket_sources(root))
     unknown = [name for name in openers if f'`{name}`' not in listed]
     for name in unknown:
-        print(f'{name} opens a socket and is not listed in docs/data-flows.md')
+        print(f'{name} opens a socket and is not listed in docs/reference/data-flows.md')
     if len(openers) < 4:
         sys.exit(f'found only {len(openers)} sources with sockets: they are opened in another way now')
     print(f'{len(found)} paths, {len(missing)} not listed; {len(openers)} sources with sockets, {len(unknown)} not listed')

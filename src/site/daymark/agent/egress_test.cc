@@ -1,5 +1,5 @@
-// What leaves a host is what docs/data-flows.md lists: real messages of an agent are taken apart
-// and compared with the shapes there, item by item.
+// Checks that docs/reference/data-flows.md lists what leaves a host: it parses an agent's real
+// messages and compares them with the layouts there, item by item.
 #include <gtest/gtest.h>
 
 #include "daymark/agent/agent.h"
@@ -63,7 +63,7 @@ class EgressTest : public ::testing::Test {
     device.range();
     authority.publish(world.prove(world.policy({}), {"owner", "regulator-a"}));
     ASSERT_TRUE(agent.cycle());
-    table = read_text(DAYMARK_SOURCE_DIR "/docs/data-flows.md").value();
+    table = read_text(DAYMARK_SOURCE_DIR "/docs/reference/data-flows.md").value();
   }
 
   void expect_listed(const std::string& name, const std::vector<std::vector<Byte>>& messages) {
@@ -71,7 +71,7 @@ class EgressTest : public ::testing::Test {
     for (const std::vector<Byte>& message : messages) {
       const std::string row = "| " + name + " | `" + shape_of(message) + "` |";
       EXPECT_NE(table.find(row), std::string::npos)
-          << "docs/data-flows.md does not list what leaves the host:\n"
+          << "docs/reference/data-flows.md does not list what leaves the host:\n"
           << row;
     }
   }
