@@ -5,11 +5,11 @@
 #include "catalog_rules.h"
 #include "commands.h"
 #include "data_files.h"
+#include "stocktake_words.h"
 #include <fmt/format.h>
 
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/summary.h"
-#include "daymark/impact/words.h"
 
 namespace daymark::cli {
 
@@ -23,19 +23,19 @@ struct CatalogOptions {
 Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session) {
   DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
-  std::string text = fmt::format("{:<8}{:<16}NAME\n", "KIND", "ID");
+  const Phrasebook say = catalog::catalog_phrases(session.language());
+  std::string text = fmt::format("{:<8}{:<16}{}\n", say("KIND"), "ID", say("NAME"));
   const auto add = [&](const char* kind, const std::string& id, const std::string& name) {
     items.push_back({{"kind", kind}, {"id", id}, {"name", name}});
-    text += fmt::format("{:<8}{:<15} {}\n", kind, id, name);
+    text += fmt::format("{:<8}{:<15} {}\n", say(kind), id, say.find(name));
   };
   for (const catalog::Chip& chip : loaded.chips())
     add("chip", chip.id, catalog::full_name(chip));
   for (const catalog::System& system : loaded.systems())
     add("system", system.id, system.name);
   const std::string summary =
-      fmt::format("The catalogue holds published figures for {} and {}.",
-                  impact::count_words(static_cast<double>(loaded.chips().size()), "chip"),
-                  impact::count_words(static_cast<double>(loaded.systems().size()), "system"));
+      say("The catalogue contains published specifications (chips: {}, systems: {}).",
+          loaded.chips().size(), loaded.systems().size());
   print_summarized(summary, {{"items", items}}, text, session);
   return Exit::success;
 }
@@ -48,11 +48,12 @@ Outcome<Exit> show(const CatalogOptions& options, const Session& session) {
   for (const std::string& id : options.ids) {
     DAYMARK_TRY(entries.emplace_back(), catalog::named_entry(loaded, id));
     DAYMARK_TRY(const std::string json, catalog::show_json(loaded, id));
-    DAYMARK_TRY(const std::string words, catalog::show_text(loaded, id));
+    DAYMARK_TRY(const std::string words, catalog::show_text(loaded, id, session.language()));
     items.push_back(nlohmann::ordered_json::parse(json));
     text += words;
   }
-  print_summarized(catalog::summary_of(entries), {{"items", items}}, text, session);
+  print_summarized(catalog::summary_of(entries, session.language()), {{"items", items}}, text,
+                   session);
   return Exit::success;
 }
 
@@ -65,11 +66,12 @@ Outcome<Exit> check(const CatalogOptions& options, const Session& session) {
   for (const std::string& id : options.ids) {
     DAYMARK_TRY(const catalog::SystemCheck result, catalog::check_system(loaded, id));
     items.push_back(nlohmann::ordered_json::parse(catalog::to_json(result)));
-    text += catalog::to_text(result);
+    text += catalog::to_text(result, session.language());
     deviations += catalog::deviations(result);
     checks.push_back(result);
   }
-  print_summarized(catalog::summary_of(checks), {{"items", items}}, text, session);
+  print_summarized(catalog::summary_of(checks, session.language()), {{"items", items}}, text,
+                   session);
   return exit_of(deviations == 0);
 }
 
@@ -80,29 +82,32 @@ void add_catalog_verb(CLI::App& family, Session& session, const char* name, cons
   CLI::App* command = family.add_subcommand(name, what);
   command->add_option("id", options->ids, "Systems or chips by id or name, such as cm384 or H20")
       ->required();
-  command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
+  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
   command->footer(fmt::format("Example: daymark catalog {} cm384 nvl72", name));
-  session.on_run(*command, [options, &session, work] { return work(*options, session); });
+  on_run_translated(session, *command,
+                    [options, &session, work] { return work(*options, session); });
 }
 
 void add_catalog_list(CLI::App& family, Session& session) {
   auto options = std::make_shared<CatalogOptions>();
   options->folder = data_path("catalog");
   CLI::App* command = family.add_subcommand("list", "List all chips and systems with their ids");
-  command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
+  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
   command->footer("Example: daymark catalog list");
-  session.on_run(*command, [options, &session] { return list_entries(*options, session); });
+  on_run_translated(session, *command,
+                    [options, &session] { return list_entries(*options, session); });
 }
 
 }  // namespace
 
 void add_catalog(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("catalog", "Chips and supernodes, dated and sourced");
+  CLI::App* family = app.add_subcommand(
+      "catalog", "Look up chips and systems, with the source and date of each specification");
   family->require_subcommand(1);
   add_catalog_list(*family, session);
-  add_catalog_verb(*family, session, "show", "Print every figure with its source", show);
+  add_catalog_verb(*family, session, "show", "Show all specifications with their source", show);
   add_catalog_verb(*family, session, "check",
-                   "Recompute totals from parts; exit 1 where one deviates", check);
+                   "Recompute a system's totals from its parts; exit 1 if one deviates", check);
   add_catalog_compare(*family, session);
   add_catalog_rules(*family, session);
 }

@@ -2,6 +2,7 @@
 
 #include "answer_printer.h"
 #include "data_files.h"
+#include "stocktake_words.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -44,7 +45,7 @@ report::BarChart comparison_chart(const catalog::Comparison& comparison) {
   report::BarChart chart;
   chart.title = comparison.single_chips.size() < comparison.systems.size() ? "Systems side by side"
                                                                            : "Chips side by side";
-  chart.unit = fmt::format("times the figure of {}", comparison.systems.back()->id);
+  chart.unit = fmt::format("times the value of {}", comparison.systems.back()->id);
   for (const catalog::System* const system : comparison.systems)
     chart.series.push_back(system->name);
   const auto figure = [](const catalog::ComparedValue& value) { return value.figure(); };
@@ -65,9 +66,9 @@ Outcome<Exit> print_comparison(const CompareOptions& options, const Session& ses
   DAYMARK_TRY(const catalog::Comparison comparison, catalog::compare_systems(loaded, options.ids));
   if (!options.svg.empty())
     DAYMARK_CHECK(write_text(options.svg, report::bars_svg(comparison_chart(comparison))));
-  print_summarized(catalog::summary_of(comparison),
+  print_summarized(catalog::summary_of(comparison, session.language()),
                    nlohmann::ordered_json::parse(catalog::to_json(comparison)),
-                   catalog::to_text(comparison), session);
+                   catalog::to_text(comparison, session.language()), session);
   return Exit::success;
 }
 
@@ -83,10 +84,11 @@ void add_catalog_compare(CLI::App& family, Session& session) {
                    "Two or more systems or chips, such as cm384 nvl72 or H20 H100")
       ->required()
       ->expected(2, 8);
-  command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
+  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
   add_svg_option(*command, options->svg);
   command->footer("Example: daymark catalog compare cm384 nvl72 --svg compared.svg");
-  session.on_run(*command, [options, &session] { return print_comparison(*options, session); });
+  on_run_translated(session, *command,
+                    [options, &session] { return print_comparison(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -2,6 +2,7 @@
 
 #include "answer_printer.h"
 #include "data_files.h"
+#include "stocktake_words.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/catalog/rule_judge.h"
@@ -43,8 +44,16 @@ Outcome<Exit> tell_rules(const RulesOptions& options, const Session& session) {
     document["items"].push_back(nlohmann::ordered_json::parse(catalog::to_json(item)));
   }
   document["notice"] = rules_notice;
-  print_summarized(catalog::summary_of(items), document,
-                   catalog::to_text(items) + "\n" + rules_notice + "\n", session);
+  const std::string last_change = catalog::days_of_change(rules).back();
+  document["last_change"] = last_change;
+  const Language language = session.language();
+  const Phrasebook say = audit_phrases(session);
+  const std::string notices = say("The table of rules is current up to {}, the date of its last "
+                                  "change. It does not include later changes.",
+                                  last_change) +
+                              "\n" + say(rules_notice);
+  print_summarized(catalog::summary_of(items, language), document,
+                   catalog::to_text(items, language) + "\n" + notices + "\n", session);
   return Exit::success;
 }
 
@@ -53,13 +62,15 @@ Outcome<Exit> tell_rules(const RulesOptions& options, const Session& session) {
 Outcome<std::string> day_argument(const std::string& text) {
   std::string day = catalog::day_in(text);
   if (day.empty())
-    return refuse(errc::usage_wrong, "--on", text + " is no day; write it as 2025-04-09");
+    return refuse(errc::usage_wrong, "--on", "Expected a date such as 2025-04-09, not " + text);
   return day;
 }
 
 void add_rules_option(CLI::App& command, std::string& file) {
   file = data_path("catalog/rules.csv");
-  command.add_option("--rules", file, "Table of rules by date, your own or the one shipped")
+  command
+      .add_option("--rules", file,
+                  "CSV table of export rules by date (default: the built-in table)")
       ->type_name("FILE");
 }
 
@@ -67,15 +78,18 @@ void add_catalog_rules(CLI::App& family, Session& session) {
   auto options = std::make_shared<RulesOptions>();
   options->folder = data_path("catalog");
   CLI::App* command = family.add_subcommand(
-      "rules", "What a chip was under the export rules by date, with the arithmetic");
+      "rules", "Check chips against the export rules on each date and show the calculation");
   command->add_option("chip", options->chips, "Chips, e.g. H20 H100 910C")->required();
-  command->add_option("--on", options->on, "Day; without it every day on which rules changed")
+  command
+      ->add_option("--on", options->on,
+                   "Date to check (default: every date on which the rules changed)")
       ->type_name("YYYY-MM-DD");
   add_rules_option(*command, options->rules);
-  command->add_option("--catalog", options->folder, "Folder with chips, systems and parts");
+  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
   command->footer(std::string("Example: daymark catalog rules H20 H100 --on 2025-05-01\n") +
                   rules_notice);
-  session.on_run(*command, [options, &session] { return tell_rules(*options, session); });
+  on_run_translated(session, *command,
+                    [options, &session] { return tell_rules(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -21,6 +21,6 @@ void add_rules_option(CLI::App& command, std::string& file);
 
 /// What every answer about rules says of itself.
 inline constexpr const char* rules_notice =
-    "Arithmetic with published figures and thresholds, not legal advice.";
+    "Arithmetic with published specifications and thresholds, not legal advice.";
 
 }  // namespace daymark::cli

@@ -7,6 +7,7 @@
 #include "commands.h"
 #include "data_files.h"
 #include "dossier_folder.h"
+#include "stocktake_words.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -76,8 +77,8 @@ Outcome<Exit> list_forms(const Session& session) {
                      {"title", title},
                      {"clauses", form.clauses.size()},
                      {"source", form.sources.front().address}});
-    text += fmt::format("{:<20} {}  {} ({} clauses)\n{:<32}{}\n", form.name, form.date, title,
-                        form.clauses.size(), "", form.sources.front().address);
+    text += audit_phrases(session)("{:<20} {}  {} ({} clauses)\n{:<32}{}\n", form.name, form.date,
+                                   title, form.clauses.size(), "", form.sources.front().address);
   }
   session.print({{"items", std::move(items)}}, text);
   return Exit::success;
@@ -87,7 +88,7 @@ Outcome<dossier::DeclaredPlace> country_named(std::string code) {
   std::ranges::transform(code, code.begin(), [](unsigned char c) { return std::toupper(c); });
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(data_path("borders/countries.txt")));
   const auto country = borders.country(code);
-  if (!country) return refuse(errc::dossier_place, "--place", code);
+  if (!country) return refuse(errc::dossier_place, "--location", code);
   return dossier::DeclaredPlace{geo::Zone::in(*country), code};
 }
 
@@ -103,7 +104,7 @@ Outcome<dossier::DeclaredPlace> place_named(std::string text) {
   const bool is_number = end != number && *end == '\0';
   const auto zone = centre && is_number ? geo::Zone::within(*centre, {km * 1000})
                                         : Result<geo::Zone>(fail(errc::dossier_place));
-  if (!zone) return refuse(errc::dossier_place, "--place", text);
+  if (!zone) return refuse(errc::dossier_place, "--location", text);
   return dossier::DeclaredPlace{*zone, text};
 }
 
@@ -119,8 +120,10 @@ Outcome<dossier::TrustedKey> read_trusted_key(const std::string& path, const std
   }
   const std::string name = fs::path(path).filename().string();
   if (fs::exists(fs::path(from) / name, none)) {
-    return refuse(errc::usage_wrong, "--trust",
-                  "another file in the folder is called " + name + ": rename one of them");
+    return refuse(
+        errc::usage_wrong, "--trust",
+        fmt::format("The evidence directory already contains a file named {}. Rename one of them.",
+                    name));
   }
   return dossier::TrustedKey{name, *std::move(content)};
 }
@@ -185,7 +188,7 @@ std::string remake_command(const dossier::Dossier& made, const DossierOptions& o
     out += " --trust " + to_hex(chip.view());
   for (const dossier::TrustedKey& key : made.trust.keys)
     out += " --trust " + dossier::shell_word(key.file);
-  if (!made.place.empty()) out += " --place " + dossier::shell_word(made.place);
+  if (!made.place.empty()) out += " --location " + dossier::shell_word(made.place);
   const std::string serials = options.serials.empty() ? "" : travelling_serials;
   for (const auto& [option, value] :
        {std::pair("--serials", serials), std::pair("--max-age", options.max_age),
@@ -218,31 +221,37 @@ Outcome<Exit> write_blank(const DossierOptions& options, const dossier::Form& fo
                           const Session& session) {
   DAYMARK_CHECK(
       write_new_file(options.blank, bytes_of(dossier::blank_answers(form, session.language()))));
-  session.print(
-      {{"file", options.blank}},
-      options.blank + ": fill in \"by\", \"date\" and the texts, and put it into the folder");
+  session.print({{"file", options.blank}},
+                audit_phrases(session)("wrote {}: fill in \"by\", \"date\" and the answers, then "
+                                       "put it in the evidence directory",
+                                       options.blank));
   return Exit::success;
 }
 
 Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session) {
   if (options.forms) return list_forms(session);
   if (options.form.empty()) {
-    return refuse(errc::usage_wrong, "--form", "name a form; --forms lists them");
+    return refuse(errc::usage_wrong, "--form",
+                  "Choose a form with --form. To list the forms, use --forms.");
   }
   DAYMARK_TRY(dossier::Form form, form_named(options.form));
   if (!options.blank.empty()) return write_blank(options, form, session);
   if (options.from.empty()) {
-    return refuse(errc::usage_wrong, "--from", "name the folder with the evidence");
+    return refuse(errc::usage_wrong, "--from",
+                  "Give the directory that contains the evidence with --from.");
   }
   DAYMARK_TRY(const dossier::ExamineOptions how, examine_options(options, session));
   DAYMARK_TRY(const dossier::Folder folder, folder_at(options.from));
   DAYMARK_TRY(dossier::Dossier made, dossier::make_dossier(std::move(form), folder, how));
   made.submitter = options.submitter;
   made.recipient = options.recipient;
+  const Phrasebook say = audit_phrases(session);
+  for (dossier::Exhibit& exhibit : made.exhibits)
+    exhibit.problem_words = say.translate(exhibit.problem_words);
   DAYMARK_TRY(const std::string written, write_page(made, options, session.language()));
-  session.print_text(
-      dossier::to_json(made, session.language()),
-      dossier::to_text(made, session.language()) + (written.empty() ? "" : "wrote " + written));
+  session.print_text(dossier::to_json(made, session.language()),
+                     dossier::to_text(made, session.language()) +
+                         (written.empty() ? "" : say("wrote {}", written)));
   return exit_of(dossier::adverse_files(made) == 0);
 }
 
@@ -250,43 +259,47 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
 
 void add_dossier(CLI::App& app, Session& session) {
   auto options = std::make_shared<DossierOptions>();
-  CLI::App* command =
-      app.add_subcommand("dossier", "Answer a written list of questions, clause by clause");
-  command->add_option("--form", options->form, "Name of a form, or a file of your own (JSON)");
-  command->add_flag("--forms", options->forms, "List the forms");
+  CLI::App* command = app.add_subcommand(
+      "dossier", "Answer a regulator's questions, clause by clause, from a directory of evidence");
+  command->add_option("--form", options->form,
+                      "Name of a built-in form, or the path of your own (JSON)");
+  command->add_flag("--forms", options->forms, "List the built-in forms");
   command->add_option(
       "--from", options->from,
-      "Folder with what other commands wrote: each file is taken for what is in it");
+      "Directory of evidence that other commands wrote; files are recognised by their content");
   CLI::Option* const out = command->add_option("--out", options->out, "Page to write (HTML)");
   command
       ->add_flag("--with-evidence", options->with_evidence,
-                 "Copy the files that it rests on to a folder beside the page")
+                 "Copy the evidence to a directory beside the page")
       ->needs(out);
   command
       ->add_option("--trust", options->trust,
-                   "Whose signatures you know: a charter's fingerprint, a chip's id, or the file "
-                   "of a public key; repeatable")
+                   "Signer to trust: a charter's fingerprint, a chip ID or a public key file; can "
+                   "be repeated")
       ->allow_extra_args(false);
-  command->add_option("--place", options->place,
-                      "Where the accelerators are said to be: SG, or LAT,LON,KM");
-  command->add_option(
-      "--as-of", options->as_of,
-      "Date of the dossier; later evidence does not count (RFC 3339; default: now)");
+  command->add_option("--location,--place", options->place,
+                      "Declared location of the GPUs: a country code such as SG, or LAT,LON,KM");
+  command->add_option("--as-of", options->as_of,
+                      "Time of the dossier, such as 2027-01-31T12:00:00Z; later evidence does not "
+                      "count (default: now)");
   command->add_option("--max-age", options->max_age,
-                      "Older evidence does not count (default: 90d)");
-  command->add_option("--serials", options->serials,
-                      "The accelerators that you answer for, as CSV or a workbook (default: all "
-                      "that the evidence names)");
-  command->add_option("--submitter", options->submitter, "Who answers, for the cover");
-  command->add_option("--recipient", options->recipient, "Who asked, for the cover");
+                      "Maximum age of evidence that counts (default: 90d)");
+  command->add_option(
+      "--serials", options->serials,
+      "List of the GPUs that the dossier covers, as CSV or .xlsx (default: all in the evidence)");
+  command->add_option("--submitter", options->submitter,
+                      "Name of the submitter, for the cover page");
+  command->add_option("--recipient", options->recipient,
+                      "Name of the recipient, for the cover page");
   command->add_option("--blank", options->blank,
-                      "Write a file of answers to fill in, for what only people can say");
+                      "Write a template to this file for the answers that a person must give");
   command->footer(
       "Example: daymark dossier --form h20-buyers --from evidence --out dossier.html "
       "--with-evidence\nExit status: 1 if evidence is invalid or contradicts an answer; 0 does not "
       "mean "
       "that anything is proved");
-  session.on_run(*command, [options, &session] { return run_dossier(*options, session); });
+  on_run_translated(session, *command,
+                    [options, &session] { return run_dossier(*options, session); });
 }
 
 }  // namespace daymark::cli

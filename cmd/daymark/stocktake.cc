@@ -9,7 +9,8 @@ namespace daymark::cli {
 
 void add_stocktake(CLI::App& app, Session& session) {
   CLI::App* family = app.add_subcommand(
-      "stocktake", "Count accelerators against a list, with their own signatures where possible");
+      "stocktake",
+      "Run an inventory audit: check a list of GPUs against the GPUs that are installed");
   family->require_subcommand(1);
   add_stocktake_new(*family, session);
   add_stocktake_answer(*family, session);

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "stocktake_words.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -55,14 +56,15 @@ Outcome<inspection::Question> posed_question(const AnswerOptions& options) {
   out.host = inspection::host_name(options.host);
   DAYMARK_TRY(out.hall, inspection::choose_hall(out.challenge, options.hall));
   if (out.hall.size() > stocktake::name_size_max) {
-    return refuse(errc::usage_wrong, "--hall", "a name has at most 64 bytes");
+    return refuse(errc::usage_wrong, "--site", "A site name can have at most 64 bytes.");
   }
   if (options.chassis.empty()) {
     out.chassis = inspection::read_chassis_serials(inspection::dmi_directory);
   } else if (inspection::is_chassis_serial(options.chassis)) {
     out.chassis = {options.chassis};
   } else {
-    return refuse(errc::usage_wrong, "--chassis", "a serial has 1 to 64 ASCII characters");
+    return refuse(errc::usage_wrong, "--chassis",
+                  "A chassis serial must have 1 to 64 ASCII characters.");
   }
   return out;
 }
@@ -117,7 +119,8 @@ Exit print_to_stream(const inspection::AnswerReport& report, const Session& sess
 Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& session) {
   const bool is_streamed = options.out == standard_stream;
   if (is_streamed && session.json()) {
-    return refuse(errc::usage_wrong, "--out -", "--json would be mixed with the answer");
+    return refuse(errc::usage_wrong, "--out -",
+                  "You can't use --json while the answer goes to standard output.");
   }
   DAYMARK_TRY(const inspection::Question question, posed_question(options));
   const std::unique_ptr<Clock> clock = session.clock();
@@ -128,12 +131,14 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
   DAYMARK_TRY(const inspection::HostAnswer answer,
               inspection::answer_stocktake(question, {vendors, voucher, random, {}}));
   if (!options.tpm_key.empty()) DAYMARK_CHECK(write_tpm_key(options.tpm_key, answer.tpm));
-  if (is_streamed) return print_to_stream({question, answer, "standard output"}, session);
+  if (is_streamed)
+    return print_to_stream({question, answer, audit_phrases(session)("standard output")}, session);
   const std::string file = answer_file(options, question.host);
   if (holds_another_hosts_answer(file, answer.file, question.digest)) {
-    session.log(
-        "warning: this replaces an answer about other accelerators in " + file +
-        ". If two hosts have the same name, let both answer again with different --host names.");
+    session.log(audit_phrases(session)(
+        "warning: this replaces an answer about other GPUs in {}. If two hosts have the same name, "
+        "let both answer again with different --host names.",
+        file));
   }
   DAYMARK_CHECK(write_file(file, answer.file));
   const inspection::AnswerReport report{question, answer, file};
@@ -147,41 +152,45 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
 void add_stocktake_answer(CLI::App& family, Session& session) {
   auto options = std::make_shared<AnswerOptions>();
   CLI::App* command = family.add_subcommand(
-      "answer", "Answer an auditor's challenge with this host's accelerators and TPM");
-  command->add_option("challenge", options->challenge, "From the auditor; - for standard input")
+      "answer", "Answer an auditor's challenge with this host's GPUs and TPM");
+  command
+      ->add_option("challenge", options->challenge,
+                   "Challenge file from the auditor, or - for standard input")
       ->required();
   command->add_option("--out", options->out,
-                      "File or folder to write to, %N for this host's name, - for standard output "
-                      "(default: beside the challenge, as NAME.HOST.answer)");
+                      "Output file or directory, or - for standard output; %N is replaced by the "
+                      "host name (default: NAME.HOST.answer beside the challenge)");
   command
-      ->add_option(
-          "--hall", options->hall,
-          "The site of this host: one of the challenge's halls (default: its only one), or "
-          "the name in the auditor's list if the challenge has none")
+      ->add_option("--site,--hall", options->hall,
+                   "Site of this host, as named in the challenge or, if that has no sites, in the "
+                   "auditor's list (default: the challenge's only site)")
       ->envname("DAYMARK_HALL");
   command
-      ->add_option("--tpm", options->tpm,
-                   "swtpm:… or device:…, or none (default: /dev/tpmrm0 where it can be opened)")
+      ->add_option(
+          "--tpm", options->tpm,
+          "TPM to use: swtpm:…, device:… or none (default: /dev/tpmrm0 if it can be opened)")
       ->envname("DAYMARK_TPM");
-  command->add_option("--tpm-key-out", options->tpm_key,
-                      "Write the TPM's public key to this file as well: an auditor who has it from "
-                      "you recognises this host (--tpm-key)");
-  command->add_option("--host", options->host,
-                      "This host's name, where the machine's says nothing, as in a container");
+  command->add_option(
+      "--tpm-key-out", options->tpm_key,
+      "Also write the TPM's public key to this file, for the auditor's --tpm-key option");
+  command->add_option(
+      "--host", options->host,
+      "Host name to report, for example in a container (default: the machine's name)");
   command
       ->add_option("--chassis", options->chassis,
-                   "This server's serial, for auditors who list servers (default: the firmware's, "
-                   "which only root can read)")
+                   "Chassis serial to report if the auditor lists servers (default: from the "
+                   "firmware, which only root can read)")
       ->envname("DAYMARK_CHASSIS");
   command->add_flag("--anyway", options->anyway,
-                    "Answer outside the stocktake's window as well, by this machine's clock");
+                    "Answer even if this machine's clock is outside the challenge's time window");
   command->footer(
       "Examples:\n"
-      "  daymark stocktake answer hall.challenge --hall B --out node7.answer\n"
+      "  daymark stocktake answer site.challenge --site B --out node7.answer\n"
       "  srun --nodes 8 --ntasks-per-node 1 --gres gpu:8 daymark stocktake answer "
-      "/shared/hall.challenge\n"
-      "  ssh node7 daymark stocktake answer - --out - < hall.challenge > node7.answer");
-  session.on_run(*command, [options, &session] { return answer_challenge(*options, session); });
+      "/shared/site.challenge\n"
+      "  ssh node7 daymark stocktake answer - --out - < site.challenge > node7.answer");
+  on_run_translated(session, *command,
+                    [options, &session] { return answer_challenge(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -4,6 +4,7 @@
 
 #include "arguments.h"
 #include "data_files.h"
+#include "stocktake_words.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -48,7 +49,9 @@ Outcome<catalog::Chip> chip_named(const ComputeOptions& options, const std::stri
   std::string names;
   for (const catalog::Chip& one : known.chips())
     names += (names.empty() ? "" : ", ") + one.id;
-  return refuse(errc::usage_wrong, "--model", model + " is none of " + names);
+  return refuse(
+      errc::usage_wrong, "--model",
+      fmt::format("The model {} is not in the catalogue. Choose one of: {}", model, names));
 }
 
 std::string seconds_in_words(double seconds) {
@@ -69,25 +72,21 @@ Promise promise_of(const compute::Task& task, const compute::ChipSpeed& speed,
           compute::seconds_least(task, speed, task.chips - 1, how)};
 }
 
-std::string text_of_promise(const compute::Task& task, const Promise& promise) {
-  const bool is_one = task.chips == 1;
+std::string text_of_promise(const compute::Task& task, const Promise& promise,
+                            const Phrasebook& say) {
   const std::string fewer =
-      is_one ? "its host without it" : fmt::format("{} of them", task.chips - 1);
+      task.chips == 1 ? say("The host alone") : say("{} of them", task.chips - 1);
   const std::string out =
-      fmt::format("{} x {} should need {}; {} at least {}.\n", task.chips, task.model,
-                  seconds_in_words(promise.expected), fewer, seconds_in_words(promise.one_less));
+      say("{} x {} should need {}. {} would need at least {}.\n", task.chips, task.model,
+          seconds_in_words(promise.expected), fewer, seconds_in_words(promise.one_less));
   if (promise.shown == task.chips) {
-    return out + fmt::format("An answer in less than {} shows {}, with {:.0f} % to spare.\n",
-                             seconds_in_words(promise.one_less),
-                             is_one ? "it" : fmt::format("all {}", task.chips),
-                             100 * (promise.one_less / promise.expected - 1));
+    return out + say("An answer in less than {} shows {} of {} GPUs, with {:.0f} % to spare.\n",
+                     seconds_in_words(promise.one_less), task.chips, task.chips,
+                     100 * (promise.one_less / promise.expected - 1));
   }
-  const std::string part =
-      promise.shown == 0 ? "none of them" : fmt::format("{} of them", promise.shown);
-  return out + fmt::format(
-                   "So an answer in the expected time shows {}: the host can stand in for the "
-                   "rest.\n",
-                   is_one ? "nothing" : part);
+  return out + say("An answer in the expected time shows only {} of {} GPUs, because the host "
+                   "could do the rest of the work itself.\n",
+                   promise.shown, task.chips);
 }
 
 /// For a processor: some seconds of work.
@@ -106,7 +105,8 @@ compute::Task trial_task(std::uint32_t chips) {
 Outcome<Exit> new_trial(const ComputeOptions& options, const Session& session) {
   compute::Task task = trial_task(options.chips);
   if (!compute::is_for_processors(task)) {
-    return refuse(errc::usage_wrong, "--chips", "too many for a trial on a processor");
+    return refuse(errc::usage_wrong, "--chips",
+                  "That is too many GPUs for a trial on a CPU. Use a smaller number.");
   }
   crypto::SystemRandom().fill(task.seed);
   DAYMARK_CHECK(write_new_file(options.out, compute::print_task(task)));
@@ -114,21 +114,24 @@ Outcome<Exit> new_trial(const ComputeOptions& options, const Session& session) {
                  {"digest", to_hex(compute::digest_of(task))},
                  {"trial", true},
                  {"chips", task.chips}},
-                fmt::format("{} written: a trial, which a processor answers and which shows no "
-                            "chips\nnext: daymark stocktake compute answer {}\n",
-                            options.out, options.out));
+                audit_phrases(session)("wrote {}: a trial that runs on a CPU and shows no "
+                                       "GPUs\nnext: daymark stocktake compute answer {}\n",
+                                       options.out, options.out));
   return Exit::success;
 }
 
 Outcome<Exit> new_task(const ComputeOptions& options, const Session& session) {
   if (options.chips == 0 || options.chips > compute::chips_most) {
-    return refuse(errc::usage_wrong, "--chips", fmt::format("1 to {}", compute::chips_most));
+    return refuse(errc::usage_wrong, "--chips",
+                  fmt::format("The number of GPUs must be from 1 to {}.", compute::chips_most));
   }
   if (options.trial) return new_trial(options, session);
-  if (options.model.empty()) return refuse(errc::usage_wrong, "--model", "name it, or --trial");
+  if (options.model.empty())
+    return refuse(errc::usage_wrong, "--model", "Give a model such as h20-sxm, or use --trial.");
   DAYMARK_TRY(const Millis length, duration_argument("--for", options.length));
   if (length < seconds(1) || length > minutes(20))
-    return refuse(errc::usage_wrong, "--for", "from 1s to 20m, not " + options.length);
+    return refuse(errc::usage_wrong, "--for",
+                  "Expected a duration from 1s to 20m, not " + options.length);
   DAYMARK_TRY(const catalog::Chip chip, chip_named(options, options.model));
   DAYMARK_TRY(const compute::ChipSpeed speed, compute::speed_of(chip));
   compute::Task task =
@@ -145,7 +148,8 @@ Outcome<Exit> new_task(const ComputeOptions& options, const Session& session) {
                  {"seconds_expected", promise.expected},
                  {"chips_shown", promise.shown},
                  {"seconds_least_of_one_less", promise.one_less}},
-                options.out + " written\n" + text_of_promise(task, promise));
+                audit_phrases(session)("wrote {}", options.out) + "\n" +
+                    text_of_promise(task, promise, audit_phrases(session)));
   return Exit::success;
 }
 
@@ -168,8 +172,8 @@ Outcome<Exit> answer_task(const ComputeOptions& options, const Session& session)
   const double seconds = static_cast<double>((clock.tick() - began).value) / 1000;
   DAYMARK_CHECK(write_file(out, answer));
   session.print({{"answer", out}, {"bytes", answer.size()}, {"seconds", seconds}},
-                fmt::format("{} written: {} bytes, {} on this processor\n", out, answer.size(),
-                            seconds_in_words(seconds)));
+                audit_phrases(session)("wrote {}: {} bytes, computed in {} on this CPU\n", out,
+                                       answer.size(), seconds_in_words(seconds)));
   return Exit::success;
 }
 
@@ -177,17 +181,20 @@ Outcome<Exit> answer_task(const ComputeOptions& options, const Session& session)
 Outcome<std::optional<double>> time_taken(const ComputeOptions& options) {
   if (options.took.empty()) return std::nullopt;
   DAYMARK_TRY(const Millis took, duration_argument("--took", options.took));
-  if (took.value <= 0) return refuse(errc::usage_wrong, "--took", "longer than nothing");
+  if (took.value <= 0)
+    return refuse(errc::usage_wrong, "--took",
+                  "The duration must be greater than zero, such as 75s.");
   return static_cast<double>(took.value) / 1000;
 }
 
 /// What an answer that holds says about chips.
 std::string text_of_chips(const compute::Task& task, std::optional<double> took,
-                          std::uint32_t shown) {
-  if (task.model == "trial") return "A trial shows no chips.\n";
-  if (!took) return "How many chips it shows depends on its time: say by --took when you had it.\n";
-  return fmt::format(
-      "Within {} that takes at least {} of {} {}, or what is as fast, wherever they are.\n",
+                          std::uint32_t shown, const Phrasebook& say) {
+  if (task.model == "trial") return say("A trial shows no GPUs.\n");
+  if (!took) return say("To see how many GPUs it shows, give the response time with --took.\n");
+  return say(
+      "Answering within {} needs at least {} of {} {}, or equally fast hardware, in any "
+      "location.\n",
       seconds_in_words(*took), shown, task.chips, task.model);
 }
 
@@ -215,9 +222,11 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
       {"chips_shown", shown},
       {"work_unseen", compute::share_unseen(task.work_probes)},
       {"memory_unseen", compute::share_unseen(task.memory_probes)}};
-  std::string text = fmt::format("{}: {}\n  {}\n", options.answer, checked ? "holds" : "refused",
-                                 sentence(reason, session.language()));
-  if (checked) text += "  " + text_of_chips(task, took, shown);
+  const Phrasebook say = audit_phrases(session);
+  std::string text =
+      fmt::format("{}: {}\n  {}\n", options.answer, say(checked ? "valid" : "rejected"),
+                  sentence(reason, session.language()));
+  if (checked) text += "  " + text_of_chips(task, took, shown, say);
   session.print(document, text);
   return exit_of(checked.has_value() && (!took || task.model == "trial" || shown == task.chips));
 }
@@ -225,53 +234,62 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
 void add_new_task(CLI::App& family, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
   options->catalog = data_path("catalog");
-  CLI::App* command = family.add_subcommand("new", "Make a challenge, and say what it can show");
-  command->add_option("--model", options->model, "The catalogue's name of the chips, e.g. h20-sxm");
-  command->add_option("--chips", options->chips, "How many of them one host is said to have")
+  CLI::App* command =
+      family.add_subcommand("new", "Create a compute challenge and print what an answer can show");
+  command->add_option("--model", options->model, "GPU model from the catalogue, such as h20-sxm");
+  command->add_option("--chips", options->chips, "Number of GPUs that the host claims to have")
       ->capture_default_str();
-  command->add_option("--for", options->length, "How long they read their memory")
+  command
+      ->add_option("--for", options->length,
+                   "How long the GPUs spend reading their memory, from 1s to 20m")
       ->capture_default_str();
-  command->add_option("--outside", options->outside,
-                      "GB/s that the host's processors read from their own memory (default: 1700, "
-                      "or 280 a chip)");
-  command->add_flag("--trial", options->trial, "A small one, which a processor answers");
-  command->add_option("--catalog", options->catalog, "Folder with chips, systems and parts");
+  command->add_option(
+      "--outside", options->outside,
+      "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)");
+  command->add_flag("--trial", options->trial,
+                    "Create a small trial challenge that a CPU can answer");
+  command->add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
   command->add_option("--out", options->out, "File to write")->required();
   command->footer(
-      "Example: daymark stocktake compute new --model h20-sxm --chips 8 --out hall.compute");
-  session.on_run(*command, [options, &session] { return new_task(*options, session); });
+      "Example: daymark stocktake compute new --model h20-sxm --chips 8 --out site.compute");
+  on_run_translated(session, *command, [options, &session] { return new_task(*options, session); });
 }
 
 void add_answer_task(CLI::App& family, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
   CLI::App* command = family.add_subcommand(
-      "answer", "Do the work, on this processor; for accelerators no program is written");
-  command->add_option("challenge", options->task, "From the auditor")->required();
+      "answer", "Answer a compute challenge on this CPU (there is no GPU implementation)");
+  command->add_option("challenge", options->task, "Challenge file from the auditor")->required();
   command->add_option("--out", options->out, "File to write (default: CHALLENGE.answer)");
   command->footer("Example: daymark stocktake compute answer trial.compute");
-  session.on_run(*command, [options, &session] { return answer_task(*options, session); });
+  on_run_translated(session, *command,
+                    [options, &session] { return answer_task(*options, session); });
 }
 
 void add_check_answer(CLI::App& family, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
   options->catalog = data_path("catalog");
   CLI::App* command = family.add_subcommand(
-      "check", "Check an answer; exit 1 where it is refused, or shows fewer chips than stated");
-  command->add_option("challenge", options->task, "As it was made")->required();
-  command->add_option("answer", options->answer, "From the host")->required();
-  command->add_option("--took", options->took,
-                      "From handing over the challenge to having the answer, by your clock: 75s");
-  command->add_option("--outside", options->outside, "As for new");
-  command->add_option("--catalog", options->catalog, "Folder with chips, systems and parts");
-  command->footer("Example: daymark stocktake compute check hall.compute node7.answer --took 75s");
-  session.on_run(*command, [options, &session] { return check_answer(*options, session); });
+      "check", "Check an answer; exit 1 if it is rejected or shows fewer GPUs than claimed");
+  command->add_option("challenge", options->task, "Original challenge file")->required();
+  command->add_option("answer", options->answer, "Answer file from the host")->required();
+  command->add_option(
+      "--took", options->took,
+      "Time from sending the challenge to receiving the answer, by your clock, such as 75s");
+  command->add_option(
+      "--outside", options->outside,
+      "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)");
+  command->add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
+  command->footer("Example: daymark stocktake compute check site.compute node7.answer --took 75s");
+  on_run_translated(session, *command,
+                    [options, &session] { return check_answer(*options, session); });
 }
 
 }  // namespace
 
 void add_stocktake_compute(CLI::App& family, Session& session) {
-  CLI::App* command = family.add_subcommand(
-      "compute", "Work that only so many chips do in time, for those that sign nothing");
+  CLI::App* command =
+      family.add_subcommand("compute", "Count GPUs that can't sign by timing a computation");
   command->require_subcommand(1);
   add_new_task(*command, session);
   add_answer_task(*command, session);

@@ -5,6 +5,7 @@
 
 #include "arguments.h"
 #include "stocktake_judge_files.h"
+#include "stocktake_words.h"
 
 #include "daymark/base/file.h"
 #include "daymark/base/progress.h"
@@ -58,7 +59,8 @@ class StocktakeCommand {
   Outcome<Exit> run() {
     const stocktake::SamplePlan& plan = arguments_.paper.sample;
     if (std::isnan(plan.confidence + plan.tolerance)) {
-      return refuse(errc::usage_wrong, "--confidence and --tolerance", "each is a number");
+      return refuse(errc::usage_wrong, "--confidence, --tolerance",
+                    "Both values must be numbers, such as 95 and 5.");
     }
     DAYMARK_TRY(const evidence::NvidiaVerifier verifier, make_verifier(arguments_.rehearsal_root));
     verifier_ = &verifier;
@@ -154,7 +156,7 @@ class StocktakeCommand {
     PosixCalls calls;
     stocktake::RecordWriter writer(calls, record);
     if (!record.empty()) DAYMARK_CHECK(writer.open(asked.head, asked.answers));
-    Progress progress("answers", asked.answers);
+    Progress progress("stocktake", asked.answers);
     std::uint64_t done = 0;
     const auto take = [&](const std::string& name, ByteView content) -> Outcome<void> {
       if (!record.empty()) DAYMARK_CHECK(writer.add(name, content));
@@ -178,13 +180,13 @@ void add_page_options(CLI::App& command, JudgeArguments& arguments) {
     return command.add_option(name, value, words)->needs(page);
   };
   stocktake::WorkingPaper& paper = arguments.paper;
-  add("--auditor", paper.auditor, "Who counts, for the working paper");
-  add("--audited", paper.audited, "Whose accelerators are counted, for the working paper");
-  add("--confidence", paper.sample.confidence, "Confidence of the sample, in percent")
+  add("--auditor", paper.auditor, "Name of the auditor, for the working paper");
+  add("--audited", paper.audited, "Name of the audited party, for the working paper");
+  add("--confidence", paper.sample.confidence, "Confidence level of the sample, in percent")
       ->check(CLI::Range(50.0, 99.99))
       ->capture_default_str();
   add("--tolerance", paper.sample.tolerance,
-      "The share of absent accelerators that the sample must not miss, in percent")
+      "Share of absent GPUs that the sample must detect, in percent")
       ->check(CLI::Range(0.01, 50.0))
       ->capture_default_str();
 }
@@ -195,38 +197,40 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
   auto arguments = std::make_shared<JudgeArguments>();
   CLI::App* command = family.add_subcommand(
       "judge",
-      "Compare the answers with the list, and say what is proved and what is only reported");
+      "Compare the answers with the inventory list and show what is proved or only reported");
   const auto add = [&](const char* name, auto& value, const char* words) {
     return command->add_option(name, value, words);
   };
   add("files", arguments->files,
-      "The challenge, then the answers, or directories with answers. Several "
-      "challenges of one window are judged together. Or a record alone")
+      "One or more challenges with overlapping windows, followed by answers or directories of "
+      "answers; or a single record file")
       ->required();
   add("--list", arguments->lists,
-      "The auditor's list (default: beside the challenge, ending in .list)")
+      "List file that stocktake new wrote (default: NAME.list beside the challenge)")
       ->allow_extra_args(false);
   add("--before", arguments->before,
-      "The judgement before, a record or what --json printed: names what moved");
+      "Previous result (from --record or --json), to find GPUs that have moved");
   add("--tpm-key", arguments->tpm_keys,
-      "A TPM's key that you know, with its public area: its host's report is L2; may be repeated")
+      "Public key file of a TPM that you know, which lets its host's report reach L2; can be "
+      "repeated")
       ->allow_extra_args(false);
   add("--tpm-authorities", arguments->tpm_authorities,
       "Certificates of the TPM makers that you trust (PEM), to check endorsement certificates");
-  add("--rehearsal-root", arguments->rehearsal_root,
-      "Rehearsal only: judge reports under this root (PEM) instead of NVIDIA's");
+  add("--simulation-root,--rehearsal-root", arguments->rehearsal_root,
+      "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
   add("--as-of", arguments->as_of,
-      "When certificates have to be valid (default: at the end of the window, or now)");
+      "Time at which certificates must be valid, such as 2027-01-31T12:00:00Z (default: the end of "
+      "the window, or now if that is earlier)");
   add_page_options(*command, *arguments);
-  add("--csv", arguments->csv, "Write a line for each accelerator to this file as well");
+  add("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
   add("--record", arguments->record,
-      "Write challenge, list and answers to this file as well: whoever has it judges them anew");
+      "Also write the challenge, list and answers to one file that others can verify again");
   command->footer(
-      "Example: daymark stocktake judge hall.challenge *.answer --page hall.html --record "
-      "hall.record\nExit status: 0 if every listed accelerator signed and nothing else was found, "
-      "else 1");
-  session.on_run(*command,
-                 [arguments, &session] { return StocktakeCommand(*arguments, session).run(); });
+      "Example: daymark stocktake judge site.challenge *.answer --page site.html --record "
+      "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, "
+      "otherwise 1");
+  on_run_translated(session, *command,
+                    [arguments, &session] { return StocktakeCommand(*arguments, session).run(); });
 }
 
 }  // namespace daymark::cli

@@ -83,25 +83,25 @@ Outcome<void> sort_file(const std::string& file, SortedFiles& out) {
   } else {
     const bool is_list = stocktake::is_expected_file(first);
     return refuse(errc::usage_wrong, file,
-                  is_list ? "this is an auditor's list: name it by --list"
-                          : "this is no challenge, answer or record of a stocktake");
+                  is_list ? "This is an auditor's list. Give it with --list."
+                          : "This file is not a stocktake challenge, answer or record.");
   }
   return {};
 }
 
 Outcome<void> check_sorted(const SortedFiles& sorted) {
   const std::size_t others = sorted.challenges.size() + sorted.answers.size();
-  const std::string form = "daymark stocktake judge hall.challenge *.answer";
+  const std::string form = "daymark stocktake judge site.challenge *.answer";
   if (!sorted.records.empty() && (sorted.records.size() > 1 || others > 0)) {
     return refuse(errc::usage_wrong, sorted.records.front(),
-                  "a record has challenge and answers in it: name it alone");
+                  "A record already contains the challenge and answers. Give it as the only file.");
   }
   if (!sorted.records.empty()) return {};
   if (sorted.challenges.empty()) {
-    return refuse(errc::usage_wrong, "stocktake judge", "no challenge was named: " + form);
+    return refuse(errc::usage_wrong, "stocktake judge", "No challenge was given. Example: " + form);
   }
   if (sorted.answers.empty()) {
-    return refuse(errc::usage_wrong, "stocktake judge", "no answer was named: " + form);
+    return refuse(errc::usage_wrong, "stocktake judge", "No answer was given. Example: " + form);
   }
   return {};
 }
@@ -114,7 +114,7 @@ Outcome<std::vector<std::string>> lists_for(const std::string& challenge,
   std::error_code none;
   if (fs::exists(beside, none)) return std::vector{std::move(beside)};
   return refuse(errc::file_not_opened, beside,
-                "the list that was written with the challenge: name it by --list");
+                "use --list to give the list that was written with the challenge");
 }
 
 Outcome<PosedStocktake> parse_posed(const stocktake::PosedFiles& files,

@@ -7,6 +7,7 @@
 
 #include "arguments.h"
 #include "stocktake_places.h"
+#include "stocktake_words.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -71,8 +72,9 @@ Outcome<void> set_window(const NewStocktakeOptions& options, UnixMillis now,
   }
   out.until = out.from + window;
   if (out.until > now && out.until > out.from) return {};
-  return refuse(errc::usage_wrong, options.from.empty() ? "--window" : "--from",
-                "the window would be over already, at " + to_rfc3339(out.until));
+  return refuse(
+      errc::usage_wrong, options.from.empty() ? "--window" : "--from",
+      "The time window must end in the future, but it would end at " + to_rfc3339(out.until));
 }
 
 /// The format's own rules, as whoever answers will hold them.
@@ -80,15 +82,15 @@ Outcome<void> check_challenge(ByteView file) {
   const auto read = stocktake::parse_challenge(file);
   if (read) return {};
   const std::pair<FieldId, const char*> options[] = {{field::stocktake_title, "--title"},
-                                                     {field::stocktake_hall, "--hall"},
+                                                     {field::stocktake_hall, "--site"},
                                                      {field::stocktake_beacon, "--beacon"}};
   const FieldId field = read.error().field;
   const auto* const found =
       std::ranges::find(options, field, &std::pair<FieldId, const char*>::first);
   if (found == std::end(options)) return std::unexpected(Failure(read.error(), "--window"));
   return refuse(errc::usage_wrong, found->second,
-                "too long (a title may have 256 bytes, a name 64), too many, the same twice, or "
-                "with characters that can't be shown");
+                "The values are too long (256 bytes for a title, 64 for a name), too many, given "
+                "twice, or contain unprintable characters.");
 }
 
 /// A stocktake that is ready to be written.
@@ -138,7 +140,9 @@ Outcome<void> write_stocktake(const NewStocktakeOptions& options, const DraftSto
                               const std::string& list) {
   Outcome<void> written = write_both(options, draft, list);
   if (!written && written.error().error.code == errc::file_exists)
-    written.error().detail = "answers may be under way; --replace overwrites challenge and list";
+    written.error().detail =
+        "hosts may already be answering, so use --replace only if you want to overwrite the "
+        "challenge and list";
   return written;
 }
 
@@ -152,38 +156,38 @@ std::vector<std::string> halls_in(const stocktake::ShippingList& papers) {
 
 /// The first few, for people.
 template <class Items, class Print>
-std::string some_of(const Items& items, const Print& print) {
+std::string some_of(const Items& items, const Print& print, const Phrasebook& say) {
   constexpr std::size_t most = 5;
   std::string out;
   for (std::size_t i = 0; i < std::min(items.size(), most); ++i)
     out += (i == 0 ? "" : ", ") + print(items[i]);
-  if (items.size() > most) out += fmt::format(" and {} more", items.size() - most);
+  if (items.size() > most) out += say(" and {} more", items.size() - most);
   return out;
 }
 
 std::string text_of_papers(const NewStocktakeOptions& options,
-                           const stocktake::ShippingList& papers) {
-  std::string out = fmt::format("accelerators expected: {}, read from {}",
-                                papers.accelerators.size(), options.papers);
-  if (papers.servers > 0) out += fmt::format(" as a list of servers ({})", papers.servers);
+                           const stocktake::ShippingList& papers, const Phrasebook& say) {
+  std::string out =
+      say("GPUs expected: {}, read from {}", papers.accelerators.size(), options.papers);
+  if (papers.servers > 0) out += say(" as a list of servers ({})", papers.servers);
   if (!papers.columns.empty()) {
     const auto quoted = [](const std::string& name) { return "\"" + name + "\""; };
-    out += fmt::format(", {} {}", papers.columns.size() == 1 ? "column" : "columns",
-                       some_of(papers.columns, quoted));
+    out += say(papers.columns.size() == 1 ? ", column {}" : ", columns {}",
+               some_of(papers.columns, quoted, say));
   }
   const std::vector<std::string> halls = halls_in(papers);
-  if (!halls.empty()) out += "\nsites in the list: " + some_of(halls, std::identity());
+  if (!halls.empty()) out += say("\nsites in the list: {}", some_of(halls, std::identity(), say));
   const auto line_of = [](std::uint64_t line) { return std::to_string(line); };
   if (!papers.without.empty()) {
-    out += fmt::format("\nwarning: rows without a serial: {} (lines {})", papers.without.size(),
-                       some_of(papers.without, line_of));
+    out += say("\nwarning: rows without a serial: {} (lines {})", papers.without.size(),
+               some_of(papers.without, line_of, say));
   }
   if (papers.doubled.empty()) return out + "\n";
-  const auto doubled = [](const stocktake::DoubledSerial& one) {
-    return fmt::format("{} (lines {})", one.serial, fmt::join(one.lines, ", "));
+  const auto doubled = [&](const stocktake::DoubledSerial& one) {
+    return say("{} (lines {})", one.serial, fmt::join(one.lines, ", "));
   };
-  return out + fmt::format("\nwarning: serials that appear more than once: {}: {}\n",
-                           papers.doubled.size(), some_of(papers.doubled, doubled));
+  return out + say("\nwarning: serials that appear more than once: {}: {}\n", papers.doubled.size(),
+                   some_of(papers.doubled, doubled, say));
 }
 
 bool names_a_server(const stocktake::ExpectedAccelerator& row) {
@@ -192,14 +196,15 @@ bool names_a_server(const stocktake::ExpectedAccelerator& row) {
 }
 
 /// What the hosts have to state, so that the judge can compare it with the papers.
-std::string advice_for_hosts(const DraftStocktake& draft) {
+std::string advice_for_hosts(const DraftStocktake& draft, const Phrasebook& say) {
   std::string out;
   if (draft.papers.servers > 0) {
-    out += "servers are matched by chassis serial: hosts must answer as root, or with --chassis\n";
+    out += say(
+        "servers are matched by chassis serial, so hosts must answer as root or use --chassis\n");
   } else if (std::ranges::any_of(draft.papers.accelerators, names_a_server)) {
     out +=
-        "warning: the models look like servers, but each row counts as one accelerator: add a "
-        "column \"GPU count\"\n";
+        say("warning: the models look like servers, but each row counts as one GPU. Add a column "
+            "\"GPU count\".\n");
   }
   const std::vector<stocktake::Hall>& asked = draft.challenge.halls;
   std::vector<std::string> others = halls_in(draft.papers);
@@ -210,26 +215,29 @@ std::string advice_for_hosts(const DraftStocktake& draft) {
     });
   });
   if (others.empty()) return out;
-  if (asked.empty()) return out + "hosts should answer with --hall and one of the list's names\n";
-  return out + fmt::format("warning: no --hall has these names of the list: {}; {}\n",
-                           some_of(others, std::identity()),
-                           others.size() == listed ? "the list's sites will not be checked"
-                                                   : "their accelerators will count as moved");
+  if (asked.empty())
+    return out + say("hosts should use --site to give their site's name from the list\n");
+  return out + say("warning: these sites are in the list but were not given with --site: {}; {}\n",
+                   some_of(others, std::identity(), say),
+                   say(others.size() == listed ? "the list's sites will not be checked"
+                                               : "their GPUs will count as moved"));
 }
 
 std::string text_of_stocktake(const NewStocktakeOptions& options, const DraftStocktake& draft,
-                              const std::string& list) {
+                              const std::string& list, const Phrasebook& say) {
   const stocktake::Challenge& challenge = draft.challenge;
-  std::string out = text_of_papers(options, draft.papers) + advice_for_hosts(draft);
-  out += fmt::format("hosts may answer from {} until {}\n", to_rfc3339(challenge.from),
-                     to_rfc3339(challenge.until));
+  std::string out = text_of_papers(options, draft.papers, say) + advice_for_hosts(draft, say);
+  out += say("hosts may answer from {} until {}\n", to_rfc3339(challenge.from),
+             to_rfc3339(challenge.until));
   if (challenge.beacons.empty()) {
-    out += "no beacon listens: when and where an answer was made is the host's word (--beacon)\n";
+    out +=
+        say("no --beacon was given, so the time and location of each answer are only self-reported "
+            "by the host\n");
   }
-  out += fmt::format(
-      "{} written, for the hosts\n{} written, for you alone: the judgement needs it\n"
-      "next, on each host: daymark stocktake answer {}\n",
-      options.out, list, std::filesystem::path(options.out).filename().string());
+  out +=
+      say("wrote {}: send it to the hosts\nwrote {}: keep it private; you need it to verify the "
+          "answers\nnext, on each host: daymark stocktake answer {}\n",
+          options.out, list, std::filesystem::path(options.out).filename().string());
   return out;
 }
 
@@ -263,11 +271,14 @@ nlohmann::ordered_json json_of_stocktake(const NewStocktakeOptions& options,
 Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& session) {
   const std::string list = std::filesystem::path(options.out).replace_extension(".list").string();
   if (list == options.out) {
-    return refuse(errc::usage_wrong, "--out", "the list is written beside it, as " + list);
+    return refuse(
+        errc::usage_wrong, "--out",
+        "Use another extension, such as .challenge, because the list is written to " + list);
   }
   DAYMARK_TRY(const DraftStocktake draft, draft_stocktake(options, session.clock()->now()));
   DAYMARK_CHECK(write_stocktake(options, draft, list));
-  session.print(json_of_stocktake(options, draft, list), text_of_stocktake(options, draft, list));
+  session.print(json_of_stocktake(options, draft, list),
+                text_of_stocktake(options, draft, list, audit_phrases(session)));
   return Exit::success;
 }
 
@@ -275,34 +286,40 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
 
 void add_stocktake_new(CLI::App& family, Session& session) {
   auto options = std::make_shared<NewStocktakeOptions>();
-  CLI::App* command = family.add_subcommand(
-      "new", "Make a challenge out of the papers that say which accelerators are here");
+  CLI::App* command =
+      family.add_subcommand("new", "Create a challenge for the hosts from an inventory list");
   const auto add = [&](const char* name, auto& value, const char* words) {
     return command->add_option(name, value, words);
   };
   add("--list", options->papers,
-      "The papers, as CSV or a workbook (.xlsx): serials of accelerators, or serials of servers "
-      "with a GPU count")
+      "Inventory list (CSV or .xlsx) with GPU serials, or server serials and a GPU count")
       ->required();
-  add("--column", options->columns, "The column with the serials, where its name does not tell");
-  add("--sheet", options->sheet, "The sheet of a workbook (default: the first with cells)");
-  add("--window", options->window, "How long hosts may answer: 10m, 2h")->capture_default_str();
-  add("--from", options->from, "When the window opens (RFC 3339; default: now)");
-  add("--title", options->title, "What the hosts and the judgement call this stocktake");
-  add("--hall", options->halls,
-      "NAME=LAT,LON[,KM]: where accelerators stand, and how far from there a host may be by its "
-      "round trips (default: 500 km; 0: any distance)");
+  add("--column", options->columns,
+      "Column that contains the serials (default: detected from the column names)");
+  add("--sheet", options->sheet,
+      "Sheet of the workbook to read (default: the first that is not empty)");
+  add("--window", options->window, "How long hosts have to answer, such as 10m or 2h")
+      ->capture_default_str();
+  add("--from", options->from,
+      "When the window opens, such as 2027-01-31T12:00:00Z (default: now)");
+  add("--title", options->title, "Title of the stocktake, shown to the hosts and in the result");
+  add("--site,--hall", options->halls,
+      "Site as NAME=LAT,LON[,KM], where KM is the greatest distance that a host's round trips may "
+      "allow (default: 500; 0 for no limit)");
   add("--beacon", options->beacons,
-      "KEY.pub=LAT,LON,HOST:PORT: times the hosts; with --charter NAME=HOST:PORT is enough");
-  add("--charter", options->charter, "Names keys and places of beacons");
+      "Beacon that measures the hosts, as KEY.pub=LAT,LON,HOST:PORT, or as NAME=HOST:PORT with "
+      "--charter");
+  add("--charter", options->charter,
+      "Charter file that contains the keys and locations of the beacons");
   add("--out", options->out,
-      "The challenge to write; the list that stays with you is written beside it, as NAME.list")
+      "Challenge file to write; your private list is written beside it as NAME.list")
       ->required();
-  command->add_flag("--replace", options->replace, "Overwrite both files");
+  command->add_flag("--replace", options->replace, "Overwrite an existing challenge and list");
   command->footer(
-      "Example: daymark stocktake new --list shipping.csv --window 10m --out hall.challenge\n"
-      "  --hall north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
-  session.on_run(*command, [options, &session] { return make_stocktake(*options, session); });
+      "Example: daymark stocktake new --list shipping.csv --window 10m --out site.challenge\n"
+      "  --site north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
+  on_run_translated(session, *command,
+                    [options, &session] { return make_stocktake(*options, session); });
 }
 
 }  // namespace daymark::cli

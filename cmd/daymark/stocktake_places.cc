@@ -39,7 +39,9 @@ std::optional<NamedParts> split_argument(const std::string& text) {
 Outcome<order::PlaceE7> place_in(const NamedParts& argument, const std::string& option) {
   const std::string text = argument.parts[0] + "," + argument.parts[1];
   const auto place = geo::LatLon::parse(text);
-  if (!place) return refuse(errc::usage_wrong, option, "no latitude and longitude: " + text);
+  if (!place)
+    return refuse(errc::usage_wrong, option,
+                  "Expected a latitude and longitude such as 1.35,103.82, not " + text);
   const auto e7 = [](double degrees) {
     return static_cast<std::int32_t>(std::lround(degrees * 1e7));
   };
@@ -57,7 +59,7 @@ std::optional<std::uint32_t> kilometres_in(const std::string& text) {
 Outcome<std::string> address_in(const std::string& text) {
   if (net::parse_endpoint(text)) return text;
   return refuse(errc::usage_wrong, "--beacon",
-                "no numeric address with a port, as 192.0.2.1:4460: " + text);
+                "Expected an IP address and port such as 192.0.2.1:4460, not " + text);
 }
 
 /// The key, the place and the name come from the charter.
@@ -66,7 +68,8 @@ Outcome<stocktake::ListeningBeacon> chartered_beacon(const NamedParts& argument,
   const auto beacons = charter.beacon_list();
   const auto found = std::ranges::find(beacons, argument.name, &order::BeaconEntry::name);
   if (found == beacons.end()) {
-    return refuse(errc::usage_wrong, "--beacon", "the charter has no beacon " + argument.name);
+    return refuse(errc::usage_wrong, "--beacon",
+                  "The charter has no beacon named " + argument.name);
   }
   DAYMARK_TRY(std::string address, address_in(argument.parts[0]));
   return stocktake::ListeningBeacon{argument.name, found->key, found->place, std::move(address)};
@@ -85,13 +88,15 @@ Outcome<stocktake::Hall> hall_argument(const std::string& text) {
   const std::optional<NamedParts> argument = split_argument(text);
   const std::size_t count = argument ? argument->parts.size() : 0;
   if (count != 2 && count != 3) {
-    return refuse(errc::usage_wrong, "--hall", "NAME=LAT,LON or NAME=LAT,LON,KM, not " + text);
+    return refuse(
+        errc::usage_wrong, "--site",
+        "Expected NAME=LAT,LON or NAME=LAT,LON,KM, such as north=1.35,103.82, not " + text);
   }
-  DAYMARK_TRY(const order::PlaceE7 place, place_in(*argument, "--hall"));
+  DAYMARK_TRY(const order::PlaceE7 place, place_in(*argument, "--site"));
   const auto radius = count == 3 ? kilometres_in(argument->parts[2]) : hall_radius_km;
   if (!radius) {
-    return refuse(errc::usage_wrong, "--hall",
-                  "no whole number of km up to 20038: " + argument->parts[2]);
+    return refuse(errc::usage_wrong, "--site",
+                  "Expected a radius in whole km, up to 20038, not " + argument->parts[2]);
   }
   return stocktake::Hall{argument->name, place, *radius};
 }
@@ -110,8 +115,9 @@ Outcome<std::vector<stocktake::ListeningBeacon>> beacon_arguments(
     const std::size_t count = argument ? argument->parts.size() : 0;
     const bool is_chartered = count == 1 && !charter.empty();
     if (!is_chartered && count != 3) {
-      return refuse(errc::usage_wrong, "--beacon",
-                    "KEY.pub=LAT,LON,HOST:PORT, or with --charter NAME=HOST:PORT, not " + text);
+      return refuse(
+          errc::usage_wrong, "--beacon",
+          "Expected KEY.pub=LAT,LON,HOST:PORT, or NAME=HOST:PORT with --charter, not " + text);
     }
     DAYMARK_TRY(stocktake::ListeningBeacon one,
                 is_chartered ? chartered_beacon(*argument, known) : keyed_beacon(*argument));

@@ -20,7 +20,7 @@ refused catalog_unknown catalog compare cm384 cm385
 refused file_not_written catalog compare cm384 nvl72 --svg "$work/none/x.svg"
 
 # Chips and systems go by their usual names, and each answer opens with its summary.
-json 0 '(.summary | startswith("The catalogue holds")) and any(.items[]; .id == "h20-sxm" and .kind == "chip")' catalog list
+json 0 '(.summary | startswith("The catalogue contains")) and any(.items[]; .id == "h20-sxm" and .kind == "chip")' catalog list
 json 0 '.items[0].chip == "h20-sxm" and (.summary | contains("NVIDIA H20 SXM 96GB has 148 TFLOPS"))' catalog show H20
 json 0 '.systems == ["cm384", "nvl72"] and (.summary | contains("1.667 times"))' catalog compare CloudMatrix384 'GB200 NVL72'
 json 0 '.figures.memory_gb_per_chip["h20-sxm"].times_reference == 1.2' catalog compare H20 H100

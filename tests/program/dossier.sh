@@ -122,5 +122,5 @@ in_page "$work/mine.html" 'Mine &lt;b&gt;'
 sed -i 's/"genuine"\]/"genuin"]/' "$work/mine.json"
 json 3 '.error.name == "dossier_form"' dossier --form "$work/mine.json" --from "$work/proof"
 daymark dossier --form "$work/mine.json" --from "$work/proof" 2>"$work/err"
-check "the mistake is named" grep -q 'clause 1 (c1): "proof" names "genuin"' "$work/err"
+check "the mistake is named" grep -q 'clause 1 (c1): "proof" names the unknown check "genuin"' "$work/err"
 finish

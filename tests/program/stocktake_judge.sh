@@ -74,7 +74,7 @@ json 0 '(.summary | endswith("without a serial: 1.")) and .basis.proved == 2 and
   stocktake judge servers.challenge servers "${root[@]}" --page servers.html --auditor "Audit Ltd" --confidence 99 \
   --tpm-authorities maker.root.pem --record servers.record
 check "the working paper names the auditor and the confidence" grep -qzE 'Audit Ltd.*with 99 % confidence' servers.html
-check "it says that a row had no serial" grep -q "no serial are in no total: 1" servers.html
+check "it says that a row had no serial" grep -q "no serial and are left out of all totals: 1" servers.html
 json 0 .complete stocktake judge servers.record "${root[@]}"
 json 2 .error stocktake judge servers.challenge servers --page servers.html --tolerance nan
 refused chain_pem stocktake judge servers.challenge servers --tpm-authorities papers.csv

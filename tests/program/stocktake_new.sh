@@ -68,5 +68,5 @@ holds test -z "$(find "$work" -name 'hall.*')"
 daymark keygen b1 --out "$work" >/dev/null
 new 0 '.beacons == [{name: "b1", address: "127.0.0.1:4460"}] and .halls == [{name: "north", radius_km: 50}]' --list "$work/papers.csv" \
   --hall north=1.35,103.82,50 --beacon "$work/b1.pub=1.29,103.85,127.0.0.1:4460"
-new 2 '.error.text | contains("the same twice")' --list "$work/papers.csv" --hall north=1,2 --hall north=3,4
+new 2 '.error.text | contains("given twice")' --list "$work/papers.csv" --hall north=1,2 --hall north=3,4
 finish

@@ -12,12 +12,18 @@
 #include "daymark/device/errors.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/inspection/errors.h"
+#include "daymark/report/story.h"
 
 namespace daymark::inspection {
 
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+template <class... Values>
+std::string worded(Language language, const report::Translated& text, const Values&... values) {
+  return fmt::format(fmt::runtime(text.at(static_cast<std::size_t>(language))), values...);
+}
 
 std::string name_of(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
@@ -33,7 +39,12 @@ Errc worth_of(Level level) {
 
 /// Without its subject, which differs for each accelerator.
 std::string cause_of(const Failure& failure, Language language) {
-  return describe(Failure(failure.error, "", failure.detail), language);
+  // Drivers' libraries give a status code, as in "NVML returned 3".
+  constexpr std::string_view returned = " returned ";
+  std::string detail = failure.detail;
+  if (const std::size_t at = detail.find(returned); at != std::string::npos)
+    detail.replace(at, returned.size(), worded(language, {" returned ", " 返回 ", " 返回 "}));
+  return describe(Failure(failure.error, "", detail), language);
 }
 
 std::string key_of(const stocktake::TpmStatement& tpm) {
@@ -85,8 +96,13 @@ std::string text_of_group(const Group& group, Language language) {
       fmt::format("\n{}  {}\n", name_of(group.level), sentence(worth_of(group.level), language));
   for (const Accelerator* const one : group.members) {
     const evidence::ReportedDevice& device = one->described;
-    out += fmt::format("      {}  serial {}  {}\n", device.product,
-                       device.serial.empty() ? "not stated" : device.serial, device.uuid);
+    out += worded(
+        language,
+        {"      {}  serial {}  {}\n", "      {}  序列号 {}  {}\n", "      {}  序號 {}  {}\n"},
+        device.product,
+        device.serial.empty() ? worded(language, {"not stated", "未提供", "未提供"})
+                              : device.serial,
+        device.uuid);
   }
   for (const std::string& line : group.advice)
     out += fmt::format("    {}\n", line);
@@ -104,10 +120,16 @@ std::string text_of_timing(const stocktake::Challenge& challenge, const Timing& 
     return fmt::format("  {}: {}\n", timing.beacon, describe(timing.outcome.error(), language));
   }
   const ranging::Receipt& said = timing.outcome->said;
-  return fmt::format("  {}: {:.3f} ms, so at most {:.0f} km away, at {}{}\n", timing.beacon,
-                     static_cast<double>(said.least_round_trip.value) / 1e6,
-                     km_most(said.least_round_trip), to_rfc3339(said.time),
-                     is_within(challenge, said.time) ? "" : ", which is outside the window");
+  return worded(language,
+                {"  {}: {:.3f} ms, so at most {:.0f} km away, at {}{}\n",
+                 "  {}：{:.3f} ms，即距离不超过 {:.0f} km，测量于 {}{}\n",
+                 "  {}：{:.3f} ms，即距離不超過 {:.0f} km，測量於 {}{}\n"},
+                timing.beacon, static_cast<double>(said.least_round_trip.value) / 1e6,
+                km_most(said.least_round_trip), to_rfc3339(said.time),
+                is_within(challenge, said.time)
+                    ? ""
+                    : worded(language, {", which is outside the window", "，不在时间窗口内",
+                                        "，不在時間窗口內"}));
 }
 
 Json json_of_failure(const Failure& failure, Language language) {
@@ -156,22 +178,33 @@ std::string to_text(const AnswerReport& report, Language language) {
   const Question& question = report.question;
   const HostAnswer& answer = report.answer;
   const std::string& title = question.challenge.title;
-  std::string out = fmt::format("{}: the answer of {}{}{}, for the auditor\n", report.file,
-                                question.host, question.hall.empty() ? "" : " in " + question.hall,
-                                title.empty() ? "" : " to “" + title + "”");
+  std::string out = worded(
+      language,
+      {"{}: the answer of {}{}{}, for the auditor\n", "{0}：主机 {1}{2} {3}的应答，请交给审计方\n",
+       "{0}：主機 {1}{2} {3}的應答，請交給稽核方\n"},
+      report.file, question.host,
+      question.hall.empty()
+          ? ""
+          : worded(language, {" in {}", "（机房 {}）", "（機房 {}）"}, question.hall),
+      title.empty() ? "" : worded(language, {" to “{}”", "对“{}”", "對「{}」"}, title));
   const std::vector<stocktake::Hall>& halls = question.challenge.halls;
   if (question.hall.empty() && !halls.empty()) {
-    out += fmt::format("It does not say where the host stands: name the hall by --hall ({}).\n",
-                       fmt::join(halls | std::views::transform(&stocktake::Hall::name), ", "));
+    out += worded(language,
+                  {"The answer does not name this host's site. Give it with --site ({}).\n",
+                   "应答未注明本机所在的机房。请用 --site 指定（{}）。\n",
+                   "應答未註明本機所在的機房。請用 --site 指定（{}）。\n"},
+                  fmt::join(halls | std::views::transform(&stocktake::Hall::name), ", "));
   }
   if (!question.chassis.empty())
-    out += fmt::format("Chassis serial: {}\n", fmt::join(question.chassis, ", "));
+    out += worded(language, {"Chassis serial: {}\n", "机箱序列号：{}\n", "機箱序號：{}\n"},
+                  fmt::join(question.chassis, ", "));
   for (const Group& group : grouped(answer, language))
     out += text_of_group(group, language);
-  if (!answer.survey.left_out.empty()) out += "\nNot in the answer\n";
+  if (!answer.survey.left_out.empty())
+    out += worded(language, {"\nNot in the answer\n", "\n未包含在应答中\n", "\n未包含在應答中\n"});
   for (const Failure& one : answer.survey.left_out)
     out += fmt::format("  {}\n", describe(one, language));
-  if (!answer.timings.empty()) out += "\nBeacons\n";
+  if (!answer.timings.empty()) out += worded(language, {"\nBeacons\n", "\n信标\n", "\n信標\n"});
   for (const Timing& one : answer.timings)
     out += text_of_timing(question.challenge, one, language);
   return out;

@@ -60,9 +60,10 @@ TEST(AnswerReport, SaysHowToGetMore) {
       to_text({question, answer_without_tpm, "node7.answer"}, Language::english);
   EXPECT_TRUE(text.contains("\nL0  "));
   EXPECT_FALSE(text.contains("\nL2  "));
-  EXPECT_TRUE(text.contains("turn it on in the firmware's settings"));
+  EXPECT_TRUE(text.contains("enable one in the firmware settings"));
   const HostAnswer denied = answer_with(refuse(errc::inspection_unasked, ""));
-  EXPECT_TRUE(to_text({question, denied, ""}, Language::english).contains("name it by --tpm"));
+  EXPECT_TRUE(to_text({question, denied, ""}, Language::english)
+                  .contains("select this host's TPM with --tpm"));
 }
 
 TEST(AnswerReport, AsksForTheHallWhereNoneWasNamed) {
@@ -70,7 +71,7 @@ TEST(AnswerReport, AsksForTheHallWhereNoneWasNamed) {
   EXPECT_FALSE(to_text({other, answer_without_tpm, ""}, Language::english).contains("--hall"));
   other.hall.clear();
   EXPECT_TRUE(to_text({other, answer_without_tpm, ""}, Language::english)
-                  .contains("--hall (Hall A, Hall B)"));
+                  .contains("--site (Hall A, Hall B)"));
   other.challenge.halls.clear();
   EXPECT_FALSE(to_text({other, answer_without_tpm, ""}, Language::english).contains("--hall"));
 }

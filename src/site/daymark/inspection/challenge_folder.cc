@@ -50,7 +50,8 @@ void ChallengeFolder::look(Clock& clock, const Answer& answer) {
     if (is_challenge_name(at->path())) paths.push_back(at->path().string());
   const std::string problem = failed ? failed.message() : "";
   if (std::exchange(folder_told_, problem) != problem && failed) {
-    tell_(fmt::format("{}: {}; challenges are answered once it is there", folder_, problem));
+    tell_(fmt::format("{}: {}; challenges will be answered once the directory exists", folder_,
+                      problem));
   }
   std::ranges::sort(paths);
   for (const std::string& path : paths)
@@ -89,17 +90,17 @@ void ChallengeFolder::read(const std::string& path, Seen& seen) const {
   seen.from = parsed->from;
   seen.until = parsed->until;
   seen.stage = is_answered(answer_beside(path, host_), seen.digest) ? settled : open;
-  if (seen.stage == settled) tell(path, seen, "answered already");
+  if (seen.stage == settled) tell(path, seen, "already answered");
 }
 
 void ChallengeFolder::try_answer(const std::string& path, Seen& seen, Clock& clock,
                                  const Answer& answer) const {
   const UnixMillis now = clock.now();
   if (now < seen.from) {
-    return tell(path, seen, "will be answered from " + to_rfc3339(seen.from) + " on");
+    return tell(path, seen, "will be answered when its window opens at " + to_rfc3339(seen.from));
   }
   if (now > seen.until) {
-    return tell(path, seen, "came too late: it was open until " + to_rfc3339(seen.until));
+    return tell(path, seen, "came too late: its window closed at " + to_rfc3339(seen.until));
   }
   if (clock.tick() < seen.again) return;
   const AnswerTask task{path, answer_beside(path, host_)};

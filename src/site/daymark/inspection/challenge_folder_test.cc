@@ -107,7 +107,9 @@ TEST_F(ChallengeFolders, WaitForTheWindow) {
   look(at);
   look(at);
   EXPECT_THAT(asked, IsEmpty());
-  EXPECT_THAT(told, ElementsAre(EndsWith("will be answered from 1970-01-01T00:16:40Z on")));
+  EXPECT_THAT(
+      told,
+      ElementsAre(EndsWith("will be answered when its window opens at 1970-01-01T00:16:40Z")));
   clock.time = testing::challenge().from;
   look(at);
   EXPECT_EQ(asked.size(), 1U);

@@ -96,7 +96,7 @@ Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now
   if (!is_early && now <= challenge.until) return {};
   return refuse(
       is_early ? errc::inspection_early : errc::inspection_late, challenge.title,
-      fmt::format("open from {} until {}, and this machine's clock says {}",
+      fmt::format("the window is from {} until {}, and this machine's clock reads {}",
                   to_rfc3339(challenge.from), to_rfc3339(challenge.until), to_rfc3339(now)));
 }
 
@@ -112,7 +112,8 @@ Outcome<std::string> choose_hall(const stocktake::Challenge& challenge, const st
   if (found == halls.end()) found = std::ranges::find_if(halls, alike);
   if (found != halls.end()) return found->name;
   const auto names = halls | std::views::transform(&stocktake::Hall::name);
-  return refuse(errc::inspection_hall, named, fmt::format("it has {}", fmt::join(names, ", ")));
+  return refuse(errc::inspection_hall, named,
+                fmt::format("its sites are {}", fmt::join(names, ", ")));
 }
 
 Outcome<HostAnswer> answer_stocktake(const Question& question, const Means& means) {

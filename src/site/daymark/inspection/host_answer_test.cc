@@ -111,8 +111,8 @@ TEST(Window, RefusesAnswersBeforeAndAfterWithTheTimes) {
   const auto late = check_window(challenge, challenge.until + Millis{1});
   EXPECT_EQ(late.error().error.code, errc::inspection_late);
   EXPECT_EQ(late.error().detail,
-            "open from 1970-01-01T00:16:40Z until 1970-01-01T00:17:40Z, and this machine's clock "
-            "says 1970-01-01T00:17:40.001Z");
+            "the window is from 1970-01-01T00:16:40Z until 1970-01-01T00:17:40Z, and this "
+            "machine's clock reads 1970-01-01T00:17:40.001Z");
 }
 
 TEST(HallChoice, TakesTheChallengesOwnNames) {
@@ -122,7 +122,7 @@ TEST(HallChoice, TakesTheChallengesOwnNames) {
   EXPECT_EQ(choose_hall(challenge, "").value(), "") << "nobody said which";
   const auto other = choose_hall(challenge, "Hall C");
   EXPECT_EQ(other.error().error.code, errc::inspection_hall);
-  EXPECT_EQ(other.error().detail, "it has Hall A, Hall B");
+  EXPECT_EQ(other.error().detail, "its sites are Hall A, Hall B");
   challenge.halls = {{"HALL B", {}, 1}, {"Hall B", {}, 1}};
   EXPECT_EQ(choose_hall(challenge, "Hall B").value(), "Hall B") << "the same name comes first";
   challenge.halls.pop_back();

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
 #include "daymark/catalog/catalog.h"
 
@@ -53,7 +54,7 @@ inline constexpr double tolerance = 0.02;
 [[nodiscard]] std::size_t deviations(const SystemCheck& check);
 
 /// A table for people; both numbers of every total.
-[[nodiscard]] std::string to_text(const SystemCheck& check);
+[[nodiscard]] std::string to_text(const SystemCheck& check, Language language = Language::english);
 
 /// {"system","name","chip","totals":[{"what","unit","from_parts","computed","published","ratio",
 /// "agreement","others":[{"from_parts","computed","ratio","source"}]}],"deviations","source",
@@ -62,7 +63,8 @@ inline constexpr double tolerance = 0.02;
 
 /// An entry with every figure and where it comes from; `id` is a chip or a system. Errors:
 /// errc::catalog_unknown.
-[[nodiscard]] Outcome<std::string> show_text(const Catalog& catalog, std::string_view id);
+[[nodiscard]] Outcome<std::string> show_text(const Catalog& catalog, std::string_view id,
+                                             Language language = Language::english);
 [[nodiscard]] Outcome<std::string> show_json(const Catalog& catalog, std::string_view id);
 
 }  // namespace daymark::catalog

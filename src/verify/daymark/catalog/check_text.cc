@@ -8,6 +8,7 @@
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/names.h"
+#include "daymark/catalog/phrasebook.h"
 
 namespace daymark::catalog {
 
@@ -117,36 +118,37 @@ ordered_json json_of(const TotalCheck& total) {
   return out;
 }
 
-std::string amount(const Figure& figure, const std::string& unit) {
-  if (!figure) return "not known";
-  return fmt::format("{:g}{}{}", *figure, unit.empty() ? "" : " ", unit);
+std::string amount(const Figure& figure, const std::string& unit, const Phrasebook& say) {
+  if (!figure) return say("not known");
+  return fmt::format("{:g}{}{}", *figure, unit.empty() ? "" : " ", say.find(unit));
 }
 
-std::string verdict_of(const TotalCheck& total) {
-  if (total.agreement != Agreement::deviates) return word_of(total.agreement);
-  return fmt::format("deviates by {:+.1f} %", (total.ratio.value_or(1) - 1) * 100);
+std::string verdict_of(const TotalCheck& total, const Phrasebook& say) {
+  if (total.agreement != Agreement::deviates) return say(word_of(total.agreement));
+  return say("deviates by {:+.1f} %", (total.ratio.value_or(1) - 1) * 100);
 }
 
 }  // namespace
 
-std::string to_text(const SystemCheck& check) {
-  std::string out = fmt::format("{}: {}\n", check.system->id, check.system->name);
+std::string to_text(const SystemCheck& check, Language language) {
+  const Phrasebook say = catalog_phrases(language);
+  const System& system = *check.system;
+  std::string out = fmt::format("{}: {}\n", system.id, say.find(system.name));
   for (const TotalCheck& total : check.totals) {
-    out += fmt::format("  {:<42} {:<28} = {:<16} published {:<14} {}\n", total.what,
-                       total.from_parts, amount(total.computed, total.unit),
-                       amount(total.published, total.unit), verdict_of(total));
+    out += say("  {:<42} {:<28} = {:<16} published {:<14} {}\n", say.find(total.what),
+               total.from_parts, amount(total.computed, total.unit, say),
+               amount(total.published, total.unit, say), verdict_of(total, say));
     for (const OtherTotal& other : total.others) {
-      out += fmt::format("  {:<42} {:<28} = {:<16} by {} ({})\n", "  with another figure",
-                         other.from_parts, amount(other.computed, total.unit), other.from.source,
-                         other.from.date);
+      out += say("  {:<42} {:<28} = {:<16} by {} ({})\n", say("  with another value"),
+                 other.from_parts, amount(other.computed, total.unit, say), other.from.source,
+                 other.from.date);
     }
   }
-  const std::size_t wrong = deviations(check);
-  out += fmt::format("  {} of {} totals deviate by more than {:g} %; source {} ({})\n", wrong,
-                     check.totals.size(), tolerance * 100, check.system->from.source,
-                     check.system->from.date);
-  if (!check.system->from.note.empty()) out += fmt::format("  note: {}\n", check.system->from.note);
-  return out;
+  out += say("  {} of {} totals deviate by more than {:g} %; source {} ({})\n", deviations(check),
+             check.totals.size(), tolerance * 100, system.from.source, system.from.date);
+  if (say.is_english() && !system.from.note.empty())
+    out += fmt::format("  note: {}\n", system.from.note);
+  return out + notes_hint(say, "check " + system.id);
 }
 
 std::string to_json(const SystemCheck& check) {
@@ -163,14 +165,18 @@ std::string to_json(const SystemCheck& check) {
   return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
 }
 
-Outcome<std::string> show_text(const Catalog& catalog, std::string_view id) {
+Outcome<std::string> show_text(const Catalog& catalog, std::string_view id, Language language) {
   DAYMARK_TRY(const std::vector<Line> lines, lines_of(catalog, id));
+  const Phrasebook say = catalog_phrases(language);
   std::string out;
   for (const Line& line : lines) {
-    const std::string value = line.is_figure ? amount(line.figure, line.unit) : line.text;
-    if (!value.empty()) out += fmt::format("{:<24}{}\n", line.key, value);
+    const std::string_view key = line.key;
+    if (!say.is_english() && (key == "source" || key == "note")) continue;
+    const std::string value =
+        line.is_figure ? amount(line.figure, line.unit, say) : std::string(say.find(line.text));
+    if (!value.empty()) out += fmt::format("{:<24}{}\n", say.find(key), value);
   }
-  return out;
+  return out + notes_hint(say, "show " + lines.front().text);
 }
 
 Outcome<std::string> show_json(const Catalog& catalog, std::string_view id) {

@@ -51,7 +51,8 @@ struct Comparison {
 [[nodiscard]] Figure times(const Figure& figure, const Figure& reference);
 
 /// A table for people: every figure, and as a multiple of the last system's.
-[[nodiscard]] std::string to_text(const Comparison& comparison);
+[[nodiscard]] std::string to_text(const Comparison& comparison,
+                                  Language language = Language::english);
 
 /// {"systems","reference","figures":{NAME:{SYSTEM:{"value","times_reference","published",
 /// "from_parts","ratio","others"}}}}: the last four for totals alone, "ratio" is published to

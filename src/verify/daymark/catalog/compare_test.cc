@@ -48,7 +48,8 @@ TEST(Compare, ShowsBothNumbersWhereTheyDiffer) {
   EXPECT_FALSE(link["others"][0]["source"].get<std::string>().empty());
   const std::vector<std::string> ids{"cm384", "nvl72"};
   const std::string text = to_text(compare_systems(compared_catalog(), ids).value());
-  for (const char* part : {"288.8", "299.5", "268.8", "301.1", "1.039 times", "not what the parts"})
+  for (const char* part :
+       {"288.8", "299.5", "268.8", "301.1", "1.039 times", "differ from the sum of the parts"})
     EXPECT_TRUE(text.contains(part)) << part;
   const std::vector<std::string> rack{"nvl72"};
   EXPECT_FALSE(to_text(compare_systems(compared_catalog(), rack).value()).contains("not what"));

@@ -5,6 +5,7 @@
 
 #include "daymark/catalog/compare.h"
 #include "daymark/catalog/figure_text_internal.h"
+#include "daymark/catalog/phrasebook.h"
 
 namespace daymark::catalog {
 
@@ -14,66 +15,71 @@ constexpr std::size_t what_width = 40;
 constexpr std::size_t value_width = 22;
 
 /// "300      1.67x": the figure and how many times the reference it is, if one is given.
-std::string cell_of(const Figure& figure, const Figure& reference) {
+std::string cell_of(const Figure& figure, const Figure& reference, const Phrasebook& say) {
   const Figure share = times(figure, reference);
   const std::string multiple = share ? fmt::format("{}x", short_number(*share)) : "";
-  return fmt::format("{:<10}{:<{}}", short_text(figure), multiple, value_width - 10);
+  return fmt::format("{:<10}{:<{}}", say.find(short_text(figure)), multiple, value_width - 10);
 }
 
 /// `figure` says which of a value's figures the line shows.
 template <class Of>
-std::string line_of(const std::string& title, const ComparedFigure& row, const Of& figure) {
+std::string line_of(const std::string& title, const ComparedFigure& row, const Of& figure,
+                    const Phrasebook& say) {
   std::string out = fmt::format("{:<{}}", title, what_width);
   const Figure reference = std::invoke(figure, row.values.back());
   for (const ComparedValue& value : row.values) {
     const bool is_reference = &value == &row.values.back();
-    out += cell_of(std::invoke(figure, value), is_reference ? Figure{} : reference);
+    out += cell_of(std::invoke(figure, value), is_reference ? Figure{} : reference, say);
   }
   out.erase(out.find_last_not_of(' ') + 1);
   return out + "\n";
 }
 
-std::string table_rows(const std::vector<ComparedFigure>& rows, const std::string& before) {
+std::string table_rows(const std::vector<ComparedFigure>& rows, const std::string& before,
+                       const Phrasebook& say) {
   std::string out;
   for (const ComparedFigure& row : rows) {
     const std::string unit = row.unit.empty() ? "" : ", " + row.unit;
-    out += line_of(fmt::format("{}{}{}", before, row.what, unit), row, &ComparedValue::figure);
+    out += line_of(fmt::format("{}{}{}", before, say.find(row.what), unit), row,
+                   &ComparedValue::figure, say);
     if (!row.is_disputed()) continue;
-    out += line_of(before + "  from parts", row, [](const ComparedValue& value) {
-      return value.check.computed ? value.check.computed : value.published;
-    });
+    out += line_of(
+        before + say("  from parts"), row,
+        [](const ComparedValue& value) {
+          return value.check.computed ? value.check.computed : value.published;
+        },
+        say);
   }
   return out;
 }
 
-std::string ratio_text(const Figure& ratio) {
-  return ratio ? fmt::format("{:.3f} times", *ratio) : "beside";
+std::string ratio_text(const Figure& ratio, const Phrasebook& say) {
+  return ratio ? say("{:.3f} times", *ratio) : say("beside");
 }
 
 /// Both numbers of a total, and where the published one may come from.
-std::string dispute_of(const System& system, const ComparedFigure& row, const TotalCheck& check) {
-  std::string out =
-      fmt::format("  {}, {}: {} {} are published, {} the {} of {}\n", system.id, row.what,
-                  short_text(check.published), row.unit, ratio_text(check.ratio),
-                  short_text(check.computed), check.from_parts);
+std::string dispute_of(const System& system, const ComparedFigure& row, const TotalCheck& check,
+                       const Phrasebook& say) {
+  std::string out = say("  {}, {}: {} {} are published, {} the {} of {}\n", system.id,
+                        say.find(row.what), short_text(check.published), row.unit,
+                        ratio_text(check.ratio, say), short_text(check.computed), check.from_parts);
   for (const OtherTotal& other : check.others) {
-    out += fmt::format("    {} the {} of {}, by {} ({})\n", ratio_text(other.ratio),
-                       short_number(other.computed), other.from_parts, other.from.source,
-                       other.from.date);
+    out += say("    {} the {} of {}, by {} ({})\n", ratio_text(other.ratio, say),
+               short_number(other.computed), other.from_parts, other.from.source, other.from.date);
   }
   return out;
 }
 
-std::string disputes_of(const Comparison& comparison) {
+std::string disputes_of(const Comparison& comparison, const Phrasebook& say) {
   std::string out;
   for (const ComparedFigure& row : comparison.totals) {
     for (std::size_t i = 0; i < row.values.size(); ++i) {
       const TotalCheck& check = row.values[i].check;
       if (check.agreement == Agreement::deviates)
-        out += dispute_of(*comparison.systems[i], row, check);
+        out += dispute_of(*comparison.systems[i], row, check, say);
     }
   }
-  return out.empty() ? out : "published totals that are not what the parts give:\n" + out;
+  return out.empty() ? out : say("published totals that differ from the sum of the parts:\n") + out;
 }
 
 nlohmann::ordered_json others_json(const TotalCheck& check) {
@@ -103,21 +109,24 @@ nlohmann::ordered_json value_json(const ComparedValue& value, const Figure& refe
 
 }  // namespace
 
-std::string to_text(const Comparison& comparison) {
+std::string to_text(const Comparison& comparison, Language language) {
+  const Phrasebook say = catalog_phrases(language);
+  std::string command = "compare";
   std::string out;
   std::string heads = fmt::format("{:<{}}", "", what_width);
   for (const System* const system : comparison.systems) {
-    out += fmt::format("{}: {}; source {} ({})\n", system->id, system->name, system->from.source,
-                       system->from.date);
+    out += say("{}: {}; source {} ({})\n", system->id, say.find(system->name), system->from.source,
+               system->from.date);
+    command += " " + system->id;
     heads += fmt::format("{:<{}}", system->id, value_width);
   }
   heads.erase(heads.find_last_not_of(' ') + 1);
   out += heads + "\n";
   if (comparison.single_chips.size() < comparison.systems.size())
-    out += table_rows(comparison.totals, "");
-  out += "of one chip\n" + table_rows(comparison.per_chip, "  ");
-  out += "of one watt\n" + table_rows(comparison.per_watt, "  ");
-  return out + disputes_of(comparison);
+    out += table_rows(comparison.totals, "", say);
+  out += say("per chip\n") + table_rows(comparison.per_chip, "  ", say);
+  out += say("per watt\n") + table_rows(comparison.per_watt, "  ", say);
+  return out + disputes_of(comparison, say) + notes_hint(say, command);
 }
 
 std::string to_json(const Comparison& comparison) {

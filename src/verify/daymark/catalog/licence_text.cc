@@ -52,8 +52,8 @@ std::string to_text(const LicenceRequest& request, const LicenceVerdict& verdict
                                 request.chips, request.chip->name, hours);
   for (const LimitCheck& check : verdict.limits)
     out += limit_text(check);
-  if (verdict.limits.empty()) out += "  no limit of a licence was given\n";
-  return out + "export rules of the day:\n" + verdict_text(verdict.rules);
+  if (verdict.limits.empty()) out += "  no licence limit was given\n";
+  return out + "export rules on that date:\n" + verdict_text(verdict.rules);
 }
 
 std::string to_json(const LicenceRequest& request, const LicenceVerdict& verdict) {

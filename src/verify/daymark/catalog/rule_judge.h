@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "daymark/base/error_table.h"
 #include "daymark/catalog/catalog.h"
 #include "daymark/catalog/rules.h"
 
@@ -70,7 +71,8 @@ struct ChipStandings {
 };
 
 /// For people: a table of chips by days, then each standing with the rule and its arithmetic.
-[[nodiscard]] std::string to_text(std::span<const ChipStandings> chips);
+[[nodiscard]] std::string to_text(std::span<const ChipStandings> chips,
+                                  Language language = Language::english);
 
 /// {"chip","name","figures":{"tpp","performance_density","memory_gb_per_s","link_gb_per_s"},
 /// "standings":[{"on","standing","needs_export_licence","grounds":[{"rule_set","clause","line",

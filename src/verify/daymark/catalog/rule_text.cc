@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/catalog/figure_text_internal.h"
+#include "daymark/catalog/phrasebook.h"
 #include "daymark/catalog/rule_judge.h"
 #include "daymark/catalog/rule_text_internal.h"
 
@@ -18,13 +19,14 @@ std::string_view holds_word(Holds holds) {
   return holds == Holds::yes ? "yes" : "no";
 }
 
-std::string measured_text(const ChipMeasures& measures, ChipMetric metric, const char* unit) {
+std::string measured_text(const ChipMeasures& measures, ChipMetric metric, const char* unit,
+                          const Phrasebook& say) {
   const MeasuredFigure& figure = measures.at(metric);
-  const std::string value = short_text(figure.value) + (figure.value ? unit : "");
+  const std::string value = figure.value ? short_text(figure.value) + unit : say("not known");
   return figure.arithmetic.empty() ? value : fmt::format("{} = {}", value, figure.arithmetic);
 }
 
-std::string standings_table(std::span<const ChipStandings> chips) {
+std::string standings_table(std::span<const ChipStandings> chips, const Phrasebook& say) {
   std::size_t width = 0;
   for (const ChipStandings& one : chips)
     width = std::max(width, one.chip->id.size() + 2);
@@ -35,27 +37,28 @@ std::string standings_table(std::span<const ChipStandings> chips) {
     out.erase(out.find_last_not_of(' ') + 1);
     out += fmt::format("\n{:<{}}", one.chip->id, width);
     for (const RuleVerdict& verdict : one.verdicts)
-      out += fmt::format("{:<{}}", word_of(verdict.standing), day_width);
+      out += fmt::format("{:<{}}", say(word_of(verdict.standing)), day_width);
   }
   out.erase(out.find_last_not_of(' ') + 1);
   return out + "\n";
 }
 
-std::string ground_text(const RuleFinding& finding) {
+std::string ground_text(const RuleFinding& finding, const Phrasebook& say) {
   const ExportRule& rule = *finding.rule;
-  return fmt::format("    {}{}{}, line {}: {}\n", rule.set, rule.set.empty() ? "" : " ",
-                     rule.clause, rule.line, finding.arithmetic);
+  return say("    {}{}{}, line {}: {}\n", rule.set, rule.set.empty() ? "" : " ",
+             say.find(rule.clause), rule.line, say.translate(finding.arithmetic));
 }
 
-std::string grounds_text(const ChipStandings& one) {
+std::string grounds_text(const ChipStandings& one, Language language) {
+  const Phrasebook say = catalog_phrases(language);
   const ChipMeasures measures = measure(*one.chip);
-  std::string out = fmt::format("\n{}: TPP {}; density {}; memory {}; link {}\n", one.chip->name,
-                                measured_text(measures, ChipMetric::tpp, ""),
-                                measured_text(measures, ChipMetric::density, ""),
-                                measured_text(measures, ChipMetric::memory, " GB/s"),
-                                measured_text(measures, ChipMetric::link, " GB/s"));
+  std::string out = say("\n{}: TPP {}; density {}; memory {}; link {}\n", say.find(one.chip->name),
+                        measured_text(measures, ChipMetric::tpp, "", say),
+                        measured_text(measures, ChipMetric::density, "", say),
+                        measured_text(measures, ChipMetric::memory, " GB/s", say),
+                        measured_text(measures, ChipMetric::link, " GB/s", say));
   for (const RuleVerdict& verdict : one.verdicts)
-    out += verdict_text(verdict);
+    out += verdict_text(verdict, language);
   return out;
 }
 
@@ -97,19 +100,20 @@ nlohmann::ordered_json verdict_json(const RuleVerdict& verdict) {
   return out;
 }
 
-std::string verdict_text(const RuleVerdict& verdict) {
-  std::string out = fmt::format("  {}  {}\n", verdict.day, word_of(verdict.standing));
-  if (verdict.findings.empty()) out += "    the table has no rule of this day\n";
+std::string verdict_text(const RuleVerdict& verdict, Language language) {
+  const Phrasebook say = catalog_phrases(language);
+  std::string out = fmt::format("  {}  {}\n", verdict.day, say(word_of(verdict.standing)));
+  if (verdict.findings.empty()) out += say("    the table has no rule for this date\n");
   for (const RuleFinding& finding : verdict.grounds())
-    out += ground_text(finding);
+    out += ground_text(finding, say);
   return out;
 }
 
-std::string to_text(std::span<const ChipStandings> chips) {
+std::string to_text(std::span<const ChipStandings> chips, Language language) {
   if (chips.empty()) return {};
-  std::string out = standings_table(chips);
+  std::string out = standings_table(chips, catalog_phrases(language));
   for (const ChipStandings& one : chips)
-    out += grounds_text(one);
+    out += grounds_text(one, language);
   return out;
 }
 

@@ -13,6 +13,7 @@ namespace daymark::catalog {
 [[nodiscard]] nlohmann::ordered_json verdict_json(const RuleVerdict& verdict);
 
 /// The day with the standing, and a line for each ground.
-[[nodiscard]] std::string verdict_text(const RuleVerdict& verdict);
+[[nodiscard]] std::string verdict_text(const RuleVerdict& verdict,
+                                       Language language = Language::english);
 
 }  // namespace daymark::catalog

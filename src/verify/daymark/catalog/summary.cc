@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/catalog/figure_text_internal.h"
+#include "daymark/catalog/phrasebook.h"
 
 namespace daymark::catalog {
 
@@ -15,92 +16,94 @@ namespace {
 using Phrases = std::vector<std::string>;
 
 /// "a, b and c"
-std::string listed(Phrases phrases) {
+std::string listed(Phrases phrases, const Phrasebook& say) {
   std::string last = std::move(phrases.back());
   phrases.pop_back();
-  return phrases.empty() ? last : fmt::format("{} and {}", fmt::join(phrases, ", "), last);
+  return phrases.empty() ? last : say("{} and {}", fmt::join(phrases, say.find(", ")), last);
 }
 
 /// Leaves out a figure that is not known.
-void add_known(Phrases& out, const Figure& figure, std::string_view words) {
-  if (figure) out.push_back(short_number(*figure) + std::string(words));
-}
-
-std::string entry_clause(const NamedEntry& entry) {
+std::string entry_clause(const NamedEntry& entry, const Phrasebook& say) {
   Phrases has;
+  const auto add_known = [&](const Figure& figure, std::string_view words) {
+    if (figure) has.push_back(say(words, short_number(*figure)));
+  };
   if (const Chip* const chip = entry.chip) {
-    add_known(has, chip->bf16_tflops, " TFLOPS of dense BF16 compute");
-    add_known(has, chip->mem_gb, " GB of memory");
-    add_known(has, chip->mem_gb_per_s, " GB/s of memory bandwidth");
+    add_known(chip->bf16_tflops, "{} TFLOPS of dense BF16 compute");
+    add_known(chip->mem_gb, "{} GB of memory");
+    add_known(chip->mem_gb_per_s, "{} GB/s of memory bandwidth");
   } else {
-    add_known(has, entry.system->chips, " chips");
-    add_known(has, entry.system->bf16_pflops, " PFLOPS of dense BF16 compute");
-    add_known(has, entry.system->mem_tb, " TB of memory");
+    add_known(entry.system->chips, "{} chips");
+    add_known(entry.system->bf16_pflops, "{} PFLOPS of dense BF16 compute");
+    add_known(entry.system->mem_tb, "{} TB of memory");
   }
   const bool is_chip = entry.chip != nullptr;
   const Provenance& from = is_chip ? entry.chip->from : entry.system->from;
-  return fmt::format("the {} has {}{}", is_chip ? full_name(*entry.chip) : entry.system->name,
-                     has.empty() ? "no known compute or memory figure" : listed(has),
-                     from.confidence == "low" ? " (from weak sources)" : "");
+  return say("the {} has {}{}", say.find(is_chip ? full_name(*entry.chip) : entry.system->name),
+             has.empty() ? say("no known compute or memory specification") : listed(has, say),
+             from.confidence == "low" ? say(" (from weak sources)") : "");
 }
 
-std::string check_clause(const SystemCheck& check) {
+std::string check_clause(const SystemCheck& check, const Phrasebook& say) {
   const auto agreeing = static_cast<std::size_t>(
       std::ranges::count(check.totals, Agreement::consistent, &TotalCheck::agreement));
   const std::size_t wrong = deviations(check);
   if (agreeing + wrong == 0)
-    return fmt::format("no published total of the {} can be checked", check.system->name);
+    return say("no published total of the {} can be checked", say.find(check.system->name));
   if (wrong == 0) {
-    return fmt::format("every published total of the {} that can be checked agrees within {:g}%",
-                       check.system->name, tolerance * 100);
+    return say("every published total of the {} that can be checked agrees within {:g}%",
+               say.find(check.system->name), tolerance * 100);
   }
-  return fmt::format("the {} deviates in {} of the {} published totals that can be checked",
-                     check.system->name, wrong, agreeing + wrong);
+  return say("the {} deviates in {} of the {} published totals that can be checked",
+             say.find(check.system->name), wrong, agreeing + wrong);
 }
 
-std::string comparison_clause(const Comparison& comparison, std::size_t index) {
+std::string comparison_clause(const Comparison& comparison, std::size_t index,
+                              const Phrasebook& say) {
   Phrases has;
   for (const ComparedFigure& row : comparison.totals) {
     const Figure ratio = times(row.values[index].figure(), row.values.back().figure());
     if (!ratio || row.name == "chips" || row.name.starts_with("scaleup")) continue;
     const std::string what = row.name == "power_kw" ? "power draw" : row.what;
-    has.push_back(fmt::format("{} times the {}{}", short_number(*ratio), what,
-                              row.name.starts_with("dense") ? " compute" : ""));
+    has.push_back(say("{} times the {}{}", short_number(*ratio), say.find(what),
+                      row.name.starts_with("dense") ? " compute" : ""));
   }
-  return fmt::format("the {} has {} {} the {}", comparison.systems[index]->name,
-                     has.empty() ? "no compute, memory or power figure" : listed(has),
-                     has.empty() ? "to compare with" : "of", comparison.systems.back()->name);
+  const std::string_view name = say.find(comparison.systems[index]->name);
+  const std::string_view reference = say.find(comparison.systems.back()->name);
+  if (has.empty())
+    return say("the {} has no compute, memory or power specification to compare with the {}", name,
+               reference);
+  return say("the {} has {} of the {}", name, listed(has, say), reference);
 }
 
 /// "the US rules for China in force on 2025-09-01"
-std::string rules_phrase(const RuleVerdict& verdict) {
+std::string rules_phrase(const RuleVerdict& verdict, const Phrasebook& say) {
   const auto title = [](const RuleFinding& finding) { return finding.rule->title; };
   const std::string first = verdict.findings.empty() ? "" : title(verdict.findings.front());
   const bool is_shared =
       std::cmp_equal(std::ranges::count(verdict.findings, first, title), verdict.findings.size());
-  return fmt::format("the {} in force on {}",
-                     first.empty() || !is_shared ? "listed export rules" : first, verdict.day);
+  return say("the {} in force on {}",
+             say.find(first.empty() || !is_shared ? "listed export rules" : first), verdict.day);
 }
 
 std::string standing_clause(const std::string& subject, const Chip& chip,
-                            const RuleVerdict& verdict) {
+                            const RuleVerdict& verdict, const Phrasebook& say) {
   if (verdict.needs_licence() == Holds::no)
-    return subject + " is below the thresholds for an export licence";
+    return say("{} is below the thresholds for an export licence", subject);
   if (verdict.needs_licence() == Holds::unknown) {
-    return fmt::format("it is undecided whether {} needs an export licence, because {}", subject,
-                       verdict.findings.empty() ? "no rule is listed for that day"
-                                                : "one of its figures is not known");
+    return say("it is undecided whether {} needs an export licence, because {}", subject,
+               say(verdict.findings.empty() ? "no rule is listed for that day"
+                                            : "one of its specifications is not known"));
   }
-  std::string needs = subject + " is in a class that needs an export licence";
+  std::string needs = say("{} is in a class that needs an export licence", subject);
   if (verdict.standing == Standing::case_by_case)
-    return needs + ", which can be reviewed case by case";
+    return needs + say(", which can be reviewed case by case");
   const auto is_closed = [](const RuleFinding& finding) {
     return !finding.applies && finding.rule->effect == RuleEffect::case_by_case;
   };
   if (std::ranges::none_of(verdict.findings, is_closed)) return needs;
-  return fmt::format(
-      "{} wherever those rules reach it, and case-by-case review does not apply to {} chips", needs,
-      chip.vendor);
+  return say("{} wherever those rules reach it, and case-by-case review does not apply to {} chips",
+             needs, chip.vendor);
 }
 
 std::string limits_phrase(const std::vector<LimitCheck>& limits) {
@@ -114,44 +117,49 @@ std::string limits_phrase(const std::vector<LimitCheck>& limits) {
 
 }  // namespace
 
-std::string summary_of(std::span<const NamedEntry> entries) {
+std::string summary_of(std::span<const NamedEntry> entries, Language language) {
+  const Phrasebook say = catalog_phrases(language);
   Phrases clauses;
   for (const NamedEntry& entry : entries)
-    clauses.push_back(entry_clause(entry));
-  return fmt::format("By published figures, {}.", fmt::join(clauses, "; "));
+    clauses.push_back(entry_clause(entry, say));
+  return say("By published specifications, {}.", fmt::join(clauses, say.find("; ")));
 }
 
-std::string summary_of(std::span<const SystemCheck> checks) {
+std::string summary_of(std::span<const SystemCheck> checks, Language language) {
+  const Phrasebook say = catalog_phrases(language);
   Phrases clauses;
   for (const SystemCheck& check : checks)
-    clauses.push_back(check_clause(check));
-  return fmt::format("When totals are recomputed from the parts, {}.", fmt::join(clauses, "; "));
+    clauses.push_back(check_clause(check, say));
+  return say("When totals are recomputed from the parts, {}.", fmt::join(clauses, say.find("; ")));
 }
 
-std::string summary_of(const Comparison& comparison) {
+std::string summary_of(const Comparison& comparison, Language language) {
+  const Phrasebook say = catalog_phrases(language);
   Phrases clauses;
   for (std::size_t i = 0; i + 1 < comparison.systems.size(); ++i)
-    clauses.push_back(comparison_clause(comparison, i));
-  return fmt::format("By published figures, {}.", fmt::join(clauses, "; "));
+    clauses.push_back(comparison_clause(comparison, i, say));
+  return say("By published specifications, {}.", fmt::join(clauses, say.find("; ")));
 }
 
-std::string summary_of(std::span<const ChipStandings> chips) {
+std::string summary_of(std::span<const ChipStandings> chips, Language language) {
+  const Phrasebook say = catalog_phrases(language);
   Phrases clauses;
   for (const ChipStandings& one : chips) {
-    clauses.push_back(
-        standing_clause("the " + full_name(*one.chip), *one.chip, one.verdicts.back()));
+    clauses.push_back(standing_clause(say("the {}", say.find(full_name(*one.chip))), *one.chip,
+                                      one.verdicts.back(), say));
   }
-  return fmt::format("By published figures and {}, {}.",
-                     rules_phrase(chips.front().verdicts.back()), fmt::join(clauses, "; "));
+  return say("By published specifications and {}, {}.",
+             rules_phrase(chips.front().verdicts.back(), say), fmt::join(clauses, say.find("; ")));
 }
 
 std::string summary_of(const LicenceRequest& request, const LicenceVerdict& verdict) {
+  const Phrasebook say = catalog_phrases(Language::english);
   const std::string hours =
       request.hours ? fmt::format(" for {} hours", short_number(*request.hours)) : "";
-  return fmt::format("A request for {} {} chip{}{} {}; by published figures and {}, {}.",
+  return fmt::format("A request for {} {} chip{}{} {}; by published specifications and {}, {}.",
                      request.chips, full_name(*request.chip), request.chips == 1 ? "" : "s", hours,
-                     limits_phrase(verdict.limits), rules_phrase(verdict.rules),
-                     standing_clause("the chip", *request.chip, verdict.rules));
+                     limits_phrase(verdict.limits), rules_phrase(verdict.rules, say),
+                     standing_clause("the chip", *request.chip, verdict.rules, say));
 }
 
 }  // namespace daymark::catalog

@@ -12,14 +12,18 @@
 
 namespace daymark::catalog {
 
-[[nodiscard]] std::string summary_of(std::span<const NamedEntry> entries);
-[[nodiscard]] std::string summary_of(std::span<const SystemCheck> checks);
+[[nodiscard]] std::string summary_of(std::span<const NamedEntry> entries,
+                                     Language language = Language::english);
+[[nodiscard]] std::string summary_of(std::span<const SystemCheck> checks,
+                                     Language language = Language::english);
 
 /// Needs at least two systems.
-[[nodiscard]] std::string summary_of(const Comparison& comparison);
+[[nodiscard]] std::string summary_of(const Comparison& comparison,
+                                     Language language = Language::english);
 
 /// Describes the last day that was judged. Needs at least one chip and one day.
-[[nodiscard]] std::string summary_of(std::span<const ChipStandings> chips);
+[[nodiscard]] std::string summary_of(std::span<const ChipStandings> chips,
+                                     Language language = Language::english);
 
 [[nodiscard]] std::string summary_of(const LicenceRequest& request, const LicenceVerdict& verdict);
 

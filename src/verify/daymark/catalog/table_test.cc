@@ -37,7 +37,7 @@ TEST(Table, RefusesBadLinesAndNamesThem) {
     EXPECT_EQ(rows.error().error.code, errc::csv_malformed);
   }
   EXPECT_EQ(parse_table("a,b,c\n1,2\n", "a,b,c", file).error().detail,
-            "line 2 has 2 cells, the header 3");
+            "line 2 has 2 cells, but the header has 3");
   EXPECT_EQ(parse_table("", "a,b,c", file).error().error.code, errc::csv_malformed);
 }
 

@@ -33,7 +33,8 @@ Outcome<std::vector<std::string>> read_attachments(const Json& value, const Memb
   DAYMARK_TRY(const Json* const files, members.list("files", attachments_max));
   for (const Json& file : *files) {
     const bool good = file.is_string() && !file.get_ref<const std::string&>().empty();
-    if (!good) return members.refused("\"files\" must name files of the folder: [\"…\"]");
+    if (!good)
+      return members.refused("\"files\" must list files in the evidence directory: [\"…\"]");
     out.push_back(file.get<std::string>());
   }
   return out;

@@ -232,7 +232,7 @@ TEST(Dossier, AnAuditIsTheHostsOwnWord) {
   const Dossier dossier = dossier_of(files, testing::december_options());
   EXPECT_EQ(state_in(dossier, Proof::host), State::declared);
   EXPECT_EQ(line_in(dossier, Proof::host).grounds[0].finding.words[0],
-            "Warnings: 2. Versions with known vulnerabilities: 0. Management functions that stand "
+            "Warnings: 2. Versions with known vulnerabilities: 0. Management functions that are "
             "open: Redfish (listening).");
   EXPECT_EQ(state_in(dossier, Proof::egress), State::missing);
 }

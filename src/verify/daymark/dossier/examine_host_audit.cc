@@ -82,7 +82,7 @@ report::Translated audit_in_words(const AuditJson& audit) {
       fmt::format("警告：{} 項。存在已知漏洞的版本：{} 個。", warnings, vulnerable)};
   const std::string open = open_functions(audit);
   if (open.empty()) return out;
-  out[0] += " Management functions that stand open: " + open + ".";
+  out[0] += " Management functions that are open: " + open + ".";
   out[1] += "处于开放状态的管理功能：" + open + "。";
   out[2] += "處於開放狀態的管理功能：" + open + "。";
   return out;

@@ -38,8 +38,9 @@ bool is_form_word(std::string_view text) {
 Outcome<std::string> read_word(const Members& members, const char* name) {
   DAYMARK_TRY(std::string out, members.text(name));
   if (is_form_word(out)) return out;
-  return members.refused(fmt::format(
-      "\"{}\" must be 1 to {} letters of a to z, digits, '.', '_' and '-'", name, name_size_max));
+  return members.refused(
+      fmt::format("\"{}\" must have 1 to {} characters from a to z, digits, '.', '_' and '-'", name,
+                  name_size_max));
 }
 
 Outcome<Source> read_source(const Members& members) {
@@ -50,7 +51,7 @@ Outcome<Source> read_source(const Members& members) {
   DAYMARK_TRY(out.address, members.text("address"));
   const bool is_web = out.address.starts_with("https://") || out.address.starts_with("http://");
   if (!is_web || out.address.contains(' ')) {
-    return members.refused("\"address\" must begin with https:// and hold no space");
+    return members.refused("\"address\" must begin with https:// and contain no spaces");
   }
   return out;
 }
@@ -62,7 +63,7 @@ Outcome<Proof> read_proof(const Json& value, const Members& members) {
   std::vector<std::string_view> names;
   for (const ProofKind& known : proof_kinds())
     names.push_back(known.name);
-  return members.refused(fmt::format("\"proof\" names {}, which is no question; these are: {}",
+  return members.refused(fmt::format("\"proof\" names the unknown check {}; the checks are: {}",
                                      value.dump(-1, ' ', true).substr(0, name_size_max),
                                      fmt::join(names, ", ")));
 }

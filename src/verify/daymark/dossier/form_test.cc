@@ -38,22 +38,23 @@ TEST(DossierForm, ReadsOneOfAUsersOwn) {
 
 TEST(DossierForm, NamesClauseMemberAndRuleOfEachMistake) {
   const std::vector<std::array<std::string, 3>> mistakes{
-      {R"("genuine"])", R"("genuin"])", R"(clause 2 (where): "proof" names "genuin")"},
+      {R"("genuine"])", R"("genuin"])",
+       R"(clause 2 (where): "proof" names the unknown check "genuin")"},
       {R"("genuine"])", R"("place"])", R"(clause 2 (where): "proof" names "place" twice)"},
-      {R"("text": "Why?")", R"("txt": "Why?")", R"(clause 1 (why): "txt" is no member here)"},
+      {R"("text": "Why?")", R"("txt": "Why?")", R"(clause 1 (why): "txt" is not a known field)"},
       {R"("text": "Why?", )", "", R"(clause 1 (why): "text" is missing)"},
       {R"("text": "Why?")", R"("text": 3)", R"(clause 1 (why): "text" must be text)"},
       {R"("text": "Why?")", R"("text": "")", R"(clause 1 (why): "text" is empty)"},
       {R"("text": "Why?")", R"("text": {"en": "Why?"})", R"("text.zh-Hans" is missing)"},
       {R"("id": "why")", R"("id": "where")", "clause 2 (where): another clause has the same"},
-      {R"("id": "why")", R"("id": "a b")", R"(clause 1 (a b): "id" must be 1 to 64 letters)"},
+      {R"("id": "why")", R"("id": "a b")", R"(clause 1 (a b): "id" must have 1 to 64 characters)"},
       {R"("proof": ["statement"])", R"("proof": [])", R"(clause 1 (why): "proof" must be a list)"},
       {R"(https://example)", "javascript:", R"(source 1: "address" must begin with https://)"},
-      {R"("2026-11-30")", R"("30.11.2026")", R"(source 1: "date" must be a day)"},
-      {R"("date": "2026-12-01")", R"("date": "2026-13-01")", R"("date" must be a day)"},
+      {R"("2026-11-30")", R"("30.11.2026")", R"(source 1: "date" must be a date)"},
+      {R"("date": "2026-12-01")", R"("date": "2026-13-01")", R"("date" must be a date)"},
       {"daymark form v1", "daymark form v2", R"("format" must be "daymark form v1")"},
-      {R"("name": "mine",)", R"("name": "mine", "name": "yours",)", "a member stands twice"},
-      {"\"2026-12-01\",\n", "\"2026-12-01\"\n", "it is no JSON at line 2"},
+      {R"("name": "mine",)", R"("name": "mine", "name": "yours",)", "a field appears twice"},
+      {"\"2026-12-01\",\n", "\"2026-12-01\"\n", "the JSON is invalid at line 2"},
       {"Letter", "\xD0\xC5", "line 3 is not UTF-8"}};
   for (const auto& [piece, other, words] : mistakes) {
     const auto form = parse_form(with(piece, other), "mine.json");

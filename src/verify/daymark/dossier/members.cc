@@ -30,11 +30,11 @@ std::string mistake_in(const std::string& text) {
     const bool foreign = std::string_view(wrong.what()).contains("UTF-8");
     return foreign ? fmt::format("line {} is not UTF-8: save the file as UTF-8", line)
                    : fmt::format(
-                         "it is no JSON at line {}: a comma, quote or bracket is missing "
-                         "there or too many",
+                         "the JSON is invalid at line {}: a comma, quote or bracket is missing or "
+                         "extra",
                          line);
   }
-  return "a member stands twice in one object";
+  return "a field appears twice in one object";
 }
 
 }  // namespace
@@ -57,8 +57,8 @@ Outcome<void> Members::allow(std::span<const std::string_view> known) const {
   if (!object_.is_object()) return refused("it must be an object: {…}");
   for (const auto& [name, value] : object_.items()) {
     if (std::ranges::find(known, name) != known.end()) continue;
-    return refused(fmt::format("\"{}\" is no member here; these are: {}", name.substr(0, 64),
-                               fmt::join(known, ", ")));
+    return refused(fmt::format("\"{}\" is not a known field; the fields are: {}",
+                               name.substr(0, 64), fmt::join(known, ", ")));
   }
   return {};
 }
@@ -70,7 +70,7 @@ Outcome<std::string> Members::text_of(const Json& value, const std::string& name
   if (text.size() > member_text_max) {
     return refused(fmt::format("\"{}\" is longer than {} bytes", name, member_text_max));
   }
-  if (!is_plain(text)) return refused(fmt::format("\"{}\" holds control characters", name));
+  if (!is_plain(text)) return refused(fmt::format("\"{}\" contains control characters", name));
   return text;
 }
 
@@ -98,14 +98,15 @@ Outcome<report::Translated> Members::words(const char* name, bool demanded) cons
     DAYMARK_TRY(out.at(i), text_of(value.at(language_names.at(i)), path));
   }
   if (value.size() == language_names.size()) return out;
-  return refused(fmt::format("\"{}\" has other members than en, zh-Hans and zh-Hant", name));
+  return refused(fmt::format("\"{}\" has fields other than en, zh-Hans and zh-Hant", name));
 }
 
 Outcome<std::string> Members::date(const char* name) const {
   DAYMARK_TRY(std::string out, text(name));
   constexpr std::size_t day_size = 10;
   const bool good = out.size() == day_size && from_rfc3339(out + "T00:00:00Z");
-  if (!good) return refused(fmt::format("\"{}\" must be a day, as in 2026-01-15: {}", name, out));
+  if (!good)
+    return refused(fmt::format("\"{}\" must be a date such as 2026-01-15, not {}", name, out));
   return out;
 }
 

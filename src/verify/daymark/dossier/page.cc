@@ -21,11 +21,11 @@ constexpr std::array<std::string_view, 3> page_tag_labels{"English", "简体", "
 
 const Translated kicker{"Dossier: answers with their evidence", "答复材料：附证据的回答",
                         "答覆材料：附證據的回答"};
-const Translated source_word{"Asked in", "问题出处", "問題出處"};
-const Translated trusted_word{"Trusted by whoever made this", "制作者所信任的对象",
-                              "製作者所信任的對象"};
-const Translated place_word{"Declared place", "声明的地点", "聲明的地點"};
-const Translated trust_note{"Ask their owners whether these are theirs: not this page.",
+const Translated source_word{"Source of the questions", "问题出处", "問題出處"};
+const Translated trusted_word{"Signers that the author trusts", "编制者信任的签名者",
+                              "編制者信任的簽章者"};
+const Translated place_word{"Declared location", "声明的地点", "聲明的地點"};
+const Translated trust_note{"Confirm these with their owners. Do not rely on this page for them.",
                             "请向其所有者核实，而不要以本页为准。",
                             "請向其所有者核實，而不要以本頁為準。"};
 

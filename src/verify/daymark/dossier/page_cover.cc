@@ -22,13 +22,13 @@ constexpr std::size_t cover_serials_max = 8;
 
 const Translated submitter_label{"Submitted by", "提交方", "提交方"};
 const Translated recipient_label{"Submitted to", "接收方", "接收方"};
-const Translated subject_label{"Accelerators", "加速卡", "加速卡"};
+const Translated subject_label{"GPUs", "加速卡", "加速卡"};
 const Translated as_of_label{"As of", "截至", "截至"};
 const Translated age_form{"{}; evidence older than {} does not count", "{}；早于 {} 的证据不予计入",
                           "{}；早於 {} 的證據不予計入"};
 const Translated named_form{"{}, named by the submitter: {}", "{} 张，由提交方指定：{}",
                             "{} 張，由提交方指定：{}"};
-const Translated found_form{"{}, as the files name them: {}", "{} 张，取自所附文件：{}",
+const Translated found_form{"{}, taken from the evidence: {}", "{} 张，取自所附文件：{}",
                             "{} 張，取自所附檔案：{}"};
 const Translated annex_hint{", … (Annex A)", "……（见附件 A）", "……（見附件 A）"};
 const Translated no_subject_text{"None is named.", "未指明。", "未指明。"};
@@ -44,7 +44,7 @@ const std::array<Translated, 3> vulnerability_columns{
      {"Installed version", "已安装版本", "已安裝版本"},
      {"Fixed in", "修复版本", "修正版本"}}};
 const Translated no_audit_text{
-    "This dossier holds no recent audit of these hosts, so versions were not checked.",
+    "This dossier contains no recent audit of these hosts, so versions were not checked.",
     "本答复材料未附这些主机的近期审计，因此未核对版本。",
     "本答覆材料未附這些主機的近期稽核，因此未核對版本。"};
 const Translated none_known_text{

@@ -21,24 +21,22 @@ const Translated limits_title{"Why no test shows that there is no back door",
                               "为何没有测试能证明不存在后门", "為何沒有測試能證明不存在後門"};
 
 const std::array<Translated, 3> limits_texts{
-    {{"There are more inputs than anybody can try, and whoever opens a chip to read its circuits "
-      "destroys that one and learns little of the next.",
+    {{"A chip has more possible inputs than anyone can test. Opening a chip to read its circuits "
+      "destroys it and shows little about any other chip.",
       "可能的输入多到无人能够穷尽；剖开芯片读取电路会毁掉该芯片，而对下一枚所知甚少。",
       "可能的輸入多到無人能夠窮盡；剖開晶片讀取電路會毀掉該晶片，而對下一枚所知甚少。"},
-     {"Firmware that is shown to be its maker's still does what its maker wants, and the next "
-      "update "
-      "may do something else.",
+     {"Even genuine firmware does whatever its maker wants, and the next update may behave "
+      "differently.",
       "即使证明固件出自制造商，它仍按制造商的意愿行事，而下一次更新可能有所不同。",
       "即使證明韌體出自製造商，它仍按製造商的意願行事，而下一次更新可能有所不同。"},
-     {"What can be shown is narrower: which firmware a chip runs, which orders it took, what left "
-      "the "
-      "machine. A back door would have to stay unseen in all of them.",
-      "能够证明的范围较窄：芯片运行何种固件、接受过哪些命令、本机外发了什么。后门必须在所有这些方"
+     {"Evidence can show less: which firmware a chip runs, which orders it accepted and what "
+      "traffic left the machine. A back door would have to stay hidden in all three.",
+      "能够证明的范围较窄：芯片运行何种固件、接受过哪些指令、本机外发了什么。后门必须在所有这些方"
       "面都不被察觉。",
-      "能夠證明的範圍較窄：晶片執行何種韌體、接受過哪些命令、本機外送了什麼。後門必須在所有這些方"
+      "能夠證明的範圍較窄：晶片執行何種韌體、接受過哪些指令、本機外送了什麼。後門必須在所有這些方"
       "面都不被察覺。"}}};
 
-const Translated serials_title{"Annex A: Accelerators", "附件 A：加速卡", "附件 A：加速卡"};
+const Translated serials_title{"Annex A: GPUs", "附件 A：加速卡", "附件 A：加速卡"};
 const Translated files_title{"Annex B: Files", "附件 B：文件", "附件 B：檔案"};
 const Translated commands_title{"Annex C: Commands", "附件 C：命令", "附件 C：命令"};
 const Translated check_text{
@@ -47,16 +45,16 @@ const Translated check_text{
     "is "
     "only reported, a command may end with a status other than 0 although the file is intact.",
     "以下命令可离线再次检验各文件，须在存放文件的目录中执行。若文件随本页一同提供，该目录位于本页旁"
-    "边，名称以 .files 结尾。对于仅有声明的证据，即使文件完好，命令的退出状态也可能不为 0。",
+    "边，名称以 .files 结尾。对于仅为单方声明的证据，即使文件完好，命令的退出状态也可能不为 0。",
     "以下命令可離線再次檢驗各檔案，須在存放檔案的目錄中執行。若檔案隨本頁一同提供，該目錄位於本頁旁"
-    "邊，名稱以 .files 結尾。對於僅有聲明的證據，即使檔案完好，命令的結束狀態也可能不為 0。"};
-const Translated remake_text{"This command makes the page again, byte for byte.",
+    "邊，名稱以 .files 結尾。對於僅為單方聲明的證據，即使檔案完好，命令的結束狀態也可能不為 0。"};
+const Translated remake_text{"This command recreates the page byte for byte.",
                              "以下命令会逐字节重新生成本页。", "以下命令會逐位元組重新產生本頁。"};
 const Translated get_title{"For the submitter: how to add what is not shown",
                            "供提交方参考：如何补充未能证明的内容",
                            "供提交方參考：如何補充未能證明的內容"};
 const Translated file_word{"File", "文件", "檔案"};
-const Translated kind_word{"What it is", "类型", "類型"};
+const Translated kind_word{"Type", "类型", "類型"};
 
 /// Keys are named with those who are trusted, and nobody is told where a secret one lies.
 bool is_listed(const Exhibit& exhibit) {

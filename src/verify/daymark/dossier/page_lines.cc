@@ -20,8 +20,8 @@ constexpr std::size_t grounds_shown_max = 8;
 
 const Translated by_text{"Reported by", "声明者", "聲明者"};
 const Translated as_of_word{"as of", "截至", "截至"};
-const Translated with_text{"With it", "附件", "附件"};
-const Translated more_text{"More files say so; the list of files has them all.",
+const Translated with_text{"Attachments", "附件", "附件"};
+const Translated more_text{"More files show the same. The list of files includes them all.",
                            "还有更多文件；文件清单列出了全部。",
                            "還有更多檔案；檔案清單列出了全部。"};
 

@@ -17,31 +17,30 @@ constexpr std::array<std::string_view, 3> span_tags{"en", "zh-Hans", "zh-Hant"};
 constexpr std::array<std::string_view, 5> state_marks{"✗", "✓", "○", "–", "?"};
 
 const std::array<Translated, 5> state_meanings{
-    {{"A signed statement answers no for at least one accelerator.",
+    {{"A signed statement contradicts it for at least one GPU.",
       "至少有一张加速卡存在相反的已签名陈述。", "至少有一張加速卡存在相反的已簽章陳述。"},
-     {"Every accelerator signed it in answer to a challenge, or the public log proves it.",
+     {"Every GPU signed it in answer to a challenge, or the public log proves it.",
       "每张加速卡均在应答盘点请求时自行签名，或由公开日志证明。",
       "每張加速卡均在應答盤點請求時自行簽章，或由公開日誌證明。"},
-     {"A host, its TPM or a person says so, which is no proof.",
+     {"A host, its TPM or a person reports it. This is not proof.",
       "由主机、其 TPM 或个人声明，不构成证明。", "由主機、其 TPM 或個人聲明，不構成證明。"},
-     {"Valid and recent evidence is lacking for at least one accelerator. This accuses nobody.",
+     {"There is no valid and recent evidence for at least one GPU. This is not an accusation.",
       "至少有一张加速卡缺少有效且近期的证据，这不构成指控。",
       "至少有一張加速卡缺少有效且近期的證據，這不構成指控。"},
-     {"It lies outside what any test can see.", "超出任何测试所能观察的范围。",
-      "超出任何測試所能觀察的範圍。"}}};
+     {"No test can observe it.", "超出任何测试所能观察的范围。", "超出任何測試所能觀察的範圍。"}}};
 
 const std::array<Translated, 5> level_meanings{
-    {{"somebody says so", "有人如此声明", "有人如此聲明"},
-     {"signed by the host's software, which root there could forge",
+    {{"reported without proof", "单方声明", "單方聲明"},
+     {"signed by the host's software, so root on the host could forge it",
       "由主机软件签名，该主机的 root 可伪造", "由主機軟體簽章，該主機的 root 可偽造"},
      {"bound to a TPM of the host", "绑定到主机的 TPM", "綁定到主機的 TPM"},
-     {"signed by the accelerator itself", "由加速器自身签名", "由加速器自身簽章"},
+     {"signed by the GPU itself", "由加速卡自身签名", "由加速卡自身簽章"},
      {"enforced in firmware or silicon", "由固件或硅片强制执行", "由韌體或矽片強制執行"}}};
 
 const Translated marks_title{"What the marks mean", "标记的含义", "標記的含義"};
 const Translated glance_title{"Overview", "概览", "概覽"};
-const Translated levels_text{"Levels say what a proof rests on:", "级别说明证明的依据：",
-                             "級別說明證明的依據："};
+const Translated levels_text{"The level shows what the evidence depends on:",
+                             "级别说明证明的依据：", "級別說明證明的依據："};
 
 /// "Levels say …: L0 somebody says so; L1 …."
 Translated levels_in_words() {

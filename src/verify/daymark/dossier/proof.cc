@@ -12,15 +12,15 @@ namespace {
 using Commands = std::array<std::string_view, 1>;
 
 constexpr std::array<std::string_view, 2> report_commands{
-    "daymark stocktake judge hall.challenge *.answer --record hall.record",
+    "daymark stocktake judge site.challenge *.answer --record site.record",
     "daymark audit host --describe host.json"};
 // It prints the versions whose reference values are needed.
 constexpr Commands version_commands{"daymark audit host"};
 constexpr Commands bundle_commands{"daymark bundle make --chip gpu0 --out gpu0.bundle"};
 constexpr std::array<std::string_view, 3> stocktake_commands{
-    "daymark stocktake new --list shipping.csv --window 10m --out hall.challenge",
-    "daymark stocktake answer hall.challenge --out node7.answer",
-    "daymark stocktake judge hall.challenge *.answer --record hall.record"};
+    "daymark stocktake new --list shipping.csv --window 10m --out site.challenge",
+    "daymark stocktake answer site.challenge --out node7.answer",
+    "daymark stocktake judge site.challenge *.answer --record site.record"};
 constexpr Commands host_commands{"daymark audit host --json > host-audit.json"};
 constexpr Commands egress_commands{"daymark audit egress --for 24h --out egress.record"};
 constexpr Commands usage_commands{"daymark usage report --month 2026-12 --sign december.usage"};
@@ -30,7 +30,7 @@ constexpr Commands statement_commands{"daymark dossier --form FORM --blank answe
 const std::array<ProofKind, 14> all_kinds{{
     {Proof::genuine,
      "genuine",
-     {"A genuine accelerator", "原厂正品", "原廠正品"},
+     {"A genuine GPU", "原厂正品", "原廠正品"},
      errc::dossier_shows_genuine,
      errc::dossier_lacks_genuine,
      errc::dossier_get_genuine,
@@ -44,7 +44,7 @@ const std::array<ProofKind, 14> all_kinds{{
      version_commands},
     {Proof::place,
      "place",
-     {"A place within a region", "位于某一区域之内", "位於某一區域之內"},
+     {"A location within a region", "位于某一区域之内", "位於某一區域之內"},
      errc::dossier_shows_place,
      errc::dossier_lacks_place,
      errc::dossier_get_place,
@@ -65,7 +65,7 @@ const std::array<ProofKind, 14> all_kinds{{
      host_commands},
     {Proof::egress,
      "egress",
-     {"What left the machine", "本机外发的流量", "本機外送的流量"},
+     {"Outbound traffic", "本机外发的流量", "本機外送的流量"},
      errc::dossier_shows_egress,
      errc::dossier_lacks_egress,
      errc::dossier_get_egress,
@@ -79,7 +79,7 @@ const std::array<ProofKind, 14> all_kinds{{
      bundle_commands},
     {Proof::usage,
      "usage",
-     {"Use by month", "各月使用情况", "各月使用情況"},
+     {"Monthly usage", "各月使用情况", "各月使用情況"},
      errc::dossier_shows_usage,
      errc::dossier_lacks_usage,
      errc::dossier_get_usage,
@@ -93,7 +93,7 @@ const std::array<ProofKind, 14> all_kinds{{
      bundle_commands},
     {Proof::commands,
      "commands",
-     {"Whether all its commands are public", "其命令是否全部公开", "其命令是否全部公開"},
+     {"Whether all its orders are public", "其指令是否全部公开", "其指令是否全部公開"},
      errc::dossier_shows_commands,
      errc::dossier_lacks_commands,
      errc::dossier_get_commands,
@@ -114,7 +114,7 @@ const std::array<ProofKind, 14> all_kinds{{
      statement_commands},
     {Proof::intent,
      "intent",
-     {"What somebody intends", "某人的意图", "某人的意圖"},
+     {"What someone intends", "某人的意图", "某人的意圖"},
      errc::dossier_shows_intent,
      {},
      {},

@@ -23,14 +23,15 @@ const std::array<Translated, 5> state_titles{{{"contradicted", "有矛盾", "有
                                               {"no test can show it", "无法验证", "無法驗證"}}};
 
 const Translated summary_form{
-    "For {0} accelerators as of {1}, {2} of {3} checks are proved, {4} only reported, {5} not "
-    "shown, "
-    "{6} contradicted and {7} beyond any test{8}.",
-    "截至 {1}，就 {0} 张加速卡而言，{3} 项核验中 {2} 项已证明，{4} 项仅有声明，{5} 项未能证明，{6} "
+    "For {0} GPUs as of {1}, {2} of {3} checks are proved, {4} only reported, {5} not shown, {6} "
+    "contradicted and {7} beyond any test{8}.",
+    "截至 {1}，就 {0} 张加速卡而言，{3} 项核验中 {2} 项已证明，{4} 项仅为单方声明，{5} "
+    "项未能证明，{6} "
     "项有矛盾，{7} 项无法验证{8}。",
-    "截至 {1}，就 {0} 張加速卡而言，{3} 項核驗中 {2} 項已證明，{4} 項僅有聲明，{5} 項未能證明，{6} "
+    "截至 {1}，就 {0} 張加速卡而言，{3} 項核驗中 {2} 項已證明，{4} 項僅為單方聲明，{5} "
+    "項未能證明，{6} "
     "項有矛盾，{7} 項無法驗證{8}。"};
-const Translated adverse_form{" Files that are invalid or speak against an answer: {}.",
+const Translated adverse_form{" Files that are invalid or contradict an answer: {}.",
                               "无效或与答复相矛盾的文件：{} 份。",
                               "無效或與答覆相矛盾的檔案：{} 份。"};
 /// By evidence::Strength.
@@ -42,7 +43,7 @@ const std::array<Translated, 4> conclusion_forms{
       "{}證據僅為聲明而未經證明"},
      {"Every check that can be tested is proved{}", "{}可验证的核验项均已证明",
       "{}可驗證的核驗項均已證明"}}};
-const Translated share_form{" for {0} of {1} accelerators", "就 {1} 张加速卡中的 {0} 张而言，",
+const Translated share_form{" for {0} of {1} GPUs", "就 {1} 张加速卡中的 {0} 张而言，",
                             "就 {1} 張加速卡中的 {0} 張而言，"};
 const Translated no_test_form{"No evidence can answer this", "任何证据都无法回答此问题",
                               "任何證據都無法回答此問題"};
@@ -50,8 +51,7 @@ const Translated lines_form{"{}: {}", "{}：{}", "{}：{}"};
 const Translated with_lines_form{"{} ({}).", "{}（{}）。", "{}（{}）。"};
 const Translated count_form{"for {} of {}", "{}/{}", "{}/{}"};
 const Translated no_charter_text{
-    "This dossier holds no recent bundle of these accelerators, so it does not show whether "
-    "Daymark "
+    "This dossier contains no recent bundle of these GPUs, so it does not show whether Daymark "
     "governs them, or who the parties are.",
     "本答复材料未附这些加速卡的近期证据包，因此未说明它们是否受 Daymark 治理，也未说明各方是谁。",
     "本答覆材料未附這些加速卡的近期證據包，因此未說明它們是否受 Daymark 治理，也未說明各方是誰。"};

@@ -37,12 +37,12 @@ TEST(Claims, TheFirstLineHasSubjectSourceAndTime) {
   Stocktake take({"A1", "A2", "A3"});
   take.answer({"n1", {}, devices_of({"A1", "B1"})});
   take.answer({"n2", {}, devices_of({"A2"}, false)});
-  EXPECT_EQ(
-      first_line(take),
-      "An answer that matches the list is proved for 1 of 3 accelerators, only reported for 1 and "
-      "not shown for 1 (source: the accelerators' own signatures and host software; weakest "
-      "level: L0; oldest evidence: 2026-02-25 06:08 UTC). No beacon checked place or time. "
-      "Not on the list: 1.");
+  EXPECT_EQ(first_line(take),
+            "An answer that matches the list is proved for 1 of 3 GPUs, only reported for 1 and "
+            "not shown for 1 (source: the GPUs' own signatures and host software; weakest "
+            "level: L0; oldest evidence: 2026-02-25 06:08 UTC). No beacon checked the location or "
+            "the time. "
+            "Not on the list: 1.");
 }
 
 TEST(Claims, PresenceNeedsABeaconAndARadius) {
@@ -115,8 +115,8 @@ TEST(Claims, SeveralKeysUnderOneSerialMeetOneRow) {
   take.answer({"n1", {}, {{"A1", true, "x", "GPU-1"}, {"A1", true, "y", "GPU-2"}}});
   const Judgement out = take.judge();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_serial_keys: n1");
-  EXPECT_TRUE(first_line(take).contains(
-      "shown for 0 of 2 accelerators, not shown for 1 and contradicted for 1"));
+  EXPECT_TRUE(
+      first_line(take).contains("shown for 0 of 2 GPUs, not shown for 1 and contradicted for 1"));
   EXPECT_EQ(total_of(out, Standing::twice), 1U);
 }
 
@@ -128,8 +128,7 @@ TEST(Claims, TheListsSiteCountsWithoutAHallInTheChallenge) {
     take.list.accelerators[0].hall = "Singapore";
     take.answer({"n1", stated, devices_of({"A1"})});
     EXPECT_EQ(find(take.judge(), "A1").standing, standing) << stated;
-    EXPECT_EQ(render_page(take.judge()).contains("the site on the list was not checked"),
-              *stated == '\0');
+    EXPECT_EQ(render_page(take.judge()).contains("listed site was not checked"), *stated == '\0');
   }
 }
 

@@ -59,14 +59,15 @@ TEST(Judgement, TextCountsAndExplains) {
       << good;
   const std::string bad = to_text(troubled());
   EXPECT_TRUE(bad.contains("      1  Missing\n")) << bad;
-  EXPECT_TRUE(bad.contains("of which one at most is right: north, node7\n")) << bad;
+  EXPECT_TRUE(bad.contains("and at most one of them is right: north, node7\n")) << bad;
 }
 
 TEST(Judgement, TextIsShortWhereMuchIsWrong) {
   Judgement out = complete();
   out.accelerators.insert(out.accelerators.begin(), 5000,
                           accelerator("A9", Standing::missing, errc::stocktake_missing));
-  EXPECT_TRUE(to_text(out).contains("  A9 and 4999 more: It is on the list, and no answer shows"));
+  EXPECT_TRUE(
+      to_text(out).contains("  A9 and 4999 more: It is on the list but appears in no answer"));
   for (std::size_t i = 0; i < 5000; ++i)
     out.accelerators[i].words = std::to_string(i);
   const std::string text = to_text(out);
@@ -146,11 +147,11 @@ TEST(Judgement, ThePageSaysWhatItCantShow) {
   };
   Judgement out = complete();
   EXPECT_TRUE(limits(out).contains("nothing shows where they were made"));
-  EXPECT_TRUE(limits(out).contains("1 of 1 answers were seen by no beacon"));
-  EXPECT_TRUE(limits(out).contains("1 accelerators signed nothing"));
+  EXPECT_TRUE(limits(out).contains("1 of 1 answers were not seen by any beacon"));
+  EXPECT_TRUE(limits(out).contains("1 GPUs signed nothing"));
   out.hosts[0].time = UnixMillis{500};
   out.accelerators.pop_back();
-  EXPECT_TRUE(limits(out).contains("could pass on what accelerators elsewhere sign"));
+  EXPECT_TRUE(limits(out).contains("could relay signatures from GPUs elsewhere"));
   EXPECT_FALSE(limits(out).contains("no beacon"));
   EXPECT_FALSE(limits(out).contains("signed nothing"));
   for (const Language language : languages) {

@@ -18,13 +18,13 @@ using report::Translated;
 constexpr std::size_t lines_most = 20;
 
 const Translated attention_text{"Needs attention", "需要关注", "需要關注"};
-const Translated more_text{"… and {} more: --csv FILE and --page FILE have them all",
-                           "……另有 {} 个：--csv FILE 与 --page FILE 含全部内容",
-                           "……另有 {} 個：--csv FILE 與 --page FILE 含全部內容"};
+const Translated more_text{"… and {} more. Use --csv FILE or --page FILE to see them all.",
+                           "……另有 {} 项。用 --csv 或 --page 可导出全部内容。",
+                           "……另有 {} 項。用 --csv 或 --page 可匯出全部內容。"};
 const Translated others_text{" and {} more", " 等另外 {} 个", " 等另外 {} 個"};
-const Translated of_server_text{"server {}, {} accelerators", "服务器 {}，{} 张加速卡",
+const Translated of_server_text{"server {}, {} GPUs", "服务器 {}，{} 张加速卡",
                                 "伺服器 {}，{} 張加速卡"};
-const Translated refused_answers_text{"Answers that do not hold", "不成立的应答", "不成立的應答"};
+const Translated refused_answers_text{"Rejected answers", "不予采信的应答", "不予採信的應答"};
 const Translated text_limits_title{"What this can't show", "以上不能证明的内容",
                                    "以上不能證明的內容"};
 

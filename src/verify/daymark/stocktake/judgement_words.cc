@@ -23,45 +23,46 @@ struct StandingWords {
 
 const StandingWords here_words{
     {"Proved", "已证明", "已證明"},
-    {"They are on the list, and signed this challenge themselves.",
+    {"They are on the list and signed this challenge themselves.",
      "它们在清单上，并自行签署了本次盘点请求。", "它們在清單上，並自行簽署了本次盤點請求。"}};
 const StandingWords vouched_words{
     {"Reported, with a known TPM", "主机自报（已知 TPM）", "主機自報（已知 TPM）"},
-    {"A host that the auditor knows by its TPM reports them. They signed nothing, and root on that "
-     "host can report accelerators that do not exist: inspect the sample.",
+    {"They are reported by a host whose TPM key the auditor knows. They signed nothing, and root "
+     "on that host can report GPUs that do not exist, so inspect the sample.",
      "由审计方凭 TPM 识别的主机自报。加速卡本身未签名，该主机的 root "
      "可以报告并不存在的加速卡：请实地抽查。",
      "由稽核方憑 TPM 識別的主機自報。加速卡本身未簽章，該主機的 root "
      "可以回報並不存在的加速卡：請實地抽查。"}};
-const StandingWords declared_words{{"Reported by the host", "主机自报", "主機自報"},
-                                   {"Only their hosts report them. Inspect the sample, or switch "
-                                    "on confidential mode and ask again.",
-                                    "仅由其主机自报：请实地抽查，或开启机密计算模式后重新盘点。",
-                                    "僅由其主機自報：請實地抽查，或開啟機密運算模式後重新盤點。"}};
+const StandingWords declared_words{
+    {"Reported by the host", "主机自报", "主機自報"},
+    {"They are only self-reported by their hosts. Inspect the sample, or turn on confidential mode "
+     "and repeat the stocktake.",
+     "仅由其主机自报：请实地抽查，或开启机密计算模式后重新盘点。",
+     "僅由其主機自報：請實地抽查，或開啟機密運算模式後重新盤點。"}};
 const StandingWords missing_words{
     {"Missing", "盘亏", "盤虧"},
-    {"They are on the list and in no answer. They may be switched off, under repair or gone: ask "
-     "for them.",
+    {"They are on the list but appear in no answer. They may be switched off, under repair or "
+     "gone, so ask the audited party about them.",
      "在清单上，但不在任何应答中：可能已关机、在维修，或不在此处，请追问。",
      "在清單上，但不在任何應答中：可能已關機、在維修，或不在此處，請追問。"}};
 const StandingWords twice_words{
     {"Shown twice", "重复出现", "重複出現"},
-    {"One key, one serial or one TPM in two places. One of the two statements at most is "
-     "right; where nothing tells which, both stand here.",
+    {"The same key, serial or TPM appears in two locations. At most one of the two is right. If "
+     "Daymark can't tell which, both are listed here.",
      "同一密钥、序列号或 TPM 出现在两处，至多一处属实；无法判断时两者均列出。",
      "同一金鑰、序號或 TPM 出現在兩處，至多一處屬實；無法判斷時兩者均列出。"}};
 const StandingWords unexpected_words{
     {"Not on the list", "盘盈", "盤盈"},
-    {"In an answer, and not on the list.", "出现在应答中，但不在清单上。",
+    {"They appear in an answer but are not on the list.", "出现在应答中，但不在清单上。",
      "出現在應答中，但不在清單上。"}};
 const StandingWords moved_words{
     {"Moved", "已移动", "已移動"},
-    {"They answered, but not as the earlier judgement or the list has them.",
-     "已应答，但与上次判定或清单不符。", "已應答，但與上次判定或清單不符。"}};
+    {"They answered, but their details differ from the list or from the previous stocktake.",
+     "已应答，但与清单或上次盘点结果不符。", "已應答，但與清單或上次盤點結果不符。"}};
 const StandingWords elsewhere_words{
     {"Not shown to be here", "未能证明在位", "未能證明在位"},
-    {"They answered, and no beacon's round trip bounds their host to the hall. A long round "
-     "trip accuses nobody: it may be the network's.",
+    {"They answered, but no round-trip measurement shows that their host is at the site. A long "
+     "round trip is not evidence of wrongdoing, because the network may be slow.",
      "它们已应答，但没有信标的往返时延能将其主机限定在机房内。时延长并不构成指控：可能是网络"
      "所致。",
      "它們已應答，但沒有信標的往返時延能將其主機限定在機房內。時延長並不構成指控：可能是網路"
@@ -83,40 +84,40 @@ const Translated timed_topic{"A timely answer that matches the list", "与清单
                              "與清單相符且及時的應答"};
 const Translated untimed_topic{"An answer that matches the list", "与清单相符的应答",
                                "與清單相符的應答"};
-const Translated timed_ending{". The place was not checked.", "。未核验地点。", "。未核驗地點。"};
-const Translated untimed_ending{". No beacon checked place or time.", "。没有信标核验地点和时间。",
-                                "。沒有信標核驗地點和時間。"};
+const Translated timed_ending{". The location was not checked.", "。未核验地点。",
+                              "。未核驗地點。"};
+const Translated untimed_ending{". No beacon checked the location or the time.",
+                                "。没有信标核验地点和时间。", "。沒有信標核驗地點和時間。"};
 const Translated unexpected_text{" Not on the list: {}.", "盘盈 {} 张。", "盤盈 {} 張。"};
 const Translated skipped_text{" Rows of the list without a serial: {}.",
                               "清单中没有序列号的行：{} 行。", "清單中沒有序號的列：{} 列。"};
-const Translated rehearsal_mark{"(Rehearsal) ", "（演练）", "（演練）"};
+const Translated rehearsal_mark{"(Simulation) ", "（模拟）", "（模擬）"};
 const Translated rehearsal_text{
-    "Rehearsal: reports were judged under another root than NVIDIA's, and prove nothing about real "
-    "accelerators.",
-    "演练：报告按非 NVIDIA 的根证书判定，不能证明任何真实加速器。",
-    "演練：報告按非 NVIDIA 的根憑證判定，不能證明任何真實加速器。"};
+    "This is a simulation. The reports were verified against a root certificate other than "
+    "NVIDIA's and prove nothing about real GPUs.",
+    "本次为模拟：报告是按非 NVIDIA 的根证书核验的，不能证明任何真实加速卡的情况。",
+    "本次為模擬：報告是按非 NVIDIA 的根憑證核驗的，不能證明任何真實加速卡的情況。"};
 
 const Translated serial_limit{
-    "A serial is linked to the key of an accelerator by its driver's word alone: read some of the "
-    "printed ones yourself.",
-    "序列号与加速器密钥的对应关系仅来自驱动程序的说法：请亲自核对部分印刷序列号。",
-    "序號與加速器金鑰的對應關係僅來自驅動程式的說法：請親自核對部分印刷序號。"};
+    "Only the driver links a serial to a GPU's key, so check some of the printed serials yourself.",
+    "序列号与加速卡密钥的对应关系仅来自驱动程序的说法：请亲自核对部分印刷序列号。",
+    "序號與加速卡金鑰的對應關係僅來自驅動程式的說法：請親自核對部分印刷序號。"};
 const Translated helper_limit{
-    "A round trip shows where the machine was that held an answer's key. One in the hall could "
-    "pass on what accelerators elsewhere sign.",
-    "往返时延只表明持有应答密钥的机器在何处：机房内的一台机器可以转发别处加速器的签名。",
-    "往返時延只表明持有應答金鑰的機器在何處：機房內的一台機器可以轉發別處加速器的簽章。"};
+    "A round trip only locates the machine that had the answer's key. A machine at the site could "
+    "relay signatures from GPUs elsewhere.",
+    "往返时延只表明持有应答密钥的机器在何处：机房内的一台机器可以转发别处加速卡的签名。",
+    "往返時延只表明持有應答金鑰的機器在何處：機房內的一台機器可以轉發別處加速卡的簽章。"};
 const Translated placeless_limit{
-    "No beacon timed these answers: nothing shows where they were made.",
+    "No beacon measured these answers, so nothing shows where they were made.",
     "没有信标对这些应答测时：无法证明其产生地点。", "沒有信標對這些應答測時：無法證明其產生地點。"};
 const Translated untimed_limit{
-    "{} of {} answers were seen by no beacon. They are younger than the challenge, and nothing "
+    "{} of {} answers were not seen by any beacon. They were made after the challenge, but nothing "
     "shows that they were made before its window closed.",
     "{1} 份应答中有 {0} 份未被信标看到：它们晚于盘点请求，但无法证明产生于时间窗口关闭之前。",
     "{1} 份應答中有 {0} 份未被信標看到：它們晚於盤點請求，但無法證明產生於時間窗口關閉之前。"};
 const Translated silent_limit{
-    "{} accelerators signed nothing themselves. Their hosts could report them even if they were "
-    "another model or did not exist.",
+    "{} GPUs signed nothing themselves. Their hosts could report them even if they were another "
+    "model or did not exist.",
     "{} 张加速卡自身未签名：即使它们是其他型号或并不存在，其主机也可以如此报告。",
     "{} 張加速卡自身未簽章：即使它們是其他型號或並不存在，其主機也可以如此回報。"};
 const Translated hopper_limit{
@@ -126,14 +127,13 @@ const Translated hopper_limit{
     "H20、H100、H200 和 H800 的憑證都是 GH100 "
     "晶片的憑證：簽章的是哪一型號，僅來自驅動程式的說法。"};
 const Translated tpm_limit{
-    "An answer does not prove that a TPM's key belongs to its endorsement certificate. That rests "
-    "on "
-    "how the auditor obtained the key.",
+    "An answer does not prove that a TPM's key belongs to its endorsement certificate. That "
+    "depends on how the auditor obtained the key.",
     "应答不能证明 TPM 的密钥属于其背书证书：这取决于审计方如何取得该密钥。",
     "應答不能證明 TPM 的金鑰屬於其背書憑證：這取決於稽核方如何取得該金鑰。"};
-const Translated purpose_limit{"Nothing here says what the accelerators are used for, or by whom.",
-                               "此处不说明加速器的用途或使用者。",
-                               "此處不說明加速器的用途或使用者。"};
+const Translated purpose_limit{
+    "The stocktake does not show what the GPUs are used for, or by whom.",
+    "盘点不能说明加速卡的用途或使用者。", "盤點不能說明加速卡的用途或使用者。"};
 
 const std::string& in(const Translated& text, Language language) {
   return text.at(static_cast<std::size_t>(language));

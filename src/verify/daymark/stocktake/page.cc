@@ -29,16 +29,16 @@ const Translated attention_title{"Needs attention", "需要关注", "需要關�
 const Translated hosts_title{"The hosts' answers", "各主机的应答", "各主機的應答"};
 const Translated limits_title{"What this can't show", "以上不能证明的内容", "以上不能證明的內容"};
 const Translated levels_title{"Levels", "等级", "等級"};
-const Translated asked_title{"What was asked", "询问内容", "詢問內容"};
+const Translated asked_title{"Challenges", "盘点请求", "盤點請求"};
 const Translated serials_column{"Serials", "序列号", "序號"};
 const Translated model_column{"Model", "型号", "型號"};
-const Translated hall_column{"Site", "地点", "地點"};
+const Translated hall_column{"Site", "机房", "機房"};
 const Translated host_column{"Host", "主机", "主機"};
 const Translated level_column{"Level", "等级", "等級"};
 const Translated why_column{"Why", "原因", "原因"};
 const Translated count_column{"Count", "数量", "數量"};
 const Translated host_level_column{"Level of the host", "主机等级", "主機等級"};
-const Translated km_column{"From the site", "距该地点", "距該地點"};
+const Translated km_column{"From the site", "距机房", "距機房"};
 const Translated time_column{"Seen by a beacon", "信标记录时间", "信標記錄時間"};
 const Translated file_column{"File", "文件", "檔案"};
 const Translated title_column{"Stocktake", "盘点", "盤點"};
@@ -46,20 +46,21 @@ const Translated window_column{"Window", "时间窗口", "時間窗口"};
 const Translated expected_column{"On the list", "清单数量", "清單數量"};
 const Translated digest_column{"Challenge", "盘点请求", "盤點請求"};
 const Translated listed_as_text{"listed as {}", "清单所列：{}", "清單所列：{}"};
-const Translated as_of_text{"Certificates were judged as of {}.", "证书按 {} 的有效性判定。",
-                            "憑證按 {} 的有效性判定。"};
+const Translated as_of_text{"Certificates were verified as of {}.", "证书的有效性按 {} 核验。",
+                            "憑證的有效性按 {} 核驗。"};
 
 /// What each level rests on, from L0 on; this judgement has no higher one than L3.
 const std::array<Translated, 4> level_words{
-    {{"L0: somebody says so", "L0：单方声明", "L0：單方聲明"},
-     {"L1: signed by a key that the auditor does not know, and that whoever has the host can use",
+    {{"L0: reported without proof", "L0：单方声明", "L0：單方聲明"},
+     {"L1: signed by a key that the auditor does not know and that anyone who controls the host "
+      "can use",
       "L1：由审计方未知的密钥签名，控制主机者均可使用",
       "L1：由稽核方未知的金鑰簽章，控制主機者均可使用"},
-     {"L2: signed by a TPM that the auditor knows; the accelerator itself signed nothing",
-      "L2：由审计方已知的 TPM 签名；加速器本身未签名",
-      "L2：由稽核方已知的 TPM 簽章；加速器本身未簽章"},
-     {"L3: signed by the accelerator itself, with a key that its maker certified",
-      "L3：由加速器本身以制造商认证的密钥签名", "L3：由加速器本身以製造商認證的金鑰簽章"}}};
+     {"L2: signed by a TPM that the auditor knows; the GPU itself signed nothing",
+      "L2：由审计方已知的 TPM 签名；加速卡本身未签名",
+      "L2：由稽核方已知的 TPM 簽章；加速卡本身未簽章"},
+     {"L3: signed by the GPU itself, with a key that its maker certified",
+      "L3：由加速卡本身以制造商认证的密钥签名", "L3：由加速卡本身以製造商認證的金鑰簽章"}}};
 
 std::string level_name(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));

@@ -59,15 +59,17 @@ class ListReader {
   Outcome<std::optional<ListLine>> next() {
     const Result<bool> more = table_.next(cells_);
     if (!more) {
-      return refuse(errc::csv_malformed, subject_,
-                    fmt::format("line {}: {}", table_.line(),
-                                table_.is_quote_open() ? "the quotes of a cell do not end"
-                                                       : "longer than 64 KiB: is it a table?"));
+      return refuse(
+          errc::csv_malformed, subject_,
+          fmt::format("line {}: {}", table_.line(),
+                      table_.is_quote_open()
+                          ? "a quoted cell has no closing quote"
+                          : "the line is longer than 64 KiB, so the file may not be a table"));
     }
     if (!*more) return std::nullopt;
     if (!std::ranges::all_of(cells_, is_unicode)) {
       return refuse(errc::csv_malformed, subject_,
-                    fmt::format("line {}: text that is not UTF-8: save the table as CSV UTF-8",
+                    fmt::format("line {}: the text is not UTF-8, so save the table as CSV UTF-8",
                                 table_.line()));
     }
     return ListLine{table_.line(), Cells(cells_.begin(), cells_.end()), table_.separator() == ' '};
@@ -213,7 +215,7 @@ class RowReader {
       line.cells.pop_back();
     if (line.cells.size() > width) {
       return refuse(errc::csv_malformed, subject_,
-                    fmt::format("line {} has {} cells, the header {}", line.number,
+                    fmt::format("line {} has {} cells, but the header has {}", line.number,
                                 line.cells.size(), width));
     }
     line.cells.resize(width);
@@ -383,7 +385,7 @@ Outcome<ShippingList> parse_shipping_list(std::string_view text, const std::stri
   const std::optional<ListHeader> header = find_header(lines, columns);
   if (!header) {
     const std::string asked =
-        columns.empty() ? "" : fmt::format("there is no {}; ", fmt::join(columns, " and "));
+        columns.empty() ? "" : fmt::format("there is no column {}; ", fmt::join(columns, " and "));
     return refuse(errc::shipping_column, subject, asked + names_in(lines));
   }
   ListReader reader(text, subject);

@@ -16,13 +16,14 @@ using evidence::Source;
 namespace {
 
 const report::Translated site_limit{
-    "For {} accelerators the site on the list was not checked: their hosts named no site, or the "
-    "challenge uses other names.",
-    "有 {} 张加速卡未核对清单所列地点：其主机未注明地点，或盘点请求使用了其他名称。",
-    "有 {} 張加速卡未核對清單所列地點：其主機未註明地點，或盤點請求使用了其他名稱。"};
-const report::Translated skipped_limit{"Rows of the papers that had no serial are in no total: {}.",
-                                       "单据中没有序列号的行未计入任何合计：{} 行。",
-                                       "單據中沒有序號的列未計入任何合計：{} 列。"};
+    "The listed site was not checked for {} GPUs, because their hosts named no site or the "
+    "challenge uses different site names.",
+    "有 {} 张加速卡未核对清单所列机房：其主机未注明机房，或盘点请求使用了其他名称。",
+    "有 {} 張加速卡未核對清單所列機房：其主機未註明機房，或盤點請求使用了其他名稱。"};
+const report::Translated skipped_limit{
+    "Rows of the inventory list that have no serial and are left out of all totals: {}.",
+    "资产清单中没有序列号的行未计入任何合计：{} 行。",
+    "資產清單中沒有序號的列未計入任何合計：{} 列。"};
 
 bool is_site_unchecked(const JudgedAccelerator& one) {
   return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
@@ -75,9 +76,9 @@ std::size_t total_of(const Judgement& judgement, Standing standing) {
 }
 
 std::string extra_words(const Judgement& judgement, Standing standing, Language language) {
-  constexpr std::array<std::string_view, 3> words{
-      " (and {} more that count for no row of the list)", "（另有 {} 项不对应清单中的任何一行）",
-      "（另有 {} 項不對應清單中的任何一列）"};
+  constexpr std::array<std::string_view, 3> words{" (and {} more that match no row of the list)",
+                                                  "（另有 {} 项不对应清单中的任何一行）",
+                                                  "（另有 {} 項不對應清單中的任何一列）"};
   const std::size_t extra = count_of(judgement, standing) - total_of(judgement, standing);
   if (extra == 0) return {};
   return fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))), extra);

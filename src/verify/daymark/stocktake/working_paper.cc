@@ -21,11 +21,12 @@ const Translated auditor_label{"Auditor", "审计方", "稽核方"};
 const Translated audited_label{"Audited party", "被审计方", "受稽核方"};
 const Translated date_label{"Date of the count", "盘点时间", "盤點時間"};
 
-const Translated totals_title{"Totals by site and model", "按地点和型号汇总", "按地點和型號彙總"};
+const Translated totals_title{"Totals by site and model", "按机房和型号汇总", "按機房和型號彙總"};
 const Translated totals_note{
-    "Counted is proved plus reported. Accelerators that are not on the list are not counted.",
+    "The counted total is the sum of proved and reported. It excludes GPUs that are not on the "
+    "list.",
     "实盘数为已证明数与自报数之和，不含盘盈。", "實盤數為已證明數與自報數之和，不含盤盈。"};
-const std::array<Translated, 8> totals_columns{{{"Site", "地点", "地點"},
+const std::array<Translated, 8> totals_columns{{{"Site", "机房", "機房"},
                                                 {"Model", "型号", "型號"},
                                                 {"Expected", "账面数", "帳面數"},
                                                 {"Counted", "实盘数", "實盤數"},
@@ -38,10 +39,10 @@ const Translated unstated_label{"not stated", "未注明", "未註明"};
 
 const Translated sample_title{"Sample to inspect by hand", "实地抽查样本", "實地抽查樣本"};
 const Translated sample_text{
-    "Inspect these {0} of the {1} counted accelerators, drawn at random, and compare the printed "
-    "serial and model. If all of them match, then with {2} % confidence the number of counted "
-    "accelerators that are absent is below {3} ({4} %, rounded up). If one does not match, this "
-    "conclusion does not hold.",
+    "Inspect these {0} of the {1} counted GPUs, drawn at random, and compare the printed serial "
+    "and model. If all of them match, then with {2} % confidence the number of counted GPUs that "
+    "are absent is below {3} ({4} %, rounded up). If one does not match, this conclusion is not "
+    "valid.",
     "请实地检查从 {1} 张实盘加速卡中随机抽取的这 {0} 张，核对印刷的序列号和型号。若全部相符，则有 "
     "{2} % "
     "的置信度认为实盘加速卡中不在位的少于 {3} 张（{4} "
@@ -51,15 +52,15 @@ const Translated sample_text{
     "的信賴水準認為實盤加速卡中不在位的少於 {3} 張（{4} "
     "%，無條件進位）。若有一張不符，該結論即不成立。"};
 const Translated full_count_text{
-    "Inspect all {0} counted accelerators, and compare the printed serial and model. They are too "
-    "few for a sample with {2} % confidence.",
+    "Inspect all {0} counted GPUs, and compare the printed serial and model. They are too few for "
+    "a sample with {2} % confidence.",
     "请实地检查全部 {0} 张实盘加速卡，核对印刷的序列号和型号。其数量太少，无法以 {2} % "
     "的置信度抽样。",
     "請實地檢查全部 {0} 張實盤加速卡，核對印刷的序號和型號。其數量太少，無法以 {2} % "
     "的信賴水準抽樣。"};
 const std::array<Translated, 5> sample_columns{{{"Serial", "序列号", "序號"},
                                                 {"Model", "型号", "型號"},
-                                                {"Site and host", "地点和主机", "地點和主機"},
+                                                {"Site and host", "机房和主机", "機房和主機"},
                                                 {"Matches", "相符", "相符"},
                                                 {"Remarks", "备注", "備註"}}};
 
