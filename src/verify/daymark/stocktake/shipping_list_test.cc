@@ -136,7 +136,7 @@ TEST(ShippingList, TablesThatAreNoneAreRefused) {
   EXPECT_EQ(refusal_of("serial,model\n").error.code, errc::shipping_empty);
   const Failure wide = refusal_of("serial,model\n1650324012345,H100,80 GB\n");
   EXPECT_EQ(wide.error.code, errc::csv_malformed);
-  EXPECT_EQ(wide.detail, "line 2 has 3 cells, the header 2");
+  EXPECT_EQ(wide.detail, "line 2 has 3 cells, but the header has 2");
   const Failure foreign = refusal_of("\xD0\xF2\xC1\xD0\xBA\xC5,a\n1650324012345,1\n");
   EXPECT_TRUE(foreign.detail.ends_with("save the table as CSV UTF-8")) << foreign.detail;
 }
