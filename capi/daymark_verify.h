@@ -47,19 +47,19 @@ struct daymark_evidence_request {
   const struct daymark_bytes* answers; /* revocation answers (OCSP: DER, or base64 of it) */
   size_t answer_count;
   struct daymark_bytes answer_nonce; /* the number sent to the responders; answers must carry it */
-  struct daymark_bytes policy;       /* what you allow (JSON, docs/formats/evidence.md) */
+  struct daymark_bytes policy;       /* what you allow (JSON, docs/spec/evidence.md) */
 };
 
 /* A TPM's statement. Empty where you have or want nothing of the kind. */
 struct daymark_tpm_request {
-  size_t struct_size;               /* sizeof(struct daymark_tpm_request) */
-  struct daymark_bytes statement;   /* TPMS_ATTEST, or the JSON forms of docs/formats/evidence.md */
-  struct daymark_bytes signature;   /* where the statement is raw */
-  struct daymark_bytes key;         /* the attestation key that you trust */
-  struct daymark_bytes pcrs;        /* PCR values: digests one behind the other, or JSON */
-  struct daymark_bytes event_log;   /* crypto-agile form */
-  struct daymark_bytes endorsement; /* endorsement certificate, DER */
-  struct daymark_bytes authorities; /* for endorsement certificates, PEM */
+  size_t struct_size;                  /* sizeof(struct daymark_tpm_request) */
+  struct daymark_bytes statement;      /* TPMS_ATTEST, or the JSON forms of docs/spec/evidence.md */
+  struct daymark_bytes signature;      /* where the statement is raw */
+  struct daymark_bytes key;            /* the attestation key that you trust */
+  struct daymark_bytes pcrs;           /* PCR values: digests one behind the other, or JSON */
+  struct daymark_bytes event_log;      /* crypto-agile form */
+  struct daymark_bytes endorsement;    /* endorsement certificate, DER */
+  struct daymark_bytes authorities;    /* for endorsement certificates, PEM */
   struct daymark_bytes reference_pcrs; /* values that you expect, JSON */
   struct daymark_bytes nonce;          /* the challenge that you drew */
   struct daymark_bytes policy;         /* what you allow (JSON) */

@@ -14,7 +14,7 @@ void require(bool holds) {
   if (!holds) std::abort();
 }
 
-/// The file as the grammar of docs/formats/governor.md says it, written by hand.
+/// The file as the grammar of docs/spec/governor.md says it, written by hand.
 std::vector<Byte> written(const evidence::GovernorEat& eat) {
   return cbor::encode([&](cbor::Writer& out) {
     if (eat.bundled) {

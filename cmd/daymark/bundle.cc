@@ -76,8 +76,13 @@ class Maker {
 
   Outcome<std::vector<Byte>> attestation_of_chip() {
     if (!options_.attestation.empty()) return options_.attestation;
-    DAYMARK_TRY(const std::string answer, client_.get(chip_route() + "/attestation"));
-    return copy(answer);
+    const Outcome<std::string> answer = client_.get(chip_route() + "/attestation");
+    if (answer) return copy(*answer);
+    if (answer.error().error.code != errc::authority_not_found)
+      return std::unexpected(answer.error());
+    return refuse(
+        errc::authority_not_found, client_.url(),
+        "It has no attestation from this GPU. A new GPU sends its first one within a minute");
   }
 
   /// The feed has the orders with a position; of the others the chip's receipts tell.

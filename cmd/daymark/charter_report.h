@@ -24,7 +24,7 @@ struct CharterReport {
   [[nodiscard]] bool refused() const { return !judgement.findings.empty() && !charter.trial; }
 };
 
-/// {"fair", "findings", "edition", "trial", "advice", "powers"}: docs/formats/charter.md.
+/// {"fair", "findings", "edition", "trial", "advice", "powers"}: docs/spec/charter.md.
 [[nodiscard]] nlohmann::ordered_json report_json(const CharterReport& report, Language language);
 
 /// The findings, a line each, and what else is to be known of a charter that is no trial and has

@@ -9,7 +9,7 @@
 
 namespace daymark::cli {
 
-/// The encoded charter of a JSON source (docs/formats/charter.md, "The source of charter new").
+/// The encoded charter of a JSON source (docs/spec/charter.md).
 /// The failure's subject is the file, its detail the member.
 /// Errors: those of order::parse_charter_source and order::charter_new.
 [[nodiscard]] Outcome<std::vector<Byte>> charter_from_spec(const std::string& file);

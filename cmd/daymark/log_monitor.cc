@@ -190,12 +190,12 @@ Outcome<Exit> watch_once(Watch& watch, const Session& session) {
     text += watch.words(alarm);
   }
   const tlog::TreeHead head = watch.head();
-  session.print(
-      {{"size", head.size.value},
-       {"root", to_hex(head.root)},
-       {"complete", done.has_value()},
-       {"alarms", list}},
-      text + fmt::format("{} entries verified, {} alerts", head.size.value, alarms.size()));
+  session.print({{"size", head.size.value},
+                 {"root", to_hex(head.root)},
+                 {"complete", done.has_value()},
+                 {"alarms", list}},
+                text + fmt::format("{} entries verified, {} alert{}", head.size.value,
+                                   alarms.size(), alarms.size() == 1 ? "" : "s"));
   return exit_of(alarms.empty());
 }
 

@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "file_kind.h"
+#include "localised.h"
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -14,18 +15,18 @@ namespace daymark::cli {
 
 namespace {
 
-/// What to say behind the name of a clock's file that steps nothing yet.
-std::string doubt_about_clock(const std::string& path) {
+/// What to add to the notice about a clock file that has no effect yet.
+report::Translated doubt_about_clock(const std::string& path) {
   std::error_code none;
   if (!std::filesystem::exists(path, none))
-    return ". The file does not exist yet, so the offset is 0";
+    return {". The file does not exist yet, so the offset is 0", "。该文件尚不存在，偏移量为 0",
+            "。該檔案尚不存在，偏移量為 0"};
   std::ifstream file(path);
   std::int64_t millis = 0;
   std::string more;
-  const bool is_number = static_cast<bool>(file >> millis) && !(file >> more);
-  return is_number
-             ? ""
-             : ". The file does not contain a whole number of milliseconds, so the offset is 0";
+  if (file >> millis && !(file >> more)) return {};
+  return {". The file does not contain a whole number of milliseconds, so the offset is 0",
+          "。文件内容不是整数毫秒，偏移量为 0", "。檔案內容不是整數毫秒，偏移量為 0"};
 }
 
 }  // namespace
@@ -51,7 +52,10 @@ bool Session::at_terminal() const {
 
 std::unique_ptr<Clock> Session::clock() const {
   if (clock_file_.empty()) return std::make_unique<SystemClock>();
-  log("simulation: the clock is stepped by " + clock_file_ + doubt_about_clock(clock_file_));
+  log(localised(language(),
+                {"simulation: the clock is stepped by {}{}", "模拟：时钟偏移量取自 {}{}",
+                 "模擬：時鐘偏移量取自 {}{}"},
+                clock_file_, localised(language(), doubt_about_clock(clock_file_))));
   return std::make_unique<ControlledClock>(clock_file_);
 }
 

@@ -80,7 +80,7 @@ test("offline: the program's stocktake and dossier are shown as their word", () 
       page,
       run(`dossier --form h20-buyers --from . --out dossier.html --trust ${shipped.trust}`),
     );
-    await sees(page, /For 3 accelerators as of .*, 0 of \d+ checks are proved/);
+    await sees(page, /For 3 GPUs as of .*, 0 of \d+ checks are proved/);
     await nothingIsGreen(page);
     await inspect(page, 'dossier');
   }));

@@ -1,5 +1,5 @@
 // Slurm's SPANK plugin: tasks with GPUs start on this node while Daymark's chips permit their job.
-// docs/gates/slurm.md tells how to install it. It needs Slurm's headers alone:
+// docs/guides/slurm.md tells how to install it. It needs Slurm's headers alone:
 //
 //   g++ -std=c++20 -O2 -fPIC -shared -static-libstdc++ spank_gate.cc -o spank_gate.so
 //

@@ -50,7 +50,7 @@ before=$(jq -r .identity,.image_key,.chip out)
 expect 1 firmware identify --governor g.sock --chain chip.pem --root stranger.pem
 openssl verify -CAfile ca.pem chip.pem >/dev/null || fail "OpenSSL does not follow the chain"
 expect 3 firmware install "$image" --governor g.sock
-grep -q 'No approved image' err || fail "refused for another reason: $(cat err)"
+grep -q 'No approved firmware image' err || fail "refused for another reason: $(cat err)"
 
 stop
 start "$image" || fail "the chip does not start again"
@@ -60,5 +60,5 @@ stop
 cp "$image" other.bin
 printf '\0' >>other.bin
 if start "$PWD/other.bin"; then fail "the folder starts with another image"; fi
-grep -q 'images change by order' governor.log || fail "refused for another reason: $(cat governor.log)"
+grep -q 'created with a different firmware image' governor.log || fail "refused for another reason: $(cat governor.log)"
 echo "firmware_identity: certified, the same after a restart, no image beside orders"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fills a copy of the manifests with a new fleet, as docs/kubernetes.md says: found_fleet.sh FOLDER
+# Fills a copy of the manifests with a new fleet, as docs/guides/deploy-on-kubernetes.md says: found_fleet.sh FOLDER
 # The parties' keys go to FOLDER/keys. Credentials are left to the caller, who has the database.
 set -euo pipefail
 cp -r packaging/kubernetes/fleet "$1"

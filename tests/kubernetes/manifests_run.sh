@@ -46,7 +46,7 @@ check "the kustomization" kubectl kustomize "$fleet" -o "$work/node/fleet.yaml" 
 
 replicas=(authority-{0,1,2})
 check "a beacon waits for the authority" refuses "warning up: " node start beacon-0
-check "a node without accelerators is told" refuses "no accelerator is visible" node start host-0
+check "a node without accelerators is told" refuses "No GPU is visible" node start host-0
 printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-a" "watts 400" "busy 97" "clock 1700" >"$rehearsal/gpus"
 check "the pods are ready" node start "${replicas[@]}" witness-{0,1,2} mirror-{0,1} host-0 || give_up
 check "the beacon as well" node start beacon-0 || give_up

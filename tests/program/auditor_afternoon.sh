@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# An auditor's afternoon: 3 halls, 64 hosts of 8 accelerators, 5 % cheats of each kind, as docs/stocktake.md shows it.
+# An auditor's afternoon: 3 halls, 64 hosts of 8 accelerators, 5 % cheats of each kind, as docs/guides/inventory-audit.md shows it.
 #   auditor_afternoon.sh SOURCE_DIR PROGRAM_DIR [FOLDER]    FOLDER, which is made: keep all files there
 set -uo pipefail
 set -- "$(realpath "$1")" "$(realpath "$2")" "${3:+$(realpath -m "$3")}"

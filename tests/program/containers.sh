@@ -38,9 +38,9 @@ hook() { # CONFIG [OPTION…]
   daymark gate hook "${@:2}" <<<"{\"bundle\":\"$work\"}"
 }
 gpu() { printf '{"linux":{"resources":{"devices":[{"allow":false},{"allow":true,"type":"c","major":10,"minor":%s}]}}}' "$1"; }
-check "no accelerator, no installation" says "no accelerator" hook '{}'
-check "an accelerator where nothing is governed" says "without a permit: .*No installation" hook "$(gpu 229)" --device 10:229
-check "the same, strictly" refuses "^daymark: 1 accelerator for a container: .*No installation.*gate container" hook "$(gpu 229)" --device 10:229 --strict
+check "no accelerator, no installation" says "no permit needed: the container has no GPU" hook '{}'
+check "an accelerator where nothing is governed" says "without a permit: .*Daymark does not manage any GPUs" hook "$(gpu 229)" --device 10:229
+check "the same, strictly" refuses "^daymark: 1 GPU for a container: .*Daymark does not manage any GPUs.*gate container" hook "$(gpu 229)" --device 10:229 --strict
 for broken in '' '{' '[]' '{"linux":{"resources":{"devices":[7]}}}' '{"linux":{},"linux":{}}' "$(printf '[%.0s' {1..90000})"; do
   check "a config.json of ${broken:0:30}" says "without a permit: $work/config.json: " hook "$broken"
 done
@@ -48,7 +48,7 @@ check "the same, strictly" refuses "config.json: " hook '{' --strict
 for state in '' '{}' '[' '{"bundle":"/nowhere"}'; do
   check "a state of '$state'" says "without a permit" daymark gate hook <<<"$state"
 done
-check "a device that is not here" says "no accelerator" hook '{}' --device /dev/nowhere
+check "a device that is not here" says "no permit needed: the container has no GPU" hook '{}' --device /dev/nowhere
 json 2 '.error.name == "usage_wrong"' gate cdi --out "$work/none.json"
 check "nothing is written then" test ! -e "$work/none.json"
 
@@ -67,8 +67,8 @@ while_hung() { # COMMAND… : the governor is there and does not answer
   kill -CONT "$process"
   return "$status"
 }
-check "observing refuses nothing" says "permitted: 2 accelerators" hook "$wide" "${both[@]}"
-check "also while the governor hangs" while_hung says "permitted: 2 accelerators" hook "$wide" "${both[@]}"
+check "observing refuses nothing" says "permitted: 2 GPUs" hook "$wide" "${both[@]}"
+check "also while the governor hangs" while_hung says "permitted: 2 GPUs" hook "$wide" "${both[@]}"
 mkdir "$work/cdi"
 json 0 '(.devices | length) == 2 and .beside == []' gate cdi "${both[@]}" --out "$work/cdi/daymark.json"
 
@@ -136,7 +136,7 @@ more
 echo $((73 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
 check "the chip is licensed" until_true is licensed
 all_start
-more refuses "daymark: 2 accelerators for a container: gpu0: The job asks for more chips than the licence allows.*gate container; gone round by"
-check "an excepted annotation" says "no accelerator" hook "$wide" "${both[@]}" --except team=node
-check "a governor that hangs stays closed" while_hung refuses "did not answer in time" hook "$(gpu 229)" "${both[@]}"
+more refuses "daymark: 2 GPUs for a container: gpu0: The job requests more GPUs than the licence allows.*gate container; can be bypassed by"
+check "an excepted annotation" says "no permit needed: the container has no GPU" hook "$wide" "${both[@]}" --except team=node
+check "a governor that hangs stays closed" while_hung refuses "did not respond before the timeout" hook "$(gpu 229)" "${both[@]}"
 finish

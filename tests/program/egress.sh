@@ -109,7 +109,7 @@ record=(daymark audit egress --out "$work/a.record" --cgroup "$groups" --save-ev
 recorder=$!
 began_or_ended() { [ -s "$work/a.record" ] || ! kill -0 $recorder 2>/dev/null; }
 until_true began_or_ended
-if grep -q "^daymark: BPF_.*The kernel refuses" "$work/log"; then
+if grep -q "^daymark: BPF_.*The kernel refused" "$work/log"; then
   finish "the kernel takes no programs here: $(grep -m 1 BPF_ "$work/log" | head -c 200)"
   exit
 fi

@@ -54,7 +54,7 @@ daymark --clock-file "$work/clock" up --detach --json --chips simulated:2 >"$wor
 json 3 '.error.name == "enforce_group"' "${gate[@]}" --slice none.slice
 json 3 '.error.name == "enforce_device"' "${gate[@]}" --slice "$G" --devices nvidia0
 echo '{"frezee": true}' >"$DAYMARK_HOME/gate.json"
-json 3 '(.error.name == "permits_settings") and (.error.text | test("frezee is none of"))' "${gate[@]}" --slice "$G"
+json 3 '(.error.name == "permits_settings") and (.error.text | test("frezee is not a known setting"))' "${gate[@]}" --slice "$G"
 json 3 '.error.name == "file_not_opened"' "${gate[@]}" --slice "$G" --settings "$work/none.json"
 json 1 '.gate == "none"' "${gate[@]}" --show --slice "$G"
 
@@ -67,7 +67,7 @@ shown() { daymark --clock-file "$work/clock" "${gate[@]}" --show --slice "$G" --
 begin
 began_or_ended() { shown .gate || ! kill -0 "$enforcing" 2>/dev/null; }
 until_true began_or_ended
-if grep -q "BPF_.*The kernel refuses" "$work/log"; then
+if grep -q "BPF_.*The kernel refused" "$work/log"; then
   finish "the kernel takes no programs here: $(grep -m 1 BPF_ "$work/log" | head -c 200)"
   exit
 fi
@@ -120,7 +120,7 @@ counted() {
 check "the report names the refused" until_true counted
 check "by their groups" jq -e '[.refused[].group] | any(endswith("/session.scope"))' "$work/usage"
 check "and has no hours of theirs" jq -e '[.lines[].job] | all(startswith("refused") | not) and contains(["slurm:7"])' "$work/usage"
-check "for people, too" bash -c 'daymark usage report | grep -q "^Refused attempts to open an accelerator: [0-9]"'
+check "for people, too" bash -c 'daymark usage report | grep -q "^Refused attempts to open a GPU: [0-9]"'
 
 # A permit that ends: the work is asked to save, and halted until there is one again.
 bash -c 'trap "touch $0/saved" USR1; while :; do date +%s%N >$0/beat; sleep 0.05; done' "$work" &

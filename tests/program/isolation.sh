@@ -63,7 +63,7 @@ on host json 0 . up --detach --join "$(token)" --chips simulated:2
 eventually "three chips wait" shows '.chips | length == 3' admit
 gone=$(jq -r '.chips[0] | .id // .chip' "$work/gone/client/context.json")
 json 0 '.declined[0].credential | length == 16' admit --decline "$gone"
-eventually "a declined chip cannot ask again" grep -q "declined this chip" "$work/gone/log/host.log"
+eventually "a declined chip cannot ask again" grep -q "declined this GPU" "$work/gone/log/host.log"
 on gone json 0 . down
 json 0 '.binds_at and (.chips | length == 2)' admit --all
 eventually "the host's chips are enrolled" jq -es 'length == 2 and all(.state == "observing")' "$work"/host/chips/gpu{0,1}/state.json

@@ -65,7 +65,7 @@ clear() { # WHAT STATUS PATTERN BODY-FILE : refused at once, with a sentence
 }
 changed() { jq "$2" "$1" >"$work/changed.json"; } # RECORDED FILTER
 old=tests/vectors/kubernetes/1.20
-answers "chips that observe warn" $old/create-pod-big.json '.allowed and (.warnings | length == 1 and (.[0] | test("would refuse Pod default/big: The job asks for more chips")))'
+answers "chips that observe warn" $old/create-pod-big.json '.allowed and (.warnings | length == 1 and (.[0] | test("would refuse Pod default/big: The job requests more GPUs")))'
 answers "within the next licence nobody warns" $old/create-pod-small.json '.allowed and .warnings == null'
 step 36
 eventually "they observe for three days" all_are observing
@@ -82,7 +82,7 @@ for recorded in tests/vectors/kubernetes/*/*.json; do
   chips=${beyond[${name%.json}]:-}
   if [ -z "$chips" ]; then answers "$name" "$recorded" '.allowed and .status == null and .warnings == null'; continue; fi
   seen=$((seen + 1))
-  answers "$name" "$recorded" ".allowed == false and .status.code == 403 and (.status.message | test(\" $chips accelerators.*more chips than the licence allows.*gate kubernetes\"))"
+  answers "$name" "$recorded" ".allowed == false and .status.code == 403 and (.status.message | test(\" $chips GPUs.*more GPUs than the licence allows.*gate kubernetes\"))"
 done
 check "all that are beyond were there" test "$seen" = "${#beyond[@]}"
 refusals() { grep -c "warning webhook: daymark: " "$work/webhook.log"; }
@@ -90,7 +90,7 @@ check "one line for each refusal but dry runs" test "$(refusals)" = $((seen - 1)
 changed $old/create-pod-big.json '.request.namespace = "free"'
 answers "an exempt namespace" "$work/changed.json" .allowed
 changed $old/create-pod-big.json '.request.object.spec.containers[0].resources.limits = {"example.com/npu": "9"} | del(.request.object.spec.containers[0].resources.requests)'
-answers "a name from the settings" "$work/changed.json" '.allowed == false and (.status.message | test("9 accelerators"))'
+answers "a name from the settings" "$work/changed.json" '.allowed == false and (.status.message | test("9 GPUs"))'
 
 # What is no review is told so at once; the cluster's failurePolicy decides.
 echo '{"kind":' >"$work/broken"
@@ -145,7 +145,7 @@ started+=("$kueue")
 eventually "what fits is ready" is small Ready
 eventually "what never fits is rejected" is big Rejected
 eventually "on the second page as well" is third Ready
-check "with reason and level" jq -e '.workloads.big.status.admissionChecks | map(.message) | add | test("16 accelerators in 4 pods.*gate kubernetes")' <(ask "$api/test/state")
+check "with reason and level" jq -e '.workloads.big.status.admissionChecks | map(.message) | add | test("16 GPUs in 4 pods.*gate kubernetes")' <(ask "$api/test/state")
 check "the check is active" jq -e '.check.status.conditions[0] | .type == "Active" and .status == "True"' <(ask "$api/test/state")
 for trouble in conflict cut gone expired; do
   next $trouble

@@ -132,5 +132,5 @@ echo '{ }' >"$work/llama/config.json"
 json 0 .bundle model sign "$work/llama" --key "$work/maker.pem" --out "$work/llama/model.sig"
 json 1 '.reason.name == "gate_model_unlisted"' gate run --json --programs "$work/policy.cbor" "${signed[@]}" -- "$server" -c true
 daymark --clock-file "$work/clock" gate run --programs "$work/policy.cbor" "${signed[@]}" -- "$server" -c true >"$work/answer" 2>/dev/null
-check "the refusal says what it is worth" grep -q "gate model; gone round by" "$work/answer"
+check "the refusal says what it is worth" grep -q "gate model; can be bypassed by" "$work/answer"
 finish

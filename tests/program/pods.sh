@@ -127,7 +127,7 @@ is() { [ "$1" = "$2" ] || { echo "expected '$2', got '$1'"; cat "$work/nccl.err"
 for version in 2 3 4 5; do check "version $version, and nobody counts" is "$(nccl $version 8 9999)" "0 0 "; done
 check "it is said once" test "$(grep -c "not counted" "$work/nccl.err")" = 1
 daymark --clock-file "$work/clock" pod ranks >"$work/ranks.out" 2>"$work/ranks.log" &
-check "the door opens" until_true grep -q counted "$work/ranks.out"
+check "the door opens" until_true grep -q "listening for rank counts" "$work/ranks.out"
 json 0 '.chips == 1' pod list
 for version in 2 3 4 5; do
   check "version $version: beyond the licence" is "$(DAYMARK_JOB=big nccl $version 383 384)" "0 5 "

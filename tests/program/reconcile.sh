@@ -36,7 +36,7 @@ compared 0 .agrees
 sacct gres/gpu=4, "$used" 4
 compared 0 .agrees
 sacct gres/gpu=2, "$used"
-compared 1 '.agrees == false and (.comparisons[0].cause | contains("stood still"))'
+compared 1 '.agrees == false and (.comparisons[0].cause | contains("was stopped"))'
 sacct "" "$used"
 compared 1 '.comparisons[0].told == null and (.comparisons[0].cause | contains("AccountingStorageTRES"))'
 sacct gres/gpu=1, "$used" 1 $((used * 4000))

@@ -74,12 +74,12 @@ json 0 '.meets' unseal --request "$work/data.sealed" --out "$work/first.request"
 json 0 '.released and .trial and .number == 1' seal release "$work/first.request" --key "$work/data.key" --out "$work/first.grant"
 json 1 '.reason.name == "release_again" and .number == 2' seal release "$work/first.request" --key "$work/data.key" --out "$work/second.grant"
 holds "no second grant" test ! -e "$work/second.grant"
-says 3 'another chip' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open" --chip gpu1
+says 3 'released to a different GPU' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open" --chip gpu1
 json 0 '.files == 3' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open"
 holds "the data are the same" diff -r "$work/data" "$work/open"
 holds "they are this user's alone" test "$(stat -c %a "$work/open")" = 700
 says 3 'already' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open" --chip gpu0
-says 3 'key of the request is not here' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/again" --chip gpu0
+says 3 'private key for this request was not found' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/again" --chip gpu0
 
 # Files that are something else, or damaged.
 says 3 'this is sealed data' seal release "$work/data.sealed" --key "$work/data.key"
@@ -116,7 +116,7 @@ grant() { # NAME
 }
 unsealed() { dm unseal "$work/data.sealed" --grant "$work/$1.grant" --chip gpu0 "${@:2}"; }
 grant run
-if ! unsealed run --keep-key --pass-status -- true >"$work/said" 2>&1 && grep -q 'folder in memory' "$work/said"; then
+if ! unsealed run --keep-key --pass-status -- true >"$work/said" 2>&1 && grep -q 'in-memory directory for the data' "$work/said"; then
   finish "memory: this system allows no namespaces"
   exit
 fi
@@ -160,8 +160,8 @@ step 481
 wait $!
 holds "it was ended" test $? = 1
 holds "by the release" jq -e '.reason.name == "grant_ended"' "$work/ended"
-says 3 'The release is over' unseal "$work/data.sealed" --grant "$work/last.grant" --out "$work/again" --chip gpu0
-says 3 'key of the request is not here' unseal "$work/data.sealed" --grant "$work/last.grant" --out "$work/again" --chip gpu0
+says 3 'The grant has expired' unseal "$work/data.sealed" --grant "$work/last.grant" --out "$work/again" --chip gpu0
+says 3 'private key for this request was not found' unseal "$work/data.sealed" --grant "$work/last.grant" --out "$work/again" --chip gpu0
 
 # Killed at any moment, nothing plain is left; and a grant that opened nothing still opens.
 head -c 300000000 /dev/zero >"$work/data/large"
@@ -186,7 +186,7 @@ none_sleeps_on() { ! pgrep -f '^sleep 301$'; }
 holds "the program ends with whoever holds its data" until_true none_sleeps_on
 cp "$work/large.sealed" "$work/broken.sealed"
 flip_byte "$work/broken.sealed" 200000000
-says 3 'damaged, cut' unseal "$work/broken.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/plain"
+says 3 'corrupt, truncated' unseal "$work/broken.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/plain"
 mkdir "$work/small"
 if mount -t tmpfs -o size=1m daymark-test "$work/small" 2>/dev/null; then
   says 3 'No space left' unseal "$work/large.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/small/plain"

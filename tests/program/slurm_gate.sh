@@ -118,7 +118,7 @@ up --chips simulated:2 --place 1.35,103.82
 check "chips that observe permit a job" runs srun --gres=gpu:2 true
 daymark down >/dev/null
 check "and when they are silent" runs srun --gres=gpu:2 true
-check "somebody was asked" fails logged "nobody answers"
+check "somebody was asked" fails logged "could not check"
 
 # A licence for one chip at a time.
 echo '{"validity_s": 604800, "allowance_teraops": 100000000000, "cluster_max": 1}' >"$DAYMARK_HOME/terms.json"
@@ -130,11 +130,11 @@ check "licences are coming" until_true all_are observing
 step 37
 check "the chips are licensed" until_true all_are licensed
 check "a job within the licence runs" runs srun --gres=gpu:1 true
-many="more chips than the licence allows in one cluster"
+many="more GPUs than the licence allows in one cluster"
 for submit in srun "sbatch --output /dev/null" salloc; do
   # shellcheck disable=SC2086 # words
   check "$submit: a job beyond it is refused" refused_with "$many" $submit --gres=gpu:2 "$work/asked"
-  check "$submit: and told how much that is worth" grep -q "error: daymark: 2 GPUs: .*(L1, gate slurm; gone round by" "$work/refusal"
+  check "$submit: and told how much that is worth" grep -q "error: daymark: 2 GPUs: .*(L1, gate slurm; can be bypassed by" "$work/refusal"
 done
 submit_script "$program, language = \"zh-Hans\""
 check "in another language" refused_with "许可允许的单一集群规模" srun --gres=gpu:2 true
@@ -194,13 +194,13 @@ check "nor before queueing" refused_with "(L1, gate slurm" srun --gres=gpu:1 tru
 DAYMARK_HOME=$work/nowhere on_node
 submit_script "command = { \"$work/nowhere\" }"
 check "without Daymark jobs run" runs srun --gres=gpu:2 true
-check "slurmctld's log says so" logged "nobody answers for slurm:new:true with 2 GPUs, so it is let in"
-check "and slurmd's" grep -q "with 2 GPUs here starts unasked: .*no installation" "$slurm"/slurmd.*.log
+check "slurmctld's log says so" logged "could not check slurm:new:true with 2 GPUs, so it is accepted"
+check "and slurmd's" grep -q "with 2 GPUs here starts unchecked: .*no installation" "$slurm"/slurmd.*.log
 submit_script "command = { \"$work/nowhere\" }, strict = true"
-check "where the site is strict, none is queued" refused_with "Nobody answers" srun --gres=gpu:2 true
+check "where the site is strict, none is queued" refused_with "Could not check whether" srun --gres=gpu:2 true
 submit_script "$program" nothing
 DAYMARK_HOME=$work/nowhere on_node strict
-check "and none starts" refused_with "Nobody answers" srun --gres=gpu:2 true
+check "and none starts" refused_with "Could not check whether" srun --gres=gpu:2 true
 
 # Nobody waits for long.
 printf '#!/bin/sh\nexec sleep 300\n' >"$work/asked"

@@ -1,4 +1,4 @@
-"""Heads, entries, requests and receipts, read by docs/formats alone: the program is not its own judge."""
+"""Heads, entries, requests and receipts, read by docs/spec alone: the program is not its own judge."""
 import base64
 import hashlib
 from collections.abc import Iterable, Iterator

@@ -3,7 +3,7 @@ import pathlib
 import re
 
 KINDS = "h|cc|c|md|py|sh|cmake|inc|def"
-# A file's name, perhaps below folders: order/order.h, docs/protocol.md, *_test.cc is no name.
+# A file's name, perhaps below folders: order/order.h, docs/spec/protocol.md, *_test.cc is no name.
 NAMED = re.compile(rf"(?<![\w./<>{{}}*$~-])(?:\.\./)*((?:[\w.-]+/)*[\w-]+(?:\.[\w-]+)*\.(?:{KINDS}))(?![\w/*])")
 COMMENT = re.compile(r"^\s*(?://|\*|/\*|#(?!\s*(?:include|define|if|e|pragma|undef)))(.*)$")
 LINK = re.compile(r"\]\(([^)#\s]+)(?:#[^)\s]*)?\)")

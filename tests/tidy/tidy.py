@@ -113,7 +113,7 @@ class Shapes:
             kind = "namespace"
         elif TYPE_HEAD.match(plain) and not plain.endswith(")"):
             kind = "type"
-        elif "(" in plain and not re.search(r"=\s*$", plain):
+        elif "(" in plain and not re.search(r"(=|= std::to_array<.*>\()\s*$", plain):
             kind = "function"
             if (count := parameters(plain)) > PARAMETERS:
                 self.breaches.append((first_line, f"{count} parameters, limit {PARAMETERS}"))

@@ -78,7 +78,7 @@ start_witness 1
 start_witness 2
 start_authority
 draft anew
-is_not_logged "already cosigned a larger tree"
+is_not_logged "already cosigned a later checkpoint"
 holds test "$(sort -u "$work"/w?.log)" = 409
 stop authority
 

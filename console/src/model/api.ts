@@ -1,4 +1,4 @@
-// The authority's public HTTP interface (docs/formats/api.md). Nothing that it answers is trusted.
+// The authority's public HTTP interface (docs/reference/http-api.md). Nothing that it answers is trusted.
 import type { Bytes } from '../base/bytes';
 import { list, object, optional, parse, type Shape, text, tuple, unsigned } from '../base/shape';
 import { second, sleep } from '../base/time';

@@ -1,4 +1,4 @@
-// What a value rests on, and as of when (docs/verdicts.md). Only the log's proofs earn a check mark.
+// What a value rests on, and as of when (docs/reference/verdicts.md). Only the log's proofs earn a check mark.
 import type { Appeal, Enrolment, Head, Leaf, Order } from '../core/questions';
 
 declare const fromLog: unique symbol;

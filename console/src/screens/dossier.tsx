@@ -1,4 +1,4 @@
-// A dossier (docs/formats/dossier.md), line by line.
+// A dossier (docs/spec/reports.md), line by line.
 import { list, object, oneOf, optional, text, unsigned } from '../base/shape';
 import type { Basis } from '../model/basis';
 import { BasisLine } from '../parts/basis';

@@ -1,4 +1,4 @@
-// A stocktake's judgement (docs/formats/stocktake.md), beside the fleet's chips.
+// A stocktake's judgement (docs/spec/inventory.md), beside the fleet's chips.
 import { useMemo } from 'preact/hooks';
 import { flag, list, object, oneOf, optional, text } from '../base/shape';
 import type { Basis } from '../model/basis';

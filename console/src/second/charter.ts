@@ -1,4 +1,4 @@
-// Charters (docs/formats/charter.md).
+// Charters (docs/spec/charter.md).
 import type { Bytes } from '../base/bytes';
 import { must, parse } from '../base/shape';
 import { hashOf } from './crypto';

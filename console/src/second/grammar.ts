@@ -1,4 +1,4 @@
-// The formats of docs/formats as shapes. Times and spans are seconds, unless their name says more.
+// The formats of docs/spec as shapes. Times and spans are seconds, unless their name says more.
 import { utf8 } from '../base/bytes';
 import {
   bytes,

@@ -1,4 +1,4 @@
-// What a chip must attest after the orders of its bundle (docs/formats/bundle.md, "What the chip took").
+// What a chip must attest after the orders of its bundle (docs/spec/log.md).
 import { fromHex } from '../base/bytes';
 import { must } from '../base/shape';
 import type { Charter } from './charter';

@@ -1,4 +1,4 @@
-// Whether an order is public and lawful (docs/formats/order.md, "When an order binds").
+// Whether an order is public and lawful (docs/spec/orders.md).
 import type { Bytes } from '../base/bytes';
 import { must, parse } from '../base/shape';
 import { type Charter, partyOf } from './charter';

@@ -1,5 +1,5 @@
 // What a governor signs: permits, order receipts and attestations. Written on the chip, read by
-// everybody. All are COSE_Sign1 by the chip's key; docs/formats/governor.md shows the grammar.
+// everybody. All are COSE_Sign1 by the chip's key; docs/spec/governor.md shows the grammar.
 #pragma once
 
 #include <array>

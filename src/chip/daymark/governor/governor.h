@@ -6,7 +6,7 @@
 //   … DAYMARK_TRY(const ByteView response, governor.handle(tick, request, response_space));
 //
 // It acts on ProvenOrders and ProvenLeaves only; every other request reads, measures or asks. What
-// each request may change stands in docs/formats/governor.md.
+// each request may change stands in docs/spec/governor.md.
 #pragma once
 
 #include "daymark/base/random.h"

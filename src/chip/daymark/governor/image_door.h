@@ -6,7 +6,7 @@
 //
 // A piece is taken only while an approved image waits that does not run, and goes into the slot
 // that does not run; what stands there starts if its digest is the approved one, and not otherwise.
-// The list of every door, docs/command-list.md, names both (doors.cc).
+// The list of every door, docs/spec/governor-messages.md, names both (doors.cc).
 #pragma once
 
 #include "daymark/governor/first_stage.h"

@@ -4,7 +4,7 @@
 //   response = [1, 0, result] / [1, error code, error field, error offset]
 //
 // Deterministic CBOR; the op fixes number, type and bound of the arguments.
-// docs/formats/governor.md lists for every op who may send it, what it changes and what it can
+// docs/spec/governor.md lists for every op who may send it, what it changes and what it can
 // never change.
 #pragma once
 

@@ -1,7 +1,7 @@
 // The charter: who may do what to a fleet, and within which bounds (PROTOCOL §1).
 //
 // A charter is one deterministic CBOR array of at most 4 KiB; its SHA-256 is pinned in the
-// governor. docs/formats/charter.md shows an example and the grammar. A parsed Charter holds views
+// governor. docs/spec/charter.md shows an example and the grammar. A parsed Charter holds views
 // into the bytes it came from, which must outlive it.
 #pragma once
 

@@ -11,7 +11,7 @@
 // `seq` and `prev` place a fleet-stream order: the first has seq 1 and a prev of 32 zero bytes. For
 // a chip-stream order they are 0 and null and stand per chip in the content's targets; `enrol` is
 // entry 1 of its chip. A licence has its rising batch number as `seq` and no `prev`. All times are
-// whole seconds. docs/formats/order.md shows an example and the grammar.
+// whole seconds. docs/spec/orders.md shows an example and the grammar.
 #pragma once
 
 #include <array>

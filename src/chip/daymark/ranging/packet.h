@@ -1,4 +1,4 @@
-// The datagrams of ranging (docs/formats/ranging.md): strict form, one way to write each.
+// The datagrams of ranging (docs/spec/ranging.md): strict form, one way to write each.
 //
 //   opening    to the beacon: cookie (zero at first) and COSE_Sign1, padded to one size
 //   cookie     to the chip: proves the source address; then the opening comes again with it

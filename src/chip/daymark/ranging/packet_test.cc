@@ -56,7 +56,7 @@ TEST(Packet, WhatIsWrittenIsReadAndWrittenAgain) {
   }
 }
 
-/// The diagrams of docs/formats/ranging.md, by hand.
+/// The diagrams of docs/spec/ranging.md, by hand.
 TEST(Packet, BytesAreThoseOfTheDocument) {
   const auto challenge = written(ChallengePacket{sample_session, 3, {0xAA}});
   EXPECT_EQ(to_hex(challenge),

@@ -5,7 +5,8 @@
 //   the owner   the enrolment with a consent, and the first signature
 //   the others  their signatures, until the quorum is met
 //
-// Nobody has to hold two of these keys, or to be there at the same time (docs/formats/api.md).
+// Nobody has to hold two of these keys, or to be there at the same time
+// (docs/reference/http-api.md).
 #pragma once
 
 #include <string>

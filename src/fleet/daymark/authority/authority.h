@@ -53,9 +53,9 @@ inline constexpr int waiting_max = 12;
 /// How many of those may wait for the leader: the rest take renewals while it is away.
 inline constexpr int forwarding_max = 8;
 
-/// Answers docs/formats/api.md, to those whom its door lets in. Safe from several threads: requests
-/// wait for one another. While a publication waits for witnesses, only those wait that extend the
-/// log.
+/// Answers docs/reference/http-api.md, to those whom its door lets in. Safe from several threads:
+/// requests wait for one another. While a publication waits for witnesses, only those wait that
+/// extend the log.
 class Authority {
  public:
   explicit Authority(AuthorityParts parts);

@@ -39,11 +39,11 @@ class BatchDesk {
         clock_(clock),
         random_(random) {}
 
-  /// Drafts from terms in JSON (docs/formats/api.md); the archive keeps the leaves until the order
-  /// comes, or until its time to be signed is over. Memory does not grow with the number of chips.
-  /// A chip without a renewal request, and a released one, gets a denial that says so and cites no
-  /// finding; every other denial cites one that is on record.
-  /// Errors: those of parse_terms, check_terms and cited_finding, errc::store_*, errc::file_*.
+  /// Drafts from terms in JSON (docs/reference/http-api.md); the archive keeps the leaves until the
+  /// order comes, or until its time to be signed is over. Memory does not grow with the number of
+  /// chips. A chip without a renewal request, and a released one, gets a denial that says so and
+  /// cites no finding; every other denial cites one that is on record. Errors: those of
+  /// parse_terms, check_terms and cited_finding, errc::store_*, errc::file_*.
   [[nodiscard]] Outcome<BatchDraft> draft(std::string_view terms_json);
 
  private:

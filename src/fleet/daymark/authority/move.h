@@ -1,4 +1,4 @@
-// Moves a fleet from one store to another while its authorities serve (docs/postgres.md).
+// Moves a fleet from one store to another while its authorities serve (docs/guides/postgresql.md).
 #pragma once
 
 #include <cstdint>

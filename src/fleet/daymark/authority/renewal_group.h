@@ -1,4 +1,4 @@
-// Many renewal requests in one body, and the answer to them (docs/formats/api.md).
+// Many renewal requests in one body, and the answer to them (docs/reference/http-api.md).
 //
 //   group  = [1*4096 request: bstr]
 //   answer = [1*4096 (hash: bstr .size 32 / error: uint)]

@@ -1,4 +1,4 @@
-// What an authority needs of the others that serve from the same store (docs/postgres.md).
+// What an authority needs of the others that serve from the same store (docs/guides/postgresql.md).
 #pragma once
 
 #include <cstdint>

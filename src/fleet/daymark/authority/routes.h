@@ -1,4 +1,4 @@
-// The routes of docs/formats/api.md, one function each.
+// The routes of docs/reference/http-api.md, one function each.
 #pragma once
 
 #include <optional>

@@ -47,8 +47,9 @@ std::string order_line(const AlarmOrder& order, UnixMillis now) {
   if (order.binds_at.value == 0) return out;
   const Millis left = order.binds_at - now;
   const bool ahead = left.value > 0;
-  return out + fmt::format("  takes effect at {} ({}{})\n", to_rfc3339(order.binds_at),
-                           ahead ? "in " : "since ", to_words(ahead ? left : -left));
+  return out + fmt::format("  {} effect at {} ({}{}{})\n", ahead ? "takes" : "took",
+                           to_rfc3339(order.binds_at), ahead ? "in " : "",
+                           to_words(ahead ? left : -left), ahead ? "" : " ago");
 }
 
 }  // namespace

@@ -160,7 +160,9 @@ std::string describe(const Failure& failure, Language language) {
   out += sentence(failure.error.code, language);
   if (const std::string position = position_of(failure.error); !position.empty())
     out += fmt::format(" ({})", position);
-  if (!failure.detail.empty()) out += fmt::format(" [{}]", failure.detail);
+  // A server's refusal may only repeat the sentence.
+  const bool repeats = failure.detail.ends_with(sentence(failure.error.code, language));
+  if (!failure.detail.empty() && !repeats) out += fmt::format(" [{}]", failure.detail);
   return without_controls(std::move(out));
 }
 

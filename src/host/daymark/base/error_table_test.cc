@@ -125,6 +125,7 @@ TEST(Describe, NamesSubjectAndDetail) {
   const std::string text(sentence(errc::file_exists));
   EXPECT_EQ(describe(Failure(errc::file_exists, "key.pub", "why")), "key.pub: " + text + " [why]");
   EXPECT_EQ(describe(Failure(errc::file_exists, "")), text);
+  EXPECT_EQ(describe(Failure(errc::file_exists, "", "server: " + text)), text);
   EXPECT_TRUE(describe(Failure(errc::file_exists, "x"), Language::traditional_chinese)
                   .starts_with("x: 檔案已存在"));
 }

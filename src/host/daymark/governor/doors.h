@@ -1,6 +1,6 @@
 // Every door of the chip, in one table: what each message may change, and so what it never can.
-// docs/command-list.md is printed from here, and the exploration of the core (tests/explore) holds
-// each step against it.
+// docs/spec/governor-messages.md is printed from here, and the exploration of the core
+// (tests/explore) holds each step against it.
 #pragma once
 
 #include <cstdint>
@@ -63,7 +63,7 @@ struct Door {
 /// Which of the saved parts differ.
 [[nodiscard]] PartSet changed_parts(const State& a, const State& b);
 
-/// docs/command-list.md.
+/// docs/spec/governor-messages.md.
 [[nodiscard]] std::string print_doors();
 
 }  // namespace daymark::governor

@@ -1,6 +1,6 @@
 // The JSON that people write for `charter new`: key files, URLs and a few decisions.
 //
-// No member but those of docs/formats/charter.md ("The source of charter new") may be there: one
+// No member but those of docs/spec/charter.md may be there: one
 // that is misspelt would otherwise leave its default in force, in silence.
 #pragma once
 

@@ -1,6 +1,6 @@
 // Charters as JSON that people edit: `charter show --json` and the source of `charter new`.
 //
-// Every member must be there and no other may be; docs/formats/charter.md shows one. Keys are hex,
+// Every member must be there and no other may be; docs/spec/charter.md shows one. Keys are hex,
 // places decimal degrees, spans "72h", policies lists of lines. What is printed reads back to the
 // same bytes.
 #pragma once

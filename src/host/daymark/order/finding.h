@@ -9,7 +9,7 @@
 //
 // A finding is no order: it takes nothing and stands in no stream. A denial that cites it ends in a
 // lapse, so it asks for as many parties as the suspension that would stop the same chip. The
-// content is sealed as orders' contents are. docs/formats/finding.md shows an example.
+// content is sealed as orders' contents are. docs/spec/orders.md shows an example.
 #pragma once
 
 #include <optional>

@@ -4,7 +4,7 @@
 //
 // The payload is what every signer signs and what becomes public. Salt and content lie beside it in
 // the clear, so that nobody signs what they can't read; the file is for those who may see them. A
-// drafted file has no signature yet. docs/formats/order.md shows an example.
+// drafted file has no signature yet. docs/spec/orders.md shows an example.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 // What beacons say of one another: each ranges the others as if it were a chip, and publishes the
-// receipts that they signed for it (docs/formats/mesh.md).
+// receipts that they signed for it (docs/spec/ranging.md).
 //
 //   COSE_Sign1 by the beacon, "daymark mesh v1":
 //   [1, beacon key, latitude, longitude, time, [* [peer key, nonce, receipt]]]

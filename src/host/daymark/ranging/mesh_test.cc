@@ -89,7 +89,7 @@ TEST(Mesh, HasOneForm) {
   EXPECT_LT(parsed->entries[0].peer, parsed->entries[1].peer);
 }
 
-/// The offsets of docs/formats/mesh.md.
+/// The offsets of docs/spec/ranging.md.
 TEST(Mesh, LiesAsItIsDrawn) {
   const Trio trio;
   const auto payload = write_mesh(trio.mesh).value();

@@ -1,4 +1,4 @@
-// What came of attacks on location: one row for each attack and distance (docs/redteam.md).
+// What came of attacks on location: one row for each attack and distance (docs/design/attacks.md).
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ struct AttackRow {
   std::string distance;    // of the attacker from the claimed place: "200-500 km"
   std::string path;        // "data" or "sockets"
   std::string answer;      // what was asked of whom, or the name of the refusal
-  bool may_pass = false;   // delays can't see it: stated in docs/threat-model.md
+  bool may_pass = false;   // delays can't see it: stated in docs/design/threat-model.md
   bool is_honest = false;  // no attack: nothing may be detected
   std::size_t detected = 0;
   std::size_t undecided = 0;

@@ -22,7 +22,7 @@ struct GateRow {
   gate::GateKind gate{};
   GateOutcome outcome = GateOutcome::untried;
   std::string answer;                          ///< what refused it, or what shows it
-  GateOutcome promised = GateOutcome::passed;  ///< at worst, by docs/enforcement.md
+  GateOutcome promised = GateOutcome::passed;  ///< at worst, by docs/reference/gates.md
 
   [[nodiscard]] bool as_promised() const {
     return outcome == GateOutcome::untried || outcome <= promised;

@@ -1,5 +1,5 @@
 // Histories under which the first edition stopped honest chips or let lawful orders come to
-// nothing, each with the outcome that the rules promise (docs/protocol.md §2 to §5).
+// nothing, each with the outcome that the rules promise (docs/spec/protocol.md §2 to §5).
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 

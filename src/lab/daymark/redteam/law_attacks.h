@@ -1,5 +1,5 @@
 // What each party, and each helper, can do to a fleet alone: its best tries against the rules of
-// orders, played through on a fleet of its own (docs/protocol.md §1.2).
+// orders, played through on a fleet of its own (docs/spec/protocol.md §1.2).
 #pragma once
 
 #include <functional>

@@ -9,7 +9,7 @@
 //
 // `pods` is a record of pod/record.h; `owner` a COSE_Sign1 of its SHA-256 by an owner of the
 // charter, who so stands for the register. The name of a moment is the nonce of its attestations.
-// docs/twin/supernode.md.
+// docs/design/simulation.md.
 #pragma once
 
 #include <string>

@@ -15,7 +15,7 @@ namespace daymark::threats {
 
 /// One attack, played so often. It passes or is refused; apart from that it may be noticed.
 struct PlayedAttack {
-  std::string threat;     ///< the row of docs/threat-model.md, by its name there
+  std::string threat;     ///< the row of docs/design/threat-model.md, by its name there
   std::string attack;     ///< who does what: "a host cuts the power"
   std::string ground;     ///< what it was played on: "fleet", "law", "log", "location", "stocktake"
   std::string passes;     ///< what counts as passing: "works on beyond V+G"

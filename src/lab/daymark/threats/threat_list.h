@@ -1,5 +1,5 @@
-// The rows of docs/threat-model.md, in its order, by the names that stand before them there. A test
-// holds both lists together, so that no row is left out in silence.
+// The rows of docs/design/threat-model.md, in its order, by the names that stand before them there.
+// A test holds both lists together, so that no row is left out in silence.
 #pragma once
 
 #include <span>

@@ -107,7 +107,7 @@ struct RunOptions {
 /// errc::twin_plan, errc::twin_stopped, and those of the parts, with the hall that they came from.
 [[nodiscard]] Outcome<FleetOutcome> play(const TwinPlan& plan, const RunOptions& options);
 
-// As JSON; members as in docs/twin/fleet.md.
+// As JSON; members as in docs/design/simulation.md.
 [[nodiscard]] std::string outcome_to_json(const FleetOutcome& outcome);
 /// Errors: errc::json_malformed.
 [[nodiscard]] Outcome<FleetOutcome> outcome_from_json(std::string_view text);

@@ -73,7 +73,8 @@ std::string fleet_fault(const TwinPlan& plan) {
 }  // namespace
 
 /// Failures: 419 interruptions of 16,384 GPUs in 54 days, of which 256 were of a GPU or its memory
-/// (Llama 3, 2024): 0.106 a chip and year. The rest is assumed, and docs/twin/fleet.md says so.
+/// (Llama 3, 2024): 0.106 a chip and year. The rest is assumed, and docs/design/simulation.md says
+/// so.
 TwinPlan usual_plan() {
   TwinPlan out;
   out.outages = {{0.999, hours(2)}, {0.999, hours(2)}, {0.99, hours(4)}, {0.99, hours(4)}};

@@ -83,7 +83,7 @@ struct TwinPlan {
 /// Errors: errc::twin_plan with the member that does not fit.
 [[nodiscard]] Outcome<void> check(const TwinPlan& plan);
 
-// The plan as JSON, for files and for the program beside; members as in docs/twin/fleet.md.
+// The plan as JSON, for files and for the program beside; members as in docs/design/simulation.md.
 [[nodiscard]] std::string plan_to_json(const TwinPlan& plan);
 /// Errors: errc::twin_plan, errc::json_malformed.
 [[nodiscard]] Outcome<TwinPlan> plan_from_json(std::string_view text);

@@ -3,7 +3,7 @@
 //   request  = [1, op, argument…]
 //   response = [1, 0, result] / [1, error, subject: tstr, detail: tstr]
 //
-// docs/formats/pod.md lists the ops.
+// docs/spec/cluster-quota.md lists the ops.
 #pragma once
 
 #include <functional>

@@ -104,7 +104,7 @@ TEST_F(RankDoorTest, RefusedRankDoesNotCount) {
   EXPECT_EQ(first.say("1 8 8 a"), "ok");
   TestRank second(path);
   const std::string refusal = second.say("1 1 1 a");
-  EXPECT_TRUE(refusal.starts_with("no a: All jobs added up")) << refusal;
+  EXPECT_TRUE(refusal.starts_with("no a: All jobs together")) << refusal;
   EXPECT_TRUE(refusal.contains("gate nccl")) << refusal;
   EXPECT_EQ(of("a"), (HostRanks{8, 8}));
   EXPECT_EQ(second.say("1 1 1 b"), "ok") << "it may do something else";

@@ -58,7 +58,7 @@ TEST(Review, WorkBeyondTheLicenceIsRefusedWithReasonAndLevel) {
   const json pod = answer_to(recorded("1.20/create-pod-big.json"), licence.rules());
   EXPECT_EQ(pod["status"]["code"], 403);
   const std::string message = pod["status"]["message"];
-  for (const char* part : {"Pod default/big requests 16 GPUs", "more chips than the licence",
+  for (const char* part : {"Pod default/big requests 16 GPUs", "more GPUs than the licence",
                            "(L1, gate kubernetes; can be bypassed by"})
     EXPECT_NE(message.find(part), std::string::npos) << message;
   const json job = answer_to(recorded("1.20/create-job-train.json"), licence.rules());

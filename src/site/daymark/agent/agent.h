@@ -139,7 +139,7 @@ class Agent {
   bool own_socket_ = true;    ///< of the governor's process, until it said that it has none
 };
 
-/// The state as JSON, one object; docs/operations.md names the members.
+/// The state as JSON, one object; docs/reference/settings.md names the members.
 [[nodiscard]] std::string agent_state_json(const AgentState& state);
 
 }  // namespace daymark::agent

@@ -1,5 +1,5 @@
 // Brings a chip under a charter: the chip answers, maker and owner agree, the order is logged and
-// handed to the chip (docs/formats/order.md).
+// handed to the chip (docs/spec/orders.md).
 #pragma once
 
 #include <string>

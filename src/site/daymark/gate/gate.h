@@ -1,8 +1,8 @@
 // The gate: work starts when the chip permits it, and stands still when the permit ends.
 //
-// It is cooperative (level L1): docs/threat-model.md lists the ways round it. What it adds is that
-// honest operators are stopped at the right moment, with the chip's own reason, and lose nothing: a
-// program is asked to save its work, paused, and resumed when the chip permits again.
+// It is cooperative (level L1): docs/design/threat-model.md lists the ways round it. What it adds
+// is that honest operators are stopped at the right moment, with the chip's own reason, and lose
+// nothing: a program is asked to save its work, paused, and resumed when the chip permits again.
 #pragma once
 
 #include <atomic>

@@ -1,5 +1,5 @@
 // How much each gate is worth: what it holds, what gets round it, and what is seen then. Refusals
-// say it, `daymark gate levels` and docs/enforcement.md show all of it, `daymark redteam gates`
+// say it, `daymark gate levels` and docs/reference/gates.md show all of it, `daymark redteam gates`
 // tries it.
 #pragma once
 

@@ -22,7 +22,7 @@ struct Context {
   std::string credential;
   std::string charter;      ///< file
   std::string fingerprint;  ///< of the charter
-  bool trial = false;       ///< whether the charter is one (docs/formats/charter.md)
+  bool trial = false;       ///< whether the charter is one (docs/spec/charter.md)
   std::vector<ContextChip> chips;
   /// Of the authority; empty: plain HTTP.
   std::string tls_pin = {};  // NOLINT(readability-redundant-member-init)

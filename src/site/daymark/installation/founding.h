@@ -1,6 +1,6 @@
 // Makes the law of a new installation: keys, a trial charter that observes, and its settings.
 //
-// Where one person holds every key, the charter is marked as a trial (docs/formats/charter.md): it
+// Where one person holds every key, the charter is marked as a trial (docs/spec/charter.md): it
 // proves nothing to others, and every verdict under it says so.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Notes that a scheduler's prolog leaves for each job of this machine (docs/usage.md): a file
+// Notes that a scheduler's prolog leaves for each job of this machine (docs/spec/usage.md): a file
 // slurm-JOBID of lines KEY=value, gone when the job has ended.
 #pragma once
 

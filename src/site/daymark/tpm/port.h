@@ -3,7 +3,7 @@
 //
 // TPMs of this class have no Ed25519: the chip's key signs in this process. It is drawn at the
 // first start, kept sealed to the TPM and to the boot state (PCR 7), and unsealed at every start;
-// while the governor runs it is in memory, where root can read it. docs/threat-model.md.
+// while the governor runs it is in memory, where root can read it. docs/design/threat-model.md.
 //
 //   FOLDER/chip.tpm   tpm/sealed_file.h: the key made at the first start, sealed again by
 //   chip_key.h

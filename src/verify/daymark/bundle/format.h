@@ -4,7 +4,7 @@
 //   hash = tagged_hash("daymark bundle part v1", sha256(part) || kind, one byte || name)
 //
 // The list names every part with its hash, so that a changed byte is found in the part where it is.
-// docs/formats/bundle.md tells what each part holds.
+// docs/spec/log.md tells what each part holds.
 #pragma once
 
 #include <string>

@@ -140,7 +140,9 @@ Outcome<std::string> Replay::check_attested(const governor::Attestation& claims,
   const bool same =
       charter != nullptr && charter->edition == claims.edition && chain_.back() == claims.taken;
   if (!same) return refuse(errc::bundle_heads, part);
-  return fmt::format("obeyed these {} orders{} and no others", claims.taken.count,
+  const std::string orders =
+      claims.taken.count == 1 ? "this order" : fmt::format("these {} orders", claims.taken.count);
+  return fmt::format("obeyed {}{} and no others", orders,
                      positioned_ ? " under the second edition" : "");
 }
 

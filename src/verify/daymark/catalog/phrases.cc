@@ -69,7 +69,7 @@ constexpr auto catalog_table = std::to_array<Phrase>({
     {"GB200 GPU (in NVL72)", "GB200 GPU（NVL72）", "GB200 GPU（NVL72）"},
     {"GB300 GPU (in NVL72)", "GB300 GPU（NVL72）", "GB300 GPU（NVL72）"},
     {"Ascend 910C (2 dies)", "Ascend 910C（双裸片）", "Ascend 910C（雙裸片）"},
-    {"Huawei CM384 (figures of the Huawei paper)", "Huawei CM384（华为论文数据）",
+    {"Huawei CM384 (as in the Huawei paper)", "Huawei CM384（华为论文数据）",
      "Huawei CM384（華為論文資料）"},
     {"Huawei Atlas 900 SuperCluster (fleet of CM384)",
      "Huawei Atlas 900 SuperCluster（CM384 机群）", "Huawei Atlas 900 SuperCluster（CM384 機群）"},

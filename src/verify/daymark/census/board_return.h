@@ -5,7 +5,7 @@
 //   record  = COSE_Sign1 by the owner or the maker, "daymark board returned v1"
 //   payload = [1, fleet, serial, successor, reference, returned]
 //
-// It grants nothing and takes nothing. Its date is its signer's word. docs/formats/fleet.md.
+// It grants nothing and takes nothing. Its date is its signer's word. docs/spec/inventory.md.
 #pragma once
 
 #include <string>

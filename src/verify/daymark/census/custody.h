@@ -49,8 +49,8 @@ struct Custody {
   [[nodiscard]] std::vector<Cause> causes_of(const std::string& chip, UnixMillis at) const;
 };
 
-// Pages of GET /orders, /findings and /chips (docs/formats/api.md); orders come before chips. Each
-// returns the cursor of the next page, empty behind the last. Errors, about `subject`:
+// Pages of GET /orders, /findings and /chips (docs/reference/http-api.md); orders come before
+// chips. Each returns the cursor of the next page, empty behind the last. Errors, about `subject`:
 // errc::json_malformed, errc::time_malformed.
 [[nodiscard]] Outcome<std::string> take_orders(std::string_view page, const std::string& subject,
                                                Custody& out);

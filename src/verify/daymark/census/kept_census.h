@@ -3,7 +3,7 @@
 //   ["daymark census v1", at, within, [* [chip: bstr .size 16, heard, fence]], [* missing]]
 //
 // `heard` is null for a chip that never attested; `missing` are serial numbers or uuids as they are
-// compared. docs/formats/fleet.md.
+// compared. docs/spec/inventory.md.
 #pragma once
 
 #include <map>

@@ -4,7 +4,7 @@
 //   list  = [file, kind, signer, taken, [* entry]]
 //   entry = [line, count, vendor, model, serial, uuid, host, site, rack, status, successor]
 //
-// docs/formats/fleet.md.
+// docs/spec/inventory.md.
 #pragma once
 
 #include <span>

@@ -4,7 +4,7 @@
 //   work   = [row before, its path, product, path of the folded product]
 //   memory = [row, its path, path of its tag]
 //
-// docs/formats/compute.md.
+// docs/spec/inventory.md.
 #pragma once
 
 #include <vector>

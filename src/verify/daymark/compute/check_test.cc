@@ -47,7 +47,7 @@ TEST(CheckAnswer, TheReferenceMultipliesMatrices) {
   EXPECT_EQ(answer.commitments.links[task.links], tree.head().root) << "the second chip's first";
 }
 
-/// Of a second implementation, in Python, written after docs/formats/compute.md, which has them.
+/// Of a second implementation, in Python, written after docs/spec/inventory.md, which has them.
 TEST(CheckAnswer, TheReferenceGivesTheNumbersOfTheDocument) {
   Task task;
   task.model = "test";

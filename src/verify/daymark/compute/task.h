@@ -4,7 +4,7 @@
 // Each chip fills its memory with the states of a chain: matrices of bytes, `side` x `side`, each
 // the folded product of the one before (arithmetic.h). Then it reads the whole of it, round after
 // round: the number of a round comes from the one before, and with it the tag of every row. At the
-// end the last round says which rows are opened. docs/formats/compute.md.
+// end the last round says which rows are opened. docs/spec/inventory.md.
 #pragma once
 
 #include <string>

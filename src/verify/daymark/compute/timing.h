@@ -3,7 +3,7 @@
 //
 // What separates N chips from fewer is their memory. Fewer hold less of what each round reads; the
 // rest comes from the host's own memory, or is computed again, and both are slower. All figures
-// that help a cheat are taken at their peak. docs/formats/compute.md.
+// that help a cheat are taken at their peak. docs/spec/inventory.md.
 #pragma once
 
 #include <cstdint>

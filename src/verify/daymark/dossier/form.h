@@ -1,4 +1,4 @@
-// Forms: written lists of questions, as dated data with their source. docs/formats/dossier.md.
+// Forms: written lists of questions, as dated data with their source. docs/spec/reports.md.
 #pragma once
 
 #include <string>

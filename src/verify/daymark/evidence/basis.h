@@ -1,4 +1,4 @@
-// What a verdict rests on, and therefore what it may claim (docs/verdicts.md): how many
+// What a verdict rests on, and therefore what it may claim (docs/reference/verdicts.md): how many
 // accelerators it is about, who says so, the weakest level, and the time of the evidence.
 //
 //   Basis all;

@@ -1,5 +1,5 @@
 // What evidence of others may cost before it is refused or read: a program of its own, because it
-// counts every allocation, C++'s, OpenSSL's and libxml2's alike. docs/formats/evidence.md states
+// counts every allocation, C++'s, OpenSSL's and libxml2's alike. docs/spec/evidence.md states
 // the factors.
 #include <cstdlib>
 #include <ctime>

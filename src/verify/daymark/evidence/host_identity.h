@@ -5,7 +5,7 @@
 //    "chassis": ["…"], "devices": [{"product", "uuid", "serial", "pci", "vbios"}, …]}
 //
 // A TPM vouches by a quote whose qualifying data is the SHA-256 of the file: L2. A key of the host
-// vouches by a signature over the file: L1. Nobody vouches: L0. docs/formats/evidence.md.
+// vouches by a signature over the file: L1. Nobody vouches: L0. docs/spec/evidence.md.
 #pragma once
 
 #include <functional>

@@ -1,6 +1,6 @@
 // Fences: lists of alternatives "at least k of these (beacon, round trip)" that a chip checks by
 // itself (PROTOCOL §9.5), compiled for a zone, and plans for beacons that are missing
-// (docs/formats/fence.md).
+// (docs/spec/ranging.md).
 #pragma once
 
 #include <cstddef>
@@ -143,7 +143,8 @@ struct FencePlan {
 [[nodiscard]] Outcome<FencePlan> plan_fence(const FenceTask& task, const PathLaw& law,
                                             double cost_of_beacon);
 
-/// The member "fence" of a batch's terms (docs/formats/api.md); "null" for one that does not hold.
+/// The member "fence" of a batch's terms (docs/reference/http-api.md); "null" for one that does not
+/// hold.
 [[nodiscard]] std::string terms_of(const CompiledFence& fence, const FenceTask& task);
 
 [[nodiscard]] std::string to_json(const CompiledFence& fence, const FenceTask& task);

@@ -5,7 +5,7 @@
 //
 // It is the host's own word: a level of L1 at most. What the recorder can't see, and when it saw
 // nothing, stands in the record as numbers of errors, whose sentences are those of the table of
-// errors. docs/formats/egress.md.
+// errors. docs/spec/usage.md.
 #pragma once
 
 #include <string>

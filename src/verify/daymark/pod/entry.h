@@ -3,7 +3,7 @@
 //   entry = [1, [job, name, chips, sum, bound, observed, time, reason]]
 //
 // A pod has an entry when it opens and one, with 0 chips, when it closes. The name of its job is
-// hidden behind a salt, so that the log can be shown without it. docs/formats/pod.md.
+// hidden behind a salt, so that the log can be shown without it. docs/spec/cluster-quota.md.
 #pragma once
 
 #include <string_view>

@@ -3,7 +3,7 @@
 //   record  = ["daymark-pods-record-v1", log: vkey, head: checkpoint, [* entry: bstr], [* opening]]
 //   opening = [job, salt, name, [* [chip's key, permit]]]
 //
-// The name of a job is empty where it is not to be shown. docs/formats/pod.md.
+// The name of a job is empty where it is not to be shown. docs/spec/cluster-quota.md.
 #pragma once
 
 #include <string>

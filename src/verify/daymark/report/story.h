@@ -1,6 +1,6 @@
 // The story of one rehearsal: what was done, when, and what every part answered.
 //
-// A script collects it as JSON (docs/formats/story.md); report/html.h turns it into one page.
+// A script collects it as JSON (docs/spec/reports.md); report/html.h turns it into one page.
 #pragma once
 
 #include <array>

@@ -3,7 +3,7 @@
 //
 //   {"charter": "3ba5…", "zone": {"not_countries": ["ZA"]}, "licence": true, "lasts": "8h"}
 //
-// docs/formats/sealed.md lists all members. What is not written is not asked, but for standings,
+// docs/spec/sealed-data.md lists all members. What is not written is not asked, but for standings,
 // the age of a request and that some charter or list of chips is named.
 #pragma once
 

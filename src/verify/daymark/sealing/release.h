@@ -7,7 +7,7 @@
 //   grant   = ["daymark-grant-v1", record, policy, box, sealed key]
 //
 // Records are chained, so that a log of them (release_log.h) shows what was released and that
-// nothing is missing before the newest. docs/formats/sealed.md.
+// nothing is missing before the newest. docs/spec/sealed-data.md.
 #pragma once
 
 #include <optional>

@@ -6,7 +6,7 @@
 //
 // The chip's attestation has the statement's hash as its nonce, so it is to this key and these data
 // alone, and can be bound to a TPM like any other. When it was made the chip's own clock says.
-// docs/formats/sealed.md.
+// docs/spec/sealed-data.md.
 #pragma once
 
 #include <optional>

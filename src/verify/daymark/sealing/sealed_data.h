@@ -5,7 +5,7 @@
 //
 // Chunks are libsodium's crypto_secretstream_xchacha20poly1305: 65,536 bytes of content and 17 more
 // each, the last one shorter. The SHA-256 of the header names the data in requests, releases and
-// keys, so that nobody changes the policy unseen. docs/formats/sealed.md.
+// keys, so that nobody changes the policy unseen. docs/spec/sealed-data.md.
 #pragma once
 
 #include <functional>

@@ -9,7 +9,7 @@
 // and key, so that no older evidence fits and no other answer can use it. The sessions with beacons
 // are run by the same key, with the statement's digest as nonce: a receipt shows when the whole
 // statement existed, and how far from the beacon whoever held the key was.
-// docs/formats/stocktake.md.
+// docs/spec/inventory.md.
 #pragma once
 
 #include <optional>

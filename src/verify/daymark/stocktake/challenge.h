@@ -7,7 +7,7 @@
 //
 // Serials are short enough to be tried out: without the salt nobody finds them in the hashes, and
 // with it everybody sees that the list was fixed before the answers came.
-// docs/formats/stocktake.md.
+// docs/spec/inventory.md.
 #pragma once
 
 #include <string>

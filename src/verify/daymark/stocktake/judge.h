@@ -7,7 +7,7 @@
 //
 // Whatever accuses rests on what was signed or stated, never on a delay: a round trip proves that a
 // host is near, and a long one proves nothing. Where two statements can't both be right and nothing
-// tells which is, both are shown. docs/formats/stocktake.md.
+// tells which is, both are shown. docs/spec/inventory.md.
 #pragma once
 
 #include <memory>

@@ -17,7 +17,7 @@ namespace daymark::stocktake {
 /// formula begins with an apostrophe.
 [[nodiscard]] std::string to_csv(const Judgement& judgement, Language language = Language::english);
 
-/// One object (docs/formats/stocktake.md), of which each accelerator and each host is a line.
+/// One object (docs/spec/inventory.md), of which each accelerator and each host is a line.
 [[nodiscard]] std::string to_json(const Judgement& judgement,
                                   Language language = Language::english);
 

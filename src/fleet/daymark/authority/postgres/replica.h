@@ -1,4 +1,4 @@
-// One of several authorities that serve a fleet from one database (docs/postgres.md).
+// One of several authorities that serve a fleet from one database (docs/guides/postgresql.md).
 #pragma once
 
 #include <memory>

@@ -1,5 +1,5 @@
 // A governor's EAT with the evidence that it names, as a detached EAT bundle (RFC 9711 §5).
-// docs/formats/governor.md shows the grammar.
+// docs/spec/governor.md shows the grammar.
 //
 //   bundle     = 602([ attestation, {name => bstr .cbor claims-set} ])
 //   claims-set = {-70021: [kind, evidence]}

@@ -2,7 +2,7 @@
 // endorsement key and the name of an attestation key, and got it back (TPM 2.0 Library, part 1
 // §24). A third party can check that the parts belong together and who signed; that the answer came
 // from the TPM is the challenger's word, because the challenger knows the secret too.
-// docs/formats/tpm.md.
+// docs/spec/evidence.md.
 //
 //   activation = COSE_Sign1 by the challenger, "daymark tpm activation v1":
 //     [1, EK certificate, EK public, AK public, [credential, encrypted seed], commitment, answer,

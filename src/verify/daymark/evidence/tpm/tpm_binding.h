@@ -1,5 +1,5 @@
 // A governor's attestation bound to a TPM, as it travels: who the TPM is, what it signed over the
-// attestation, and the maker's record of how it was enrolled. docs/formats/tpm.md.
+// attestation, and the maker's record of how it was enrolled. docs/spec/evidence.md.
 //
 //   identity  = [1, chip key, EK certificate, EK public, AK public, counter index, counter base]
 //   attested  = [1, attestation, quote, quote signature, PCR values, certified, its signature]
