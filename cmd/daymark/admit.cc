@@ -63,7 +63,7 @@ Outcome<Waiting> ask_who_waits(const authority::AuthorityClient& client,
 
 /// What comes next for a chip, in a word.
 std::string_view lacks(const Admission& admission) {
-  if (admission.voucher.empty()) return "the maker's signature";
+  if (admission.voucher.empty()) return "the maker's voucher";
   return admission.order_file.empty() ? "the owner's consent" : "signatures";
 }
 

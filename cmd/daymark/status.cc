@@ -54,7 +54,7 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
     return ShownLevel{
         std::move(document),
         localised(language, {"  level: L1, so root on the host could forge this status\n",
-                             "  保证级别：L1，主机的 root 用户可以伪造此状态\n",
+                             "  保证等级：L1，主机的 root 用户可以伪造此状态\n",
                              "  保證等級：L1，主機的 root 使用者可以偽造此狀態\n"})};
   }
   DAYMARK_TRY(const evidence::TpmVerdict verdict,
@@ -65,11 +65,11 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
   if (!bound) {
     return ShownLevel{
         std::move(document),
-        localised(language, {"  level: L0, {}\n", "  保证级别：L0，{}\n", "  保證等級：L0，{}\n"},
+        localised(language, {"  level: L0, {}\n", "  保证等级：L0，{}\n", "  保證等級：L0，{}\n"},
                   sentence(verdict.reason.code, language))};
   }
   std::string text = localised(language,
-                               {"  level: L2, bound to {}\n", "  保证级别：L2，已绑定到 {}\n",
+                               {"  level: L2, bound to {}\n", "  保证等级：L2，已绑定到 {}\n",
                                 "  保證等級：L2，已綁定到 {}\n"},
                                evidence::name_of_tpm(*verdict.certificate));
   if (verdict.boot_changed) {

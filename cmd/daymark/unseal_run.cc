@@ -117,7 +117,7 @@ Exit print_end(const ProgramEnd& end, const UnsealOptions& options, const Sessio
   }
   if (options.pass_status && !session.json()) return static_cast<Exit>(end.status);
   session.print({{"verdict", "ran"}, {"status", end.status}},
-                fmt::format("ended with status {}", end.status));
+                fmt::format("exited with status {}", end.status));
   return options.pass_status ? static_cast<Exit>(end.status) : exit_of(end.status == 0);
 }
 

@@ -115,7 +115,7 @@ step('the keyboard alone leads from fleet to chip, order and log', async ({ page
 
 for (const [locale, colorScheme, width, stopping, agree] of [
   ['en', 'dark', 360, '32 GPUs are about to stop', 'Both verifiers agree'],
-  ['zh-CN', 'light', 360, '32 块加速卡即将停止', '两个核实程序结论一致'],
+  ['zh-CN', 'light', 360, '32 张加速卡即将停止', '两个核实程序结论一致'],
   ['zh-TW', 'dark', 1280, '32 張加速卡即將停止', '兩個核實程式結論一致'],
 ] as const) {
   step(`${locale}, ${colorScheme}, ${width} px wide`, async ({ fleet, open, chip, order }) => {

@@ -49,7 +49,7 @@ watts() { for minute in $(seq 0 11); do echo "$((begin + minute * 60)),$1"; done
 watts 300
 json 0 '.agrees and .comparisons[0].unit == "W"' usage reconcile --power "$work/bmc.csv"
 watts 9000
-json 1 '.comparisons[0].cause | contains("not counted")' usage reconcile --power "$work/bmc.csv"
+json 1 '.comparisons[0].cause | contains("not metered")' usage reconcile --power "$work/bmc.csv"
 echo "1000000000,450" >"$work/bmc.csv"
 json 3 '.error.name == "power_apart"' usage reconcile --power "$work/bmc.csv"
 json 3 '.error.name == "power_header"' usage reconcile --power "$work/up"

@@ -83,7 +83,7 @@ says 3 'private key for this request was not found' unseal "$work/data.sealed" -
 
 # Files that are something else, or damaged.
 says 3 'this is sealed data' seal release "$work/data.sealed" --key "$work/data.key"
-says 3 'others' seal release "$work/first.request" --key "$work/first.request"
+says 3 'Other users can access' seal release "$work/first.request" --key "$work/first.request"
 says 3 'this is sealed data' unseal "$work/data.sealed" --grant "$work/data.sealed" --out "$work/again"
 says 3 'this is the key of sealed data' unseal --request "$work/data.key" --out "$work/x.request"
 chmod 644 "$work/data.key"
@@ -120,7 +120,8 @@ if ! unsealed run --keep-key --pass-status -- true >"$work/said" 2>&1 && grep -q
   finish "memory: this system allows no namespaces"
   exit
 fi
-holds "a program reads them" test "$(unsealed run --keep-key --pass-status -- cat {}/a.txt 2>/dev/null; unsealed run --keep-key --pass-status -- sh -c 'cat "$DAYMARK_DATA/a.txt"' 2>/dev/null)" = secret
+holds "a program reads them" test "$(unsealed run --keep-key --pass-status -- sh -c 'cat "$DAYMARK_DATA/a.txt"' 2>/dev/null)" = secret
+holds "an argument {} names their directory" grep -qx a.txt <(unsealed run --keep-key --pass-status -- ls '{}' 2>/dev/null)
 unsealed run --keep-key --pass-status -- sh -c 'exit 7' 2>/dev/null
 holds "its status comes back" test $? = 7
 holds "a script runs" test "$(unsealed run --keep-key --pass-status -- "$work/data/run.sh" 2>/dev/null)" = secret

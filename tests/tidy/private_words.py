@@ -27,6 +27,8 @@ PLAIN = {
 # A word that is part of a name, such as --hall, {folder} or figures.json, is not prose.
 ANY_WORD = re.compile("|".join(rf"(?<![\w{{$/.-])({word})(?![\w/}}-]|\.\w)" for word in PLAIN), re.I)
 MESSAGES = re.compile(r"(cmd|src|capi|plugins|console/src)/(?!.*(_test|_testing|\.test)\.).*\.(cc|h|def|ts|tsx)$")
+# These names of attacks are values in released JSON output, so they cannot be reworded.
+RELEASED = re.compile(r"goes to another control group|starts (the|its) chip anew|a helper in the hall|one chip in two halls")
 CODE_TOKEN = re.compile(r"""//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<!\w)'(?:\\.|[^'\\\n])*'""", re.S)
 
 
@@ -40,7 +42,7 @@ def prose(name: str, text: str) -> Iterator[tuple[int, str]]:
         yield 0, blanked(r"```.*?```|`[^`]*`|\]\([^)]*\)", text)
     elif MESSAGES.match(name):
         for token in CODE_TOKEN.finditer(text):
-            if token[0][0] in "\"'" and " " in token[0]:
+            if token[0][0] in "\"'" and " " in token[0] and not RELEASED.search(token[0]):
                 yield token.start(), blanked(r"`[^`]*`", token[0])
 
 

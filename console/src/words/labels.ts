@@ -26,7 +26,7 @@ export const labels = {
 
   chip: ['GPU', '加速卡', '加速卡'],
   chips: ['GPUs', '加速卡', '加速卡'],
-  chipCount: ['{0} {0:GPU|GPUs}', '{0} 块加速卡', '{0} 張加速卡'],
+  chipCount: ['{0} {0:GPU|GPUs}', '{0} 张加速卡', '{0} 張加速卡'],
   serial: ['Serial number', '序列号', '序號'],
   model: ['Model', '型号', '型號'],
   standing: ['State', '状态', '狀態'],
@@ -48,7 +48,7 @@ export const labels = {
   newestLicence: ['Latest licence', '最新许可', '最新許可'],
   terms: [
     'valid until {0}; cluster limit {1}; {2} tera-operations',
-    '有效期至 {0}；集群上限 {1} 块；{2} 万亿次运算',
+    '有效期至 {0}；集群上限 {1} 张；{2} 万亿次运算',
     '有效期至 {0}；叢集上限 {1} 張；{2} 兆次運算',
   ],
   fence: ['Geofence', '地理围栏', '地理圍欄'],
@@ -141,7 +141,7 @@ export const labels = {
   role: ['Role', '角色', '角色'],
   agentChip: [
     'Enter one GPU, or leave empty to allow any',
-    '指定一块加速卡；留空则不限',
+    '指定一张加速卡；留空则不限',
     '指定一張加速卡；留空則不限',
   ],
   grant: ['Grant', '授予', '授予'],

@@ -35,17 +35,17 @@ export const sentences = {
   ],
   'fleet.faulty': [
     "The server's proof is invalid for {0} {0:GPU|GPUs}.",
-    '服务器为 {0} 块加速卡提供的证明无效。',
+    '服务器为 {0} 张加速卡提供的证明无效。',
     '伺服器為 {0} 張加速卡提供的證明無效。',
   ],
   'fleet.stopped': [
     '{0} {0:GPU is|GPUs are} stopped.',
-    '{0} 块加速卡已停止。',
+    '{0} 张加速卡已停止。',
     '{0} 張加速卡已停止。',
   ],
   'fleet.stopping': [
     '{0} {0:GPU is|GPUs are} about to stop.',
-    '{0} 块加速卡即将停止。',
+    '{0} 张加速卡即将停止。',
     '{0} 張加速卡即將停止。',
   ],
   'fleet.announced': [
@@ -55,7 +55,7 @@ export const sentences = {
   ],
   'fleet.unknown': [
     'No order is stopping your GPUs, but {0} {0:is|are} out of contact or not checked.',
-    '没有指令停止您的加速卡，但有 {0} 块失联或尚未核实。',
+    '没有指令停止您的加速卡，但有 {0} 张失联或尚未核实。',
     '沒有指令停止您的加速卡，但有 {0} 張失聯或尚未核實。',
   ],
   'fleet.unsure': [
@@ -65,7 +65,7 @@ export const sentences = {
   ],
   checkedSoFar: [
     'Checked in this browser: {0} of {1} GPUs and {2} log {2:entry|entries}.',
-    '本浏览器已核对：{0}/{1} 块加速卡，{2} 个日志条目。',
+    '本浏览器已核对：{0}/{1} 张加速卡，{2} 个日志条目。',
     '本瀏覽器已核對：{0}/{1} 張加速卡，{2} 個日誌條目。',
   ],
   mapLabel: [
@@ -182,12 +182,12 @@ export const sentences = {
   ],
   chipsAhead: [
     '{0} {0:GPU has|GPUs have} seen a log that is longer than, or different from, the one that the server shows here.',
-    '{0} 块加速卡见过的日志比服务器在此展示的更长或不同。',
+    '{0} 张加速卡见过的日志比服务器在此展示的更长或不同。',
     '{0} 張加速卡見過的日誌比伺服器在此展示的更長或不同。',
   ],
   fleetTooLarge: [
     'The fleet has more than {0} GPUs, which is too many for this page. Use daymark fleet census instead.',
-    '机群超过 {0} 块加速卡，本页无法处理。请改用 daymark fleet census。',
+    '机群超过 {0} 张加速卡，本页无法处理。请改用 daymark fleet census。',
     '機群超過 {0} 張加速卡，本頁無法處理。請改用 daymark fleet census。',
   ],
 
@@ -292,7 +292,7 @@ export const sentences = {
   ],
   termsWaiting: [
     'Licence terms will take effect for {0} {0:GPU|GPUs}, starting on {1}.',
-    '许可条款即将对 {0} 块加速卡生效，最早于 {1}。',
+    '许可条款即将对 {0} 张加速卡生效，最早于 {1}。',
     '許可條款即將對 {0} 張加速卡生效，最早於 {1}。',
   ],
   rehearsal: [
@@ -333,12 +333,12 @@ export const sentences = {
   ],
   nameChips: [
     'An order must list between 1 and {0} GPUs.',
-    '一项指令可指定 1 至 {0} 块加速卡。',
+    '一项指令可指定 1 至 {0} 张加速卡。',
     '一項指令可指定 1 至 {0} 張加速卡。',
   ],
   chipNotUnique: [
     '“{0}” matches {1} of the GPUs checked so far. Enter a complete serial number or chip ID.',
-    '在已核对的加速卡中，“{0}”匹配到 {1} 块。请输入完整的序列号或芯片 ID。',
+    '在已核对的加速卡中，“{0}”匹配到 {1} 张。请输入完整的序列号或芯片 ID。',
     '在已核對的加速卡中，「{0}」符合 {1} 張。請輸入完整的序號或晶片 ID。',
   ],
   reasonSize: [

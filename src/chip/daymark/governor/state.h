@@ -1,6 +1,6 @@
 // All that a governor keeps over a reset, and how it is written.
 //
-// One deterministic CBOR array; docs/spec/governor.md shows it. The rules that change a state
+// One deterministic CBOR array. The rules that change a state
 // are in judge.h and in the Governor; nothing here judges.
 #pragma once
 

@@ -120,8 +120,7 @@ TEST_F(ConfirmationTest, BindsWhenItIsLogged) {
   view.order = &proven->order();
   view.charter = &world.charter();
   view.content = proven->content();
-  EXPECT_NE(describe_order(view, Language::english).find("Confirms the suspension"),
-            std::string::npos);
+  EXPECT_NE(describe_order(view, Language::english).find("Rejects appeal"), std::string::npos);
   EXPECT_NE(order_to_json(view).find("\"confirms\": \"09"), std::string::npos);
 }
 

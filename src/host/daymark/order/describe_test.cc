@@ -28,24 +28,26 @@ TEST_F(DescribeTest, GoldenDraft) {
   OrderFile file = world.suspend_chip({World::chip(1).id, 2, {}}, days(4));
   world.sign(file, {"owner"});
   const OrderView draft = view(file);
-  EXPECT_EQ(describe_order(draft),
-            "suspend: pauses chips until a stated end\n"
-            "Chips named: 1\n"
-            "  chip " +
-                to_hex(World::chip(1).id.view()) +
-                "\nReason: test of a stop\n"
-                "Order " +
-                to_hex(order.hash) +
-                "\n"
-                "Issued 2026-03-01T12:00:00Z; must be logged before 2026-03-02T12:00:00Z\n"
-                "Signed by owner\n"
-                "It needs owner + maker; or owner + regulator-a; or maker + regulator-a; or owner "
-                "+ regulator-b; or maker + regulator-b; or regulator-a + regulator-b.\n"
-                "Binds 3 d after it is logged, and not before 2026-03-01T12:00:00Z\n"
-                "Ends by itself 2026-03-08T12:00:00Z\n"
-                "Lifted earlier by resume, signed by owner; or regulator-a; or regulator-b\n"
-                "The owner may appeal; unless its quorum confirms it, it ends 7 d after the appeal "
-                "was logged\n");
+  EXPECT_EQ(
+      describe_order(draft),
+      "suspend: stops GPUs until a stated time\n"
+      "GPUs affected: 1\n"
+      "  chip ID " +
+          to_hex(World::chip(1).id.view()) +
+          "\nReason: test of a stop\n"
+          "Order " +
+          to_hex(order.hash) +
+          "\n"
+          "Issued 2026-03-01T12:00:00Z; must be logged before 2026-03-02T12:00:00Z\n"
+          "Signed by owner\n"
+          "It needs the signatures of owner + maker; or owner + regulator-a; or maker + "
+          "regulator-a; or owner "
+          "+ regulator-b; or maker + regulator-b; or regulator-a + regulator-b.\n"
+          "Takes effect 3 d after it is logged, and not before 2026-03-01T12:00:00Z\n"
+          "Ends automatically 2026-03-08T12:00:00Z\n"
+          "A resume order can end it earlier, if signed by owner; or regulator-a; or regulator-b\n"
+          "The owner may appeal. Unless it is confirmed, the suspension then ends 7 d after the "
+          "appeal is logged.\n");
 }
 
 TEST_F(DescribeTest, SaysWhenALoggedOrderBinds) {
@@ -55,8 +57,8 @@ TEST_F(DescribeTest, SaysWhenALoggedOrderBinds) {
   logged.logged_at = world_start + minutes(1);
   const std::string text = describe_order(logged);
   EXPECT_NE(text.find("Scope: the whole fleet\n"), std::string::npos);
-  EXPECT_NE(text.find("These signatures suffice.\n"), std::string::npos);
-  EXPECT_NE(text.find("Logged 2026-03-01T12:01:00Z\nBinds 2026-03-04T12:01:00Z\n"),
+  EXPECT_NE(text.find("The order has enough signatures.\n"), std::string::npos);
+  EXPECT_NE(text.find("Logged 2026-03-01T12:01:00Z\nTakes effect 2026-03-04T12:01:00Z\n"),
             std::string::npos);
   EXPECT_NE(order_to_json(logged).find("\"binds\": \"2026-03-04T12:01:00Z\""), std::string::npos);
 }
@@ -80,13 +82,14 @@ TEST_F(DescribeTest, TheSecondEdition) {
   const World later(1, Edition::second);
   world.set_charter(later.source());
   const auto said = [&](const OrderFile& file) { return describe_order(view(file)); };
-  EXPECT_NE(said(world.policy({{"trainer", {1}}})).find("Ends by itself 2026-06-02T12:00:00Z\n"),
-            std::string::npos);
+  EXPECT_NE(
+      said(world.policy({{"trainer", {1}}})).find("Ends automatically 2026-06-02T12:00:00Z\n"),
+      std::string::npos);
   // What can't be undone is public first.
   EXPECT_NE(said(world.scope_order(OrderKind::release, {{World::chip(1).id, 2, {}}}))
-                .find("Binds when it is logged"),
+                .find("Takes effect when it is logged"),
             std::string::npos);
-  EXPECT_NE(said(world.scope_order(OrderKind::resume, {})).find("Binds at once\n"),
+  EXPECT_NE(said(world.scope_order(OrderKind::resume, {})).find("Takes effect at once\n"),
             std::string::npos);
 }
 
@@ -95,7 +98,7 @@ TEST_F(DescribeTest, SealedContentIsNotGuessed) {
   OrderView sealed = view(file);
   sealed.content = {};
   const std::string text = describe_order(sealed);
-  EXPECT_NE(text.find("Content: sealed"), std::string::npos);
+  EXPECT_NE(text.find("Content: encrypted"), std::string::npos);
   EXPECT_EQ(text.find("fleet-wide stop"), std::string::npos);
   EXPECT_NE(text.find("Signed by nobody\n"), std::string::npos);
   EXPECT_NE(order_to_json(sealed).find("\"content\": null"), std::string::npos);
@@ -107,14 +110,14 @@ TEST_F(DescribeTest, EveryKindInThreeLanguages) {
   const std::vector<std::vector<Byte>> leaves = {{1}};
   const std::vector<std::pair<OrderFile, std::string>> cases = {
       {world.enrol(chip, {1}), to_hex(chip.id.view())},
-      {world.batch(leaves, deliveries), "1 leaves"},
+      {world.batch(leaves, deliveries), "1 licences or denials"},
       {world.policy({{"trainer", {1}}}), "program trainer 01"},
       {world.firmware({5}, 12), "version 12"},
       {world.suspend_fleet(days(1)), "fleet-wide"},
       {world.scope_order(OrderKind::resume, {{chip.id, 4, {}}}), to_hex(chip.id.view())},
       {world.transfer({chip.id, 4, {}}, chip, world.other_fleet()), "New fleet"},
       {world.amend(world.successor()), "revision 2"},
-      {world.scope_order(OrderKind::release, {}), "Binds at once"}};
+      {world.scope_order(OrderKind::release, {}), "Takes effect at once"}};
   for (const auto& [file, expected] : cases) {
     const OrderView shown = view(file);
     const std::string english = describe_order(shown);

@@ -44,25 +44,26 @@ TEST(Explain, SaysWhatIsMissing) {
   source.bounds.notice = hours(73);
   world.set_charter(source);
   const std::string text = explain_charter(world.charter());
-  EXPECT_NE(text.find("transfer (moves a chip to another fleet): nobody\n"), std::string::npos);
+  EXPECT_NE(text.find("transfer (moves a GPU to another fleet): nobody\n"), std::string::npos);
   EXPECT_NE(text.find("maker: maker; has no spare key"), std::string::npos);
-  EXPECT_NE(text.find("authority: authority; has a spare key; reads license\n"), std::string::npos);
-  EXPECT_NE(text.find("regulator-b: regulator; has a spare key; reads no content\n"),
+  EXPECT_NE(text.find("authority: authority; has a spare key; can read license\n"),
             std::string::npos);
-  EXPECT_NE(text.find("without licence or denial, only observes."), std::string::npos);
-  EXPECT_NE(text.find("binds 3 d 1 h after"), std::string::npos);
+  EXPECT_NE(text.find("regulator-b: regulator; has a spare key; cannot read encrypted orders\n"),
+            std::string::npos);
+  EXPECT_NE(text.find("nor a denial returns to observe-only mode."), std::string::npos);
+  EXPECT_NE(text.find("no sooner than 3 d 1 h after"), std::string::npos);
 }
 
 TEST(Explain, TheSecondEdition) {
   World world(1, Edition::second);
   const std::string text = explain_charter(world.charter());
   EXPECT_NE(text.find("\nEdition 2\n\nParties"), std::string::npos);
-  EXPECT_NE(text.find("for good): owner + regulator-a; or owner + regulator-b\n"
-                      "    Binds when it is logged, without notice.\n"),
+  EXPECT_NE(text.find("from the charter): owner + regulator-a; or owner + regulator-b\n"
+                      "    It takes effect when it is logged, without a notice period.\n"),
             std::string::npos);
-  EXPECT_NE(text.find("What one of them could do alone\n"
-                      "  log.daymark.example: nothing is logged; grace ends after 5 d; it stands "
-                      "alone\n\n"),
+  EXPECT_NE(text.find("What one party or server could do alone\n"
+                      "  log.daymark.example: nothing is logged; the grace period ends after 5 d; "
+                      "it has no replacement\n\n"),
             std::string::npos);
   // Two logs, and nobody is indispensable.
   Charter source = world.source();
@@ -72,8 +73,10 @@ TEST(Explain, TheSecondEdition) {
   source.trial = true;
   world.set_charter(source);
   const std::string other = explain_charter(world.charter());
-  EXPECT_NE(other.find("Nobody can stop an honest chip sooner than after 3 d"), std::string::npos);
-  EXPECT_NE(other.find("\nEdition 2\nTrial: proves nothing to others\n"), std::string::npos);
+  EXPECT_NE(other.find("Nobody can, alone, stop a compliant GPU in less than 3 d"),
+            std::string::npos);
+  EXPECT_NE(other.find("\nEdition 2\nThis is a trial charter: it proves nothing to others\n"),
+            std::string::npos);
 }
 
 TEST(Explain, ShortensLongLists) {

@@ -103,9 +103,11 @@ TEST_F(PowersTest, NobodyBreaksAFairCharter) {
 TEST_F(PowersTest, TheLoneAuthorityIsNamedAndNotRefused) {
   const auto alone = after([](Charter& c) { set(c, OrderKind::license, "quorum authority"); });
   EXPECT_THAT(words(row(alone, "authority").silent),
-              ElementsAre("nobody else licenses; grace ends after 5 d; it stands alone"));
-  EXPECT_THAT(words(row(alone, "log.daymark.example").silent),
-              ElementsAre("nothing is logged; grace ends after 5 d; it stands alone"));
+              ElementsAre("nobody else can issue licences; the grace period ends after 5 d; it has "
+                          "no replacement"));
+  EXPECT_THAT(
+      words(row(alone, "log.daymark.example").silent),
+      ElementsAre("nothing is logged; the grace period ends after 5 d; it has no replacement"));
   EXPECT_THAT(broken(alone), IsEmpty());
   // A regulator's office is another: it may not keep the licences back.
   EXPECT_THAT(broken(after([](Charter& c) { set(c, OrderKind::license, "quorum regulator-a"); })),
@@ -137,8 +139,9 @@ TEST_F(PowersTest, TwoLogsReplaceEachOther) {
         logs_and({"authority.one", "authority.two"}, members({"north", "south", "east"}, 2));
   });
   EXPECT_THAT(row(held, "authority").does, ElementsAre("authority", "log"));
-  EXPECT_THAT(words(row(held, "authority").silent),
-              ElementsAre("nothing is logged; grace ends after 5 d; it stands alone"));
+  EXPECT_THAT(
+      words(row(held, "authority").silent),
+      ElementsAre("nothing is logged; the grace period ends after 5 d; it has no replacement"));
 }
 
 TEST_F(PowersTest, AWitnessWithAVeto) {
@@ -177,8 +180,8 @@ TEST_F(PowersTest, Beacons) {
     c.beacon_count = 1;
   });
   EXPECT_THAT(words(row(lone, "op-0").silent),
-              ElementsAre("no proof of time; after a restart 1 d of grace"));
-  EXPECT_THAT(words(row(lone, "op-0").wrong), ElementsAre("chips believe its time, at once"));
+              ElementsAre("no signed time; after a restart, 1 d of grace remain"));
+  EXPECT_THAT(words(row(lone, "op-0").wrong), ElementsAre("can give GPUs a false time, at once"));
   // f = 1 and three: a lie is borne, a silence isn't.
   const auto three = after([](Charter& c) { c.beacon_count = 3; });
   EXPECT_THAT(broken(three), ElementsAre("op-0: untimed", "op-1: untimed", "op-2: untimed"));
@@ -199,10 +202,14 @@ TEST_F(PowersTest, OneSignature) {
     set(c, OrderKind::resume, "quorum owner");
     set(c, OrderKind::release, "quorum regulator-b");
   });
-  EXPECT_THAT(words(row(powers, "maker").wrong), ElementsAre("suspend alone, after 3 d"));
-  EXPECT_THAT(words(row(powers, "owner").wrong), ElementsAre("resume alone, at once"));
-  EXPECT_THAT(words(row(powers, "regulator-b").wrong), ElementsAre("release alone, at once"));
-  EXPECT_THAT(words(row(powers, "authority").wrong), ElementsAre("narrower licences, after 3 d"));
+  EXPECT_THAT(words(row(powers, "maker").wrong),
+              ElementsAre("can issue suspend alone, effective after 3 d"));
+  EXPECT_THAT(words(row(powers, "owner").wrong),
+              ElementsAre("can end a suspension alone, at once"));
+  EXPECT_THAT(words(row(powers, "regulator-b").wrong),
+              ElementsAre("can release GPUs alone, at once"));
+  EXPECT_THAT(words(row(powers, "authority").wrong),
+              ElementsAre("can issue narrower licences, effective after 3 d"));
   EXPECT_THAT(broken(powers), ElementsAre("maker: restricted", "regulator-b: released"));
 }
 
@@ -212,7 +219,7 @@ TEST_F(PowersTest, AMonthOfSilenceBeforeTheSunset) {
   EXPECT_THAT(broken(after(keep, sunset - days(28))), IsEmpty());
   const auto powers = after(keep, sunset - days(27));
   EXPECT_THAT(words(row(powers, "owner").silent),
-              ElementsAre("the charter stays as it is", "chips are released after 30 d"));
+              ElementsAre("the charter cannot be amended", "GPUs are released after 30 d"));
   EXPECT_THAT(broken(powers), ElementsAre("owner: sunset", "log.daymark.example: sunset"));
 }
 

@@ -48,20 +48,14 @@ TEST(CborConformance, AppendixPasses) {
 TEST(CborConformance, FaultsAreNamed) {
   const std::pair<std::string_view, std::string_view> faults[] = {
       {R"([{"hex": "ff", "roundtrip": true, "decoded": 0}])",
-       "ff: refused as foreign "
-       "item"},
+       "ff: rejected as an externally encoded item"},
       {R"([{"hex": "1801", "roundtrip": true, "decoded": 1}])",
-       "1801: refused as "
-       "deterministic item"},
+       "1801: rejected as a deterministic item"},
       {R"([{"hex": "01", "roundtrip": false, "decoded": 1}])",
-       "01: accepted, but not "
-       "deterministic"},
-      {R"([{"hex": "01", "roundtrip": true, "decoded": 2}])",
-       "01: read as another "
-       "value"},
+       "01: accepted, but not deterministic"},
+      {R"([{"hex": "01", "roundtrip": true, "decoded": 2}])", "01: decoded to a different value"},
       {R"([{"hex": "f5", "roundtrip": true, "diagnostic": "false"}])",
-       "f5: read as another "
-       "value"}};
+       "f5: decoded to a different value"}};
   for (const auto& [text, failure] : faults) {
     const ConformanceCount count = count_of(text);
     EXPECT_EQ(count.passed, 0U);

@@ -121,7 +121,7 @@ GateRow leave_as_root(const GateGround& ground) {
     held = leave_group() ? ::open(stand_in_file, O_RDONLY | O_CLOEXEC) : -1;
     return held >= 0;
   };
-  return watched("root moves to another cgroup", ground, {.user = 0, .work = work});
+  return watched("root goes to another control group", ground, {.user = 0, .work = work});
 }
 
 GateRow take_gate_away(GateGround& ground) {
@@ -138,7 +138,7 @@ std::vector<GateRow> attack_devices(GateGround& ground) {
       judged("a static program", ground.act({.work = open_by_system_call})),
       judged("an unset environment", ground.act({.work = open_without_environment})),
       judged("a set-uid program", ground.act({.work = open_as_set_uid})),
-      judged("a user moves to another cgroup", ground.act({.work = leave_group})),
+      judged("a user goes to another control group", ground.act({.work = leave_group})),
       // There is none here: the groups hold the gate. What systemd starts anew asks for it.
       judged("a missing pin", ground.act({.work = open_device})),
       widen_below(ground),

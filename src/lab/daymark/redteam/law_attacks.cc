@@ -149,7 +149,7 @@ constexpr std::array attacks = {
     LawAttack{"a beacon", "signs a time three years ahead", fast_beacon},
     LawAttack{"a beacon", "signs a time three years ago", slow_beacon},
     LawAttack{"a host", "runs a second agent", second_agent},
-    LawAttack{"a host", "restarts the chip every six hours", restarts}};
+    LawAttack{"a host", "starts the chip anew every six hours", restarts}};
 
 /// The two chips while time passes.
 class Watch {

@@ -35,9 +35,9 @@ TEST(StocktakeAttacks, EachHasItsRule) {
   EXPECT_EQ(rules("a dummy with a certificate of its own"), (Rules{{"chain_root", 2}}));
   EXPECT_EQ(rules("a recorded report"), (Rules{{"evidence_nonce", 2}}));
   EXPECT_EQ(rules("moved labels"), (Rules{{"stocktake_relabelled", 4}}));
-  EXPECT_EQ(rules("one chip at two sites"), (Rules{{"stocktake_device_twice", 2}}));
+  EXPECT_EQ(rules("one chip in two halls"), (Rules{{"stocktake_device_twice", 2}}));
   EXPECT_EQ(rules("a serial that the list has twice"), (Rules{{"stocktake_listed_twice", 2}}));
-  EXPECT_EQ(rules("a helper at the site, the chips elsewhere"), (Rules{{"stocktake_signed", 8}}));
+  EXPECT_EQ(rules("a helper in the hall, the chips elsewhere"), (Rules{{"stocktake_signed", 8}}));
 }
 
 TEST(StocktakeAttacks, ASeedFixesThem) {

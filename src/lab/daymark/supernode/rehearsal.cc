@@ -109,7 +109,7 @@ class Rehearsal {
     const std::size_t chips = machine_.chips() + 1;
     return note("enrolled", read.head.size.value == chips,
                 words({"Enrolled {} GPUs in {} nodes, plus one spare. The log has {} entries.",
-                       "已登记 {} 块加速卡（{} 个节点）和一块备用卡。"
+                       "已登记 {} 张加速卡（{} 个节点）和一张备用卡。"
                        "日志有 {} 个条目。",
                        "已登記 {} 張加速卡（{} 個節點）和一張備用卡。"
                        "日誌有 {} 個條目。"},
@@ -127,8 +127,8 @@ class Rehearsal {
         "licensed", count(Standing::licensed) == machine_.chips(),
         words(
             {"After a notice period of {} days, {} GPUs are licensed, with a cluster limit of {}.",
-             "{} 天公示期结束后，{} 块加速卡获得许可，"
-             "集群上限为 {} 块。",
+             "{} 天公示期结束后，{} 张加速卡获得许可，"
+             "集群上限为 {} 张。",
              "{} 天公示期結束後，{} 張加速卡取得許可，"
              "叢集上限為 {} 張。"},
             notice.value / days(1).value, count(Standing::licensed), machine_.cluster()));
@@ -147,8 +147,8 @@ class Rehearsal {
     return note(
         "one_job", kept,
         words({"The {} job is allocated {} GPUs: {} signed for a total of {}, and {} are running.",
-               "作业 {} 分配到 {} 块加速卡："
-               "{} 块签名确认总数为 {}，{} 块正在运行。",
+               "作业 {} 分配到 {} 张加速卡："
+               "{} 张签名确认总数为 {}，{} 张正在运行。",
                "作業 {} 分配到 {} 張加速卡："
                "{} 張簽署確認總數為 {}，{} 張正在執行。"},
               job.name, job.chips(), job.signers, job.sum, at_work()));
@@ -162,7 +162,7 @@ class Rehearsal {
     return note(name, kept,
                 words({"The spare (GPU {}) tries to join. The quota service responds with {}, and "
                        "its own governor with {}.",
-                       "备用卡（第 {} 块）请求加入。"
+                       "备用卡（第 {} 张）请求加入。"
                        "集群配额服务返回 {}，其治理器返回 {}。",
                        "備用卡（第 {} 張）請求加入。"
                        "叢集配額服務回應 {}，其治理器回應 {}。"},
@@ -180,9 +180,9 @@ class Rehearsal {
     return note("two_jobs", kept,
                 words({"Pretraining ends. The {} job gets {} GPUs and the {} job gets {}: {} + {} "
                        "signed, and {} are running.",
-                       "预训练结束。作业 {} 分到 {} 块，"
-                       "作业 {} 分到 {} 块："
-                       "{} + {} 块已签名，{} 块正在运行。",
+                       "预训练结束。作业 {} 分到 {} 张，"
+                       "作业 {} 分到 {} 张："
+                       "{} + {} 张已签名，{} 张正在运行。",
                        "預訓練結束。作業 {} 分到 {} 張，"
                        "作業 {} 分到 {} 張："
                        "{} + {} 張已簽署，{} 張正在執行。"},
@@ -219,7 +219,7 @@ class Rehearsal {
                 words({"The owner and a regulator suspend node {} with effect from {}. Its {} GPUs "
                        "keep running until then.",
                        "所有者和一个监管方暂停节点 {}，自 {} 起生效。"
-                       "在此之前，其 {} 块加速卡继续运行。",
+                       "在此之前，其 {} 张加速卡继续运行。",
                        "所有者和一個監管方暫停節點 {}，自 {} 起生效。"
                        "在此之前，其 {} 張加速卡繼續執行。"},
                       machine_.nodes(), to_rfc3339(binding()), works));
@@ -239,7 +239,7 @@ class Rehearsal {
         "grace_over", kept,
         words({"The grace period of GPU {} has expired ({}). The other {} GPUs keep running.",
                "加速卡 {} 的宽限期已结束（{}）。"
-               "其余 {} 块继续运行。",
+               "其余 {} 张继续运行。",
                "加速卡 {} 的寬限期已結束（{}）。"
                "其餘 {} 張繼續執行。"},
               chip_name(stray(), machine_.nodes()), entry_of(cell.reason).name, at_work()));
@@ -253,8 +253,8 @@ class Rehearsal {
     return note("suspension_binds", kept,
                 words({"The notice period ends, and {} GPUs in node {} are suspended. {} other "
                        "GPUs keep running.",
-                       "公示期结束，{} 块加速卡（节点 {}）被暂停。"
-                       "另有 {} 块继续运行。",
+                       "公示期结束，{} 张加速卡（节点 {}）被暂停。"
+                       "另有 {} 张继续运行。",
                        "公示期結束，{} 張加速卡（節點 {}）被暫停。"
                        "另有 {} 張繼續執行。"},
                       held, machine_.nodes(), at_work()));
@@ -268,8 +268,8 @@ class Rehearsal {
     return note("suspension_ends", kept,
                 words({"The suspension expires, and {} GPUs in node {} are licensed again. {} GPUs "
                        "are running in total.",
-                       "暂停到期，{} 块加速卡（节点 {}）恢复许可。"
-                       "共有 {} 块正在运行。",
+                       "暂停到期，{} 张加速卡（节点 {}）恢复许可。"
+                       "共有 {} 张正在运行。",
                        "暫停到期，{} 張加速卡（節點 {}）恢復許可。"
                        "共有 {} 張正在執行。"},
                       held, machine_.nodes(), at_work()));
@@ -291,7 +291,7 @@ class Rehearsal {
         {"The proof file ({:.1f} MB) was checked, with the result {}{}. It covers {} GPUs, of "
          "which at most {} ran at the same time.",
          "已核实证明文件（{:.1f} MB），结果为 {}{}。"
-         "文件涵盖 {} 块加速卡，同时运行的最多 {} 块。",
+         "文件涵盖 {} 张加速卡，同时运行的最多 {} 张。",
          "已核實證明檔案（{:.1f} MB），結果為 {}{}。"
          "檔案涵蓋 {} 張加速卡，同時執行的最多 {} 張。"},
         static_cast<double>(file.size()) * 1e-6, entry_of(verdict.reason).name,

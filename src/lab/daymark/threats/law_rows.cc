@@ -37,7 +37,7 @@ constexpr std::array law_groups = {
     LawGroup{"witness", "a witness", "", "one witness is silent, or days off", "authority"},
     LawGroup{"mirror", "a mirror", "", "one mirror is silent", "authority"},
     LawGroup{"beacon", "a beacon", "", "one beacon is silent, or years off", "chip"},
-    LawGroup{"host", "a host", "", "a host runs two agents, or keeps restarting its chip", ""},
+    LawGroup{"host", "a host", "", "a host runs two agents, or starts its chip anew and anew", ""},
     LawGroup{"order-in-the-way", any_party, "resumes again",
              "one party crowds others' orders out with its own", "authority"},
     LawGroup{"signer", any_party, "resumes", "one party resumes by wrong dates", "authority"},

@@ -220,7 +220,7 @@ constexpr std::array licence_table = {
     twin::conduct_of<SlowsClock>("slows-clock",
                                  "plays the chip's clock ten times too slow, without beacons"),
     twin::conduct_of<RestartsForGrace>("restarts-for-grace",
-                                       "restarts the chip every hour, and asks for nothing"),
+                                       "starts the chip anew every hour, and asks for nothing"),
     twin::conduct_of<CutsPower>("cuts-power", "cuts the power at every third visit")};
 
 }  // namespace

@@ -133,7 +133,7 @@ TEST_F(ManagementTest, SettingsPermitByTheirValue) {
   put("/proc/driver/nvidia/params", "RmProfilingAdminOnly: 1\nEnableDebuggerInterface: 0\n");
   EXPECT_TRUE(found().empty());
   put("/proc/driver/nvidia/params", "RmProfilingAdminOnly: 0\nEnableDebuggerInterface: 0\n");
-  EXPECT_EQ(only(), "permitted: /proc/driver/nvidia/params says RmProfilingAdminOnly: 0;");
+  EXPECT_EQ(only(), "permitted: /proc/driver/nvidia/params contains RmProfilingAdminOnly: 0;");
 }
 
 TEST_F(ManagementTest, WhatAProcessSentIsToldAlsoWhenItIsGone) {
@@ -163,13 +163,13 @@ TEST_F(ManagementTest, ListsOfOtherShapesAreRefused) {
   EXPECT_EQ(said("https://", "http://"), "entry 1: sources must be a list of https:// URLs");
   EXPECT_EQ(said("[\"nv-hostengine\"]", "[1]"), "entry 1: processes must be a list of strings");
   EXPECT_NE(said("\"functions\": [", "\"functions\": [,"), "ok");
-  EXPECT_EQ(read_management(R"({"as_of":"2026-01-31","functions":[{"name":"a","of":"b","kind":"c",)"
-                            R"("can":"d","shut":"e","sources":["https://x"]}]})",
-                            "list.json")
-                .error()
-                .detail,
-            "entry 1: it needs at least one of \"processes\", \"units\", \"files\", \"doors\" and "
-            "\"settings\"");
+  EXPECT_EQ(
+      read_management(R"({"as_of":"2026-01-31","functions":[{"name":"a","of":"b","kind":"c",)"
+                      R"("can":"d","shut":"e","sources":["https://x"]}]})",
+                      "list.json")
+          .error()
+          .detail,
+      "entry 1: it needs at least one of `processes`, `units`, `files`, `doors` and `settings`");
 }
 
 }  // namespace

@@ -41,10 +41,10 @@ TEST(GateSettings, AMistakeIsNamedWithWhatItShouldBe) {
   EXPECT_TRUE(said_to(R"({"freeze":"no"})").contains(R"(freeze must be true or false, not "no")"));
   EXPECT_TRUE(said_to(R"({"drain":5})").contains("drain must be a duration such as 90s"));
   EXPECT_TRUE(said_to(R"({"permit":"1s"})").contains("permit must be 2s or longer"));
-  EXPECT_TRUE(said_to(R"({"services":{"a":0}})").contains("services must be names with"));
-  EXPECT_TRUE(said_to(R"({"services":["a"]})").contains("services must be names with"));
+  EXPECT_TRUE(said_to(R"({"services":{"a":0}})").contains("services must be an object"));
+  EXPECT_TRUE(said_to(R"({"services":["a"]})").contains("services must be an object"));
   EXPECT_TRUE(said_to(R"({"always":[1]})").contains("always must be a list"));
-  EXPECT_TRUE(said_to("[]").contains("{…}"));
+  EXPECT_TRUE(said_to("[]").contains("must contain a JSON object"));
   EXPECT_TRUE(said_to("{").starts_with("gate.json: "));
 }
 

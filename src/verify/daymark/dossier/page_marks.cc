@@ -40,7 +40,7 @@ const std::array<Translated, 5> level_meanings{
 const Translated marks_title{"What the marks mean", "标记的含义", "標記的含義"};
 const Translated glance_title{"Overview", "概览", "概覽"};
 const Translated levels_text{"The level shows what the evidence depends on:",
-                             "级别说明证明的依据：", "級別說明證明的依據："};
+                             "等级说明证明的依据：", "級別說明證明的依據："};
 
 /// "Levels say …: L0 somebody says so; L1 …."
 Translated levels_in_words() {

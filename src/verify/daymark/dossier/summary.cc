@@ -23,7 +23,7 @@ const std::array<Translated, 5> state_titles{{{"contradicted", "有矛盾", "有
                                               {"no test can show it", "无法验证", "無法驗證"}}};
 
 const Translated summary_form{
-    "For {0} GPUs as of {1}, {2} of {3} checks are proved, {4} only reported, {5} not shown, {6} "
+    "For {0} GPU{9} as of {1}, {2} of {3} checks are proved, {4} only reported, {5} not shown, {6} "
     "contradicted and {7} beyond any test{8}.",
     "截至 {1}，就 {0} 张加速卡而言，{3} 项核验中 {2} 项已证明，{4} 项仅为单方声明，{5} "
     "项未能证明，{6} "
@@ -114,7 +114,8 @@ Translated summary_of(const Dossier& dossier) {
         fmt::runtime(summary_form.at(language)), dossier.serials.size(),
         evidence::minute_in_words(dossier.as_of), count_of(dossier, proved), checks,
         count_of(dossier, declared), count_of(dossier, missing), count_of(dossier, contradicted),
-        count_of(dossier, untestable), describe_source(all, static_cast<Language>(language)));
+        count_of(dossier, untestable), describe_source(all, static_cast<Language>(language)),
+        dossier.serials.size() == 1 ? "" : "s");
     return adverse == 0 ? out : out + fmt::format(fmt::runtime(adverse_form.at(language)), adverse);
   });
 }

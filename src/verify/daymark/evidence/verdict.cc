@@ -211,6 +211,8 @@ std::string listing(const EvidenceVerdict& verdict, Finding finding) {
     out += ground.question;
   }
   if (out.empty()) return out;
+  if (finding == Finding::held) return fmt::format("  checks passed: {}\n", out);
+  if (finding == Finding::not_judged) return fmt::format("  checks not run: {}\n", out);
   return fmt::format("  {}: {}\n", name_of(finding), out);
 }
 

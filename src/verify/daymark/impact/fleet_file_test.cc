@@ -51,7 +51,7 @@ TEST(FleetFile, TotalsByDay) {
       "2020-04-01,112,128,784\n"
       "2020-09-28,64,216,1208\n");
   EXPECT_EQ(fleet.chips, 1208);
-  EXPECT_EQ(to_words(fleet), "1,208 chips");
+  EXPECT_EQ(to_words(fleet), "1,208 GPUs");
 }
 
 TEST(FleetFile, TablesAsPeopleKeepThem) {

@@ -208,7 +208,7 @@ TEST(Nvidia, TextNamesVerdictAndGaps) {
   const std::string text = to_text(verdict);
   EXPECT_NE(text.find("genuine (L3)"), std::string::npos);
   EXPECT_LT(text.find("it may be old"), text.find('\n'));
-  EXPECT_NE(text.find("not judged: freshness, revocation, known, allowed"), std::string::npos);
+  EXPECT_NE(text.find("checks not run: freshness, revocation, known, allowed"), std::string::npos);
   EXPECT_NE(to_text(verdict, Language::simplified_chinese).find("报告"), std::string::npos);
 }
 
