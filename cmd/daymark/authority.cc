@@ -129,7 +129,7 @@ void add_backup(CLI::App& family, Session& session) {
   auto out = std::make_shared<std::string>();
   CLI::App* command =
       family.add_subcommand("backup", "Back up an authority's directory while it is running");
-  command->add_option("folder", *folder, "The authority's directory")->required();
+  command->add_option("directory", *folder, "The authority's directory")->required();
   command->add_option("--out", *out, "Backup directory to create")->required();
   command->footer("Example: daymark authority backup auth --out backups/monday");
   session.on_run(*command, [folder, out, &session]() -> Outcome<Exit> {
@@ -144,7 +144,7 @@ void add_backup(CLI::App& family, Session& session) {
   CLI::App* check = family.add_subcommand("check",
                                           "Check that a backup or a stopped authority's directory "
                                           "is intact and up to date with its log's signed heads");
-  check->add_option("folder", *copy, "Directory to check")->required();
+  check->add_option("directory", *copy, "Directory to check")->required();
   check->add_option("--charter", *charter, "The fleet's charter file, which identifies the log")
       ->required();
   check->footer("Example: daymark authority check backups/monday --charter fleet.charter");

@@ -28,13 +28,22 @@ const std::vector<Group>& groups() {
   return all;
 }
 
-/// Prints the commands before the options, which a newcomer does not need yet.
-class CommandsFirst : public CLI::Formatter {
+class HelpFormatter : public CLI::Formatter {
  public:
+  /// The program's own help has the commands before the options, which a newcomer does not need
+  /// yet.
   std::string make_help(const CLI::App* app, std::string name,
                         CLI::AppFormatMode mode) const override {
+    if (app->get_parent() != nullptr) return Formatter::make_help(app, name, mode);
     return make_description(app) + make_usage(app, name) + make_subcommands(app, mode) +
            make_groups(app, mode) + "\n" + make_footer(app);
+  }
+
+  std::string make_option_name(const CLI::Option* option, bool is_positional) const override {
+    const std::vector<std::string> shown = current_long_names(*option);
+    if (shown.size() == option->get_lnames().size())
+      return Formatter::make_option_name(option, is_positional);
+    return "--" + shown.front();
   }
 };
 
@@ -82,7 +91,18 @@ void group_commands(CLI::App& app) {
       app.add_subcommand(command)->group(group.name);
     }
   }
-  app.formatter(std::make_shared<CommandsFirst>());
+}
+
+void set_help_format(CLI::App& app) {
+  app.formatter(std::make_shared<HelpFormatter>());
+}
+
+std::vector<std::string> current_long_names(const CLI::Option& option) {
+  constexpr std::array former{"figures", "hall", "place", "places", "rehearsal-root", "sunset"};
+  std::vector<std::string> names = option.get_lnames();
+  if (names.size() > 1)
+    std::erase_if(names, [&](const auto& name) { return std::ranges::count(former, name) != 0; });
+  return names;
 }
 
 std::vector<const CLI::App*> commands_of(const CLI::App& app) {

@@ -13,6 +13,12 @@ namespace daymark::cli {
 /// Puts every top command into one of six groups, in the order in which help shows them.
 void group_commands(CLI::App& app);
 
+/// Commands inherit the format, so call this before adding any.
+void set_help_format(CLI::App& app);
+
+/// The option's long names, without a former spelling that is accepted but no longer shown.
+[[nodiscard]] std::vector<std::string> current_long_names(const CLI::Option& option);
+
 /// Calls `see` with each command below `app`, families first, and its words: "charter new".
 void each_command(
     const CLI::App& app,

@@ -128,6 +128,7 @@ void add_commands(CLI::App& app, Session& session, const Words& words) {
 int run(const Words& typed) {
   CLI::App app("Daymark tracks and limits the use of GPUs and other AI accelerators.", "daymark");
   app.set_version_flag("--version", DAYMARK_VERSION);
+  daymark::cli::set_help_format(app);
   app.require_subcommand(1);
   app.fallthrough();
   Session session;

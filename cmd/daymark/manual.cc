@@ -26,7 +26,7 @@ std::string option_entry(const CLI::Option& option) {
   std::string names;
   for (const std::string& name : option.get_snames())
     names += (names.empty() ? "-" : ", -") + name;
-  for (const std::string& name : option.get_lnames())
+  for (const std::string& name : current_long_names(option))
     names += (names.empty() ? "--" : ", --") + name;
   if (names.empty()) names = option.get_name();
   const std::string value = option.get_items_expected_max() > 0 && !option.get_positional()
@@ -79,7 +79,7 @@ std::string bash_completion(const CLI::App& app) {
     for (const CLI::App* const below : commands_of(command))
       offered += below->get_name() + " ";
     for (const CLI::Option* const option : command.get_options()) {
-      for (const std::string& name : option->get_lnames())
+      for (const std::string& name : current_long_names(*option))
         offered += "--" + name + " ";
     }
     cases += fmt::format("    '{}') offered='{}' ;;\n", words, offered);

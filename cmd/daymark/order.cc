@@ -46,7 +46,8 @@ Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.out));
   session.print(
       {{"order", to_hex(parsed.hash)}, {"file", options.out}},
-      fmt::format("{}: unsigned {} order {}", options.out, options.kind, to_hex(parsed.hash)));
+      fmt::format("{}: unsigned {} order {}{}", options.out, options.kind, to_hex(parsed.hash),
+                  options.chips.empty() ? ", for the whole fleet" : ""));
   return Exit::success;
 }
 

@@ -34,7 +34,8 @@ report::Translated doubt_about_clock(const std::string& path) {
 void Session::add_options(CLI::App& app) {
   app.add_flag("--json", json_, "Print one JSON document on stdout, even for an error");
   app.add_option("--lang", language_,
-                 "Language of messages and reports: en, zh-Hans or zh-Hant (default: from LANG)");
+                 "Language of messages and reports: en, zh-Hans or zh-Hant (default: from LANG)")
+      ->trigger_on_parse();  // A later usage error needs it.
   app.add_option("--clock-file", clock_file_,
                  "For simulations: move the clock by the milliseconds in this file");
 }
@@ -92,7 +93,8 @@ std::string words_of(const Failure& failure, Language language) {
   }
   std::string what = "this is " + std::string(kind->name);
   if (!kind->advice.empty()) what += "; " + std::string(kind->advice);
-  return describe(Failure(errc::file_kind, failure.subject, what), language);
+  return describe(localised_failure(language, Failure(errc::file_kind, failure.subject, what)),
+                  language);
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "daymark/agent/transport.h"
 #include "daymark/agent/words.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/net/errors.h"
 
 namespace daymark::cli {
 
@@ -54,8 +55,8 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
     return ShownLevel{
         std::move(document),
         localised(language, {"  level: L1, so root on the host could forge this status\n",
-                             "  保证等级：L1，主机的 root 用户可以伪造此状态\n",
-                             "  保證等級：L1，主機的 root 使用者可以偽造此狀態\n"})};
+                             "  等级：L1，主机的 root 用户可以伪造此状态\n",
+                             "  等級：L1，主機的 root 使用者可以偽造此狀態\n"})};
   }
   DAYMARK_TRY(const evidence::TpmVerdict verdict,
               ask_tpm_verdict(socket, tpm, session.clock()->now()));
@@ -65,13 +66,13 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
   if (!bound) {
     return ShownLevel{
         std::move(document),
-        localised(language, {"  level: L0, {}\n", "  保证等级：L0，{}\n", "  保證等級：L0，{}\n"},
+        localised(language, {"  level: L0, {}\n", "  等级：L0，{}\n", "  等級：L0，{}\n"},
                   sentence(verdict.reason.code, language))};
   }
-  std::string text = localised(language,
-                               {"  level: L2, bound to {}\n", "  保证等级：L2，已绑定到 {}\n",
-                                "  保證等級：L2，已綁定到 {}\n"},
-                               evidence::name_of_tpm(*verdict.certificate));
+  std::string text = localised(
+      language,
+      {"  level: L2, bound to {}\n", "  等级：L2，已绑定到 {}\n", "  等級：L2，已綁定到 {}\n"},
+      evidence::name_of_tpm(*verdict.certificate));
   if (verdict.boot_changed) {
     text += localised(language,
                       {"  The host's boot measurements have changed since enrolment.\n",
@@ -127,22 +128,34 @@ Outcome<std::string> chosen_socket(const StatusOptions& options, Language langua
   return chip.governor;
 }
 
+std::string not_running_text(Language language) {
+  return localised(language,
+                   {"Daymark is not running in {}. Start it with `daymark up`.",
+                    "{} 中的 Daymark 未在运行。请用 `daymark up` 启动。",
+                    "{} 中的 Daymark 未在執行。請用 `daymark up` 啟動。"},
+                   home_folder());
+}
+
 /// Every chip of the installation of `daymark up`.
 Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
   const Language language = session.language();
   DAYMARK_TRY(const installation::Context home, required_home(language));
   std::vector<ChipLine> lines;
+  std::size_t unreachable = 0;
   Json chips = Json::array();
   bool well = true;
   for (const installation::ContextChip& chip : home.chips) {
     const Outcome<agent::AgentState> state = ask(chip.governor);
     Json document{{"name", chip.name}, {"chip", chip.id}, {"state", "unreachable"}};
+    if (!state && state.error().error.code == errc::net_unreachable) ++unreachable;
     if (state) document.update(Json::parse(agent::agent_state_json(*state)));
     chips.push_back(std::move(document));
     lines.push_back(home_line(chip, state, language));
     well = well && state && (state->absent || agent::may_work(state->status.status.standing));
   }
-  session.print({{"authority", home.authority}, {"chips", chips}}, print_table(lines, language));
+  const bool is_down = !lines.empty() && unreachable == lines.size();
+  session.print({{"authority", home.authority}, {"chips", chips}},
+                is_down ? not_running_text(language) : print_table(lines, language));
   return exit_of(well || !options.check);
 }
 

@@ -21,6 +21,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
 #include "daymark/installation/enforcement.h"
 #include "daymark/installation/errors.h"
@@ -154,6 +155,9 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
 }
 
 Outcome<Exit> up(const UpOptions& options, const Session& session) {
+  if (!options.period.empty() && !parse_duration(options.period))
+    return refuse(errc::usage_wrong, "--every",
+                  std::string(sentence(errc::duration_malformed, session.language())));
   std::optional<Background> background;
   if (options.detach) {
     DAYMARK_TRY(background, Background::begin());

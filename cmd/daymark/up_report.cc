@@ -66,7 +66,7 @@ std::string headline(const UpReport& report) {
   }
   const std::string model =
       chips.front().is_simulated()
-          ? localised(language, {"simulated from recorded telemetry", "用录制的遥测数据模拟",
+          ? localised(language, {"simulated from recorded telemetry", "用采集的遥测数据模拟",
                                  "以錄製的遙測資料模擬"})
           : chips.front().model;
   return localised(language,
@@ -165,8 +165,8 @@ std::string report_text(const UpReport& report) {
   out +=
       localised(language, {"Next, try these commands in another terminal:\n",
                            "接下来可在另一个终端中运行：\n", "接下來可在另一個終端機中執行：\n"});
-  // Other commands look in the default folder.
-  if (report.folder.root() != home_folder()) {
+  // A new terminal may not have this one's DAYMARK_HOME.
+  if (report.folder.root() != home_folder() || !report.folder.root().ends_with("/.daymark")) {
     out += fmt::format("  export DAYMARK_HOME={}\n", report.folder.root());
   }
   return out + "  daymark console\n  daymark status\n  daymark gate run -- PROGRAM\n";

@@ -1,5 +1,7 @@
 #include "up_settings.h"
 
+#include <algorithm>
+#include <cmath>
 #include <filesystem>
 
 #include "localised.h"
@@ -105,22 +107,41 @@ Outcome<void> take_in_new_chips(const Folder& folder, Settings& settings) {
   return write_text(folder.settings(), installation::print_settings(settings));
 }
 
-/// What was decided when the folder was made stays: the charter says it. Who types the same --join
-/// again means the same fleet.
+bool is_same_location(const std::string& text, const Settings& settings) {
+  const auto asked = geo::LatLon::parse(text);
+  constexpr double tolerance = 1e-6;  // degrees
+  return asked && std::abs(asked->latitude() - settings.latitude) < tolerance &&
+         std::abs(asked->longitude() - settings.longitude) < tolerance;
+}
+
+bool are_same_chips(const std::string& text, const Settings& settings) {
+  const auto asked = installation::choose_chips(text);
+  const auto identity = [](const installation::GovernedChip& chip) {
+    return chip.serial + chip.recording;
+  };
+  return asked && std::ranges::equal(*asked, settings.chips, {}, identity, identity);
+}
+
+/// The first option that contradicts what was fixed at the first start, or null. A service manager
+/// repeats the same command at every start, so the same value is accepted again.
+const char* changed_option(const UpOptions& options, const Settings& settings) {
+  if (!options.listen.empty() && options.listen != settings.endpoint(0)) return "--listen";
+  if (!options.place.empty() && !is_same_location(options.place, settings)) return "--location";
+  if (!options.chips.empty() && !are_same_chips(options.chips, settings)) return "--chips";
+  return options.parties.empty() ? nullptr : "--parties";
+}
+
+/// The charter records what was decided at the first start. The same --join means the same fleet.
 Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Random& random) {
-  for (const auto& [name, value] :
-       {std::pair{"--listen", options.listen}, std::pair{"--location", options.place},
-        std::pair{"--chips", options.chips}, std::pair{"--parties", options.parties}}) {
-    if (!value.empty() && options.join.empty()) {
-      return refuse(errc::installation_other, folder.root(),
-                    localised(options.language,
-                              {"{} only applies to the first start; omit it, or use another --dir",
-                               "{} 仅用于首次启动；请去掉该选项，或用 --dir 指定其他目录",
-                               "{} 僅用於首次啟動；請移除該選項，或用 --dir 指定其他目錄"},
-                              name));
-    }
-  }
   DAYMARK_TRY(Settings settings, read_settings(folder));
+  if (const char* const name = options.join.empty() ? changed_option(options, settings) : nullptr) {
+    return refuse(errc::installation_other, folder.root(),
+                  localised(options.language,
+                            {"{} only applies to the first start; omit it, or use another --dir",
+                             "{} 仅用于首次启动；请去掉该选项，或用 --dir 指定其他目录",
+                             "{} 僅用於首次啟動；請移除該選項，或用 --dir 指定其他目錄"},
+                            name));
+  }
   DAYMARK_CHECK(take_in_new_chips(folder, settings));
   if (options.join.empty()) return settings;
   DAYMARK_TRY(const Token token, read_token(options.join));

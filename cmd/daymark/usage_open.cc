@@ -102,6 +102,12 @@ std::string words_for(const usage::UsageProof& proof, const usage::Statement& st
   }
   for (const std::string& id : named.missing)
     out += fmt::format("{} is not in this proof.\n", id);
+  const usage::StatementOptions& columns = statement.options;
+  if (columns.by_user || columns.by_account || columns.by_partition) {
+    out +=
+        "Users, accounts and partitions are not signed: the sender could have changed them. Job "
+        "names and hours are signed.\n";
+  }
   if (!named.names_all) {
     return out +
            "consistent: the records match the signatures, but the file can't prove whose GPUs "
@@ -176,7 +182,8 @@ Outcome<Exit> check_proof(CheckOptions options, const Session& session) {
   if (!proof) {
     session.print(
         {{"result", "refused"}, {"reason", error_json(proof.error().code, session.language())}},
-        "refused: " + describe(Failure(proof.error(), options.file), session.language()));
+        "refused: this is not a valid usage proof: " +
+            describe(Failure(proof.error(), options.file), session.language()));
     return Exit::negative;
   }
   if (options.shape.month.empty()) options.shape.month = proof->month;

@@ -84,6 +84,7 @@ Outcome<Exit> report_usage(const ReportOptions& options, const Session& session)
               shaped_statement(options.shape, state, session.language()));
   if (!options.proof.empty()) {
     DAYMARK_CHECK(write_proof(options.proof, home, statement.options, session));
+    session.log("wrote the signed report to " + options.proof);
   }
   session.print_text(usage::to_json(statement), usage::to_text(statement));
   return Exit::success;

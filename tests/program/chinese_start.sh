@@ -14,7 +14,7 @@ trap 'daymark down --dir "$work/host" >/dev/null 2>&1; daymark down >/dev/null 2
 english_words() {
   sed -E 's/`[^`]*`//g; /^ +(daymark|export) /d; s#[[:alnum:]:._-]*/[!-~]*##g; s/--[a-z-]+//g; s/[0-9a-f]{12,}//g; s/T[0-9:.]+Z//g' |
     LC_ALL=C grep -oE '[A-Za-z]+' |
-    grep -vxE 'daymark|Daymark|gpu|ID|L|root|maker|regulator|detect|simulated|replay|N|FILE|POST|console|html'
+    grep -vxE 'daymark|Daymark|gpu|ID|L|root|s|m|h|d|maker|regulator|detect|simulated|replay|N|FILE|POST|console|html'
 }
 chinese() { # STATUS ARGUMENT… : a pattern for the exit status; stdout and stderr must be Chinese
   local want=$1 got words
@@ -39,6 +39,9 @@ in_both 3 console
 in_both 2 up --chips many
 in_both 2 up --listen 0.0.0.0:7100
 in_both 2 up --join x --as guest
+in_both 2 up --chips
+in_both 2 up --every 1秒
+eventually "a wrong option leaves no installation" test ! -e "$DAYMARK_HOME/law"
 in_both 3 up --join daymark-join-AAAA --chips simulated:1
 
 chinese 0 up --detach --chips simulated:2

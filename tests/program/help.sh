@@ -42,6 +42,12 @@ says 2 'daymark up' status
 says 0 'no authority has served from' authority grant --dir "$work/nowhere" --role monitor --out "$work/credential"
 says 0 'does not exist yet' --clock-file "$work/missing" authority grant --dir "$work/nowhere" --role monitor --out "$work/another"
 
+# An option's former spelling is accepted, but only the plain one is shown.
+daymark up --help >"$work/help"
+holds grep -q '^  --metrics TEXT' "$work/help"
+holds test "$(grep -c -e --figures "$work/help")" = 0
+says 2 '^daymark: --metrics needs a value' up --figures
+
 daymark completion >"$work/completion"
 holds bash -n "$work/completion"
 completed() { # WORD… : what the last one may become

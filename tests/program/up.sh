@@ -52,7 +52,9 @@ check "and comes back" until_true pgrep -f "beacon serve.*$DAYMARK_HOME"
 json 0 '.running == false' down
 check "nothing is left" test "$(parts_of)" = 0
 json 3 '.error.name == "installation_other"' up --chips simulated:3
-up >"$work/again" 2>/dev/null
+json 3 '.error.name == "installation_other"' up --location 1.36,103.82
+check "status says that it is down" grep -q '^Daymark is not running' <(daymark status)
+up --chips simulated:2 --location 1.35,103.82 >"$work/again" 2>/dev/null
 check "the same chips" test "$(jq -c .chips "$work/again")" = "$(jq -c .chips "$work/up")"
 kill -9 "$(cat "$DAYMARK_HOME/process")"
 none_left() { [ "$(parts_of)" = 0 ]; }

@@ -61,6 +61,7 @@ stranger() { # STATUS FILTER ARGUMENT… of usage check
 }
 stranger 3 '.result == "consistent" and .proven and .basis.sources == ["unknown_signer"]' "$work/report.proof"
 stranger 0 '.result == "verified" and .chips[0].level == "L1"' "$work/report.proof" --chip "$ids" --by $by --csv "$work/again.csv"
+check "unsigned columns are named" grep -q 'accounts and partitions are not signed' <(daymark usage check "$work/report.proof" --by account)
 check "the stranger gets the same lines" cmp "$work/report.csv" "$work/again.csv"
 stranger 3 '.result == "consistent"' "$work/report.proof" --chip "${ids%%,*}"
 stranger 0 '.basis | .strength == "not_shown" and .proved == 0 and .reported == .asked - 1 and .sources == ["host"]' \

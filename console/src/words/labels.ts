@@ -43,7 +43,7 @@ export const labels = {
   licenceUntil: ['licence expires {0}', '许可于 {0} 到期', '許可於 {0} 到期'],
   denied: ['not renewed: {0}', '未续期：{0}', '未續期：{0}'],
   why: ['State and licence', '状态与许可', '狀態與許可'],
-  did: ['Usage', '使用情况', '使用情況'],
+  did: ['Usage', '用量', '用量'],
   obeyed: ['Orders applied', '已执行的指令', '已執行的指令'],
   newestLicence: ['Latest licence', '最新许可', '最新許可'],
   terms: [

@@ -100,8 +100,8 @@ std::string position_of(const Error& error) {
   if (in_binary && !label.empty()) return fmt::format("{}, byte {}", label, error.offset);
   if (name.starts_with("chain_") && name != "chain_pem" && error.offset > 0)
     return fmt::format("certificate {}", error.offset + 1);
-  const bool adds_nothing =
-      label.empty() || entry_of(error.code).english.contains(label) || name == "order_quorum";
+  const bool adds_nothing = label.empty() || entry_of(error.code).english.contains(label) ||
+                            name == "order_quorum" || label == "standing";
   return adds_nothing ? "" : fmt::format("field: {}", label);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "daymark/base/time.h"
 #include "daymark/order/check.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
@@ -30,6 +31,22 @@ Result<void> read_signed(const OrderFile& file, std::vector<Byte>& envelope, Sig
   return parse_signed_order_into(envelope, out);
 }
 
+/// Adds the limit that an order exceeds to the error.
+Failure with_limit(Error error, const Order& order, const Charter& charter) {
+  if (error.code != errc::order_bounds) return error;
+  std::string limit;
+  if (error.field == field::issued) {
+    limit = "it was drafted more than a day after this machine's time";
+  } else if (error.field == field::expires) {
+    limit = charter.edition == Edition::second ? "it must expire within 14 d"
+                                               : "it must expire within 365 d";
+  } else if (error.field == field::until && order.kind == OrderKind::suspend) {
+    limit = "a suspension must end after it takes effect, and can last at most " +
+            to_words(charter.bounds.suspension_longest);
+  }
+  return {error, {}, limit};
+}
+
 }  // namespace
 
 Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter, UnixMillis now) {
@@ -37,7 +54,8 @@ Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter, UnixM
   std::vector<Byte> envelope;
   DAYMARK_CHECK(read_signed(file, envelope, scratch->order));
   const Order& order = scratch->order.order;
-  if (order.issued > now + drafted_ahead) return fail(errc::order_bounds, field::issued);
+  if (order.issued > now + drafted_ahead)
+    return std::unexpected(with_limit({errc::order_bounds, field::issued}, order, charter));
   const Disclosed disclosed{file.salt, file.content};
   OrderCase what;
   what.order = &scratch->order;
@@ -45,9 +63,10 @@ Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter, UnixM
   what.logged = {now, std::max(now, order.expires)};
   what.disclosed = &disclosed;
   what.unfinished = true;
-  DAYMARK_TRY(const Lawful lawful, check_lawful(what, scratch->policy, scratch->rest));
+  const Result<Lawful> lawful = check_lawful(what, scratch->policy, scratch->rest);
+  if (!lawful) return std::unexpected(with_limit(lawful.error(), order, charter));
   DAYMARK_CHECK(check_next(order.kind, file.content));
-  return lawful;
+  return *lawful;
 }
 
 }  // namespace daymark::order

@@ -34,7 +34,8 @@ TEST_F(CheckOrderTest, ADraftNeedsNoSignature) {
 }
 
 TEST_F(CheckOrderTest, WhatNoChipTakesIsNotSigned) {
-  EXPECT_EQ(said(world.suspend_fleet(days(30))), "order_bounds");
+  EXPECT_EQ(said(world.suspend_fleet(days(30))),
+            "order_bounds a suspension must end after it takes effect, and can last at most 14 d");
   EXPECT_EQ(said(world.scope_order(OrderKind::release, {})), "order_scope");
   EXPECT_EQ(said(world.scope_order(OrderKind::release, {{World::chip(1).id, 2, {}}})), "ok");
 }
@@ -44,7 +45,8 @@ TEST_F(CheckOrderTest, TimePasses) {
   EXPECT_EQ(said(file, world.now + hours(23)), "ok");
   EXPECT_EQ(said(file, world.now + days(1)), "order_expired");
   EXPECT_EQ(said(file, world.now - days(1)), "ok");
-  EXPECT_EQ(said(file, world.now - days(1) - seconds(1)), "order_bounds");
+  EXPECT_EQ(said(file, world.now - days(1) - seconds(1)),
+            "order_bounds it was drafted more than a day after this machine's time");
 }
 
 TEST_F(CheckOrderTest, TheNextCharterIsChecked) {

@@ -7,7 +7,7 @@ namespace daymark::catalog {
 namespace {
 
 constexpr auto catalog_table = std::to_array<Phrase>({
-    {"chip", "芯片", "晶片"},
+    {"chip", "芯片型号", "晶片型號"},
     {"system", "系统", "系統"},
     {"KIND", "类型", "類型"},
     {"NAME", "名称", "名稱"},

@@ -26,7 +26,7 @@ const std::array<Translated, 26> file_titles{
      {"proof of usage", "使用证明", "使用證明"},
      {"model signature", "模型签名", "模型簽章"},
      {"host audit", "主机审计", "主機稽核"},
-     {"record of outbound traffic", "本机外发流量记录", "本機外送流量記錄"},
+     {"record of outbound traffic", "本机出站流量记录", "本機外送流量記錄"},
      {"stocktake challenge", "盘点请求", "盤點請求"},
      {"auditor's list", "审计方清单", "稽核方清單"},
      {"stocktake answer", "盘点应答", "盤點應答"},

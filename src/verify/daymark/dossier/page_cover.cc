@@ -24,8 +24,8 @@ const Translated submitter_label{"Submitted by", "提交方", "提交方"};
 const Translated recipient_label{"Submitted to", "接收方", "接收方"};
 const Translated subject_label{"GPUs", "加速卡", "加速卡"};
 const Translated as_of_label{"As of", "截至", "截至"};
-const Translated age_form{"{}; evidence older than {} does not count", "{}；早于 {} 的证据不予计入",
-                          "{}；早於 {} 的證據不予計入"};
+const Translated age_form{"{}; evidence older than {} does not count", "{}；超过 {} 的证据不予计入",
+                          "{}；超過 {} 的證據不予計入"};
 const Translated named_form{"{}, named by the submitter: {}", "{} 张，由提交方指定：{}",
                             "{} 張，由提交方指定：{}"};
 const Translated found_form{"{}, taken from the evidence: {}", "{} 张，取自所附文件：{}",

@@ -23,8 +23,8 @@ const Translated limits_title{"Why no test shows that there is no back door",
 const std::array<Translated, 3> limits_texts{
     {{"A chip has more possible inputs than anyone can test. Opening a chip to read its circuits "
       "destroys it and shows little about any other chip.",
-      "可能的输入多到无人能够穷尽；剖开芯片读取电路会毁掉该芯片，而对下一枚所知甚少。",
-      "可能的輸入多到無人能夠窮盡；剖開晶片讀取電路會毀掉該晶片，而對下一枚所知甚少。"},
+      "可能的输入多到无人能够穷尽；剖开芯片读取电路会毁掉该芯片，也难以说明其他芯片的情况。",
+      "可能的輸入多到無人能夠窮盡；剖開晶片讀取電路會毀掉該晶片，也難以說明其他晶片的情況。"},
      {"Even genuine firmware does whatever its maker wants, and the next update may behave "
       "differently.",
       "即使证明固件出自制造商，它仍按制造商的意愿行事，而下一次更新可能有所不同。",

@@ -43,8 +43,7 @@ const std::array<Translated, 4> conclusion_forms{
       "{}證據僅為聲明而未經證明"},
      {"Every check that can be tested is proved{}", "{}可验证的核验项均已证明",
       "{}可驗證的核驗項均已證明"}}};
-const Translated share_form{" for {0} of {1} GPUs", "就 {1} 张加速卡中的 {0} 张而言，",
-                            "就 {1} 張加速卡中的 {0} 張而言，"};
+const Translated share_form{" for {0} of {1} GPUs", "{0}/{1} 张加速卡：", "{0}/{1} 張加速卡："};
 const Translated no_test_form{"No evidence can answer this", "任何证据都无法回答此问题",
                               "任何證據都無法回答此問題"};
 const Translated lines_form{"{}: {}", "{}：{}", "{}：{}"};

@@ -80,10 +80,9 @@ const StandingWords& words_of_standing(Standing standing) {
 }
 
 const Translated placed_topic{"Presence at the site", "在位情况", "在位情況"};
-const Translated timed_topic{"A timely answer that matches the list", "与清单相符且及时的应答",
-                             "與清單相符且及時的應答"};
-const Translated untimed_topic{"An answer that matches the list", "与清单相符的应答",
-                               "與清單相符的應答"};
+const Translated timed_topic{"A timely answer that matches the list", "账实是否相符、应答是否及时",
+                             "帳實是否相符、應答是否及時"};
+const Translated untimed_topic{"An answer that matches the list", "账实是否相符", "帳實是否相符"};
 const Translated timed_ending{". The location was not checked.", "。未核验地点。",
                               "。未核驗地點。"};
 const Translated untimed_ending{". No beacon checked the location or the time.",
@@ -100,8 +99,8 @@ const Translated rehearsal_text{
 
 const Translated serial_limit{
     "Only the driver links a serial to a GPU's key, so check some of the printed serials yourself.",
-    "序列号与加速卡密钥的对应关系仅来自驱动程序的说法：请亲自核对部分印刷序列号。",
-    "序號與加速卡金鑰的對應關係僅來自驅動程式的說法：請親自核對部分印刷序號。"};
+    "序列号与加速卡密钥的对应关系仅为驱动程序自报：请亲自核对部分印刷序列号。",
+    "序號與加速卡金鑰的對應關係僅為驅動程式自報：請親自核對部分印刷序號。"};
 const Translated helper_limit{
     "A round trip only locates the machine that had the answer's key. A machine at the site could "
     "relay signatures from GPUs elsewhere.",
@@ -109,12 +108,13 @@ const Translated helper_limit{
     "往返時延只表明持有應答金鑰的機器在何處：機房內的一台機器可以轉發別處加速卡的簽章。"};
 const Translated placeless_limit{
     "No beacon measured these answers, so nothing shows where they were made.",
-    "没有信标对这些应答测时：无法证明其产生地点。", "沒有信標對這些應答測時：無法證明其產生地點。"};
+    "没有信标测量这些应答的时延：无法证明其产生地点。",
+    "沒有信標測量這些應答的時延：無法證明其產生地點。"};
 const Translated untimed_limit{
     "{} of {} answers were not seen by any beacon. They were made after the challenge, but nothing "
     "shows that they were made before its window closed.",
-    "{1} 份应答中有 {0} 份未被信标看到：它们晚于盘点请求，但无法证明产生于时间窗口关闭之前。",
-    "{1} 份應答中有 {0} 份未被信標看到：它們晚於盤點請求，但無法證明產生於時間窗口關閉之前。"};
+    "{1} 份应答中有 {0} 份没有信标记录：它们晚于盘点请求，但无法证明产生于时间窗口关闭之前。",
+    "{1} 份應答中有 {0} 份沒有信標記錄：它們晚於盤點請求，但無法證明產生於時間窗口關閉之前。"};
 const Translated silent_limit{
     "{} GPUs signed nothing themselves. Their hosts could report them even if they were another "
     "model or did not exist.",
@@ -123,9 +123,9 @@ const Translated silent_limit{
 const Translated hopper_limit{
     "H20, H100, H200 and H800 all have the certificate of the GH100 chip. Which of them signed is "
     "known only from the driver.",
-    "H20、H100、H200 和 H800 的证书都是 GH100 芯片的证书：签名的是哪一型号，仅来自驱动程序的说法。",
+    "H20、H100、H200 和 H800 的证书都是 GH100 芯片的证书：签名的是哪一型号，仅为驱动程序自报。",
     "H20、H100、H200 和 H800 的憑證都是 GH100 "
-    "晶片的憑證：簽章的是哪一型號，僅來自驅動程式的說法。"};
+    "晶片的憑證：簽章的是哪一型號，僅為驅動程式自報。"};
 const Translated tpm_limit{
     "An answer does not prove that a TPM's key belongs to its endorsement certificate. That "
     "depends on how the auditor obtained the key.",

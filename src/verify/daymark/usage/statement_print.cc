@@ -109,6 +109,7 @@ std::string words_of(const ChipCoverage& chip) {
         "ended.\n",
         chip.name, chip.kept, to_rfc3339(*chip.up_to));
   }
+  if (chip.is_proven && chip.counted == 0) return chip.name + " has no records yet.\n";
   if (chip.is_proven && chip.kept == chip.counted)
     return fmt::format("{}: the signature covers every record ({}).\n", chip.name, chip.kept);
   if (chip.is_proven) {
