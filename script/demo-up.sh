@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # The demo's last scene: one command governs a machine, on the recorded telemetry of eight H100s. Sourced by script/demo-full.sh.
+# shellcheck disable=SC2154 # script/demo-full.sh sets the variable work.
 simulated() { DAYMARK_HOME=$work/home daymark --clock-file "$work/up-clock" "$@" 2>>"$work/up.log"; }
 all_chips_are() { simulated status --json | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
 govern_this_machine() {

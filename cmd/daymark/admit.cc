@@ -112,13 +112,15 @@ Outcome<void> choose(const AdmitOptions& options, Waiting& waiting) {
     std::ranges::copy_if(waiting.helpers, std::back_inserter(chosen.helpers),
                          [&](const Helper& one) { return one.name == name; });
     const std::size_t found = chosen.chips.size() + chosen.helpers.size() - before;
-    if (found == 0)
+    if (found == 0) {
       return refuse(errc::usage_wrong, name,
                     "No GPU, witness or beacon with this name is waiting to join. Run `daymark "
                     "admit` to list the requests.");
-    if (found > 1 && !options.decline)
+    }
+    if (found > 1 && !options.decline) {
       return refuse(errc::usage_wrong, name,
                     "Several requests have this name. Use the chip ID instead.");
+    }
   }
   waiting = std::move(chosen);
   return {};
@@ -250,9 +252,10 @@ AdmittedChips admit_chips(Admitting& admitting, std::vector<Admission>& waiting,
 Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order::Charter& charter,
                        const Session& session) {
   const std::vector<std::string> keys = options.keys.empty() ? home_keys() : options.keys;
-  if (keys.empty())
+  if (keys.empty()) {
     return refuse(errc::usage_wrong, "--key",
                   "Specify a party's signing key. None was found in " + home_folder());
+  }
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   const std::unique_ptr<Clock> clock = session.clock();
   Admitting admitting(client, charter, *clock);

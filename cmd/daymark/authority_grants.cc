@@ -56,10 +56,11 @@ struct GrantOptions {
 Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
   authority::GrantScope out;
   const auto role = authority::role_named(options.role);
-  if (!role)
+  if (!role) {
     return refuse(
         errc::usage_wrong, "--role",
         "Expected admin, operator, signer, agent, auditor or monitor, not " + options.role);
+  }
   out.role = *role;
   const bool agent = out.role == authority::Role::agent;
   if (agent == options.chip.empty()) {

@@ -67,9 +67,10 @@ class Maker {
     // An earlier release stored whatever a host sent.
     for (std::vector<Byte>& receipt : rangings) {
       const Outcome<void> added = builder_.add_verified_ranging(std::move(receipt), chip);
-      if (!added)
+      if (!added) {
         write_log(LogLevel::warning, "bundle",
                   "omitted from the bundle: " + describe(added.error()));
+      }
     }
     return add_device();
   }

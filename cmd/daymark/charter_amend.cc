@@ -50,10 +50,11 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> encoded, amended(current, options));
   DAYMARK_TRY(const order::Charter next, about(order::parse_charter(encoded), options.out));
   const auto changes = order::differences(current, next);
-  if (changes.size() == 1)
+  if (changes.size() == 1) {
     return refuse(errc::usage_wrong, "charter amend",
                   "The amendment would change nothing. Specify at least one change, for example "
                   "--end-date 2030-01-01.");
+  }
   // An amendment binds when the notice of the charter before is over.
   const UnixMillis binds = session.clock()->now() + current.bounds.notice;
   const CharterReport report(next, binds);

@@ -32,10 +32,11 @@ Outcome<governor::OrderParts> find_transfer(const authority::AuthorityClient& fo
     const bool names = std::ranges::find(chips, chip) != chips.end();
     if (names && order.value("kind", "") == "transfer") newest = order.value("hash", "");
   }
-  if (newest.empty())
+  if (newest.empty()) {
     return refuse(errc::usage_wrong, chip,
                   "The former authority has no record of a transfer of this GPU. Check the chip ID "
                   "and --from.");
+  }
   return former.message(newest);
 }
 

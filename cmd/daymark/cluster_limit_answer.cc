@@ -43,17 +43,20 @@ struct ClusterLimitOptions {
 Outcome<void> check_cluster(const ClusterLimitOptions& options) {
   if (!(options.licensed >= 1))
     return refuse(errc::usage_wrong, "--licensed", "--licensed must be at least 1.");
-  if (!(options.training_tokens >= 1))
+  if (!(options.training_tokens >= 1)) {
     return refuse(errc::usage_wrong, "--training-tokens",
                   "--training-tokens must be at least 1, for example 15T.");
+  }
   const bool is_part = options.step_tokens >= 1 && options.step_tokens <= options.training_tokens;
-  if (!is_part)
+  if (!is_part) {
     return refuse(errc::usage_wrong, "--tokens",
                   "--tokens must be between 1 and the value of --training-tokens.");
+  }
   const bool is_share = !options.mfu || (*options.mfu > 0 && *options.mfu <= 1);
-  if (!is_share)
+  if (!is_share) {
     return refuse(errc::usage_wrong, "--mfu",
                   "--mfu must be greater than 0 and at most 1, for example 0.4.");
+  }
   if (!(options.days >= 0))
     return refuse(errc::usage_wrong, "--days", "--days must be greater than 0.");
   if (!(options.link_delay_ms >= 0))

@@ -74,10 +74,11 @@ Outcome<void> name_column(const std::string& text, census::ReadOptions& out) {
 Outcome<std::vector<Byte>> bytes_of_charter(const std::string& asked) {
   if (!asked.empty()) return read_file(asked, order::charter_size_max);
   DAYMARK_TRY(const auto home, home_context());
-  if (!home)
+  if (!home) {
     return refuse(errc::usage_wrong, "--charter",
                   "Pass the charter with --charter. It is needed to check who may sign a board "
                   "return record.");
+  }
   return read_file(home->charter, order::charter_size_max);
 }
 

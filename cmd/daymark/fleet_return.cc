@@ -27,10 +27,11 @@ Outcome<Exit> sign_return(ReturnOptions options, const Session& session) {
   }
   if (options.charter.empty()) {
     DAYMARK_TRY(const auto home, home_context());
-    if (!home)
+    if (!home) {
       return refuse(
           errc::usage_wrong, "--charter",
           "Pass the charter with --charter. It is needed to identify who signs this record.");
+    }
     options.charter = home->charter;
   }
   DAYMARK_TRY(const std::vector<Byte> encoded, read_file(options.charter, order::charter_size_max));

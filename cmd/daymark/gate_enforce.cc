@@ -103,9 +103,10 @@ void tell_journal(const permits::GateNote& note) {
 Outcome<void> hold_gate(enforce::KernelGate& gate, const EnforceOptions& options) {
   if (options.devices.empty()) DAYMARK_CHECK(gate.guard(enforce::accelerator_devices()));
   DAYMARK_TRY(const std::size_t again, gate.hold());
-  if (again > 0)
+  if (again > 0) {
     write_log(LogLevel::warning, "gate",
               "the gate had been detached from a slice and was attached again");
+  }
   return {};
 }
 

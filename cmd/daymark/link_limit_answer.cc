@@ -123,9 +123,10 @@ std::string link_limit_summary(const throughput::LinkLimit& limit,
 
 Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& session) {
   const throughput::LinkLimit& limit = options.limit;
-  if (limit.scale_up_gb_per_s == 0 && limit.scale_out_gb_per_s == 0)
+  if (limit.scale_up_gb_per_s == 0 && limit.scale_out_gb_per_s == 0) {
     return refuse(errc::usage_wrong, "--scale-up-gb-per-s",
                   "Give --scale-up-gb-per-s, --scale-out-gb-per-s or both.");
+  }
   DAYMARK_TRY(const throughput::Training training, chosen_machine(options.job.machine));
   DAYMARK_TRY(const throughput::StepWork work, chosen_work(options.job));
   DAYMARK_TRY(const throughput::Step step,

@@ -96,10 +96,11 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
     ratio.push_back(rate.log / rate.limit);
   }
   DAYMARK_TRY(const std::vector<double> times, proof_times(command, signer));
-  if (times.empty())
+  if (times.empty()) {
     return refuse(
         errc::usage_wrong, "--for",
         "This duration is too short to log a single entry. Use a longer one, such as 5s.");
+  }
   session.print({{"appends_per_s", median_of(log)},
                  {"limit_per_s", median_of(limit)},
                  {"ratio", median_of(ratio)},

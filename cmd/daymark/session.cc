@@ -18,9 +18,10 @@ namespace {
 /// What to add to the notice about a clock file that has no effect yet.
 report::Translated doubt_about_clock(const std::string& path) {
   std::error_code none;
-  if (!std::filesystem::exists(path, none))
+  if (!std::filesystem::exists(path, none)) {
     return {". The file does not exist yet, so the offset is 0", "。该文件尚不存在，偏移量为 0",
             "。該檔案尚不存在，偏移量為 0"};
+  }
   std::ifstream file(path);
   std::int64_t millis = 0;
   std::string more;

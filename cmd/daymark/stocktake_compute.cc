@@ -129,9 +129,10 @@ Outcome<Exit> new_task(const ComputeOptions& options, const Session& session) {
   if (options.model.empty())
     return refuse(errc::usage_wrong, "--model", "Give a model such as h20-sxm, or use --trial.");
   DAYMARK_TRY(const Millis length, duration_argument("--for", options.length));
-  if (length < seconds(1) || length > minutes(20))
+  if (length < seconds(1) || length > minutes(20)) {
     return refuse(errc::usage_wrong, "--for",
                   "Expected a duration from 1s to 20m, not " + options.length);
+  }
   DAYMARK_TRY(const catalog::Chip chip, chip_named(options, options.model));
   DAYMARK_TRY(const compute::ChipSpeed speed, compute::speed_of(chip));
   compute::Task task =
@@ -181,9 +182,10 @@ Outcome<Exit> answer_task(const ComputeOptions& options, const Session& session)
 Outcome<std::optional<double>> time_taken(const ComputeOptions& options) {
   if (options.took.empty()) return std::nullopt;
   DAYMARK_TRY(const Millis took, duration_argument("--took", options.took));
-  if (took.value <= 0)
+  if (took.value <= 0) {
     return refuse(errc::usage_wrong, "--took",
                   "The duration must be greater than zero, such as 75s.");
+  }
   return static_cast<double>(took.value) / 1000;
 }
 

@@ -139,10 +139,11 @@ Outcome<void> write_both(const NewStocktakeOptions& options, const DraftStocktak
 Outcome<void> write_stocktake(const NewStocktakeOptions& options, const DraftStocktake& draft,
                               const std::string& list) {
   Outcome<void> written = write_both(options, draft, list);
-  if (!written && written.error().error.code == errc::file_exists)
+  if (!written && written.error().error.code == errc::file_exists) {
     written.error().detail =
         "hosts may already be answering, so use --replace only if you want to overwrite the "
         "challenge and list";
+  }
   return written;
 }
 

@@ -39,9 +39,10 @@ std::optional<NamedParts> split_argument(const std::string& text) {
 Outcome<order::PlaceE7> place_in(const NamedParts& argument, const std::string& option) {
   const std::string text = argument.parts[0] + "," + argument.parts[1];
   const auto place = geo::LatLon::parse(text);
-  if (!place)
+  if (!place) {
     return refuse(errc::usage_wrong, option,
                   "Expected a latitude and longitude such as 1.35,103.82, not " + text);
+  }
   const auto e7 = [](double degrees) {
     return static_cast<std::int32_t>(std::lround(degrees * 1e7));
   };

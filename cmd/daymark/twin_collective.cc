@@ -201,9 +201,10 @@ Outcome<Exit> print_one(const std::string& subject, double bytes, const Collecti
 }
 
 Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& session) {
-  if (options.bytes.empty() == !options.all_sizes)
+  if (options.bytes.empty() == !options.all_sizes) {
     return refuse(errc::usage_wrong, "--bytes",
                   "Give either --bytes, such as --bytes 1GiB, or --all-sizes.");
+  }
   Collective what;
   DAYMARK_TRY(what.operation, collective::operation_named(options.operation));
   DAYMARK_TRY(what.algorithm, collective::algorithm_named(options.algorithm));

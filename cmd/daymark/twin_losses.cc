@@ -85,9 +85,10 @@ Outcome<Exit> tell_alarms(const AlarmTexts& options, const Session& session) {
   DAYMARK_TRY(asked.renewal, duration_argument("--renewal", options.renewal));
   const auto question = [&rate](const impact::AlarmOptions& all) {
     Outcome<impact::Answer> out = impact::alarms_answer(all);
-    if (out && !rate.source.empty())
+    if (out && !rate.source.empty()) {
       out->notes.push_back("Source of the GPU failure rate: " + rate.source + ", " + rate.date +
                            ".");
+    }
     return out;
   };
   return tell_of_fleet(question, asked, options.common, session);

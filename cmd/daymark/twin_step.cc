@@ -170,10 +170,11 @@ void add_training_options(CLI::App& command, TrainingOptions& options) {
 Outcome<throughput::Model> chosen_model(const MachineOptions& options) {
   if (options.model.empty())
     return throughput::dense_model(options.parameters, options.layers, options.hidden);
-  if (options.parameters != 0 || options.layers != 0 || options.hidden != 0)
+  if (options.parameters != 0 || options.layers != 0 || options.hidden != 0) {
     return refuse(
         errc::usage_wrong, "--model",
         "Give either --model, such as --model 70b, or --parameters, --layers and --hidden.");
+  }
   DAYMARK_TRY(const std::string table, workbook::read_table(options.models));
   DAYMARK_TRY(const auto models, throughput::read_models(table, options.models));
   return throughput::find_model(models, options.model);

@@ -155,9 +155,10 @@ Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
 }
 
 Outcome<Exit> up(const UpOptions& options, const Session& session) {
-  if (!options.period.empty() && !parse_duration(options.period))
+  if (!options.period.empty() && !parse_duration(options.period)) {
     return refuse(errc::usage_wrong, "--every",
                   std::string(sentence(errc::duration_malformed, session.language())));
+  }
   std::optional<Background> background;
   if (options.detach) {
     DAYMARK_TRY(background, Background::begin());

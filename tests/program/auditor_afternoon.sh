@@ -33,7 +33,7 @@ listen() { # FIRST_PORT : a beacon for each hall
   done
 }
 new() { # SEASON
-  daymark stocktake new --list "$1.csv" --window 20m --title "Three halls, $1" --out "$1.challenge" "${halls[@]}" >"$1.new" || failed=$((failed + 1))
+  daymark stocktake new --list "$1.csv" --window 20m --title "Three sites, $1" --out "$1.challenge" "${halls[@]}" >"$1.new" || failed=$((failed + 1))
 }
 # As an operator does it: once more where a busy machine was slow to answer the beacon.
 answer() { # SEASON TRIES HOST HALL

@@ -58,9 +58,8 @@ json 0 '.verdict == "inside"' locate --nodes "$work/nodes.csv" --rtt "$work/rtt.
 json 0 '.pairs == 2' locate mesh --charter "$work/fleet.charter" "$work/true.0.mesh"
 refused mesh_place locate mesh --charter "$work/wrong.charter" "$work/true.2.mesh"
 refused receipt_place locate mesh --charter "$work/wrong.charter" "$work/true.0.mesh"
-head -c -1 "$work/true.0.mesh" >"$work/short.mesh"
-last=$(tail -c 1 "$work/true.0.mesh" | od -An -tu1)
-printf "\\x$(printf %02x $((last ^ 1)))" >>"$work/short.mesh"
+cp "$work/true.0.mesh" "$work/short.mesh" # The beacon keeps replacing its file, so read it only once.
+flip_byte "$work/short.mesh" $(($(wc -c <"$work/short.mesh") - 1))
 refused cose_signature locate mesh --charter "$work/fleet.charter" "$work/short.mesh"
 json 3 .error locate mesh --charter "$work/fleet.charter" "$work/fleet.charter"
 json 2 .error locate mesh --charter "$work/fleet.charter"

@@ -15,7 +15,7 @@ namespace {
 using namespace daymark::governor::testing;
 
 TEST(DoorsTest, TheDocumentIsTheTable) {
-  std::ifstream file(std::string(DAYMARK_SOURCE_DIR) + "/docs/spec/governor-messages.md");
+  const std::ifstream file(std::string(DAYMARK_SOURCE_DIR) + "/docs/spec/governor-messages.md");
   std::stringstream text;
   text << file.rdbuf();
   EXPECT_EQ(text.str(), print_doors()) << "explore --command-list > docs/spec/governor-messages.md";

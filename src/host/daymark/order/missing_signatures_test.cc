@@ -9,13 +9,14 @@ namespace {
 
 std::string missing_under(std::string_view quorum,
                           std::initializer_list<std::string_view> signers) {
-  testing::World world;
+  const testing::World world;
   Charter charter = world.charter();
   charter.quorums.at(static_cast<std::size_t>(OrderKind::suspend)) = quorum;
   tlog::MemberSet set = 0;
-  for (std::size_t i = 0; i < charter.party_count; ++i)
+  for (std::size_t i = 0; i < charter.party_count; ++i) {
     if (std::ranges::count(signers, charter.parties.at(i).name) != 0)
       set |= tlog::MemberSet{1} << i;
+  }
   return missing_signatures(charter, OrderKind::suspend, set);
 }
 

@@ -103,9 +103,10 @@ Outcome<void> KueueController::find_version() {
     for (const json& served : part_of(group, "versions"))
       if (api_.empty() && part_of(served, "version") == known) api_ = known;
   }
-  if (api_.empty())
+  if (api_.empty()) {
     return refuse(errc::admission_kueue, "kueue.x-k8s.io",
                   "the cluster does not serve API version v1beta2");
+  }
   return {};
 }
 

@@ -56,9 +56,10 @@ Outcome<std::vector<std::string>> read_names(const json& value, const std::strin
 
 Outcome<WebhookSettings> parse_webhook_settings(std::string_view text, const std::string& file) {
   DAYMARK_TRY(const json document, internal::read_json(text, file));
-  if (!document.is_object())
+  if (!document.is_object()) {
     return refuse(errc::admission_settings, file,
                   "expected a JSON object such as {\"resources\": {…}}");
+  }
   WebhookSettings out;
   for (const auto& [name, value] : document.items()) {
     if (name == "resources") {

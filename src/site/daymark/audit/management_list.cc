@@ -95,10 +95,11 @@ class ManagementReader {
     if (!is_sourced) return bad("sources must be a list of https:// URLs");
     const bool shows = !entry.processes.empty() || !entry.units.empty() || !entry.files.empty() ||
                        !entry.doors.empty() || !entry.settings.empty();
-    if (!shows)
+    if (!shows) {
       return bad(
           "it needs at least one of `processes`, `units`, `files`, `doors` and "
           "`settings`");
+    }
     return entry;
   }
 

@@ -195,9 +195,10 @@ std::string to_text(const AnswerReport& report, Language language) {
                    "應答未註明本機所在的機房。請用 --site 指定（{}）。\n"},
                   fmt::join(halls | std::views::transform(&stocktake::Hall::name), ", "));
   }
-  if (!question.chassis.empty())
+  if (!question.chassis.empty()) {
     out += worded(language, {"Chassis serial: {}\n", "机箱序列号：{}\n", "機箱序號：{}\n"},
                   fmt::join(question.chassis, ", "));
+  }
   for (const Group& group : grouped(answer, language))
     out += text_of_group(group, language);
   if (!answer.survey.left_out.empty())

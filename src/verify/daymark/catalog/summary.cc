@@ -17,7 +17,7 @@ using Phrases = std::vector<std::string>;
 
 /// "a, b and c"
 std::string listed(Phrases phrases, const Phrasebook& say) {
-  std::string last = std::move(phrases.back());
+  const std::string last = std::move(phrases.back());
   phrases.pop_back();
   return phrases.empty() ? last : say("{} and {}", fmt::join(phrases, say.find(", ")), last);
 }
@@ -70,9 +70,10 @@ std::string comparison_clause(const Comparison& comparison, std::size_t index,
   }
   const std::string_view name = say.find(comparison.systems[index]->name);
   const std::string_view reference = say.find(comparison.systems.back()->name);
-  if (has.empty())
+  if (has.empty()) {
     return say("the {} has no compute, memory or power specification to compare with the {}", name,
                reference);
+  }
   return say("the {} has {} of the {}", name, listed(has, say), reference);
 }
 

@@ -104,9 +104,10 @@ bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
                          "FLOP",
                          std::max(0.0, high - declared),
                          {}});
-  if (declared > most.by_energy.value_or(declared))
+  if (declared > most.by_energy.value_or(declared)) {
     out.notes.emplace_back(
         "More was declared than that energy allows according to the data sheet.");
+  }
   if (declared > high) {
     out.notes.emplace_back(
         "More was declared than these GPUs could have computed. The GPUs, the time or the "

@@ -48,9 +48,10 @@ std::string missing_text(const MissingBeacons& missing, const FenceSite& site) {
     return fmt::format("{} needs no more beacons, but the geofence has no alternative left",
                        site.id);
   }
-  if (!missing.possible)
+  if (!missing.possible) {
     return fmt::format("no beacon would get a fast enough response, however close it is to {}",
                        site.id);
+  }
   return fmt::format(
       "missing: beacons from {} more operators within {:.1f} km of {}, with round trips of at most "
       "{:.2f} ms",

@@ -18,9 +18,10 @@ Outcome<void> check_joined(const JoinedClusters& joined) {
   constexpr std::uint32_t clusters_most = 100;
   if (joined.clusters < 1 || joined.clusters > clusters_most)
     return refuse(errc::usage_wrong, "--licences", "--licences must be between 1 and 100.");
-  if (joined.clusters > 1 && !(joined.link_bit_per_s > 0))
+  if (joined.clusters > 1 && !(joined.link_bit_per_s > 0)) {
     return refuse(errc::usage_wrong, "--link-gbit-per-s",
                   "--link-gbit-per-s must be greater than 0 when --licences is more than 1.");
+  }
   if (joined.steps_apart == 0)
     return refuse(errc::usage_wrong, "--steps-apart", "--steps-apart must be at least 1.");
   if (!is_between(joined.overlap, 0, 1))

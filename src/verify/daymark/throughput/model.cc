@@ -124,12 +124,14 @@ std::string ids_of(const std::vector<Model>& models) {
 }  // namespace
 
 Outcome<Model> dense_model(double parameters, double layers, double hidden) {
-  if (!(parameters >= 1))
+  if (!(parameters >= 1)) {
     return refuse(errc::usage_wrong, "--parameters",
                   "--parameters must be at least 1, for example 70e9.");
-  if (!is_between(layers, 1, layers_max) || layers != std::floor(layers))
+  }
+  if (!is_between(layers, 1, layers_max) || layers != std::floor(layers)) {
     return refuse(errc::usage_wrong, "--layers",
                   "--layers must be a whole number between 1 and 1000.");
+  }
   if (!(hidden >= 1))
     return refuse(errc::usage_wrong, "--hidden", "--hidden must be at least 1, for example 8192.");
   Model out;

@@ -33,9 +33,10 @@ Outcome<void> check_serving(const Model& model, const ServeWork& work) {
     return refuse(errc::usage_wrong, "--accepted", "--accepted must be between 0 and 1.");
   if (!is_between(work.overlap, 0, 1))
     return refuse(errc::usage_wrong, "--overlap", "--overlap must be between 0 and 1.");
-  if (!is_share(work.memory_share) || !is_share(work.compute_share))
+  if (!is_share(work.memory_share) || !is_share(work.compute_share)) {
     return refuse(errc::usage_wrong, "--memory-share, --compute-share",
                   "--memory-share and --compute-share must be above 0 and at most 1.");
+  }
   if (model.cached_values == 0 || model.decode_width == 0) {
     return refuse(errc::throughput_unknown, model.name,
                   "the model table has no cached_values or decode_width for it");

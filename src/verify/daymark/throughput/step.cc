@@ -23,17 +23,20 @@ constexpr double reductions_of_layer = 4;
 
 Outcome<void> check_work(const StepWork& work) {
   constexpr double tokens_most = 1e12;
-  if (!is_between(work.tokens, 1, tokens_most))
+  if (!is_between(work.tokens, 1, tokens_most)) {
     return refuse(errc::usage_wrong, "--tokens",
                   "--tokens must be between 1 and 1e12 tokens per step.");
+  }
   if (!is_between(work.sequence, 1, tokens_most))
     return refuse(errc::usage_wrong, "--sequence", "--sequence must be at least 1 token.");
-  if (work.mfu == 0 || !is_between(work.mfu, 0, 1))
+  if (work.mfu == 0 || !is_between(work.mfu, 0, 1)) {
     return refuse(errc::usage_wrong, "--mfu",
                   "--mfu must be above 0 and at most 1, for example 0.4.");
-  if (!(work.activation_bytes > 0))
+  }
+  if (!(work.activation_bytes > 0)) {
     return refuse(errc::usage_wrong, "--activation-bytes",
                   "--activation-bytes must be greater than 0.");
+  }
   if (!is_between(work.overlap, 0, 1))
     return refuse(errc::usage_wrong, "--overlap", "--overlap must be between 0 and 1.");
   return {};

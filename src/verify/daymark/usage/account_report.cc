@@ -159,9 +159,10 @@ std::vector<std::string> remarks_on(const Account& account) {
     out.push_back(
         fmt::format("Cells with an impossible value, treated as empty: {}.", notes.impossible));
   }
-  if (notes.assumed_seconds)
+  if (notes.assumed_seconds) {
     out.emplace_back(
         "The recording has no timestamps, so each round of samples counts as one second.");
+  }
   return out;
 }
 
