@@ -56,8 +56,11 @@ Outcome<void> add_circles(const ReachRequest& request, const geo::Borders& borde
                           Reach& out) {
   for (const Reading reading : {Reading::round_trip, Reading::one_way}) {
     for (const Speed speed : {fiber, light}) {
-      DAYMARK_TRY(ReachCircle circle,
-                  circle_of(request, borders, {ms, reading, speed, 0, 0, {}, {}, {}}));
+      ReachCircle asked{};
+      asked.ms = ms;
+      asked.reading = reading;
+      asked.speed = speed;
+      DAYMARK_TRY(ReachCircle circle, circle_of(request, borders, asked));
       out.circles.push_back(std::move(circle));
     }
   }

@@ -121,6 +121,13 @@ SuspectJson evidence_json(const Suspect& suspect, const std::vector<Node>& nodes
   return out;
 }
 
+SuspectJson allowed_json(const Suspect& suspect) {
+  if (!suspect.allowed) return nullptr;
+  return {{"lat", suspect.allowed->centroid.latitude()},
+          {"lon", suspect.allowed->centroid.longitude()},
+          {"radius_km", tenths(suspect.allowed->radius_km)}};
+}
+
 }  // namespace
 
 std::vector<Contradiction> contradictions_of(const DelayMatrix& matrix, Speed speed) {
@@ -155,13 +162,8 @@ std::string to_json(const SuspectReport& report, const DelayMatrix& matrix) {
                     {"country", node.country},
                     {"doubt", doubt_name(suspect.doubt)},
                     {"beyond_km", tenths(suspect.off_km)},
-                    {"allowed", nullptr},
+                    {"allowed", allowed_json(suspect)},
                     {"evidence", evidence_json(suspect, nodes)}};
-    if (suspect.allowed) {
-      one["allowed"] = {{"lat", suspect.allowed->centroid.latitude()},
-                        {"lon", suspect.allowed->centroid.longitude()},
-                        {"radius_km", tenths(suspect.allowed->radius_km)}};
-    }
     out["suspects"].push_back(std::move(one));
   }
   return out.dump(2, ' ', false, SuspectJson::error_handler_t::replace);
