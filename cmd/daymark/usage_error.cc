@@ -3,7 +3,7 @@
 #include <array>
 #include <regex>
 
-#include <fmt/format.h>
+#include "localised.h"
 
 namespace daymark::cli {
 
@@ -60,13 +60,17 @@ std::string reached_command(const CLI::App& app) {
 
 std::string usage_error_text(const CLI::App& app, const CLI::ParseError& error,
                              const std::string& meant, Language language) {
-  constexpr std::array suggestion{" Did you mean `{}`?", "您要用的是不是 `{}`？",
-                                  "您要用的是不是 `{}`？"};
-  constexpr std::array help{" See `{} --help`.", "用法见 `{} --help`。", "用法請見 `{} --help`。"};
-  const auto index = static_cast<std::size_t>(language);
-  return parser_sentence(error.what(), index) +
-         (meant.empty() ? fmt::format(fmt::runtime(help.at(index)), reached_command(app))
-                        : fmt::format(fmt::runtime(suggestion.at(index)), meant));
+  const std::string problem = parser_sentence(error.what(), static_cast<std::size_t>(language));
+  if (!meant.empty()) {
+    return problem +
+           localised(language,
+                     {" Did you mean `{}`?", "您要用的是不是 `{}`？", "您要用的是不是 `{}`？"},
+                     meant);
+  }
+  return problem +
+         localised(language,
+                   {" See `{} --help`.", "用法见 `{} --help`。", "用法請見 `{} --help`。"},
+                   reached_command(app));
 }
 
 }  // namespace daymark::cli
