@@ -2,6 +2,7 @@
 # For setup scripts: starts PostgreSQL on 127.0.0.1:5432 with TLS, and creates the database `fleet` for the role `daymark`.
 # The password is in ~/.pgpass and the server's certificate in ~/store-ca.pem.
 compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || skip_guide "PostgreSQL is missing (script/bootstrap test services)"
+[ "$(id -u)" = 0 ] || skip_guide "This guide needs root."
 # In the machine's own network, port 5432 may belong to a real database.
 grep -qz '^DAYMARK_GUIDE_NETWORK=' "/proc/$PPID/environ" || skip_guide "needs a network namespace of its own"
 

@@ -77,9 +77,9 @@ def set_up(page: pathlib.Path, shell: Shell) -> None:
     setup = ROOT / "tests/guides/setup" / f"{page.stem}.sh"
     if not setup.exists():
         return
-    output = shell.run(f"skip_guide() {{ echo \"$1\"; touch \"$GUIDE_SCRATCH/skipped\"; exit; }}\n. '{setup}'", stop_at_error=True)
+    output = shell.run(f"skip_guide() {{ echo \"$1\" >\"$GUIDE_SCRATCH/skipped\"; exit; }}\n. '{setup}'", stop_at_error=True)
     if (shell.scratch / "skipped").exists():
-        print(f"{page.name}: {output.strip()}")
+        print(f"{page.name}: {(shell.scratch / 'skipped').read_text().strip()}")
         sys.exit(SKIPPED)
     if shell.status != 0:
         sys.exit(f"{setup} failed:\n{output}")
@@ -98,13 +98,15 @@ def run_steps(page: pathlib.Path, steps: list[Step], shell: Shell, verbose: bool
 
 
 def enter_own_network() -> None:
-    """Pages name fixed ports. Where the kernel allows it, each page gets a loopback interface of its own."""
+    """Pages name fixed ports. Where the kernel allows it, each page gets a loopback interface of its own, apart from any fleet that the user runs."""
     if OWN_NETWORK in os.environ:
         set_interface_flags, up = 0x8914, 1  # SIOCSIFFLAGS, IFF_UP
         with socket.socket() as handle:
             fcntl.ioctl(handle, set_interface_flags, struct.pack("16sH22x", b"lo", up))
-    elif subprocess.run(["unshare", "--net", "true"], stderr=subprocess.DEVNULL).returncode == 0:
-        os.execvpe("unshare", ["unshare", "--net", sys.executable, "-B", *sys.argv], os.environ | {OWN_NETWORK: "1"})
+        return
+    unshare = ["unshare", "--net", *([] if os.getuid() == 0 else ["--map-current-user", "--keep-caps"])]
+    if subprocess.run([*unshare, "true"], stderr=subprocess.DEVNULL).returncode == 0:
+        os.execvpe("unshare", [*unshare, sys.executable, "-B", *sys.argv], os.environ | {OWN_NETWORK: "1"})
 
 
 def time_out(*_: object) -> None:
