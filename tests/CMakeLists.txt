@@ -23,6 +23,9 @@ if(NOT DAYMARK_SANITIZE) # a matter of the source alone, and long
   add_test(NAME released COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/released/810b736/check
     ${PROJECT_BINARY_DIR}/cmd/daymark/daymark --source ${PROJECT_SOURCE_DIR})
   set_tests_properties(released PROPERTIES LABELS program TIMEOUT 900)
+  add_test(NAME released_names COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/names.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}
+    ${CMAKE_CXX_COMPILER})
+  set_tests_properties(released_names PROPERTIES LABELS services TIMEOUT 900)
   add_test(NAME model COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh ${PROJECT_BINARY_DIR}/model)
   set_tests_properties(model PROPERTIES LABELS program SKIP_RETURN_CODE 77 TIMEOUT 900)
 endif()
