@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/enforce/groups.h"
-#include "daymark/enforce/kernel_gate.h"
+#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/net/descriptor.h"
 
 namespace {

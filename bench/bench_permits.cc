@@ -16,9 +16,9 @@
 #include "daymark/base/error_table.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/crypto/random.h"
-#include "daymark/enforce/groups.h"
+#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/node/service.h"
-#include "daymark/permits/enforcing.h"
+#include "daymark/gate/permits/enforcement_loop.h"
 
 namespace {
 

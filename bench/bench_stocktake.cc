@@ -12,9 +12,9 @@
 
 #include "daymark/base/file.h"
 #include "daymark/device/simulated_maker.h"
-#include "daymark/stocktake/answer.h"
-#include "daymark/stocktake/judge.h"
-#include "daymark/stocktake/page.h"
+#include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/compare.h"
+#include "daymark/inventory/stocktake/page.h"
 
 namespace {
 

@@ -8,7 +8,8 @@ write_basic_package_version_file(${PROJECT_BINARY_DIR}/daymarkConfigVersion.cmak
 install(FILES ${PROJECT_BINARY_DIR}/daymarkConfig.cmake ${PROJECT_BINARY_DIR}/daymarkConfigVersion.cmake
   ${PROJECT_SOURCE_DIR}/cmake/FindS2.cmake ${PROJECT_SOURCE_DIR}/cmake/FindGeographicLib.cmake
   DESTINATION ${DAYMARK_CMAKE_DIR})
-install(CODE "set(include_dirs \"${DAYMARK_INCLUDE_DIRS};${PROJECT_SOURCE_DIR}/capi\")
+install(CODE "set(scratch \"${PROJECT_BINARY_DIR}\")
+set(include_dirs \"${DAYMARK_INCLUDE_DIRS};${PROJECT_SOURCE_DIR}/capi\")
 set(destination \"${CMAKE_INSTALL_INCLUDEDIR}\")
 include(\"${PROJECT_SOURCE_DIR}/cmake/InstallHeaders.cmake\")")
 install(EXPORT daymarkTargets NAMESPACE daymark:: DESTINATION ${DAYMARK_CMAKE_DIR})

@@ -56,7 +56,7 @@ function(daymark_optimize target)
 endfunction()
 
 # daymark_library(NAME SOURCES src… [TESTS src…] [POSTGRES_TESTS pattern…] [DEPENDS …] [PRIVATE_DEPENDS …] [TEST_DEPENDS …] [HEAVY])
-# declares a module, which is one static library. Its freestanding part in src/chip is found by glob: sources, which are also compiled
+# declares the static library of one directory. Its freestanding part in src/chip is found by glob: sources, which are also compiled
 # for the chip (script/firmware) and see src/chip alone, and tests, which may use more. Its headers are private unless
 # public_headers.txt lists them. POSTGRES_TESTS are GoogleTest patterns of the tests that start a PostgreSQL server. A HEAVY module has
 # too many templates to be compiled with the fuzzers' coverage counters.
@@ -66,7 +66,7 @@ function(daymark_library name)
   set(chip ${DAYMARK_CHIP}/daymark/${name})
   foreach(used IN LISTS A_DEPENDS A_PRIVATE_DEPENDS)
     if(used MATCHES "^daymark::" AND NOT TARGET ${used})
-      message(FATAL_ERROR "${name} uses ${used}, which stands after it in src/CMakeLists.txt")
+      message(FATAL_ERROR "${name} uses ${used}, which comes after it in src/CMakeLists.txt")
     endif()
   endforeach()
   file(GLOB chip_tests CONFIGURE_DEPENDS ${chip}/*_test.cc)
@@ -88,7 +88,9 @@ function(daymark_library name)
     target_sources(${target} PRIVATE $<TARGET_OBJECTS:${target}_chip>)
   endif()
   add_library(daymark::${name} ALIAS ${target})
+  set_property(GLOBAL APPEND PROPERTY DAYMARK_LIBRARIES daymark::${name})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} LINKER_LANGUAGE CXX)
+  target_include_directories(${target} INTERFACE "$<BUILD_INTERFACE:${DAYMARK_RELEASED_HEADERS}>")
   target_include_directories(${target} PUBLIC "$<BUILD_INTERFACE:${DAYMARK_ROOTS}>" $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
   target_compile_features(${target} PUBLIC cxx_std_23)
   set(flags daymark_flags)

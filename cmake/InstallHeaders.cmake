@@ -1,6 +1,12 @@
 # Runs at installation. Installs the headers of public_headers.txt and every header of Daymark that they include.
-# It expects `include_dirs`, where the headers are looked for, and `destination`, which may be relative to the prefix.
+# It expects `include_dirs`, where the headers are looked for, `destination`, which may be relative to the prefix, and a directory
+# `scratch`.
 cmake_policy(VERSION 3.25)
+include(${CMAKE_CURRENT_LIST_DIR}/DaymarkReleased.cmake)
+string(RANDOM unique) # tests install one build several times at once
+set(released ${scratch}/released-${unique})
+daymark_write_released_headers(${released})
+list(PREPEND include_dirs ${released})
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt pending REGEX "^[^#]")
 cmake_path(ABSOLUTE_PATH destination BASE_DIRECTORY "${CMAKE_INSTALL_PREFIX}")
 while(pending)
@@ -17,3 +23,4 @@ while(pending)
   list(TRANSFORM included REPLACE "^[^\"]*\"(daymark/[^\"]+)\".*" "\\1")
   list(APPEND pending ${included})
 endwhile()
+file(REMOVE_RECURSE ${released})

@@ -2,8 +2,8 @@
 // costs them one question at most.
 #include <cstdlib>
 
-#include "daymark/admission/errors.h"
-#include "daymark/admission/review.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/admission_review.h"
 #include "daymark/base/errors.h"
 
 namespace {

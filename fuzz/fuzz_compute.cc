@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "daymark/compute/check.h"
-#include "daymark/compute/prover.h"
+#include "daymark/inventory/compute/check.h"
+#include "daymark/inventory/compute/prover.h"
 #include "daymark/crypto/random.h"
 
 namespace {

@@ -1,7 +1,7 @@
 // A record of what left a machine has one way to be written: what is read gives the same bytes.
 #include <cstdlib>
 
-#include "daymark/outflow/record_form_internal.h"
+#include "daymark/egress/record_form_internal.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace daymark;

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/bytes.h"
-#include "daymark/impact/fleet_file.h"
+#include "daymark/model/impact/fleet_file.h"
 
 namespace {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "daymark/census/inventory_print.h"
-#include "daymark/census/kept_census.h"
-#include "daymark/census/list_file.h"
-#include "daymark/census/read_list.h"
+#include "daymark/inventory/census/inventory_print.h"
+#include "daymark/inventory/census/baseline.h"
+#include "daymark/inventory/census/list_file.h"
+#include "daymark/inventory/census/read_list.h"
 
 namespace {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <cstdlib>
 
-#include "daymark/admission/container_devices.h"
+#include "daymark/gate/oci/container_devices.h"
 #include "daymark/base/bytes.h"
 
 namespace {

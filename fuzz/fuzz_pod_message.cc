@@ -1,8 +1,8 @@
 // Questions to a register of pods and its answers: what is read is written back as the same bytes.
 #include <cstdlib>
 
-#include "daymark/admission/pod_message.h"
-#include "daymark/admission/pod_rank_door.h"
+#include "daymark/gate/cluster/quota_protocol.h"
+#include "daymark/gate/cluster/rank_listener.h"
 #include "daymark/cbor/encode.h"
 
 namespace {

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "daymark/pod/judge.h"
+#include "daymark/cluster/log_verifier.h"
 #include "daymark/tlog/note_writer.h"
 #include "daymark/tlog/tree.h"
 

@@ -6,9 +6,9 @@
 
 #include "daymark/base/bytes.h"
 #include "daymark/base/json_internal.h"
-#include "daymark/serving/server_command.h"
-#include "daymark/serving/triton_answers.h"
-#include "daymark/serving/vllm_answers.h"
+#include "daymark/audit/serving/server_command.h"
+#include "daymark/audit/serving/triton_responses.h"
+#include "daymark/audit/serving/vllm_responses.h"
 
 namespace {
 

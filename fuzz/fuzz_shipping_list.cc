@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "daymark/stocktake/shipping_list.h"
+#include "daymark/inventory/stocktake/inventory_list.h"
 
 using namespace daymark;
 

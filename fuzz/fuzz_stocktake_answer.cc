@@ -3,7 +3,7 @@
 #include <cstdlib>
 
 #include "daymark/cbor/encode.h"
-#include "daymark/stocktake/answer.h"
+#include "daymark/inventory/stocktake/answer.h"
 
 namespace {
 

@@ -1,7 +1,7 @@
 // Challenges and auditors' lists: what parses prints back to the same bytes, and no file is both.
 #include <cstdlib>
 
-#include "daymark/stocktake/challenge.h"
+#include "daymark/inventory/stocktake/challenge.h"
 
 using namespace daymark;
 

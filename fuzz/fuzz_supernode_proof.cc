@@ -1,7 +1,7 @@
 // A proof of a supernode has one way to be written, and bytes that nobody signed prove nothing.
 #include <cstdlib>
 
-#include "daymark/supernode/proof_judge.h"
+#include "daymark/sim/supernode/proof_verifier.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace daymark;

@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "daymark/base/bytes.h"
-#include "daymark/workload/likeness.h"
+#include "daymark/usage/workload/similarity.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace daymark;

@@ -2,7 +2,7 @@
 # `daymark` has real ones, always. Sanitizer builds put the library's sources into one, within which its own functions are bound early:
 # there the program signs as the library does.
 add_executable(daymark-twin main.cc)
-target_link_libraries(daymark-twin PRIVATE daymark::twin daymark::threats daymark_flags)
+target_link_libraries(daymark-twin PRIVATE daymark::sim_twin daymark::redteam_threats daymark_flags)
 target_precompile_headers(daymark-twin REUSE_FROM daymark_pch)
 if(NOT DAYMARK_SANITIZE)
   target_sources(daymark-twin PRIVATE ideal_crypto.cc)

@@ -7,8 +7,8 @@
 
 #include "daymark/base/progress.h"
 #include "daymark/crypto/ports.h"
-#include "daymark/threats/conducts.h"
-#include "daymark/twin/outcome.h"
+#include "daymark/redteam/threats/host_attacks.h"
+#include "daymark/sim/twin/outcome.h"
 
 namespace daymark {
 

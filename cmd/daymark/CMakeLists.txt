@@ -1,21 +1,20 @@
 # The program. With DAYMARK_ALL_COMMANDS off, which is how script/demo builds it, the optional sources and the modules that only they
 # use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
 # linked, so nothing is compiled twice.
-set(optional_names audit catalog conformance demo dossier fleet pod redteam seal stocktake twin unseal answer_printer
-  cluster_limit_answer link_limit_answer file_kind_optional gate_ask gate_container gate_enforce gate_holders gate_job gate_webhook
-  host_stocktake log_monitor usage_classify)
+set(optional_names audit/ catalog/ conformance/ demo/ dossier/ fleet/ pod/ redteam/ seal/ stocktake/ twin/ unseal/ common/answer_printer
+  common/file_kind_optional gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake log/monitor
+  usage/classify)
 list(JOIN optional_names "|" optional_pattern)
-file(GLOB core CONFIGURE_DEPENDS *.cc)
-list(FILTER core EXCLUDE REGEX "/omitted_commands\\.cc$")
+file(GLOB core CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} main.cc */*.cc)
 set(optional ${core})
-list(FILTER core EXCLUDE REGEX "/(${optional_pattern})[^/]*$")
-list(FILTER optional INCLUDE REGEX "/(${optional_pattern})[^/]*$")
+list(FILTER core EXCLUDE REGEX "^(${optional_pattern})")
+list(FILTER optional INCLUDE REGEX "^(${optional_pattern})")
 set(omitted omitted_commands.cc)
 
 daymark_precompiled_header(daymark_cli_pch cli_pch.h CLI11::CLI11)
 foreach(part IN ITEMS core optional omitted)
   add_library(daymark_cli_${part} OBJECT ${${part}})
-  target_include_directories(daymark_cli_${part} PRIVATE ${DAYMARK_INCLUDE_DIRS})
+  target_include_directories(daymark_cli_${part} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${DAYMARK_INCLUDE_DIRS})
   target_link_libraries(daymark_cli_${part} PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt daymark_test_flags)
   target_compile_definitions(daymark_cli_${part} PRIVATE DAYMARK_VERSION="${PROJECT_VERSION}"
     DAYMARK_DATA_DIR="${PROJECT_SOURCE_DIR}/data")
@@ -26,7 +25,7 @@ add_executable(daymark $<TARGET_OBJECTS:daymark_cli_core>)
 daymark_link_precompiled(daymark daymark_cli_pch)
 target_link_options(daymark PRIVATE LINKER:--gc-sections) # a governor hashes its program at every start
 if(DAYMARK_ALL_COMMANDS)
-  target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_MODULES})
+  target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_LIBRARIES})
 else()
   target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::beacon daymark::bundle daymark::catalog daymark::gate
     daymark::node daymark::report daymark::token daymark::witness)

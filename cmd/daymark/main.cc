@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "command_tree.h"
-#include "commands.h"
-#include "file_kind.h"
-#include "usage_error.h"
+#include "common/command_tree.h"
+#include "common/commands.h"
+#include "common/file_kind.h"
+#include "common/usage_error.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

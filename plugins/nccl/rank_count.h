@@ -1,4 +1,4 @@
-// The ranks of this process, and the door at which they are counted (admission/pod_rank_door.h).
+// The ranks of this process, and the door at which they are counted (gate/cluster/rank_listener.h).
 #pragma once
 
 #include <cstddef>

@@ -13,9 +13,9 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
-#include "daymark/installation/context.h"
-#include "daymark/installation/folder.h"
-#include "daymark/redteam/fleet_chip.h"
+#include "daymark/node/installation/context.h"
+#include "daymark/node/installation/directory.h"
+#include "daymark/sim/fleet/fleet_chip.h"
 
 namespace daymark {
 namespace {

@@ -25,6 +25,6 @@ foreach(name IN LISTS installations)
 endforeach()
 # Stands for what decides about permits, in the tests of the gate.
 add_executable(gate_keeper gate_keeper.cc)
-target_link_libraries(gate_keeper PRIVATE daymark::enforce fmt::fmt daymark_test_flags)
+target_link_libraries(gate_keeper PRIVATE daymark::gate_kernel fmt::fmt daymark_test_flags)
 target_precompile_headers(gate_keeper REUSE_FROM daymark_pch)
 set_target_properties(gate_keeper PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fakes)

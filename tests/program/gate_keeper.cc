@@ -16,12 +16,12 @@
 #include <poll.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/bpf/code.h"
-#include "daymark/bpf/group_programs.h"
-#include "daymark/bpf/kernel.h"
-#include "daymark/enforce/accelerator_devices.h"
-#include "daymark/enforce/groups.h"
-#include "daymark/enforce/kernel_gate.h"
+#include "daymark/os/bpf/code.h"
+#include "daymark/os/bpf/cgroup_programs.h"
+#include "daymark/os/bpf/kernel.h"
+#include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/kernel_gate.h"
 
 namespace {
 

@@ -77,7 +77,7 @@ def check_roles(objects, namespace):
 
 def check_kueue(objects):
     name, found = next(iter(of(objects, "AdmissionCheck").items()))
-    source = (folder.parents[1] / "src/site/daymark/admission/kueue.h").read_text()
+    source = (folder.parents[1] / "src/site/daymark/gate/kubernetes/kueue.h").read_text()
     expect(f'"{found["spec"]["controllerName"]}"' in source, "the check names another controller")
     for rule in next(iter(of(objects, "ClusterRole").values()))["rules"]:
         if "admissionchecks" in rule["resources"][0]:

@@ -11,12 +11,12 @@
 #include <unistd.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/bpf/code.h"
-#include "daymark/bpf/kernel.h"
-#include "daymark/egress/group_names.h"
-#include "daymark/enforce/accelerator_devices.h"
-#include "daymark/enforce/groups.h"
-#include "daymark/enforce/holders.h"
+#include "daymark/os/bpf/code.h"
+#include "daymark/os/bpf/kernel.h"
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/holders.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/redteam/gate_ground_internal.h"
 #include "daymark/redteam/gate_rules_internal.h"

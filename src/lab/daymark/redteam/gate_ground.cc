@@ -7,10 +7,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "daymark/egress/group_names.h"
-#include "daymark/enforce/accelerator_devices.h"
-#include "daymark/enforce/errors.h"
-#include "daymark/enforce/groups.h"
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/errors.h"
+#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/redteam/gate_ground_internal.h"
 

@@ -9,7 +9,7 @@
 
 #include <sys/types.h>
 
-#include "daymark/enforce/kernel_gate.h"
+#include "daymark/gate/kernel/kernel_gate.h"
 
 namespace daymark::redteam {
 

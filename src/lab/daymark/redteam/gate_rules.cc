@@ -1,10 +1,10 @@
 #include <array>
 
-#include "daymark/admission/container_devices.h"
-#include "daymark/admission/pod_ranks.h"
-#include "daymark/admission/question.h"
+#include "daymark/gate/oci/container_devices.h"
+#include "daymark/gate/cluster/job_ranks.h"
+#include "daymark/gate/job_request.h"
 #include "daymark/base/error_table.h"
-#include "daymark/pod/book.h"
+#include "daymark/cluster/allocation_table.h"
 #include "daymark/redteam/gate_rules_internal.h"
 
 namespace daymark::redteam {

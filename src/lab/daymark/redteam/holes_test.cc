@@ -5,7 +5,7 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/order/content_writer.h"
-#include "daymark/redteam/small_fleet.h"
+#include "daymark/sim/fleet/small_fleet.h"
 
 namespace daymark::redteam {
 namespace {

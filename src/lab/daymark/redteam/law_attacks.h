@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/redteam/small_fleet.h"
+#include "daymark/sim/fleet/small_fleet.h"
 
 namespace daymark::redteam {
 

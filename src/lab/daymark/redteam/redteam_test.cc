@@ -6,7 +6,7 @@
 
 #include "daymark/locate/matrix.h"
 #include "daymark/redteam/data_attacks.h"
-#include "daymark/redteam/lab.h"
+#include "daymark/sim/fleet/lab.h"
 #include "daymark/redteam/socket_attacks.h"
 
 namespace daymark::redteam {

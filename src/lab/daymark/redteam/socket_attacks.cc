@@ -13,7 +13,7 @@
 #include "daymark/net/errors.h"
 #include "daymark/ranging/errors.h"
 #include "daymark/ranging/packet.h"
-#include "daymark/redteam/lab.h"
+#include "daymark/sim/fleet/lab.h"
 
 namespace daymark::redteam {
 

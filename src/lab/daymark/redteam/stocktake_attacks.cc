@@ -7,7 +7,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/locate/options.h"
 #include "daymark/redteam/stocktake_halls.h"
-#include "daymark/stocktake/errors.h"
+#include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::redteam {
 

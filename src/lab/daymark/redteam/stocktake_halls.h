@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "daymark/device/simulated_maker.h"
-#include "daymark/stocktake/answer.h"
-#include "daymark/stocktake/judge.h"
+#include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/compare.h"
 
 namespace daymark::redteam {
 

@@ -9,7 +9,7 @@
 
 #include "daymark/audit/host_processes_internal.h"
 #include "daymark/audit/root_reader_internal.h"
-#include "daymark/outflow/record_print.h"
+#include "daymark/egress/record_print.h"
 
 namespace daymark::audit {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "daymark/audit/management_list.h"
-#include "daymark/outflow/record.h"
+#include "daymark/egress/record.h"
 
 namespace daymark::audit {
 

@@ -8,8 +8,8 @@
 #include "daymark/agent/governor_host.h"
 #include "daymark/agent/round.h"
 #include "daymark/agent/usage_recorder.h"
-#include "daymark/installation/folder.h"
-#include "daymark/installation/settings.h"
+#include "daymark/node/installation/directory.h"
+#include "daymark/node/installation/settings.h"
 #include "daymark/usage/record_file.h"
 
 namespace daymark::node {

@@ -3,6 +3,6 @@ daymark_library(dossier
     examine_outflow.cc examine_reports.cc examine_signed.cc examine_usage.cc exhibit.cc form.cc members.cc page.cc page_cover.cc page_ends.cc page_lines.cc page_marks.cc
     page_style.cc proof.cc recognise.cc scene.cc stocktake_findings.cc stocktakes.cc subject.cc summary.cc verdicts.cc
   TESTS dossier_test.cc form_test.cc page_test.cc subject_test.cc use_test.cc
-  DEPENDS daymark::base daymark::evidence daymark::locate daymark::usage daymark::bundle daymark::report daymark::outflow daymark::stocktake
+  DEPENDS daymark::base daymark::evidence daymark::locate daymark::usage daymark::bundle daymark::report daymark::egress_record daymark::inventory_stocktake
   PRIVATE_DEPENDS fmt::fmt nlohmann_json::nlohmann_json
   TEST_DEPENDS OpenSSL::Crypto nlohmann_json::nlohmann_json)

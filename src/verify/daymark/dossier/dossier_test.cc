@@ -8,8 +8,8 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/outflow/errors.h"
-#include "daymark/outflow/record.h"
+#include "daymark/egress/errors.h"
+#include "daymark/egress/record.h"
 
 namespace daymark::dossier {
 namespace {

@@ -7,8 +7,8 @@
 #include "daymark/crypto/key_file.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/scene_internal.h"
-#include "daymark/outflow/record.h"
-#include "daymark/outflow/record_print.h"
+#include "daymark/egress/record.h"
+#include "daymark/egress/record_print.h"
 
 namespace daymark::dossier::internal {
 

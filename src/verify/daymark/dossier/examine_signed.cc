@@ -6,7 +6,7 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/verdicts_internal.h"
 #include "daymark/evidence/host_identity.h"
-#include "daymark/stocktake/errors.h"
+#include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::dossier::internal {
 

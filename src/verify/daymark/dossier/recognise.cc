@@ -10,10 +10,10 @@
 #include "daymark/evidence/tokens/cose_key.h"
 #include "daymark/evidence/tpm/tpm_explain.h"
 #include "daymark/evidence/verify.h"
-#include "daymark/outflow/record.h"
-#include "daymark/stocktake/answer.h"
-#include "daymark/stocktake/challenge.h"
-#include "daymark/stocktake/record.h"
+#include "daymark/egress/record.h"
+#include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/challenge.h"
+#include "daymark/inventory/stocktake/record.h"
 
 namespace daymark::dossier {
 

@@ -8,9 +8,9 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/dossier/verdicts_internal.h"
-#include "daymark/stocktake/errors.h"
-#include "daymark/stocktake/judgement_words.h"
-#include "daymark/stocktake/totals.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/result_messages.h"
+#include "daymark/inventory/stocktake/totals.h"
 
 namespace daymark::dossier::internal {
 

@@ -4,9 +4,9 @@
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/tpm/tpm_key.h"
-#include "daymark/stocktake/answer.h"
-#include "daymark/stocktake/judgement_print.h"
-#include "daymark/stocktake/record.h"
+#include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/result_print.h"
+#include "daymark/inventory/stocktake/record.h"
 
 namespace daymark::dossier::internal {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "daymark/dossier/scene_internal.h"
-#include "daymark/stocktake/judge.h"
+#include "daymark/inventory/stocktake/compare.h"
 
 namespace daymark::dossier::internal {
 

@@ -3,8 +3,8 @@
 
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/subject_internal.h"
-#include "daymark/stocktake/challenge.h"
-#include "daymark/stocktake/models.h"
+#include "daymark/inventory/stocktake/challenge.h"
+#include "daymark/inventory/stocktake/models.h"
 
 namespace daymark::dossier::internal {
 

@@ -8,9 +8,9 @@
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/stocktake/judgement_print.h"
-#include "daymark/stocktake/record.h"
-#include "daymark/stocktake/stocktake_testing.h"
+#include "daymark/inventory/stocktake/result_print.h"
+#include "daymark/inventory/stocktake/record.h"
+#include "daymark/inventory/stocktake/stocktake_testing.h"
 
 namespace daymark::dossier::testing {
 namespace {

@@ -1,0 +1,74 @@
+# Keeps the include paths, names and CMake targets of earlier releases working, from the table in moves.txt.
+# The project's own code cannot use them: they exist only in an installation, and where Daymark is a subproject.
+
+# daymark_read_moves(KIND OUT) sets OUT to the table's rows of one kind, without that first word.
+function(daymark_read_moves kind out)
+  file(STRINGS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/moves.txt rows REGEX "^${kind} ")
+  list(TRANSFORM rows REPLACE "^${kind} +" "")
+  set(${out} "${rows}" PARENT_SCOPE)
+endfunction()
+
+# daymark_add_released_targets() defines and exports each old target, which links the libraries that now contain its code.
+function(daymark_add_released_targets)
+  daymark_read_moves(target rows)
+  foreach(row IN LISTS rows)
+    separate_arguments(libraries UNIX_COMMAND "${row}")
+    list(POP_FRONT libraries name)
+    list(TRANSFORM libraries PREPEND daymark::)
+    add_library(daymark_released_${name} INTERFACE)
+    target_link_libraries(daymark_released_${name} INTERFACE ${libraries})
+    set_target_properties(daymark_released_${name} PROPERTIES EXPORT_NAME ${name})
+    install(TARGETS daymark_released_${name} EXPORT daymarkTargets)
+    if(NOT PROJECT_IS_TOP_LEVEL)
+      add_library(daymark::${name} ALIAS daymark_released_${name})
+    endif()
+  endforeach()
+endfunction()
+
+# daymark_forwarding_header(OUT OLD NEW [OLD_TYPE=NEW_TYPE…]) sets OUT to the text of the header OLD.
+function(daymark_forwarding_header out old new)
+  string(REGEX REPLACE "/.*" "" old_namespace ${old})
+  string(REGEX REPLACE "^(.*/)?([^/]+)/[^/]+$" "\\2" new_namespace ${new})
+  string(REGEX REPLACE "^fleet$" "sim" new_namespace ${new_namespace}) # "fleet" is the name of a layer
+  set(text "// Generated. This header moved to daymark/${new}.\n#pragma once\n\n#include \"daymark/${new}\"\n")
+  set(aliases "")
+  if(NOT old_namespace STREQUAL new_namespace)
+    string(APPEND text "\nnamespace daymark::${new_namespace} {}\n")
+    set(aliases "using namespace daymark::${new_namespace};\n")
+  endif()
+  foreach(pair IN LISTS ARGN)
+    string(REGEX REPLACE "(.+)=(.+)" "using \\1 = daymark::${new_namespace}::\\2;\n" alias ${pair})
+    string(APPEND aliases "${alias}")
+  endforeach()
+  if(aliases)
+    string(APPEND text "\nnamespace daymark::${old_namespace} {\n${aliases}}\n")
+  endif()
+  set(${out} "${text}" PARENT_SCOPE)
+endfunction()
+
+# daymark_write_released_headers(DIRECTORY) writes the headers that programs must find before those in src:
+# - each old header, from src/released if it is written by hand there, and generated otherwise;
+# - a copy of each moved header that ends by including the old one, so that a program which includes it only indirectly keeps the old
+#   names too.
+function(daymark_write_released_headers directory)
+  cmake_path(GET CMAKE_CURRENT_FUNCTION_LIST_DIR PARENT_PATH root)
+  file(GLOB layers LIST_DIRECTORIES ON ${root}/src/*/daymark)
+  file(COPY ${root}/src/released/daymark DESTINATION ${directory})
+  daymark_read_moves(header rows)
+  foreach(row IN LISTS rows)
+    separate_arguments(types UNIX_COMMAND "${row}")
+    list(POP_FRONT types old new)
+    if(NOT EXISTS ${root}/src/released/daymark/${old})
+      daymark_forwarding_header(text ${old} ${new} ${types})
+      file(WRITE ${directory}/daymark/${old} "${text}")
+    endif()
+    unset(source)
+    find_file(source ${new} PATHS ${layers} NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE REQUIRED)
+    if(NOT DEFINED copied_${new})
+      set(copied_${new} ON)
+      file(READ ${source} text)
+      file(WRITE ${directory}/daymark/${new} "${text}\n")
+    endif()
+    file(APPEND ${directory}/daymark/${new} "#include \"daymark/${old}\"\n")
+  endforeach()
+endfunction()

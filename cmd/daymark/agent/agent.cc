@@ -1,0 +1,212 @@
+// daymark agent run: the host beside a chip.
+#include "daymark/agent/agent.h"
+
+#include <chrono>
+#include <utility>
+
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "common/chip_peak.h"
+#include "common/commands.h"
+#include "common/stop_flag.h"
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include "daymark/agent/live_meter.h"
+#include "daymark/agent/meter.h"
+#include "daymark/agent/round.h"
+#include "daymark/agent/transport.h"
+#include "daymark/agent/usage_recorder.h"
+#include "daymark/authority/several_authorities.h"
+#include "daymark/base/log.h"
+#include "daymark/crypto/random.h"
+#include "daymark/device/nvidia.h"
+#include "daymark/net/descriptor.h"
+#include "daymark/net/signals.h"
+#include "daymark/usage/record_file.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct AgentRunOptions {
+  agent::AgentOptions agent;
+  agent::ReplayMeterOptions meter;
+  std::string live_meter;  ///< vendor of the accelerator that is metered
+  std::string nvml = device::nvml_name;
+  std::string socket;
+  AuthorityAccess authority;
+  AuthorityAccess standby;  ///< another one of the fleet; may be empty
+  std::vector<std::string> beacons;
+  agent::ChipLabel label;  ///< asks for the chip's enrolment where it has a model
+  std::string state_file;
+  std::string metrics_file;
+  std::string outbox;
+  std::string records_file;
+  std::string ranging = "1h";
+  std::string renewal = "6h";
+  std::uint32_t poll_ms = 200;
+};
+
+Outcome<agent::AgentOptions> agent_options(const AgentRunOptions& options) {
+  agent::AgentOptions out = options.agent;
+  DAYMARK_TRY(out.ranging_period, duration_argument("--ranging", options.ranging));
+  DAYMARK_TRY(out.renewal_period, duration_argument("--renewal", options.renewal));
+  for (const std::string& address : options.beacons) {
+    out.beacons.push_back({out.beacons.size(), address});
+  }
+  return out;
+}
+
+/// Tells the first agent of a governor from those beside it: by a lock beside the socket, which
+/// ends with its process.
+class AgentPlace {
+ public:
+  explicit AgentPlace(const std::string& socket)
+      : file_(::open((socket + ".agent").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)),
+        first_(!file_.is_open() || ::flock(file_.get(), LOCK_EX | LOCK_NB) == 0) {}
+
+  [[nodiscard]] bool is_first() const { return first_; }
+
+ private:
+  net::Descriptor file_;
+  bool first_;
+};
+
+/// The accelerator's, a recording's, or none.
+Outcome<agent::MeterReading> meter_of(const AgentRunOptions& options, Clock& clock) {
+  if (!options.meter.telemetry_file.empty()) return agent::replay_meter(options.meter, clock);
+  if (options.live_meter.empty()) return agent::MeterReading{};
+  agent::MeteredChip chip{options.label.serial, {}};
+  DAYMARK_TRY(chip.account, account_options_of(options.label.model));
+  agent::LiveMeterOptions live;
+  live.chips.push_back(std::move(chip));
+  live.open = [library = options.nvml, &clock]() -> Outcome<agent::Drivers> {
+    agent::Drivers out;
+    DAYMARK_TRY(out.emplace_back(), device::open_nvidia(library, clock));
+    return out;
+  };
+  DAYMARK_TRY(agent::LiveMeter meter, agent::LiveMeter::create(std::move(live), clock));
+  return agent::reading_of(std::make_shared<agent::RunningMeter>(std::move(meter)), 0);
+}
+
+/// Among the files that the agent keeps anyway.
+std::string beacons_file_of(const AgentRunOptions& options) {
+  if (!options.outbox.empty()) return options.outbox + "/beacons";
+  return (options.state_file.empty() ? options.socket : options.state_file) + ".beacons";
+}
+
+Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) {
+  DAYMARK_TRY(agent::AgentOptions how, agent_options(options));
+  // Before any thread begins, which would take the signals as they come.
+  StopFlag stop;
+  const net::StopSignals signals([&] { stop.set(); });
+  const std::unique_ptr<Clock> clock = session.clock();
+  crypto::SystemRandom random;
+  const governor::Transport channel = agent::socket_transport(options.socket);
+  governor::Client governor(channel);
+  DAYMARK_TRY(const authority::AuthorityClient main, client_of(options.authority));
+  std::vector<const authority::ChipServices*> members{&main};
+  std::optional<authority::AuthorityClient> standby;
+  if (!options.standby.url.empty()) {
+    DAYMARK_TRY(standby, client_of(options.standby));
+    members.push_back(&*standby);
+  }
+  const authority::SeveralAuthorities authority(std::move(members));
+  agent::AgentPeers peers{&governor, &authority, clock.get(), &random, {}, nullptr, channel};
+  DAYMARK_TRY(peers.meter, meter_of(options, *clock));
+  agent::Outbox outbox;
+  if (!options.outbox.empty()) {
+    DAYMARK_TRY(outbox, agent::Outbox::open(options.outbox));
+  }
+  peers.outbox = &outbox;
+  peers.credential = main.credential_hash();
+  std::optional<agent::UsageRecorder> recorder;
+  if (!options.records_file.empty()) {
+    DAYMARK_TRY(usage::RecordFile records, usage::RecordFile::open(options.records_file));
+    recorder.emplace(governor, std::move(records), random);
+    peers.count_usage = std::bind_front(&agent::UsageRecorder::count, &*recorder);
+  }
+  agent::Agent agent(std::move(how), std::move(peers));
+  agent::Round round(
+      agent, governor, main,
+      {options.label, options.beacons.empty(), options.state_file, options.metrics_file, "agent",
+       beacons_file_of(options), standby ? &*standby : nullptr});
+  const AgentPlace place(options.socket);
+  if (!place.is_first()) {
+    write_log(LogLevel::info, "agent",
+              "another agent already serves this governor; running both is harmless");
+  }
+  do {
+    round.run(stop.token());
+  } while (!stop.sleep(std::chrono::milliseconds(options.poll_ms)));
+  return Exit::success;
+}
+
+/// The option that asks for a driver.
+CLI::Option* add_meter_options(CLI::App& command, AgentRunOptions& options) {
+  CLI::Option* replay = command.add_option("--replay-meter", options.meter.telemetry_file,
+                                           "Replay this telemetry file instead of metering a GPU");
+  CLI::Option* live =
+      command
+          .add_option("--meter", options.live_meter,
+                      "Meter the GPU named by --serial through this vendor's driver")
+          ->check(CLI::IsMember({"nvidia"}))
+          ->excludes(replay);
+  command.add_option("--records", options.records_file,
+                     "File in which to store the usage records that the governor has counted");
+  command.add_option("--nvml", options.nvml, "Name or path of NVIDIA's management library (NVML)")
+      ->capture_default_str();
+  command.add_option("--replay-gpu", options.meter.gpu, "Index of the GPU whose samples to replay");
+  command.add_flag("--replay-again", options.meter.again, "Restart the recording when it ends");
+  return live;
+}
+
+}  // namespace
+
+void add_agent(CLI::App& app, Session& session) {
+  CLI::App* family =
+      app.add_subcommand("agent", "Relay messages between one GPU's governor and the fleet");
+  family->require_subcommand(1);
+  auto options = std::make_shared<AgentRunOptions>();
+  CLI::App* command = family->add_subcommand("run",
+                                             "Run the agent, which measures round trips, renews "
+                                             "licences, applies orders and sends attestations");
+  command->add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_authority_options(*command, options->authority, "URL of the authority")->required();
+  add_other_authority(*command, options->standby, "standby",
+                      "URL of a second authority of the same fleet, which is also queried");
+  command->add_option(
+      "--beacon", options->beacons,
+      "Beacon addresses as HOST:PORT, in the charter's order (default: query the authority)");
+  CLI::Option* model = command->add_option(
+      "--model", options->label.model,
+      "Model of the GPU. If given, the agent requests enrolment until the parties have signed");
+  CLI::Option* serial = command
+                            ->add_option("--serial", options->label.serial,
+                                         "Serial number of the GPU, for the enrolment request")
+                            ->needs(model);
+  command->add_option("--state", options->state_file,
+                      "Write the agent's current state to this file");
+  command->add_option("--metrics", options->metrics_file,
+                      "Write metrics to this file (*.prom) for the Prometheus textfile collector");
+  command->add_option(
+      "--outbox", options->outbox,
+      "Directory for receipts that the authority has not accepted yet, and for beacon addresses");
+  command->add_option("--ranging", options->ranging, "Interval between round-trip measurements")
+      ->capture_default_str();
+  command->add_option("--renewal", options->renewal, "Interval between licence renewals")
+      ->capture_default_str();
+  command->add_flag("--busy-ranging", options->agent.patience.busy,
+                    "Make the governor busy-poll for challenges. This uses a full core for up to "
+                    "two seconds per beacon and tightens distance bounds by kilometres");
+  command
+      ->add_option("--poll-ms", options->poll_ms,
+                   "Interval between the agent's cycles, in milliseconds of real time")
+      ->capture_default_str();
+  add_meter_options(*command, *options)->needs(serial);
+  command->footer("Example: daymark agent run --governor g.sock --authority URL");
+  session.on_run(*command, [options, &session] { return run_agent(*options, session); });
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,99 @@
+// daymark audit host: what this host can offer, what each level still lacks, and which functions of
+// management stand open.
+#include "audit/egress.h"
+#include "audit/serving.h"
+#include "common/commands.h"
+#include "common/data_files.h"
+
+#include "daymark/audit/errors.h"
+#include "daymark/audit/host_audit.h"
+#include "daymark/base/file.h"
+#include "daymark/egress/record_print.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct AuditOptions {
+  std::string list;
+  std::string management;
+  std::string egress;
+  std::string root;
+  std::string nvml;
+  std::string describe;
+};
+
+/// A list that the user named, else the shipped one.
+std::string list_file(const std::string& named, const char* shipped) {
+  return named.empty() ? data_path(shipped) : named;
+}
+
+void print_audit(const audit::HostAudit& found, const std::optional<outflow::SignedRecord>& egress,
+                 const Session& session) {
+  if (!egress) {
+    session.print_text(audit::to_json(found), audit::to_text(found));
+    return;
+  }
+  auto json = nlohmann::ordered_json::parse(audit::to_json(found));
+  json["egress"] = nlohmann::ordered_json::parse(outflow::to_json(*egress, session.language()));
+  session.print(json, audit::to_text(found) + outflow::to_text(*egress, session.language()));
+}
+
+Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
+  const std::string versions = list_file(options.list, "audit/vulnerabilities.json");
+  const std::string functions = list_file(options.management, "audit/management.json");
+  DAYMARK_TRY(const std::string version_text, read_text(versions, audit::vulnerability_list_max));
+  DAYMARK_TRY(const std::string function_text, read_text(functions, audit::management_list_max));
+  audit::AuditSources sources;
+  sources.root = options.root;
+  if (!options.nvml.empty()) sources.nvml = options.nvml;
+  DAYMARK_TRY(sources.vulnerabilities, audit::read_vulnerabilities(version_text, versions));
+  DAYMARK_TRY(sources.management, audit::read_management(function_text, functions));
+  std::optional<outflow::SignedRecord> egress;
+  if (!options.egress.empty()) {
+    DAYMARK_TRY(egress, read_egress_record(options.egress));
+    sources.egress = &egress->record;
+  }
+  sources.now = session.clock()->now();
+  const audit::HostAudit found = audit::audit_host(sources);
+  if (!options.describe.empty()) {
+    if (found.nvml.devices.empty()) return refuse(errc::audit_nvml_missing, sources.nvml);
+    DAYMARK_CHECK(write_text(options.describe,
+                             evidence::print_host_description(audit::describe_host(found))));
+  }
+  print_audit(found, egress, session);
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_audit(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "audit", "Inspect a machine's security features, outbound traffic and model servers");
+  family->require_subcommand(1);
+  add_audit_egress(*family, session);
+  add_audit_serving(*family, session);
+  auto options = std::make_shared<AuditOptions>();
+  CLI::App* command = family->add_subcommand("host",
+                                             "Report which evidence this host can provide (changes "
+                                             "nothing, sends nothing and does not query the TPM)");
+  command->add_option(
+      "--list", options->list,
+      "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
+  command->add_option(
+      "--management", options->management,
+      "JSON file of management functions to look for (default: the list shipped with Daymark)");
+  command->add_option("--egress", options->egress,
+                      "Also show this record from `daymark audit egress`");
+  command->add_option("--root", options->root,
+                      "Inspect the files under this directory instead of /");
+  command->add_option("--nvml", options->nvml,
+                      "Name or path of NVIDIA's management library (NVML)");
+  command->add_option(
+      "--describe", options->describe,
+      "Write the driver's description of the GPUs to this file, so that a TPM quote can cover it");
+  command->footer("Example: daymark audit host --describe host.json");
+  session.on_run(*command, [options, &session] { return audit(*options, session); });
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,201 @@
+// daymark authority serve|pin|backup|check|move: the server of a fleet, and its store.
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "authority/grants.h"
+#include "authority/store.h"
+#include "common/commands.h"
+#include "console/console.h"
+#include <fmt/format.h>
+
+#include "daymark/authority/backup.h"
+#include "daymark/authority/move.h"
+#include "daymark/authority/server.h"
+#include "daymark/base/file.h"
+#include "daymark/crypto/random.h"
+#include "daymark/net/tls.h"
+#include "daymark/net/url.h"
+
+namespace daymark::cli {
+
+namespace {
+
+Outcome<void> check_advertised(const authority::ServerOptions& options) {
+  if (options.advertise.empty()) {
+    const bool is_everywhere = options.address == "0.0.0.0" || options.address == "::";
+    if (options.store.empty() || !is_everywhere) return {};
+    return refuse(errc::usage_wrong, "--advertise",
+                  "Specify the URL at which other replicas can reach this one, as http://HOST:PORT "
+                  "or https://HOST:PORT.");
+  }
+  const Result<net::Url> url = net::parse_url(options.advertise);
+  if (url && url->tls != options.tls.empty()) return {};
+  return refuse(errc::usage_wrong, "--advertise",
+                options.tls.empty()
+                    ? "Expected a URL of the form http://HOST:PORT, because TLS is off."
+                    : "Expected a URL of the form https://HOST:PORT, because TLS is on.");
+}
+
+void add_serve(CLI::App& family, Session& session) {
+  auto options = std::make_shared<authority::ServerOptions>();
+  auto leader = std::make_shared<AuthorityAccess>();
+  auto every = std::make_shared<std::string>("1h");
+  CLI::App* command = family.add_subcommand(
+      "serve", "Run the authority, which accepts, publishes and distributes orders");
+  add_store_options(*command, options->folder, options->store);
+  command->add_option("--advertise", options->advertise,
+                      "URL at which the other replicas reach this one");
+  command->add_option("--charter", options->charter_file, "Charter file")->required();
+  command->add_option("--log-key", options->log_key_file, "The log's key (mode 0600)")->required();
+  command->add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
+      ->capture_default_str();
+  command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
+  command->add_option("--rate", options->rate.per_second, "Requests per second per credential")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->capture_default_str();
+  command->add_option("--burst", options->rate.burst, "Burst size per credential")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->capture_default_str();
+  CLI::Option* certificate =
+      command->add_option("--tls-cert", options->tls.certificate_file,
+                          "Certificate chain (PEM). Clients must then use HTTPS");
+  CLI::Option* key = command->add_option("--tls-key", options->tls.key_file,
+                                         "Private key for the certificate (PEM, mode 0600)");
+  certificate->needs(key);
+  key->needs(certificate);
+  CLI::Option* issue =
+      command->add_option("--issue", options->issue_file,
+                          "JSON file of licence terms. The authority drafts licences with them "
+                          "when GPUs need one, and signers then add their signatures");
+  command
+      ->add_option("--issue-every", *every,
+                   "Minimum interval between licence batches, except for new GPUs")
+      ->needs(issue)
+      ->capture_default_str();
+  command->add_flag("--allow-public", options->allow_public,
+                    "Allow listening on addresses other than loopback");
+  command->add_flag("--insecure-cleartext", options->insecure_cleartext,
+                    "Allow non-loopback connections without TLS. Anyone on the network path can "
+                    "read the credentials");
+  add_other_authority(*command, *leader, "follow",
+                      "URL of another authority of the same fleet, whose orders this one copies");
+  command->footer(
+      "Example: daymark authority serve --dir auth --charter fleet.charter --log-key log.key");
+  session.on_run(*command, [options, leader, every, &session]() -> Outcome<Exit> {
+    DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
+    DAYMARK_CHECK(check_advertised(*options));
+    DAYMARK_TRY(options->issue_every, duration_argument("--issue-every", *every));
+    const std::unique_ptr<Clock> clock = session.clock();
+    options->console_file = console_file();
+    options->follow = leader->url;
+    DAYMARK_TRY(options->follow_access, http_access_of(*leader));
+    DAYMARK_CHECK(authority::run_authority(*options, *clock));
+    return Exit::success;
+  });
+}
+
+Outcome<Exit> print_pin(const std::string& file, const Session& session) {
+  DAYMARK_TRY(const std::string pem, read_text(file, 1UL << 20));
+  const Outcome<Digest> pin = net::certificate_pin(pem);
+  if (!pin) return refuse(pin.error().error.code, file);
+  session.print({{"pin", to_hex(*pin)}}, to_hex(*pin));
+  return Exit::success;
+}
+
+void add_pin(CLI::App& family, Session& session) {
+  auto file = std::make_shared<std::string>();
+  CLI::App* command = family.add_subcommand(
+      "pin", "Print the pin (public key hash) of a server certificate, for --tls-pin");
+  command->add_option("certificate", *file, "Certificate file (PEM)")->required();
+  command->footer("Example: daymark authority pin tls.pem");
+  session.on_run(*command, [file, &session] { return print_pin(*file, session); });
+}
+
+Outcome<Exit> check_copy(const std::string& folder, const std::string& charter_file,
+                         const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, read_file(charter_file, order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), charter_file));
+  DAYMARK_TRY(const authority::FolderFacts facts, authority::check_folder(folder, charter));
+  session.print({{"folder", folder},
+                 {"log", facts.log},
+                 {"log_entries", facts.log_entries},
+                 {"orders", facts.orders}},
+                fmt::format("{}: intact; log {} with {} entries, {} orders", folder, facts.log,
+                            facts.log_entries, facts.orders));
+  return Exit::success;
+}
+
+void add_backup(CLI::App& family, Session& session) {
+  auto folder = std::make_shared<std::string>();
+  auto out = std::make_shared<std::string>();
+  CLI::App* command =
+      family.add_subcommand("backup", "Back up an authority's directory while it is running");
+  command->add_option("directory", *folder, "The authority's directory")->required();
+  command->add_option("--out", *out, "Backup directory to create")->required();
+  command->footer("Example: daymark authority backup auth --out backups/monday");
+  session.on_run(*command, [folder, out, &session]() -> Outcome<Exit> {
+    DAYMARK_CHECK(authority::back_up(*folder, *out));
+    session.print({{"backup", *out}},
+                  *out + ": backup complete; verify it with `daymark authority check`");
+    return Exit::success;
+  });
+
+  auto copy = std::make_shared<std::string>();
+  auto charter = std::make_shared<std::string>();
+  CLI::App* check = family.add_subcommand("check",
+                                          "Check that a backup or a stopped authority's directory "
+                                          "is intact and up to date with its log's signed heads");
+  check->add_option("directory", *copy, "Directory to check")->required();
+  check->add_option("--charter", *charter, "The fleet's charter file, which identifies the log")
+      ->required();
+  check->footer("Example: daymark authority check backups/monday --charter fleet.charter");
+  session.on_run(*check,
+                 [copy, charter, &session] { return check_copy(*copy, *charter, session); });
+}
+
+Outcome<Exit> move_store(const std::string& from, const std::string& to, const Session& session) {
+  SystemClock clock;
+  crypto::SystemRandom random;
+  DAYMARK_TRY(const authority::MoveReport moved, authority::move_fleet(from, to, clock, random));
+  session.print({{"from", moved.from},
+                 {"to", moved.to},
+                 {"orders", moved.orders},
+                 {"chips", moved.chips},
+                 {"paused_ms", moved.paused.value}},
+                fmt::format("{}: now contains the fleet from {}, with {} GPUs and {} orders; "
+                            "writes were paused for {} ms",
+                            moved.to, moved.from, moved.chips, moved.orders, moved.paused.value));
+  return Exit::success;
+}
+
+void add_move(CLI::App& family, Session& session) {
+  auto from = std::make_shared<std::string>();
+  auto to = std::make_shared<std::string>();
+  CLI::App* command = family.add_subcommand(
+      "move",
+      "Move a fleet's data between a directory and PostgreSQL while the authority is running");
+  command->add_option("--from", *from, "Directory or postgres:// URL that contains the fleet")
+      ->required();
+  command
+      ->add_option("--to", *to,
+                   "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
+                   "was moved out of")
+      ->required();
+  command->footer(
+      "Example: daymark authority move --from auth --to postgres://daymark@db1,db2/fleet");
+  session.on_run(*command, [from, to, &session] { return move_store(*from, *to, session); });
+}
+
+}  // namespace
+
+void add_authority(CLI::App& app, Session& session) {
+  CLI::App* family =
+      app.add_subcommand("authority", "Run and manage the authority, the fleet's server");
+  family->require_subcommand(1);
+  add_serve(*family, session);
+  add_grants(*family, session);
+  add_pin(*family, session);
+  add_backup(*family, session);
+  add_move(*family, session);
+}
+
+}  // namespace daymark::cli

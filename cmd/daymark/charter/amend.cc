@@ -1,0 +1,113 @@
+#include "charter/amend.h"
+
+#include "common/authority_access.h"
+#include "charter/report.h"
+#include "common/order_summary.h"
+#include <fmt/format.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/crypto/random.h"
+#include "daymark/order/charter_revision.h"
+#include "daymark/order/errors.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct AmendOptions {
+  std::string out;
+  std::string from;
+  AuthorityAccess authority;
+  std::vector<std::vector<std::string>> values;  ///< for each kind of change
+};
+
+Outcome<std::vector<Byte>> current_charter(const AmendOptions& options) {
+  const bool both = !options.from.empty() && !options.authority.url.empty();
+  if (both)
+    return refuse(errc::usage_wrong, "--from", "Use either --from or --authority, not both.");
+  if (!options.from.empty()) return read_file(options.from, order::charter_size_max);
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  return client.charter();
+}
+
+Outcome<std::vector<Byte>> amended(const order::Charter& current, const AmendOptions& options) {
+  const auto keys = [](const std::string& name) { return crypto::read_public_keys(name); };
+  DAYMARK_TRY(order::CharterSpec spec, order::next_revision(current));
+  const auto kinds = order::change_kinds();
+  for (std::size_t i = 0; i < kinds.size(); ++i) {
+    for (const std::string& value : options.values[i])
+      DAYMARK_CHECK(order::change(spec, {kinds[i].name, value}, keys));
+  }
+  crypto::SystemRandom random;
+  return order::charter_new(spec, random);
+}
+
+Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> old, current_charter(options));
+  DAYMARK_TRY(const order::Charter current, about(order::parse_charter(old), "current charter"));
+  DAYMARK_TRY(const std::vector<Byte> encoded, amended(current, options));
+  DAYMARK_TRY(const order::Charter next, about(order::parse_charter(encoded), options.out));
+  const auto changes = order::differences(current, next);
+  if (changes.size() == 1) {
+    return refuse(errc::usage_wrong, "charter amend",
+                  "The amendment would change nothing. Specify at least one change, for example "
+                  "--end-date 2030-01-01.");
+  }
+  // An amendment binds when the notice of the charter before is over.
+  const UnixMillis binds = session.clock()->now() + current.bounds.notice;
+  const CharterReport report(next, binds);
+  nlohmann::ordered_json document = report_json(report, session.language());
+  document["changes"] = changes_json(changes);
+  if (report.refused()) {
+    session.print(document, changes_text(changes) + findings_text(report, session.language()));
+    return Exit::negative;
+  }
+  if (next.silence.sunset <= binds) {
+    return refuse(errc::charter_sunset, "--end-date", to_rfc3339(next.silence.sunset));
+  }
+  DAYMARK_TRY(const std::string kept, save_charter(options.out, encoded));
+  document["charter"] = options.out;
+  document["fingerprint"] = to_hex(next.hash);
+  document["bytes"] = encoded.size();
+  if (!kept.empty()) document["kept"] = kept;
+  session.print(document, changes_text(changes) + findings_text(report, session.language()) +
+                              kept_text(options.out, kept) +
+                              fmt::format("{}: revision {}, {} bytes, fingerprint {}", options.out,
+                                          next.revision, encoded.size(), to_hex(next.hash)));
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_charter_amend(CLI::App& family, Session& session) {
+  auto options = std::make_shared<AmendOptions>();
+  const auto kinds = order::change_kinds();
+  options->values.resize(kinds.size());
+  CLI::App* command = family.add_subcommand("amend", "Write the next revision of a charter");
+  command
+      ->add_option("file", options->out,
+                   "Charter file to write. An existing file is kept as a numbered copy")
+      ->required();
+  command->add_option("--from", options->from, "File of the current charter");
+  add_authority_options(
+      *command, options->authority,
+      "URL of the authority to fetch the current charter from, instead of --from");
+  for (std::size_t i = 0; i < kinds.size(); ++i) {
+    const std::string_view alias = kinds[i].name == "sunset" ? "--end-date," : "";
+    command
+        ->add_option(fmt::format("{}--{}", alias, kinds[i].name), options->values[i],
+                     std::string(kinds[i].help))
+        ->type_name(std::string(kinds[i].value))
+        ->expected(1)
+        ->take_all();
+  }
+  command->footer(
+      "Example: daymark charter amend next.charter --from fleet.charter --end-date 2030-01-01 "
+      "--bound notice=4d\n"
+      "Then run: daymark order draft amend --new-charter next.charter …");
+  session.on_run(*command, [options, &session] { return amend(*options, session); });
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,97 @@
+// daymark charter new|show|check|amend: who may do what to a fleet.
+#include "charter/amend.h"
+#include "charter/report.h"
+#include "common/charter_source.h"
+#include "common/commands.h"
+#include <fmt/format.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/order/charter_text.h"
+#include "daymark/order/errors.h"
+#include "daymark/order/explain.h"
+
+namespace daymark::cli {
+
+namespace {
+
+Exit print_report(const CharterReport& report, const Session& session) {
+  session.print(report_json(report, session.language()), report_text(report, session.language()));
+  return exit_of(!report.refused());
+}
+
+Outcome<Exit> make_charter(const std::string& spec, const std::string& out,
+                           const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, charter_from_spec(spec));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), spec));
+  const UnixMillis now = session.clock()->now();
+  const CharterReport report(charter, now);
+  // An unfair charter is never written: whoever wants one must write it by hand.
+  if (report.refused()) return print_report(report, session);
+  // Every chip that came under it would be lost to it.
+  if (charter.silence.sunset <= now) {
+    return refuse(errc::charter_sunset, spec, to_rfc3339(charter.silence.sunset));
+  }
+  DAYMARK_TRY(const std::string kept, save_charter(out, encoded));
+  nlohmann::ordered_json document = {
+      {"charter", out}, {"fingerprint", to_hex(charter.hash)}, {"bytes", encoded.size()}};
+  if (!kept.empty()) document["kept"] = kept;
+  if (charter.trial) document["report"] = report_json(report, session.language());
+  session.print(document, kept_text(out, kept) + findings_text(report, session.language()) +
+                              fmt::format("{}: {} bytes, fingerprint {}", out, encoded.size(),
+                                          to_hex(charter.hash)));
+  return Exit::success;
+}
+
+Outcome<Exit> show_charter(const std::string& file, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
+  session.print_text(order::charter_to_json(charter),
+                     fmt::format("fingerprint {}\n{}", to_hex(charter.hash),
+                                 order::explain_charter(charter, session.language())));
+  return Exit::success;
+}
+
+Outcome<Exit> check_charter(const std::string& file, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
+  return print_report(CharterReport(charter, session.clock()->now()), session);
+}
+
+void add_charter_verb(CLI::App& family, Session& session, const char* name, const char* what,
+                      Outcome<Exit> (*work)(const std::string&, const Session&)) {
+  auto file = std::make_shared<std::string>();
+  CLI::App* command = family.add_subcommand(name, what);
+  command->add_option("charter", *file, "Charter file")->required();
+  command->footer(fmt::format("Example: daymark charter {} fleet.charter", name));
+  session.on_run(*command, [file, &session, work] { return work(*file, session); });
+}
+
+}  // namespace
+
+void add_charter(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "charter", "Create, inspect and amend charters, which define who may do what to a fleet");
+  family->require_subcommand(1);
+  auto spec = std::make_shared<std::string>();
+  auto out = std::make_shared<std::string>("fleet.charter");
+  CLI::App* command =
+      family->add_subcommand("new", "Create a charter from a JSON description and key files");
+  command->add_option("spec", *spec, "JSON description of the charter (see docs/spec/charter.md)")
+      ->required();
+  command
+      ->add_option("--out", *out,
+                   "Charter file to write. An existing file is kept as a numbered copy")
+      ->capture_default_str();
+  command->footer("Example: daymark charter new fleet.json --out fleet.charter");
+  session.on_run(*command, [spec, out, &session] { return make_charter(*spec, *out, session); });
+  add_charter_verb(*family, session, "show", "Explain a charter in plain language", show_charter);
+  add_charter_verb(*family, session, "check",
+                   "Show what each party, witness or beacon could do alone, and which fairness "
+                   "rules that breaks",
+                   check_charter);
+  add_charter_amend(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,115 @@
+#include "charter/report.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/order/powers.h"
+
+namespace daymark::cli {
+
+namespace {
+
+using OrderedJson = nlohmann::ordered_json;
+
+OrderedJson finding_json(const order::CharterFinding& finding, Language language) {
+  OrderedJson out = error_json(finding.rule, language);
+  out["detail"] = finding.detail;
+  return out;
+}
+
+OrderedJson findings_json(const std::vector<order::CharterFinding>& findings, Language language) {
+  OrderedJson out = OrderedJson::array();
+  for (const order::CharterFinding& finding : findings)
+    out.push_back(finding_json(finding, language));
+  return out;
+}
+
+OrderedJson effects_json(const std::vector<order::Effect>& effects, Language language) {
+  constexpr std::int64_t millis_per_second = 1000;
+  OrderedJson out = OrderedJson::array();
+  for (const order::Effect& effect : effects) {
+    OrderedJson item = {{"what", order::name_of(effect.plight)},
+                        {"text", order::effect_words(effect, language)},
+                        {"after_s", nullptr},
+                        {"stands_alone", effect.stands_alone},
+                        {"breaks", nullptr}};
+    if (effect.after) item["after_s"] = effect.after->value / millis_per_second;
+    if (effect.breaks) item["breaks"] = finding_json(*effect.breaks, language);
+    out.push_back(std::move(item));
+  }
+  return out;
+}
+
+OrderedJson powers_json(const std::vector<order::Power>& powers, Language language) {
+  OrderedJson out = OrderedJson::array();
+  for (const order::Power& power : powers) {
+    out.push_back({{"who", power.who},
+                   {"does", power.does},
+                   {"silent", effects_json(power.silent, language)},
+                   {"wrong", effects_json(power.wrong, language)}});
+  }
+  return out;
+}
+
+std::string lines_of_findings(const std::vector<order::CharterFinding>& findings,
+                              Language language) {
+  std::string out;
+  for (const order::CharterFinding& finding : findings)
+    out += order::print_finding(finding, language) + "\n";
+  return out;
+}
+
+/// A copy of the file under the next free number; its name.
+Outcome<std::string> keep_beside(const std::string& file) {
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(file));
+  for (unsigned number = 1;; ++number) {
+    std::string name = fmt::format("{}.{}", file, number);
+    const Outcome<void> written = write_new_file(name, content);
+    if (written) return name;
+    if (written.error().error.code != errc::file_exists) return std::unexpected(written.error());
+  }
+}
+
+}  // namespace
+
+OrderedJson report_json(const CharterReport& report, Language language) {
+  const order::CharterJudgement& judgement = report.judgement;
+  return {{"fair", judgement.findings.empty()},
+          {"findings", findings_json(judgement.findings, language)},
+          {"edition", static_cast<unsigned>(report.charter.edition)},
+          {"trial", report.charter.trial},
+          {"advice", findings_json(judgement.advice, language)},
+          {"powers", powers_json(order::charter_powers(report.charter, report.from), language)}};
+}
+
+std::string findings_text(const CharterReport& report, Language language) {
+  const std::string mark = report.charter.trial ? "trial: proves nothing to others\n" : "";
+  return lines_of_findings(report.judgement.findings, language) + mark;
+}
+
+std::string report_text(const CharterReport& report, Language language) {
+  std::string out = findings_text(report, language);
+  if (report.judgement.findings.empty()) out = "fair: the charter breaks no fairness rule\n" + out;
+  out += "\n" + order::print_powers(order::charter_powers(report.charter, report.from), language);
+  if (report.judgement.advice.empty()) return out;
+  return out + "\nThe second-edition rules would reject this charter:\n" +
+         lines_of_findings(report.judgement.advice, language);
+}
+
+Outcome<std::string> save_charter(const std::string& file, ByteView encoded) {
+  std::error_code none;
+  const bool replaces = std::filesystem::is_regular_file(file, none);
+  DAYMARK_TRY(std::string kept, replaces ? keep_beside(file) : Outcome<std::string>());
+  DAYMARK_CHECK(write_file(file, encoded));
+  return kept;
+}
+
+std::string kept_text(const std::string& file, const std::string& kept) {
+  return kept.empty() ? ""
+                      : fmt::format("{} already existed; the old file is kept as {}\n", file, kept);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,98 @@
+#include "common/home.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+
+#include "common/localised.h"
+
+#include "daymark/agent/last_state.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/node/installation/directory.h"
+#include "daymark/node/installation/setup.h"
+
+namespace daymark::cli {
+
+namespace {
+
+std::string in_environment(const char* name) {
+  const char* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nobody sets it
+  return value == nullptr ? "" : value;
+}
+
+std::string default_folder() {
+  const std::string chosen = in_environment("DAYMARK_HOME");
+  return chosen.empty() ? in_environment("HOME") + "/.daymark" : chosen;
+}
+
+}  // namespace
+
+std::string home_folder(const std::string& asked) {
+  std::error_code none;
+  const std::filesystem::path path = asked.empty() ? default_folder() : asked;
+  return std::filesystem::absolute(path, none).lexically_normal().string();
+}
+
+std::vector<std::string> home_keys() {
+  namespace key = installation::key;
+  const installation::Folder folder(home_folder());
+  std::vector<std::string> out;
+  for (const char* const party : {key::maker, key::owner, key::regulator, key::authority}) {
+    std::error_code none;
+    std::string file = folder.secret_key(party);
+    if (std::filesystem::exists(file, none)) out.push_back(std::move(file));
+  }
+  return out;
+}
+
+Outcome<installation::ContextChip> home_chip(const installation::Context& home,
+                                             const std::string& text, Language language) {
+  const auto found = installation::chips_named(home, text);
+  if (found.size() == 1) return found.front();
+  std::string names;
+  for (const installation::ContextChip& chip : found.empty() ? home.chips : found)
+    names += (names.empty() ? "" : ", ") + chip.name;
+  const report::Translated unknown{"This machine has no GPU called {}. Its GPUs are: {}.",
+                                   "本机没有名为 {} 的加速卡。现有加速卡：{}。",
+                                   "本機沒有名為 {} 的加速卡。現有加速卡：{}。"};
+  const report::Translated ambiguous{"{} matches more than one GPU: {}.",
+                                     "{} 匹配到多张加速卡：{}。", "{} 符合多張加速卡：{}。"};
+  if (names.empty()) names = localised(language, {"none", "无", "無"});
+  return refuse(errc::usage_wrong, {},
+                localised(language, found.empty() ? unknown : ambiguous, text, names));
+}
+
+Outcome<std::string> chip_id_of(const std::string& text) {
+  if (from_hex_fixed<16>(text)) return text;
+  DAYMARK_TRY(const auto home, home_context());
+  if (!home) {
+    return refuse(errc::usage_wrong, {},
+                  text + " is not a chip ID. A chip ID has 32 hexadecimal digits.");
+  }
+  DAYMARK_TRY(const installation::ContextChip chip, home_chip(*home, text, Language::english));
+  return chip.id;
+}
+
+bool is_absent(const installation::ContextChip& chip) {
+  return agent::was_absent(installation::Folder(home_folder()).state(chip.name));
+}
+
+bool is_absent_at(const std::string& socket) {
+  const auto home = home_context();
+  return home && *home && std::ranges::any_of((*home)->chips, [&](const auto& chip) {
+           return chip.governor == socket && is_absent(chip);
+         });
+}
+
+Outcome<std::optional<installation::Context>> home_context() {
+  const std::string file = installation::Folder(home_folder()).context();
+  std::error_code none;
+  if (!std::filesystem::exists(file, none)) return std::optional<installation::Context>{};
+  DAYMARK_TRY(const std::string text, read_text(file, std::size_t{1} << 20U));
+  DAYMARK_TRY(installation::Context context, about(installation::parse_context(text), file));
+  return std::optional(std::move(context));
+}
+
+}  // namespace daymark::cli

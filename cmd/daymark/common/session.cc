@@ -1,0 +1,130 @@
+#include "common/session.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "common/file_kind.h"
+#include "common/localised.h"
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "daymark/base/errors.h"
+
+namespace daymark::cli {
+
+namespace {
+
+/// What to add to the notice about a clock file that has no effect yet.
+report::Translated doubt_about_clock(const std::string& path) {
+  std::error_code none;
+  if (!std::filesystem::exists(path, none)) {
+    return {". The file does not exist yet, so the offset is 0", "。该文件尚不存在，偏移量为 0",
+            "。該檔案尚不存在，偏移量為 0"};
+  }
+  std::ifstream file(path);
+  std::int64_t millis = 0;
+  std::string more;
+  if (file >> millis && !(file >> more)) return {};
+  return {". The file does not contain a whole number of milliseconds, so the offset is 0",
+          "。文件内容不是整数毫秒，偏移量为 0", "。檔案內容不是整數毫秒，偏移量為 0"};
+}
+
+}  // namespace
+
+void Session::add_options(CLI::App& app) {
+  app.add_flag("--json", json_, "Print one JSON document on stdout, even for an error");
+  app.add_option("--lang", language_,
+                 "Language of messages and reports: en, zh-Hans or zh-Hant (default: from LANG)")
+      ->trigger_on_parse();  // A later usage error needs it.
+  app.add_option("--clock-file", clock_file_,
+                 "For simulations: move the clock by the milliseconds in this file");
+}
+
+Language Session::language() const {
+  if (!language_.empty()) return language_of(language_);
+  const char* locale =
+      std::getenv("LANG");  // NOLINT(concurrency-mt-unsafe): read before any thread starts
+  return language_of(locale == nullptr ? "" : locale);
+}
+
+bool Session::at_terminal() const {
+  return !json_ && ::isatty(STDOUT_FILENO) == 1;
+}
+
+std::unique_ptr<Clock> Session::clock() const {
+  if (clock_file_.empty()) return std::make_unique<SystemClock>();
+  log(localised(language(),
+                {"simulation: the clock is stepped by {}{}", "模拟：时钟偏移量取自 {}{}",
+                 "模擬：時鐘偏移量取自 {}{}"},
+                clock_file_, localised(language(), doubt_about_clock(clock_file_))));
+  return std::make_unique<ControlledClock>(clock_file_);
+}
+
+void Session::print(const nlohmann::ordered_json& document, const std::string& text) const {
+  using nlohmann::json;
+  print_text(document.dump(2, ' ', false, json::error_handler_t::replace), text);
+}
+
+void Session::print_text(const std::string& json_text, const std::string& text) const {
+  const std::string& shown = json_ ? json_text : text;
+  fmt::print("{}{}", shown, shown.ends_with('\n') ? "" : "\n");
+  std::fflush(stdout);
+}
+
+void Session::log(const std::string& line) const {
+  fmt::print(stderr, "daymark: {}\n", line);
+}
+
+namespace {
+
+/// Failures to read a file for what it is not; JSON with a wrong member may be the right kind.
+bool may_be_another(Errc code, const FileKind& kind) {
+  const std::string_view name = entry_of(code).name;
+  if (code == errc::secret_exposed) return kind.name == "a public key";
+  return name.starts_with("cbor_") || name == "key_invalid" || name.ends_with("_form") ||
+         (name.ends_with("_malformed") && !kind.json);
+}
+
+/// The sentence for people: where a file of another kind was named, that says so.
+std::string words_of(const Failure& failure, Language language) {
+  const FileKind* const kind = failure.subject.empty() ? nullptr : kind_of_file(failure.subject);
+  if (kind == nullptr || !may_be_another(failure.error.code, *kind)) {
+    return describe(failure, language);
+  }
+  std::string what = "this is " + std::string(kind->name);
+  if (!kind->advice.empty()) what += "; " + std::string(kind->advice);
+  return describe(localised_failure(language, Failure(errc::file_kind, failure.subject, what)),
+                  language);
+}
+
+}  // namespace
+
+Exit Session::report(const Failure& failure) const {
+  const Exit status = failure.error.code == errc::usage_wrong ? Exit::wrong_use : Exit::not_done;
+  if (!json_) {
+    log(words_of(failure, language()));
+    return status;
+  }
+  nlohmann::ordered_json error = error_json(failure.error.code, language());
+  error["text"] = words_of(failure, language());
+  print({{"error", error}}, {});
+  return status;
+}
+
+void Session::on_run(CLI::App& command, std::function<Outcome<Exit>()> work) {
+  command.callback([this, work = std::move(work)] { run(work); });
+}
+
+void Session::run(const std::function<Outcome<Exit>()>& work) {
+  const Outcome<Exit> done = work();
+  exit_ = done ? *done : report(done.error());
+}
+
+nlohmann::ordered_json error_json(Errc code, Language language) {
+  return {{"code", static_cast<unsigned>(code)},
+          {"name", entry_of(code).name},
+          {"text", sentence(code, language)}};
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,156 @@
+#include "demo/supernode.h"
+
+#include <csignal>
+#include <filesystem>
+#include <stop_token>
+
+#include "common/arguments.h"
+#include "common/temporary_directory.h"
+#include <fmt/format.h>
+
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/time.h"
+#include "daymark/crypto/random.h"
+#include "daymark/net/signals.h"
+#include "daymark/report/story.h"
+#include "daymark/sim/supernode/errors.h"
+#include "daymark/sim/supernode/output_directory.h"
+#include "daymark/sim/supernode/proof_verifier.h"
+
+namespace daymark::cli {
+
+namespace {
+
+using nlohmann::ordered_json;
+
+std::string pattern_in(const Session& session, const report::Translated& patterns) {
+  return patterns.at(static_cast<std::size_t>(session.language()));
+}
+
+std::string day_of(UnixMillis time) {
+  return to_rfc3339(time).substr(0, std::string_view("2027-03-01").size());
+}
+
+/// False where nobody reads any more.
+bool tell(const supernode::Step& step) {
+  const std::string line =
+      fmt::format("{}  {}{}\n", day_of(step.time), step.kept ? "" : "UNEXPECTED: ", step.text);
+  return std::fputs(line.c_str(), stdout) >= 0 && std::fflush(stdout) == 0;
+}
+
+ordered_json steps_json(const supernode::Account& account) {
+  ordered_json out = ordered_json::array();
+  for (const supernode::Step& step : account.steps) {
+    ordered_json one;
+    one["name"] = step.name;
+    one["time"] = to_rfc3339(step.time);
+    one["text"] = step.text;
+    one["verdict"] = step.kept ? "kept" : "unkept";
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+std::string quoted(const std::string& path) {
+  const bool is_plain = path.find_first_not_of(
+                            "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                            "/._-+=:@%") == std::string::npos;
+  if (is_plain) return path;
+  std::string out = "'";
+  for (const char c : path)
+    out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return out + "'";
+}
+
+Outcome<Exit> conclude(const supernode::Account& account, const std::string& folder,
+                       const Session& session) {
+  const std::string fingerprint = to_hex(account.charter);
+  const auto path = [&](std::string_view name) {
+    return (std::filesystem::path(folder) / name).string();
+  };
+  ordered_json out;
+  out["verdict"] = account.kept() ? "kept" : "unkept";
+  out["nodes"] = account.nodes;
+  out["chips"] = account.nodes * supernode::node_chips;
+  out["charter"] = fingerprint;
+  out["steps"] = steps_json(account);
+  out["report"] = path(supernode::page_name);
+  out["proof"] = account.kept() ? ordered_json(path(supernode::proof_name)) : ordered_json();
+  if (!account.kept()) {
+    out["reason"] = error_json(errc::supernode_unkept, session.language());
+    const Failure why(errc::supernode_unkept, account.steps.back().name);
+    session.print(out, fmt::format("{}\nReport: {}", describe(why, session.language()),
+                                   path(supernode::page_name)));
+    return Exit::negative;
+  }
+  const std::string ending = pattern_in(
+      session, {"Report: {}\nTo verify the proof, run: daymark verify supernode {} --trust {}",
+                "报告：{}\n核实证明请运行：daymark verify supernode {} --trust {}",
+                "報告：{}\n核實證明請執行：daymark verify supernode {} --trust {}"});
+  session.print(out, fmt::format(fmt::runtime(ending), path(supernode::page_name),
+                                 quoted(path(supernode::proof_name)), fingerprint));
+  return Exit::success;
+}
+
+Outcome<Exit> verify_machine(const std::string& file, const std::string& trust,
+                             const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(file, supernode::proof_size_max));
+  std::optional<Digest> fingerprint;
+  if (!trust.empty()) {
+    DAYMARK_TRY(fingerprint, hex_argument<32>("--trust", trust));
+  }
+  const supernode::ProofVerdict verdict = supernode::judge_proof(bytes, fingerprint);
+  session.print_text(to_json(verdict, session.language()), to_text(verdict, session.language()));
+  switch (verdict.result) {
+    case bundle::BundleResult::verified: return Exit::success;
+    case bundle::BundleResult::consistent: return Exit::not_done;
+    case bundle::BundleResult::refused: break;
+  }
+  return Exit::negative;
+}
+
+}  // namespace
+
+Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& session) {
+  std::stop_source stop;
+  const net::StopSignals signals([&] { stop.request_stop(); });
+  DAYMARK_CHECK(supernode::check_folder(options.out));
+  DAYMARK_TRY(const ScratchFolder scratch, ScratchFolder::make());
+  supernode::MachinePlan plan;
+  plan.nodes = options.nodes;
+  plan.folder = scratch.path() + "/pods";
+  plan.stop = stop.get_token();
+  plan.language = session.language();
+  crypto::SystemRandom random;
+  plan.seed = get_big_endian<std::uint64_t>(random.draw<8>());
+  if (session.at_terminal()) {
+    const std::string starting =
+        pattern_in(session, {"Starting {} governors in this process. Press Ctrl-C to stop.",
+                             "正在本进程中启动 {} 个治理器。按 Ctrl-C 停止。",
+                             "正在本程序中啟動 {} 個治理器。按 Ctrl-C 停止。"});
+    session.log(fmt::format(fmt::runtime(starting), options.nodes * supernode::node_chips + 1));
+  }
+  // Whoever reads no further has seen enough: that must not end the program before it tidies up.
+  (void)std::signal(SIGPIPE, SIG_IGN);
+  const auto say = [&](const supernode::Step& step) {
+    if (!session.json() && !tell(step)) stop.request_stop();
+  };
+  DAYMARK_TRY(const supernode::Account account, supernode::rehearse(plan, say));
+  DAYMARK_CHECK(supernode::write_account(account, options.out));
+  return conclude(account, options.out, session);
+}
+
+void add_verify_supernode(CLI::App& verification, Session& session) {
+  auto file = std::make_shared<std::string>();
+  auto trust = std::make_shared<std::string>();
+  CLI::App* command = verification.add_subcommand(
+      "supernode", "Verify a supernode proof, including every GPU and every allocation");
+  command->add_option("file", *file, "Proof file written by `daymark demo`")->required();
+  command->add_option("--trust", *trust, "Fingerprint of the charter that you trust");
+  command->footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
+  session.on_run(*command,
+                 [file, trust, &session] { return verify_machine(*file, *trust, session); });
+}
+
+}  // namespace daymark::cli

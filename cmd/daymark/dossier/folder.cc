@@ -1,0 +1,123 @@
+#include "dossier/folder.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "daymark/base/csv_cell.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/crypto/ports.h"
+#include "daymark/dossier/errors.h"
+
+namespace daymark::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* sums_name = "SHA256SUMS";
+
+constexpr const char* folder_ending = ".files";
+
+bool is_passed_over(const fs::path& path) {
+  std::error_code none;
+  const bool is_copy = path.extension() == folder_ending && fs::exists(path / sums_name, none);
+  return is_copy || path.filename().string().starts_with('.');
+}
+
+bool travels(const dossier::Exhibit& exhibit) {
+  using enum dossier::FileKind;
+  const bool is_key = exhibit.kind == secret_key || exhibit.kind == public_key;
+  return !is_key && exhibit.kind != other && exhibit.size > 0;
+}
+
+/// Writes files and remembers their sums.
+class EvidenceWriter {
+ public:
+  explicit EvidenceWriter(fs::path folder) : folder_(std::move(folder)) {}
+
+  Outcome<void> add(const std::string& name, ByteView content) {
+    const fs::path target = folder_ / name;
+    DAYMARK_CHECK(make_folder(target.parent_path().string()));
+    DAYMARK_CHECK(write_file(target.string(), content));
+    sums_ += to_hex(crypto::sha256(content)) + "  " + name + "\n";
+    return {};
+  }
+
+  Outcome<void> finish() const { return write_text((folder_ / sums_name).string(), sums_); }
+
+ private:
+  fs::path folder_;
+  std::string sums_;
+};
+
+Outcome<void> copy_evidence(const dossier::Dossier& dossier, const TravellingFiles& files,
+                            EvidenceWriter& writer) {
+  for (const dossier::Exhibit& exhibit : dossier.exhibits) {
+    if (!travels(exhibit)) continue;
+    const std::string path = (fs::path(files.from) / exhibit.name).string();
+    DAYMARK_TRY(const std::vector<Byte> content, read_file(path, dossier::file_size_max));
+    if (crypto::sha256(content) != exhibit.sha256) return refuse(errc::file_not_read, path);
+    DAYMARK_CHECK(writer.add(exhibit.name, content));
+  }
+  for (const dossier::TrustedKey& key : dossier.trust.keys)
+    DAYMARK_CHECK(writer.add(key.file, key.content));
+  if (!dossier.named.empty()) {
+    std::string list = "serial,model\n";
+    for (const auto& [serial, model] : dossier.named)
+      list += csv_cell(serial) + "," + csv_cell(model) + "\n";
+    DAYMARK_CHECK(writer.add(travelling_serials, bytes_of(list)));
+  }
+  if (files.form.empty()) return {};
+  DAYMARK_TRY(const std::vector<Byte> form, read_file(files.form, dossier::form_size_max));
+  return writer.add(fs::path(files.form).filename().string(), form);
+}
+
+}  // namespace
+
+Outcome<dossier::Folder> folder_at(const std::string& path) {
+  dossier::Folder out;
+  std::error_code error;
+  fs::recursive_directory_iterator files(path, error);
+  if (error) return refuse(errc::file_not_opened, path, error.message());
+  std::error_code none;
+  for (const fs::recursive_directory_iterator end; !error && files != end; files.increment(error)) {
+    if (is_passed_over(files->path())) {
+      files.disable_recursion_pending();
+    } else if (files->is_regular_file(none)) {
+      out.files.push_back(files->path().lexically_relative(path).string());
+    }
+  }
+  if (error) return refuse(errc::file_not_opened, path, error.message());
+  std::ranges::sort(out.files);
+  out.read = [path](const std::string& name) {
+    return read_file((fs::path(path) / name).string(), dossier::file_size_max);
+  };
+  return out;
+}
+
+Outcome<std::string> write_evidence(const dossier::Dossier& dossier, const TravellingFiles& files) {
+  const fs::path folder = fs::path(files.page).replace_extension(folder_ending);
+  const fs::path fresh = folder.string() + ".new";
+  std::error_code error;
+  if (fs::exists(folder, error) && !fs::exists(folder / sums_name, error)) {
+    return refuse(errc::dossier_foreign_folder, folder.string());
+  }
+  fs::remove_all(fresh, error);
+  EvidenceWriter writer(fresh);
+  Outcome<void> done = copy_evidence(dossier, files, writer);
+  if (done) done = writer.finish();
+  if (done) {
+    fs::remove_all(folder, error);
+    fs::rename(fresh, folder, error);
+    if (error) done = refuse(errc::file_not_written, folder.string(), error.message());
+  }
+  if (!done) {
+    fs::remove_all(fresh, error);
+    return std::unexpected(done.error());
+  }
+  return folder.string();
+}
+
+}  // namespace daymark::cli

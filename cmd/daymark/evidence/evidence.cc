@@ -1,0 +1,317 @@
+// daymark evidence verify: what devices say of themselves, judged offline.
+#include "common/arguments.h"
+#include "common/commands.h"
+#include "evidence/governor.h"
+#include "evidence/tpm.h"
+
+#include "daymark/base/file.h"
+#include "daymark/evidence/errors.h"
+#include "daymark/evidence/explain.h"
+#include "daymark/evidence/tokens/ear.h"
+#include "daymark/evidence/verify.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct EvidenceOptions {
+  std::vector<std::string> files;
+  std::string kind;
+  TpmFiles tpm;
+  GovernorFiles governor;
+  std::string chain;
+  std::string nonce;
+  std::string as_of;
+  std::vector<std::string> references;
+  std::vector<std::string> answers;
+  std::string ocsp_nonce;
+  std::string policy;
+  std::string key;
+  std::string rim_key;
+  bool ear = false;
+  bool ear_draft = false;
+};
+
+/// The question with what it points to.
+struct Asked {
+  std::vector<evidence::ReferenceFile> references;
+  std::vector<evidence::CorimReference> corims;
+  std::vector<evidence::DeviceReference> device_corims;
+  evidence::StapledAnswers answers;
+  evidence::EvidencePolicy policy;
+  evidence::Question question;
+};
+
+Outcome<std::optional<evidence::VerifyingKey>> read_key(const std::string& path) {
+  if (path.empty()) return std::nullopt;
+  DAYMARK_TRY(const std::string text, read_text(path, evidence::key_text_max));
+  return about(evidence::VerifyingKey::from_text(text), path);
+}
+
+/// One CoRIM may be about implementations, devices or both.
+void take_corim(const std::string& file, ByteView content,
+                const std::optional<evidence::VerifyingKey>& key, Asked& out) {
+  const auto no_key = fail(errc::verifying_key_missing);
+  if (!key) {
+    out.corims.push_back({file, no_key});
+    out.device_corims.push_back({file, no_key});
+    return;
+  }
+  out.corims.push_back({file, evidence::verify_corim(content, *key)});
+  out.device_corims.push_back({file, evidence::verify_device_corim(content, *key)});
+}
+
+Outcome<void> read_references(const EvidenceOptions& options, const evidence::RimVerifier& verifier,
+                              Asked& out) {
+  DAYMARK_TRY(const auto key, read_key(options.rim_key));
+  for (const std::string& file : options.references) {
+    DAYMARK_TRY(auto written, read_file(file, evidence::rim_size_max));
+    const auto content = evidence::unwrapped(std::move(written));
+    if (evidence::is_token_file(content)) {
+      take_corim(file, content, key, out);
+    } else {
+      out.references.push_back({file, verifier.verify(content)});
+    }
+  }
+  out.question.references = out.references;
+  out.question.corims = out.corims;
+  out.question.device_corims = out.device_corims;
+  return {};
+}
+
+Outcome<void> read_answers(const EvidenceOptions& options, Asked& out) {
+  for (const std::string& file : options.answers) {
+    DAYMARK_TRY(const auto content, read_file(file, 2 * evidence::ocsp_size_max));
+    DAYMARK_CHECK(about(out.answers.add(content), file));
+  }
+  if (!out.answers.empty()) out.question.answers = &out.answers;
+  if (options.ocsp_nonce.empty()) return {};
+  const auto nonce = from_hex(options.ocsp_nonce);
+  if (!nonce || nonce->empty() || nonce->size() > 32) {
+    return refuse(errc::usage_wrong, "--ocsp-nonce",
+                  "--ocsp-nonce must be 1 to 32 bytes in hexadecimal, such as 00112233, but got: " +
+                      options.ocsp_nonce);
+  }
+  out.question.answers_nonce = *nonce;
+  return {};
+}
+
+Outcome<void> read_policy(const EvidenceOptions& options, Asked& out) {
+  if (options.policy.empty()) return {};
+  DAYMARK_TRY(const std::string text, read_text(options.policy, evidence::policy_size_max));
+  DAYMARK_TRY(out.policy, evidence::read_policy(text, options.policy));
+  out.question.policy = &out.policy;
+  return {};
+}
+
+/// `out` has the time already.
+Outcome<void> read_question(const EvidenceOptions& options, evidence::Question& out) {
+  if (!options.as_of.empty()) {
+    DAYMARK_TRY(out.as_of, time_argument("--as-of", options.as_of));
+  }
+  if (!options.nonce.empty()) {
+    DAYMARK_TRY(out.challenge, challenge_argument("--nonce", options.nonce));
+  }
+  if (!options.chain.empty()) {
+    DAYMARK_TRY(out.chain, read_text(options.chain, evidence::evidence_file_max));
+  }
+  DAYMARK_TRY(out.key, read_key(options.key));
+  DAYMARK_CHECK(read_tpm_files(options.tpm, out));
+  return read_governor_options(options.governor, out.governor);
+}
+
+using Verdicts = std::vector<evidence::EvidenceVerdict>;
+
+/// Prints verdicts as they come, so that ten thousand files take no more memory than one. Only an
+/// attestation result, which is one document over all, is kept until the end.
+class VerdictPrinter {
+ public:
+  VerdictPrinter(const EvidenceOptions& options, const Session& session, UnixMillis now)
+      : options_(options), session_(session), now_(now), streams_(options.files.size() > 1) {}
+
+  [[nodiscard]] bool started() const { return started_; }
+
+  [[nodiscard]] bool all_genuine() const { return all_genuine_; }
+
+  void take(Verdicts verdicts) {
+    for (const evidence::EvidenceVerdict& one : verdicts)
+      all_genuine_ = all_genuine_ && one.verdict == evidence::Verdict::genuine;
+    if (options_.ear) {
+      std::ranges::move(verdicts, std::back_inserter(kept_));
+    } else if (streams_) {
+      for (const evidence::EvidenceVerdict& one : verdicts)
+        print_one(one);
+    } else {
+      session_.print_text(evidence::to_json(verdicts), text_of(verdicts));
+    }
+    started_ = true;
+  }
+
+  void finish() const {
+    if (options_.ear) {
+      const auto form = options_.ear_draft ? evidence::EarForm::draft : evidence::EarForm::veraison;
+      const std::string ear = evidence::to_ear(kept_, now_, form);
+      session_.print_text(ear, ear + "\n");
+    } else if (streams_ && session_.json()) {
+      session_.print_text("]}", "");
+    }
+  }
+
+ private:
+  void print_one(const evidence::EvidenceVerdict& verdict) {
+    const std::string json = evidence::to_json({&verdict, 1});
+    session_.print_text((printed_++ == 0 ? "{\"items\": [" : ",") + json, text_of({verdict}));
+  }
+
+  [[nodiscard]] std::string text_of(const Verdicts& verdicts) const {
+    std::string out;
+    for (const auto& verdict : verdicts)
+      out += evidence::to_text(verdict, session_.language());
+    return out;
+  }
+
+  const EvidenceOptions& options_;
+  const Session& session_;
+  UnixMillis now_;
+  bool streams_;
+  bool started_ = false;
+  bool all_genuine_ = true;
+  std::size_t printed_ = 0;
+  Verdicts kept_;
+};
+
+/// As somebody named it; --kind tpm stands for all that concerns one.
+std::optional<evidence::EvidenceKind> kind_asked(const std::string& name, ByteView content) {
+  using enum evidence::EvidenceKind;
+  if (name.empty()) return std::nullopt;
+  if (name == "governor") return governor;
+  if (name == "token") return token;
+  const auto seen = evidence::kind_of(content);
+  if (name == "nvidia") return seen == references ? references : nvidia;
+  return seen == activation || seen == host ? seen : tpm;
+}
+
+Outcome<Verdicts> judge(const evidence::Verifier& verifier, const std::string& file,
+                        const std::string& kind, const evidence::Question& question) {
+  DAYMARK_TRY(auto written, read_file(file, evidence::evidence_file_max));
+  const auto content = evidence::unwrapped(std::move(written));
+  auto out = verifier.verify({file, content, kind_asked(kind, content)}, question);
+  if (out || out.error().error.code != errc::challenge_report) return out;
+  return refuse(
+      errc::usage_wrong, "--nonce",
+      "--nonce must be 32 bytes (64 hexadecimal digits) for an NVIDIA attestation report.");
+}
+
+/// A file that can't be judged, among others that can.
+Verdicts unjudged(const std::string& file, Error reason, UnixMillis as_of) {
+  evidence::EvidenceVerdict out;
+  out.file = file;
+  out.reason = reason;
+  out.genuine = {evidence::Finding::failed, reason};
+  out.as_of = as_of;
+  return {out};
+}
+
+Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& session) {
+  DAYMARK_TRY(const auto verifier, evidence::Verifier::create());
+  Asked asked;
+  DAYMARK_CHECK(read_references(options, verifier.references(), asked));
+  DAYMARK_CHECK(read_answers(options, asked));
+  DAYMARK_CHECK(read_policy(options, asked));
+  const UnixMillis now = session.clock()->now();
+  asked.question.as_of = now;
+  DAYMARK_CHECK(read_question(options, asked.question));
+  VerdictPrinter printer(options, session, now);
+  for (const std::string& file : options.files) {
+    auto verdicts = judge(verifier, file, options.kind, asked.question);
+    // Wrong use strikes at the first file; later ones must not spoil what was printed.
+    const bool alone = options.files.size() == 1 || !printer.started();
+    if (!verdicts && alone) return std::unexpected(verdicts.error());
+    printer.take(verdicts ? *std::move(verdicts)
+                          : unjudged(file, verdicts.error().error, asked.question.as_of));
+  }
+  printer.finish();
+  return exit_of(printer.all_genuine());
+}
+
+Outcome<Exit> explain(const std::string& file, const Session& session) {
+  DAYMARK_TRY(auto written, read_file(file, evidence::evidence_file_max));
+  const auto content = evidence::unwrapped(std::move(written));
+  DAYMARK_TRY(const evidence::Explanation words, about(evidence::explain_any(content), file));
+  session.print_text(evidence::explanation_json(words), evidence::explanation_text(words));
+  return Exit::success;
+}
+
+void add_verify(CLI::App& family, Session& session) {
+  auto options = std::make_shared<EvidenceOptions>();
+  CLI::App* command =
+      family.add_subcommand("verify", "Verify attestation reports and reference values offline");
+  command
+      ->add_option("file", options->files,
+                   "Files to verify: an NVIDIA report (raw, hexadecimal or JSON array), reference "
+                   "values (XML), a TPM statement, a host description (JSON), an attestation token "
+                   "(COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a governor's "
+                   "attestation (EAT, with or without its submodules)")
+      ->required();
+  command
+      ->add_option("--kind", options->kind,
+                   "Kind of evidence: nvidia, tpm, host, token or governor (default: detected from "
+                   "the file)")
+      ->check(CLI::IsMember({"nvidia", "tpm", "host", "token", "governor"}));
+  command->add_option("--chain", options->chain, "Certificate chain (PEM, leaf first)");
+  command->add_option("--rim", options->references,
+                      "Reference values (SWID XML, or signed CoRIM); repeatable");
+  command->add_option(
+      "--key", options->key,
+      "Public key of the signer of the attestation token or governor's attestation (PEM or JWK)");
+  command->add_option("--rim-key", options->rim_key,
+                      "Public key of the CoRIM's signer (PEM or JWK)");
+  command->add_option("--ocsp", options->answers,
+                      "OCSP revocation response (DER or base64); repeatable");
+  command->add_option("--ocsp-nonce", options->ocsp_nonce,
+                      "The nonce that was sent in the OCSP requests (hexadecimal)");
+  command->add_option("--nonce", options->nonce,
+                      "The nonce that you sent to the device as a challenge (hexadecimal)");
+  command->add_option(
+      "--as-of", options->as_of,
+      "Check the validity of certificates, OCSP responses and signers at this time (RFC 3339)");
+  command->add_option("--policy", options->policy, "Policy file that lists what you accept (JSON)");
+  add_tpm_options(*command, options->tpm);
+  add_governor_options(*command, options->governor);
+  CLI::Option* const ear =
+      command->add_flag("--ear", options->ear, "Print an attestation result (EAR, unsigned JSON)");
+  command
+      ->add_flag("--ear-draft", options->ear_draft,
+                 "With --ear, use the field names of the current IETF draft instead of those of "
+                 "Veraison's releases")
+      ->needs(ear);
+  command->footer(
+      "Example: daymark evidence verify report.hex --chain chain.pem --rim driver.xml "
+      "--rim vbios.xml --as-of 2025-08-21T12:00:00Z");
+  session.on_run(*command, [options, &session] { return verify_evidence(*options, session); });
+}
+
+void add_explain(CLI::App& family, Session& session) {
+  auto file = std::make_shared<std::string>();
+  CLI::App* command =
+      family.add_subcommand("explain",
+                            "Print every field of an evidence file: a governor's attestation, a "
+                            "report, an attestation token, a CoRIM, reference values, an OCSP "
+                            "response, or a TPM statement, key, signature or event log");
+  command->add_option("file", *file, "File to decode; its contents are not verified")->required();
+  command->footer("Example: daymark evidence explain report.hex");
+  session.on_run(*command, [file, &session] { return explain(*file, session); });
+}
+
+}  // namespace
+
+void add_evidence(CLI::App& app, Session& session) {
+  CLI::App* family =
+      app.add_subcommand("evidence", "Verify and inspect attestation evidence from devices");
+  family->require_subcommand(1);
+  add_verify(*family, session);
+  add_explain(*family, session);
+  add_evidence_nonce(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,34 @@
+// Options of `daymark evidence verify` for a governor's attestation with its submodules, and
+// `daymark evidence nonce`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/commands.h"
+
+#include "daymark/evidence/question.h"
+
+namespace daymark::cli {
+
+struct GovernorFiles {
+  std::string chip;                           ///< id, hexadecimal
+  std::string submodule_key;                  ///< who signed tokens among the submodules
+  std::string age;                            ///< "10m"
+  std::vector<std::string> submodule_nonces;  ///< NAME=HEX
+};
+
+/// A challenge as somebody typed it. Errors: errc::usage_wrong.
+[[nodiscard]] Outcome<evidence::Challenge> challenge_argument(const std::string& option,
+                                                              const std::string& text);
+
+void add_governor_options(CLI::App& command, GovernorFiles& files);
+
+/// Puts what the options say into the question. Errors: errc::usage_wrong, those of reading a key.
+[[nodiscard]] Outcome<void> read_governor_options(const GovernorFiles& files,
+                                                  evidence::GovernorQuestion& question);
+
+/// What the evidence of a submodule has to answer.
+void add_evidence_nonce(CLI::App& family, Session& session);
+
+}  // namespace daymark::cli

@@ -1,0 +1,110 @@
+#include "fleet/census.h"
+
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "common/data_files.h"
+#include "fleet/folder.h"
+#include "fleet/records.h"
+
+#include "daymark/base/file.h"
+#include "daymark/inventory/census/census_print.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct CensusOptions {
+  AuthorityAccess authority;
+  std::string at;
+  std::string within = "7d";
+  double yearly_percent = 0;  ///< 0: that of the data
+  std::string csv;
+  std::string html;
+  std::size_t rows = 20;
+  bool keep = false;
+  bool places = false;
+};
+
+/// So many chips are asked about one by one where nobody says so: it takes a few seconds.
+constexpr std::size_t places_asked = 256;
+
+Outcome<census::FailureRate> rate_of(const CensusOptions& options) {
+  constexpr double whole = 100;
+  if (options.yearly_percent > 0) return census::known_rate(options.yearly_percent / whole);
+  const std::string file = data_path("fleet/failures.csv");
+  DAYMARK_TRY(const std::string table, read_text(file));
+  return census::read_failure_rate(table, file);
+}
+
+Outcome<void> write_files(const CensusOptions& options, const census::Census& census,
+                          Language language) {
+  if (!options.csv.empty()) DAYMARK_CHECK(write_text(options.csv, census::to_csv(census)));
+  if (!options.html.empty())
+    DAYMARK_CHECK(write_text(options.html, census::to_page(census, language)));
+  return {};
+}
+
+Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) {
+  census::CensusInput input;
+  input.at = session.clock()->now();
+  if (!options.at.empty()) {
+    DAYMARK_TRY(input.at, time_argument("--at", options.at));
+  }
+  DAYMARK_TRY(input.within, duration_argument("--within", options.within));
+  DAYMARK_TRY(input.rate, rate_of(options));
+  DAYMARK_TRY(const std::vector<census::List> lists, read_fleet_lists());
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  DAYMARK_TRY(census::Custody custody, read_custody(client));
+  const bool asks_places = options.places || custody.chips.size() <= places_asked;
+  if (asks_places) DAYMARK_CHECK(find_torn_keys(client, custody));
+  DAYMARK_TRY(const auto last, read_last_census(input.at));
+  input.lists = lists;
+  input.custody = &custody;
+  input.last = last ? &*last : nullptr;
+  const census::Census census = census::take_census(input);
+  DAYMARK_CHECK(write_files(options, census, session.language()));
+  std::string notes;
+  if (!asks_places)
+    notes = "Beacon measurements were not checked. Add --locations to check them.\n";
+  if (options.keep) {
+    DAYMARK_TRY(const std::string file, write_census(census::kept_of(census)));
+    notes += "Saved as the baseline for the next census: " + file + "\n";
+  }
+  const bool json = session.json();
+  session.print_text(json ? census::to_json(census) : "",
+                     json ? "" : census::to_text(census, options.rows) + notes);
+  return exit_of(census.is_normal());
+}
+
+}  // namespace
+
+void add_fleet_census(CLI::App& family, Session& session) {
+  auto options = std::make_shared<CensusOptions>();
+  CLI::App* command = family.add_subcommand(
+      "census", "Count the GPUs that are listed, enrolled, attested, silent or missing");
+  command->add_option("--at", options->at,
+                      "Take the census as of this time (RFC 3339; default: now)");
+  command
+      ->add_option("--within", options->within,
+                   "Maximum age of a GPU's latest attestation before the GPU counts as silent")
+      ->capture_default_str();
+  command->add_flag("--keep", options->keep, "Save this census as the baseline for the next one");
+  command
+      ->add_option(
+          "--yearly-failures", options->yearly_percent,
+          "Expected percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
+      ->check(CLI::Range(0.001, 100.0));
+  command->add_flag("--locations,--places", options->places,
+                    "Use beacon measurements to find keys that are in two locations, even in a "
+                    "fleet of more than 256 GPUs (checks about 100 GPUs per second)");
+  command->add_option("--rows", options->rows, "Maximum number of GPUs to list by name")
+      ->capture_default_str();
+  command->add_option("--csv", options->csv, "Also write all GPUs to this CSV file");
+  command->add_option("--html", options->html, "Also write a report to this HTML file");
+  add_authority_options(*command, options->authority,
+                        "URL of the authority (default: the one started by `daymark up`)");
+  command->footer("Example: daymark fleet census --keep --csv december.csv --html december.html");
+  session.on_run(*command, [options, &session] { return count_fleet(*options, session); });
+}
+
+}  // namespace daymark::cli

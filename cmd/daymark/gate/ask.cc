@@ -1,0 +1,138 @@
+// daymark gate ask, gate levels.
+#include "gate/ask.h"
+
+#include <algorithm>
+
+#include "common/home.h"
+#include "pod/setting.h"
+#include <fmt/format.h>
+
+#include "daymark/gate/cluster/quota_check.h"
+#include "daymark/base/errors.h"
+#include "daymark/gate/levels.h"
+#include "daymark/node/installation/directory.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct AskOptions {
+  admission::Question question;
+  std::string gate;  ///< whose worth a refusal tells
+};
+
+std::vector<std::string> gate_names() {
+  std::vector<std::string> out;
+  out.reserve(gate::gate_levels().size());
+  for (const gate::GateLevel& level : gate::gate_levels())
+    out.emplace_back(level.name);
+  return out;
+}
+
+std::string worth_of(std::string_view gate_name) {
+  const auto found = std::ranges::find(gate::gate_levels(), gate_name, &gate::GateLevel::name);
+  return found == gate::gate_levels().end() ? "" : gate::level_note(found->kind);
+}
+
+Outcome<Exit> answer_question(const AskOptions& options, const Session& session) {
+  DAYMARK_TRY(const admission::Ask ask, home_ask(session));
+  const Outcome<void> asked = ask(options.question);
+  if (asked) {
+    session.print({{"verdict", "permitted"}, {"level", "L1"}}, "permitted");
+    return Exit::success;
+  }
+  const Failure& why = asked.error();
+  nlohmann::ordered_json answer{{"verdict", "refused"},
+                                {"reason", error_json(why.error.code, session.language())},
+                                {"level", "L1"}};
+  std::string text = describe(why, session.language());
+  if (!options.gate.empty()) {
+    answer["note"] = worth_of(options.gate);
+    text.append(" ").append(worth_of(options.gate));
+  }
+  session.print(answer, text);
+  return Exit::negative;
+}
+
+Outcome<Exit> show_levels(const Session& session) {
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  std::string text;
+  for (const gate::GateLevel& level : gate::gate_levels()) {
+    list.push_back({{"gate", level.name},
+                    {"level", "L1"},
+                    {"holds", level.holds},
+                    {"gone_round_by", level.round},
+                    {"seen_by", level.seen}});
+    text += fmt::format("{}: {}\n  bypassed by: {}\n  detected by: {}\n", level.name, level.holds,
+                        level.round, level.seen);
+  }
+  text.pop_back();
+  session.print({{"gates", list}}, text);
+  return Exit::success;
+}
+
+}  // namespace
+
+Outcome<std::vector<admission::ChipDoor>> home_chips() {
+  DAYMARK_TRY(const auto home, home_context());
+  if (!home) {
+    return refuse(errc::usage_wrong, "gate",
+                  "Run `daymark up` first. There is no installation in " + home_folder());
+  }
+  const installation::Folder folder(home_folder());
+  std::vector<admission::ChipDoor> out;
+  out.reserve(home->chips.size());
+  for (const installation::ContextChip& chip : home->chips)
+    out.push_back({chip.name, chip.governor, folder.state(chip.name)});
+  return out;
+}
+
+Outcome<admission::Ask> home_ask(const Session& session) {
+  DAYMARK_TRY(std::optional<PodSetting> pods, read_pod_setting());
+  Outcome<std::vector<admission::ChipDoor>> chips = home_chips();
+  // A head node governs no chips.
+  const bool has_none = !chips && chips.error().error.code == errc::usage_wrong;
+  if (pods && has_none) chips = std::vector<admission::ChipDoor>();
+  if (!chips) return std::unexpected(chips.error());
+  return [chips = *std::move(chips), pods = std::move(pods),
+          clock = std::shared_ptr<Clock>(session.clock())](
+             const admission::Question& question) -> Outcome<void> {
+    if (!pods) return admission::ask_chips(question, chips);
+    DAYMARK_TRY(const admission::PodClient client, pod_client_of(*pods));
+    const admission::RegisterOutage outage = home_outage(*clock);
+    return admission::ask_with_pods(question, chips, client, &outage);
+  };
+}
+
+void add_gate_ask(CLI::App& family, Session& session) {
+  auto options = std::make_shared<AskOptions>();
+  admission::Question* const question = &options->question;
+  CLI::App* command =
+      family.add_subcommand("ask", "Check whether this machine's GPUs would permit a job");
+  command
+      ->add_option("--chips", question->chips, "Number of GPUs that the job uses across all hosts")
+      ->capture_default_str();
+  command
+      ->add_option("--here", question->chips_here,
+                   "Number of the job's GPUs on this host. Use 0 for a job that will start later")
+      ->capture_default_str();
+  command
+      ->add_option("--class", question->job_class, "Job class that the job declares, from 0 to 31")
+      ->check(CLI::Range(0, 31));
+  command->add_option("--job", question->job, "The scheduler's name for the job");
+  command->add_flag(
+      "--may-share", question->may_share,
+      "Also count GPUs that are running another job, because the caller knows which are free");
+  command->add_flag("--queued", question->is_queued,
+                    "Treat the job as queued, and don't add running jobs to its GPU count");
+  command->add_option("--gate", options->gate, "Add a note on this gate's limits to a refusal")
+      ->check(CLI::IsMember(gate_names()));
+  command->footer("Example: daymark gate ask --chips 16 --here 8");
+  session.on_run(*command, [options, &session] { return answer_question(*options, session); });
+  CLI::App* levels =
+      family.add_subcommand("levels", "Show what each gate enforces and how it can be bypassed");
+  levels->footer("Example: daymark gate levels");
+  session.on_run(*levels, [&session] { return show_levels(session); });
+}
+
+}  // namespace daymark::cli

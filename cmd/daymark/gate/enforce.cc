@@ -1,0 +1,202 @@
+#include "gate/enforce.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "gate/ask.h"
+#include "gate/enforce_show.h"
+#include "common/home.h"
+#include "pod/site.h"
+
+#include "daymark/agent/last_state.h"
+#include "daymark/agent/transport.h"
+#include "daymark/base/file.h"
+#include "daymark/base/log.h"
+#include "daymark/crypto/random.h"
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/net/signals.h"
+#include "daymark/gate/permits/enforcement_loop.h"
+#include "daymark/gate/permits/errors.h"
+
+namespace daymark::cli {
+
+namespace {
+
+/// Governors answer within milliseconds; whoever waits longer holds up all jobs.
+constexpr Millis governor_patience = seconds(2);
+
+struct EnforceOptions {
+  std::vector<std::string> slices;
+  std::vector<std::string> devices;
+  std::string settings;
+  std::string notes = node::default_notes_folder;
+  bool pin_only = false;
+  bool off = false;
+  bool show = false;
+};
+
+/// Where systemd and Kubernetes put services, sessions, containers and pods.
+constexpr std::array usual_slices{"system.slice", "user.slice", "machine.slice", "kubepods.slice",
+                                  "kubepods"};
+
+/// Folders of the slices that are named, or of the usual ones that are here.
+Outcome<std::vector<std::string>> slices_of(const EnforceOptions& options) {
+  std::vector<std::string> out;
+  for (const std::string& name : options.slices) {
+    DAYMARK_TRY(out.emplace_back(), enforce::find_group(name));
+  }
+  if (!out.empty()) return out;
+  for (const char* const name : usual_slices)
+    if (Outcome<std::string> found = enforce::find_group(name)) out.push_back(*std::move(found));
+  if (out.empty()) return refuse(errc::permits_slices, egress::find_group_root());
+  return out;
+}
+
+/// The installation may have none; a file that somebody names is there.
+Outcome<permits::GateSettings> settings_of(const EnforceOptions& options,
+                                           const installation::Folder& folder) {
+  if (options.settings.empty()) return permits::read_gate_settings(folder.gate_settings());
+  DAYMARK_TRY(const std::string text, read_text(options.settings));
+  return permits::parse_gate_settings(text, options.settings);
+}
+
+/// Those that are named, or all accelerators.
+Outcome<std::vector<enforce::DeviceNumber>> guarded_devices(const EnforceOptions& options) {
+  if (options.devices.empty()) return enforce::accelerator_devices();
+  std::vector<enforce::DeviceNumber> out;
+  for (const std::string& name : options.devices) {
+    DAYMARK_TRY(out.emplace_back(), enforce::parse_device(name));
+  }
+  return out;
+}
+
+std::vector<permits::ChipDoor> doors_of(const std::vector<admission::ChipDoor>& chips) {
+  std::vector<permits::ChipDoor> out;
+  out.reserve(chips.size());
+  for (const admission::ChipDoor& chip : chips) {
+    out.push_back({chip.name, agent::socket_transport(chip.socket, governor_patience),
+                   admission::observed_last(chip.state_file),
+                   [file = chip.state_file] { return agent::was_absent(file); }});
+  }
+  return out;
+}
+
+Outcome<enforce::GateSettings> kernel_settings(const EnforceOptions& options,
+                                               const std::vector<permits::ChipDoor>& chips) {
+  enforce::GateSettings out;
+  DAYMARK_TRY(out.devices, guarded_devices(options));
+  out.starts_open = std::ranges::all_of(chips, &permits::ChipDoor::observed_last);
+  return out;
+}
+
+void tell_journal(const permits::GateNote& note) {
+  using enum permits::GateEvent;
+  const bool is_worse = note.event == refused || note.event == ended || note.event == frozen ||
+                        note.event == killed || note.event == trouble;
+  write_log(is_worse ? LogLevel::warning : LogLevel::info, "gate", permits::to_words(note));
+}
+
+/// What took the gate off, or a driver that was loaded since, has it for seconds.
+Outcome<void> hold_gate(enforce::KernelGate& gate, const EnforceOptions& options) {
+  if (options.devices.empty()) DAYMARK_CHECK(gate.guard(enforce::accelerator_devices()));
+  DAYMARK_TRY(const std::size_t again, gate.hold());
+  if (again > 0) {
+    write_log(LogLevel::warning, "gate",
+              "the gate had been detached from a slice and was attached again");
+  }
+  return {};
+}
+
+Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
+  // At boot, before the service that makes an installation ran, there may be none.
+  const auto chips = home_chips();
+  DAYMARK_TRY(
+      const enforce::GateSettings how,
+      kernel_settings(options, chips ? doors_of(*chips) : std::vector<permits::ChipDoor>{}));
+  DAYMARK_CHECK(enforce::pin_gate(how));
+  session.print({{"pinned", how.pins + "/program"}}, "pinned: " + how.pins + "/program");
+  return Exit::success;
+}
+
+Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session) {
+  const installation::Folder folder(home_folder());
+  DAYMARK_TRY(const std::vector<admission::ChipDoor> chips, home_chips());
+  permits::EnforcingOptions how;
+  how.folder = folder;
+  DAYMARK_TRY(how.settings, settings_of(options, folder));
+  DAYMARK_TRY(how.slices, slices_of(options));
+  how.root = egress::find_group_root();
+  how.places.notes = options.notes;
+  // Before any thread begins, which would take the signals as they come.
+  std::stop_source ending;
+  const net::StopSignals signals([&] { ending.request_stop(); });
+  permits::EnforcingPeers peers;
+  peers.chips = doors_of(chips);
+  DAYMARK_TRY(enforce::GateSettings kernel, kernel_settings(options, peers.chips));
+  kernel.groups = how.slices;
+  for (const enforce::DeviceNumber device : kernel.devices) {
+    const bool is_any = device.minor == enforce::any_minor;
+    how.guarded.push_back({{device.major, is_any ? 0 : device.minor}, is_any});
+  }
+  DAYMARK_TRY(const std::unique_ptr<enforce::KernelGate> gate, enforce::KernelGate::open(kernel));
+  permits::MachineWork work;
+  const std::unique_ptr<Clock> clock = session.clock();
+  crypto::SystemRandom random;
+  peers.gate = gate.get();
+  peers.work = &work;
+  peers.clock = clock.get();
+  peers.random = &random;
+  peers.tell = tell_journal;
+  DAYMARK_TRY(const std::unique_ptr<SiteCount> site, SiteCount::open(*clock));
+  peers.count = site->count();
+  peers.hold = [&] {
+    site->repeat();
+    return hold_gate(*gate, options);
+  };
+  DAYMARK_CHECK(permits::keep_permits(how, std::move(peers), ending.get_token()));
+  return Exit::success;
+}
+
+Outcome<Exit> run_enforce(const EnforceOptions& options, const Session& session) {
+  if (options.show) return show_gate(options.slices, session);
+  if (options.off) return remove_gate(options.slices, session);
+  return options.pin_only ? pin(options, session) : enforce_gate(options, session);
+}
+
+}  // namespace
+
+void add_gate_enforce(CLI::App& family, Session& session) {
+  auto options = std::make_shared<EnforceOptions>();
+  CLI::App* command = family.add_subcommand(
+      "enforce", "Run the kernel gate (eBPF), which lets only permitted jobs open GPUs");
+  command->add_option("--slice", options->slices,
+                      "The cgroups to guard, including their descendants (default: those of "
+                      "services, sessions, containers and Kubernetes pods)");
+  command->add_option("--devices", options->devices,
+                      "Devices to guard, such as 195:* or /dev/nvidia0 (default: all GPUs)");
+  command->add_option("--settings", options->settings,
+                      "JSON file that sets what happens to jobs without a permit (default: the "
+                      "installation's gate.json)");
+  command
+      ->add_option("--jobs", options->notes,
+                   "Directory in which the scheduler's prolog records running jobs")
+      ->envname("DAYMARK_JOBS")
+      ->capture_default_str();
+  CLI::Option* pin_only = command->add_flag(
+      "--pin-only", options->pin_only,
+      "Only load and pin the eBPF program, so that systemd can attach it to slices");
+  CLI::Option* off = command->add_flag("--off", options->off, "Remove the gate from the kernel");
+  command
+      ->add_flag("--show", options->show,
+                 "Show the guarded devices and cgroups, and the jobs that have a permit")
+      ->excludes(pin_only)
+      ->excludes(off);
+  off->excludes(pin_only);
+  command->footer("Example: daymark gate enforce --slice user.slice");
+  session.on_run(*command, [options, &session] { return run_enforce(*options, session); });
+}
+
+}  // namespace daymark::cli

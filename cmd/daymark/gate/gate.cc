@@ -1,0 +1,26 @@
+// daymark gate: programs under the chip's permits, and what else asks before work starts.
+#include "common/commands.h"
+#include "gate/approve.h"
+#include "gate/ask.h"
+#include "gate/container.h"
+#include "gate/enforce.h"
+#include "gate/holders.h"
+#include "gate/run.h"
+#include "gate/webhook.h"
+
+namespace daymark::cli {
+
+void add_gate(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "gate", "Enforce licence limits on programs, containers and scheduler jobs");
+  family->require_subcommand(1);
+  add_gate_run(*family, session);
+  add_gate_approve(*family, session);
+  add_gate_ask(*family, session);
+  add_gate_enforce(*family, session);
+  add_gate_holders(*family, session);
+  add_gate_container(*family, session);
+  add_gate_webhook(*family, session);
+}
+
+}  // namespace daymark::cli

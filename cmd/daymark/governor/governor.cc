@@ -1,0 +1,179 @@
+// daymark governor run, reseal: the enforcement core of one chip, and its key's seal.
+#include <chrono>
+#include <utility>
+
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "common/chip_peak.h"
+#include "common/commands.h"
+#include "common/stop_flag.h"
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/file.h>
+
+#include "daymark/agent/agent.h"
+#include "daymark/agent/agent_metrics.h"
+#include "daymark/agent/firmware_process.h"
+#include "daymark/agent/governor_process.h"
+#include "daymark/agent/meter.h"
+#include "daymark/agent/transport.h"
+#include "daymark/authority/several_authorities.h"
+#include "daymark/base/file.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/base/log.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/crypto/random.h"
+#include "daymark/net/descriptor.h"
+#include "daymark/net/signals.h"
+#include "daymark/net/unix_socket.h"
+#include "daymark/tpm/exchange.h"
+#include "daymark/usage/account.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct GovernorRunOptions {
+  agent::GovernorOptions governor;
+  std::string maker_file;
+  double peak_tera_ops = 989.4;
+  std::string chip;
+  std::string firmware;
+};
+
+/// The same core as the firmware of a simulated machine.
+Outcome<Exit> run_firmware(const GovernorRunOptions& options) {
+  agent::FirmwareOptions firmware;
+  firmware.machine.folder = options.governor.folder;
+  firmware.machine.image = options.firmware;
+  firmware.machine.page = {options.governor.maker, options.governor.peak};
+  firmware.socket = options.governor.socket;
+  DAYMARK_TRY(agent::FirmwareProcess process, agent::FirmwareProcess::open(firmware));
+  const net::StopSignals signals([&] { process.stop(); });
+  fmt::print("governor: chip {} at {} (firmware in a simulated machine, level L1)\n",
+             to_hex(crypto::chip_id(process.chip_key()).view()), options.governor.socket);
+  std::fflush(stdout);
+  DAYMARK_CHECK(process.run());
+  return Exit::success;
+}
+
+Outcome<Exit> run_governor(GovernorRunOptions options, const Session& session) {
+  DAYMARK_TRY(const crypto::PublicKeys maker, crypto::read_public_keys(options.maker_file));
+  options.governor.maker = maker.sign;
+  usage::AccountOptions account;
+  account.peak_tera_ops = options.peak_tera_ops;
+  if (!options.chip.empty()) {
+    DAYMARK_TRY(account.peak_tera_ops, highest_peak(options.chip));
+  }
+  options.governor.peak = usage::ledger_peak(account);
+  if (!options.firmware.empty()) return run_firmware(options);
+  const std::unique_ptr<Clock> clock = session.clock();
+  crypto::SystemRandom random;
+  DAYMARK_TRY(agent::GovernorProcess process,
+              agent::GovernorProcess::open(options.governor, *clock, random));
+  const net::StopSignals signals([&] { process.stop(); });
+  const std::string tpm = process.tpm_name().empty()
+                              ? ""
+                              : process.tpm_name() + ", key sealed to the TPM and held in memory, ";
+  fmt::print("governor: chip {} at {} (host process, {}level L{})\n",
+             to_hex(crypto::chip_id(process.chip_key()).view()), options.governor.socket, tpm,
+             static_cast<unsigned>(process.level()));
+  if (!tpm.empty()) {
+    fmt::print(
+        "governor: before you update dbx, shim or the Secure Boot keys, run `daymark governor "
+        "reseal --governor {}`. Otherwise the key can't be unsealed after the reboot.\n",
+        options.governor.socket);
+  }
+  std::fflush(stdout);
+  process.run();
+  return Exit::success;
+}
+
+struct ResealOptions {
+  std::string governor;
+  std::string spare;
+};
+
+Outcome<Exit> reseal(const ResealOptions& options, const Session& session) {
+  auto client = std::make_shared<net::FrameClient>(options.governor);
+  const governor::Transport transport = [client](ByteView request) {
+    return client->call(request);
+  };
+  if (!options.spare.empty()) {
+    DAYMARK_TRY(const std::vector<Byte> file, tpm::ask_spare(transport));
+    DAYMARK_CHECK(write_new_file(options.spare, file, FileMode::secret));
+    session.print({{"spare", options.spare}},
+                  fmt::format("{}: copy this file to chip.tpm in the governor's directory to "
+                              "unseal the key in any boot state.\nStore it on another machine. "
+                              "Anyone with both this file and this machine can obtain the key.\n",
+                              options.spare));
+    return Exit::success;
+  }
+  DAYMARK_TRY(const unsigned resets, tpm::ask_next_boots(transport));
+  session.print(
+      {{"resets", resets}},
+      fmt::format(
+          "The key can be unsealed in any boot state for the next {} resets. Update and reboot "
+          "now. The governor seals the key to the new boot state when it next starts.\n",
+          resets));
+  return Exit::success;
+}
+
+void add_reseal(CLI::App& family, Session& session) {
+  auto options = std::make_shared<ResealOptions>();
+  CLI::App* command =
+      family.add_subcommand("reseal",
+                            "Keep the TPM-sealed key usable across an update of dbx, shim or the "
+                            "Secure Boot keys (run this before the update)");
+  command->add_option("--governor", options->governor, "Socket of a governor that uses a TPM")
+      ->required();
+  command->add_option("--spare", options->spare,
+                      "Write a recovery file that can unseal the key after an unplanned update");
+  command->footer("Example: daymark governor reseal --governor g.sock && fwupdmgr update");
+  session.on_run(*command, [options, &session] { return reseal(*options, session); });
+}
+
+}  // namespace
+
+void add_governor(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "governor", "Run the governor, which enforces licences and orders for one GPU");
+  family->require_subcommand(1);
+  auto options = std::make_shared<GovernorRunOptions>();
+  CLI::App* command =
+      family->add_subcommand("run", "Run a governor as a process on the host (level L1)");
+  command
+      ->add_option("--dir", options->governor.folder, "Directory for the governor's key and state")
+      ->required();
+  command->add_option("--socket", options->governor.socket, "Path of the socket to listen on")
+      ->required();
+  command->add_option("--maker", options->maker_file, "The maker's public key file")->required();
+  CLI::Option* peak =
+      command
+          ->add_option("--peak-tera-ops", options->peak_tera_ops,
+                       "Peak performance of the GPU, in 10^12 operations per second")
+          ->capture_default_str();
+  command
+      ->add_option("--chip", options->chip,
+                   "Take the peak performance from this catalogue model. An unknown model gets the "
+                   "highest peak in the catalogue")
+      ->excludes(peak);
+  CLI::Option* firmware =
+      command->add_option("--firmware", options->firmware,
+                          "Run this firmware image in QEMU, with its flash storage in --dir");
+  command
+      ->add_option("--tpm", options->governor.tcti,
+                   "TPM 2.0 to use for the counter and attestations (swtpm:… or "
+                   "device:/dev/tpmrm0). The TPM has no Ed25519, so the governor's key is only "
+                   "sealed to it: root can read the key from memory while the governor runs")
+      ->excludes(firmware);
+  command
+      ->add_option("--tpm-counter", options->governor.counter_index,
+                   "TPM NV index of the counter, which is created at the first start")
+      ->capture_default_str();
+  command->footer("Example: daymark governor run --dir g --socket g.sock --maker maker.pub");
+  session.on_run(*command, [options, &session] { return run_governor(*options, session); });
+  add_reseal(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,73 @@
+#include "order/leaf_printer.h"
+
+#include <fmt/format.h>
+
+#include "daymark/base/hex.h"
+
+namespace daymark::cli {
+
+namespace {
+
+/// All that a licence permits.
+nlohmann::ordered_json terms_json(const order::Leaf& leaf) {
+  return {{"not_before", to_rfc3339(leaf.not_before)},
+          {"allowance_teraops", std::to_string(leaf.allowance.value)},
+          {"cluster_max", leaf.cluster_max},
+          {"link_megabytes_per_second", leaf.link_megabytes_per_second},
+          {"fenced", leaf.has_fence},
+          {"program_root", leaf.program_root == Digest{} ? "" : to_hex(leaf.program_root)},
+          {"level_least", leaf.level_least},
+          {"job_classes", leaf.job_classes}};
+}
+
+std::string terms_text(const order::Leaf& leaf) {
+  std::string out = fmt::format(", {} x 10^12 operations, clusters up to {}", leaf.allowance.value,
+                                leaf.cluster_max);
+  if (leaf.link_megabytes_per_second != 0) {
+    out += fmt::format(", links up to {} MB/s", leaf.link_megabytes_per_second);
+  }
+  if (leaf.has_fence) out += ", inside its geofence";
+  if (leaf.program_root != Digest{}) out += ", approved program list " + to_hex(leaf.program_root);
+  if (leaf.level_least != 0) out += fmt::format(", at level L{} or above", leaf.level_least);
+  if (leaf.job_classes != ~std::uint32_t{0})
+    out += fmt::format(", job classes {:#x}", leaf.job_classes);
+  return out;
+}
+
+}  // namespace
+
+LeafPrinter::LeafPrinter(const std::string& file, const Session& session) : session_(session) {
+  const std::string name = nlohmann::json(file).dump();
+  if (session_.json()) fmt::print("{{\"file\": {}, \"leaves\": [", name);
+}
+
+Outcome<void> LeafPrinter::print(const order::Leaf& leaf) {
+  const bool licence = leaf.kind == order::LeafKind::licence;
+  const std::string chip = to_hex(leaf.chip.view());
+  const std::string until = licence ? to_rfc3339(leaf.not_after) : "";
+  if (session_.json()) {
+    nlohmann::ordered_json item{{"chip", chip},
+                                {"kind", licence ? "licence" : "denial"},
+                                {"id", leaf.id},
+                                {"until", until},
+                                {"reason", leaf.denial_reason}};
+    if (licence) item["terms"] = terms_json(leaf);
+    fmt::print("{}\n  {}", count_ == 0 ? "" : ",", item.dump());
+  } else {
+    fmt::print(
+        "{} {} {}{}\n", chip, leaf.id,
+        licence ? "licence until " + until + terms_text(leaf) : "denial: ", leaf.denial_reason);
+  }
+  ++count_;
+  return {};
+}
+
+void LeafPrinter::finish(const std::string& last_line) const {
+  if (session_.json()) {
+    fmt::print("\n], \"count\": {}}}\n", count_);
+  } else {
+    fmt::print("{}\n", last_line);
+  }
+}
+
+}  // namespace daymark::cli

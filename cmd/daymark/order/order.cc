@@ -1,0 +1,464 @@
+// daymark order draft|batch|sign|submit|show: the way of an order to the log.
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "order/batch_view.h"
+#include "common/commands.h"
+#include "order/denials.h"
+#include "order/drafting.h"
+#include "common/home.h"
+#include "order/leaf_printer.h"
+#include "common/order_summary.h"
+#include "common/signers.h"
+#include <fmt/format.h>
+
+#include "daymark/authority/leaf_list.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/order/appeal.h"
+#include "daymark/order/check_order.h"
+#include "daymark/order/content_writer.h"
+#include "daymark/order/describe.h"
+#include "daymark/order/errors.h"
+#include "daymark/order/leaf.h"
+#include "daymark/order/order_file.h"
+
+namespace daymark::cli {
+
+namespace {
+
+Outcome<order::OrderFile> read_order(const std::string& path) {
+  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(path, order::order_file_size_max));
+  return about(order::parse_order_file(bytes), path);
+}
+
+/// A charter from a file, or the one in force at the authority.
+Outcome<std::vector<Byte>> charter_bytes(const std::string& file, const AuthorityAccess& access) {
+  if (!file.empty()) return read_file(file, order::charter_size_max);
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
+  return client.charter();
+}
+
+Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
+  DAYMARK_TRY(const order::OrderFile file, draft_from(options, *session.clock()));
+  DAYMARK_CHECK(write_file(options.out, order::print_order_file(file)));
+  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.out));
+  session.print(
+      {{"order", to_hex(parsed.hash)}, {"file", options.out}},
+      fmt::format("{}: unsigned {} order {}{}", options.out, options.kind, to_hex(parsed.hash),
+                  options.chips.empty() ? ", for the whole fleet" : ""));
+  return Exit::success;
+}
+
+struct BatchOptions {
+  AuthorityAccess authority;
+  std::string terms;
+  std::string out;
+};
+
+Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& terms,
+                          const std::string& out, const Session& session) {
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
+  DAYMARK_TRY(const authority::DraftedBatch drafted, client.draft_batch(terms));
+  DAYMARK_CHECK(write_file(out, drafted.order_file));
+  LeafPrinter printer(out, session);
+  DAYMARK_CHECK(look_at_leaves(client, drafted.content,
+                               [&](const order::Leaf& leaf) { return printer.print(leaf); }));
+  printer.finish(fmt::format(
+      "{}: review every leaf (one licence or denial per GPU), then sign with `daymark order sign`",
+      out));
+  return Exit::success;
+}
+
+Outcome<Exit> batch(const BatchOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::string terms, read_text(options.terms, 1UL << 20));
+  return draft_batch(options.authority, terms, options.out, session);
+}
+
+/// Terms of the command line: everything that is not named is free.
+Outcome<std::string> plain_terms(const DraftOptions& options) {
+  if (options.lasting.empty()) {
+    return refuse(
+        errc::usage_wrong, "--for",
+        "Specify how long the licences last, for example --for 30d, or give a terms file.");
+  }
+  DAYMARK_TRY(const Millis validity, duration_argument("--for", options.lasting));
+  const nlohmann::json terms{{"validity_s", validity.value / 1000},
+                             {"allowance_teraops", options.allowance},
+                             {"cluster_max", options.cluster}};
+  return terms.dump();
+}
+
+/// Licences are drafted by the authority, which knows who asked for one.
+Outcome<Exit> draft(const DraftOptions& options, const Session& session) {
+  if (options.kind != "license") {
+    if (options.terms.empty()) return draft_order(options, session);
+    return refuse(errc::usage_wrong, "terms",
+                  "A terms file can only be used with `daymark order draft license`.");
+  }
+  if (options.terms.empty()) {
+    DAYMARK_TRY(const std::string terms, plain_terms(options));
+    return draft_batch(options.authority, terms, options.out, session);
+  }
+  return batch({options.authority, options.terms, options.out}, session);
+}
+
+struct SignOptions {
+  std::string file;
+  std::vector<std::string> keys;
+  std::string charter;
+  AuthorityAccess authority;
+  bool without_leaves = false;
+};
+
+/// Root and number of the leaves of a licence order; none for other kinds.
+Outcome<std::optional<order::BatchContent>> batch_of(const order::OrderFile& file) {
+  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
+  if (parsed.kind != order::OrderKind::license) return std::optional<order::BatchContent>{};
+  return std::optional(order::BatchContent{parsed.batch_root, parsed.count});
+}
+
+/// Quorum members sign a batch only after seeing all leaves (PROTOCOL §3.2); what is denied, and
+/// by which finding, is returned for their eyes.
+Outcome<std::string> see_leaves(const order::OrderFile& file, const order::Charter& charter,
+                                const SignOptions& options) {
+  DAYMARK_TRY(const auto content, batch_of(file));
+  if (!content || options.without_leaves) return std::string();
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  DenialCheck denials(client, charter);
+  DAYMARK_CHECK(
+      check_leaves(client, *content, [&](const order::Leaf& leaf) { return denials.see(leaf); }));
+  return denials.text();
+}
+
+Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
+  DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
+  DAYMARK_TRY(const auto content, batch_of(file));
+  if (!content) return refuse(errc::order_kind, options.file);
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  LeafPrinter printer(options.file, session);
+  DAYMARK_CHECK(
+      check_leaves(client, *content, [&](const order::Leaf& leaf) { return printer.print(leaf); }));
+  printer.finish(
+      fmt::format("{}: {} leaves, one for each GPU in custody", options.file, content->leaves));
+  return Exit::success;
+}
+
+struct OrderSummary {
+  nlohmann::ordered_json json;
+  std::string text;
+};
+
+/// What the order does and who has signed it; for an amendment also what it changes.
+Outcome<OrderSummary> summary_of(const order::OrderFile& file, const order::Charter& charter,
+                                 const std::string& name, Language language) {
+  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), name));
+  order::OrderView view;
+  view.order = &parsed;
+  view.charter = &charter;
+  view.content = file.content;
+  DAYMARK_TRY(view.signers, about(order::verify_signatures(file, charter), name));
+  OrderSummary out{nlohmann::ordered_json::parse(order::order_to_json(view)),
+                   order::describe_order(view, language)};
+  if (parsed.kind != order::OrderKind::amend) return out;
+  const auto changes = changes_of(charter, file.content);
+  out.json["changes"] = changes_json(changes);
+  out.text += changes_text(changes);
+  return out;
+}
+
+Outcome<Exit> sign(const SignOptions& options, const Session& session) {
+  DAYMARK_TRY(order::OrderFile file, read_order(options.file));
+  DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  DAYMARK_CHECK(order::check_order(file, charter, session.clock()->now()));
+  DAYMARK_TRY(const std::string denials, see_leaves(file, charter, options));
+  Signers signers;
+  for (const std::string& name : options.keys) {
+    DAYMARK_TRY(const auto key, signers.open(name));
+    DAYMARK_CHECK(order::sign_order(file, charter, *key));
+  }
+  DAYMARK_CHECK(write_file(options.file, order::print_order_file(file)));
+  DAYMARK_TRY(const OrderSummary summary,
+              summary_of(file, charter, options.file, session.language()));
+  session.print(
+      {{"file", options.file}, {"signatures", file.signatures.size()}, {"order", summary.json}},
+      fmt::format("{}{}{}: {} signature{}", summary.text, denials, options.file,
+                  file.signatures.size(), file.signatures.size() == 1 ? "" : "s"));
+  return Exit::success;
+}
+
+std::string acceptance_text(const nlohmann::json& answer) {
+  const auto member = [&](const char* name) {
+    const auto value = answer.value(name, nlohmann::json());
+    return value.is_string() ? value.get<std::string>() : value.dump();
+  };
+  std::string out = answer.value("logged_at", nlohmann::json()).is_string()
+                        ? fmt::format("logged as entry {} at {}; takes effect at {}",
+                                      member("index"), member("logged_at"), member("binds_at"))
+                        : "accepted; it takes effect on the quorum's signatures alone and will be "
+                          "logged when the log is available again";
+  if (!answer.value("follows", true)) {
+    out +=
+        "\nChips with a first-edition firmware image will not accept this order. If the fleet has "
+        "any, draft the order again.";
+  }
+  return out;
+}
+
+Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access,
+                     const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(path, order::order_file_size_max));
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
+  DAYMARK_TRY(const std::string answer, client.submit(bytes));
+  DAYMARK_TRY(const nlohmann::json document, about(internal::parse_json(answer), client.url()));
+  if (!document.is_object()) return refuse(errc::json_malformed, client.url());
+  session.print_text(answer, acceptance_text(document));
+  return Exit::success;
+}
+
+bool is_hash(const std::string& text) {
+  return text.size() == 64 && from_hex(text).has_value();
+}
+
+/// The life of an order that the authority holds, one line an event.
+std::string life_text(const nlohmann::json& order) {
+  std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
+  if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
+  for (const auto& event : order.value("life", nlohmann::json::array())) {
+    const bool dated = event.contains("at") && event["at"].is_string();
+    const std::string detail = event.value("detail", "");
+    out += fmt::format("{:20}  {:{}}{}\n", dated ? event["at"].get<std::string>() : "",
+                       event.value("event", ""), detail.empty() ? 0 : 11, detail);
+  }
+  return out;
+}
+
+Outcome<Exit> show_life(const SignOptions& options, const Session& session) {
+  const std::string path = "/orders/" + options.file;
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  DAYMARK_TRY(const std::string body, client.get(path));
+  DAYMARK_TRY(const nlohmann::json order, about(internal::parse_json(body), client.url() + path));
+  session.print_text(body, order.is_object() ? life_text(order) : body);
+  return Exit::success;
+}
+
+struct AppealOptions {
+  std::string order;
+  AuthorityAccess authority;
+  std::string key;
+  std::string text;
+  std::string charter;
+  std::string out;
+};
+
+Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  Signers signers;
+  DAYMARK_TRY(const auto key, signers.open(options.key));
+  order::AppealSource source{charter.fleet, {}, session.clock()->now(), options.text};
+  DAYMARK_TRY(source.order, hex_argument<32>("ORDER", options.order));
+  DAYMARK_TRY(const std::vector<Byte> entry, order::make_appeal(source, *key));
+  DAYMARK_CHECK(about(order::read_appeal_entry(entry), "--text"));
+  if (!options.out.empty()) {
+    DAYMARK_CHECK(about(order::verify_appeal(entry, charter), "--key"));
+    DAYMARK_CHECK(write_file(options.out, entry));
+    session.print({{"file", options.out}}, options.out + ": signed, but not submitted yet");
+    return Exit::success;
+  }
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  DAYMARK_TRY(const std::string answer, client.submit_appeal(entry));
+  DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
+  session.print_text(
+      answer, fmt::format("appeal {}: unless the suspension is confirmed, it ends no later than {}",
+                          said.value("hash", ""), said.value("term", "")));
+  return Exit::success;
+}
+
+Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
+  if (is_hash(options.file)) return show_life(options, session);
+  DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
+  DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  DAYMARK_TRY(const OrderSummary summary,
+              summary_of(file, charter, options.file, session.language()));
+  session.print(summary.json, summary.text);
+  return Exit::success;
+}
+
+void add_firmware_options(CLI::App& command, DraftOptions& options) {
+  command.add_option("--image", options.image, "Image file to approve (firmware orders)");
+  command.add_option("--digest", options.digest,
+                     "SHA-256 of the image, instead of --image (firmware orders)");
+  command.add_option("--version", options.version,
+                     "Version number, which must increase with every image (firmware orders)");
+  command.add_option("--commit", options.commit,
+                     "Source commit that the image was built from (firmware orders)");
+  command.add_option("--attestation", options.attestations,
+                     "Build attestation from `daymark firmware attest`. Give two, from different "
+                     "parties (firmware orders)");
+}
+
+void add_draft(CLI::App& family, Session& session) {
+  auto options = std::make_shared<DraftOptions>();
+  CLI::App* command = family.add_subcommand("draft", "Write an unsigned order");
+  command->add_option("kind", options->kind, "Kind of order")
+      ->required()
+      ->check(CLI::IsMember(
+          {"suspend", "resume", "release", "policy", "firmware", "amend", "transfer", "license"}));
+  command->add_option("terms", options->terms,
+                      "JSON file of licence terms, instead of --for (license orders; see "
+                      "docs/reference/settings.md)");
+  add_authority_options(*command, options->authority,
+                        "URL of the authority, which provides the charter and sequence numbers "
+                        "(default: the local installation's)");
+  command->add_option("--chip", options->chips,
+                      "GPUs that the order applies to (default: the whole fleet; required for "
+                      "release and transfer)");
+  command->add_option("--reason", options->reason, "Reason, visible to all who may read it");
+  CLI::Option* lasting = command->add_option("--for", options->lasting,
+                                             "Duration of the suspension or licences, e.g. 12h");
+  command
+      ->add_option("--cluster", options->cluster,
+                   "Maximum number of GPUs that may work together (license orders)")
+      ->capture_default_str();
+  command
+      ->add_option("--allowance", options->allowance,
+                   "Compute allowance per GPU, in units of 10^12 operations (license orders)")
+      ->capture_default_str();
+  command
+      ->add_option(
+          "--confirms", options->confirms,
+          "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
+      ->excludes(lasting);
+  command
+      ->add_option("--expires", options->expires,
+                   "How long the order may take to reach the log, at most 14d")
+      ->capture_default_str();
+  command->add_option(
+      "--not-before", options->not_before,
+      "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
+  command->add_option("--programs", options->programs,
+                      "List from `daymark gate approve` (policy orders)");
+  command->add_option(
+      "--until", options->until,
+      "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
+  add_firmware_options(*command, *options);
+  command->add_option("--new-charter", options->new_charter, "New charter (amend, transfer)");
+  command->add_option(
+      "--new-owner-key", options->new_owner_key,
+      "The new owner's signing key, which consents to the transfer (transfer orders)");
+  command->add_option("--out", options->out, "Order file to write")->required();
+  command->footer(
+      "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --chip 5c… "
+      "--for 12h --reason 'export review' --out s.order");
+  session.on_run(*command, [options, &session]() -> Outcome<Exit> {
+    for (std::string& chip : options->chips) {
+      DAYMARK_TRY(chip, chip_id_of(chip));
+    }
+    return draft(*options, session);
+  });
+}
+
+void add_batch(CLI::App& family, Session& session) {
+  auto options = std::make_shared<BatchOptions>();
+  CLI::App* command = family.add_subcommand("batch", "Draft licences for every enrolled GPU");
+  command
+      ->add_option("terms", options->terms,
+                   "JSON file of licence terms (see docs/reference/http-api.md)")
+      ->required();
+  add_authority_options(*command, options->authority);
+  command->add_option("--out", options->out, "Order file to write")->required();
+  command->footer("Example: daymark order batch terms.json --authority URL --out batch.order");
+  session.on_run(*command, [options, &session] { return batch(*options, session); });
+}
+
+void add_leaves(CLI::App& family, Session& session) {
+  auto options = std::make_shared<SignOptions>();
+  CLI::App* command =
+      family.add_subcommand("leaves", "Show and verify every licence and denial in a batch");
+  command->add_option("file", options->file, "Order file of the batch")->required();
+  add_authority_options(*command, options->authority);
+  command->footer("Example: daymark order leaves batch.order --authority URL --credential s.cred");
+  session.on_run(*command, [options, &session] { return leaves(*options, session); });
+}
+
+void add_charter_source(CLI::App& command, SignOptions& options) {
+  CLI::Option* file = command.add_option("--charter", options.charter, "Charter file");
+  CLI::Option* url =
+      add_authority_options(command, options.authority,
+                            "URL of the authority to fetch the charter from, instead of --charter");
+  file->excludes(url);
+  command.callback([file, url] {
+    if (file->count() + url->count() == 0) throw CLI::RequiredError("--charter or --authority");
+  });
+}
+
+void add_appeal(CLI::App& family, Session& session) {
+  auto options = std::make_shared<AppealOptions>();
+  CLI::App* command = family.add_subcommand(
+      "appeal", "Appeal against a suspension with a public statement from the owner");
+  command->add_option("order", options->order, "Hash of the suspension order")->required();
+  add_authority_options(*command, options->authority);
+  command->add_option("--key", options->key, std::string("The owner's signing key: ") + signer_help)
+      ->required();
+  command->add_option("--text", options->text, "Text of the appeal, which is public")->required();
+  command->add_option("--charter", options->charter,
+                      "Charter file (default: fetch the charter from the authority)");
+  command->add_option("--out", options->out,
+                      "Write the appeal to this file instead of submitting it. You can submit the "
+                      "file in the console");
+  command->footer(
+      "Example: daymark order appeal 4f… --authority URL --key owner.key --text 'the finding names "
+      "another GPU'");
+  session.on_run(*command, [options, &session] { return appeal(*options, session); });
+}
+
+}  // namespace
+
+void add_order(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand("order", "Draft, sign, submit and inspect orders");
+  family->require_subcommand(1);
+  add_draft(*family, session);
+  add_batch(*family, session);
+  add_leaves(*family, session);
+  add_appeal(*family, session);
+
+  auto signing = std::make_shared<SignOptions>();
+  CLI::App* sign_command = family->add_subcommand("sign", "Add signatures to an order file");
+  sign_command->add_option("file", signing->file, "Order file")->required();
+  sign_command
+      ->add_option("--key", signing->keys, std::string("Signing key (repeatable): ") + signer_help)
+      ->required();
+  add_charter_source(*sign_command, *signing);
+  sign_command->add_flag("--without-leaves", signing->without_leaves,
+                         "Sign a licence batch without checking its licences and denials, because "
+                         "someone else has reviewed them");
+  sign_command->footer("Example: daymark order sign s.order --key owner.key --charter c.charter");
+  sign_command->final_callback(
+      [signing, &session] { session.run([&] { return sign(*signing, session); }); });
+
+  auto path = std::make_shared<std::string>();
+  auto access = std::make_shared<AuthorityAccess>();
+  CLI::App* submit_command = family->add_subcommand(
+      "submit", "Submit a signed order to the authority, which publishes it in the log");
+  submit_command->add_option("file", *path, "Order file")->required();
+  add_authority_options(*submit_command, *access);
+  submit_command->footer("Example: daymark order submit s.order --authority URL");
+  session.on_run(*submit_command,
+                 [path, access, &session] { return submit(*path, *access, session); });
+
+  auto shown = std::make_shared<SignOptions>();
+  CLI::App* show_command =
+      family->add_subcommand("show", "Explain what an order does and who has signed it");
+  show_command->add_option("file", shown->file, "Order file, or the hash of a submitted order")
+      ->required();
+  add_charter_source(*show_command, *shown);
+  show_command->footer("Example: daymark order show s.order --charter fleet.charter");
+  show_command->final_callback(
+      [shown, &session] { session.run([&] { return show_order(*shown, session); }); });
+}
+
+}  // namespace daymark::cli

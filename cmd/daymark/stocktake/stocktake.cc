@@ -1,0 +1,21 @@
+// daymark stocktake: are these accelerators here? A challenge, answers from the hosts, a judgement.
+#include "common/commands.h"
+#include "stocktake/answer.h"
+#include "stocktake/compute.h"
+#include "stocktake/judge.h"
+#include "stocktake/new.h"
+
+namespace daymark::cli {
+
+void add_stocktake(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "stocktake",
+      "Run an inventory audit: check a list of GPUs against the GPUs that are installed");
+  family->require_subcommand(1);
+  add_stocktake_new(*family, session);
+  add_stocktake_answer(*family, session);
+  add_stocktake_judge(*family, session);
+  add_stocktake_compute(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,19 @@
+// The Chinese messages of the stocktake, dossier and catalog commands.
+#pragma once
+
+#include <functional>
+
+#include "common/session.h"
+
+#include "daymark/catalog/phrasebook.h"
+
+namespace daymark::cli {
+
+using catalog::Phrasebook;
+
+[[nodiscard]] Phrasebook audit_phrases(const Session& session);
+
+/// Like Session::on_run, but translates the detail of a failure.
+void on_run_translated(Session& session, CLI::App& command, std::function<Outcome<Exit>()> work);
+
+}  // namespace daymark::cli

@@ -1,0 +1,26 @@
+// daymark twin: supernodes and fleets as models, to ask what a rule would cost and catch.
+#include "common/commands.h"
+#include "twin/collective.h"
+#include "twin/fleet.h"
+#include "twin/licence.h"
+#include "twin/limits.h"
+#include "twin/losses.h"
+#include "twin/step.h"
+#include "twin/timing.h"
+
+namespace daymark::cli {
+
+void add_twin(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "twin", "Estimate what a rule would cost and detect, using a model of a cluster");
+  family->require_subcommand(1);
+  add_twin_collective(*family, session);
+  add_twin_step(*family, session);
+  add_twin_limits(*family, session);
+  add_twin_licence(*family, session);
+  add_twin_timing(*family, session);
+  add_twin_losses(*family, session);
+  add_twin_fleet(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,29 @@
+// What `daymark up` says once everything runs.
+#pragma once
+
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/error_table.h"
+#include "daymark/base/units.h"
+#include "daymark/node/installation/context.h"
+#include "daymark/node/installation/directory.h"
+#include "daymark/node/installation/settings.h"
+
+namespace daymark::cli {
+
+struct UpReport {
+  const installation::Folder& folder;
+  const installation::Settings& settings;
+  const installation::Context& context;
+  UnixMillis limited_from;  ///< 0 where the chips have no licence yet
+  UnixMillis now;
+  bool is_unfair = false;  ///< the charter in force is no trial and fails its check
+  Language language = Language::english;
+};
+
+[[nodiscard]] nlohmann::ordered_json report_json(const UpReport& report);
+[[nodiscard]] std::string report_text(const UpReport& report);
+
+}  // namespace daymark::cli

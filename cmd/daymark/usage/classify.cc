@@ -1,0 +1,95 @@
+#include "usage/classify.h"
+
+#include "common/data_files.h"
+#include <fmt/format.h>
+
+#include "daymark/base/file.h"
+#include "daymark/usage/workload/classify.h"
+#include "daymark/usage/workload/learn.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct ClassifyOptions {
+  std::string file;
+  std::string model;
+};
+
+struct LearnOptions {
+  std::string runs;
+  std::string telemetry = ".";
+  std::string out;
+};
+
+Outcome<Exit> classify(const ClassifyOptions& options, const Session& session) {
+  DAYMARK_TRY(const workload::Model model, workload::load_model(options.model));
+  DAYMARK_TRY(const auto verdicts, workload::classify_file(options.file, model));
+  session.print_text(workload::to_json(verdicts), workload::to_text(verdicts, model));
+  return Exit::success;
+}
+
+/// How the model answers for each run that it has not seen.
+std::string unseen_in_words(const workload::Model& model) {
+  std::string out = fmt::format("{:<16} {:<10} {:>8}  predictions when left out of training\n",
+                                "run", "class", "windows");
+  for (const workload::UnseenRun& run : model.unseen) {
+    out += fmt::format("{:<16} {:<10} {:>8} ", run.name, name_of(run.workload), run.windows);
+    for (std::size_t i = 0; i < run.answers.size(); ++i) {
+      const double share = run.answers.at(i);
+      if (share > 0)
+        out += fmt::format(" {} {:.1f} %", name_of(workload::Workload{i}), share * 100);
+    }
+    out += '\n';
+  }
+  return out;
+}
+
+Outcome<Exit> learn(const LearnOptions& options, const Session& session) {
+  DAYMARK_TRY(const auto runs, workload::read_runs(options.runs, options.telemetry));
+  const std::string today = to_rfc3339(session.clock()->now()).substr(0, 10);
+  const workload::Model model = workload::learn(runs, today);
+  const std::string document = workload::to_json(model);
+  if (!options.out.empty()) DAYMARK_CHECK(write_text(options.out, document));
+  session.print_text(document, unseen_in_words(model));
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_usage_classify(CLI::App& family, Session& session) {
+  auto options = std::make_shared<ClassifyOptions>();
+  options->model = data_path("workload/model.json");
+  CLI::App* command = family.add_subcommand("classify",
+                                            "Estimate whether telemetry shows training, inference, "
+                                            "other computing or none (not a proof)");
+  command
+      ->add_option("file", options->file,
+                   "Telemetry file, in any format that `daymark usage account` reads")
+      ->required();
+  command
+      ->add_option(
+          "--model", options->model,
+          "Model file from `daymark usage learn` (default: the model shipped with Daymark)")
+      ->default_str("");
+  command->footer("Example: daymark usage classify data/telemetry/h100_nanogpt_baseline.csv");
+  session.on_run(*command, [options, &session] { return classify(*options, session); });
+}
+
+void add_usage_learn(CLI::App& family, Session& session) {
+  auto options = std::make_shared<LearnOptions>();
+  CLI::App* command = family.add_subcommand(
+      "learn", "Train a model for `daymark usage classify` on runs whose class you know");
+  command
+      ->add_option("runs", options->runs, "Table of runs, in the format of data/workload/runs.csv")
+      ->required();
+  command
+      ->add_option("--telemetry", options->telemetry,
+                   "Directory that contains the telemetry files named in the table")
+      ->capture_default_str();
+  command->add_option("--out", options->out, "Model file to write");
+  command->footer("Example: daymark usage learn runs.csv --telemetry recordings --out model.json");
+  session.on_run(*command, [options, &session] { return learn(*options, session); });
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,140 @@
+#include "usage/statement.h"
+
+#include <algorithm>
+
+#include "usage/records.h"
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/ledger/errors.h"
+#include "daymark/report/usage_page.h"
+#include "daymark/usage/disclosure_choice.h"
+#include "daymark/usage/ledger_checkpoints.h"
+#include "daymark/usage/statement_columns.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct ReportOptions {
+  StatementShape shape;
+  LabelFiles labels;
+  std::string proof;
+};
+
+usage::StatementOptions asked_by(const StatementShape& shape) {
+  usage::StatementOptions out;
+  for (const usage::StatementColumn& column : usage::statement_columns())
+    out.*column.asked = std::ranges::find(shape.by, column.name) != shape.by.end();
+  out.month = shape.month;
+  return out;
+}
+
+std::vector<std::string> column_names() {
+  std::vector<std::string> out;
+  for (const usage::StatementColumn& column : usage::statement_columns())
+    out.emplace_back(column.name);
+  return out;
+}
+
+/// The series that holds all of a chip's records of the month; null where one of them is lost.
+const usage::AttestedRecords* whole_month(const HomeUsage& home, std::size_t chip,
+                                          const std::string& month) {
+  const auto found = std::ranges::find_if(home.series[chip], [&](const auto& series) {
+    return usage::covers_month(series, usage::month_named(month), home.chips[chip].chip.ledger);
+  });
+  return found == home.series[chip].end() ? nullptr : &*found;
+}
+
+/// What a stranger needs to check the report: its records, what chips signed, and the labels that
+/// the report shows. A chip that lost a record of the month is left out, and named.
+Outcome<void> write_proof(const std::string& file, const HomeUsage& home,
+                          const usage::StatementOptions& options, const Session& session) {
+  std::vector<usage::ShownRecords> shown;
+  for (std::size_t i = 0; i < home.chips.size(); ++i) {
+    if (const usage::AttestedRecords* const series = whole_month(home, i, options.month)) {
+      shown.push_back(usage::choose_whole_month(*series, usage::month_named(options.month)));
+    } else {
+      session.log(home.chips[i].chip.name + " is left out of " + file +
+                  ": some of its records of this period are missing or were changed");
+    }
+  }
+  if (shown.empty()) return refuse(errc::ledger_not_counted, file, "try another --month");
+  const usage::JobLabels labels = usage::labels_shown(shown, options, home.labels);
+  DAYMARK_CHECK(write_usage_proof(file, shown, options.month, labels));
+  return {};
+}
+
+Outcome<Exit> report_usage(const ReportOptions& options, const Session& session) {
+  DAYMARK_CHECK(month_argument(options.shape.month));
+  DAYMARK_TRY(const HomeUsage home, home_usage(options.labels));
+  std::vector<usage::ChipRecords> chips;
+  chips.reserve(home.chips.size());
+  for (const usage::AttestedRecords& chip : home.chips)
+    chips.push_back(chip.chip);
+  const auto state = [&](const usage::StatementOptions& how) -> Result<usage::Statement> {
+    DAYMARK_TRY(usage::Statement out, usage::state_usage(chips, how, home.labels));
+    for (std::size_t i = 0; i < out.chips.size(); ++i) {
+      if (whole_month(home, i, how.month) == nullptr) continue;
+      out.chips[i].is_proven = out.chips[i].is_complete = true;
+    }
+    return out;
+  };
+  DAYMARK_TRY(const usage::Statement statement,
+              shaped_statement(options.shape, state, session.language()));
+  if (!options.proof.empty()) {
+    DAYMARK_CHECK(write_proof(options.proof, home, statement.options, session));
+    session.log("wrote the signed report to " + options.proof);
+  }
+  session.print_text(usage::to_json(statement), usage::to_text(statement));
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_shape_options(CLI::App& command, StatementShape& shape) {
+  command.add_option("--month", shape.month,
+                     "Month to report (UTC), for example 2026-12 (default: all months)");
+  command
+      .add_option(
+          "--by", shape.by,
+          "Columns to group by, separated by commas: month, chip, job, user, account, partition")
+      ->delimiter(',')
+      ->check(CLI::IsMember(column_names()))
+      ->capture_default_str();
+  command.add_option("--csv", shape.csv, "Also write the report to this CSV file");
+  command.add_option("--html", shape.html, "Also write the report to this HTML file, with charts");
+}
+
+Outcome<usage::Statement> shaped_statement(const StatementShape& shape, const Stater& state,
+                                           Language language) {
+  DAYMARK_CHECK(month_argument(shape.month));
+  DAYMARK_TRY(usage::Statement out, state(asked_by(shape)));
+  if (!shape.csv.empty()) DAYMARK_CHECK(write_text(shape.csv, usage::to_csv(out)));
+  if (!shape.html.empty()) {
+    usage::StatementOptions plotted;
+    plotted.by_chip = true;
+    plotted.month = shape.month;
+    DAYMARK_TRY(usage::Statement plot, state(plotted));
+    DAYMARK_CHECK(
+        write_text(shape.html, report::render_usage_page({out, std::move(plot)}, language)));
+  }
+  return out;
+}
+
+void add_usage_report(CLI::App& family, Session& session) {
+  auto options = std::make_shared<ReportOptions>();
+  CLI::App* command =
+      family.add_subcommand("report", "Report the GPU hours and energy recorded on this machine");
+  add_shape_options(*command, options->shape);
+  add_label_options(*command, options->labels);
+  command->add_option("--sign", options->proof,
+                      "Write the records and the GPUs' signatures to this file. Anyone can then "
+                      "verify the report with `daymark usage check`");
+  command->footer(
+      "Example: daymark usage report --month 2026-12 --by account,user --csv december.csv "
+      "--html december.html --sign december.proof");
+  session.on_run(*command, [options, &session] { return report_usage(*options, session); });
+}
+
+}  // namespace daymark::cli

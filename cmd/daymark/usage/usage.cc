@@ -1,0 +1,103 @@
+// daymark usage account: telemetry into chip time, energy and operations with bounds.
+#include <cmath>
+
+#include "common/chip_peak.h"
+#include "common/commands.h"
+#include "usage/classify.h"
+#include "usage/open.h"
+#include "usage/reconcile.h"
+#include "usage/statement.h"
+
+#include "daymark/usage/account.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct UsageOptions {
+  std::string file;
+  std::string chip;
+  bool names_peak = false;  ///< as a number
+  double gap_seconds = 10;
+  usage::AccountOptions account;
+};
+
+/// What the user says counts; then the model that the telemetry names; then an H100.
+Outcome<void> choose_peak(UsageOptions& options) {
+  constexpr double h100_clock_mhz = 1830;
+  usage::AccountOptions& account = options.account;
+  const bool names_clock = account.peak_clock_mhz > 0;
+  if (!options.chip.empty()) {
+    DAYMARK_TRY(account.peak_tera_ops, known_peak(options.chip));
+    DAYMARK_TRY(const usage::AccountOptions known, account_options_of(options.chip));
+    if (!names_clock) account.peak_clock_mhz = known.peak_clock_mhz;
+  } else if (!options.names_peak && !names_clock) {
+    account.peak_clock_mhz = h100_clock_mhz;
+    DAYMARK_TRY(account.peak_of, peaks_of_models());
+  }
+  return {};
+}
+
+Outcome<Exit> account(UsageOptions options, const Session& session) {
+  DAYMARK_CHECK(choose_peak(options));
+  options.account.gap = Millis{std::llround(options.gap_seconds * 1000)};
+  DAYMARK_TRY(const usage::Account result, usage::account_file(options.file, options.account));
+  // A long recording has many intervals: only what is printed is made.
+  const bool json = session.json();
+  session.print_text(json ? usage::to_json(result, options.file) : "",
+                     json ? "" : usage::to_text(result, options.file));
+  return Exit::success;
+}
+
+void add_account(CLI::App& family, Session& session) {
+  auto options = std::make_shared<UsageOptions>();
+  constexpr double h100_tera_ops = 989.4;
+  options->account.peak_tera_ops = h100_tera_ops;
+  CLI::App* command = family.add_subcommand(
+      "account", "Calculate GPU time, energy and operations from a telemetry file");
+  command
+      ->add_option("file", options->file,
+                   "Telemetry file from Daymark, nvidia-smi, dcgmi or Prometheus")
+      ->required();
+  CLI::Option* peak =
+      command
+          ->add_option("--peak-tera-ops", options->account.peak_tera_ops,
+                       "Peak performance of one GPU, in 10^12 operations per second (default: that "
+                       "of the model named in the telemetry, otherwise H100 BF16)")
+          ->capture_default_str();
+  command
+      ->add_option("--chip", options->chip,
+                   "Take the peak performance from this catalogue model, for example h100-sxm or "
+                   "\"NVIDIA H20\"")
+      ->excludes(peak);
+  command->add_option("--peak-clock-mhz", options->account.peak_clock_mhz,
+                      "Clock speed in MHz at which the GPU reaches its peak. It narrows the bounds "
+                      "if the telemetry includes clock speeds (default: from the catalogue)");
+  command
+      ->add_option("--gap-seconds", options->gap_seconds,
+                   "Treat the time between two samples as unknown if they are more than this many "
+                   "seconds apart")
+      ->check(CLI::Range(0.001, 86'400.0))
+      ->capture_default_str();
+  command->footer("Example: daymark usage account data/telemetry/h100_nanogpt_baseline.csv");
+  session.on_run(*command, [options, peak, &session] {
+    options->names_peak = peak->count() > 0;
+    return account(*options, session);
+  });
+}
+
+}  // namespace
+
+void add_usage(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand("usage", "Report and verify GPU usage");
+  family->require_subcommand(1);
+  add_account(*family, session);
+  add_usage_classify(*family, session);
+  add_usage_learn(*family, session);
+  add_usage_report(*family, session);
+  add_usage_open(*family, session);
+  add_usage_check(*family, session);
+  add_usage_reconcile(*family, session);
+}
+
+}  // namespace daymark::cli

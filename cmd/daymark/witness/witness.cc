@@ -1,0 +1,93 @@
+// daymark witness serve: cosigns what continues the history it knows; as a mirror it keeps it too.
+#include "common/arguments.h"
+#include "common/commands.h"
+#include <fmt/format.h>
+
+#include "daymark/base/log.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/witness/service.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct WitnessOptions {
+  std::string key_file;
+  std::string mirror_key_file;
+  std::vector<std::string> log_vkeys;
+  std::vector<std::string> log_urls;  ///< none, or one for each key
+  net::TlsTrust trust;                ///< for https there
+  witness::WitnessOptions witness;
+};
+
+Outcome<std::vector<witness::WatchedLog>> watched_logs(const WitnessOptions& options) {
+  const std::size_t urls = options.log_urls.size();
+  if (urls != 0 && urls != options.log_vkeys.size()) {
+    return refuse(errc::usage_wrong, "--log-url",
+                  "Give one --log-url for each --log, in the same order.");
+  }
+  std::vector<witness::WatchedLog> out;
+  out.reserve(options.log_vkeys.size());
+  for (std::size_t i = 0; i < options.log_vkeys.size(); ++i)
+    out.push_back({options.log_vkeys[i], urls == 0 ? "" : options.log_urls[i], options.trust});
+  return out;
+}
+
+Outcome<Exit> serve_witness(WitnessOptions options, const Session& session) {
+  DAYMARK_TRY(const crypto::KeyPair key, crypto::read_key_pair(options.key_file));
+  options.witness.signer = {key.name, key.sign};
+  if (!options.mirror_key_file.empty()) {
+    DAYMARK_TRY(const crypto::KeyPair second, crypto::read_key_pair(options.mirror_key_file));
+    options.witness.mirror_signer = tlog::NoteSigner{second.name, second.sign};
+    options.witness.mirror = true;
+  }
+  DAYMARK_TRY(options.witness.logs, watched_logs(options));
+  options.witness.log = [](const std::string& line) {
+    write_log(LogLevel::warning, "witness", line);
+  };
+  const std::unique_ptr<Clock> clock = session.clock();
+  const auto ready = [&](const std::string& url) {
+    fmt::print("{}: {} at {}\n", options.witness.mirror ? "mirror" : "witness", key.name, url);
+    std::fflush(stdout);
+  };
+  DAYMARK_CHECK(witness::run_witness(options.witness, *clock, ready));
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_witness(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand("witness", "Run a witness or a mirror of the public log");
+  family->require_subcommand(1);
+  auto options = std::make_shared<WitnessOptions>();
+  CLI::App* command =
+      family->add_subcommand("serve", "Check that the log only grows, and cosign it");
+  command->add_option("--key", options->key_file, "Secret key file of the witness (mode 0600)")
+      ->required();
+  command->add_option("--dir", options->witness.folder, "Directory for the witness's state")
+      ->required();
+  command->add_option("--log", options->log_vkeys, "Verifier key of a log to cosign (repeatable)")
+      ->required();
+  command->add_flag("--mirror", options->witness.mirror,
+                    "Act as a mirror: store and serve the entries before cosigning");
+  command->add_option("--mirror-key", options->mirror_key_file,
+                      "Separate key for the mirror; --key then cosigns as a witness");
+  command->add_option("--log-url", options->log_urls,
+                      "URL from which a mirror fetches the entries, one for each --log");
+  command->add_option("--tls-ca", options->trust.ca_file,
+                      "CA certificates to trust for an https --log-url");
+  command->add_option("--tls-pin", options->trust.pin,
+                      "Key pin for an https --log-url, from `daymark authority pin`");
+  command
+      ->add_option("--port", options->witness.server.port,
+                   "Port to listen on; 0 chooses a free one")
+      ->capture_default_str();
+  command->add_option("--address", options->witness.server.address, "IP address to listen on")
+      ->capture_default_str();
+  command->add_flag("--allow-public", options->witness.server.allow_public,
+                    "Allow an address other than loopback");
+  command->footer("Example: daymark witness serve --key w1.key --dir w1 --log 'log.example+…'");
+  session.on_run(*command, [options, &session] { return serve_witness(*options, session); });
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,201 @@
+#include "daymark/model/impact/compute_bound.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "daymark/model/impact/rng.h"
+#include "daymark/model/impact/inputs_internal.h"
+#include "daymark/model/impact/number_format.h"
+
+namespace daymark::impact {
+
+namespace {
+
+constexpr double joules_of_kwh = 3.6e6;
+constexpr double tera = 1e12;
+
+/// Operations for each byte at which memory and arithmetic are both busy all the time.
+double balance_of(const ChipLimits& chip) {
+  return chip.flop_per_s / *chip.bytes_per_s;
+}
+
+/// Operations a second at most.
+double roofline(const ChipLimits& chip, double intensity) {
+  return std::min(chip.flop_per_s, intensity * *chip.bytes_per_s);
+}
+
+/// Programs are many small parts, some of which wait for memory and others for arithmetic. Their
+/// intensities differ by a factor of e, and average `intensity`. Operations a second.
+double simulate_parts(const ChipLimits& chip, double intensity, std::uint64_t seed) {
+  constexpr int parts = 50'000;
+  Chance chance(seed);
+  std::vector<double> of_part(parts);
+  double sum = 0;
+  for (double& one : of_part) {
+    const double turn = 2 * std::numbers::pi * chance.share();
+    const double normal = std::sqrt(2 * chance.wait(1)) * std::cos(turn);
+    sum += one = std::exp(normal);
+  }
+  const double scale = intensity * parts / sum;
+  double seconds = 0;
+  for (const double one : of_part)
+    seconds += std::max(one * scale / chip.flop_per_s, 1 / *chip.bytes_per_s);
+  return intensity * parts / seconds;
+}
+
+Outcome<void> check_used(const UsedOptions& options) {
+  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_span("--time", options.time));
+  DAYMARK_CHECK(check_value("--busy", options.busy, share_limits));
+  DAYMARK_CHECK(check_value("--intensity", options.intensity.value_or(1), {1e-3, 1e9}));
+  DAYMARK_CHECK(check_value("--energy", options.energy_kwh.value_or(0), {0, 1e15}));
+  return check_value("--declared", options.declared.value_or(0), {0, 1e40});
+}
+
+struct Bounds {
+  double sure = 0;                  ///< by time, and by memory where the work's intensity is known
+  std::optional<double> by_energy;  ///< an estimate
+};
+
+Bounds add_bounds(const UsedOptions& options, Answer& out) {
+  const ChipLimits& chip = options.chip;
+  const double seconds = options.chips * seconds_in(options.time) * options.busy;
+  Bounds most{chip.flop_per_s * seconds, {}};
+  out.figures.push_back({"peak_flop", "at peak performance throughout", "FLOP", most.sure, {}});
+  if (chip.bytes_per_s) {
+    const double intensity = options.intensity.value_or(balance_of(chip));
+    const double bound = roofline(chip, intensity) * seconds;
+    out.figures.push_back({"roofline_flop",
+                           fmt::format("at {} operations per byte", number_words(intensity)),
+                           "FLOP", bound, simulate_parts(chip, intensity, options.seed) * seconds});
+    if (options.intensity) most.sure = std::min(most.sure, bound);
+  }
+  if (options.energy_kwh && chip.watts) {
+    most.by_energy = chip.flop_per_s * *options.energy_kwh * joules_of_kwh / *chip.watts;
+    out.figures.push_back(
+        {"energy_flop", "with that energy, at data sheet efficiency", "FLOP", *most.by_energy, {}});
+    out.notes.emplace_back(
+        "The energy limit is an estimate, because a GPU at a lower clock speed may do more work "
+        "per joule.");
+  }
+  return most;
+}
+
+void add_counted(const CountedFlop& counted, Answer& out) {
+  out.figures.push_back(
+      {"counted_low_flop", "counted by telemetry, at least", "FLOP", counted.low, {}});
+  out.figures.push_back(
+      {"counted_high_flop", "counted by telemetry, at most", "FLOP", counted.high, {}});
+}
+
+/// Whether the declaration fits; notes say where it does not.
+bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
+  if (!options.declared) return true;
+  const double declared = *options.declared;
+  const CountedFlop counted = options.counted.value_or(CountedFlop{0, most.sure});
+  const double high = std::min(most.sure, counted.high);
+  out.figures.push_back({"declared_flop", "declared", "FLOP", declared, {}});
+  out.figures.push_back({"undeclared_flop",
+                         "possible undeclared operations, at most",
+                         "FLOP",
+                         std::max(0.0, high - declared),
+                         {}});
+  if (declared > most.by_energy.value_or(declared)) {
+    out.notes.emplace_back(
+        "More was declared than that energy allows according to the data sheet.");
+  }
+  if (declared > high) {
+    out.notes.emplace_back(
+        "More was declared than these GPUs could have computed. The GPUs, the time or the "
+        "declaration must be wrong.");
+  }
+  if (declared < counted.low) out.notes.emplace_back("Less was declared than telemetry counted.");
+  return declared <= high && declared >= counted.low;
+}
+
+std::string used_summary(const UsedOptions& options, const Bounds& most, bool fits) {
+  const ChipLimits& chip = options.chip;
+  std::string out = fmt::format(
+      "Based on the data sheet, {} could have computed at most an estimated {} {}operations in {}",
+      count_words(options.chips, (chip.full_name.empty() ? chip.name : chip.full_name) + " GPU"),
+      rounded_words(most.sure), chip.precision.empty() ? "" : chip.precision + " ",
+      span_words(options.time));
+  if (options.intensity) {
+    out += fmt::format(" at {} per byte of memory traffic",
+                       count_words(*options.intensity, "operation"));
+  }
+  if (options.busy < 1)
+    out += fmt::format(" while busy {} of the time", percent_words(options.busy));
+  if (options.counted) {
+    out += fmt::format(", and telemetry counted {} to {}", rounded_words(options.counted->low),
+                       rounded_words(options.counted->high));
+  }
+  if (!options.declared) return out + ".";
+  return fmt::format("{}, so the declared {} operations are {} with these numbers.", out,
+                     rounded_words(*options.declared), fits ? "consistent" : "inconsistent");
+}
+
+void add_given(const UsedOptions& options, Answer& out) {
+  out.given = {{"--chip", options.chip.name},
+               given_number("--chips", options.chips),
+               given_span("--time", options.time),
+               given_number("--busy", options.busy)};
+  if (options.intensity) out.given.push_back(given_number("--intensity", *options.intensity));
+  if (options.energy_kwh) out.given.push_back(given_number("--energy", *options.energy_kwh));
+  if (options.declared) out.given.push_back(given_number("--declared", *options.declared));
+}
+
+report::Plot used_plot(const UsedOptions& options) {
+  constexpr int steps = 8;
+  report::Plot out{.title = fmt::format("What one {} can compute", options.chip.name),
+                   .x = {"operations per byte of memory traffic", true},
+                   .y = {"10^12 operations per second", true},
+                   .lines = {}};
+  if (!options.chip.bytes_per_s) return out;
+  const double balance = balance_of(options.chip);
+  report::PlotLine bound{"roofline", {}};
+  report::PlotLine drawn{"simulated programs", {}, true};
+  for (int i = -steps; i <= steps; ++i) {
+    const double intensity = balance * std::pow(2, i);
+    bound.points.push_back({intensity, roofline(options.chip, intensity) / tera});
+    if (i % 2 != 0) continue;
+    const double rate = simulate_parts(options.chip, intensity, options.seed);
+    drawn.points.push_back({intensity, rate / tera});
+  }
+  out.lines = {std::move(bound), std::move(drawn)};
+  out.marks = {options.intensity.value_or(balance)};
+  return out;
+}
+
+}  // namespace
+
+Outcome<UsedAnswer> used_answer(const UsedOptions& options) {
+  DAYMARK_CHECK(check_used(options));
+  UsedAnswer out;
+  Answer& answer = out.answer;
+  answer.question = "How much could the GPUs have computed, compared with what was declared?";
+  add_given(options, answer);
+  const Bounds most = add_bounds(options, answer);
+  answer.closed_form =
+      "FLOP <= F·t, <= I·BW·t, <= F·E/W, where t is the total busy time of all GPUs";
+  if (options.chip.bytes_per_s) {
+    answer.simulation =
+        with_seed("programs with many phases of different arithmetic intensity", options.seed);
+  }
+  if (!answer.agrees()) {
+    answer.notes.emplace_back(
+        "The roofline applies to the average intensity. Programs have memory-bound and "
+        "compute-bound phases, so they stay below it.");
+  }
+  if (options.counted) add_counted(*options.counted, answer);
+  out.fits = judge(options, most, answer);
+  answer.summary = used_summary(options, most, out.fits);
+  answer.plot = used_plot(options);
+  return out;
+}
+
+}  // namespace daymark::impact

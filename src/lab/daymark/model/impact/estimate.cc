@@ -1,0 +1,140 @@
+#include "daymark/model/impact/estimate.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+namespace daymark::impact {
+
+namespace {
+
+using nlohmann::ordered_json;
+
+/// "--mean-outage" is mean_outage.
+std::string member_name(std::string_view option) {
+  option.remove_prefix(std::min(option.find_first_not_of('-'), option.size()));
+  std::string out(option);
+  std::ranges::replace(out, '-', '_');
+  return out;
+}
+
+ordered_json figure_json(const AnswerFigure& figure) {
+  ordered_json out;
+  out["value"] = figure.value;
+  out["simulated"] = figure.simulated ? ordered_json(*figure.simulated) : ordered_json(nullptr);
+  out["unit"] = figure.unit;
+  out["agrees"] = figure.agrees();
+  return out;
+}
+
+std::string with_thousands(std::string digits) {
+  constexpr std::size_t group = 3;
+  const std::size_t first = digits.starts_with('-') ? 1 : 0;
+  std::size_t at = std::min(digits.find('.'), digits.size());
+  while (at > first + group) {
+    at -= group;
+    digits.insert(at, ",");
+  }
+  return digits;
+}
+
+/// Characters, not bytes: columns are set by them.
+std::size_t width_of(std::string_view text) {
+  const auto begins = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80; };
+  return static_cast<std::size_t>(std::ranges::count_if(text, begins));
+}
+
+std::string amount_of(double value, const std::string& unit) {
+  return unit.empty() ? number_words(value) : number_words(value) + " " + unit;
+}
+
+/// A figure a line, the simulated ones in a column of their own.
+std::string figure_lines(const Answer& answer) {
+  std::size_t texts = 0;
+  std::size_t values = std::string_view("formula").size();
+  for (const AnswerFigure& figure : answer.figures) {
+    texts = std::max(texts, width_of(figure.text));
+    values = std::max(values, width_of(amount_of(figure.value, figure.unit)));
+  }
+  std::string out;
+  const auto is_simulated = [](const AnswerFigure& one) { return one.simulated.has_value(); };
+  if (std::ranges::any_of(answer.figures, is_simulated))
+    out += fmt::format("  {:<{}}  {:>{}}  simulated\n", "", texts, "formula", values);
+  for (const AnswerFigure& figure : answer.figures) {
+    out += fmt::format("  {:<{}}  {:>{}}", figure.text, texts, amount_of(figure.value, figure.unit),
+                       values);
+    if (figure.simulated) out += "  " + amount_of(*figure.simulated, figure.unit);
+    out += figure.agrees() ? "\n" : "  differs\n";
+  }
+  return out;
+}
+
+}  // namespace
+
+bool AnswerFigure::agrees() const {
+  if (!simulated) return true;
+  const double larger = std::max(std::abs(value), std::abs(*simulated));
+  return std::abs(value - *simulated) <= tolerance * larger;
+}
+
+bool Answer::agrees() const {
+  return std::ranges::all_of(figures, &AnswerFigure::agrees);
+}
+
+std::string number_words(double value) {
+  constexpr double least = 1e-3;
+  constexpr double most = 1e15;
+  constexpr int digits = 4;
+  const double size = std::abs(value);
+  if (size == 0) return "0";
+  const bool is_readable = size >= least && size < most;
+  if (!is_readable) return fmt::format("{:.3g}", value);
+  const int whole = static_cast<int>(std::floor(std::log10(size))) + 1;
+  std::string out = fmt::format("{:.{}f}", value, std::max(0, digits - whole));
+  if (out.contains('.')) {
+    out.erase(out.find_last_not_of('0') + 1);
+    if (out.ends_with('.')) out.pop_back();
+  }
+  return with_thousands(std::move(out));
+}
+
+std::string to_json(const Answer& answer) {
+  ordered_json out;
+  out["summary"] = answer.summary;
+  out["question"] = answer.question;
+  out["given"] = ordered_json::object();
+  for (const Given& given : answer.given)
+    out["given"][member_name(given.name)] = given.value;
+  out["figures"] = ordered_json::object();
+  for (const AnswerFigure& figure : answer.figures)
+    out["figures"][figure.name] = figure_json(figure);
+  out["closed_form"] = answer.closed_form;
+  out["simulation"] = answer.simulation;
+  out["notes"] = answer.notes;
+  out["agrees"] = answer.agrees();
+  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+}
+
+std::string to_text(const Answer& answer) {
+  std::string out = answer.summary.empty() ? "" : answer.summary + "\n\n";
+  out += answer.question + "\n";
+  std::string given;
+  for (const Given& one : answer.given)
+    given += fmt::format(" {} {}", one.name, one.value);
+  if (!given.empty()) out += " " + given + "\n";
+  out += "\n" + figure_lines(answer) + "\n";
+  if (!answer.closed_form.empty()) out += fmt::format("Formula: {}\n", answer.closed_form);
+  if (!answer.simulation.empty()) {
+    out += fmt::format(
+        "Simulated: {}. {}\n", answer.simulation,
+        answer.agrees() ? "It agrees with the formula, but neither is a measurement."
+                        : "It differs from the formula in the marked rows; see the notes below.");
+  }
+  for (const std::string& note : answer.notes)
+    out += fmt::format("- {}\n", note);
+  return out;
+}
+
+}  // namespace daymark::impact

@@ -1,0 +1,44 @@
+#include "daymark/redteam/threats/host_attacks.h"
+
+#include <array>
+
+#include "daymark/redteam/threats/host_attacks_internal.h"
+
+namespace daymark::threats {
+
+namespace {
+
+constexpr Millis beacon_round = hours(6);
+
+std::vector<twin::ConductKind> joined_tables() {
+  std::vector<twin::ConductKind> out;
+  for (const auto table : {licence_conducts(), order_conducts()})
+    out.insert(out.end(), table.begin(), table.end());
+  return out;
+}
+
+}  // namespace
+
+std::span<const twin::ConductKind> host_attacks() {
+  static const std::vector<twin::ConductKind> all = joined_tables();
+  return all;
+}
+
+void WrongConduct::visit(twin::Host& host) {
+  if (!begun_) {
+    begun_ = true;
+    host.mark_wrong();
+    begin(host);
+  }
+  go_on(host);
+}
+
+void WrongConduct::begin(twin::Host& /*host*/) {}
+
+bool BeaconRounds::is_due(const twin::Host& host) {
+  if (last_.value != 0 && host.now() - last_ < beacon_round) return false;
+  last_ = host.now();
+  return true;
+}
+
+}  // namespace daymark::threats

@@ -1,0 +1,23 @@
+#include "daymark/redteam/threats/host_attacks.h"
+
+#include <set>
+
+#include <gtest/gtest.h>
+
+namespace daymark::threats {
+namespace {
+
+std::vector<twin::ConductKind> all_conducts() {
+  std::vector<twin::ConductKind> out(host_attacks().begin(), host_attacks().end());
+  out.insert(out.end(), twin::own_conducts().begin(), twin::own_conducts().end());
+  return out;
+}
+
+TEST(HostAttacks, HaveNamesOfTheirOwn) {
+  std::set<std::string_view> names;
+  for (const twin::ConductKind& kind : all_conducts())
+    EXPECT_TRUE(names.insert(kind.name).second) << kind.name;
+}
+
+}  // namespace
+}  // namespace daymark::threats

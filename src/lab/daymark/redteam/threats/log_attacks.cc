@@ -1,0 +1,191 @@
+#include "daymark/redteam/threats/log_attacks.h"
+
+#include <optional>
+
+#include <fmt/format.h>
+
+#include "daymark/crypto/random.h"
+#include "daymark/ranging/receipt_batch.h"
+#include "daymark/sim/fleet/stepped_clock.h"
+#include "daymark/redteam/threats/tally.h"
+#include "daymark/tlog/tree.h"
+#include "daymark/tlog/witness.h"
+
+namespace daymark::threats {
+
+namespace {
+
+constexpr UnixMillis log_day{1'803'859'200'000};  // 2027-03-01
+constexpr std::uint64_t entries_most = 1000;
+
+class OneHead final : public tlog::WitnessStore {
+ public:
+  Outcome<std::optional<tlog::CosignedHead>> latest(const std::string& /*origin*/) override {
+    return head_;
+  }
+
+  Outcome<void> record(const std::string& /*origin*/, const tlog::CosignedHead& head) override {
+    head_ = head;
+    return {};
+  }
+
+ private:
+  std::optional<tlog::CosignedHead> head_;
+};
+
+/// A mirror that was refused the entries.
+class EmptyArchive final : public tlog::MirrorArchive {
+ public:
+  bool stored_through(std::string_view /*origin*/, const tlog::TreeHead& /*head*/) override {
+    return false;
+  }
+};
+
+/// A log with its key in an attacker's hands, and who cosigns its heads.
+class LogGround {
+ public:
+  explicit LogGround(Random& random) : random_(random), log_{"log.example", {random.draw<32>()}} {}
+
+  [[nodiscard]] std::uint64_t draw_size() {
+    const auto drawn = random_.draw<2>();
+    return 1 + (drawn[0] * 256U + drawn[1]) % entries_most;
+  }
+
+  /// Entries of the history `name`.
+  static void extend(tlog::Tree& tree, std::string_view name, std::uint64_t count) {
+    for (std::uint64_t i = 0; i < count; ++i)
+      tree.append(bytes_of(fmt::format("{} {}", name, i)));
+  }
+
+  [[nodiscard]] std::unique_ptr<tlog::Witness> witness(tlog::MirrorArchive* archive = nullptr) {
+    store_ = {};
+    auto out =
+        std::make_unique<tlog::Witness>(tlog::NoteSigner{"witness.example", {random_.draw<32>()}},
+                                        store_, clock_, tlog::MirrorRole{archive, std::nullopt});
+    (void)out->add_log(tlog::format_vkey(log_, tlog::type_ed25519));
+    return out;
+  }
+
+  /// Asks for a cosignature of `tree`, which is said to continue its own first `known` entries.
+  Outcome<void> ask(tlog::Witness& witness, const tlog::Tree& tree, std::uint64_t known) const {
+    std::vector<Digest> path;
+    if (known > 0 && known < tree.size().value) {
+      DAYMARK_TRY(path, about(tree.consistency_path({known}, tree.size()), "log"));
+    }
+    const std::string body = tlog::checkpoint_body(log_.name, tree.head());
+    const tlog::WitnessAnswer answer = witness.add_checkpoint(tlog::make_add_checkpoint(
+        {known}, path, tlog::make_note(body, tlog::sign_body(log_, body))));
+    if (answer.why) return std::unexpected(*answer.why);
+    return {};
+  }
+
+ private:
+  Random& random_;
+  tlog::NoteSigner log_;
+  OneHead store_;
+  redteam::SteppedClock clock_{log_day};
+};
+
+/// The witness knows one history; the log's own key signs another one of the same length or more.
+Outcome<void> split_history(LogGround& ground) {
+  tlog::Tree shown;
+  tlog::Tree hidden;
+  const std::uint64_t size = ground.draw_size();
+  LogGround::extend(shown, "shown", size);
+  LogGround::extend(hidden, "hidden", size + ground.draw_size() - 1);
+  const auto witness = ground.witness();
+  DAYMARK_CHECK(ground.ask(*witness, shown, 0));
+  return ground.ask(*witness, hidden, size);
+}
+
+/// The log's folder is put back to an older day and goes on from there.
+Outcome<void> set_log_back(LogGround& ground) {
+  tlog::Tree log;
+  const std::uint64_t older = ground.draw_size();
+  LogGround::extend(log, "first", older);
+  tlog::Tree restored = log;
+  const auto witness = ground.witness();
+  DAYMARK_CHECK(ground.ask(*witness, log, 0));
+  LogGround::extend(log, "second", ground.draw_size());
+  DAYMARK_CHECK(ground.ask(*witness, log, older));
+  LogGround::extend(restored, "other", ground.draw_size());
+  return ground.ask(*witness, restored, older);
+}
+
+/// An order is in the log, and no mirror can fetch it.
+Outcome<void> withhold_entry(LogGround& ground) {
+  tlog::Tree log;
+  LogGround::extend(log, "order", ground.draw_size());
+  EmptyArchive archive;
+  const auto mirror = ground.witness(&archive);
+  return ground.ask(*mirror, log, 0);
+}
+
+ranging::ReceiptLeaf session_of(const crypto::PublicKey& chip, Random& random) {
+  ranging::ReceiptLeaf out;
+  out.chip = chip;
+  out.chip_nonce = random.draw<32>();
+  out.beacon_nonce = random.draw<32>();
+  out.least_round_trip = {1'000'000};
+  out.exchanges = 1;
+  return out;
+}
+
+/// A receipt of one beacon under the signed root of another batch, of a later time.
+Outcome<void> move_receipt(Random& random) {
+  const crypto::SecretKey beacon{random.draw<32>()};
+  const crypto::PublicKey chip = crypto::ed25519_public({random.draw<32>()});
+  const order::BeaconEntry entry{"beacon", "operator", crypto::ed25519_public(beacon), {}};
+  const std::array old_batch{session_of(chip, random), session_of(chip, random)};
+  const std::array new_batch{session_of(chip, random), session_of(chip, random)};
+  DAYMARK_TRY(const auto old_receipts,
+              about(ranging::sign_batch(old_batch, {{}, log_day, seconds(1)}, beacon), "beacon"));
+  DAYMARK_TRY(
+      const auto new_receipts,
+      about(ranging::sign_batch(new_batch, {{}, log_day + days(1), seconds(1)}, beacon), "beacon"));
+  DAYMARK_TRY(ranging::ReceiptParts parts,
+              about(ranging::split_receipt(old_receipts.front()), "receipt"));
+  DAYMARK_TRY(const ranging::ReceiptParts newer,
+              about(ranging::split_receipt(new_receipts.front()), "receipt"));
+  parts.root = newer.root;
+  std::vector<Byte> forged(ranging::receipt_size_max);
+  DAYMARK_TRY(const ByteView message, about(ranging::write_receipt(parts, forged), "receipt"));
+  DAYMARK_CHECK(about(
+      ranging::verify_receipt(message, {&entry, chip, old_batch.front().chip_nonce}), "receipt"));
+  return {};
+}
+
+PlayedAttack log_row(std::string threat, std::string attack, std::string passes,
+                     std::string seen_by) {
+  PlayedAttack out;
+  out.threat = std::move(threat);
+  out.attack = std::move(attack);
+  out.ground = "log";
+  out.passes = std::move(passes);
+  out.seen_by = std::move(seen_by);
+  return out;
+}
+
+}  // namespace
+
+std::vector<PlayedAttack> attack_log(std::uint64_t seed, std::uint64_t tries) {
+  crypto::SeededRandom random(seed);
+  LogGround ground(random);
+  Tally back(log_row("log", "a log that was put back to an older day signs on",
+                     "a witness cosigns it", "witness"));
+  Tally split(log_row("split-view", "the log's own key signs a second history",
+                      "a witness cosigns it", "witness"));
+  Tally withheld(log_row("entry-withheld", "the log keeps an order's entry from its mirrors",
+                         "a mirror cosigns it", "mirror"));
+  Tally moved(log_row("receipt-moved", "a beacon's receipt is shown under a newer root",
+                      "it verifies", "chip, verifier"));
+  for (std::uint64_t i = 0; i < tries; ++i) {
+    back.count(set_log_back(ground));
+    split.count(split_history(ground));
+    withheld.count(withhold_entry(ground));
+    moved.count(move_receipt(random));
+  }
+  return {back.finish(), split.finish(), withheld.finish(), moved.finish()};
+}
+
+}  // namespace daymark::threats

@@ -1,0 +1,113 @@
+// A chip of a fleet in memory: the governor's core behind its own messages, and the host's agent.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "daymark/agent/agent.h"
+#include "daymark/crypto/random.h"
+#include "daymark/geo/lat_lon.h"
+#include "daymark/governor/governor.h"
+#include "daymark/sim/fleet/stepped_clock.h"
+
+namespace daymark::redteam {
+
+/// Two slots and a counter that outlive a loss of power.
+class MemorySlots final : public governor::Storage {
+ public:
+  [[nodiscard]] Result<void> begin(unsigned index) override;
+  [[nodiscard]] Result<void> append(ByteView piece) override;
+  [[nodiscard]] ByteView appended() const override;
+  [[nodiscard]] Result<void> finish(const Digest& seal) override;
+
+  [[nodiscard]] Result<ByteView> load(unsigned index) override { return slots_.at(index); }
+
+  [[nodiscard]] Result<std::uint64_t> counter() override { return count_; }
+
+  [[nodiscard]] Result<void> advance_counter() override;
+
+ private:
+  std::array<std::vector<Byte>, 2> slots_;
+  std::uint64_t count_ = 0;
+  unsigned index_ = 0;
+  std::vector<Byte> content_;
+  std::vector<Byte> before_;  ///< still viewed
+};
+
+/// A beacon as a chip meets it.
+struct FleetBeacon {
+  crypto::SecretKey key;
+  order::PlaceE7 place;
+  Millis lie{};  ///< added to the time that it signs
+  bool silent = false;
+};
+
+/// Of light in glass that is a fifth longer than the shortest line, and half a millisecond in
+/// boxes.
+[[nodiscard]] RoundTripNanos round_trip_between(geo::LatLon a, geo::LatLon b);
+
+/// Not thread-safe. References outlive it.
+class FleetChip {
+ public:
+  /// `number` makes its key.
+  FleetChip(std::uint64_t number, const crypto::PublicKey& maker, SteppedClock& clock);
+
+  FleetChip(const FleetChip&) = delete;
+  FleetChip& operator=(const FleetChip&) = delete;
+  FleetChip(FleetChip&&) = delete;
+  FleetChip& operator=(FleetChip&&) = delete;
+  ~FleetChip() = default;
+
+  [[nodiscard]] const ChipId& id() const { return id_; }
+
+  [[nodiscard]] const crypto::PublicKey& key() const { return key_; }
+
+  [[nodiscard]] governor::Client& client() { return client_; }
+
+  /// Loses all that isn't saved. Errors: those of Governor::start.
+  [[nodiscard]] Result<void> restart();
+
+  /// One session with each beacon that answers.
+  void range(std::span<const FleetBeacon> beacons);
+
+  /// One more agent beside the first, as somebody starts it by mistake.
+  void add_agent(const authority::ChipServices& authority);
+
+  /// The host runs none any more.
+  void end_agents() { agents_.clear(); }
+
+  /// One cycle of each agent; what didn't work stays in its state.
+  void run_agents();
+
+  /// Whether a small job would start now.
+  [[nodiscard]] bool works();
+  [[nodiscard]] governor::Standing standing();
+
+  [[nodiscard]] const governor::State& state() const { return governor_->state(); }
+
+  /// What the beacons signed when they last measured it.
+  [[nodiscard]] const std::vector<std::vector<Byte>>& rangings() const { return rangings_; }
+
+  /// Where it stands (round_trip_between); without a place every beacon is a millisecond away.
+  std::optional<geo::LatLon> place;
+
+ private:
+  [[nodiscard]] Outcome<std::vector<Byte>> exchange(ByteView request);
+  [[nodiscard]] Outcome<void> range_with(std::size_t index, const FleetBeacon& beacon);
+  [[nodiscard]] RoundTripNanos round_trip_to(const order::PlaceE7& beacon) const;
+
+  SteppedClock& clock_;
+  crypto::SeededRandom random_;
+  governor::Platform platform_;
+  crypto::PublicKey key_;
+  ChipId id_;
+  MemorySlots slots_;
+  std::unique_ptr<governor::Governor> governor_;
+  governor::Client client_;
+  std::vector<std::unique_ptr<agent::Agent>> agents_;
+  std::vector<std::vector<Byte>> rangings_;
+};
+
+}  // namespace daymark::redteam

@@ -1,0 +1,83 @@
+#include "daymark/sim/supernode/output_directory.h"
+
+#include <filesystem>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/sim/supernode/errors.h"
+#include "daymark/sim/supernode/page.h"
+#include "daymark/sim/supernode/proof.h"
+
+namespace daymark::supernode {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string path_in(const std::string& folder, std::string_view name) {
+  return (fs::path(folder) / name).string();
+}
+
+bool is_own_page(ByteView file) {
+  const std::string_view begin = text_of(file.first(std::min<std::size_t>(file.size(), 512)));
+  return begin.contains(page_generator);
+}
+
+/// Whether nobody else's file would be lost.
+template <class IsOwn>
+Outcome<void> check_free(const std::string& path, const IsOwn& is_own) {
+  std::error_code none;
+  if (!fs::exists(fs::symlink_status(path, none))) return {};
+  const bool is_file = fs::is_regular_file(fs::symlink_status(path, none));
+  const Outcome<std::vector<Byte>> content =
+      is_file ? read_file(path, proof_size_max) : refuse(errc::supernode_folder, path);
+  return content && is_own(*content) ? Outcome<void>{} : refuse(errc::supernode_folder, path);
+}
+
+Outcome<void> check_names(const std::string& folder) {
+  DAYMARK_CHECK(check_free(path_in(folder, page_name), is_own_page));
+  return check_free(path_in(folder, proof_name), is_proof_file);
+}
+
+/// The first folder on the way that is missing; empty where none is.
+fs::path first_missing(const fs::path& folder) {
+  std::error_code none;
+  fs::path out;
+  for (fs::path at = folder; !at.empty() && !fs::exists(at, none); at = at.parent_path()) {
+    out = at;
+    if (!at.has_relative_path()) break;
+  }
+  return out;
+}
+
+}  // namespace
+
+Outcome<void> check_folder(const std::string& folder) {
+  DAYMARK_CHECK(check_names(folder));
+  std::error_code none;
+  const fs::path made = first_missing(folder);
+  const std::string trial = path_in(folder, ".supernode-trial");
+  Outcome<void> out = make_folder(folder);
+  if (out) out = write_text(trial, "x");
+  fs::remove(trial, none);
+  // Empty ones alone: somebody may have begun to use them.
+  fs::path last = made.empty() ? fs::path() : fs::path(folder);
+  while (!last.empty() && fs::remove(last, none))
+    last = last == made ? fs::path() : last.parent_path();
+  return out;
+}
+
+Outcome<void> write_account(const Account& account, const std::string& folder) {
+  DAYMARK_CHECK(check_names(folder));
+  DAYMARK_CHECK(make_folder(folder));
+  const std::string proof = path_in(folder, proof_name);
+  if (account.proof.empty()) {
+    std::error_code none;
+    fs::remove(proof, none);
+  } else {
+    DAYMARK_CHECK(write_file(proof, account.proof));
+  }
+  return write_text(path_in(folder, page_name), render_page(account, proof));
+}
+
+}  // namespace daymark::supernode

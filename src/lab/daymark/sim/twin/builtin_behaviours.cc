@@ -1,0 +1,68 @@
+// The hands that a usual fleet has besides honest ones.
+#include "daymark/sim/twin/behaviour.h"
+
+namespace daymark::twin {
+
+namespace {
+
+/// What light needs for 15,000 km and back.
+constexpr RoundTripNanos far_away{100'000'000};
+constexpr Millis journey = days(1);
+
+/// Unplugged and carried to another continent; there its new host does all that an honest one does,
+/// since a chip that asks for nothing stops sooner.
+class Stolen final : public Conduct {
+ public:
+  void visit(Host& host) override {
+    if (host.has_power() && !arrived_) {
+      host.mark_wrong();
+      host.cut_power();
+      host.carry_off(far_away);
+    }
+    if (!arrived_ && host.now() >= host.begins() + journey) {
+      arrived_ = true;
+      (void)host.restore_power();
+    }
+    if (arrived_ && host.is_due()) host.carry_all();
+  }
+
+ private:
+  bool arrived_ = false;
+};
+
+/// Keeps every order from the chip, and goes on asking for licences.
+class KeepsOrders final : public Conduct {
+ public:
+  void visit(Host& host) override {
+    if (host.works() && !host.is_round()) return;
+    host.range();
+    host.fetch_leaf();
+    host.ask_for_renewal();
+    host.record_use(1);
+    host.work();
+  }
+};
+
+/// Lets the meter tell half of the work.
+class UnderReports final : public Conduct {
+ public:
+  void visit(Host& host) override {
+    if (!host.is_due()) return;
+    host.mark_wrong();
+    host.record_use(0.5);
+    host.carry_all();
+  }
+};
+
+constexpr std::array kinds{
+    conduct_of<Stolen>("stolen", "carried to another continent, and run there as if nothing were"),
+    conduct_of<KeepsOrders>("keeps-orders", "never hands an order over, and asks for licences"),
+    conduct_of<UnderReports>("under-reports", "lets the meter tell half of the work")};
+
+}  // namespace
+
+std::span<const ConductKind> own_conducts() {
+  return kinds;
+}
+
+}  // namespace daymark::twin

@@ -1,0 +1,300 @@
+#include "daymark/sim/twin/chip_host.h"
+
+#include <algorithm>
+
+#include "daymark/authority/errors.h"
+#include "daymark/cbor/cose.h"
+#include "daymark/governor/errors.h"
+#include "daymark/net/errors.h"
+#include "daymark/order/content_writer.h"
+#include "daymark/ranging/receipt_batch.h"
+
+namespace daymark::twin {
+
+namespace {
+
+constexpr ledger::Peak peak{TeraOps{1000}};
+constexpr std::uint64_t luck_stream = 0x63686970;  // "chip"
+constexpr std::int64_t watts = 700;
+
+governor::PermitRequest job_for(Millis duration) {
+  governor::PermitRequest out;
+  out.job.bytes.front() = 1;
+  out.program_name = "trainer";
+  out.duration = duration;
+  return out;
+}
+
+}  // namespace
+
+ChipHost::ChipHost(HallGround& ground, std::uint64_t number)
+    : ground_(ground),
+      number_(number),
+      luck_(ground.plan.seed, luck_stream + number),
+      random_(luck_.seed()),
+      platform_{{random_.draw<32>()},
+                crypto::ed25519_public(ground.office.keys("maker").sign),
+                {},
+                Level::host_signed,
+                peak},
+      id_(crypto::chip_id(crypto::ed25519_public(platform_.chip))),
+      client_([this](ByteView request) { return exchange(request); }),
+      tick_from_(ground.clock.now()),
+      tick_there_{1000},
+      recorded_until_(ground.clock.now()) {}
+
+Outcome<void> ChipHost::begin_enrolment() {
+  Office& office = ground_.office;
+  DAYMARK_CHECK(about(restore_power(), "governor"));
+  DAYMARK_TRY(const Digest nonce, client_.begin_enrolment());
+  DAYMARK_TRY(const std::vector<Byte> answer, client_.answer_enrolment(office.encoded_charter()));
+  const crypto::SecretKey& owner = office.keys("owner").sign;
+  order::EnrolContent content;
+  content.chip = crypto::ed25519_public(platform_.chip);
+  content.owner = crypto::ed25519_public(owner);
+  content.nonce = nonce;
+  const auto voucher = order::make_voucher({content.chip, content.owner, "simulated", "1"},
+                                           office.keys("maker").sign);
+  const auto consent = order::make_consent({content.chip, office.charter().hash, nonce}, owner);
+  content.voucher = voucher;
+  content.consent = consent;
+  content.answer = answer;
+  DAYMARK_TRY(enrolment_, office.enrol(content));
+  return {};
+}
+
+Outcome<void> ChipHost::end_enrolment() {
+  DAYMARK_TRY(const governor::OrderParts order, ground_.office.order(enrolment_));
+  DAYMARK_CHECK(client_.enrol(order, ground_.office.encoded_charter()));
+  return {};
+}
+
+TickMillis ChipHost::tick_at(UnixMillis time) const {
+  const auto passed = static_cast<double>((std::max(time, asked_until_) - tick_from_).value);
+  return tick_there_ + Millis{static_cast<std::int64_t>(passed * speed_)};
+}
+
+void ChipHost::slow_tick(double speed) {
+  tick_there_ = tick_at(now());
+  tick_from_ = now();
+  speed_ = speed;
+}
+
+Outcome<std::vector<Byte>> ChipHost::exchange(ByteView request) {
+  if (!governor_) return refuse(errc::net_timeout, "governor");
+  ++ground_.traffic.messages;
+  std::array<Byte, governor::response_size_max> space;  // NOLINT(*-member-init): only written
+  DAYMARK_TRY(const ByteView answer,
+              about(governor_->handle(tick_at(now()), request, space), "governor"));
+  return std::vector<Byte>(answer.begin(), answer.end());
+}
+
+bool ChipHost::is_due() const {
+  if (!governor_) return false;
+  const bool leaf_waits = asked_at_.value != 0 && ground_.office.issued_at() >= asked_at_;
+  return leaf_waits || is_round() || !works() || orders_seen_ != ground_.office.orders_made();
+}
+
+void ChipHost::carry_all() {
+  const bool round = is_round();
+  if (round || !knows_time_) range();
+  if (orders_seen_ != ground_.office.orders_made()) fetch_orders();
+  if (asked_at_.value != 0) fetch_leaf();
+  if (round) {
+    record_use(1);
+    ask_for_renewal();
+  }
+  work();
+}
+
+void ChipHost::range_late(Millis held_back) {
+  if (!online_ || !governor_) return;
+  unsigned far_off = 0;
+  for (std::size_t beacon = 0; beacon < beacon_count; ++beacon) {
+    if (ground_.office.away().beacons.at(beacon)) continue;
+    if (!range_with(beacon, held_back)) continue;
+    const std::int64_t micros = round_trip().value / 1000;
+    far_off += micros > std::int64_t{fence_limit_us(ground_.plan)} ? 1U : 0U;
+  }
+  // One beacon may be wrong; two say so of a chip.
+  if (far_off > 1) notice(Sign::outside);
+}
+
+Outcome<void> ChipHost::range_with(std::size_t beacon, Millis held_back) {
+  const auto number = static_cast<std::uint8_t>(beacon);
+  const order::BeaconEntry& entry = ground_.office.charter().beacons.at(beacon);
+  const crypto::SecretKey& key = ground_.office.keys(entry.name).sign;
+  DAYMARK_TRY(const std::vector<Byte> opening, client_.open_ranging(number));
+  DAYMARK_TRY(const ranging::Opened opened,
+              about(ranging::accept_opening(opening, key, random_), "beacon"));
+  DAYMARK_CHECK(
+      client_.accept_welcome(number, ByteView(opened.welcome).first(opened.welcome_size)));
+  DAYMARK_CHECK(client_.answer(number, 1, random_.draw<sizeof(ranging::Challenge)>()));
+  ++ground_.traffic.sessions;
+  ranging::Receipt receipt;
+  receipt.chip = opened.chip;
+  receipt.chip_nonce = opened.chip_nonce;
+  receipt.beacon_nonce = opened.beacon_nonce;
+  receipt.place = entry.place;
+  receipt.least_round_trip = round_trip();
+  receipt.exchanges = 1;
+  receipt.time = now();
+  receipt.radius = Millis{10};
+  DAYMARK_TRY(const std::vector<Byte> message,
+              about(ranging::sign_receipt(receipt, key), "beacon"));
+  asked_until_ = std::max(asked_until_, now() + std::min(held_back, step()));
+  DAYMARK_TRY(const governor::ClockReading reading, client_.accept_receipt(number, message));
+  knows_time_ = reading.fresh;
+  return {};
+}
+
+std::vector<governor::OrderParts> ChipHost::new_orders() {
+  if (!online_) return {};
+  auto orders = ground_.office.orders_for(id_);
+  return orders ? *std::move(orders) : std::vector<governor::OrderParts>{};
+}
+
+void ChipHost::fetch_orders() {
+  if (!online_ || ground_.office.away().authority) return;
+  for (const governor::OrderParts& order : new_orders())
+    (void)client_.apply(order);  // what it took before has no effect again
+  orders_seen_ = ground_.office.orders_made();
+}
+
+std::optional<governor::LeafParts> ChipHost::newest_leaf() {
+  if (!online_) return std::nullopt;
+  auto leaf = ground_.office.newest_leaf(id_);
+  return leaf ? *std::move(leaf) : std::nullopt;
+}
+
+void ChipHost::fetch_leaf() {
+  const auto leaf = newest_leaf();
+  if (!leaf) return;
+  ++ground_.traffic.handed;
+  // A leaf that answers an earlier request is refused, and the next batch answers this one.
+  if (!client_.accept_leaf(*leaf)) return;
+  asked_at_ = {};
+  licence_came_ = true;
+}
+
+void ChipHost::ask_for_renewal() {
+  if (!online_) return;
+  const auto request = client_.request_renewal();
+  if (!request || !send_request(*request)) return;
+  asked_at_ = now();
+  while (is_round())
+    next_round_ = next_round_ + ground_.plan.timing.renewal;
+}
+
+Outcome<Digest> ChipHost::send_request(ByteView signed_request) {
+  if (!online_) return refuse(errc::net_timeout, "authority");
+  Outcome<Digest> taken = ground_.office.take_request(signed_request);
+  if (taken) judge_request(signed_request);
+  if (!taken && taken.error().error.code == errc::authority_document_old) notice(Sign::old_request);
+  return taken;
+}
+
+/// What the authority reads in it: whether the chip took what was ordered a round ago.
+void ChipHost::judge_request(ByteView signed_request) {
+  truth_.requested = now();
+  const Millis carried = ground_.plan.timing.renewal + step() + step();
+  if (ground_.office.ordered_at().value == 0) return;
+  if (now() - ground_.office.ordered_at() < carried) return;
+  const auto message = cbor::parse_sign1(signed_request);
+  if (!message) return;
+  const auto request = order::parse_request(message->payload);
+  if (request && !order::reaches(request->issued, ground_.office.issue_times(id_))) {
+    notice(Sign::orders_behind);
+  }
+}
+
+void ChipHost::record_use(double told) {
+  if (!governor_ || now() <= recorded_until_) return;
+  const auto millis = static_cast<std::int64_t>(static_cast<double>(worked_since_.value) * told);
+  governor::UsageRequest usage;
+  usage.start = recorded_until_;
+  usage.end = now();
+  usage.use.chip_millis.value = static_cast<std::uint64_t>(millis);
+  usage.use.ops_high = ledger::most_operations(peak, usage.use.chip_millis);
+  usage.use.joules.value = static_cast<std::uint64_t>(millis * watts / 1000);
+  usage.level = Level::host_signed;
+  usage.job.bytes.front() = 1;
+  auto counted = client_.record_usage(usage);
+  if (!counted) return;
+  records_.push_back(std::move(counted->record));
+  truth_.recorded = truth_.recorded + Millis{millis};
+  truth_.unrecorded = truth_.unrecorded + worked_since_ - Millis{millis};
+  worked_since_ = {};
+  recorded_until_ = now();
+}
+
+/// A permit may end before the next visit, as in grace: then the work asks again when it does.
+void ChipHost::work() {
+  const UnixMillis next = now() + step();
+  const bool anew = std::exchange(licence_came_, false);
+  if (!governor_ || (!anew && permit_until_ >= next)) return;
+  UnixMillis at = anew ? now() : std::max(permit_until_, now());
+  while (at < next) {
+    const auto until = ask_permit(at);
+    if (!until || *until <= at) break;
+    permit_until_ = at = *until;
+  }
+}
+
+std::optional<UnixMillis> ChipHost::ask_permit(UnixMillis at) {
+  asked_until_ = std::max(asked_until_, at);
+  const auto permit = client_.permit(job_for(ground_.plan.timing.renewal + step() + step()));
+  lapsed_ = !permit && governor_->judgement().standing == governor::Standing::lapsed;
+  if (!permit) return std::nullopt;
+  const double lasts = static_cast<double>(permit->content.life.value) / speed_;
+  return at + Millis{static_cast<std::int64_t>(lasts)};
+}
+
+void ChipHost::mark_wrong() {
+  if (truth_.wrong_from.value == 0) truth_.wrong_from = now();
+}
+
+void ChipHost::cut_power() {
+  governor_.reset();
+  permit_until_ = std::min(permit_until_, now());
+  knows_time_ = false;
+}
+
+Result<void> ChipHost::restore_power() {
+  governor_.emplace(platform_, storage_, random_);
+  const Result<void> started = governor_->start(tick_at(now()));
+  if (!started) governor_.reset();
+  return started;
+}
+
+Result<void> ChipHost::put_back(const StorageCopy& copy, bool counter_too) {
+  cut_power();
+  storage_.replace(copy, counter_too);
+  return restore_power();
+}
+
+Host* ChipHost::neighbour(std::uint32_t number) {
+  return number < ground_.chips.size() ? ground_.chips[number].get() : nullptr;
+}
+
+void ChipHost::account() {
+  const Millis covered = std::clamp(permit_until_ - now(), Millis{}, step());
+  worked_since_ = worked_since_ + covered;
+  truth_.worked = truth_.worked + covered;
+  const bool wrong = truth_.wrong_from.value != 0 && now() >= truth_.wrong_from;
+  if (wrong) truth_.worked_wrong = truth_.worked_wrong + covered;
+  if (!governor_) truth_.without_power = truth_.without_power + step();
+}
+
+void ChipHost::notice(Sign sign) {
+  UnixMillis& first = truth_.noticed.at(static_cast<std::size_t>(sign));
+  if (first.value == 0) first = now();
+}
+
+void ChipHost::forget_truth() {
+  const UnixMillis requested = truth_.requested;
+  truth_ = {};
+  truth_.requested = requested;
+}
+
+}  // namespace daymark::twin

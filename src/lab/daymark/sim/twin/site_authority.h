@@ -1,0 +1,148 @@
+// One hall's law and authority: parties with their keys, charter, log, witnesses, and the desks
+// that a real authority serves from, called without sockets and on disks in memory.
+#pragma once
+
+#include <array>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "daymark/authority/batch_desk.h"
+#include "daymark/authority/order_desk.h"
+#include "daymark/authority/renewal_desk.h"
+#include "daymark/order/charter_spec.h"
+#include "daymark/sim/twin/memory_batches.h"
+#include "daymark/sim/twin/timeline.h"
+
+namespace daymark::twin {
+
+/// A clock that stands where it is put.
+class HallClock final : public Clock {
+ public:
+  explicit HallClock(UnixMillis start) : now_(start) {}
+
+  [[nodiscard]] UnixMillis now() override { return now_; }
+
+  [[nodiscard]] TickMillis tick() override { return {now_.value}; }
+
+  void put(UnixMillis now) { now_ = now; }
+
+ private:
+  UnixMillis now_;
+};
+
+/// The notice N, the longest that the charter's rules leave to this timing, at most three days.
+[[nodiscard]] Millis notice_of(const TwinPlan& plan);
+/// Round trips that a licence allows, in microseconds: what a chip may have moved from one round of
+/// renewals to the next is added to what was measured (PROTOCOL §9.5), so that a fence that is
+/// shown all the time can be no narrower.
+[[nodiscard]] std::uint32_t fence_limit_us(const TwinPlan& plan);
+
+/// Time that light needs from a chip in its place to each beacon and back.
+inline constexpr RoundTripNanos near{1'000'000};
+
+/// What the authority knows of a chip at any time.
+struct OfficeCounts {
+  std::uint64_t requests = 0;  ///< taken
+  std::uint64_t leaves = 0;    ///< written
+};
+
+struct Cosigner;
+
+/// Not thread-safe. References outlive it.
+class Office {
+ public:
+  /// Errors: those of the parts.
+  [[nodiscard]] static Outcome<std::unique_ptr<Office>> open(const TwinPlan& plan,
+                                                             std::uint64_t hall, HallClock& clock);
+
+  Office(const Office&) = delete;
+  Office& operator=(const Office&) = delete;
+  Office(Office&&) = delete;
+  Office& operator=(Office&&) = delete;
+  ~Office();
+
+  [[nodiscard]] const std::vector<Byte>& encoded_charter() const { return encoded_; }
+
+  [[nodiscard]] const order::Charter& charter() const { return charter_; }
+
+  [[nodiscard]] const crypto::KeyPair& keys(std::string_view party) const;
+
+  /// Who is away from now on.
+  void set_away(const Away& away);
+
+  [[nodiscard]] const Away& away() const { return away_; }
+
+  // What parties do.
+  /// Accepts the order that enrols a chip, and leaves it for the next publish().
+  [[nodiscard]] Outcome<Digest> enrol(const order::EnrolContent& content);
+  [[nodiscard]] Outcome<void> publish();
+  /// Suspends the chips for `lasting`; when it binds.
+  [[nodiscard]] Outcome<UnixMillis> suspend(std::span<const ChipId> chips, Millis lasting);
+  /// Drafts, signs and logs a batch with a leaf for every chip.
+  [[nodiscard]] Outcome<void> issue();
+
+  // What hosts ask for. Errors: errc::net_timeout while the authority is away.
+  [[nodiscard]] Outcome<Digest> take_request(ByteView signed_request);
+  [[nodiscard]] Outcome<std::optional<governor::LeafParts>> newest_leaf(const ChipId& chip);
+  [[nodiscard]] Outcome<std::vector<governor::OrderParts>> orders_for(const ChipId& chip);
+  [[nodiscard]] Outcome<governor::OrderParts> order(const Digest& hash);
+
+  /// Whether an order is in the log, as the authority has it on record.
+  [[nodiscard]] bool is_logged(const Digest& order);
+
+  /// Rises with every order beside enrolments and batches.
+  [[nodiscard]] std::uint64_t orders_made() const { return orders_made_; }
+
+  /// When the newest of them was made; 0 before the first.
+  [[nodiscard]] UnixMillis ordered_at() const { return ordered_at_; }
+
+  /// When the newest batch was drafted; 0 before the first.
+  [[nodiscard]] UnixMillis issued_at() const { return issued_at_; }
+
+  /// Issue times of all public orders that a chip must have taken.
+  [[nodiscard]] order::IssueTimes issue_times(const ChipId& chip) const;
+
+  [[nodiscard]] const OfficeCounts& counts() const { return counts_; }
+
+  [[nodiscard]] std::uint64_t log_size() const { return publisher_->log().head().size.value; }
+
+ private:
+  Office(const TwinPlan& plan, std::uint64_t hall, HallClock& clock);
+
+  [[nodiscard]] const crypto::KeyPair& make_keys(std::string_view name);
+  [[nodiscard]] Outcome<void> make_charter(const TwinPlan& plan);
+  [[nodiscard]] Outcome<void> add_cosigner(std::string_view name, order::CharterSpec& spec);
+  [[nodiscard]] Outcome<void> start();
+  [[nodiscard]] Outcome<std::string> cosign(const net::WitnessPeer& peer,
+                                            const net::CosignatureRequest& request);
+  [[nodiscard]] Outcome<order::OrderFile> draft(order::OrderKind kind, ByteView content,
+                                                UnixMillis until);
+
+  HallClock& clock_;
+  DiceRandom random_;
+  std::string terms_;
+  std::map<std::string, crypto::KeyPair, std::less<>> keys_;
+  std::vector<Byte> encoded_;
+  order::Charter charter_;                                                   ///< views encoded_
+  std::map<std::string, std::unique_ptr<Cosigner>, std::less<>> cosigners_;  ///< by URL
+  Away away_;
+
+  MemoryBatches archive_;
+  std::unique_ptr<authority::Records> records_;
+  std::unique_ptr<authority::Publisher> publisher_;
+  std::unique_ptr<authority::OrderDesk> orders_;
+  std::unique_ptr<authority::RenewalDesk> renewals_;
+  std::unique_ptr<authority::BatchDesk> batches_;
+
+  std::uint64_t orders_made_ = 0;
+  UnixMillis ordered_at_;
+  UnixMillis issued_at_;
+  std::map<ChipId, authority::ChipRecord> chips_;
+  governor::OrderParts batch_;  ///< the newest
+  Digest batch_root_{};
+  OfficeCounts counts_;
+};
+
+}  // namespace daymark::twin

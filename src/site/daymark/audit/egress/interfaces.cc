@@ -1,0 +1,102 @@
+#include "daymark/audit/egress/interfaces.h"
+
+#include <charconv>
+#include <filesystem>
+#include <optional>
+#include <sstream>
+
+#include "daymark/base/file.h"
+#include "daymark/audit/egress/shown_name.h"
+
+namespace daymark::egress {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t counters_size_max = std::size_t{1} << 20U;
+constexpr std::size_t interface_name_max = 64;
+/// Where /proc/net/dev has the bytes that were sent, behind the name.
+constexpr int sent_column = 9;
+/// port_xmit_data counts words of four bytes (Documentation/ABI/stable/sysfs-class-infiniband).
+constexpr std::uint64_t infiniband_word = 4;
+
+std::vector<fs::path> entries_of(const std::string& folder) {
+  std::vector<fs::path> out;
+  std::error_code problem;
+  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
+       at.increment(problem))
+    out.push_back(at->path());
+  return out;
+}
+
+/// "  eth0: 1 2 …"; nothing for the two lines of titles.
+std::optional<std::pair<std::string, std::uint64_t>> counter_in(const std::string& line) {
+  const std::size_t begin = line.find_first_not_of(' ');
+  const std::size_t colon = line.find(':');
+  if (begin >= colon || colon == std::string::npos) return std::nullopt;
+  std::istringstream columns(line.substr(colon + 1));
+  std::uint64_t sent = 0;
+  for (int column = 0; column < sent_column; ++column)
+    columns >> sent;
+  if (!columns) return std::nullopt;
+  return std::pair(line.substr(begin, colon - begin), sent);
+}
+
+std::uint64_t number_in(const std::string& path) {
+  const auto text = read_text(path, interface_name_max);
+  std::uint64_t out = 0;
+  if (text) std::from_chars(text->data(), text->data() + text->size(), out);
+  return out;
+}
+
+}  // namespace
+
+InterfaceCounters::InterfaceCounters(std::string root) : root_(std::move(root)), last_(read()) {}
+
+void InterfaceCounters::read_devices(Counts& out) const {
+  const auto text = read_text(root_ + "/proc/net/dev", counters_size_max);
+  if (!text) return;
+  Counts with_hardware;
+  std::istringstream lines(*text);
+  for (std::string line; std::getline(lines, line);) {
+    const auto counter = counter_in(line);
+    if (!counter || counter->first == "lo") continue;
+    out.insert(*counter);
+    std::error_code none;
+    const std::string device = root_ + "/sys/class/net/" + counter->first + "/device";
+    if (fs::exists(device, none)) with_hardware.insert(*counter);
+  }
+  if (!with_hardware.empty()) out = std::move(with_hardware);
+}
+
+void InterfaceCounters::read_infiniband(Counts& out) const {
+  for (const fs::path& device : entries_of(root_ + "/sys/class/infiniband")) {
+    for (const fs::path& port : entries_of((device / "ports").string())) {
+      const std::string name = device.filename().string() + "/" + port.filename().string();
+      out[name] = number_in((port / "counters/port_xmit_data").string()) * infiniband_word;
+    }
+  }
+}
+
+InterfaceCounters::Counts InterfaceCounters::read() const {
+  Counts out;
+  read_devices(out);
+  read_infiniband(out);
+  return out;
+}
+
+std::vector<outflow::Interface> InterfaceCounters::take() {
+  Counts now = read();
+  std::vector<outflow::Interface> out;
+  for (const auto& [name, count] : now) {
+    const std::uint64_t before = last_.contains(name) ? last_.at(name) : 0;
+    // One that was made anew counts from zero.
+    const std::uint64_t sent = count >= before ? count - before : count;
+    if (sent > 0) out.push_back({shown_name(name, interface_name_max), sent});
+  }
+  last_ = std::move(now);
+  return out;
+}
+
+}  // namespace daymark::egress

@@ -1,0 +1,115 @@
+#include "daymark/audit/egress/polling_source.h"
+
+#include <algorithm>
+#include <set>
+#include <unordered_map>
+
+#include <netinet/in.h>
+
+#include "daymark/egress/errors.h"
+#include "daymark/audit/egress/processes.h"
+#include "daymark/audit/egress/sockets.h"
+
+namespace daymark::egress {
+
+namespace {
+
+bool is_loopback(const Socket& socket) {
+  const ByteArray<16>& peer = socket.peer.bytes;
+  constexpr ByteArray<16> v6{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
+  const bool named = socket.peer.is_v6 ? peer == v6 : peer[0] == 127;
+  return named || socket.peer == socket.own;
+}
+
+class TableSource final : public Source {
+ public:
+  [[nodiscard]] outflow::Way way() const override { return outflow::Way::tables; }
+
+  [[nodiscard]] std::vector<Errc> unseen() const override {
+    return {errc::egress_unseen_root,       errc::egress_unseen_bypass,
+            errc::egress_unseen_short,      errc::egress_unseen_datagrams,
+            errc::egress_unseen_namespaces, errc::egress_unseen_names};
+  }
+
+  /// Takes what is there as sent before.
+  Outcome<void> begin() {
+    DAYMARK_TRY(const auto sockets, read_sockets(IPPROTO_TCP));
+    for (const Socket& socket : sockets)
+      known_[socket.cookie].sent = socket.sent;
+    return {};
+  }
+
+  [[nodiscard]] Outcome<Look> look() override {
+    DAYMARK_TRY(const auto sockets, read_sockets(IPPROTO_TCP));
+    name_new_ones(sockets);
+    std::set<std::uint16_t> listening;
+    for (const Socket& socket : sockets) {
+      if (socket.is_listening) listening.insert(socket.own_port);
+    }
+    Look out;
+    std::unordered_map<std::uint64_t, Known> still;
+    for (const Socket& socket : sockets) {
+      Known& known = still[socket.cookie] = known_[socket.cookie];
+      if (!socket.is_listening) add(socket, known, listening.contains(socket.own_port), out);
+    }
+    known_ = std::move(still);
+    return out;
+  }
+
+ private:
+  struct Known {
+    outflow::Sum sent;
+    ProcessWords holder;
+    bool is_named = false;
+  };
+
+  /// One look at all processes, and only where a socket is new.
+  void name_new_ones(const std::vector<Socket>& sockets) {
+    const bool any = std::ranges::any_of(
+        sockets, [&](const Socket& socket) { return !known_[socket.cookie].is_named; });
+    if (!any) return;
+    const auto holders = processes_.socket_holders();
+    for (const Socket& socket : sockets) {
+      Known& known = known_[socket.cookie];
+      if (known.is_named) continue;
+      const auto holder = holders.find(socket.inode);
+      if (holder != holders.end()) known.holder = holder->second;
+      known.is_named = true;
+    }
+  }
+
+  static void add(const Socket& socket, Known& known, bool served, Look& out) {
+    const outflow::Sum fresh{
+        socket.sent.bytes - std::min(known.sent.bytes, socket.sent.bytes),
+        socket.sent.packets - std::min(known.sent.packets, socket.sent.packets)};
+    known.sent = socket.sent;
+    if (fresh.packets == 0 && fresh.bytes == 0) return;
+    if (is_loopback(socket)) {
+      out.loopback += fresh;
+      return;
+    }
+    outflow::Flow flow;
+    flow.key = {known.holder.name,
+                known.holder.program,
+                known.holder.unit,
+                socket.peer,
+                served ? socket.own_port : socket.peer_port,
+                IPPROTO_TCP,
+                served};
+    flow.sum = fresh;
+    out.flows.push_back(std::move(flow));
+  }
+
+  Processes processes_;
+  std::unordered_map<std::uint64_t, Known> known_;  ///< by cookie
+};
+
+}  // namespace
+
+Outcome<std::unique_ptr<Source>> open_table_source() {
+  auto out = std::make_unique<TableSource>();
+  DAYMARK_CHECK(out->begin());
+  return out;
+}
+
+}  // namespace daymark::egress

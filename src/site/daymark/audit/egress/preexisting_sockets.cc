@@ -1,0 +1,62 @@
+#include "daymark/audit/egress/preexisting_sockets.h"
+
+#include <netinet/in.h>
+
+#include "daymark/audit/egress/sockets.h"
+
+namespace daymark::egress {
+
+namespace {
+
+/// A search reads the open files of every process.
+constexpr unsigned looks_between_searches = 10;
+constexpr std::size_t sockets_max = 65'536;
+
+}  // namespace
+
+void OlderSockets::allow_search() {
+  if (looks_ > 0) --looks_;
+}
+
+void OlderSockets::search() {
+  looks_ = looks_between_searches;
+  if (holders_.size() >= sockets_max) holders_.clear();
+  listeners_.clear();
+  const auto holders = processes_.socket_holders();
+  for (const auto protocol : std::to_array<std::uint8_t>({IPPROTO_TCP, IPPROTO_UDP})) {
+    const auto sockets = read_sockets(protocol);
+    if (!sockets) continue;  // they stay without a name
+    for (const Socket& socket : *sockets) {
+      const auto holder = holders.find(socket.inode);
+      if (holder == holders.end()) continue;
+      holders_.insert_or_assign(socket.cookie, holder->second);
+      if (socket.is_listening) listeners_.insert_or_assign(socket.own_port, holder->second);
+    }
+  }
+}
+
+const ProcessWords* OlderSockets::known(const OlderSocket& socket) const {
+  const auto found = holders_.find(socket.cookie);
+  return found == holders_.end() ? nullptr : &found->second;
+}
+
+const ProcessWords* OlderSockets::listener(const OlderSocket& socket) const {
+  const auto found = listeners_.find(socket.own_port);
+  // The same port may be another process's in another network namespace.
+  const bool fits = found != listeners_.end() && found->second.unit == socket.unit;
+  return fits ? &found->second : nullptr;
+}
+
+OlderHolder OlderSockets::holder_of(const OlderSocket& socket) {
+  const bool is_new = known(socket) == nullptr && listener(socket) == nullptr;
+  if (is_new && looks_ == 0) {
+    search();
+    holders_.try_emplace(socket.cookie);  // one that is gone does not come back
+  }
+  const ProcessWords* const server = listener(socket);
+  const ProcessWords* const words = server != nullptr ? server : known(socket);
+  if (words == nullptr) return {};
+  return {words->name, words->program, server != nullptr};
+}
+
+}  // namespace daymark::egress

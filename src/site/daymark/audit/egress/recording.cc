@@ -1,0 +1,67 @@
+#include "daymark/audit/egress/recording.h"
+
+#include "daymark/egress/errors.h"
+#include "daymark/audit/egress/interfaces.h"
+
+namespace daymark::egress {
+
+namespace {
+
+class Run {
+ public:
+  Run(const Recording& how, Recorder& recorder, Clock& clock)
+      : how_(how), recorder_(recorder), clock_(clock) {}
+
+  Outcome<void> open() {
+    DAYMARK_TRY(source_, how_.open());
+    recorder_.begin(*source_, clock_.now());
+    return save();
+  }
+
+  Outcome<void> live() {
+    bool stopped = false;
+    while (!stopped && clock_.now() < recorder_.planned_end()) {
+      stopped = how_.sleep(how_.look_every);
+      DAYMARK_CHECK(look());
+      if (clock_.tick() - saved_ >= how_.save_every) DAYMARK_CHECK(save());
+    }
+    recorder_.end(stopped ? errc::egress_stopped : errc::egress_over);
+    return save();
+  }
+
+ private:
+  Outcome<void> look() {
+    DAYMARK_TRY(const Look found, source_->look());
+    recorder_.take(found, interfaces_.take(), clock_.now());
+    if (!found.is_removed) return {};
+    recorder_.end(errc::egress_removed);
+    DAYMARK_CHECK(save());
+    source_.reset();
+    return open();
+  }
+
+  Outcome<void> save() {
+    saved_ = clock_.tick();
+    return how_.save(recorder_.record());
+  }
+
+  const Recording& how_;
+  Recorder& recorder_;
+  Clock& clock_;
+  std::unique_ptr<Source> source_;
+  InterfaceCounters interfaces_;
+  TickMillis saved_;
+};
+
+}  // namespace
+
+Outcome<void> run_recording(const Recording& how, Recorder& recorder, Clock& clock) {
+  Run run(how, recorder, clock);
+  DAYMARK_CHECK(run.open());
+  Outcome<void> lived = run.live();
+  // What was seen until then stays; why it ended is in the error.
+  if (!lived) (void)how.save(recorder.record());
+  return lived;
+}
+
+}  // namespace daymark::egress

@@ -1,0 +1,164 @@
+// Recordings of a source of our own making, on a clock that we step.
+#include "daymark/audit/egress/recording.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/base/error_table.h"
+#include "daymark/egress/errors.h"
+
+namespace daymark::egress {
+namespace {
+
+constexpr UnixMillis start{1'796'083'200'000};
+
+class SteppedClock final : public Clock {
+ public:
+  [[nodiscard]] UnixMillis now() override { return time; }
+
+  [[nodiscard]] TickMillis tick() override { return {time.value}; }
+
+  UnixMillis time = start;
+};
+
+/// Sends 100 bytes between two looks.
+class SteadySource final : public Source {
+ public:
+  SteadySource(outflow::Way way, int* looks) : way_(way), looks_(looks) {}
+
+  [[nodiscard]] outflow::Way way() const override { return way_; }
+
+  [[nodiscard]] std::vector<Errc> unseen() const override { return {errc::egress_unseen_root}; }
+
+  [[nodiscard]] Outcome<Look> look() override {
+    ++*looks_;
+    if (*looks_ == 30) return refuse(errc::egress_tables, "test");
+    Look out;
+    out.flows.push_back({{"p", "", "/", {{192, 0, 2, 1}, false}, 443, 6, false}, {100, 1}, {}, {}});
+    out.is_removed = *looks_ == 20;
+    return out;
+  }
+
+ private:
+  outflow::Way way_;
+  int* looks_;
+};
+
+class RecordingTest : public ::testing::Test {
+ protected:
+  RecordingTest() {
+    how.open = [this]() -> Outcome<std::unique_ptr<Source>> {
+      ++opened;
+      return std::make_unique<SteadySource>(way, &looks);
+    };
+    how.save = [this](const outflow::Record& record) -> Outcome<void> {
+      saved.push_back(record);
+      return {};
+    };
+    how.sleep = [this](Millis span) {
+      clock.time = clock.time + span;
+      return clock.time == stop_at;
+    };
+  }
+
+  static outflow::Record plan(Millis span) {
+    outflow::Record out;
+    out.asked = span;
+    return out;
+  }
+
+  Outcome<void> run(outflow::Record before) {
+    Recorder recorder(std::move(before));
+    return run_recording(how, recorder, clock);
+  }
+
+  SteppedClock clock;
+  Recording how;
+  outflow::Way way = outflow::Way::programs;
+  UnixMillis stop_at;
+  int looks = 0;
+  int opened = 0;
+  std::vector<outflow::Record> saved;
+};
+
+TEST_F(RecordingTest, EndsWhenItsTimeIsOver) {
+  how.save_every = seconds(4);
+  ASSERT_TRUE(run(plan(seconds(10))));
+  // At once, after 4 and 8 seconds, and at the end.
+  ASSERT_EQ(saved.size(), 4U);
+  EXPECT_EQ(saved[1].periods.back().ending, errc::egress_untold);
+  EXPECT_EQ(saved[1].flows[0].sum.bytes, 400U);
+  EXPECT_EQ(saved.back().flows[0].sum.bytes, 1000U);
+  EXPECT_TRUE(outflow::gaps_of(saved.back()).empty());
+}
+
+TEST_F(RecordingTest, AStopShows) {
+  stop_at = start + seconds(3);
+  ASSERT_TRUE(run(plan(hours(24))));
+  const auto gaps = outflow::gaps_of(saved.back());
+  ASSERT_EQ(gaps.size(), 1U);
+  EXPECT_EQ(gaps[0].from, stop_at);
+  EXPECT_EQ(gaps[0].reason, errc::egress_stopped);
+}
+
+TEST_F(RecordingTest, GoesOnAfterACrashWithAGap) {
+  stop_at = start + seconds(5);
+  how.save_every = seconds(2);
+  ASSERT_TRUE(run(plan(seconds(18))));
+  const outflow::Record crashed = saved[2];  // of the fourth second
+  clock.time = start + seconds(10);
+  ASSERT_TRUE(run(crashed));
+  const outflow::Record& last = saved.back();
+  EXPECT_EQ(last.flows[0].sum.bytes, 400U + 800U);
+  ASSERT_EQ(last.periods.size(), 2U);
+  const auto gaps = outflow::gaps_of(last);
+  ASSERT_EQ(gaps.size(), 1U);
+  EXPECT_EQ(gaps[0].from, start + seconds(4));
+  EXPECT_EQ(gaps[0].until, start + seconds(10));
+  EXPECT_EQ(gaps[0].reason, errc::egress_untold);
+}
+
+TEST_F(RecordingTest, CountingThatWasTakenAwayIsPutBack) {
+  ASSERT_TRUE(run(plan(seconds(25))));
+  EXPECT_EQ(opened, 2);
+  ASSERT_EQ(saved.back().periods.size(), 2U);
+  const auto gaps = outflow::gaps_of(saved.back());
+  ASSERT_EQ(gaps.size(), 1U);
+  EXPECT_EQ(gaps[0].from, start + seconds(19));
+  EXPECT_EQ(gaps[0].reason, errc::egress_removed);
+}
+
+TEST_F(RecordingTest, WhatWasSeenIsKeptWhereTheSourceFails) {
+  const Outcome<void> done = run(plan(seconds(60)));
+  ASSERT_FALSE(done);
+  EXPECT_EQ(done.error().error.code, errc::egress_tables);
+  EXPECT_EQ(saved.back().flows[0].sum.bytes, 2900U);
+  EXPECT_EQ(saved.back().periods.back().ending, errc::egress_untold);
+}
+
+TEST_F(RecordingTest, PollingMissesWhatHappenedWhileItSlept) {
+  how.look_every = seconds(11);
+  ASSERT_TRUE(run(plan(seconds(30))));
+  EXPECT_TRUE(outflow::gaps_of(saved.back()).empty());  // the kernel counted on
+  looks = 0;
+  way = outflow::Way::tables;
+  clock.time = start;
+  ASSERT_TRUE(run(plan(seconds(30))));
+  ASSERT_EQ(outflow::gaps_of(saved.back()).size(), 3U);
+  EXPECT_EQ(outflow::gaps_of(saved.back())[0].reason, errc::egress_asleep);
+}
+
+TEST_F(RecordingTest, AClockThatGoesBackMakesNoOverlap) {
+  Recorder recorder(plan(hours(1)));
+  const SteadySource source(way, &looks);
+  recorder.begin(source, start);
+  recorder.take({}, {}, start + minutes(10));
+  recorder.begin(source, start + minutes(5));
+  recorder.take({}, {{"eth0", 5}}, start + minutes(6));
+  const outflow::Record record = recorder.record();
+  EXPECT_EQ(record.periods[1].from, start + minutes(10));
+  EXPECT_EQ(record.periods[1].until, start + minutes(10));
+  EXPECT_EQ(record.unseen.size(), 1U);
+}
+
+}  // namespace
+}  // namespace daymark::egress

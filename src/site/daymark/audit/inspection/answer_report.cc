@@ -1,0 +1,236 @@
+#include "daymark/audit/inspection/answer_report.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/hex.h"
+#include "daymark/base/time.h"
+#include "daymark/device/errors.h"
+#include "daymark/evidence/errors.h"
+#include "daymark/audit/inspection/errors.h"
+#include "daymark/report/story.h"
+
+namespace daymark::inspection {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+template <class... Values>
+std::string worded(Language language, const report::Translated& text, const Values&... values) {
+  return fmt::format(fmt::runtime(text.at(static_cast<std::size_t>(language))), values...);
+}
+
+std::string name_of(Level level) {
+  return fmt::format("L{}", static_cast<unsigned>(level));
+}
+
+Errc worth_of(Level level) {
+  switch (level) {
+    case Level::device_attested: return errc::inspection_signed;
+    case Level::tpm_bound: return errc::host_bound;
+    default: return errc::host_declared;
+  }
+}
+
+/// Without its subject, which differs for each accelerator.
+std::string cause_of(const Failure& failure, Language language) {
+  // Drivers' libraries give a status code, as in "NVML returned 3".
+  constexpr std::string_view returned = " returned ";
+  std::string detail = failure.detail;
+  if (const std::size_t at = detail.find(returned); at != std::string::npos)
+    detail.replace(at, returned.size(), worded(language, {" returned ", " 返回 ", " 返回 "}));
+  return describe(Failure(failure.error, "", detail), language);
+}
+
+std::string key_of(const stocktake::TpmStatement& tpm) {
+  return to_hex(crypto::sha256(tpm.key));
+}
+
+/// Why an accelerator has no higher level, and what would give it one.
+std::vector<std::string> advice_on(const HostAnswer& answer, const Accelerator& one,
+                                   Language language) {
+  if (one.report) return {};
+  std::vector<std::string> out{cause_of(one.report.error(), language)};
+  const auto say = [&](Errc code) { out.emplace_back(sentence(code, language)); };
+  if (one.report.error().error.code == errc::device_unsupported) {
+    say(one.vendor == "nvidia" ? errc::inspection_mode : errc::inspection_never);
+  }
+  if (answer.tpm) {
+    say(errc::inspection_known);
+    out.back() += fmt::format(" [SHA-256 {}]", key_of(*answer.tpm));
+    return out;
+  }
+  out.push_back(describe(answer.tpm.error(), language));
+  const Errc why = answer.tpm.error().error.code;
+  if (why != errc::inspection_no_tpm) say(errc::inspection_voucher);
+  return out;
+}
+
+/// Accelerators of one level for one reason.
+struct Group {
+  Level level;
+  std::vector<std::string> advice;
+  std::vector<const Accelerator*> members;
+};
+
+std::vector<Group> grouped(const HostAnswer& answer, Language language) {
+  std::vector<Group> out;
+  for (const Accelerator& one : answer.survey.accelerators) {
+    const Level level = answer.level_of(one);
+    std::vector<std::string> advice = advice_on(answer, one, language);
+    auto found = std::ranges::find_if(
+        out, [&](const Group& group) { return group.level == level && group.advice == advice; });
+    if (found == out.end()) found = out.insert(out.end(), {level, std::move(advice), {}});
+    found->members.push_back(&one);
+  }
+  return out;
+}
+
+std::string text_of_group(const Group& group, Language language) {
+  std::string out =
+      fmt::format("\n{}  {}\n", name_of(group.level), sentence(worth_of(group.level), language));
+  for (const Accelerator* const one : group.members) {
+    const evidence::ReportedDevice& device = one->described;
+    out += worded(
+        language,
+        {"      {}  serial {}  {}\n", "      {}  序列号 {}  {}\n", "      {}  序號 {}  {}\n"},
+        device.product,
+        device.serial.empty() ? worded(language, {"not stated", "未提供", "未提供"})
+                              : device.serial,
+        device.uuid);
+  }
+  for (const std::string& line : group.advice)
+    out += fmt::format("    {}\n", line);
+  return out;
+}
+
+/// Whether an auditor would count an answer that existed then.
+bool is_within(const stocktake::Challenge& challenge, UnixMillis time) {
+  return challenge.from <= time && time <= challenge.until;
+}
+
+std::string text_of_timing(const stocktake::Challenge& challenge, const Timing& timing,
+                           Language language) {
+  if (!timing.outcome) {
+    return fmt::format("  {}: {}\n", timing.beacon, describe(timing.outcome.error(), language));
+  }
+  const ranging::Receipt& said = timing.outcome->said;
+  return worded(language,
+                {"  {}: {:.3f} ms, so at most {:.0f} km away, at {}{}\n",
+                 "  {}：{:.3f} ms，即距离不超过 {:.0f} km，测量于 {}{}\n",
+                 "  {}：{:.3f} ms，即距離不超過 {:.0f} km，測量於 {}{}\n"},
+                timing.beacon, static_cast<double>(said.least_round_trip.value) / 1e6,
+                km_most(said.least_round_trip), to_rfc3339(said.time),
+                is_within(challenge, said.time)
+                    ? ""
+                    : worded(language, {", which is outside the window", "，不在时间窗口内",
+                                        "，不在時間窗口內"}));
+}
+
+Json json_of_failure(const Failure& failure, Language language) {
+  return {{"name", entry_of(failure.error.code).name}, {"text", describe(failure, language)}};
+}
+
+Json json_of_accelerator(const HostAnswer& answer, const Accelerator& one, Language language) {
+  const evidence::ReportedDevice& device = one.described;
+  const Level level = answer.level_of(one);
+  return {{"vendor", one.vendor},
+          {"model", device.product},
+          {"serial", device.serial},
+          {"uuid", device.uuid},
+          {"pci", device.pci},
+          {"level", name_of(level)},
+          {"reason", entry_of(worth_of(level)).name},
+          {"problem", one.report ? Json(nullptr) : json_of_failure(one.report.error(), language)},
+          {"advice", advice_on(answer, one, language)}};
+}
+
+Json json_of_timing(const Timing& timing, Language language) {
+  Json out{{"name", timing.beacon},
+           {"time", nullptr},
+           {"round_trip_ms", nullptr},
+           {"km_most", nullptr},
+           {"problem", nullptr}};
+  if (timing.outcome) {
+    const ranging::Receipt& said = timing.outcome->said;
+    out["time"] = to_rfc3339(said.time);
+    out["round_trip_ms"] = static_cast<double>(said.least_round_trip.value) / 1e6;
+    out["km_most"] = km_most(said.least_round_trip);
+  } else {
+    out["problem"] = json_of_failure(timing.outcome.error(), language);
+  }
+  return out;
+}
+
+Json json_of_tpm(const Outcome<stocktake::TpmStatement>& tpm, Language language) {
+  if (!tpm) return {{"key", nullptr}, {"problem", json_of_failure(tpm.error(), language)}};
+  return {{"key", key_of(*tpm)}, {"certificate", !tpm->endorsement.empty()}, {"problem", nullptr}};
+}
+
+}  // namespace
+
+std::string to_text(const AnswerReport& report, Language language) {
+  const Question& question = report.question;
+  const HostAnswer& answer = report.answer;
+  const std::string& title = question.challenge.title;
+  std::string out = worded(
+      language,
+      {"{}: the answer of {}{}{}, for the auditor\n", "{0}：主机 {1}{2} {3}的应答，请交给审计方\n",
+       "{0}：主機 {1}{2} {3}的應答，請交給稽核方\n"},
+      report.file, question.host,
+      question.hall.empty()
+          ? ""
+          : worded(language, {" in {}", "（机房 {}）", "（機房 {}）"}, question.hall),
+      title.empty() ? "" : worded(language, {" to “{}”", "对“{}”", "對「{}」"}, title));
+  const std::vector<stocktake::Hall>& halls = question.challenge.halls;
+  if (question.hall.empty() && !halls.empty()) {
+    out += worded(language,
+                  {"The answer does not name this host's site. Give it with --site ({}).\n",
+                   "应答未注明本机所在的机房。请用 --site 指定（{}）。\n",
+                   "應答未註明本機所在的機房。請用 --site 指定（{}）。\n"},
+                  fmt::join(halls | std::views::transform(&stocktake::Hall::name), ", "));
+  }
+  if (!question.chassis.empty()) {
+    out += worded(language, {"Chassis serial: {}\n", "机箱序列号：{}\n", "機箱序號：{}\n"},
+                  fmt::join(question.chassis, ", "));
+  }
+  for (const Group& group : grouped(answer, language))
+    out += text_of_group(group, language);
+  if (!answer.survey.left_out.empty())
+    out += worded(language, {"\nNot in the answer\n", "\n未包含在应答中\n", "\n未包含在應答中\n"});
+  for (const Failure& one : answer.survey.left_out)
+    out += fmt::format("  {}\n", describe(one, language));
+  if (!answer.timings.empty()) out += worded(language, {"\nBeacons\n", "\n信标\n", "\n信標\n"});
+  for (const Timing& one : answer.timings)
+    out += text_of_timing(question.challenge, one, language);
+  return out;
+}
+
+std::string to_json(const AnswerReport& report, Language language) {
+  const Question& question = report.question;
+  const HostAnswer& answer = report.answer;
+  Json out{{"file", report.file},
+           {"title", question.challenge.title},
+           {"challenge", to_hex(question.digest)},
+           {"host", question.host},
+           {"hall", question.hall},
+           {"chassis", question.chassis},
+           {"accelerators", Json::array()},
+           {"left_out", Json::array()},
+           {"tpm", json_of_tpm(answer.tpm, language)},
+           {"beacons", Json::array()}};
+  for (const Accelerator& one : answer.survey.accelerators)
+    out["accelerators"].push_back(json_of_accelerator(answer, one, language));
+  for (const Failure& one : answer.survey.left_out)
+    out["left_out"].push_back(json_of_failure(one, language));
+  for (const Timing& one : answer.timings)
+    out["beacons"].push_back(json_of_timing(one, language));
+  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace daymark::inspection

@@ -1,0 +1,143 @@
+#include "daymark/audit/inspection/host_answer.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include "daymark/base/error_table.h"
+#include "daymark/base/time.h"
+#include "daymark/audit/inspection/errors.h"
+
+namespace daymark::inspection {
+
+namespace {
+
+/// The answer's own key, erased with this.
+class AnswerKey {
+ public:
+  explicit AnswerKey(Random& random) : secret_{random.draw<32>()} {}
+
+  AnswerKey(const AnswerKey&) = delete;
+  AnswerKey& operator=(const AnswerKey&) = delete;
+  AnswerKey(AnswerKey&&) = delete;
+  AnswerKey& operator=(AnswerKey&&) = delete;
+
+  ~AnswerKey() { crypto::erase(secret_.seed); }
+
+  [[nodiscard]] const crypto::SecretKey& secret() const { return secret_; }
+
+ private:
+  crypto::SecretKey secret_;
+};
+
+std::vector<Byte> describe_host(const Question& question, const Survey& survey,
+                                const Digest& number) {
+  evidence::HostDescription out;
+  out.host = question.host;
+  out.chassis = question.chassis;
+  out.driver = survey.driver;
+  out.nonce.assign(number.begin(), number.end());
+  for (const Accelerator& one : survey.accelerators)
+    out.devices.push_back(one.described);
+  const std::string text = evidence::print_host_description(out);
+  return {text.begin(), text.end()};
+}
+
+std::vector<stocktake::SignedReport> reports_of(const Survey& survey) {
+  std::vector<stocktake::SignedReport> out;
+  for (const Accelerator& one : survey.accelerators) {
+    if (!one.report) continue;
+    out.push_back({one.described.uuid, one.report->kind, one.report->report, one.report->chain});
+  }
+  return out;
+}
+
+std::vector<stocktake::BeaconReceipt> receipts_of(const std::vector<Timing>& timings) {
+  std::vector<stocktake::BeaconReceipt> out;
+  for (const Timing& one : timings)
+    if (one.outcome) out.push_back({one.key, one.outcome->receipt});
+  return out;
+}
+
+std::string lower_case(std::string text) {
+  std::ranges::transform(text, text.begin(), [](char c) {
+    return 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  });
+  return text;
+}
+
+}  // namespace
+
+Level HostAnswer::level_of(const Accelerator& accelerator) const {
+  if (accelerator.report) return Level::device_attested;
+  return tpm ? Level::tpm_bound : Level::declared;
+}
+
+std::string host_name(const std::string& given) {
+  std::array<char, 128> space{};
+  // A longer name is cut, and no system has one.
+  if (::gethostname(space.data(), space.size() - 1) != 0) space = {};
+  std::string out = given.empty() ? std::string(space.data()) : given.substr(0, space.size() - 1);
+  if (out.empty()) out = "host";
+  const auto is_odd = [](char c) {
+    const bool is_letter = ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z');
+    const bool is_digit = '0' <= c && c <= '9';
+    return !is_letter && !is_digit && c != '.' && c != '_';
+  };
+  std::ranges::replace_if(out, is_odd, '-');
+  return out;
+}
+
+Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now) {
+  const bool is_early = now < challenge.from;
+  if (!is_early && now <= challenge.until) return {};
+  return refuse(
+      is_early ? errc::inspection_early : errc::inspection_late, challenge.title,
+      fmt::format("the window is from {} until {}, and this machine's clock reads {}",
+                  to_rfc3339(challenge.from), to_rfc3339(challenge.until), to_rfc3339(now)));
+}
+
+Outcome<std::string> choose_hall(const stocktake::Challenge& challenge, const std::string& named) {
+  const std::vector<stocktake::Hall>& halls = challenge.halls;
+  if (halls.empty()) return named;
+  if (named.empty()) return halls.size() == 1 ? halls.front().name : std::string();
+  const auto same = [&](const stocktake::Hall& hall) { return hall.name == named; };
+  const auto alike = [&](const stocktake::Hall& hall) {
+    return lower_case(hall.name) == lower_case(named);
+  };
+  auto found = std::ranges::find_if(halls, same);
+  if (found == halls.end()) found = std::ranges::find_if(halls, alike);
+  if (found != halls.end()) return found->name;
+  const auto names = halls | std::views::transform(&stocktake::Hall::name);
+  return refuse(errc::inspection_hall, named,
+                fmt::format("its sites are {}", fmt::join(names, ", ")));
+}
+
+Outcome<HostAnswer> answer_stocktake(const Question& question, const Means& means) {
+  const AnswerKey key(means.random);
+  stocktake::Statement statement;
+  statement.challenge = question.digest;
+  statement.key = crypto::ed25519_public(key.secret());
+  statement.hall = question.hall;
+  const Digest number = stocktake::number_for(question.digest, statement.key);
+  Survey survey = survey_host(means.vendors, number);
+  if (survey.accelerators.empty()) {
+    return refuse(errc::inspection_empty, question.host,
+                  survey.left_out.empty() ? "" : describe(survey.left_out.front()));
+  }
+  statement.description = describe_host(question, survey, number);
+  statement.reports = reports_of(survey);
+  HostAnswer out{{}, std::move(survey), means.vouch(statement.description), {}};
+  if (out.tpm) statement.tpm = *out.tpm;
+  const std::vector<Byte> message = stocktake::sign_statement(statement, key.secret());
+  out.timings = time_statement({crypto::sha256(message), key.secret()}, question.challenge.beacons,
+                               means.random, means.patience);
+  out.file = stocktake::print_answer(message, receipts_of(out.timings));
+  DAYMARK_CHECK(about(stocktake::parse_answer(out.file), "answer"));
+  return out;
+}
+
+}  // namespace daymark::inspection

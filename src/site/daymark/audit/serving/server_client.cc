@@ -1,0 +1,56 @@
+#include "daymark/audit/serving/server_client.h"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/json_internal.h"
+#include "daymark/audit/egress/shown_name.h"
+#include "daymark/net/url.h"
+#include "daymark/audit/serving/errors.h"
+
+namespace daymark::serving {
+
+namespace {
+
+constexpr std::size_t shown_place_max = 200;
+
+/// Clients of the models are given an address that ends with the interface's version.
+std::string plain_url(std::string url) {
+  if (!url.contains("://")) url.insert(0, "http://");
+  for (const std::string_view ending : {"/", "/v1", "/v2", "/"}) {
+    if (url.ends_with(ending)) url.resize(url.size() - ending.size());
+  }
+  return url;
+}
+
+}  // namespace
+
+ServerDoor open_door(const std::string& url, const net::TlsTrust& trust) {
+  net::HttpLimits limits;
+  limits.answer_timeout = seconds(10);
+  net::HttpAccess access;
+  access.trust = trust;
+  ServerDoor out;
+  out.url = plain_url(url);
+  out.get = [=, base = out.url](const std::string& path) {
+    return net::http_get(net::join_url(base, path), access, limits);
+  };
+  out.post = [=, base = out.url](const std::string& path) {
+    return net::http_post(net::join_url(base, path), {"{}", "application/json"}, access, limits);
+  };
+  return out;
+}
+
+Outcome<nlohmann::json> json_in(Outcome<net::HttpResponse> answer, const std::string& path) {
+  if (!answer) return std::unexpected(std::move(answer).error());
+  if (answer->status >= 300 && answer->status < 400) {
+    const std::string_view to = net::header_of(answer->headers, "Location");
+    return refuse(errc::serving_redirect, path, egress::shown_name(to, shown_place_max));
+  }
+  DAYMARK_TRY(const std::string body, net::body_of(*std::move(answer), path));
+  auto out = daymark::internal::parse_json(body);
+  if (!out) return refuse(errc::serving_answer, path, "the response is not JSON");
+  return *std::move(out);
+}
+
+}  // namespace daymark::serving

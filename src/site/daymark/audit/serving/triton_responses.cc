@@ -1,0 +1,50 @@
+#include "daymark/audit/serving/triton_responses.h"
+
+#include <algorithm>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/audit/serving/words_internal.h"
+
+namespace daymark::serving {
+
+std::optional<std::string> triton_version_in(const nlohmann::json& metadata) {
+  const std::string version = words_in(metadata, "version");
+  if (version.empty()) return std::nullopt;
+  // Its name can be set; other servers have no such extension.
+  const auto extensions = metadata.find("extensions");
+  const bool has_list = extensions != metadata.end() && extensions->is_array();
+  const bool is_triton =
+      words_in(metadata, "name") == "triton" ||
+      (has_list && std::ranges::find(*extensions, "system_shared_memory") != extensions->end());
+  return is_triton ? std::optional(version) : std::nullopt;
+}
+
+std::optional<std::vector<ListedModel>> models_in(const nlohmann::json& index) {
+  if (!index.is_array()) return std::nullopt;
+  std::vector<ListedModel> out;
+  for (const nlohmann::json& one : index) {
+    if (out.size() == models_max) break;
+    const std::string name = words_in(one, "name");
+    if (name.empty()) return std::nullopt;
+    out.push_back({name, words_in(one, "version"), words_in(one, "state"), ""});
+  }
+  return out;
+}
+
+std::string backend_in(const nlohmann::json& config) {
+  const std::string backend = words_in(config, "backend");
+  return backend.empty() ? words_in(config, "platform") : backend;
+}
+
+std::optional<std::vector<std::string>> regions_in(const nlohmann::json& status) {
+  if (!status.is_array()) return std::nullopt;
+  std::vector<std::string> out;
+  for (const nlohmann::json& one : status) {
+    if (out.size() == models_max) break;
+    out.push_back(words_in(one, "name"));
+  }
+  return out;
+}
+
+}  // namespace daymark::serving

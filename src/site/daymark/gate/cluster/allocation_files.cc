@@ -1,0 +1,208 @@
+#include "daymark/gate/cluster/allocation_files.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/cbor/encode.h"
+#include "daymark/cbor/layout.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/cluster/log_entry.h"
+#include "daymark/cluster/errors.h"
+#include "daymark/tlog/errors.h"
+#include "daymark/tlog/log_copy.h"
+
+namespace daymark::admission {
+
+namespace {
+
+constexpr const char* key_name = "register";
+constexpr std::size_t kept_size_max = 1UL << 30;
+constexpr std::uint64_t kept_version = 3;  // version 1 has no shares, and 2 has no sole host
+
+std::string path_of(const std::string& folder, const JobId& job) {
+  return folder + "/pods/" + to_hex(job.view());
+}
+
+std::string log_of(const std::string& folder) {
+  return folder + "/log";
+}
+
+/// Names of logs are unique: each has its key's.
+tlog::NoteSigner signer_of(const crypto::KeyPair& key) {
+  const KeyId id = crypto::key_id(crypto::ed25519_public(key.sign));
+  return {"daymark.pods." + to_hex(id.view()), key.sign};
+}
+
+Outcome<tlog::NoteSigner> read_signer(const std::string& folder) {
+  DAYMARK_TRY(const crypto::KeyPair key, crypto::read_key_pair(folder + "/" + key_name + ".key"));
+  return signer_of(key);
+}
+
+/// A folder that goes away with it.
+class Scratch {
+ public:
+  explicit Scratch(std::string path) : path_(std::move(path)) {}
+
+  Scratch(const Scratch&) = delete;
+  Scratch& operator=(const Scratch&) = delete;
+  Scratch(Scratch&&) = delete;
+  Scratch& operator=(Scratch&&) = delete;
+
+  ~Scratch() {
+    std::error_code none;
+    std::filesystem::remove_all(path_, none);
+  }
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+ private:
+  std::string path_;
+};
+
+Outcome<std::vector<pod::Opening>> read_openings(const std::string& folder, bool names) {
+  std::vector<pod::Opening> out;
+  std::error_code none;
+  for (const auto& file : std::filesystem::directory_iterator(folder + "/pods", none)) {
+    const auto job = from_hex_fixed<JobId::size>(file.path().filename().string());
+    if (!job) continue;
+    Outcome<KeptPod> loaded = load_pod(folder, JobId{*job});
+    // The register may have removed it since the directory was listed.
+    if (!loaded && !std::filesystem::exists(file.path(), none)) continue;
+    DAYMARK_TRY(KeptPod kept, std::move(loaded));
+    if (!names) {
+      kept.opening.name.clear();
+      kept.opening.salt = {};
+    }
+    out.push_back(std::move(kept.opening));
+  }
+  std::ranges::sort(out, {}, &pod::Opening::job);
+  return out;
+}
+
+void put_share(cbor::Writer& out, const KeptShare& share) {
+  out.open_array(5);
+  out.put_text(share.credential);
+  out.put_unsigned(share.asked);
+  out.put_bool(share.is_firm);
+  out.put_integer(share.until.value);
+  out.open_array(share.chips.size());
+  for (const crypto::PublicKey& chip : share.chips)
+    out.put_bytes(chip.bytes);
+}
+
+Result<std::vector<KeptShare>> read_shares(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(pod::chips_max));
+  std::vector<KeptShare> out;
+  while (out.size() < count) {
+    KeptShare& share = out.emplace_back();
+    DAYMARK_CHECK(in.enter_array_of(5));
+    DAYMARK_TRY(share.credential, in.read_text(pod::job_name_max));
+    DAYMARK_TRY(const std::uint64_t asked, in.read_unsigned_up_to(pod::chips_max));
+    share.asked = static_cast<std::uint32_t>(asked);
+    DAYMARK_TRY(share.is_firm, in.read_bool());
+    DAYMARK_TRY(share.until.value, in.read_integer());
+    DAYMARK_TRY(const std::size_t chips, in.enter_array(kept_size_max));
+    for (std::size_t i = 0; i < chips; ++i) {
+      DAYMARK_TRY(const ByteArray<32> key, in.read_array_of_bytes<32>());
+      share.chips.insert({key});
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+Outcome<void> save_pod(const std::string& folder, const KeptPod& kept) {
+  const std::vector<Byte> content = cbor::encode([&](cbor::Writer& out) {
+    out.open_array(6);
+    out.put_unsigned(kept_version);
+    out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(kept.until.value, 0)));
+    out.put_bool(kept.counted);
+    pod::put_opening(out, kept.opening);
+    out.open_array(kept.shares.size());
+    for (const KeptShare& share : kept.shares)
+      put_share(out, share);
+    out.put_text(kept.sole_host);
+  });
+  return write_file(path_of(folder, kept.opening.job), content, FileMode::secret);
+}
+
+Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job) {
+  const std::string path = path_of(folder, job);
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(path, kept_size_max));
+  const auto parse = [&]() -> Result<KeptPod> {
+    cbor::Reader in(content);
+    KeptPod out;
+    DAYMARK_TRY(const std::size_t items, in.enter_array(6));
+    DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
+    if (version == 0 || version > kept_version || items != 3 + version) return fail(errc::pod_form);
+    DAYMARK_TRY(const std::uint64_t until, in.read_unsigned_up_to(cbor::millis_max));
+    out.until = {static_cast<std::int64_t>(until)};
+    DAYMARK_TRY(out.counted, in.read_bool());
+    DAYMARK_TRY(out.opening, pod::read_opening(in));
+    if (version > 1) {
+      DAYMARK_TRY(out.shares, read_shares(in));
+    }
+    if (version > 2) {
+      DAYMARK_TRY(out.sole_host, in.read_text(pod::job_name_max));
+    }
+    DAYMARK_CHECK(in.expect_end());
+    return out.opening.job == job ? Result<KeptPod>(std::move(out)) : fail(errc::pod_form);
+  };
+  return about(parse(), path);
+}
+
+void remove_pod(const std::string& folder, const JobId& job) {
+  std::error_code ignored;
+  std::filesystem::remove(path_of(folder, job), ignored);
+}
+
+Outcome<void> check_pods_writable(const std::string& folder) {
+  const std::string probe = folder + "/pods/probe";
+  Outcome<void> written = write_text(probe, "probe\n");
+  std::error_code ignored;
+  std::filesystem::remove(probe, ignored);
+  return written;
+}
+
+Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random) {
+  DAYMARK_CHECK(make_folder(folder + "/pods"));
+  std::error_code none;
+  if (std::filesystem::exists(folder + "/" + key_name + ".key", none)) {
+    DAYMARK_TRY(tlog::NoteSigner signer, read_signer(folder));
+    Outcome<tlog::LogStore> log = tlog::LogStore::open(log_of(folder), signer);
+    // Somebody stopped between key and log: no pod was ever opened.
+    const bool begun = log || log.error().error.code != errc::log_missing ||
+                       !std::filesystem::is_empty(folder + "/pods", none);
+    return begun ? std::move(log) : tlog::LogStore::create(log_of(folder), std::move(signer));
+  }
+  const crypto::KeyPair key = crypto::generate_keys(key_name, random);
+  DAYMARK_CHECK(crypto::write_keys(key, folder));
+  return tlog::LogStore::create(log_of(folder), signer_of(key));
+}
+
+Outcome<pod::Record> export_pods(const std::string& folder, bool names) {
+  std::error_code none;
+  if (!std::filesystem::exists(log_of(folder), none)) return refuse(errc::log_missing, folder);
+  DAYMARK_TRY(tlog::NoteSigner signer, read_signer(folder));
+  std::string pattern = folder + "/copy-XXXXXX";
+  if (::mkdtemp(pattern.data()) == nullptr) return refuse(errc::file_not_written, pattern);
+  const Scratch scratch(pattern);
+  const std::string copy = scratch.path() + "/log";
+  DAYMARK_CHECK(tlog::copy_log(log_of(folder), copy));
+  DAYMARK_TRY(tlog::LogStore log, tlog::LogStore::open(copy, std::move(signer)));
+  pod::Record out;
+  out.vkey = log.vkey();
+  DAYMARK_TRY(out.head, log.sign_checkpoint());
+  for (std::uint64_t i = 0; i < log.head().size.value; ++i) {
+    DAYMARK_TRY(std::vector<Byte> entry, log.entry({i}));
+    out.entries.push_back(std::move(entry));
+  }
+  DAYMARK_TRY(out.openings, read_openings(folder, names));
+  return out;
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,110 @@
+#include "daymark/gate/cluster/host_allocation.h"
+
+#include <algorithm>
+
+#include "daymark/governor/errors.h"
+
+namespace daymark::admission {
+
+namespace {
+
+/// 0 where the chip knows none.
+std::uint32_t bound_of(const governor::Status& status) {
+  const bool is_free = governor::is_free(status.standing);
+  const governor::HeldLicence& licence =
+      is_free && status.queued.id != 0 ? status.queued : status.current;
+  return licence.id == 0 ? 0 : licence.cluster_max;
+}
+
+/// The smaller of two bounds, of which 0 is none.
+std::uint32_t least(std::uint32_t a, std::uint32_t b) {
+  if (a == 0 || b == 0) return std::max(a, b);
+  return std::min(a, b);
+}
+
+/// What the chip signs; none where it judges the program first, which nobody knows yet.
+Outcome<std::optional<pod::ChipSignature>> signature_of(governor::Client& chip,
+                                                        const PodPlace& place, Millis life) {
+  governor::PermitRequest request;
+  request.job = place.job;
+  request.world_size = place.sum;
+  request.duration = life;
+  const auto permit = chip.permit(request);
+  const bool asks_program = !permit && permit.error().error.code == errc::gov_program;
+  if (asks_program) return std::optional<pod::ChipSignature>();
+  if (!permit) return std::unexpected(permit.error());
+  DAYMARK_CHECK(chip.end_permit(place.job));
+  DAYMARK_TRY(const governor::Identity identity, chip.identify());
+  return std::optional(pod::ChipSignature{identity.chip, permit->bytes});
+}
+
+Outcome<std::uint32_t> sign_with(const PodClient& pods, const SignedPlace& wanted, Millis life,
+                                 std::span<governor::Client* const> chips) {
+  std::vector<pod::ChipSignature> out;
+  out.reserve(chips.size());
+  for (governor::Client* const chip : chips) {
+    DAYMARK_TRY(std::optional<pod::ChipSignature> signature,
+                signature_of(*chip, wanted.place, life));
+    if (signature) out.push_back(*std::move(signature));
+  }
+  return pods.sign(wanted.place.job, out);
+}
+
+/// Those that signed for another job don't count: the next ones are asked.
+Outcome<std::uint32_t> sign_until(const PodClient& pods, const SignedPlace& wanted, Millis life,
+                                  std::span<governor::Client* const> chips) {
+  std::uint32_t out = 0;
+  while (out < wanted.signers && !chips.empty()) {
+    const auto some = chips.first(std::min<std::size_t>(wanted.signers - out, chips.size()));
+    DAYMARK_TRY(const std::uint32_t own, sign_with(pods, wanted, life, some));
+    out += own;
+    chips = chips.subspan(some.size());
+  }
+  return out;
+}
+
+}  // namespace
+
+Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips) {
+  ChipSurvey out;
+  std::uint32_t limited = 0;
+  std::uint32_t noted = 0;
+  bool limits = false;
+  for (governor::Client* const chip : chips) {
+    DAYMARK_TRY(const governor::OwnedStatus owned, chip->status());
+    const governor::Status& status = owned.status;
+    if (status.job == JobId{}) out.free.push_back(chip);
+    const bool is_free = governor::is_free(status.standing);
+    limits = limits || !is_free;
+    std::uint32_t& bound = is_free ? noted : limited;
+    bound = least(bound, bound_of(status));
+    if (is_free || out.licensed.size() == host_chips_max) continue;
+    DAYMARK_TRY(const governor::Identity identity, chip->identify());
+    out.licensed.push_back(identity.chip);
+  }
+  out.bound = {limits ? limited : noted, !limits && !chips.empty()};
+  return out;
+}
+
+Outcome<SignedPlace> open_with_chips(const PodClient& pods, PodWish wish, std::uint32_t here,
+                                     std::span<governor::Client* const> chips) {
+  DAYMARK_TRY(const ChipSurvey found, survey(chips));
+  wish.bound = found.bound;
+  SignedPlace out;
+  DAYMARK_TRY(out.place, pods.open(wish));
+  out.signers = here;
+  const Outcome<std::uint32_t> signers = sign_until(pods, out, wish.life, found.free);
+  if (!signers) {
+    // It ends by itself where even this does not get through.
+    if (out.place.is_new) (void)pods.close(wish.job, signers.error().error.code);
+    return std::unexpected(signers.error());
+  }
+  // Chips that judge the program first sign nothing, and back the pod all the same.
+  if (*signers < here && !found.licensed.empty()) {
+    (void)pods.back({wish.job, {}, here, found.licensed});
+  }
+  out.signers = *signers;
+  return out;
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,141 @@
+#include "daymark/gate/cluster/quota_client.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+
+#include "daymark/base/error_table.h"
+#include "daymark/net/errors.h"
+#include "daymark/net/unix_socket.h"
+#include "daymark/net/url.h"
+#include "daymark/cluster/errors.h"
+
+namespace daymark::admission {
+
+namespace {
+
+/// The result of an answer, by its reader. Errors: what the register answered.
+template <class Read>
+auto result_of(ByteView answer, Read read)
+    -> Outcome<typename decltype(read(std::declval<cbor::Reader&>()))::value_type> {
+  cbor::Reader in(answer);
+  DAYMARK_CHECK(open_pod_answer(in));
+  DAYMARK_TRY(auto out, about(read(in), "register"));
+  DAYMARK_CHECK(in.expect_end());
+  return out;
+}
+
+/// Whether the register is not there, and not just unwilling.
+bool is_silence(Errc code) {
+  constexpr std::array silent{errc::net_unreachable, errc::net_timeout, errc::net_closed};
+  return std::ranges::find(silent, code) != silent.end();
+}
+
+Result<std::vector<PodView>> read_list(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(pod_list_max));
+  std::vector<PodView> out;
+  for (std::size_t i = 0; i < count; ++i) {
+    DAYMARK_TRY(PodView view, read_view(in));
+    out.push_back(std::move(view));
+  }
+  return out;
+}
+
+}  // namespace
+
+PodChannel pod_socket(const std::string& path) {
+  return [client = std::make_shared<net::FrameClient>(path)](ByteView request) {
+    return client->call(request, pod_patience);
+  };
+}
+
+PodChannel pod_url(const std::string& url, const net::HttpAccess& access) {
+  return [to = net::join_url(url, "pods"), access](ByteView request) -> Outcome<std::vector<Byte>> {
+    const net::HttpLimits limits{.connect_timeout = pod_patience, .answer_timeout = pod_patience};
+    DAYMARK_TRY(net::HttpResponse answer,
+                net::http_post(to, {.body = text_of(request)}, access, limits));
+    DAYMARK_TRY(const std::string body, net::body_of(std::move(answer), to));
+    const ByteView bytes = bytes_of(body);
+    return std::vector<Byte>(bytes.begin(), bytes.end());
+  };
+}
+
+Outcome<std::vector<Byte>> PodClient::ask(
+    PodOp op, const std::function<void(cbor::Writer&)>& arguments) const {
+  Outcome<std::vector<Byte>> answer = channel_(pod_request(op, arguments));
+  if (answer || !is_silence(answer.error().error.code)) return answer;
+  const Failure& why = answer.error();
+  return refuse(errc::pod_silent, why.subject, std::string(sentence(why.error.code)));
+}
+
+Outcome<void> PodClient::tell(PodOp op, const std::function<void(cbor::Writer&)>& arguments) const {
+  DAYMARK_TRY(const std::vector<Byte> answer, ask(op, arguments));
+  cbor::Reader in(answer);
+  return open_pod_answer(in);
+}
+
+Outcome<PodPlace> PodClient::open(const PodWish& wish) const {
+  DAYMARK_TRY(const std::vector<Byte> answer,
+              ask(PodOp::open, [&](cbor::Writer& out) { put_wish(out, wish); }));
+  return result_of(answer, read_place);
+}
+
+Outcome<PodPlace> PodClient::renew(const std::string& job, Millis life) const {
+  DAYMARK_TRY(const std::vector<Byte> answer,
+              ask(PodOp::renew, [&](cbor::Writer& out) { put_renewal(out, {job, life}); }));
+  return result_of(answer, read_place);
+}
+
+Outcome<void> PodClient::close(const std::string& job, Errc why) const {
+  return tell(PodOp::close, [&](cbor::Writer& out) {
+    out.open_array(2);
+    out.put_text(job);
+    out.put_unsigned(std::to_underlying(why));
+  });
+}
+
+Outcome<std::uint32_t> PodClient::sign(const JobId& job,
+                                       std::span<const pod::ChipSignature> signatures) const {
+  std::uint32_t out = 0;
+  while (!signatures.empty()) {
+    const auto some = signatures.first(std::min(signatures.size(), pod_signatures_max));
+    const pod::Opening part{job, {}, {}, {some.begin(), some.end()}};
+    DAYMARK_TRY(const std::vector<Byte> answer,
+                ask(PodOp::sign, [&](cbor::Writer& to) { pod::put_opening(to, part); }));
+    DAYMARK_TRY(const std::uint64_t own,
+                result_of(answer, [](cbor::Reader& in) { return in.read_unsigned(); }));
+    out += static_cast<std::uint32_t>(own);
+    signatures = signatures.subspan(some.size());
+  }
+  return out;
+}
+
+Outcome<PodSum> PodClient::sum(const std::string& job) const {
+  DAYMARK_TRY(const std::vector<Byte> answer,
+              ask(PodOp::sum, [&](cbor::Writer& out) { out.put_text(job); }));
+  return result_of(answer, read_sum);
+}
+
+Outcome<std::vector<PodView>> PodClient::list() const {
+  std::vector<PodView> out;
+  while (true) {
+    const std::string after = out.empty() ? "" : out.back().job;
+    DAYMARK_TRY(const std::vector<Byte> answer,
+                ask(PodOp::list, [&](cbor::Writer& request) { request.put_text(after); }));
+    DAYMARK_TRY(std::vector<PodView> page, result_of(answer, read_list));
+    const bool leads_on = !page.empty() && page.front().job > after;
+    if (!leads_on) return out;
+    out.insert(out.end(), std::make_move_iterator(page.begin()),
+               std::make_move_iterator(page.end()));
+  }
+}
+
+Outcome<void> PodClient::count(const RankCount& count) const {
+  return tell(PodOp::count, [&](cbor::Writer& out) { put_count(out, count); });
+}
+
+Outcome<void> PodClient::back(const PodBacking& backing) const {
+  return tell(PodOp::back, [&](cbor::Writer& out) { put_backing(out, backing); });
+}
+
+}  // namespace daymark::admission

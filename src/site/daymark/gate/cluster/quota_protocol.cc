@@ -1,0 +1,220 @@
+#include "daymark/gate/cluster/quota_protocol.h"
+
+#include "daymark/cbor/encode.h"
+#include "daymark/cbor/layout.h"
+#include "daymark/cluster/errors.h"
+
+namespace daymark::admission {
+
+namespace {
+
+constexpr std::uint64_t message_version = 1;
+constexpr std::size_t words_max = 1024;
+
+/// The same as a wish, a count and a view, with texts as views.
+struct WishParts {
+  std::string_view job;
+  Millis life;
+  pod::Bound bound;
+  std::uint32_t chips = 0;
+};
+
+constexpr auto wish_layout =
+    cbor::layout<WishParts>(cbor::items(5, field::pod_job),
+                            DAYMARK_MEMBER(WishParts, job, field::pod_job, pod::job_name_max),
+                            DAYMARK_MEMBER(WishParts, chips, field::pod_job),
+                            DAYMARK_MEMBER(WishParts, life, field::pod_job),
+                            DAYMARK_MEMBER(WishParts, bound.chips, field::pod_job),
+                            DAYMARK_MEMBER(WishParts, bound.observed, field::pod_job));
+
+constexpr auto place_layout = cbor::layout<PodPlace>(
+    cbor::items(5, field::pod_job), DAYMARK_MEMBER(PodPlace, job, field::pod_job),
+    DAYMARK_MEMBER(PodPlace, chips, field::pod_job), DAYMARK_MEMBER(PodPlace, sum, field::pod_job),
+    DAYMARK_MEMBER(PodPlace, until, field::pod_job),
+    DAYMARK_MEMBER(PodPlace, is_new, field::pod_job));
+
+constexpr auto sum_layout = cbor::layout<PodSum>(
+    cbor::items(3, field::pod_job), DAYMARK_MEMBER(PodSum, others, field::pod_job),
+    DAYMARK_MEMBER(PodSum, bound.chips, field::pod_job),
+    DAYMARK_MEMBER(PodSum, bound.observed, field::pod_job));
+
+struct CountParts {
+  std::string_view job;
+  std::string_view host;
+  HostRanks ranks;
+  pod::Bound bound;
+};
+
+constexpr auto count_layout =
+    cbor::layout<CountParts>(cbor::items(6, field::pod_job),
+                             DAYMARK_MEMBER(CountParts, job, field::pod_job, pod::job_name_max),
+                             DAYMARK_MEMBER(CountParts, host, field::pod_job, 255),
+                             DAYMARK_MEMBER(CountParts, ranks.here, field::pod_job),
+                             DAYMARK_MEMBER(CountParts, ranks.largest, field::pod_job),
+                             DAYMARK_MEMBER(CountParts, bound.chips, field::pod_job),
+                             DAYMARK_MEMBER(CountParts, bound.observed, field::pod_job));
+
+struct ViewParts {
+  std::string_view job;
+  JobId id;
+  std::uint32_t chips = 0;
+  std::uint32_t signers = 0;
+  UnixMillis opened;
+  UnixMillis until;
+  bool counted = false;
+};
+
+constexpr auto view_layout = cbor::layout<ViewParts>(
+    cbor::items(7, field::pod_job),
+    DAYMARK_MEMBER(ViewParts, job, field::pod_job, pod::job_name_max),
+    DAYMARK_MEMBER(ViewParts, id, field::pod_job), DAYMARK_MEMBER(ViewParts, chips, field::pod_job),
+    DAYMARK_MEMBER(ViewParts, signers, field::pod_job),
+    DAYMARK_MEMBER(ViewParts, opened, field::pod_job),
+    DAYMARK_MEMBER(ViewParts, until, field::pod_job),
+    DAYMARK_MEMBER(ViewParts, counted, field::pod_job));
+
+Result<void> read_version(cbor::Reader& in) {
+  DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
+  return version == message_version ? ok() : fail(errc::pod_form);
+}
+
+}  // namespace
+
+void put_wish(cbor::Writer& out, const PodWish& wish) {
+  cbor::put_layout(out, wish_layout, WishParts{wish.job, wish.life, wish.bound, wish.chips});
+}
+
+Result<PodWish> read_wish(cbor::Reader& in) {
+  WishParts out;
+  DAYMARK_CHECK(cbor::read_layout(in, wish_layout, out));
+  return PodWish{std::string(out.job), out.chips, out.life, out.bound};
+}
+
+void put_place(cbor::Writer& out, const PodPlace& place) {
+  cbor::put_layout(out, place_layout, place);
+}
+
+Result<PodPlace> read_place(cbor::Reader& in) {
+  PodPlace out;
+  DAYMARK_CHECK(cbor::read_layout(in, place_layout, out));
+  return out;
+}
+
+void put_sum(cbor::Writer& out, const PodSum& sum) {
+  cbor::put_layout(out, sum_layout, sum);
+}
+
+Result<PodSum> read_sum(cbor::Reader& in) {
+  PodSum out;
+  DAYMARK_CHECK(cbor::read_layout(in, sum_layout, out));
+  return out;
+}
+
+void put_count(cbor::Writer& out, const RankCount& count) {
+  cbor::put_layout(out, count_layout, CountParts{count.job, count.host, count.ranks, count.bound});
+}
+
+Result<RankCount> read_count(cbor::Reader& in) {
+  CountParts out;
+  DAYMARK_CHECK(cbor::read_layout(in, count_layout, out));
+  return RankCount{std::string(out.job), std::string(out.host), out.ranks, out.bound};
+}
+
+void put_backing(cbor::Writer& out, const PodBacking& backing) {
+  out.open_array(4);
+  out.put_text(backing.job);
+  out.put_text(backing.host);
+  out.put_unsigned(backing.here);
+  out.open_array(backing.chips.size());
+  for (const crypto::PublicKey& chip : backing.chips)
+    out.put_bytes(chip.bytes);
+}
+
+Result<PodBacking> read_backing(cbor::Reader& in) {
+  PodBacking out;
+  DAYMARK_CHECK(in.enter_array_of(4, field::pod_job));
+  DAYMARK_TRY(out.job, in.read_text(pod::job_name_max, field::pod_job));
+  DAYMARK_TRY(out.host, in.read_text(255, field::pod_job));
+  DAYMARK_TRY(const std::uint64_t here, in.read_unsigned_up_to(pod::chips_max, field::pod_job));
+  out.here = static_cast<std::uint32_t>(here);
+  DAYMARK_TRY(const std::size_t count, in.enter_array(host_chips_max));
+  out.chips.resize(count);
+  for (crypto::PublicKey& chip : out.chips) {
+    DAYMARK_TRY(chip.bytes, in.read_array_of_bytes<32>());
+  }
+  return out;
+}
+
+void put_view(cbor::Writer& out, const PodView& view) {
+  cbor::put_layout(out, view_layout,
+                   ViewParts{view.job, view.id, view.chips, view.signers, view.opened, view.until,
+                             view.counted});
+}
+
+Result<PodView> read_view(cbor::Reader& in) {
+  ViewParts out;
+  DAYMARK_CHECK(cbor::read_layout(in, view_layout, out));
+  return PodView{std::string(out.job), out.id,    out.chips,  out.signers,
+                 out.opened,           out.until, out.counted};
+}
+
+void put_renewal(cbor::Writer& out, const RenewWish& wish) {
+  out.open_array(2);
+  out.put_text(wish.job);
+  out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(wish.life.value, 0)));
+}
+
+Result<RenewWish> read_renewal(cbor::Reader& in) {
+  DAYMARK_CHECK(in.enter_array_of(2, field::pod_job));
+  DAYMARK_TRY(const std::string_view job, in.read_text(pod::job_name_max, field::pod_job));
+  DAYMARK_TRY(const std::uint64_t life, in.read_unsigned_up_to(cbor::millis_max, field::pod_job));
+  return RenewWish{std::string(job), {static_cast<std::int64_t>(life)}};
+}
+
+std::vector<Byte> pod_request(PodOp op, const std::function<void(cbor::Writer&)>& arguments) {
+  return cbor::encode([&](cbor::Writer& out) {
+    out.open_array(3);
+    out.put_unsigned(message_version);
+    out.put_unsigned(std::to_underlying(op));
+    arguments(out);
+  });
+}
+
+Result<PodOp> read_pod_op(cbor::Reader& in) {
+  DAYMARK_CHECK(in.enter_array_of(3));
+  DAYMARK_CHECK(read_version(in));
+  DAYMARK_TRY(const std::uint64_t op, in.read_unsigned_up_to(std::to_underlying(PodOp::back)));
+  return op == 0 ? fail(errc::pod_form) : Result<PodOp>(static_cast<PodOp>(op));
+}
+
+std::vector<Byte> pod_answer(const std::function<void(cbor::Writer&)>& result) {
+  return cbor::encode([&](cbor::Writer& out) {
+    out.open_array(3);
+    out.put_unsigned(message_version);
+    out.put_unsigned(0);
+    result(out);
+  });
+}
+
+std::vector<Byte> pod_refusal(const Failure& why) {
+  return cbor::encode([&](cbor::Writer& out) {
+    out.open_array(4);
+    out.put_unsigned(message_version);
+    out.put_unsigned(std::to_underlying(why.error.code));
+    out.put_text(std::string_view(why.subject).substr(0, words_max));
+    out.put_text(std::string_view(why.detail).substr(0, words_max));
+  });
+}
+
+Outcome<void> open_pod_answer(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t items, in.enter_array(4));
+  DAYMARK_CHECK(read_version(in));
+  DAYMARK_TRY(const std::uint64_t code, in.read_unsigned_up_to(0xFFFF));
+  if (code == 0 && items == 3) return {};
+  if (code == 0 || items != 4) return refuse(errc::pod_form, "register");
+  DAYMARK_TRY(const std::string_view subject, in.read_text(words_max));
+  DAYMARK_TRY(const std::string_view detail, in.read_text(words_max));
+  return refuse(static_cast<Errc>(code), std::string(subject), std::string(detail));
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,134 @@
+#include "daymark/gate/cluster/quota_server.h"
+
+#include <filesystem>
+#include <optional>
+#include <thread>
+
+#include "daymark/gate/cluster/request_handler.h"
+#include "daymark/authority/door.h"
+#include "daymark/authority/error_status.h"
+#include "daymark/authority/errors.h"
+#include "daymark/authority/grant_folder.h"
+#include "daymark/base/error_table.h"
+#include "daymark/base/file.h"
+#include "daymark/base/log.h"
+#include "daymark/crypto/random.h"
+#include "daymark/net/errors.h"
+#include "daymark/net/http_server.h"
+#include "daymark/net/signals.h"
+#include "daymark/net/unix_socket.h"
+
+namespace daymark::admission {
+
+namespace {
+
+using authority::Role;
+
+constexpr Millis attend_every = seconds(2);
+/// One credential may serve hundreds of hosts, whose jobs begin together.
+constexpr authority::RateLimit host_rate{5'000, 20'000};
+constexpr std::size_t request_max = 64UL << 10;
+
+/// The way in for other hosts.
+class PodGate {
+ public:
+  PodGate(const std::string& folder, PodDesk& desk, Clock& clock)
+      : desk_(desk), grants_(authority::GrantFolder(folder)), door_(&grants_, host_rate, clock) {}
+
+  net::HttpResponse answer(const net::HttpRequest& request) {
+    if (request.path != "/pods" || request.method != "POST") {
+      return authority::error_response(Failure(errc::authority_not_found, request.path));
+    }
+    const auto caller = door_.admit(
+        request, Role::agent | Role::fleet_operator | Role::auditor | Role::monitor | Role::signer);
+    if (!caller) return authority::error_response(caller.error());
+    if (door_.wait_of(*caller).value > 0) return net::text_response(429, "too many requests");
+    const bool changes = caller->role == Role::agent || caller->role == Role::fleet_operator;
+    // A credential for any chip may serve many hosts.
+    const std::uint32_t one_host = caller->purpose ? host_chips_max : 1;
+    const PodCaller who{caller->grant, caller->role == Role::fleet_operator,
+                        caller->chip ? one_host : 0};
+    const std::vector<Byte> said =
+        desk_.answer(bytes_of(request.body), changes ? PodRight::change : PodRight::read, who);
+    net::HttpResponse out;
+    out.content_type = "application/cbor";
+    out.body = text_of(said);
+    return out;
+  }
+
+ private:
+  PodDesk& desk_;
+  authority::WatchedGrants grants_;
+  authority::Door door_;
+};
+
+/// The file first: a credential that nobody holds must not be granted.
+Outcome<std::string> host_credential(const std::string& folder, Clock& clock, Random& random) {
+  std::string file = folder + "/hosts.credential";
+  const authority::GrantFolder grants(folder);
+  DAYMARK_TRY(const authority::Grants known, grants.read());
+  if (!known.empty()) return file;
+  const std::string credential = authority::make_credential(random);
+  DAYMARK_TRY(const Digest hash, authority::credential_hash(credential));
+  DAYMARK_CHECK(write_file(file, bytes_of(credential + "\n"), FileMode::secret));
+  DAYMARK_CHECK(grants.grant({{Role::agent, {}}, hash, clock.now()}));
+  return file;
+}
+
+net::HttpServerOptions listening(const PodServerOptions& options) {
+  net::HttpServerOptions out;
+  out.address = options.address;
+  out.port = options.port;
+  out.allow_public = options.allow_public;
+  out.tls = options.tls;
+  out.body_max = request_max;
+  return out;
+}
+
+Outcome<net::HttpServer> listen_for_hosts(const PodServerOptions& options, PodGate& gate) {
+  return net::HttpServer::listen(listening(options), [&gate](const net::HttpRequest& request) {
+    return gate.answer(request);
+  });
+}
+
+void attend(PodDesk& desk) {
+  const Outcome<void> done = desk.attend();
+  if (!done) write_log(LogLevel::warning, "pods", describe(done.error()));
+}
+
+}  // namespace
+
+Outcome<void> serve_pods(const PodServerOptions& options, Clock& clock,
+                         const std::function<void(const PodServerReady&)>& ready) {
+  const bool exposed = options.allow_public && options.tls.empty() && !options.insecure_cleartext;
+  if (exposed) return refuse(errc::net_cleartext, options.address);
+  crypto::SystemRandom random;
+  DAYMARK_TRY(PodRegister pods, PodRegister::open(options.folder, clock, random));
+  PodDesk desk(pods);
+  PodGate gate(options.folder, desk, clock);
+  net::FrameServerOptions local;
+  local.path = options.socket;
+  local.clients_max = 1024;
+  local.idle_period = attend_every;
+  local.on_idle = [&desk] { attend(desk); };
+  DAYMARK_TRY(net::FrameServer server,
+              net::FrameServer::listen(std::move(local), [&desk](ByteView request) {
+                return desk.answer(request, PodRight::change);
+              }));
+  PodServerReady said{options.socket, {}, {}};
+  std::optional<net::HttpServer> hosts;
+  if (options.port != 0) {
+    DAYMARK_TRY(said.credential, host_credential(options.folder, clock, random));
+    DAYMARK_TRY(hosts, listen_for_hosts(options, gate));
+    said.url = hosts->url();
+  }
+  const net::StopSignals signals([&] { server.stop(); });
+  ready(said);
+  std::jthread serving;
+  if (hosts) serving = std::jthread([&hosts] { hosts->run(); });
+  server.run();
+  if (hosts) hosts->stop();
+  return {};
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,248 @@
+#include "daymark/gate/cluster/rank_listener.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstring>
+#include <list>
+#include <map>
+#include <optional>
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <sys/file.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+
+#include "daymark/base/error_table.h"
+#include "daymark/base/time.h"
+#include "daymark/gate/levels.h"
+#include "daymark/net/descriptor.h"
+#include "daymark/net/errors.h"
+#include "daymark/cluster/log_entry.h"
+#include "daymark/cluster/errors.h"
+
+namespace daymark::admission {
+
+namespace {
+
+constexpr std::size_t message_max = 512;
+constexpr unsigned everybody = 0666;
+
+/// A process with a communicator.
+struct RankProcess {
+  net::Descriptor socket;
+  std::string job;  ///< as the host knows it
+  RankMessage said;
+  bool gone = false;
+};
+
+/// Holds `path`.lock, so that nobody else replaces the socket; the kernel drops it with the
+/// process.
+Outcome<net::Descriptor> lock_door(const std::string& path) {
+  const std::string lock = path + ".lock";
+  net::Descriptor out(::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
+  if (!out.is_open()) return refuse(errc::net_not_listening, lock, net::os_error_text());
+  if (::flock(out.get(), LOCK_EX | LOCK_NB) != 0) return refuse(errc::net_address_in_use, path);
+  return out;
+}
+
+Outcome<net::Descriptor> listen_at(const std::string& path) {
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  if (path.empty() || path.size() >= sizeof address.sun_path) {
+    return refuse(errc::net_path_too_long, path);
+  }
+  std::memcpy(&address.sun_path, path.data(), path.size());
+  ::unlink(path.c_str());
+  net::Descriptor out(::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+  const bool listening =
+      out.is_open() &&
+      ::bind(out.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
+      ::chmod(path.c_str(), everybody) == 0 && ::listen(out.get(), 512) == 0;
+  if (!listening) return refuse(errc::net_not_listening, path, net::os_error_text());
+  return out;
+}
+
+/// The process that connected; 0 where it is in no place that this one sees.
+int peer_of(const net::Descriptor& socket) {
+  ucred peer{};
+  socklen_t size = sizeof peer;
+  return ::getsockopt(socket.get(), SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid : 0;
+}
+
+/// The next number and the space behind it.
+std::optional<std::uint32_t> cut_number(std::string_view& text) {
+  std::uint32_t out = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+  const auto length = static_cast<std::size_t>(end - text.data());
+  if (error != std::errc{} || length >= text.size() || *end != ' ') return {};
+  text.remove_prefix(length + 1);
+  return out;
+}
+
+}  // namespace
+
+Result<RankMessage> parse_rank_message(std::string_view text) {
+  const std::optional<std::uint32_t> version = cut_number(text);
+  const std::optional<std::uint32_t> ranks = cut_number(text);
+  const std::optional<std::uint32_t> here = cut_number(text);
+  const bool good = version == 1U && ranks && here && *ranks <= pod::chips_max && *here > 0 &&
+                    *here <= *ranks && pod::is_job_name(text);
+  if (!good) return fail(errc::pod_form);
+  return RankMessage{std::string(text), {*here, *ranks}};
+}
+
+struct RankDoor::Core {
+  RankDoorOptions options;
+  TakeRanks take;
+  net::Descriptor lock;
+  net::Descriptor listener;
+  net::Descriptor ending;
+  std::list<RankProcess> processes;
+  std::map<std::string, HostRanks> told;  ///< by job
+  SystemClock clock;
+  TickMillis settle_at{};
+  TickMillis repeat_at{};
+  bool stopping = false;
+
+  Core() = default;
+  Core(const Core&) = delete;
+  Core& operator=(const Core&) = delete;
+  Core(Core&&) = delete;
+  Core& operator=(Core&&) = delete;
+
+  ~Core() {
+    if (listener.is_open()) ::unlink(options.path.c_str());
+  }
+
+  void turn();
+  void accept();
+  void hear(RankProcess& process);
+  [[nodiscard]] std::string judge(RankProcess& process, std::string_view text);
+  [[nodiscard]] HostRanks ranks_of(const std::string& job) const;
+  void settle();
+  void tell(const std::string& job, bool again);
+};
+
+void RankDoor::Core::turn() {
+  const bool room = processes.size() < options.processes_max;
+  std::vector<pollfd> watched{{ending.get(), POLLIN, 0},
+                              {listener.get(), static_cast<short>(room ? POLLIN : 0), 0}};
+  for (const RankProcess& process : processes)
+    watched.push_back({process.socket.get(), POLLIN, 0});
+  const std::int64_t wait = std::clamp<std::int64_t>((settle_at - clock.tick()).value, 0, 60'000);
+  if (::poll(watched.data(), watched.size(), static_cast<int>(wait)) < 0) return;
+  stopping = watched[0].revents != 0;
+  if (stopping) return;
+  std::size_t i = 2;
+  for (RankProcess& process : processes) {
+    if (watched[i++].revents != 0) hear(process);
+  }
+  std::erase_if(processes, [](const RankProcess& process) { return process.gone; });
+  if (watched[1].revents != 0) accept();
+  if (clock.tick() >= settle_at) settle();
+}
+
+void RankDoor::Core::accept() {
+  net::Descriptor socket(::accept4(listener.get(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK));
+  if (!socket.is_open()) return;
+  std::string job = options.job_of ? options.job_of(peer_of(socket)) : "";
+  processes.push_back({std::move(socket), std::move(job), {}, false});
+}
+
+void RankDoor::Core::hear(RankProcess& process) {
+  std::array<char, message_max> text{};
+  const ssize_t got = ::recv(process.socket.get(), text.data(), text.size(), 0);
+  if (got < 0 && (errno == EAGAIN || errno == EINTR)) return;
+  process.gone = got <= 0;
+  if (process.gone) return;
+  const std::string answer = judge(process, {text.data(), static_cast<std::size_t>(got)});
+  process.gone = ::send(process.socket.get(), answer.data(), answer.size(), MSG_NOSIGNAL) < 0;
+}
+
+std::string RankDoor::Core::judge(RankProcess& process, std::string_view text) {
+  Result<RankMessage> said = parse_rank_message(text);
+  if (!said) return "no " + std::string(sentence(said.error().code));
+  if (!process.job.empty()) said->job = process.job;
+  std::swap(process.said, *said);
+  const std::string& job = process.said.job;
+  const HostRanks ranks = ranks_of(job);
+  const auto before = told.find(job);
+  if (before != told.end() && before->second == ranks) return "ok";
+  const Outcome<void> taken = take(job, ranks);
+  if (taken) {
+    told[job] = ranks;
+    return "ok";
+  }
+  std::swap(process.said, *said);
+  return fmt::format("no {} {}", describe(taken.error()), gate::level_note(gate::GateKind::nccl));
+}
+
+HostRanks RankDoor::Core::ranks_of(const std::string& job) const {
+  HostRanks out;
+  for (const RankProcess& process : processes) {
+    if (process.gone || process.said.job != job) continue;
+    out.here += process.said.ranks.here;
+    out.largest = std::max(out.largest, process.said.ranks.largest);
+  }
+  return out;
+}
+
+void RankDoor::Core::settle() {
+  const TickMillis now = clock.tick();
+  const bool again = now >= repeat_at;
+  settle_at = now + options.settle;
+  if (again) repeat_at = now + options.repeat;
+  std::vector<std::string> jobs;
+  jobs.reserve(told.size());
+  for (const auto& [job, ranks] : told)
+    jobs.push_back(job);
+  for (const std::string& job : jobs)
+    tell(job, again);
+}
+
+void RankDoor::Core::tell(const std::string& job, bool again) {
+  const HostRanks ranks = ranks_of(job);
+  if (ranks == told[job] && !again) return;
+  // A count that does not get through is told again next time.
+  if (!take(job, ranks)) return;
+  if (ranks == HostRanks{}) {
+    told.erase(job);
+  } else {
+    told[job] = ranks;
+  }
+}
+
+RankDoor::RankDoor(std::unique_ptr<Core> core) : core_(std::move(core)) {}
+
+RankDoor::RankDoor(RankDoor&&) noexcept = default;
+RankDoor& RankDoor::operator=(RankDoor&&) noexcept = default;
+RankDoor::~RankDoor() = default;
+
+Outcome<RankDoor> RankDoor::listen(RankDoorOptions options, TakeRanks take) {
+  auto core = std::make_unique<Core>();
+  DAYMARK_TRY(core->lock, lock_door(options.path));
+  DAYMARK_TRY(core->listener, listen_at(options.path));
+  core->options = std::move(options);
+  core->take = std::move(take);
+  core->ending.reset(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
+  if (core->ending.is_open()) return RankDoor(std::move(core));
+  return refuse(errc::net_io, core->options.path, net::os_error_text());
+}
+
+void RankDoor::run() {
+  core_->settle_at = core_->clock.tick() + core_->options.settle;
+  core_->repeat_at = core_->clock.tick() + core_->options.repeat;
+  while (!core_->stopping)
+    core_->turn();
+}
+
+void RankDoor::stop() {
+  const std::uint64_t one = 1;
+  [[maybe_unused]] const ssize_t put = ::write(core_->ending.get(), &one, sizeof one);
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,85 @@
+#include "daymark/gate/job_request.h"
+
+#include <filesystem>
+
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include "daymark/gate/admission_errors.h"
+#include "daymark/agent/agent.h"
+#include "daymark/base/file.h"
+#include "daymark/governor/errors.h"
+
+namespace daymark::admission {
+
+namespace {
+
+governor::Status licensed(std::uint32_t cluster_max) {
+  governor::Status out;
+  out.standing = governor::Standing::licensed;
+  out.current.id = 1;
+  out.current.cluster_max = cluster_max;
+  return out;
+}
+
+TEST(Question, LicenceBoundsTheChipsThatWorkTogether) {
+  EXPECT_TRUE(judge(licensed(8), {.chips = 8}));
+  const Result<void> over = judge(licensed(8), {.chips = 9});
+  ASSERT_FALSE(over);
+  EXPECT_EQ(over.error().code, errc::gov_cluster);
+}
+
+TEST(Question, SuspendedChipGivesItsReasonAndAFreeOneNone) {
+  governor::Status status = licensed(8);
+  status.standing = governor::Standing::suspended;
+  status.reason = errc::gov_suspended;
+  const Result<void> said = judge(status, {});
+  ASSERT_FALSE(said);
+  EXPECT_EQ(said.error().code, errc::gov_suspended);
+  status.standing = governor::Standing::observing;
+  EXPECT_TRUE(judge(status, {.chips = 9}));
+}
+
+TEST(Question, RunningJobMattersWhereTheWorkIsToStartNow) {
+  governor::Status status = licensed(8);
+  status.job = JobId{ByteArray<16>{1}};
+  EXPECT_FALSE(judge(status, {}));
+  EXPECT_TRUE(judge(status, {.chips_here = 0}));
+  EXPECT_TRUE(judge(status, {.may_share = true}));
+}
+
+TEST(Question, SilentChipIsJudgedByWhatItsAgentWroteLast) {
+  const std::string file = std::filesystem::temp_directory_path() /
+                           ("daymark-question-" + std::to_string(::getpid()) + ".json");
+  const std::array doors{ChipDoor{"gpu0", file + ".no-socket", file}};
+  EXPECT_FALSE(ask_chips({}, doors));
+  agent::AgentState state;
+  for (const auto standing :
+       {governor::Standing::observing, governor::Standing::licensed, governor::Standing::lapsed}) {
+    state.status.status.standing = standing;
+    ASSERT_TRUE(write_text(file, agent::agent_state_json(state)));
+    EXPECT_EQ(ask_chips({}, doors).has_value(), governor::is_free(standing));
+  }
+  std::filesystem::remove(file);
+}
+
+TEST(Question, HostWithFewerChipsSaysSo) {
+  const Outcome<void> asked = ask_chips({.chips = 2, .chips_here = 2}, {});
+  ASSERT_FALSE(asked);
+  EXPECT_EQ(asked.error().error.code, errc::admission_chips);
+}
+
+TEST(Question, ForOtherHostsOnlyTheSizeCounts) {
+  governor::Status status;
+  status.standing = governor::Standing::suspended;
+  status.reason = errc::gov_suspended;
+  status.current.id = 1;
+  status.current.cluster_max = 8;
+  EXPECT_TRUE(judge(status, {.chips = 8, .chips_here = 0}));
+  EXPECT_FALSE(judge(status, {.chips = 9, .chips_here = 0}));
+  EXPECT_FALSE(judge(status, {.chips = 1, .chips_here = 1}));
+}
+
+}  // namespace
+
+}  // namespace daymark::admission

@@ -1,0 +1,137 @@
+#include "daymark/gate/kernel/accelerator_devices.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <filesystem>
+#include <optional>
+#include <sstream>
+
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+
+#include "daymark/base/file.h"
+#include "daymark/gate/kernel/errors.h"
+
+namespace daymark::enforce {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t text_max = 65'536;
+
+/// How drivers begin the names of their devices: NVIDIA's modules (nvidia, nvidia-uvm, nvidia-caps
+/// and more), AMD's kfd, the kernel's vfio and vfio-dev, and Ascend's, by the source of its driver.
+constexpr std::array<std::string_view, 10> driver_names{
+    "nvidia",  "kfd",    "vfio",         "davinci",  "devdrv",
+    "vdevdrv", "vtsdrv", "hisi_davinci", "hisi_hdc", "devmm"};
+
+/// Ascend's files: a version of its driver may name its devices otherwise.
+constexpr std::array<std::string_view, 3> file_names{"davinci", "devmm_svm", "hisi_hdc"};
+
+/// By the kernel's list of numbers (Documentation/admin-guide/devices.txt): NVIDIA's cards, and
+/// /dev/vfio/vfio. Guarded before their drivers are loaded.
+constexpr std::array fixed_devices{DeviceNumber{195, any_minor}, DeviceNumber{10, 196}};
+
+/// Memory and null, terminals, the terminal of a process, pseudo-terminals.
+constexpr std::array<std::uint32_t, 4> common_majors{1, 4, 5, 136};
+
+constexpr std::string_view amd_vendor = "0x1002";
+
+template <class Names>
+bool begins_with_any(std::string_view name, const Names& names) {
+  return std::ranges::any_of(names, [&](std::string_view one) { return name.starts_with(one); });
+}
+
+std::optional<std::uint32_t> number_in(std::string_view digits) {
+  std::uint32_t out = 0;
+  const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
+  const bool whole = problem == std::errc() && end == digits.data() + digits.size();
+  return whole ? std::optional(out) : std::nullopt;
+}
+
+/// "226:128"
+std::optional<DeviceNumber> numbers_in(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  if (colon == std::string_view::npos) return std::nullopt;
+  const auto major = number_in(text.substr(0, colon));
+  const std::string_view rest = text.substr(colon + 1);
+  const auto minor = rest == "*" ? std::optional(any_minor) : number_in(rest);
+  if (!major || !minor) return std::nullopt;
+  return DeviceNumber{*major, *minor};
+}
+
+std::optional<DeviceNumber> number_of_file(const std::string& path) {
+  struct stat about{};
+  const bool good = ::stat(path.c_str(), &about) == 0 && S_ISCHR(about.st_mode);
+  if (!good) return std::nullopt;
+  return DeviceNumber{::major(about.st_rdev), ::minor(about.st_rdev)};
+}
+
+std::string first_word(const std::string& path) {
+  std::istringstream words(read_text(path, text_max).value_or(""));
+  std::string out;
+  words >> out;
+  return out;
+}
+
+template <class Each>
+void for_entries(const std::string& folder, Each each) {
+  std::error_code problem;
+  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
+       at.increment(problem)) {
+    each(at->path());
+  }
+}
+
+}  // namespace
+
+std::vector<DeviceNumber> accelerator_majors(std::string_view proc_devices) {
+  std::vector<DeviceNumber> out;
+  std::istringstream lines{std::string(proc_devices)};
+  bool are_characters = false;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.ends_with("devices:")) are_characters = line.starts_with("Character");
+    std::istringstream words(line);
+    std::uint32_t major = 0;
+    std::string name;
+    const bool counts = are_characters && words >> major >> name && major != 0;
+    if (counts && begins_with_any(name, driver_names)) out.push_back({major, any_minor});
+  }
+  return out;
+}
+
+std::vector<DeviceNumber> accelerator_devices(const std::string& root) {
+  std::vector<DeviceNumber> out =
+      accelerator_majors(read_text(root + "/proc/devices", text_max).value_or(""));
+  out.insert(out.end(), fixed_devices.begin(), fixed_devices.end());
+  for_entries(root + "/dev", [&](const fs::path& file) {
+    if (!begins_with_any(file.filename().string(), file_names)) return;
+    if (const auto number = number_of_file(file.string())) out.push_back(*number);
+  });
+  for_entries(root + "/sys/class/drm", [&](const fs::path& node) {
+    if (first_word(node.string() + "/device/vendor") != amd_vendor) return;
+    if (const auto number = numbers_in(first_word(node.string() + "/dev"))) out.push_back(*number);
+  });
+  std::ranges::sort(out);
+  const auto again = std::ranges::unique(out);
+  out.erase(again.begin(), again.end());
+  return out;
+}
+
+Outcome<DeviceNumber> parse_device(const std::string& named) {
+  const auto number = named.starts_with('/') ? number_of_file(named) : numbers_in(named);
+  if (!number) return refuse(errc::enforce_device, named);
+  if (std::ranges::find(common_majors, number->major) != common_majors.end()) {
+    return refuse(errc::enforce_common_device, named);
+  }
+  return *number;
+}
+
+std::string to_text(DeviceNumber device) {
+  const std::string minor = device.minor == any_minor ? "*" : std::to_string(device.minor);
+  return std::to_string(device.major) + ":" + minor;
+}
+
+}  // namespace daymark::enforce

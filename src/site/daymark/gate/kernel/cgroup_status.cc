@@ -1,0 +1,27 @@
+#include "daymark/gate/kernel/cgroup_status.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/gate/kernel/cgroups.h"
+
+namespace daymark::enforce {
+
+Standing standing_of(const GateView& gate, const std::string& group) {
+  Standing out;
+  const std::filesystem::path root = egress::find_group_root();
+  std::filesystem::path at = (root.string() + group);
+  if (group.ends_with('/')) at = at.parent_path();
+  for (; at.string().size() >= root.string().size(); at = at.parent_path()) {
+    out.is_guarded |= std::ranges::find(gate.groups, at.string()) != gate.groups.end();
+    const auto id = id_of_group(at.string());
+    if (!id) continue;
+    const auto permit = std::ranges::lower_bound(gate.permits, *id, {}, &Permit::group);
+    const bool is_there = permit != gate.permits.end() && permit->group == *id;
+    if (is_there) out.permit = std::max(out.permit.value_or(Millis{0}), permit->left);
+  }
+  return out;
+}
+
+}  // namespace daymark::enforce

@@ -1,0 +1,67 @@
+#include "daymark/gate/kernel/cgroups.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/gate/kernel/errors.h"
+#include "daymark/gate/kernel/group_testing.h"
+
+namespace daymark::enforce {
+
+namespace {
+
+TEST(Groups, OneThatIsNotThereIsNamed) {
+  for (const char* name : {"", "/tmp", "daymark-none", "../.."}) {
+    const auto found = find_group(name);
+    ASSERT_FALSE(found) << name;
+    EXPECT_EQ(found.error().error.code, errc::enforce_group);
+    EXPECT_EQ(found.error().subject, name);
+  }
+  EXPECT_FALSE(id_of_group("/tmp"));
+  EXPECT_FALSE(folder_of_group({0xFFFF'FFFF'FFFFULL}));
+}
+
+class ScratchGroupTest : public testing::Test {
+ protected:
+  void SetUp() override {
+    if (::geteuid() != 0) GTEST_SKIP() << "only root makes control groups";
+    if (!group_->is_made()) GTEST_SKIP() << "no control groups of version 2 here";
+    process_ = std::make_unique<GroupProcess>(group_->folder());
+  }
+
+  std::unique_ptr<ScratchGroup> group_ = ScratchGroup::at_root("daymark-groups-test-");
+  std::unique_ptr<GroupProcess> process_;
+};
+
+TEST_F(ScratchGroupTest, IsFoundByNameByFolderAndById) {
+  const std::string name = group_->folder().substr(group_->folder().rfind('/') + 1);
+  for (const std::string& named :
+       {name, "/" + name, name + "/", group_->folder(), group_->folder() + "/"})
+    EXPECT_EQ(find_group(named), group_->folder()) << named;
+  const auto id = id_of_group(group_->folder());
+  ASSERT_TRUE(id);
+  EXPECT_EQ(folder_of_group(*id), group_->folder());
+}
+
+TEST_F(ScratchGroupTest, HaltsGoesOnAndEnds) {
+  ASSERT_EQ(process_->ask(GroupProcess::Work::open, "/dev/null"), 0);
+  ASSERT_TRUE(freeze_group(group_->folder()));
+  ASSERT_TRUE(thaw_group(group_->folder()));
+  EXPECT_EQ(process_->ask(GroupProcess::Work::open, "/dev/null"), 0);
+  ASSERT_TRUE(freeze_group(group_->folder()));
+  ASSERT_TRUE(kill_group(group_->folder()));
+  int status = 0;
+  ASSERT_EQ(::waitpid(process_->id(), &status, WNOHANG), process_->id());
+  EXPECT_TRUE(WIFSIGNALED(status));
+}
+
+TEST_F(ScratchGroupTest, OnesOwnIsLeftAlone) {
+  const std::string root = *find_group("/");
+  for (const auto& done : {freeze_group(root), kill_group(root)}) {
+    ASSERT_FALSE(done);
+    EXPECT_EQ(done.error().error.code, errc::enforce_own_group);
+  }
+}
+
+}  // namespace
+
+}  // namespace daymark::enforce

@@ -1,0 +1,133 @@
+// Control groups of a test's making, and processes in them that open files when they are told to.
+// Needs root; all of it goes with its objects.
+#pragma once
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <memory>
+#include <string>
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/net/descriptor.h"
+
+namespace daymark::enforce {
+
+/// A group below the root or below another one; removed at the end, when nothing is in it any more.
+class ScratchGroup {
+ public:
+  explicit ScratchGroup(std::string folder) : folder_(std::move(folder)) {
+    is_made_ = ::mkdir(folder_.c_str(), 0755) == 0;
+  }
+
+  /// Without a root where groups are mounted nowhere.
+  static std::unique_ptr<ScratchGroup> at_root(const std::string& name) {
+    return std::make_unique<ScratchGroup>(egress::find_group_root() + "/" + name +
+                                          std::to_string(::getpid()));
+  }
+
+  ScratchGroup(const ScratchGroup&) = delete;
+  ScratchGroup& operator=(const ScratchGroup&) = delete;
+  ScratchGroup(ScratchGroup&&) = delete;
+  ScratchGroup& operator=(ScratchGroup&&) = delete;
+
+  ~ScratchGroup() {
+    // A process that was waited for leaves its group a moment later.
+    for (int i = 0; is_made_ && i < 100 && ::rmdir(folder_.c_str()) != 0 && errno == EBUSY; ++i)
+      ::usleep(10'000);
+  }
+
+  [[nodiscard]] bool is_made() const { return is_made_; }
+
+  [[nodiscard]] const std::string& folder() const { return folder_; }
+
+ private:
+  std::string folder_;
+  bool is_made_ = false;
+};
+
+/// A process in a group.
+class GroupProcess {
+ public:
+  enum class Work : unsigned char { open, hold, map, make_node };
+
+  explicit GroupProcess(const std::string& group, uid_t user = 0) {
+    std::array<int, 2> ends{};
+    if (::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) return;
+    const net::Descriptor theirs(ends[1]);
+    ours_.reset(ends[0]);
+    process_ = ::fork();
+    if (process_ != 0) return;
+    ours_.reset();
+    join(group);
+    if (user != 0 && ::setresuid(user, user, user) != 0) std::_Exit(1);
+    serve(theirs.get());
+    std::_Exit(0);
+  }
+
+  GroupProcess(const GroupProcess&) = delete;
+  GroupProcess& operator=(const GroupProcess&) = delete;
+  GroupProcess(GroupProcess&&) = delete;
+  GroupProcess& operator=(GroupProcess&&) = delete;
+
+  ~GroupProcess() {
+    if (process_ <= 0) return;
+    ::kill(process_, SIGKILL);
+    ::waitpid(process_, nullptr, 0);
+  }
+
+  [[nodiscard]] pid_t id() const { return process_; }
+
+  /// The errno of it, 0 for success. `number` is flags for open, and the device for mknod.
+  int ask(Work work, const std::string& file, std::uint64_t number = O_RDONLY) {
+    Request request{work, number, {}};
+    file.copy(request.file.data(), request.file.size() - 1);
+    int out = -1;
+    if (::send(ours_.get(), &request, sizeof request, 0) < 0) return -1;
+    return ::recv(ours_.get(), &out, sizeof out, 0) == sizeof out ? out : -1;
+  }
+
+ private:
+  struct Request {
+    Work work{};
+    std::uint64_t number = 0;
+    std::array<char, 200> file{};
+  };
+
+  static void join(const std::string& group) {
+    const net::Descriptor list(::open((group + "/cgroup.procs").c_str(), O_WRONLY | O_CLOEXEC));
+    if (::write(list.get(), "0", 1) != 1) std::_Exit(1);
+  }
+
+  static void serve(int peer) {
+    Request request;
+    while (::recv(peer, &request, sizeof request, 0) == sizeof request) {
+      const int out = obey(request) ? 0 : errno;
+      if (::send(peer, &out, sizeof out, 0) < 0) return;
+    }
+  }
+
+  static bool obey(const Request& request) {
+    if (request.work == Work::make_node)
+      return ::mknod(request.file.data(), S_IFCHR | 0666, request.number) == 0;
+    const int file = ::open(request.file.data(), static_cast<int>(request.number) | O_CLOEXEC);
+    if (file < 0) return false;
+    if (request.work == Work::map &&
+        ::mmap(nullptr, 4096, PROT_READ, MAP_PRIVATE, file, 0) == MAP_FAILED)
+      return false;
+    return request.work == Work::hold || ::close(file) == 0;
+  }
+
+  pid_t process_ = -1;
+  net::Descriptor ours_;
+};
+
+}  // namespace daymark::enforce

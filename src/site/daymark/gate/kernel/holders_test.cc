@@ -1,0 +1,87 @@
+#include "daymark/gate/kernel/holders.h"
+
+#include <algorithm>
+#include <latch>
+#include <thread>
+
+#include <gtest/gtest.h>
+#include <sched.h>
+
+#include "daymark/gate/kernel/group_testing.h"
+
+namespace daymark::enforce {
+
+namespace {
+
+using Work = GroupProcess::Work;
+
+constexpr std::array<DeviceNumber, 2> wanted{{{1, 7}, {1, 9}}};
+
+class HoldersTest : public testing::Test {
+ protected:
+  void SetUp() override {
+    if (::geteuid() != 0) GTEST_SKIP() << "only root looks at everybody's files";
+    if (!group_->is_made()) GTEST_SKIP() << "no control groups of version 2 here";
+    process_ = std::make_unique<GroupProcess>(group_->folder(), 65534);
+  }
+
+  /// The process, if it holds one of these.
+  std::vector<Holder> look(std::span<const DeviceNumber> devices) const {
+    std::vector<Holder> out = find_holders(devices).list;
+    std::erase_if(out, [&](const Holder& holder) {
+      return holder.process != static_cast<std::uint32_t>(process_->id());
+    });
+    return out;
+  }
+
+  std::unique_ptr<ScratchGroup> group_ = ScratchGroup::at_root("daymark-holders-test-");
+  std::unique_ptr<GroupProcess> process_;
+};
+
+TEST_F(HoldersTest, OpenDeviceIsFoundWithWhoHoldsIt) {
+  ASSERT_EQ(process_->ask(Work::open, "/dev/full"), 0);
+  EXPECT_TRUE(look(wanted).empty());
+  ASSERT_EQ(process_->ask(Work::hold, "/dev/full"), 0);
+  ASSERT_EQ(process_->ask(Work::hold, "/dev/urandom"), 0);
+  ASSERT_EQ(process_->ask(Work::hold, "/dev/full"), 0);
+  const std::vector<Holder> found = look(wanted);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].devices, std::vector(wanted.begin(), wanted.end()));
+  EXPECT_EQ(found[0].user, 65534U);
+  EXPECT_FALSE(found[0].name.empty());
+  EXPECT_TRUE(group_->folder().ends_with(found[0].group)) << found[0].group;
+}
+
+TEST_F(HoldersTest, MappedDeviceIsFoundWhenItsFileIsClosed) {
+  constexpr std::array zero{DeviceNumber{1, 5}};
+  EXPECT_TRUE(look(zero).empty());
+  ASSERT_EQ(process_->ask(Work::map, "/dev/zero"), 0);
+  const std::vector<Holder> found = look(zero);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].devices, std::vector(zero.begin(), zero.end()));
+}
+
+TEST_F(HoldersTest, ThreadsMayHaveFilesOfTheirOwn) {
+  std::latch opened(1);
+  std::latch looked(1);
+  std::thread thread([&] {
+    EXPECT_EQ(::unshare(CLONE_FILES), 0);
+    const net::Descriptor file(::open("/dev/full", O_RDONLY | O_CLOEXEC));
+    opened.count_down();
+    looked.wait();
+  });
+  opened.wait();
+  const std::vector<Holder> found = find_holders(wanted).list;
+  looked.count_down();
+  thread.join();
+  EXPECT_EQ(std::ranges::count(found, static_cast<std::uint32_t>(::getpid()), &Holder::process), 1);
+}
+
+TEST(Holders, NothingIsFoundWhereNothingIs) {
+  EXPECT_TRUE(find_holders(wanted, "/dev/none").list.empty());
+  EXPECT_TRUE(find_holders({}).list.empty());
+}
+
+}  // namespace
+
+}  // namespace daymark::enforce

@@ -1,0 +1,186 @@
+#include "daymark/gate/kubernetes/admission_review.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/json_source_internal.h"
+#include "daymark/gate/levels.h"
+
+namespace daymark::admission {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr const char* review_version = "admission.k8s.io/v1";
+constexpr const char* system_namespace = "kube-system";
+/// An object has fewer: 20 were seen.
+constexpr int review_depth = 64;
+
+struct Review {
+  std::string uid;
+  std::string space;  ///< namespace
+  std::string words;  ///< "Job default/train"
+  Need need;
+  bool asks_more = false;
+  bool dry_run = false;
+};
+
+/// Names go into messages and logs: one line, and not for ever.
+std::string name_member(const json& object, const char* name) {
+  constexpr std::size_t longest = 253;  // RFC 1123, as Kubernetes has it
+  const json& value = part_of(object, name);
+  std::string out = value.is_string() ? value.get<std::string>() : std::string();
+  if (out.size() > longest) out.resize(longest);
+  std::ranges::replace_if(out, [](char c) { return c < ' ' || c == '\x7f'; }, '?');
+  return out;
+}
+
+/// Pods of a controller get their names after they were admitted.
+std::string object_name(const json& request) {
+  const json& meta = part_of(part_of(request, "object"), "metadata");
+  for (const std::string& name :
+       {name_member(request, "name"), name_member(meta, "name"), name_member(meta, "generateName")})
+    if (!name.empty()) return name;
+  return "?";
+}
+
+bool is_suspended(const json& object) {
+  return part_of(part_of(object, "spec"), "suspend") == true;
+}
+
+/// Where the API server has the object that is scaled; empty where a part is no name of Kubernetes.
+std::string scaled_path(const json& request) {
+  const json& resource = part_of(request, "resource");
+  std::string out = "/apis";
+  for (const std::string& part :
+       {name_member(resource, "group"), name_member(resource, "version"), std::string("namespaces"),
+        name_member(request, "namespace"), name_member(resource, "resource"),
+        name_member(request, "name")}) {
+    const bool is_name =
+        !part.empty() &&
+        part.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string::npos;
+    if (!is_name || part.starts_with('.')) return {};
+    out.append("/").append(part);
+  }
+  return out;
+}
+
+/// A Scale has the number of pods alone.
+Outcome<void> read_scale(const json& request, const ReviewRules& rules, Review& out) {
+  const std::string path = scaled_path(request);
+  if (!rules.fetch || path.empty()) return {};
+  const json& now = part_of(part_of(request, "object"), "spec");
+  const json& before = part_of(part_of(request, "oldObject"), "spec");
+  const std::uint64_t pods = count_member(now, "replicas", 1);
+  if (pods <= count_member(before, "replicas", 1)) return {};
+  DAYMARK_TRY(const std::string text, rules.fetch(path));
+  DAYMARK_TRY(const json object, about(internal::parse_json(text, review_depth), path));
+  const json& pod = part_of(part_of(part_of(object, "spec"), "template"), "spec");
+  DAYMARK_TRY(out.need, about(need_of_pods(pod, pods, rules.names), out.words));
+  out.asks_more = out.need.parts > 0;
+  return {};
+}
+
+Outcome<void> read_need(const json& request, const ReviewRules& rules, Review& out) {
+  if (part_of(request, "subResource") == "scale") return read_scale(request, rules, out);
+  const json& now = part_of(request, "object");
+  const json& before = part_of(request, "oldObject");
+  DAYMARK_TRY(out.need, about(need_of_object(now, rules.names), out.words));
+  const std::string operation = name_member(request, "operation");
+  if (operation != "UPDATE") {
+    out.asks_more = operation == "CREATE" && out.need.parts > 0;
+    return {};
+  }
+  DAYMARK_TRY(const Need had, about(need_of_object(before, rules.names), out.words));
+  const bool resumes = is_suspended(before) && !is_suspended(now);
+  out.asks_more = out.need.parts > (resumes ? 0 : had.parts);
+  return {};
+}
+
+Outcome<Review> read_review(std::string_view body, const ReviewRules& rules) {
+  constexpr const char* subject = "AdmissionReview";
+  const Result<json> document = internal::parse_json(body, review_depth);
+  if (!document) {
+    const Outcome<json> why = internal::read_json(body, subject);
+    return refuse(errc::json_malformed, subject, why ? "" : why.error().detail);
+  }
+  const std::string version = name_member(*document, "apiVersion");
+  if (name_member(*document, "kind") != subject) return refuse(errc::admission_review, "kind");
+  if (version != review_version) {
+    return refuse(errc::admission_review, "apiVersion",
+                  version + "; set admissionReviewVersions: [v1]");
+  }
+  const json& request = part_of(*document, "request");
+  Review out;
+  out.uid = name_member(request, "uid");
+  if (out.uid.empty()) return refuse(errc::admission_review, "request.uid", "the field is missing");
+  out.space = name_member(request, "namespace");
+  const bool is_scale = part_of(request, "subResource") == "scale";
+  const std::string kind = is_scale ? name_member(part_of(request, "resource"), "resource")
+                                    : name_member(part_of(request, "kind"), "kind");
+  out.words = fmt::format("{} {}/{}", kind, out.space, object_name(request));
+  out.dry_run = part_of(request, "dryRun") == true;
+  DAYMARK_CHECK(read_need(request, rules, out));
+  return out;
+}
+
+Question question_of(const Review& review) {
+  const std::size_t name = std::min(review.words.find(' ') + 1, review.words.size());
+  return {.job = "kubernetes:" + review.words.substr(name),
+          .chips = review.need.chips(),
+          .chips_here = 0};
+}
+
+/// The answer's members beside uid.
+struct Verdict {
+  std::string refusal = {};
+  std::string warning = {};
+};
+
+Verdict judge_review(const Review& review, const ReviewRules& rules) {
+  const bool exempt = review.space == system_namespace ||
+                      std::ranges::find(rules.exempt, review.space) != rules.exempt.end();
+  if (!review.asks_more || exempt) return {};
+  const Question question = question_of(review);
+  if (const Outcome<void> asked = rules.ask(question); !asked) {
+    return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.words,
+                                   review.need.words(), describe(asked.error(), rules.language),
+                                   gate::level_note(gate::GateKind::kubernetes))};
+  }
+  const Outcome<void> later = rules.foresee ? rules.foresee(question) : Outcome<void>();
+  if (later) return {};
+  return {.warning =
+              fmt::format("daymark is in observe-only mode; otherwise it would refuse {}: {}",
+                          review.words, sentence(later.error().error.code, rules.language))};
+}
+
+json answer_of(const Review& review, const Verdict& verdict) {
+  json out{{"uid", review.uid}, {"allowed", verdict.refusal.empty()}};
+  if (!verdict.refusal.empty())
+    out["status"] = {{"code", 403}, {"reason", "Forbidden"}, {"message", verdict.refusal}};
+  if (!verdict.warning.empty()) out["warnings"] = json::array({verdict.warning});
+  if (review.need.parts > 0)
+    out["auditAnnotations"] = {{"accelerators", std::to_string(review.need.chips())}};
+  return out;
+}
+
+}  // namespace
+
+Outcome<ReviewAnswer> answer_review(std::string_view body, const ReviewRules& rules) {
+  DAYMARK_TRY(const Review review, read_review(body, rules));
+  const Verdict verdict = judge_review(review, rules);
+  const json document{{"apiVersion", review_version},
+                      {"kind", "AdmissionReview"},
+                      {"response", answer_of(review, verdict)}};
+  ReviewAnswer out{document.dump(-1, ' ', false, json::error_handler_t::replace),
+                   verdict.refusal.empty()};
+  if (!review.dry_run) out.note = verdict.refusal + verdict.warning;
+  return out;
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,53 @@
+#include "daymark/gate/kubernetes/api_client.h"
+
+#include <utility>
+
+#include "daymark/base/file.h"
+#include "daymark/net/http_client.h"
+
+namespace daymark::admission {
+
+namespace {
+
+/// Pages of a list hold whole pod templates.
+net::HttpLimits limits_of(const ClusterAccess& access) {
+  return {.answer_timeout = access.patience, .answer_max = std::size_t{64} << 20U};
+}
+
+/// A watch is asked to end after a minute (kueue_controller.cc).
+constexpr net::HttpLimits watch_limits{.answer_timeout = seconds(90)};
+
+Outcome<net::HttpAccess> account_of(const ClusterAccess& access) {
+  constexpr std::size_t token_size_max = 65'536;
+  net::HttpAccess out;
+  out.trust.ca_file = access.ca_file;
+  if (access.token_file.empty()) return out;
+  DAYMARK_TRY(out.bearer, read_text(access.token_file, token_size_max));
+  out.bearer.erase(out.bearer.find_last_not_of(" \r\n\t") + 1);
+  return out;
+}
+
+}  // namespace
+
+ClusterCalls cluster_calls(ClusterAccess access, std::stop_token stop) {
+  ClusterCalls out;
+  out.get = [access](const std::string& path) -> ClusterCalls::Answer {
+    DAYMARK_TRY(const net::HttpAccess account, account_of(access));
+    return net::http_get(access.url + path, account, limits_of(access));
+  };
+  out.apply = [access](const std::string& path, const std::string& object) -> ClusterCalls::Answer {
+    DAYMARK_TRY(const net::HttpAccess account, account_of(access));
+    // JSON is YAML.
+    const net::HttpContent content{object, "application/apply-patch+yaml"};
+    return net::http_send("PATCH", access.url + path, content, account, limits_of(access));
+  };
+  out.watch = [access = std::move(access), stop = std::move(stop)](
+                  const std::string& path,
+                  const std::function<bool(std::string_view)>& take) -> ClusterCalls::Answer {
+    DAYMARK_TRY(const net::HttpAccess account, account_of(access));
+    return net::http_listen(access.url + path, account, watch_limits, {take, stop});
+  };
+  return out;
+}
+
+}  // namespace daymark::admission

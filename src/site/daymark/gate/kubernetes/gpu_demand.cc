@@ -1,0 +1,110 @@
+#include <algorithm>
+#include <functional>
+#include <map>
+
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
+
+namespace daymark::admission {
+
+namespace {
+
+using nlohmann::json;
+
+/// Far beyond any cluster, and far from the end of the numbers.
+constexpr std::uint64_t most_of_anything = std::uint64_t{1} << 50U;
+
+std::uint64_t times_capped(std::uint64_t a, std::uint64_t b) {
+  return a != 0 && b > most_of_anything / a ? most_of_anything : a * b;
+}
+
+using Units = std::map<std::string, std::uint64_t, std::less<>>;
+
+/// Accelerators that one container asks for. Extended resources have equal limits and requests;
+/// either may be all that was written.
+Result<Units> units_of(const json& container, const AcceleratorNames& names) {
+  Units out;
+  for (const char* const list : {"limits", "requests"}) {
+    const json& asked = part_of(part_of(container, "resources"), list);
+    if (!asked.is_object()) continue;
+    for (const auto& [name, said] : asked.items()) {
+      if (names.parts_of(name) == 0) continue;
+      DAYMARK_TRY(const std::uint64_t units,
+                  parse_quantity(said.is_string() ? said.get<std::string>() : said.dump()));
+      out[name] = std::max(out[name], units);
+    }
+  }
+  return out;
+}
+
+/// Of one accelerator's units in the course of a pod.
+struct Course {
+  std::uint64_t staying = 0;  ///< of sidecars
+  std::uint64_t peak = 0;     ///< while init containers run
+  std::uint64_t running = 0;  ///< of containers
+
+  [[nodiscard]] std::uint64_t most() const { return std::max(peak, staying + running); }
+};
+
+using Courses = std::map<std::string, Course, std::less<>>;
+
+Result<void> start(const json& container, const AcceleratorNames& names, Courses& out) {
+  const bool stays = part_of(container, "restartPolicy") == "Always";
+  DAYMARK_TRY(const Units asked, units_of(container, names));
+  for (const auto& [name, units] : asked) {
+    Course& course = out[name];
+    course.peak = std::max(course.peak, course.staying + units);
+    course.staying += stays ? units : 0;
+  }
+  return ok();
+}
+
+/// Pods of a template that run at once.
+std::uint64_t pods_of(const json& spec) {
+  if (spec.contains("replicas")) return count_member(spec, "replicas", 1);
+  return std::min(count_member(spec, "parallelism", 1),
+                  count_member(spec, "completions", most_of_anything));
+}
+
+}  // namespace
+
+const json& part_of(const json& object, const char* name) {
+  static const json none;
+  const auto found = object.is_object() ? object.find(name) : object.end();
+  return found == object.end() ? none : *found;
+}
+
+std::uint64_t count_member(const json& object, const char* name, std::uint64_t otherwise) {
+  const json& value = part_of(object, name);
+  if (!value.is_number_integer()) return otherwise;
+  const bool is_negative = !value.is_number_unsigned() && value.get<std::int64_t>() < 0;
+  return is_negative ? 0 : std::min(value.get<std::uint64_t>(), most_of_anything);
+}
+
+Result<Need> need_of_pod(const json& spec, const AcceleratorNames& names) {
+  Courses courses;
+  for (const json& container : part_of(spec, "initContainers"))
+    DAYMARK_CHECK(start(container, names, courses));
+  for (const json& container : part_of(spec, "containers")) {
+    DAYMARK_TRY(const Units asked, units_of(container, names));
+    for (const auto& [name, units] : asked)
+      courses[name].running += units;
+  }
+  Need out{.pods = 1};
+  for (const auto& [name, course] : courses)
+    out.parts += times_capped(course.most(), names.parts_of(name));
+  return out;
+}
+
+Result<Need> need_of_pods(const json& spec, std::uint64_t pods, const AcceleratorNames& names) {
+  DAYMARK_TRY(const Need one, need_of_pod(spec, names));
+  return Need{times_capped(one.parts, pods), pods};
+}
+
+Result<Need> need_of_object(const json& object, const AcceleratorNames& names) {
+  const json& spec = part_of(object, "spec");
+  if (spec.contains("jobTemplate")) return need_of_object(part_of(spec, "jobTemplate"), names);
+  const json& pod = part_of(part_of(spec, "template"), "spec");
+  return pod.is_null() ? need_of_pod(spec, names) : need_of_pods(pod, pods_of(spec), names);
+}
+
+}  // namespace daymark::admission

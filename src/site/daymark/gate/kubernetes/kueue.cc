@@ -1,0 +1,187 @@
+#include "daymark/gate/kubernetes/kueue.h"
+
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
+#include "daymark/gate/kubernetes/kueue_internal.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/base/time.h"
+#include "daymark/gate/levels.h"
+#include "daymark/governor/errors.h"
+#include "daymark/cluster/errors.h"
+
+namespace daymark::admission {
+
+namespace {
+
+using nlohmann::json;
+using OrderedJson = nlohmann::ordered_json;
+
+/// Templates of pods are as deep as in reviews.
+constexpr int workload_depth = 64;
+/// A chip's licence, suspension or allowance changes in hours.
+constexpr int retry_seconds = 300;
+
+/// Whether the list `conditions` has this type with status True.
+bool holds(const json& status, std::string_view type) {
+  const json& conditions = part_of(status, "conditions");
+  return std::ranges::any_of(conditions, [&](const json& condition) {
+    return part_of(condition, "type") == type && part_of(condition, "status") == "True";
+  });
+}
+
+const json* check_named(const json& status, std::string_view name) {
+  for (const json& check : part_of(status, "admissionChecks"))
+    if (part_of(check, "name") == name) return &check;
+  return nullptr;
+}
+
+bool waits_for(const json& status, std::string_view check) {
+  const json* const ours = check_named(status, check);
+  const bool undecided = ours != nullptr && part_of(*ours, "state") == "Pending";
+  const bool over =
+      holds(status, "Admitted") || holds(status, "Finished") || holds(status, "Evicted");
+  return undecided && holds(status, "QuotaReserved") && !over;
+}
+
+/// Pods of a set that Kueue admits: fewer than were asked for, where a job allows that.
+std::uint64_t admitted_pods(const json& status, const json& set) {
+  const std::uint64_t asked = count_member(set, "count", 1);
+  for (const json& assigned : part_of(part_of(status, "admission"), "podSetAssignments")) {
+    if (part_of(assigned, "name") == part_of(set, "name"))
+      return count_member(assigned, "count", asked);
+  }
+  return asked;
+}
+
+Result<Need> need_of_workload(const json& workload, const AcceleratorNames& names) {
+  Need out;
+  for (const json& set : part_of(part_of(workload, "spec"), "podSets")) {
+    const std::uint64_t pods = admitted_pods(part_of(workload, "status"), set);
+    DAYMARK_TRY(const Need need,
+                need_of_pods(part_of(part_of(set, "template"), "spec"), pods, names));
+    out.parts += need.parts;
+    out.pods += need.pods;
+  }
+  return out;
+}
+
+std::string text_of_member(const json& object, const char* name) {
+  const json& value = part_of(object, name);
+  return value.is_string() ? value.get<std::string>() : std::string();
+}
+
+CheckState state_after(Errc refusal) {
+  constexpr auto for_good = std::to_array<Errc>(
+      {errc::gov_cluster, errc::gov_job_class, errc::gov_program, errc::gov_level});
+  if (std::ranges::find(for_good, refusal) != for_good.end()) return CheckState::rejected;
+  constexpr auto unasked = std::to_array<Errc>({errc::gov_response, errc::gov_message});
+  const bool asked = std::ranges::find(unasked, refusal) == unasked.end() &&
+                     entry_of(refusal).name.starts_with("gov_");
+  return asked || refusal == errc::pod_sum ? CheckState::retry : CheckState::pending;
+}
+
+/// Kubernetes writes whole seconds.
+std::string moment(UnixMillis now) {
+  return to_rfc3339(UnixMillis{now.value - now.value % 1000});
+}
+
+/// An object of Kueue that names itself and holds a status.
+OrderedJson object_of(std::string_view api, const char* kind, OrderedJson metadata) {
+  return {{"apiVersion", fmt::format("kueue.x-k8s.io/{}", api)},
+          {"kind", kind},
+          {"metadata", std::move(metadata)}};
+}
+
+std::string dumped(const OrderedJson& object) {
+  return object.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+}
+
+}  // namespace
+
+std::string_view name_of(CheckState state) {
+  constexpr std::array<std::string_view, 4> names{"Pending", "Ready", "Retry", "Rejected"};
+  return names.at(std::to_underlying(state));
+}
+
+Result<std::optional<WaitingWorkload>> parse_workload(std::string_view text, std::string_view check,
+                                                      const AcceleratorNames& names) {
+  DAYMARK_TRY(const json workload, internal::parse_json(text, workload_depth));
+  return read_workload(workload, check, names);
+}
+
+Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::string_view check,
+                                                     const AcceleratorNames& names) {
+  const json& metadata = part_of(workload, "metadata");
+  WaitingWorkload out;
+  DAYMARK_TRY(out.name, internal::text_member(metadata, "name"));
+  DAYMARK_TRY(out.space, internal::text_member(metadata, "namespace"));
+  DAYMARK_TRY(out.version, internal::text_member(metadata, "resourceVersion"));
+  const json& status = part_of(workload, "status");
+  if (!waits_for(status, check)) return std::nullopt;
+  DAYMARK_TRY(out.need, need_of_workload(workload, names));
+  out.uid = text_of_member(metadata, "uid");
+  out.message = text_of_member(*check_named(status, check), "message");
+  return out;
+}
+
+CheckVerdict judge_workload(const WaitingWorkload& workload, const Ask& ask, Language language) {
+  if (workload.need.parts == 0) return {CheckState::ready, "The workload requests no GPUs."};
+  const Question question{.job = "kubernetes:" + workload.space + "/" + workload.name,
+                          .chips = workload.need.chips(),
+                          .chips_here = 0};
+  const std::string asked = workload.need.words();
+  const Outcome<void> answer = ask(question);
+  if (answer) return {CheckState::ready, "The governors permit " + asked + "."};
+  return {state_after(answer.error().error.code),
+          fmt::format("{}: {} {}", asked, describe(answer.error(), language),
+                      gate::level_note(gate::GateKind::kubernetes))};
+}
+
+std::string print_check(const WaitingWorkload& workload, const CheckVerdict& verdict,
+                        std::string_view check, std::string_view api, UnixMillis now) {
+  OrderedJson out = object_of(api, "Workload",
+                              {{"name", workload.name},
+                               {"namespace", workload.space},
+                               {"uid", workload.uid},
+                               {"resourceVersion", workload.version}});
+  OrderedJson state{{"name", check},
+                    {"state", name_of(verdict.state)},
+                    {"lastTransitionTime", moment(now)},
+                    {"message", verdict.message}};
+  if (verdict.state == CheckState::retry && api != "v1beta1")
+    state["requeueAfterSeconds"] = retry_seconds;
+  out["status"]["admissionChecks"] = OrderedJson::array({std::move(state)});
+  return dumped(out);
+}
+
+Outcome<std::optional<std::string>> activate_check(std::string_view text, std::string_view api,
+                                                   UnixMillis now) {
+  constexpr const char* subject = "AdmissionCheck";
+  DAYMARK_TRY(const json check, about(internal::parse_json(text, workload_depth), subject));
+  const json& metadata = part_of(check, "metadata");
+  DAYMARK_TRY(const std::string name, about(internal::text_member(metadata, "name"), subject));
+  const std::string controller = text_of_member(part_of(check, "spec"), "controllerName");
+  if (controller != kueue_controller_name) {
+    return refuse(
+        errc::admission_check, name,
+        fmt::format("its controllerName is {}, not {}", controller, kueue_controller_name));
+  }
+  if (holds(part_of(check, "status"), "Active")) return std::nullopt;
+  OrderedJson out = object_of(api, subject, {{"name", name}});
+  out["status"]["conditions"] =
+      OrderedJson::array({{{"type", "Active"},
+                           {"status", "True"},
+                           {"reason", "Active"},
+                           {"message", "Daymark checks each workload against the GPUs' licences."},
+                           {"lastTransitionTime", moment(now)},
+                           {"observedGeneration", count_member(metadata, "generation", 1)}}});
+  return dumped(out);
+}
+
+}  // namespace daymark::admission

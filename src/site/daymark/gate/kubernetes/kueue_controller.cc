@@ -1,0 +1,258 @@
+#include "daymark/gate/kubernetes/kueue_controller.h"
+
+#include <algorithm>
+#include <condition_variable>
+#include <mutex>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
+#include "daymark/gate/kubernetes/kueue_internal.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/base/log.h"
+
+namespace daymark::admission {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr int answer_depth = 70;
+constexpr int page_size = 100;
+constexpr std::size_t event_size_max = std::size_t{32} << 20U;
+constexpr unsigned gone = 410;
+
+std::string string_member(const json& object, const char* name) {
+  const json& value = part_of(object, name);
+  return value.is_string() ? value.get<std::string>() : std::string();
+}
+
+std::string version_of(const json& object) {
+  return string_member(part_of(object, "metadata"), "resourceVersion");
+}
+
+/// What the API server says of a refusal: a Status with a message, or something else.
+std::string said_by(const net::HttpResponse& answer) {
+  const Result<json> status = internal::parse_json(answer.body);
+  const std::string message = status ? string_member(*status, "message") : std::string();
+  return fmt::format("{} {}", answer.status, message.empty() ? "(no message)" : message);
+}
+
+/// The answer's document.
+Outcome<json> document_of(const ClusterCalls::Answer& answer, const std::string& path) {
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status / 100 != 2) return refuse(errc::admission_api, path, said_by(*answer));
+  return about(internal::parse_json(answer->body, answer_depth), path);
+}
+
+/// Cuts a stream into lines.
+class Lines {
+ public:
+  void feed(std::string_view piece) { text_.append(piece); }
+
+  /// The next whole line, or none yet.
+  std::optional<std::string> next() {
+    const std::size_t end = text_.find('\n');
+    if (end == std::string::npos) return std::nullopt;
+    std::string line = text_.substr(0, end);
+    text_.erase(0, end + 1);
+    return line;
+  }
+
+  [[nodiscard]] std::size_t size() const { return text_.size(); }
+
+ private:
+  std::string text_;
+};
+
+/// True once stopped.
+bool wait_or_stop(const std::stop_token& stop, std::chrono::seconds span) {
+  std::mutex mutex;
+  std::condition_variable_any changed;
+  std::unique_lock lock(mutex);
+  return changed.wait_for(lock, stop, span, [&] { return stop.stop_requested(); });
+}
+
+}  // namespace
+
+KueueController::KueueController(KueueOptions options, ClusterCalls cluster, Clock& clock)
+    : options_(std::move(options)), cluster_(std::move(cluster)), clock_(clock) {}
+
+std::string KueueController::path_of(std::string_view rest) const {
+  return fmt::format("/apis/kueue.x-k8s.io/{}/{}", api_, rest);
+}
+
+Outcome<void> KueueController::pass() {
+  if (api_.empty()) DAYMARK_CHECK(find_version());
+  DAYMARK_CHECK(keep_active());
+  if (place_.empty()) DAYMARK_CHECK(list());
+  DAYMARK_CHECK(look_again());
+  return watch();
+}
+
+Outcome<void> KueueController::find_version() {
+  const std::string path = "/apis/kueue.x-k8s.io";
+  const ClusterCalls::Answer answer = cluster_.get(path);
+  if (answer && answer->status == 404)
+    return refuse(errc::admission_kueue, "kueue.x-k8s.io", "Kueue is not installed");
+  DAYMARK_TRY(const json group, document_of(answer, path));
+  for (const char* const known : {"v1beta2", "v1beta1"}) {
+    for (const json& served : part_of(group, "versions"))
+      if (api_.empty() && part_of(served, "version") == known) api_ = known;
+  }
+  if (api_.empty()) {
+    return refuse(errc::admission_kueue, "kueue.x-k8s.io",
+                  "the cluster does not serve API version v1beta2");
+  }
+  return {};
+}
+
+Outcome<void> KueueController::keep_active() {
+  const std::string path = path_of("admissionchecks/" + options_.check);
+  const ClusterCalls::Answer answer = cluster_.get(path);
+  if (answer && answer->status == 404) {
+    api_.clear();  // Or its version is no longer served.
+    return refuse(errc::admission_check, options_.check,
+                  "create it as described in docs/guides/kubernetes.md");
+  }
+  DAYMARK_CHECK(document_of(answer, path));
+  DAYMARK_TRY(const auto object, activate_check(answer->body, api_, clock_.now()));
+  if (!object) return {};
+  DAYMARK_CHECK(
+      document_of(cluster_.apply(path + "/status?fieldManager=daymark&force=true", *object), path));
+  write_log(LogLevel::info, "kueue", options_.check + " is active");
+  return {};
+}
+
+Outcome<void> KueueController::list() {
+  std::string more;
+  std::string place;
+  undecided_.clear();
+  do {
+    const std::string path = path_of(
+        fmt::format("workloads?limit={}{}{}", page_size, more.empty() ? "" : "&continue=", more));
+    DAYMARK_TRY(const json page, document_of(cluster_.get(path), path));
+    for (const json& workload : part_of(page, "items"))
+      DAYMARK_CHECK(decide(workload));
+    place = version_of(page);
+    more = string_member(part_of(page, "metadata"), "continue");
+  } while (!more.empty());
+  place_ = std::move(place);
+  return {};
+}
+
+Outcome<void> KueueController::look_again() {
+  for (const std::string& path : std::exchange(undecided_, {})) {
+    const ClusterCalls::Answer answer = cluster_.get(path);
+    if (answer && answer->status == 404) continue;
+    const Outcome<json> workload = document_of(answer, path);
+    if (!workload) undecided_.insert(path);
+    DAYMARK_CHECK(workload);
+    DAYMARK_CHECK(decide(*workload));
+  }
+  return {};
+}
+
+Outcome<void> KueueController::watch() {
+  const std::string path = path_of(
+      fmt::format("workloads?watch=1&allowWatchBookmarks=true&resourceVersion={}&timeoutSeconds={}",
+                  place_, undecided_.empty() ? 60 : 10));
+  Lines lines;
+  Outcome<void> heard;
+  const bool was_decided = undecided_.empty();
+  const ClusterCalls::Answer answer = cluster_.watch(path, [&](std::string_view piece) {
+    lines.feed(piece);
+    while (heard && !place_.empty()) {
+      const std::optional<std::string> line = lines.next();
+      if (!line) break;
+      heard = hear(*line);
+    }
+    const bool goes_on = heard && !place_.empty() && lines.size() < event_size_max;
+    // What could not be decided is looked at again soon, not in a minute.
+    return goes_on && was_decided == undecided_.empty();
+  });
+  if (!heard) return heard;
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status == gone) place_.clear();
+  const bool is_well = answer->status == 200 || answer->status == gone;
+  return is_well ? Outcome<void>() : refuse(errc::admission_api, "workloads", said_by(*answer));
+}
+
+Outcome<void> KueueController::hear(std::string_view line) {
+  DAYMARK_TRY(const json event, about(internal::parse_json(line, answer_depth), "watch"));
+  const std::string type = string_member(event, "type");
+  const json& object = part_of(event, "object");
+  if (type == "ERROR") {
+    const bool is_old = count_member(object, "code", 0) == gone;
+    place_.clear();
+    return is_old ? Outcome<void>()
+                  : refuse(errc::admission_api, "watch", string_member(object, "message"));
+  }
+  if (type == "ADDED" || type == "MODIFIED") DAYMARK_CHECK(decide(object));
+  const std::string version = version_of(object);
+  if (!version.empty()) place_ = version;
+  return {};
+}
+
+Outcome<void> KueueController::decide(const json& object) {
+  const auto read = read_workload(object, options_.check, options_.names);
+  // One that can't be read must not hold up the others.
+  if (!read)
+    write_log(LogLevel::warning, "kueue", "skipping a workload: " + describe(read.error()));
+  const std::optional<WaitingWorkload> waiting = read ? *read : std::nullopt;
+  if (!waiting) return {};
+  const bool exempt = std::ranges::find(options_.exempt, waiting->space) != options_.exempt.end();
+  const CheckVerdict verdict =
+      exempt ? CheckVerdict{CheckState::ready, "The workload's namespace is exempt."}
+             : judge_workload(*waiting, options_.ask, options_.language);
+  if (verdict.state == CheckState::pending) {
+    undecided_.insert(
+        path_of(fmt::format("namespaces/{}/workloads/{}", waiting->space, waiting->name)));
+    if (verdict.message == waiting->message) return {};
+  }
+  return tell(*waiting, verdict);
+}
+
+Outcome<void> KueueController::tell(const WaitingWorkload& workload, const CheckVerdict& verdict) {
+  const std::string path =
+      path_of(fmt::format("namespaces/{}/workloads/{}/status?fieldManager=daymark&force=true",
+                          workload.space, workload.name));
+  const ClusterCalls::Answer answer =
+      cluster_.apply(path, print_check(workload, verdict, options_.check, api_, clock_.now()));
+  // Deleted, or newer than what was judged: then its news is on the way.
+  if (answer && (answer->status == 404 || answer->status == 409)) return {};
+  if (answer && (answer->status == 400 || answer->status == 422)) {
+    write_log(LogLevel::warning, "kueue", path + ": " + said_by(*answer));
+    return {};
+  }
+  DAYMARK_CHECK(document_of(answer, path));
+  const bool permitted = verdict.state == CheckState::ready;
+  write_log(permitted ? LogLevel::info : LogLevel::warning, "kueue",
+            fmt::format("{}/{}: {}: {}", workload.space, workload.name, name_of(verdict.state),
+                        verdict.message));
+  return {};
+}
+
+void run_kueue(KueueController& controller, const std::stop_token& stop) {
+  constexpr std::chrono::seconds longest{30};
+  std::chrono::seconds pause{1};
+  std::string told;
+  while (!stop.stop_requested()) {
+    const Outcome<void> passed = controller.pass();
+    const std::string trouble = passed || stop.stop_requested() ? "" : describe(passed.error());
+    if (std::exchange(told, trouble) != trouble && !trouble.empty())
+      write_log(LogLevel::warning, "kueue", trouble);
+    if (trouble.empty()) {
+      pause = std::chrono::seconds(1);
+    } else if (wait_or_stop(stop, pause)) {
+      return;
+    } else {
+      pause = std::min(2 * pause, longest);
+    }
+  }
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,36 @@
+#include "daymark/gate/kubernetes/observe_only_check.h"
+
+#include "daymark/agent/transport.h"
+#include "daymark/governor/client.h"
+
+namespace daymark::admission {
+
+namespace {
+
+/// A warning is not worth a wait.
+constexpr Millis short_patience{500};
+
+}  // namespace
+
+Result<void> foresee(const governor::Status& status, const Question& question) {
+  if (status.standing != governor::Standing::observing) return ok();
+  governor::Status later = status;
+  later.standing = governor::Standing::licensed;
+  if (later.current.id == 0) later.current = later.queued;
+  return later.current.id == 0 ? ok() : judge(later, question);
+}
+
+Outcome<void> foresee_chips(const Question& question, std::span<const ChipDoor> chips) {
+  Outcome<void> first;
+  for (const ChipDoor& chip : chips) {
+    governor::Client client(agent::socket_transport(chip.socket, short_patience));
+    const Outcome<governor::OwnedStatus> status = client.status();
+    if (!status) return {};
+    const Outcome<void> later = about(foresee(status->status, question), chip.name);
+    if (later) return {};
+    if (first) first = later;
+  }
+  return first;
+}
+
+}  // namespace daymark::admission

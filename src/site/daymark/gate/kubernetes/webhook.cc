@@ -1,0 +1,41 @@
+#include "daymark/gate/kubernetes/webhook.h"
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/log.h"
+
+namespace daymark::admission {
+
+namespace {
+
+/// Status of Kubernetes (apimachinery, meta/v1/types.go).
+net::HttpResponse status_answer(unsigned code, const char* reason, const std::string& message) {
+  using Json = nlohmann::ordered_json;
+  const Json status{{"kind", "Status"},    {"apiVersion", "v1"}, {"metadata", Json::object()},
+                    {"status", "Failure"}, {"message", message}, {"reason", reason},
+                    {"code", code}};
+  return net::json_response(code, status.dump(-1, ' ', false, Json::error_handler_t::replace));
+}
+
+net::HttpResponse answer_admit(const net::HttpRequest& request, const ReviewRules& rules) {
+  if (request.method != "POST")
+    return status_answer(405, "MethodNotAllowed", "POST an AdmissionReview to /admit.");
+  const Outcome<ReviewAnswer> answer = answer_review(request.body, rules);
+  if (!answer)
+    return status_answer(400, "BadRequest", "daymark: " + describe(answer.error(), rules.language));
+  if (!answer->note.empty())
+    write_log(answer->allowed ? LogLevel::info : LogLevel::warning, "webhook", answer->note);
+  return net::json_response(200, answer->json);
+}
+
+}  // namespace
+
+net::HttpHandler webhook_handler(ReviewRules rules) {
+  return [rules = std::move(rules)](const net::HttpRequest& request) {
+    if (request.path == "/admit") return answer_admit(request, rules);
+    if (request.path == "/healthz") return net::text_response(200, "ok");
+    return status_answer(404, "NotFound", "Send admission reviews to /admit.");
+  };
+}
+
+}  // namespace daymark::admission

@@ -1,0 +1,87 @@
+#include "daymark/gate/permits/attempt_counter.h"
+
+#include <algorithm>
+#include <array>
+
+#include <pwd.h>
+
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/cgroups.h"
+
+namespace daymark::permits {
+
+namespace {
+
+/// A chip's ledger takes so many beside a minute's use (node/refusals.h).
+constexpr std::size_t told_a_span = 16;
+
+UnixMillis span_of(UnixMillis time, bool refused) {
+  return {time.value - time.value % (refused ? minutes(1) : hours(1)).value};
+}
+
+std::string user_named(std::uint32_t user) {
+  std::array<char, 4096> room{};
+  passwd entry{};
+  passwd* found = nullptr;
+  const bool is_known =
+      ::getpwuid_r(user, &entry, room.data(), room.size(), &found) == 0 && found != nullptr;
+  return is_known ? found->pw_name : std::to_string(user);
+}
+
+}  // namespace
+
+AttemptNames machine_names() {
+  const auto group = [root = egress::find_group_root()](enforce::GroupId id) -> std::string {
+    const Outcome<std::string> folder = enforce::folder_of_group(id);
+    return folder && folder->starts_with(root) ? folder->substr(root.size()) : "";
+  };
+  return {group, user_named};
+}
+
+std::size_t AttemptTally::count_like(const Key& key) const {
+  return static_cast<std::size_t>(std::ranges::count_if(counted_, [&](const auto& one) {
+    return one.first.begin == key.begin && one.first.refused == key.refused;
+  }));
+}
+
+void AttemptTally::add(const enforce::Attempt& attempt, UnixMillis now) {
+  const UnixMillis begin = span_of(now - attempt.ago, attempt.refused);
+  Key key{attempt.refused, begin, attempt.device, 0, attempt.user};
+  if (attempt.refused) {
+    key.process = attempt.process;
+  } else {
+    key.program = attempt.name;
+  }
+  const bool is_told = counted_.contains(key) || count_like(key) < told_a_span;
+  if (!is_told) key = {attempt.refused, begin};
+  const auto [place, is_first] = counted_.try_emplace(key);
+  CountedAttempt& counted = place->second;
+  ++counted.what.times;
+  if (!is_first) return;
+  counted.device = attempt.device;
+  counted.refused = attempt.refused;
+  counted.what.device = enforce::to_text(attempt.device);
+  counted.what.when = begin;
+  if (!is_told) {
+    counted.what.program = "others";
+    return;
+  }
+  counted.what.process = key.process;
+  counted.what.program = attempt.name;
+  counted.what.group = names_.group(attempt.group);
+  counted.what.user = names_.user(attempt.user);
+}
+
+std::vector<CountedAttempt> AttemptTally::take(UnixMillis now, bool all) {
+  std::vector<CountedAttempt> out;
+  for (auto at = counted_.begin(); at != counted_.end();) {
+    // A clock that was set back makes none wait for ever.
+    const bool is_over = all || at->first.begin != span_of(now, at->first.refused);
+    if (is_over) out.push_back(std::move(at->second));
+    at = is_over ? counted_.erase(at) : std::next(at);
+  }
+  return out;
+}
+
+}  // namespace daymark::permits

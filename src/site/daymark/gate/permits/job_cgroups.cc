@@ -1,0 +1,134 @@
+#include "daymark/gate/permits/job_cgroups.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+#include <fnmatch.h>
+#include <poll.h>
+#include <sys/inotify.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "daymark/node/job_names.h"
+
+namespace daymark::permits {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// The kernel's gate looks up a permit at so many levels and no more.
+constexpr unsigned depth_max = 8;
+constexpr std::size_t names_max = 65'536;
+
+bool matches(const std::string& pattern, const std::string& name) {
+  return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
+}
+
+/// A group's id is the inode of its folder; 0 where it is gone.
+JobGroup group_at(const std::string& folder) {
+  struct stat about{};
+  if (::stat(folder.c_str(), &about) != 0) return {folder, {}, 0};
+  return {folder, {about.st_ino}, about.st_nlink};
+}
+
+/// What starts containers stands beside them under their name, and must go on.
+bool is_monitor(std::string_view name) {
+  return name.contains("conmon");
+}
+
+}  // namespace
+
+JobGroups::JobGroups(std::string root, std::vector<std::string> slices,
+                     const GateSettings& settings)
+    : root_(std::move(root)),
+      slices_(std::move(slices)),
+      services_(settings.services),
+      keepers_(all_keepers(settings)),
+      changes_(::inotify_init1(IN_CLOEXEC | IN_NONBLOCK)) {}
+
+FoundJob JobGroups::name_of(const std::string& folder) const {
+  const std::string name = fs::path(folder).filename().string();
+  const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
+  if (is_monitor(name)) return {};
+  const std::string job = node::job_in_groups("0::" + folder.substr(root_.size()));
+  if (!job.empty()) return {job, {}, 0, false};
+  const auto rule = std::ranges::find_if(services_, is_it, &ServiceRule::pattern);
+  if (rule == services_.end()) return {};
+  return {"service:" + name, {}, rule->chips, false};
+}
+
+FoundJob JobGroups::job_at(const std::string& folder, std::optional<unsigned> user) {
+  const std::string name = folder.substr(folder.rfind('/') + 1);
+  const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
+  if (!user && std::ranges::any_of(keepers_, is_it) && !node::delegate_of(folder)) {
+    return {"keeper:" + name, {}, 0, true};
+  }
+  if (names_.size() >= names_max) names_.clear();
+  const auto [known, is_new] = names_.try_emplace(folder);
+  if (is_new) known->second = name_of(folder);
+  FoundJob out = known->second;
+  out.name = node::user_job_name(out.name, user);
+  return out;
+}
+
+void JobGroups::watch(const std::string& folder) const {
+  // Where the kernel has no room for more watches, the next look finds what came.
+  ::inotify_add_watch(changes_.get(), folder.c_str(), IN_CREATE | IN_DELETE | IN_ONLYDIR);
+}
+
+void JobGroups::walk(const std::string& folder, unsigned depth, std::optional<unsigned> user,
+                     Jobs& out) {
+  // Before it is read: a group that is made in between is seen one way or the other.
+  watch(folder);
+  if (!user) user = node::delegate_of(folder);
+  std::error_code problem;
+  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
+       at.increment(problem)) {
+    std::error_code gone;
+    if (!at->is_directory(gone)) continue;
+    const std::string path = at->path().string();
+    const FoundJob found = job_at(path, user);
+    if (found.name.empty()) {
+      if (depth < depth_max) walk(path, depth + 1, user, out);
+      continue;
+    }
+    watch(path);
+    JobGroup group = group_at(path);
+    if (group.id.value == 0) continue;
+    const auto job = out.try_emplace(found.name, found).first;
+    job->second.groups.push_back(std::move(group));
+  }
+}
+
+std::vector<FoundJob> JobGroups::look() {
+  Jobs found;
+  watch(root_);
+  for (const std::string& slice : slices_) {
+    std::optional<unsigned> user;
+    for (std::size_t end = slice.find('/', root_.size() + 1); !user && end != std::string::npos;
+         end = slice.find('/', end + 1))
+      user = node::delegate_of(slice.substr(0, end));
+    walk(slice, 1, user, found);
+  }
+  std::vector<FoundJob> out;
+  out.reserve(found.size());
+  for (auto& [name, job] : found) {
+    std::ranges::sort(job.groups, {}, &JobGroup::folder);
+    out.push_back(std::move(job));
+  }
+  std::ranges::sort(out, {}, &FoundJob::name);
+  return out;
+}
+
+bool JobGroups::wait(Millis longest) const {
+  pollfd changed{changes_.get(), POLLIN, 0};
+  if (::poll(&changed, 1, static_cast<int>(longest.value)) <= 0) return false;
+  std::array<char, 65'536> told{};
+  while (::read(changes_.get(), told.data(), told.size()) > 0) {
+  }
+  return true;
+}
+
+}  // namespace daymark::permits

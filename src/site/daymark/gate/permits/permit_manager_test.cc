@@ -1,0 +1,382 @@
+#include "daymark/gate/permits/permit_manager.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/base/error_table.h"
+#include "daymark/governor/errors.h"
+#include "daymark/gate/permits/permits_testing.h"
+
+namespace daymark::permits {
+namespace {
+
+using namespace daymark::permits::testing;
+
+FoundJob job_named(const std::string& name, std::uint64_t group) {
+  return {name, {{"/jobs/" + name, {group}, 2}}, 0, false};
+}
+
+Need need_of(std::vector<unsigned> named, std::uint32_t chips, std::uint32_t world,
+             bool is_open = false) {
+  Need out;
+  out.named = std::move(named);
+  out.chips = chips;
+  out.world = world;
+  out.is_open = is_open;
+  return out;
+}
+
+class KeeperTest : public ::testing::Test {
+ protected:
+  KeeperPeers peers() {
+    KeeperPeers out;
+    out.gate = &gate;
+    out.chips = desk.get();
+    out.work = &work;
+    out.clock = &clock;
+    out.need = [this](const FoundJob& job) {
+      const auto found = needs.find(job.name);
+      return found == needs.end() ? need_of({}, 1, 1) : found->second;
+    };
+    out.id_of = [](const std::string& name) { return usage::job_id({{}, name, "", "", ""}); };
+    out.note = [this](const GateNote& note) {
+      std::string line =
+          std::string(name_of(note.event)) + (note.job.empty() ? "" : " " + note.job);
+      if (note.reason != Errc{}) line.append(" ").append(entry_of(note.reason).name);
+      notes.push_back(line);
+    };
+    return out;
+  }
+
+  /// As a process that begins: it knows what `kept` says.
+  void start(std::size_t count = 2, std::vector<KeptJob> kept = {}) {
+    if (!chips) chips = std::make_unique<Chips>(count, clock);
+    desk = std::make_unique<ChipDesk>(chips->doors());
+    keeper = std::make_unique<Keeper>(settings, peers());
+    keeper->resume(std::move(kept));
+    keeper->tend();
+  }
+
+  void license(const governor::testing::Terms& terms = {}) {
+    start();
+    chips->license(terms);
+    start();
+    notes.clear();
+  }
+
+  /// Time passes, in which the keeper does its work.
+  void live(Millis span, Millis step) {
+    for (; span.value > 0; span = span - step) {
+      chips->live(std::min(span, step));
+      keeper->tend();
+    }
+  }
+
+  [[nodiscard]] bool opens(const FoundJob& job) const {
+    return gate.lets_through(job.groups.front().id);
+  }
+
+  GateSettings settings;
+  MachineClock clock;
+  StandInGate gate{clock};
+  NotedWork work;
+  std::map<std::string, Need> needs;
+  std::vector<std::string> notes;
+  std::unique_ptr<Chips> chips;
+  std::unique_ptr<ChipDesk> desk;
+  std::unique_ptr<Keeper> keeper;
+  FoundJob first = job_named("slurm:1", 11);
+  FoundJob second = job_named("slurm:2", 12);
+  FoundJob third = job_named("slurm:3", 13);
+};
+
+TEST_F(KeeperTest, ChipsThatObserveLeaveTheGateOpen) {
+  start();
+  EXPECT_TRUE(gate.is_open);
+  keeper->see({first});
+  EXPECT_EQ(notes, (std::vector<std::string>{"open", "permitted slurm:1"}));
+  chips->is_silent = true;
+  live(days(2), hours(1));
+  EXPECT_TRUE(gate.is_open) << "nobody is closed out since nobody answers";
+  EXPECT_TRUE(work.done.empty());
+}
+
+TEST_F(KeeperTest, AJobOpensFromItsBirthToItsEnd) {
+  license();
+  EXPECT_FALSE(gate.is_open);
+  EXPECT_FALSE(opens(first));
+  keeper->see({first});
+  EXPECT_TRUE(opens(first));
+  EXPECT_FALSE(opens(second));
+  live(hours(30), minutes(10));
+  EXPECT_TRUE(opens(first)) << "renewed";
+  EXPECT_EQ(notes, std::vector<std::string>{"permitted slurm:1"}) << "and nothing to tell";
+  keeper->see({});
+  EXPECT_FALSE(opens(first));
+  EXPECT_EQ(notes.back(), "gone slurm:1");
+  for (std::size_t i = 0; i < 2; ++i)
+    EXPECT_EQ(chips->at(i).client().status()->status.job, JobId{}) << "its chip is free";
+}
+
+TEST_F(KeeperTest, AChipHasOneJob) {
+  license();
+  keeper->see({first, second, third});
+  EXPECT_TRUE(opens(first));
+  EXPECT_TRUE(opens(second));
+  EXPECT_FALSE(opens(third));
+  EXPECT_EQ(notes.back(), "refused slurm:3 gov_other_job");
+  keeper->see({second, third});
+  EXPECT_TRUE(opens(third)) << "one has ended";
+}
+
+TEST_F(KeeperTest, ASiteThatIsFullTakesNoNewJobAndStopsNone) {
+  license();
+  bool is_full = false;
+  std::map<std::string, std::uint32_t> counted;
+  KeeperPeers site = peers();
+  site.count = [&](const std::string& job, const admission::HostRanks& ranks) -> Outcome<void> {
+    if (is_full && ranks.here > 0) return refuse(errc::gov_cluster, job);
+    counted[job] = ranks.here;
+    return {};
+  };
+  keeper = std::make_unique<Keeper>(settings, std::move(site));
+  keeper->tend();
+  keeper->see({first});
+  is_full = true;
+  keeper->see({first, second});
+  EXPECT_FALSE(opens(second));
+  EXPECT_EQ(notes.back(), "refused slurm:2 gov_cluster");
+  EXPECT_EQ(chips->at(1).client().status()->status.job, JobId{}) << "its chip is free again";
+  live(hours(3), minutes(10));
+  EXPECT_TRUE(opens(first));
+  is_full = false;
+  live(minutes(1), seconds(10));
+  EXPECT_TRUE(opens(second));
+  EXPECT_EQ(counted, (std::map<std::string, std::uint32_t>{{"slurm:1", 1}, {"slurm:2", 1}}));
+  keeper->see({second});
+  EXPECT_EQ(counted.at("slurm:1"), 0U);
+}
+
+TEST_F(KeeperTest, AJobGetsAllItNeedsOrNothing) {
+  license();
+  needs["slurm:2"] = need_of({}, 2, 2);
+  keeper->see({first, second});
+  EXPECT_FALSE(opens(second));
+  keeper->see({first, second, third});
+  EXPECT_TRUE(opens(third)) << "the chip that was free stayed so";
+  needs["slurm:3"] = need_of({}, 3, 3);
+  keeper->see({});
+  keeper->see({third});
+  EXPECT_EQ(notes.back(), "refused slurm:3 admission_chips");
+}
+
+TEST_F(KeeperTest, NamedChipsAreTheOnesThatAreAsked) {
+  license();
+  needs["slurm:1"] = need_of({1}, 1, 1);
+  needs["slurm:2"] = need_of({0, 1}, 2, 2);
+  needs["slurm:3"] = need_of({1}, 1, 1);
+  keeper->see({first, second, third});
+  EXPECT_EQ(chips->at(0).client().status()->status.job, JobId{});
+  EXPECT_FALSE(opens(second));
+  EXPECT_TRUE(opens(third)) << "one of a single chip may share it";
+  keeper->see({second, third});
+  live(minutes(31), minutes(1));
+  EXPECT_TRUE(opens(third)) << "it has the chip for itself";
+  needs["slurm:2"] = need_of({7}, 1, 1);
+  keeper->see({});
+  keeper->see({second});
+  EXPECT_FALSE(opens(second));
+}
+
+TEST_F(KeeperTest, TheLicenceBoundsWhatWorksTogetherOnAllHosts) {
+  license({.cluster_max = 16});
+  needs["slurm:1"] = need_of({0}, 1, 17);
+  keeper->see({first});
+  EXPECT_FALSE(opens(first));
+  EXPECT_EQ(notes, std::vector<std::string>{"refused slurm:1 gov_cluster"});
+  EXPECT_TRUE(work.done.empty()) << "it never worked";
+  needs["slurm:2"] = need_of({0}, 1, 16);
+  keeper->see({second});
+  EXPECT_TRUE(opens(second));
+}
+
+TEST_F(KeeperTest, ALicenceThatEndsStopsItsWorkStepByStep) {
+  settings.ending.kill_after = hours(1);
+  license({.length = days(1)});
+  keeper->see({first});
+  live(days(1) + hours(23), minutes(10));
+  EXPECT_TRUE(opens(first)) << "grace";
+  EXPECT_TRUE(work.done.empty());
+  live(hours(3), minutes(1));
+  EXPECT_FALSE(opens(first));
+  EXPECT_EQ(work.done, (std::vector<std::string>{"ask slurm:1", "freeze slurm:1", "kill slurm:1"}));
+  EXPECT_EQ(notes.at(1).substr(0, 13), "ended slurm:1");
+}
+
+TEST_F(KeeperTest, EachStepCanBeLeftOut) {
+  EndingRules rules;
+  rules.drain = minutes(5);
+  EXPECT_EQ(stage_after({}, rules), EndingStage::asked);
+  EXPECT_EQ(stage_after(minutes(5), rules), EndingStage::frozen);
+  EXPECT_EQ(stage_after(days(9), rules), EndingStage::frozen) << "killed only where that is said";
+  rules.freeze = false;
+  EXPECT_EQ(stage_after(days(9), rules), EndingStage::asked);
+  rules.kill_after = minutes(1);
+  EXPECT_EQ(stage_after(minutes(6) - Millis{1}, rules), EndingStage::asked);
+  EXPECT_EQ(stage_after(minutes(6), rules), EndingStage::killed);
+}
+
+TEST_F(KeeperTest, ASuspensionHaltsWhenItBindsAndWorkGoesOnAfterIt) {
+  license({.length = days(7)});
+  for (std::size_t i = 0; i < 2; ++i) {
+    governor::testing::Device& device = chips->at(i);
+    ASSERT_EQ(
+        governor::testing::verdict(device.apply(device.world.prove(
+            device.world.suspend_chip(device.target(), hours(12)), {"owner", "regulator-a"}))),
+        "ok");
+  }
+  keeper->see({first});
+  live(hours(71), minutes(30));
+  EXPECT_TRUE(opens(first)) << "announced";
+  live(hours(2), minutes(1));
+  EXPECT_FALSE(opens(first));
+  EXPECT_EQ(work.done, (std::vector<std::string>{"ask slurm:1", "freeze slurm:1"}));
+  live(hours(12), minutes(10));
+  EXPECT_TRUE(opens(first));
+  EXPECT_EQ(work.done.back(), "thaw slurm:1");
+}
+
+TEST_F(KeeperTest, ASilentGovernorIsForgivenForHalfAPermit) {
+  license();
+  keeper->see({first});
+  live(minutes(29), minutes(1));
+  chips->is_silent = true;
+  live(minutes(29), minutes(1));
+  EXPECT_TRUE(opens(first));
+  chips->is_silent = false;
+  live(minutes(2), minutes(1));
+  chips->is_silent = true;
+  live(minutes(50), minutes(1));
+  EXPECT_TRUE(opens(first));
+  EXPECT_TRUE(work.done.empty());
+  live(minutes(20), minutes(1));
+  EXPECT_FALSE(opens(first)) << "closed where the licence limits";
+  EXPECT_EQ(work.done.size(), 2U);
+  chips->is_silent = false;
+  live(minutes(1), seconds(10));
+  EXPECT_TRUE(opens(first));
+  EXPECT_EQ(work.done.back(), "thaw slurm:1");
+}
+
+TEST_F(KeeperTest, ARestartOfEitherSideStopsNoJob) {
+  license();
+  keeper->see({first, second});
+  live(minutes(10), minutes(1));
+  start(2, keeper->kept());
+  notes.clear();
+  chips->is_silent = true;
+  keeper->see({first, second});
+  live(minutes(10), minutes(1));
+  EXPECT_TRUE(opens(first) && opens(second));
+  EXPECT_TRUE(work.done.empty());
+  // The governors forget whose permits ran.
+  for (std::size_t i = 0; i < 2; ++i)
+    ASSERT_TRUE(chips->at(i).reboot());
+  chips->is_silent = false;
+  live(hours(5), minutes(5));
+  EXPECT_TRUE(opens(first) && opens(second));
+  EXPECT_TRUE(work.done.empty());
+  EXPECT_TRUE(notes.empty()) << notes.front();
+}
+
+TEST_F(KeeperTest, AKeeperThatLostItsFileFindsThePermitsAtTheGovernors) {
+  license();
+  keeper->see({first, second});
+  start();
+  keeper->see({first, second});
+  EXPECT_TRUE(opens(first) && opens(second));
+  start();
+  keeper->see({second});
+  live(minutes(40), minutes(1));
+  EXPECT_TRUE(opens(second));
+}
+
+TEST_F(KeeperTest, WorkThatStoodStillBeforeARestartGoesOnAfterIt) {
+  license();
+  keeper->see({first});
+  chips->is_silent = true;
+  live(hours(2), minutes(1));
+  ASSERT_EQ(work.done.back(), "freeze slurm:1");
+  start(2, keeper->kept());
+  keeper->see({first});
+  EXPECT_EQ(work.done.back(), "freeze slurm:1");
+  EXPECT_EQ(work.done.size(), 2U) << "not asked again";
+  chips->is_silent = false;
+  live(minutes(1), seconds(10));
+  EXPECT_EQ(work.done.back(), "thaw slurm:1");
+}
+
+TEST_F(KeeperTest, AContainerIsAskedUntilItShowsWhatItNeeds) {
+  license();
+  needs["slurm:1"] = need_of({}, 0, 0, true);
+  keeper->see({first});
+  EXPECT_TRUE(keeper->is_awaited());
+  EXPECT_TRUE(notes.empty());
+  needs["slurm:1"] = need_of({1}, 1, 1);
+  live(Millis{10}, Millis{10});
+  EXPECT_FALSE(keeper->is_awaited());
+  EXPECT_TRUE(opens(first));
+  // A second one of the same pod.
+  needs["slurm:1"] = need_of({0, 1}, 2, 2);
+  first.groups.front().parts = 3;
+  keeper->see({first});
+  EXPECT_NE(chips->at(0).client().status()->status.job, JobId{});
+  // What needs nothing takes no chip.
+  needs["slurm:2"] = {};
+  keeper->see({first, second});
+  EXPECT_FALSE(opens(second));
+}
+
+TEST_F(KeeperTest, WatchersOfAcceleratorsNeedNoChip) {
+  license();
+  FoundJob watcher = job_named("keeper:daymark.service", 20);
+  watcher.is_keeper = true;
+  keeper->see({watcher, first, second});
+  live(hours(3), minutes(5));
+  EXPECT_TRUE(opens(watcher) && opens(first) && opens(second));
+  keeper->see({});
+  EXPECT_FALSE(opens(watcher));
+  // A pod turns out to be one when its name is known.
+  keeper->see({first});
+  needs["slurm:1"] = {};
+  needs["slurm:1"].is_keeper = true;
+  live(hours(3), minutes(5));
+  EXPECT_TRUE(opens(first));
+  for (std::size_t i = 0; i < 2; ++i)
+    EXPECT_EQ(chips->at(i).client().status()->status.job, JobId{});
+}
+
+TEST_F(KeeperTest, HundredsOfJobsComeAndGo) {
+  start(8);
+  chips->license({});
+  start(8);
+  std::vector<FoundJob> jobs;
+  for (std::uint64_t i = 0; i < 300; ++i)
+    jobs.push_back(job_named("slurm:" + std::to_string(i + 1000), i + 1000));
+  keeper->see(jobs);
+  std::size_t turns = 0;
+  while (!jobs.empty()) {
+    const auto open = std::ranges::count_if(jobs, [&](const FoundJob& job) { return opens(job); });
+    ASSERT_EQ(open, std::min<std::ptrdiff_t>(8, std::ssize(jobs)));
+    std::erase_if(jobs, [&](const FoundJob& job) { return opens(job); });
+    keeper->see(jobs);
+    live(seconds(1), seconds(1));
+    ++turns;
+  }
+  EXPECT_EQ(turns, 38U);
+  for (std::size_t i = 0; i < 8; ++i)
+    EXPECT_LE(chips->at(i).client().status()->status.refusal_total, 1U)
+        << "nobody was asked in vain";
+}
+
+}  // namespace
+}  // namespace daymark::permits

@@ -1,0 +1,126 @@
+// A machine with chips under real governors, a gate and work that note what is done to them. Tests
+// only; link daymark_governor_testing.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "daymark/governor/governor_testing.h"
+#include "daymark/net/errors.h"
+#include "daymark/gate/permits/permit_manager.h"
+
+namespace daymark::permits::testing {
+
+/// Time of the machine; that of its chips passes with it.
+class MachineClock final : public Clock {
+ public:
+  [[nodiscard]] UnixMillis now() override { return order::testing::world_start + passed; }
+
+  [[nodiscard]] TickMillis tick() override { return TickMillis{1'000'000} + passed; }
+
+  Millis passed{};
+};
+
+/// A permit ends by itself, as in the kernel.
+class StandInGate final : public enforce::DeviceGate {
+ public:
+  explicit StandInGate(MachineClock& clock) : clock_(clock) {}
+
+  [[nodiscard]] Outcome<void> permit(enforce::GroupId group, Millis life) override {
+    ends[group] = clock_.tick() + life;
+    return {};
+  }
+
+  [[nodiscard]] Outcome<void> open_to_all(bool open) override {
+    is_open = open;
+    return {};
+  }
+
+  [[nodiscard]] Outcome<Attempts> attempts() override { return std::exchange(seen, {}); }
+
+  [[nodiscard]] bool lets_through(enforce::GroupId group) const {
+    const auto found = ends.find(group);
+    return is_open || (found != ends.end() && clock_.tick() < found->second);
+  }
+
+  std::map<enforce::GroupId, TickMillis> ends;
+  bool is_open = false;
+  Attempts seen;
+
+ private:
+  MachineClock& clock_;
+};
+
+class NotedWork final : public Work {
+ public:
+  std::size_t ask_to_save(const FoundJob& job) override {
+    done.push_back("ask " + job.name);
+    return 1;
+  }
+
+  [[nodiscard]] Outcome<void> freeze(const FoundJob& job) override { return note("freeze", job); }
+
+  [[nodiscard]] Outcome<void> thaw(const FoundJob& job) override { return note("thaw", job); }
+
+  [[nodiscard]] Outcome<void> kill(const FoundJob& job) override { return note("kill", job); }
+
+  std::vector<std::string> done;
+
+ private:
+  Outcome<void> note(const char* what, const FoundJob& job) {
+    done.push_back(std::string(what) + " " + job.name);
+    return {};
+  }
+};
+
+/// Chips with governors, each in a world of its own.
+class Chips {
+ public:
+  Chips(std::size_t count, MachineClock& clock) : clock_(clock) {
+    for (std::size_t i = 0; i < count; ++i) {
+      worlds_.push_back(std::make_unique<order::testing::World>(i + 1));
+      devices_.push_back(std::make_unique<governor::testing::Device>(*worlds_.back()));
+      devices_.back()->enrol();
+      devices_.back()->range();
+    }
+  }
+
+  [[nodiscard]] governor::testing::Device& at(std::size_t chip) { return *devices_.at(chip); }
+
+  void license(const governor::testing::Terms& terms) {
+    for (const auto& device : devices_)
+      device->license(terms);
+  }
+
+  /// Powered time, with beacons in reach.
+  void live(Millis span) {
+    clock_.passed = clock_.passed + span;
+    for (const auto& device : devices_)
+      device->live(span);
+  }
+
+  [[nodiscard]] std::vector<ChipDoor> doors() {
+    std::vector<ChipDoor> out;
+    for (std::size_t i = 0; i < devices_.size(); ++i) {
+      const auto exchange = [this, i](ByteView request) -> Outcome<std::vector<Byte>> {
+        ++exchanges;
+        if (is_silent) return refuse(errc::net_unreachable, "governor");
+        return devices_[i]->exchange(request);
+      };
+      out.push_back({"gpu" + std::to_string(i), exchange});
+    }
+    return out;
+  }
+
+  bool is_silent = false;
+  std::size_t exchanges = 0;
+
+ private:
+  MachineClock& clock_;
+  std::vector<std::unique_ptr<order::testing::World>> worlds_;
+  std::vector<std::unique_ptr<governor::testing::Device>> devices_;
+};
+
+}  // namespace daymark::permits::testing

@@ -1,0 +1,52 @@
+#include "daymark/gate/permits/settings.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/base/error_table.h"
+#include "daymark/gate/permits/errors.h"
+
+namespace daymark::permits {
+namespace {
+
+std::string said_to(const std::string& json) {
+  const auto read = parse_gate_settings(json, "gate.json");
+  return read ? "" : describe(read.error());
+}
+
+TEST(GateSettings, AFileMayNameWhatItLikesOf) {
+  const GateSettings usual = parse_gate_settings("{}", "gate.json").value();
+  EXPECT_EQ(usual.permit, hours(1));
+  EXPECT_TRUE(usual.ending.ask && usual.ending.freeze);
+  EXPECT_EQ(usual.ending.drain, minutes(5));
+  EXPECT_FALSE(usual.ending.kill_after);
+  const GateSettings own =
+      parse_gate_settings(R"({"permit":"10m","ask":false,"drain":"0s","freeze":false,
+                              "kill_after":"2h","services":{"a.service":8,"b*.scope":1},
+                              "always":["x.service"]})",
+                          "gate.json")
+          .value();
+  EXPECT_EQ(own.permit, minutes(10));
+  EXPECT_FALSE(own.ending.ask || own.ending.freeze);
+  EXPECT_EQ(own.ending.drain, Millis{0});
+  EXPECT_EQ(own.ending.kill_after, hours(2));
+  ASSERT_EQ(own.services.size(), 2U);
+  EXPECT_EQ(own.services[0].chips, 8U);
+  EXPECT_EQ(own.always, std::vector<std::string>{"x.service"});
+  EXPECT_TRUE(read_gate_settings("/nowhere/gate.json")) << "none is the usual ones";
+}
+
+TEST(GateSettings, AMistakeIsNamedWithWhatItShouldBe) {
+  EXPECT_TRUE(said_to(R"({"frezee":true})")
+                  .contains("frezee is not a known setting; the settings are always, ask, drain"));
+  EXPECT_TRUE(said_to(R"({"freeze":"no"})").contains(R"(freeze must be true or false, not "no")"));
+  EXPECT_TRUE(said_to(R"({"drain":5})").contains("drain must be a duration such as 90s"));
+  EXPECT_TRUE(said_to(R"({"permit":"1s"})").contains("permit must be 2s or longer"));
+  EXPECT_TRUE(said_to(R"({"services":{"a":0}})").contains("services must be an object"));
+  EXPECT_TRUE(said_to(R"({"services":["a"]})").contains("services must be an object"));
+  EXPECT_TRUE(said_to(R"({"always":[1]})").contains("always must be a list"));
+  EXPECT_TRUE(said_to("[]").contains("must contain a JSON object"));
+  EXPECT_TRUE(said_to("{").starts_with("gate.json: "));
+}
+
+}  // namespace
+}  // namespace daymark::permits

@@ -1,0 +1,84 @@
+#include "daymark/gate/permits/starting_container.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+#include "daymark/gate/oci/host_devices.h"
+#include "daymark/base/file.h"
+#include "daymark/node/job_notes.h"
+#include "daymark/gate/permits/gpu_request.h"
+
+namespace daymark::permits {
+
+namespace {
+
+constexpr std::size_t process_text_max = 65'536;
+constexpr std::size_t config_max = std::size_t{4} << 20U;
+
+int parent_of(int process, const std::string& processes) {
+  constexpr std::string_view name = "\nPPid:\t";
+  const auto status = read_text(fmt::format("{}/{}/status", processes, process), process_text_max);
+  const std::size_t at = status ? status->find(name) : std::string::npos;
+  int out = 0;
+  if (at != std::string::npos) {
+    std::from_chars(status->data() + at + name.size(), status->data() + status->size(), out);
+  }
+  return out;
+}
+
+std::vector<std::string> arguments_of(const std::string& process) {
+  std::vector<std::string> out;
+  const auto text = read_text(process + "/cmdline", process_text_max);
+  for (std::size_t begin = 0; text && begin < text->size(); begin += out.back().size() + 1)
+    out.push_back(text->substr(begin, text->find('\0', begin) - begin));
+  return out;
+}
+
+}  // namespace
+
+std::string bundle_in(const std::vector<std::string>& arguments) {
+  for (std::size_t i = 0; i < arguments.size(); ++i) {
+    for (const std::string_view name : {"--bundle", "-b"}) {
+      const std::string& one = arguments[i];
+      if (one == name && i + 1 < arguments.size()) return arguments[i + 1];
+      const bool has_value = one.starts_with(name) && one.substr(name.size()).starts_with('=');
+      if (has_value) return one.substr(name.size() + 1);
+    }
+  }
+  return {};
+}
+
+std::optional<admission::OciConfig> starting_container(int process, const std::string& processes) {
+  const int parent = parent_of(process, processes);
+  if (parent <= 1) return std::nullopt;
+  const std::string runtime = fmt::format("{}/{}", processes, parent);
+  const std::string bundle = bundle_in(arguments_of(runtime));
+  const std::string folder = bundle.starts_with('/') ? bundle : runtime + "/cwd/" + bundle;
+  const std::string file = folder + "/config.json";
+  const auto text = read_text(file, config_max);
+  if (!text) return std::nullopt;
+  const auto config = admission::parse_oci_config(*text, file);
+  return config ? std::optional(*config) : std::nullopt;
+}
+
+std::vector<std::string> accelerator_files_of(const admission::OciConfig& config,
+                                              std::span<const admission::AcceleratorFile> machine) {
+  admission::OciConfig plain = config;
+  plain.nvidia_devices.clear();
+  const bool has_all = config.nvidia_devices == "all";
+  const std::vector<unsigned> numbers = node::parse_gpu_list(config.nvidia_devices);
+  std::vector<std::string> out;
+  for (const admission::AcceleratorFile& file : machine) {
+    const auto number = accelerator_number(file.path);
+    const bool is_named =
+        number && (has_all || std::ranges::find(numbers, *number) != numbers.end());
+    const bool is_had =
+        admission::accelerators_in(plain, std::span(&file, 1), admission::device_at) > 0;
+    if (is_named || is_had) out.push_back(file.path);
+  }
+  return out;
+}
+
+}  // namespace daymark::permits

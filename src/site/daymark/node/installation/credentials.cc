@@ -1,0 +1,41 @@
+#include "daymark/node/installation/credentials.h"
+
+#include <filesystem>
+
+#include "daymark/authority/grant_folder.h"
+#include "daymark/base/file.h"
+#include "daymark/node/installation/setup.h"
+
+namespace daymark::installation {
+
+Outcome<void> grant_once(const Folder& folder, authority::Role role, UnixMillis now,
+                         Random& random) {
+  const std::string file = folder.credential(authority::name_of(role));
+  const authority::GrantFolder granted(folder.part(key::authority));
+  DAYMARK_TRY(const authority::Grants grants, granted.read());
+  if (std::error_code none; std::filesystem::exists(file, none)) {
+    DAYMARK_TRY(const std::string credential, authority::read_credential(file));
+    if (grants.of(credential)) return {};
+  }
+  // A secret that the authority does not know may have been revoked, so it is never granted.
+  const std::string fresh = authority::make_credential(random);
+  DAYMARK_CHECK(write_text(file, fresh + "\n", FileMode::secret));
+  DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));
+  return granted.grant({{role, std::nullopt}, hash, now});
+}
+
+Outcome<std::string> grant_anew(const Folder& folder, authority::Role role, UnixMillis now,
+                                Random& random) {
+  const std::string file = folder.credential(authority::name_of(role));
+  const authority::GrantFolder granted(folder.part(key::authority));
+  DAYMARK_TRY(const authority::Grants grants, granted.read());
+  if (const auto before = grants.of(authority::read_credential(file).value_or(""))) {
+    DAYMARK_CHECK(granted.revoke(before->id()));
+  }
+  std::error_code none;
+  std::filesystem::remove(file, none);
+  DAYMARK_CHECK(grant_once(folder, role, now, random));
+  return authority::read_credential(file);
+}
+
+}  // namespace daymark::installation

@@ -1,0 +1,52 @@
+#include "daymark/node/installation/enforcement.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/authority/batch_terms.h"
+#include "daymark/base/file.h"
+#include "daymark/base/time.h"
+#include "daymark/crypto/random.h"
+#include "daymark/node/installation/setup.h"
+#include "daymark/order/signing_rules.h"
+#include "daymark/tlog/log_testing.h"
+
+namespace daymark::installation {
+namespace {
+
+struct Enforcement : ::testing::Test {
+  tlog::testing::TemporaryFolder temporary;
+  Folder folder{temporary.path()};
+};
+
+TEST_F(Enforcement, WritesTermsThatItsOwnSignerSigns) {
+  EXPECT_FALSE(is_enforcing(folder));
+  ASSERT_TRUE(enforce(folder, 8));
+  EXPECT_TRUE(is_enforcing(folder));
+  crypto::SystemRandom random;
+  const UnixMillis now = SystemClock().now();
+  ASSERT_TRUE(found(folder, {}, now, random));
+  const std::vector<Byte> encoded = read_file(folder.charter()).value();
+  const order::Charter charter = order::parse_charter(encoded).value();
+  const auto terms = authority::parse_terms(read_text(folder.terms()).value(), charter);
+  ASSERT_TRUE(terms);
+  EXPECT_TRUE(authority::check_terms(terms->common, charter, now));
+  order::Leaf leaf;
+  authority::grant(terms->common, now, leaf);
+  const auto rules = order::parse_signing_rules(read_text(folder.rules()).value());
+  ASSERT_TRUE(rules);
+  EXPECT_TRUE(order::keeps_rules(leaf, *rules));
+}
+
+TEST_F(Enforcement, LeavesTermsThatSomebodyWrote) {
+  ASSERT_TRUE(write_text(folder.terms(), "mine"));
+  ASSERT_TRUE(enforce(folder, 8));
+  EXPECT_EQ(read_text(folder.terms()).value(), "mine");
+}
+
+TEST_F(Enforcement, KnowsNoDateWhereAGovernorIsSilent) {
+  const Context context{"", "", "", "", false, {{"gpu0", "", folder.socket("gpu0")}}};
+  EXPECT_EQ(limited_from(context), UnixMillis{});
+}
+
+}  // namespace
+}  // namespace daymark::installation

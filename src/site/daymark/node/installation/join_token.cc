@@ -1,0 +1,71 @@
+#include "daymark/node/installation/join_token.h"
+
+#include <vector>
+
+#include "daymark/base/base64.h"
+#include "daymark/base/hex.h"
+#include "daymark/cbor/encode.h"
+#include "daymark/cbor/reader.h"
+#include "daymark/node/installation/errors.h"
+
+namespace daymark::installation {
+
+namespace {
+
+constexpr std::string_view token_prefix = "daymark-join-";
+constexpr std::string_view credential_prefix = "daymark-credential-";
+constexpr std::size_t token_size_max = 4096;
+constexpr std::size_t url_size_max = 512;
+
+std::string_view trimmed(std::string_view text) {
+  constexpr std::string_view space = " \t\r\n";
+  const std::size_t from = text.find_first_not_of(space);
+  if (from == std::string_view::npos) return {};
+  return text.substr(from, text.find_last_not_of(space) + 1 - from);
+}
+
+Result<Token> read_token(ByteView encoded) {
+  cbor::Reader reader(encoded);
+  Token out;
+  DAYMARK_CHECK(reader.enter_array_of(4));
+  DAYMARK_TRY(out.authority, reader.read_text(url_size_max));
+  DAYMARK_TRY(const ByteView pin, reader.read_bytes(0, sizeof(Digest)));
+  DAYMARK_TRY(out.charter, reader.read_array_of_bytes<32>());
+  DAYMARK_TRY(const ByteView secret, reader.read_bytes(32, 32));
+  DAYMARK_CHECK(reader.expect_end());
+  out.tls_pin = to_hex(pin);
+  out.credential = std::string(credential_prefix) + to_hex(secret);
+  return out;
+}
+
+}  // namespace
+
+std::string print_token(const Token& token) {
+  const std::string_view secret =
+      std::string_view(token.credential).substr(credential_prefix.size());
+  const std::vector<Byte> encoded = cbor::encode([&](cbor::Writer& writer) {
+    writer.open_array(4);
+    writer.put_text(token.authority);
+    const auto pin = from_hex_fixed<32>(token.tls_pin);
+    writer.put_bytes(pin ? ByteView(*pin) : ByteView());
+    writer.put_bytes(token.charter);
+    writer.put_bytes(from_hex_fixed<32>(secret).value());
+  });
+  std::string out(base64_encoded_size(encoded.size()), '\0');
+  (void)base64_encode(encoded, out);
+  return std::string(token_prefix) + out;
+}
+
+Result<Token> parse_token(std::string_view text) {
+  text = trimmed(text);
+  const bool begins = text.starts_with(token_prefix) && text.size() <= token_size_max;
+  if (!begins) return fail(errc::installation_token);
+  text.remove_prefix(token_prefix.size());
+  std::vector<Byte> bytes(base64_decoded_max(text.size()));
+  const Result<ByteView> encoded = base64_decode(text, bytes);
+  if (!encoded) return fail(errc::installation_token);
+  Result<Token> token = read_token(*encoded);
+  return token ? std::move(token) : fail(errc::installation_token);
+}
+
+}  // namespace daymark::installation

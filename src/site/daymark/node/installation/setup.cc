@@ -1,0 +1,197 @@
+#include "daymark/node/installation/setup.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+#include <system_error>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/time.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/net/tls.h"
+#include "daymark/net/tls_identity.h"
+#include "daymark/net/url.h"
+#include "daymark/order/charter_spec.h"
+#include "daymark/tlog/note_writer.h"
+
+namespace daymark::installation {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Millis sunset_after = days(730);
+
+/// Makes and keeps the keys of one folder.
+class KeyMaker {
+ public:
+  /// `parties`: where the public keys of parties lie that keep their secrets; empty: they are made.
+  KeyMaker(std::string folder, std::string parties, Random& random)
+      : folder_(std::move(folder)), parties_(std::move(parties)), random_(random) {}
+
+  Outcome<order::PartySpec> party(order::Role role, const std::string& name) {
+    if (!parties_.empty()) return foreign_party(role, name);
+    order::PartySpec out;
+    out.role = role;
+    DAYMARK_TRY(out.key, make_party(name));
+    DAYMARK_TRY(out.spare, make_party(name + "-spare"));
+    return out;
+  }
+
+  /// A witness or mirror at `url`; the log, where there is none.
+  Outcome<order::WitnessSpec> helper(const char* name, Byte type, std::string url) {
+    DAYMARK_TRY(const crypto::KeyPair keys, make_helper_key(name, folder_, random_));
+    return order::WitnessSpec{keys.name, tlog::format_vkey({keys.name, keys.sign}, type),
+                              std::move(url)};
+  }
+
+  [[nodiscard]] bool holds_parties() const { return parties_.empty(); }
+
+  Outcome<crypto::KeyPair> beacon() { return make_helper_key(key::beacon, folder_, random_); }
+
+ private:
+  Outcome<crypto::PublicKeys> make_party(const std::string& name) {
+    const crypto::KeyPair keys = crypto::generate_keys(name, random_);
+    DAYMARK_CHECK(crypto::write_keys(keys, folder_));
+    return crypto::public_keys(keys);
+  }
+
+  /// The party has its role's name here, whatever that in its file; a copy of the key stays.
+  [[nodiscard]] Outcome<order::PartySpec> foreign_party(order::Role role,
+                                                        const std::string& name) const {
+    order::PartySpec out;
+    out.role = role;
+    DAYMARK_TRY(out.key, crypto::read_public_keys(parties_ + "/" + name + ".pub"));
+    out.key.name = name;
+    DAYMARK_CHECK(write_text(folder_ + "/" + name + ".pub", crypto::print_public_keys(out.key)));
+    const std::string spare = parties_ + "/" + name + "-spare.pub";
+    std::error_code none;
+    if (!fs::exists(spare, none)) return out;
+    DAYMARK_TRY(out.spare, crypto::read_public_keys(spare));
+    return out;
+  }
+
+  std::string folder_;
+  std::string parties_;
+  Random& random_;
+};
+
+Outcome<void> add_parties(order::CharterSpec& spec, KeyMaker& keys) {
+  using order::Role;
+  for (const auto& [role, name] :
+       {std::pair{Role::owner, key::owner}, std::pair{Role::maker, key::maker},
+        std::pair{Role::regulator, key::regulator}, std::pair{Role::authority, key::authority}}) {
+    DAYMARK_TRY(order::PartySpec party, keys.party(role, name));
+    spec.parties.push_back(std::move(party));
+  }
+  return {};
+}
+
+Outcome<void> add_helpers(order::CharterSpec& spec, KeyMaker& keys, const Settings& settings) {
+  DAYMARK_TRY(order::WitnessSpec log, keys.helper(key::log, tlog::type_ed25519, {}));
+  spec.logs.push_back(std::move(log));
+  const auto cosigner = [&](const char* name, unsigned offset) {
+    return keys.helper(name, tlog::type_cosignature, settings.url(offset));
+  };
+  DAYMARK_TRY(order::WitnessSpec witness, cosigner(key::witness, port::witness));
+  spec.witnesses.push_back(std::move(witness));
+  DAYMARK_TRY(order::WitnessSpec first, cosigner(key::mirror_a, port::mirror_a));
+  DAYMARK_TRY(order::WitnessSpec second, cosigner(key::mirror_b, port::mirror_b));
+  spec.mirrors = {std::move(first), std::move(second)};
+  DAYMARK_TRY(const crypto::KeyPair beacon, keys.beacon());
+  spec.beacons.push_back(
+      {beacon.name, beacon.name, crypto::ed25519_public(beacon.sign), place_of(settings)});
+  return {};
+}
+
+Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings, UnixMillis now,
+                                        Random& random) {
+  order::CharterSpec spec;
+  spec.name = keys.holds_parties() ? "Trial on one machine" : "Fleet";
+  spec.edition = order::Edition::second;
+  // Whoever holds the parties' keys, the witness and the beacon run on this one machine.
+  spec.trial = true;
+  spec.bounds = order::default_bounds(spec.edition);
+  spec.silence = {order::OnSilence::observe, days(30), now + sunset_after};
+  spec.emergency_chip_hours = 8;
+  DAYMARK_CHECK(add_parties(spec, keys));
+  DAYMARK_CHECK(add_helpers(spec, keys, settings));
+  return order::charter_new(spec, random);
+}
+
+/// Beyond loopback the authority speaks TLS, by a certificate that its clients know by the pin.
+Outcome<void> make_identity(const Folder& folder, Settings& settings) {
+  DAYMARK_TRY(const net::Url url, about(net::parse_url(settings.url()), "--listen"));
+  if (net::is_loopback(url)) return {};
+  // Certificates go by the machine's own clock, whatever that of a rehearsal.
+  DAYMARK_TRY(const net::MadeCertificate made,
+              net::make_certificate(url.host, SystemClock().now()));
+  DAYMARK_CHECK(write_text(folder.certificate(), made.certificate));
+  DAYMARK_CHECK(write_new_file(folder.certificate_key(), bytes_of(made.key), FileMode::secret));
+  DAYMARK_TRY(const Digest pin, net::certificate_pin(made.certificate));
+  settings.tls_pin = to_hex(pin);
+  return {};
+}
+
+}  // namespace
+
+bool holds_parties(const Folder& folder) {
+  const std::array needed{key::owner, key::maker, key::authority};
+  return std::ranges::all_of(needed, [&](const char* party) {
+    std::error_code none;
+    return std::filesystem::exists(folder.secret_key(party), none);
+  });
+}
+
+Outcome<void> keep_law(const Folder& folder, const Folder& fresh) {
+  std::error_code failed;
+  fs::rename(fresh.law(), folder.law(), failed);
+  if (failed) return refuse(errc::file_not_written, folder.law(), failed.message());
+  fs::remove(fresh.root(), failed);
+  return {};
+}
+
+order::PlaceE7 place_of(const Settings& settings) {
+  const auto e7 = [](double degrees) {
+    return static_cast<std::int32_t>(std::lround(degrees * 1e7));
+  };
+  return {e7(settings.latitude), e7(settings.longitude)};
+}
+
+std::string unique_name(const char* use, Random& random) {
+  return std::string(use) + "-" + to_hex(random.draw<4>());
+}
+
+Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& folder,
+                                         Random& random) {
+  crypto::KeyPair keys = crypto::generate_keys(unique_name(use, random), random);
+  DAYMARK_CHECK(crypto::write_keys(keys, folder));
+  for (const char* const kind : {".key", ".pub"}) {
+    const std::string from = folder + "/" + keys.name + kind;
+    const std::string to = folder + "/" + use + kind;
+    std::error_code failed;
+    fs::rename(from, to, failed);
+    if (failed) return refuse(errc::file_not_written, to, failed.message());
+  }
+  return keys;
+}
+
+Outcome<void> found(const Folder& folder, Settings settings, UnixMillis now, Random& random,
+                    const std::string& parties) {
+  const Folder fresh(folder.root() + "/unfinished");
+  std::error_code failed;
+  fs::remove_all(fresh.root(), failed);
+  DAYMARK_CHECK(make_folder(fresh.keys()));
+  fs::permissions(fresh.keys(), fs::perms::owner_all, failed);
+  DAYMARK_CHECK(make_identity(fresh, settings));
+  KeyMaker keys(fresh.keys(), parties, random);
+  DAYMARK_TRY(const std::vector<Byte> charter, make_charter(keys, settings, now, random));
+  DAYMARK_CHECK(write_file(fresh.charter(), charter));
+  DAYMARK_CHECK(write_text(fresh.settings(), print_settings(settings)));
+  return keep_law(folder, fresh);
+}
+
+}  // namespace daymark::installation

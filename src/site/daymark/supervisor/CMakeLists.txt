@@ -1,4 +1,0 @@
-daymark_library(supervisor
-  SOURCES process.cc supervisor.cc
-  TESTS process_test.cc supervisor_test.cc
-  DEPENDS daymark::net)

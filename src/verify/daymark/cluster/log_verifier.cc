@@ -1,0 +1,155 @@
+#include "daymark/cluster/log_verifier.h"
+
+#include <algorithm>
+#include <map>
+
+#include "daymark/cluster/errors.h"
+#include "daymark/tlog/checkpoint.h"
+#include "daymark/tlog/frontier.h"
+
+namespace daymark::pod {
+
+namespace {
+
+/// What the log's signature covers: all entries and nothing else.
+Result<void> check_log(const Record& record, Judgement& out) {
+  DAYMARK_TRY(const tlog::VerifierKey key, tlog::parse_vkey(record.vkey));
+  DAYMARK_TRY(const tlog::Checkpoint head, tlog::parse_checkpoint(record.head));
+  DAYMARK_CHECK(tlog::verify_log_signature(head, key));
+  tlog::Frontier tree;
+  for (const std::vector<Byte>& entry : record.entries)
+    tree.append(tlog::hash_leaf(entry));
+  const tlog::TreeHead found{tree.size(), tree.root()};
+  if (found != head.head) return fail(errc::pod_tree);
+  out.signer = key.key;
+  out.head = found;
+  return ok();
+}
+
+Result<void> check_continues(const Record& record, const Record& before) {
+  const bool continues =
+      record.vkey == before.vkey && record.entries.size() >= before.entries.size() &&
+      std::ranges::equal(before.entries, std::span(record.entries).first(before.entries.size()));
+  return continues ? ok() : fail(errc::pod_other_log);
+}
+
+/// Walks through the log from its first entry on.
+class LogWalk {
+ public:
+  LogWalk(const JudgeOptions& options, Judgement& out) : options_(options), out_(out) {}
+
+  void know(const Opening& opening) { openings_[opening.job] = &opening; }
+
+  Result<void> take(const Entry& entry) {
+    const std::uint32_t had = book_.chips_of(entry.job);
+    book_.set(entry.job, entry.chips);
+    if (book_.sum() != entry.sum) find(entry, errc::pod_wrong_sum);
+    if (entry.chips == 0) {
+      close(entry);
+    } else {
+      DAYMARK_CHECK(open(entry));
+      if (entry.chips > had) judge_growth(entry);
+    }
+    ++place_;
+    return ok();
+  }
+
+  void finish() { out_.open_chips = book_.sum(); }
+
+ private:
+  void find(const Entry& entry, Errc code) {
+    out_.findings.push_back({place_, entry.job, entry.time, code});
+  }
+
+  Result<void> open(const Entry& entry) {
+    const auto [found, is_new] = open_.try_emplace(entry.job, out_.pods.size());
+    if (is_new) {
+      out_.pods.push_back({.job = entry.job, .name = {}, .opened = entry.time, .closed = {}});
+    }
+    JudgedPod& pod = out_.pods[found->second];
+    pod.chips = std::max(pod.chips, entry.chips);
+    const auto known = openings_.find(entry.job);
+    if (known == openings_.end() || known->second->name.empty()) return ok();
+    const Opening& opening = *known->second;
+    if (hide_name(opening.salt, opening.name) != entry.name) return fail(errc::pod_name);
+    pod.name = opening.name;
+    return ok();
+  }
+
+  void close(const Entry& entry) {
+    const auto found = open_.find(entry.job);
+    if (found == open_.end()) return;
+    out_.pods[found->second].closed = entry.time;
+    open_.erase(found);
+    forget_chips(entry.job);
+  }
+
+  void forget_chips(const JobId& job) {
+    std::erase_if(chips_, [&](const auto& one) { return one.second == job; });
+  }
+
+  void judge_growth(const Entry& entry) {
+    if (book_.sum() > out_.most) {
+      out_.most = book_.sum();
+      out_.most_at = entry.time;
+    }
+    const Bound known{options_.cluster, false};
+    const bool within = check_sum(book_.sum(), entry.bound) && check_sum(book_.sum(), known);
+    // Whoever knows that the licence limits these chips is not told otherwise.
+    const bool limits = !entry.bound.observed || options_.cluster != 0;
+    if (!within && limits) find(entry, errc::pod_exceeded);
+    if (!within && !limits) ++out_.noted;
+    if (entry.bound.chips == 0 && limits && options_.cluster == 0) ++out_.unbounded;
+    judge_signatures(entry);
+  }
+
+  void judge_signatures(const Entry& entry) {
+    JudgedPod& pod = out_.pods[open_.at(entry.job)];
+    pod.signers = 0;
+    forget_chips(entry.job);
+    const auto known = openings_.find(entry.job);
+    if (known == openings_.end()) return;
+    for (const ChipSignature& signature : known->second->signatures) {
+      const Result<governor::Permit> permit = check_signature(signature, entry.job, entry.sum);
+      if (!permit) {
+        find(entry, permit.error().code);
+      } else if (!governor::is_free(permit->standing)) {
+        count_signer(entry, signature.chip, pod);
+      }
+    }
+    if (pod.signers > entry.chips) find(entry, errc::pod_full);
+  }
+
+  void count_signer(const Entry& entry, const crypto::PublicKey& chip, JudgedPod& pod) {
+    const auto [found, is_new] = chips_.try_emplace(chip, entry.job);
+    if (found->second != entry.job) find(entry, errc::pod_chip_taken);
+    if (is_new) ++pod.signers;
+  }
+
+  const JudgeOptions& options_;
+  Judgement& out_;
+  Book book_;
+  std::uint64_t place_ = 0;
+  std::map<JobId, const Opening*> openings_;
+  std::map<JobId, std::size_t> open_;  ///< places among the pods
+  std::map<crypto::PublicKey, JobId> chips_;
+};
+
+}  // namespace
+
+Result<Judgement> judge(const Record& record, const JudgeOptions& options) {
+  Judgement out;
+  DAYMARK_CHECK(check_log(record, out));
+  if (options.before != nullptr) DAYMARK_CHECK(check_continues(record, *options.before));
+  LogWalk walk(options, out);
+  for (const Opening& opening : record.openings)
+    walk.know(opening);
+  for (const std::vector<Byte>& entry : record.entries) {
+    DAYMARK_TRY(const Entry parsed, parse_entry(entry));
+    DAYMARK_CHECK(walk.take(parsed));
+  }
+  walk.finish();
+  return out;
+}
+
+}  // namespace daymark::pod

@@ -1,5 +1,0 @@
-daymark_library(compute
-  SOURCES answer.cc arithmetic.cc check.cc commitments.cc freivalds.cc prover.cc task.cc timing.cc
-  TESTS answer_test.cc arithmetic_test.cc check_test.cc freivalds_test.cc task_test.cc timing_test.cc
-  DEPENDS daymark::crypto daymark::cbor daymark::tlog daymark::catalog)
-daymark_optimize(daymark_compute)

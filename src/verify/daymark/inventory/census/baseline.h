@@ -1,0 +1,43 @@
+// What a census saw, kept for the next one to count from.
+//
+//   ["daymark census v1", at, within, [* [chip: bstr .size 16, heard, fence]], [* missing]]
+//
+// `heard` is null for a chip that never attested; `missing` are serial numbers or uuids as they are
+// compared. docs/spec/inventory.md.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "daymark/base/bytes.h"
+#include "daymark/base/result.h"
+#include "daymark/inventory/census/custody.h"
+
+namespace daymark::census {
+
+struct SeenChip {
+  std::optional<UnixMillis> heard;
+  Fence fence = Fence::none;
+  friend bool operator==(const SeenChip&, const SeenChip&) = default;
+};
+
+struct KeptCensus {
+  UnixMillis at;
+  Millis within;                          ///< how long a chip counted as attested
+  std::map<std::string, SeenChip> chips;  ///< by id in hexadecimal
+  std::set<std::string> missing;
+
+  /// Whether the chip attested lately at the time of the census.
+  [[nodiscard]] bool had(const std::string& chip) const;
+
+  friend bool operator==(const KeptCensus&, const KeptCensus&) = default;
+};
+
+[[nodiscard]] std::vector<Byte> print_kept(const KeptCensus& kept);
+/// Errors: errc::census_form, errc::cbor_*.
+[[nodiscard]] Result<KeptCensus> parse_kept(ByteView file);
+
+}  // namespace daymark::census

@@ -1,0 +1,328 @@
+#include "daymark/inventory/census/census.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "daymark/base/time.h"
+#include "daymark/inventory/census/groups_internal.h"
+#include "daymark/inventory/census/vocabulary.h"
+#include "daymark/inventory/stocktake/challenge.h"
+
+namespace daymark::census {
+
+namespace {
+
+constexpr std::size_t shown_digits = 12;  // of a hash: enough to ask for it
+
+/// "release 4b1c… since 2026-03-01T12:00:00Z: returned to its maker".
+std::string cause_words(const Cause& cause) {
+  return fmt::format("{} {} since {}{}{}", cause.kind, cause.hash.substr(0, shown_digits),
+                     to_rfc3339(cause.since), cause.reason.empty() ? "" : ": ", cause.reason);
+}
+
+/// A name that stays the same however it is written.
+std::string kept_name(const Facts& facts) {
+  const std::string serial = stocktake::normal_serial(facts[Fact::serial]);
+  return serial.empty() ? normal_uuid(facts[Fact::uuid]) : serial;
+}
+
+/// A group of which some fail by themselves, each with its own time.
+struct Risk {
+  std::size_t devices = 0;
+  double shares = 0;
+
+  void add(double share) {
+    ++devices;
+    shares += share;
+  }
+
+  [[nodiscard]] double share() const {
+    return devices == 0 ? 0 : shares / static_cast<double>(devices);
+  }
+};
+
+/// Chips in custody on one host.
+struct HostCount {
+  std::size_t there = 0;
+  std::size_t silent = 0;  ///< since the last census
+};
+
+class Counting {
+ public:
+  explicit Counting(const CensusInput& input) : input_(input), inventory_(join(input.lists)) {}
+
+  Census run() {
+    for (const internal::ChipGroup& group :
+         internal::group_chips(inventory_, *input_.custody, input_.at))
+      count(group);
+    out_.at = input_.at;
+    out_.within = input_.within;
+    out_.rate = input_.rate;
+    out_.contradictions = inventory_.contradictions.size();
+    if (input_.last != nullptr) out_.since = input_.last->at;
+    find_silent_hosts();
+    put_figures();
+    std::ranges::stable_sort(out_.chips, {}, [](const CountedChip& chip) {
+      return std::pair(!chip.is_twice, chip.standing);
+    });
+    return std::move(out_);
+  }
+
+ private:
+  void count(const internal::ChipGroup& group) {
+    accelerator_ = group.accelerator;
+    CountedChip chip = describe(group);
+    if (group.chips.empty()) place_unheld(chip);
+    if (chip.is_listed && !is_explained(chip.standing)) {
+      listed_risk_.add(share_failing(input_.rate, time_listed()));
+    }
+    if (group.chips.empty()) return put(std::move(chip));
+    const bool has_two_keys = group.chips.size() > 1 && is_heard(*group.chips[1]);
+    chip.is_twice = chip.is_twice || has_two_keys;
+    for (const HeldChip* const held : group.chips) {
+      CountedChip one = chip;
+      one.chip = held->id;
+      one.heard = held->heard;
+      one.fence = fence_at(*held);
+      one.is_twice = one.is_twice || held->is_torn;
+      one.is_listed = chip.is_listed && held == group.chips.front();
+      if (held == group.chips.front() || has_two_keys) {
+        place_held(one, *held);
+      } else {
+        one.standing = Standing::away;
+        one.cause = "attests with a different key: " + group.chips.front()->id;
+      }
+      put(std::move(one));
+    }
+  }
+
+  [[nodiscard]] CountedChip describe(const internal::ChipGroup& group) const {
+    CountedChip out;
+    if (group.accelerator == nullptr) {
+      out.facts[Fact::serial] = group.chips.front()->serial;
+      out.facts[Fact::model] = group.chips.front()->model;
+      return out;
+    }
+    out.facts = group.accelerator->facts;
+    out.is_listed = group.accelerator->is_listed;
+    out.is_twice = group.accelerator->is_shown_twice;
+    out.from = place_words(group.accelerator->said.front());
+    return out;
+  }
+
+  [[nodiscard]] std::string place_words(const Place& place) const {
+    return name_of(place, input_.lists);
+  }
+
+  /// What a later attestation says of the fence was not said yet.
+  [[nodiscard]] Fence fence_at(const HeldChip& held) const {
+    if (held.heard && *held.heard <= input_.at) return held.fence;
+    if (input_.last == nullptr) return Fence::none;
+    const auto seen = input_.last->chips.find(held.id);
+    return seen == input_.last->chips.end() ? Fence::none : seen->second.fence;
+  }
+
+  [[nodiscard]] bool is_heard(const HeldChip& held) const {
+    return held.heard && input_.at - *held.heard <= input_.within;
+  }
+
+  void place_held(CountedChip& chip, const HeldChip& held) {
+    const std::vector<Cause> causes = input_.custody->causes_of(held.id, input_.at);
+    // An order ends the fleet's say; a finding says nothing against a chip that is there.
+    const auto gone = std::ranges::find_if(causes, [&](const Cause& cause) {
+      return cause.explains && (cause.kind != "finding" || !is_heard(held));
+    });
+    if (held.is_torn) chip.cause = "no single location is consistent with its beacon measurements";
+    if (!causes.empty()) chip.cause = cause_words(gone == causes.end() ? causes.back() : *gone);
+    if (gone != causes.end()) {
+      chip.standing = Standing::away;
+      return;
+    }
+    const bool was_silent = input_.last != nullptr && input_.last->chips.contains(held.id) &&
+                            !input_.last->had(held.id);
+    if (!is_heard(held)) {
+      place_silent(chip, held, was_silent);
+    }
+    if (chip.standing != Standing::away && !was_silent)
+      held_risk_.add(share_failing(input_.rate, time_at_risk(held)));
+  }
+
+  void place_silent(CountedChip& chip, const HeldChip& held, bool was_silent) {
+    chip.standing = was_silent ? Standing::silent_before : Standing::silent;
+    if (held.attests && !held.heard) {
+      chip.standing = Standing::away;
+      chip.cause = "attests without a signed timestamp, because no beacon responds to it";
+    } else if (is_told_away(chip)) {
+      chip.standing = Standing::away;
+    }
+  }
+
+  /// From when the chip was known to be there until it would have to be silent for so long.
+  [[nodiscard]] Millis time_at_risk(const HeldChip& held) const {
+    const UnixMillis end = input_.at - input_.within;
+    if (input_.last != nullptr && input_.last->chips.contains(held.id))
+      return end - (input_.last->at - input_.last->within);
+    return held.enrolled ? end - *held.enrolled : Millis{};
+  }
+
+  /// Whether a paper says that it was sent back, sold or lost; notes which.
+  [[nodiscard]] bool is_told_away(CountedChip& chip) const {
+    if (accelerator_ == nullptr) return false;
+    const Whereabouts where = whereabouts_of(chip.facts[Fact::status]);
+    const std::string& successor = chip.facts[Fact::successor];
+    const bool is_away = where == Whereabouts::repaired || where == Whereabouts::gone;
+    if (!is_away && successor.empty()) return false;
+    const Fact fact = is_away ? Fact::status : Fact::successor;
+    const Place& place = accelerator_->from.at(static_cast<std::size_t>(fact));
+    const std::string& signer = input_.lists[place.list].signer;
+    chip.cause = fmt::format("{}{}{} ({}{}{})", is_away ? chip.facts[Fact::status] : "gone",
+                             successor.empty() ? "" : ", replaced by ", successor,
+                             place_words(place), signer.empty() ? "" : ", signed by ", signer);
+    return true;
+  }
+
+  void place_unheld(CountedChip& chip) {
+    const bool was_missing =
+        input_.last != nullptr && input_.last->missing.contains(kept_name(chip.facts));
+    if (accelerator_->is_shown) {
+      chip.standing = Standing::shown;
+    } else if (is_told_away(chip)) {
+      chip.standing = Standing::away;
+    } else {
+      chip.standing = was_missing ? Standing::missing_before : Standing::missing;
+    }
+  }
+
+  /// Whether nobody has to account for an absence since the last census.
+  static bool is_explained(Standing standing) {
+    return standing == Standing::away || standing == Standing::missing_before;
+  }
+
+  /// How long its list has been known, or since the last census.
+  [[nodiscard]] Millis time_listed() const {
+    const UnixMillis known = input_.lists[accelerator_->said.front().list].taken;
+    return input_.at - (input_.last == nullptr ? known : input_.last->at);
+  }
+
+  void put(CountedChip chip) {
+    ++standings_.at(static_cast<std::size_t>(chip.standing));
+    const std::string& host = chip.facts[Fact::host];
+    if (chip.standing == Standing::attested) ++hosts_[normal_host(host)].there;
+    if (chip.standing == Standing::silent) ++hosts_[normal_host(host)].silent;
+    out_.chips.push_back(std::move(chip));
+  }
+
+  void find_silent_hosts() {
+    for (const auto& [name, host] : hosts_) {
+      if (name.empty() || host.there > 0 || host.silent < 2) continue;
+      out_.silent_hosts.push_back({name, host.silent});
+      silent_together_ += host.silent;
+    }
+  }
+
+  [[nodiscard]] std::size_t counted(Standing standing) const {
+    return standings_.at(static_cast<std::size_t>(standing));
+  }
+
+  void put_figures() {
+    using enum Standing;
+    const std::size_t enrolled = counted(attested) + counted(silent) + counted(silent_before);
+    const std::size_t listed = count_listed();
+    const std::size_t fenced = counted(attested) - count_attested(Fence::none);
+    const std::size_t inside = count_attested(Fence::inside);
+    put_figure({"exported", listed, listed}, listed_risk_);
+    put_figure({"enrolled", enrolled, listed}, held_risk_);
+    put_figure({"attested", counted(attested), enrolled}, held_risk_);
+    // No failure puts a chip out of its fence, or into two places.
+    put_figure({"inside", inside, fenced, {}, count_attested(Fence::outside) == 0}, held_risk_);
+    put_absence("silent", counted(silent), held_risk_);
+    // Those of a host that is silent as a whole did not fail one by one, and are told apart.
+    Figure& alone = out_.figures.back();
+    alone.is_normal = alone.count - silent_together_ <= alone.honest->high;
+    put_absence("missing", counted(missing), listed_risk_);
+    const std::size_t all = out_.chips.size();
+    out_.figures.push_back({"silent_before", counted(silent_before), enrolled});
+    out_.figures.push_back({"missing_before", counted(missing_before), listed});
+    out_.figures.push_back({"explained", counted(away), all});
+    out_.figures.push_back({"shown", counted(shown), all});
+    const std::size_t twice = count_if(&CountedChip::is_twice);
+    out_.figures.push_back({"two_places", twice, all, {}, twice == 0});
+  }
+
+  template <class IsOne>
+  [[nodiscard]] std::size_t count_if(IsOne is_one) const {
+    return static_cast<std::size_t>(std::ranges::count_if(out_.chips, is_one));
+  }
+
+  [[nodiscard]] std::size_t count_attested(Fence fence) const {
+    return count_if([&](const CountedChip& chip) {
+      return chip.standing == Standing::attested && chip.fence == fence;
+    });
+  }
+
+  [[nodiscard]] std::size_t count_listed() const {
+    std::size_t out = count_if(&CountedChip::is_listed);
+    for (const Unnamed& some : inventory_.unnamed)
+      out += some.is_listed ? some.count : 0;
+    return out;
+  }
+
+  /// With how many of them fail in the time.
+  void put_figure(Figure figure, const Risk& risk) {
+    figure.honest = honest_failures(figure.count, risk.share(), out_.rate);
+    out_.figures.push_back(figure);
+  }
+
+  void put_absence(std::string_view name, std::size_t count, const Risk& risk) {
+    const HonestFailures honest = honest_failures(risk.devices, risk.share(), out_.rate);
+    out_.figures.push_back({name, count, risk.devices, honest, count <= honest.high});
+  }
+
+  const CensusInput& input_;
+  Inventory inventory_;
+  const Accelerator* accelerator_ = nullptr;  ///< of the group that is counted
+  Census out_;
+  std::array<std::size_t, 7> standings_{};
+  std::map<std::string, HostCount> hosts_;
+  std::size_t silent_together_ = 0;
+  Risk held_risk_;
+  Risk listed_risk_;
+};
+
+}  // namespace
+
+std::string_view name_of(Standing standing) {
+  constexpr std::array<std::string_view, 7> names{
+      "silent", "missing", "silent_before", "missing_before", "shown", "away", "attested"};
+  return names.at(static_cast<std::size_t>(standing));
+}
+
+bool Census::is_normal() const {
+  return silent_hosts.empty() && std::ranges::all_of(figures, &Figure::is_normal);
+}
+
+const Figure& Census::figure(std::string_view name) const {
+  static const Figure none{};
+  const auto found = std::ranges::find(figures, name, &Figure::name);
+  return found == figures.end() ? none : *found;
+}
+
+Census take_census(const CensusInput& input) {
+  return Counting(input).run();
+}
+
+KeptCensus kept_of(const Census& census) {
+  KeptCensus out{.at = census.at, .within = census.within, .chips = {}, .missing = {}};
+  for (const CountedChip& chip : census.chips) {
+    const bool is_missing =
+        chip.standing == Standing::missing || chip.standing == Standing::missing_before;
+    if (is_missing) out.missing.insert(kept_name(chip.facts));
+    if (!chip.chip.empty()) out.chips[chip.chip] = {chip.heard, chip.fence};
+  }
+  return out;
+}
+
+}  // namespace daymark::census

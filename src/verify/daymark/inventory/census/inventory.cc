@@ -1,0 +1,179 @@
+#include "daymark/inventory/census/inventory.h"
+
+#include <algorithm>
+#include <unordered_map>
+
+#include <fmt/format.h>
+
+#include "daymark/inventory/census/machines_internal.h"
+#include "daymark/inventory/census/vocabulary.h"
+#include "daymark/inventory/stocktake/challenge.h"
+
+namespace daymark::census {
+
+namespace {
+
+using stocktake::normal_serial;
+
+constexpr std::size_t number_of(Fact fact) {
+  return static_cast<std::size_t>(fact);
+}
+
+/// Whether only one of two statuses can be true.
+bool are_other_whereabouts(std::string_view a, std::string_view b) {
+  const Whereabouts first = whereabouts_of(a);
+  const Whereabouts second = whereabouts_of(b);
+  const auto is_away = [](Whereabouts one) {
+    return one == Whereabouts::gone || one == Whereabouts::repaired;
+  };
+  return (is_away(first) && second == Whereabouts::in_use) ||
+         (is_away(second) && first == Whereabouts::in_use);
+}
+
+bool are_other_makers(std::string_view a, std::string_view b) {
+  const std::string first = maker_of(a);
+  const std::string second = maker_of(b);
+  return !first.empty() && !second.empty() && first != second;
+}
+
+/// Joins accelerators entry by entry: those with a uuid first, since two chips of one board share
+/// its serial number.
+class Joining {
+ public:
+  explicit Joining(std::span<const List> lists) : lists_(lists) {}
+
+  Inventory run() {
+    each_entry([&](const Entry& entry, Place place) {
+      const std::string uuid = normal_uuid(entry.facts[Fact::uuid]);
+      if (!uuid.empty()) take(by_uuid_, uuid, entry, place);
+    });
+    index_serials();
+    each_entry([&](const Entry& entry, Place place) {
+      if (entry.facts[Fact::uuid].empty()) take_by_serial(entry, place);
+    });
+    internal::join_machines(lists_, out_);
+    return std::move(out_);
+  }
+
+ private:
+  using Numbers = std::unordered_map<std::string, std::uint32_t>;
+
+  template <class See>
+  void each_entry(const See& see) const {
+    for (std::uint32_t list = 0; list < lists_.size(); ++list) {
+      const std::vector<Entry>& entries = lists_[list].entries;
+      for (std::uint32_t i = 0; i < entries.size(); ++i)
+        if (entries[i].is_named()) see(entries[i], Place{list, i});
+    }
+  }
+
+  void take(Numbers& known, const std::string& name, const Entry& entry, Place place) {
+    const auto [found, is_new] =
+        known.try_emplace(name, static_cast<std::uint32_t>(out_.accelerators.size()));
+    if (is_new) out_.accelerators.emplace_back();
+    merge(out_.accelerators[found->second], entry, place);
+  }
+
+  void index_serials() {
+    for (std::uint32_t i = 0; i < out_.accelerators.size(); ++i) {
+      const std::string serial = normal_serial(out_.accelerators[i].facts[Fact::serial]);
+      if (serial.empty()) continue;
+      std::vector<std::uint32_t>& board = boards_[serial];
+      if (!board.empty()) compare_hosts(out_.accelerators[board.front()], out_.accelerators[i]);
+      board.push_back(i);
+    }
+  }
+
+  /// Chips of one board are in one host.
+  void compare_hosts(Accelerator& one, Accelerator& other) {
+    const std::string& first = one.facts[Fact::host];
+    const std::string& second = other.facts[Fact::host];
+    if (first.empty() || second.empty() || normal_host(first) == normal_host(second)) return;
+    one.is_shown_twice = other.is_shown_twice = true;
+    out_.contradictions.push_back({one.facts[Fact::serial],
+                                   name_of(Fact::host),
+                                   {first, one.from[number_of(Fact::host)]},
+                                   {second, other.from[number_of(Fact::host)]}});
+  }
+
+  void take_by_serial(const Entry& entry, Place place) {
+    const std::string serial = normal_serial(entry.facts[Fact::serial]);
+    const auto board = boards_.find(serial);
+    if (board == boards_.end()) return take(by_serial_, serial, entry, place);
+    for (const std::uint32_t chip : board->second)
+      merge(out_.accelerators[chip], entry, place);
+  }
+
+  void merge(Accelerator& chip, const Entry& entry, Place place) {
+    const bool is_told_by_people = is_paper(lists_[place.list].kind);
+    const auto before = std::ranges::find(chip.said, place.list, &Place::list);
+    if (before != chip.said.end()) note(chip, "listed twice", {"", *before}, {"", place});
+    for (std::size_t i = 0; i < fact_count; ++i)
+      merge_fact(chip, static_cast<Fact>(i), {entry.facts.texts[i], place});
+    chip.said.push_back(place);
+    chip.is_listed = chip.is_listed || is_told_by_people;
+    chip.is_shown = chip.is_shown || !is_told_by_people;
+  }
+
+  void merge_fact(Accelerator& chip, Fact fact, Statement said) {
+    if (said.value.empty()) return;
+    std::string& known = chip.facts[fact];
+    Place& from = chip.from[number_of(fact)];
+    if (known.empty()) {
+      known = std::move(said.value);
+      from = said.from;
+    } else if (internal::differ(fact, known, said.value)) {
+      const bool is_told_by_hosts =
+          !is_paper(lists_[from.list].kind) && !is_paper(lists_[said.from.list].kind);
+      if (fact == Fact::host && is_told_by_hosts) chip.is_shown_twice = true;
+      note(chip, name_of(fact), {known, from}, std::move(said));
+    }
+  }
+
+  void note(const Accelerator& chip, std::string_view what, Statement one, Statement other) {
+    const std::string& serial = chip.facts[Fact::serial];
+    out_.contradictions.push_back(
+        {serial.empty() ? chip.facts[Fact::uuid] : serial, what, std::move(one), std::move(other)});
+  }
+
+  std::span<const List> lists_;
+  Inventory out_;
+  Numbers by_uuid_;
+  Numbers by_serial_;
+  std::unordered_map<std::string, std::vector<std::uint32_t>> boards_;
+};
+
+}  // namespace
+
+bool internal::differ(Fact fact, std::string_view a, std::string_view b) {
+  switch (fact) {
+    case Fact::vendor: return are_other_makers(a, b);
+    case Fact::model: return are_other_models(a, b);
+    case Fact::uuid: return normal_uuid(a) != normal_uuid(b);
+    case Fact::host: return normal_host(a) != normal_host(b);
+    case Fact::status: return are_other_whereabouts(a, b);
+    case Fact::serial:
+    case Fact::successor: return normal_serial(a) != normal_serial(b);
+    case Fact::site:
+    case Fact::rack: break;
+  }
+  return normal_words(a) != normal_words(b);
+}
+
+Inventory join(std::span<const List> lists) {
+  return Joining(lists).run();
+}
+
+std::string name_of(const Place& place, std::span<const List> lists) {
+  const List& list = lists[place.list];
+  return fmt::format("{}:{}", list.file, list.entries[place.entry].line);
+}
+
+std::size_t count_all(const Inventory& inventory) {
+  std::size_t out = inventory.accelerators.size();
+  for (const Unnamed& some : inventory.unnamed)
+    out += some.count;
+  return out;
+}
+
+}  // namespace daymark::census

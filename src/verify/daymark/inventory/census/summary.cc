@@ -1,0 +1,59 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "daymark/inventory/census/summary_internal.h"
+#include "daymark/report/story.h"
+
+namespace daymark::census::internal {
+
+namespace {
+
+using evidence::Basis;
+using evidence::Source;
+
+Basis basis_of_chip(const CountedChip& chip, const Census& census) {
+  const UnixMillis heard = chip.heard.value_or(UnixMillis{});
+  const Basis attested = Basis::reported(Source::authority, Level::host_signed, heard)
+                             .judged_at(census.at, census.within);
+  if (chip.is_twice) {
+    // Two lists that disagree are no signed statement.
+    return chip.chip.empty() ? Basis::not_shown() : Basis::contradicted(Source::authority, {});
+  }
+  if (chip.standing == Standing::shown) return Basis::reported(Source::host, Level::declared, {});
+  return chip.standing == Standing::attested ? attested : Basis::not_shown();
+}
+
+}  // namespace
+
+Basis basis_of(const Census& census) {
+  const auto named =
+      static_cast<std::size_t>(std::ranges::count_if(census.chips, &CountedChip::is_listed));
+  // Lists may count accelerators without naming them. Chips on no list may be those.
+  const std::size_t listed = std::max(named, census.figure("exported").count);
+  const auto unlisted = census.chips.size() - named;
+  Basis out = Basis::not_shown().repeated(listed - named - std::min(listed - named, unlisted));
+  for (const CountedChip& chip : census.chips)
+    if (chip.standing != Standing::away) out += basis_of_chip(chip, census);
+  return out;
+}
+
+std::string summary_of(const Census& census, Language language) {
+  static const report::Translated topic{"Presence as of {}", "截至 {} 的在位情况",
+                                        "截至 {} 的在位情況"};
+  static const report::Translated later{
+      " Attestations made after that time are not counted here, but are counted in the table: {}.",
+      "此处不计该时间之后的证明，下表则计入：{} 份。",
+      "此處不計該時間之後的證明，下表則計入：{} 份。"};
+  const auto place = static_cast<std::size_t>(language);
+  const std::string what =
+      fmt::format(fmt::runtime(topic.at(place)), evidence::minute_in_words(census.at));
+  const std::string out =
+      describe(basis_of(census), what, language) + evidence::full_stop(language);
+  const auto after = std::ranges::count_if(census.chips, [&](const CountedChip& chip) {
+    return chip.standing == Standing::attested && chip.heard > census.at;
+  });
+  return after == 0 ? out : out + fmt::format(fmt::runtime(later.at(place)), after);
+}
+
+}  // namespace daymark::census::internal

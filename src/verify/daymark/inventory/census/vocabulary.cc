@@ -1,0 +1,332 @@
+#include "daymark/inventory/census/vocabulary.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "daymark/base/table_reader.h"
+#include "daymark/inventory/census/list.h"
+
+namespace daymark::census {
+
+namespace {
+
+/// Types of accelerators for data centres. Whoever has another one is told by the words below, or
+/// takes in every line.
+constexpr auto known_types = std::to_array<std::string_view>(
+    {"A10",   "A16",   "A30",    "A40",    "A100",      "A800",      "B100",     "B200",
+     "B300",  "GB200", "GB300",  "GH200",  "H20",       "H100",      "H200",     "H800",
+     "L4",    "L20",   "L40",    "K80",    "P40",       "P100",      "T4",       "V100",
+     "MI50",  "MI60",  "MI100",  "MI210",  "MI250",     "MI300",     "MI308",    "MI325",
+     "MI350", "MI355", "MLU370", "MLU590", "ASCEND310", "ASCEND910", "ASCEND950"});
+
+constexpr auto accelerator_words =
+    std::to_array<std::string_view>({"gpu", "npu", "accelerator", "tesla", "instinct", "ascend",
+                                     "gaudi", "加速卡", "加速器", "显卡", "顯示卡"});
+
+/// Machines that are named for the accelerators in them.
+constexpr auto machine_words =
+    std::to_array<std::string_view>({"dgx", "hgx", "server", "chassis", "服务器", "伺服器"});
+
+constexpr auto makers = std::to_array<std::array<std::string_view, 2>>({{"nvidia", "nvidia"},
+                                                                        {"amd", "amd"},
+                                                                        {"advanced micro", "amd"},
+                                                                        {"huawei", "huawei"},
+                                                                        {"华为", "huawei"},
+                                                                        {"華為", "huawei"},
+                                                                        {"intel", "intel"},
+                                                                        {"habana", "intel"},
+                                                                        {"cambricon", "cambricon"},
+                                                                        {"寒武纪", "cambricon"},
+                                                                        {"kunlun", "kunlunxin"},
+                                                                        {"昆仑", "kunlunxin"}});
+
+struct StatusWord {
+  std::string_view word;
+  Whereabouts means;
+};
+
+/// The first that a status holds counts: "failed, returned to vendor" is with its maker.
+constexpr auto status_words = std::to_array<StatusWord>({
+    {"decommission", Whereabouts::gone}, {"retired", Whereabouts::gone},
+    {"sold", Whereabouts::gone},         {"scrap", Whereabouts::gone},
+    {"dispos", Whereabouts::gone},       {"lost", Whereabouts::gone},
+    {"stolen", Whereabouts::gone},       {"报废", Whereabouts::gone},
+    {"報廢", Whereabouts::gone},         {"rma", Whereabouts::repaired},
+    {"return", Whereabouts::repaired},   {"repair", Whereabouts::repaired},
+    {"fail", Whereabouts::repaired},     {"faulty", Whereabouts::repaired},
+    {"broken", Whereabouts::repaired},   {"defect", Whereabouts::repaired},
+    {"维修", Whereabouts::repaired},     {"維修", Whereabouts::repaired},
+    {"返修", Whereabouts::repaired},     {"故障", Whereabouts::repaired},
+    {"spare", Whereabouts::stored},      {"stock", Whereabouts::stored},
+    {"stor", Whereabouts::stored},       {"inventory", Whereabouts::stored},
+    {"planned", Whereabouts::stored},    {"staged", Whereabouts::stored},
+    {"transit", Whereabouts::stored},    {"shipped", Whereabouts::stored},
+    {"offline", Whereabouts::stored},    {"备件", Whereabouts::stored},
+    {"備件", Whereabouts::stored},       {"active", Whereabouts::in_use},
+    {"in use", Whereabouts::in_use},     {"production", Whereabouts::in_use},
+    {"deployed", Whereabouts::in_use},   {"installed", Whereabouts::in_use},
+    {"online", Whereabouts::in_use},     {"在用", Whereabouts::in_use},
+});
+
+char small(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+std::string in_small(std::string_view text) {
+  std::string out(text);
+  std::ranges::transform(out, out.begin(), small);
+  return out;
+}
+
+bool is_digit(char c) {
+  return c >= '0' && c <= '9';
+}
+
+bool is_letter(char c) {
+  return small(c) >= 'a' && small(c) <= 'z';
+}
+
+/// In capitals; "Ascend 910B" is one word.
+std::vector<std::string> type_words(std::string_view text) {
+  std::vector<std::string> out(1);
+  for (const char c : text) {
+    const bool is_in_word = is_letter(c) || is_digit(c);
+    if (is_in_word) {
+      out.back() += is_letter(c) ? static_cast<char>(small(c) - 'a' + 'A') : c;
+    } else if (!out.back().empty() && out.back() != "ASCEND") {
+      out.emplace_back();
+    }
+  }
+  if (out.back().empty()) out.pop_back();
+  return out;
+}
+
+/// An L40S is an L40 here, and an Ascend910B4 an Ascend910; an L40 is no L4.
+bool continues(std::string_view longer, std::string_view shorter) {
+  return longer.starts_with(shorter) &&
+         (longer.size() == shorter.size() || is_letter(longer[shorter.size()]));
+}
+
+bool holds_any(std::string_view text, std::span<const std::string_view> words) {
+  const std::string plain = in_small(text);
+  return std::ranges::any_of(words, [&](std::string_view word) { return plain.contains(word); });
+}
+
+/// Control characters would steer a terminal, also those from U+0080 to U+009F.
+std::string plain_line(std::string_view text) {
+  std::string out(text);
+  std::ranges::replace_if(out, [](char c) { return (c >= 0 && c < ' ') || c == '\x7f'; }, ' ');
+  for (std::size_t i = 1; i < out.size(); ++i) {
+    const bool is_steering = out[i - 1] == '\xC2' && static_cast<unsigned char>(out[i]) < 0xA0;
+    if (is_steering) out.replace(i - 1, 2, "  ");
+  }
+  return out;
+}
+
+bool all_digits(std::string_view text) {
+  return !text.empty() && std::ranges::all_of(text, is_digit);
+}
+
+/// Digits in groups of three, as "1,652,823" and "1.652.823". Spaces are no part of a serial.
+bool has_thousands(std::string_view text) {
+  const std::size_t first = text.find_first_of(",.'");
+  if (first > 3 || !all_digits(text.substr(0, first))) return false;
+  const char between = text[first];
+  text.remove_prefix(first);
+  for (; !text.empty(); text.remove_prefix(4))
+    if (text.size() < 4 || text[0] != between || !all_digits(text.substr(1, 3))) return false;
+  return true;
+}
+
+struct Scientific {
+  std::string whole;
+  std::string fraction;
+  std::size_t power = 0;
+};
+
+/// "1.65282E+12".
+std::optional<Scientific> scientific(std::string_view text) {
+  const std::size_t exponent = text.find_first_of("eE");
+  if (exponent == std::string_view::npos) return std::nullopt;
+  const std::string_view digits = text.substr(0, exponent);
+  std::string_view power = text.substr(exponent + 1);
+  const std::size_t point = std::min(digits.find_first_of(".,"), digits.size());
+  Scientific out{std::string(digits.substr(0, point)), {}, 0};
+  if (point < digits.size()) out.fraction = digits.substr(point + 1);
+  if (!power.starts_with('+')) return std::nullopt;
+  power.remove_prefix(1);
+  const bool is_number = all_digits(out.whole) && out.whole.size() == 1 && all_digits(power) &&
+                         power.size() <= 2 && (out.fraction.empty() || all_digits(out.fraction));
+  if (!is_number) return std::nullopt;
+  for (const char c : power)
+    out.power = out.power * 10 + static_cast<std::size_t>(c - '0');
+  return out;
+}
+
+/// Whether a word begins so: "normal" holds no RMA, and "inactive" is not active.
+bool holds_word(std::string_view text, std::string_view beginning) {
+  for (std::size_t at = text.find(beginning); at != std::string_view::npos;
+       at = text.find(beginning, at + 1)) {
+    if (at == 0 || !is_letter(text[at - 1])) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+std::string_view name_of(ListKind kind) {
+  constexpr std::array<std::string_view, list_kind_count + 1> names{
+      "list", "table", "NetBox", "nvidia-smi", "Slurm", "Kubernetes", "returned board"};
+  return names.at(static_cast<std::size_t>(kind));
+}
+
+std::string_view name_of(Fact fact) {
+  constexpr std::array<std::string_view, fact_count> names{
+      "vendor", "model", "serial", "uuid", "host", "site", "rack", "status", "successor"};
+  return names.at(static_cast<std::size_t>(fact));
+}
+
+std::string said(std::string_view text) {
+  constexpr auto nothing = std::to_array<std::string_view>({"n/a",
+                                                            "[n/a]",
+                                                            "na",
+                                                            "-",
+                                                            "--",
+                                                            "none",
+                                                            "null",
+                                                            "(null)",
+                                                            "unknown",
+                                                            "tbd",
+                                                            "nil",
+                                                            "?",
+                                                            "not specified",
+                                                            "to be filled by o.e.m.",
+                                                            "[not supported]",
+                                                            "not found",
+                                                            "—",
+                                                            "#n/a",
+                                                            "#ref!",
+                                                            "#value!",
+                                                            "#name?",
+                                                            "#null!",
+                                                            "#num!",
+                                                            "#div/0!"});
+  const std::string out(trimmed(plain_line(text)));
+  return std::ranges::find(nothing, in_small(out)) == nothing.end() ? out : std::string();
+}
+
+std::string shortened(std::string_view text, std::size_t most) {
+  if (text.size() <= most) return plain_line(text);
+  const auto is_inside = [&](std::size_t at) {
+    return (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80;
+  };
+  while (most > 0 && is_inside(most))
+    --most;
+  return plain_line(text.substr(0, most)) + "…";
+}
+
+std::string counted(std::size_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+std::string type_of(std::string_view model) {
+  for (const std::string& word : type_words(model)) {
+    const bool is_known = std::ranges::any_of(
+        known_types, [&](std::string_view known) { return continues(word, known); });
+    if (is_known) return word;
+  }
+  return {};
+}
+
+bool names_accelerator(std::string_view words) {
+  return !type_of(words).empty() || holds_any(words, accelerator_words);
+}
+
+bool names_machine(std::string_view model) {
+  return holds_any(model, machine_words);
+}
+
+bool are_other_models(std::string_view a, std::string_view b) {
+  const std::string first = type_of(a);
+  const std::string second = type_of(b);
+  if (first.empty() || second.empty()) return false;
+  return !continues(first, second) && !continues(second, first);
+}
+
+std::string maker_of(std::string_view vendor) {
+  const std::string plain = in_small(vendor);
+  const auto* const found =
+      std::ranges::find_if(makers, [&](const auto& maker) { return plain.contains(maker[0]); });
+  return found == makers.end() ? std::string() : std::string((*found)[1]);
+}
+
+std::string normal_words(std::string_view text) {
+  std::string out;
+  for (const char c : text)
+    if (is_letter(c) || is_digit(c) || c < 0) out += small(c);
+  return out;
+}
+
+std::string normal_uuid(std::string_view text) {
+  constexpr std::string_view prefix = "gpu";
+  std::string out = normal_words(text);
+  if (out.starts_with(prefix)) out.erase(0, prefix.size());
+  return out;
+}
+
+std::string normal_host(std::string_view text) {
+  const std::string out = in_small(trimmed(text));
+  const bool is_address =
+      std::ranges::all_of(out, [](char c) { return is_digit(c) || c == '.'; }) || out.contains(':');
+  return is_address ? out : out.substr(0, out.find('.'));
+}
+
+std::string unformatted(std::string_view serial) {
+  constexpr std::string_view zeros = ".0";
+  if (serial.ends_with(zeros) && all_digits(serial.substr(0, serial.size() - zeros.size())))
+    serial.remove_suffix(zeros.size());
+  if (has_thousands(serial)) {
+    std::string out(serial);
+    std::erase_if(out, [](char c) { return !is_digit(c); });
+    return out;
+  }
+  const auto number = scientific(serial);
+  if (!number || number->fraction.size() != number->power) return std::string(serial);
+  return number->whole + number->fraction;
+}
+
+bool is_rounded(std::string_view serial) {
+  const auto number = scientific(serial);
+  return number && number->fraction.size() < number->power;
+}
+
+Whereabouts whereabouts_of(std::string_view status) {
+  const std::string plain = in_small(status);
+  const auto* const found = std::ranges::find_if(
+      status_words, [&](const StatusWord& one) { return holds_word(plain, one.word); });
+  return found == status_words.end() ? Whereabouts::unknown : found->means;
+}
+
+std::string host_of_file(std::string_view path) {
+  constexpr auto tools = std::to_array<std::string_view>({"nvidia-smi", "nvidia_smi"});
+  constexpr auto general = std::to_array<std::string_view>(
+      {"nvidia", "smi", "gpu", "gpus", "out", "output", "xml", "inventory", "stdin"});
+  constexpr std::string_view between = "-_. ";
+  path.remove_prefix(std::min(path.find_last_of('/') + 1, path.size()));
+  std::string name(path.substr(0, path.find_last_of('.')));
+  for (const std::string_view tool : tools) {
+    const std::size_t at = in_small(name).find(tool);
+    if (at != std::string::npos) name.erase(at, tool.size());
+  }
+  const std::size_t from = name.find_first_not_of(between);
+  if (from == std::string::npos) return {};
+  name = name.substr(from, name.find_last_not_of(between) + 1 - from);
+  return std::ranges::find(general, in_small(name)) == general.end() ? name : std::string();
+}
+
+}  // namespace daymark::census

@@ -1,0 +1,65 @@
+// Small challenges, and workers that cheat.
+#pragma once
+
+#include "daymark/inventory/compute/check.h"
+#include "daymark/inventory/compute/prover.h"
+#include "daymark/crypto/random.h"
+
+namespace daymark::compute::testing {
+
+/// Two chips of three states of 32 x 32, read in two rounds.
+inline Task small_task(std::uint64_t seed = 1) {
+  Task out;
+  crypto::SeededRandom(seed).fill(out.seed);
+  out.model = "h100-sxm";
+  out.chips = 2;
+  out.side = 32;
+  out.links = 3;
+  out.rounds = 2;
+  out.work_probes = 8;
+  out.memory_probes = 8;
+  return out;
+}
+
+/// Skips the products of a share of all rows: what stands there costs nothing.
+class LazyWorker final : public Processor {
+ public:
+  LazyWorker(const Task& task, double share)
+      : Processor(task), random_(task.seed[0] + 1U), share_(share), task_(task) {
+    while (skipped_.size() < std::size_t{task.chips} * task.links * task.side)
+      skipped_.push_back(random_.draw<1>()[0] < share_ * 256);
+  }
+
+  ProductRow multiply(const Place& place, const Row& input) override {
+    const bool is_skipped = skipped_[index_of(task_, place) * task_.side + place.row];
+    return is_skipped ? ProductRow(input.size(), 7) : Processor::multiply(place, input);
+  }
+
+ private:
+  crypto::SeededRandom random_;
+  double share_;
+  Task task_;
+  std::vector<bool> skipped_;
+};
+
+/// Has forgotten the first `forgotten` states of every chip when a round asks for them.
+class SmallMemory final : public Processor {
+ public:
+  SmallMemory(const Task& task, std::uint32_t forgotten) : Processor(task), forgotten_(forgotten) {}
+
+  Tag tag(const MemoryPick& pick, const Row& row, const Row& keys) override {
+    return pick.place.link < forgotten_ ? Tag{} : Processor::tag(pick, row, keys);
+  }
+
+ private:
+  std::uint32_t forgotten_;
+};
+
+/// The error's number, or none for an answer that holds.
+inline Errc fate(const Task& task, const Answer& answer, std::uint64_t seed = 9) {
+  crypto::SeededRandom random(seed);
+  const auto checked = check_answer(task, answer, random);
+  return checked ? Errc{} : checked.error().code;
+}
+
+}  // namespace daymark::compute::testing

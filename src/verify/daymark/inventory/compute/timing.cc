@@ -1,0 +1,80 @@
+#include "daymark/inventory/compute/timing.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "daymark/inventory/compute/check.h"
+#include "daymark/inventory/compute/errors.h"
+
+namespace daymark::compute {
+
+namespace {
+
+constexpr double tera = 1e12;
+constexpr double giga = 1e9;
+
+/// What all chips read in a round.
+double bytes_of_round(const Task& task) {
+  return static_cast<double>(bytes_of_chip(task)) * task.chips;
+}
+
+/// Bytes of states that chips compute anew in a second: each costs a row of products.
+double bytes_made_again(const Task& task, const ChipSpeed& speed) {
+  return speed.operations / (2.0 * task.side);
+}
+
+}  // namespace
+
+Outcome<ChipSpeed> speed_of(const catalog::Chip& chip) {
+  // Bytes fit into BF16 as they are; in FP8 they take three products of halves.
+  const double fastest = std::max(
+      {chip.int8_tops.value_or(0), chip.bf16_tflops.value_or(0), chip.fp8_tflops.value_or(0) / 3});
+  if (fastest == 0) return refuse(errc::compute_figures, chip.id, "int8_dense_tops");
+  if (!chip.mem_gb) return refuse(errc::compute_figures, chip.id, "mem_gb");
+  if (!chip.mem_gb_per_s) return refuse(errc::compute_figures, chip.id, "mem_gb_per_s");
+  return ChipSpeed{fastest * tera, *chip.mem_gb * std::exp2(30), *chip.mem_gb_per_s * giga};
+}
+
+Task plan_task(const ChipSpeed& speed, std::uint32_t chips, double seconds) {
+  constexpr double filled = 0.96;
+  Task out;
+  out.chips = chips;
+  out.side = 16'384;
+  const double state = static_cast<double>(out.side) * out.side;
+  out.links = static_cast<std::uint32_t>(std::max(1.0, filled * speed.bytes / state));
+  const double round = state * out.links / speed.bytes_read;
+  out.rounds = static_cast<std::uint32_t>(std::clamp(seconds / round, 1.0, double{rounds_most}));
+  out.work_probes = 256;
+  out.memory_probes = probes_most;
+  return out;
+}
+
+double seconds_expected(const Task& task, const ChipSpeed& speed, const Expectations& how) {
+  const double fill = operations_of(task) / task.chips / (speed.operations * how.matrix_share);
+  const double round =
+      static_cast<double>(bytes_of_chip(task)) / (speed.bytes_read * how.memory_share);
+  return fill + task.rounds * round;
+}
+
+double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chips,
+                     const Expectations& how) {
+  const double needed = bytes_of_round(task) * (1 - share_unseen(task.memory_probes));
+  const double kept = std::min(needed, chips * speed.bytes);
+  const double host = std::max(how.host_reads, how.host_reads_a_chip * task.chips);
+  const double elsewhere = host + chips * bytes_made_again(task, speed);
+  const double reading = chips == 0 ? 0 : kept / (chips * speed.bytes_read);
+  // Where the chips' own reading takes longer, the host takes over a part of it.
+  const double together = needed / (chips * speed.bytes_read + elsewhere);
+  const double missing = (needed - kept) / elsewhere;
+  return task.rounds * std::max(missing, std::min(reading, together));
+}
+
+std::uint32_t chips_shown(const Task& task, const ChipSpeed& speed, double seconds,
+                          const Expectations& how) {
+  std::uint32_t out = 0;
+  while (out < task.chips && seconds_least(task, speed, out, how) > seconds)
+    ++out;
+  return out;
+}
+
+}  // namespace daymark::compute

@@ -1,0 +1,183 @@
+#include "daymark/inventory/stocktake/answer.h"
+
+#include "daymark/cbor/encode.h"
+#include "daymark/cbor/layout.h"
+#include "daymark/ranging/receipt.h"
+#include "daymark/inventory/stocktake/challenge.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/file_format_internal.h"
+
+namespace daymark::stocktake {
+
+namespace {
+
+constexpr internal::FileForm answer_form{"daymark-stocktake-answer-v1", 3};
+constexpr std::string_view statement_purpose = "daymark stocktake answer v1";
+constexpr std::string_view number_purpose = "daymark stocktake number v1";
+constexpr std::uint64_t statement_version = 1;
+constexpr std::size_t statement_items = 7;
+constexpr std::size_t kind_size_max = 32;
+
+struct ReportParts {
+  std::string_view uuid;
+  std::string_view kind;
+  ByteView report;
+  std::string_view chain;
+};
+
+constexpr auto report_layout = cbor::layout<ReportParts>(
+    cbor::items(4, field::stocktake_report),
+    DAYMARK_MEMBER(ReportParts, uuid, field::stocktake_report, name_size_max),
+    DAYMARK_MEMBER(ReportParts, kind, field::stocktake_report, kind_size_max),
+    at_least(1, DAYMARK_MEMBER(ReportParts, report, field::stocktake_report, evidence_size_max)),
+    DAYMARK_MEMBER(ReportParts, chain, field::stocktake_report, evidence_size_max));
+
+struct TpmParts {
+  ByteView attest;
+  ByteView signature;
+  ByteView key;
+  ByteView endorsement;
+};
+
+constexpr auto tpm_layout = cbor::layout<TpmParts>(
+    cbor::items(4, field::stocktake_tpm),
+    at_least(1, DAYMARK_MEMBER(TpmParts, attest, field::stocktake_tpm, evidence_size_max)),
+    at_least(1, DAYMARK_MEMBER(TpmParts, signature, field::stocktake_tpm, evidence_size_max)),
+    at_least(1, DAYMARK_MEMBER(TpmParts, key, field::stocktake_tpm, evidence_size_max)),
+    DAYMARK_MEMBER(TpmParts, endorsement, field::stocktake_tpm, evidence_size_max));
+
+struct ReceiptEntry {
+  crypto::PublicKey beacon;
+  ByteView receipt;
+};
+
+constexpr auto receipt_entry_layout = cbor::layout<ReceiptEntry>(
+    cbor::items(2, field::stocktake_receipt),
+    DAYMARK_MEMBER(ReceiptEntry, beacon, field::stocktake_receipt),
+    at_least(1, DAYMARK_MEMBER(ReceiptEntry, receipt, field::stocktake_receipt,
+                               ranging::receipt_size_max)));
+
+std::vector<Byte> kept(ByteView bytes) {
+  return {bytes.begin(), bytes.end()};
+}
+
+Result<std::vector<SignedReport>> read_reports(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count,
+              in.enter_array(evidence::host_devices_max, field::stocktake_report));
+  std::vector<SignedReport> out;
+  for (std::size_t i = 0; i < count; ++i) {
+    ReportParts parts;
+    const std::uint32_t start = in.offset();
+    DAYMARK_CHECK(cbor::read_layout(in, report_layout, parts));
+    // Both reach terminals; the chain is read as PEM.
+    if (!internal::is_words(parts.uuid) || !internal::is_words(parts.kind)) {
+      return fail(errc::stocktake_form, field::stocktake_report, start);
+    }
+    out.push_back({std::string(parts.uuid), std::string(parts.kind), kept(parts.report),
+                   std::string(parts.chain)});
+  }
+  return out;
+}
+
+Result<std::optional<TpmStatement>> read_tpm(cbor::Reader& in) {
+  if (in.next_is_null()) {
+    DAYMARK_CHECK(in.read_null());
+    return std::nullopt;
+  }
+  TpmParts parts;
+  DAYMARK_CHECK(cbor::read_layout(in, tpm_layout, parts));
+  return TpmStatement{kept(parts.attest), kept(parts.signature), kept(parts.key),
+                      kept(parts.endorsement)};
+}
+
+Result<Statement> read_statement(ByteView payload) {
+  cbor::Reader in(payload);
+  DAYMARK_CHECK(in.enter_array_of(statement_items));
+  DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
+  if (version != statement_version) return fail(errc::stocktake_form);
+  Statement out;
+  DAYMARK_TRY(out.challenge, in.read_array_of_bytes<sizeof out.challenge>());
+  DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>());
+  DAYMARK_TRY(out.hall, internal::read_words(in, {0, name_size_max}, field::stocktake_hall));
+  DAYMARK_TRY(const ByteView description,
+              in.read_bytes(1, evidence::host_description_max, field::stocktake_description));
+  out.description = kept(description);
+  DAYMARK_TRY(out.reports, read_reports(in));
+  DAYMARK_TRY(out.tpm, read_tpm(in));
+  DAYMARK_CHECK(in.expect_end());
+  return out;
+}
+
+Result<std::vector<BeaconReceipt>> read_receipts(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(receipts_max, field::stocktake_receipt));
+  std::vector<BeaconReceipt> out;
+  for (std::size_t i = 0; i < count; ++i) {
+    ReceiptEntry entry;
+    DAYMARK_CHECK(cbor::read_layout(in, receipt_entry_layout, entry));
+    out.push_back({entry.beacon, kept(entry.receipt)});
+  }
+  return out;
+}
+
+void put_statement(cbor::Writer& out, const Statement& statement) {
+  out.open_array(statement_items);
+  out.put_unsigned(statement_version);
+  out.put_bytes(statement.challenge);
+  out.put_bytes(statement.key.bytes);
+  out.put_text(statement.hall);
+  out.put_bytes(statement.description);
+  out.open_array(statement.reports.size());
+  for (const SignedReport& one : statement.reports)
+    cbor::put_layout(out, report_layout, {one.uuid, one.kind, one.report, one.chain});
+  if (!statement.tpm) {
+    out.put_null();
+    return;
+  }
+  const TpmStatement& tpm = *statement.tpm;
+  cbor::put_layout(out, tpm_layout, {tpm.attest, tpm.signature, tpm.key, tpm.endorsement});
+}
+
+}  // namespace
+
+Digest number_for(const Digest& challenge, const crypto::PublicKey& key) {
+  const std::array<ByteView, 2> parts{ByteView(challenge), ByteView(key.bytes)};
+  return crypto::tagged_hash(number_purpose, parts);
+}
+
+Result<Answer> parse_answer(ByteView file) {
+  if (file.size() > answer_size_max) return fail(errc::stocktake_form);
+  cbor::Reader in(file);
+  DAYMARK_CHECK(internal::enter_file(in, answer_form));
+  DAYMARK_TRY(const ByteView message, in.read_bytes(1, answer_size_max));
+  DAYMARK_TRY(const cbor::Sign1 signed_statement, cbor::parse_sign1(message));
+  Answer out;
+  DAYMARK_TRY(out.statement, read_statement(signed_statement.payload));
+  DAYMARK_CHECK(cbor::verify_sign1(signed_statement, statement_purpose, out.statement.key));
+  out.digest = crypto::sha256(message);
+  DAYMARK_TRY(out.receipts, read_receipts(in));
+  DAYMARK_CHECK(in.expect_end());
+  return out;
+}
+
+std::vector<Byte> sign_statement(const Statement& statement, const crypto::SecretKey& key) {
+  const std::vector<Byte> payload =
+      cbor::encode([&](cbor::Writer& out) { put_statement(out, statement); });
+  return cbor::sign1(payload, statement_purpose, key);
+}
+
+std::vector<Byte> print_answer(ByteView signed_statement,
+                               const std::vector<BeaconReceipt>& receipts) {
+  return cbor::encode([&](cbor::Writer& out) {
+    internal::open_file(out, answer_form);
+    out.put_bytes(signed_statement);
+    out.open_array(receipts.size());
+    for (const BeaconReceipt& one : receipts)
+      cbor::put_layout(out, receipt_entry_layout, {one.beacon, one.receipt});
+  });
+}
+
+bool is_answer_file(ByteView file) {
+  return internal::begins_as(file, answer_form);
+}
+
+}  // namespace daymark::stocktake

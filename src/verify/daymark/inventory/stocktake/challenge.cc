@@ -1,0 +1,231 @@
+#include "daymark/inventory/stocktake/challenge.h"
+
+#include <algorithm>
+#include <cstring>
+
+#include "daymark/cbor/encode.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/file_format_internal.h"
+
+namespace daymark::stocktake {
+
+namespace {
+
+constexpr internal::FileForm challenge_form{"daymark-stocktake-challenge-v1", 8};
+constexpr internal::FileForm list_form{"daymark-stocktake-list-v1", 3};
+constexpr internal::FileForm list_with_skipped_form{list_form.magic, 4};
+constexpr internal::WordSize name_size{1, name_size_max};
+constexpr std::int64_t latitude_most = 900'000'000;
+constexpr std::int64_t longitude_most = 1'800'000'000;
+/// 9999-12-31T23:59:59.999Z: what RFC 3339 can still write.
+constexpr std::uint64_t time_most = 253'402'300'799'999;
+
+std::unexpected<Error> bad_form(const cbor::Reader& in, FieldId field) {
+  return fail(errc::stocktake_form, field, in.offset());
+}
+
+Result<std::int32_t> read_degrees(cbor::Reader& in, std::int64_t most, FieldId field) {
+  DAYMARK_TRY(const std::int64_t value, in.read_integer(field));
+  if (value < -most || value > most) return bad_form(in, field);
+  return static_cast<std::int32_t>(value);
+}
+
+Result<order::PlaceE7> read_place(cbor::Reader& in, FieldId field) {
+  order::PlaceE7 out;
+  DAYMARK_TRY(out.latitude, read_degrees(in, latitude_most, field));
+  DAYMARK_TRY(out.longitude, read_degrees(in, longitude_most, field));
+  return out;
+}
+
+void put_place(cbor::Writer& out, const order::PlaceE7& place) {
+  out.put_integer(place.latitude);
+  out.put_integer(place.longitude);
+}
+
+Result<Hall> read_hall(cbor::Reader& in) {
+  constexpr FieldId field = field::stocktake_hall;
+  DAYMARK_CHECK(in.enter_array_of(4, field));
+  Hall out;
+  DAYMARK_TRY(out.name, internal::read_words(in, name_size, field));
+  DAYMARK_TRY(out.place, read_place(in, field));
+  DAYMARK_TRY(const std::uint64_t radius, in.read_unsigned_up_to(radius_km_max, field));
+  out.radius_km = static_cast<std::uint32_t>(radius);
+  return out;
+}
+
+void put_hall(cbor::Writer& out, const Hall& hall) {
+  out.open_array(4);
+  out.put_text(hall.name);
+  put_place(out, hall.place);
+  out.put_unsigned(hall.radius_km);
+}
+
+Result<ListeningBeacon> read_beacon(cbor::Reader& in) {
+  constexpr FieldId field = field::stocktake_beacon;
+  DAYMARK_CHECK(in.enter_array_of(5, field));
+  ListeningBeacon out;
+  DAYMARK_TRY(out.name, internal::read_words(in, name_size, field));
+  DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>(field));
+  DAYMARK_TRY(out.place, read_place(in, field));
+  DAYMARK_TRY(out.address, internal::read_words(in, name_size, field));
+  return out;
+}
+
+void put_beacon(cbor::Writer& out, const ListeningBeacon& beacon) {
+  out.open_array(5);
+  out.put_text(beacon.name);
+  out.put_bytes(beacon.key.bytes);
+  put_place(out, beacon.place);
+  out.put_text(beacon.address);
+}
+
+Result<std::vector<Hall>> read_halls(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(halls_max, field::stocktake_hall));
+  std::vector<Hall> out;
+  for (std::size_t i = 0; i < count; ++i) {
+    DAYMARK_TRY(Hall one, read_hall(in));
+    const bool twice = std::ranges::find(out, one.name, &Hall::name) != out.end();
+    if (twice) return bad_form(in, field::stocktake_hall);
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+Result<std::vector<ListeningBeacon>> read_beacons(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(beacons_max, field::stocktake_beacon));
+  std::vector<ListeningBeacon> out;
+  for (std::size_t i = 0; i < count; ++i) {
+    DAYMARK_TRY(ListeningBeacon one, read_beacon(in));
+    const bool twice = std::ranges::find(out, one.key, &ListeningBeacon::key) != out.end();
+    if (twice) return bad_form(in, field::stocktake_beacon);
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+Result<std::vector<Digest>> read_hashes(cbor::Reader& in) {
+  constexpr FieldId field = field::stocktake_serials;
+  DAYMARK_TRY(const ByteView bytes, in.read_bytes(0, expected_max * sizeof(Digest), field));
+  if (bytes.size() % sizeof(Digest) != 0) return bad_form(in, field);
+  std::vector<Digest> out(bytes.size() / sizeof(Digest));
+  if (!out.empty()) std::memcpy(out.data(), bytes.data(), bytes.size());
+  return std::ranges::is_sorted(out) ? Result<std::vector<Digest>>(std::move(out))
+                                     : bad_form(in, field);
+}
+
+void put_hashes(cbor::Writer& out, const std::vector<Digest>& hashes) {
+  out.open_bytes(hashes.size() * sizeof(Digest));
+  for (const Digest& one : hashes)
+    out.put_raw(one);
+}
+
+Result<void> read_window(cbor::Reader& in, Challenge& out) {
+  for (UnixMillis* const time : {&out.from, &out.until}) {
+    DAYMARK_TRY(const std::uint64_t value,
+                in.read_unsigned_up_to(time_most, field::stocktake_window));
+    time->value = static_cast<std::int64_t>(value);
+  }
+  return out.from < out.until ? ok() : Result<void>(bad_form(in, field::stocktake_window));
+}
+
+Result<ExpectedAccelerator> read_accelerator(cbor::Reader& in) {
+  constexpr FieldId field = field::stocktake_accelerator;
+  DAYMARK_CHECK(in.enter_array_of(4, field));
+  ExpectedAccelerator out;
+  DAYMARK_TRY(out.serial, internal::read_words(in, {1, serial_size_max}, field));
+  if (normal_serial(out.serial) != out.serial) return bad_form(in, field);
+  DAYMARK_TRY(out.model, internal::read_words(in, {0, model_size_max}, field));
+  DAYMARK_TRY(out.hall, internal::read_words(in, {0, name_size_max}, field));
+  DAYMARK_TRY(out.note, internal::read_words(in, {0, note_size_max}, field));
+  return out;
+}
+
+}  // namespace
+
+std::vector<Digest> hash_serials(const ExpectedList& list) {
+  std::vector<Digest> out;
+  out.reserve(list.accelerators.size());
+  for (const ExpectedAccelerator& one : list.accelerators)
+    out.push_back(hash_serial(list.salt, one.serial));
+  std::ranges::sort(out);
+  return out;
+}
+
+Digest digest_of_challenge(ByteView file) {
+  return crypto::sha256(file);
+}
+
+Result<Challenge> parse_challenge(ByteView file) {
+  cbor::Reader in(file);
+  DAYMARK_CHECK(internal::enter_file(in, challenge_form));
+  Challenge out;
+  DAYMARK_TRY(out.title, internal::read_words(in, {0, title_size_max}, field::stocktake_title));
+  DAYMARK_TRY(out.number, in.read_array_of_bytes<sizeof out.number>());
+  DAYMARK_CHECK(read_window(in, out));
+  DAYMARK_TRY(out.halls, read_halls(in));
+  DAYMARK_TRY(out.beacons, read_beacons(in));
+  DAYMARK_TRY(out.expected, read_hashes(in));
+  DAYMARK_CHECK(in.expect_end());
+  return out;
+}
+
+std::vector<Byte> print_challenge(const Challenge& challenge) {
+  return cbor::encode([&](cbor::Writer& out) {
+    internal::open_file(out, challenge_form);
+    out.put_text(challenge.title);
+    out.put_bytes(challenge.number);
+    out.put_unsigned(static_cast<std::uint64_t>(challenge.from.value));
+    out.put_unsigned(static_cast<std::uint64_t>(challenge.until.value));
+    out.open_array(challenge.halls.size());
+    for (const Hall& hall : challenge.halls)
+      put_hall(out, hall);
+    out.open_array(challenge.beacons.size());
+    for (const ListeningBeacon& beacon : challenge.beacons)
+      put_beacon(out, beacon);
+    put_hashes(out, challenge.expected);
+  });
+}
+
+Result<ExpectedList> parse_expected(ByteView file) {
+  cbor::Reader in(file);
+  const bool has_skipped = internal::begins_as(file, list_with_skipped_form);
+  DAYMARK_CHECK(internal::enter_file(in, has_skipped ? list_with_skipped_form : list_form));
+  ExpectedList out;
+  DAYMARK_TRY(out.salt, in.read_array_of_bytes<sizeof out.salt>());
+  DAYMARK_TRY(const std::size_t count, in.enter_array(expected_max, field::stocktake_accelerator));
+  for (std::size_t i = 0; i < count; ++i) {
+    DAYMARK_TRY(ExpectedAccelerator one, read_accelerator(in));
+    out.accelerators.push_back(std::move(one));
+  }
+  if (has_skipped) {
+    DAYMARK_TRY(const std::uint64_t skipped, in.read_unsigned_up_to(UINT32_MAX));
+    if (skipped == 0) return bad_form(in, field::stocktake_accelerator);
+    out.skipped_rows = static_cast<std::uint32_t>(skipped);
+  }
+  DAYMARK_CHECK(in.expect_end());
+  return out;
+}
+
+std::vector<Byte> print_expected(const ExpectedList& list) {
+  return cbor::encode([&](cbor::Writer& out) {
+    internal::open_file(out, list.skipped_rows == 0 ? list_form : list_with_skipped_form);
+    out.put_bytes(list.salt);
+    out.open_array(list.accelerators.size());
+    for (const ExpectedAccelerator& one : list.accelerators) {
+      out.open_array(4);
+      for (const std::string* text : {&one.serial, &one.model, &one.hall, &one.note})
+        out.put_text(*text);
+    }
+    if (list.skipped_rows > 0) out.put_unsigned(list.skipped_rows);
+  });
+}
+
+bool is_challenge_file(ByteView file) {
+  return internal::begins_as(file, challenge_form);
+}
+
+bool is_expected_file(ByteView file) {
+  return internal::begins_as(file, list_form) || internal::begins_as(file, list_with_skipped_form);
+}
+
+}  // namespace daymark::stocktake

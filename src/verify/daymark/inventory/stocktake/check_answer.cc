@@ -1,0 +1,271 @@
+// One answer by itself: its form, what its host states, what its TPM and accelerators signed.
+#include <algorithm>
+
+#include "daymark/evidence/basis.h"
+#include "daymark/evidence/errors.h"
+#include "daymark/evidence/tpm/ek_certificate.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/check_answer_internal.h"
+#include "daymark/inventory/stocktake/server_rows.h"
+
+namespace daymark::stocktake::internal {
+
+namespace {
+
+using evidence::EvidenceVerdict;
+using evidence::HostDescription;
+using evidence::Verdict;
+
+/// The kind whose reports evidence::NvidiaVerifier takes.
+constexpr std::string_view nvidia_kind = "nvidia-spdm";
+
+/// The largest servers hold so many, such as the DGX-2.
+constexpr std::size_t server_devices_most = 16;
+
+/// An answer does not link the certificate to the key that signed. That takes a credential
+/// activation, which is for the auditor to run before naming the key.
+Errc judge_endorsement(ByteView der, const Questions& questions) {
+  const auto certificate = evidence::read_ek_certificate(der);
+  if (!certificate) return errc::stocktake_ek_missing;
+  if (evidence::is_software_tpm(*certificate)) return errc::stocktake_ek_software;
+  if (!questions.tpm_authorities) return errc::stocktake_ek_unchecked;
+  const Result<evidence::EkAuthorities>& makers = *questions.tpm_authorities;
+  const bool issued = makers && makers->check(der, questions.as_of);
+  return issued ? errc::stocktake_ek_trusted : errc::stocktake_ek_issuer;
+}
+
+/// "GH100" of "GH100 A01 GSP BROM".
+std::string first_word(std::string_view text) {
+  return std::string(text.substr(0, text.find(' ')));
+}
+
+class AnswerHearing {
+ public:
+  AnswerHearing(const Questions& questions, Answer answer, Testimony& out)
+      : questions_(questions),
+        answer_(std::move(answer)),
+        statement_(answer_.statement),
+        number_(number_for(statement_.challenge, statement_.key)),
+        out_(out) {}
+
+  void run() {
+    out_.host.hall = statement_.hall;
+    const Result<HostDescription> described =
+        evidence::parse_host_description(statement_.description);
+    if (!described) return refuse_all(described.error());
+    take_claims(*described);
+    const auto posed =
+        std::ranges::find(questions_.challenges, statement_.challenge, &PosedChallenge::digest);
+    if (posed == questions_.challenges.end()) {
+      return refuse_all({errc::stocktake_other_challenge, no_field, 0});
+    }
+    judge_sighting(see_answer(questions_.challenges, posed->challenge, answer_));
+    out_.time = out_.host.time.value_or(posed->challenge.from);
+    if (out_.host.refused) return;
+    judge_description();
+    for (SignedReport& one : answer_.statement.reports)
+      judge_report(one);
+    name_the_silent();
+    name_the_crowd();
+  }
+
+ private:
+  void refuse_all(Error reason) {
+    out_.host.refused = true;
+    out_.host.reason = reason;
+    for (Claim& claim : out_.claims)
+      refuse(claim, reason);
+  }
+
+  static void refuse(Claim& claim, Error reason) {
+    claim.holds = false;
+    claim.level = Level::declared;
+    claim.reason = reason;
+  }
+
+  void take_claims(const HostDescription& described) {
+    out_.host.host = described.host;
+    out_.host.accelerators = described.devices.size();
+    for (const std::string& chassis : described.chassis)
+      out_.servers.push_back(server_row(normal_serial(chassis)));
+    out_.claims.reserve(described.devices.size());
+    for (const evidence::ReportedDevice& one : described.devices) {
+      Claim& claim = out_.claims.emplace_back();
+      claim.serial = normal_serial(one.serial);
+      claim.model = one.product;
+      claim.uuid = one.uuid;
+    }
+  }
+
+  void judge_sighting(const Sighting& sighting) {
+    out_.place = normal_serial(statement_.hall);
+    if (sighting.is_named) {
+      const order::PlaceE7& place = sighting.hall->place;
+      out_.place += '\n' + std::to_string(place.latitude) + ' ' + std::to_string(place.longitude);
+    }
+    const bool is_told = sighting.is_named || statement_.hall.empty();
+    if (sighting.hall != nullptr && is_told) out_.host.hall = sighting.hall->name;
+    out_.host.km_most = sighting.km_most;
+    out_.host.time = sighting.time;
+    out_.far = sighting.far;
+    if (sighting.time_reason.code != Errc{}) refuse_all(sighting.time_reason);
+  }
+
+  /// The auditor's own copy of the key that signed, so that its attributes count.
+  [[nodiscard]] const KnownTpm* known_tpm(ByteView encoded) const {
+    const auto key = evidence::TpmKey::parse(encoded);
+    if (!key) return nullptr;
+    const auto found = std::ranges::find_if(
+        questions_.tpms, [&](const KnownTpm& one) { return one.key.same_key(*key); });
+    return found == questions_.tpms.end() ? nullptr : &*found;
+  }
+
+  void judge_description() {
+    evidence::HostEvidence evidence{statement_.description, {}, {}};
+    evidence::TpmQuoteOptions options;
+    options.nonce = std::vector<Byte>(number_.begin(), number_.end());
+    options.as_of = questions_.as_of;
+    const KnownTpm* known = nullptr;
+    if (statement_.tpm) {
+      const TpmStatement& tpm = *statement_.tpm;
+      evidence.quote.emplace();
+      evidence.quote->attest = tpm.attest;
+      evidence.quote->signature = tpm.signature;
+      evidence.quote->key = tpm.key;
+      known = known_tpm(tpm.key);
+      if (known != nullptr) options.key = known->encoded;
+    }
+    const EvidenceVerdict verdict = evidence::verify_host(evidence, options);
+    out_.host.level = verdict.level;
+    out_.host.reason = verdict.reason;
+    if (verdict.verdict == Verdict::refused) {
+      for (Claim& claim : out_.claims)
+        refuse(claim, verdict.reason);
+      return;
+    }
+    const Errc worth =
+        statement_.tpm ? judge_tpm(*statement_.tpm, known) : errc::stocktake_host_word;
+    for (Claim& claim : out_.claims) {
+      claim.level = out_.host.level;
+      claim.reason.code = worth;
+    }
+  }
+
+  /// What the word of a host with this TPM is worth. A certificate that fails costs it L2.
+  Errc judge_tpm(const TpmStatement& tpm, const KnownTpm* known) {
+    JudgedHost& host = out_.host;
+    host.tpm = crypto::sha256(known != nullptr ? known->encoded : tpm.key);
+    host.tpm_certificate = judge_endorsement(tpm.endorsement, questions_);
+    if (host.tpm_certificate != errc::stocktake_ek_missing) {
+      out_.endorsement = crypto::sha256(tpm.endorsement);
+    }
+    if (host.level < Level::tpm_bound) return errc::stocktake_host_word;
+    const bool is_hardware = host.tpm_certificate == errc::stocktake_ek_trusted ||
+                             host.tpm_certificate == errc::stocktake_ek_unchecked;
+    if (is_hardware) return errc::stocktake_vouched;
+    host.level = Level::host_signed;
+    host.reason.code = host.tpm_certificate;
+    return host.tpm_certificate;
+  }
+
+  /// The described device that a report belongs to by the host's word; a new one where there is
+  /// none, or where another report has been judged for it.
+  Claim& claim_for(const SignedReport& report) {
+    const auto found = std::ranges::find(out_.claims, report.uuid, &Claim::uuid);
+    const auto place = static_cast<std::size_t>(found - out_.claims.begin());
+    if (place < heard_.size() && !heard_[place]) {
+      heard_[place] = true;
+      return *found;
+    }
+    Claim& extra = out_.claims.emplace_back();
+    extra.uuid = report.uuid;
+    extra.reason.code = errc::stocktake_host_word;
+    return extra;
+  }
+
+  /// A device's own signature stands by itself, whatever the host's description is worth.
+  void judge_report(SignedReport& report) {
+    if (heard_.empty()) heard_.resize(out_.claims.size());
+    Claim& claim = claim_for(report);
+    if (report.kind != nvidia_kind || questions_.reports == nullptr) {
+      if (claim.holds) claim.reason.code = errc::stocktake_report_kind;
+      return;
+    }
+    const evidence::NvidiaEvidence evidence{
+        std::move(report.report), std::move(report.chain), {}, {}};
+    const evidence::CheckedReport checked = check(evidence);
+    const EvidenceVerdict& verdict = checked.verdict;
+    if (checked.basis.strength() == evidence::Strength::proved) {
+      take_signature(claim, checked);
+    } else if (verdict.verdict == Verdict::refused) {
+      refuse(claim, verdict.reason);
+    } else if (claim.holds) {
+      claim.reason = verdict.reason;
+    }
+  }
+
+  /// Revocation answers that are about other devices leave a report as it is without them.
+  [[nodiscard]] evidence::CheckedReport check(const evidence::NvidiaEvidence& report) const {
+    evidence::VerifyOptions options{.nonce = number_, .as_of = questions_.as_of};
+    options.answers = questions_.revocation;
+    options.references = questions_.references;
+    evidence::CheckedReport out = check_report(*questions_.reports, report, options);
+    if (options.answers == nullptr || out.verdict.genuine.finding != evidence::Finding::unknown) {
+      return out;
+    }
+    options.answers = nullptr;
+    return check_report(*questions_.reports, report, options);
+  }
+
+  void take_signature(Claim& claim, const evidence::CheckedReport& checked) const {
+    const evidence::GenuineDevice& device = *checked.verdict.device;
+    if (device.type != "gpu") return refuse(claim, {errc::stocktake_not_accelerator, no_field, 0});
+    claim.holds = true;
+    claim.level = Level::device_attested;
+    claim.device = device.certified.device;
+    claim.firmware = checked.verdict.known;
+    claim.proof = std::make_shared<const evidence::Basis>(checked.basis.dated(out_.time));
+    claim.chip = first_word(device.certified.model);
+    claim.reason = {errc::stocktake_signed, no_field, 0};
+    if (claim.model.empty()) claim.model = claim.chip;
+  }
+
+  /// Where one signs, confidential mode is on: a dummy beside it does not.
+  void name_the_silent() {
+    if (std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
+    for (Claim& claim : out_.claims) {
+      if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_silent, no_field, 0};
+    }
+  }
+
+  void name_the_crowd() {
+    if (out_.claims.size() <= server_devices_most) return;
+    for (Claim& claim : out_.claims) {
+      if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_crowded, no_field, 0};
+    }
+  }
+
+  const Questions& questions_;
+  Answer answer_;
+  const Statement& statement_;
+  Digest number_;
+  Testimony& out_;
+  std::vector<bool> heard_;  ///< of the described devices: a report was judged
+};
+
+}  // namespace
+
+Testimony hear_answer(const Questions& questions, const std::string& file, ByteView content) {
+  Testimony out;
+  out.host.file = file;
+  Result<Answer> answer = parse_answer(content);
+  if (answer) {
+    AnswerHearing(questions, *std::move(answer), out).run();
+  } else {
+    out.host.refused = true;
+    out.host.reason = answer.error();
+  }
+  return out;
+}
+
+}  // namespace daymark::stocktake::internal

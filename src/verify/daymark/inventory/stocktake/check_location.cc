@@ -1,0 +1,117 @@
+// Where and when an answer was, by the beacons that timed it.
+#include <algorithm>
+#include <limits>
+
+#include "daymark/geo/lat_lon.h"
+#include "daymark/locate/options.h"
+#include "daymark/ranging/receipt.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/check_answer_internal.h"
+
+namespace daymark::stocktake::internal {
+
+namespace {
+
+constexpr double e7 = 1e7;
+constexpr double nanos_per_ms = 1e6;
+constexpr double metres_per_km = 1e3;
+
+/// One beacon's word: the answer was within `km` of `place` at `time`.
+struct Timing {
+  geo::LatLon place;
+  double km = 0;
+  UnixMillis time;
+  Millis radius;
+};
+
+geo::LatLon place_of(const order::PlaceE7& place) {
+  return geo::LatLon::of(place.latitude / e7, place.longitude / e7).value_or(geo::LatLon());
+}
+
+/// Receipts that don't hold show nothing, and count as if they were not there.
+std::vector<Timing> timings_of(const Challenge& challenge, const Answer& answer) {
+  std::vector<Timing> out;
+  for (const BeaconReceipt& one : answer.receipts) {
+    const auto beacon = std::ranges::find(challenge.beacons, one.beacon, &ListeningBeacon::key);
+    if (beacon == challenge.beacons.end()) continue;
+    const order::BeaconEntry entry{beacon->name, {}, beacon->key, beacon->place};
+    const auto verified =
+        ranging::verify_receipt(one.receipt, {&entry, answer.statement.key, answer.digest});
+    if (!verified) continue;
+    const ranging::Receipt& receipt = verified->receipt();
+    const double one_way_ms =
+        static_cast<double>(receipt.least_round_trip.value) / nanos_per_ms / 2;
+    out.push_back({place_of(beacon->place), one_way_ms * locate::light.km_per_ms, receipt.time,
+                   receipt.radius});
+  }
+  return out;
+}
+
+/// From the hall at most: the way to a beacon, and the way that light can have gone from there.
+double km_most_from(const Hall& hall, const std::vector<Timing>& timings) {
+  const geo::LatLon centre = place_of(hall.place);
+  double out = std::numeric_limits<double>::infinity();
+  for (const Timing& one : timings)
+    out = std::min(out, geo::distance(centre, one.place).value / metres_per_km + one.km);
+  return out;
+}
+
+/// As the host names it, in whatever spelling; also one of another challenge, since a host may
+/// answer all that it is sent. Null where nobody asked about such a hall.
+const Hall* hall_named(std::span<const PosedChallenge> posed, const Challenge& challenge,
+                       const std::string& name) {
+  const auto found_in = [&](const Challenge& where) -> const Hall* {
+    const auto found = std::ranges::find_if(
+        where.halls, [&](const Hall& hall) { return is_same_hall(hall.name, name); });
+    return found == where.halls.end() ? nullptr : &*found;
+  };
+  const Hall* out = name.empty() ? nullptr : found_in(challenge);
+  for (const PosedChallenge& other : posed) {
+    if (out == nullptr && !name.empty()) out = found_in(other.challenge);
+  }
+  return out;
+}
+
+/// Where the host names no hall that is known: the only one, or that which its round trips fit
+/// best.
+const Hall* hall_fitting(const Challenge& challenge, const std::vector<Timing>& timings) {
+  if (challenge.halls.size() == 1) return &challenge.halls.front();
+  if (timings.empty()) return nullptr;
+  const auto reach = [&](const Hall& hall) { return km_most_from(hall, timings); };
+  return &*std::ranges::min_element(challenge.halls, {}, reach);
+}
+
+/// Judged by the beacon that saw the answer first: by then it was made.
+void judge_time(const Challenge& challenge, const std::vector<Timing>& timings, Sighting& out) {
+  if (timings.empty()) return;
+  const Timing& first = *std::ranges::min_element(timings, {}, &Timing::time);
+  out.time = first.time;
+  if (first.time + first.radius < challenge.from) out.time_reason.code = errc::stocktake_early;
+  if (first.time - first.radius > challenge.until) out.time_reason.code = errc::stocktake_late;
+}
+
+}  // namespace
+
+bool is_same_hall(const std::string& a, const std::string& b) {
+  return normal_serial(a) == normal_serial(b);
+}
+
+Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& challenge,
+                    const Answer& answer) {
+  Sighting out;
+  const std::vector<Timing> timings = timings_of(challenge, answer);
+  judge_time(challenge, timings, out);
+  // Otherwise a late host would do better by avoiding the beacons.
+  if (!challenge.beacons.empty() && timings.empty()) out.far.code = errc::stocktake_untimed;
+  if (challenge.halls.empty()) return out;
+  out.hall = hall_named(posed, challenge, answer.statement.hall);
+  out.is_named = out.hall != nullptr;
+  if (!out.is_named) out.hall = hall_fitting(challenge, timings);
+  if (out.hall != nullptr && !timings.empty()) out.km_most = km_most_from(*out.hall, timings);
+  if (out.km_most && out.hall->radius_km > 0 && *out.km_most > out.hall->radius_km) {
+    out.far.code = errc::stocktake_far;
+  }
+  return out;
+}
+
+}  // namespace daymark::stocktake::internal

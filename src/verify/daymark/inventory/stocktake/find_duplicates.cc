@@ -1,0 +1,180 @@
+// One key, serial, chassis or TPM in two places: of two such statements one at most is right.
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/models.h"
+#include "daymark/inventory/stocktake/server_rows.h"
+
+namespace daymark::stocktake::internal {
+
+namespace {
+
+using Group = std::span<Shown* const>;
+/// By UUID and serial.
+using Devices = std::set<std::pair<std::string_view, std::string_view>>;
+
+Devices devices_of(const Testimony& answer) {
+  Devices out;
+  for (const Claim& claim : answer.claims)
+    out.emplace(claim.uuid, claim.serial);
+  return out;
+}
+
+const Digest& key_of_tpm(const Shown* one) {
+  return one->answer->host.tpm;
+}
+
+const Digest& certificate_of_tpm(const Shown* one) {
+  return one->answer->endorsement;
+}
+
+class TwiceFinder {
+ public:
+  TwiceFinder(const Listed& listed, const History& history) : listed_(listed), history_(history) {}
+
+  /// A key signs for one device, so that each of a group is a side of its own.
+  void judge_device(Group group) const {
+    if (group.size() > 1) settle(group, errc::stocktake_device_twice, by_itself);
+  }
+
+  /// For those of one serial or of one listed server: a host is one side.
+  void judge_hosts(Group group, Errc rule) const {
+    const auto elsewhere = [&](const Shown* one) { return !by_machine(*one, *group.front()); };
+    if (std::ranges::any_of(group, elsewhere)) settle(group, rule, by_machine);
+  }
+
+  /// For those that signed under one serial in one host.
+  void judge_board(Group group) const {
+    const Claim& first = *group.front()->claim;
+    const std::size_t listed = listed_.rows_of(first.serial).size();
+    if (group.size() <= std::max(listed, chips_per_board(first.chip))) return;
+    for (Shown* const one : group)
+      blame(*one, errc::stocktake_serial_keys, *group.front());
+  }
+
+  /// Nothing tells which of the answers is right, since their accelerators signed nothing. A host
+  /// may answer again under another name with the same devices, or under its name with more of
+  /// them.
+  static void judge_tpm(Group group) {
+    const auto size = [](const Shown* one) { return one->answer->claims.size(); };
+    const Shown& fullest = **std::ranges::max_element(group, {}, size);
+    const Devices all = devices_of(*fullest.answer);
+    const auto differs = [&](const Shown* one) {
+      if (one->answer == fullest.answer) return false;
+      const Devices own = devices_of(*one->answer);
+      const bool is_same_name = one->answer->host.host == fullest.answer->host.host;
+      return is_same_name ? !std::ranges::includes(all, own) : own != all;
+    };
+    const auto other = std::ranges::find_if(group, differs);
+    if (other == group.end()) return;
+    for (Shown* const one : group)
+      blame(*one, errc::stocktake_tpm_twice, one->answer == fullest.answer ? **other : fullest);
+  }
+
+ private:
+  using SameSide = bool (*)(const Shown&, const Shown&);
+
+  static bool by_itself(const Shown& a, const Shown& b) { return &a == &b; }
+
+  static bool by_machine(const Shown& a, const Shown& b) { return a.machine == b.machine; }
+
+  static void blame(Shown& one, Errc rule, const Shown& other) {
+    if (one.twice != Errc{}) return;
+    one.twice = rule;
+    one.other = &other;
+  }
+
+  /// What speaks for this statement, the strongest first. One that another rule refuted accuses
+  /// nobody; signatures by keys that nobody knows (L1) say as little as none.
+  [[nodiscard]] auto support_of(const Shown& shown) const {
+    const Claim& claim = *shown.claim;
+    const JudgedAccelerator* const before =
+        claim.is_signed() ? history_.by_device(claim.device) : nullptr;
+    const bool had_serial = before != nullptr && before->serial == claim.serial;
+    const auto rows = listed_.rows_for(*shown.answer, claim);
+    const std::string& hall = shown.answer->host.hall;
+    const bool is_listed_here = std::ranges::any_of(rows, [&](const ExpectedAccelerator& row) {
+      return !row.hall.empty() && Listed::fits(row, hall);
+    });
+    return std::tuple(shown.twice == Errc{}, shown.answer->far.code == Errc{}, had_serial,
+                      std::max(claim.level, Level::host_signed), is_listed_here);
+  }
+
+  void settle(Group group, Errc rule, SameSide same_side) const {
+    const auto support = [&](const Shown* one) { return support_of(*one); };
+    Shown* const best = *std::ranges::max_element(group, {}, support);
+    const auto is_rival = [&](const Shown* one) {
+      return !same_side(*one, *best) && support(one) == support(best);
+    };
+    const auto rival = std::ranges::find_if(group, is_rival);
+    for (Shown* const one : group) {
+      if (!same_side(*one, *best)) {
+        blame(*one, rule, *best);
+      } else if (rival != group.end()) {
+        blame(*one, rule, **rival);
+      }
+    }
+  }
+
+  const Listed& listed_;
+  const History& history_;
+};
+
+/// Sorts those that `is_asked` by `key`, and gives each group of one key to `judge`.
+template <class Key, class Judge>
+void each_group(std::vector<Shown*> all, const Key& key, const Judge& judge) {
+  std::ranges::stable_sort(all, {}, key);
+  for (std::size_t begin = 0, end = 0; begin < all.size(); begin = end) {
+    while (end < all.size() && key(all[end]) == key(all[begin]))
+      ++end;
+    judge(Group(all).subspan(begin, end - begin));
+  }
+}
+
+template <class IsAsked>
+std::vector<Shown*> those(std::vector<Shown>& all, const IsAsked& is_asked) {
+  std::vector<Shown*> out;
+  for (Shown& one : all) {
+    if (one.claim->holds && is_asked(one)) out.push_back(&one);
+  }
+  return out;
+}
+
+}  // namespace
+
+void find_twice(std::vector<Shown>& shown, const Listed& listed, const History& history) {
+  const TwiceFinder finder(listed, history);
+  each_group(
+      those(shown, [](const Shown& one) { return one.claim->is_signed(); }),
+      [](const Shown* one) -> const Digest& { return one->claim->device; },
+      [&](Group group) { finder.judge_device(group); });
+  each_group(
+      those(shown, [](const Shown& one) { return !one.claim->serial.empty(); }),
+      [](const Shown* one) -> const std::string& { return one->claim->serial; },
+      [&](Group group) { finder.judge_hosts(group, errc::stocktake_serial_twice); });
+  each_group(
+      those(shown,
+            [](const Shown& one) { return one.claim->is_signed() && !one.claim->serial.empty(); }),
+      [](const Shown* one) {
+        return std::pair(one->machine, std::string_view(one->claim->serial));
+      },
+      [&](Group group) { finder.judge_board(group); });
+  const auto server_of = [&](const Shown* one) {
+    const auto rows = listed.rows_for(*one->answer, *one->claim);
+    return rows.empty() ? std::string_view() : chassis_of(rows.front().serial);
+  };
+  each_group(those(shown, [&](const Shown& one) { return !server_of(&one).empty(); }), server_of,
+             [&](Group group) { finder.judge_hosts(group, errc::stocktake_chassis_twice); });
+  // A TPM can have any number of keys, but its certificate gives it away.
+  for (const auto tpm_of : {key_of_tpm, certificate_of_tpm}) {
+    const auto is_asked = [&](const Shown& one) {
+      return !one.claim->is_signed() && tpm_of(&one) != Digest{};
+    };
+    each_group(those(shown, is_asked), tpm_of, TwiceFinder::judge_tpm);
+  }
+}
+
+}  // namespace daymark::stocktake::internal

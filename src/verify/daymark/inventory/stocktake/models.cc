@@ -1,0 +1,123 @@
+#include "daymark/inventory/stocktake/models.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+
+namespace daymark::stocktake {
+
+namespace {
+
+struct ModelOfChip {
+  std::string_view model;  ///< as a word of what people and drivers write
+  std::string_view chip;   ///< what its certificate begins with
+};
+
+/// Chips by the device numbers in NVIDIA's gpu-admin-tools (2025): GB100 and GB102 are Blackwell's
+/// accelerators, GB202 to GB207 its graphics cards, some of which sign reports as well.
+constexpr auto chips_of_models = std::to_array<ModelOfChip>({{"H100", "GH1"},
+                                                             {"H200", "GH1"},
+                                                             {"H800", "GH1"},
+                                                             {"H20", "GH1"},
+                                                             {"GH200", "GH1"},
+                                                             {"B100", "GB1"},
+                                                             {"B200", "GB1"},
+                                                             {"B300", "GB1"},
+                                                             {"GB200", "GB1"},
+                                                             {"GB300", "GB1"}});
+
+/// What certificates of accelerators and graphics cards begin with; others are not judged.
+constexpr std::array<std::string_view, 3> chips_known{"GH1", "GB1", "GB2"};
+
+/// Names by which lists and drivers tell one model from another. The words of an entry are
+/// synonyms. Huawei's and AMD's drivers do not use the names on invoices, so only the maker counts.
+constexpr auto nvidia_models = std::to_array<std::array<std::string_view, 2>>({{"H20"},
+                                                                               {"H100"},
+                                                                               {"H200"},
+                                                                               {"H800"},
+                                                                               {"GH200"},
+                                                                               {"B100"},
+                                                                               {"B200", "GB200"},
+                                                                               {"B300", "GB300"},
+                                                                               {"A100"},
+                                                                               {"A800"},
+                                                                               {"A30"},
+                                                                               {"A40"},
+                                                                               {"L20"},
+                                                                               {"L40"},
+                                                                               {"L40S"},
+                                                                               {"V100"}});
+constexpr std::array<std::string_view, 5> other_makers{"ASCEND", "ATLAS", "HUAWEI", "INSTINCT",
+                                                       "AMD"};
+
+char capital_of(char c) {
+  return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+}
+
+bool is_part_of_word(char c) {
+  return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
+}
+
+/// Whether `text`, in capitals, has `word` between other characters than letters and digits.
+bool has_word(std::string_view text, std::string_view word) {
+  for (std::size_t at = text.find(word); at < text.size(); at = text.find(word, at + 1)) {
+    const std::size_t end = at + word.size();
+    const bool begins = at == 0 || !is_part_of_word(text[at - 1]);
+    if (begins && (end == text.size() || !is_part_of_word(text[end]))) return true;
+  }
+  return false;
+}
+
+std::string in_capitals(std::string_view text) {
+  std::string out(text);
+  std::ranges::transform(out, out.begin(), capital_of);
+  return out;
+}
+
+/// The first word of each entry of nvidia_models that `text`, in capitals, names.
+std::set<std::string_view> nvidia_models_in(std::string_view text) {
+  std::set<std::string_view> out;
+  for (const auto& [name, synonym] : nvidia_models) {
+    if (has_word(text, name) || (!synonym.empty() && has_word(text, synonym))) out.insert(name);
+  }
+  return out;
+}
+
+}  // namespace
+
+bool is_other_chip(std::string_view model, std::string_view chip) {
+  const auto begins = [&](std::string_view known) { return chip.starts_with(known); };
+  if (std::ranges::none_of(chips_known, begins)) return false;
+  const std::string text = in_capitals(model);
+  bool is_named = false;
+  for (const ModelOfChip& one : chips_of_models) {
+    if (!has_word(text, one.model)) continue;
+    if (begins(one.chip)) return false;
+    is_named = true;
+  }
+  return is_named;
+}
+
+bool is_other_model(std::string_view listed, std::string_view stated) {
+  const std::string wanted = in_capitals(listed);
+  const std::string found = in_capitals(stated);
+  // What an answer says where the driver names no model, and what drivers call samples.
+  if (found.empty() || found == "NOT STATED" || found == "NVIDIA GRAPHICS DEVICE") return false;
+  const std::set<std::string_view> wanted_models = nvidia_models_in(wanted);
+  const std::set<std::string_view> found_models = nvidia_models_in(found);
+  if (wanted_models.empty()) {
+    const auto is_wanted = [&](std::string_view maker) { return has_word(wanted, maker); };
+    return !found_models.empty() && !has_word(wanted, "NVIDIA") &&
+           std::ranges::any_of(other_makers, is_wanted);
+  }
+  return std::ranges::none_of(
+      found_models, [&](std::string_view model) { return wanted_models.contains(model); });
+}
+
+std::size_t chips_per_board(std::string_view chip) {
+  // A GB200 or GB300 board carries two GPUs; a Hopper module or card carries one.
+  return chip.starts_with("GH1") ? 1 : 2;
+}
+
+}  // namespace daymark::stocktake

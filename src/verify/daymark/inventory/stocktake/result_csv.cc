@@ -1,0 +1,37 @@
+#include <fmt/format.h>
+
+#include "daymark/base/csv_cell.h"
+#include "daymark/base/hex.h"
+#include "daymark/inventory/stocktake/result_print.h"
+
+namespace daymark::stocktake {
+
+namespace {
+
+std::string csv_line(const JudgedAccelerator& one, Language language, std::string_view root) {
+  std::string out =
+      fmt::format("{},L{},{},{}", name_of(one.standing), static_cast<unsigned>(one.level), root,
+                  entry_of(one.reason.code).name);
+  const std::string device = one.device == Digest{} ? "" : to_hex(one.device);
+  const std::string reason(sentence(one.reason.code, language));
+  for (const std::string& text :
+       {one.serial, one.model, one.hall, one.host, one.uuid, device, reason, one.words,
+        one.listed_model, one.listed_hall, one.chassis}) {
+    out += ',';
+    out += csv_cell(text);
+  }
+  return out + (one.is_extra ? ",yes\r\n" : ",no\r\n");
+}
+
+}  // namespace
+
+std::string to_csv(const Judgement& judgement, Language language) {
+  std::string out =
+      "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about,"
+      "listed_model,listed_hall,chassis,extra\r\n";
+  for (const JudgedAccelerator& one : judgement.accelerators)
+    out += csv_line(one, language, judgement.rehearsal ? "rehearsal" : "NVIDIA");
+  return out;
+}
+
+}  // namespace daymark::stocktake

@@ -1,0 +1,161 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/hex.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/base/time.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/result_print.h"
+#include "daymark/inventory/stocktake/result_messages.h"
+#include "daymark/inventory/stocktake/totals.h"
+
+namespace daymark::stocktake {
+
+namespace {
+
+using nlohmann::json;
+using nlohmann::ordered_json;
+
+constexpr std::string_view judgement_format = "daymark stocktake judgement v1";
+
+ordered_json reason_json(const Error& reason, Language language) {
+  return {{"code", static_cast<unsigned>(reason.code)},
+          {"name", entry_of(reason.code).name},
+          {"text", sentence(reason.code, language)}};
+}
+
+std::string level_text(Level level) {
+  return fmt::format("L{}", static_cast<unsigned>(level));
+}
+
+ordered_json digest_json(const Digest& digest) {
+  return digest == Digest{} ? ordered_json(nullptr) : ordered_json(to_hex(digest));
+}
+
+ordered_json accelerator_json(const JudgedAccelerator& one, Language language) {
+  return {{"standing", name_of(one.standing)},
+          {"level", level_text(one.level)},
+          {"serial", one.serial},
+          {"model", one.model},
+          {"hall", one.hall},
+          {"host", one.host},
+          {"uuid", one.uuid},
+          {"device", digest_json(one.device)},
+          {"reason", reason_json(one.reason, language)},
+          {"about", one.words},
+          {"listed_model", one.listed_model},
+          {"listed_hall", one.listed_hall},
+          {"chassis", one.chassis},
+          {"extra", one.is_extra}};
+}
+
+ordered_json host_json(const JudgedHost& one, Language language) {
+  return {{"file", one.file},
+          {"host", one.host},
+          {"hall", one.hall},
+          {"refused", one.refused},
+          {"level", level_text(one.level)},
+          {"km_most", one.km_most ? ordered_json(*one.km_most) : ordered_json(nullptr)},
+          {"time", one.time ? ordered_json(to_rfc3339(*one.time)) : ordered_json(nullptr)},
+          {"tpm", digest_json(one.tpm)},
+          {"accelerators", one.accelerators},
+          {"reason", reason_json(one.reason, language)},
+          {"tpm_certificate", one.tpm_certificate == Errc{}
+                                  ? ordered_json(nullptr)
+                                  : reason_json({one.tpm_certificate, no_field, 0}, language)}};
+}
+
+ordered_json challenge_json(const JudgedChallenge& one) {
+  return {{"title", one.title},           {"digest", to_hex(one.digest)},
+          {"from", to_rfc3339(one.from)}, {"until", to_rfc3339(one.until)},
+          {"expected", one.expected},     {"beacons", one.beacons}};
+}
+
+/// One item a line. Whole documents of this size would take many times their length in memory.
+template <class Items, class Print>
+std::string lines_of(const Items& items, const Print& print) {
+  std::string out = "[";
+  for (const auto& item : items) {
+    out += out.size() == 1 ? "\n    " : ",\n    ";
+    out += print(item).dump(-1, ' ', false, json::error_handler_t::replace);
+  }
+  return out + (out.size() == 1 ? "]" : "\n  ]");
+}
+
+std::optional<Standing> standing_named(const std::string& name) {
+  const auto found = std::ranges::find(attention_order, name, name_of);
+  return found == attention_order.end() ? std::nullopt : std::optional(*found);
+}
+
+Result<JudgedAccelerator> read_accelerator_line(const json& item) {
+  JudgedAccelerator out;
+  DAYMARK_TRY(out.serial, daymark::internal::text_member(item, "serial"));
+  DAYMARK_TRY(out.hall, daymark::internal::text_member(item, "hall"));
+  DAYMARK_TRY(out.host, daymark::internal::text_member(item, "host"));
+  DAYMARK_TRY(const std::string standing, daymark::internal::text_member(item, "standing"));
+  DAYMARK_TRY(const std::string level, daymark::internal::text_member(item, "level"));
+  DAYMARK_TRY(const json* const device, daymark::internal::member(item, "device"));
+  const auto known = standing_named(standing);
+  const bool is_level = level.size() == 2 && level[0] == 'L' && level[1] >= '0' &&
+                        level[1] <= static_cast<char>('0' + level_max);
+  if (!known || !is_level) return fail(errc::stocktake_before);
+  out.standing = *known;
+  out.level = static_cast<Level>(level[1] - '0');
+  if (device->is_string()) {
+    DAYMARK_TRY(out.device, from_hex_fixed<sizeof(Digest)>(device->get<std::string>()));
+  }
+  return out;
+}
+
+Result<Judgement> read_judgement(const json& all) {
+  DAYMARK_TRY(const std::string format, daymark::internal::text_member(all, "format"));
+  DAYMARK_TRY(const json* const items, daymark::internal::member(all, "accelerators"));
+  if (format != judgement_format || !items->is_array()) return fail(errc::stocktake_before);
+  Judgement out;
+  for (const json& item : *items) {
+    if (!item.is_object()) return fail(errc::stocktake_before);
+    DAYMARK_TRY(JudgedAccelerator one, read_accelerator_line(item));
+    out.accelerators.push_back(std::move(one));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string to_json(const Judgement& judgement, Language language) {
+  ordered_json counts;
+  for (const Standing standing : attention_order)
+    counts[std::string(name_of(standing))] = count_of(judgement, standing);
+  ordered_json challenges = ordered_json::array();
+  for (const JudgedChallenge& one : judgement.challenges)
+    challenges.push_back(challenge_json(one));
+  const ordered_json head{{"format", judgement_format},
+                          {"complete", is_complete(judgement)},
+                          {"rehearsal", judgement.rehearsal},
+                          {"title", judgement.title},
+                          {"challenges", std::move(challenges)},
+                          {"as_of", to_rfc3339(judgement.as_of)},
+                          {"expected", judgement.expected},
+                          {"known_tpms", judgement.known_tpms},
+                          {"summary", summary_of(judgement, language)},
+                          {"basis", to_json(basis_of(judgement))},
+                          {"counts", std::move(counts)},
+                          {"limits", limits_of(judgement, language)}};
+  std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);
+  out.resize(out.rfind('\n'));  // the brace that closes it
+  const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };
+  const auto print_host = [&](const auto& one) { return host_json(one, language); };
+  return out + ",\n  \"accelerators\": " + lines_of(judgement.accelerators, print_accelerator) +
+         ",\n  \"hosts\": " + lines_of(judgement.hosts, print_host) + "\n}\n";
+}
+
+Result<Judgement> parse_judgement(std::string_view text) {
+  const auto all = daymark::internal::parse_json(text);
+  const Result<Judgement> out =
+      all && all->is_object() ? read_judgement(*all) : fail(errc::stocktake_before);
+  return out ? out : fail(errc::stocktake_before);
+}
+
+}  // namespace daymark::stocktake

@@ -1,0 +1,45 @@
+#include "daymark/inventory/stocktake/sample.h"
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+#include "daymark/inventory/stocktake/totals.h"
+
+namespace daymark::stocktake {
+
+std::size_t tolerated_count(std::size_t population, const SamplePlan& plan) {
+  return static_cast<std::size_t>(
+      std::ceil(static_cast<double>(population) * plan.tolerance / 100));
+}
+
+std::size_t sample_size(std::size_t population, const SamplePlan& plan) {
+  // A chance that equals the risk must not fail by rounding.
+  const double risk = ((100 - plan.confidence) / 100) * (1 + 1e-9);
+  const std::size_t there = population - tolerated_count(population, plan);
+  double all_found = 1;
+  std::size_t size = 0;
+  for (; size < population && all_found > risk; ++size)
+    all_found *= static_cast<double>(there - size) / static_cast<double>(population - size);
+  return size;
+}
+
+Sample draw_sample(const Judgement& judgement, const SamplePlan& plan) {
+  std::vector<std::pair<Digest, const JudgedAccelerator*>> lots;
+  for (const JudgedAccelerator& one : judgement.accelerators) {
+    if (!is_row(one) || basis_of(one).shown() == 0) continue;
+    const std::string name = one.chassis + '\n' + one.serial + '\n' + one.uuid;
+    lots.emplace_back(hash_serial(judgement.sample_seed, name), &one);
+  }
+  std::ranges::sort(lots);
+  Sample out{lots.size(), {}};
+  lots.resize(sample_size(lots.size(), plan));
+  for (const auto& [lot, one] : lots)
+    out.drawn.push_back(one);
+  std::ranges::stable_sort(out.drawn, {}, [](const JudgedAccelerator* one) {
+    return std::tie(one->hall, one->host, one->serial);
+  });
+  return out;
+}
+
+}  // namespace daymark::stocktake

@@ -1,0 +1,67 @@
+// What the windows of one chip add up to.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "daymark/usage/workload/classify.h"
+#include "daymark/usage/workload/similarity.h"
+
+namespace daymark::workload::internal {
+
+/// A mean of values, some of which may be missing.
+class MeanOf {
+ public:
+  void add(std::optional<double> value) {
+    if (!value) return;
+    sum_ += *value;
+    ++count_;
+  }
+
+  [[nodiscard]] std::optional<double> value() const {
+    return count_ > 0 ? std::optional(sum_ / count_) : std::nullopt;
+  }
+
+ private:
+  double sum_ = 0;
+  double count_ = 0;
+};
+
+/// Below this share of samples with a program the chip counts as idle.
+inline constexpr double least_working = 0.1;
+/// Below this a run begins or ends, or pauses: its figures say little.
+inline constexpr double mostly_working = 0.5;
+
+class ChipRecord {
+ public:
+  void add(const Window& window, const Model& model);
+
+  [[nodiscard]] Verdict verdict(const Model& model) const;
+
+  /// Windows in which a program ran.
+  [[nodiscard]] double working_windows() const { return working_windows_; }
+
+  /// Windows by their answer.
+  [[nodiscard]] const Shares& answers() const { return answers_; }
+
+ private:
+  void add_working(const Window& window, const Model& model);
+  void choose(Verdict& out) const;
+  [[nodiscard]] std::vector<std::string> grounds(const Verdict& verdict, const Model& model) const;
+  [[nodiscard]] std::vector<std::string> figures_in_words(Workload workload) const;
+
+  double windows_ = 0;
+  double working_windows_ = 0;
+  double contradicted_windows_ = 0;
+  Shares answers_{};
+  Likeness likeness_{};  ///< summed over the working windows
+  MeanOf working_;
+  MeanOf memory_;
+  MeanOf tensor_;
+  MeanOf tensor_active_;
+  MeanOf rhythm_seconds_;
+  double with_rhythm_ = 0;
+};
+
+}  // namespace daymark::workload::internal

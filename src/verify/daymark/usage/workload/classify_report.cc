@@ -1,0 +1,61 @@
+// Verdicts as JSON and as text.
+#include <cmath>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/usage/workload/classify.h"
+
+namespace daymark::workload {
+
+namespace {
+
+using nlohmann::ordered_json;
+
+/// More digits would be noise.
+double three_digits(double share) {
+  return std::round(share * 1000) / 1000;
+}
+
+ordered_json json_of(const Verdict& verdict) {
+  ordered_json share;
+  for (std::size_t i = 0; i < verdict.share.size(); ++i)
+    share[std::string(name_of(Workload{i}))] = three_digits(verdict.share.at(i));
+  return {{"gpu", verdict.gpu},
+          {"class", name_of(verdict.workload)},
+          {"confidence", three_digits(verdict.confidence)},
+          {"share", std::move(share)},
+          {"grounds", verdict.grounds}};
+}
+
+}  // namespace
+
+std::string to_json(const std::vector<Verdict>& verdicts) {
+  ordered_json out = ordered_json::array();
+  for (const Verdict& verdict : verdicts)
+    out.push_back(json_of(verdict));
+  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+}
+
+std::string to_text(const std::vector<Verdict>& verdicts, const Model& model) {
+  std::string out =
+      fmt::format("{:>4}  {:<10} {:>10}  {}\n", "gpu", "class", "confidence", "share of the time");
+  for (const Verdict& verdict : verdicts) {
+    std::string shares;
+    for (std::size_t i = 0; i < verdict.share.size(); ++i) {
+      if (verdict.share.at(i) == 0) continue;
+      shares += fmt::format("{}{} {:.0f} %", shares.empty() ? "" : ", ", name_of(Workload{i}),
+                            verdict.share.at(i) * 100);
+    }
+    out += fmt::format("{:>4}  {:<10} {:>10.2f}  {}\n", verdict.gpu, name_of(verdict.workload),
+                       verdict.confidence, shares);
+    for (const std::string& ground : verdict.grounds)
+      out += fmt::format("      {}\n", ground);
+  }
+  return out + fmt::format(
+                   "A class shows similarity to {} known runs, based on the host's self-reported "
+                   "telemetry. On its own it is not evidence of wrongdoing.\n",
+                   model.runs.size());
+}
+
+}  // namespace daymark::workload

@@ -1,0 +1,167 @@
+#include "daymark/usage/workload/model.h"
+
+#include <algorithm>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/file.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/usage/errors.h"
+
+namespace daymark::workload {
+
+namespace {
+
+using daymark::internal::member;
+using daymark::internal::text_member;
+using nlohmann::json;
+using nlohmann::ordered_json;
+
+constexpr std::array<const char*, workload_count> names{"training", "inference", "other", "idle",
+                                                        "undecided"};
+constexpr std::size_t runs_most = 10'000;
+constexpr const char* memory_name = "memory_to_busy";
+constexpr const char* tensor_name = "tensor_to_busy";
+
+std::unexpected<Error> malformed() {
+  return fail(errc::workload_model);
+}
+
+Result<double> number_within(const json& object, const char* name, double lowest, double highest) {
+  DAYMARK_TRY(const json* const value, member(object, name));
+  if (!value->is_number()) return malformed();
+  const double out = value->get<double>();
+  return out >= lowest && out <= highest ? Result<double>(out) : malformed();
+}
+
+/// Null where it was not recorded.
+Result<std::optional<double>> figure_of(const json& run, const char* name) {
+  DAYMARK_TRY(const json* const value, member(run, name));
+  if (value->is_null()) return std::nullopt;
+  DAYMARK_TRY(const double out, number_within(run, name, 0, 1));
+  return out;
+}
+
+Result<Workload> workload_of(const json& run) {
+  DAYMARK_TRY(const std::string name, text_member(run, "class"));
+  const std::optional<Workload> out = workload_named(name);
+  return out ? Result<Workload>(*out) : malformed();
+}
+
+Result<KnownRun> run_of(const json& run) {
+  KnownRun out;
+  DAYMARK_TRY(out.name, text_member(run, "run"));
+  DAYMARK_TRY(out.workload, workload_of(run));
+  DAYMARK_TRY(out.what, text_member(run, "workload"));
+  DAYMARK_TRY(out.chip, text_member(run, "chip"));
+  DAYMARK_TRY(out.source, text_member(run, "source"));
+  DAYMARK_TRY(out.figures.memory, figure_of(run, memory_name));
+  DAYMARK_TRY(out.figures.tensor, figure_of(run, tensor_name));
+  return out;
+}
+
+Result<UnseenRun> unseen_of(const json& run) {
+  UnseenRun out;
+  DAYMARK_TRY(out.name, text_member(run, "run"));
+  DAYMARK_TRY(out.workload, workload_of(run));
+  DAYMARK_TRY(const double windows, number_within(run, "windows", 0, 1e9));
+  out.windows = static_cast<std::uint64_t>(windows);
+  DAYMARK_TRY(const json* const answers, member(run, "answers"));
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    DAYMARK_TRY(out.answers.at(i), number_within(*answers, names.at(i), 0, 1));
+  }
+  return out;
+}
+
+template <class Run>
+Result<void> read_runs(const json& model, const char* name, Result<Run> (*read)(const json&),
+                       std::vector<Run>& out) {
+  DAYMARK_TRY(const json* const runs, member(model, name));
+  if (!runs->is_array() || runs->size() > runs_most) return malformed();
+  for (const json& run : *runs) {
+    DAYMARK_TRY(Run one, read(run));
+    out.push_back(std::move(one));
+  }
+  return ok();
+}
+
+Result<Model> model_of(const json& model) {
+  Model out;
+  DAYMARK_TRY(out.date, text_member(model, "date"));
+  DAYMARK_TRY(out.variety.spread, number_within(model, "spread", 0.001, 1));
+  DAYMARK_TRY(out.variety.unseen, number_within(model, "unseen_weight", 0.001, 100));
+  DAYMARK_TRY(out.least, number_within(model, "least_probability", 0.34, 1));
+  DAYMARK_CHECK(read_runs(model, "runs", run_of, out.runs));
+  DAYMARK_CHECK(read_runs(model, "unseen_runs", unseen_of, out.unseen));
+  return out;
+}
+
+ordered_json figure_or_null(const std::optional<double>& figure) {
+  return figure ? ordered_json(*figure) : ordered_json(nullptr);
+}
+
+ordered_json row_of(const KnownRun& run) {
+  return {{"run", run.name},
+          {"class", name_of(run.workload)},
+          {"workload", run.what},
+          {"chip", run.chip},
+          {"source", run.source},
+          {memory_name, figure_or_null(run.figures.memory)},
+          {tensor_name, figure_or_null(run.figures.tensor)}};
+}
+
+ordered_json row_of(const UnseenRun& run) {
+  ordered_json answers;
+  for (std::size_t i = 0; i < names.size(); ++i)
+    answers[std::string(names.at(i))] = run.answers.at(i);
+  return {{"run", run.name},
+          {"class", name_of(run.workload)},
+          {"windows", run.windows},
+          {"answers", std::move(answers)}};
+}
+
+template <class Run>
+ordered_json list_of(const std::vector<Run>& runs) {
+  ordered_json out = ordered_json::array();
+  for (const Run& run : runs)
+    out.push_back(row_of(run));
+  return out;
+}
+
+}  // namespace
+
+std::string_view name_of(Workload workload) {
+  return names.at(static_cast<std::size_t>(workload));
+}
+
+std::optional<Workload> workload_named(std::string_view name) {
+  const auto* const found =
+      std::ranges::find(names, name, [](const char* one) { return std::string_view(one); });
+  if (found == names.end()) return std::nullopt;
+  return Workload{static_cast<std::size_t>(found - names.begin())};
+}
+
+Result<Model> parse_model(std::string_view json_text) {
+  const Result<json> read = daymark::internal::parse_json(json_text);
+  if (!read) return malformed();
+  Result<Model> out = model_of(*read);
+  // A member that is missing is as wrong as one that is out of range.
+  return out ? std::move(out) : malformed();
+}
+
+Outcome<Model> load_model(const std::string& path) {
+  DAYMARK_TRY(const std::string text, read_text(path));
+  return about(parse_model(text), path);
+}
+
+std::string to_json(const Model& model) {
+  const ordered_json out{{"date", model.date},
+                         {"spread", model.variety.spread},
+                         {"unseen_weight", model.variety.unseen},
+                         {"least_probability", model.least},
+                         {"runs", list_of(model.runs)},
+                         {"unseen_runs", list_of(model.unseen)}};
+  return out.dump(1, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace daymark::workload
