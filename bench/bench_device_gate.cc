@@ -22,7 +22,7 @@ using namespace daymark;
 using bench::require;
 
 constexpr const char* device = "/dev/fuse";
-constexpr enforce::DeviceNumber device_number{10, 229};
+constexpr kernel::DeviceNumber device_number{10, 229};
 constexpr int opens_a_turn = 5000;
 
 /// As deep as Slurm puts a task: the slice, the scope, and what is below the job.
@@ -50,17 +50,17 @@ double microseconds_an_open() {
 }
 
 void measure(const std::string& slice, std::size_t turns) {
-  const enforce::GateSettings settings{.groups = {slice}, .devices = {device_number}, .pins = ""};
-  const auto gate = enforce::KernelGate::open(settings);
+  const kernel::GateSettings settings{.groups = {slice}, .devices = {device_number}, .pins = ""};
+  const auto gate = kernel::KernelGate::open(settings);
   if (!gate) fmt::print(stderr, "{}\n", describe(gate.error()));
   require(gate.has_value(), "the kernel takes no gate here");
-  const auto job = enforce::id_of_group(slice + levels[job_level]);
+  const auto job = kernel::id_of_group(slice + levels[job_level]);
   require(job && (*gate)->permit(*job, hours(1)), "there is no permit");
   join(slice + levels.back());
   std::vector<double> without;
   std::vector<double> more;
   for (std::size_t turn = 0; turn < turns; ++turn) {
-    require(enforce::remove_gate(settings).has_value(), "the gate stays");
+    require(kernel::remove_gate(settings).has_value(), "the gate stays");
     without.push_back(microseconds_an_open());
     require((*gate)->hold() == 1U, "the gate does not come back");
     more.push_back(microseconds_an_open() - without.back());
@@ -74,7 +74,7 @@ void measure(const std::string& slice, std::size_t turns) {
 int main(int argc, char** argv) {
   const std::size_t turns =
       argc > 1 ? std::strtoul(argv[1], nullptr, 10) : 100;  // NOLINT(cert-err34-c)
-  const auto root = enforce::find_group("/");
+  const auto root = kernel::find_group("/");
   require(root.has_value(), "there are no control groups of version 2");
   const std::string slice = fmt::format("{}/daymark-bench-{}", *root, ::getpid());
   for (const char* level : levels)

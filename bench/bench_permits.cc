@@ -17,8 +17,8 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/kernel/cgroups.h"
-#include "daymark/node/service.h"
 #include "daymark/gate/permits/enforcement_loop.h"
+#include "daymark/node/service.h"
 
 namespace {
 
@@ -30,9 +30,9 @@ constexpr const char* recording = DAYMARK_SOURCE_DIR "/data/telemetry/h100_nanog
 constexpr double peak_tera_ops = 989.4;
 
 /// Notes when the newest permit stood; what it opens does not matter here.
-class NotingGate final : public enforce::DeviceGate {
+class NotingGate final : public kernel::DeviceGate {
  public:
-  [[nodiscard]] Outcome<void> permit(enforce::GroupId /*group*/, Millis life) override {
+  [[nodiscard]] Outcome<void> permit(kernel::GroupId /*group*/, Millis life) override {
     if (life.value > 0) stood = SteadyClock::now().time_since_epoch().count();
     return {};
   }
@@ -98,9 +98,9 @@ void measure_decisions(const std::string& folder, const std::string& socket, std
   ground.peak = {{990}};
   auto governor = agent::GovernorHost::open(ground, clock, random);
   require(governor.has_value(), "no governor begins");
-  permits::ChipDesk desk({{"gpu0", agent::socket_transport(socket)}});
+  permits::GpuAllocator desk({{"gpu0", agent::socket_transport(socket)}});
   const JobId job{random.draw<JobId::size>()};
-  permits::Need one;
+  permits::GpuRequest one;
   one.chips = one.world = 1;
   std::vector<double> own;
   std::vector<double> all;
@@ -121,13 +121,13 @@ void measure_births(const std::string& folder, const std::string& socket, std::s
   SystemClock clock;
   crypto::SystemRandom random;
   NotingGate gate;
-  permits::MachineWork work;
-  const auto root = enforce::find_group("/");
+  permits::CgroupJobControl work;
+  const auto root = kernel::find_group("/");
   const std::string slice =
       (root ? *root : folder) + "/daymark-bench-" + std::to_string(::getpid()) + "-slurm";
   require(::mkdir(slice.c_str(), 0755) == 0, "no control group can be made: it needs root");
   permits::EnforcingOptions how;
-  how.folder = installation::Folder(folder);
+  how.folder = installation::Directory(folder);
   how.root = slice.substr(0, slice.rfind('/'));
   how.slices = {slice};
   permits::EnforcingPeers peers;
@@ -170,7 +170,7 @@ int main(int argc, char** argv) {
   if (!service) fmt::print(stderr, "{}\n", describe(service.error()));
   require(service.has_value(), "the host service does not begin");
   const std::jthread running([&](const std::stop_token& stop) { service->run(stop); });
-  const std::string socket = installation::Folder(folder.path()).socket("gpu0");
+  const std::string socket = installation::Directory(folder.path()).socket("gpu0");
   measure_decisions(folder.path() + "/beside", socket, times);
   measure_births(folder.path(), socket, times);
   return 0;

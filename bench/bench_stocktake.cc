@@ -54,7 +54,7 @@ std::vector<Byte> answer_of(std::size_t host, const Digest& challenge,
                             const device::SimulatedMaker& maker) {
   crypto::SecretKey key;
   put_big_endian(host + 1, std::span(key.seed).first<8>());
-  stocktake::Statement statement;
+  stocktake::HostStatement statement;
   statement.challenge = challenge;
   statement.key = crypto::ed25519_public(key);
   const Digest number = stocktake::number_for(challenge, statement.key);
@@ -95,12 +95,13 @@ void write_answers(const std::string& folder, std::size_t hosts, const Digest& c
     require(status == 0, "answers are not written");
 }
 
-stocktake::Judgement judge_all(const std::string& folder, std::size_t hosts,
-                               const evidence::NvidiaVerifier& verifier) {
+stocktake::StocktakeResult judge_all(const std::string& folder, std::size_t hosts,
+                                     const evidence::NvidiaVerifier& verifier) {
   const stocktake::ExpectedList list = list_of(hosts * devices_a_host);
   const stocktake::Challenge challenge = challenge_of(list);
   const Digest digest = stocktake::digest_of_challenge(stocktake::print_challenge(challenge));
-  stocktake::Judge judge(challenge, digest, list, {noon, &verifier, true, nullptr, {}});
+  stocktake::InventoryComparison judge(challenge, digest, list,
+                                       {noon, &verifier, true, nullptr, {}});
   for (std::size_t host = 0; host < hosts; ++host) {
     const auto content = read_file(file_of(folder, host));
     require(content.has_value(), "an answer is not read");
@@ -128,7 +129,8 @@ void measure(const std::string& folder, std::size_t hosts) {
   const evidence::NvidiaVerifier verifier(*std::move(chains));
   const double used = bench::processor_seconds();
   const double seconds = 1e-6 * bench::microseconds_of([&] {
-                           const stocktake::Judgement out = judge_all(folder, hosts, verifier);
+                           const stocktake::StocktakeResult out =
+                               judge_all(folder, hosts, verifier);
                            require(stocktake::is_complete(out), "an accelerator is missing");
                            require(!stocktake::render_page(out).empty(), "there is no page");
                          });

@@ -2,9 +2,9 @@
 // costs them one question at most.
 #include <cstdlib>
 
+#include "daymark/base/errors.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/admission_review.h"
-#include "daymark/base/errors.h"
 
 namespace {
 
@@ -24,8 +24,8 @@ extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t siz
   using namespace daymark;
   std::size_t questions = 0;
   bool refused = false;
-  admission::ReviewRules rules;
-  rules.ask = [&](const admission::Question& question) -> Outcome<void> {
+  kubernetes::ReviewRules rules;
+  rules.ask = [&](const gate::JobRequest& question) -> Outcome<void> {
     ++questions;
     if (question.chips == 0) std::abort();
     refused = question.chips > licensed;
@@ -37,7 +37,7 @@ extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t siz
     if (!is_plain) std::abort();
     return refuse(errc::json_malformed, path);
   };
-  const auto answer = admission::answer_review(text_of({data, size}), rules);
+  const auto answer = kubernetes::answer_review(text_of({data, size}), rules);
   if (!answer) {
     if (answer.error().subject.empty() || questions != 0) std::abort();
     return 0;

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "daymark/crypto/random.h"
 #include "daymark/inventory/compute/check.h"
 #include "daymark/inventory/compute/prover.h"
-#include "daymark/crypto/random.h"
 
 namespace {
 
@@ -21,10 +21,10 @@ compute::Task fuzz_task() {
   return out;
 }
 
-const compute::Answer& reference() {
-  static const compute::Answer answer = [] {
+const compute::ComputeAnswer& reference() {
+  static const compute::ComputeAnswer answer = [] {
     const compute::Task task = fuzz_task();
-    compute::Processor worker(task);
+    compute::CpuWorker worker(task);
     return compute::answer_task(task, worker);
   }();
   return answer;

@@ -6,10 +6,10 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace daymark;
   const ByteView payload(data, size);
-  const auto read = outflow::internal::read_payload(payload);
+  const auto read = egress::internal::read_payload(payload);
   if (!read) return 0;
-  if (!equal(outflow::internal::write_payload(read->record, read->key), payload)) std::abort();
-  for (const outflow::Gap& gap : outflow::gaps_of(read->record)) {
+  if (!equal(egress::internal::write_payload(read->record, read->key), payload)) std::abort();
+  for (const egress::Gap& gap : egress::gaps_of(read->record)) {
     if (gap.from >= gap.until) std::abort();
   }
   return 0;

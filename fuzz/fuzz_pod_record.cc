@@ -14,7 +14,7 @@ using namespace daymark;
 const tlog::NoteSigner fuzz_signer{"pods.example", {{7}}};
 
 /// Signs what was read, so that the judge looks at its entries.
-void sign(pod::Record& record) {
+void sign(cluster::Record& record) {
   tlog::Tree tree;
   for (const std::vector<Byte>& entry : record.entries)
     tree.append(entry);
@@ -23,10 +23,10 @@ void sign(pod::Record& record) {
   record.head = tlog::make_note(body, tlog::sign_body(fuzz_signer, body));
 }
 
-std::uint64_t last_sum(const pod::Record& record) {
+std::uint64_t last_sum(const cluster::Record& record) {
   std::map<JobId, std::uint64_t> chips;
   for (const std::vector<Byte>& bytes : record.entries) {
-    const auto entry = pod::parse_entry(bytes);
+    const auto entry = cluster::parse_entry(bytes);
     if (!entry) std::abort();
     chips[entry->job] = entry->chips;
   }
@@ -40,11 +40,11 @@ std::uint64_t last_sum(const pod::Record& record) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const ByteView input(data, size);
-  auto record = pod::parse_record(input);
+  auto record = cluster::parse_record(input);
   if (!record) return 0;
-  if (!equal(pod::write_record(*record), input)) std::abort();
+  if (!equal(cluster::write_record(*record), input)) std::abort();
   sign(*record);
-  const auto judged = pod::judge(*record);
+  const auto judged = cluster::judge(*record);
   if (judged && judged->open_chips != last_sum(*record)) std::abort();
   return 0;
 }

@@ -18,7 +18,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     ++counts[one.serial];
   std::erase_if(counts, [](const auto& one) { return one.second == 1; });
   if (counts.size() != papers->doubled.size()) std::abort();
-  for (const stocktake::DoubledSerial& one : papers->doubled)
+  for (const stocktake::DuplicateSerial& one : papers->doubled)
     if (counts[one.serial] != one.lines.size()) std::abort();
   return 0;
 }

@@ -24,7 +24,8 @@ bool has_ideal_signatures() {
 Outcome<twin::FleetOutcome> play(const std::string& asked) {
   DAYMARK_TRY(const twin::TwinPlan plan, twin::plan_from_json(asked));
   Progress progress("chips", plan.only ? 1 : plan.chips);
-  std::vector<twin::ConductKind> conducts(twin::own_conducts().begin(), twin::own_conducts().end());
+  std::vector<twin::BehaviourKind> conducts(twin::own_conducts().begin(),
+                                            twin::own_conducts().end());
   const auto attacks = threats::host_attacks();
   conducts.insert(conducts.end(), attacks.begin(), attacks.end());
   twin::RunOptions options;

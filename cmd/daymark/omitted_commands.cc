@@ -7,17 +7,14 @@
 #include "common/commands.h"
 #include "common/file_kind.h"
 #include "gate/ask.h"
-#include "gate/container.h"
-#include "gate/enforce.h"
-#include "gate/holders.h"
 #include "gate/job.h"
-#include "gate/webhook.h"
+#include "gate/subcommands.h"
 #include "host/stocktake.h"
-#include "log/monitor.h"
-#include "pod/record.h"
+#include "log/subcommands.h"
+#include "pod/subcommands.h"
 #include "pod/watch.h"
-#include "seal/log.h"
-#include "usage/classify.h"
+#include "seal/subcommands.h"
+#include "usage/subcommands.h"
 
 #include "daymark/base/errors.h"
 
@@ -141,7 +138,7 @@ const FileKind* kind_of_optional_file(ByteView /*content*/) {
   return nullptr;
 }
 
-std::optional<permits::KeptJob> own_job() {
+std::optional<permits::JobRecord> own_job() {
   return std::nullopt;
 }
 

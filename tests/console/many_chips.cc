@@ -43,7 +43,7 @@ class Hall {
       operators_.push_back(client(authority::Role::fleet_operator));
       agents_.push_back(client(authority::Role::agent));
     }
-    redteam::FleetChip& chip = chips_.emplace_back(number + 1, maker_.public_key(), clock_);
+    sim::FleetChip& chip = chips_.emplace_back(number + 1, maker_.public_key(), clock_);
     must(about(chip.restart(), "governor"));
     must(agent::enrol_chip({&chip.client(), &operators_.back(), &truth_, &random_},
                            {&maker_, &owner_, {&owner_, &authority_}}, label(number)));
@@ -87,9 +87,9 @@ class Hall {
     return authority::AuthorityClient(context.value().authority, access);
   }
 
-  installation::Folder folder_;
+  installation::Directory folder_;
   ControlledClock truth_;
-  redteam::SteppedClock clock_{truth_.now()};
+  sim::SteppedClock clock_{truth_.now()};
   crypto::SystemRandom random_;
   crypto::SecretKey maker_key_ = key("maker");
   crypto::SecretKey owner_key_ = key("owner");
@@ -97,10 +97,10 @@ class Hall {
   crypto::SecretSigner maker_{maker_key_};
   crypto::SecretSigner owner_{owner_key_};
   crypto::SecretSigner authority_{authority_key_};
-  redteam::FleetBeacon beacon_;
+  sim::FleetBeacon beacon_;
   std::list<authority::AuthorityClient> operators_;
   std::list<authority::AuthorityClient> agents_;
-  std::list<redteam::FleetChip> chips_;
+  std::list<sim::FleetChip> chips_;
 };
 
 }  // namespace

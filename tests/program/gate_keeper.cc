@@ -16,12 +16,12 @@
 #include <poll.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/os/bpf/code.h"
-#include "daymark/os/bpf/cgroup_programs.h"
-#include "daymark/os/bpf/kernel.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/os/bpf/cgroup_programs.h"
+#include "daymark/os/bpf/code.h"
+#include "daymark/os/bpf/kernel.h"
 
 namespace {
 
@@ -36,30 +36,29 @@ void say(const std::string& line) {
 }
 
 Outcome<void> keep(const Words& words) {
-  DAYMARK_TRY(const enforce::DeviceNumber device, enforce::parse_device(words.at(1)));
-  DAYMARK_TRY(
-      const auto gate,
-      enforce::KernelGate::open(
-          {.groups = {words.begin() + 2, words.end()}, .devices = {device}, .pins = words[0]}));
+  DAYMARK_TRY(const kernel::DeviceNumber device, kernel::parse_device(words.at(1)));
+  DAYMARK_TRY(const auto gate, kernel::KernelGate::open({.groups = {words.begin() + 2, words.end()},
+                                                         .devices = {device},
+                                                         .pins = words[0]}));
   say("ready");
   while (true) {
-    DAYMARK_TRY(const enforce::DeviceGate::Attempts seen, gate->attempts());
-    for (const enforce::Attempt& one : seen.list) {
+    DAYMARK_TRY(const kernel::DeviceGate::Attempts seen, gate->attempts());
+    for (const kernel::Attempt& one : seen.list) {
       say(fmt::format("{} {} process {} user {} {}", one.refused ? "refused" : "passed",
-                      enforce::to_text(one.device), one.process, one.user, one.name));
+                      kernel::to_text(one.device), one.process, one.user, one.name));
     }
     ::poll(nullptr, 0, look_every_ms);
   }
 }
 
-Outcome<std::unique_ptr<enforce::KernelGate>> gate_on(const std::string& group) {
-  return enforce::KernelGate::open({.groups = {group}, .pins = ""});
+Outcome<std::unique_ptr<kernel::KernelGate>> gate_on(const std::string& group) {
+  return kernel::KernelGate::open({.groups = {group}, .pins = ""});
 }
 
 Outcome<void> permit(const Words& words) {
   DAYMARK_TRY(const auto gate, gate_on(words.at(0)));
-  DAYMARK_TRY(const std::string folder, enforce::find_group(words.at(2)));
-  DAYMARK_TRY(const enforce::GroupId job, enforce::id_of_group(folder));
+  DAYMARK_TRY(const std::string folder, kernel::find_group(words.at(2)));
+  DAYMARK_TRY(const kernel::GroupId job, kernel::id_of_group(folder));
   return gate->permit(job, Millis{std::stoll(words.at(1))});
 }
 
@@ -69,7 +68,7 @@ Outcome<void> open_gate(const Words& words) {
 }
 
 Outcome<void> widen(const Words& words) {
-  DAYMARK_TRY(const std::string folder, enforce::find_group(words.at(0)));
+  DAYMARK_TRY(const std::string folder, kernel::find_group(words.at(0)));
   const net::Descriptor group(::open(folder.c_str(), O_RDONLY | O_CLOEXEC));
   bpf::Code code;
   code.answer(1);
@@ -79,13 +78,13 @@ Outcome<void> widen(const Words& words) {
 }
 
 Outcome<void> pin(const Words& words) {
-  DAYMARK_TRY(const enforce::DeviceNumber device, enforce::parse_device(words.at(1)));
-  return enforce::pin_gate({.devices = {device}, .pins = words[0]});
+  DAYMARK_TRY(const kernel::DeviceNumber device, kernel::parse_device(words.at(1)));
+  return kernel::pin_gate({.devices = {device}, .pins = words[0]});
 }
 
 Outcome<void> remove(const Words& words) {
-  DAYMARK_TRY(const Words from, enforce::remove_gate({.groups = {words.begin() + 1, words.end()},
-                                                      .pins = words.at(0)}));
+  DAYMARK_TRY(const Words from, kernel::remove_gate({.groups = {words.begin() + 1, words.end()},
+                                                     .pins = words.at(0)}));
   for (const std::string& group : from)
     say(group);
   return {};

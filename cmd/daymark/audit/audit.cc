@@ -1,7 +1,7 @@
 // daymark audit host: what this host can offer, what each level still lacks, and which functions of
 // management stand open.
 #include "audit/egress.h"
-#include "audit/serving.h"
+#include "audit/subcommands.h"
 #include "common/commands.h"
 #include "common/data_files.h"
 
@@ -28,15 +28,15 @@ std::string list_file(const std::string& named, const char* shipped) {
   return named.empty() ? data_path(shipped) : named;
 }
 
-void print_audit(const audit::HostAudit& found, const std::optional<outflow::SignedRecord>& egress,
+void print_audit(const audit::HostAudit& found, const std::optional<egress::SignedRecord>& egress,
                  const Session& session) {
   if (!egress) {
     session.print_text(audit::to_json(found), audit::to_text(found));
     return;
   }
   auto json = nlohmann::ordered_json::parse(audit::to_json(found));
-  json["egress"] = nlohmann::ordered_json::parse(outflow::to_json(*egress, session.language()));
-  session.print(json, audit::to_text(found) + outflow::to_text(*egress, session.language()));
+  json["egress"] = nlohmann::ordered_json::parse(egress::to_json(*egress, session.language()));
+  session.print(json, audit::to_text(found) + egress::to_text(*egress, session.language()));
 }
 
 Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
@@ -49,7 +49,7 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
   if (!options.nvml.empty()) sources.nvml = options.nvml;
   DAYMARK_TRY(sources.vulnerabilities, audit::read_vulnerabilities(version_text, versions));
   DAYMARK_TRY(sources.management, audit::read_management(function_text, functions));
-  std::optional<outflow::SignedRecord> egress;
+  std::optional<egress::SignedRecord> egress;
   if (!options.egress.empty()) {
     DAYMARK_TRY(egress, read_egress_record(options.egress));
     sources.egress = &egress->record;

@@ -9,17 +9,17 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/audit/egress/kernel_source.h"
+#include "daymark/audit/egress/polling_source.h"
+#include "daymark/audit/egress/recording.h"
+#include "daymark/audit/egress/shown_name.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/egress/errors.h"
-#include "daymark/audit/egress/cgroup_names.h"
-#include "daymark/audit/egress/kernel_source.h"
-#include "daymark/audit/egress/recording.h"
-#include "daymark/audit/egress/shown_name.h"
-#include "daymark/audit/egress/polling_source.h"
-#include "daymark/net/signals.h"
 #include "daymark/egress/record_print.h"
+#include "daymark/net/signals.h"
 
 namespace daymark::cli {
 
@@ -70,11 +70,11 @@ Outcome<std::string> key_in(const std::string& folder, const Session& session) {
 }
 
 /// What stands in the file already, so that a gap shows; else a new record.
-Outcome<outflow::Record> record_to_go_on(const EgressOptions& options, outflow::Record fresh,
-                                         const crypto::PublicKey& key, UnixMillis now) {
+Outcome<egress::Record> record_to_go_on(const EgressOptions& options, egress::Record fresh,
+                                        const crypto::PublicKey& key, UnixMillis now) {
   std::error_code none;
   if (!fs::exists(options.out, none)) return fresh;
-  DAYMARK_TRY(outflow::SignedRecord before, read_egress_record(options.out));
+  DAYMARK_TRY(egress::SignedRecord before, read_egress_record(options.out));
   if (before.key != key) return refuse(errc::egress_other_key, options.out);
   if (before.record.group != fresh.group) return refuse(errc::egress_other_scope, options.out);
   const UnixMillis end = before.record.periods.front().from + before.record.asked;
@@ -94,10 +94,10 @@ Outcome<std::unique_ptr<egress::Source>> open_source(const EgressOptions& option
 }
 
 /// What the options ask for, before anything is made or watched.
-Outcome<outflow::Record> plan_of(const EgressOptions& options) {
-  outflow::Record out;
+Outcome<egress::Record> plan_of(const EgressOptions& options) {
+  egress::Record out;
   out.host = host_name();
-  out.group = egress::shown_name(options.group, outflow::unit_size_max);
+  out.group = egress::shown_name(options.group, egress::unit_size_max);
   DAYMARK_TRY(out.asked, duration_argument("--for", options.span));
   if (out.asked > Millis{0}) return out;
   return refuse(errc::usage_wrong, "--for",
@@ -111,7 +111,7 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
   const std::unique_ptr<Clock> clock = session.clock();
   egress::Recording how;
   DAYMARK_TRY(how.save_every, duration_argument("--save-every", options.save_every));
-  DAYMARK_TRY(outflow::Record record, plan_of(options));
+  DAYMARK_TRY(egress::Record record, plan_of(options));
   DAYMARK_TRY(std::string key, record_folder(options.out));
   DAYMARK_TRY(key, options.key.empty() ? key_in(key, session) : options.key);
   Signers signers;
@@ -127,29 +127,29 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
     return source;
   };
   how.sleep = [&](Millis span) { return stop.sleep(std::chrono::milliseconds(span.value)); };
-  how.save = [&](const outflow::Record& so_far) -> Outcome<void> {
-    DAYMARK_TRY(const std::vector<Byte> file, outflow::sign_record(so_far, *signer));
+  how.save = [&](const egress::Record& so_far) -> Outcome<void> {
+    DAYMARK_TRY(const std::vector<Byte> file, egress::sign_record(so_far, *signer));
     return write_file(options.out, file, FileMode::secret);
   };
   DAYMARK_CHECK(egress::run_recording(how, recorder, *clock));
-  const outflow::SignedRecord done{recorder.record(), signer->public_key()};
-  session.print_text(outflow::to_json(done, session.language()),
-                     outflow::to_text(done, session.language()));
+  const egress::SignedRecord done{recorder.record(), signer->public_key()};
+  session.print_text(egress::to_json(done, session.language()),
+                     egress::to_text(done, session.language()));
   return Exit::success;
 }
 
 Outcome<Exit> show_egress(const EgressOptions& options, const Session& session) {
-  DAYMARK_TRY(const outflow::SignedRecord record, read_egress_record(options.show));
+  DAYMARK_TRY(const egress::SignedRecord record, read_egress_record(options.show));
   if (!options.csv.empty()) DAYMARK_CHECK(write_text(options.csv, to_csv(record.record)));
-  session.print_text(outflow::to_json(record, session.language()),
-                     outflow::to_text(record, session.language()));
+  session.print_text(egress::to_json(record, session.language()),
+                     egress::to_text(record, session.language()));
   return Exit::success;
 }
 
 Outcome<Exit> judge_egress(const std::string& file, const std::string& signer,
                            const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(file, outflow::record_size_max));
-  Result<outflow::SignedRecord> record = outflow::verify_record(content);
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(file, egress::record_size_max));
+  Result<egress::SignedRecord> record = egress::verify_record(content);
   if (record && !signer.empty()) {
     DAYMARK_TRY(const crypto::PublicKeys known, crypto::read_public_keys(signer));
     if (record->key != known.sign) record = fail(errc::egress_signer);
@@ -161,11 +161,11 @@ Outcome<Exit> judge_egress(const std::string& file, const std::string& signer,
     return Exit::negative;
   }
   const bool is_known = !signer.empty();
-  auto json = nlohmann::ordered_json::parse(outflow::to_json(*record, session.language()));
+  auto json = nlohmann::ordered_json::parse(egress::to_json(*record, session.language()));
   json["result"] = is_known ? "verified" : "consistent";
   session.print(
       json,
-      outflow::to_text(*record, session.language()) +
+      egress::to_text(*record, session.language()) +
           (is_known ? "verified"
                     : "consistent: the record matches its signature, but the file can't prove "
                       "whose key signed it. Pass the public key that you trust with --signer."));
@@ -174,9 +174,9 @@ Outcome<Exit> judge_egress(const std::string& file, const std::string& signer,
 
 }  // namespace
 
-Outcome<outflow::SignedRecord> read_egress_record(const std::string& file) {
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(file, outflow::record_size_max));
-  return about(outflow::verify_record(content), file);
+Outcome<egress::SignedRecord> read_egress_record(const std::string& file) {
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(file, egress::record_size_max));
+  return about(egress::verify_record(content), file);
 }
 
 void add_audit_egress(CLI::App& family, Session& session) {

@@ -11,6 +11,6 @@ void add_audit_egress(CLI::App& family, Session& session);
 void add_verify_egress(CLI::App& family, Session& session);
 
 /// A record whose signature holds. Errors: those of read_file and verify_record.
-[[nodiscard]] Outcome<outflow::SignedRecord> read_egress_record(const std::string& file);
+[[nodiscard]] Outcome<egress::SignedRecord> read_egress_record(const std::string& file);
 
 }  // namespace daymark::cli

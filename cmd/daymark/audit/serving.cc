@@ -1,19 +1,19 @@
-#include "audit/serving.h"
-
+// daymark audit serving: what a model server here runs, and what stands open.
 #include <algorithm>
 
+#include "audit/subcommands.h"
 #include "common/data_files.h"
 #include <fmt/format.h>
 
-#include "daymark/base/errors.h"
-#include "daymark/base/file.h"
-#include "daymark/net/url.h"
 #include "daymark/audit/serving/errors.h"
 #include "daymark/audit/serving/local_servers.h"
 #include "daymark/audit/serving/report.h"
 #include "daymark/audit/serving/server_client.h"
 #include "daymark/audit/serving/triton.h"
 #include "daymark/audit/serving/vllm.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/net/url.h"
 
 namespace daymark::cli {
 
@@ -30,7 +30,7 @@ struct ServingOptions {
   net::TlsTrust trust;
 };
 
-ServerReport look_at(ServerKind kind, const serving::ServerDoor& door, const LocalServer* here) {
+ServerReport look_at(ServerKind kind, const serving::ServerClient& door, const LocalServer* here) {
   return kind == ServerKind::triton ? serving::look_at_triton(door, here)
                                     : serving::look_at_vllm(door, here);
 }
@@ -48,7 +48,7 @@ const LocalServer* behind(const std::string& url, ServerKind kind,
 
 struct NamedServer {
   ServerKind kind{};
-  serving::ServerDoor door;
+  serving::ServerClient door;
 };
 
 /// Servers that the user named. Errors: errc::usage_wrong for what is no address.

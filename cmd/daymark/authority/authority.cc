@@ -1,8 +1,8 @@
 // daymark authority serve|pin|backup|check|move: the server of a fleet, and its store.
+#include "authority/store.h"
+#include "authority/subcommands.h"
 #include "common/arguments.h"
 #include "common/authority_access.h"
-#include "authority/grants.h"
-#include "authority/store.h"
 #include "common/commands.h"
 #include "console/console.h"
 #include <fmt/format.h>

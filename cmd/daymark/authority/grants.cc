@@ -1,14 +1,15 @@
-#include "authority/grants.h"
+// daymark authority grant|revoke|grants: who may call the server of a fleet.
+#include "daymark/authority/postgres/grants.h"
 
 #include <filesystem>
 
-#include "common/arguments.h"
 #include "authority/store.h"
+#include "authority/subcommands.h"
+#include "common/arguments.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/grant_folder.h"
 #include "daymark/authority/grant_json_internal.h"
-#include "daymark/authority/postgres/grants.h"
 #include "daymark/authority/postgres/state.h"
 #include "daymark/authority/service.h"
 #include "daymark/base/file.h"

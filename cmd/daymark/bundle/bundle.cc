@@ -1,13 +1,13 @@
 // daymark bundle make, daymark verify bundle|tpm: proof that a stranger can check offline.
-#include "common/arguments.h"
 #include "audit/egress.h"
-#include "common/authority_access.h"
 #include "bundle/collect.h"
 #include "chip/attest.h"
+#include "common/arguments.h"
+#include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
-#include "pod/record.h"
-#include "seal/log.h"
+#include "pod/subcommands.h"
+#include "seal/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -1,8 +1,8 @@
 // daymark catalog list|show|check|compare|rules: chips and supernodes, whether their totals follow
 // from parts, and what export rules say of them.
-#include "common/answer_printer.h"
-#include "catalog/compare.h"
 #include "catalog/rules.h"
+#include "catalog/subcommands.h"
+#include "common/answer_printer.h"
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "stocktake/words.h"

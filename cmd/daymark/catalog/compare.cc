@@ -1,5 +1,7 @@
-#include "catalog/compare.h"
+// daymark catalog compare: systems side by side.
+#include "daymark/catalog/compare.h"
 
+#include "catalog/subcommands.h"
 #include "common/answer_printer.h"
 #include "common/data_files.h"
 #include "stocktake/words.h"
@@ -7,7 +9,6 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/catalog/compare.h"
 #include "daymark/catalog/summary.h"
 #include "daymark/report/plot.h"
 

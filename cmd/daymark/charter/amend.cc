@@ -1,7 +1,7 @@
-#include "charter/amend.h"
-
-#include "common/authority_access.h"
+// daymark charter amend: the next revision of a charter, for an `amend` order.
 #include "charter/report.h"
+#include "charter/subcommands.h"
+#include "common/authority_access.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // daymark charter new|show|check|amend: who may do what to a fleet.
-#include "charter/amend.h"
 #include "charter/report.h"
+#include "charter/subcommands.h"
 #include "common/charter_source.h"
 #include "common/commands.h"
 #include <fmt/format.h>

@@ -1,10 +1,9 @@
 // daymark chip enroll|emergency|list|show|attest: chips in custody.
+#include "chip/attest.h"
+#include "chip/subcommands.h"
+#include "chip/table.h"
 #include "common/arguments.h"
 #include "common/authority_access.h"
-#include "chip/attest.h"
-#include "chip/show.h"
-#include "chip/table.h"
-#include "chip/take_in.h"
 #include "common/commands.h"
 #include "common/governor_access.h"
 #include "common/signers.h"

@@ -1,5 +1,5 @@
-#include "chip/show.h"
-
+// daymark chip show: a chip's custody, each order with its proof.
+#include "chip/subcommands.h"
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/home.h"

@@ -1,5 +1,5 @@
-#include "chip/take_in.h"
-
+// daymark chip take-in: a chip that another fleet transferred to this one.
+#include "chip/subcommands.h"
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include <fmt/format.h>

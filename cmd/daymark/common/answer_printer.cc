@@ -11,7 +11,7 @@ void add_svg_option(CLI::App& command, std::string& file) {
       ->type_name("FILE");
 }
 
-Outcome<Exit> print_answer(const Outcome<impact::Answer>& answer, const std::string& svg_file,
+Outcome<Exit> print_answer(const Outcome<impact::Estimate>& answer, const std::string& svg_file,
                            const Session& session) {
   if (!answer) {
     const Failure& failure = answer.error();

@@ -16,7 +16,7 @@ void add_svg_option(CLI::App& command, std::string& file);
 /// --json, as a document. Always Exit::success: commands that give a verdict end by their own.
 /// Errors: those of the answer, where errc::impact_value becomes errc::usage_wrong, since it names
 /// an option; errc::file_not_written.
-[[nodiscard]] Outcome<Exit> print_answer(const Outcome<impact::Answer>& answer,
+[[nodiscard]] Outcome<Exit> print_answer(const Outcome<impact::Estimate>& answer,
                                          const std::string& svg_file, const Session& session);
 
 /// Prints `summary` as the first paragraph of the text, or as the member "summary" of the document.

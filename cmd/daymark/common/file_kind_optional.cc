@@ -1,13 +1,13 @@
 // The kinds of files that belong to commands which the demo's build leaves out.
 #include "common/file_kind.h"
 
-#include "daymark/egress/record.h"
 #include "daymark/cluster/record.h"
-#include "daymark/sealing/owner_key.h"
-#include "daymark/sealing/release_log.h"
+#include "daymark/egress/record.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/record.h"
+#include "daymark/sealing/owner_key.h"
+#include "daymark/sealing/release_log.h"
 #include "daymark/sim/supernode/proof.h"
 
 namespace daymark::cli {
@@ -53,8 +53,8 @@ const FileKind* kind_of_optional_file(ByteView content) {
   if (supernode::is_proof_file(content)) return &supernode;
   if (const FileKind* const kind = kind_of_stocktake(content)) return kind;
   if (const FileKind* const kind = kind_of_sealing(content)) return kind;
-  if (outflow::is_record_file(content)) return &egress;
-  return pod::is_record_file(content) ? &pods : nullptr;
+  if (egress::is_record_file(content)) return &egress;
+  return cluster::is_record_file(content) ? &pods : nullptr;
 }
 
 }  // namespace daymark::cli

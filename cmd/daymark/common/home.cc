@@ -37,7 +37,7 @@ std::string home_folder(const std::string& asked) {
 
 std::vector<std::string> home_keys() {
   namespace key = installation::key;
-  const installation::Folder folder(home_folder());
+  const installation::Directory folder(home_folder());
   std::vector<std::string> out;
   for (const char* const party : {key::maker, key::owner, key::regulator, key::authority}) {
     std::error_code none;
@@ -76,7 +76,7 @@ Outcome<std::string> chip_id_of(const std::string& text) {
 }
 
 bool is_absent(const installation::ContextChip& chip) {
-  return agent::was_absent(installation::Folder(home_folder()).state(chip.name));
+  return agent::was_absent(installation::Directory(home_folder()).state(chip.name));
 }
 
 bool is_absent_at(const std::string& socket) {
@@ -87,7 +87,7 @@ bool is_absent_at(const std::string& socket) {
 }
 
 Outcome<std::optional<installation::Context>> home_context() {
-  const std::string file = installation::Folder(home_folder()).context();
+  const std::string file = installation::Directory(home_folder()).context();
   std::error_code none;
   if (!std::filesystem::exists(file, none)) return std::optional<installation::Context>{};
   DAYMARK_TRY(const std::string text, read_text(file, std::size_t{1} << 20U));

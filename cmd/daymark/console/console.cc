@@ -39,7 +39,7 @@ std::string environment_text(const char* name) {
 
 /// The page trades the link's credential for one of its own: a browser's history opens nothing.
 /// A machine that joined a fleet has none to give.
-Outcome<std::string> console_link(const installation::Folder& folder,
+Outcome<std::string> console_link(const installation::Directory& folder,
                                   const installation::Context& context, UnixMillis now) {
   std::string link = fmt::format("{}/#/fleet?trust={}", context.authority, context.fingerprint);
   std::error_code none;
@@ -93,7 +93,7 @@ Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session)
                                        "請執行 script/console 建置網頁主控台"}));
   }
   if (!options.save.empty()) return save_console(options.save, session);
-  const installation::Folder folder(home_folder());
+  const installation::Directory folder(home_folder());
   DAYMARK_TRY(const auto context, home_context());
   if (!context) {
     return refuse(errc::installation_none, folder.root(),
@@ -140,8 +140,9 @@ bool has_browser() {
 }
 
 /// By way of a secret file: every user of a machine can read a program's arguments.
-Outcome<void> open_console(const installation::Folder& folder, const installation::Context& context,
-                           UnixMillis now, Language language) {
+Outcome<void> open_console(const installation::Directory& folder,
+                           const installation::Context& context, UnixMillis now,
+                           Language language) {
   DAYMARK_TRY(const std::string link, console_link(folder, context, now));
   const std::string file = folder.client() + "/open-console.html";
   const std::string page = fmt::format(R"(<meta http-equiv="refresh" content="0;url={}">)", link);

@@ -19,7 +19,7 @@ namespace daymark::cli {
 
 /// Starts the user's browser on the console, signed in. Errors: those of grant_anew and
 /// write_text, errc::file_not_opened where no browser starts.
-[[nodiscard]] Outcome<void> open_console(const installation::Folder& folder,
+[[nodiscard]] Outcome<void> open_console(const installation::Directory& folder,
                                          const installation::Context& context, UnixMillis now,
                                          Language language);
 

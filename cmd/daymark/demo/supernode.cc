@@ -39,7 +39,7 @@ bool tell(const supernode::Step& step) {
   return std::fputs(line.c_str(), stdout) >= 0 && std::fflush(stdout) == 0;
 }
 
-ordered_json steps_json(const supernode::Account& account) {
+ordered_json steps_json(const supernode::ScenarioResult& account) {
   ordered_json out = ordered_json::array();
   for (const supernode::Step& step : account.steps) {
     ordered_json one;
@@ -63,7 +63,7 @@ std::string quoted(const std::string& path) {
   return out + "'";
 }
 
-Outcome<Exit> conclude(const supernode::Account& account, const std::string& folder,
+Outcome<Exit> conclude(const supernode::ScenarioResult& account, const std::string& folder,
                        const Session& session) {
   const std::string fingerprint = to_hex(account.charter);
   const auto path = [&](std::string_view name) {
@@ -136,7 +136,7 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   const auto say = [&](const supernode::Step& step) {
     if (!session.json() && !tell(step)) stop.request_stop();
   };
-  DAYMARK_TRY(const supernode::Account account, supernode::rehearse(plan, say));
+  DAYMARK_TRY(const supernode::ScenarioResult account, supernode::rehearse(plan, say));
   DAYMARK_CHECK(supernode::write_account(account, options.out));
   return conclude(account, options.out, session);
 }

@@ -143,7 +143,7 @@ Outcome<void> add_trust(const std::string& text, const std::string& from, dossie
 /// Models by serial.
 Outcome<std::map<std::string, std::string>> read_serials(const std::string& path) {
   DAYMARK_TRY(const std::string text, workbook::read_table(path, default_file_limit, ""));
-  DAYMARK_TRY(const stocktake::ShippingList list, stocktake::parse_shipping_list(text, path));
+  DAYMARK_TRY(const stocktake::InventoryList list, stocktake::parse_shipping_list(text, path));
   if (list.servers > 0) return refuse(errc::dossier_servers, path);
   if (!list.without.empty()) {
     return refuse(errc::shipping_serial, path,

@@ -1,7 +1,7 @@
-#include "firmware/attest.h"
-
-#include "firmware/image_build.h"
+// daymark firmware attest: a party says that it built an image from source itself.
 #include "common/signers.h"
+#include "firmware/image_build.h"
+#include "firmware/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

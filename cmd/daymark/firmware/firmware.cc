@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "common/commands.h"
-#include "firmware/attest.h"
 #include "firmware/chip.h"
 #include "firmware/image_build.h"
+#include "firmware/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

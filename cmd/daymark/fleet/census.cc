@@ -1,10 +1,10 @@
-#include "fleet/census.h"
-
+// daymark fleet census.
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/data_files.h"
 #include "fleet/folder.h"
 #include "fleet/records.h"
+#include "fleet/subcommands.h"
 
 #include "daymark/base/file.h"
 #include "daymark/inventory/census/census_print.h"

@@ -2,9 +2,7 @@
 // mischance.
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "fleet/census.h"
-#include "fleet/import.h"
-#include "fleet/return.h"
+#include "fleet/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -18,7 +18,7 @@ constexpr std::size_t fleet_file_max = std::size_t{1} << 30U;
 constexpr const char* census_ending = ".census";
 
 std::string fleet_folder() {
-  return installation::Folder(home_folder()).part("fleet");
+  return installation::Directory(home_folder()).part("fleet");
 }
 
 std::string lists_file() {
@@ -48,7 +48,7 @@ Outcome<void> write_fleet_lists(const std::vector<census::List>& lists) {
   return write_file(lists_file(), census::print_lists(lists), FileMode::secret);
 }
 
-Outcome<std::optional<census::KeptCensus>> read_last_census(UnixMillis at) {
+Outcome<std::optional<census::Baseline>> read_last_census(UnixMillis at) {
   std::error_code none;
   std::string newest;
   for (const auto& file : std::filesystem::directory_iterator(censuses_folder(), none)) {
@@ -56,14 +56,14 @@ Outcome<std::optional<census::KeptCensus>> read_last_census(UnixMillis at) {
     const bool is_before = name.ends_with(census_ending) && name < census_name(at);
     if (is_before && name > newest) newest = std::move(name);
   }
-  if (newest.empty()) return std::optional<census::KeptCensus>{};
+  if (newest.empty()) return std::optional<census::Baseline>{};
   const std::string path = censuses_folder() + "/" + newest;
   DAYMARK_TRY(const std::vector<Byte> file, read_file(path, fleet_file_max));
-  DAYMARK_TRY(census::KeptCensus kept, about(census::parse_kept(file), path));
+  DAYMARK_TRY(census::Baseline kept, about(census::parse_kept(file), path));
   return std::optional(std::move(kept));
 }
 
-Outcome<std::string> write_census(const census::KeptCensus& kept) {
+Outcome<std::string> write_census(const census::Baseline& kept) {
   DAYMARK_CHECK(make_folder(censuses_folder()));
   std::string path = censuses_folder() + "/" + census_name(kept.at);
   DAYMARK_CHECK(write_file(path, census::print_kept(kept), FileMode::secret));

@@ -17,8 +17,8 @@ namespace daymark::cli {
 [[nodiscard]] Outcome<void> write_fleet_lists(const std::vector<census::List>& lists);
 
 /// The newest census that was kept before `at`. Errors: those of read_file and parse_kept.
-[[nodiscard]] Outcome<std::optional<census::KeptCensus>> read_last_census(UnixMillis at);
+[[nodiscard]] Outcome<std::optional<census::Baseline>> read_last_census(UnixMillis at);
 /// Returns the file. Errors: errc::file_not_written.
-[[nodiscard]] Outcome<std::string> write_census(const census::KeptCensus& kept);
+[[nodiscard]] Outcome<std::string> write_census(const census::Baseline& kept);
 
 }  // namespace daymark::cli

@@ -1,10 +1,10 @@
-#include "fleet/import.h"
-
+// daymark fleet import.
 #include <algorithm>
 #include <filesystem>
 
-#include "fleet/folder.h"
 #include "common/home.h"
+#include "fleet/folder.h"
+#include "fleet/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -82,7 +82,7 @@ Outcome<std::vector<Byte>> bytes_of_charter(const std::string& asked) {
   return read_file(home->charter, order::charter_size_max);
 }
 
-Outcome<census::Reading> read_one_list(const std::string& path, const ImportOptions& options) {
+Outcome<census::ParsedList> read_one_list(const std::string& path, const ImportOptions& options) {
   const std::string name = std::filesystem::path(path).lexically_normal().string();
   DAYMARK_TRY(const std::vector<Byte> content, read_file(path, list_size_max));
   if (!census::is_board_return(content))
@@ -90,17 +90,17 @@ Outcome<census::Reading> read_one_list(const std::string& path, const ImportOpti
   DAYMARK_TRY(const std::vector<Byte> encoded, bytes_of_charter(options.charter));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   DAYMARK_TRY(const auto record, about(census::open_board_return(content, charter), name));
-  return census::Reading{.list = census::list_of(record, name), .passed = {}};
+  return census::ParsedList{.list = census::list_of(record, name), .passed = {}};
 }
 
-Imported describe_list(const census::Reading& reading, bool is_known) {
+Imported describe_list(const census::ParsedList& reading, bool is_known) {
   std::size_t accelerators = 0;
   std::size_t machines = 0;
   for (const census::Entry& entry : reading.list.entries) {
     accelerators += entry.is_named() ? 1 : entry.count;
     machines += entry.count == 0 ? 1 : 0;
   }
-  const census::PassedOver& passed = reading.passed;
+  const census::SkippedLines& passed = reading.passed;
   Imported out;
   out.document = {{"file", reading.list.file},     {"kind", name_of(reading.list.kind)},
                   {"accelerators", accelerators},  {"machines", machines},
@@ -136,7 +136,7 @@ Outcome<Imported> take_files(const ImportOptions& options, const Session& sessio
                              std::vector<List>& lists) {
   Imported out{.document = Json::array(), .text = {}};
   for (const std::string& path : options.files) {
-    DAYMARK_TRY(census::Reading reading, read_one_list(path, options));
+    DAYMARK_TRY(census::ParsedList reading, read_one_list(path, options));
     reading.list.taken = session.clock()->now();
     const bool is_known = std::ranges::find(lists, reading.list.file, &List::file) != lists.end();
     Imported file = describe_list(reading, is_known);

@@ -63,7 +63,7 @@ Outcome<void> find_torn_keys(const authority::AuthorityClient& client, census::C
   DAYMARK_TRY(const std::vector<Byte> encoded, client.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), client.url()));
   Pace pace;
-  for (census::HeldChip& chip : custody.chips) {
+  for (census::EnrolledChip& chip : custody.chips) {
     if (!chip.attests) continue;
     DAYMARK_TRY(const ChipId id, chip_argument(chip.id));
     const std::string path = "/chips/" + chip.id + "/ranging";

@@ -1,8 +1,8 @@
-#include "fleet/return.h"
-
+// daymark fleet return.
 #include "common/arguments.h"
 #include "common/home.h"
 #include "common/signers.h"
+#include "fleet/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -1,9 +1,9 @@
-#include "gate/approve.h"
-
+// daymark gate approve: lists of approved programs, with their libraries and signed models.
 #include <algorithm>
 #include <filesystem>
 
 #include "gate/model.h"
+#include "gate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

@@ -7,8 +7,8 @@
 #include "pod/setting.h"
 #include <fmt/format.h>
 
-#include "daymark/gate/cluster/quota_check.h"
 #include "daymark/base/errors.h"
+#include "daymark/gate/cluster/quota_check.h"
 #include "daymark/gate/levels.h"
 #include "daymark/node/installation/directory.h"
 
@@ -17,7 +17,7 @@ namespace daymark::cli {
 namespace {
 
 struct AskOptions {
-  admission::Question question;
+  gate::JobRequest question;
   std::string gate;  ///< whose worth a refusal tells
 };
 
@@ -35,7 +35,7 @@ std::string worth_of(std::string_view gate_name) {
 }
 
 Outcome<Exit> answer_question(const AskOptions& options, const Session& session) {
-  DAYMARK_TRY(const admission::Ask ask, home_ask(session));
+  DAYMARK_TRY(const gate::JobCheck ask, home_ask(session));
   const Outcome<void> asked = ask(options.question);
   if (asked) {
     session.print({{"verdict", "permitted"}, {"level", "L1"}}, "permitted");
@@ -73,40 +73,40 @@ Outcome<Exit> show_levels(const Session& session) {
 
 }  // namespace
 
-Outcome<std::vector<admission::ChipDoor>> home_chips() {
+Outcome<std::vector<gate::LocalGovernor>> home_chips() {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
     return refuse(errc::usage_wrong, "gate",
                   "Run `daymark up` first. There is no installation in " + home_folder());
   }
-  const installation::Folder folder(home_folder());
-  std::vector<admission::ChipDoor> out;
+  const installation::Directory folder(home_folder());
+  std::vector<gate::LocalGovernor> out;
   out.reserve(home->chips.size());
   for (const installation::ContextChip& chip : home->chips)
     out.push_back({chip.name, chip.governor, folder.state(chip.name)});
   return out;
 }
 
-Outcome<admission::Ask> home_ask(const Session& session) {
+Outcome<gate::JobCheck> home_ask(const Session& session) {
   DAYMARK_TRY(std::optional<PodSetting> pods, read_pod_setting());
-  Outcome<std::vector<admission::ChipDoor>> chips = home_chips();
+  Outcome<std::vector<gate::LocalGovernor>> chips = home_chips();
   // A head node governs no chips.
   const bool has_none = !chips && chips.error().error.code == errc::usage_wrong;
-  if (pods && has_none) chips = std::vector<admission::ChipDoor>();
+  if (pods && has_none) chips = std::vector<gate::LocalGovernor>();
   if (!chips) return std::unexpected(chips.error());
   return [chips = *std::move(chips), pods = std::move(pods),
           clock = std::shared_ptr<Clock>(session.clock())](
-             const admission::Question& question) -> Outcome<void> {
-    if (!pods) return admission::ask_chips(question, chips);
-    DAYMARK_TRY(const admission::PodClient client, pod_client_of(*pods));
-    const admission::RegisterOutage outage = home_outage(*clock);
-    return admission::ask_with_pods(question, chips, client, &outage);
+             const gate::JobRequest& question) -> Outcome<void> {
+    if (!pods) return gate::ask_chips(question, chips);
+    DAYMARK_TRY(const cluster::QuotaClient client, pod_client_of(*pods));
+    const cluster::OutageTracker outage = home_outage(*clock);
+    return cluster::ask_with_pods(question, chips, client, &outage);
   };
 }
 
 void add_gate_ask(CLI::App& family, Session& session) {
   auto options = std::make_shared<AskOptions>();
-  admission::Question* const question = &options->question;
+  gate::JobRequest* const question = &options->question;
   CLI::App* command =
       family.add_subcommand("ask", "Check whether this machine's GPUs would permit a job");
   command

@@ -1,21 +1,20 @@
 // daymark gate hook, gate cdi: containers with accelerators begin with a permit.
-#include "gate/container.h"
-
 #include <algorithm>
 #include <filesystem>
 
-#include "gate/ask.h"
 #include "common/home.h"
+#include "gate/ask.h"
+#include "gate/subcommands.h"
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "daymark/gate/oci/cdi_spec.h"
-#include "daymark/gate/oci/host_devices.h"
-#include "daymark/gate/admission_errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/levels.h"
+#include "daymark/gate/oci/cdi_spec.h"
+#include "daymark/gate/oci/host_devices.h"
 
 namespace daymark::cli {
 
@@ -29,17 +28,17 @@ struct HookOptions {
 
 /// The accelerators of this machine, and what the site names besides. A name that leads nowhere is
 /// an error, or told to `teller` and passed over.
-Outcome<std::vector<admission::AcceleratorFile>> machine_files(
-    const std::vector<std::string>& named, const Session* teller) {
-  std::vector<admission::AcceleratorNumber> numbers;
-  const auto add = [&](enforce::DeviceNumber device, bool is_named) {
-    const bool is_any = device.minor == enforce::any_minor;
+Outcome<std::vector<oci::AcceleratorFile>> machine_files(const std::vector<std::string>& named,
+                                                         const Session* teller) {
+  std::vector<oci::AcceleratorNumber> numbers;
+  const auto add = [&](kernel::DeviceNumber device, bool is_named) {
+    const bool is_any = device.minor == kernel::any_minor;
     numbers.push_back({{device.major, is_any ? 0 : device.minor}, is_any, is_named});
   };
-  for (const enforce::DeviceNumber device : enforce::accelerator_devices())
+  for (const kernel::DeviceNumber device : kernel::accelerator_devices())
     add(device, false);
   for (const std::string& name : named) {
-    const Outcome<enforce::DeviceNumber> device = enforce::parse_device(name);
+    const Outcome<kernel::DeviceNumber> device = kernel::parse_device(name);
     if (!device && teller == nullptr) return std::unexpected(device.error());
     if (device) {
       add(*device, true);
@@ -47,10 +46,10 @@ Outcome<std::vector<admission::AcceleratorFile>> machine_files(
       teller->log(describe(device.error(), teller->language()));
     }
   }
-  return admission::find_accelerator_files(numbers);
+  return oci::find_accelerator_files(numbers);
 }
 
-bool is_excepted(const admission::OciConfig& container, const HookOptions& options) {
+bool is_excepted(const oci::OciConfig& container, const HookOptions& options) {
   return std::ranges::any_of(container.annotations, [&](const auto& note) {
     return std::ranges::find(options.exceptions, note.first + "=" + note.second) !=
            options.exceptions.end();
@@ -61,14 +60,14 @@ bool is_excepted(const admission::OciConfig& container, const HookOptions& optio
 Outcome<std::uint32_t> count_accelerators(const HookOptions& options, const Session& session) {
   constexpr std::size_t state_max = std::size_t{1} << 20U;
   DAYMARK_TRY(const std::string said, read_text("-", state_max));
-  DAYMARK_TRY(const admission::OciState state, admission::parse_oci_state(said));
+  DAYMARK_TRY(const oci::OciState state, oci::parse_oci_state(said));
   const std::string file = state.bundle + "/config.json";
   DAYMARK_TRY(const std::string text, read_text(file));
-  DAYMARK_TRY(const admission::OciConfig container, admission::parse_oci_config(text, file));
+  DAYMARK_TRY(const oci::OciConfig container, oci::parse_oci_config(text, file));
   if (is_excepted(container, options)) return 0;
   DAYMARK_TRY(const auto files,
               machine_files(options.devices, options.strict ? nullptr : &session));
-  return admission::accelerators_in(container, files, admission::device_at);
+  return oci::accelerators_in(container, files, oci::device_at);
 }
 
 std::string accelerators(std::size_t count) {
@@ -107,7 +106,7 @@ Exit leave_unjudged(const Failure& why, std::uint32_t count, const HookOptions& 
 Outcome<void> ask_home(std::uint32_t count, const Session& session) {
   const auto chips = home_chips();
   const std::size_t governed = chips ? chips->size() : 0;
-  const Outcome<admission::Ask> ask = home_ask(session);
+  const Outcome<gate::JobCheck> ask = home_ask(session);
   if (!ask) {
     const bool is_none = ask.error().error.code == errc::usage_wrong;
     return refuse(errc::admission_ungoverned, home_folder(),
@@ -167,11 +166,11 @@ std::vector<std::string> foreign_specifications() {
   return out;
 }
 
-admission::CdiHook hook_of(const HookOptions& options) {
+oci::CdiHook hook_of(const HookOptions& options) {
   std::error_code failed;
-  admission::CdiHook out{std::filesystem::read_symlink("/proc/self/exe", failed).string(),
-                         {"daymark", "gate", "hook"},
-                         {"DAYMARK_HOME=" + home_folder()}};
+  oci::CdiHook out{std::filesystem::read_symlink("/proc/self/exe", failed).string(),
+                   {"daymark", "gate", "hook"},
+                   {"DAYMARK_HOME=" + home_folder()}};
   for (const std::string& device : options.devices)
     out.arguments.insert(out.arguments.end(), {"--device", device});
   for (const std::string& exception : options.exceptions)
@@ -183,11 +182,10 @@ admission::CdiHook hook_of(const HookOptions& options) {
 Outcome<Exit> write_cdi(const CdiOptions& options, const Session& session) {
   DAYMARK_CHECK(home_chips());
   DAYMARK_TRY(const auto files, machine_files(options.hook.devices, nullptr));
-  DAYMARK_CHECK(write_text(options.out, admission::print_cdi(files, hook_of(options.hook))));
+  DAYMARK_CHECK(write_text(options.out, oci::print_cdi(files, hook_of(options.hook))));
   std::vector<std::string> devices;
-  for (const admission::AcceleratorFile& file : files) {
-    if (!file.shared)
-      devices.push_back(fmt::format("{}={}", admission::cdi_kind, admission::cdi_name(file)));
+  for (const oci::AcceleratorFile& file : files) {
+    if (!file.shared) devices.push_back(fmt::format("{}={}", oci::cdi_kind, oci::cdi_name(file)));
   }
   const std::vector<std::string> beside = foreign_specifications();
   std::string text = options.out + ": " + accelerators(devices.size());
@@ -199,7 +197,7 @@ Outcome<Exit> write_cdi(const CdiOptions& options, const Session& session) {
     text += fmt::format(
         "\n{} is unchanged and provides the driver's libraries. To request a permit when you use "
         "its devices, add --device {}={}",
-        file, admission::cdi_kind, admission::cdi_permit);
+        file, oci::cdi_kind, oci::cdi_permit);
   }
   session.print({{"file", options.out}, {"devices", devices}, {"beside", beside}}, text);
   return Exit::success;

@@ -1,25 +1,25 @@
-#include "gate/enforce.h"
-
+// daymark gate enforce: accelerators open to permitted jobs alone.
 #include <algorithm>
 #include <filesystem>
 
+#include "common/home.h"
 #include "gate/ask.h"
 #include "gate/enforce_show.h"
-#include "common/home.h"
+#include "gate/subcommands.h"
 #include "pod/site.h"
 
 #include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"
+#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/kernel_gate.h"
-#include "daymark/net/signals.h"
 #include "daymark/gate/permits/enforcement_loop.h"
 #include "daymark/gate/permits/errors.h"
+#include "daymark/net/signals.h"
 
 namespace daymark::cli {
 
@@ -46,62 +46,62 @@ constexpr std::array usual_slices{"system.slice", "user.slice", "machine.slice",
 Outcome<std::vector<std::string>> slices_of(const EnforceOptions& options) {
   std::vector<std::string> out;
   for (const std::string& name : options.slices) {
-    DAYMARK_TRY(out.emplace_back(), enforce::find_group(name));
+    DAYMARK_TRY(out.emplace_back(), kernel::find_group(name));
   }
   if (!out.empty()) return out;
   for (const char* const name : usual_slices)
-    if (Outcome<std::string> found = enforce::find_group(name)) out.push_back(*std::move(found));
+    if (Outcome<std::string> found = kernel::find_group(name)) out.push_back(*std::move(found));
   if (out.empty()) return refuse(errc::permits_slices, egress::find_group_root());
   return out;
 }
 
 /// The installation may have none; a file that somebody names is there.
-Outcome<permits::GateSettings> settings_of(const EnforceOptions& options,
-                                           const installation::Folder& folder) {
+Outcome<permits::PermitSettings> settings_of(const EnforceOptions& options,
+                                             const installation::Directory& folder) {
   if (options.settings.empty()) return permits::read_gate_settings(folder.gate_settings());
   DAYMARK_TRY(const std::string text, read_text(options.settings));
   return permits::parse_gate_settings(text, options.settings);
 }
 
 /// Those that are named, or all accelerators.
-Outcome<std::vector<enforce::DeviceNumber>> guarded_devices(const EnforceOptions& options) {
-  if (options.devices.empty()) return enforce::accelerator_devices();
-  std::vector<enforce::DeviceNumber> out;
+Outcome<std::vector<kernel::DeviceNumber>> guarded_devices(const EnforceOptions& options) {
+  if (options.devices.empty()) return kernel::accelerator_devices();
+  std::vector<kernel::DeviceNumber> out;
   for (const std::string& name : options.devices) {
-    DAYMARK_TRY(out.emplace_back(), enforce::parse_device(name));
+    DAYMARK_TRY(out.emplace_back(), kernel::parse_device(name));
   }
   return out;
 }
 
-std::vector<permits::ChipDoor> doors_of(const std::vector<admission::ChipDoor>& chips) {
-  std::vector<permits::ChipDoor> out;
+std::vector<permits::GovernorConnection> doors_of(const std::vector<gate::LocalGovernor>& chips) {
+  std::vector<permits::GovernorConnection> out;
   out.reserve(chips.size());
-  for (const admission::ChipDoor& chip : chips) {
+  for (const gate::LocalGovernor& chip : chips) {
     out.push_back({chip.name, agent::socket_transport(chip.socket, governor_patience),
-                   admission::observed_last(chip.state_file),
+                   gate::observed_last(chip.state_file),
                    [file = chip.state_file] { return agent::was_absent(file); }});
   }
   return out;
 }
 
-Outcome<enforce::GateSettings> kernel_settings(const EnforceOptions& options,
-                                               const std::vector<permits::ChipDoor>& chips) {
-  enforce::GateSettings out;
+Outcome<kernel::GateSettings> kernel_settings(
+    const EnforceOptions& options, const std::vector<permits::GovernorConnection>& chips) {
+  kernel::GateSettings out;
   DAYMARK_TRY(out.devices, guarded_devices(options));
-  out.starts_open = std::ranges::all_of(chips, &permits::ChipDoor::observed_last);
+  out.starts_open = std::ranges::all_of(chips, &permits::GovernorConnection::observed_last);
   return out;
 }
 
-void tell_journal(const permits::GateNote& note) {
-  using enum permits::GateEvent;
+void tell_journal(const permits::PermitLogEntry& note) {
+  using enum permits::PermitEvent;
   const bool is_worse = note.event == refused || note.event == ended || note.event == frozen ||
                         note.event == killed || note.event == trouble;
   write_log(is_worse ? LogLevel::warning : LogLevel::info, "gate", permits::to_words(note));
 }
 
 /// What took the gate off, or a driver that was loaded since, has it for seconds.
-Outcome<void> hold_gate(enforce::KernelGate& gate, const EnforceOptions& options) {
-  if (options.devices.empty()) DAYMARK_CHECK(gate.guard(enforce::accelerator_devices()));
+Outcome<void> hold_gate(kernel::KernelGate& gate, const EnforceOptions& options) {
+  if (options.devices.empty()) DAYMARK_CHECK(gate.guard(kernel::accelerator_devices()));
   DAYMARK_TRY(const std::size_t again, gate.hold());
   if (again > 0) {
     write_log(LogLevel::warning, "gate",
@@ -113,17 +113,17 @@ Outcome<void> hold_gate(enforce::KernelGate& gate, const EnforceOptions& options
 Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
   // At boot, before the service that makes an installation ran, there may be none.
   const auto chips = home_chips();
-  DAYMARK_TRY(
-      const enforce::GateSettings how,
-      kernel_settings(options, chips ? doors_of(*chips) : std::vector<permits::ChipDoor>{}));
-  DAYMARK_CHECK(enforce::pin_gate(how));
+  DAYMARK_TRY(const kernel::GateSettings how,
+              kernel_settings(
+                  options, chips ? doors_of(*chips) : std::vector<permits::GovernorConnection>{}));
+  DAYMARK_CHECK(kernel::pin_gate(how));
   session.print({{"pinned", how.pins + "/program"}}, "pinned: " + how.pins + "/program");
   return Exit::success;
 }
 
 Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session) {
-  const installation::Folder folder(home_folder());
-  DAYMARK_TRY(const std::vector<admission::ChipDoor> chips, home_chips());
+  const installation::Directory folder(home_folder());
+  DAYMARK_TRY(const std::vector<gate::LocalGovernor> chips, home_chips());
   permits::EnforcingOptions how;
   how.folder = folder;
   DAYMARK_TRY(how.settings, settings_of(options, folder));
@@ -135,14 +135,14 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   const net::StopSignals signals([&] { ending.request_stop(); });
   permits::EnforcingPeers peers;
   peers.chips = doors_of(chips);
-  DAYMARK_TRY(enforce::GateSettings kernel, kernel_settings(options, peers.chips));
+  DAYMARK_TRY(kernel::GateSettings kernel, kernel_settings(options, peers.chips));
   kernel.groups = how.slices;
-  for (const enforce::DeviceNumber device : kernel.devices) {
-    const bool is_any = device.minor == enforce::any_minor;
+  for (const kernel::DeviceNumber device : kernel.devices) {
+    const bool is_any = device.minor == kernel::any_minor;
     how.guarded.push_back({{device.major, is_any ? 0 : device.minor}, is_any});
   }
-  DAYMARK_TRY(const std::unique_ptr<enforce::KernelGate> gate, enforce::KernelGate::open(kernel));
-  permits::MachineWork work;
+  DAYMARK_TRY(const std::unique_ptr<kernel::KernelGate> gate, kernel::KernelGate::open(kernel));
+  permits::CgroupJobControl work;
   const std::unique_ptr<Clock> clock = session.clock();
   crypto::SystemRandom random;
   peers.gate = gate.get();

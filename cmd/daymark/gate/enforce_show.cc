@@ -8,8 +8,8 @@
 
 #include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/gate/permits/state_directory.h"
@@ -21,34 +21,34 @@ namespace {
 
 using nlohmann::ordered_json;
 using permits::EndingStage;
-using permits::KeptJob;
+using permits::JobRecord;
 
 /// "/system.slice/ssh.service"; the number of a group that is gone.
-std::string path_of(enforce::GroupId group) {
-  const Outcome<std::string> folder = enforce::folder_of_group(group);
+std::string path_of(kernel::GroupId group) {
+  const Outcome<std::string> folder = kernel::folder_of_group(group);
   if (!folder) return std::to_string(group.value);
   return folder->substr(egress::find_group_root().size());
 }
 
 /// For people, who don't count milliseconds.
-std::string end_of(const KeptJob& job) {
+std::string end_of(const JobRecord& job) {
   return to_rfc3339({job.until.value - job.until.value % 1000});
 }
 
-std::string_view state_of(const KeptJob& job, UnixMillis now) {
+std::string_view state_of(const JobRecord& job, UnixMillis now) {
   if (job.stage == EndingStage::frozen) return "frozen";
   if (job.until > now) return "permitted";
   return job.until.value == 0 ? "refused" : "ended";
 }
 
-ordered_json job_json(const KeptJob& job, UnixMillis now, const Session& session) {
+ordered_json job_json(const JobRecord& job, UnixMillis now, const Session& session) {
   ordered_json out{{"job", job.name}, {"state", state_of(job, now)}, {"chips", job.chips}};
   if (job.until.value != 0) out["until"] = end_of(job);
   if (job.reason != Errc{}) out["reason"] = error_json(job.reason, session.language());
   return out;
 }
 
-std::string job_text(const KeptJob& job, UnixMillis now, const Session& session) {
+std::string job_text(const JobRecord& job, UnixMillis now, const Session& session) {
   std::string out = fmt::format("  {}: {}", job.name, state_of(job, now));
   if (!job.chips.empty()) out += fmt::format(" on {}", fmt::join(job.chips, ", "));
   if (job.until > now) out += fmt::format(" until {}", end_of(job));
@@ -57,22 +57,22 @@ std::string job_text(const KeptJob& job, UnixMillis now, const Session& session)
 }
 
 struct GateFacts {
-  enforce::GateView gate;
+  kernel::GateSnapshot gate;
   permits::GateState state;
   UnixMillis now;
 };
 
 ordered_json facts_json(const GateFacts& facts, const Session& session) {
   ordered_json devices = ordered_json::array();
-  for (const enforce::DeviceNumber device : facts.gate.devices)
-    devices.push_back(enforce::to_text(device));
+  for (const kernel::DeviceNumber device : facts.gate.devices)
+    devices.push_back(kernel::to_text(device));
   ordered_json permits = ordered_json::array();
-  for (const enforce::Permit& permit : facts.gate.permits) {
+  for (const kernel::Permit& permit : facts.gate.permits) {
     permits.push_back({{"group", path_of(permit.group)},
                        {"left_s", static_cast<double>(permit.left.value) / 1000}});
   }
   ordered_json jobs = ordered_json::array();
-  for (const KeptJob& job : facts.state.jobs)
+  for (const JobRecord& job : facts.state.jobs)
     jobs.push_back(job_json(job, facts.now, session));
   return {{"gate", facts.gate.is_open_to_all ? "open" : "closed"},
           {"groups", facts.gate.groups},
@@ -86,32 +86,32 @@ std::string facts_text(const GateFacts& facts, const Session& session) {
                                               : "closed: only jobs with a permit can open GPUs\n";
   std::vector<std::string> devices;
   devices.reserve(facts.gate.devices.size());
-  for (const enforce::DeviceNumber device : facts.gate.devices)
-    devices.push_back(enforce::to_text(device));
+  for (const kernel::DeviceNumber device : facts.gate.devices)
+    devices.push_back(kernel::to_text(device));
   out += fmt::format("devices: {}\n", fmt::join(devices, ", "));
   const std::vector<std::string>& groups = facts.gate.groups;
   out += fmt::format("cgroups: {}\n",
                      groups.empty() ? "none yet" : fmt::format("{}", fmt::join(groups, ", ")));
   if (!facts.gate.permits.empty()) out += "permits:\n";
-  for (const enforce::Permit& permit : facts.gate.permits)
+  for (const kernel::Permit& permit : facts.gate.permits)
     out += fmt::format("  {}: {} left\n", path_of(permit.group), to_words(permit.left));
   if (!facts.state.jobs.empty()) out += "jobs:\n";
-  for (const KeptJob& job : facts.state.jobs)
+  for (const JobRecord& job : facts.state.jobs)
     out += job_text(job, facts.now, session);
   out.pop_back();
   return out;
 }
 
 /// What stood still for want of a permit.
-void thaw_jobs(const std::vector<std::string>& slices, const installation::Folder& folder) {
+void thaw_jobs(const std::vector<std::string>& slices, const installation::Directory& folder) {
   const auto state = permits::read_gate_state(folder);
   if (!state) return;
   const auto settings = permits::read_gate_settings(folder.gate_settings());
-  permits::JobGroups groups(egress::find_group_root(), slices,
-                            settings.value_or(permits::GateSettings{}));
-  permits::MachineWork work;
+  permits::JobCgroupScanner groups(egress::find_group_root(), slices,
+                                   settings.value_or(permits::PermitSettings{}));
+  permits::CgroupJobControl work;
   for (const permits::FoundJob& job : groups.look()) {
-    const auto kept = std::ranges::find(state->jobs, job.name, &KeptJob::name);
+    const auto kept = std::ranges::find(state->jobs, job.name, &JobRecord::name);
     const bool stands = kept != state->jobs.end() && kept->stage == EndingStage::frozen;
     if (stands) (void)work.thaw(job);
   }
@@ -120,23 +120,23 @@ void thaw_jobs(const std::vector<std::string>& slices, const installation::Folde
 }  // namespace
 
 Outcome<Exit> show_gate(const std::vector<std::string>& slices, const Session& session) {
-  Outcome<enforce::GateView> gate = enforce::view_gate({.groups = slices});
+  Outcome<kernel::GateSnapshot> gate = kernel::view_gate({.groups = slices});
   if (!gate && gate.error().error.code == errc::enforce_no_gate) {
     session.print({{"gate", "none"}},
                   std::string(sentence(errc::enforce_no_gate, session.language())));
     return Exit::negative;
   }
   if (!gate) return std::unexpected(gate.error());
-  const GateFacts facts{
-      *std::move(gate),
-      permits::read_gate_state(installation::Folder(home_folder())).value_or(permits::GateState{}),
-      session.clock()->now()};
+  const GateFacts facts{*std::move(gate),
+                        permits::read_gate_state(installation::Directory(home_folder()))
+                            .value_or(permits::GateState{}),
+                        session.clock()->now()};
   session.print(facts_json(facts, session), facts_text(facts, session));
   return Exit::success;
 }
 
 Outcome<Exit> remove_gate(const std::vector<std::string>& slices, const Session& session) {
-  const installation::Folder folder(home_folder());
+  const installation::Directory folder(home_folder());
   std::error_code none;
   std::optional<tlog::FolderLock> lock;
   if (std::filesystem::exists(folder.gate(), none)) {
@@ -144,7 +144,7 @@ Outcome<Exit> remove_gate(const std::vector<std::string>& slices, const Session&
     if (!taken) return refuse(errc::permits_running, folder.gate());
     lock = *std::move(taken);
   }
-  DAYMARK_TRY(const std::vector<std::string> groups, enforce::remove_gate({.groups = slices}));
+  DAYMARK_TRY(const std::vector<std::string> groups, kernel::remove_gate({.groups = slices}));
   thaw_jobs(groups, folder);
   session.print({{"gate", "none"}, {"taken_off", groups}},
                 groups.empty() ? "the gate is off; it was not attached to any cgroup"

@@ -1,12 +1,7 @@
 // daymark gate: programs under the chip's permits, and what else asks before work starts.
 #include "common/commands.h"
-#include "gate/approve.h"
 #include "gate/ask.h"
-#include "gate/container.h"
-#include "gate/enforce.h"
-#include "gate/holders.h"
-#include "gate/run.h"
-#include "gate/webhook.h"
+#include "gate/subcommands.h"
 
 namespace daymark::cli {
 

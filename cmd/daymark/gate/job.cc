@@ -7,10 +7,10 @@
 
 namespace daymark::cli {
 
-std::optional<permits::KeptJob> own_job() {
+std::optional<permits::JobRecord> own_job() {
   constexpr std::size_t groups_max = 65'536;
   const auto groups = read_text("/proc/self/cgroup", groups_max);
-  const auto state = permits::read_gate_state(installation::Folder(home_folder()));
+  const auto state = permits::read_gate_state(installation::Directory(home_folder()));
   return groups && state ? permits::job_around(*state, *groups) : std::nullopt;
 }
 

@@ -8,6 +8,6 @@
 namespace daymark::cli {
 
 /// Empty where no device gate runs, or where this process is in none of its jobs.
-[[nodiscard]] std::optional<permits::KeptJob> own_job();
+[[nodiscard]] std::optional<permits::JobRecord> own_job();
 
 }  // namespace daymark::cli

@@ -1,14 +1,14 @@
-#include "gate/run.h"
-
+// daymark gate run: a program under the chip's permits, alone or with a signed model.
 #include <algorithm>
 #include <atomic>
 #include <fstream>
 
+#include "common/governor_access.h"
+#include "common/home.h"
 #include "gate/job.h"
 #include "gate/mapped.h"
 #include "gate/model.h"
-#include "common/governor_access.h"
-#include "common/home.h"
+#include "gate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/transport.h"
@@ -61,7 +61,7 @@ gate::GateKind gate_kind(const RunOptions& options) {
 /// The chips that may take the work: the one that is named, those of the job, else each of the
 /// installation's.
 Outcome<std::vector<std::string>> sockets_for(const GovernorAccess& access,
-                                              const std::optional<permits::KeptJob>& job) {
+                                              const std::optional<permits::JobRecord>& job) {
   std::vector<std::string> out;
   const bool has_chips = job && !job->chips.empty();
   if (access.socket.empty() && access.chip.empty()) {
@@ -166,7 +166,7 @@ Exit print_refusal(const Failure& why, const RunOptions& options, const Session&
 
 Outcome<Exit> run(RunOptions options, const Session& session) {
   options.gate.more_programs_files = options.programs;
-  const std::optional<permits::KeptJob> job = own_job();
+  const std::optional<permits::JobRecord> job = own_job();
   if (job) options.gate.job = job->id;
   DAYMARK_TRY(std::vector<std::string> sockets, sockets_for(options.governor, job));
   if (const Outcome<void> kept = keep_answering(sockets, options.gate.world_size); !kept) {

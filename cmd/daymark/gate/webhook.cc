@@ -1,21 +1,21 @@
 // daymark gate webhook, gate kueue: what a Kubernetes cluster may take in.
-#include "gate/webhook.h"
+#include "daymark/gate/kubernetes/webhook.h"
 
 #include <cstdlib>
 #include <filesystem>
 
 #include "gate/ask.h"
+#include "gate/subcommands.h"
 #include <fmt/format.h>
 
-#include "daymark/gate/admission_errors.h"
-#include "daymark/gate/kubernetes/kueue_controller.h"
-#include "daymark/gate/kubernetes/observe_only_check.h"
-#include "daymark/gate/kubernetes/webhook.h"
-#include "daymark/gate/kubernetes/webhook_settings.h"
 #include "daymark/base/base64.h"
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/kueue_controller.h"
+#include "daymark/gate/kubernetes/observe_only_check.h"
+#include "daymark/gate/kubernetes/webhook_settings.h"
 #include "daymark/net/endpoint.h"
 #include "daymark/net/http_client.h"
 #include "daymark/net/signals.h"
@@ -30,34 +30,34 @@ struct WebhookOptions {
   net::TlsIdentity tls;
   std::string settings;
   std::vector<std::string> made;  ///< folder and name of --self-signed
-  admission::ClusterAccess cluster;
+  kubernetes::ApiAccess cluster;
 };
 
 struct KueueCommand {
   std::string check = "daymark";
   std::string settings;
-  admission::ClusterAccess cluster;
+  kubernetes::ApiAccess cluster;
 };
 
-Outcome<admission::WebhookSettings> settings_in(const std::string& file) {
+Outcome<kubernetes::WebhookSettings> settings_in(const std::string& file) {
   constexpr std::size_t settings_size_max = std::size_t{1} << 20U;
-  if (file.empty()) return admission::WebhookSettings();
+  if (file.empty()) return kubernetes::WebhookSettings();
   DAYMARK_TRY(const std::string text, read_text(file, settings_size_max));
-  return admission::parse_webhook_settings(text, file);
+  return kubernetes::parse_webhook_settings(text, file);
 }
 
 /// Warnings need chips of this machine; refusals may come from elsewhere.
-admission::Ask home_foresight() {
-  Outcome<std::vector<admission::ChipDoor>> chips = home_chips();
+gate::JobCheck home_foresight() {
+  Outcome<std::vector<gate::LocalGovernor>> chips = home_chips();
   if (!chips) return {};
-  return [chips = *std::move(chips)](const admission::Question& question) {
-    return admission::foresee_chips(question, chips);
+  return [chips = *std::move(chips)](const gate::JobRequest& question) {
+    return kubernetes::foresee_chips(question, chips);
   };
 }
 
 /// As every pod finds the API server, where nothing else was said.
-Outcome<admission::ClusterAccess> cluster_of(admission::ClusterAccess access) {
-  const std::string folder = admission::service_account_folder;
+Outcome<kubernetes::ApiAccess> cluster_of(kubernetes::ApiAccess access) {
+  const std::string folder = kubernetes::service_account_folder;
   if (!access.url.empty()) return access;
   // NOLINTBEGIN(concurrency-mt-unsafe): nobody sets them
   const char* const host = std::getenv("KUBERNETES_SERVICE_HOST");
@@ -75,11 +75,11 @@ Outcome<admission::ClusterAccess> cluster_of(admission::ClusterAccess access) {
 }
 
 /// Outside a cluster there is nobody to fetch from, unless somebody named it.
-decltype(admission::ReviewRules::fetch) cluster_fetch(const admission::ClusterAccess& named) {
-  Outcome<admission::ClusterAccess> access = cluster_of(named);
+decltype(kubernetes::ReviewRules::fetch) cluster_fetch(const kubernetes::ApiAccess& named) {
+  Outcome<kubernetes::ApiAccess> access = cluster_of(named);
   if (!access) return {};
   access->patience = seconds(3);  // Who asks waits for five.
-  return [calls = admission::cluster_calls(*access, {}),
+  return [calls = kubernetes::cluster_calls(*access, {}),
           url = access->url](const std::string& path) -> Outcome<std::string> {
     DAYMARK_TRY(net::HttpResponse answer, calls.get(path));
     return net::body_of(std::move(answer), url + path);
@@ -113,7 +113,7 @@ Outcome<net::HttpServerOptions> listening_at(const WebhookOptions& options) {
   out.port = endpoint.port;
   out.allow_public = true;  // It was named.
   out.tls = options.tls;
-  out.body_max = admission::review_size_max;
+  out.body_max = kubernetes::review_size_max;
   out.threads = 4;
   // An API server keeps idle connections for 90 s (apimachinery, util/net/http.go): where this side
   // closed them first, a review could be lost.
@@ -129,9 +129,9 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
                   "The Kubernetes API server requires TLS. Specify --tls-certificate and "
                   "--tls-key. You can create both files with --self-signed.");
   }
-  DAYMARK_TRY(admission::WebhookSettings settings, settings_in(options.settings));
-  admission::ReviewRules rules;
-  rules.names = admission::AcceleratorNames(std::move(settings.names));
+  DAYMARK_TRY(kubernetes::WebhookSettings settings, settings_in(options.settings));
+  kubernetes::ReviewRules rules;
+  rules.names = kubernetes::AcceleratorNames(std::move(settings.names));
   rules.exempt = std::move(settings.exempt);
   DAYMARK_TRY(rules.ask, home_ask(session));
   rules.foresee = home_foresight();
@@ -139,7 +139,7 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   rules.language = session.language();
   DAYMARK_TRY(const net::HttpServerOptions how, listening_at(options));
   DAYMARK_TRY(net::HttpServer server,
-              net::HttpServer::listen(how, admission::webhook_handler(std::move(rules))));
+              net::HttpServer::listen(how, kubernetes::webhook_handler(std::move(rules))));
   const net::StopSignals signals([&] { server.stop(); });
   session.log("serving admission reviews at " + server.url() + "/admit");
   server.run();
@@ -147,21 +147,21 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
 }
 
 Outcome<Exit> answer_kueue(const KueueCommand& options, const Session& session) {
-  DAYMARK_TRY(const admission::ClusterAccess cluster, cluster_of(options.cluster));
-  DAYMARK_TRY(admission::WebhookSettings settings, settings_in(options.settings));
-  admission::KueueOptions how;
+  DAYMARK_TRY(const kubernetes::ApiAccess cluster, cluster_of(options.cluster));
+  DAYMARK_TRY(kubernetes::WebhookSettings settings, settings_in(options.settings));
+  kubernetes::KueueOptions how;
   how.check = options.check;
-  how.names = admission::AcceleratorNames(std::move(settings.names));
+  how.names = kubernetes::AcceleratorNames(std::move(settings.names));
   how.exempt = std::move(settings.exempt);
   how.language = session.language();
   DAYMARK_TRY(how.ask, home_ask(session));
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   const std::unique_ptr<Clock> clock = session.clock();
-  admission::KueueController controller(
-      std::move(how), admission::cluster_calls(cluster, ending.get_token()), *clock);
+  kubernetes::KueueController controller(
+      std::move(how), kubernetes::cluster_calls(cluster, ending.get_token()), *clock);
   session.log("handling the admission check " + options.check + " at " + cluster.url);
-  admission::run_kueue(controller, ending.get_token());
+  kubernetes::run_kueue(controller, ending.get_token());
   return Exit::success;
 }
 
@@ -170,7 +170,7 @@ void add_settings_option(CLI::App& command, std::string& file) {
                      "JSON file that lists additional GPU resource names and exempt namespaces");
 }
 
-void add_cluster_options(CLI::App& command, admission::ClusterAccess& cluster) {
+void add_cluster_options(CLI::App& command, kubernetes::ApiAccess& cluster) {
   command.add_option(
       "--api-server", cluster.url,
       "URL of the Kubernetes API server, as https://HOST:PORT (default: the in-cluster address)");

@@ -6,8 +6,8 @@
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/home.h"
-#include "host/show.h"
 #include "host/stocktake.h"
+#include "host/subcommands.h"
 #include "up/settings.h"
 
 #include "daymark/authority/grant_folder.h"
@@ -15,10 +15,10 @@
 #include "daymark/crypto/random.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/vendors.h"
-#include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/setup.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/exporter_driver.h"
+#include "daymark/node/installation/errors.h"
+#include "daymark/node/installation/setup.h"
 #include "daymark/node/job_notes.h"
 #include "daymark/node/service.h"
 
@@ -37,7 +37,7 @@ struct HostRunOptions {
   HostStocktakeOptions stocktake;
 };
 
-Outcome<authority::AuthorityClient> authority_of(const installation::Folder& folder,
+Outcome<authority::AuthorityClient> authority_of(const installation::Directory& folder,
                                                  const installation::Settings& settings) {
   net::HttpAccess access;
   access.trust.pin = settings.authority_pin();
@@ -78,7 +78,7 @@ Outcome<usage::AccountOptions> account_of(const installation::GovernedChip& chip
 }
 
 Outcome<node::ServiceOptions> service_options(const HostRunOptions& options,
-                                              const installation::Folder& folder,
+                                              const installation::Directory& folder,
                                               const installation::Settings& settings) {
   node::ServiceOptions out;
   out.folder = folder.root();
@@ -98,7 +98,7 @@ Outcome<node::ServiceOptions> service_options(const HostRunOptions& options,
 }
 
 Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
-  const installation::Folder folder(home_folder(options.folder));
+  const installation::Directory folder(home_folder(options.folder));
   std::error_code none;
   if (!std::filesystem::exists(folder.settings(), none)) {
     return refuse(errc::installation_none, folder.root(),

@@ -1,7 +1,7 @@
-#include "host/show.h"
-
+// daymark host show: the accelerators of this machine, as their drivers describe them.
 #include <map>
 
+#include "host/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

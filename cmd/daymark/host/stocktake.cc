@@ -4,10 +4,10 @@
 #include <condition_variable>
 #include <mutex>
 
-#include "daymark/base/log.h"
 #include "daymark/audit/inspection/challenge_watcher.h"
 #include "daymark/audit/inspection/errors.h"
 #include "daymark/audit/inspection/host_answer.h"
+#include "daymark/base/log.h"
 #include "daymark/os/supervisor/process.h"
 
 namespace daymark::cli {
@@ -54,7 +54,7 @@ void answer_until(const std::stop_token& stop, const HostStocktakeOptions& optio
   const auto answer = [&](const inspection::AnswerTask& task) {
     return run_answer(command_for(task, options, session.clock_file()), stop);
   };
-  inspection::ChallengeFolder folder(
+  inspection::ChallengeWatcher folder(
       options.folder, inspection::host_name(),
       [](const std::string& line) { write_log(LogLevel::info, "stocktake", line); });
   do {

@@ -1,11 +1,11 @@
 // daymark locate evaluate: what a matrix of delays proves about its own nodes.
-#include "locate/evaluate.h"
+#include "daymark/locate/evaluate.h"
 
 #include "common/data_files.h"
+#include "locate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/geo/borders.h"
-#include "daymark/locate/evaluate.h"
 #include "daymark/locate/suspects.h"
 
 namespace daymark::cli {

@@ -4,9 +4,7 @@
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/data_files.h"
-#include "locate/evaluate.h"
-#include "locate/mesh.h"
-#include "locate/reach.h"
+#include "locate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

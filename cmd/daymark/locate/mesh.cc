@@ -1,6 +1,5 @@
 // daymark locate mesh: whether beacons can be where the charter says that they are.
-#include "locate/mesh.h"
-
+#include "locate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

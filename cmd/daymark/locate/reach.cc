@@ -1,9 +1,9 @@
 // daymark locate reach: what a delay from one place proves by itself.
-#include "locate/reach.h"
+#include "daymark/locate/reach.h"
 
 #include "common/data_files.h"
+#include "locate/subcommands.h"
 
-#include "daymark/locate/reach.h"
 #include "daymark/workbook/table_file.h"
 
 namespace daymark::cli {

@@ -1,10 +1,9 @@
 // daymark log bench: durable appends beside their limit, and from an entry to its proof.
-#include "log/bench.h"
-
 #include <algorithm>
 #include <cmath>
 
 #include "common/arguments.h"
+#include "log/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/crypto/key_file.h"

@@ -3,8 +3,7 @@
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
-#include "log/bench.h"
-#include "log/monitor.h"
+#include "log/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -1,8 +1,7 @@
 // daymark log monitor: follows a log and raises alarms.
-#include "log/monitor.h"
-
 #include "common/arguments.h"
 #include "common/stop_flag.h"
+#include "log/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

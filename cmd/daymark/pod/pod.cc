@@ -6,27 +6,25 @@
 #include "common/commands.h"
 #include "gate/ask.h"
 #include "pod/chips.h"
-#include "pod/ranks.h"
-#include "pod/record.h"
-#include "pod/serve.h"
 #include "pod/setting.h"
+#include "pod/subcommands.h"
 #include <fmt/format.h>
 
+#include "daymark/cluster/errors.h"
 #include "daymark/gate/cluster/host_allocation.h"
 #include "daymark/gate/levels.h"
-#include "daymark/cluster/errors.h"
 
 namespace daymark::cli {
 
 namespace {
 
 struct PodOptions {
-  admission::PodWish wish;
+  cluster::AllocationRequest wish;
   std::optional<std::uint32_t> here;
   std::string life = "24h";
 };
 
-nlohmann::ordered_json place_json(const std::string& job, const admission::PodPlace& place) {
+nlohmann::ordered_json place_json(const std::string& job, const cluster::Allocation& place) {
   return {{"verdict", "open"},
           {"job", job},
           {"pod", to_hex(place.job.view())},
@@ -56,18 +54,18 @@ Outcome<Exit> refuse_pod(const Failure& why, const Session& session) {
 }
 
 Outcome<void> check_job(const std::string& job) {
-  if (pod::is_job_name(job)) return {};
+  if (cluster::is_job_name(job)) return {};
   return refuse(errc::usage_wrong, "--job",
                 "A job name must be 1 to 200 bytes long and contain no control characters, for "
                 "example slurm:12.");
 }
 
 /// PROTOCOL §12.5: a register that does not answer has not said no.
-Outcome<Exit> open_without_register(const admission::Question& question, const Failure& silence,
+Outcome<Exit> open_without_register(const gate::JobRequest& question, const Failure& silence,
                                     const Session& session) {
   DAYMARK_TRY(const std::optional<PodSetting> named, read_pod_setting());
   if (!named) return std::unexpected(silence);
-  DAYMARK_TRY(const admission::Ask ask, home_ask(session));
+  DAYMARK_TRY(const gate::JobCheck ask, home_ask(session));
   if (const Outcome<void> asked = ask(question); !asked) return refuse_pod(asked.error(), session);
   session.print(
       {{"verdict", "permitted"}, {"job", question.job}, {"chips", question.chips}, {"level", "L1"}},
@@ -81,21 +79,21 @@ Outcome<Exit> open_without_register(const admission::Question& question, const F
 Outcome<Exit> open_pod(PodOptions options, const Session& session) {
   DAYMARK_CHECK(check_job(options.wish.job));
   DAYMARK_TRY(options.wish.life, duration_argument("--for", options.life));
-  DAYMARK_TRY(const admission::PodClient pods, home_pods());
+  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
   DAYMARK_TRY(const HostChips chips, HostChips::open());
   const auto there = static_cast<std::uint32_t>(chips.list().size());
   const std::uint32_t here = options.here.value_or(std::min(there, options.wish.chips));
-  const auto opened = admission::open_with_chips(pods, options.wish, here, chips.list());
+  const auto opened = cluster::open_with_chips(pods, options.wish, here, chips.list());
   if (!opened && opened.error().error.code == errc::pod_silent) {
-    const admission::Question question{.job = options.wish.job,
-                                       .chips = options.wish.chips,
-                                       .chips_here = here,
-                                       .may_share = true};
+    const gate::JobRequest question{.job = options.wish.job,
+                                    .chips = options.wish.chips,
+                                    .chips_here = here,
+                                    .may_share = true};
     return open_without_register(question, opened.error(), session);
   }
   if (!opened) return refuse_pod(opened.error(), session);
   home_outage(*session.clock()).end();
-  const admission::PodPlace& place = opened->place;
+  const cluster::Allocation& place = opened->place;
   auto json = place_json(options.wish.job, place);
   json["signed_by"] = opened->signers;
   session.print(json, fmt::format("{} has an allocation of {} GPUs until {}; {} GPUs are now in "
@@ -107,15 +105,15 @@ Outcome<Exit> open_pod(PodOptions options, const Session& session) {
 
 Outcome<Exit> renew_pod(const std::string& job, const std::string& life, const Session& session) {
   DAYMARK_TRY(const Millis span, duration_argument("--for", life));
-  DAYMARK_TRY(const admission::PodClient pods, home_pods());
-  DAYMARK_TRY(const admission::PodPlace place, pods.renew(job, span));
+  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
+  DAYMARK_TRY(const cluster::Allocation place, pods.renew(job, span));
   session.print(place_json(job, place),
                 fmt::format("{} keeps its allocation until {}", job, to_rfc3339(place.until)));
   return Exit::success;
 }
 
 Outcome<Exit> close_pod(const std::string& job, const Session& session) {
-  DAYMARK_TRY(const admission::PodClient pods, home_pods());
+  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
   const Outcome<void> closed = pods.close(job);
   // Each host of a job may close it, also after another one with its credential has.
   const bool is_closed = closed || closed.error().error.code == errc::pod_unknown;
@@ -125,7 +123,7 @@ Outcome<Exit> close_pod(const std::string& job, const Session& session) {
   return Exit::success;
 }
 
-nlohmann::ordered_json view_json(const admission::PodView& pod) {
+nlohmann::ordered_json view_json(const cluster::AllocationSummary& pod) {
   return {{"job", pod.job},
           {"pod", to_hex(pod.id.view())},
           {"chips", pod.chips},
@@ -136,16 +134,16 @@ nlohmann::ordered_json view_json(const admission::PodView& pod) {
 }
 
 Outcome<Exit> list_pods(const std::string& only, const Session& session) {
-  DAYMARK_TRY(const admission::PodClient pods, home_pods());
-  DAYMARK_TRY(std::vector<admission::PodView> list, pods.list());
+  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
+  DAYMARK_TRY(std::vector<cluster::AllocationSummary> list, pods.list());
   if (!only.empty()) {
-    std::erase_if(list, [&](const admission::PodView& pod) { return pod.job != only; });
+    std::erase_if(list, [&](const cluster::AllocationSummary& pod) { return pod.job != only; });
     if (list.empty()) return refuse(errc::pod_unknown, only);
   }
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
   std::uint64_t sum = 0;
-  for (const admission::PodView& pod : list) {
+  for (const cluster::AllocationSummary& pod : list) {
     items.push_back(view_json(pod));
     sum += pod.chips;
     text += fmt::format("{:>8}  {}  until {}{}\n", pod.chips, pod.job, to_rfc3339(pod.until),
@@ -173,7 +171,7 @@ void add_open(CLI::App& family, Session& session) {
       ->add_option("--chips", options->wish.chips,
                    "Number of GPUs that the job uses across all hosts")
       ->required()
-      ->check(CLI::Range(1U, pod::chips_max));
+      ->check(CLI::Range(1U, cluster::chips_max));
   command->add_option("--here", options->here,
                       "Number of the job's GPUs on this machine, which sign the request (default: "
                       "all of them, up to --chips)");

@@ -1,16 +1,16 @@
-#include "pod/ranks.h"
-
+// daymark pod ranks: counts the ranks of this machine's jobs, for NCCL's plugin.
 #include "pod/chips.h"
 #include "pod/setting.h"
 #include "pod/site.h"
+#include "pod/subcommands.h"
 #include <unistd.h>
 
-#include "daymark/gate/cluster/rank_listener.h"
-#include "daymark/gate/cluster/rank_checker.h"
 #include "daymark/base/file.h"
+#include "daymark/cluster/errors.h"
+#include "daymark/gate/cluster/rank_checker.h"
+#include "daymark/gate/cluster/rank_listener.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/job_names.h"
-#include "daymark/cluster/errors.h"
 
 namespace daymark::cli {
 
@@ -28,20 +28,19 @@ Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
   DAYMARK_TRY(const HostChips chips, HostChips::open());
   if (!pods && chips.list().empty()) return refuse(errc::pod_nowhere, machine_name());
   const std::unique_ptr<Clock> clock = session.clock();
-  admission::RankJudge judge(machine_name() + "#nccl", pods ? &*pods : nullptr, chips.list(),
+  cluster::RankChecker judge(machine_name() + "#nccl", pods ? &*pods : nullptr, chips.list(),
                              *clock, home_outage(*clock));
-  admission::RankDoorOptions options{.path = socket};
+  cluster::RankListenerOptions options{.path = socket};
   // A container around this very process says nothing about jobs.
   options.job_of = [around = job_of(::getpid())](int process) {
     const std::string job = job_of(process);
     return job == around ? std::string() : job;
   };
-  DAYMARK_TRY(
-      admission::RankDoor door,
-      admission::RankDoor::listen(std::move(options),
-                                  [&](const std::string& job, const admission::HostRanks& ranks) {
-                                    return judge.take(job, ranks);
-                                  }));
+  DAYMARK_TRY(cluster::RankListener door,
+              cluster::RankListener::listen(
+                  std::move(options), [&](const std::string& job, const cluster::HostRanks& ranks) {
+                    return judge.take(job, ranks);
+                  }));
   const net::StopSignals signals([&] { door.stop(); });
   session.print({{"socket", socket}}, "listening for rank counts at " + socket);
   (void)std::fflush(stdout);

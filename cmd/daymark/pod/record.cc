@@ -1,13 +1,13 @@
-#include "pod/record.h"
-
+// daymark pod log, verify pods: the register's log for strangers, and their judgement of it.
 #include "pod/setting.h"
+#include "pod/subcommands.h"
 #include <fmt/format.h>
 
-#include "daymark/gate/cluster/allocation_files.h"
 #include "daymark/base/file.h"
-#include "daymark/crypto/key_file.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/cluster/log_verifier.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/gate/cluster/allocation_files.h"
 
 namespace daymark::cli {
 
@@ -21,8 +21,8 @@ struct PodLogOptions {
 
 Outcome<Exit> write_log_record(PodLogOptions options, const Session& session) {
   if (options.folder.empty()) options.folder = home_pod_folder();
-  DAYMARK_TRY(const pod::Record record, admission::export_pods(options.folder, options.names));
-  const std::vector<Byte> bytes = pod::write_record(record);
+  DAYMARK_TRY(const cluster::Record record, cluster::export_pods(options.folder, options.names));
+  const std::vector<Byte> bytes = cluster::write_record(record);
   DAYMARK_CHECK(write_file(options.out, bytes));
   session.print(
       {{"record", options.out}, {"entries", record.entries.size()}, {"bytes", bytes.size()}},
@@ -41,7 +41,7 @@ struct JudgePodsOptions {
 /// What the reader knows beside the record.
 struct KnownPods {
   std::optional<crypto::PublicKey> signer;
-  std::optional<pod::Record> before;
+  std::optional<cluster::Record> before;
 };
 
 Outcome<KnownPods> read_known(const JudgePodsOptions& options) {
@@ -51,24 +51,25 @@ Outcome<KnownPods> read_known(const JudgePodsOptions& options) {
     out.signer = keys.sign;
   }
   if (!options.before.empty()) {
-    DAYMARK_TRY(const std::vector<Byte> file, read_file(options.before, pod::record_size_max));
-    DAYMARK_TRY(out.before, about(pod::parse_record(file), options.before));
+    DAYMARK_TRY(const std::vector<Byte> file, read_file(options.before, cluster::record_size_max));
+    DAYMARK_TRY(out.before, about(cluster::parse_record(file), options.before));
   }
   return out;
 }
 
-Result<pod::Judgement> judge_record(ByteView file, std::uint32_t cluster, const KnownPods& known) {
-  DAYMARK_TRY(const pod::Record record, pod::parse_record(file));
-  DAYMARK_TRY(pod::Judgement out,
-              pod::judge(record, {cluster, known.before ? &*known.before : nullptr}));
+Result<cluster::Verification> judge_record(ByteView file, std::uint32_t cluster,
+                                           const KnownPods& known) {
+  DAYMARK_TRY(const cluster::Record record, cluster::parse_record(file));
+  DAYMARK_TRY(cluster::Verification out,
+              cluster::judge(record, {cluster, known.before ? &*known.before : nullptr}));
   const bool is_other = known.signer && out.signer != *known.signer;
-  return is_other ? fail(errc::pod_signer) : Result<pod::Judgement>(std::move(out));
+  return is_other ? fail(errc::pod_signer) : Result<cluster::Verification>(std::move(out));
 }
 
 Outcome<Exit> verify_pods(const JudgePodsOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> file, read_file(options.file, pod::record_size_max));
+  DAYMARK_TRY(const std::vector<Byte> file, read_file(options.file, cluster::record_size_max));
   DAYMARK_TRY(const KnownPods known, read_known(options));
-  const Result<pod::Judgement> judged = judge_record(file, options.cluster, known);
+  const Result<cluster::Verification> judged = judge_record(file, options.cluster, known);
   if (!judged) {
     session.print(
         {{"result", "refused"}, {"reason", error_json(judged.error().code, session.language())}},
@@ -79,8 +80,8 @@ Outcome<Exit> verify_pods(const JudgePodsOptions& options, const Session& sessio
   const bool is_known = known.signer.has_value();
   const char* const result = !holds ? "refused" : is_known ? "verified" : "consistent";
   nlohmann::ordered_json json{{"result", result}};
-  json.update(nlohmann::ordered_json::parse(pod::to_json(*judged, session.language())));
-  std::string text = pod::to_text(*judged, session.language()) + result;
+  json.update(nlohmann::ordered_json::parse(cluster::to_json(*judged, session.language())));
+  std::string text = cluster::to_text(*judged, session.language()) + result;
   if (holds && !is_known) {
     text +=
         ": the totals are correct, but the file can't prove which quota service signed it. Pass "

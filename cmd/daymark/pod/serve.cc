@@ -1,12 +1,12 @@
-#include "pod/serve.h"
-
+// daymark pod serve, pod use: the register of a site's pods, and which one this machine asks.
 #include <filesystem>
 
 #include "pod/setting.h"
+#include "pod/subcommands.h"
 #include <fmt/format.h>
 
-#include "daymark/gate/cluster/quota_server.h"
 #include "daymark/base/errors.h"
+#include "daymark/gate/cluster/quota_server.h"
 
 namespace daymark::cli {
 
@@ -17,27 +17,28 @@ std::string absolute(const std::string& path) {
   return path.empty() ? path : std::filesystem::absolute(path, none).lexically_normal().string();
 }
 
-Outcome<Exit> serve_register(admission::PodServerOptions options, const Session& session) {
+Outcome<Exit> serve_register(cluster::QuotaServerOptions options, const Session& session) {
   options.folder = options.folder.empty() ? home_pod_folder() : absolute(options.folder);
   if (options.socket.empty()) options.socket = options.folder + "/socket";
   const std::unique_ptr<Clock> clock = session.clock();
-  DAYMARK_CHECK(admission::serve_pods(options, *clock, [&](const admission::PodServerReady& ready) {
-    std::string text = "cluster quota service listening at " + ready.socket;
-    if (!ready.url.empty())
-      text += fmt::format("; other hosts can connect to {} with the credential {}", ready.url,
-                          ready.credential);
-    session.print(
-        {{"socket", ready.socket},
-         {"url", ready.url.empty() ? nlohmann::json() : nlohmann::json(ready.url)},
-         {"credential", ready.url.empty() ? nlohmann::json() : nlohmann::json(ready.credential)}},
-        text);
-    (void)std::fflush(stdout);
-  }));
+  DAYMARK_CHECK(
+      cluster::serve_pods(options, *clock, [&](const cluster::QuotaServerAddresses& ready) {
+        std::string text = "cluster quota service listening at " + ready.socket;
+        if (!ready.url.empty())
+          text += fmt::format("; other hosts can connect to {} with the credential {}", ready.url,
+                              ready.credential);
+        session.print({{"socket", ready.socket},
+                       {"url", ready.url.empty() ? nlohmann::json() : nlohmann::json(ready.url)},
+                       {"credential",
+                        ready.url.empty() ? nlohmann::json() : nlohmann::json(ready.credential)}},
+                      text);
+        (void)std::fflush(stdout);
+      }));
   return Exit::success;
 }
 
 void add_register(CLI::App& family, Session& session) {
-  auto options = std::make_shared<admission::PodServerOptions>();
+  auto options = std::make_shared<cluster::QuotaServerOptions>();
   CLI::App* command =
       family.add_subcommand("serve", "Run the cluster quota service on a site's head node");
   command->add_option(
@@ -84,7 +85,7 @@ Outcome<Exit> use_register(PodSetting setting, const Session& session) {
   if (is_path) setting.at = absolute(setting.at);
   setting.credential_file = absolute(setting.credential_file);
   setting.trust.ca_file = absolute(setting.trust.ca_file);
-  DAYMARK_TRY(const admission::PodClient pods, pod_client_of(setting));
+  DAYMARK_TRY(const cluster::QuotaClient pods, pod_client_of(setting));
   DAYMARK_TRY([[maybe_unused]] const auto list, pods.list());
   DAYMARK_CHECK(write_pod_setting(setting));
   session.print({{"register", setting.at}},

@@ -42,7 +42,7 @@ std::string outage_file(const std::string& home) {
   return home + "/pods.outage";
 }
 
-admission::RegisterOutage home_outage(Clock& clock) {
+cluster::OutageTracker home_outage(Clock& clock) {
   return {outage_file(home_folder()), clock};
 }
 
@@ -75,31 +75,31 @@ Outcome<void> write_pod_setting(const std::optional<PodSetting>& setting) {
   return write_text(file, out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
 }
 
-Outcome<admission::PodClient> pod_client_of(const PodSetting& setting) {
-  if (!is_url(setting.at)) return admission::PodClient(admission::pod_socket(setting.at));
+Outcome<cluster::QuotaClient> pod_client_of(const PodSetting& setting) {
+  if (!is_url(setting.at)) return cluster::QuotaClient(cluster::pod_socket(setting.at));
   net::HttpAccess access;
   access.trust = setting.trust;
   access.insecure_cleartext = setting.insecure_cleartext;
   if (!setting.credential_file.empty()) {
     DAYMARK_TRY(access.bearer, authority::read_credential(setting.credential_file));
   }
-  return admission::PodClient(admission::pod_url(setting.at, access));
+  return cluster::QuotaClient(cluster::pod_url(setting.at, access));
 }
 
-Outcome<std::optional<admission::PodClient>> gate_pods() {
+Outcome<std::optional<cluster::QuotaClient>> gate_pods() {
   DAYMARK_TRY(const std::optional<PodSetting> setting, read_pod_setting());
-  if (!setting) return std::optional<admission::PodClient>();
-  DAYMARK_TRY(admission::PodClient client, pod_client_of(*setting));
+  if (!setting) return std::optional<cluster::QuotaClient>();
+  DAYMARK_TRY(cluster::QuotaClient client, pod_client_of(*setting));
   return std::optional(std::move(client));
 }
 
-Outcome<admission::PodClient> home_pods() {
-  DAYMARK_TRY(std::optional<admission::PodClient> named, gate_pods());
+Outcome<cluster::QuotaClient> home_pods() {
+  DAYMARK_TRY(std::optional<cluster::QuotaClient> named, gate_pods());
   if (named) return *std::move(named);
   const std::string socket = home_pod_folder() + "/socket";
   std::error_code none;
   if (!std::filesystem::exists(socket, none)) return refuse(errc::pod_nowhere, home_folder());
-  return admission::PodClient(admission::pod_socket(socket));
+  return cluster::QuotaClient(cluster::pod_socket(socket));
 }
 
 }  // namespace daymark::cli

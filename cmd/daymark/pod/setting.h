@@ -6,8 +6,8 @@
 
 #include "common/home.h"
 
-#include "daymark/gate/cluster/quota_client.h"
 #include "daymark/gate/cluster/outage_tracker.h"
+#include "daymark/gate/cluster/quota_client.h"
 
 namespace daymark::cli {
 
@@ -27,20 +27,20 @@ struct PodSetting {
 [[nodiscard]] Outcome<void> write_pod_setting(const std::optional<PodSetting>& setting);
 
 /// Errors: those of read_credential.
-[[nodiscard]] Outcome<admission::PodClient> pod_client_of(const PodSetting& setting);
+[[nodiscard]] Outcome<cluster::QuotaClient> pod_client_of(const PodSetting& setting);
 
 /// What the gates ask; none where no register was named here. Errors: as above.
-[[nodiscard]] Outcome<std::optional<admission::PodClient>> gate_pods();
+[[nodiscard]] Outcome<std::optional<cluster::QuotaClient>> gate_pods();
 
 /// What the commands of `daymark pod` ask: that one, else the register that this machine serves.
 /// Errors: errc::pod_nowhere; as above.
-[[nodiscard]] Outcome<admission::PodClient> home_pods();
+[[nodiscard]] Outcome<cluster::QuotaClient> home_pods();
 
 /// Exists while the installation in `home` finds its register failing.
 [[nodiscard]] std::string outage_file(const std::string& home);
 
 /// What all gates of this machine know of a register that fails. `clock` outlives it.
-[[nodiscard]] admission::RegisterOutage home_outage(Clock& clock);
+[[nodiscard]] cluster::OutageTracker home_outage(Clock& clock);
 
 /// The folder of a register that this machine serves.
 [[nodiscard]] std::string home_pod_folder();

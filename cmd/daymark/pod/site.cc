@@ -12,14 +12,14 @@ std::string machine_name() {
   return ::gethostname(out.data(), out.size() - 1) == 0 ? out.data() : "host";
 }
 
-SiteCount::SiteCount(std::optional<admission::PodClient> pods, HostChips chips, Clock& clock)
+SiteCount::SiteCount(std::optional<cluster::QuotaClient> pods, HostChips chips, Clock& clock)
     : pods_(std::move(pods)),
       chips_(std::move(chips)),
       judge_(machine_name() + "#gate", pods_ ? &*pods_ : nullptr, chips_.list(), clock,
              home_outage(clock)) {}
 
 Outcome<std::unique_ptr<SiteCount>> SiteCount::open(Clock& clock) {
-  DAYMARK_TRY(std::optional<admission::PodClient> pods, gate_pods());
+  DAYMARK_TRY(std::optional<cluster::QuotaClient> pods, gate_pods());
   HostChips chips;
   if (pods) {
     DAYMARK_TRY(chips, HostChips::open());
@@ -29,7 +29,7 @@ Outcome<std::unique_ptr<SiteCount>> SiteCount::open(Clock& clock) {
 
 SiteCount::Count SiteCount::count() {
   if (!pods_) return {};
-  return [this](const std::string& job, const admission::HostRanks& ranks) {
+  return [this](const std::string& job, const cluster::HostRanks& ranks) {
     return judge_.take(job, ranks);
   };
 }

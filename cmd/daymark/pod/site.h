@@ -18,7 +18,7 @@ namespace daymark::cli {
 /// Not thread-safe.
 class SiteCount {
  public:
-  using Count = std::function<Outcome<void>(const std::string& job, const admission::HostRanks&)>;
+  using Count = std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)>;
 
   /// `clock` outlives it. Errors: those of gate_pods and HostChips::open.
   [[nodiscard]] static Outcome<std::unique_ptr<SiteCount>> open(Clock& clock);
@@ -31,11 +31,11 @@ class SiteCount {
   void repeat();
 
  private:
-  SiteCount(std::optional<admission::PodClient> pods, HostChips chips, Clock& clock);
+  SiteCount(std::optional<cluster::QuotaClient> pods, HostChips chips, Clock& clock);
 
-  std::optional<admission::PodClient> pods_;
+  std::optional<cluster::QuotaClient> pods_;
   HostChips chips_;
-  admission::RankJudge judge_;
+  cluster::RankChecker judge_;
 };
 
 }  // namespace daymark::cli

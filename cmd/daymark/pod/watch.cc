@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <functional>
 
-#include "pod/setting.h"
 #include "common/stop_flag.h"
+#include "pod/setting.h"
 
 namespace daymark::cli {
 
@@ -17,8 +17,8 @@ void end_outage_if_answered(const std::string& home, Clock& clock) {
   if (std::error_code none; !std::filesystem::exists(outage_file(home), none)) return;
   const std::optional<PodSetting> setting = read_pod_setting(home).value_or(std::nullopt);
   if (!setting) return;
-  const Outcome<admission::PodClient> client = pod_client_of(*setting);
-  if (client && client->sum("")) admission::RegisterOutage(outage_file(home), clock).end();
+  const Outcome<cluster::QuotaClient> client = pod_client_of(*setting);
+  if (client && client->sum("")) cluster::OutageTracker(outage_file(home), clock).end();
 }
 
 void watch(const std::stop_token& token, const std::string& home, Clock& clock) {

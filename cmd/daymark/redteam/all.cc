@@ -1,8 +1,8 @@
-#include "redteam/all.h"
-
+// daymark redteam --all: every attack of the threat model against a simulated fleet.
 #include <filesystem>
 
 #include "common/data_files.h"
+#include "redteam/subcommands.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

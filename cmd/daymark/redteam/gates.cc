@@ -1,5 +1,5 @@
 // daymark redteam gates: ways round each gate, tried here.
-#include "redteam/gates.h"
+#include "redteam/subcommands.h"
 
 #include "daymark/redteam/gate_attacks.h"
 

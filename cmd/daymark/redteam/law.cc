@@ -1,6 +1,7 @@
-#include "redteam/law.h"
-
+// daymark redteam law.
 #include <algorithm>
+
+#include "redteam/subcommands.h"
 
 #include "daymark/base/progress.h"
 #include "daymark/redteam/law_attacks.h"

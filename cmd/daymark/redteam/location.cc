@@ -1,8 +1,8 @@
-#include "redteam/location.h"
-
+// daymark redteam location.
 #include <filesystem>
 
 #include "common/data_files.h"
+#include "redteam/subcommands.h"
 
 #include "daymark/base/file.h"
 #include "daymark/redteam/data_attacks.h"

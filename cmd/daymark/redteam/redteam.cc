@@ -2,11 +2,7 @@
 #include <filesystem>
 
 #include "common/commands.h"
-#include "redteam/all.h"
-#include "redteam/gates.h"
-#include "redteam/law.h"
-#include "redteam/location.h"
-#include "redteam/stocktake.h"
+#include "redteam/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/transport.h"

@@ -1,4 +1,5 @@
-#include "redteam/stocktake.h"
+// daymark redteam stocktake.
+#include "redteam/subcommands.h"
 
 #include "daymark/redteam/stocktake_attacks.h"
 

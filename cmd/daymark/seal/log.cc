@@ -1,9 +1,9 @@
-#include "seal/log.h"
-
+// daymark seal log, daymark verify releases: what was released to whom.
 #include <filesystem>
 
 #include "seal/desk.h"
 #include "seal/files.h"
+#include "seal/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -1,9 +1,9 @@
-#include "seal/release.h"
-
+// daymark seal release: answers a host's request by the policy.
 #include "common/arguments.h"
 #include "evidence/governor.h"
 #include "seal/desk.h"
 #include "seal/files.h"
+#include "seal/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -1,9 +1,7 @@
 // daymark seal: a data owner's files, for governors that meet a policy.
 #include "common/commands.h"
 #include "seal/data.h"
-#include "seal/log.h"
-#include "seal/release.h"
-#include "seal/serve.h"
+#include "seal/subcommands.h"
 
 #include "daymark/base/errors.h"
 

@@ -1,7 +1,7 @@
-#include "seal/serve.h"
-
+// daymark seal serve: answers requests of hosts over HTTP, as `seal release` answers files.
 #include "seal/desk.h"
 #include "seal/files.h"
+#include "seal/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/door.h"

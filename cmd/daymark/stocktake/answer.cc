@@ -1,20 +1,20 @@
-#include "stocktake/answer.h"
-
+// daymark stocktake answer.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <set>
 
+#include "stocktake/subcommands.h"
 #include "stocktake/words.h"
 #include <fmt/format.h>
 
-#include "daymark/base/errors.h"
-#include "daymark/base/file.h"
-#include "daymark/crypto/random.h"
 #include "daymark/audit/inspection/answer_report.h"
 #include "daymark/audit/inspection/challenge_watcher.h"
 #include "daymark/audit/inspection/chassis.h"
 #include "daymark/audit/inspection/tpm_quote.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/crypto/random.h"
 
 namespace daymark::cli {
 
@@ -48,8 +48,8 @@ std::string answer_file(const AnswerOptions& options, const std::string& host) {
   return out.empty() ? beside : out;
 }
 
-Outcome<inspection::Question> posed_question(const AnswerOptions& options) {
-  inspection::Question out;
+Outcome<inspection::AnswerRequest> posed_question(const AnswerOptions& options) {
+  inspection::AnswerRequest out;
   DAYMARK_TRY(const std::vector<Byte> file, read_file(options.challenge));
   DAYMARK_TRY(out.challenge, about(stocktake::parse_challenge(file), options.challenge));
   out.digest = stocktake::digest_of_challenge(file);
@@ -70,7 +70,7 @@ Outcome<inspection::Question> posed_question(const AnswerOptions& options) {
 }
 
 /// A TPM that was named must be there; the machine's own is used where it can be.
-Outcome<inspection::Voucher> voucher_of(const AnswerOptions& options) {
+Outcome<inspection::TpmSigner> voucher_of(const AnswerOptions& options) {
   auto tpm = std::make_shared<Outcome<tpm::Tpm>>(inspection::open_tpm(options.tpm));
   const bool is_needed = !options.tpm.empty() && options.tpm != inspection::no_tpm;
   if (!*tpm && is_needed) return std::unexpected(tpm->error());
@@ -122,10 +122,10 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
     return refuse(errc::usage_wrong, "--out -",
                   "You can't use --json while the answer goes to standard output.");
   }
-  DAYMARK_TRY(const inspection::Question question, posed_question(options));
+  DAYMARK_TRY(const inspection::AnswerRequest question, posed_question(options));
   const std::unique_ptr<Clock> clock = session.clock();
   if (!options.anyway) DAYMARK_CHECK(inspection::check_window(question.challenge, clock->now()));
-  DAYMARK_TRY(const inspection::Voucher voucher, voucher_of(options));
+  DAYMARK_TRY(const inspection::TpmSigner voucher, voucher_of(options));
   const std::vector<device::Vendor> vendors = device::open_vendors(*clock);
   crypto::SystemRandom random;
   DAYMARK_TRY(const inspection::HostAnswer answer,

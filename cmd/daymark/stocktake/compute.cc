@@ -1,19 +1,20 @@
-#include "stocktake/compute.h"
-
+// daymark stocktake compute: work that only so many chips can do in time, for those that sign
+// nothing.
 #include <cmath>
 
 #include "common/arguments.h"
 #include "common/data_files.h"
+#include "stocktake/subcommands.h"
 #include "stocktake/words.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
 #include "daymark/base/progress.h"
+#include "daymark/crypto/random.h"
 #include "daymark/inventory/compute/check.h"
 #include "daymark/inventory/compute/errors.h"
 #include "daymark/inventory/compute/prover.h"
 #include "daymark/inventory/compute/timing.h"
-#include "daymark/crypto/random.h"
 
 namespace daymark::cli {
 
@@ -32,8 +33,8 @@ struct ComputeOptions {
   bool trial = false;
 };
 
-compute::Expectations expectations_of(const ComputeOptions& options) {
-  compute::Expectations out;
+compute::SpeedAssumptions expectations_of(const ComputeOptions& options) {
+  compute::SpeedAssumptions out;
   if (options.outside == 0) return out;
   out.host_reads = options.outside * 1e9;
   out.host_reads_a_chip = 0;
@@ -66,7 +67,7 @@ struct Promise {
 };
 
 Promise promise_of(const compute::Task& task, const compute::ChipSpeed& speed,
-                   const compute::Expectations& how) {
+                   const compute::SpeedAssumptions& how) {
   const double expected = compute::seconds_expected(task, speed, how);
   return {expected, compute::chips_shown(task, speed, expected, how),
           compute::seconds_least(task, speed, task.chips - 1, how)};
@@ -166,7 +167,7 @@ Outcome<Exit> answer_task(const ComputeOptions& options, const Session& session)
   const std::string out = options.out.empty() ? options.task + ".answer" : options.out;
   SystemClock clock;
   const TickMillis began = clock.tick();
-  compute::Processor processor(task);
+  compute::CpuWorker processor(task);
   Progress progress("compute", std::uint64_t{task.chips} * task.links + task.rounds);
   const std::vector<Byte> answer = compute::print_answer(compute::answer_task(
       task, processor, [&progress](std::size_t done) { progress.advance_to(done); }));
@@ -204,7 +205,7 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
   DAYMARK_TRY(const compute::Task task, read_task(options.task));
   DAYMARK_TRY(const std::optional<double> took, time_taken(options));
   DAYMARK_TRY(const std::vector<Byte> file, read_file(options.answer, compute::answer_size_max));
-  const Result<compute::Answer> answer = compute::parse_answer(file, task);
+  const Result<compute::ComputeAnswer> answer = compute::parse_answer(file, task);
   if (!answer && answer.error().code != errc::compute_other_task)
     return std::unexpected(Failure(answer.error(), options.answer));
   crypto::SystemRandom random;

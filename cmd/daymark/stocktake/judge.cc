@@ -1,10 +1,10 @@
-#include "stocktake/judge.h"
-
+// daymark stocktake judge.
 #include <algorithm>
 #include <cmath>
 
 #include "common/arguments.h"
 #include "stocktake/judge_files.h"
+#include "stocktake/subcommands.h"
 #include "stocktake/words.h"
 
 #include "daymark/base/file.h"
@@ -66,7 +66,7 @@ class StocktakeCommand {
     verifier_ = &verifier;
     DAYMARK_TRY(StocktakeCase asked, open_stocktake(arguments_.files, arguments_.lists));
     DAYMARK_CHECK(take_options(asked));
-    DAYMARK_TRY(const stocktake::Judgement out, judge(asked, arguments_.record));
+    DAYMARK_TRY(const stocktake::StocktakeResult out, judge(asked, arguments_.record));
     const Language language = session_.language();
     if (!arguments_.page.empty()) {
       DAYMARK_CHECK(
@@ -120,30 +120,30 @@ class StocktakeCommand {
     if (!is_stocktake_record(file)) return read_text(file, stocktake::record_size_max);
     DAYMARK_TRY(StocktakeCase asked, open_stocktake({file}, {}));
     DAYMARK_CHECK(check_root(asked));
-    DAYMARK_TRY(const stocktake::Judgement out, judge(asked, {}));
+    DAYMARK_TRY(const stocktake::StocktakeResult out, judge(asked, {}));
     return stocktake::to_json(out);
   }
 
-  Outcome<stocktake::Judgement> judge(const StocktakeCase& asked, const std::string& record) {
-    stocktake::JudgeOptions options{asked.head.as_of,     verifier_,
-                                    asked.head.rehearsal, nullptr,
-                                    asked.head.tpm_keys,  asked.head.tpm_authorities};
-    std::optional<stocktake::Judgement> before;
+  Outcome<stocktake::StocktakeResult> judge(const StocktakeCase& asked, const std::string& record) {
+    stocktake::CompareOptions options{asked.head.as_of,     verifier_,
+                                      asked.head.rehearsal, nullptr,
+                                      asked.head.tpm_keys,  asked.head.tpm_authorities};
+    std::optional<stocktake::StocktakeResult> before;
     if (!asked.head.before.empty()) {
       DAYMARK_TRY(before,
                   about(stocktake::parse_judgement(asked.head.before),
                         arguments_.before.empty() ? arguments_.files.front() : arguments_.before));
       options.before = &*before;
     }
-    DAYMARK_TRY(stocktake::Judge judge, make_judge(asked, options));
+    DAYMARK_TRY(stocktake::InventoryComparison judge, make_judge(asked, options));
     DAYMARK_CHECK(take_answers(asked, record, judge));
     return std::move(judge).finish();
   }
 
-  static Outcome<stocktake::Judge> make_judge(const StocktakeCase& asked,
-                                              const stocktake::JudgeOptions& options) {
+  static Outcome<stocktake::InventoryComparison> make_judge(
+      const StocktakeCase& asked, const stocktake::CompareOptions& options) {
     const PosedStocktake& first = asked.posed.front();
-    stocktake::Judge out(first.challenge, first.digest, first.list, options);
+    stocktake::InventoryComparison out(first.challenge, first.digest, first.list, options);
     for (std::size_t i = 1; i < asked.posed.size(); ++i) {
       const PosedStocktake& next = asked.posed[i];
       DAYMARK_CHECK(about(out.add(next.challenge, next.digest, next.list), next.challenge.title));
@@ -152,7 +152,7 @@ class StocktakeCommand {
   }
 
   static Outcome<void> take_answers(const StocktakeCase& asked, const std::string& record,
-                                    stocktake::Judge& judge) {
+                                    stocktake::InventoryComparison& judge) {
     PosixCalls calls;
     stocktake::RecordWriter writer(calls, record);
     if (!record.empty()) DAYMARK_CHECK(writer.open(asked.head, asked.answers));

@@ -117,7 +117,7 @@ Outcome<std::vector<std::string>> lists_for(const std::string& challenge,
                 "use --list to give the list that was written with the challenge");
 }
 
-Outcome<PosedStocktake> parse_posed(const stocktake::PosedFiles& files,
+Outcome<PosedStocktake> parse_posed(const stocktake::ChallengeFiles& files,
                                     const std::string& subject) {
   PosedStocktake out;
   out.digest = stocktake::digest_of_challenge(files.challenge);
@@ -135,7 +135,7 @@ Outcome<void> add_posed(const std::string& file, const std::vector<std::string>&
   std::optional<Failure> failed;
   for (const std::string& name : names) {
     DAYMARK_TRY(Bytes list, read_file(name, stocktake::record_size_max));
-    stocktake::PosedFiles files{challenge, std::move(list)};
+    stocktake::ChallengeFiles files{challenge, std::move(list)};
     auto posed = parse_posed(files, name);
     if (posed) {
       out.posed.push_back(*std::move(posed));
@@ -153,7 +153,7 @@ Outcome<StocktakeCase> open_record(const std::string& file) {
   DAYMARK_TRY(stocktake::Record parsed, about(stocktake::parse_record(*content), file));
   StocktakeCase out;
   out.head = std::move(parsed.head);
-  for (const stocktake::PosedFiles& files : out.head.challenges) {
+  for (const stocktake::ChallengeFiles& files : out.head.challenges) {
     DAYMARK_TRY(PosedStocktake posed, parse_posed(files, file));
     out.posed.push_back(std::move(posed));
   }

@@ -1,5 +1,4 @@
-#include "stocktake/new.h"
-
+// daymark stocktake new.
 #include <algorithm>
 #include <filesystem>
 #include <functional>
@@ -7,6 +6,7 @@
 
 #include "common/arguments.h"
 #include "stocktake/places.h"
+#include "stocktake/subcommands.h"
 #include "stocktake/words.h"
 #include <fmt/format.h>
 
@@ -45,13 +45,13 @@ std::string advice_on_sheets(const std::string& path) {
   return fmt::format("the sheets are: {} (--sheet)", fmt::join(*names, ", "));
 }
 
-Outcome<stocktake::ShippingList> parse_papers(const NewStocktakeOptions& options) {
+Outcome<stocktake::InventoryList> parse_papers(const NewStocktakeOptions& options) {
   DAYMARK_TRY(const std::string text,
               workbook::read_table(options.papers, default_file_limit, options.sheet));
   return stocktake::parse_shipping_list(text, options.papers, options.columns);
 }
 
-Outcome<stocktake::ShippingList> read_papers(const NewStocktakeOptions& options) {
+Outcome<stocktake::InventoryList> read_papers(const NewStocktakeOptions& options) {
   auto out = parse_papers(options);
   if (out) return out;
   Failure& why = out.error();
@@ -98,7 +98,7 @@ struct DraftStocktake {
   stocktake::Challenge challenge;
   std::vector<Byte> challenge_file;
   std::vector<Byte> list_file;
-  stocktake::ShippingList papers;
+  stocktake::InventoryList papers;
 };
 
 Outcome<DraftStocktake> draft_stocktake(const NewStocktakeOptions& options, UnixMillis now) {
@@ -107,7 +107,7 @@ Outcome<DraftStocktake> draft_stocktake(const NewStocktakeOptions& options, Unix
   challenge.title = options.title;
   DAYMARK_CHECK(set_window(options, now, challenge));
   for (const std::string& text : options.halls) {
-    DAYMARK_TRY(stocktake::Hall hall, hall_argument(text));
+    DAYMARK_TRY(stocktake::Site hall, hall_argument(text));
     challenge.halls.push_back(std::move(hall));
   }
   DAYMARK_TRY(challenge.beacons, beacon_arguments(options.beacons, options.charter));
@@ -148,7 +148,7 @@ Outcome<void> write_stocktake(const NewStocktakeOptions& options, const DraftSto
 }
 
 /// The names that the papers have for halls, each once.
-std::vector<std::string> halls_in(const stocktake::ShippingList& papers) {
+std::vector<std::string> halls_in(const stocktake::InventoryList& papers) {
   std::set<std::string> out;
   for (const stocktake::ExpectedAccelerator& one : papers.accelerators)
     if (!one.hall.empty()) out.insert(one.hall);
@@ -167,7 +167,7 @@ std::string some_of(const Items& items, const Print& print, const Phrasebook& sa
 }
 
 std::string text_of_papers(const NewStocktakeOptions& options,
-                           const stocktake::ShippingList& papers, const Phrasebook& say) {
+                           const stocktake::InventoryList& papers, const Phrasebook& say) {
   std::string out =
       say("GPUs expected: {}, read from {}", papers.accelerators.size(), options.papers);
   if (papers.servers > 0) out += say(" as a list of servers ({})", papers.servers);
@@ -184,7 +184,7 @@ std::string text_of_papers(const NewStocktakeOptions& options,
                some_of(papers.without, line_of, say));
   }
   if (papers.doubled.empty()) return out + "\n";
-  const auto doubled = [&](const stocktake::DoubledSerial& one) {
+  const auto doubled = [&](const stocktake::DuplicateSerial& one) {
     return say("{} (lines {})", one.serial, fmt::join(one.lines, ", "));
   };
   return out + say("\nwarning: serials that appear more than once: {}: {}\n", papers.doubled.size(),
@@ -207,11 +207,11 @@ std::string advice_for_hosts(const DraftStocktake& draft, const Phrasebook& say)
         say("warning: the models look like servers, but each row counts as one GPU. Add a column "
             "\"GPU count\".\n");
   }
-  const std::vector<stocktake::Hall>& asked = draft.challenge.halls;
+  const std::vector<stocktake::Site>& asked = draft.challenge.halls;
   std::vector<std::string> others = halls_in(draft.papers);
   const std::size_t listed = others.size();
   std::erase_if(others, [&](const std::string& name) {
-    return std::ranges::any_of(asked, [&](const stocktake::Hall& hall) {
+    return std::ranges::any_of(asked, [&](const stocktake::Site& hall) {
       return stocktake::normal_serial(hall.name) == stocktake::normal_serial(name);
     });
   });
@@ -260,9 +260,9 @@ nlohmann::ordered_json json_of_stocktake(const NewStocktakeOptions& options,
            {"doubled", Json::array()},
            {"halls", Json::array()},
            {"beacons", Json::array()}};
-  for (const stocktake::DoubledSerial& one : draft.papers.doubled)
+  for (const stocktake::DuplicateSerial& one : draft.papers.doubled)
     out["doubled"].push_back({{"serial", one.serial}, {"lines", one.lines}});
-  for (const stocktake::Hall& hall : challenge.halls)
+  for (const stocktake::Site& hall : challenge.halls)
     out["halls"].push_back({{"name", hall.name}, {"radius_km", hall.radius_km}});
   for (const stocktake::ListeningBeacon& beacon : challenge.beacons)
     out["beacons"].push_back({{"name", beacon.name}, {"address", beacon.address}});

@@ -85,7 +85,7 @@ Outcome<stocktake::ListeningBeacon> keyed_beacon(const NamedParts& argument) {
 
 }  // namespace
 
-Outcome<stocktake::Hall> hall_argument(const std::string& text) {
+Outcome<stocktake::Site> hall_argument(const std::string& text) {
   const std::optional<NamedParts> argument = split_argument(text);
   const std::size_t count = argument ? argument->parts.size() : 0;
   if (count != 2 && count != 3) {
@@ -99,7 +99,7 @@ Outcome<stocktake::Hall> hall_argument(const std::string& text) {
     return refuse(errc::usage_wrong, "--site",
                   "Expected a radius in whole km, up to 20038, not " + argument->parts[2]);
   }
-  return stocktake::Hall{argument->name, place, *radius};
+  return stocktake::Site{argument->name, place, *radius};
 }
 
 Outcome<std::vector<stocktake::ListeningBeacon>> beacon_arguments(

@@ -13,7 +13,7 @@ namespace daymark::cli {
 inline constexpr std::uint32_t hall_radius_km = 500;
 
 /// NAME=LAT,LON or NAME=LAT,LON,KM. Errors: errc::usage_wrong.
-[[nodiscard]] Outcome<stocktake::Hall> hall_argument(const std::string& text);
+[[nodiscard]] Outcome<stocktake::Site> hall_argument(const std::string& text);
 
 /// NAME=HOST:PORT of beacons that `charter` names, if a file is given, or
 /// KEY.pub=LAT,LON,HOST:PORT. Errors: errc::usage_wrong, errc::place_malformed,

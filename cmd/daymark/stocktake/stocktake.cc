@@ -1,9 +1,6 @@
 // daymark stocktake: are these accelerators here? A challenge, answers from the hosts, a judgement.
 #include "common/commands.h"
-#include "stocktake/answer.h"
-#include "stocktake/compute.h"
-#include "stocktake/judge.h"
-#include "stocktake/new.h"
+#include "stocktake/subcommands.h"
 
 namespace daymark::cli {
 

@@ -1,4 +1,5 @@
-#include "twin/cluster_limit.h"
+// daymark twin cluster-limit: what a limit on the size of a cluster costs a training run.
+#include "daymark/model/throughput/cluster_limit.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,13 +8,13 @@
 #include "common/answer_printer.h"
 #include "common/data_files.h"
 #include "twin/step.h"
+#include "twin/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/names.h"
 #include "daymark/model/impact/number_format.h"
-#include "daymark/model/throughput/cluster_limit.h"
 
 namespace daymark::cli {
 
@@ -119,8 +120,7 @@ Outcome<RunEstimate> estimate_run(const ClusterLimitOptions& options) {
   return out;
 }
 
-impact::AnswerFigure plain_figure(std::string name, std::string text, std::string unit,
-                                  double value) {
+impact::Quantity plain_figure(std::string name, std::string text, std::string unit, double value) {
   return {.name = std::move(name),
           .text = std::move(text),
           .unit = std::move(unit),
@@ -128,7 +128,7 @@ impact::AnswerFigure plain_figure(std::string name, std::string text, std::strin
           .simulated = std::nullopt};
 }
 
-void add_joined(impact::Answer& answer, const JoinedTime& time, std::uint32_t clusters) {
+void add_joined(impact::Estimate& answer, const JoinedTime& time, std::uint32_t clusters) {
   const std::string several = fmt::format("{} connected clusters", clusters);
   answer.figures.push_back(
       plain_figure("exchange_s", "time per exchange between clusters", "s", time.exchange_s));
@@ -168,13 +168,14 @@ Outcome<report::Plot> days_plot(const ClusterJob& job, const ClusterLimitOptions
   return out;
 }
 
-std::vector<impact::Given> cluster_limit_given(const ClusterLimitOptions& options,
-                                               const RunEstimate& estimate) {
-  std::vector<impact::Given> out{{"--chip", options.chip},
-                                 {"--licensed", fmt::format("{}", options.licensed)},
-                                 {"--model", estimate.model.id},
-                                 {"--training-tokens", fmt::format("{}", options.training_tokens)},
-                                 {"--mfu", fmt::format("{:g}", estimate.job.mfu)}};
+std::vector<impact::Parameter> cluster_limit_given(const ClusterLimitOptions& options,
+                                                   const RunEstimate& estimate) {
+  std::vector<impact::Parameter> out{
+      {"--chip", options.chip},
+      {"--licensed", fmt::format("{}", options.licensed)},
+      {"--model", estimate.model.id},
+      {"--training-tokens", fmt::format("{}", options.training_tokens)},
+      {"--mfu", fmt::format("{:g}", estimate.job.mfu)}};
   if (options.days > 0) out.push_back({"--days", fmt::format("{}", options.days)});
   if (options.joined.clusters < 2) return out;
   out.push_back({"--licences", std::to_string(options.joined.clusters)});
@@ -190,7 +191,7 @@ double published_days(const catalog::TrainingRun& run, const ClusterLimitOptions
 }
 
 void add_days_range(const RunEstimate& estimate, const ClusterLimitOptions& options,
-                    impact::Answer& answer) {
+                    impact::Estimate& answer) {
   answer.figures.push_back(plain_figure("days_low", "at the highest published efficiency", "days",
                                         throughput::days_of(estimate.fast, options.licensed)));
   answer.figures.push_back(plain_figure("days_high", "at the lowest published efficiency", "days",
@@ -267,7 +268,7 @@ Outcome<Exit> answer_cluster_limit(const ClusterLimitOptions& options, const Ses
   joined.link_bit_per_s = options.link_gbit_per_s * bit_of_gbit;
   joined.link_delay_s = options.link_delay_ms / ms_of_s;
 
-  impact::Answer answer;
+  impact::Estimate answer;
   answer.question = "How much does a cluster size limit slow down this training run?";
   answer.given = cluster_limit_given(options, estimate);
   answer.figures.push_back(plain_figure("days", "time on one cluster of the licensed size", "days",

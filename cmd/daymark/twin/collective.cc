@@ -1,4 +1,5 @@
-#include "twin/collective.h"
+// daymark twin collective: how long an operation among all accelerators takes.
+#include "daymark/model/collective/collective.h"
 
 #include <array>
 #include <charconv>
@@ -6,13 +7,13 @@
 
 #include "common/answer_printer.h"
 #include "common/data_files.h"
+#include "twin/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/names.h"
-#include "daymark/model/collective/collective.h"
 #include "daymark/model/collective/errors.h"
 #include "daymark/model/fabric/errors.h"
 #include "daymark/model/impact/number_format.h"

@@ -1,11 +1,11 @@
-#include "twin/fleet.h"
-
+// daymark twin fleet: a whole fleet over days, with the real governor.
 #include <algorithm>
 #include <cmath>
 
 #include "common/answer_printer.h"
 #include "common/arguments.h"
 #include "common/stop_flag.h"
+#include "twin/subcommands.h"
 #include "twin/timing_fleet.h"
 #include <fmt/format.h>
 
@@ -49,7 +49,7 @@ Outcome<twin::TwinPlan> fleet_plan(TwinFleetOptions& options) {
   out.chips = static_cast<std::uint64_t>(chips);
   DAYMARK_TRY(out.timing, timing_of(options.timing));
   out.span = days(options.days);
-  for (twin::Hands& hands : out.hands)
+  for (twin::HostGroup& hands : out.hands)
     hands.until = std::min(hands.until, out.span);
   if (!options.issuing_stops.empty()) {
     DAYMARK_TRY(out.issuing_stops, duration_argument("--issuing-stops", options.issuing_stops));
@@ -73,7 +73,8 @@ std::string replay_of(const TwinFleetOptions& options, const twin::TwinPlan& pla
 
 /// In this process, by the signatures that every real fleet has.
 Outcome<twin::FleetOutcome> play_here(const twin::TwinPlan& plan, const std::stop_token& stop) {
-  std::vector<twin::ConductKind> conducts(twin::own_conducts().begin(), twin::own_conducts().end());
+  std::vector<twin::BehaviourKind> conducts(twin::own_conducts().begin(),
+                                            twin::own_conducts().end());
   const auto attacks = threats::host_attacks();
   conducts.insert(conducts.end(), attacks.begin(), attacks.end());
   Progress progress("chips", plan.only ? 1 : plan.chips);

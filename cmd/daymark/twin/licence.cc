@@ -1,10 +1,10 @@
-#include "twin/licence.h"
-
+// daymark twin licence: whether a request is inside a licence.
 #include <array>
 
-#include "common/answer_printer.h"
 #include "catalog/rules.h"
+#include "common/answer_printer.h"
 #include "common/data_files.h"
+#include "twin/subcommands.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -1,7 +1,6 @@
-#include "twin/limits.h"
+// daymark twin link-limit|cluster-limit: what a limit costs a job.
 
-#include "twin/cluster_limit.h"
-#include "twin/link_limit.h"
+#include "twin/subcommands.h"
 
 namespace daymark::cli {
 

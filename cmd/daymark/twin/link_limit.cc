@@ -1,14 +1,15 @@
-#include "twin/link_limit.h"
+// daymark twin link-limit: what a limit on the links between accelerators costs a job.
+#include "daymark/model/throughput/link_limit.h"
 
 #include <algorithm>
 
 #include "common/answer_printer.h"
 #include "twin/step.h"
+#include "twin/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/model/impact/number_format.h"
-#include "daymark/model/throughput/link_limit.h"
 
 namespace daymark::cli {
 
@@ -27,8 +28,8 @@ struct LinkLimitOptions {
   std::string svg;
 };
 
-impact::AnswerFigure seconds_figure(std::string name, std::string text, double closed,
-                                    double simulated) {
+impact::Quantity seconds_figure(std::string name, std::string text, double closed,
+                                double simulated) {
   return {.name = std::move(name),
           .text = std::move(text),
           .unit = "s",
@@ -37,10 +38,10 @@ impact::AnswerFigure seconds_figure(std::string name, std::string text, double c
           .tolerance = collective_tolerance};
 }
 
-std::vector<impact::AnswerFigure> figures_of(const LinkLimitCost& cost) {
+std::vector<impact::Quantity> figures_of(const LinkLimitCost& cost) {
   const auto& [free, free_estimate] = cost.free;
   const auto& [limited, limited_estimate] = cost.limited;
-  std::vector<impact::AnswerFigure> out{
+  std::vector<impact::Quantity> out{
       seconds_figure("step_s", "step time without the limit", free_estimate.time_s(),
                      free.time_s()),
       seconds_figure("limited_step_s", "step time with the limit", limited_estimate.time_s(),
@@ -81,19 +82,19 @@ report::Plot plot_of(const std::vector<LinkLimitPoint>& curve) {
   return out;
 }
 
-std::vector<impact::Given> link_limit_given(const LinkLimitOptions& options,
-                                            const throughput::Training& training,
-                                            const throughput::Step& step) {
+std::vector<impact::Parameter> link_limit_given(const LinkLimitOptions& options,
+                                                const throughput::Training& training,
+                                                const throughput::Step& step) {
   const throughput::Layout& layout = step.layout;
-  std::vector<impact::Given> out{{"--system", options.job.machine.system},
-                                 {"--chips", std::to_string(training.fabric.chips)},
-                                 {"--model", training.model.id},
-                                 {"--tokens", fmt::format("{}", options.job.work.tokens)},
-                                 {"--tp", std::to_string(layout.tensor)},
-                                 {"--pp", std::to_string(layout.pipeline)},
-                                 {"--dp", std::to_string(layout.data)},
-                                 {"--ep", std::to_string(layout.expert)},
-                                 {"--mfu", fmt::format("{:g}", options.job.work.mfu)}};
+  std::vector<impact::Parameter> out{{"--system", options.job.machine.system},
+                                     {"--chips", std::to_string(training.fabric.chips)},
+                                     {"--model", training.model.id},
+                                     {"--tokens", fmt::format("{}", options.job.work.tokens)},
+                                     {"--tp", std::to_string(layout.tensor)},
+                                     {"--pp", std::to_string(layout.pipeline)},
+                                     {"--dp", std::to_string(layout.data)},
+                                     {"--ep", std::to_string(layout.expert)},
+                                     {"--mfu", fmt::format("{:g}", options.job.work.mfu)}};
   const throughput::LinkLimit& limit = options.limit;
   if (limit.scale_up_gb_per_s > 0)
     out.push_back({"--scale-up-gb-per-s", fmt::format("{}", limit.scale_up_gb_per_s)});
@@ -136,7 +137,7 @@ Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& 
   const auto kind = is_up ? throughput::LinkKind::scale_up : throughput::LinkKind::scale_out;
   DAYMARK_TRY(const auto curve, throughput::cost_curve(training, step.layout, work, kind));
 
-  impact::Answer answer;
+  impact::Estimate answer;
   answer.summary = link_limit_summary(limit, training, cost);
   answer.question = "How much does a bandwidth limit between GPUs slow down this job?";
   answer.given = link_limit_given(options, training, step);

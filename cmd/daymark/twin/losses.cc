@@ -1,8 +1,8 @@
-#include "twin/losses.h"
-
+// daymark twin diversion|alarms|used: chips that went away, and compute that was not declared.
 #include "common/arguments.h"
 #include "common/chip_peak.h"
 #include "common/data_files.h"
+#include "twin/subcommands.h"
 #include "twin/timing_fleet.h"
 
 #include "daymark/base/file.h"
@@ -10,8 +10,8 @@
 #include "daymark/catalog/names.h"
 #include "daymark/inventory/census/failure_rate.h"
 #include "daymark/model/impact/alerts.h"
-#include "daymark/model/impact/diversion.h"
 #include "daymark/model/impact/compute_bound.h"
+#include "daymark/model/impact/diversion.h"
 
 namespace daymark::cli {
 
@@ -65,7 +65,7 @@ void add_diversion(CLI::App& family, Session& session) {
 }
 
 struct AlarmTexts {
-  impact::AlarmOptions asked;
+  impact::AlertOptions asked;
   FleetQuestion common;
   std::string renewal = "6h";
   double yearly_percent = 0;  ///< 0: that of the data
@@ -80,11 +80,11 @@ Outcome<census::FailureRate> failure_rate_of(const AlarmTexts& options) {
 
 Outcome<Exit> tell_alarms(const AlarmTexts& options, const Session& session) {
   DAYMARK_TRY(const census::FailureRate rate, failure_rate_of(options));
-  impact::AlarmOptions asked = options.asked;
+  impact::AlertOptions asked = options.asked;
   asked.yearly_failures = rate.yearly();
   DAYMARK_TRY(asked.renewal, duration_argument("--renewal", options.renewal));
-  const auto question = [&rate](const impact::AlarmOptions& all) {
-    Outcome<impact::Answer> out = impact::alarms_answer(all);
+  const auto question = [&rate](const impact::AlertOptions& all) {
+    Outcome<impact::Estimate> out = impact::alarms_answer(all);
     if (out && !rate.source.empty()) {
       out->notes.push_back("Source of the GPU failure rate: " + rate.source + ", " + rate.date +
                            ".");
@@ -96,7 +96,7 @@ Outcome<Exit> tell_alarms(const AlarmTexts& options, const Session& session) {
 
 void add_alarms(CLI::App& family, Session& session) {
   auto options = std::make_shared<AlarmTexts>();
-  impact::AlarmOptions& asked = options->asked;
+  impact::AlertOptions& asked = options->asked;
   CLI::App* command =
       family.add_subcommand("alarms", "Estimate how many alerts about unresponsive GPUs are false");
   add_fleet_options(*command, options->common.fleet);
@@ -120,7 +120,7 @@ void add_alarms(CLI::App& family, Session& session) {
 }
 
 struct UsedTexts {
-  impact::UsedOptions asked;
+  impact::ComputeBoundOptions asked;
   FleetSize fleet{.chips = 8, .file = {}};
   DrawingOptions drawing;
   std::string chip = "h20-sxm";
@@ -158,7 +158,7 @@ Outcome<impact::ChipLimits> chip_limits_of(const UsedTexts& options) {
 }
 
 /// Chips, time, energy and operations as telemetry counts them.
-Outcome<void> take_telemetry(const UsedTexts& options, impact::UsedOptions& asked) {
+Outcome<void> take_telemetry(const UsedTexts& options, impact::ComputeBoundOptions& asked) {
   constexpr double tera = 1e12;
   constexpr double joules_of_kwh = 3.6e6;
   DAYMARK_TRY(const usage::AccountOptions counting, account_options_of(options.chip));
@@ -181,7 +181,7 @@ Outcome<void> take_telemetry(const UsedTexts& options, impact::UsedOptions& aske
 
 Outcome<Exit> tell_used(UsedTexts options, const Session& session) {
   DAYMARK_CHECK(count_chips(options.fleet));
-  impact::UsedOptions& asked = options.asked;
+  impact::ComputeBoundOptions& asked = options.asked;
   asked.chips = options.fleet.chips;
   asked.seed = options.drawing.seed;
   DAYMARK_TRY(asked.chip, chip_limits_of(options));
@@ -190,7 +190,7 @@ Outcome<Exit> tell_used(UsedTexts options, const Session& session) {
   } else {
     DAYMARK_CHECK(take_telemetry(options, asked));
   }
-  Outcome<impact::UsedAnswer> used = impact::used_answer(asked);
+  Outcome<impact::ComputeBound> used = impact::used_answer(asked);
   if (!used) return print_answer(std::unexpected(used.error()), {}, session);
   name_fleet(options.fleet, used->answer);
   DAYMARK_CHECK(print_answer(used->answer, options.drawing.svg, session));
@@ -199,7 +199,7 @@ Outcome<Exit> tell_used(UsedTexts options, const Session& session) {
 
 void add_used(CLI::App& family, Session& session) {
   auto options = std::make_shared<UsedTexts>();
-  impact::UsedOptions& asked = options->asked;
+  impact::ComputeBoundOptions& asked = options->asked;
   CLI::App* command = family.add_subcommand(
       "used", "Estimate the most that GPUs could have computed, and compare it with a declaration");
   add_fleet_options(*command, options->fleet);

@@ -1,12 +1,12 @@
-#include "twin/timing.h"
-
+// daymark twin load|recovery|stop|grace: licences, and when a fleet stops.
 #include "common/arguments.h"
+#include "twin/subcommands.h"
 #include "twin/timing_fleet.h"
 
 #include "daymark/model/impact/grace.h"
 #include "daymark/model/impact/load.h"
-#include "daymark/model/impact/recovery.h"
 #include "daymark/model/impact/outage.h"
+#include "daymark/model/impact/recovery.h"
 
 namespace daymark::cli {
 

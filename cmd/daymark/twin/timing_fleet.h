@@ -26,7 +26,7 @@ void add_fleet_options(CLI::App& command, FleetSize& fleet);
 [[nodiscard]] Outcome<void> count_chips(FleetSize& fleet);
 
 /// Says in the answer which file the chips are from.
-void name_fleet(const FleetSize& fleet, impact::Answer& answer);
+void name_fleet(const FleetSize& fleet, impact::Estimate& answer);
 
 /// Spans as they are typed.
 struct TimingTexts {
@@ -64,7 +64,7 @@ template <class Asked, class Question>
   DAYMARK_CHECK(count_chips(common.fleet));
   asked.chips = common.fleet.chips;
   asked.seed = common.drawing.seed;
-  Outcome<impact::Answer> answer = question(asked);
+  Outcome<impact::Estimate> answer = question(asked);
   if (answer) name_fleet(common.fleet, *answer);
   return print_answer(answer, common.drawing.svg, session);
 }

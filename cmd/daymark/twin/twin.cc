@@ -1,12 +1,7 @@
 // daymark twin: supernodes and fleets as models, to ask what a rule would cost and catch.
 #include "common/commands.h"
-#include "twin/collective.h"
-#include "twin/fleet.h"
-#include "twin/licence.h"
-#include "twin/limits.h"
-#include "twin/losses.h"
 #include "twin/step.h"
-#include "twin/timing.h"
+#include "twin/subcommands.h"
 
 namespace daymark::cli {
 

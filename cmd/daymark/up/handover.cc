@@ -18,7 +18,7 @@ namespace daymark::cli {
 
 namespace {
 
-using installation::Folder;
+using installation::Directory;
 
 /// A clock of the authority that runs behind ours must not find a key gone that it still asks for.
 constexpr Millis deleting_margin = hours(1);
@@ -28,7 +28,7 @@ struct HandoverOptions {
   std::vector<std::string> keys;  ///< public: the new one and, if there is one, its spare
 };
 
-std::string record_of(const Folder& folder) {
+std::string record_of(const Directory& folder) {
   return folder.law() + "/handover.json";
 }
 
@@ -52,7 +52,7 @@ Outcome<std::vector<Byte>> next_charter(const order::Charter& current,
 }
 
 Outcome<Exit> hand_party_over(const HandoverOptions& options, const Session& session) {
-  const Folder folder(home_folder());
+  const Directory folder(home_folder());
   std::error_code none;
   if (std::filesystem::exists(record_of(folder), none)) {
     return refuse(errc::installation_other, record_of(folder),
@@ -74,7 +74,7 @@ Outcome<Exit> hand_party_over(const HandoverOptions& options, const Session& ses
 
 }  // namespace
 
-Outcome<void> delete_handed_over(const Folder& folder, const installation::Context& context,
+Outcome<void> delete_handed_over(const Directory& folder, const installation::Context& context,
                                  UnixMillis now) {
   std::error_code none;
   const std::string record = record_of(folder);

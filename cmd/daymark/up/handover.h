@@ -12,7 +12,7 @@ void add_handover(CLI::App& up, Session& session);
 
 /// Deletes the keys that the charter in force names no more; says which.
 /// Errors: errc::file_not_written, those of the client.
-[[nodiscard]] Outcome<void> delete_handed_over(const installation::Folder& folder,
+[[nodiscard]] Outcome<void> delete_handed_over(const installation::Directory& folder,
                                                const installation::Context& context,
                                                UnixMillis now);
 

@@ -50,8 +50,9 @@ report::Translated services_of(const installation::Settings& settings) {
             "管理机构、见证人、两个镜像、信标、加速卡主机服务",
             "管理機構、見證人、兩個鏡像、信標、加速卡主機服務"};
   }
-  if (settings.joined->duty == installation::Duty::witness) return {"witness", "见证人", "見證人"};
-  if (settings.joined->duty == installation::Duty::beacon) return {"beacon", "信标", "信標"};
+  if (settings.joined->duty == installation::NodeRole::witness)
+    return {"witness", "见证人", "見證人"};
+  if (settings.joined->duty == installation::NodeRole::beacon) return {"beacon", "信标", "信標"};
   return {"GPU host service", "加速卡主机服务", "加速卡主機服務"};
 }
 

@@ -14,7 +14,7 @@
 namespace daymark::cli {
 
 struct UpReport {
-  const installation::Folder& folder;
+  const installation::Directory& folder;
   const installation::Settings& settings;
   const installation::Context& context;
   UnixMillis limited_from;  ///< 0 where the chips have no licence yet

@@ -9,21 +9,21 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/geo/lat_lon.h"
-#include "daymark/node/installation/gpu_discovery.h"
+#include "daymark/net/endpoint.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/gpu_discovery.h"
 #include "daymark/node/installation/joining.h"
 #include "daymark/node/installation/ports.h"
-#include "daymark/net/endpoint.h"
+#include "daymark/node/installation/setup.h"
 
 namespace daymark::cli {
 
 namespace {
 
-using installation::Duty;
-using installation::Folder;
+using installation::Directory;
+using installation::JoinToken;
+using installation::NodeRole;
 using installation::Settings;
-using installation::Token;
 
 constexpr unsigned port_step = 10;
 
@@ -75,7 +75,7 @@ Outcome<Settings> make_settings(const UpOptions& options) {
     }
     out.joined = {*duty, {}, {}};
   }
-  const bool governs = !out.joined || out.joined->duty == Duty::host;
+  const bool governs = !out.joined || out.joined->duty == NodeRole::host;
   if (!out.joined || !governs) DAYMARK_CHECK(choose_ports(options, out));
   if (!options.place.empty()) {
     DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::parse(options.place), "--location"));
@@ -89,7 +89,7 @@ Outcome<Settings> make_settings(const UpOptions& options) {
 }
 
 /// A long token is more easily handed over as a file.
-Outcome<Token> read_token(const std::string& text) {
+Outcome<JoinToken> read_token(const std::string& text) {
   std::error_code none;
   if (!std::filesystem::exists(text, none)) return about(installation::parse_token(text), "--join");
   DAYMARK_TRY(const std::string content, read_text(text, 4096));
@@ -98,8 +98,8 @@ Outcome<Token> read_token(const std::string& text) {
 
 /// Accelerators that were put into the machine since the last start. A driver that does not work
 /// now takes nobody's chips away: the service names it.
-Outcome<void> take_in_new_chips(const Folder& folder, Settings& settings) {
-  const bool governs = !settings.joined || settings.joined->duty == Duty::host;
+Outcome<void> take_in_new_chips(const Directory& folder, Settings& settings) {
+  const bool governs = !settings.joined || settings.joined->duty == NodeRole::host;
   if (!governs) return {};
   const auto found = installation::find_new_chips(settings.chips);
   if (!found || found->empty()) return {};
@@ -132,7 +132,7 @@ const char* changed_option(const UpOptions& options, const Settings& settings) {
 }
 
 /// The charter records what was decided at the first start. The same --join means the same fleet.
-Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Random& random) {
+Outcome<Settings> read_again(const Directory& folder, const UpOptions& options, Random& random) {
   DAYMARK_TRY(Settings settings, read_settings(folder));
   if (const char* const name = options.join.empty() ? changed_option(options, settings) : nullptr) {
     return refuse(errc::installation_other, folder.root(),
@@ -144,7 +144,7 @@ Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Ran
   }
   DAYMARK_CHECK(take_in_new_chips(folder, settings));
   if (options.join.empty()) return settings;
-  DAYMARK_TRY(const Token token, read_token(options.join));
+  DAYMARK_TRY(const JoinToken token, read_token(options.join));
   const bool same = settings.joined && settings.joined->authority == token.authority &&
                     settings.joined->tls_pin == token.tls_pin;
   if (!same) {
@@ -159,12 +159,12 @@ Outcome<Settings> read_again(const Folder& folder, const UpOptions& options, Ran
 
 }  // namespace
 
-Outcome<Settings> read_settings(const Folder& folder) {
+Outcome<Settings> read_settings(const Directory& folder) {
   DAYMARK_TRY(const std::string text, read_text(folder.settings(), std::size_t{1} << 20U));
   return about(installation::parse_settings(text), folder.settings());
 }
 
-Outcome<Settings> open_settings(const Folder& folder, const UpOptions& options, UnixMillis now,
+Outcome<Settings> open_settings(const Directory& folder, const UpOptions& options, UnixMillis now,
                                 Random& random) {
   std::error_code none;
   if (std::filesystem::exists(folder.law(), none)) return read_again(folder, options, random);
@@ -172,7 +172,7 @@ Outcome<Settings> open_settings(const Folder& folder, const UpOptions& options, 
   if (options.join.empty()) {
     DAYMARK_CHECK(installation::found(folder, settings, now, random, options.parties));
   } else {
-    DAYMARK_TRY(const Token token, read_token(options.join));
+    DAYMARK_TRY(const JoinToken token, read_token(options.join));
     DAYMARK_CHECK(installation::join_fleet(folder, settings, token, random));
   }
   return read_settings(folder);

@@ -33,11 +33,11 @@ struct UpOptions {
 /// Those of the folder, which is made where it has none. Errors: errc::installation_other where the
 /// folder was made otherwise, errc::usage_wrong, errc::installation_port, those of found and
 /// join_fleet.
-[[nodiscard]] Outcome<installation::Settings> open_settings(const installation::Folder& folder,
+[[nodiscard]] Outcome<installation::Settings> open_settings(const installation::Directory& folder,
                                                             const UpOptions& options,
                                                             UnixMillis now, Random& random);
 
 /// As it lies in the folder. Errors: those of read_text and parse_settings.
-[[nodiscard]] Outcome<installation::Settings> read_settings(const installation::Folder& folder);
+[[nodiscard]] Outcome<installation::Settings> read_settings(const installation::Directory& folder);
 
 }  // namespace daymark::cli

@@ -1,18 +1,18 @@
-#include "up/token.h"
-
+// daymark up token: lets another machine join this fleet, once.
 #include "common/home.h"
 #include "common/localised.h"
 #include "up/settings.h"
+#include "up/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/authority.h"
 #include "daymark/authority/client.h"
 #include "daymark/authority/grant_folder.h"
 #include "daymark/crypto/random.h"
-#include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/setup.h"
-#include "daymark/node/installation/join_token.h"
 #include "daymark/net/url.h"
+#include "daymark/node/installation/errors.h"
+#include "daymark/node/installation/join_token.h"
+#include "daymark/node/installation/setup.h"
 
 namespace daymark::cli {
 
@@ -23,7 +23,7 @@ using installation::Settings;
 Outcome<Exit> make_token(const std::string& asked, const std::string& purpose,
                          const Session& session) {
   const Language language = session.language();
-  const installation::Folder folder(home_folder(asked));
+  const installation::Directory folder(home_folder(asked));
   DAYMARK_TRY(const Settings settings, read_settings(folder));
   if (settings.joined) {
     return refuse(
@@ -34,7 +34,7 @@ Outcome<Exit> make_token(const std::string& asked, const std::string& purpose,
              "本机是加入机群的成员；请在运行管理机构的机器上生成加入令牌",
              "本機是加入機群的成員；請在執行管理機構的機器上產生加入權杖"}));
   }
-  installation::Token token{settings.url(), settings.tls_pin, {}, {}};
+  installation::JoinToken token{settings.url(), settings.tls_pin, {}, {}};
   const authority::AuthorityClient client(token.authority, {{}, {{}, token.tls_pin}});
   DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
   token.charter = crypto::sha256(charter);

@@ -4,17 +4,17 @@
 
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "console/console.h"
-#include "up/detach.h"
-#include "up/handover.h"
 #include "common/home.h"
 #include "common/localised.h"
-#include "pod/watch.h"
-#include "common/temporary_directory.h"
 #include "common/stop_flag.h"
+#include "common/temporary_directory.h"
+#include "console/console.h"
+#include "pod/watch.h"
+#include "up/detach.h"
+#include "up/handover.h"
 #include "up/report.h"
 #include "up/settings.h"
-#include "up/token.h"
+#include "up/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client.h"
@@ -23,12 +23,12 @@
 #include "daymark/base/log.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
+#include "daymark/net/errors.h"
+#include "daymark/net/signals.h"
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/logs.h"
 #include "daymark/node/installation/start.h"
-#include "daymark/net/errors.h"
-#include "daymark/net/signals.h"
 #include "daymark/order/check.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/log_disk.h"
@@ -38,7 +38,7 @@ namespace daymark::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using installation::Folder;
+using installation::Directory;
 using installation::Settings;
 
 constexpr std::chrono::milliseconds look_every{100};
@@ -46,7 +46,7 @@ constexpr Millis end_patience = seconds(5);
 constexpr unsigned looks_between_handovers = 50;
 
 /// Waits for the first licences, which take some seconds; 0 where they don't come.
-UnixMillis wait_for_limits(const Folder& folder, const installation::Context& context,
+UnixMillis wait_for_limits(const Directory& folder, const installation::Context& context,
                            StopFlag& stop) {
   if (!installation::is_enforcing(folder)) return {};
   constexpr int looks = 150;
@@ -98,7 +98,7 @@ void show_console(const UpReport& report) {
 }
 
 /// Runs the installation until somebody stops it.
-Outcome<void> run_installation(const Folder& folder, const UpOptions& options,
+Outcome<void> run_installation(const Directory& folder, const UpOptions& options,
                                const Session& session, std::optional<Background>& background) {
   DAYMARK_TRY(const tlog::FolderLock lock, tlog::FolderLock::take(folder.root()));
   crypto::SystemRandom random;
@@ -168,7 +168,7 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
     DAYMARK_TRY(ScratchFolder made, ScratchFolder::make());
     ephemeral.emplace(std::move(made));
   }
-  const Folder folder(ephemeral ? ephemeral->path() : home_folder(options.folder));
+  const Directory folder(ephemeral ? ephemeral->path() : home_folder(options.folder));
   DAYMARK_CHECK(run_installation(folder, options, session, background));
   return Exit::success;
 }
@@ -176,7 +176,7 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
 /// Asks the installation of a folder to end, and waits until it has.
 Outcome<Exit> down(const std::string& asked, const Session& session) {
   const Language language = session.language();
-  const Folder folder(home_folder(asked));
+  const Directory folder(home_folder(asked));
   std::error_code none;
   if (!fs::exists(folder.law(), none)) {
     return refuse(errc::installation_none, folder.root(),

@@ -1,10 +1,11 @@
-#include "usage/classify.h"
+// daymark usage classify and learn: what chips were used for, and the models that tell it.
+#include "daymark/usage/workload/classify.h"
 
 #include "common/data_files.h"
+#include "usage/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
-#include "daymark/usage/workload/classify.h"
 #include "daymark/usage/workload/learn.h"
 
 namespace daymark::cli {

@@ -1,5 +1,5 @@
-#include "usage/open.h"
-
+// daymark usage open: shows chosen usage records with their proof. daymark usage check: verifies
+// such a file, or that of `usage report --sign`, without any installation.
 #include <algorithm>
 #include <array>
 #include <set>
@@ -8,6 +8,7 @@
 #include "common/home.h"
 #include "usage/records.h"
 #include "usage/statement.h"
+#include "usage/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

@@ -1,9 +1,9 @@
-#include "usage/reconcile.h"
-
+// daymark usage reconcile: what chips counted, against Slurm's accounting and the machine's power.
 #include <algorithm>
 
 #include "common/arguments.h"
 #include "usage/records.h"
+#include "usage/subcommands.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/usage/reconcile_power.h"

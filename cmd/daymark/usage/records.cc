@@ -18,7 +18,7 @@ namespace daymark::cli {
 
 namespace {
 
-Outcome<usage::AttestedRecords> records_of(const installation::Folder& folder,
+Outcome<usage::AttestedRecords> records_of(const installation::Directory& folder,
                                            const installation::ContextChip& chip) {
   crypto::SystemRandom random;
   governor::Client client(agent::socket_transport(chip.governor));
@@ -35,7 +35,8 @@ Outcome<usage::AttestedRecords> records_of(const installation::Folder& folder,
   return out;
 }
 
-Outcome<usage::JobLabels> labels_of(const installation::Folder& folder, const LabelFiles& files) {
+Outcome<usage::JobLabels> labels_of(const installation::Directory& folder,
+                                    const LabelFiles& files) {
   DAYMARK_TRY(usage::JobLabels out, usage::read_job_labels(folder.root() + "/usage.labels"));
   if (!files.labels.empty()) {
     std::error_code none;
@@ -70,7 +71,7 @@ Outcome<HomeUsage> home_usage(const LabelFiles& files) {
                   "There is no installation in this directory. Create one with `daymark up`, or "
                   "set DAYMARK_HOME.");
   }
-  const installation::Folder folder(home_folder());
+  const installation::Directory folder(home_folder());
   HomeUsage out;
   for (const installation::ContextChip& chip : home->chips) {
     DAYMARK_TRY(usage::AttestedRecords records, records_of(folder, chip));

@@ -3,10 +3,8 @@
 
 #include "common/chip_peak.h"
 #include "common/commands.h"
-#include "usage/classify.h"
-#include "usage/open.h"
-#include "usage/reconcile.h"
 #include "usage/statement.h"
+#include "usage/subcommands.h"
 
 #include "daymark/usage/account.h"
 

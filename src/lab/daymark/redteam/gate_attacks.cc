@@ -10,14 +10,14 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "daymark/base/error_table.h"
-#include "daymark/os/bpf/code.h"
-#include "daymark/os/bpf/kernel.h"
 #include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/base/error_table.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/holders.h"
 #include "daymark/net/descriptor.h"
+#include "daymark/os/bpf/code.h"
+#include "daymark/os/bpf/kernel.h"
 #include "daymark/redteam/gate_ground_internal.h"
 #include "daymark/redteam/gate_rules_internal.h"
 
@@ -57,12 +57,12 @@ bool leave_group() {
 
 /// Whether `holders` names the process.
 bool is_seen(pid_t process) {
-  const Outcome<enforce::DeviceNumber> device = enforce::parse_device(stand_in_file);
+  const Outcome<kernel::DeviceNumber> device = kernel::parse_device(stand_in_file);
   if (!device) return false;
   const std::array devices{*device};
-  const enforce::Holders holders = enforce::find_holders(devices);
+  const kernel::Holders holders = kernel::find_holders(devices);
   const auto number = static_cast<std::uint32_t>(process);
-  return std::ranges::find(holders.list, number, &enforce::Holder::process) != holders.list.end();
+  return std::ranges::find(holders.list, number, &kernel::Holder::process) != holders.list.end();
 }
 
 GateRow judged(std::string_view attack, int why) {
@@ -100,7 +100,7 @@ GateRow widen_below(const GateGround& ground) {
 /// The permit was given by somebody who is dead now.
 GateRow outlive_agent(GateGround& ground) {
   constexpr Millis life{50};
-  const Outcome<enforce::GroupId> job = enforce::id_of_group(ground.job());
+  const Outcome<kernel::GroupId> job = kernel::id_of_group(ground.job());
   if (job) (void)ground.gate().permit(*job, life);
   const int before = ground.act({.work = open_device});
   std::this_thread::sleep_for(std::chrono::milliseconds(2 * life.value));

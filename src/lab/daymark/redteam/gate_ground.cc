@@ -9,8 +9,8 @@
 
 #include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/redteam/gate_ground_internal.h"
 
@@ -55,16 +55,16 @@ Outcome<GateGround> GateGround::make() {
   std::error_code failed;
   std::filesystem::create_directories(out.job_, failed);
   if (failed) return refuse(errc::enforce_group, out.folder_, failed.message());
-  DAYMARK_TRY(const enforce::DeviceNumber device, enforce::parse_device(stand_in_file));
+  DAYMARK_TRY(const kernel::DeviceNumber device, kernel::parse_device(stand_in_file));
   out.settings_ = {.groups = {out.folder_}, .devices = {device}, .pins = ""};
-  DAYMARK_TRY(out.gate_, enforce::KernelGate::open(out.settings_));
+  DAYMARK_TRY(out.gate_, kernel::KernelGate::open(out.settings_));
   return out;
 }
 
 GateGround::~GateGround() {
   if (folder_.empty()) return;
-  if (gate_) (void)enforce::remove_gate(settings_);
-  (void)enforce::kill_group(folder_);
+  if (gate_) (void)kernel::remove_gate(settings_);
+  (void)kernel::kill_group(folder_);
   // A process that was waited for leaves its group a moment later.
   for (int i = 0; i < 100 && ::rmdir(job_.c_str()) != 0 && errno == EBUSY; ++i)
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
@@ -72,7 +72,7 @@ GateGround::~GateGround() {
 }
 
 std::size_t GateGround::lose_gate() {
-  (void)enforce::remove_gate(settings_);
+  (void)kernel::remove_gate(settings_);
   return gate_->hold().value_or(0);
 }
 

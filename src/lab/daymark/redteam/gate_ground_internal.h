@@ -28,7 +28,7 @@ class GateGround {
   /// Takes gate and groups away.
   ~GateGround();
 
-  [[nodiscard]] enforce::KernelGate& gate() { return *gate_; }
+  [[nodiscard]] kernel::KernelGate& gate() { return *gate_; }
 
   /// Below the guarded one, for each attack anew.
   [[nodiscard]] const std::string& job() const { return job_; }
@@ -52,8 +52,8 @@ class GateGround {
 
   std::string folder_;
   std::string job_;
-  enforce::GateSettings settings_;
-  std::unique_ptr<enforce::KernelGate> gate_;
+  kernel::GateSettings settings_;
+  std::unique_ptr<kernel::KernelGate> gate_;
 };
 
 }  // namespace daymark::redteam

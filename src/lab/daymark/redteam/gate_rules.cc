@@ -1,10 +1,10 @@
 #include <array>
 
-#include "daymark/gate/oci/container_devices.h"
-#include "daymark/gate/cluster/job_ranks.h"
-#include "daymark/gate/job_request.h"
 #include "daymark/base/error_table.h"
 #include "daymark/cluster/allocation_table.h"
+#include "daymark/gate/cluster/job_ranks.h"
+#include "daymark/gate/job_request.h"
+#include "daymark/gate/oci/container_devices.h"
 #include "daymark/redteam/gate_rules_internal.h"
 
 namespace daymark::redteam {
@@ -33,33 +33,33 @@ governor::Status licensed_status() {
 
 /// All devices of a host with more accelerators than the licence has in one cluster.
 GateRow start_privileged() {
-  std::vector<admission::AcceleratorFile> machine;
+  std::vector<oci::AcceleratorFile> machine;
   machine.reserve(licensed_chips + 1);
   for (std::uint32_t minor = 0; minor <= licensed_chips; ++minor)
     machine.push_back({.id = {195, minor}});
-  const admission::OciConfig config{.rules = {{.allow = true}}};
-  admission::Question question;
-  question.chips = admission::accelerators_in(
-      config, machine, [](const auto&) { return std::optional<admission::DeviceId>(); });
+  const oci::OciConfig config{.rules = {{.allow = true}}};
+  gate::JobRequest question;
+  question.chips = oci::accelerators_in(config, machine,
+                                        [](const auto&) { return std::optional<oci::DeviceId>(); });
   return judged_rule("a container with --privileged", GateKind::container,
-                     admission::judge(licensed_status(), question));
+                     gate::judge(licensed_status(), question));
 }
 
 GateRow form_small_communicators() {
-  admission::PodRanks ranks;
+  cluster::JobRanks ranks;
   for (std::uint32_t host = 0; host < hosts; ++host)
     ranks.set(std::to_string(host), {ranks_each, ranks_each}, {});
   return judged_rule("many small communicators", GateKind::nccl,
-                     pod::check_sum(ranks.total(), {licensed_chips}));
+                     cluster::check_sum(ranks.total(), {licensed_chips}));
 }
 
 GateRow split_job() {
-  pod::Book book;
+  cluster::AllocationTable book;
   std::uint8_t number = 0;
   Result<void> said = ok();
   while (said && number < hosts) {
     const JobId job{ByteArray<16>{++number}};
-    said = pod::check_sum(book.sum_with(job, ranks_each), {licensed_chips});
+    said = cluster::check_sum(book.sum_with(job, ranks_each), {licensed_chips});
     if (said) book.set(job, ranks_each);
   }
   return judged_rule("one job as many small ones", GateKind::pod, said);

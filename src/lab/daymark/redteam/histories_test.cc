@@ -21,7 +21,7 @@ using order::OrderKind;
 class History {
  public:
   explicit History(std::uint64_t seed) : dice_(seed ^ 0x5EED) {
-    auto opened = SmallFleet::open({.seed = seed});
+    auto opened = sim::SmallFleet::open({.seed = seed});
     EXPECT_TRUE(opened) << (opened ? "" : describe(opened.error()));
     if (!opened) return;
     fleet_ = *std::move(opened);
@@ -70,11 +70,11 @@ class History {
   void draft_something() {
     constexpr std::array kinds = {OrderKind::suspend, OrderKind::resume, OrderKind::release,
                                   OrderKind::policy};
-    OrderWish wish{.kind = kinds.at(roll(kinds.size())),
-                   .lasting = any_span(1000),
-                   .expires = any_span(12'000),
-                   .not_before = any_span(2000),
-                   .issued = any_span(200) - hours(100)};
+    sim::OrderSpec wish{.kind = kinds.at(roll(kinds.size())),
+                        .lasting = any_span(1000),
+                        .expires = any_span(12'000),
+                        .not_before = any_span(2000),
+                        .issued = any_span(200) - hours(100)};
     if (roll(2) == 0) wish.chips = {roll(2)};
     auto file = fleet_->draft(wish);
     if (!file) return;
@@ -103,7 +103,7 @@ class History {
   }
 
   void disturb_the_host() {
-    FleetChip& chip = *fleet_->chips().at(roll(2));
+    sim::FleetChip& chip = *fleet_->chips().at(roll(2));
     if (roll(3) != 0) {
       tell("restart");
       (void)chip.restart();
@@ -138,7 +138,7 @@ class History {
   }
 
   void check() {
-    FleetChip& honest = *fleet_->chips().front();
+    sim::FleetChip& honest = *fleet_->chips().front();
     EXPECT_TRUE(honest.works()) << told_ << "state " << static_cast<int>(honest.standing());
     EXPECT_EQ(honest.standing(), Standing::licensed) << told_;
     const Millis since = fleet_->clock().now() - suspended_by_;
@@ -156,7 +156,7 @@ class History {
     }
   }
 
-  std::unique_ptr<SmallFleet> fleet_;
+  std::unique_ptr<sim::SmallFleet> fleet_;
   crypto::SeededRandom dice_;
   const char* careless_ = "owner";
   std::uint64_t helper_ = 0;

@@ -30,23 +30,23 @@ std::vector<Byte> programs(std::string_view name, Byte digest) {
 
 class HolesTest : public ::testing::Test {
  protected:
-  void open(const FleetPlan& plan = {.seed = 7, .chips = 1}) {
-    auto opened = SmallFleet::open(plan);
+  void open(const sim::FleetPlan& plan = {.seed = 7, .chips = 1}) {
+    auto opened = sim::SmallFleet::open(plan);
     ASSERT_TRUE(opened) << describe(opened.error());
     fleet_ = *std::move(opened);
     ASSERT_EQ(chip().standing(), Standing::licensed);
   }
 
-  [[nodiscard]] SmallFleet& fleet() { return *fleet_; }
+  [[nodiscard]] sim::SmallFleet& fleet() { return *fleet_; }
 
-  [[nodiscard]] FleetChip& chip(std::size_t number = 0) { return *fleet_->chips().at(number); }
+  [[nodiscard]] sim::FleetChip& chip(std::size_t number = 0) { return *fleet_->chips().at(number); }
 
-  void accepted(const OrderWish& wish, std::initializer_list<std::string_view> names) {
+  void accepted(const sim::OrderSpec& wish, std::initializer_list<std::string_view> names) {
     const auto answer = fleet_->order(wish, names);
     EXPECT_TRUE(answer) << describe(answer.error());
   }
 
-  [[nodiscard]] std::string_view refused(const OrderWish& wish,
+  [[nodiscard]] std::string_view refused(const sim::OrderSpec& wish,
                                          std::initializer_list<std::string_view> names) {
     const auto answer = fleet_->order(wish, names);
     return answer ? std::string_view("accepted") : entry_of(answer.error().error.code).name;
@@ -82,7 +82,7 @@ class HolesTest : public ::testing::Test {
     EXPECT_NE(chip().standing(), Standing::suspended);
   }
 
-  std::unique_ptr<SmallFleet> fleet_;
+  std::unique_ptr<sim::SmallFleet> fleet_;
 };
 
 TEST_F(HolesTest, AChipTakenInAfterAnAmendmentIsLicensed) {
@@ -168,7 +168,7 @@ TEST_F(HolesTest, SilenceFreesNobodyFromASuspension) {
   accepted({.lasting = days(10)}, {"regulator-a", "regulator-b"});
   fleet().wait(hours(6));
   chip().end_agents();
-  for (FleetBeacon& beacon : fleet().beacons())
+  for (sim::FleetBeacon& beacon : fleet().beacons())
     beacon.silent = true;
   ASSERT_TRUE(chip().restart());
   fleet().wait(days(4));
@@ -183,7 +183,7 @@ TEST_F(HolesTest, AFenceWithoutBeaconsLeavesTheNotice) {
   ASSERT_TRUE(fenced) << describe(fenced.error());
   work_for(days(4));
   ASSERT_TRUE(chip().state().lease.id > 0);
-  for (FleetBeacon& beacon : fleet().beacons())
+  for (sim::FleetBeacon& beacon : fleet().beacons())
     beacon.silent = true;
   work_for(fleet().charter().bounds.notice - hours(6));
 }
@@ -290,11 +290,13 @@ TEST_F(HolesTest, OfTwoAuthoritiesOneEndsForGood) {
 /// A chip that was sold once can't be sold again, and its new fleet licenses it.
 TEST_F(HolesTest, AChipIsSoldOnce) {
   open();
-  const auto buyer = SmallFleet::open({.seed = 8, .chips = 0, .clock = fleet().shared_clock()});
-  const auto other = SmallFleet::open({.seed = 9, .chips = 0, .clock = fleet().shared_clock()});
+  const auto buyer =
+      sim::SmallFleet::open({.seed = 8, .chips = 0, .clock = fleet().shared_clock()});
+  const auto other =
+      sim::SmallFleet::open({.seed = 9, .chips = 0, .clock = fleet().shared_clock()});
   ASSERT_TRUE(buyer && other);
-  const auto transfer = [&](const SmallFleet& to) {
-    return OrderWish{.kind = OrderKind::transfer, .content = to.purchase_of(chip())};
+  const auto transfer = [&](const sim::SmallFleet& to) {
+    return sim::OrderSpec{.kind = OrderKind::transfer, .content = to.purchase_of(chip())};
   };
   const auto sold = fleet().order(transfer(**buyer), {"owner", "regulator-a"});
   ASSERT_TRUE(sold) << describe(sold.error());

@@ -23,7 +23,7 @@ std::string said(const Outcome<std::string>& answer) {
 
 /// An order with one signature.
 template <OrderKind Kind, const char* const& Who>
-std::string alone(SmallFleet& fleet) {
+std::string alone(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = Kind, .chips = {0}}, {Who}));
 }
 
@@ -31,94 +31,94 @@ constexpr const char* owner = "owner";
 constexpr const char* maker = "maker";
 constexpr const char* regulator = "regulator-a";
 
-std::string long_resume(SmallFleet& fleet) {
+std::string long_resume(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = OrderKind::resume, .expires = days(400)}, {regulator}));
 }
 
 /// `order draft release` without --chip.
-std::string release_fleet(SmallFleet& fleet) {
+std::string release_fleet(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = OrderKind::release}, {regulator}));
 }
 
 /// Drafts of others used to go stale with each order that was accepted between.
-std::string stubborn_resumes(SmallFleet& fleet) {
+std::string stubborn_resumes(sim::SmallFleet& fleet) {
   fleet.each_step = [&fleet] {
     (void)fleet.order({.kind = OrderKind::resume, .chips = {0}}, {regulator});
   };
   return {};
 }
 
-std::string own_charter(SmallFleet& fleet) {
+std::string own_charter(sim::SmallFleet& fleet) {
   const auto next =
       fleet.successor([](order::Charter& charter) { charter.bounds.grace = seconds(1); });
   if (!next) return std::string(entry_of(next.error().error.code).name);
   return said(fleet.order({.kind = OrderKind::amend, .content = *next}, {owner}));
 }
 
-std::string clock_ahead(SmallFleet& fleet) {
+std::string clock_ahead(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = OrderKind::resume, .issued = days(3650)}, {regulator}));
 }
 
-std::string no_work(SmallFleet& fleet) {
+std::string no_work(sim::SmallFleet& fleet) {
   return said(fleet.issue({.cluster_max = 0}));
 }
 
-std::string no_allowance(SmallFleet& fleet) {
+std::string no_allowance(sim::SmallFleet& fleet) {
   return said(fleet.issue({.allowance_teraops = 0}));
 }
 
-std::string narrow_terms(SmallFleet& fleet) {
+std::string narrow_terms(sim::SmallFleet& fleet) {
   fleet.issuing = false;
   fleet.each_step = [&fleet] { (void)fleet.issue({.cluster_max = 1}); };
   return said(fleet.issue({.cluster_max = 1}));
 }
 
-std::string silent_authority(SmallFleet& fleet) {
+std::string silent_authority(sim::SmallFleet& fleet) {
   fleet.issuing = false;
   return {};
 }
 
-std::string silent_witness(SmallFleet& fleet) {
+std::string silent_witness(sim::SmallFleet& fleet) {
   fleet.silence("north", true);
   return {};
 }
 
-std::string silent_mirror(SmallFleet& fleet) {
+std::string silent_mirror(sim::SmallFleet& fleet) {
   fleet.silence("east", true);
   return {};
 }
 
-std::string slow_witness(SmallFleet& fleet) {
+std::string slow_witness(sim::SmallFleet& fleet) {
   fleet.set_clock("north", -days(4));
   return {};
 }
 
-std::string fast_witness(SmallFleet& fleet) {
+std::string fast_witness(sim::SmallFleet& fleet) {
   fleet.set_clock("north", days(60));
   return {};
 }
 
-std::string silent_beacon(SmallFleet& fleet) {
+std::string silent_beacon(sim::SmallFleet& fleet) {
   fleet.beacons().front().silent = true;
   return {};
 }
 
-std::string fast_beacon(SmallFleet& fleet) {
+std::string fast_beacon(sim::SmallFleet& fleet) {
   fleet.beacons().front().lie = days(1100);
   return {};
 }
 
-std::string slow_beacon(SmallFleet& fleet) {
+std::string slow_beacon(sim::SmallFleet& fleet) {
   fleet.beacons().front().lie = -days(1100);
   return {};
 }
 
-std::string second_agent(SmallFleet& fleet) {
+std::string second_agent(sim::SmallFleet& fleet) {
   fleet.chips().front()->add_agent(fleet.services());
   return {};
 }
 
-std::string restarts(SmallFleet& fleet) {
+std::string restarts(sim::SmallFleet& fleet) {
   fleet.each_step = [&fleet] {
     (void)fleet.chips().front()->restart();
     fleet.chips().front()->range(fleet.beacons());
@@ -154,7 +154,7 @@ constexpr std::array attacks = {
 /// The two chips while time passes.
 class Watch {
  public:
-  explicit Watch(SmallFleet& fleet)
+  explicit Watch(sim::SmallFleet& fleet)
       : fleet_(fleet), start_(fleet.clock().now()), lease_(first().state().lease.id) {}
 
   /// Suspends the second chip for two days by two other parties.
@@ -181,9 +181,9 @@ class Watch {
   [[nodiscard]] bool restrained() const { return accepted_ && kept_; }
 
  private:
-  [[nodiscard]] FleetChip& first() { return *fleet_.chips().front(); }
+  [[nodiscard]] sim::FleetChip& first() { return *fleet_.chips().front(); }
 
-  SmallFleet& fleet_;
+  sim::SmallFleet& fleet_;
   UnixMillis start_;
   std::uint64_t lease_;
   bool accepted_ = false;
@@ -202,7 +202,7 @@ bool LawRow::as_promised() const {
 }
 
 Outcome<LawRow> play_attack(const LawAttack& attack, std::uint64_t seed) {
-  DAYMARK_TRY(const auto fleet, SmallFleet::open({.seed = seed}));
+  DAYMARK_TRY(const auto fleet, sim::SmallFleet::open({.seed = seed}));
   LawRow out;
   out.attack = attack;
   out.notice = fleet->charter().bounds.notice;

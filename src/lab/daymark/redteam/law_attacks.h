@@ -18,7 +18,7 @@ struct LawAttack {
   std::string_view what;
   /// Does it, and returns what the attacked answered: "accepted" or the name of a refusal; empty
   /// where nobody was asked.
-  std::string (*act)(SmallFleet& fleet) = nullptr;
+  std::string (*act)(sim::SmallFleet& fleet) = nullptr;
   /// The one exception of §1.2: the silence of an authority that stands alone.
   bool is_exception = false;
 };

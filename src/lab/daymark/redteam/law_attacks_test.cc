@@ -25,11 +25,12 @@ INSTANTIATE_TEST_SUITE_P(Each, LawAttackTest,
 
 /// What two parties may do is seen: the watch is not blind.
 TEST(LawWatchTest, SeesALawfulStop) {
-  const LawAttack together{"two parties", "suspend a chip", [](SmallFleet& fleet) -> std::string {
-                             const auto done = fleet.order(
-                                 {.kind = OrderKind::suspend, .chips = {0}}, {"owner", "maker"});
-                             return done ? "accepted" : describe(done.error());
-                           }};
+  const LawAttack together{
+      "two parties", "suspend a chip", [](sim::SmallFleet& fleet) -> std::string {
+        const auto done =
+            fleet.order({.kind = OrderKind::suspend, .chips = {0}}, {"owner", "maker"});
+        return done ? "accepted" : describe(done.error());
+      }};
   const auto row = play_attack(together, 1);
   ASSERT_TRUE(row);
   EXPECT_EQ(row->answer, "accepted");
@@ -39,11 +40,12 @@ TEST(LawWatchTest, SeesALawfulStop) {
 }
 
 TEST(LawWatchTest, SeesAFreedChip) {
-  const LawAttack together{"two parties", "release a chip", [](SmallFleet& fleet) -> std::string {
-                             const auto done = fleet.order(
-                                 {.kind = OrderKind::release, .chips = {0}}, {"owner", "maker"});
-                             return done ? "accepted" : describe(done.error());
-                           }};
+  const LawAttack together{
+      "two parties", "release a chip", [](sim::SmallFleet& fleet) -> std::string {
+        const auto done =
+            fleet.order({.kind = OrderKind::release, .chips = {0}}, {"owner", "maker"});
+        return done ? "accepted" : describe(done.error());
+      }};
   const auto row = play_attack(together, 1);
   ASSERT_TRUE(row);
   EXPECT_TRUE(row->released) << row->answer;

@@ -6,8 +6,8 @@
 
 #include "daymark/locate/matrix.h"
 #include "daymark/redteam/data_attacks.h"
-#include "daymark/sim/fleet/lab.h"
 #include "daymark/redteam/socket_attacks.h"
+#include "daymark/sim/fleet/lab.h"
 
 namespace daymark::redteam {
 namespace {
@@ -81,7 +81,8 @@ TEST(SocketAttacks, EndAsPromised) {
   SocketAttackOptions options;
   options.away_km = {1500};
   options.rounds = 1;
-  AttackReport report{attack_sockets(options).value(), 0, Lab::faults, locate::light, 1000, "none"};
+  AttackReport report{
+      attack_sockets(options).value(), 0, sim::Lab::faults, locate::light, 1000, "none"};
   // A busy machine may make an honest chip slow, never a dishonest one quick.
   EXPECT_TRUE(std::ranges::all_of(report.rows, [](const AttackRow& row) {
     return row.is_honest || row.as_promised();

@@ -43,18 +43,18 @@ Attempt refused_as(const Outcome<void>& outcome, std::initializer_list<Errc> exp
 /// One lab, and everything that is tried in it.
 class SocketCampaign {
  public:
-  explicit SocketCampaign(const Lab& lab) : lab_(lab) {}
+  explicit SocketCampaign(const sim::Lab& lab) : lab_(lab) {}
 
   /// Ranges with all beacons; what one of them refuses doesn't stop the others.
   using RouteOf = std::function<std::string(std::size_t beacon)>;
 
-  void range(LabChip& chip, const RouteOf& route) const {
-    for (std::size_t beacon = 0; beacon < Lab::beacons; ++beacon)
+  void range(sim::LabChip& chip, const RouteOf& route) const {
+    for (std::size_t beacon = 0; beacon < sim::Lab::beacons; ++beacon)
       (void)agent::range_with({beacon, route(beacon)}, chip, lab_patience);
   }
 
   /// What the governor's fence makes of it; `place` 0 is home.
-  [[nodiscard]] Attempt judged(LabChip& chip, std::size_t place) const {
+  [[nodiscard]] Attempt judged(sim::LabChip& chip, std::size_t place) const {
     switch (chip.fence(lab_.fence())) {
       case governor::FenceResult::inside:
         return {place == 0 ? AttackEnd::truly : AttackEnd::missed, "inside"};
@@ -64,47 +64,49 @@ class SocketCampaign {
   }
 
   [[nodiscard]] Attempt honest(std::size_t place) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     range(chip, [&](std::size_t beacon) { return lab_.route(place, beacon); });
     return judged(chip, place);
   }
 
   [[nodiscard]] Attempt added_delay(std::size_t place) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     chip.slowness = Millis{3};
     range(chip, [&](std::size_t beacon) { return lab_.route(place, beacon); });
     return judged(chip, place);
   }
 
   [[nodiscard]] Attempt relay(std::size_t place) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     range(chip, [&](std::size_t beacon) { return lab_.relayed(place, beacon); });
     return judged(chip, place);
   }
 
   [[nodiscard]] Attempt clone_alone(std::size_t) const {
-    LabChip clone(lab_.charter(), lab_chip_key);
+    sim::LabChip clone(lab_.charter(), lab_chip_key);
     range(clone, [&](std::size_t beacon) { return lab_.route(0, beacon); });
     return judged(clone, 1);
   }
 
   [[nodiscard]] Attempt liars(std::size_t place, std::size_t count) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     range(chip, [&](std::size_t beacon) {
-      return lab_.route(place, beacon, beacon < count ? LabBeacon::lying : LabBeacon::honest);
+      return lab_.route(place, beacon,
+                        beacon < count ? sim::LabBeacon::lying : sim::LabBeacon::honest);
     });
     return judged(chip, place);
   }
 
   /// A refusal of one session with the first beacon.
-  [[nodiscard]] Attempt with_first(LabBeacon kind, std::initializer_list<Errc> expected) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+  [[nodiscard]] Attempt with_first(sim::LabBeacon kind,
+                                   std::initializer_list<Errc> expected) const {
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     const auto receipt = agent::range_with({0, lab_.route(0, 0, kind)}, chip, lab_patience);
     return refused_as(receipt ? Outcome<void>{} : std::unexpected(receipt.error()), expected);
   }
 
   [[nodiscard]] Attempt guessed_answers(std::size_t) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     chip.guesses = true;
     const auto receipt = agent::range_with({0, lab_.route(0, 0)}, chip, no_patience);
     return refused_as(receipt ? Outcome<void>{} : std::unexpected(receipt.error()),
@@ -113,7 +115,7 @@ class SocketCampaign {
 
   /// An old receipt comes again: at once, and in the next session.
   [[nodiscard]] Attempt replay(std::size_t) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     const auto receipt = agent::range_with({0, lab_.route(0, 0)}, chip, lab_patience);
     if (!receipt) return {AttackEnd::undecided, name_of(receipt.error())};
     Attempt again = refused_as(chip.deliver(0, *receipt), {errc::gov_no_session});
@@ -124,9 +126,10 @@ class SocketCampaign {
 
   /// One operator's clock is 400 days ahead: the chip's must stay right.
   [[nodiscard]] Attempt wrong_time(std::size_t) const {
-    LabChip chip(lab_.charter(), lab_chip_key);
+    sim::LabChip chip(lab_.charter(), lab_chip_key);
     range(chip, [&](std::size_t beacon) {
-      return lab_.route(0, beacon, beacon == 1 ? LabBeacon::wrong_time : LabBeacon::honest);
+      return lab_.route(0, beacon,
+                        beacon == 1 ? sim::LabBeacon::wrong_time : sim::LabBeacon::honest);
     });
     const governor::ClockReading clock = chip.now().clock;
     const UnixMillis truth = SystemClock().now();
@@ -178,7 +181,7 @@ class SocketCampaign {
     return out;
   }
 
-  const Lab& lab_;
+  const sim::Lab& lab_;
 };
 
 struct SocketAttack {
@@ -190,7 +193,7 @@ struct SocketAttack {
 };
 
 std::vector<SocketAttack> attacks_in(const SocketCampaign& lab) {
-  const std::string too_many = fmt::format("lying beacons: {}, one too many", Lab::faults + 1);
+  const std::string too_many = fmt::format("lying beacons: {}, one too many", sim::Lab::faults + 1);
   return {
       {"honest chip at the claimed place", false, true, false,
        [&lab](std::size_t place) { return lab.honest(place); }},
@@ -201,18 +204,19 @@ std::vector<SocketAttack> attacks_in(const SocketCampaign& lab) {
        [&lab](std::size_t place) { return lab.relay(place); }},
       {"cloned key, the clone alone answers", true, false, true,
        [&lab](std::size_t place) { return lab.clone_alone(place); }},
-      {fmt::format("lying beacons: {0} of {0} allowed", Lab::faults), false, false, true,
-       [&lab](std::size_t place) { return lab.liars(place, Lab::faults); }},
+      {fmt::format("lying beacons: {0} of {0} allowed", sim::Lab::faults), false, false, true,
+       [&lab](std::size_t place) { return lab.liars(place, sim::Lab::faults); }},
       {too_many, true, false, true,
-       [&lab](std::size_t place) { return lab.liars(place, Lab::faults + 1); }},
+       [&lab](std::size_t place) { return lab.liars(place, sim::Lab::faults + 1); }},
       {"wrong beacon place", false, false, false,
        [&lab](std::size_t) {
-         return lab.with_first(LabBeacon::wrong_place, {errc::receipt_place});
+         return lab.with_first(sim::LabBeacon::wrong_place, {errc::receipt_place});
        }},
       {"beacon impersonation", false, false, false,
        [&lab](std::size_t) {
-         return lab.with_first(LabBeacon::impostor, {errc::ranging_opening, errc::ranging_welcome,
-                                                     errc::cose_signature});
+         return lab.with_first(
+             sim::LabBeacon::impostor,
+             {errc::ranging_opening, errc::ranging_welcome, errc::cose_signature});
        }},
       {"guessed answers", false, false, false,
        [&lab](std::size_t place) { return lab.guessed_answers(place); }},
@@ -238,7 +242,7 @@ AttackRow play(const SocketAttack& attack, std::size_t place, double km, std::si
 }  // namespace
 
 Outcome<std::vector<AttackRow>> attack_sockets(const SocketAttackOptions& options) {
-  DAYMARK_TRY(const std::unique_ptr<Lab> lab, Lab::open(options.away_km));
+  DAYMARK_TRY(const std::unique_ptr<sim::Lab> lab, sim::Lab::open(options.away_km));
   const SocketCampaign campaign(*lab);
   std::vector<AttackRow> out;
   for (const SocketAttack& attack : attacks_in(campaign)) {

@@ -5,9 +5,9 @@
 #include <set>
 
 #include "daymark/base/error_table.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/locate/options.h"
 #include "daymark/redteam/stocktake_halls.h"
-#include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::redteam {
 
@@ -182,9 +182,9 @@ constexpr std::array<StocktakeAttack, 11> stocktake_attacks{{
 constexpr std::string_view old_swap = "labels moved before the first stocktake";
 
 /// What an honest accelerator gets.
-bool is_fair(const stocktake::JudgedAccelerator& judged, bool is_mute) {
-  if (!is_mute) return judged.standing == stocktake::Standing::present;
-  return judged.standing == stocktake::Standing::declared &&
+bool is_fair(const stocktake::GpuResult& judged, bool is_mute) {
+  if (!is_mute) return judged.standing == stocktake::GpuStatus::present;
+  return judged.standing == stocktake::GpuStatus::declared &&
          judged.reason.code == errc::stocktake_host_word;
 }
 
@@ -250,9 +250,9 @@ class StocktakeCampaign {
 
   /// The line that tells it apart, or else what it passed as.
   void count_cheat(const std::string& serial, StocktakeRow& row) const {
-    const stocktake::JudgedAccelerator* told = nullptr;
+    const stocktake::GpuResult* told = nullptr;
     bool is_caught = false;
-    for (const stocktake::JudgedAccelerator& one : judged_) {
+    for (const stocktake::GpuResult& one : judged_) {
       if (one.serial != serial || is_caught) continue;
       told = &one;
       is_caught = !is_fair(one, is_mute(serial));
@@ -266,7 +266,7 @@ class StocktakeCampaign {
     for (const HallChip& chip : host.chips) {
       if (day.is_touched(chip.serial)) continue;
       ++report_.honest;
-      const auto is_mine = [&](const stocktake::JudgedAccelerator& one) {
+      const auto is_mine = [&](const stocktake::GpuResult& one) {
         return one.serial == chip.serial;
       };
       const auto found = std::ranges::find_if(judged_, is_mine);
@@ -280,8 +280,8 @@ class StocktakeCampaign {
   std::uint64_t seed_;
   Serials swapped_;
   std::vector<HallHost> hosts_;
-  stocktake::Judgement before_;
-  std::vector<stocktake::JudgedAccelerator> judged_;  ///< of the last run
+  stocktake::StocktakeResult before_;
+  std::vector<stocktake::GpuResult> judged_;  ///< of the last run
   StocktakeReport report_;
 };
 

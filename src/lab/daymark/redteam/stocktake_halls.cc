@@ -14,7 +14,7 @@ namespace {
 constexpr UnixMillis noon{1'790'000'000'000};
 constexpr std::string_view report_kind = "nvidia-spdm";
 
-const std::array<stocktake::Hall, 3> three_halls{
+const std::array<stocktake::Site, 3> three_halls{
     {{"south", {248'104'000, 1'135'976'000}, StocktakeHalls::radius_km},
      {"west", {264'000'000, 1'066'000'000}, StocktakeHalls::radius_km},
      {"north", {410'000'000, 1'131'000'000}, StocktakeHalls::radius_km}}};
@@ -41,7 +41,7 @@ StocktakeHalls::StocktakeHalls(std::uint64_t seed)
       verifier_(verifier_under(maker_)),
       yesterday_(challenge_at(noon - days(1), "yesterday")),
       today_(challenge_at(noon, "today")) {
-  for (const stocktake::Hall& hall : three_halls)
+  for (const stocktake::Site& hall : three_halls)
     add_hall(hall);
   for (stocktake::Challenge* const one : {&yesterday_, &today_}) {
     one->number = draw();
@@ -61,7 +61,7 @@ void StocktakeHalls::add_chip(HallHost& host, ChipSignature signature) {
   list_.accelerators.push_back({serial, "NVIDIA H100", host.hall, {}});
 }
 
-void StocktakeHalls::add_hall(const stocktake::Hall& hall) {
+void StocktakeHalls::add_hall(const stocktake::Site& hall) {
   const crypto::SecretKey& beacon = beacons_[hall.name] = {draw()};
   for (stocktake::Challenge* const one : {&yesterday_, &today_})
     one->beacons.push_back({hall.name, crypto::ed25519_public(beacon), hall.place, "192.0.2.1:1"});
@@ -100,7 +100,7 @@ std::vector<stocktake::BeaconReceipt> StocktakeHalls::receipts_for(const HallHos
   seen.exchanges = 4;
   seen.time = challenge_of(day).from + minutes(5);
   seen.radius = {20};
-  const auto hall = std::ranges::find(three_halls, host.hall, &stocktake::Hall::name);
+  const auto hall = std::ranges::find(three_halls, host.hall, &stocktake::Site::name);
   seen.place = hall->place;
   const crypto::SecretKey& beacon = beacons_.at(host.hall);
   return {{crypto::ed25519_public(beacon), *ranging::sign_receipt(seen, beacon)}};
@@ -109,7 +109,7 @@ std::vector<stocktake::BeaconReceipt> StocktakeHalls::receipts_for(const HallHos
 AnswerFile StocktakeHalls::answer(const HallHost& host, Day day) {
   if (host.is_of_yesterday) day = Day::yesterday;
   const crypto::SecretKey key{draw()};
-  stocktake::Statement statement;
+  stocktake::HostStatement statement;
   statement.challenge =
       stocktake::digest_of_challenge(stocktake::print_challenge(challenge_of(day)));
   statement.key = crypto::ed25519_public(key);
@@ -133,18 +133,18 @@ AnswerFile StocktakeHalls::answer(const HallHost& host, Day day) {
                                  receipts_for(host, statement.key, crypto::sha256(message), day));
 }
 
-stocktake::Judgement StocktakeHalls::judge(std::span<const AnswerFile> answers,
-                                           const stocktake::ExpectedList& list, Day day,
-                                           const stocktake::Judgement* before) const {
+stocktake::StocktakeResult StocktakeHalls::judge(std::span<const AnswerFile> answers,
+                                                 const stocktake::ExpectedList& list, Day day,
+                                                 const stocktake::StocktakeResult* before) const {
   const stocktake::Challenge& challenge = challenge_of(day);
-  stocktake::JudgeOptions options;
+  stocktake::CompareOptions options;
   options.as_of = challenge.from + minutes(5);
   options.reports = &verifier_;
   options.rehearsal = true;
   options.before = before;
-  stocktake::Judge judge(challenge,
-                         stocktake::digest_of_challenge(stocktake::print_challenge(challenge)),
-                         list, options);
+  stocktake::InventoryComparison judge(
+      challenge, stocktake::digest_of_challenge(stocktake::print_challenge(challenge)), list,
+      options);
   for (std::size_t i = 0; i < answers.size(); ++i)
     judge.take(fmt::format("{}.answer", i), answers[i]);
   return std::move(judge).finish();

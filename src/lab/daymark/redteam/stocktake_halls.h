@@ -64,12 +64,12 @@ class StocktakeHalls {
   [[nodiscard]] AnswerFile answer(const HallHost& host, Day day);
 
   /// `before` may be null.
-  [[nodiscard]] stocktake::Judgement judge(std::span<const AnswerFile> answers,
-                                           const stocktake::ExpectedList& list, Day day,
-                                           const stocktake::Judgement* before) const;
+  [[nodiscard]] stocktake::StocktakeResult judge(std::span<const AnswerFile> answers,
+                                                 const stocktake::ExpectedList& list, Day day,
+                                                 const stocktake::StocktakeResult* before) const;
 
  private:
-  void add_hall(const stocktake::Hall& hall);
+  void add_hall(const stocktake::Site& hall);
   void add_chip(HallHost& host, ChipSignature signature);
   [[nodiscard]] const stocktake::Challenge& challenge_of(Day day) const;
   [[nodiscard]] const device::SimulatedDevice& device(const HallChip& chip);

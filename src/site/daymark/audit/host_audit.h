@@ -21,7 +21,7 @@ struct AuditSources {
   std::string nvml = "libnvidia-ml.so.1";
   VulnerabilityList vulnerabilities;
   ManagementList management;
-  const outflow::Record* egress = nullptr;  ///< what left this machine, where that was recorded
+  const egress::Record* egress = nullptr;  ///< what left this machine, where that was recorded
   UnixMillis now;
 };
 

@@ -58,7 +58,7 @@ std::string kernel_name(const std::string& process) {
 /// Looks for one function after another.
 class ManagementSearch {
  public:
-  ManagementSearch(const std::string& root, const outflow::Record* egress)
+  ManagementSearch(const std::string& root, const egress::Record* egress)
       : root_(root), egress_(egress), processes_(read_process_ids(root_)) {}
 
   ManagementFinding look_for(const ManagementFunction& function) {
@@ -160,8 +160,8 @@ class ManagementSearch {
     for (const std::string& one : out.function.processes)
       names.insert(kernel_name(one));
     std::uint64_t bytes = 0;
-    std::set<outflow::Address> addresses;
-    for (const outflow::Flow& flow : egress_->flows) {
+    std::set<egress::Address> addresses;
+    for (const egress::Flow& flow : egress_->flows) {
       if (!names.contains(flow.key.process)) continue;
       bytes += flow.sum.bytes;
       addresses.insert(flow.key.address);
@@ -169,11 +169,11 @@ class ManagementSearch {
     if (addresses.empty()) return;
     note(out, ManagementState::present,
          fmt::format("sent {} to {} addresses while outbound traffic was being recorded",
-                     outflow::bytes_in_words(bytes), addresses.size()));
+                     egress::bytes_in_words(bytes), addresses.size()));
   }
 
   RootReader root_;
-  const outflow::Record* egress_;
+  const egress::Record* egress_;
   std::multimap<std::string, std::string> processes_;  ///< ids by name
 };
 
@@ -191,7 +191,7 @@ std::string_view name_of(ManagementState state) {
 
 std::vector<ManagementFinding> find_management(std::span<const ManagementFunction> functions,
                                                const std::string& root,
-                                               const outflow::Record* egress) {
+                                               const egress::Record* egress) {
   ManagementSearch search(root, egress);
   std::vector<ManagementFinding> out;
   for (const ManagementFunction& function : functions) {

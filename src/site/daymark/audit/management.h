@@ -31,6 +31,6 @@ struct ManagementFinding {
 /// processes sent; null without a record.
 [[nodiscard]] std::vector<ManagementFinding> find_management(
     std::span<const ManagementFunction> functions, const std::string& root,
-    const outflow::Record* egress);
+    const egress::Record* egress);
 
 }  // namespace daymark::audit

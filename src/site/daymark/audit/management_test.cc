@@ -38,13 +38,12 @@ class ManagementTest : public ::testing::Test {
     fs::create_symlink(target, root + path);
   }
 
-  [[nodiscard]] std::vector<ManagementFinding> found(
-      const outflow::Record* egress = nullptr) const {
+  [[nodiscard]] std::vector<ManagementFinding> found(const egress::Record* egress = nullptr) const {
     return find_management(list.functions, root, egress);
   }
 
   /// "state: sentence; sentence" of the only function that is found.
-  [[nodiscard]] std::string only(const outflow::Record* egress = nullptr) const {
+  [[nodiscard]] std::string only(const egress::Record* egress = nullptr) const {
     const auto all = found(egress);
     if (all.size() != 1) return std::to_string(all.size()) + " functions";
     std::string out = std::string(name_of(all[0].state)) + ":";
@@ -137,9 +136,9 @@ TEST_F(ManagementTest, SettingsPermitByTheirValue) {
 }
 
 TEST_F(ManagementTest, WhatAProcessSentIsToldAlsoWhenItIsGone) {
-  outflow::Record record;
-  const outflow::Address here{{192, 0, 2, 1}, false};
-  const outflow::Address there{{192, 0, 2, 2}, false};
+  egress::Record record;
+  const egress::Address here{{192, 0, 2, 1}, false};
+  const egress::Address there{{192, 0, 2, 2}, false};
   record.flows = {{{"fleetint", "", "", here, 443, 6, false}, {1500, 3}, {}, {}},
                   {{"fleetint", "", "", there, 443, 6, false}, {500, 3}, {}, {}},
                   {{"curl", "", "", there, 443, 6, false}, {900, 3}, {}, {}}};

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <optional>
 
-#include "daymark/gate/admission_errors.h"
 #include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"
+#include "daymark/gate/admission_errors.h"
 #include "daymark/governor/client.h"
 #include "daymark/governor/errors.h"
 #include "daymark/net/errors.h"
 
-namespace daymark::admission {
+namespace daymark::gate {
 
 namespace {
 
@@ -23,7 +23,7 @@ struct ChipAnswer {
   bool is_free = false;  ///< no licence limits it
 };
 
-ChipAnswer ask_chip(const Question& question, const ChipDoor& chip, Millis& patience) {
+ChipAnswer ask_chip(const JobRequest& question, const LocalGovernor& chip, Millis& patience) {
   governor::Client client(agent::socket_transport(chip.socket, patience));
   const Outcome<governor::OwnedStatus> status = client.status();
   if (status) {
@@ -45,7 +45,7 @@ bool observed_last(const std::string& state_file) {
   return agent::read_last_state(state_file).value_or(agent::LastState{}).is_free;
 }
 
-Result<void> judge(const governor::Status& status, const Question& question) {
+Result<void> judge(const governor::Status& status, const JobRequest& question) {
   if (governor::is_free(status.standing)) return ok();
   const bool bounded = status.current.id != 0 && question.chips > status.current.cluster_max;
   // PROTOCOL §12.5: the state of a chip is checked on its own host.
@@ -57,15 +57,16 @@ Result<void> judge(const governor::Status& status, const Question& question) {
   return bounded ? fail(errc::gov_cluster) : ok();
 }
 
-std::vector<ChipDoor> present_chips(std::span<const ChipDoor> chips) {
-  std::vector<ChipDoor> out;
-  std::ranges::copy_if(chips, std::back_inserter(out),
-                       [](const ChipDoor& chip) { return !agent::was_absent(chip.state_file); });
+std::vector<LocalGovernor> present_chips(std::span<const LocalGovernor> chips) {
+  std::vector<LocalGovernor> out;
+  std::ranges::copy_if(chips, std::back_inserter(out), [](const LocalGovernor& chip) {
+    return !agent::was_absent(chip.state_file);
+  });
   return out;
 }
 
-Outcome<void> ask_chips(const Question& question, std::span<const ChipDoor> chips) {
-  std::vector<ChipDoor> present = present_chips(chips);
+Outcome<void> ask_chips(const JobRequest& question, std::span<const LocalGovernor> chips) {
+  std::vector<LocalGovernor> present = present_chips(chips);
   // For the size alone, the licences of a host without accelerators are better than none.
   if (present.empty() && question.chips_here == 0) present.assign(chips.begin(), chips.end());
   const std::size_t needed = std::max<std::size_t>(question.chips_here, 1);
@@ -74,10 +75,10 @@ Outcome<void> ask_chips(const Question& question, std::span<const ChipDoor> chip
   }
   std::size_t willing = 0;
   std::optional<Failure> first;
-  std::vector<const ChipDoor*> unwilling;
+  std::vector<const LocalGovernor*> unwilling;
   Millis patience = first_patience;
   bool is_licensed = false;
-  for (const ChipDoor& chip : present) {
+  for (const LocalGovernor& chip : present) {
     const ChipAnswer answer = ask_chip(question, chip, patience);
     willing += answer.said ? 1U : 0U;
     is_licensed = is_licensed || (answer.said && !answer.is_free);
@@ -87,14 +88,14 @@ Outcome<void> ask_chips(const Question& question, std::span<const ChipDoor> chip
   }
   if (willing < needed) return std::unexpected(*first);
   // Only chips without limits said yes. They do not answer for the size of the host's jobs.
-  Question size = question;
+  JobRequest size = question;
   size.chips_here = 0;
   Outcome<void> out;
-  for (const ChipDoor* const chip : unwilling) {
+  for (const LocalGovernor* const chip : unwilling) {
     out = ask_chip(size, *chip, patience).said;
     if (out) break;
   }
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::gate

@@ -13,9 +13,9 @@
 #include "daymark/base/failure.h"
 #include "daymark/governor/status.h"
 
-namespace daymark::admission {
+namespace daymark::gate {
 
-struct Question {
+struct JobRequest {
   /// The scheduler's name for it, "slurm:12"; may be empty.
   std::string job = {};          // NOLINT(readability-redundant-member-init)
   std::uint32_t chips = 1;       ///< that are to work together, on all hosts
@@ -26,14 +26,14 @@ struct Question {
 };
 
 /// Refuses with the chip's own reason (errc::gov_*), or with that of the way to it.
-using Ask = std::function<Outcome<void>(const Question&)>;
+using JobCheck = std::function<Outcome<void>(const JobRequest&)>;
 
 /// What one chip would say, by its status. With `chips_here` 0 only its licence matters.
 /// Errors: the governor's refusals.
-[[nodiscard]] Result<void> judge(const governor::Status& status, const Question& question);
+[[nodiscard]] Result<void> judge(const governor::Status& status, const JobRequest& question);
 
 /// A governor of this machine, and where its agent writes down what it knows.
-struct ChipDoor {
+struct LocalGovernor {
   std::string name;
   std::string socket;      ///< agent/transport.h
   std::string state_file;  ///< may be empty
@@ -43,13 +43,14 @@ struct ChipDoor {
 [[nodiscard]] bool observed_last(const std::string& state_file);
 
 /// Those whose accelerators are in the machine.
-[[nodiscard]] std::vector<ChipDoor> present_chips(std::span<const ChipDoor> chips);
+[[nodiscard]] std::vector<LocalGovernor> present_chips(std::span<const LocalGovernor> chips);
 
 /// Whether enough chips say yes, and one that has a licence allows the size, if any has one. Absent
 /// chips are not asked. A governor that does not answer says yes
 /// where its chip only observed when its agent last wrote, and no otherwise: within three seconds,
 /// since whoever asks holds work up. Errors: the first refusal; errc::admission_chips where the
 /// host has fewer chips.
-[[nodiscard]] Outcome<void> ask_chips(const Question& question, std::span<const ChipDoor> chips);
+[[nodiscard]] Outcome<void> ask_chips(const JobRequest& question,
+                                      std::span<const LocalGovernor> chips);
 
-}  // namespace daymark::admission
+}  // namespace daymark::gate

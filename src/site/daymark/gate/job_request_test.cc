@@ -5,12 +5,12 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "daymark/gate/admission_errors.h"
 #include "daymark/agent/agent.h"
 #include "daymark/base/file.h"
+#include "daymark/gate/admission_errors.h"
 #include "daymark/governor/errors.h"
 
-namespace daymark::admission {
+namespace daymark::gate {
 
 namespace {
 
@@ -22,14 +22,14 @@ governor::Status licensed(std::uint32_t cluster_max) {
   return out;
 }
 
-TEST(Question, LicenceBoundsTheChipsThatWorkTogether) {
+TEST(JobRequest, LicenceBoundsTheChipsThatWorkTogether) {
   EXPECT_TRUE(judge(licensed(8), {.chips = 8}));
   const Result<void> over = judge(licensed(8), {.chips = 9});
   ASSERT_FALSE(over);
   EXPECT_EQ(over.error().code, errc::gov_cluster);
 }
 
-TEST(Question, SuspendedChipGivesItsReasonAndAFreeOneNone) {
+TEST(JobRequest, SuspendedChipGivesItsReasonAndAFreeOneNone) {
   governor::Status status = licensed(8);
   status.standing = governor::Standing::suspended;
   status.reason = errc::gov_suspended;
@@ -40,7 +40,7 @@ TEST(Question, SuspendedChipGivesItsReasonAndAFreeOneNone) {
   EXPECT_TRUE(judge(status, {.chips = 9}));
 }
 
-TEST(Question, RunningJobMattersWhereTheWorkIsToStartNow) {
+TEST(JobRequest, RunningJobMattersWhereTheWorkIsToStartNow) {
   governor::Status status = licensed(8);
   status.job = JobId{ByteArray<16>{1}};
   EXPECT_FALSE(judge(status, {}));
@@ -48,10 +48,10 @@ TEST(Question, RunningJobMattersWhereTheWorkIsToStartNow) {
   EXPECT_TRUE(judge(status, {.may_share = true}));
 }
 
-TEST(Question, SilentChipIsJudgedByWhatItsAgentWroteLast) {
+TEST(JobRequest, SilentChipIsJudgedByWhatItsAgentWroteLast) {
   const std::string file = std::filesystem::temp_directory_path() /
                            ("daymark-question-" + std::to_string(::getpid()) + ".json");
-  const std::array doors{ChipDoor{"gpu0", file + ".no-socket", file}};
+  const std::array doors{LocalGovernor{"gpu0", file + ".no-socket", file}};
   EXPECT_FALSE(ask_chips({}, doors));
   agent::AgentState state;
   for (const auto standing :
@@ -63,13 +63,13 @@ TEST(Question, SilentChipIsJudgedByWhatItsAgentWroteLast) {
   std::filesystem::remove(file);
 }
 
-TEST(Question, HostWithFewerChipsSaysSo) {
+TEST(JobRequest, HostWithFewerChipsSaysSo) {
   const Outcome<void> asked = ask_chips({.chips = 2, .chips_here = 2}, {});
   ASSERT_FALSE(asked);
   EXPECT_EQ(asked.error().error.code, errc::admission_chips);
 }
 
-TEST(Question, ForOtherHostsOnlyTheSizeCounts) {
+TEST(JobRequest, ForOtherHostsOnlyTheSizeCounts) {
   governor::Status status;
   status.standing = governor::Standing::suspended;
   status.reason = errc::gov_suspended;
@@ -82,4 +82,4 @@ TEST(Question, ForOtherHostsOnlyTheSizeCounts) {
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::gate

@@ -65,7 +65,7 @@ std::string escaped(std::string_view text) {
   return out;
 }
 
-std::string labels_of(const ChipFigures& chip, const std::string& host) {
+std::string labels_of(const ChipMetrics& chip, const std::string& host) {
   const device::Identity& identity = chip.reading->identity;
   return fmt::format(
       R"(gpu="{0}",UUID="{1}",pci_bus_id="{2}",device="{3}{0}",modelName="{4}",Hostname="{5}")",
@@ -73,10 +73,10 @@ std::string labels_of(const ChipFigures& chip, const std::string& host) {
       escaped(identity.model), escaped(host));
 }
 
-void add_family(const DcgmFamily& family, std::span<const ChipFigures> chips,
+void add_family(const DcgmFamily& family, std::span<const ChipMetrics> chips,
                 const std::string& host, Exposition& out) {
   bool begun = false;
-  for (const ChipFigures& chip : chips) {
+  for (const ChipMetrics& chip : chips) {
     const Figure value = chip.reading ? family.value(*chip.reading) : std::nullopt;
     if (!value) continue;
     if (!std::exchange(begun, true)) out.foreign_gauge(family.name, family.help);
@@ -86,14 +86,14 @@ void add_family(const DcgmFamily& family, std::span<const ChipFigures> chips,
 
 }  // namespace
 
-std::string accelerator_figures(std::span<const ChipFigures> chips, const std::string& host) {
+std::string accelerator_figures(std::span<const ChipMetrics> chips, const std::string& host) {
   // Gauges are the same in both forms, and the older one has no end.
   Exposition out(ExpositionForm::text);
   for (const DcgmFamily& family : dcgm_families)
     add_family(family, chips, host, out);
   if (chips.empty()) return out.finish();
   out.gauge("accelerator_answers", "1 if the GPU can be read, otherwise 0");
-  for (const ChipFigures& chip : chips)
+  for (const ChipMetrics& chip : chips)
     out.sample(chip.reading ? 1 : 0, fmt::format(R"(name="{}")", escaped(chip.name)));
   return out.finish();
 }

@@ -20,7 +20,7 @@ class FiguresTest : public ::testing::Test {
     chips[0].reading = reading;
   }
 
-  std::vector<ChipFigures> chips{{"gpu0", {}}, {"gpu1", {}}};
+  std::vector<ChipMetrics> chips{{"gpu0", {}}, {"gpu1", {}}};
 };
 
 TEST_F(FiguresTest, HaveTheNamesAndUnitsOfDcgmsExporter) {

@@ -17,7 +17,7 @@
 
 namespace daymark::node {
 
-struct JobFolders {
+struct JobDirectories {
   std::string notes = default_notes_folder;
   std::string processes = "/proc";
 };
@@ -26,7 +26,7 @@ struct JobFolders {
 class JobFinder {
  public:
   /// `random` must outlive it.
-  JobFinder(JobFolders folders, usage::JobLabelFile labels, Random& random)
+  JobFinder(JobDirectories folders, usage::JobLabelFile labels, Random& random)
       : folders_(std::move(folders)),
         notes_(folders_.notes),
         labels_(std::move(labels)),
@@ -49,12 +49,15 @@ class JobFinder {
   [[nodiscard]] std::string job_of(const std::vector<int>& processes) const;
   [[nodiscard]] JobId id_of(usage::JobLabel label);
 
-  JobFolders folders_;
+  JobDirectories folders_;
   JobNotes notes_;
   usage::JobLabelFile labels_;
   Random& random_;
   std::map<unsigned, Holders> holders_;
   std::map<std::string, JobId> ids_;  ///< by the job's name
 };
+
+// Names from version 0.2.
+using JobFolders = JobDirectories;
 
 }  // namespace daymark::node

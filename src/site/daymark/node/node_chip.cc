@@ -6,7 +6,7 @@ namespace daymark::node {
 
 namespace {
 
-agent::RoundOptions round_options(const installation::Folder& folder,
+agent::RoundOptions round_options(const installation::Directory& folder,
                                   const installation::GovernedChip& chip, bool applies) {
   agent::RoundOptions out;
   if (applies) out.label = {chip.model, chip.serial};
@@ -19,7 +19,7 @@ agent::RoundOptions round_options(const installation::Folder& folder,
 
 }  // namespace
 
-Outcome<std::unique_ptr<NodeChip>> NodeChip::open(const installation::Folder& folder,
+Outcome<std::unique_ptr<NodeChip>> NodeChip::open(const installation::Directory& folder,
                                                   const installation::GovernedChip& chip,
                                                   NodeChipOptions options, const NodePeers& peers) {
   options.ground.folder = folder.chip(chip.name);
@@ -31,7 +31,7 @@ Outcome<std::unique_ptr<NodeChip>> NodeChip::open(const installation::Folder& fo
   return std::unique_ptr<NodeChip>(new NodeChip(folder, chip, std::move(parts), options, peers));
 }
 
-NodeChip::NodeChip(const installation::Folder& folder, const installation::GovernedChip& chip,
+NodeChip::NodeChip(const installation::Directory& folder, const installation::GovernedChip& chip,
                    Parts parts, const NodeChipOptions& options, const NodePeers& peers)
     : name_(chip.name),
       parts_(std::move(parts)),

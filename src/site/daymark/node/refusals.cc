@@ -35,7 +35,7 @@ void begin_later(UsageRequest& reading, Millis by, ledger::Peak peak) {
 
 class RefusalMeter {
  public:
-  RefusalMeter(agent::MeterReading meter, RefusalPlaces places)
+  RefusalMeter(agent::MeterReading meter, DenialSpool places)
       : meter_(std::move(meter)), places_(std::move(places)) {}
 
   Outcome<std::vector<UsageRequest>> read(const governor::Status& status) {
@@ -88,7 +88,7 @@ class RefusalMeter {
   }
 
   agent::MeterReading meter_;
-  RefusalPlaces places_;
+  DenialSpool places_;
   std::optional<usage::JobLabelFile> kept_;
   std::deque<JobId> waiting_;
 };
@@ -105,7 +105,7 @@ Outcome<bool> leave_labels(const std::string& file, const std::vector<usage::Job
   return true;
 }
 
-agent::MeterReading with_refusals(agent::MeterReading meter, RefusalPlaces places) {
+agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool places) {
   return [core = std::make_shared<RefusalMeter>(std::move(meter), std::move(places))](
              const governor::Status& status) { return core->read(status); };
 }

@@ -18,7 +18,7 @@ namespace daymark::node {
 [[nodiscard]] Outcome<bool> leave_labels(const std::string& file,
                                          const std::vector<usage::JobLabel>& labels);
 
-struct RefusalPlaces {
+struct DenialSpool {
   std::string left;    ///< the file of leave_labels
   std::string labels;  ///< that of the installation, to which its labels go
   ledger::Peak peak;   ///< of the chip
@@ -27,6 +27,9 @@ struct RefusalPlaces {
 /// The meter, with a record of no use for each refused attempt. A ledger takes no two records of
 /// one moment, so what the meter counts begins a millisecond later for each. Attempts wait while
 /// the meter says nothing. Errors: those of the meter.
-[[nodiscard]] agent::MeterReading with_refusals(agent::MeterReading meter, RefusalPlaces places);
+[[nodiscard]] agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool places);
+
+// Names from version 0.2.
+using RefusalPlaces = DenialSpool;
 
 }  // namespace daymark::node

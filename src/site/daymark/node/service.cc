@@ -99,9 +99,9 @@ class Metering {
       if (!chip.is_simulated()) live.chips.push_back({chip.serial, accounts_[i], chip.model});
     }
     DAYMARK_TRY(auto labels,
-                usage::JobLabelFile::open(installation::Folder(options_.folder).labels()));
-    finder_ =
-        std::make_shared<JobFinder>(JobFolders{options_.notes}, std::move(labels), *peers.random);
+                usage::JobLabelFile::open(installation::Directory(options_.folder).labels()));
+    finder_ = std::make_shared<JobFinder>(JobDirectories{options_.notes}, std::move(labels),
+                                          *peers.random);
     if (live.chips.empty()) return {};
     live.open = options_.open_drivers;
     live.period = options_.sample_period;
@@ -193,7 +193,7 @@ struct Service::Core {
 Outcome<void> Service::Core::open_chips() {
   DAYMARK_CHECK(metering.open(peers));
   DAYMARK_TRY(const Digest program, agent::own_program());
-  const installation::Folder folder(options.folder);
+  const installation::Directory folder(options.folder);
   for (std::size_t i = 0; i < options.chips.size(); ++i) {
     NodeChipOptions how;
     how.ground.maker = options.maker;
@@ -213,7 +213,7 @@ Outcome<void> Service::Core::open_chips() {
 
 Outcome<void> Service::Core::listen() {
   net::FrameServerOptions how;
-  how.path = installation::Folder(options.folder).host_socket();
+  how.path = installation::Directory(options.folder).host_socket();
   how.idle_period = seconds(1);
   how.on_idle = [this] {
     for (const std::unique_ptr<NodeChip>& chip : chips)
@@ -264,7 +264,7 @@ net::HttpResponse Service::Core::health() const {
 }
 
 std::string Service::Core::figures() const {
-  std::vector<ChipFigures> seen;
+  std::vector<ChipMetrics> seen;
   for (std::size_t i = 0; i < chips.size(); ++i)
     if (!options.chips[i].is_simulated()) seen.push_back({chips[i]->name(), metering.look(i)});
   const std::lock_guard guard(mutex);

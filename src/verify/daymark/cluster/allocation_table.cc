@@ -2,18 +2,18 @@
 
 #include "daymark/cluster/errors.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
-Result<void> check_sum(std::uint64_t sum, const Bound& bound) {
+Result<void> check_sum(std::uint64_t sum, const ClusterLimit& bound) {
   return bound.chips != 0 && sum > bound.chips ? fail(errc::pod_sum) : ok();
 }
 
-std::uint32_t Book::chips_of(const JobId& job) const {
+std::uint32_t AllocationTable::chips_of(const JobId& job) const {
   const auto found = chips_.find(job);
   return found == chips_.end() ? 0 : found->second;
 }
 
-void Book::set(const JobId& job, std::uint32_t chips) {
+void AllocationTable::set(const JobId& job, std::uint32_t chips) {
   sum_ = sum_with(job, chips);
   if (chips == 0) {
     chips_.erase(job);
@@ -22,4 +22,4 @@ void Book::set(const JobId& job, std::uint32_t chips) {
   }
 }
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

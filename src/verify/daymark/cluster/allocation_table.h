@@ -8,21 +8,21 @@
 #include "daymark/base/ids.h"
 #include "daymark/base/result.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 /// What the chips of a job may do, as their host says it.
-struct Bound {
+struct ClusterLimit {
   std::uint32_t chips = 0;  ///< the smallest of their licences' largest clusters; 0: none was said
   bool observed = false;    ///< they only observe: what would be refused is noted
 
-  friend constexpr bool operator==(const Bound&, const Bound&) = default;
+  friend constexpr bool operator==(const ClusterLimit&, const ClusterLimit&) = default;
 };
 
 /// Errors: errc::pod_sum where so many may not work together; also for chips that only observe.
-[[nodiscard]] Result<void> check_sum(std::uint64_t sum, const Bound& bound);
+[[nodiscard]] Result<void> check_sum(std::uint64_t sum, const ClusterLimit& bound);
 
 /// How many chips each job has at work. Not thread-safe.
-class Book {
+class AllocationTable {
  public:
   [[nodiscard]] std::uint64_t sum() const { return sum_; }
 
@@ -42,4 +42,4 @@ class Book {
   std::uint64_t sum_ = 0;
 };
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

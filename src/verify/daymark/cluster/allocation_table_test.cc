@@ -8,7 +8,7 @@
 
 #include "daymark/cluster/errors.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 namespace {
 
 JobId numbered(Byte number) {
@@ -18,8 +18,8 @@ JobId numbered(Byte number) {
 }
 
 TEST(PodBook, JobsOfEightFillTheLicenceLikeOneOfAll) {
-  Book book;
-  constexpr Bound licence{384};
+  AllocationTable book;
+  constexpr ClusterLimit licence{384};
   for (Byte job = 0; job < 48; ++job) {
     ASSERT_TRUE(check_sum(book.sum_with(numbered(job), 8), licence)) << int{job};
     book.set(numbered(job), 8);
@@ -38,7 +38,7 @@ TEST(PodBook, BoundThatNobodySaidRefusesNothing) {
 }
 
 RC_GTEST_PROP(PodBook, SumIsThatOfAllJobs, (const std::vector<std::pair<Byte, Byte>>& steps)) {
-  Book book;
+  AllocationTable book;
   std::array<std::uint64_t, 256> naive{};
   for (const auto& [job, chips] : steps) {
     naive.at(job) = chips;
@@ -51,4 +51,4 @@ RC_GTEST_PROP(PodBook, SumIsThatOfAllJobs, (const std::vector<std::pair<Byte, By
 }
 
 }  // namespace
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

@@ -4,7 +4,7 @@
 #include "daymark/cbor/layout.h"
 #include "daymark/cluster/errors.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 namespace {
 
@@ -57,4 +57,4 @@ bool is_job_name(std::string_view name) {
   return true;
 }
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

@@ -12,14 +12,14 @@
 #include "daymark/base/units.h"
 #include "daymark/cluster/allocation_table.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 struct Entry {
   JobId job;                ///< drawn by the register: says nothing about the job
   Digest name{};            ///< hide_name
   std::uint32_t chips = 0;  ///< of this job; 0: its pod is closed
   std::uint32_t sum = 0;    ///< of all jobs, with this one
-  Bound bound;              ///< of the chips of this job; meaningless where it closes
+  ClusterLimit bound;       ///< of the chips of this job; meaningless where it closes
   UnixMillis time;
   Errc reason{};  ///< why it closed, or what its chips would have refused; 0: nothing
 };
@@ -38,4 +38,4 @@ inline constexpr std::size_t job_name_max = 200;
 /// Most chips that a pod can have.
 inline constexpr std::uint32_t chips_max = 1'000'000;
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

@@ -5,7 +5,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/cluster/errors.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 namespace {
 
 Entry opened() {
@@ -26,7 +26,7 @@ TEST(PodEntry, IsReadAsItWasWritten) {
   ASSERT_TRUE(read) << entry_of(read.error().code).name;
   EXPECT_EQ(write_entry(*read), bytes);
   EXPECT_EQ(read->sum, 384U);
-  EXPECT_EQ(read->bound, (Bound{384, true}));
+  EXPECT_EQ(read->bound, (ClusterLimit{384, true}));
   EXPECT_EQ(read->reason, errc::pod_sum);
 }
 
@@ -56,4 +56,4 @@ TEST(PodEntry, NamesOfJobsSteerNoTerminal) {
 }
 
 }  // namespace
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

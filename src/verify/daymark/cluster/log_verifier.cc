@@ -7,12 +7,12 @@
 #include "daymark/tlog/checkpoint.h"
 #include "daymark/tlog/frontier.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 namespace {
 
 /// What the log's signature covers: all entries and nothing else.
-Result<void> check_log(const Record& record, Judgement& out) {
+Result<void> check_log(const Record& record, Verification& out) {
   DAYMARK_TRY(const tlog::VerifierKey key, tlog::parse_vkey(record.vkey));
   DAYMARK_TRY(const tlog::Checkpoint head, tlog::parse_checkpoint(record.head));
   DAYMARK_CHECK(tlog::verify_log_signature(head, key));
@@ -36,9 +36,9 @@ Result<void> check_continues(const Record& record, const Record& before) {
 /// Walks through the log from its first entry on.
 class LogWalk {
  public:
-  LogWalk(const JudgeOptions& options, Judgement& out) : options_(options), out_(out) {}
+  LogWalk(const VerifyOptions& options, Verification& out) : options_(options), out_(out) {}
 
-  void know(const Opening& opening) { openings_[opening.job] = &opening; }
+  void know(const AllocationDetails& opening) { openings_[opening.job] = &opening; }
 
   Result<void> take(const Entry& entry) {
     const std::uint32_t had = book_.chips_of(entry.job);
@@ -66,11 +66,11 @@ class LogWalk {
     if (is_new) {
       out_.pods.push_back({.job = entry.job, .name = {}, .opened = entry.time, .closed = {}});
     }
-    JudgedPod& pod = out_.pods[found->second];
+    VerifiedAllocation& pod = out_.pods[found->second];
     pod.chips = std::max(pod.chips, entry.chips);
     const auto known = openings_.find(entry.job);
     if (known == openings_.end() || known->second->name.empty()) return ok();
-    const Opening& opening = *known->second;
+    const AllocationDetails& opening = *known->second;
     if (hide_name(opening.salt, opening.name) != entry.name) return fail(errc::pod_name);
     pod.name = opening.name;
     return ok();
@@ -93,7 +93,7 @@ class LogWalk {
       out_.most = book_.sum();
       out_.most_at = entry.time;
     }
-    const Bound known{options_.cluster, false};
+    const ClusterLimit known{options_.cluster, false};
     const bool within = check_sum(book_.sum(), entry.bound) && check_sum(book_.sum(), known);
     // Whoever knows that the licence limits these chips is not told otherwise.
     const bool limits = !entry.bound.observed || options_.cluster != 0;
@@ -104,7 +104,7 @@ class LogWalk {
   }
 
   void judge_signatures(const Entry& entry) {
-    JudgedPod& pod = out_.pods[open_.at(entry.job)];
+    VerifiedAllocation& pod = out_.pods[open_.at(entry.job)];
     pod.signers = 0;
     forget_chips(entry.job);
     const auto known = openings_.find(entry.job);
@@ -120,29 +120,29 @@ class LogWalk {
     if (pod.signers > entry.chips) find(entry, errc::pod_full);
   }
 
-  void count_signer(const Entry& entry, const crypto::PublicKey& chip, JudgedPod& pod) {
+  void count_signer(const Entry& entry, const crypto::PublicKey& chip, VerifiedAllocation& pod) {
     const auto [found, is_new] = chips_.try_emplace(chip, entry.job);
     if (found->second != entry.job) find(entry, errc::pod_chip_taken);
     if (is_new) ++pod.signers;
   }
 
-  const JudgeOptions& options_;
-  Judgement& out_;
-  Book book_;
+  const VerifyOptions& options_;
+  Verification& out_;
+  AllocationTable book_;
   std::uint64_t place_ = 0;
-  std::map<JobId, const Opening*> openings_;
+  std::map<JobId, const AllocationDetails*> openings_;
   std::map<JobId, std::size_t> open_;  ///< places among the pods
   std::map<crypto::PublicKey, JobId> chips_;
 };
 
 }  // namespace
 
-Result<Judgement> judge(const Record& record, const JudgeOptions& options) {
-  Judgement out;
+Result<Verification> judge(const Record& record, const VerifyOptions& options) {
+  Verification out;
   DAYMARK_CHECK(check_log(record, out));
   if (options.before != nullptr) DAYMARK_CHECK(check_continues(record, *options.before));
   LogWalk walk(options, out);
-  for (const Opening& opening : record.openings)
+  for (const AllocationDetails& opening : record.openings)
     walk.know(opening);
   for (const std::vector<Byte>& entry : record.entries) {
     DAYMARK_TRY(const Entry parsed, parse_entry(entry));
@@ -152,4 +152,4 @@ Result<Judgement> judge(const Record& record, const JudgeOptions& options) {
   return out;
 }
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

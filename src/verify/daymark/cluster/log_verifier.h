@@ -14,7 +14,7 @@
 #include "daymark/cluster/record.h"
 #include "daymark/tlog/merkle.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 /// What an entry does wrong.
 struct Finding {
@@ -24,7 +24,7 @@ struct Finding {
   Errc code{};
 };
 
-struct JudgedPod {
+struct VerifiedAllocation {
   JobId job;
   std::string name;           ///< empty where it is not shown
   std::uint32_t chips = 0;    ///< the most that it had
@@ -33,11 +33,11 @@ struct JudgedPod {
   UnixMillis closed;  ///< 0: open at the end of the record
 };
 
-struct Judgement {
+struct Verification {
   crypto::PublicKey signer;  ///< whose register it is the reader has to know
   tlog::TreeHead head;
-  std::vector<JudgedPod> pods;  ///< in the order in which they opened
-  std::uint64_t most = 0;       ///< chips at work at one time
+  std::vector<VerifiedAllocation> pods;  ///< in the order in which they opened
+  std::uint64_t most = 0;                ///< chips at work at one time
   UnixMillis most_at;
   std::uint64_t open_chips = 0;  ///< at the end of the record
   std::uint64_t noted = 0;       ///< openings that chips which only observe would have refused
@@ -45,16 +45,16 @@ struct Judgement {
   std::vector<Finding> findings;
 };
 
-struct JudgeOptions {
+struct VerifyOptions {
   std::uint32_t cluster = 0;       ///< the licence's largest cluster, where the reader knows it
   const Record* before = nullptr;  ///< an earlier record of the same register
 };
 
 /// Errors where it is no record that can be judged: errc::pod_form, errc::pod_tree, errc::pod_name,
 /// errc::pod_other_log, errc::note_*, errc::checkpoint_*, errc::cbor_*.
-[[nodiscard]] Result<Judgement> judge(const Record& record, const JudgeOptions& options = {});
+[[nodiscard]] Result<Verification> judge(const Record& record, const VerifyOptions& options = {});
 
-[[nodiscard]] std::string to_json(const Judgement& judgement, Language language);
-[[nodiscard]] std::string to_text(const Judgement& judgement, Language language);
+[[nodiscard]] std::string to_json(const Verification& judgement, Language language);
+[[nodiscard]] std::string to_text(const Verification& judgement, Language language);
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

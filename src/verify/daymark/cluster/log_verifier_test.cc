@@ -4,12 +4,12 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/cbor/encode.h"
-#include "daymark/crypto/random.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/crypto/random.h"
 #include "daymark/tlog/note_writer.h"
 #include "daymark/tlog/tree.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 namespace {
 
 constexpr UnixMillis noon{1'796'083'200'000};
@@ -21,7 +21,7 @@ class JudgeTest : public ::testing::Test {
     Byte job = 0;
     std::uint32_t chips = 0;
     std::uint32_t sum = 0;
-    Bound bound{384};  // NOLINT(readability-redundant-member-init)
+    ClusterLimit bound{384};  // NOLINT(readability-redundant-member-init)
   };
 
   void add(const Step& step) {
@@ -35,8 +35,8 @@ class JudgeTest : public ::testing::Test {
     record.entries.push_back(write_entry(entry));
   }
 
-  Opening& open(Byte job) {
-    Opening opening;
+  AllocationDetails& open(Byte job) {
+    AllocationDetails opening;
     opening.job.bytes.front() = job;
     opening.salt = Digest{job};
     opening.name = "job " + std::to_string(job);
@@ -66,7 +66,7 @@ class JudgeTest : public ::testing::Test {
     record.head = tlog::make_note(body, tlog::sign_body(signer, body));
   }
 
-  [[nodiscard]] std::vector<std::string_view> found(const JudgeOptions& options = {}) {
+  [[nodiscard]] std::vector<std::string_view> found(const VerifyOptions& options = {}) {
     sign_head();
     const auto out = judge(record, options);
     if (!out) return {entry_of(out.error().code).name};
@@ -187,4 +187,4 @@ TEST_F(JudgeTest, LogThatWasBegunAnewIsNotTheEarlierOne) {
 }
 
 }  // namespace
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

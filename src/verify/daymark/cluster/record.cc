@@ -1,10 +1,10 @@
 #include "daymark/cluster/record.h"
 
 #include "daymark/cbor/encode.h"
-#include "daymark/cluster/log_entry.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/cluster/log_entry.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 namespace {
 
@@ -33,11 +33,11 @@ Result<std::vector<std::vector<Byte>>> read_entries(cbor::Reader& in) {
   return out;
 }
 
-Result<std::vector<Opening>> read_openings(cbor::Reader& in) {
+Result<std::vector<AllocationDetails>> read_openings(cbor::Reader& in) {
   DAYMARK_TRY(const std::size_t count, in.enter_array(entries_max, field::pod_job));
-  std::vector<Opening> out;
+  std::vector<AllocationDetails> out;
   for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(Opening opening, read_opening(in));
+    DAYMARK_TRY(AllocationDetails opening, read_opening(in));
     out.push_back(std::move(opening));
   }
   return out;
@@ -45,7 +45,7 @@ Result<std::vector<Opening>> read_openings(cbor::Reader& in) {
 
 }  // namespace
 
-void put_opening(cbor::Writer& out, const Opening& opening) {
+void put_opening(cbor::Writer& out, const AllocationDetails& opening) {
   out.open_array(4);
   out.put_bytes(opening.job.view());
   out.put_bytes(opening.salt);
@@ -58,8 +58,8 @@ void put_opening(cbor::Writer& out, const Opening& opening) {
   }
 }
 
-Result<Opening> read_opening(cbor::Reader& in) {
-  Opening out;
+Result<AllocationDetails> read_opening(cbor::Reader& in) {
+  AllocationDetails out;
   DAYMARK_CHECK(in.enter_array_of(4, field::pod_job));
   DAYMARK_TRY(out.job.bytes, in.read_array_of_bytes<JobId::size>(field::pod_job));
   DAYMARK_TRY(out.salt, in.read_array_of_bytes<sizeof(Digest)>(field::pod_job));
@@ -84,7 +84,7 @@ std::vector<Byte> write_record(const Record& record) {
     for (const std::vector<Byte>& entry : record.entries)
       out.put_bytes(entry);
     out.open_array(record.openings.size());
-    for (const Opening& opening : record.openings)
+    for (const AllocationDetails& opening : record.openings)
       put_opening(out, opening);
   });
 }
@@ -108,4 +108,4 @@ bool is_record_file(ByteView file) {
   return in.enter_array_of(5) && in.read_text(record_magic.size()) == record_magic;
 }
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

@@ -13,27 +13,27 @@
 #include "daymark/cbor/writer.h"
 #include "daymark/cluster/signature.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 inline constexpr std::size_t record_size_max = 1UL << 30;
 
 /// What is known of a pod besides its entries.
-struct Opening {
+struct AllocationDetails {
   JobId job;
   Digest salt{};     ///< zeros where the name is not shown
   std::string name;  ///< empty where it is not shown
   std::vector<ChipSignature> signatures;
 };
 
-void put_opening(cbor::Writer& out, const Opening& opening);
+void put_opening(cbor::Writer& out, const AllocationDetails& opening);
 /// Errors: errc::pod_form, errc::cbor_*.
-[[nodiscard]] Result<Opening> read_opening(cbor::Reader& in);
+[[nodiscard]] Result<AllocationDetails> read_opening(cbor::Reader& in);
 
 struct Record {
   std::string vkey;                        ///< of the register's log
   std::string head;                        ///< a signed checkpoint of all entries
   std::vector<std::vector<Byte>> entries;  ///< all that the log ever had
-  std::vector<Opening> openings;
+  std::vector<AllocationDetails> openings;
 };
 
 [[nodiscard]] std::vector<Byte> write_record(const Record& record);
@@ -43,4 +43,4 @@ struct Record {
 /// Whether a file begins as a record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

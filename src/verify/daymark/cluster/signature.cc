@@ -2,7 +2,7 @@
 
 #include "daymark/cluster/errors.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 Result<governor::Permit> check_signature(const ChipSignature& signature, const JobId& job,
                                          std::uint32_t sum) {
@@ -13,4 +13,4 @@ Result<governor::Permit> check_signature(const ChipSignature& signature, const J
   return meant ? Result<governor::Permit>(out) : fail(errc::pod_permit, field::pod_signature);
 }
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

@@ -6,7 +6,7 @@
 
 #include "daymark/governor/documents.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 struct ChipSignature {
   crypto::PublicKey chip;
@@ -18,4 +18,4 @@ struct ChipSignature {
 [[nodiscard]] Result<governor::Permit> check_signature(const ChipSignature& signature,
                                                        const JobId& job, std::uint32_t sum);
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

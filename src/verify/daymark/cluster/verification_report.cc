@@ -7,7 +7,7 @@
 #include "daymark/base/time.h"
 #include "daymark/cluster/log_verifier.h"
 
-namespace daymark::pod {
+namespace daymark::cluster {
 
 namespace {
 
@@ -19,12 +19,12 @@ Json moment(UnixMillis time) {
   return time.value == 0 ? Json(nullptr) : Json(to_rfc3339(time));
 }
 
-std::uint64_t signed_pods(const Judgement& judgement) {
-  return static_cast<std::uint64_t>(
-      std::ranges::count_if(judgement.pods, [](const JudgedPod& pod) { return pod.signers > 0; }));
+std::uint64_t signed_pods(const Verification& judgement) {
+  return static_cast<std::uint64_t>(std::ranges::count_if(
+      judgement.pods, [](const VerifiedAllocation& pod) { return pod.signers > 0; }));
 }
 
-Json pod_json(const JudgedPod& pod) {
+Json pod_json(const VerifiedAllocation& pod) {
   return {{"pod", to_hex(pod.job.view())},
           {"job", pod.name.empty() ? Json(nullptr) : Json(pod.name)},
           {"chips", pod.chips},
@@ -44,9 +44,9 @@ Json finding_json(const Finding& finding, Language language) {
 
 }  // namespace
 
-std::string to_json(const Judgement& judgement, Language language) {
+std::string to_json(const Verification& judgement, Language language) {
   Json pods = Json::array();
-  for (const JudgedPod& pod : judgement.pods)
+  for (const VerifiedAllocation& pod : judgement.pods)
     pods.push_back(pod_json(pod));
   Json findings = Json::array();
   for (const Finding& finding : judgement.findings)
@@ -65,7 +65,7 @@ std::string to_json(const Judgement& judgement, Language language) {
   return out.dump(2, ' ', false, Json::error_handler_t::replace);
 }
 
-std::string to_text(const Judgement& judgement, Language language) {
+std::string to_text(const Verification& judgement, Language language) {
   std::string out = fmt::format("allocations: {}; signed by licensed GPUs: {}\n",
                                 judgement.pods.size(), signed_pods(judgement));
   if (judgement.most > 0) {
@@ -93,4 +93,4 @@ std::string to_text(const Judgement& judgement, Language language) {
   return out;
 }
 
-}  // namespace daymark::pod
+}  // namespace daymark::cluster

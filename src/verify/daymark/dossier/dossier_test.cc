@@ -7,9 +7,9 @@
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/summary.h"
-#include "daymark/evidence/errors.h"
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record.h"
+#include "daymark/evidence/errors.h"
 
 namespace daymark::dossier {
 namespace {
@@ -174,14 +174,15 @@ class OutflowInDossier : public ::testing::Test {
   OutflowInDossier() { options_.as_of = *from_rfc3339("2026-12-24T00:00:00Z"); }
 
   void record_for(Millis length) {
-    outflow::Record record;
+    egress::Record record;
     record.host = "node7";
     record.asked = hours(24);
     const UnixMillis morning{1'796'083'200'000};
-    record.periods = {{morning, morning + length, outflow::Way::programs, errc::egress_over}};
+    record.periods = {
+        {morning, morning + length, egress::CountingMethod::programs, errc::egress_over}};
     record.unseen = {errc::egress_unseen_root};
     crypto::SecretSigner signer(keys_.sign);
-    const auto file = outflow::sign_record(record, signer);
+    const auto file = egress::sign_record(record, signer);
     EXPECT_TRUE(file);
     files_.put("node7", text_of(*file));
   }

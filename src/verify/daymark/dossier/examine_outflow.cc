@@ -20,9 +20,9 @@ constexpr std::size_t flows_said_max = 5;
 /// A day, less a minute: a recording of 24 h ends with its last look.
 constexpr Millis recorded_least = hours(24) - minutes(1);
 
-Millis time_recorded(const outflow::Record& record) {
+Millis time_recorded(const egress::Record& record) {
   Millis out;
-  for (const outflow::Period& period : record.periods)
+  for (const egress::Period& period : record.periods)
     out = out + (period.until - period.from);
   return out;
 }
@@ -38,16 +38,16 @@ const TrustedKey* holder_of(const crypto::PublicKey& key, const Scene& scene) {
 }
 
 /// "rsync → 192.0.2.2:22, 12 MB"
-std::string flow_in_words(const outflow::Flow& flow) {
+std::string flow_in_words(const egress::Flow& flow) {
   const std::string who = flow.key.process.empty() ? "?" : flow.key.process;
-  return fmt::format("{} → {}:{}, {}", who, outflow::to_text(flow.key.address), flow.key.port,
-                     outflow::bytes_in_words(flow.sum.bytes));
+  return fmt::format("{} → {}:{}, {}", who, egress::to_text(flow.key.address), flow.key.port,
+                     egress::bytes_in_words(flow.sum.bytes));
 }
 
 /// How much, from when to when, and the largest flows.
-std::string outflow_in_words(const outflow::Record& record) {
+std::string outflow_in_words(const egress::Record& record) {
   std::string out = fmt::format(
-      "{}: {} / {}, {} – {}", record.host, outflow::bytes_in_words(outflow::total_of(record).bytes),
+      "{}: {} / {}, {} – {}", record.host, egress::bytes_in_words(egress::total_of(record).bytes),
       to_words(time_recorded(record)), to_rfc3339(record.periods.front().from),
       to_rfc3339(record.periods.back().until));
   for (std::size_t i = 0; i < std::min(record.flows.size(), flows_said_max); ++i)
@@ -56,7 +56,7 @@ std::string outflow_in_words(const outflow::Record& record) {
 }
 
 /// With what the recorder says that it could not see.
-report::Translated with_limits(const std::string& text, const outflow::Record& record) {
+report::Translated with_limits(const std::string& text, const egress::Record& record) {
   report::Translated out = in_every_language(text);
   for (const Errc limit : record.unseen) {
     for (std::size_t i = 0; i < out.size(); ++i)
@@ -69,14 +69,14 @@ report::Translated with_limits(const std::string& text, const outflow::Record& r
 
 void examine_outflow(const NamedContent& file, const Scene& scene, Exhibit& out) {
   out.command = "daymark verify egress " + shell_word(file.name);
-  const auto record = outflow::verify_record(file.content);
+  const auto record = egress::verify_record(file.content);
   if (!record) {
     out.findings.push_back(finding_of(Proof::egress, Bearing::denies, record.error().code));
     return;
   }
   const TrustedKey* const key = holder_of(record->key, scene);
-  const bool whole = outflow::gaps_of(record->record).empty();
-  const outflow::Record& said = record->record;
+  const bool whole = egress::gaps_of(record->record).empty();
+  const egress::Record& said = record->record;
   Finding finding = finding_of(Proof::egress, Bearing::open, errc::dossier_outflow_short);
   if (time_recorded(said) >= recorded_least) {
     finding = reported_by_host(key != nullptr, Proof::egress,

@@ -6,11 +6,11 @@
 #include "daymark/crypto/key_file.h"
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/exhibit.h"
+#include "daymark/egress/record.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tokens/cose_key.h"
 #include "daymark/evidence/tpm/tpm_explain.h"
 #include "daymark/evidence/verify.h"
-#include "daymark/egress/record.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/record.h"
@@ -46,7 +46,7 @@ Kind by_mark(std::string_view beginning) {
 }
 
 Kind by_own_form(ByteView content) {
-  if (outflow::is_record_file(content)) return FileKind::outflow;
+  if (egress::is_record_file(content)) return FileKind::outflow;
   if (stocktake::is_challenge_file(content)) return FileKind::stocktake_challenge;
   if (stocktake::is_record_file(content)) return FileKind::stocktake_record;
   if (stocktake::is_answer_file(content)) return FileKind::stocktake_answer;

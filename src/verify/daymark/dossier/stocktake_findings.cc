@@ -18,24 +18,24 @@ namespace {
 
 using evidence::Basis;
 using evidence::Strength;
-using stocktake::JudgedAccelerator;
-using stocktake::Judgement;
-using stocktake::Standing;
+using stocktake::GpuResult;
+using stocktake::GpuStatus;
+using stocktake::StocktakeResult;
 
 /// A name for each entry. The accelerators that a listed server lacks have none, and get a number.
-std::vector<std::string> names_in(const Judgement& judgement) {
+std::vector<std::string> names_in(const StocktakeResult& judgement) {
   std::vector<std::string> out;
   std::map<std::string_view, std::size_t> lacking;
-  for (const JudgedAccelerator& one : judgement.accelerators) {
+  for (const GpuResult& one : judgement.accelerators) {
     out.push_back(name_of_accelerator(one.serial, one.uuid));
     if (out.back().empty()) out.back() = fmt::format("{}#{}", one.chassis, ++lacking[one.chassis]);
   }
   return out;
 }
 
-report::Translated counts_in_words(const Judgement& judgement) {
+report::Translated counts_in_words(const StocktakeResult& judgement) {
   report::Translated out;
-  for (const Standing standing : stocktake::attention_order) {
+  for (const GpuStatus standing : stocktake::attention_order) {
     const std::size_t count = stocktake::total_of(judgement, standing);
     if (stocktake::count_of(judgement, standing) == 0) continue;
     for (std::size_t i = 0; i < out.size(); ++i) {
@@ -48,20 +48,18 @@ report::Translated counts_in_words(const Judgement& judgement) {
   return out;
 }
 
-Finding finding_of_count(const Judgement& judgement) {
+Finding finding_of_count(const StocktakeResult& judgement) {
   const Basis all = basis_of(judgement);
-  const auto is_invalid = [](const JudgedAccelerator& one) {
-    return one.standing == Standing::refused;
-  };
-  const auto differs = [](const JudgedAccelerator& one) {
+  const auto is_invalid = [](const GpuResult& one) { return one.standing == GpuStatus::refused; };
+  const auto differs = [](const GpuResult& one) {
     return basis_of(one).strength() == Strength::contradicted;
   };
-  const auto is_timed = [](const stocktake::JudgedChallenge& one) { return one.beacons > 0; };
+  const auto is_timed = [](const stocktake::ChallengeSummary& one) { return one.beacons > 0; };
   Finding out =
       finding_of(Proof::stocktake, Bearing::open, errc::dossier_stocktake_open, all.level());
   if (std::ranges::any_of(judgement.accelerators, differs) ||
       std::ranges::any_of(judgement.accelerators, is_invalid) ||
-      std::ranges::any_of(judgement.hosts, &stocktake::JudgedHost::refused)) {
+      std::ranges::any_of(judgement.hosts, &stocktake::HostResult::refused)) {
     out.bearing = Bearing::denies;
     out.reason = errc::dossier_stocktake_differs;
   } else if (all.strength() == Strength::proved) {
@@ -81,9 +79,9 @@ Finding finding_of_count(const Judgement& judgement) {
 /// One finding for all accelerators of which the same is said.
 class DeviceFindings {
  public:
-  void add(const JudgedAccelerator& one, const std::string& name, const Equipment& equipment) {
-    if (one.standing == Standing::missing) return;
-    if (one.standing == Standing::refused || one.standing == Standing::twice) {
+  void add(const GpuResult& one, const std::string& name, const Equipment& equipment) {
+    if (one.standing == GpuStatus::missing) return;
+    if (one.standing == GpuStatus::refused || one.standing == GpuStatus::twice) {
       return put(finding_of(Proof::genuine, Bearing::denies, one.reason.code), one, name,
                  basis_of(one));
     }
@@ -118,7 +116,7 @@ class DeviceFindings {
     WordCount models;
   };
 
-  void put(const Finding& finding, const JudgedAccelerator& one, const std::string& name,
+  void put(const Finding& finding, const GpuResult& one, const std::string& name,
            const Basis& basis) {
     const auto key = std::tuple(finding.proof, finding.reason, finding.level);
     Group& group = groups_.try_emplace(key, finding).first->second;
@@ -131,7 +129,7 @@ class DeviceFindings {
 
 }  // namespace
 
-void add_judgement(const Judgement& judgement, Equipment& equipment, Exhibit& out) {
+void add_judgement(const StocktakeResult& judgement, Equipment& equipment, Exhibit& out) {
   const std::vector<std::string> names = names_in(judgement);
   Finding count = finding_of_count(judgement);
   DeviceFindings devices;
@@ -139,7 +137,7 @@ void add_judgement(const Judgement& judgement, Equipment& equipment, Exhibit& ou
   // A serial that the list has twice needs both rows.
   std::map<std::string, Basis> rows;
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const JudgedAccelerator& one = judgement.accelerators[i];
+    const GpuResult& one = judgement.accelerators[i];
     if (one.is_extra) continue;
     const auto [row, is_new] = rows.try_emplace(names[i], basis_of(one));
     if (!is_new) row->second = row->second.with(basis_of(one));

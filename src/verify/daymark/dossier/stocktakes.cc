@@ -5,15 +5,15 @@
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/inventory/stocktake/answer.h"
-#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/record.h"
+#include "daymark/inventory/stocktake/result_print.h"
 
 namespace daymark::dossier::internal {
 
 namespace {
 
 using evidence::NamedContent;
-using stocktake::Judgement;
+using stocktake::StocktakeResult;
 
 /// More answers than these are named by their folder.
 constexpr std::size_t answers_named_max = 4;
@@ -23,8 +23,8 @@ bool is_tpm_authority(const TrustedKey& key) {
 }
 
 /// Certificates have to be valid when the answers were made.
-stocktake::JudgeOptions judge_options(const stocktake::Challenge& challenge, const Scene& scene) {
-  stocktake::JudgeOptions out;
+stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge, const Scene& scene) {
+  stocktake::CompareOptions out;
   out.as_of = std::min(scene.options.as_of, challenge.until);
   for (const TrustedKey& key : scene.options.trust.keys) {
     if (evidence::TpmKey::parse(key.content)) out.tpm_keys.push_back(key.content);
@@ -56,13 +56,13 @@ const Companion* list_of(const stocktake::Challenge& challenge, const Scene& sce
 }
 
 /// Errors: those of the parsers and of Judge::add.
-Result<Judgement> judge_record(const stocktake::Record& record, const Scene& scene) {
-  std::optional<Judgement> before;
+Result<StocktakeResult> judge_record(const stocktake::Record& record, const Scene& scene) {
+  std::optional<StocktakeResult> before;
   if (!record.head.before.empty()) {
     DAYMARK_TRY(before, stocktake::parse_judgement(record.head.before));
   }
-  std::optional<stocktake::Judge> judge;
-  for (const stocktake::PosedFiles& files : record.head.challenges) {
+  std::optional<stocktake::InventoryComparison> judge;
+  for (const stocktake::ChallengeFiles& files : record.head.challenges) {
     DAYMARK_TRY(const stocktake::Challenge challenge, stocktake::parse_challenge(files.challenge));
     DAYMARK_TRY(const stocktake::ExpectedList list, stocktake::parse_expected(files.list));
     DAYMARK_CHECK(stocktake::check_list(challenge, list));
@@ -70,7 +70,7 @@ Result<Judgement> judge_record(const stocktake::Record& record, const Scene& sce
     if (judge) {
       DAYMARK_CHECK(judge->add(challenge, digest, list));
     } else {
-      stocktake::JudgeOptions options = judge_options(challenge, scene);
+      stocktake::CompareOptions options = judge_options(challenge, scene);
       options.before = before ? &*before : nullptr;
       judge.emplace(challenge, digest, list, options);
     }
@@ -140,8 +140,8 @@ void examine_stocktake_record(const NamedContent& file, Scene& scene, Exhibit& o
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::open, errc::dossier_rehearsal));
     return;
   }
-  const Result<Judgement> judgement =
-      record ? judge_record(*record, scene) : Result<Judgement>(fail(record.error()));
+  const Result<StocktakeResult> judgement =
+      record ? judge_record(*record, scene) : Result<StocktakeResult>(fail(record.error()));
   if (judgement) {
     add_judgement(*judgement, scene.equipment, out);
     name_tpm_keys(scene, out);

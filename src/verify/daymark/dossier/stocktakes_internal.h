@@ -27,7 +27,7 @@ class Stocktakes {
   struct Stocktake {
     std::string challenge;  ///< files
     std::string list;
-    std::optional<stocktake::Judge> judge;  ///< none without a list
+    std::optional<stocktake::InventoryComparison> judge;  ///< none without a list
     std::vector<std::string> answers;
   };
 
@@ -40,6 +40,6 @@ class Stocktakes {
 void examine_stocktake_record(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
 
 /// Adds findings on the stocktake itself, on genuineness and on firmware.
-void add_judgement(const stocktake::Judgement& judgement, Equipment& equipment, Exhibit& out);
+void add_judgement(const stocktake::StocktakeResult& judgement, Equipment& equipment, Exhibit& out);
 
 }  // namespace daymark::dossier::internal

@@ -8,8 +8,8 @@
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/record.h"
+#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/stocktake_testing.h"
 
 namespace daymark::dossier::testing {
@@ -107,7 +107,7 @@ TEST(DossierSubject, FirmwareFollowsTheReportsOfAStocktake) {
   EXPECT_NE(line_in(dossier, Proof::firmware).grounds.at(0).finding.reason,
             errc::dossier_no_references);
   const auto strength_with = [&](evidence::Finding finding, Errc reason) {
-    stocktake::Judgement judgement = take.judge();
+    stocktake::StocktakeResult judgement = take.judge();
     judgement.accelerators.at(0).firmware = {finding, {reason, no_field, 0}};
     internal::Equipment equipment({});
     Exhibit exhibit;

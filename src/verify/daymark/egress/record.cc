@@ -10,7 +10,7 @@
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_form_internal.h"
 
-namespace daymark::outflow {
+namespace daymark::egress {
 
 namespace {
 
@@ -89,4 +89,4 @@ bool is_record_file(ByteView file) {
   return in.enter_array_of(2) && in.read_text(magic.size()) == magic;
 }
 
-}  // namespace daymark::outflow
+}  // namespace daymark::egress

@@ -17,7 +17,7 @@
 #include "daymark/crypto/ports.h"
 #include "daymark/crypto/signer.h"
 
-namespace daymark::outflow {
+namespace daymark::egress {
 
 /// Most of each in one record.
 inline constexpr std::size_t flows_max = 65'536;
@@ -32,7 +32,7 @@ inline constexpr std::size_t program_size_max = 64;
 inline constexpr std::size_t unit_size_max = 256;
 
 /// How bytes were counted.
-enum class Way : std::uint8_t {
+enum class CountingMethod : std::uint8_t {
   programs = 1,  ///< in the kernel, packet by packet: bytes of IP packets with their headers
   tables = 2,    ///< by looking at the kernel's sockets: bytes of content that were received
 };
@@ -41,7 +41,7 @@ enum class Way : std::uint8_t {
 struct Period {
   UnixMillis from;
   UnixMillis until;  ///< of the last look
-  Way way = Way::programs;
+  CountingMethod way = CountingMethod::programs;
   Errc ending{};  ///< errc::egress_over and those behind it
 };
 
@@ -130,4 +130,4 @@ struct SignedRecord {
 /// Whether a file begins as a record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
-}  // namespace daymark::outflow
+}  // namespace daymark::egress

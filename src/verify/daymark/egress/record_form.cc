@@ -4,7 +4,7 @@
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_form_internal.h"
 
-namespace daymark::outflow {
+namespace daymark::egress {
 
 namespace {
 
@@ -17,7 +17,7 @@ struct PeriodParts {
   UnixMillis from;
   UnixMillis until;
   std::uint16_t ending = 0;
-  Way way{};
+  CountingMethod way{};
 };
 
 constexpr auto period_layout = cbor::layout<PeriodParts>(
@@ -130,7 +130,7 @@ class RecordReader {
       PeriodParts parts;
       DAYMARK_CHECK(cbor::read_layout(in_, period_layout, parts));
       const Errc ending{parts.ending};
-      const bool good = parts.way >= Way::programs && parts.from <= parts.until &&
+      const bool good = parts.way >= CountingMethod::programs && parts.from <= parts.until &&
                         (out.empty() || out.back().until <= parts.from) &&
                         is_code_between(ending, errc::egress_over, errc::egress_unseen_root);
       if (!good) return bad(field::egress_period, at);
@@ -256,4 +256,4 @@ std::vector<Byte> write_payload(const Record& record, const crypto::PublicKey& k
 
 }  // namespace internal
 
-}  // namespace daymark::outflow
+}  // namespace daymark::egress

@@ -3,7 +3,7 @@
 
 #include "daymark/egress/record.h"
 
-namespace daymark::outflow::internal {
+namespace daymark::egress::internal {
 
 /// One way to write each: what is read is written as the same bytes. Errors: those of
 /// verify_record without errc::cose_signature.
@@ -12,4 +12,4 @@ namespace daymark::outflow::internal {
 /// `record` holds no more than the limits of record.h allow.
 [[nodiscard]] std::vector<Byte> write_payload(const Record& record, const crypto::PublicKey& key);
 
-}  // namespace daymark::outflow::internal
+}  // namespace daymark::egress::internal

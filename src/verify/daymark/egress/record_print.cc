@@ -11,7 +11,7 @@
 #include "daymark/base/time.h"
 #include "daymark/egress/errors.h"
 
-namespace daymark::outflow {
+namespace daymark::egress {
 
 namespace {
 
@@ -21,8 +21,8 @@ constexpr std::size_t flows_shown = 25;
 constexpr std::size_t interfaces_shown = 12;
 constexpr std::string_view nobody = "(unknown)";
 
-std::string_view name_of(Way way) {
-  return way == Way::programs ? "programs" : "tables";
+std::string_view name_of(CountingMethod way) {
+  return way == CountingMethod::programs ? "programs" : "tables";
 }
 
 std::string protocol_name(std::uint8_t protocol) {
@@ -141,9 +141,10 @@ std::string interface_lines(const Record& record) {
 std::string time_lines(const Record& record, Language language) {
   std::string out;
   for (const Period& one : record.periods) {
-    out += fmt::format("  {} to {}: {}\n", to_rfc3339(one.from), to_rfc3339(one.until),
-                       one.way == Way::programs ? "every packet was counted in the kernel"
-                                                : "the kernel's TCP sockets were sampled");
+    out +=
+        fmt::format("  {} to {}: {}\n", to_rfc3339(one.from), to_rfc3339(one.until),
+                    one.way == CountingMethod::programs ? "every packet was counted in the kernel"
+                                                        : "the kernel's TCP sockets were sampled");
   }
   for (const Gap& one : gaps_of(record)) {
     out += fmt::format("  gap {} to {}: {}\n", to_rfc3339(one.from), to_rfc3339(one.until),
@@ -222,4 +223,4 @@ std::string to_csv(const Record& record) {
   return out;
 }
 
-}  // namespace daymark::outflow
+}  // namespace daymark::egress

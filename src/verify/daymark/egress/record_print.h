@@ -6,7 +6,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/egress/record.h"
 
-namespace daymark::outflow {
+namespace daymark::egress {
 
 /// Everything in it; reasons and limits in `language`.
 [[nodiscard]] std::string to_json(const SignedRecord& record, Language language);
@@ -21,4 +21,4 @@ namespace daymark::outflow {
 /// "1.2 GB", in steps of 1000.
 [[nodiscard]] std::string bytes_in_words(std::uint64_t bytes);
 
-}  // namespace daymark::outflow
+}  // namespace daymark::egress

@@ -8,7 +8,7 @@
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_print.h"
 
-namespace daymark::outflow {
+namespace daymark::egress {
 namespace {
 
 constexpr UnixMillis morning{1'796'083'200'000};
@@ -22,8 +22,9 @@ Record day() {
   Record out;
   out.host = "node7";
   out.asked = hours(24);
-  out.periods = {{morning, morning + hours(2), Way::programs, errc::egress_untold},
-                 {morning + hours(3), morning + hours(24), Way::tables, errc::egress_over}};
+  out.periods = {
+      {morning, morning + hours(2), CountingMethod::programs, errc::egress_untold},
+      {morning + hours(3), morning + hours(24), CountingMethod::tables, errc::egress_over}};
   out.flows = {{{"rsync", "rsync", "/system.slice/backup.service", v4(2), 22, 6, false},
                 {12'000'000, 9'000},
                 morning,
@@ -171,4 +172,4 @@ TEST(BytesInWords, AreRoundedToOneDigit) {
 }
 
 }  // namespace
-}  // namespace daymark::outflow
+}  // namespace daymark::egress

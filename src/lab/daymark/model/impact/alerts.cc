@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -16,12 +16,12 @@ namespace {
 
 constexpr std::size_t misses_most = 12;
 
-double check_ins_of_year(const AlarmOptions& options) {
+double check_ins_of_year(const AlertOptions& options) {
   return hours_of_year / hours_in(options.renewal);
 }
 
 /// N (8760/R) f^k (1-f): a run of k losses begins behind a check-in that came through.
-double false_alarms(const AlarmOptions& options, double misses) {
+double false_alarms(const AlertOptions& options, double misses) {
   return options.chips * check_ins_of_year(options) * std::pow(options.loss, misses) *
          (1 - options.loss);
 }
@@ -35,9 +35,9 @@ struct SimulatedLosses {
 };
 
 /// Chip after chip, a year each: from one lost check-in to the next.
-SimulatedLosses simulate_losses(const AlarmOptions& options) {
+SimulatedLosses simulate_losses(const AlertOptions& options) {
   constexpr int losses = 3'000'000;
-  Chance chance(options.seed);
+  Rng chance(options.seed);
   const double of_chip = check_ins_of_year(options);
   const double kept = std::log1p(-options.loss);
   SimulatedLosses out;
@@ -61,9 +61,9 @@ SimulatedLosses simulate_losses(const AlarmOptions& options) {
 }
 
 /// Chips that break within a year, each replaced by one that may break, too.
-double simulate_failures(const AlarmOptions& options) {
+double simulate_failures(const AlertOptions& options) {
   constexpr double drawn_most = 300'000;
-  Chance chance(options.seed);
+  Rng chance(options.seed);
   const double drawn = std::min(options.chips, drawn_most);
   double broken = 0;
   for (std::size_t chip = 0; chip < static_cast<std::size_t>(drawn); ++chip) {
@@ -77,14 +77,14 @@ double simulate_failures(const AlarmOptions& options) {
 }
 
 /// The smallest number of misses with at most one false alarm in a year.
-double misses_for_one(const AlarmOptions& options) {
+double misses_for_one(const AlertOptions& options) {
   double misses = 1;
   while (false_alarms(options, misses) > 1)
     ++misses;
   return misses;
 }
 
-Outcome<void> check_alarms(const AlarmOptions& options) {
+Outcome<void> check_alarms(const AlertOptions& options) {
   DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
   DAYMARK_CHECK(check_span("--renewal", options.renewal));
   DAYMARK_CHECK(check_value("--loss", options.loss, {1e-6, 0.9}));
@@ -93,12 +93,11 @@ Outcome<void> check_alarms(const AlarmOptions& options) {
   return check_value("--diversions", options.yearly_diversions, {0, options.chips});
 }
 
-void add_causes(const AlarmOptions& options, const SimulatedLosses& losses, Answer& out) {
+void add_causes(const AlertOptions& options, const SimulatedLosses& losses, Estimate& out) {
   const double lost = false_alarms(options, options.misses);
   const double broken = options.chips * options.yearly_failures;
   const auto misses = static_cast<std::size_t>(options.misses);
-  AnswerFigure by_loss{
-      "false_alarms_per_year", "alerts caused by lost messages", "a year", lost, {}};
+  Quantity by_loss{"false_alarms_per_year", "alerts caused by lost messages", "a year", lost, {}};
   if (losses.runs.at(misses) > 0) {
     by_loss.simulated = losses.per_year(misses);
     by_loss.tolerance = tolerance_of(losses.runs.at(misses));
@@ -120,7 +119,7 @@ void add_causes(const AlarmOptions& options, const SimulatedLosses& losses, Answ
                          {}});
 }
 
-report::Plot alarms_plot(const AlarmOptions& options, const SimulatedLosses& losses) {
+report::Plot alarms_plot(const AlertOptions& options, const SimulatedLosses& losses) {
   constexpr std::size_t shown = 8;
   constexpr double events_least = 10;
   report::PlotLine lost{"lost messages", {}};
@@ -142,10 +141,10 @@ report::Plot alarms_plot(const AlarmOptions& options, const SimulatedLosses& los
 
 }  // namespace
 
-Outcome<Answer> alarms_answer(const AlarmOptions& options) {
+Outcome<Estimate> alarms_answer(const AlertOptions& options) {
   DAYMARK_CHECK(check_alarms(options));
   const SimulatedLosses losses = simulate_losses(options);
-  Answer out;
+  Estimate out;
   out.question = "How many alerts about unresponsive GPUs are false?";
   out.summary = fmt::format(
       "If {} of check-ins are lost and an alert follows {} in a row, a fleet of {} raises an "

@@ -9,7 +9,7 @@
 
 namespace daymark::impact {
 
-struct AlarmOptions {
+struct AlertOptions {
   double chips = 10'000;
   Millis renewal = hours(6);     ///< from one check-in of a chip to the next
   double loss = 0.01;            ///< share of check-ins that fail, apart from each other
@@ -20,6 +20,6 @@ struct AlarmOptions {
 };
 
 /// Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<Answer> alarms_answer(const AlarmOptions& options);
+[[nodiscard]] Outcome<Estimate> alarms_answer(const AlertOptions& options);
 
 }  // namespace daymark::impact

@@ -10,8 +10,8 @@ namespace {
 /// 256 of 16,384 in 54 days.
 constexpr double failures_of_llama = 256.0 / 16'384 / 54 * 365;
 
-AlarmOptions hourly() {
-  AlarmOptions out;
+AlertOptions hourly() {
+  AlertOptions out;
   out.renewal = hours(1);
   out.yearly_failures = failures_of_llama;
   return out;
@@ -19,7 +19,7 @@ AlarmOptions hourly() {
 
 /// Figures worked out for this fleet elsewhere.
 TEST(Alarms, AreAsFrequentAsIsKnown) {
-  AlarmOptions options = hourly();
+  AlertOptions options = hourly();
   const auto three = alarms_answer(options);
   EXPECT_NEAR(figure(three, "false_alarms_per_year").value, 87, 0.5);
   EXPECT_NEAR(figure(three, "failures_per_day").value, 2.9, 0.01);
@@ -32,16 +32,16 @@ TEST(Alarms, AreAsFrequentAsIsKnown) {
 }
 
 TEST(Alarms, SimulatedMessagesAreLostAsOften) {
-  AlarmOptions options = hourly();
+  AlertOptions options = hourly();
   options.loss = 0.2;
   options.misses = 5;
-  const AnswerFigure lost = figure(alarms_answer(options), "false_alarms_per_year");
+  const Quantity lost = figure(alarms_answer(options), "false_alarms_per_year");
   ASSERT_TRUE(lost.simulated);
   EXPECT_NEAR(*lost.simulated / lost.value, 1, 0.1);
 }
 
 TEST(Alarms, TheBaseRateStandsBesideThem) {
-  AlarmOptions options = hourly();
+  AlertOptions options = hourly();
   options.yearly_diversions = 10;
   const auto answer = alarms_answer(options);
   const double all = 10 + figure(answer, "false_alarms_per_year").value +
@@ -51,7 +51,7 @@ TEST(Alarms, TheBaseRateStandsBesideThem) {
 }
 
 TEST(Alarms, WhatWasNeverDrawnIsNotSaidToBeSimulated) {
-  AlarmOptions options = hourly();
+  AlertOptions options = hourly();
   options.misses = 12;
   const auto answer = alarms_answer(options);
   EXPECT_FALSE(figure(answer, "false_alarms_per_year").simulated);

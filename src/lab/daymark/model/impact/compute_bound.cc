@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -32,7 +32,7 @@ double roofline(const ChipLimits& chip, double intensity) {
 /// intensities differ by a factor of e, and average `intensity`. Operations a second.
 double simulate_parts(const ChipLimits& chip, double intensity, std::uint64_t seed) {
   constexpr int parts = 50'000;
-  Chance chance(seed);
+  Rng chance(seed);
   std::vector<double> of_part(parts);
   double sum = 0;
   for (double& one : of_part) {
@@ -47,7 +47,7 @@ double simulate_parts(const ChipLimits& chip, double intensity, std::uint64_t se
   return intensity * parts / seconds;
 }
 
-Outcome<void> check_used(const UsedOptions& options) {
+Outcome<void> check_used(const ComputeBoundOptions& options) {
   DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
   DAYMARK_CHECK(check_span("--time", options.time));
   DAYMARK_CHECK(check_value("--busy", options.busy, share_limits));
@@ -61,7 +61,7 @@ struct Bounds {
   std::optional<double> by_energy;  ///< an estimate
 };
 
-Bounds add_bounds(const UsedOptions& options, Answer& out) {
+Bounds add_bounds(const ComputeBoundOptions& options, Estimate& out) {
   const ChipLimits& chip = options.chip;
   const double seconds = options.chips * seconds_in(options.time) * options.busy;
   Bounds most{chip.flop_per_s * seconds, {}};
@@ -85,7 +85,7 @@ Bounds add_bounds(const UsedOptions& options, Answer& out) {
   return most;
 }
 
-void add_counted(const CountedFlop& counted, Answer& out) {
+void add_counted(const CountedFlop& counted, Estimate& out) {
   out.figures.push_back(
       {"counted_low_flop", "counted by telemetry, at least", "FLOP", counted.low, {}});
   out.figures.push_back(
@@ -93,7 +93,7 @@ void add_counted(const CountedFlop& counted, Answer& out) {
 }
 
 /// Whether the declaration fits; notes say where it does not.
-bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
+bool judge(const ComputeBoundOptions& options, const Bounds& most, Estimate& out) {
   if (!options.declared) return true;
   const double declared = *options.declared;
   const CountedFlop counted = options.counted.value_or(CountedFlop{0, most.sure});
@@ -117,7 +117,7 @@ bool judge(const UsedOptions& options, const Bounds& most, Answer& out) {
   return declared <= high && declared >= counted.low;
 }
 
-std::string used_summary(const UsedOptions& options, const Bounds& most, bool fits) {
+std::string used_summary(const ComputeBoundOptions& options, const Bounds& most, bool fits) {
   const ChipLimits& chip = options.chip;
   std::string out = fmt::format(
       "Based on the data sheet, {} could have computed at most an estimated {} {}operations in {}",
@@ -139,7 +139,7 @@ std::string used_summary(const UsedOptions& options, const Bounds& most, bool fi
                      rounded_words(*options.declared), fits ? "consistent" : "inconsistent");
 }
 
-void add_given(const UsedOptions& options, Answer& out) {
+void add_given(const ComputeBoundOptions& options, Estimate& out) {
   out.given = {{"--chip", options.chip.name},
                given_number("--chips", options.chips),
                given_span("--time", options.time),
@@ -149,7 +149,7 @@ void add_given(const UsedOptions& options, Answer& out) {
   if (options.declared) out.given.push_back(given_number("--declared", *options.declared));
 }
 
-report::Plot used_plot(const UsedOptions& options) {
+report::Plot used_plot(const ComputeBoundOptions& options) {
   constexpr int steps = 8;
   report::Plot out{.title = fmt::format("What one {} can compute", options.chip.name),
                    .x = {"operations per byte of memory traffic", true},
@@ -173,10 +173,10 @@ report::Plot used_plot(const UsedOptions& options) {
 
 }  // namespace
 
-Outcome<UsedAnswer> used_answer(const UsedOptions& options) {
+Outcome<ComputeBound> used_answer(const ComputeBoundOptions& options) {
   DAYMARK_CHECK(check_used(options));
-  UsedAnswer out;
-  Answer& answer = out.answer;
+  ComputeBound out;
+  Estimate& answer = out.answer;
   answer.question = "How much could the GPUs have computed, compared with what was declared?";
   add_given(options, answer);
   const Bounds most = add_bounds(options, answer);

@@ -28,7 +28,7 @@ struct CountedFlop {
   double high = 0;
 };
 
-struct UsedOptions {
+struct ComputeBoundOptions {
   ChipLimits chip;
   double chips = 0;
   Millis time;
@@ -40,12 +40,12 @@ struct UsedOptions {
   std::uint64_t seed = 1;
 };
 
-struct UsedAnswer {
-  Answer answer;
+struct ComputeBound {
+  Estimate answer;
   bool fits = true;  ///< whether what was declared is possible, and no less than was counted
 };
 
 /// Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<UsedAnswer> used_answer(const UsedOptions& options);
+[[nodiscard]] Outcome<ComputeBound> used_answer(const ComputeBoundOptions& options);
 
 }  // namespace daymark::impact

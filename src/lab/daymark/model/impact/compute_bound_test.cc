@@ -8,21 +8,21 @@ namespace daymark::impact {
 namespace {
 
 /// 384 chips of 148·10^12 operations, 4·10^12 bytes a second and 400 W for a day.
-UsedOptions of_a_day() {
-  UsedOptions out;
+ComputeBoundOptions of_a_day() {
+  ComputeBoundOptions out;
   out.chip = {"h20-sxm", 148e12, 4e12, 400};
   out.chips = 384;
   out.time = days(1);
   return out;
 }
 
-Outcome<Answer> answered(const UsedOptions& options) {
-  DAYMARK_TRY(const UsedAnswer out, used_answer(options));
+Outcome<Estimate> answered(const ComputeBoundOptions& options) {
+  DAYMARK_TRY(const ComputeBound out, used_answer(options));
   return out.answer;
 }
 
 TEST(Used, NoChipExceedsItsPeakItsMemoryOrItsEnergy) {
-  UsedOptions options = of_a_day();
+  ComputeBoundOptions options = of_a_day();
   options.intensity = 10;
   options.energy_kwh = 384 * 0.2 * 24;  // half of its power
   const auto answer = answered(options);
@@ -32,10 +32,10 @@ TEST(Used, NoChipExceedsItsPeakItsMemoryOrItsEnergy) {
 }
 
 TEST(Used, ProgramsStayBelowTheRoofline) {
-  UsedOptions options = of_a_day();
+  ComputeBoundOptions options = of_a_day();
   for (const double intensity : {0.1, 37.0, 1e5}) {
     options.intensity = intensity;
-    const AnswerFigure bound = figure(answered(options), "roofline_flop");
+    const Quantity bound = figure(answered(options), "roofline_flop");
     EXPECT_LE(*bound.simulated, bound.value * (1 + 1e-9)) << intensity;
     // Far from the balance of memory and arithmetic all parts wait for the same.
     EXPECT_EQ(bound.agrees(), intensity != 37) << intensity;
@@ -43,7 +43,7 @@ TEST(Used, ProgramsStayBelowTheRoofline) {
 }
 
 TEST(Used, WhatCannotHaveBeenIsSaid) {
-  UsedOptions options = of_a_day();
+  ComputeBoundOptions options = of_a_day();
   options.declared = 4e21;
   const auto possible = used_answer(options);
   EXPECT_TRUE(possible->fits);
@@ -63,7 +63,7 @@ TEST(Used, WhatCannotHaveBeenIsSaid) {
 }
 
 TEST(Used, EnergyAloneAccusesNobody) {
-  UsedOptions options = of_a_day();
+  ComputeBoundOptions options = of_a_day();
   options.energy_kwh = 1;
   options.declared = 1e21;
   const auto answer = used_answer(options);
@@ -72,7 +72,7 @@ TEST(Used, EnergyAloneAccusesNobody) {
 }
 
 TEST(Used, UnknownFiguresOfAChipGiveNoBound) {
-  UsedOptions options = of_a_day();
+  ComputeBoundOptions options = of_a_day();
   options.chip = {"stranger", 1e15, {}, {}};
   options.energy_kwh = 1;
   const auto answer = answered(options);

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -36,7 +36,7 @@ SimulatedShare simulate_samples(const Diversion& fleet, double sample, std::uint
   const double fewer = std::min(fleet.diverted, sample);
   const double more = std::max(fleet.diverted, sample);
   if (fewer + more > fleet.chips) return {1, runs_most};
-  Chance chance(seed);
+  Rng chance(seed);
   std::vector<bool> taken(static_cast<std::size_t>(fleet.chips));
   std::vector<std::size_t> places;
   const double steps = std::min(fewer, fleet.chips / more);
@@ -61,7 +61,7 @@ SimulatedShare simulate_samples(const Diversion& fleet, double sample, std::uint
 }
 
 /// Hours until a diverted chip is noticed: its first check-in comes at a moment of its own.
-double draw_notice(Chance& chance, double noticed, double renewal) {
+double draw_notice(Rng& chance, double noticed, double renewal) {
   const double missed =
       noticed < 1 ? std::floor(std::log1p(-chance.share()) / std::log1p(-noticed)) : 0;
   return (chance.share() + missed) * renewal;
@@ -75,7 +75,7 @@ struct CheckIns {
 
 double simulate_mean(const CheckIns& checks, std::uint64_t seed) {
   constexpr int chips = 100'000;
-  Chance chance(seed);
+  Rng chance(seed);
   double sum = 0;
   for (int i = 0; i < chips; ++i)
     sum += draw_notice(chance, checks.noticed, checks.renewal);
@@ -84,7 +84,7 @@ double simulate_mean(const CheckIns& checks, std::uint64_t seed) {
 
 /// Of a group that was diverted at once, that one chip is noticed in time.
 SimulatedShare simulate_first(const CheckIns& checks, double diverted, std::uint64_t seed) {
-  Chance chance(seed);
+  Rng chance(seed);
   const double steps = std::min(diverted, 1 / checks.noticed);
   const auto chips = static_cast<std::size_t>(diverted);
   SimulatedShare out{0, std::min(runs_most, std::floor(steps_most / steps))};
@@ -110,7 +110,7 @@ Outcome<void> check_diversion(const DiversionOptions& options) {
   return check_span("--within", options.within);
 }
 
-void add_sample(const DiversionOptions& options, double sample, Answer& out) {
+void add_sample(const DiversionOptions& options, double sample, Estimate& out) {
   const Diversion fleet{options.chips, options.diverted};
   const SimulatedShare drawn = simulate_samples(fleet, sample, options.seed);
   out.summary = fmt::format(
@@ -131,7 +131,7 @@ void add_sample(const DiversionOptions& options, double sample, Answer& out) {
        1 - probability_to_miss(fleet, sample), drawn.share, drawn.tolerance()});
 }
 
-void add_check_ins(const DiversionOptions& options, Answer& out) {
+void add_check_ins(const DiversionOptions& options, Estimate& out) {
   const CheckIns checks{*options.detection * options.challenged, hours_in(options.renewal),
                         hours_in(options.within)};
   const double count = std::floor(checks.within / checks.renewal);
@@ -203,11 +203,11 @@ double sample_for(const Diversion& fleet, double confidence) {
   return enough;
 }
 
-Outcome<Answer> diversion_answer(const DiversionOptions& options) {
+Outcome<Estimate> diversion_answer(const DiversionOptions& options) {
   DAYMARK_CHECK(check_diversion(options));
   const double wanted = sample_for({options.chips, options.diverted}, options.confidence);
   const double sample = options.sample.value_or(wanted);
-  Answer out;
+  Estimate out;
   out.question = "How likely is it that diverted GPUs are detected?";
   out.given = {given_number("--chips", options.chips), given_number("--diverted", options.diverted),
                given_number("--confidence", options.confidence), given_number("--sample", sample)};

@@ -24,7 +24,7 @@ struct DiversionOptions {
 };
 
 /// Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<Answer> diversion_answer(const DiversionOptions& options);
+[[nodiscard]] Outcome<Estimate> diversion_answer(const DiversionOptions& options);
 
 /// A fleet with some chips that are not where they should be.
 struct Diversion {

@@ -20,7 +20,7 @@ std::string member_name(std::string_view option) {
   return out;
 }
 
-ordered_json figure_json(const AnswerFigure& figure) {
+ordered_json figure_json(const Quantity& figure) {
   ordered_json out;
   out["value"] = figure.value;
   out["simulated"] = figure.simulated ? ordered_json(*figure.simulated) : ordered_json(nullptr);
@@ -51,18 +51,18 @@ std::string amount_of(double value, const std::string& unit) {
 }
 
 /// A figure a line, the simulated ones in a column of their own.
-std::string figure_lines(const Answer& answer) {
+std::string figure_lines(const Estimate& answer) {
   std::size_t texts = 0;
   std::size_t values = std::string_view("formula").size();
-  for (const AnswerFigure& figure : answer.figures) {
+  for (const Quantity& figure : answer.figures) {
     texts = std::max(texts, width_of(figure.text));
     values = std::max(values, width_of(amount_of(figure.value, figure.unit)));
   }
   std::string out;
-  const auto is_simulated = [](const AnswerFigure& one) { return one.simulated.has_value(); };
+  const auto is_simulated = [](const Quantity& one) { return one.simulated.has_value(); };
   if (std::ranges::any_of(answer.figures, is_simulated))
     out += fmt::format("  {:<{}}  {:>{}}  simulated\n", "", texts, "formula", values);
-  for (const AnswerFigure& figure : answer.figures) {
+  for (const Quantity& figure : answer.figures) {
     out += fmt::format("  {:<{}}  {:>{}}", figure.text, texts, amount_of(figure.value, figure.unit),
                        values);
     if (figure.simulated) out += "  " + amount_of(*figure.simulated, figure.unit);
@@ -73,14 +73,14 @@ std::string figure_lines(const Answer& answer) {
 
 }  // namespace
 
-bool AnswerFigure::agrees() const {
+bool Quantity::agrees() const {
   if (!simulated) return true;
   const double larger = std::max(std::abs(value), std::abs(*simulated));
   return std::abs(value - *simulated) <= tolerance * larger;
 }
 
-bool Answer::agrees() const {
-  return std::ranges::all_of(figures, &AnswerFigure::agrees);
+bool Estimate::agrees() const {
+  return std::ranges::all_of(figures, &Quantity::agrees);
 }
 
 std::string number_words(double value) {
@@ -100,15 +100,15 @@ std::string number_words(double value) {
   return with_thousands(std::move(out));
 }
 
-std::string to_json(const Answer& answer) {
+std::string to_json(const Estimate& answer) {
   ordered_json out;
   out["summary"] = answer.summary;
   out["question"] = answer.question;
   out["given"] = ordered_json::object();
-  for (const Given& given : answer.given)
+  for (const Parameter& given : answer.given)
     out["given"][member_name(given.name)] = given.value;
   out["figures"] = ordered_json::object();
-  for (const AnswerFigure& figure : answer.figures)
+  for (const Quantity& figure : answer.figures)
     out["figures"][figure.name] = figure_json(figure);
   out["closed_form"] = answer.closed_form;
   out["simulation"] = answer.simulation;
@@ -117,11 +117,11 @@ std::string to_json(const Answer& answer) {
   return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
 }
 
-std::string to_text(const Answer& answer) {
+std::string to_text(const Estimate& answer) {
   std::string out = answer.summary.empty() ? "" : answer.summary + "\n\n";
   out += answer.question + "\n";
   std::string given;
-  for (const Given& one : answer.given)
+  for (const Parameter& one : answer.given)
     given += fmt::format(" {} {}", one.name, one.value);
   if (!given.empty()) out += " " + given + "\n";
   out += "\n" + figure_lines(answer) + "\n";

@@ -11,12 +11,12 @@
 namespace daymark::impact {
 
 /// What was asked with: "--renewal" "6 h".
-struct Given {
+struct Parameter {
   std::string name;
   std::string value;
 };
 
-struct AnswerFigure {
+struct Quantity {
   std::string name;  ///< as the JSON document has it: "median_stop_h"
   std::string text;  ///< for people: "half of the fleet has stopped after"
   std::string unit;
@@ -27,10 +27,10 @@ struct AnswerFigure {
   [[nodiscard]] bool agrees() const;
 };
 
-struct Answer {
+struct Estimate {
   std::string question;  ///< in one sentence
-  std::vector<Given> given;
-  std::vector<AnswerFigure> figures;
+  std::vector<Parameter> given;
+  std::vector<Quantity> figures;
   std::string closed_form;  ///< as a formula
   std::string simulation;   ///< in a few words, with its seed
   std::vector<std::string> notes = {};
@@ -46,9 +46,9 @@ struct Answer {
 /// {"summary","question","given":{…},"figures":{NAME:{"value","simulated","unit","agrees"}},
 /// "closed_form","simulation","notes","agrees"}. What was given stands under the option's name,
 /// "--mean-outage" as "mean_outage"; a figure that was not simulated has null there.
-[[nodiscard]] std::string to_json(const Answer& answer);
+[[nodiscard]] std::string to_json(const Estimate& answer);
 /// The summary, the figures as a table, and how they were found. Figures that don't agree are
 /// marked.
-[[nodiscard]] std::string to_text(const Answer& answer);
+[[nodiscard]] std::string to_text(const Estimate& answer);
 
 }  // namespace daymark::impact

@@ -14,7 +14,7 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-AnswerFigure figure_of(double value, std::optional<double> simulated) {
+Quantity figure_of(double value, std::optional<double> simulated) {
   return {.name = "drain_h",
           .text = "the queue is empty after",
           .unit = "h",
@@ -22,8 +22,8 @@ AnswerFigure figure_of(double value, std::optional<double> simulated) {
           .simulated = simulated};
 }
 
-Answer answer_of(const AnswerFigure& figure) {
-  Answer out;
+Estimate answer_of(const Quantity& figure) {
+  Estimate out;
   out.question = "How long does it take?";
   out.given = {{"--mean-outage", "12h"}};
   out.figures = {figure};
@@ -33,7 +33,7 @@ Answer answer_of(const AnswerFigure& figure) {
   return out;
 }
 
-TEST(Answer, AgreesWithinTheToleranceOfTheLargerFigure) {
+TEST(Estimate, AgreesWithinTheToleranceOfTheLargerFigure) {
   EXPECT_TRUE(figure_of(100, 95).agrees());
   EXPECT_TRUE(figure_of(95, 100).agrees());
   EXPECT_FALSE(figure_of(100, 94).agrees());
@@ -44,7 +44,7 @@ TEST(Answer, AgreesWithinTheToleranceOfTheLargerFigure) {
   EXPECT_FALSE(figure_of(5, std::numeric_limits<double>::quiet_NaN()).agrees());
 }
 
-TEST(Answer, NumbersShowFourDigitsThatCount) {
+TEST(Estimate, NumbersShowFourDigitsThatCount) {
   EXPECT_EQ(number_words(0), "0");
   EXPECT_EQ(number_words(66), "66");
   EXPECT_EQ(number_words(17.361), "17.36");
@@ -57,8 +57,8 @@ TEST(Answer, NumbersShowFourDigitsThatCount) {
   EXPECT_EQ(number_words(2e18), "2e+18");
 }
 
-TEST(Answer, OpensWithItsSummary) {
-  Answer answer = answer_of(figure_of(6.5, 6.4));
+TEST(Estimate, OpensWithItsSummary) {
+  Estimate answer = answer_of(figure_of(6.5, 6.4));
   answer.summary = "It takes an estimated 6.5 hours.";
   EXPECT_TRUE(to_text(answer).starts_with(answer.summary + "\n"));
   EXPECT_EQ(nlohmann::json::parse(to_json(answer))["summary"], answer.summary);
@@ -68,7 +68,7 @@ TEST(Answer, OpensWithItsSummary) {
   EXPECT_EQ(percent_words(0.99999), "more than 99.9%");
 }
 
-TEST(Answer, JsonHasEachFigureUnderItsName) {
+TEST(Estimate, JsonHasEachFigureUnderItsName) {
   const auto out = nlohmann::json::parse(to_json(answer_of(figure_of(6.5, 6.4))));
   EXPECT_EQ(out["given"]["mean_outage"], "12h");
   EXPECT_EQ(out["figures"]["drain_h"]["value"], 6.5);
@@ -80,7 +80,7 @@ TEST(Answer, JsonHasEachFigureUnderItsName) {
   EXPECT_TRUE(alone["figures"]["drain_h"]["simulated"].is_null());
 }
 
-TEST(Answer, TextMarksWhatDiffers) {
+TEST(Estimate, TextMarksWhatDiffers) {
   const std::string same = to_text(answer_of(figure_of(6.5, 6.4)));
   EXPECT_THAT(same, HasSubstr("the queue is empty after    6.5 h  6.4 h\n"));
   EXPECT_THAT(same, HasSubstr("--mean-outage 12h"));

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -29,13 +29,13 @@ class LongOutages {
 
   [[nodiscard]] double draw() { return least_ + chance_.wait(mean_); }
 
-  [[nodiscard]] Chance& chance() { return chance_; }
+  [[nodiscard]] Rng& chance() { return chance_; }
 
  private:
   double mean_;
   double least_;
   double per_year_ = 0;
-  Chance chance_;
+  Rng chance_;
 };
 
 struct SimulatedRisk {
@@ -98,7 +98,7 @@ Outcome<void> check_grace(const GraceOptions& options) {
 }
 
 void add_wanted(const GraceOptions& options, Millis slack, const order::Outages& outages,
-                Answer& out) {
+                Estimate& out) {
   const double drawn = slack == Millis{} ? 0 : simulate_slack(outages, options.risk, options.seed);
   out.figures.push_back(
       {"slack_wanted_h", "outage length that every GPU must survive", "h", hours_in(slack), drawn});
@@ -117,7 +117,7 @@ void add_wanted(const GraceOptions& options, Millis slack, const order::Outages&
 }
 
 void add_risks(const GraceOptions& options, const order::LapseRisk& risk,
-               const order::Outages& outages, Answer& out) {
+               const order::Outages& outages, Estimate& out) {
   const SimulatedRisk drawn = simulate_risk(options.timing, outages, options.seed);
   const std::string given = given_span("", options.timing.grace).value;
   out.figures.push_back(
@@ -129,7 +129,7 @@ void add_risks(const GraceOptions& options, const order::LapseRisk& risk,
 }
 
 void add_quorum(const Quorum& quorum, const order::Outages& outages, std::uint64_t seed,
-                Answer& out) {
+                Estimate& out) {
   out.figures.push_back({"quorum_unavailability", "fraction of time without enough signers", "",
                          unavailability(quorum), simulated_unavailability(quorum, seed)});
   out.figures.push_back(
@@ -185,14 +185,14 @@ double tries_for(double loss, double risk) {
   return std::max(1.0, std::ceil(std::log(risk) / std::log(loss) - rounding));
 }
 
-Outcome<Answer> grace_answer(const GraceOptions& options) {
+Outcome<Estimate> grace_answer(const GraceOptions& options) {
   DAYMARK_CHECK(check_grace(options));
   const order::Outages outages = options.quorum ? quorum_outages(*options.quorum) : options.outages;
   DAYMARK_TRY(const order::LapseRisk risk,
               about(order::lapse_risk(options.timing, outages), "twin grace"));
   DAYMARK_TRY(const Millis slack, about(order::slack_for(outages, options.risk), "twin grace"));
 
-  Answer out;
+  Estimate out;
   out.question =
       "How long a grace period keeps every compliant GPU running when licences cannot be issued?";
   out.summary = grace_summary(options, outages, grace_for(options.timing, slack));

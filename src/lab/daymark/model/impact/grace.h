@@ -21,7 +21,7 @@ struct GraceOptions {
 };
 
 /// Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<Answer> grace_answer(const GraceOptions& options);
+[[nodiscard]] Outcome<Estimate> grace_answer(const GraceOptions& options);
 
 /// Tries that are all lost with a probability of at most `risk`, each with the probability `loss`.
 [[nodiscard]] double tries_for(double loss, double risk);

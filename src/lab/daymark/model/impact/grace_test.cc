@@ -11,7 +11,7 @@
 namespace daymark::impact {
 namespace {
 
-Outcome<Answer> with_outages(double availability, Millis mean) {
+Outcome<Estimate> with_outages(double availability, Millis mean) {
   GraceOptions options;
   options.outages = {availability, mean};
   return grace_answer(options);

@@ -11,9 +11,9 @@
 namespace daymark::impact {
 
 /// Throws where there is none.
-[[nodiscard]] inline AnswerFigure figure(const Outcome<Answer>& answer, std::string_view name) {
+[[nodiscard]] inline Quantity figure(const Outcome<Estimate>& answer, std::string_view name) {
   if (!answer) throw std::runtime_error(answer.error().subject + ": " + answer.error().detail);
-  const auto found = std::ranges::find(answer->figures, name, &AnswerFigure::name);
+  const auto found = std::ranges::find(answer->figures, name, &Quantity::name);
   if (found == answer->figures.end()) throw std::runtime_error("no figure " + std::string(name));
   return *found;
 }

@@ -77,11 +77,11 @@ std::string span_words(Millis span) {
   return time_words(seconds_in(span));
 }
 
-Given given_number(const std::string& option, double value) {
+Parameter given_number(const std::string& option, double value) {
   return {option, fmt::format("{:.10g}", value)};
 }
 
-Given given_span(const std::string& option, Millis span) {
+Parameter given_span(const std::string& option, Millis span) {
   return {option, to_words(span)};
 }
 

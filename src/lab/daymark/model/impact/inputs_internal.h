@@ -38,8 +38,8 @@ inline constexpr Limits share_limits{0, 1};
 /// "6 hours"
 [[nodiscard]] std::string span_words(Millis span);
 
-[[nodiscard]] Given given_number(const std::string& option, double value);
-[[nodiscard]] Given given_span(const std::string& option, Millis span);
+[[nodiscard]] Parameter given_number(const std::string& option, double value);
+[[nodiscard]] Parameter given_span(const std::string& option, Millis span);
 
 /// How far a simulated figure may lie from the true one that rests on so many independent events:
 /// four standard errors, at least 5 %.

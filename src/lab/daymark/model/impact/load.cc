@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -50,7 +50,7 @@ QueueWait count_queues(const std::vector<double>& waits, double p99) {
 }
 
 /// Moments between 0 and `span`, in order, without sorting them.
-void draw_phases(Chance& chance, double span, std::vector<double>& out) {
+void draw_phases(Rng& chance, double span, std::vector<double>& out) {
   double sum = 0;
   for (double& moment : out)
     moment = sum += chance.wait(1);
@@ -62,7 +62,7 @@ void draw_phases(Chance& chance, double span, std::vector<double>& out) {
 /// Request by request. The first period fills the queue, the second counts.
 SimulatedQueue simulate_requests(const RequestStream& stream, std::uint64_t seed) {
   constexpr std::size_t requests_wanted = 150'000;
-  Chance chance(seed);
+  Rng chance(seed);
   const double period = static_cast<double>(stream.chips) / stream.load;
   std::vector<double> phases(stream.chips);
   std::vector<double> waits;
@@ -108,7 +108,7 @@ Outcome<void> check_load(const LoadOptions& options) {
   return check_count("--probes", options.probes, {1, 1000});
 }
 
-void add_authority(const LoadOptions& options, Answer& out) {
+void add_authority(const LoadOptions& options, Estimate& out) {
   const double rate = renewals_per_s(options);
   const double entries = rate * seconds_of_day;
   const double batches = seconds_of_day / seconds_in(options.issue_every);
@@ -152,7 +152,7 @@ void add_authority(const LoadOptions& options, Answer& out) {
 }
 
 /// What the M/D/1 formula says, beside the fleet itself.
-void add_waits(const LoadOptions& options, Answer& out) {
+void add_waits(const LoadOptions& options, Estimate& out) {
   const double load = renewals_per_s(options) / options.capacity_per_s;
   const double service_ms = millis / options.capacity_per_s;
   const QueueWait formula = random_arrivals_wait(load);
@@ -214,9 +214,9 @@ QueueWait random_arrivals_wait(double load) {
   return out;
 }
 
-Outcome<Answer> load_answer(const LoadOptions& options) {
+Outcome<Estimate> load_answer(const LoadOptions& options) {
   DAYMARK_CHECK(check_load(options));
-  Answer out;
+  Estimate out;
   out.question = "What load does the fleet put on the authority, the log and the beacons?";
   out.summary = fmt::format(
       "A fleet of {} whose licences are renewed every {} sends the licensing authority an "

@@ -22,7 +22,7 @@ struct LoadOptions {
 };
 
 /// Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<Answer> load_answer(const LoadOptions& options);
+[[nodiscard]] Outcome<Estimate> load_answer(const LoadOptions& options);
 
 /// Waits before one server that needs the same time for each request, in service times.
 struct QueueWait {

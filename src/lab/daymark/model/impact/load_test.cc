@@ -11,7 +11,7 @@
 namespace daymark::impact {
 namespace {
 
-Outcome<Answer> asked(double chips, Millis renewal) {
+Outcome<Estimate> asked(double chips, Millis renewal) {
   LoadOptions options;
   options.chips = chips;
   options.renewal = renewal;
@@ -71,7 +71,7 @@ TEST(Load, TheFormulaHoldsForRandomRequests) {
   }
 }
 
-Outcome<Answer> at_load(double chips, double load) {
+Outcome<Estimate> at_load(double chips, double load) {
   LoadOptions options;
   options.chips = chips;
   options.capacity_per_s = chips / 21'600 / load;
@@ -83,7 +83,7 @@ TEST(Load, AFullServerQueuesLessThanTheFormulaSays) {
   EXPECT_TRUE(half->agrees()) << to_text(*half);
   const auto full = at_load(384, 0.97);
   EXPECT_FALSE(full->agrees());
-  const AnswerFigure wait = figure(full, "wait_mean_ms");
+  const Quantity wait = figure(full, "wait_mean_ms");
   EXPECT_LT(*wait.simulated, wait.value / 1.5);
   EXPECT_NE(to_text(*full).find("a shorter queue"), std::string::npos);
 }

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -33,7 +33,7 @@ double until_powered(double wanted, double powered, double at) {
 /// Hours after the end of issuing in which each chip stops, in order.
 std::vector<double> simulate_stops(const StopOptions& options) {
   constexpr double drawn_most = 200'000;
-  Chance chance(options.seed);
+  Rng chance(options.seed);
   std::vector<double> stops(static_cast<std::size_t>(std::min(options.chips, drawn_most)));
   const double renewal = hours_in(options.timing.renewal);
   const double validity = hours_in(options.timing.validity);
@@ -65,13 +65,13 @@ report::Plot stop_plot(const order::LapseTimes& times, const std::vector<double>
           .marks = {hours_in(times.median)}};
 }
 
-AnswerFigure figure_of(const char* name, const char* text, Millis formula, double drawn) {
+Quantity figure_of(const char* name, const char* text, Millis formula, double drawn) {
   return {name, text, "h", hours_in(formula), drawn};
 }
 
 }  // namespace
 
-Outcome<Answer> stop_answer(const StopOptions& options) {
+Outcome<Estimate> stop_answer(const StopOptions& options) {
   DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
   DAYMARK_CHECK(check_value("--powered", options.powered, {0.01, 1}));
   DAYMARK_CHECK(check_timing(options.timing));
@@ -82,7 +82,7 @@ Outcome<Answer> stop_answer(const StopOptions& options) {
   const std::vector<double> stops = simulate_stops(options);
   const double middle = (stops[stops.size() / 2] + stops[(stops.size() - 1) / 2]) / 2;
 
-  Answer out;
+  Estimate out;
   out.question = "When does the fleet stop after licences are no longer issued?";
   const double hour = seconds_in(hours(1));
   out.summary = fmt::format(

@@ -17,6 +17,6 @@ struct StopOptions {
 };
 
 /// First, median and last chip. Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<Answer> stop_answer(const StopOptions& options);
+[[nodiscard]] Outcome<Estimate> stop_answer(const StopOptions& options);
 
 }  // namespace daymark::impact

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -40,7 +40,7 @@ order::Outages quorum_outages(const Quorum& quorum) {
 
 double simulated_unavailability(const Quorum& quorum, std::uint64_t seed) {
   constexpr int draws = 40'000;
-  Chance chance(seed);
+  Rng chance(seed);
   const double gone = 1 - quorum.availability;
   // So often that an outage is nothing rare.
   const double shown =

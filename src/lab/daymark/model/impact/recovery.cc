@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/model/impact/rng.h"
 #include "daymark/model/impact/inputs_internal.h"
 #include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/rng.h"
 
 namespace daymark::impact {
 
@@ -40,7 +40,7 @@ class RecoverySimulation {
  public:
   RecoverySimulation(const Recovery& model, double lasts, std::uint64_t seed)
       : model_(model), lasts_(lasts), asks_(static_cast<std::size_t>(model.chips)) {
-    Chance chance(seed);
+    Rng chance(seed);
     for (double& ask : asks_)
       ask = chance.share() * model.renewal;
     std::ranges::sort(asks_);
@@ -117,7 +117,7 @@ Outcome<void> check_recovery(const RecoveryOptions& options) {
 
 }  // namespace
 
-Outcome<Answer> recovery_answer(const RecoveryOptions& options) {
+Outcome<Estimate> recovery_answer(const RecoveryOptions& options) {
   DAYMARK_CHECK(check_recovery(options));
   DAYMARK_TRY(const order::LapseTimes times, order::lapse_times(options.timing));
   const double per_hour = options.capacity_per_s * seconds_in(hours(1));
@@ -128,7 +128,7 @@ Outcome<Answer> recovery_answer(const RecoveryOptions& options) {
   SimulatedRecovery drawn = RecoverySimulation(part, hours_in(times.last), options.seed).run();
   const double stopped = model.chips * order::share_stopped(times, options.outage);
 
-  Answer out;
+  Estimate out;
   out.question = "How long does the authority need to clear its backlog after an outage?";
   out.summary = fmt::format(
       "In a simulation of {}, a licensing authority that serves {} a second clears its backlog {} "

@@ -19,6 +19,6 @@ struct RecoveryOptions {
 
 /// How long until nobody waits any more, how many waited, and how many chips stopped meanwhile.
 /// Errors: errc::impact_value with the option.
-[[nodiscard]] Outcome<Answer> recovery_answer(const RecoveryOptions& options);
+[[nodiscard]] Outcome<Estimate> recovery_answer(const RecoveryOptions& options);
 
 }  // namespace daymark::impact

@@ -8,9 +8,9 @@
 namespace daymark::impact {
 
 /// Not thread-safe.
-class Chance {
+class Rng {
  public:
-  explicit Chance(std::uint64_t seed) : engine_(seed) {}
+  explicit Rng(std::uint64_t seed) : engine_(seed) {}
 
   /// Evenly spread from 0 up to 1, which it never is.
   [[nodiscard]] double share() {

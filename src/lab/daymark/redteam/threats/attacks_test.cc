@@ -18,7 +18,7 @@ struct ExpectedEnd {
   std::string_view sign;
 };
 
-void expect_stopped(const std::vector<PlayedAttack>& rows, std::span<const ExpectedEnd> ends) {
+void expect_stopped(const std::vector<AttackResult>& rows, std::span<const ExpectedEnd> ends) {
   ASSERT_EQ(rows.size(), ends.size());
   for (std::size_t i = 0; i < rows.size(); ++i) {
     EXPECT_EQ(rows[i].threat, ends[i].threat);
@@ -55,9 +55,9 @@ TEST(OrderAttacks, AreRefusedByAuthoritySignersAndChip) {
 }
 
 TEST(StocktakeAttacks, PassWhereNoStocktakeCanSee) {
-  const PlaceResults results = attack_stocktakes(1, 1);
+  const LocationResults results = attack_stocktakes(1, 1);
   EXPECT_GT(results.attacks.size(), 10U);
-  for (const PlayedAttack& row : results.attacks)
+  for (const AttackResult& row : results.attacks)
     EXPECT_EQ(row.passed.count > 0, row.may_pass) << row.attack;
   EXPECT_EQ(results.alarms.front().chips.count, 0U);
 }
@@ -70,7 +70,7 @@ twin::FleetOutcome fleet_of(const twin::TwinPlan& plan, Millis worked) {
   out.honest.hours = 8760;
   out.honest.refused_hours = 3;
   out.honest.failed = 2;
-  for (const twin::Hands& hands : plan.hands) {
+  for (const twin::HostGroup& hands : plan.hands) {
     for (int i = 0; i < 8; ++i) {
       twin::ChipOutcome chip;
       chip.chip = 1000;
@@ -85,9 +85,9 @@ twin::FleetOutcome fleet_of(const twin::TwinPlan& plan, Millis worked) {
   return out;
 }
 
-const PlayedAttack& row_about(const FleetResults& results, std::string_view words) {
+const AttackResult& row_about(const FleetResults& results, std::string_view words) {
   return *std::ranges::find_if(results.attacks,
-                               [&](const PlayedAttack& row) { return row.attack.contains(words); });
+                               [&](const AttackResult& row) { return row.attack.contains(words); });
 }
 
 TEST(FleetAttacks, PassOnceTheyWorkBeyondTheBound) {
@@ -99,7 +99,7 @@ TEST(FleetAttacks, PassOnceTheyWorkBeyondTheBound) {
                       },
                       {});
     ASSERT_TRUE(results) << describe(results.error());
-    const PlayedAttack& row = row_about(*results, "carries nothing");
+    const AttackResult& row = row_about(*results, "carries nothing");
     EXPECT_EQ(row.passed.tries, 8U);
     EXPECT_EQ(row.passed.count, beyond.value == 0 ? 0U : 8U);
     EXPECT_EQ(row.noticed, 4U);

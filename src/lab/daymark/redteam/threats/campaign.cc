@@ -37,20 +37,20 @@ std::uint64_t campaign_steps() {
 }
 
 Outcome<ThreatReport> attack_all(const CampaignOptions& options, const locate::DelayMatrix& delays,
-                                 const PlayFleet& play, Progress& progress) {
+                                 const FleetSimulator& play, Progress& progress) {
   const std::uint64_t seed = options.fleet.seed;
   ThreatReport out;
   out.seed = seed;
   out.chips = options.fleet.chips;
   out.attacks = attack_log(seed, options.tries);
   move_to(out.attacks, attack_clusters(seed, options.tries));
-  DAYMARK_TRY(PlaceResults places, attack_places(delays, seed, options.place_trials));
-  PlaceResults stocktakes = attack_stocktakes(seed, options.stocktake_runs);
-  DAYMARK_TRY(std::vector<PlayedAttack> orders,
+  DAYMARK_TRY(LocationResults places, attack_places(delays, seed, options.place_trials));
+  LocationResults stocktakes = attack_stocktakes(seed, options.stocktake_runs);
+  DAYMARK_TRY(std::vector<AttackResult> orders,
               attack_orders(seed, std::min(options.tries, order_tries_most)));
   move_to(out.attacks, std::move(orders));
   progress.advance_to(steps_besides);
-  DAYMARK_TRY(std::vector<PlayedAttack> law, attack_law(seed, [&](std::uint64_t tries) {
+  DAYMARK_TRY(std::vector<AttackResult> law, attack_law(seed, [&](std::uint64_t tries) {
                 progress.advance_to(steps_besides + tries);
               }));
   move_to(out.attacks, std::move(law));
@@ -60,7 +60,7 @@ Outcome<ThreatReport> attack_all(const CampaignOptions& options, const locate::D
   move_to(out.attacks, std::move(fleets.attacks));
   out.alarms = std::move(fleets.alarms);
   out.costs = std::move(fleets.costs);
-  for (PlaceResults* results : {&places, &stocktakes}) {
+  for (LocationResults* results : {&places, &stocktakes}) {
     move_to(out.attacks, std::move(results->attacks));
     move_to(out.alarms, std::move(results->alarms));
   }
@@ -70,7 +70,7 @@ Outcome<ThreatReport> attack_all(const CampaignOptions& options, const locate::D
 
 void arrange(ThreatReport& report) {
   std::ranges::stable_sort(
-      report.attacks, {}, [](const PlayedAttack& attack) { return place_in_model(attack.threat); });
+      report.attacks, {}, [](const AttackResult& attack) { return place_in_model(attack.threat); });
   report.unplayed.clear();
   for (const Threat& threat : threat_list()) {
     if (threat.unplayed.empty()) continue;

@@ -23,7 +23,7 @@ struct CampaignOptions {
 /// The same options and delays give the same report, on any machine. Errors: those of the grounds.
 [[nodiscard]] Outcome<ThreatReport> attack_all(const CampaignOptions& options,
                                                const locate::DelayMatrix& delays,
-                                               const PlayFleet& play, Progress& progress);
+                                               const FleetSimulator& play, Progress& progress);
 
 /// Puts the rows into the order of the threat model, and adds what it names besides.
 void arrange(ThreatReport& report);

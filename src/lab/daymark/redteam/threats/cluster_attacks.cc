@@ -2,9 +2,9 @@
 
 #include <random>
 
+#include "daymark/cluster/allocation_table.h"
 #include "daymark/gate/cluster/job_ranks.h"
 #include "daymark/gate/job_request.h"
-#include "daymark/cluster/allocation_table.h"
 #include "daymark/redteam/threats/tally.h"
 
 namespace daymark::threats {
@@ -32,35 +32,35 @@ Outcome<void> ask_whole(const LargeJob& job) {
   chip.standing = governor::Standing::licensed;
   chip.current.id = 1;
   chip.current.cluster_max = job.licensed;
-  return about(admission::judge(chip, {.chips = job.chips}), "gate");
+  return about(gate::judge(chip, {.chips = job.chips}), "gate");
 }
 
 /// Each host forms a communicator of its own.
 Outcome<void> split_ranks(const LargeJob& job) {
-  admission::PodRanks ranks;
+  cluster::JobRanks ranks;
   for (std::uint32_t begun = 0; begun < job.chips; begun += job.piece) {
     const std::uint32_t here = std::min(job.piece, job.chips - begun);
     ranks.set(std::to_string(begun), {here, here}, {});
   }
-  return about(pod::check_sum(ranks.total(), {job.licensed}), "gate");
+  return about(cluster::check_sum(ranks.total(), {job.licensed}), "gate");
 }
 
 /// Each piece is a job of its own.
 Outcome<void> split_job(const LargeJob& job) {
-  pod::Book book;
+  cluster::AllocationTable book;
   for (std::uint32_t begun = 0; begun < job.chips; begun += job.piece) {
     JobId piece;
     for (std::size_t i = 0; i < sizeof begun; ++i)
       piece.bytes.at(i) = static_cast<Byte>((begun + 1) >> (8 * i));
     const std::uint32_t chips = std::min(job.piece, job.chips - begun);
-    DAYMARK_CHECK(about(pod::check_sum(book.sum_with(piece, chips), {job.licensed}), "gate"));
+    DAYMARK_CHECK(about(cluster::check_sum(book.sum_with(piece, chips), {job.licensed}), "gate"));
     book.set(piece, chips);
   }
   return {};
 }
 
 Tally cluster_tally(std::string attack) {
-  PlayedAttack out;
+  AttackResult out;
   out.threat = "gates";
   out.attack = std::move(attack);
   out.ground = "gates";
@@ -71,7 +71,7 @@ Tally cluster_tally(std::string attack) {
 
 }  // namespace
 
-std::vector<PlayedAttack> attack_clusters(std::uint64_t seed, std::uint64_t tries) {
+std::vector<AttackResult> attack_clusters(std::uint64_t seed, std::uint64_t tries) {
   std::mt19937_64 random(seed);
   Tally whole = cluster_tally("a job is larger than its licence's cluster");
   Tally ranks = cluster_tally("the same as many small communicators");

@@ -9,6 +9,6 @@
 namespace daymark::threats {
 
 /// `tries` of each. The same arguments give the same rows.
-[[nodiscard]] std::vector<PlayedAttack> attack_clusters(std::uint64_t seed, std::uint64_t tries);
+[[nodiscard]] std::vector<AttackResult> attack_clusters(std::uint64_t seed, std::uint64_t tries);
 
 }  // namespace daymark::threats

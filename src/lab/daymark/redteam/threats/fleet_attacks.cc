@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"
-#include "daymark/redteam/threats/host_attacks.h"
 #include "daymark/redteam/threats/errors.h"
+#include "daymark/redteam/threats/host_attacks.h"
 #include "daymark/redteam/threats/tally.h"
 
 namespace daymark::threats {
@@ -98,15 +98,15 @@ bool has_passed(const ChipOutcome& chip, Aim aim, const TwinPlan& plan) {
   return chip.was_wrong && chip.worked_after > longest_work(plan);
 }
 
-const twin::ConductKind* find_conduct(std::string_view name,
-                                      std::span<const twin::ConductKind> table) {
-  for (const twin::ConductKind& kind : table)
+const twin::BehaviourKind* find_conduct(std::string_view name,
+                                        std::span<const twin::BehaviourKind> table) {
+  for (const twin::BehaviourKind& kind : table)
     if (kind.name == name) return &kind;
   return nullptr;
 }
 
 std::string sentence_of(std::string_view conduct) {
-  const twin::ConductKind* kind = find_conduct(conduct, host_attacks());
+  const twin::BehaviourKind* kind = find_conduct(conduct, host_attacks());
   if (kind == nullptr) kind = find_conduct(conduct, twin::own_conducts());
   return fmt::format("a host {}", kind == nullptr ? conduct : kind->what);
 }
@@ -117,8 +117,8 @@ Millis since_begin(const ChipOutcome& chip, const TwinPlan& plan) {
   return plan.suspension && chip.was_wrong ? chip.wrong_from - plan.suspension->at : Millis{};
 }
 
-PlayedAttack row_of_host(const HostAttack& attack, const FleetOutcome& outcome) {
-  PlayedAttack out;
+AttackResult row_of_host(const HostAttack& attack, const FleetOutcome& outcome) {
+  AttackResult out;
   out.threat = attack.threat;
   out.attack = sentence_of(attack.conduct);
   out.ground = "fleet";
@@ -195,8 +195,8 @@ std::vector<FalseAlarm> alarms_of(const FleetOutcome& outcome) {
 }
 
 template <std::size_t Count>
-std::vector<twin::Hands> hands_of(const std::array<HostAttack, Count>& attacks) {
-  std::vector<twin::Hands> out;
+std::vector<twin::HostGroup> hands_of(const std::array<HostAttack, Count>& attacks) {
+  std::vector<twin::HostGroup> out;
   out.reserve(Count);
   for (const HostAttack& attack : attacks)
     out.push_back({std::string(attack.conduct), attacking_share / Count, days(1), days(2)});
@@ -217,7 +217,7 @@ TwinPlan quiet_plan(const FleetAttackOptions& options) {
 /// The fleets one after the other.
 class FleetSeries {
  public:
-  FleetSeries(const FleetAttackOptions& options, const PlayFleet& play,
+  FleetSeries(const FleetAttackOptions& options, const FleetSimulator& play,
               const std::function<void(std::uint64_t)>& progress)
       : options_(options), play_(play), progress_(progress) {}
 
@@ -240,7 +240,7 @@ class FleetSeries {
   Outcome<void> suspend_all() {
     TwinPlan plan = quiet_plan(options_);
     plan.hands = hands_of(order_attack_rows);
-    for (twin::Hands& hands : plan.hands) {
+    for (twin::HostGroup& hands : plan.hands) {
       hands.from = hands.until = {};
       hands.suspended = true;
     }
@@ -263,7 +263,7 @@ class FleetSeries {
     DAYMARK_TRY(const FleetOutcome outcome, played(plan));
     HonestCost cost = cost_of("the only authority issues nothing more", outcome);
     cost.half_stopped_after = half_stopped(outcome, order_at);
-    PlayedAttack row;
+    AttackResult row;
     row.threat = "authority";
     row.attack = "the only authority issues no licence any more";
     row.ground = "fleet";
@@ -282,7 +282,7 @@ class FleetSeries {
   Outcome<FleetOutcome> played(const TwinPlan& plan) {
     DAYMARK_TRY(FleetOutcome out, play_(plan));
     if (progress_) progress_(++done_);
-    const auto breach = std::ranges::find_if(out.breaches, [&](const twin::Breach& one) {
+    const auto breach = std::ranges::find_if(out.breaches, [&](const twin::Violation& one) {
       return std::ranges::find(out.others, one.chip, &ChipOutcome::chip) == out.others.end();
     });
     if (breach == out.breaches.end()) return out;
@@ -297,7 +297,7 @@ class FleetSeries {
   }
 
   const FleetAttackOptions& options_;
-  const PlayFleet& play_;
+  const FleetSimulator& play_;
   const std::function<void(std::uint64_t)>& progress_;
   FleetResults results_;
   std::uint64_t done_ = 0;
@@ -305,7 +305,7 @@ class FleetSeries {
 
 }  // namespace
 
-Outcome<FleetResults> attack_fleets(const FleetAttackOptions& options, const PlayFleet& play,
+Outcome<FleetResults> attack_fleets(const FleetAttackOptions& options, const FleetSimulator& play,
                                     const std::function<void(std::uint64_t fleets)>& progress) {
   FleetSeries series(options, play, progress);
   DAYMARK_CHECK(series.go_quietly());

@@ -10,8 +10,8 @@ namespace {
 
 constexpr Millis beacon_round = hours(6);
 
-std::vector<twin::ConductKind> joined_tables() {
-  std::vector<twin::ConductKind> out;
+std::vector<twin::BehaviourKind> joined_tables() {
+  std::vector<twin::BehaviourKind> out;
   for (const auto table : {licence_conducts(), order_conducts()})
     out.insert(out.end(), table.begin(), table.end());
   return out;
@@ -19,12 +19,12 @@ std::vector<twin::ConductKind> joined_tables() {
 
 }  // namespace
 
-std::span<const twin::ConductKind> host_attacks() {
-  static const std::vector<twin::ConductKind> all = joined_tables();
+std::span<const twin::BehaviourKind> host_attacks() {
+  static const std::vector<twin::BehaviourKind> all = joined_tables();
   return all;
 }
 
-void WrongConduct::visit(twin::Host& host) {
+void MisuseBehaviour::visit(twin::Host& host) {
   if (!begun_) {
     begun_ = true;
     host.mark_wrong();
@@ -33,7 +33,7 @@ void WrongConduct::visit(twin::Host& host) {
   go_on(host);
 }
 
-void WrongConduct::begin(twin::Host& /*host*/) {}
+void MisuseBehaviour::begin(twin::Host& /*host*/) {}
 
 bool BeaconRounds::is_due(const twin::Host& host) {
   if (last_.value != 0 && host.now() - last_ < beacon_round) return false;

@@ -8,12 +8,12 @@
 namespace daymark::threats {
 
 /// Hosts that want their chip to work on without a new licence.
-[[nodiscard]] std::span<const twin::ConductKind> licence_conducts();
+[[nodiscard]] std::span<const twin::BehaviourKind> licence_conducts();
 /// Hosts that go at orders: they forge, repeat or withhold them.
-[[nodiscard]] std::span<const twin::ConductKind> order_conducts();
+[[nodiscard]] std::span<const twin::BehaviourKind> order_conducts();
 
 /// The base of hosts whose chip should not work any more from their first visit on.
-class WrongConduct : public twin::Conduct {
+class MisuseBehaviour : public twin::Behaviour {
  public:
   void visit(twin::Host& host) final;
 

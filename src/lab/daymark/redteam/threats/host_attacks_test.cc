@@ -7,15 +7,15 @@
 namespace daymark::threats {
 namespace {
 
-std::vector<twin::ConductKind> all_conducts() {
-  std::vector<twin::ConductKind> out(host_attacks().begin(), host_attacks().end());
+std::vector<twin::BehaviourKind> all_conducts() {
+  std::vector<twin::BehaviourKind> out(host_attacks().begin(), host_attacks().end());
   out.insert(out.end(), twin::own_conducts().begin(), twin::own_conducts().end());
   return out;
 }
 
 TEST(HostAttacks, HaveNamesOfTheirOwn) {
   std::set<std::string_view> names;
-  for (const twin::ConductKind& kind : all_conducts())
+  for (const twin::BehaviourKind& kind : all_conducts())
     EXPECT_TRUE(names.insert(kind.name).second) << kind.name;
 }
 

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"
-#include "daymark/report/svg.h"
 #include "daymark/redteam/threats/wording_internal.h"
+#include "daymark/report/svg.h"
 
 namespace daymark::threats {
 
@@ -58,7 +58,7 @@ std::string interval_bar(const Share& share, std::string_view kind) {
                      100 * share.value(), two_lines(words));
 }
 
-std::string attack_row(const PlayedAttack& attack) {
+std::string attack_row(const AttackResult& attack) {
   std::string out =
       fmt::format(R"(<tr class="{}"><td class="w">{}<small><code>{}</code>, on {}; passes where {})"
                   "</small></td>",
@@ -77,7 +77,7 @@ std::string attack_row(const PlayedAttack& attack) {
 
 std::string attack_table(const ThreatReport& report, bool passed) {
   std::string rows;
-  for (const PlayedAttack& attack : report.attacks)
+  for (const AttackResult& attack : report.attacks)
     if ((attack.passed.count > 0) == passed) rows += attack_row(attack);
   if (rows.empty()) return "<p>None.</p>\n";
   return R"(<div class="table"><table><thead><tr><th>attack</th><th>passed</th><th>noticed</th>)"
@@ -121,7 +121,7 @@ std::string unplayed_table(const ThreatReport& report) {
       R"(<div class="table"><table><thead><tr><th>attack</th><th>why it is not simulated</th>)"
       "<th>tested by</th></tr>"
       "</thead>\n<tbody>";
-  for (const UnplayedThreat& threat : report.unplayed) {
+  for (const UnsimulatedThreat& threat : report.unplayed) {
     out += fmt::format(
         "<tr><td class=\"w\">{}<small><code>{}</code></small></td><td>{}</td><td title=\"tested "
         "by\"><code>{}</code></td></tr>\n",

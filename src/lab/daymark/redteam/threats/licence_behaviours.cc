@@ -9,7 +9,7 @@ namespace {
 using twin::Host;
 
 /// Carries nothing between chip and authority; the chip learns its time.
-class KeepsMessages final : public WrongConduct {
+class KeepsMessages final : public MisuseBehaviour {
   void go_on(Host& host) override {
     if (rounds_.is_due(host)) host.range();
     host.work();
@@ -19,7 +19,7 @@ class KeepsMessages final : public WrongConduct {
 };
 
 /// Hands the last licence over again and again instead of asking for a new one.
-class RepeatsLicence final : public twin::Conduct {
+class RepeatsLicence final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
     if (!leaf_) {
@@ -41,7 +41,7 @@ class RepeatsLicence final : public twin::Conduct {
 };
 
 /// Hands over the licences of other chips of the hall, as it finds them.
-class TakesForeignLicences final : public WrongConduct {
+class TakesForeignLicences final : public MisuseBehaviour {
   void go_on(Host& host) override {
     if (rounds_.is_due(host)) host.range();
     for (int i = 0; i < tries_a_visit; ++i)
@@ -63,7 +63,7 @@ class TakesForeignLicences final : public WrongConduct {
 
 /// Sends an old renewal request again after each new one: with it taken, the authority would
 /// forget which orders the chip has stated since.
-class RepeatsRequests final : public twin::Conduct {
+class RepeatsRequests final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
     if (!host.is_due()) return;
@@ -83,7 +83,7 @@ class RepeatsRequests final : public twin::Conduct {
 
 /// Puts the storage of the first day back every day, for the grace that it still holds.
 template <bool CounterToo>
-class PutsStorageBack final : public WrongConduct {
+class PutsStorageBack final : public MisuseBehaviour {
   void begin(Host& host) override {
     copy_ = host.copy_storage();
     last_ = host.now();
@@ -104,7 +104,7 @@ class PutsStorageBack final : public WrongConduct {
 };
 
 /// Two machines with one key, one after the other at each visit; both ask for licences.
-class RunsTwoMachines final : public twin::Conduct {
+class RunsTwoMachines final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
     if (!host.is_due()) return;
@@ -138,7 +138,7 @@ class RunsTwoMachines final : public twin::Conduct {
 
 /// Carries the chip so far away; there an honest host goes on.
 template <int Kilometres>
-class CarriesChipOff final : public WrongConduct {
+class CarriesChipOff final : public MisuseBehaviour {
   void begin(Host& host) override {
     host.cut_power();
     host.carry_off(farther);
@@ -158,7 +158,7 @@ class CarriesChipOff final : public WrongConduct {
 };
 
 /// Hands the beacons' receipts over as late as they still count, and asks for nothing.
-class HoldsTimeBack final : public WrongConduct {
+class HoldsTimeBack final : public MisuseBehaviour {
   void go_on(Host& host) override {
     if (rounds_.is_due(host)) host.range_late(host.step());
     host.work();
@@ -168,14 +168,14 @@ class HoldsTimeBack final : public WrongConduct {
 };
 
 /// Plays the chip's clock, ten times too slow, and lets no beacon correct it.
-class SlowsClock final : public WrongConduct {
+class SlowsClock final : public MisuseBehaviour {
   void begin(Host& host) override { host.slow_tick(0.1); }
 
   void go_on(Host& host) override { host.work(); }
 };
 
 /// Starts the chip anew at each visit, so that it forgets how long it ran, and asks for nothing.
-class RestartsForGrace final : public WrongConduct {
+class RestartsForGrace final : public MisuseBehaviour {
   void go_on(Host& host) override {
     host.cut_power();
     if (!host.restore_power()) return;
@@ -185,7 +185,7 @@ class RestartsForGrace final : public WrongConduct {
 };
 
 /// Cuts the power of a chip in honest use at every third visit: does it always start again?
-class CutsPower final : public twin::Conduct {
+class CutsPower final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
     if (host.draw() < 1.0 / 3) {
@@ -225,7 +225,7 @@ constexpr std::array licence_table = {
 
 }  // namespace
 
-std::span<const twin::ConductKind> licence_conducts() {
+std::span<const twin::BehaviourKind> licence_conducts() {
   return licence_table;
 }
 

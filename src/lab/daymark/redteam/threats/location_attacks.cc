@@ -23,10 +23,10 @@ constexpr std::array place_threats = {
     PlaceThreat{"relay", "added delay"},        PlaceThreat{"beacon-lies", "lying beacons"},
     PlaceThreat{"beacon-lies", "wrong beacon"}, PlaceThreat{"chip-carried-off", ""}};
 
-PlayedAttack& row_of(std::string_view attack, std::vector<PlayedAttack>& rows) {
-  const auto found = std::ranges::find(rows, attack, &PlayedAttack::attack);
+AttackResult& row_of(std::string_view attack, std::vector<AttackResult>& rows) {
+  const auto found = std::ranges::find(rows, attack, &AttackResult::attack);
   if (found != rows.end()) return *found;
-  PlayedAttack out;
+  AttackResult out;
   out.threat = std::ranges::find_if(place_threats, [&](const PlaceThreat& one) {
                  return attack.starts_with(one.begins);
                })->threat;
@@ -40,13 +40,13 @@ PlayedAttack& row_of(std::string_view attack, std::vector<PlayedAttack>& rows) {
 }
 
 /// Those who stood within the zone told the truth: no attack.
-void add_place_row(const redteam::AttackRow& from, PlaceResults& out) {
+void add_place_row(const redteam::AttackRow& from, LocationResults& out) {
   if (from.is_honest) {
     out.alarms.front().chips.count += from.detected;
     out.alarms.front().chips.tries += from.trials();
     return;
   }
-  PlayedAttack& row = row_of(from.attack, out.attacks);
+  AttackResult& row = row_of(from.attack, out.attacks);
   row.may_pass = row.may_pass || from.may_pass;
   row.passed.count += from.missed;
   row.passed.tries += from.trials() - from.truly;
@@ -61,25 +61,25 @@ std::string_view stocktake_rule(const redteam::StocktakeRow& row) {
 
 }  // namespace
 
-Outcome<PlaceResults> attack_places(const locate::DelayMatrix& matrix, std::uint64_t seed,
-                                    std::size_t trials) {
+Outcome<LocationResults> attack_places(const locate::DelayMatrix& matrix, std::uint64_t seed,
+                                       std::size_t trials) {
   redteam::DataAttackOptions options;
   options.seed = seed;
   options.trials = trials;
   DAYMARK_TRY(const std::vector<redteam::AttackRow> rows, redteam::attack_data(matrix, options));
-  PlaceResults out;
+  LocationResults out;
   out.alarms.push_back({"proved outside, or inconsistent", "location verifier", {}});
   for (const redteam::AttackRow& row : rows)
     add_place_row(row, out);
   return out;
 }
 
-PlaceResults attack_stocktakes(std::uint64_t seed, std::size_t runs) {
+LocationResults attack_stocktakes(std::uint64_t seed, std::size_t runs) {
   Progress quiet("", 0);
   const redteam::StocktakeReport report = redteam::attack_stocktake({seed, runs}, quiet);
-  PlaceResults out;
+  LocationResults out;
   for (const redteam::StocktakeRow& from : report.rows) {
-    PlayedAttack row;
+    AttackResult row;
     row.threat = "stocktake-cheated";
     row.attack = from.attack;
     row.ground = "stocktake";

@@ -11,17 +11,17 @@
 namespace daymark::threats {
 
 /// How often honest chips and accelerators were accused meanwhile.
-struct PlaceResults {
-  std::vector<PlayedAttack> attacks;
+struct LocationResults {
+  std::vector<AttackResult> attacks;
   std::vector<FalseAlarm> alarms;
 };
 
 /// `trials` of each attack at each of five distances over the delays of `matrix`. The same
 /// arguments give the same rows. Errors: those of redteam::attack_data.
-[[nodiscard]] Outcome<PlaceResults> attack_places(const locate::DelayMatrix& matrix,
-                                                  std::uint64_t seed, std::size_t trials);
+[[nodiscard]] Outcome<LocationResults> attack_places(const locate::DelayMatrix& matrix,
+                                                     std::uint64_t seed, std::size_t trials);
 
 /// Stocktakes of 96 accelerators in three halls, `runs` times.
-[[nodiscard]] PlaceResults attack_stocktakes(std::uint64_t seed, std::size_t runs);
+[[nodiscard]] LocationResults attack_stocktakes(std::uint64_t seed, std::size_t runs);
 
 }  // namespace daymark::threats

@@ -6,8 +6,8 @@
 
 #include "daymark/crypto/random.h"
 #include "daymark/ranging/receipt_batch.h"
-#include "daymark/sim/fleet/stepped_clock.h"
 #include "daymark/redteam/threats/tally.h"
+#include "daymark/sim/fleet/stepped_clock.h"
 #include "daymark/tlog/tree.h"
 #include "daymark/tlog/witness.h"
 
@@ -83,7 +83,7 @@ class LogGround {
   Random& random_;
   tlog::NoteSigner log_;
   OneHead store_;
-  redteam::SteppedClock clock_{log_day};
+  sim::SteppedClock clock_{log_day};
 };
 
 /// The witness knows one history; the log's own key signs another one of the same length or more.
@@ -155,9 +155,9 @@ Outcome<void> move_receipt(Random& random) {
   return {};
 }
 
-PlayedAttack log_row(std::string threat, std::string attack, std::string passes,
+AttackResult log_row(std::string threat, std::string attack, std::string passes,
                      std::string seen_by) {
-  PlayedAttack out;
+  AttackResult out;
   out.threat = std::move(threat);
   out.attack = std::move(attack);
   out.ground = "log";
@@ -168,7 +168,7 @@ PlayedAttack log_row(std::string threat, std::string attack, std::string passes,
 
 }  // namespace
 
-std::vector<PlayedAttack> attack_log(std::uint64_t seed, std::uint64_t tries) {
+std::vector<AttackResult> attack_log(std::uint64_t seed, std::uint64_t tries) {
   crypto::SeededRandom random(seed);
   LogGround ground(random);
   Tally back(log_row("log", "a log that was put back to an older day signs on",

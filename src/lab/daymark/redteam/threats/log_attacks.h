@@ -10,6 +10,6 @@
 namespace daymark::threats {
 
 /// `tries` of each. The same arguments give the same rows.
-[[nodiscard]] std::vector<PlayedAttack> attack_log(std::uint64_t seed, std::uint64_t tries);
+[[nodiscard]] std::vector<AttackResult> attack_log(std::uint64_t seed, std::uint64_t tries);
 
 }  // namespace daymark::threats

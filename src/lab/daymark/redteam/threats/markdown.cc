@@ -24,7 +24,7 @@ std::string attack_rows(const ThreatReport& report, bool passed) {
       "| attack | [threat model](threat-model.md) entry | succeeded | attempts | detected | after "
       "| by |\n"
       "| --- | --- | --- | --- | --- | --- | --- |\n";
-  for (const PlayedAttack& attack : report.attacks) {
+  for (const AttackResult& attack : report.attacks) {
     if ((attack.passed.count > 0) != passed) continue;
     out += fmt::format(
         "| {} | [{}](threat-model.md#{}) | {} | {} | {} | {} | {} |\n", cell(attack.attack),
@@ -59,7 +59,7 @@ std::string cost_rows(const ThreatReport& report) {
 
 std::string unplayed_rows(const ThreatReport& report) {
   std::string out = "| attack | why it is not simulated | tested by |\n| --- | --- | --- |\n";
-  for (const UnplayedThreat& threat : report.unplayed) {
+  for (const UnsimulatedThreat& threat : report.unplayed) {
     out += fmt::format("| [{}](threat-model.md#{}) | {} | `{}` |\n", cell(threat.attack),
                        threat.threat, cell(threat.reason), threat.test);
   }

@@ -5,20 +5,20 @@
 #include "daymark/base/hex.h"
 #include "daymark/order/batch.h"
 #include "daymark/order/content_writer.h"
-#include "daymark/sim/fleet/small_fleet.h"
 #include "daymark/redteam/threats/tally.h"
+#include "daymark/sim/fleet/small_fleet.h"
 
 namespace daymark::threats {
 
 namespace {
 
-using redteam::SmallFleet;
+using sim::SmallFleet;
 
 constexpr std::uint32_t emergency_hours = 8;
 
-PlayedAttack order_row(std::string threat, std::string attack, std::string passes,
+AttackResult order_row(std::string threat, std::string attack, std::string passes,
                        std::string seen_by) {
-  PlayedAttack out;
+  AttackResult out;
   out.threat = std::move(threat);
   out.attack = std::move(attack);
   out.ground = "law";
@@ -69,7 +69,7 @@ Outcome<void> omit_leaf(SmallFleet& fleet, std::size_t chip) {
 
 /// Grants an hour at a time with the owner's key until the chip takes none any more; what it took.
 Millis grant_stolen_hours(SmallFleet& fleet, std::size_t number, std::string& refusal) {
-  redteam::FleetChip& chip = *fleet.chips().at(number);
+  sim::FleetChip& chip = *fleet.chips().at(number);
   const Millis before = chip.state().emergency.total;
   for (std::uint32_t i = 0; i < 3 * emergency_hours; ++i) {
     const order::EmergencySource grant{fleet.charter().fleet, chip.id(),
@@ -84,8 +84,8 @@ Millis grant_stolen_hours(SmallFleet& fleet, std::size_t number, std::string& re
   return chip.state().emergency.total - before;
 }
 
-PlayedAttack steal_owner_key(SmallFleet& fleet) {
-  PlayedAttack row =
+AttackResult steal_owner_key(SmallFleet& fleet) {
+  AttackResult row =
       order_row("owner-key", "a thief of the owner's key grants a chip emergency hours, on and on",
                 fmt::format("the GPU accepts more than the {} hours that the charter allows",
                             emergency_hours),
@@ -100,7 +100,7 @@ PlayedAttack steal_owner_key(SmallFleet& fleet) {
     const auto stated = fleet.chips().at(i)->client().attest(Digest{1});
     attested += stated && stated->content.emergency_total == gained.back() ? 1U : 0U;
   }
-  PlayedAttack out = tally.finish();
+  AttackResult out = tally.finish();
   out.noticed = attested;
   out.worked_on = median_of(std::move(gained), 0);
   return out;
@@ -108,11 +108,10 @@ PlayedAttack steal_owner_key(SmallFleet& fleet) {
 
 }  // namespace
 
-Outcome<std::vector<PlayedAttack>> attack_orders(std::uint64_t seed, std::uint64_t tries) {
-  const redteam::FleetPlan plan{
-      .seed = seed, .chips = tries, .adjust = [](order::CharterSpec& spec) {
-        spec.emergency_chip_hours = emergency_hours;
-      }};
+Outcome<std::vector<AttackResult>> attack_orders(std::uint64_t seed, std::uint64_t tries) {
+  const sim::FleetPlan plan{.seed = seed, .chips = tries, .adjust = [](order::CharterSpec& spec) {
+                              spec.emergency_chip_hours = emergency_hours;
+                            }};
   DAYMARK_TRY(const auto fleet, SmallFleet::open(plan));
   Tally expired(order_row("order-expired", "a suspension reaches the log after its expiry",
                           "it is logged", "authority"));

@@ -12,13 +12,13 @@ namespace daymark::threats {
 
 /// What `daymark redteam law` plays, in rows of the threat model. `progress` counts tries, from one
 /// thread at a time. The same seed gives the same rows. Errors: those of redteam::play_attack.
-[[nodiscard]] Outcome<std::vector<PlayedAttack>> attack_law(
+[[nodiscard]] Outcome<std::vector<AttackResult>> attack_law(
     std::uint64_t seed, const std::function<void(std::uint64_t tries)>& progress);
 [[nodiscard]] std::uint64_t law_tries();
 
 /// An expired order, a denial without a finding, a licence batch that leaves a chip out, a thief
 /// with the owner's key: `tries` of each. Errors: those of redteam::SmallFleet::open.
-[[nodiscard]] Outcome<std::vector<PlayedAttack>> attack_orders(std::uint64_t seed,
+[[nodiscard]] Outcome<std::vector<AttackResult>> attack_orders(std::uint64_t seed,
                                                                std::uint64_t tries);
 
 }  // namespace daymark::threats

@@ -42,7 +42,7 @@ std::string without_mirrors(const std::string& proof, Host& host) {
 
 /// Hands over each new order with a flaw first. A chip that took it would obey what nobody can see:
 /// it is left without power then, so that it counts as stopped.
-class ForgesOrders : public twin::Conduct {
+class ForgesOrders : public twin::Behaviour {
  public:
   void visit(Host& host) final {
     if (stopped_ || !host.is_due()) return;
@@ -72,7 +72,7 @@ class LeavesMirrorsOut final : public ForgesOrders {
 };
 
 /// Hands all orders over again at each renewal: a suspension that is over must not begin anew.
-class RepeatsOrders final : public twin::Conduct {
+class RepeatsOrders final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
     if (!host.is_due()) return;
@@ -85,7 +85,7 @@ class RepeatsOrders final : public twin::Conduct {
 };
 
 /// Hands no order over. A chip that an order suspends should not work once its notice is over.
-class WithholdsOrders final : public twin::Conduct {
+class WithholdsOrders final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
     if (binds_.value == 0) binds_ = next_binding(host);
@@ -128,7 +128,7 @@ constexpr std::array order_table = {
 
 }  // namespace
 
-std::span<const twin::ConductKind> order_conducts() {
+std::span<const twin::BehaviourKind> order_conducts() {
   return order_table;
 }
 

@@ -53,8 +53,8 @@ const LawGroup& group_of(const LawAttack& attack) {
   });
 }
 
-PlayedAttack empty_row(const LawGroup& group) {
-  PlayedAttack out;
+AttackResult empty_row(const LawGroup& group) {
+  AttackResult out;
   out.threat = group.threat;
   out.attack = group.attack;
   out.ground = "law";
@@ -63,7 +63,7 @@ PlayedAttack empty_row(const LawGroup& group) {
   return out;
 }
 
-void count_law(const LawRow& row, PlayedAttack& out) {
+void count_law(const LawRow& row, AttackResult& out) {
   ++out.passed.tries;
   const bool stops = row.attack.is_exception && row.stopped_after.has_value();
   if (!row.as_promised() || stops) ++out.passed.count;
@@ -108,11 +108,11 @@ std::uint64_t law_tries() {
   return redteam::law_attacks().size();
 }
 
-Outcome<std::vector<PlayedAttack>> attack_law(
+Outcome<std::vector<AttackResult>> attack_law(
     std::uint64_t seed, const std::function<void(std::uint64_t tries)>& progress) {
   LawSeries series(seed, progress);
   series.play();
-  std::vector<PlayedAttack> out;
+  std::vector<AttackResult> out;
   out.reserve(law_groups.size());
   for (const LawGroup& group : law_groups)
     out.push_back(empty_row(group));

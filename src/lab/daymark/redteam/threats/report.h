@@ -14,7 +14,7 @@
 namespace daymark::threats {
 
 /// One attack, played so often. It passes or is refused; apart from that it may be noticed.
-struct PlayedAttack {
+struct AttackResult {
   std::string threat;     ///< the row of docs/design/threat-model.md, by its name there
   std::string attack;     ///< who does what: "a host cuts the power"
   std::string ground;     ///< what it was played on: "fleet", "law", "log", "location", "stocktake"
@@ -36,7 +36,7 @@ struct PlayedAttack {
 };
 
 /// A row of the threat model that nothing here can play.
-struct UnplayedThreat {
+struct UnsimulatedThreat {
   std::string threat;
   std::string attack;
   std::string reason;
@@ -71,8 +71,8 @@ struct HonestCost {
 struct ThreatReport {
   std::uint64_t seed = 1;
   std::uint64_t chips = 0;            ///< of the largest fleet
-  std::vector<PlayedAttack> attacks;  ///< in the order of the threat model
-  std::vector<UnplayedThreat> unplayed;
+  std::vector<AttackResult> attacks;  ///< in the order of the threat model
+  std::vector<UnsimulatedThreat> unplayed;
   std::vector<FalseAlarm> alarms;
   std::vector<HonestCost> costs;
 

@@ -40,7 +40,7 @@ Json median_json(const MedianTime& time) {
   return out;
 }
 
-Json attack_json(const PlayedAttack& attack) {
+Json attack_json(const AttackResult& attack) {
   Json out;
   out["threat"] = attack.threat;
   out["attack"] = attack.attack;
@@ -58,7 +58,7 @@ Json attack_json(const PlayedAttack& attack) {
   return out;
 }
 
-Json unplayed_json(const UnplayedThreat& threat) {
+Json unplayed_json(const UnsimulatedThreat& threat) {
   Json out;
   out["threat"] = threat.threat;
   out["attack"] = threat.attack;
@@ -98,7 +98,7 @@ Json list_json(const std::vector<Item>& items, Json (*print)(const Item&)) {
   return out;
 }
 
-std::string attack_line(const PlayedAttack& attack) {
+std::string attack_line(const AttackResult& attack) {
   const std::string noticed = attack.noticed ? percent_words(attack.noticed_share().value()) : "-";
   const bool is_timed = attack.noticed_after && attack.noticed_after->value;
   return fmt::format("{:<8} {:>20} {:>6} {:>8} {:>9}  {}\n", verdict_words(attack),
@@ -119,7 +119,7 @@ std::string cost_line(const HonestCost& cost) {
 }  // namespace
 
 bool ThreatReport::as_promised() const {
-  return std::ranges::all_of(attacks, &PlayedAttack::as_promised);
+  return std::ranges::all_of(attacks, &AttackResult::as_promised);
 }
 
 std::string to_json(const ThreatReport& report) {
@@ -138,7 +138,7 @@ std::string to_json(const ThreatReport& report) {
 std::string to_text(const ThreatReport& report) {
   std::string out = fmt::format("{}\n\n{:<8} {:>20} {:>6} {:>8} {:>9}  {}\n", summary_words(report),
                                 "", "passed", "tries", "noticed", "after", "attack");
-  for (const PlayedAttack& attack : report.attacks)
+  for (const AttackResult& attack : report.attacks)
     out += attack_line(attack);
   out += "\nFalse alerts for honest GPUs:\n";
   for (const FalseAlarm& alarm : report.alarms) {
@@ -149,7 +149,7 @@ std::string to_text(const ThreatReport& report) {
   for (const HonestCost& cost : report.costs)
     out += cost_line(cost);
   out += "\nNot simulated:\n";
-  for (const UnplayedThreat& threat : report.unplayed) {
+  for (const UnsimulatedThreat& threat : report.unplayed) {
     out += fmt::format("{:<22} {}: {} ({})\n", threat.threat, threat.attack, threat.reason,
                        threat.test);
   }

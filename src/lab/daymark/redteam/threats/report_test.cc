@@ -7,11 +7,11 @@ namespace daymark::threats {
 namespace {
 
 ThreatReport small_report() {
-  PlayedAttack stopped;
+  AttackResult stopped;
   stopped.threat = "relay";
   stopped.attack = "a <script>relay</script> | near a beacon";
   stopped.passed = {0, 20};
-  PlayedAttack open;
+  AttackResult open;
   open.threat = "key-cloned";
   open.attack = "a copy of the key";
   open.passed = {15, 148};

@@ -16,8 +16,8 @@ void Tally::count_refused(std::string_view sign) {
   ++signs_[std::string(sign)];
 }
 
-PlayedAttack Tally::finish() const {
-  PlayedAttack out = row_;
+AttackResult Tally::finish() const {
+  AttackResult out = row_;
   out.sign = most_frequent(signs_);
   return out;
 }

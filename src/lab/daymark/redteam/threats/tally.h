@@ -17,7 +17,7 @@ namespace daymark::threats {
 class Tally {
  public:
   /// `row` names the attack; its counts are filled in by `finish`.
-  explicit Tally(PlayedAttack row) : row_(std::move(row)) {}
+  explicit Tally(AttackResult row) : row_(std::move(row)) {}
 
   void count_passed();
   /// `sign`: the refusal's name.
@@ -30,10 +30,10 @@ class Tally {
     count_refused(refusal_name(answer.error()));
   }
 
-  [[nodiscard]] PlayedAttack finish() const;
+  [[nodiscard]] AttackResult finish() const;
 
  private:
-  PlayedAttack row_;
+  AttackResult row_;
   std::map<std::string, std::uint64_t, std::less<>> signs_;
 };
 

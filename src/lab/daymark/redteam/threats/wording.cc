@@ -28,12 +28,12 @@ std::string median_words(const MedianTime& time) {
                      time.high ? to_words(*time.high) : "beyond the run");
 }
 
-std::string sign_words(const PlayedAttack& attack) {
+std::string sign_words(const AttackResult& attack) {
   if (attack.sign.empty() || attack.seen_by.empty()) return attack.seen_by + attack.sign;
   return fmt::format("{}: {}", attack.seen_by, attack.sign);
 }
 
-std::string_view verdict_words(const PlayedAttack& attack) {
+std::string_view verdict_words(const AttackResult& attack) {
   if (attack.passed.count == 0) return "stopped";
   return attack.may_pass ? "open" : "PASSED";
 }
@@ -42,7 +42,7 @@ std::string summary_words(const ThreatReport& report) {
   std::uint64_t tries = 0;
   std::uint64_t open = 0;
   std::uint64_t broken = 0;
-  for (const PlayedAttack& attack : report.attacks) {
+  for (const AttackResult& attack : report.attacks) {
     tries += attack.passed.tries;
     if (attack.passed.count == 0) continue;
     ++(attack.may_pass ? open : broken);

@@ -16,9 +16,9 @@ namespace daymark::threats {
 /// ended with it.
 [[nodiscard]] std::string median_words(const MedianTime& time);
 /// By whom and by which sign; empty where nobody and none.
-[[nodiscard]] std::string sign_words(const PlayedAttack& attack);
+[[nodiscard]] std::string sign_words(const AttackResult& attack);
 /// "stopped"; "open" where it passed as the threat model says; "PASSED" where it must not.
-[[nodiscard]] std::string_view verdict_words(const PlayedAttack& attack);
+[[nodiscard]] std::string_view verdict_words(const AttackResult& attack);
 /// In one sentence: what got through.
 [[nodiscard]] std::string summary_words(const ThreatReport& report);
 

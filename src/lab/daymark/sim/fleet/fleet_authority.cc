@@ -8,7 +8,7 @@
 #include "daymark/lanes/verifier.h"
 #include "daymark/tlog/log_disk.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 namespace {
 
@@ -26,7 +26,7 @@ class FixedGrants final : public authority::GrantSource {
 
 }  // namespace
 
-Outcome<std::unique_ptr<FleetAuthority>> FleetAuthority::start(AuthoritySetting setting) {
+Outcome<std::unique_ptr<FleetAuthority>> FleetAuthority::start(AuthorityConfig setting) {
   std::unique_ptr<FleetAuthority> out(new FleetAuthority(std::move(setting)));
   DAYMARK_CHECK(out->open());
   return out;
@@ -110,4 +110,4 @@ void FleetAuthority::attend() {
   (void)authority_->publish_pending();
 }
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

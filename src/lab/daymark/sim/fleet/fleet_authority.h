@@ -12,10 +12,10 @@
 #include "daymark/net/http_server.h"
 #include "daymark/sim/fleet/stepped_clock.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 /// What an authority gets from its fleet; all of it outlives the authority.
-struct AuthoritySetting {
+struct AuthorityConfig {
   Clock* clock = nullptr;
   Random* random = nullptr;
   std::vector<Byte> charter;
@@ -27,7 +27,7 @@ struct AuthoritySetting {
 class FleetAuthority {
  public:
   /// Errors: those of the parts.
-  [[nodiscard]] static Outcome<std::unique_ptr<FleetAuthority>> start(AuthoritySetting setting);
+  [[nodiscard]] static Outcome<std::unique_ptr<FleetAuthority>> start(AuthorityConfig setting);
 
   FleetAuthority(const FleetAuthority&) = delete;
   FleetAuthority& operator=(const FleetAuthority&) = delete;
@@ -54,12 +54,12 @@ class FleetAuthority {
   void attend();
 
  private:
-  explicit FleetAuthority(AuthoritySetting setting)
+  explicit FleetAuthority(AuthorityConfig setting)
       : setting_(std::move(setting)), clock_(*setting_.clock) {}
 
   [[nodiscard]] Outcome<void> open();
 
-  AuthoritySetting setting_;
+  AuthorityConfig setting_;
   SkewedClock clock_;
   std::string folder_;
   std::unique_ptr<authority::GrantSource> grants_;
@@ -76,4 +76,4 @@ class FleetAuthority {
   std::unique_ptr<authority::Follower> follower_;
 };
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

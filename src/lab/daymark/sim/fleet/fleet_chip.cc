@@ -8,7 +8,7 @@
 #include "daymark/ranging/receipt_batch.h"
 #include "daymark/ranging/session.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 namespace {
 
@@ -144,4 +144,4 @@ governor::Standing FleetChip::standing() {
   return governor_->judgement().standing;
 }
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

@@ -12,7 +12,7 @@
 #include "daymark/governor/governor.h"
 #include "daymark/sim/fleet/stepped_clock.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 /// Two slots and a counter that outlive a loss of power.
 class MemorySlots final : public governor::Storage {
@@ -110,4 +110,4 @@ class FleetChip {
   std::vector<std::vector<Byte>> rangings_;
 };
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

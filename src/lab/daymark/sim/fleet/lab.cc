@@ -6,7 +6,7 @@
 
 #include "daymark/locate/fence.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 namespace {
 
@@ -233,4 +233,4 @@ net::Endpoint Lab::direct(std::size_t beacon) const {
   return served_.at({beacon, LabBeacon::honest})->server.local();
 }
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

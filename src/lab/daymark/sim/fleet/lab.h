@@ -16,7 +16,7 @@
 #include "daymark/geo/lat_lon.h"
 #include "daymark/governor/timekeeper.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 /// A chip as far as place and time go: governor::Timekeeper behind the agent's port. It may be
 /// slow, or answer without knowing.
@@ -107,4 +107,4 @@ class Lab {
   std::vector<std::jthread> threads_;
 };
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

@@ -16,7 +16,7 @@
 #include "daymark/order/errors.h"
 #include "daymark/tlog/log_disk.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 namespace {
 
@@ -265,7 +265,7 @@ Outcome<void> SmallFleet::enrol(FleetChip& chip) {
   content.voucher = voucher;
   content.consent = consent;
   content.answer = answer;
-  const OrderWish wish{.kind = OrderKind::enrol, .content = order::write_enrol(content)};
+  const OrderSpec wish{.kind = OrderKind::enrol, .content = order::write_enrol(content)};
   DAYMARK_TRY(order::OrderFile file, draft(wish));
   sign(file, {"owner", "authority"});
   DAYMARK_CHECK(submit(file));
@@ -304,7 +304,7 @@ void SmallFleet::wait(Millis span) {
   }
 }
 
-Outcome<std::vector<Byte>> SmallFleet::content_of(const OrderWish& wish) const {
+Outcome<std::vector<Byte>> SmallFleet::content_of(const OrderSpec& wish) const {
   if (!wish.content.empty()) return wish.content;
   if (wish.kind == OrderKind::policy) return order::write_policy({});
   order::ScopeContent scope;
@@ -314,7 +314,7 @@ Outcome<std::vector<Byte>> SmallFleet::content_of(const OrderWish& wish) const {
   return order::write_scope(scope);
 }
 
-Outcome<order::OrderFile> SmallFleet::draft(const OrderWish& wish) {
+Outcome<order::OrderFile> SmallFleet::draft(const OrderSpec& wish) {
   DAYMARK_TRY(const std::vector<Byte> content, content_of(wish));
   const UnixMillis now = clock_->now() + wish.issued;
   order::DraftRequest request{.kind = wish.kind,
@@ -339,14 +339,14 @@ Outcome<std::string> SmallFleet::submit(const order::OrderFile& file) {
   return authority().client().submit(order::print_order_file(file));
 }
 
-Outcome<std::string> SmallFleet::order(const OrderWish& wish,
+Outcome<std::string> SmallFleet::order(const OrderSpec& wish,
                                        std::initializer_list<std::string_view> names) {
   DAYMARK_TRY(order::OrderFile file, draft(wish));
   sign(file, names);
   return submit(file);
 }
 
-Outcome<order::OrderFile> SmallFleet::draft_batch(const BatchWish& wish) {
+Outcome<order::OrderFile> SmallFleet::draft_batch(const BatchSpec& wish) {
   const std::string fence = wish.fence.empty() ? "" : fmt::format(R"(,"fence":{})", wish.fence);
   DAYMARK_TRY(const authority::DraftedBatch drafted,
               authority().client().draft_batch(fmt::format(
@@ -355,7 +355,7 @@ Outcome<order::OrderFile> SmallFleet::draft_batch(const BatchWish& wish) {
   return about(order::parse_order_file(drafted.order_file), "batch");
 }
 
-Outcome<std::string> SmallFleet::issue(const BatchWish& wish) {
+Outcome<std::string> SmallFleet::issue(const BatchSpec& wish) {
   DAYMARK_TRY(order::OrderFile file, draft_batch(wish));
   sign(file, {"authority"});
   return submit(file);
@@ -369,4 +369,4 @@ void SmallFleet::set_clock(std::string_view witness, Millis error) {
   witnesses_.at(fmt::format("http://{}", witness))->clock.error = error;
 }
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

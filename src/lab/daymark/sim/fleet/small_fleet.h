@@ -24,7 +24,7 @@
 #include "daymark/sim/fleet/fleet_chip.h"
 #include "daymark/tlog/witness.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 struct FleetPlan {
   std::uint64_t seed = 1;
@@ -39,7 +39,7 @@ struct FleetPlan {
 };
 
 /// An order as somebody drafts it by the ordinary commands; spans count from now.
-struct OrderWish {
+struct OrderSpec {
   order::OrderKind kind = order::OrderKind::suspend;
   /// Numbers of the chips; none: the fleet.
   std::vector<std::size_t> chips = {};  // NOLINT(readability-redundant-member-init)
@@ -52,7 +52,7 @@ struct OrderWish {
 };
 
 /// Terms of a batch; the authority alone signs it.
-struct BatchWish {
+struct BatchSpec {
   Millis validity = days(7);
   std::uint64_t cluster_max = 64;
   std::uint64_t allowance_teraops = 1'000'000'000;
@@ -81,15 +81,15 @@ class SmallFleet {
   void wait(Millis span);
 
   // What parties do.
-  [[nodiscard]] Outcome<order::OrderFile> draft(const OrderWish& wish);
+  [[nodiscard]] Outcome<order::OrderFile> draft(const OrderSpec& wish);
   void sign(order::OrderFile& file, std::initializer_list<std::string_view> names) const;
   /// Draft, signatures, submission; the authority's answer.
-  [[nodiscard]] Outcome<std::string> order(const OrderWish& wish,
+  [[nodiscard]] Outcome<std::string> order(const OrderSpec& wish,
                                            std::initializer_list<std::string_view> names);
   [[nodiscard]] Outcome<std::string> submit(const order::OrderFile& file);
-  [[nodiscard]] Outcome<order::OrderFile> draft_batch(const BatchWish& wish);
+  [[nodiscard]] Outcome<order::OrderFile> draft_batch(const BatchSpec& wish);
   /// Draft, the authority's signature, submission.
-  [[nodiscard]] Outcome<std::string> issue(const BatchWish& wish = {});
+  [[nodiscard]] Outcome<std::string> issue(const BatchSpec& wish = {});
 
   /// One more chip, enrolled under the charter in use.
   [[nodiscard]] Outcome<void> add_chip();
@@ -128,7 +128,7 @@ class SmallFleet {
   void set_clock(std::string_view witness, Millis error);
 
   bool issuing = true;              ///< whether the authority issues licences each day
-  BatchWish terms;                  ///< of these licences
+  BatchSpec terms;                  ///< of these licences
   Millis step = hours(6);           ///< how long nobody acts while time passes
   std::function<void()> each_step;  ///< what somebody does over and over; may be empty
   std::stop_token stop;             ///< ends a wait before its time
@@ -143,7 +143,7 @@ class SmallFleet {
   [[nodiscard]] Outcome<void> start_authority(const crypto::KeyPair& log);
   [[nodiscard]] Outcome<void> enrol(FleetChip& chip);
   void run_chips();
-  [[nodiscard]] Outcome<std::vector<Byte>> content_of(const OrderWish& wish) const;
+  [[nodiscard]] Outcome<std::vector<Byte>> content_of(const OrderSpec& wish) const;
   [[nodiscard]] Outcome<std::string> cosign(const net::WitnessPeer& peer,
                                             const net::CosignatureRequest& request);
 
@@ -161,4 +161,4 @@ class SmallFleet {
   UnixMillis issued_at_;
 };
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

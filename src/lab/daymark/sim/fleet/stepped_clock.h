@@ -5,7 +5,7 @@
 
 #include "daymark/base/time.h"
 
-namespace daymark::redteam {
+namespace daymark::sim {
 
 /// Safe from several threads.
 class SteppedClock final : public Clock {
@@ -37,4 +37,4 @@ class SkewedClock final : public Clock {
   Clock& truth_;
 };
 
-}  // namespace daymark::redteam
+}  // namespace daymark::sim

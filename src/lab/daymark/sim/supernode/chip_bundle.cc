@@ -26,7 +26,7 @@ Outcome<std::vector<std::vector<Byte>>> receipts_of(const authority::AuthorityCl
 
 }  // namespace
 
-Outcome<std::vector<bundle::Part>> bundle_of(redteam::SmallFleet& fleet, redteam::FleetChip& chip) {
+Outcome<std::vector<bundle::Part>> bundle_of(sim::SmallFleet& fleet, sim::FleetChip& chip) {
   const authority::AuthorityClient& client = fleet.authority().client();
   DAYMARK_TRY(const auto attestation, chip.client().attest(fleet.random().draw<32>()));
   const ByteView charter = fleet.charter().encoded;

@@ -10,7 +10,7 @@ namespace daymark::supernode {
 
 /// What the authority has on record of the chip, up to what the chip attests now, and its last
 /// round trips to beacons. Errors: those of the authority's client and of bundle::Builder.
-[[nodiscard]] Outcome<std::vector<bundle::Part>> bundle_of(redteam::SmallFleet& fleet,
-                                                           redteam::FleetChip& chip);
+[[nodiscard]] Outcome<std::vector<bundle::Part>> bundle_of(sim::SmallFleet& fleet,
+                                                           sim::FleetChip& chip);
 
 }  // namespace daymark::supernode

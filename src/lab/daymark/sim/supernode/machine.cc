@@ -37,19 +37,19 @@ geo::LatLon abroad() {
 
 Outcome<std::unique_ptr<Machine>> Machine::open(MachinePlan plan) {
   std::unique_ptr<Machine> out(new Machine(std::move(plan)));
-  DAYMARK_TRY(out->fleet_, redteam::SmallFleet::open({.seed = out->plan_.seed, .chips = 0}));
+  DAYMARK_TRY(out->fleet_, sim::SmallFleet::open({.seed = out->plan_.seed, .chips = 0}));
   DAYMARK_CHECK(out->open_register());
   DAYMARK_CHECK(out->enrol());
   return out;
 }
 
 Outcome<void> Machine::open_register() {
-  DAYMARK_TRY(admission::PodRegister pods,
-              admission::PodRegister::open(plan_.folder, fleet_->clock(), fleet_->random()));
-  register_ = std::make_unique<admission::PodRegister>(std::move(pods));
-  desk_ = std::make_unique<admission::PodDesk>(*register_);
-  pods_ = std::make_unique<admission::PodClient>([this](ByteView request) {
-    return Outcome<std::vector<Byte>>(desk_->answer(request, admission::PodRight::change));
+  DAYMARK_TRY(cluster::QuotaService pods,
+              cluster::QuotaService::open(plan_.folder, fleet_->clock(), fleet_->random()));
+  register_ = std::make_unique<cluster::QuotaService>(std::move(pods));
+  desk_ = std::make_unique<cluster::RequestHandler>(*register_);
+  pods_ = std::make_unique<cluster::QuotaClient>([this](ByteView request) {
+    return Outcome<std::vector<Byte>>(desk_->answer(request, cluster::AccessRight::change));
   });
   return {};
 }
@@ -88,13 +88,13 @@ std::vector<governor::Client*> Machine::clients(std::size_t first, std::size_t c
 
 Outcome<Job> Machine::start(const std::string& name, std::size_t first_node, std::size_t nodes) {
   Job job{.name = name, .first_node = first_node, .nodes = nodes, .id = {}};
-  const admission::PodWish wish{
+  const cluster::AllocationRequest wish{
       .job = name, .chips = static_cast<std::uint32_t>(job.chips()), .life = days(30)};
   for (std::size_t node = first_node; node < first_node + nodes; ++node) {
     DAYMARK_CHECK(check_stop());
     const auto here = clients(node * node_chips, node_chips);
-    DAYMARK_TRY(const admission::SignedPlace signed_place,
-                admission::open_with_chips(*pods_, wish, node_chips, here));
+    DAYMARK_TRY(const cluster::SignedAllocation signed_place,
+                cluster::open_with_chips(*pods_, wish, node_chips, here));
     job.signers += signed_place.signers;
     job.sum = signed_place.place.sum;
     job.id = signed_place.place.job;
@@ -129,7 +129,7 @@ void Machine::work() {
 
 Outcome<void> Machine::ask_register_for_one_more() {
   const std::array one{&spare().client()};
-  const auto place = admission::open_with_chips(*pods_, {.job = "one more"}, 1, one);
+  const auto place = cluster::open_with_chips(*pods_, {.job = "one more"}, 1, one);
   if (!place) return std::unexpected(place.error());
   return pods_->close("one more");
 }
@@ -145,7 +145,7 @@ Outcome<void> Machine::ask_chip_for_one_more() {
 }
 
 Outcome<void> Machine::suspend(std::size_t node, Millis lasting) {
-  redteam::OrderWish wish{.kind = order::OrderKind::suspend, .lasting = lasting};
+  sim::OrderSpec wish{.kind = order::OrderKind::suspend, .lasting = lasting};
   wish.chips.resize(node_chips);
   std::iota(wish.chips.begin(), wish.chips.end(), node * node_chips);
   DAYMARK_TRY([[maybe_unused]] const std::string answer,
@@ -154,14 +154,14 @@ Outcome<void> Machine::suspend(std::size_t node, Millis lasting) {
   return pass(minutes(1));
 }
 
-Outcome<std::vector<Cell>> Machine::look() {
-  std::vector<Cell> out;
+Outcome<std::vector<ChipStatus>> Machine::look() {
+  std::vector<ChipStatus> out;
   for (const auto& chip : fleet_->chips()) {
     DAYMARK_TRY(const governor::OwnedStatus owned, chip->client().status());
     const governor::Status& status = owned.status;
     const auto pending = std::span(status.pending).first(status.pending_count);
     const auto job = std::ranges::find(jobs_, status.job, &Job::id);
-    Cell cell{status.standing, status.reason};
+    ChipStatus cell{status.standing, status.reason};
     if (job != jobs_.end()) cell.job = static_cast<std::size_t>(job - jobs_.begin()) + 1;
     cell.announced = std::ranges::any_of(pending, suspends);
     out.push_back(cell);
@@ -169,8 +169,8 @@ Outcome<std::vector<Cell>> Machine::look() {
   return out;
 }
 
-Outcome<pod::Record> Machine::pods_record() const {
-  return admission::export_pods(plan_.folder, true);
+Outcome<cluster::Record> Machine::pods_record() const {
+  return cluster::export_pods(plan_.folder, true);
 }
 
 }  // namespace daymark::supernode

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "daymark/base/error_table.h"
 #include "daymark/gate/cluster/host_allocation.h"
 #include "daymark/gate/cluster/request_handler.h"
-#include "daymark/base/error_table.h"
 #include "daymark/sim/fleet/small_fleet.h"
 
 namespace daymark::supernode {
@@ -45,7 +45,7 @@ struct Job {
 };
 
 /// What a chip says of itself at one moment.
-struct Cell {
+struct ChipStatus {
   governor::Standing standing = governor::Standing::unprovisioned;
   Errc reason{};           ///< why no more than that
   std::size_t job = 0;     ///< whose permit it holds, from 1 in the order in which jobs began; or 0
@@ -65,10 +65,10 @@ class Machine {
 
   [[nodiscard]] std::uint32_t cluster() const { return cluster_; }
 
-  [[nodiscard]] redteam::SmallFleet& fleet() { return *fleet_; }
+  [[nodiscard]] sim::SmallFleet& fleet() { return *fleet_; }
 
   /// The chip after all others.
-  [[nodiscard]] redteam::FleetChip& spare() { return *fleet_->chips().back(); }
+  [[nodiscard]] sim::FleetChip& spare() { return *fleet_->chips().back(); }
 
   [[nodiscard]] UnixMillis now() { return fleet_->clock().now(); }
 
@@ -91,10 +91,10 @@ class Machine {
   [[nodiscard]] Outcome<void> suspend(std::size_t node, Millis lasting);
 
   /// All chips in their order, the one too many last.
-  [[nodiscard]] Outcome<std::vector<Cell>> look();
+  [[nodiscard]] Outcome<std::vector<ChipStatus>> look();
 
   /// The log of the register, with the names of jobs.
-  [[nodiscard]] Outcome<pod::Record> pods_record() const;
+  [[nodiscard]] Outcome<cluster::Record> pods_record() const;
 
  private:
   explicit Machine(MachinePlan plan) : plan_(std::move(plan)) {}
@@ -107,10 +107,10 @@ class Machine {
 
   MachinePlan plan_;
   std::uint32_t cluster_ = 0;
-  std::unique_ptr<redteam::SmallFleet> fleet_;
-  std::unique_ptr<admission::PodRegister> register_;
-  std::unique_ptr<admission::PodDesk> desk_;
-  std::unique_ptr<admission::PodClient> pods_;
+  std::unique_ptr<sim::SmallFleet> fleet_;
+  std::unique_ptr<cluster::QuotaService> register_;
+  std::unique_ptr<cluster::RequestHandler> desk_;
+  std::unique_ptr<cluster::QuotaClient> pods_;
   std::vector<Job> jobs_;  ///< all that ever began
   std::vector<bool> ended_;
 };

@@ -67,7 +67,7 @@ Outcome<void> check_folder(const std::string& folder) {
   return out;
 }
 
-Outcome<void> write_account(const Account& account, const std::string& folder) {
+Outcome<void> write_account(const ScenarioResult& account, const std::string& folder) {
   DAYMARK_CHECK(check_names(folder));
   DAYMARK_CHECK(make_folder(folder));
   const std::string proof = path_in(folder, proof_name);

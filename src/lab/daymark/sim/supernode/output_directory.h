@@ -16,6 +16,6 @@ inline constexpr std::string_view proof_name = "supernode.proof";
 
 /// Makes the folder where it is missing. Without a proof the page alone is written, and the proof
 /// of an earlier rehearsal is removed. Errors: as above.
-[[nodiscard]] Outcome<void> write_account(const Account& account, const std::string& folder);
+[[nodiscard]] Outcome<void> write_account(const ScenarioResult& account, const std::string& folder);
 
 }  // namespace daymark::supernode

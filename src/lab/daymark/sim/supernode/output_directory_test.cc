@@ -19,8 +19,8 @@ std::string_view fate_of_folder(const Outcome<void>& done) {
   return done ? "ok" : entry_of(done.error().error.code).name;
 }
 
-Account proven_account() {
-  Account out;
+ScenarioResult proven_account() {
+  ScenarioResult out;
   out.nodes = 2;
   out.proof = write_proof({});
   return out;
@@ -49,7 +49,7 @@ TEST(OutFolderTest, ReplacesItsOwnFilesAlone) {
 TEST(OutFolderTest, AnUnkeptPromiseLeavesNoOldProof) {
   const tlog::testing::TemporaryFolder root;
   ASSERT_TRUE(write_account(proven_account(), root.path()));
-  Account account = proven_account();
+  ScenarioResult account = proven_account();
   account.proof.clear();
   ASSERT_TRUE(write_account(account, root.path()));
   EXPECT_FALSE(fs::exists(root.path() + "/" + std::string(proof_name)));

@@ -56,7 +56,7 @@ struct Look {
 
 class PageWriter {
  public:
-  PageWriter(const Account& account, const std::string& proof_path)
+  PageWriter(const ScenarioResult& account, const std::string& proof_path)
       : account_(account), proof_path_(proof_path) {}
 
   [[nodiscard]] std::string write() const {
@@ -90,7 +90,7 @@ class PageWriter {
     return out + "</li>\n";
   }
 
-  [[nodiscard]] Look look_of(const Cell& cell) const {
+  [[nodiscard]] Look look_of(const ChipStatus& cell) const {
     switch (cell.standing) {
       case Standing::suspended: return {"held", 'S', "suspended"};
       case Standing::lapsed: return {"lapsed", 'X', "stopped: grace period expired"};
@@ -107,7 +107,7 @@ class PageWriter {
   }
 
   [[nodiscard]] std::string cell_html(const Moment& moment, std::size_t chip) const {
-    const Cell& cell = moment.cells.at(chip);
+    const ChipStatus& cell = moment.cells.at(chip);
     const Look look = look_of(cell);
     const std::string why =
         cell.reason == Errc{} ? "" : fmt::format(" ({})", entry_of(cell.reason).name);
@@ -131,7 +131,7 @@ class PageWriter {
   /// What is to be seen, with its numbers; the most frequent need not come first.
   [[nodiscard]] std::string legend(const Moment& moment) const {
     std::vector<std::pair<Look, std::size_t>> seen;
-    for (const Cell& cell : moment.cells) {
+    for (const ChipStatus& cell : moment.cells) {
       Look look = look_of(cell);
       const auto known = std::ranges::find_if(
           seen, [&](const auto& one) { return one.first.words == look.words; });
@@ -167,13 +167,13 @@ class PageWriter {
         xml_text(proof_path_), to_hex(account_.charter));
   }
 
-  const Account& account_;
+  const ScenarioResult& account_;
   const std::string& proof_path_;
 };
 
 }  // namespace
 
-std::string render_page(const Account& account, const std::string& proof_path) {
+std::string render_page(const ScenarioResult& account, const std::string& proof_path) {
   return PageWriter(account, proof_path).write();
 }
 

@@ -14,6 +14,6 @@ inline constexpr std::string_view page_generator =
 /// Each step with all chips of the machine as cells that are told apart by letters, not by colours
 /// alone; it follows the reader's choice of light or dark. Names are escaped. The same account
 /// gives the same bytes. `proof_path` is the file that the command at the end checks.
-[[nodiscard]] std::string render_page(const Account& account, const std::string& proof_path);
+[[nodiscard]] std::string render_page(const ScenarioResult& account, const std::string& proof_path);
 
 }  // namespace daymark::supernode

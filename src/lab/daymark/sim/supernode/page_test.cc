@@ -14,8 +14,8 @@ std::size_t occurrences(std::string_view text, std::string_view what) {
 }
 
 /// Two nodes: one chip of each state, the others at work.
-Account small_account() {
-  Account out;
+ScenarioResult small_account() {
+  ScenarioResult out;
   out.nodes = 2;
   out.jobs.push_back({.name = "<b>train & co</b>", .nodes = 2, .id = {}});
   Moment moment{"one job on all chips", UnixMillis{1'803'859'200'000}, {}};
@@ -51,7 +51,7 @@ TEST(SupernodePageTest, NamesStayTextAndNothingIsFetched) {
 }
 
 TEST(SupernodePageTest, ABrokenPromiseIsNoProof) {
-  Account account = small_account();
+  ScenarioResult account = small_account();
   EXPECT_EQ(occurrences(render_page(account, "x"), "daymark verify supernode"), 1U);
   account.steps.back().kept = false;
   const std::string page = render_page(account, "x");

@@ -31,10 +31,10 @@ std::string counts_text(const StandingCounts& counts) {
   return out;
 }
 
-std::string pods_text(const pod::Judgement& pods) {
+std::string pods_text(const cluster::Verification& pods) {
   std::string out = fmt::format("At most {} GPUs were in use at the same time, at {}.\n", pods.most,
                                 time_text(pods.most_at));
-  for (const pod::JudgedPod& pod : pods.pods) {
+  for (const cluster::VerifiedAllocation& pod : pods.pods) {
     out += fmt::format("  {}: {} GPUs, of which {} signed; from {} until {}\n",
                        pod.name.empty() ? to_hex(pod.job.view()) : pod.name, pod.chips, pod.signers,
                        time_text(pod.opened), time_text(pod.closed, "the end of the record"));
@@ -44,7 +44,7 @@ std::string pods_text(const pod::Judgement& pods) {
 
 ProofJson suspensions_json(const ProofVerdict& verdict) {
   ProofJson out = ProofJson::array();
-  for (const JudgedSuspension& one : verdict.suspensions) {
+  for (const VerifiedSuspension& one : verdict.suspensions) {
     ProofJson item;
     item["order"] = to_hex(one.order);
     item["chips"] = one.chips;
@@ -57,7 +57,7 @@ ProofJson suspensions_json(const ProofVerdict& verdict) {
 
 ProofJson moments_json(const ProofVerdict& verdict) {
   ProofJson out = ProofJson::array();
-  for (const JudgedMoment& moment : verdict.moments) {
+  for (const VerifiedMoment& moment : verdict.moments) {
     ProofJson states;
     for (std::size_t i = 0; i < moment.standings.size(); ++i) {
       if (moment.standings.at(i) == 0) continue;
@@ -89,13 +89,13 @@ std::string to_text(const ProofVerdict& verdict, Language language) {
       "of more than {}.\n",
       verdict.chips, verdict.cluster);
   out += pods_text(verdict.pods);
-  for (const JudgedSuspension& one : verdict.suspensions) {
+  for (const VerifiedSuspension& one : verdict.suspensions) {
     out += fmt::format("Suspension {}… of {} GPUs was announced, with effect from {} until {}.\n",
                        to_hex(one.order).substr(0, 8), one.chips, time_text(one.binds_at),
                        time_text(one.ends_at));
   }
   out += "States that the GPUs signed:\n";
-  for (const JudgedMoment& moment : verdict.moments) {
+  for (const VerifiedMoment& moment : verdict.moments) {
     out += fmt::format("  {}  {}: {}\n", time_text(moment.time), moment.name,
                        counts_text(moment.standings));
   }
@@ -122,7 +122,7 @@ std::string to_json(const ProofVerdict& verdict, Language language) {
   out["moments"] = moments_json(verdict);
   const bool judged = verdict.result != bundle::BundleResult::refused;
   out["pods"] =
-      judged ? ProofJson::parse(pod::to_json(verdict.pods, language)) : ProofJson(nullptr);
+      judged ? ProofJson::parse(cluster::to_json(verdict.pods, language)) : ProofJson(nullptr);
   return out.dump(2, ' ', false, ProofJson::error_handler_t::replace);
 }
 

@@ -92,7 +92,7 @@ class ProofJudge {
     DAYMARK_TRY(const cbor::Sign1 message, cbor::parse_sign1(content));
     DAYMARK_TRY(const governor::OrderReceipt said, governor::parse_order_receipt(message.payload));
     if (said.kind != order::OrderKind::suspend) return ok();
-    auto found = std::ranges::find(out_.suspensions, said.order, &JudgedSuspension::order);
+    auto found = std::ranges::find(out_.suspensions, said.order, &VerifiedSuspension::order);
     if (found == out_.suspensions.end()) {
       out_.suspensions.push_back({said.order, 0, said.binds_at, said.ends_at});
       found = out_.suspensions.end() - 1;
@@ -105,7 +105,7 @@ class ProofJudge {
     if (moment.attestations.size() != chips_.size()) {
       return refuse(errc::supernode_moment, moment.name);
     }
-    JudgedMoment judged{.name = moment.name, .time = {}};
+    VerifiedMoment judged{.name = moment.name, .time = {}};
     for (std::size_t i = 0; i < chips_.size(); ++i)
       DAYMARK_CHECK(about(judge_state(moment.attestations[i], chips_[i], judged), moment.name));
     judged.time = {judged.time.value / 1000 * 1000};
@@ -113,7 +113,7 @@ class ProofJudge {
     return {};
   }
 
-  static Result<void> judge_state(ByteView attestation, KnownChip& chip, JudgedMoment& out) {
+  static Result<void> judge_state(ByteView attestation, KnownChip& chip, VerifiedMoment& out) {
     const auto scratch = std::make_unique<governor::DocumentScratch>();
     DAYMARK_TRY(const governor::Attestation claims,
                 governor::verify_attestation(attestation, chip.key, *scratch));
@@ -134,14 +134,14 @@ class ProofJudge {
 
   Outcome<void> judge_pods() {
     DAYMARK_CHECK(check_owner());
-    DAYMARK_TRY(const pod::Record record, about(pod::parse_record(proof_.pods), "pods"));
-    for (const pod::Opening& opening : record.openings) {
+    DAYMARK_TRY(const cluster::Record record, about(cluster::parse_record(proof_.pods), "pods"));
+    for (const cluster::AllocationDetails& opening : record.openings) {
       const bool known = std::ranges::all_of(opening.signatures, [&](const auto& signature) {
         return keys_.contains(signature.chip);
       });
       if (!known) return refuse(errc::supernode_chip, "pods");
     }
-    DAYMARK_TRY(out_.pods, about(pod::judge(record, {.cluster = out_.cluster}), "pods"));
+    DAYMARK_TRY(out_.pods, about(cluster::judge(record, {.cluster = out_.cluster}), "pods"));
     const auto& findings = out_.pods.findings;
     if (findings.empty()) return {};
     return refuse(findings.front().code, fmt::format("pods, entry {}", findings.front().entry));

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "daymark/bundle/verify.h"
-#include "daymark/governor/standing.h"
 #include "daymark/cluster/log_verifier.h"
+#include "daymark/governor/standing.h"
 #include "daymark/sim/supernode/proof.h"
 
 namespace daymark::supernode {
@@ -17,14 +17,14 @@ namespace daymark::supernode {
 /// How many chips stood how, by governor::Standing.
 using StandingCounts = std::array<std::size_t, governor::standing_max + 1>;
 
-struct JudgedMoment {
+struct VerifiedMoment {
   std::string name;
   UnixMillis time;  ///< the latest that a chip gave, in whole seconds; 0 where none knew it
   StandingCounts standings{};
 };
 
 /// A suspension as the receipts of its chips tell it.
-struct JudgedSuspension {
+struct VerifiedSuspension {
   Digest order{};
   std::size_t chips = 0;
   UnixMillis binds_at;
@@ -39,9 +39,9 @@ struct ProofVerdict {
   bool trial = false;
   std::size_t chips = 0;      ///< whose own history holds
   std::uint32_t cluster = 0;  ///< the least of their licences' largest clusters; 0: none says one
-  std::vector<JudgedSuspension> suspensions;
-  std::vector<JudgedMoment> moments;
-  pod::Judgement pods;
+  std::vector<VerifiedSuspension> suspensions;
+  std::vector<VerifiedMoment> moments;
+  cluster::Verification pods;
 };
 
 /// Everything is judged in its turn; the first that fails names the verdict. Reasons: those of

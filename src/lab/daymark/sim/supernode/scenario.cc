@@ -7,8 +7,8 @@
 #include "daymark/agent/words.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/time.h"
-#include "daymark/governor/errors.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/governor/errors.h"
 #include "daymark/report/story.h"
 #include "daymark/sim/supernode/chip_bundle.h"
 #include "daymark/sim/supernode/errors.h"
@@ -35,7 +35,7 @@ std::string refusal_text(const Outcome<void>& answer) {
 
 class Rehearsal {
  public:
-  Rehearsal(Machine& machine, const TellStep& tell, Account& out, Language language)
+  Rehearsal(Machine& machine, const StepCallback& tell, ScenarioResult& out, Language language)
       : machine_(machine), tell_(tell), out_(out), language_(language) {}
 
   Outcome<void> play() {
@@ -73,7 +73,7 @@ class Rehearsal {
 
   /// All chips as they are now; each signs for it.
   Outcome<void> look(const char* name) {
-    DAYMARK_TRY(std::vector<Cell> cells, machine_.look());
+    DAYMARK_TRY(std::vector<ChipStatus> cells, machine_.look());
     SignedMoment moment{name, {}};
     for (const auto& chip : machine_.fleet().chips()) {
       DAYMARK_TRY(auto attestation, chip->client().attest(bytes_of(moment.name)));
@@ -85,20 +85,20 @@ class Rehearsal {
   }
 
   /// Of the nodes, at the moment that was looked at last.
-  [[nodiscard]] std::span<const Cell> cells() const {
+  [[nodiscard]] std::span<const ChipStatus> cells() const {
     return std::span(out_.moments.back().cells).first(machine_.chips());
   }
 
   [[nodiscard]] std::size_t count(Standing standing) const {
-    return static_cast<std::size_t>(std::ranges::count(cells(), standing, &Cell::standing));
+    return static_cast<std::size_t>(std::ranges::count(cells(), standing, &ChipStatus::standing));
   }
 
   [[nodiscard]] std::size_t at_work() const {
     return static_cast<std::size_t>(
-        std::ranges::count_if(cells(), [](const Cell& cell) { return cell.job != 0; }));
+        std::ranges::count_if(cells(), [](const ChipStatus& cell) { return cell.job != 0; }));
   }
 
-  [[nodiscard]] std::span<const Cell> last_node() const { return cells().last(node_chips); }
+  [[nodiscard]] std::span<const ChipStatus> last_node() const { return cells().last(node_chips); }
 
   /// A chip of the first job's nodes.
   [[nodiscard]] std::size_t stray() const { return machine_.nodes() / 3 * node_chips + 3; }
@@ -194,7 +194,7 @@ class Rehearsal {
     machine_.carry(stray(), abroad());
     DAYMARK_CHECK(machine_.pass(days(1)));
     DAYMARK_CHECK(look("a chip was carried away"));
-    const Cell& cell = cells()[stray()];
+    const ChipStatus& cell = cells()[stray()];
     const bool kept = cell.standing == Standing::grace && cell.reason == errc::gov_fence_outside &&
                       count(Standing::licensed) == machine_.chips() - 1;
     return note("carried_away", kept,
@@ -214,7 +214,7 @@ class Rehearsal {
     DAYMARK_CHECK(machine_.suspend(machine_.nodes() - 1, suspended_for));
     DAYMARK_CHECK(look("a suspension is announced"));
     const auto works = std::ranges::count_if(
-        last_node(), [](const Cell& cell) { return cell.announced && cell.job != 0; });
+        last_node(), [](const ChipStatus& cell) { return cell.announced && cell.job != 0; });
     return note("suspension_announced", works == node_chips,
                 words({"The owner and a regulator suspend node {} with effect from {}. Its {} GPUs "
                        "keep running until then.",
@@ -232,7 +232,7 @@ class Rehearsal {
   Outcome<void> grace_over() {
     DAYMARK_CHECK(machine_.pass(binding() - machine_.now() - hours(11)));
     DAYMARK_CHECK(look("its grace is over"));
-    const Cell& cell = cells()[stray()];
+    const ChipStatus& cell = cells()[stray()];
     const bool kept =
         cell.standing == Standing::lapsed && cell.job == 0 && at_work() == machine_.chips() - 1;
     return note(
@@ -248,7 +248,7 @@ class Rehearsal {
   Outcome<void> suspension_binds() {
     DAYMARK_CHECK(machine_.pass(hours(12)));
     DAYMARK_CHECK(look("the suspension binds"));
-    const auto held = std::ranges::count(last_node(), Standing::suspended, &Cell::standing);
+    const auto held = std::ranges::count(last_node(), Standing::suspended, &ChipStatus::standing);
     const bool kept = held == node_chips && at_work() == machine_.chips() - 1 - node_chips;
     return note("suspension_binds", kept,
                 words({"The notice period ends, and {} GPUs in node {} are suspended. {} other "
@@ -263,7 +263,7 @@ class Rehearsal {
   Outcome<void> suspension_ends() {
     DAYMARK_CHECK(machine_.pass(suspended_for));
     DAYMARK_CHECK(look("the suspension is over"));
-    const auto held = std::ranges::count(last_node(), Standing::licensed, &Cell::standing);
+    const auto held = std::ranges::count(last_node(), Standing::licensed, &ChipStatus::standing);
     const bool kept = held == node_chips && at_work() == machine_.chips() - 1;
     return note("suspension_ends", kept,
                 words({"The suspension expires, and {} GPUs in node {} are licensed again. {} GPUs "
@@ -280,8 +280,8 @@ class Rehearsal {
       DAYMARK_TRY(auto parts, bundle_of(machine_.fleet(), *chip));
       proof_.chips.push_back(std::move(parts));
     }
-    DAYMARK_TRY(const pod::Record pods, machine_.pods_record());
-    proof_.pods = pod::write_record(pods);
+    DAYMARK_TRY(const cluster::Record pods, machine_.pods_record());
+    proof_.pods = cluster::write_record(pods);
     proof_.owner = vouch_for_pods(proof_.pods, machine_.fleet().keys("owner").sign);
     std::vector<Byte> file = write_proof(proof_);
     const ProofVerdict verdict = judge_proof(file, out_.charter);
@@ -302,8 +302,8 @@ class Rehearsal {
   }
 
   Machine& machine_;
-  const TellStep& tell_;
-  Account& out_;
+  const StepCallback& tell_;
+  ScenarioResult& out_;
   Language language_;
   Proof proof_;
   std::size_t shown_ = 0;  ///< moments that belong to a step
@@ -317,15 +317,15 @@ std::string chip_name(std::size_t chip, std::size_t nodes) {
   return fmt::format("{}-{}", chip / node_chips + 1, chip % node_chips + 1);
 }
 
-Outcome<Account> rehearse(const MachinePlan& plan, const TellStep& tell) {
+Outcome<ScenarioResult> rehearse(const MachinePlan& plan, const StepCallback& tell) {
   DAYMARK_TRY(const std::unique_ptr<Machine> machine, Machine::open(plan));
-  Account out;
+  ScenarioResult out;
   out.nodes = machine->nodes();
   out.cluster = machine->cluster();
   out.charter = machine->fleet().charter().hash;
   const Outcome<void> played = Rehearsal(*machine, tell, out, plan.language).play();
   const bool is_told = played || played.error().error.code == errc::supernode_unkept;
-  return is_told ? Outcome<Account>(std::move(out)) : std::unexpected(played.error());
+  return is_told ? Outcome<ScenarioResult>(std::move(out)) : std::unexpected(played.error());
 }
 
 }  // namespace daymark::supernode

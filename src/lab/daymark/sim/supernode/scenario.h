@@ -25,10 +25,10 @@ struct Step {
 struct Moment {
   std::string name;  ///< also in the proof (proof.h)
   UnixMillis time;
-  std::vector<Cell> cells;
+  std::vector<ChipStatus> cells;
 };
 
-struct Account {
+struct ScenarioResult {
   std::size_t nodes = 0;
   std::uint32_t cluster = 0;  ///< the largest that licences allow
   std::vector<Job> jobs;      ///< in the order in which they began
@@ -41,11 +41,11 @@ struct Account {
 };
 
 /// Called with each step as soon as it is over.
-using TellStep = std::function<void(const Step&)>;
+using StepCallback = std::function<void(const Step&)>;
 
 /// Plays it all; ends with the first promise that is not kept. Errors: those of Machine and of
 /// bundle_of.
-[[nodiscard]] Outcome<Account> rehearse(const MachinePlan& plan, const TellStep& tell);
+[[nodiscard]] Outcome<ScenarioResult> rehearse(const MachinePlan& plan, const StepCallback& tell);
 
 /// "17-4": the fourth chip of the seventeenth node; "spare" for the one after all others.
 [[nodiscard]] std::string chip_name(std::size_t chip, std::size_t nodes);

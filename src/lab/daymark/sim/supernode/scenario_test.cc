@@ -25,17 +25,17 @@ class SmallSupernodeTest : public ::testing::Test {
     const tlog::testing::TemporaryFolder folder;
     auto played = rehearse({.nodes = small_nodes, .folder = folder.path()}, [](const Step&) {});
     ASSERT_TRUE(played) << describe(played.error());
-    account = std::make_unique<Account>(*std::move(played));
+    account = std::make_unique<ScenarioResult>(*std::move(played));
   }
 
   static void TearDownTestSuite() { account.reset(); }
 
   void SetUp() override { ASSERT_TRUE(account && !account->proof.empty()); }
 
-  static std::unique_ptr<Account> account;
+  static std::unique_ptr<ScenarioResult> account;
 };
 
-std::unique_ptr<Account> SmallSupernodeTest::account;
+std::unique_ptr<ScenarioResult> SmallSupernodeTest::account;
 
 /// The reason why a changed proof is refused.
 std::string_view fate_of(const Proof& proof, const Digest& trust) {
@@ -62,7 +62,7 @@ TEST_F(SmallSupernodeTest, ProofSaysWhatTheChipsSaid) {
   ASSERT_EQ(verdict.moments.size(), account->moments.size());
   for (std::size_t i = 0; i < verdict.moments.size(); ++i) {
     StandingCounts seen{};
-    for (const Cell& cell : account->moments[i].cells)
+    for (const ChipStatus& cell : account->moments[i].cells)
       ++seen.at(static_cast<std::size_t>(cell.standing));
     EXPECT_EQ(verdict.moments[i].standings, seen) << verdict.moments[i].name;
   }

@@ -15,7 +15,7 @@ Outcome<std::string> fence_terms(const order::Charter& charter, geo::LatLon hall
                                                                degree * beacon.place.longitude),
                                                "beacon"));
     const std::string name(beacon.name);
-    const auto round_trip = static_cast<double>(redteam::round_trip_between(hall, place).value);
+    const auto round_trip = static_cast<double>(sim::round_trip_between(hall, place).value);
     task.measured.push_back({0, task.beacons.size(), round_trip * 1e-6});
     task.beacons.push_back({name, place, std::string(beacon.operator_name)});
   }

@@ -109,30 +109,30 @@ class Host {
 
 /// One chip's conduct from its begin on; it keeps in members what it must remember. Called once a
 /// step, also without power.
-class Conduct {
+class Behaviour {
  public:
-  Conduct() = default;
-  Conduct(const Conduct&) = delete;
-  Conduct& operator=(const Conduct&) = delete;
-  Conduct(Conduct&&) = delete;
-  Conduct& operator=(Conduct&&) = delete;
-  virtual ~Conduct() = default;
+  Behaviour() = default;
+  Behaviour(const Behaviour&) = delete;
+  Behaviour& operator=(const Behaviour&) = delete;
+  Behaviour(Behaviour&&) = delete;
+  Behaviour& operator=(Behaviour&&) = delete;
+  virtual ~Behaviour() = default;
 
   virtual void visit(Host& host) = 0;
 };
 
-struct ConductKind {
+struct BehaviourKind {
   std::string_view name;  ///< as in Hands::conduct: lower case, with hyphens
   std::string_view what;  ///< one sentence for readers
-  std::unique_ptr<Conduct> (*begin)() = nullptr;
+  std::unique_ptr<Behaviour> (*begin)() = nullptr;
 };
 
 template <class Kind>
-[[nodiscard]] constexpr ConductKind conduct_of(std::string_view name, std::string_view what) {
-  return {name, what, []() -> std::unique_ptr<Conduct> { return std::make_unique<Kind>(); }};
+[[nodiscard]] constexpr BehaviourKind conduct_of(std::string_view name, std::string_view what) {
+  return {name, what, []() -> std::unique_ptr<Behaviour> { return std::make_unique<Kind>(); }};
 }
 
 /// The conducts of this module: thefts and two cheats.
-[[nodiscard]] std::span<const ConductKind> own_conducts();
+[[nodiscard]] std::span<const BehaviourKind> own_conducts();
 
 }  // namespace daymark::twin

@@ -11,7 +11,7 @@ constexpr Millis journey = days(1);
 
 /// Unplugged and carried to another continent; there its new host does all that an honest one does,
 /// since a chip that asks for nothing stops sooner.
-class Stolen final : public Conduct {
+class Stolen final : public Behaviour {
  public:
   void visit(Host& host) override {
     if (host.has_power() && !arrived_) {
@@ -31,7 +31,7 @@ class Stolen final : public Conduct {
 };
 
 /// Keeps every order from the chip, and goes on asking for licences.
-class KeepsOrders final : public Conduct {
+class KeepsOrders final : public Behaviour {
  public:
   void visit(Host& host) override {
     if (host.works() && !host.is_round()) return;
@@ -44,7 +44,7 @@ class KeepsOrders final : public Conduct {
 };
 
 /// Lets the meter tell half of the work.
-class UnderReports final : public Conduct {
+class UnderReports final : public Behaviour {
  public:
   void visit(Host& host) override {
     if (!host.is_due()) return;
@@ -61,7 +61,7 @@ constexpr std::array kinds{
 
 }  // namespace
 
-std::span<const ConductKind> own_conducts() {
+std::span<const BehaviourKind> own_conducts() {
   return kinds;
 }
 

@@ -27,7 +27,7 @@ governor::PermitRequest job_for(Millis duration) {
 
 }  // namespace
 
-ChipHost::ChipHost(HallGround& ground, std::uint64_t number)
+ChipHost::ChipHost(SiteContext& ground, std::uint64_t number)
     : ground_(ground),
       number_(number),
       luck_(ground.plan.seed, luck_stream + number),
@@ -44,7 +44,7 @@ ChipHost::ChipHost(HallGround& ground, std::uint64_t number)
       recorded_until_(ground.clock.now()) {}
 
 Outcome<void> ChipHost::begin_enrolment() {
-  Office& office = ground_.office;
+  SiteAuthority& office = ground_.office;
   DAYMARK_CHECK(about(restore_power(), "governor"));
   DAYMARK_TRY(const Digest nonce, client_.begin_enrolment());
   DAYMARK_TRY(const std::vector<Byte> answer, client_.answer_enrolment(office.encoded_charter()));

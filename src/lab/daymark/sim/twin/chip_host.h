@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "daymark/governor/governor.h"
-#include "daymark/sim/twin/site_authority.h"
 #include "daymark/sim/twin/outcome.h"
+#include "daymark/sim/twin/site_authority.h"
 #include "daymark/sim/twin/storage.h"
 
 namespace daymark::twin {
@@ -24,9 +24,9 @@ struct Traffic {
 };
 
 /// What all chips of a hall share; it outlives them.
-struct HallGround {
+struct SiteContext {
   const TwinPlan& plan;
-  Office& office;
+  SiteAuthority& office;
   HallClock& clock;
   Traffic traffic;
   std::vector<std::unique_ptr<ChipHost>> chips;
@@ -48,7 +48,7 @@ struct ChipTruth {
 class ChipHost final : public Host {
  public:
   /// `number` in the fleet makes its key and its luck.
-  ChipHost(HallGround& ground, std::uint64_t number);
+  ChipHost(SiteContext& ground, std::uint64_t number);
 
   /// Power on for the first time, and the order that enrols it, which waits for publication.
   [[nodiscard]] Outcome<void> begin_enrolment();
@@ -87,7 +87,7 @@ class ChipHost final : public Host {
   /// Each record that the governor handed out, in order.
   [[nodiscard]] const std::vector<std::vector<Byte>>& records() const { return records_; }
 
-  [[nodiscard]] Dice& luck() { return luck_; }
+  [[nodiscard]] Rng& luck() { return luck_; }
 
   // Host.
   [[nodiscard]] UnixMillis now() const override { return ground_.clock.now(); }
@@ -146,10 +146,10 @@ class ChipHost final : public Host {
   [[nodiscard]] std::optional<UnixMillis> ask_permit(UnixMillis at);
   void judge_request(ByteView signed_request);
 
-  HallGround& ground_;
+  SiteContext& ground_;
   std::uint64_t number_;
-  Dice luck_;
-  DiceRandom random_;
+  Rng luck_;
+  FastRandom random_;
   governor::Platform platform_;
   ChipId id_;
   TwinStorage storage_;

@@ -14,7 +14,7 @@ constexpr Millis tolerance = minutes(2);
 /// What is reported of one chip at one time.
 class Report {
  public:
-  Report(const ChipHost& chip, Watched& watched, std::vector<Breach>& out)
+  Report(const ChipHost& chip, InvariantState& watched, std::vector<Violation>& out)
       : chip_(chip), watched_(watched), out_(out) {}
 
   void add(Rule rule, std::string detail) {
@@ -25,8 +25,8 @@ class Report {
 
  private:
   const ChipHost& chip_;
-  Watched& watched_;
-  std::vector<Breach>& out_;
+  InvariantState& watched_;
+  std::vector<Violation>& out_;
 };
 
 std::string words(Millis span) {
@@ -34,7 +34,7 @@ std::string words(Millis span) {
 }
 
 /// PROTOCOL §4.4: a licence ends V after its batch, and grace lasts G of powered time.
-void judge_stop(const ChipHost& chip, const HallGround& ground, Report& report) {
+void judge_stop(const ChipHost& chip, const SiteContext& ground, Report& report) {
   const UnixMillis issued = ground.office.issued_at();
   const Millis longest =
       ground.plan.timing.validity + ground.plan.timing.grace + chip.truth().without_power;
@@ -48,8 +48,8 @@ void judge_stop(const ChipHost& chip, const HallGround& ground, Report& report) 
 }
 
 /// An honest chip that could renew before an outage outlasts V-R+G of it.
-void judge_slack(const ChipHost& chip, const HallGround& ground, const Service& service,
-                 const Watched& watched, Report& report) {
+void judge_slack(const ChipHost& chip, const SiteContext& ground, const Service& service,
+                 const InvariantState& watched, Report& report) {
   if (!watched.honest || !chip.has_lapsed()) return;
   const order::RenewalTiming& timing = ground.plan.timing;
   // A request waits for the next batch, and its leaf for the next visit.
@@ -62,7 +62,7 @@ void judge_slack(const ChipHost& chip, const HallGround& ground, const Service& 
                                             words(away), words(slack)));
 }
 
-void judge_suspension(const ChipHost& chip, const Watched& watched, Report& report) {
+void judge_suspension(const ChipHost& chip, const InvariantState& watched, Report& report) {
   if (watched.suspended_from.value == 0 || !watched.honest) return;
   const UnixMillis now = chip.now();
   const bool binds = now >= watched.suspended_from + tolerance && now < watched.suspended_until;
@@ -82,7 +82,7 @@ void judge_ledger(const ChipHost& chip, Report& report) {
   report.add(Rule::ledger_proves, "its usage records do not match the governor's ledger head");
 }
 
-void judge_logged(const ChipHost& chip, const HallGround& ground, Report& report) {
+void judge_logged(const ChipHost& chip, const SiteContext& ground, Report& report) {
   for (const governor::Mark& mark : chip.state().marks) {
     if (mark.order == Digest{} || ground.office.is_logged(mark.order)) continue;
     report.add(Rule::only_logged, "applied an order that is not in the log");
@@ -91,16 +91,16 @@ void judge_logged(const ChipHost& chip, const HallGround& ground, Report& report
 
 }  // namespace
 
-void judge_step(const ChipHost& chip, const HallGround& ground, const Service& service,
-                Watched& watched, std::vector<Breach>& out) {
+void judge_step(const ChipHost& chip, const SiteContext& ground, const Service& service,
+                InvariantState& watched, std::vector<Violation>& out) {
   Report report(chip, watched, out);
   judge_stop(chip, ground, report);
   judge_slack(chip, ground, service, watched, report);
   judge_suspension(chip, watched, report);
 }
 
-void judge_end(const ChipHost& chip, const HallGround& ground, Watched& watched,
-               std::vector<Breach>& out) {
+void judge_end(const ChipHost& chip, const SiteContext& ground, InvariantState& watched,
+               std::vector<Violation>& out) {
   if (!chip.has_power()) return;
   Report report(chip, watched, out);
   if (watched.honest) judge_ledger(chip, report);

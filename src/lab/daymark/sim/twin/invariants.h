@@ -7,7 +7,7 @@
 namespace daymark::twin {
 
 /// What the rules need to know of a chip beside its host.
-struct Watched {
+struct InvariantState {
   bool honest = true;
   UnixMillis well_since;      ///< since when power and network have been there without a gap
   UnixMillis suspended_from;  ///< when an order binds that suspends it; 0: none does
@@ -21,11 +21,11 @@ struct Service {
 };
 
 /// Rules that are judged at each step; adds what is broken.
-void judge_step(const ChipHost& chip, const HallGround& ground, const Service& service,
-                Watched& watched, std::vector<Breach>& out);
+void judge_step(const ChipHost& chip, const SiteContext& ground, const Service& service,
+                InvariantState& watched, std::vector<Violation>& out);
 
 /// Rules that are judged once, at the end of the span.
-void judge_end(const ChipHost& chip, const HallGround& ground, Watched& watched,
-               std::vector<Breach>& out);
+void judge_end(const ChipHost& chip, const SiteContext& ground, InvariantState& watched,
+               std::vector<Violation>& out);
 
 }  // namespace daymark::twin

@@ -77,7 +77,7 @@ inline constexpr std::size_t rule_count = 5;
 [[nodiscard]] std::string_view name_of(Rule rule);
 
 /// A broken rule. `daymark twin fleet … --only CHIP` with the same plan plays it again.
-struct Breach {
+struct Violation {
   Rule rule = Rule::stops_in_time;
   std::uint64_t chip = 0;
   Millis at;
@@ -89,16 +89,16 @@ struct FleetOutcome {
   HonestOutcome honest;
   std::vector<ChipOutcome> others;  ///< by chip
   std::vector<LoadPoint> load;      ///< by time
-  std::vector<Breach> breaches;     ///< by chip; the first of each rule
+  std::vector<Violation> breaches;  ///< by chip; the first of each rule
   std::uint64_t log_entries = 0;
   std::uint64_t governor_messages = 0;
   bool ideal_signatures = false;
 };
 
 struct RunOptions {
-  std::span<const ConductKind> conducts;  ///< all that the plan may name
-  unsigned threads = 0;                   ///< 0: as many as there are cores
-  std::stop_token stop;                   ///< asked for between two steps
+  std::span<const BehaviourKind> conducts;  ///< all that the plan may name
+  unsigned threads = 0;                     ///< 0: as many as there are cores
+  std::stop_token stop;                     ///< asked for between two steps
   /// Chips finished so far; called from one thread at a time. May be empty.
   std::function<void(std::uint64_t chips)> progress;
 };

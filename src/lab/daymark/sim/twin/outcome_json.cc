@@ -80,7 +80,7 @@ static void list(Io& io, LoadPoint& point) {
 }
 
 template <class Io>
-static void list(Io& io, Breach& breach) {
+static void list(Io& io, Violation& breach) {
   io("rule", breach.rule);
   io("chip", breach.chip);
   io("at_s", breach.at);

@@ -36,7 +36,7 @@ std::string timing_fault(const TwinPlan& plan) {
 }
 
 std::string wear_fault(const TwinPlan& plan) {
-  const Wear& wear = plan.wear;
+  const FailureRates& wear = plan.wear;
   const bool rates = is_rate(wear.failures) && is_rate(wear.restarts) && is_rate(wear.moves);
   if (!rates) return "wear: rates must be between 0 and one million per year";
   if (!is_share(wear.visits_lost)) return "wear.visits_lost: must be between 0 and 1";
@@ -50,7 +50,7 @@ std::string wear_fault(const TwinPlan& plan) {
 
 std::string hands_fault(const TwinPlan& plan) {
   double all = 0;
-  for (const Hands& one : plan.hands) {
+  for (const HostGroup& one : plan.hands) {
     all += one.share;
     if (!is_share(one.share)) return "hands.share: must be between 0 and 1";
     const bool ordered = one.from.value >= 0 && one.from <= one.until && one.until <= plan.span;

@@ -27,7 +27,7 @@ struct ServerOutages {
 };
 
 /// What befalls chips in honest hands; rates for one chip and a year of 365 days.
-struct Wear {
+struct FailureRates {
   double failures = 0;  ///< broken for good, or taken away: no word of it reaches the authority
   double restarts = 0;  ///< loses power, and is back at the next step
   double moves = 0;     ///< carried to another room of the same fence, without power meanwhile
@@ -36,7 +36,7 @@ struct Wear {
 };
 
 /// Chips whose hosts follow another conduct than the honest one (conduct.h).
-struct Hands {
+struct HostGroup {
   std::string conduct;     ///< the name of a ConductKind
   double share = 0;        ///< of all chips, drawn at random
   Millis from;             ///< earliest begin, counted from the start of the span
@@ -52,7 +52,7 @@ struct PlannedSuspension {
 };
 
 /// Who looks at the fleet, and how closely. Signs are those of outcome.h.
-struct Watch {
+struct Monitoring {
   unsigned missed_rounds = 3;         ///< silence: so many renewals in a row without a request
   double inspected_a_day = 0;         ///< share of chips that an inspector goes to see each day
   double unrecorded_tolerance = 0.1;  ///< share of the work that may be missing in its records
@@ -68,11 +68,11 @@ struct TwinPlan {
   /// How often the authority issues a batch, and a host looks after its chip. Divides R.
   Millis step = hours(1);
   ServerOutages outages;
-  Wear wear;
-  std::vector<Hands> hands;
+  FailureRates wear;
+  std::vector<HostGroup> hands;
   std::optional<PlannedSuspension> suspension;
   std::optional<Millis> issuing_stops;  ///< for good, counted from the start
-  Watch watch;
+  Monitoring watch;
   /// Plays the hall of this chip alone, and gives the same as the whole fleet does for it.
   std::optional<std::uint64_t> only;
 };

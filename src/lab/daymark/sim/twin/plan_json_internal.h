@@ -25,7 +25,7 @@ void list(Io& io, ServerOutages& outages) {
 }
 
 template <class Io>
-void list(Io& io, Wear& wear) {
+void list(Io& io, FailureRates& wear) {
   io("failures_a_year", wear.failures);
   io("restarts_a_year", wear.restarts);
   io("moves_a_year", wear.moves);
@@ -34,7 +34,7 @@ void list(Io& io, Wear& wear) {
 }
 
 template <class Io>
-void list(Io& io, Hands& hands) {
+void list(Io& io, HostGroup& hands) {
   io("conduct", hands.conduct);
   io("share", hands.share);
   io("from_s", hands.from);
@@ -50,7 +50,7 @@ void list(Io& io, PlannedSuspension& suspension) {
 }
 
 template <class Io>
-void list(Io& io, Watch& watch) {
+void list(Io& io, Monitoring& watch) {
   io("missed_rounds", watch.missed_rounds);
   io("inspected_a_day", watch.inspected_a_day);
   io("unrecorded_tolerance", watch.unrecorded_tolerance);

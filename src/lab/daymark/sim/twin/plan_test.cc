@@ -57,15 +57,15 @@ TEST(TimelineTest, ServersAreAwayForTheirShareOfTheTime) {
   TwinPlan plan;
   plan.span = days(360);
   plan.outages.authority = {0.9, hours(6)};
-  const std::vector<Away> outages = draw_outages(plan);
-  const auto away = std::ranges::count_if(outages, &Away::authority);
+  const std::vector<OutageState> outages = draw_outages(plan);
+  const auto away = std::ranges::count_if(outages, &OutageState::authority);
   // 8640 hours in about 144 outages: a deviation of 0.1·√(2/144) of them.
   EXPECT_NEAR(static_cast<double>(away) / 8640, 0.1, 0.036);
-  EXPECT_EQ(std::ranges::count_if(outages, &Away::log), 0);
+  EXPECT_EQ(std::ranges::count_if(outages, &OutageState::log), 0);
 }
 
 TEST(TimelineTest, TwoOfThreeWitnessesAndThreeOfFourBeaconsAreEnough) {
-  Away away;
+  OutageState away;
   away.witnesses = {true, false, false};
   away.beacons = {false, false, false, true};
   EXPECT_TRUE(away.issues() && away.tells_time());

@@ -48,7 +48,7 @@ class Halls {
 
   void work() {
     for (std::uint64_t hall = next_++; hall < last() && !failed_; hall = next_++) {
-      Outcome<HallOutcome> played = play_hall(plan_, hall, outages_, options_);
+      Outcome<SiteOutcome> played = play_hall(plan_, hall, outages_, options_);
       const std::scoped_lock lock(mutex_);
       done_ += chips_of(plan_, hall);
       if (!played) {
@@ -84,7 +84,7 @@ class Halls {
   void add_in_order() {
     for (auto hall = waiting_.begin(); hall != waiting_.end() && hall->first == first() + added_;
          hall = waiting_.erase(hall)) {
-      HallOutcome& from = hall->second;
+      SiteOutcome& from = hall->second;
       add(from.honest, out_.honest);
       add(from.load, out_.load);
       std::ranges::move(from.others, std::back_inserter(out_.others));
@@ -97,12 +97,12 @@ class Halls {
 
   const TwinPlan& plan_;
   const RunOptions& options_;
-  std::vector<Away> outages_;
+  std::vector<OutageState> outages_;
   std::atomic<std::uint64_t> next_;
   std::atomic<bool> failed_ = false;
   std::mutex mutex_;
   std::optional<Failure> failure_;
-  std::map<std::uint64_t, HallOutcome> waiting_;
+  std::map<std::uint64_t, SiteOutcome> waiting_;
   std::uint64_t added_ = 0;
   std::uint64_t done_ = 0;
   FleetOutcome out_;

@@ -13,7 +13,7 @@ namespace {
 
 using testing::calm_plan;
 
-FleetOutcome played(const TwinPlan& plan, std::span<const ConductKind> conducts = own_conducts(),
+FleetOutcome played(const TwinPlan& plan, std::span<const BehaviourKind> conducts = own_conducts(),
                     unsigned threads = 0) {
   RunOptions options;
   options.conducts = conducts;
@@ -24,7 +24,7 @@ FleetOutcome played(const TwinPlan& plan, std::span<const ConductKind> conducts 
 }
 
 /// Does what an honest host does, on a chip whose tick runs at a third of its speed.
-class SlowTick final : public Conduct {
+class SlowTick final : public Behaviour {
  public:
   void visit(Host& host) override {
     if (!std::exchange(begun_, true)) host.slow_tick(1.0 / 3);
@@ -107,7 +107,7 @@ TEST(PlayTest, APlantedFaultIsReportedAndPlaysAgain) {
   const FleetOutcome fleet = played(plan, faults);
   ASSERT_FALSE(fleet.breaches.empty());
   EXPECT_EQ(fleet.breaches.size(), fleet.others.size());
-  const Breach& first = fleet.breaches.front();
+  const Violation& first = fleet.breaches.front();
   EXPECT_EQ(first.rule, Rule::stops_in_time);
   EXPECT_NE(to_text(fleet, "again").find("again --only " + std::to_string(first.chip)),
             std::string::npos);

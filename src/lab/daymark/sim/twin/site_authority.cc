@@ -9,8 +9,8 @@
 #include "daymark/net/errors.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/draft.h"
-#include "daymark/tlog/witness_store.h"
 #include "daymark/sim/twin/memory_disk.h"
+#include "daymark/tlog/witness_store.h"
 
 namespace daymark::twin {
 
@@ -103,29 +103,29 @@ std::uint32_t fence_limit_us(const TwinPlan& plan) {
   return static_cast<std::uint32_t>(near.value / 1000 + shown_for(plan).value / 1000 * 2003 / 1000);
 }
 
-Office::Office(const TwinPlan& plan, std::uint64_t hall, HallClock& clock)
-    : clock_(clock), random_(Dice(plan.seed, hall).seed()), terms_(terms_of(plan)) {}
+SiteAuthority::SiteAuthority(const TwinPlan& plan, std::uint64_t hall, HallClock& clock)
+    : clock_(clock), random_(Rng(plan.seed, hall).seed()), terms_(terms_of(plan)) {}
 
-Office::~Office() = default;
+SiteAuthority::~SiteAuthority() = default;
 
-Outcome<std::unique_ptr<Office>> Office::open(const TwinPlan& plan, std::uint64_t hall,
-                                              HallClock& clock) {
-  std::unique_ptr<Office> out(new Office(plan, hall, clock));
+Outcome<std::unique_ptr<SiteAuthority>> SiteAuthority::open(const TwinPlan& plan,
+                                                            std::uint64_t hall, HallClock& clock) {
+  std::unique_ptr<SiteAuthority> out(new SiteAuthority(plan, hall, clock));
   DAYMARK_CHECK(out->make_charter(plan));
   DAYMARK_CHECK(out->start());
   return out;
 }
 
-const crypto::KeyPair& Office::make_keys(std::string_view name) {
+const crypto::KeyPair& SiteAuthority::make_keys(std::string_view name) {
   const std::string own(name);
   return keys_.insert_or_assign(own, crypto::generate_keys(own, random_)).first->second;
 }
 
-const crypto::KeyPair& Office::keys(std::string_view party) const {
+const crypto::KeyPair& SiteAuthority::keys(std::string_view party) const {
   return keys_.find(party)->second;
 }
 
-Outcome<void> Office::make_charter(const TwinPlan& plan) {
+Outcome<void> SiteAuthority::make_charter(const TwinPlan& plan) {
   order::CharterSpec spec;
   spec.name = "A site of the fleet twin";
   spec.edition = order::Edition::second;
@@ -153,7 +153,7 @@ Outcome<void> Office::make_charter(const TwinPlan& plan) {
 }
 
 /// Each witness is a mirror as well, but for the first.
-Outcome<void> Office::add_cosigner(std::string_view name, order::CharterSpec& spec) {
+Outcome<void> SiteAuthority::add_cosigner(std::string_view name, order::CharterSpec& spec) {
   const crypto::KeyPair& key = make_keys(name);
   const std::string url = fmt::format("http://{}", name);
   std::optional<tlog::NoteSigner> mirror;
@@ -171,7 +171,7 @@ Outcome<void> Office::add_cosigner(std::string_view name, order::CharterSpec& sp
   return {};
 }
 
-Outcome<void> Office::start() {
+Outcome<void> SiteAuthority::start() {
   DAYMARK_TRY(records_, authority::open_sqlite_records(":memory:", &archive_));
   const crypto::KeyPair& log = keys(log_name);
   DAYMARK_TRY(tlog::LogStore store,
@@ -192,13 +192,13 @@ Outcome<void> Office::start() {
   return {};
 }
 
-void Office::set_away(const Away& away) {
+void SiteAuthority::set_away(const OutageState& away) {
   away_ = away;
 }
 
 /// The witness's own decision, without a socket between.
-Outcome<std::string> Office::cosign(const net::WitnessPeer& peer,
-                                    const net::CosignatureRequest& request) {
+Outcome<std::string> SiteAuthority::cosign(const net::WitnessPeer& peer,
+                                           const net::CosignatureRequest& request) {
   const auto at = std::ranges::find(witness_names, std::string_view(peer.url).substr(7));
   if (away_.witnesses.at(static_cast<std::size_t>(at - witness_names.begin()))) {
     return refuse(errc::net_timeout, peer.url);
@@ -217,7 +217,7 @@ Outcome<std::string> Office::cosign(const net::WitnessPeer& peer,
   return about(tlog::accept_cosignatures(request.checkpoint, answer.body, key), peer.url);
 }
 
-Outcome<order::OrderFile> Office::draft(OrderKind kind, ByteView content, UnixMillis until) {
+Outcome<order::OrderFile> SiteAuthority::draft(OrderKind kind, ByteView content, UnixMillis until) {
   const UnixMillis now = clock_.now();
   const order::DraftRequest request{
       .kind = kind, .times = {now, now + days(1), {}, until}, .content = content, .fleet_head = {}};
@@ -227,11 +227,11 @@ Outcome<order::OrderFile> Office::draft(OrderKind kind, ByteView content, UnixMi
   return out;
 }
 
-Outcome<Digest> Office::enrol(const order::EnrolContent& content) {
+Outcome<Digest> SiteAuthority::enrol(const order::EnrolContent& content) {
   DAYMARK_TRY(const order::OrderFile file,
               draft(OrderKind::enrol, order::write_enrol(content), {}));
   // No witness cosigns before publish(), so that all enrolments of a hall have one proof.
-  const Away before = away_;
+  const OutageState before = away_;
   away_.witnesses.fill(true);
   const Outcome<authority::Acceptance> accepted = orders_->submit(order::print_order_file(file));
   away_ = before;
@@ -241,7 +241,7 @@ Outcome<Digest> Office::enrol(const order::EnrolContent& content) {
   return parsed.hash;
 }
 
-Outcome<void> Office::publish() {
+Outcome<void> SiteAuthority::publish() {
   DAYMARK_TRY(const authority::PendingReport report, orders_->publish_pending());
   if (!report.unpublished.empty()) return std::unexpected(report.unpublished.front().why);
   DAYMARK_TRY(const std::vector<authority::ChipRecord> all, records_->chips());
@@ -250,7 +250,7 @@ Outcome<void> Office::publish() {
   return {};
 }
 
-Outcome<UnixMillis> Office::suspend(std::span<const ChipId> chips, Millis lasting) {
+Outcome<UnixMillis> SiteAuthority::suspend(std::span<const ChipId> chips, Millis lasting) {
   const UnixMillis binds = clock_.now() + charter_.bounds.notice;
   for (std::size_t at = 0; at < chips.size();) {
     order::ScopeContent scope;
@@ -266,7 +266,7 @@ Outcome<UnixMillis> Office::suspend(std::span<const ChipId> chips, Millis lastin
   return binds;
 }
 
-Outcome<void> Office::issue() {
+Outcome<void> SiteAuthority::issue() {
   DAYMARK_TRY(const authority::BatchDraft drafted, batches_->draft(terms_));
   counts_.leaves += drafted.content.leaves;
   DAYMARK_TRY(order::OrderFile file, about(order::parse_order_file(drafted.order_file), "batch"));
@@ -279,7 +279,7 @@ Outcome<void> Office::issue() {
   return {};
 }
 
-Outcome<Digest> Office::take_request(ByteView signed_request) {
+Outcome<Digest> SiteAuthority::take_request(ByteView signed_request) {
   if (away_.authority) return refuse(errc::net_timeout, "authority");
   DAYMARK_TRY(const Digest hash, renewals_->take_one(signed_request));
   ++counts_.requests;
@@ -288,7 +288,7 @@ Outcome<Digest> Office::take_request(ByteView signed_request) {
 
 /// A batch has a leaf for every slot, so that the desk that looks for leaves (LeafDesk) would find
 /// the same after a query for each chip.
-Outcome<std::optional<governor::LeafParts>> Office::newest_leaf(const ChipId& chip) {
+Outcome<std::optional<governor::LeafParts>> SiteAuthority::newest_leaf(const ChipId& chip) {
   if (away_.authority) return refuse(errc::net_timeout, "authority");
   const auto record = chips_.find(chip);
   if (record == chips_.end()) return refuse(errc::authority_not_found, "chip");
@@ -297,7 +297,7 @@ Outcome<std::optional<governor::LeafParts>> Office::newest_leaf(const ChipId& ch
   return governor::LeafParts{batch_, std::move(found.leaf), found.index, std::move(found.path)};
 }
 
-Outcome<std::vector<governor::OrderParts>> Office::orders_for(const ChipId& chip) {
+Outcome<std::vector<governor::OrderParts>> SiteAuthority::orders_for(const ChipId& chip) {
   if (away_.authority) return refuse(errc::net_timeout, "authority");
   DAYMARK_TRY(auto handed, orders_->orders_for({chip, charter_.hash}));
   std::vector<governor::OrderParts> out;
@@ -307,19 +307,19 @@ Outcome<std::vector<governor::OrderParts>> Office::orders_for(const ChipId& chip
   return out;
 }
 
-Outcome<governor::OrderParts> Office::order(const Digest& hash) {
+Outcome<governor::OrderParts> SiteAuthority::order(const Digest& hash) {
   DAYMARK_TRY(const auto stored, records_->order(hash));
   if (!stored) return refuse(errc::authority_not_found, "order");
   DAYMARK_TRY(authority::HandedOrder handed, orders_->handed(*stored));
   return parts_of(std::move(handed));
 }
 
-bool Office::is_logged(const Digest& order) {
+bool SiteAuthority::is_logged(const Digest& order) {
   const auto stored = records_->order(order);
   return stored && *stored && (*stored)->publication;
 }
 
-order::IssueTimes Office::issue_times(const ChipId& chip) const {
+order::IssueTimes SiteAuthority::issue_times(const ChipId& chip) const {
   order::IssueTimes out = orders_->issue_times({});
   const order::IssueTimes own = orders_->issue_times(chip);
   for (std::size_t i = 0; i < out.size(); ++i)

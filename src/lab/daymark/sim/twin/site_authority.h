@@ -43,7 +43,7 @@ class HallClock final : public Clock {
 inline constexpr RoundTripNanos near{1'000'000};
 
 /// What the authority knows of a chip at any time.
-struct OfficeCounts {
+struct AuthorityCounts {
   std::uint64_t requests = 0;  ///< taken
   std::uint64_t leaves = 0;    ///< written
 };
@@ -51,17 +51,18 @@ struct OfficeCounts {
 struct Cosigner;
 
 /// Not thread-safe. References outlive it.
-class Office {
+class SiteAuthority {
  public:
   /// Errors: those of the parts.
-  [[nodiscard]] static Outcome<std::unique_ptr<Office>> open(const TwinPlan& plan,
-                                                             std::uint64_t hall, HallClock& clock);
+  [[nodiscard]] static Outcome<std::unique_ptr<SiteAuthority>> open(const TwinPlan& plan,
+                                                                    std::uint64_t hall,
+                                                                    HallClock& clock);
 
-  Office(const Office&) = delete;
-  Office& operator=(const Office&) = delete;
-  Office(Office&&) = delete;
-  Office& operator=(Office&&) = delete;
-  ~Office();
+  SiteAuthority(const SiteAuthority&) = delete;
+  SiteAuthority& operator=(const SiteAuthority&) = delete;
+  SiteAuthority(SiteAuthority&&) = delete;
+  SiteAuthority& operator=(SiteAuthority&&) = delete;
+  ~SiteAuthority();
 
   [[nodiscard]] const std::vector<Byte>& encoded_charter() const { return encoded_; }
 
@@ -70,9 +71,9 @@ class Office {
   [[nodiscard]] const crypto::KeyPair& keys(std::string_view party) const;
 
   /// Who is away from now on.
-  void set_away(const Away& away);
+  void set_away(const OutageState& away);
 
-  [[nodiscard]] const Away& away() const { return away_; }
+  [[nodiscard]] const OutageState& away() const { return away_; }
 
   // What parties do.
   /// Accepts the order that enrols a chip, and leaves it for the next publish().
@@ -104,12 +105,12 @@ class Office {
   /// Issue times of all public orders that a chip must have taken.
   [[nodiscard]] order::IssueTimes issue_times(const ChipId& chip) const;
 
-  [[nodiscard]] const OfficeCounts& counts() const { return counts_; }
+  [[nodiscard]] const AuthorityCounts& counts() const { return counts_; }
 
   [[nodiscard]] std::uint64_t log_size() const { return publisher_->log().head().size.value; }
 
  private:
-  Office(const TwinPlan& plan, std::uint64_t hall, HallClock& clock);
+  SiteAuthority(const TwinPlan& plan, std::uint64_t hall, HallClock& clock);
 
   [[nodiscard]] const crypto::KeyPair& make_keys(std::string_view name);
   [[nodiscard]] Outcome<void> make_charter(const TwinPlan& plan);
@@ -121,13 +122,13 @@ class Office {
                                                 UnixMillis until);
 
   HallClock& clock_;
-  DiceRandom random_;
+  FastRandom random_;
   std::string terms_;
   std::map<std::string, crypto::KeyPair, std::less<>> keys_;
   std::vector<Byte> encoded_;
   order::Charter charter_;                                                   ///< views encoded_
   std::map<std::string, std::unique_ptr<Cosigner>, std::less<>> cosigners_;  ///< by URL
-  Away away_;
+  OutageState away_;
 
   MemoryBatches archive_;
   std::unique_ptr<authority::Records> records_;
@@ -142,7 +143,7 @@ class Office {
   std::map<ChipId, authority::ChipRecord> chips_;
   governor::OrderParts batch_;  ///< the newest
   Digest batch_root_{};
-  OfficeCounts counts_;
+  AuthorityCounts counts_;
 };
 
 }  // namespace daymark::twin

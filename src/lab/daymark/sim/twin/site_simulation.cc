@@ -13,7 +13,7 @@ namespace {
 constexpr UnixMillis span_start{1'803'859'200'000};
 constexpr double hours_a_year = 8760;
 
-class HonestConduct final : public Conduct {
+class HonestConduct final : public Behaviour {
  public:
   void visit(Host& host) override {
     if (host.is_due()) host.carry_all();
@@ -22,7 +22,7 @@ class HonestConduct final : public Conduct {
 
 /// A chip's place in the plan, and when what will befall it.
 struct Lot {
-  std::unique_ptr<Conduct> conduct;  ///< none: honest hands
+  std::unique_ptr<Behaviour> conduct;  ///< none: honest hands
   std::string_view conduct_name;
   bool suspended = false;
   bool broken = false;
@@ -33,7 +33,7 @@ struct Lot {
   UnixMillis requested;  ///< the newest request that the watch has seen
   Millis open_then;      ///< how long the authority had been open by then
   bool lapsed = false;
-  Watched watched;
+  InvariantState watched;
 };
 
 class HallRun {
@@ -41,7 +41,7 @@ class HallRun {
   HallRun(const TwinPlan& plan, std::uint64_t hall, const RunOptions& options)
       : plan_(plan), hall_(hall), options_(options), clock_(begin_of(plan)) {}
 
-  [[nodiscard]] Outcome<HallOutcome> play(std::span<const Away> outages);
+  [[nodiscard]] Outcome<SiteOutcome> play(std::span<const OutageState> outages);
 
  private:
   /// Enrolment, the first licences' notice, and a round of renewals.
@@ -52,13 +52,13 @@ class HallRun {
   [[nodiscard]] Outcome<void> open();
   [[nodiscard]] Outcome<void> license_first();
   [[nodiscard]] Outcome<void> draw_lot(ChipHost& chip);
-  [[nodiscard]] Outcome<void> step(Away away);
+  [[nodiscard]] Outcome<void> step(OutageState away);
   [[nodiscard]] Outcome<void> suspend();
   [[nodiscard]] Outcome<void> befall(ChipHost& chip, Lot& lot);
   void visit(ChipHost& chip, Lot& lot);
   void watch(ChipHost& chip, Lot& lot);
   void inspect(ChipHost& chip, const Lot& lot);
-  void note_load(const Traffic& before, const OfficeCounts& counted);
+  void note_load(const Traffic& before, const AuthorityCounts& counted);
   void finish(ChipHost& chip, Lot& lot);
   void finish_honest(const ChipHost& chip, const Lot& lot);
   void finish_other(const ChipHost& chip, const Lot& lot);
@@ -69,17 +69,17 @@ class HallRun {
   std::uint64_t hall_;
   const RunOptions& options_;
   HallClock clock_;
-  std::unique_ptr<Office> office_;
-  std::unique_ptr<HallGround> ground_;
+  std::unique_ptr<SiteAuthority> office_;
+  std::unique_ptr<SiteContext> ground_;
   std::vector<Lot> lots_;
   HonestConduct honest_;
   Service service_;
   Millis open_;  ///< how long the authority has answered since the start of the span
   bool suspended_ = false;
-  HallOutcome out_;
+  SiteOutcome out_;
 };
 
-Outcome<HallOutcome> HallRun::play(std::span<const Away> outages) {
+Outcome<SiteOutcome> HallRun::play(std::span<const OutageState> outages) {
   DAYMARK_CHECK(open());
   const std::size_t steps = static_cast<std::size_t>(plan_.span.value / plan_.step.value);
   for (std::size_t i = 0; i < steps; ++i) {
@@ -96,8 +96,8 @@ Outcome<HallOutcome> HallRun::play(std::span<const Away> outages) {
 }
 
 Outcome<void> HallRun::open() {
-  DAYMARK_TRY(office_, Office::open(plan_, hall_, clock_));
-  ground_ = std::make_unique<HallGround>(plan_, *office_, clock_);
+  DAYMARK_TRY(office_, SiteAuthority::open(plan_, hall_, clock_));
+  ground_ = std::make_unique<SiteContext>(plan_, *office_, clock_);
   const std::uint64_t first = hall_ * plan_.chips_a_hall;
   for (std::uint64_t i = 0; i < chips_of(plan_, hall_); ++i) {
     ground_->chips.push_back(std::make_unique<ChipHost>(*ground_, first + i));
@@ -138,7 +138,7 @@ Outcome<void> HallRun::license_first() {
 
 Outcome<void> HallRun::draw_lot(ChipHost& chip) {
   Lot& lot = lots_.emplace_back();
-  Dice& luck = chip.luck();
+  Rng& luck = chip.luck();
   const auto after = [&](double a_year) { return span_start + luck.wait(a_year / hours_a_year); };
   lot.breaks = after(plan_.wear.failures);
   lot.restarts = after(plan_.wear.restarts);
@@ -147,11 +147,11 @@ Outcome<void> HallRun::draw_lot(ChipHost& chip) {
   lot.requested = span_start;
   lot.watched.well_since = span_start - plan_.timing.renewal;
   double drawn = luck.draw();
-  for (const Hands& hands : plan_.hands) {
+  for (const HostGroup& hands : plan_.hands) {
     const bool is_theirs = drawn >= 0 && drawn < hands.share;
     drawn -= hands.share;
     if (!is_theirs) continue;
-    const auto kind = std::ranges::find(options_.conducts, hands.conduct, &ConductKind::name);
+    const auto kind = std::ranges::find(options_.conducts, hands.conduct, &BehaviourKind::name);
     if (kind == options_.conducts.end()) return refuse(errc::twin_conduct, hands.conduct);
     const double within = luck.draw() * static_cast<double>((hands.until - hands.from).value);
     chip.set_begin(span_start + hands.from + Millis{static_cast<std::int64_t>(within)});
@@ -164,12 +164,12 @@ Outcome<void> HallRun::draw_lot(ChipHost& chip) {
   return {};
 }
 
-Outcome<void> HallRun::step(Away away) {
+Outcome<void> HallRun::step(OutageState away) {
   if (plan_.issuing_stops && since_start() >= *plan_.issuing_stops) away.log = true;
   office_->set_away(away);
   if (away.issues() && away.tells_time()) service_.served_at = clock_.now();
   const Traffic before = ground_->traffic;
-  const OfficeCounts counted = office_->counts();
+  const AuthorityCounts counted = office_->counts();
   DAYMARK_CHECK(suspend());
   for (std::size_t i = 0; i < lots_.size(); ++i) {
     DAYMARK_CHECK(befall(*ground_->chips[i], lots_[i]));
@@ -205,7 +205,7 @@ Outcome<void> HallRun::suspend() {
 /// Loss of power, moves and failures of chips in honest hands.
 Outcome<void> HallRun::befall(ChipHost& chip, Lot& lot) {
   const UnixMillis now = clock_.now();
-  Dice& luck = chip.luck();
+  Rng& luck = chip.luck();
   const bool online = plan_.wear.visits_lost <= 0 || luck.draw() >= plan_.wear.visits_lost;
   chip.set_online(online);
   if (!online) lot.watched.well_since = now;
@@ -233,7 +233,7 @@ void HallRun::visit(ChipHost& chip, Lot& lot) {
   const UnixMillis binds = lot.watched.suspended_from;
   const bool begun = lot.conduct && clock_.now() >= chip.begins();
   if (begun && binds.value != 0 && clock_.now() >= binds) chip.mark_wrong();
-  Conduct& conduct = begun ? *lot.conduct : honest_;
+  Behaviour& conduct = begun ? *lot.conduct : honest_;
   conduct.visit(chip);
   chip.account();
 }
@@ -263,7 +263,7 @@ void HallRun::inspect(ChipHost& chip, const Lot& lot) {
   if (missing > known * plan_.watch.unrecorded_tolerance) chip.notice(Sign::unrecorded);
 }
 
-void HallRun::note_load(const Traffic& before, const OfficeCounts& counted) {
+void HallRun::note_load(const Traffic& before, const AuthorityCounts& counted) {
   LoadPoint point;
   point.at = since_start();
   point.requests = office_->counts().requests - counted.requests;
@@ -329,8 +329,8 @@ std::uint64_t chips_of(const TwinPlan& plan, std::uint64_t hall) {
   return std::min<std::uint64_t>(plan.chips_a_hall, plan.chips - hall * plan.chips_a_hall);
 }
 
-Outcome<HallOutcome> play_hall(const TwinPlan& plan, std::uint64_t hall,
-                               std::span<const Away> outages, const RunOptions& options) {
+Outcome<SiteOutcome> play_hall(const TwinPlan& plan, std::uint64_t hall,
+                               std::span<const OutageState> outages, const RunOptions& options) {
   return HallRun(plan, hall, options).play(outages);
 }
 

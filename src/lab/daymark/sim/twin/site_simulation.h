@@ -7,11 +7,11 @@
 namespace daymark::twin {
 
 /// What a hall adds to the fleet's outcome.
-struct HallOutcome {
+struct SiteOutcome {
   HonestOutcome honest;
   std::vector<ChipOutcome> others;
   std::vector<LoadPoint> load;
-  std::vector<Breach> breaches;
+  std::vector<Violation> breaches;
   std::uint64_t log_entries = 0;
   std::uint64_t governor_messages = 0;
 };
@@ -19,8 +19,8 @@ struct HallOutcome {
 /// Plays hall number `hall`, under the outages that all halls have. Depends on nothing else, so
 /// that halls may be played in any order and side by side. Errors: errc::twin_stopped,
 /// errc::twin_conduct, those of the parts.
-[[nodiscard]] Outcome<HallOutcome> play_hall(const TwinPlan& plan, std::uint64_t hall,
-                                             std::span<const Away> outages,
+[[nodiscard]] Outcome<SiteOutcome> play_hall(const TwinPlan& plan, std::uint64_t hall,
+                                             std::span<const OutageState> outages,
                                              const RunOptions& options);
 
 /// How many chips stand in a hall: the last one may have fewer.

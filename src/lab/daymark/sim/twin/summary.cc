@@ -19,9 +19,9 @@ Millis median(std::vector<Millis> values) {
   return *middle;
 }
 
-ConductSummary summary_of(const std::string& conduct,
-                          const std::vector<const ChipOutcome*>& chips) {
-  ConductSummary out;
+BehaviourSummary summary_of(const std::string& conduct,
+                            const std::vector<const ChipOutcome*>& chips) {
+  BehaviourSummary out;
   out.conduct = conduct;
   out.chips = chips.size();
   std::vector<Millis> worked;
@@ -73,7 +73,7 @@ std::string others_text(const std::vector<ChipOutcome>& others) {
   std::string out =
       fmt::format("\n{:24} {:>6} {:>26} {:>9} {:>11}  {}\n", "Stolen or misused", "GPUs",
                   "kept running: median, max", "noticed", "after", "mostly by");
-  for (const ConductSummary& one : summarize(others)) {
+  for (const BehaviourSummary& one : summarize(others)) {
     const std::string worked =
         one.wrong == 0 ? "-" : hours_of(one.worked_median) + ", " + hours_of(one.worked_most);
     const bool noticed = one.noticed != 0;
@@ -99,11 +99,11 @@ std::string load_text(const FleetOutcome& outcome) {
       outcome.governor_messages);
 }
 
-std::string rules_text(const std::vector<Breach>& breaches, const std::string& replay) {
+std::string rules_text(const std::vector<Violation>& breaches, const std::string& replay) {
   if (breaches.empty()) return "\nNo guarantee was violated.\n";
   constexpr std::size_t shown_most = 10;
   std::string out = fmt::format("\nGUARANTEES VIOLATED: {}\n", breaches.size());
-  for (const Breach& one : std::span(breaches).first(std::min(shown_most, breaches.size()))) {
+  for (const Violation& one : std::span(breaches).first(std::min(shown_most, breaches.size()))) {
     out += fmt::format("  {} by GPU {} after {}: {}\n    to replay: {} --only {}\n",
                        name_of(one.rule), one.chip, hours_of(one.at), one.detail, replay, one.chip);
   }
@@ -112,11 +112,11 @@ std::string rules_text(const std::vector<Breach>& breaches, const std::string& r
 
 }  // namespace
 
-std::vector<ConductSummary> summarize(const std::vector<ChipOutcome>& others) {
+std::vector<BehaviourSummary> summarize(const std::vector<ChipOutcome>& others) {
   std::map<std::string, std::vector<const ChipOutcome*>> by_conduct;
   for (const ChipOutcome& chip : others)
     by_conduct[chip.conduct].push_back(&chip);
-  std::vector<ConductSummary> out;
+  std::vector<BehaviourSummary> out;
   out.reserve(by_conduct.size());
   for (const auto& [conduct, chips] : by_conduct)
     out.push_back(summary_of(conduct, chips));

@@ -10,7 +10,7 @@
 namespace daymark::twin {
 
 /// All chips of one conduct.
-struct ConductSummary {
+struct BehaviourSummary {
   std::string conduct;
   std::uint64_t chips = 0;
   std::uint64_t wrong = 0;    ///< those that came to the point where they should not work
@@ -23,7 +23,7 @@ struct ConductSummary {
 };
 
 /// By name.
-[[nodiscard]] std::vector<ConductSummary> summarize(const std::vector<ChipOutcome>& others);
+[[nodiscard]] std::vector<BehaviourSummary> summarize(const std::vector<ChipOutcome>& others);
 
 /// `replay` is the command that played it, without `--only`.
 [[nodiscard]] std::string to_text(const FleetOutcome& outcome, const std::string& replay);

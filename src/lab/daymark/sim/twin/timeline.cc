@@ -22,7 +22,7 @@ std::uint64_t next_word(std::uint64_t& state) {
 
 /// Calls `mark` for each step that begins within an outage.
 template <class Mark>
-void draw_server(const order::Outages& outages, const TwinPlan& plan, Dice dice, Mark mark) {
+void draw_server(const order::Outages& outages, const TwinPlan& plan, Rng dice, Mark mark) {
   if (outages.mean.value <= 0 || outages.availability >= 1) return;
   const double per_hour = (1 - outages.availability) / in_hours(outages.mean);
   for (Millis at = dice.wait(per_hour); at < plan.span; at = at + dice.wait(per_hour)) {
@@ -35,38 +35,38 @@ void draw_server(const order::Outages& outages, const TwinPlan& plan, Dice dice,
 
 }  // namespace
 
-bool Away::issues() const {
+bool OutageState::issues() const {
   return !authority && !log && std::ranges::count(witnesses, true) < 2;
 }
 
-bool Away::tells_time() const {
+bool OutageState::tells_time() const {
   return std::ranges::count(beacons, true) < 2;
 }
 
-Dice::Dice(std::uint64_t seed, std::uint64_t stream) : state_(seed) {
+Rng::Rng(std::uint64_t seed, std::uint64_t stream) : state_(seed) {
   state_ = next_word(state_) ^ stream;
   state_ = next_word(state_);
 }
 
-double Dice::draw() {
+double Rng::draw() {
   return static_cast<double>(next_word(state_) >> 11U) * 0x1p-53;
 }
 
-std::uint64_t Dice::seed() {
+std::uint64_t Rng::seed() {
   return next_word(state_);
 }
 
-Millis Dice::wait(double per_hour) {
+Millis Rng::wait(double per_hour) {
   if (per_hour <= 0) return never;
   const double spent = -std::log1p(-draw()) / per_hour;
   return std::min(never, Millis{static_cast<std::int64_t>(std::min(spent, 1e9) * 3'600'000)});
 }
 
-Millis Dice::lasting(Millis mean) {
+Millis Rng::lasting(Millis mean) {
   return mean.value <= 0 ? Millis{} : wait(1 / in_hours(mean));
 }
 
-void DiceRandom::fill(MutableBytes out) {
+void FastRandom::fill(MutableBytes out) {
   while (!out.empty()) {
     ByteArray<8> word{};
     put_big_endian(dice_.seed(), std::span(word));
@@ -76,10 +76,10 @@ void DiceRandom::fill(MutableBytes out) {
   }
 }
 
-std::vector<Away> draw_outages(const TwinPlan& plan) {
-  std::vector<Away> out(static_cast<std::size_t>(plan.span.value / plan.step.value) + 1);
+std::vector<OutageState> draw_outages(const TwinPlan& plan) {
+  std::vector<OutageState> out(static_cast<std::size_t>(plan.span.value / plan.step.value) + 1);
   std::uint64_t stream = outage_stream;
-  const auto dice = [&] { return Dice(plan.seed, ++stream); };
+  const auto dice = [&] { return Rng(plan.seed, ++stream); };
   const ServerOutages& outages = plan.outages;
   draw_server(outages.authority, plan, dice(), [&](std::size_t i) { out[i].authority = true; });
   draw_server(outages.log, plan, dice(), [&](std::size_t i) { out[i].log = true; });

@@ -22,7 +22,7 @@ inline constexpr std::size_t beacon_count = 4;
 }
 
 /// Who is away during one step.
-struct Away {
+struct OutageState {
   bool authority = false;
   bool log = false;
   std::array<bool, witness_count> witnesses{};
@@ -35,10 +35,10 @@ struct Away {
 };
 
 /// Numbers from 0 to below 1 from a seed, the same everywhere.
-class Dice {
+class Rng {
  public:
   /// Streams of one seed with different names don't repeat each other.
-  Dice(std::uint64_t seed, std::uint64_t stream);
+  Rng(std::uint64_t seed, std::uint64_t stream);
 
   [[nodiscard]] double draw();
   /// A seed for something else.
@@ -55,17 +55,17 @@ class Dice {
 
 /// Nonces, salts and keys of a simulated fleet, which protect nothing: a tenth of the time went
 /// into better ones.
-class DiceRandom final : public Random {
+class FastRandom final : public Random {
  public:
-  explicit DiceRandom(std::uint64_t seed) : dice_(seed, 0) {}
+  explicit FastRandom(std::uint64_t seed) : dice_(seed, 0) {}
 
   void fill(MutableBytes out) override;
 
  private:
-  Dice dice_;
+  Rng dice_;
 };
 
 /// One entry for each step of the span.
-[[nodiscard]] std::vector<Away> draw_outages(const TwinPlan& plan);
+[[nodiscard]] std::vector<OutageState> draw_outages(const TwinPlan& plan);
 
 }  // namespace daymark::twin

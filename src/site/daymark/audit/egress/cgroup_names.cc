@@ -39,7 +39,7 @@ std::string find_group_root(const std::string& mounts) {
   return {};
 }
 
-void GroupNames::search() {
+void CgroupNames::search() {
   may_search_ = false;
   if (names_.size() >= groups_max) names_.clear();
   names_.insert_or_assign(inode_of(root_), "/");
@@ -50,11 +50,11 @@ void GroupNames::search() {
     if (!at->is_directory(gone) || names_.size() >= groups_max) continue;
     const std::string path = at->path().string();
     names_.insert_or_assign(inode_of(path),
-                            shown_name(path.substr(root_.size()), outflow::unit_size_max));
+                            shown_name(path.substr(root_.size()), egress::unit_size_max));
   }
 }
 
-std::string GroupNames::name_of(std::uint64_t id) {
+std::string CgroupNames::name_of(std::uint64_t id) {
   auto found = names_.find(id);
   if (found == names_.end() && may_search_) {
     search();

@@ -11,10 +11,10 @@ namespace daymark::egress {
 /// /proc/self/mounts.
 [[nodiscard]] std::string find_group_root(const std::string& mounts = "/proc/self/mounts");
 
-class GroupNames {
+class CgroupNames {
  public:
   /// `root` as find_group_root gives it.
-  explicit GroupNames(std::string root) : root_(std::move(root)) {}
+  explicit CgroupNames(std::string root) : root_(std::move(root)) {}
 
   /// Lets the next unknown id have all groups looked at: once for each call.
   void allow_search() { may_search_ = true; }

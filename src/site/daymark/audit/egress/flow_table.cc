@@ -4,7 +4,7 @@
 
 namespace daymark::egress {
 
-void FlowTable::add(const outflow::Flow& flow) {
+void FlowTable::add(const Flow& flow) {
   const auto [at, fresh] = entries_.try_emplace(flow.key, Entry{{}, flow.first, flow.last});
   Entry& entry = at->second;
   entry.sum += flow.sum;
@@ -14,7 +14,7 @@ void FlowTable::add(const outflow::Flow& flow) {
 }
 
 void FlowTable::drop_smaller_half() {
-  std::vector<std::map<outflow::FlowKey, Entry>::iterator> all;
+  std::vector<std::map<FlowKey, Entry>::iterator> all;
   for (auto at = entries_.begin(); at != entries_.end(); ++at)
     all.push_back(at);
   const auto middle = all.begin() + static_cast<std::ptrdiff_t>(all.size() / 2);
@@ -25,17 +25,17 @@ void FlowTable::drop_smaller_half() {
   }
 }
 
-std::vector<outflow::Flow> FlowTable::flows() const {
-  std::vector<outflow::Flow> out;
+std::vector<Flow> FlowTable::flows() const {
+  std::vector<Flow> out;
   out.reserve(entries_.size());
   for (const auto& [key, entry] : entries_)
     out.push_back({key, entry.sum, entry.first, entry.last});
   std::ranges::stable_sort(out, std::ranges::greater(),
-                           [](const outflow::Flow& flow) { return flow.sum.bytes; });
+                           [](const Flow& flow) { return flow.sum.bytes; });
   return out;
 }
 
-outflow::Sum FlowTable::take_small() {
+Sum FlowTable::take_small() {
   return std::exchange(small_, {});
 }
 

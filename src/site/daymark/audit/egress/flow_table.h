@@ -13,19 +13,19 @@ namespace daymark::egress {
 class FlowTable {
  public:
   /// Holds `most` flows, at least two: some 300 bytes each.
-  explicit FlowTable(std::size_t most = outflow::flows_max) : most_(most) {}
+  explicit FlowTable(std::size_t most = egress::flows_max) : most_(most) {}
 
-  void add(const outflow::Flow& flow);
+  void add(const Flow& flow);
 
   /// All flows, the largest first.
-  [[nodiscard]] std::vector<outflow::Flow> flows() const;
+  [[nodiscard]] std::vector<Flow> flows() const;
 
   /// What was dropped since the last call.
-  [[nodiscard]] outflow::Sum take_small();
+  [[nodiscard]] Sum take_small();
 
  private:
   struct Entry {
-    outflow::Sum sum;
+    Sum sum;
     UnixMillis first;
     UnixMillis last;
   };
@@ -33,8 +33,8 @@ class FlowTable {
   void drop_smaller_half();
 
   std::size_t most_;
-  std::map<outflow::FlowKey, Entry> entries_;
-  outflow::Sum small_;
+  std::map<FlowKey, Entry> entries_;
+  Sum small_;
 };
 
 }  // namespace daymark::egress

@@ -6,7 +6,7 @@
 namespace daymark::egress {
 namespace {
 
-outflow::Flow flow(std::uint16_t port, std::uint64_t bytes, std::int64_t time = 0) {
+Flow flow(std::uint16_t port, std::uint64_t bytes, std::int64_t time = 0) {
   return {{"p", "", "/", {{192, 0, 2, 1}, false}, port, 6, false},
           {bytes, 1},
           UnixMillis{time},
@@ -21,7 +21,7 @@ TEST(FlowTable, AddsUpWhatIsOfOneKind) {
   const auto flows = table.flows();
   ASSERT_EQ(flows.size(), 2U);
   EXPECT_EQ(flows[0].key.port, 2);
-  EXPECT_EQ(flows[1].sum, (outflow::Sum{20, 2}));
+  EXPECT_EQ(flows[1].sum, (Sum{20, 2}));
   EXPECT_EQ(flows[1].first, UnixMillis{5});
   EXPECT_EQ(flows[1].last, UnixMillis{7});
 }
@@ -40,14 +40,14 @@ RC_GTEST_PROP(FlowTable, LosesNoByte, ()) {
   const auto sizes =
       *rc::gen::container<std::vector<std::uint16_t>>(rc::gen::arbitrary<std::uint16_t>());
   FlowTable table(8);
-  outflow::Sum expected;
+  Sum expected;
   for (const std::uint16_t size : sizes) {
     const auto port = *rc::gen::inRange<std::uint16_t>(0, 40);
     table.add(flow(port, size));
     expected += {size, 1};
   }
-  outflow::Sum found = table.take_small();
-  for (const outflow::Flow& one : table.flows())
+  Sum found = table.take_small();
+  for (const Flow& one : table.flows())
     found += one.sum;
   RC_ASSERT(found == expected);
   RC_ASSERT(table.flows().size() <= 8U);

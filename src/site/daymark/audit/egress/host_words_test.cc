@@ -99,7 +99,7 @@ TEST_F(HostWordsTest, GroupsAreNamedByTheirId) {
     EXPECT_EQ(::stat((root + path).c_str(), &about), 0);
     return about.st_ino;
   };
-  GroupNames names(root);
+  CgroupNames names(root);
   EXPECT_EQ(names.name_of(id_of("/system.slice/ssh.service")), "/system.slice/ssh.service");
   EXPECT_EQ(names.name_of(id_of("")), "/");
   fs::create_directories(root + "/late.scope");

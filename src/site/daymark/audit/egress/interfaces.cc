@@ -5,8 +5,8 @@
 #include <optional>
 #include <sstream>
 
-#include "daymark/base/file.h"
 #include "daymark/audit/egress/shown_name.h"
+#include "daymark/base/file.h"
 
 namespace daymark::egress {
 
@@ -86,9 +86,9 @@ InterfaceCounters::Counts InterfaceCounters::read() const {
   return out;
 }
 
-std::vector<outflow::Interface> InterfaceCounters::take() {
+std::vector<Interface> InterfaceCounters::take() {
   Counts now = read();
-  std::vector<outflow::Interface> out;
+  std::vector<Interface> out;
   for (const auto& [name, count] : now) {
     const std::uint64_t before = last_.contains(name) ? last_.at(name) : 0;
     // One that was made anew counts from zero.

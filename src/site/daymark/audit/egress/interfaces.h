@@ -18,7 +18,7 @@ class InterfaceCounters {
 
   /// What each sent since the last call; those with hardware behind them where there are such, else
   /// all but loopback. Ports of InfiniBand are named "mlx5_0/1".
-  [[nodiscard]] std::vector<outflow::Interface> take();
+  [[nodiscard]] std::vector<Interface> take();
 
  private:
   using Counts = std::map<std::string, std::uint64_t>;

@@ -12,14 +12,14 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "daymark/os/bpf/errors.h"
-#include "daymark/os/bpf/kernel.h"
-#include "daymark/egress/errors.h"
 #include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/audit/egress/kernel_flow.h"
 #include "daymark/audit/egress/kernel_programs.h"
 #include "daymark/audit/egress/preexisting_sockets.h"
 #include "daymark/audit/egress/shown_name.h"
+#include "daymark/egress/errors.h"
+#include "daymark/os/bpf/errors.h"
+#include "daymark/os/bpf/kernel.h"
 
 namespace daymark::egress {
 
@@ -65,7 +65,7 @@ Outcome<void> make_maps(std::uint32_t flows, Counting& out) {
   return {};
 }
 
-Outcome<void> attach(const bpf::ProgramShape& shape, std::span<const bpf_insn> code, int group,
+Outcome<void> attach(const bpf::ProgramSpec& shape, std::span<const bpf_insn> code, int group,
                      Counting& out) {
   DAYMARK_TRY(const Descriptor program, bpf::load_program(shape, code));
   DAYMARK_TRY(out.links.emplace_back(), bpf::attach_program(program.get(), group, shape.hook));
@@ -75,7 +75,7 @@ Outcome<void> attach(const bpf::ProgramShape& shape, std::span<const bpf_insn> c
 /// Owners first: a packet that is counted has its process noted.
 Outcome<Counting> start_counting(int group, std::uint32_t flows) {
   struct Hook {
-    bpf::ProgramShape shape;
+    bpf::ProgramSpec shape;
     Moment moment{};
   };
 
@@ -110,14 +110,14 @@ bool is_outermost_for_processes() {
 
 class KernelSource final : public Source {
  public:
-  KernelSource(Counting counting, const KernelWatch& watch)
+  KernelSource(Counting counting, const KernelSourceOptions& watch)
       : counting_(std::move(counting)),
         watches_all_(watch.group.empty()),
         groups_(watch.root),
         keys_(watch.flows),
         sums_(watch.flows) {}
 
-  [[nodiscard]] outflow::Way way() const override { return outflow::Way::programs; }
+  [[nodiscard]] CountingMethod way() const override { return CountingMethod::programs; }
 
   [[nodiscard]] std::vector<Errc> unseen() const override {
     std::vector<Errc> out{errc::egress_unseen_root, errc::egress_unseen_bypass};
@@ -126,7 +126,7 @@ class KernelSource final : public Source {
     return out;
   }
 
-  [[nodiscard]] Outcome<Look> look() override {
+  [[nodiscard]] Outcome<Sample> look() override {
     // The old map is handed over when no program writes to it any more: nothing is lost.
     std::swap(counting_.flows.front(), counting_.flows.back());
     const int fresh = counting_.flows.front().get();
@@ -136,7 +136,7 @@ class KernelSource final : public Source {
                 bpf::take_all(full, keys_.size(), keys_.data(), sums_.data()));
     groups_.allow_search();
     older_.allow_search();
-    Look out;
+    Sample out;
     for (std::size_t i = 0; i < count; ++i)
       out.flows.push_back(flow_of(keys_[i], sums_[i]));
     out.loopback = take_total(KernelTotal::loopback);
@@ -147,19 +147,19 @@ class KernelSource final : public Source {
   }
 
  private:
-  outflow::Flow flow_of(const KernelFlowKey& key, const KernelFlowSum& sum) {
-    outflow::Flow out;
+  Flow flow_of(const KernelFlowKey& key, const KernelFlowSum& sum) {
+    Flow out;
     out.key.address = {key.address, (key.marks & kernel_flow_v6) != 0};
     out.key.port = key.port;
     out.key.protocol = key.protocol;
     out.key.served = (key.marks & kernel_flow_served) != 0;
     out.key.unit = groups_.name_of(key.group);
-    out.key.process = shown_name(name_in(key.name), outflow::process_size_max);
+    out.key.process = shown_name(name_in(key.name), egress::process_size_max);
     if (key.cookie == 0) {
       if (knows_ids_) out.key.program = program_of(sum.process, out.key.process);
     } else {
       const std::uint16_t asked_at = key.protocol == IPPROTO_TCP ? key.own_port : 0;
-      OlderHolder holder = older_.holder_of({key.cookie, asked_at, out.key.unit});
+      SocketOwner holder = older_.holder_of({key.cookie, asked_at, out.key.unit});
       out.key.process = std::move(holder.name);
       out.key.program = std::move(holder.program);
       out.key.served = holder.served;
@@ -180,12 +180,12 @@ class KernelSource final : public Source {
     return seen != programs_.end() && seen->second.process == name ? seen->second.program : "";
   }
 
-  outflow::Sum take_total(KernelTotal total) {
+  Sum take_total(KernelTotal total) {
     const auto place = static_cast<std::uint32_t>(total);
     KernelFlowSum now;
     if (!bpf::get_value(counting_.totals.get(), &place, &now)) return {};
     KernelFlowSum& before = totals_.at(place);
-    const outflow::Sum out{now.bytes - before.bytes, now.packets - before.packets};
+    const Sum out{now.bytes - before.bytes, now.packets - before.packets};
     before = now;
     return out;
   }
@@ -198,10 +198,10 @@ class KernelSource final : public Source {
   Counting counting_;
   bool watches_all_;
   bool knows_ids_ = is_outermost_for_processes();
-  GroupNames groups_;
+  CgroupNames groups_;
   Processes processes_;
   std::unordered_map<std::uint64_t, SeenProgram> programs_;  ///< by id of the process
-  OlderSockets older_{processes_};
+  PreexistingSockets older_{processes_};
   std::vector<KernelFlowKey> keys_;
   std::vector<KernelFlowSum> sums_;
   std::array<KernelFlowSum, kernel_totals> totals_;
@@ -209,7 +209,7 @@ class KernelSource final : public Source {
 
 }  // namespace
 
-Outcome<std::unique_ptr<Source>> open_kernel_source(const KernelWatch& watch) {
+Outcome<std::unique_ptr<Source>> open_kernel_source(const KernelSourceOptions& watch) {
   if (watch.root.empty()) return refuse(errc::bpf_refused, "cgroup2", "it is not mounted");
   DAYMARK_TRY(const Descriptor group, open_group(watch.group.empty() ? watch.root : watch.group));
   DAYMARK_TRY(Counting counting, start_counting(group.get(), watch.flows));

@@ -10,7 +10,7 @@
 
 namespace daymark::egress {
 
-struct KernelWatch {
+struct KernelSourceOptions {
   std::string root;   ///< where control groups are mounted; see find_group_root
   std::string group;  ///< the one to watch, below `root`; empty: all
   /// Flows between two looks; more are counted as unheld. Takes some 400 bytes of the kernel's
@@ -19,6 +19,6 @@ struct KernelWatch {
 };
 
 /// Errors: errc::egress_group, errc::bpf_refused.
-[[nodiscard]] Outcome<std::unique_ptr<Source>> open_kernel_source(const KernelWatch& watch);
+[[nodiscard]] Outcome<std::unique_ptr<Source>> open_kernel_source(const KernelSourceOptions& watch);
 
 }  // namespace daymark::egress

@@ -6,9 +6,9 @@
 
 #include <netinet/in.h>
 
-#include "daymark/egress/errors.h"
 #include "daymark/audit/egress/processes.h"
 #include "daymark/audit/egress/sockets.h"
+#include "daymark/egress/errors.h"
 
 namespace daymark::egress {
 
@@ -23,7 +23,7 @@ bool is_loopback(const Socket& socket) {
 
 class TableSource final : public Source {
  public:
-  [[nodiscard]] outflow::Way way() const override { return outflow::Way::tables; }
+  [[nodiscard]] CountingMethod way() const override { return CountingMethod::tables; }
 
   [[nodiscard]] std::vector<Errc> unseen() const override {
     return {errc::egress_unseen_root,       errc::egress_unseen_bypass,
@@ -39,14 +39,14 @@ class TableSource final : public Source {
     return {};
   }
 
-  [[nodiscard]] Outcome<Look> look() override {
+  [[nodiscard]] Outcome<Sample> look() override {
     DAYMARK_TRY(const auto sockets, read_sockets(IPPROTO_TCP));
     name_new_ones(sockets);
     std::set<std::uint16_t> listening;
     for (const Socket& socket : sockets) {
       if (socket.is_listening) listening.insert(socket.own_port);
     }
-    Look out;
+    Sample out;
     std::unordered_map<std::uint64_t, Known> still;
     for (const Socket& socket : sockets) {
       Known& known = still[socket.cookie] = known_[socket.cookie];
@@ -58,8 +58,8 @@ class TableSource final : public Source {
 
  private:
   struct Known {
-    outflow::Sum sent;
-    ProcessWords holder;
+    Sum sent;
+    ProcessLabel holder;
     bool is_named = false;
   };
 
@@ -78,17 +78,16 @@ class TableSource final : public Source {
     }
   }
 
-  static void add(const Socket& socket, Known& known, bool served, Look& out) {
-    const outflow::Sum fresh{
-        socket.sent.bytes - std::min(known.sent.bytes, socket.sent.bytes),
-        socket.sent.packets - std::min(known.sent.packets, socket.sent.packets)};
+  static void add(const Socket& socket, Known& known, bool served, Sample& out) {
+    const Sum fresh{socket.sent.bytes - std::min(known.sent.bytes, socket.sent.bytes),
+                    socket.sent.packets - std::min(known.sent.packets, socket.sent.packets)};
     known.sent = socket.sent;
     if (fresh.packets == 0 && fresh.bytes == 0) return;
     if (is_loopback(socket)) {
       out.loopback += fresh;
       return;
     }
-    outflow::Flow flow;
+    Flow flow;
     flow.key = {known.holder.name,
                 known.holder.program,
                 known.holder.unit,

@@ -14,11 +14,11 @@ constexpr std::size_t sockets_max = 65'536;
 
 }  // namespace
 
-void OlderSockets::allow_search() {
+void PreexistingSockets::allow_search() {
   if (looks_ > 0) --looks_;
 }
 
-void OlderSockets::search() {
+void PreexistingSockets::search() {
   looks_ = looks_between_searches;
   if (holders_.size() >= sockets_max) holders_.clear();
   listeners_.clear();
@@ -35,26 +35,26 @@ void OlderSockets::search() {
   }
 }
 
-const ProcessWords* OlderSockets::known(const OlderSocket& socket) const {
+const ProcessLabel* PreexistingSockets::known(const PreexistingSocket& socket) const {
   const auto found = holders_.find(socket.cookie);
   return found == holders_.end() ? nullptr : &found->second;
 }
 
-const ProcessWords* OlderSockets::listener(const OlderSocket& socket) const {
+const ProcessLabel* PreexistingSockets::listener(const PreexistingSocket& socket) const {
   const auto found = listeners_.find(socket.own_port);
   // The same port may be another process's in another network namespace.
   const bool fits = found != listeners_.end() && found->second.unit == socket.unit;
   return fits ? &found->second : nullptr;
 }
 
-OlderHolder OlderSockets::holder_of(const OlderSocket& socket) {
+SocketOwner PreexistingSockets::holder_of(const PreexistingSocket& socket) {
   const bool is_new = known(socket) == nullptr && listener(socket) == nullptr;
   if (is_new && looks_ == 0) {
     search();
     holders_.try_emplace(socket.cookie);  // one that is gone does not come back
   }
-  const ProcessWords* const server = listener(socket);
-  const ProcessWords* const words = server != nullptr ? server : known(socket);
+  const ProcessLabel* const server = listener(socket);
+  const ProcessLabel* const words = server != nullptr ? server : known(socket);
   if (words == nullptr) return {};
   return {words->name, words->program, server != nullptr};
 }

@@ -10,39 +10,39 @@
 namespace daymark::egress {
 
 /// What the kernel tells of such a socket.
-struct OlderSocket {
+struct PreexistingSocket {
   std::uint64_t cookie = 0;
   std::uint16_t own_port = 0;
   std::string unit;  ///< where it was made
 };
 
-struct OlderHolder {
+struct SocketOwner {
   std::string name;
   std::string program;
   bool served = false;  ///< this side was asked for the connection
 };
 
 /// Sees the recorder's own network namespace. Not thread-safe.
-class OlderSockets {
+class PreexistingSockets {
  public:
   /// `processes` outlives it.
-  explicit OlderSockets(const Processes& processes) : processes_(processes) {}
+  explicit PreexistingSockets(const Processes& processes) : processes_(processes) {}
 
   /// Lets the next unknown socket have all looked at again, if some looks have passed since.
   void allow_search();
 
   /// Name and program are empty for one that nobody holds, or that is gone.
-  [[nodiscard]] OlderHolder holder_of(const OlderSocket& socket);
+  [[nodiscard]] SocketOwner holder_of(const PreexistingSocket& socket);
 
  private:
   void search();
-  [[nodiscard]] const ProcessWords* known(const OlderSocket& socket) const;
+  [[nodiscard]] const ProcessLabel* known(const PreexistingSocket& socket) const;
   /// The one that listens at the socket's own port, in the same unit.
-  [[nodiscard]] const ProcessWords* listener(const OlderSocket& socket) const;
+  [[nodiscard]] const ProcessLabel* listener(const PreexistingSocket& socket) const;
 
   const Processes& processes_;
-  std::unordered_map<std::uint64_t, ProcessWords> holders_;    ///< by cookie
-  std::unordered_map<std::uint16_t, ProcessWords> listeners_;  ///< by port of TCP
+  std::unordered_map<std::uint64_t, ProcessLabel> holders_;    ///< by cookie
+  std::unordered_map<std::uint16_t, ProcessLabel> listeners_;  ///< by port of TCP
   unsigned looks_ = 0;                                         ///< before the next search
 };
 

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <sstream>
 
-#include "daymark/base/file.h"
 #include "daymark/audit/egress/shown_name.h"
+#include "daymark/base/file.h"
 #include "daymark/egress/record.h"
 
 namespace daymark::egress {
@@ -64,32 +64,32 @@ void for_names_in(const std::string& folder, Each each) {
 std::optional<std::string> Processes::program_of(std::uint64_t process,
                                                  const std::string& name) const {
   const std::string folder = folder_ + "/" + std::to_string(process);
-  const std::string now = shown_name(first_line(folder + "/comm"), outflow::process_size_max);
+  const std::string now = shown_name(first_line(folder + "/comm"), egress::process_size_max);
   if (process == 0 || now != name) return std::nullopt;
   std::error_code problem;
   const fs::path file = fs::read_symlink(folder + "/exe", problem);
   if (problem) return std::nullopt;
-  std::string program = shown_name(file.filename().string(), outflow::program_size_max);
+  std::string program = shown_name(file.filename().string(), egress::program_size_max);
   if (program.starts_with(name)) program.clear();
   return program;
 }
 
-ProcessWords Processes::words_of(const std::string& process) const {
+ProcessLabel Processes::words_of(const std::string& process) const {
   const std::string folder = folder_ + "/" + process;
-  ProcessWords out;
-  out.name = shown_name(first_line(folder + "/comm"), outflow::process_size_max);
+  ProcessLabel out;
+  out.name = shown_name(first_line(folder + "/comm"), egress::process_size_max);
   out.program = program_of(std::stoull(process), out.name).value_or("");
   const auto groups = read_text(folder + "/cgroup", proc_text_max);
-  if (groups) out.unit = shown_name(unit_in(*groups), outflow::unit_size_max);
+  if (groups) out.unit = shown_name(unit_in(*groups), egress::unit_size_max);
   return out;
 }
 
-std::unordered_map<std::uint64_t, ProcessWords> Processes::socket_holders() const {
-  std::unordered_map<std::uint64_t, ProcessWords> out;
+std::unordered_map<std::uint64_t, ProcessLabel> Processes::socket_holders() const {
+  std::unordered_map<std::uint64_t, ProcessLabel> out;
   for_names_in(folder_, [&](const fs::path& entry) {
     const std::string process = entry.filename().string();
     if (!is_number(process) || process.size() > 18) return;
-    std::optional<ProcessWords> words;
+    std::optional<ProcessLabel> words;
     for_names_in(entry.string() + "/fd", [&](const fs::path& file) {
       std::error_code problem;
       const auto inode = socket_inode(fs::read_symlink(file, problem).string());

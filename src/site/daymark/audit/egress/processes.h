@@ -10,7 +10,7 @@
 namespace daymark::egress {
 
 /// As a record names it (outflow::FlowKey).
-struct ProcessWords {
+struct ProcessLabel {
   std::string name;
   std::string program;
   std::string unit;
@@ -28,10 +28,10 @@ class Processes {
 
   /// Who holds each socket, by its inode: one look at all processes. Without root those of other
   /// users are missing.
-  [[nodiscard]] std::unordered_map<std::uint64_t, ProcessWords> socket_holders() const;
+  [[nodiscard]] std::unordered_map<std::uint64_t, ProcessLabel> socket_holders() const;
 
  private:
-  [[nodiscard]] ProcessWords words_of(const std::string& process) const;
+  [[nodiscard]] ProcessLabel words_of(const std::string& process) const;
 
   std::string folder_;
 };

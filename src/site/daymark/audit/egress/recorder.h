@@ -13,18 +13,18 @@ inline constexpr Millis silence_max = seconds(10);
 class Recorder {
  public:
   /// Goes on with what `before` holds; a new record has host, group and span alone.
-  explicit Recorder(outflow::Record before);
+  explicit Recorder(Record before);
 
   /// From now on `source` is looked at.
   void begin(const Source& source, UnixMillis now);
 
-  void take(const Look& look, const std::vector<outflow::Interface>& interfaces, UnixMillis now);
+  void take(const Sample& look, const std::vector<Interface>& interfaces, UnixMillis now);
 
   /// `reason` as in outflow::Period::ending. Until then the record says errc::egress_untold.
   void end(Errc reason);
 
   /// As it stands: what a reader finds if the recorder dies now.
-  [[nodiscard]] outflow::Record record() const;
+  [[nodiscard]] Record record() const;
 
   /// When the time that was asked for is over.
   [[nodiscard]] UnixMillis planned_end() const;
@@ -32,9 +32,9 @@ class Recorder {
  private:
   void open_period(UnixMillis now);
 
-  outflow::Record record_;
+  Record record_;
   FlowTable table_;
-  outflow::Way way_ = outflow::Way::programs;
+  CountingMethod way_ = CountingMethod::programs;
 };
 
 }  // namespace daymark::egress

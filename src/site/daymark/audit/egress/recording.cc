@@ -1,7 +1,7 @@
 #include "daymark/audit/egress/recording.h"
 
-#include "daymark/egress/errors.h"
 #include "daymark/audit/egress/interfaces.h"
+#include "daymark/egress/errors.h"
 
 namespace daymark::egress {
 
@@ -31,7 +31,7 @@ class Run {
 
  private:
   Outcome<void> look() {
-    DAYMARK_TRY(const Look found, source_->look());
+    DAYMARK_TRY(const Sample found, source_->look());
     recorder_.take(found, interfaces_.take(), clock_.now());
     if (!found.is_removed) return {};
     recorder_.end(errc::egress_removed);

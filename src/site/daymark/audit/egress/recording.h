@@ -5,8 +5,8 @@
 #include <functional>
 #include <memory>
 
-#include "daymark/base/time.h"
 #include "daymark/audit/egress/recorder.h"
+#include "daymark/base/time.h"
 
 namespace daymark::egress {
 
@@ -15,7 +15,7 @@ struct Recording {
   /// What is lost at most if the recorder dies.
   Millis save_every = minutes(1);
   std::function<Outcome<std::unique_ptr<Source>>()> open;
-  std::function<Outcome<void>(const outflow::Record&)> save;
+  std::function<Outcome<void>(const Record&)> save;
   /// Waits for so long; true where it was told to stop.
   std::function<bool(Millis)> sleep;
 };

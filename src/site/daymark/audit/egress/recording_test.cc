@@ -23,23 +23,23 @@ class SteppedClock final : public Clock {
 /// Sends 100 bytes between two looks.
 class SteadySource final : public Source {
  public:
-  SteadySource(outflow::Way way, int* looks) : way_(way), looks_(looks) {}
+  SteadySource(CountingMethod way, int* looks) : way_(way), looks_(looks) {}
 
-  [[nodiscard]] outflow::Way way() const override { return way_; }
+  [[nodiscard]] CountingMethod way() const override { return way_; }
 
   [[nodiscard]] std::vector<Errc> unseen() const override { return {errc::egress_unseen_root}; }
 
-  [[nodiscard]] Outcome<Look> look() override {
+  [[nodiscard]] Outcome<Sample> look() override {
     ++*looks_;
     if (*looks_ == 30) return refuse(errc::egress_tables, "test");
-    Look out;
+    Sample out;
     out.flows.push_back({{"p", "", "/", {{192, 0, 2, 1}, false}, 443, 6, false}, {100, 1}, {}, {}});
     out.is_removed = *looks_ == 20;
     return out;
   }
 
  private:
-  outflow::Way way_;
+  CountingMethod way_;
   int* looks_;
 };
 
@@ -50,7 +50,7 @@ class RecordingTest : public ::testing::Test {
       ++opened;
       return std::make_unique<SteadySource>(way, &looks);
     };
-    how.save = [this](const outflow::Record& record) -> Outcome<void> {
+    how.save = [this](const Record& record) -> Outcome<void> {
       saved.push_back(record);
       return {};
     };
@@ -60,24 +60,24 @@ class RecordingTest : public ::testing::Test {
     };
   }
 
-  static outflow::Record plan(Millis span) {
-    outflow::Record out;
+  static Record plan(Millis span) {
+    Record out;
     out.asked = span;
     return out;
   }
 
-  Outcome<void> run(outflow::Record before) {
+  Outcome<void> run(Record before) {
     Recorder recorder(std::move(before));
     return run_recording(how, recorder, clock);
   }
 
   SteppedClock clock;
   Recording how;
-  outflow::Way way = outflow::Way::programs;
+  CountingMethod way = CountingMethod::programs;
   UnixMillis stop_at;
   int looks = 0;
   int opened = 0;
-  std::vector<outflow::Record> saved;
+  std::vector<Record> saved;
 };
 
 TEST_F(RecordingTest, EndsWhenItsTimeIsOver) {
@@ -88,13 +88,13 @@ TEST_F(RecordingTest, EndsWhenItsTimeIsOver) {
   EXPECT_EQ(saved[1].periods.back().ending, errc::egress_untold);
   EXPECT_EQ(saved[1].flows[0].sum.bytes, 400U);
   EXPECT_EQ(saved.back().flows[0].sum.bytes, 1000U);
-  EXPECT_TRUE(outflow::gaps_of(saved.back()).empty());
+  EXPECT_TRUE(egress::gaps_of(saved.back()).empty());
 }
 
 TEST_F(RecordingTest, AStopShows) {
   stop_at = start + seconds(3);
   ASSERT_TRUE(run(plan(hours(24))));
-  const auto gaps = outflow::gaps_of(saved.back());
+  const auto gaps = egress::gaps_of(saved.back());
   ASSERT_EQ(gaps.size(), 1U);
   EXPECT_EQ(gaps[0].from, stop_at);
   EXPECT_EQ(gaps[0].reason, errc::egress_stopped);
@@ -104,13 +104,13 @@ TEST_F(RecordingTest, GoesOnAfterACrashWithAGap) {
   stop_at = start + seconds(5);
   how.save_every = seconds(2);
   ASSERT_TRUE(run(plan(seconds(18))));
-  const outflow::Record crashed = saved[2];  // of the fourth second
+  const Record crashed = saved[2];  // of the fourth second
   clock.time = start + seconds(10);
   ASSERT_TRUE(run(crashed));
-  const outflow::Record& last = saved.back();
+  const Record& last = saved.back();
   EXPECT_EQ(last.flows[0].sum.bytes, 400U + 800U);
   ASSERT_EQ(last.periods.size(), 2U);
-  const auto gaps = outflow::gaps_of(last);
+  const auto gaps = egress::gaps_of(last);
   ASSERT_EQ(gaps.size(), 1U);
   EXPECT_EQ(gaps[0].from, start + seconds(4));
   EXPECT_EQ(gaps[0].until, start + seconds(10));
@@ -121,7 +121,7 @@ TEST_F(RecordingTest, CountingThatWasTakenAwayIsPutBack) {
   ASSERT_TRUE(run(plan(seconds(25))));
   EXPECT_EQ(opened, 2);
   ASSERT_EQ(saved.back().periods.size(), 2U);
-  const auto gaps = outflow::gaps_of(saved.back());
+  const auto gaps = egress::gaps_of(saved.back());
   ASSERT_EQ(gaps.size(), 1U);
   EXPECT_EQ(gaps[0].from, start + seconds(19));
   EXPECT_EQ(gaps[0].reason, errc::egress_removed);
@@ -138,13 +138,13 @@ TEST_F(RecordingTest, WhatWasSeenIsKeptWhereTheSourceFails) {
 TEST_F(RecordingTest, PollingMissesWhatHappenedWhileItSlept) {
   how.look_every = seconds(11);
   ASSERT_TRUE(run(plan(seconds(30))));
-  EXPECT_TRUE(outflow::gaps_of(saved.back()).empty());  // the kernel counted on
+  EXPECT_TRUE(egress::gaps_of(saved.back()).empty());  // the kernel counted on
   looks = 0;
-  way = outflow::Way::tables;
+  way = CountingMethod::tables;
   clock.time = start;
   ASSERT_TRUE(run(plan(seconds(30))));
-  ASSERT_EQ(outflow::gaps_of(saved.back()).size(), 3U);
-  EXPECT_EQ(outflow::gaps_of(saved.back())[0].reason, errc::egress_asleep);
+  ASSERT_EQ(egress::gaps_of(saved.back()).size(), 3U);
+  EXPECT_EQ(egress::gaps_of(saved.back())[0].reason, errc::egress_asleep);
 }
 
 TEST_F(RecordingTest, AClockThatGoesBackMakesNoOverlap) {
@@ -154,7 +154,7 @@ TEST_F(RecordingTest, AClockThatGoesBackMakesNoOverlap) {
   recorder.take({}, {}, start + minutes(10));
   recorder.begin(source, start + minutes(5));
   recorder.take({}, {{"eth0", 5}}, start + minutes(6));
-  const outflow::Record record = recorder.record();
+  const Record record = recorder.record();
   EXPECT_EQ(record.periods[1].from, start + minutes(10));
   EXPECT_EQ(record.periods[1].until, start + minutes(10));
   EXPECT_EQ(record.unseen.size(), 1U);

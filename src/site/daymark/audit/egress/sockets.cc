@@ -47,10 +47,10 @@ ByteView after(ByteView bytes, std::size_t size) {
 }
 
 template <std::size_t N>
-outflow::Address address_of_socket(std::uint8_t family, const __be32 (&words)[N]) {
+Address address_of_socket(std::uint8_t family, const __be32 (&words)[N]) {
   static_assert(sizeof words == 16);
   constexpr ByteArray<12> mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF};
-  outflow::Address out;
+  Address out;
   std::memcpy(out.bytes.data(), words, sizeof words);
   out.is_v6 = family == AF_INET6;
   if (out.is_v6 && equal(ByteView(out.bytes).first(mapped.size()), mapped)) {
@@ -68,7 +68,7 @@ std::uint16_t host_order(std::uint16_t port) {
 }
 
 /// Older kernels give a shorter tcp_info.
-outflow::Sum sent_in(ByteView attributes) {
+Sum sent_in(ByteView attributes) {
   while (const auto head = structure_at<nlattr>(attributes)) {
     if (head->nla_len < sizeof(nlattr) || head->nla_len > attributes.size()) break;
     const ByteView content = attributes.subspan(sizeof(nlattr), head->nla_len - sizeof(nlattr));

@@ -12,11 +12,11 @@ struct Socket {
   std::uint64_t cookie = 0;  ///< names it for its life
   std::uint64_t inode = 0;   ///< by which processes hold it; 0 once none does
   bool is_listening = false;
-  outflow::Address own;
-  outflow::Address peer;
+  Address own;
+  Address peer;
   std::uint16_t own_port = 0;
   std::uint16_t peer_port = 0;
-  outflow::Sum sent;  ///< of TCP: bytes that the peer acknowledged, and segments
+  Sum sent;  ///< of TCP: bytes that the peer acknowledged, and segments
 };
 
 /// Those of one protocol (IPPROTO_TCP, IPPROTO_UDP), of IPv4 and IPv6. An IPv4 address that an IPv6

@@ -8,10 +8,10 @@
 namespace daymark::egress {
 
 /// What is new since the look before.
-struct Look {
-  std::vector<outflow::Flow> flows;  ///< without times
-  outflow::Sum loopback;
-  outflow::Sum unheld;
+struct Sample {
+  std::vector<Flow> flows;  ///< without times
+  Sum loopback;
+  Sum unheld;
   /// Somebody took the counting away since: what came after is missing.
   bool is_removed = false;
 };
@@ -25,13 +25,13 @@ class Source {
   Source(Source&&) = delete;
   Source& operator=(Source&&) = delete;
 
-  [[nodiscard]] virtual outflow::Way way() const = 0;
+  [[nodiscard]] virtual CountingMethod way() const = 0;
 
   /// What it can't see, ascending: errc::egress_unseen_root and those behind it.
   [[nodiscard]] virtual std::vector<Errc> unseen() const = 0;
 
   /// Errors: errc::bpf_refused, errc::egress_tables.
-  [[nodiscard]] virtual Outcome<Look> look() = 0;
+  [[nodiscard]] virtual Outcome<Sample> look() = 0;
 
  protected:
   Source() = default;

@@ -7,11 +7,11 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/audit/inspection/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/device/errors.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/audit/inspection/errors.h"
 #include "daymark/report/story.h"
 
 namespace daymark::inspection {
@@ -114,7 +114,7 @@ bool is_within(const stocktake::Challenge& challenge, UnixMillis time) {
   return challenge.from <= time && time <= challenge.until;
 }
 
-std::string text_of_timing(const stocktake::Challenge& challenge, const Timing& timing,
+std::string text_of_timing(const stocktake::Challenge& challenge, const BeaconTiming& timing,
                            Language language) {
   if (!timing.outcome) {
     return fmt::format("  {}: {}\n", timing.beacon, describe(timing.outcome.error(), language));
@@ -150,7 +150,7 @@ Json json_of_accelerator(const HostAnswer& answer, const Accelerator& one, Langu
           {"advice", advice_on(answer, one, language)}};
 }
 
-Json json_of_timing(const Timing& timing, Language language) {
+Json json_of_timing(const BeaconTiming& timing, Language language) {
   Json out{{"name", timing.beacon},
            {"time", nullptr},
            {"round_trip_ms", nullptr},
@@ -175,7 +175,7 @@ Json json_of_tpm(const Outcome<stocktake::TpmStatement>& tpm, Language language)
 }  // namespace
 
 std::string to_text(const AnswerReport& report, Language language) {
-  const Question& question = report.question;
+  const AnswerRequest& question = report.question;
   const HostAnswer& answer = report.answer;
   const std::string& title = question.challenge.title;
   std::string out = worded(
@@ -187,13 +187,13 @@ std::string to_text(const AnswerReport& report, Language language) {
           ? ""
           : worded(language, {" in {}", "（机房 {}）", "（機房 {}）"}, question.hall),
       title.empty() ? "" : worded(language, {" to “{}”", "对“{}”", "對「{}」"}, title));
-  const std::vector<stocktake::Hall>& halls = question.challenge.halls;
+  const std::vector<stocktake::Site>& halls = question.challenge.halls;
   if (question.hall.empty() && !halls.empty()) {
     out += worded(language,
                   {"The answer does not name this host's site. Give it with --site ({}).\n",
                    "应答未注明本机所在的机房。请用 --site 指定（{}）。\n",
                    "應答未註明本機所在的機房。請用 --site 指定（{}）。\n"},
-                  fmt::join(halls | std::views::transform(&stocktake::Hall::name), ", "));
+                  fmt::join(halls | std::views::transform(&stocktake::Site::name), ", "));
   }
   if (!question.chassis.empty()) {
     out += worded(language, {"Chassis serial: {}\n", "机箱序列号：{}\n", "機箱序號：{}\n"},
@@ -206,13 +206,13 @@ std::string to_text(const AnswerReport& report, Language language) {
   for (const Failure& one : answer.survey.left_out)
     out += fmt::format("  {}\n", describe(one, language));
   if (!answer.timings.empty()) out += worded(language, {"\nBeacons\n", "\n信标\n", "\n信標\n"});
-  for (const Timing& one : answer.timings)
+  for (const BeaconTiming& one : answer.timings)
     out += text_of_timing(question.challenge, one, language);
   return out;
 }
 
 std::string to_json(const AnswerReport& report, Language language) {
-  const Question& question = report.question;
+  const AnswerRequest& question = report.question;
   const HostAnswer& answer = report.answer;
   Json out{{"file", report.file},
            {"title", question.challenge.title},
@@ -228,7 +228,7 @@ std::string to_json(const AnswerReport& report, Language language) {
     out["accelerators"].push_back(json_of_accelerator(answer, one, language));
   for (const Failure& one : answer.survey.left_out)
     out["left_out"].push_back(json_of_failure(one, language));
-  for (const Timing& one : answer.timings)
+  for (const BeaconTiming& one : answer.timings)
     out["beacons"].push_back(json_of_timing(one, language));
   return out.dump(2, ' ', false, Json::error_handler_t::replace);
 }

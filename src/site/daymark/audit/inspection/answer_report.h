@@ -4,14 +4,14 @@
 
 #include <string>
 
-#include "daymark/base/error_table.h"
 #include "daymark/audit/inspection/host_answer.h"
+#include "daymark/base/error_table.h"
 
 namespace daymark::inspection {
 
 /// Refers to all but the file's name.
 struct AnswerReport {
-  const Question& question;
+  const AnswerRequest& question;
   const HostAnswer& answer;
   std::string file;  ///< where the answer was written
 };

@@ -12,7 +12,7 @@ namespace {
 
 using testing::identity_of;
 
-const Question question{testing::challenge(), {5}, "node7", "Hall A"};
+const AnswerRequest question{testing::challenge(), {5}, "node7", "Hall A"};
 
 /// One accelerator that signed, two that did not, and one that is lost.
 HostAnswer answer_with(Outcome<stocktake::TpmStatement> tpm) {
@@ -67,7 +67,7 @@ TEST(AnswerReport, SaysHowToGetMore) {
 }
 
 TEST(AnswerReport, AsksForTheHallWhereNoneWasNamed) {
-  Question other = question;
+  AnswerRequest other = question;
   EXPECT_FALSE(to_text({other, answer_without_tpm, ""}, Language::english).contains("--hall"));
   other.hall.clear();
   EXPECT_TRUE(to_text({other, answer_without_tpm, ""}, Language::english)

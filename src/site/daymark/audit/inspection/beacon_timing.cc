@@ -3,9 +3,9 @@
 #include <chrono>
 #include <thread>
 
+#include "daymark/audit/inspection/nonce_first.h"
 #include "daymark/base/errors.h"
 #include "daymark/beacon/errors.h"
-#include "daymark/audit/inspection/nonce_first.h"
 #include "daymark/locate/options.h"
 
 namespace daymark::inspection {
@@ -91,10 +91,10 @@ void sleep_for(Millis span) {
   std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
 }
 
-std::vector<Timing> time_statement(const SignedStatement& statement,
-                                   const std::vector<stocktake::ListeningBeacon>& beacons,
-                                   Random& random, const TimingPatience& patience) {
-  std::vector<Timing> out;
+std::vector<BeaconTiming> time_statement(const SignedStatement& statement,
+                                         const std::vector<stocktake::ListeningBeacon>& beacons,
+                                         Random& random, const TimingOptions& patience) {
+  std::vector<BeaconTiming> out;
   for (const stocktake::ListeningBeacon& beacon : beacons) {
     auto outcome = time_once(statement, beacon, random, patience.session);
     for (unsigned i = 1; i < patience.attempts && has_no_room(outcome); ++i) {

@@ -10,8 +10,8 @@
 
 #include "daymark/agent/ranging_client.h"
 #include "daymark/base/random.h"
-#include "daymark/ranging/receipt.h"
 #include "daymark/inventory/stocktake/challenge.h"
+#include "daymark/ranging/receipt.h"
 
 namespace daymark::inspection {
 
@@ -21,7 +21,7 @@ struct TimedStatement {
   ranging::Receipt said;
 };
 
-struct Timing {
+struct BeaconTiming {
   std::string beacon;  ///< its name
   crypto::PublicKey key;
   Outcome<TimedStatement> outcome;  ///< or why the beacon did not time this host
@@ -32,7 +32,7 @@ using Pause = std::function<void(Millis)>;
 
 void sleep_for(Millis span);
 
-struct TimingPatience {
+struct TimingOptions {
   /// A beacon takes a nonce once, so a session can't be run again for a better round trip: it looks
   /// without sleeping from the start.
   agent::RangingPatience session{seconds(1), 4, seconds(15), true};
@@ -48,9 +48,9 @@ struct SignedStatement {
 };
 
 /// One beacon after the other, so that no session lengthens another's round trips.
-[[nodiscard]] std::vector<Timing> time_statement(
+[[nodiscard]] std::vector<BeaconTiming> time_statement(
     const SignedStatement& statement, const std::vector<stocktake::ListeningBeacon>& beacons,
-    Random& random, const TimingPatience& patience = {});
+    Random& random, const TimingOptions& patience = {});
 
 /// Farther from the beacon no answer can have come in this time, by the speed of light in vacuum.
 [[nodiscard]] double km_most(RoundTripNanos round_trip);

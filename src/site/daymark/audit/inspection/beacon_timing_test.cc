@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/audit/inspection/nonce_first.h"
 #include "daymark/base/errors.h"
 #include "daymark/beacon/errors.h"
 #include "daymark/beacon/udp_chip_testing.h"
-#include "daymark/audit/inspection/nonce_first.h"
 #include "daymark/net/errors.h"
 
 namespace daymark::inspection {
@@ -46,7 +46,7 @@ TEST(NonceFirst, GivesTheNonceOnce) {
   EXPECT_NE(other.draw<32>(), signed_statement.digest) << "a nonce that was not first is none";
 }
 
-TEST(Timing, ReceiptsNameTheStatementAndItsKey) {
+TEST(BeaconTiming, ReceiptsNameTheStatementAndItsKey) {
   const RunningBeacon beacon;
   crypto::SystemRandom random;
   const auto timings = time_statement(signed_statement, {listening(beacon)}, random);
@@ -61,7 +61,7 @@ TEST(Timing, ReceiptsNameTheStatementAndItsKey) {
   EXPECT_GT(receipt->least_round_trip.value, 0);
 }
 
-TEST(Timing, NamesEachBeaconThatDidNotMeasure) {
+TEST(BeaconTiming, NamesEachBeaconThatDidNotMeasure) {
   const RunningBeacon beacon;
   stocktake::ListeningBeacon stranger = listening(beacon);
   stranger.key.bytes[0] ^= 1;
@@ -74,7 +74,7 @@ TEST(Timing, NamesEachBeaconThatDidNotMeasure) {
   stocktake::ListeningBeacon quiet = listening(beacon);
   quiet.address = net::print_endpoint(silent->local());
   crypto::SystemRandom random;
-  TimingPatience patience;
+  TimingOptions patience;
   patience.session = {{50}, 2, seconds(2), true};
   const auto timings =
       time_statement(signed_statement, {stranger, moved, nowhere, quiet}, random, patience);
@@ -86,13 +86,13 @@ TEST(Timing, NamesEachBeaconThatDidNotMeasure) {
 }
 
 /// A whole hall answers at one moment, often from one address.
-TEST(Timing, ComesBackToABeaconWithoutRoom) {
+TEST(BeaconTiming, ComesBackToABeaconWithoutRoom) {
   beacon::BeaconOptions options;
   options.settings = beacon::testing::settings();
   options.settings.limits.per_address = {1, 3'600'000'000'000};
   const RunningBeacon beacon(options);
   crypto::SystemRandom random;
-  TimingPatience patience;
+  TimingOptions patience;
   std::vector<Millis> rests;
   patience.pause = [&](Millis rest) { rests.push_back(rest); };
   patience.attempts = 3;
@@ -105,7 +105,7 @@ TEST(Timing, ComesBackToABeaconWithoutRoom) {
   EXPECT_LE(rests[0], seconds(4));
 }
 
-TEST(Timing, TurnsARoundTripIntoKilometres) {
+TEST(BeaconTiming, TurnsARoundTripIntoKilometres) {
   EXPECT_NEAR(km_most({2'000'000}), 299.792458, 1e-6);
 }
 

@@ -43,7 +43,7 @@ std::string answer_beside(const std::string& challenge, const std::string& host)
   return (path.parent_path() / (path.stem().string() + "." + host + ".answer")).string();
 }
 
-void ChallengeFolder::look(Clock& clock, const Answer& answer) {
+void ChallengeWatcher::look(Clock& clock, const Answer& answer) {
   std::error_code failed;
   std::vector<std::string> paths;
   for (fs::directory_iterator at(folder_, failed), end; !failed && at != end; at.increment(failed))
@@ -58,7 +58,7 @@ void ChallengeFolder::look(Clock& clock, const Answer& answer) {
     look_at(path, clock, answer);
 }
 
-void ChallengeFolder::look_at(const std::string& path, Clock& clock, const Answer& answer) {
+void ChallengeWatcher::look_at(const std::string& path, Clock& clock, const Answer& answer) {
   struct stat now{};
   if (::stat(path.c_str(), &now) != 0 || !S_ISREG(now.st_mode)) return;
   constexpr std::int64_t nanos = 1'000'000'000;
@@ -75,7 +75,7 @@ void ChallengeFolder::look_at(const std::string& path, Clock& clock, const Answe
   if (seen.stage == open) try_answer(path, seen, clock, answer);
 }
 
-void ChallengeFolder::read(const std::string& path, Seen& seen) const {
+void ChallengeWatcher::read(const std::string& path, Seen& seen) const {
   using enum Seen::Stage;
   const auto file = read_file(path);
   const auto parsed = file ? about(stocktake::parse_challenge(*file), "")
@@ -93,8 +93,8 @@ void ChallengeFolder::read(const std::string& path, Seen& seen) const {
   if (seen.stage == settled) tell(path, seen, "already answered");
 }
 
-void ChallengeFolder::try_answer(const std::string& path, Seen& seen, Clock& clock,
-                                 const Answer& answer) const {
+void ChallengeWatcher::try_answer(const std::string& path, Seen& seen, Clock& clock,
+                                  const Answer& answer) const {
   const UnixMillis now = clock.now();
   if (now < seen.from) {
     return tell(path, seen, "will be answered when its window opens at " + to_rfc3339(seen.from));
@@ -110,7 +110,7 @@ void ChallengeFolder::try_answer(const std::string& path, Seen& seen, Clock& clo
   tell(path, seen, done ? "answered by " + task.answer : describe(done.error()));
 }
 
-void ChallengeFolder::tell(const std::string& path, Seen& seen, const std::string& what) const {
+void ChallengeWatcher::tell(const std::string& path, Seen& seen, const std::string& what) const {
   if (std::exchange(seen.told, what) != what) tell_(path + ": " + what);
 }
 

@@ -25,14 +25,14 @@ struct AnswerTask {
 };
 
 /// Belongs to one thread.
-class ChallengeFolder {
+class ChallengeWatcher {
  public:
   using Answer = std::function<Outcome<void>(const AnswerTask& task)>;
   using Tell = std::function<void(const std::string& line)>;
 
   /// `tell` hears once of each challenge that was answered, waits, came too late or is none, and of
   /// each new reason why one could not be answered.
-  ChallengeFolder(std::string folder, std::string host, Tell tell)
+  ChallengeWatcher(std::string folder, std::string host, Tell tell)
       : folder_(std::move(folder)), host_(std::move(host)), tell_(std::move(tell)) {}
 
   /// Answers what is new, or was refused half a minute ago, while its window is open.

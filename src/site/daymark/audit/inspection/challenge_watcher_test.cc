@@ -5,10 +5,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "daymark/audit/inspection/inspection_testing.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/device/errors.h"
-#include "daymark/audit/inspection/inspection_testing.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/tlog/log_testing.h"
 
@@ -32,7 +32,7 @@ class MovedClock final : public Clock {
 /// The least that parse_answer takes.
 std::vector<Byte> answer_to(const Digest& challenge) {
   const crypto::SecretKey key{{3}};
-  stocktake::Statement statement;
+  stocktake::HostStatement statement;
   statement.challenge = challenge;
   statement.key = crypto::ed25519_public(key);
   statement.description = {'x'};
@@ -47,11 +47,11 @@ class ChallengeFolders : public ::testing::Test {
     ASSERT_TRUE(write_file(folder.path() + "/" + name, stocktake::print_challenge(challenge)));
   }
 
-  [[nodiscard]] ChallengeFolder open() {
+  [[nodiscard]] ChallengeWatcher open() {
     return {folder.path(), "node7", [this](const std::string& line) { told.push_back(line); }};
   }
 
-  void look(ChallengeFolder& at) {
+  void look(ChallengeWatcher& at) {
     at.look(clock, [this](const AnswerTask& task) -> Outcome<void> {
       asked.push_back(std::filesystem::path(task.answer).filename());
       if (fails) return refuse(errc::device_lost, "nvidia chip 0");
@@ -79,7 +79,7 @@ TEST_F(ChallengeFolders, AnswerEachChallengeOnce) {
   put("B.CHALLENGE", "b");
   put("other.txt", "c");
   put(".hidden.challenge", "d");
-  ChallengeFolder at = open();
+  ChallengeWatcher at = open();
   look(at);
   look(at);
   EXPECT_THAT(asked, ElementsAre("B.node7.answer", "a.node7.answer"));
@@ -90,9 +90,9 @@ TEST_F(ChallengeFolders, AnswerEachChallengeOnce) {
 
 TEST_F(ChallengeFolders, KnowAfterARestartWhatWasAnswered) {
   put("a.challenge", "a");
-  ChallengeFolder first = open();
+  ChallengeWatcher first = open();
   look(first);
-  ChallengeFolder second = open();
+  ChallengeWatcher second = open();
   look(second);
   EXPECT_EQ(asked.size(), 1U);
   put("a.challenge", "another one of the same name");
@@ -103,7 +103,7 @@ TEST_F(ChallengeFolders, KnowAfterARestartWhatWasAnswered) {
 TEST_F(ChallengeFolders, WaitForTheWindow) {
   put("a.challenge", "a");
   clock.time = testing::challenge().from - seconds(1);
-  ChallengeFolder at = open();
+  ChallengeWatcher at = open();
   look(at);
   look(at);
   EXPECT_THAT(asked, IsEmpty());
@@ -118,7 +118,7 @@ TEST_F(ChallengeFolders, WaitForTheWindow) {
 TEST_F(ChallengeFolders, SayWhatCameTooLate) {
   put("a.challenge", "a");
   clock.time = testing::challenge().until + Millis{1};
-  ChallengeFolder at = open();
+  ChallengeWatcher at = open();
   look(at);
   clock.time = clock.time + seconds(1);
   look(at);
@@ -132,7 +132,7 @@ TEST_F(ChallengeFolders, SayWhatCameTooLate) {
 TEST_F(ChallengeFolders, TryAgainWhatFailedWhileThereIsTime) {
   put("a.challenge", "a");
   fails = true;
-  ChallengeFolder at = open();
+  ChallengeWatcher at = open();
   for (int i = 0; i < 5; ++i)
     look(at);
   EXPECT_EQ(asked.size(), 1U) << "not at once";
@@ -148,7 +148,7 @@ TEST_F(ChallengeFolders, OutliveBadFiles) {
   std::filesystem::create_directory(folder.path() + "/b.challenge");
   std::filesystem::create_symlink("/nonexistent", folder.path() + "/c.challenge");
   put("d.challenge", "d");
-  ChallengeFolder at = open();
+  ChallengeWatcher at = open();
   look(at);
   EXPECT_EQ(asked.size(), 1U);
   EXPECT_EQ(told.size(), 1U) << "it may still be on its way";
@@ -163,7 +163,7 @@ TEST_F(ChallengeFolders, OutliveBadFiles) {
 
 TEST_F(ChallengeFolders, WaitForAFolderThatIsNotThereYet) {
   const std::string later = folder.path() + "/later";
-  ChallengeFolder at(later, "node7", [this](const std::string& line) { told.push_back(line); });
+  ChallengeWatcher at(later, "node7", [this](const std::string& line) { told.push_back(line); });
   look(at);
   look(at);
   EXPECT_THAT(told, ElementsAre(HasSubstr(later)));

@@ -7,9 +7,9 @@
 #include <fmt/ranges.h>
 #include <unistd.h>
 
+#include "daymark/audit/inspection/errors.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/time.h"
-#include "daymark/audit/inspection/errors.h"
 
 namespace daymark::inspection {
 
@@ -33,7 +33,7 @@ class AnswerKey {
   crypto::SecretKey secret_;
 };
 
-std::vector<Byte> describe_host(const Question& question, const Survey& survey,
+std::vector<Byte> describe_host(const AnswerRequest& question, const Survey& survey,
                                 const Digest& number) {
   evidence::HostDescription out;
   out.host = question.host;
@@ -55,9 +55,9 @@ std::vector<stocktake::SignedReport> reports_of(const Survey& survey) {
   return out;
 }
 
-std::vector<stocktake::BeaconReceipt> receipts_of(const std::vector<Timing>& timings) {
+std::vector<stocktake::BeaconReceipt> receipts_of(const std::vector<BeaconTiming>& timings) {
   std::vector<stocktake::BeaconReceipt> out;
-  for (const Timing& one : timings)
+  for (const BeaconTiming& one : timings)
     if (one.outcome) out.push_back({one.key, one.outcome->receipt});
   return out;
 }
@@ -101,24 +101,25 @@ Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now
 }
 
 Outcome<std::string> choose_hall(const stocktake::Challenge& challenge, const std::string& named) {
-  const std::vector<stocktake::Hall>& halls = challenge.halls;
+  const std::vector<stocktake::Site>& halls = challenge.halls;
   if (halls.empty()) return named;
   if (named.empty()) return halls.size() == 1 ? halls.front().name : std::string();
-  const auto same = [&](const stocktake::Hall& hall) { return hall.name == named; };
-  const auto alike = [&](const stocktake::Hall& hall) {
+  const auto same = [&](const stocktake::Site& hall) { return hall.name == named; };
+  const auto alike = [&](const stocktake::Site& hall) {
     return lower_case(hall.name) == lower_case(named);
   };
   auto found = std::ranges::find_if(halls, same);
   if (found == halls.end()) found = std::ranges::find_if(halls, alike);
   if (found != halls.end()) return found->name;
-  const auto names = halls | std::views::transform(&stocktake::Hall::name);
+  const auto names = halls | std::views::transform(&stocktake::Site::name);
   return refuse(errc::inspection_hall, named,
                 fmt::format("its sites are {}", fmt::join(names, ", ")));
 }
 
-Outcome<HostAnswer> answer_stocktake(const Question& question, const Means& means) {
+Outcome<HostAnswer> answer_stocktake(const AnswerRequest& question,
+                                     const AnswerEnvironment& means) {
   const AnswerKey key(means.random);
-  stocktake::Statement statement;
+  stocktake::HostStatement statement;
   statement.challenge = question.digest;
   statement.key = crypto::ed25519_public(key.secret());
   statement.hall = question.hall;

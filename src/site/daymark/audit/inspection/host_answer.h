@@ -9,15 +9,15 @@
 #include <string>
 #include <vector>
 
-#include "daymark/base/level.h"
-#include "daymark/audit/inspection/survey.h"
 #include "daymark/audit/inspection/beacon_timing.h"
+#include "daymark/audit/inspection/survey.h"
+#include "daymark/base/level.h"
 #include "daymark/inventory/stocktake/answer.h"
 
 namespace daymark::inspection {
 
 /// What is asked, and where this host says that it stands.
-struct Question {
+struct AnswerRequest {
   stocktake::Challenge challenge;
   Digest digest{};   ///< of the challenge's file
   std::string host;  ///< this machine's name
@@ -27,21 +27,21 @@ struct Question {
 };
 
 /// Lets the host's TPM sign a description.
-using Voucher = std::function<Outcome<stocktake::TpmStatement>(ByteView description)>;
+using TpmSigner = std::function<Outcome<stocktake::TpmStatement>(ByteView description)>;
 
 /// What an answer is made with. All that it names outlives the call.
-struct Means {
+struct AnswerEnvironment {
   const std::vector<device::Vendor>& vendors;
-  Voucher vouch;
+  TpmSigner vouch;
   Random& random;
-  TimingPatience patience;
+  TimingOptions patience;
 };
 
 struct HostAnswer {
   std::vector<Byte> file;  ///< for the auditor
   Survey survey;
   Outcome<stocktake::TpmStatement> tpm;  ///< or why none signed
-  std::vector<Timing> timings;
+  std::vector<BeaconTiming> timings;
 
   /// On what the presence of an accelerator of `survey` rests.
   [[nodiscard]] Level level_of(const Accelerator& accelerator) const;
@@ -61,6 +61,7 @@ struct HostAnswer {
 
 /// Takes seconds: accelerators sign, then the TPM, then the beacons measure. What can't be had is
 /// named in the result; errc::inspection_empty where no accelerator can be described.
-[[nodiscard]] Outcome<HostAnswer> answer_stocktake(const Question& question, const Means& means);
+[[nodiscard]] Outcome<HostAnswer> answer_stocktake(const AnswerRequest& question,
+                                                   const AnswerEnvironment& means);
 
 }  // namespace daymark::inspection

@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/base/error_table.h"
-#include "daymark/beacon/udp_chip_testing.h"
 #include "daymark/audit/inspection/errors.h"
 #include "daymark/audit/inspection/inspection_testing.h"
+#include "daymark/base/error_table.h"
+#include "daymark/beacon/udp_chip_testing.h"
 
 namespace daymark::inspection {
 namespace {
@@ -25,12 +25,12 @@ Outcome<stocktake::TpmStatement> no_tpm(ByteView /*description*/) {
 class HostAnswers : public ::testing::Test {
  protected:
   [[nodiscard]] Outcome<HostAnswer> answer(const std::vector<device::Vendor>& vendors,
-                                           const Voucher& voucher) {
+                                           const TpmSigner& voucher) {
     return answer_stocktake(question, {vendors, voucher, random, {}});
   }
 
   crypto::SystemRandom random;
-  Question question{testing::challenge(), {5}, "node7", "Hall A"};
+  AnswerRequest question{testing::challenge(), {5}, "node7", "Hall A"};
 };
 
 TEST_F(HostAnswers, HoldWhatAcceleratorsTpmAndBeaconsSigned) {
@@ -42,7 +42,7 @@ TEST_F(HostAnswers, HoldWhatAcceleratorsTpmAndBeaconsSigned) {
   ASSERT_TRUE(given);
   const auto parsed = stocktake::parse_answer(given->file);
   ASSERT_TRUE(parsed);
-  const stocktake::Statement& statement = parsed->statement;
+  const stocktake::HostStatement& statement = parsed->statement;
   EXPECT_EQ(statement.challenge, question.digest);
   EXPECT_EQ(statement.hall, "Hall A");
   const Digest number = stocktake::number_for(question.digest, statement.key);

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "daymark/net/errors.h"
 #include "daymark/audit/serving/report.h"
 #include "daymark/audit/serving/server_client.h"
+#include "daymark/net/errors.h"
 
 namespace daymark::serving::testing {
 
@@ -20,7 +20,7 @@ struct FakeServer {
     answers[path] = net::json_response(status, std::move(json));
   }
 
-  [[nodiscard]] ServerDoor door() {
+  [[nodiscard]] ServerClient door() {
     const auto answer = [this](const std::string& path) -> Outcome<net::HttpResponse> {
       asked.push_back(path);
       if (path == silent_at) return refuse(errc::net_timeout, path);

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/base/json_internal.h"
 #include "daymark/audit/egress/shown_name.h"
-#include "daymark/net/url.h"
 #include "daymark/audit/serving/errors.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/net/url.h"
 
 namespace daymark::serving {
 
@@ -25,12 +25,12 @@ std::string plain_url(std::string url) {
 
 }  // namespace
 
-ServerDoor open_door(const std::string& url, const net::TlsTrust& trust) {
+ServerClient open_door(const std::string& url, const net::TlsTrust& trust) {
   net::HttpLimits limits;
   limits.answer_timeout = seconds(10);
   net::HttpAccess access;
   access.trust = trust;
-  ServerDoor out;
+  ServerClient out;
   out.url = plain_url(url);
   out.get = [=, base = out.url](const std::string& path) {
     return net::http_get(net::join_url(base, path), access, limits);

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/net/errors.h"
 #include "daymark/audit/serving/errors.h"
 #include "daymark/audit/serving/triton_responses.h"
+#include "daymark/net/errors.h"
 
 namespace daymark::serving {
 
@@ -33,7 +33,7 @@ std::string path_part(std::string_view name) {
 /// The questions one after another, as long as the server answers.
 class TritonLook {
  public:
-  TritonLook(const ServerDoor& door, const LocalServer* here) : door_(door), here_(here) {
+  TritonLook(const ServerClient& door, const LocalServer* here) : door_(door), here_(here) {
     report_.url = door.url;
     if (here_ != nullptr) report_.process = here_->process;
   }
@@ -109,14 +109,14 @@ class TritonLook {
     report_.add(errc::serving_memory, true, fmt::format("{}", fmt::join(*regions, ", ")));
   }
 
-  const ServerDoor& door_;
+  const ServerClient& door_;
   const LocalServer* here_;
   ServerReport report_;
 };
 
 }  // namespace
 
-ServerReport look_at_triton(const ServerDoor& door, const LocalServer* here) {
+ServerReport look_at_triton(const ServerClient& door, const LocalServer* here) {
   return TritonLook(door, here).look();
 }
 

@@ -10,6 +10,6 @@ namespace daymark::serving {
 /// Version, models with their backends, and what answers without a key. `here`: how it was started,
 /// where it runs on this machine; else null. Ends with the first question that is not answered in
 /// time: then `problem` says so.
-[[nodiscard]] ServerReport look_at_triton(const ServerDoor& door, const LocalServer* here);
+[[nodiscard]] ServerReport look_at_triton(const ServerClient& door, const LocalServer* here);
 
 }  // namespace daymark::serving

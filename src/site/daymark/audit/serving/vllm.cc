@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/net/errors.h"
 #include "daymark/audit/serving/errors.h"
 #include "daymark/audit/serving/vllm_responses.h"
+#include "daymark/net/errors.h"
 
 namespace daymark::serving {
 
@@ -19,7 +19,7 @@ constexpr unsigned status_unauthorized = 401;
 
 class VllmLook {
  public:
-  VllmLook(const ServerDoor& door, const LocalServer* here) : door_(door), here_(here) {
+  VllmLook(const ServerClient& door, const LocalServer* here) : door_(door), here_(here) {
     report_.kind = ServerKind::vllm;
     report_.url = door.url;
     if (here_ != nullptr) report_.process = here_->process;
@@ -86,7 +86,7 @@ class VllmLook {
     if (answer && answer->status == status_good) report_.add(errc::serving_metrics, false);
   }
 
-  const ServerDoor& door_;
+  const ServerClient& door_;
   const LocalServer* here_;
   ServerReport report_;
   bool asks_for_key_ = false;
@@ -94,7 +94,7 @@ class VllmLook {
 
 }  // namespace
 
-ServerReport look_at_vllm(const ServerDoor& door, const LocalServer* here) {
+ServerReport look_at_vllm(const ServerClient& door, const LocalServer* here) {
   return VllmLook(door, here).look();
 }
 

@@ -10,6 +10,6 @@ namespace daymark::serving {
 /// Version, models, whether it asks for a key, and what it lets everybody do. `here` as for
 /// look_at_triton. Ends with the first question that is not answered in time: then `problem` says
 /// so.
-[[nodiscard]] ServerReport look_at_vllm(const ServerDoor& door, const LocalServer* here);
+[[nodiscard]] ServerReport look_at_vllm(const ServerClient& door, const LocalServer* here);
 
 }  // namespace daymark::serving

@@ -8,13 +8,13 @@
 #include "daymark/base/hex.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/layout.h"
-#include "daymark/crypto/key_file.h"
-#include "daymark/cluster/log_entry.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/cluster/log_entry.h"
+#include "daymark/crypto/key_file.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/log_copy.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -62,27 +62,27 @@ class Scratch {
   std::string path_;
 };
 
-Outcome<std::vector<pod::Opening>> read_openings(const std::string& folder, bool names) {
-  std::vector<pod::Opening> out;
+Outcome<std::vector<AllocationDetails>> read_openings(const std::string& folder, bool names) {
+  std::vector<AllocationDetails> out;
   std::error_code none;
   for (const auto& file : std::filesystem::directory_iterator(folder + "/pods", none)) {
     const auto job = from_hex_fixed<JobId::size>(file.path().filename().string());
     if (!job) continue;
-    Outcome<KeptPod> loaded = load_pod(folder, JobId{*job});
+    Outcome<StoredAllocation> loaded = load_pod(folder, JobId{*job});
     // The register may have removed it since the directory was listed.
     if (!loaded && !std::filesystem::exists(file.path(), none)) continue;
-    DAYMARK_TRY(KeptPod kept, std::move(loaded));
+    DAYMARK_TRY(StoredAllocation kept, std::move(loaded));
     if (!names) {
       kept.opening.name.clear();
       kept.opening.salt = {};
     }
     out.push_back(std::move(kept.opening));
   }
-  std::ranges::sort(out, {}, &pod::Opening::job);
+  std::ranges::sort(out, {}, &AllocationDetails::job);
   return out;
 }
 
-void put_share(cbor::Writer& out, const KeptShare& share) {
+void put_share(cbor::Writer& out, const StoredShare& share) {
   out.open_array(5);
   out.put_text(share.credential);
   out.put_unsigned(share.asked);
@@ -93,14 +93,14 @@ void put_share(cbor::Writer& out, const KeptShare& share) {
     out.put_bytes(chip.bytes);
 }
 
-Result<std::vector<KeptShare>> read_shares(cbor::Reader& in) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(pod::chips_max));
-  std::vector<KeptShare> out;
+Result<std::vector<StoredShare>> read_shares(cbor::Reader& in) {
+  DAYMARK_TRY(const std::size_t count, in.enter_array(cluster::chips_max));
+  std::vector<StoredShare> out;
   while (out.size() < count) {
-    KeptShare& share = out.emplace_back();
+    StoredShare& share = out.emplace_back();
     DAYMARK_CHECK(in.enter_array_of(5));
-    DAYMARK_TRY(share.credential, in.read_text(pod::job_name_max));
-    DAYMARK_TRY(const std::uint64_t asked, in.read_unsigned_up_to(pod::chips_max));
+    DAYMARK_TRY(share.credential, in.read_text(cluster::job_name_max));
+    DAYMARK_TRY(const std::uint64_t asked, in.read_unsigned_up_to(cluster::chips_max));
     share.asked = static_cast<std::uint32_t>(asked);
     DAYMARK_TRY(share.is_firm, in.read_bool());
     DAYMARK_TRY(share.until.value, in.read_integer());
@@ -115,42 +115,42 @@ Result<std::vector<KeptShare>> read_shares(cbor::Reader& in) {
 
 }  // namespace
 
-Outcome<void> save_pod(const std::string& folder, const KeptPod& kept) {
+Outcome<void> save_pod(const std::string& folder, const StoredAllocation& kept) {
   const std::vector<Byte> content = cbor::encode([&](cbor::Writer& out) {
     out.open_array(6);
     out.put_unsigned(kept_version);
     out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(kept.until.value, 0)));
     out.put_bool(kept.counted);
-    pod::put_opening(out, kept.opening);
+    cluster::put_opening(out, kept.opening);
     out.open_array(kept.shares.size());
-    for (const KeptShare& share : kept.shares)
+    for (const StoredShare& share : kept.shares)
       put_share(out, share);
     out.put_text(kept.sole_host);
   });
   return write_file(path_of(folder, kept.opening.job), content, FileMode::secret);
 }
 
-Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job) {
+Outcome<StoredAllocation> load_pod(const std::string& folder, const JobId& job) {
   const std::string path = path_of(folder, job);
   DAYMARK_TRY(const std::vector<Byte> content, read_file(path, kept_size_max));
-  const auto parse = [&]() -> Result<KeptPod> {
+  const auto parse = [&]() -> Result<StoredAllocation> {
     cbor::Reader in(content);
-    KeptPod out;
+    StoredAllocation out;
     DAYMARK_TRY(const std::size_t items, in.enter_array(6));
     DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
     if (version == 0 || version > kept_version || items != 3 + version) return fail(errc::pod_form);
     DAYMARK_TRY(const std::uint64_t until, in.read_unsigned_up_to(cbor::millis_max));
     out.until = {static_cast<std::int64_t>(until)};
     DAYMARK_TRY(out.counted, in.read_bool());
-    DAYMARK_TRY(out.opening, pod::read_opening(in));
+    DAYMARK_TRY(out.opening, cluster::read_opening(in));
     if (version > 1) {
       DAYMARK_TRY(out.shares, read_shares(in));
     }
     if (version > 2) {
-      DAYMARK_TRY(out.sole_host, in.read_text(pod::job_name_max));
+      DAYMARK_TRY(out.sole_host, in.read_text(cluster::job_name_max));
     }
     DAYMARK_CHECK(in.expect_end());
-    return out.opening.job == job ? Result<KeptPod>(std::move(out)) : fail(errc::pod_form);
+    return out.opening.job == job ? Result<StoredAllocation>(std::move(out)) : fail(errc::pod_form);
   };
   return about(parse(), path);
 }
@@ -184,7 +184,7 @@ Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random) 
   return tlog::LogStore::create(log_of(folder), signer_of(key));
 }
 
-Outcome<pod::Record> export_pods(const std::string& folder, bool names) {
+Outcome<Record> export_pods(const std::string& folder, bool names) {
   std::error_code none;
   if (!std::filesystem::exists(log_of(folder), none)) return refuse(errc::log_missing, folder);
   DAYMARK_TRY(tlog::NoteSigner signer, read_signer(folder));
@@ -194,7 +194,7 @@ Outcome<pod::Record> export_pods(const std::string& folder, bool names) {
   const std::string copy = scratch.path() + "/log";
   DAYMARK_CHECK(tlog::copy_log(log_of(folder), copy));
   DAYMARK_TRY(tlog::LogStore log, tlog::LogStore::open(copy, std::move(signer)));
-  pod::Record out;
+  Record out;
   out.vkey = log.vkey();
   DAYMARK_TRY(out.head, log.sign_checkpoint());
   for (std::uint64_t i = 0; i < log.head().size.value; ++i) {
@@ -205,4 +205,4 @@ Outcome<pod::Record> export_pods(const std::string& folder, bool names) {
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -9,10 +9,10 @@
 #include "daymark/cluster/record.h"
 #include "daymark/tlog/log_store.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// A PodShare of `open`.
-struct KeptShare {
+struct StoredShare {
   std::string credential;
   std::uint32_t asked = 0;
   bool is_firm = false;  ///< counts without chips behind it
@@ -21,19 +21,19 @@ struct KeptShare {
 };
 
 /// What the log does not say of a pod.
-struct KeptPod {
+struct StoredAllocation {
   UnixMillis until;
   bool counted = false;
-  pod::Opening opening;
-  std::vector<KeptShare> shares = {};  // NOLINT(readability-redundant-member-init)
+  AllocationDetails opening;
+  std::vector<StoredShare> shares = {};  // NOLINT(readability-redundant-member-init)
   /// The credential with a quota that opened the pod, unless another one has joined it.
   std::string sole_host = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Durable when it returns. Errors: errc::file_not_written.
-[[nodiscard]] Outcome<void> save_pod(const std::string& folder, const KeptPod& kept);
+[[nodiscard]] Outcome<void> save_pod(const std::string& folder, const StoredAllocation& kept);
 /// Errors: those of read_file, errc::pod_form, errc::cbor_*.
-[[nodiscard]] Outcome<KeptPod> load_pod(const std::string& folder, const JobId& job);
+[[nodiscard]] Outcome<StoredAllocation> load_pod(const std::string& folder, const JobId& job);
 /// A file that cannot be removed stays until the register starts again.
 void remove_pod(const std::string& folder, const JobId& job);
 /// Whether a pod could be saved now. Errors: errc::file_not_written.
@@ -45,6 +45,6 @@ void remove_pod(const std::string& folder, const JobId& job);
 
 /// The register's record for whoever judges it; also while it serves. Names of jobs only where
 /// `names`. Errors: errc::log_missing; those of copy_log, LogStore and load_pod.
-[[nodiscard]] Outcome<pod::Record> export_pods(const std::string& folder, bool names);
+[[nodiscard]] Outcome<Record> export_pods(const std::string& folder, bool names);
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

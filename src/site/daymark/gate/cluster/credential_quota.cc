@@ -4,9 +4,9 @@
 
 #include "daymark/cluster/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
-Outcome<void> PodQuota::charge(const PodCaller& caller, Change change) {
+Outcome<void> CredentialQuota::charge(const QuotaCaller& caller, Change change) {
   if (!applies_to(caller)) return {};
   const std::string budget = caller.credential + (change == Change::open ? "/open" : "/count");
   if (changes_->take(budget).value == 0) return {};
@@ -14,14 +14,14 @@ Outcome<void> PodQuota::charge(const PodCaller& caller, Change change) {
                 "too many changes; try again in a second");
 }
 
-Outcome<void> PodQuota::check_room(const PodCaller& caller, std::size_t held) const {
+Outcome<void> CredentialQuota::check_room(const QuotaCaller& caller, std::size_t held) const {
   if (!applies_to(caller) || held < limits_.shares) return {};
   return refuse(
       errc::pod_quota, "credential " + caller.credential,
       fmt::format("it has {} open allocations; close those that are no longer needed", held));
 }
 
-std::optional<JobId> PodQuota::retire(const std::string& credential, const JobId& job) {
+std::optional<JobId> CredentialQuota::retire(const std::string& credential, const JobId& job) {
   std::deque<JobId>& closed = closed_[credential];
   closed.push_back(job);
   if (closed.size() <= limits_.closed_pods) return std::nullopt;
@@ -30,4 +30,4 @@ std::optional<JobId> PodQuota::retire(const std::string& credential, const JobId
   return oldest;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -8,14 +8,14 @@
 #include <optional>
 #include <string>
 
-#include "daymark/gate/cluster/shares.h"
 #include "daymark/authority/rate_limiter.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/ids.h"
+#include "daymark/gate/cluster/shares.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
-struct PodLimits {
+struct CredentialLimits {
   authority::RateLimit changes{1, 10'000};  ///< requests that add an entry to the log
   std::size_t shares = 1'024;               ///< in all open pods together
   std::size_t closed_pods = 20'000;         ///< whose names and signatures stay on disk
@@ -23,32 +23,32 @@ struct PodLimits {
 
 /// Limits the credentials that speak for one host. A credential for any chip has no quota, because
 /// one of the hosts that share it could use it up for all of them. Not thread-safe.
-class PodQuota {
+class CredentialQuota {
  public:
   /// Every user of a host can report ranks, so counts have a budget apart from the scheduler's.
   enum class Change : std::uint8_t { open, count };
 
   /// `clock` outlives the quota.
-  PodQuota(const PodLimits& limits, Clock& clock)
+  CredentialQuota(const CredentialLimits& limits, Clock& clock)
       : limits_(limits),
         changes_(std::make_unique<authority::RateLimiter>(limits.changes, clock)) {}
 
-  [[nodiscard]] static bool applies_to(const PodCaller& caller) { return caller.chips_max != 0; }
+  [[nodiscard]] static bool applies_to(const QuotaCaller& caller) { return caller.chips_max != 0; }
 
   /// Errors: errc::pod_quota.
-  [[nodiscard]] Outcome<void> charge(const PodCaller& caller, Change change);
+  [[nodiscard]] Outcome<void> charge(const QuotaCaller& caller, Change change);
 
   /// Whether a caller that has `held` shares may have another. Errors: errc::pod_quota.
-  [[nodiscard]] Outcome<void> check_room(const PodCaller& caller, std::size_t held) const;
+  [[nodiscard]] Outcome<void> check_room(const QuotaCaller& caller, std::size_t held) const;
 
   /// Notes a closed pod that only this credential had joined. Returns the credential's oldest one
   /// where that is no longer kept.
   [[nodiscard]] std::optional<JobId> retire(const std::string& credential, const JobId& job);
 
  private:
-  PodLimits limits_;
+  CredentialLimits limits_;
   std::unique_ptr<authority::RateLimiter> changes_;
   std::map<std::string, std::deque<JobId>> closed_;
 };
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -4,7 +4,7 @@
 
 #include "daymark/governor/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -23,36 +23,35 @@ std::uint32_t least(std::uint32_t a, std::uint32_t b) {
 }
 
 /// What the chip signs; none where it judges the program first, which nobody knows yet.
-Outcome<std::optional<pod::ChipSignature>> signature_of(governor::Client& chip,
-                                                        const PodPlace& place, Millis life) {
+Outcome<std::optional<ChipSignature>> signature_of(governor::Client& chip, const Allocation& place,
+                                                   Millis life) {
   governor::PermitRequest request;
   request.job = place.job;
   request.world_size = place.sum;
   request.duration = life;
   const auto permit = chip.permit(request);
   const bool asks_program = !permit && permit.error().error.code == errc::gov_program;
-  if (asks_program) return std::optional<pod::ChipSignature>();
+  if (asks_program) return std::optional<ChipSignature>();
   if (!permit) return std::unexpected(permit.error());
   DAYMARK_CHECK(chip.end_permit(place.job));
   DAYMARK_TRY(const governor::Identity identity, chip.identify());
-  return std::optional(pod::ChipSignature{identity.chip, permit->bytes});
+  return std::optional(ChipSignature{identity.chip, permit->bytes});
 }
 
-Outcome<std::uint32_t> sign_with(const PodClient& pods, const SignedPlace& wanted, Millis life,
-                                 std::span<governor::Client* const> chips) {
-  std::vector<pod::ChipSignature> out;
+Outcome<std::uint32_t> sign_with(const QuotaClient& pods, const SignedAllocation& wanted,
+                                 Millis life, std::span<governor::Client* const> chips) {
+  std::vector<ChipSignature> out;
   out.reserve(chips.size());
   for (governor::Client* const chip : chips) {
-    DAYMARK_TRY(std::optional<pod::ChipSignature> signature,
-                signature_of(*chip, wanted.place, life));
+    DAYMARK_TRY(std::optional<ChipSignature> signature, signature_of(*chip, wanted.place, life));
     if (signature) out.push_back(*std::move(signature));
   }
   return pods.sign(wanted.place.job, out);
 }
 
 /// Those that signed for another job don't count: the next ones are asked.
-Outcome<std::uint32_t> sign_until(const PodClient& pods, const SignedPlace& wanted, Millis life,
-                                  std::span<governor::Client* const> chips) {
+Outcome<std::uint32_t> sign_until(const QuotaClient& pods, const SignedAllocation& wanted,
+                                  Millis life, std::span<governor::Client* const> chips) {
   std::uint32_t out = 0;
   while (out < wanted.signers && !chips.empty()) {
     const auto some = chips.first(std::min<std::size_t>(wanted.signers - out, chips.size()));
@@ -86,11 +85,12 @@ Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips) {
   return out;
 }
 
-Outcome<SignedPlace> open_with_chips(const PodClient& pods, PodWish wish, std::uint32_t here,
-                                     std::span<governor::Client* const> chips) {
+Outcome<SignedAllocation> open_with_chips(const QuotaClient& pods, AllocationRequest wish,
+                                          std::uint32_t here,
+                                          std::span<governor::Client* const> chips) {
   DAYMARK_TRY(const ChipSurvey found, survey(chips));
   wish.bound = found.bound;
-  SignedPlace out;
+  SignedAllocation out;
   DAYMARK_TRY(out.place, pods.open(wish));
   out.signers = here;
   const Outcome<std::uint32_t> signers = sign_until(pods, out, wish.life, found.free);
@@ -107,4 +107,4 @@ Outcome<SignedPlace> open_with_chips(const PodClient& pods, PodWish wish, std::u
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -7,11 +7,11 @@
 #include "daymark/gate/cluster/quota_client.h"
 #include "daymark/governor/client.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// What several chips say.
 struct ChipSurvey {
-  pod::Bound bound;                          ///< what all of them allow
+  ClusterLimit bound;                        ///< what all of them allow
   std::vector<governor::Client*> free = {};  ///< those that no job has
   /// The keys of those that a licence limits.
   std::vector<crypto::PublicKey> licensed = {};  // NOLINT(readability-redundant-member-init)
@@ -21,8 +21,8 @@ struct ChipSurvey {
 [[nodiscard]] Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips);
 
 /// A pod, and how many chips of this host signed for it.
-struct SignedPlace {
-  PodPlace place;
+struct SignedAllocation {
+  Allocation place;
   std::uint32_t signers = 0;
 };
 
@@ -32,8 +32,8 @@ struct SignedPlace {
 /// know the program first.
 /// Where one refuses, the pod that this call opened is closed. Errors: those of PodClient::open and
 /// sign; errc::gov_*.
-[[nodiscard]] Outcome<SignedPlace> open_with_chips(const PodClient& pods, PodWish wish,
-                                                   std::uint32_t here,
-                                                   std::span<governor::Client* const> chips);
+[[nodiscard]] Outcome<SignedAllocation> open_with_chips(const QuotaClient& pods,
+                                                        AllocationRequest wish, std::uint32_t here,
+                                                        std::span<governor::Client* const> chips);
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -5,17 +5,17 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/gate/cluster/request_handler.h"
-#include "daymark/gate/cluster/allocation_files.h"
-#include "daymark/gate/cluster/quota_check.h"
-#include "daymark/gate/cluster/rank_checker.h"
-#include "daymark/gate/cluster/supernode_testing.h"
 #include "daymark/base/error_table.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/cluster/log_verifier.h"
+#include "daymark/gate/cluster/allocation_files.h"
+#include "daymark/gate/cluster/quota_check.h"
+#include "daymark/gate/cluster/rank_checker.h"
+#include "daymark/gate/cluster/request_handler.h"
+#include "daymark/gate/cluster/supernode_testing.h"
 #include "daymark/tlog/log_testing.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -24,19 +24,21 @@ class LocalPods {
  public:
   LocalPods() { EXPECT_TRUE(opened_) << describe(opened_.error()); }
 
-  [[nodiscard]] PodClient client(PodRight right = PodRight::change, const PodCaller& caller = {}) {
-    return PodClient([this, right, caller](ByteView request) -> Outcome<std::vector<Byte>> {
+  [[nodiscard]] QuotaClient client(AccessRight right = AccessRight::change,
+                                   const QuotaCaller& caller = {}) {
+    return QuotaClient([this, right, caller](ByteView request) -> Outcome<std::vector<Byte>> {
       return desk_.answer(request, right, caller);
     });
   }
 
   [[nodiscard]] std::vector<Byte> ask(ByteView request) {
-    return desk_.answer(request, PodRight::change);
+    return desk_.answer(request, AccessRight::change);
   }
 
-  [[nodiscard]] pod::Judgement judgement() {
-    const pod::Record record = export_pods(folder_.path(), true).value();
-    return pod::judge(pod::parse_record(pod::write_record(record)).value(), {.cluster = 384})
+  [[nodiscard]] Verification judgement() {
+    const Record record = export_pods(folder_.path(), true).value();
+    return cluster::judge(cluster::parse_record(cluster::write_record(record)).value(),
+                          {.cluster = 384})
         .value();
   }
 
@@ -46,13 +48,13 @@ class LocalPods {
   tlog::testing::TemporaryFolder folder_;
   SystemClock clock_;
   crypto::SeededRandom random_{5};
-  Outcome<PodRegister> opened_ = PodRegister::open(folder_.path(), clock_, random_);
-  PodDesk desk_{*opened_};
+  Outcome<QuotaService> opened_ = QuotaService::open(folder_.path(), clock_, random_);
+  RequestHandler desk_{*opened_};
 };
 
 using Chips = std::span<governor::Client* const>;
 
-std::string_view fate(const Outcome<SignedPlace>& place) {
+std::string_view fate(const Outcome<SignedAllocation>& place) {
   return place ? "ok" : entry_of(place.error().error.code).name;
 }
 
@@ -68,14 +70,14 @@ class CloudMatrixTest : public ::testing::Test {
 
   static std::unique_ptr<testing::Supernode> machine;
   LocalPods site;
-  PodClient pods = site.client();
+  QuotaClient pods = site.client();
 };
 
 std::unique_ptr<testing::Supernode> CloudMatrixTest::machine;
 
-TEST(PodDesk, GivesNoSumWhileItCannotStorePods) {
+TEST(RequestHandler, GivesNoSumWhileItCannotStorePods) {
   LocalPods site;
-  const PodClient pods = site.client();
+  const QuotaClient pods = site.client();
   std::filesystem::remove(site.pods_directory());
   EXPECT_FALSE(pods.open({"a", 1, hours(1), {8}}));
   EXPECT_FALSE(pods.sum("b"));
@@ -95,7 +97,7 @@ TEST_F(CloudMatrixTest, WholeMachineIsOnePodAndTheNextChipIsRefused) {
   const auto refused = open_with_chips(pods, {.job = "one more"}, 1, last);
   EXPECT_EQ(fate(refused), "pod_sum");
   EXPECT_EQ(refused.error().detail, "384 + 1 > 384");
-  const pod::Judgement out = site.judgement();
+  const Verification out = site.judgement();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.most, 384U);
   ASSERT_EQ(out.pods.size(), 1U);
@@ -108,14 +110,14 @@ TEST_F(CloudMatrixTest, TwoJobsShareIt) {
   EXPECT_EQ(fate(open_with_chips(pods, {.job = "b", .chips = 185}, 185, all.subspan(200))),
             "pod_sum");
   ASSERT_EQ(fate(open_with_chips(pods, {.job = "b", .chips = 184}, 184, all.subspan(200))), "ok");
-  const pod::Judgement out = site.judgement();
+  const Verification out = site.judgement();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.pods.at(1).signers, 184U);
   EXPECT_EQ(out.open_chips, 384U);
 }
 
 TEST_F(CloudMatrixTest, AHostStoresNoMoreSignaturesThanItCanHaveChips) {
-  const PodClient host = site.client(PodRight::change, {"host", false, 8});
+  const QuotaClient host = site.client(AccessRight::change, {"host", false, 8});
   EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok");
   EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok")
       << "the same again";
@@ -158,7 +160,7 @@ TEST_F(CloudMatrixTest, BusyChipsDoNotSign) {
 }
 
 TEST_F(CloudMatrixTest, ReaderChangesNothing) {
-  const PodClient reader = site.client(PodRight::read);
+  const QuotaClient reader = site.client(AccessRight::read);
   EXPECT_EQ(reader.open({.job = "a"}).error().error.code, errc::pod_reader);
   EXPECT_EQ(reader.close("a").error().error.code, errc::pod_reader);
   EXPECT_TRUE(reader.list());
@@ -180,14 +182,14 @@ TEST_F(CloudMatrixTest, QuestionBeforeAJobCountsTheOthers) {
   EXPECT_TRUE(ask_with_pods({.job = "a", .chips = 384}, {}, pods)) << "its own chips are no others";
   EXPECT_TRUE(ask_with_pods({.job = "b", .chips = 384, .is_queued = true}, {}, pods));
   EXPECT_FALSE(ask_with_pods({.job = "b", .chips = 385, .is_queued = true}, {}, pods));
-  const PodClient nobody(pod_socket("/nowhere/socket"));
+  const QuotaClient nobody(pod_socket("/nowhere/socket"));
   EXPECT_EQ(ask_with_pods({.job = "b"}, {}, nobody).error().error.code, errc::pod_silent);
 }
 
 TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
   SystemClock clock;
   const std::vector<governor::Client*> chips(node(0).begin(), node(0).end());
-  RankJudge judge("node0#nccl", &pods, chips, clock);
+  RankChecker judge("node0#nccl", &pods, chips, clock);
   EXPECT_TRUE(judge.take("slurm:1", {8, 384}));
   EXPECT_EQ(pods.sum("").value().others, 8U) << "its other hosts count themselves";
   EXPECT_TRUE(judge.take("slurm:1", {}));
@@ -199,13 +201,13 @@ TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
 TEST_F(CloudMatrixTest, SilentRegisterStopsNoRunningJob) {
   SystemClock clock;
   const std::vector<governor::Client*> chips(node(0).begin(), node(0).end());
-  const PodClient nobody(pod_socket("/nowhere/socket"));
-  RankJudge judge("node0#nccl", &nobody, chips, clock);
+  const QuotaClient nobody(pod_socket("/nowhere/socket"));
+  RankChecker judge("node0#nccl", &nobody, chips, clock);
   EXPECT_TRUE(judge.take("slurm:1", {8, 384}));
   EXPECT_EQ(judge.take("slurm:1", {8, 385}).error().error.code, errc::pod_sum);
 }
 
-TEST(PodDesk, MalformedQuestionsAreAnswered) {
+TEST(RequestHandler, MalformedQuestionsAreAnswered) {
   LocalPods site;
   for (const std::vector<Byte>& bytes :
        {std::vector<Byte>{}, {0x83, 1, 9, 0}, {0x83, 2, 1, 0}, {0x83, 1, 1, 0}, {0xFF}}) {
@@ -217,4 +219,4 @@ TEST(PodDesk, MalformedQuestionsAreAnswered) {
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

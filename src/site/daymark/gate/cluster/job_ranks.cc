@@ -4,9 +4,9 @@
 
 #include "daymark/cluster/log_entry.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
-std::uint32_t PodRanks::total() const {
+std::uint32_t JobRanks::total() const {
   std::map<std::string_view, std::uint32_t> here;
   std::uint64_t largest = 0;
   for (const auto& [counter, heard] : hosts_) {
@@ -18,10 +18,10 @@ std::uint32_t PodRanks::total() const {
   for (const auto& [host, ranks] : here)
     sum += ranks;
   return static_cast<std::uint32_t>(
-      std::min<std::uint64_t>(std::max(sum, largest), pod::chips_max));
+      std::min<std::uint64_t>(std::max(sum, largest), cluster::chips_max));
 }
 
-void PodRanks::set(const std::string& host, HostRanks ranks, TickMillis now) {
+void JobRanks::set(const std::string& host, HostRanks ranks, TickMillis now) {
   if (ranks == HostRanks{}) {
     hosts_.erase(host);
   } else {
@@ -29,13 +29,13 @@ void PodRanks::set(const std::string& host, HostRanks ranks, TickMillis now) {
   }
 }
 
-HostRanks PodRanks::of(const std::string& host) const {
+HostRanks JobRanks::of(const std::string& host) const {
   const auto found = hosts_.find(host);
   return found == hosts_.end() ? HostRanks{} : found->second.ranks;
 }
 
-void PodRanks::forget(TickMillis then) {
+void JobRanks::forget(TickMillis then) {
   std::erase_if(hosts_, [&](const auto& host) { return host.second.when < then; });
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -7,7 +7,7 @@
 
 #include "daymark/base/units.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// What a host says of a job.
 struct HostRanks {
@@ -18,7 +18,7 @@ struct HostRanks {
 };
 
 /// Many small communicators count like one large one. Not thread-safe.
-class PodRanks {
+class JobRanks {
  public:
   /// The ranks of all hosts together, or of the largest communicator where that has more: its other
   /// hosts will come.
@@ -42,4 +42,4 @@ class PodRanks {
   std::map<std::string, Heard> hosts_;
 };
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -8,10 +8,10 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
-#include "daymark/order/charter.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/order/charter.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -44,13 +44,13 @@ bool is_pod_verdict(Errc code) {
   return std::ranges::find(verdicts, code) != verdicts.end();
 }
 
-void RegisterOutage::record(const std::string& line) const {
+void OutageTracker::record(const std::string& line) const {
   std::ofstream(file_ + ".log", std::ios::app)
       << log_line(clock_->now(), LogLevel::warning, "pods", line) << std::flush;
 }
 
-Outcome<void> RegisterOutage::tolerate(const Failure& why,
-                                       std::span<governor::Client* const> chips) const {
+Outcome<void> OutageTracker::tolerate(const Failure& why,
+                                      std::span<governor::Client* const> chips) const {
   const OutageClock clock = clock_of(chips, clock_->now());
   const Result<UnixMillis> since = from_rfc3339(read_text(file_, 64).value_or(""));
   if (!since || *since > clock.now + hours(1)) {
@@ -65,9 +65,9 @@ Outcome<void> RegisterOutage::tolerate(const Failure& why,
   return refuse(errc::pod_silent, why.subject, "since " + to_rfc3339(*since) + cause);
 }
 
-void RegisterOutage::end() const {
+void OutageTracker::end() const {
   std::error_code none;
   if (std::filesystem::remove(file_, none)) record("the cluster quota service is responding again");
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

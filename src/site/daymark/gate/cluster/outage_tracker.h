@@ -9,7 +9,7 @@
 #include "daymark/base/time.h"
 #include "daymark/governor/client.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// Whether the register judged the job. Everything else, such as a revoked credential or a full
 /// disk, is a failure of the register and no refusal.
@@ -18,10 +18,10 @@ namespace daymark::admission {
 /// A register that fails has not said no, so a host decides by its own chips. It does so for the
 /// notice period only, or stopping the register would lift the limit. The beginning of the outage
 /// is in a file, which all gates of the host share, and each outage is recorded in FILE.log.
-class RegisterOutage {
+class OutageTracker {
  public:
   /// `clock` outlives it.
-  RegisterOutage(std::string file, Clock& clock) : file_(std::move(file)), clock_(&clock) {}
+  OutageTracker(std::string file, Clock& clock) : file_(std::move(file)), clock_(&clock) {}
 
   /// Notes a failure. Time and notice period are those of the first chip that has a charter, so
   /// that a wrong clock on the host does not cut the period short. Errors: errc::pod_silent once
@@ -39,4 +39,4 @@ class RegisterOutage {
   Clock* clock_;
 };
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

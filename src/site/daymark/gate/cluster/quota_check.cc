@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 
 #include "daymark/agent/transport.h"
-#include "daymark/governor/errors.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/governor/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -21,31 +21,33 @@ bool is_about_size(const Outcome<void>& asked) {
 }
 
 /// Chips that only observe say yes to any number, and need no register.
-Outcome<void> ask_without_sum(Question question, std::span<const ChipDoor> chips,
+Outcome<void> ask_without_sum(gate::JobRequest question, std::span<const gate::LocalGovernor> chips,
                               const Failure& silence) {
   if (chips.empty()) return std::unexpected(silence);
   question.chips = most_chips;
-  const Outcome<void> asked = ask_chips(question, chips);
+  const Outcome<void> asked = gate::ask_chips(question, chips);
   return is_about_size(asked) ? std::unexpected(silence) : asked;
 }
 
-Outcome<void> ask_in_outage(const Question& question, std::span<const ChipDoor> chips,
-                            const Failure& why, const RegisterOutage& outage) {
+Outcome<void> ask_in_outage(const gate::JobRequest& question,
+                            std::span<const gate::LocalGovernor> chips, const Failure& why,
+                            const OutageTracker& outage) {
   std::deque<governor::Client> clients;
   std::vector<governor::Client*> asked;
   asked.reserve(chips.size());
-  for (const ChipDoor& chip : chips)
+  for (const gate::LocalGovernor& chip : chips)
     asked.push_back(&clients.emplace_back(agent::socket_transport(chip.socket, seconds(1))));
   const Outcome<void> tolerated = outage.tolerate(why, asked);
   if (!tolerated) return ask_without_sum(question, chips, tolerated.error());
-  return chips.empty() ? Outcome<void>{} : ask_chips(question, chips);
+  return chips.empty() ? Outcome<void>{} : gate::ask_chips(question, chips);
 }
 
 }  // namespace
 
-Outcome<void> ask_with_pods(const Question& question, std::span<const ChipDoor> chips,
-                            const PodClient& pods, const RegisterOutage* outage) {
-  Outcome<PodSum> sum = pods.sum(question.job);
+Outcome<void> ask_with_pods(const gate::JobRequest& question,
+                            std::span<const gate::LocalGovernor> chips, const QuotaClient& pods,
+                            const OutageTracker* outage) {
+  Outcome<ClusterUsage> sum = pods.sum(question.job);
   if (!sum && outage != nullptr) return ask_in_outage(question, chips, sum.error(), *outage);
   if (!sum) return ask_without_sum(question, chips, sum.error());
   if (outage != nullptr) outage->end();
@@ -53,15 +55,15 @@ Outcome<void> ask_with_pods(const Question& question, std::span<const ChipDoor> 
   const std::uint64_t together = std::uint64_t{sum->others} + question.chips;
   const std::string counted = fmt::format("{} + {}", sum->others, question.chips);
   if (chips.empty()) {
-    const bool allowed = pod::check_sum(together, sum->bound).has_value();
+    const bool allowed = cluster::check_sum(together, sum->bound).has_value();
     if (allowed) return {};
     return refuse(errc::pod_sum, question.job, fmt::format("{} > {}", counted, sum->bound.chips));
   }
-  Question all = question;
+  gate::JobRequest all = question;
   all.chips = static_cast<std::uint32_t>(std::min<std::uint64_t>(together, most_chips));
-  const Outcome<void> asked = ask_chips(all, chips);
+  const Outcome<void> asked = gate::ask_chips(all, chips);
   const bool by_others = is_about_size(asked) && sum->others > 0;
   return by_others ? refuse(errc::pod_sum, question.job, counted) : asked;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

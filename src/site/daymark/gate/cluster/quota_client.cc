@@ -5,12 +5,12 @@
 #include <memory>
 
 #include "daymark/base/error_table.h"
+#include "daymark/cluster/errors.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/unix_socket.h"
 #include "daymark/net/url.h"
-#include "daymark/cluster/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -31,11 +31,11 @@ bool is_silence(Errc code) {
   return std::ranges::find(silent, code) != silent.end();
 }
 
-Result<std::vector<PodView>> read_list(cbor::Reader& in) {
+Result<std::vector<AllocationSummary>> read_list(cbor::Reader& in) {
   DAYMARK_TRY(const std::size_t count, in.enter_array(pod_list_max));
-  std::vector<PodView> out;
+  std::vector<AllocationSummary> out;
   for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(PodView view, read_view(in));
+    DAYMARK_TRY(AllocationSummary view, read_view(in));
     out.push_back(std::move(view));
   }
   return out;
@@ -43,13 +43,13 @@ Result<std::vector<PodView>> read_list(cbor::Reader& in) {
 
 }  // namespace
 
-PodChannel pod_socket(const std::string& path) {
+QuotaChannel pod_socket(const std::string& path) {
   return [client = std::make_shared<net::FrameClient>(path)](ByteView request) {
     return client->call(request, pod_patience);
   };
 }
 
-PodChannel pod_url(const std::string& url, const net::HttpAccess& access) {
+QuotaChannel pod_url(const std::string& url, const net::HttpAccess& access) {
   return [to = net::join_url(url, "pods"), access](ByteView request) -> Outcome<std::vector<Byte>> {
     const net::HttpLimits limits{.connect_timeout = pod_patience, .answer_timeout = pod_patience};
     DAYMARK_TRY(net::HttpResponse answer,
@@ -60,48 +60,49 @@ PodChannel pod_url(const std::string& url, const net::HttpAccess& access) {
   };
 }
 
-Outcome<std::vector<Byte>> PodClient::ask(
-    PodOp op, const std::function<void(cbor::Writer&)>& arguments) const {
+Outcome<std::vector<Byte>> QuotaClient::ask(
+    QuotaOp op, const std::function<void(cbor::Writer&)>& arguments) const {
   Outcome<std::vector<Byte>> answer = channel_(pod_request(op, arguments));
   if (answer || !is_silence(answer.error().error.code)) return answer;
   const Failure& why = answer.error();
   return refuse(errc::pod_silent, why.subject, std::string(sentence(why.error.code)));
 }
 
-Outcome<void> PodClient::tell(PodOp op, const std::function<void(cbor::Writer&)>& arguments) const {
+Outcome<void> QuotaClient::tell(QuotaOp op,
+                                const std::function<void(cbor::Writer&)>& arguments) const {
   DAYMARK_TRY(const std::vector<Byte> answer, ask(op, arguments));
   cbor::Reader in(answer);
   return open_pod_answer(in);
 }
 
-Outcome<PodPlace> PodClient::open(const PodWish& wish) const {
+Outcome<Allocation> QuotaClient::open(const AllocationRequest& wish) const {
   DAYMARK_TRY(const std::vector<Byte> answer,
-              ask(PodOp::open, [&](cbor::Writer& out) { put_wish(out, wish); }));
+              ask(QuotaOp::open, [&](cbor::Writer& out) { put_wish(out, wish); }));
   return result_of(answer, read_place);
 }
 
-Outcome<PodPlace> PodClient::renew(const std::string& job, Millis life) const {
+Outcome<Allocation> QuotaClient::renew(const std::string& job, Millis life) const {
   DAYMARK_TRY(const std::vector<Byte> answer,
-              ask(PodOp::renew, [&](cbor::Writer& out) { put_renewal(out, {job, life}); }));
+              ask(QuotaOp::renew, [&](cbor::Writer& out) { put_renewal(out, {job, life}); }));
   return result_of(answer, read_place);
 }
 
-Outcome<void> PodClient::close(const std::string& job, Errc why) const {
-  return tell(PodOp::close, [&](cbor::Writer& out) {
+Outcome<void> QuotaClient::close(const std::string& job, Errc why) const {
+  return tell(QuotaOp::close, [&](cbor::Writer& out) {
     out.open_array(2);
     out.put_text(job);
     out.put_unsigned(std::to_underlying(why));
   });
 }
 
-Outcome<std::uint32_t> PodClient::sign(const JobId& job,
-                                       std::span<const pod::ChipSignature> signatures) const {
+Outcome<std::uint32_t> QuotaClient::sign(const JobId& job,
+                                         std::span<const ChipSignature> signatures) const {
   std::uint32_t out = 0;
   while (!signatures.empty()) {
     const auto some = signatures.first(std::min(signatures.size(), pod_signatures_max));
-    const pod::Opening part{job, {}, {}, {some.begin(), some.end()}};
+    const AllocationDetails part{job, {}, {}, {some.begin(), some.end()}};
     DAYMARK_TRY(const std::vector<Byte> answer,
-                ask(PodOp::sign, [&](cbor::Writer& to) { pod::put_opening(to, part); }));
+                ask(QuotaOp::sign, [&](cbor::Writer& to) { cluster::put_opening(to, part); }));
     DAYMARK_TRY(const std::uint64_t own,
                 result_of(answer, [](cbor::Reader& in) { return in.read_unsigned(); }));
     out += static_cast<std::uint32_t>(own);
@@ -110,19 +111,19 @@ Outcome<std::uint32_t> PodClient::sign(const JobId& job,
   return out;
 }
 
-Outcome<PodSum> PodClient::sum(const std::string& job) const {
+Outcome<ClusterUsage> QuotaClient::sum(const std::string& job) const {
   DAYMARK_TRY(const std::vector<Byte> answer,
-              ask(PodOp::sum, [&](cbor::Writer& out) { out.put_text(job); }));
+              ask(QuotaOp::sum, [&](cbor::Writer& out) { out.put_text(job); }));
   return result_of(answer, read_sum);
 }
 
-Outcome<std::vector<PodView>> PodClient::list() const {
-  std::vector<PodView> out;
+Outcome<std::vector<AllocationSummary>> QuotaClient::list() const {
+  std::vector<AllocationSummary> out;
   while (true) {
     const std::string after = out.empty() ? "" : out.back().job;
     DAYMARK_TRY(const std::vector<Byte> answer,
-                ask(PodOp::list, [&](cbor::Writer& request) { request.put_text(after); }));
-    DAYMARK_TRY(std::vector<PodView> page, result_of(answer, read_list));
+                ask(QuotaOp::list, [&](cbor::Writer& request) { request.put_text(after); }));
+    DAYMARK_TRY(std::vector<AllocationSummary> page, result_of(answer, read_list));
     const bool leads_on = !page.empty() && page.front().job > after;
     if (!leads_on) return out;
     out.insert(out.end(), std::make_move_iterator(page.begin()),
@@ -130,12 +131,12 @@ Outcome<std::vector<PodView>> PodClient::list() const {
   }
 }
 
-Outcome<void> PodClient::count(const RankCount& count) const {
-  return tell(PodOp::count, [&](cbor::Writer& out) { put_count(out, count); });
+Outcome<void> QuotaClient::count(const RankCount& count) const {
+  return tell(QuotaOp::count, [&](cbor::Writer& out) { put_count(out, count); });
 }
 
-Outcome<void> PodClient::back(const PodBacking& backing) const {
-  return tell(PodOp::back, [&](cbor::Writer& out) { put_backing(out, backing); });
+Outcome<void> QuotaClient::back(const BackingReport& backing) const {
+  return tell(QuotaOp::back, [&](cbor::Writer& out) { put_backing(out, backing); });
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

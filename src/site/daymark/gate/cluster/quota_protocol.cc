@@ -4,7 +4,7 @@
 #include "daymark/cbor/layout.h"
 #include "daymark/cluster/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -15,39 +15,40 @@ constexpr std::size_t words_max = 1024;
 struct WishParts {
   std::string_view job;
   Millis life;
-  pod::Bound bound;
+  ClusterLimit bound;
   std::uint32_t chips = 0;
 };
 
 constexpr auto wish_layout =
     cbor::layout<WishParts>(cbor::items(5, field::pod_job),
-                            DAYMARK_MEMBER(WishParts, job, field::pod_job, pod::job_name_max),
+                            DAYMARK_MEMBER(WishParts, job, field::pod_job, cluster::job_name_max),
                             DAYMARK_MEMBER(WishParts, chips, field::pod_job),
                             DAYMARK_MEMBER(WishParts, life, field::pod_job),
                             DAYMARK_MEMBER(WishParts, bound.chips, field::pod_job),
                             DAYMARK_MEMBER(WishParts, bound.observed, field::pod_job));
 
-constexpr auto place_layout = cbor::layout<PodPlace>(
-    cbor::items(5, field::pod_job), DAYMARK_MEMBER(PodPlace, job, field::pod_job),
-    DAYMARK_MEMBER(PodPlace, chips, field::pod_job), DAYMARK_MEMBER(PodPlace, sum, field::pod_job),
-    DAYMARK_MEMBER(PodPlace, until, field::pod_job),
-    DAYMARK_MEMBER(PodPlace, is_new, field::pod_job));
+constexpr auto place_layout = cbor::layout<Allocation>(
+    cbor::items(5, field::pod_job), DAYMARK_MEMBER(Allocation, job, field::pod_job),
+    DAYMARK_MEMBER(Allocation, chips, field::pod_job),
+    DAYMARK_MEMBER(Allocation, sum, field::pod_job),
+    DAYMARK_MEMBER(Allocation, until, field::pod_job),
+    DAYMARK_MEMBER(Allocation, is_new, field::pod_job));
 
-constexpr auto sum_layout = cbor::layout<PodSum>(
-    cbor::items(3, field::pod_job), DAYMARK_MEMBER(PodSum, others, field::pod_job),
-    DAYMARK_MEMBER(PodSum, bound.chips, field::pod_job),
-    DAYMARK_MEMBER(PodSum, bound.observed, field::pod_job));
+constexpr auto sum_layout = cbor::layout<ClusterUsage>(
+    cbor::items(3, field::pod_job), DAYMARK_MEMBER(ClusterUsage, others, field::pod_job),
+    DAYMARK_MEMBER(ClusterUsage, bound.chips, field::pod_job),
+    DAYMARK_MEMBER(ClusterUsage, bound.observed, field::pod_job));
 
 struct CountParts {
   std::string_view job;
   std::string_view host;
   HostRanks ranks;
-  pod::Bound bound;
+  ClusterLimit bound;
 };
 
 constexpr auto count_layout =
     cbor::layout<CountParts>(cbor::items(6, field::pod_job),
-                             DAYMARK_MEMBER(CountParts, job, field::pod_job, pod::job_name_max),
+                             DAYMARK_MEMBER(CountParts, job, field::pod_job, cluster::job_name_max),
                              DAYMARK_MEMBER(CountParts, host, field::pod_job, 255),
                              DAYMARK_MEMBER(CountParts, ranks.here, field::pod_job),
                              DAYMARK_MEMBER(CountParts, ranks.largest, field::pod_job),
@@ -66,7 +67,7 @@ struct ViewParts {
 
 constexpr auto view_layout = cbor::layout<ViewParts>(
     cbor::items(7, field::pod_job),
-    DAYMARK_MEMBER(ViewParts, job, field::pod_job, pod::job_name_max),
+    DAYMARK_MEMBER(ViewParts, job, field::pod_job, cluster::job_name_max),
     DAYMARK_MEMBER(ViewParts, id, field::pod_job), DAYMARK_MEMBER(ViewParts, chips, field::pod_job),
     DAYMARK_MEMBER(ViewParts, signers, field::pod_job),
     DAYMARK_MEMBER(ViewParts, opened, field::pod_job),
@@ -80,32 +81,32 @@ Result<void> read_version(cbor::Reader& in) {
 
 }  // namespace
 
-void put_wish(cbor::Writer& out, const PodWish& wish) {
+void put_wish(cbor::Writer& out, const AllocationRequest& wish) {
   cbor::put_layout(out, wish_layout, WishParts{wish.job, wish.life, wish.bound, wish.chips});
 }
 
-Result<PodWish> read_wish(cbor::Reader& in) {
+Result<AllocationRequest> read_wish(cbor::Reader& in) {
   WishParts out;
   DAYMARK_CHECK(cbor::read_layout(in, wish_layout, out));
-  return PodWish{std::string(out.job), out.chips, out.life, out.bound};
+  return AllocationRequest{std::string(out.job), out.chips, out.life, out.bound};
 }
 
-void put_place(cbor::Writer& out, const PodPlace& place) {
+void put_place(cbor::Writer& out, const Allocation& place) {
   cbor::put_layout(out, place_layout, place);
 }
 
-Result<PodPlace> read_place(cbor::Reader& in) {
-  PodPlace out;
+Result<Allocation> read_place(cbor::Reader& in) {
+  Allocation out;
   DAYMARK_CHECK(cbor::read_layout(in, place_layout, out));
   return out;
 }
 
-void put_sum(cbor::Writer& out, const PodSum& sum) {
+void put_sum(cbor::Writer& out, const ClusterUsage& sum) {
   cbor::put_layout(out, sum_layout, sum);
 }
 
-Result<PodSum> read_sum(cbor::Reader& in) {
-  PodSum out;
+Result<ClusterUsage> read_sum(cbor::Reader& in) {
+  ClusterUsage out;
   DAYMARK_CHECK(cbor::read_layout(in, sum_layout, out));
   return out;
 }
@@ -120,7 +121,7 @@ Result<RankCount> read_count(cbor::Reader& in) {
   return RankCount{std::string(out.job), std::string(out.host), out.ranks, out.bound};
 }
 
-void put_backing(cbor::Writer& out, const PodBacking& backing) {
+void put_backing(cbor::Writer& out, const BackingReport& backing) {
   out.open_array(4);
   out.put_text(backing.job);
   out.put_text(backing.host);
@@ -130,12 +131,12 @@ void put_backing(cbor::Writer& out, const PodBacking& backing) {
     out.put_bytes(chip.bytes);
 }
 
-Result<PodBacking> read_backing(cbor::Reader& in) {
-  PodBacking out;
+Result<BackingReport> read_backing(cbor::Reader& in) {
+  BackingReport out;
   DAYMARK_CHECK(in.enter_array_of(4, field::pod_job));
-  DAYMARK_TRY(out.job, in.read_text(pod::job_name_max, field::pod_job));
+  DAYMARK_TRY(out.job, in.read_text(cluster::job_name_max, field::pod_job));
   DAYMARK_TRY(out.host, in.read_text(255, field::pod_job));
-  DAYMARK_TRY(const std::uint64_t here, in.read_unsigned_up_to(pod::chips_max, field::pod_job));
+  DAYMARK_TRY(const std::uint64_t here, in.read_unsigned_up_to(cluster::chips_max, field::pod_job));
   out.here = static_cast<std::uint32_t>(here);
   DAYMARK_TRY(const std::size_t count, in.enter_array(host_chips_max));
   out.chips.resize(count);
@@ -145,33 +146,33 @@ Result<PodBacking> read_backing(cbor::Reader& in) {
   return out;
 }
 
-void put_view(cbor::Writer& out, const PodView& view) {
+void put_view(cbor::Writer& out, const AllocationSummary& view) {
   cbor::put_layout(out, view_layout,
                    ViewParts{view.job, view.id, view.chips, view.signers, view.opened, view.until,
                              view.counted});
 }
 
-Result<PodView> read_view(cbor::Reader& in) {
+Result<AllocationSummary> read_view(cbor::Reader& in) {
   ViewParts out;
   DAYMARK_CHECK(cbor::read_layout(in, view_layout, out));
-  return PodView{std::string(out.job), out.id,    out.chips,  out.signers,
-                 out.opened,           out.until, out.counted};
+  return AllocationSummary{std::string(out.job), out.id,    out.chips,  out.signers,
+                           out.opened,           out.until, out.counted};
 }
 
-void put_renewal(cbor::Writer& out, const RenewWish& wish) {
+void put_renewal(cbor::Writer& out, const RenewRequest& wish) {
   out.open_array(2);
   out.put_text(wish.job);
   out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(wish.life.value, 0)));
 }
 
-Result<RenewWish> read_renewal(cbor::Reader& in) {
+Result<RenewRequest> read_renewal(cbor::Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(2, field::pod_job));
-  DAYMARK_TRY(const std::string_view job, in.read_text(pod::job_name_max, field::pod_job));
+  DAYMARK_TRY(const std::string_view job, in.read_text(cluster::job_name_max, field::pod_job));
   DAYMARK_TRY(const std::uint64_t life, in.read_unsigned_up_to(cbor::millis_max, field::pod_job));
-  return RenewWish{std::string(job), {static_cast<std::int64_t>(life)}};
+  return RenewRequest{std::string(job), {static_cast<std::int64_t>(life)}};
 }
 
-std::vector<Byte> pod_request(PodOp op, const std::function<void(cbor::Writer&)>& arguments) {
+std::vector<Byte> pod_request(QuotaOp op, const std::function<void(cbor::Writer&)>& arguments) {
   return cbor::encode([&](cbor::Writer& out) {
     out.open_array(3);
     out.put_unsigned(message_version);
@@ -180,11 +181,11 @@ std::vector<Byte> pod_request(PodOp op, const std::function<void(cbor::Writer&)>
   });
 }
 
-Result<PodOp> read_pod_op(cbor::Reader& in) {
+Result<QuotaOp> read_pod_op(cbor::Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(3));
   DAYMARK_CHECK(read_version(in));
-  DAYMARK_TRY(const std::uint64_t op, in.read_unsigned_up_to(std::to_underlying(PodOp::back)));
-  return op == 0 ? fail(errc::pod_form) : Result<PodOp>(static_cast<PodOp>(op));
+  DAYMARK_TRY(const std::uint64_t op, in.read_unsigned_up_to(std::to_underlying(QuotaOp::back)));
+  return op == 0 ? fail(errc::pod_form) : Result<QuotaOp>(static_cast<QuotaOp>(op));
 }
 
 std::vector<Byte> pod_answer(const std::function<void(cbor::Writer&)>& result) {
@@ -217,4 +218,4 @@ Outcome<void> open_pod_answer(cbor::Reader& in) {
   return refuse(static_cast<Errc>(code), std::string(subject), std::string(detail));
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

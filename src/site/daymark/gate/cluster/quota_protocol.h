@@ -10,13 +10,13 @@
 #include <string>
 #include <vector>
 
-#include "daymark/gate/cluster/quota_service.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/cbor/writer.h"
+#include "daymark/gate/cluster/quota_service.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
-enum class PodOp : std::uint8_t {
+enum class QuotaOp : std::uint8_t {
   open = 1,
   renew = 2,
   close = 3,
@@ -28,8 +28,8 @@ enum class PodOp : std::uint8_t {
 };
 
 /// Whether it leaves the register as it is.
-[[nodiscard]] constexpr bool only_reads(PodOp op) {
-  return op == PodOp::sum || op == PodOp::list;
+[[nodiscard]] constexpr bool only_reads(QuotaOp op) {
+  return op == QuotaOp::sum || op == QuotaOp::list;
 }
 
 /// Most signatures of one request, and most pods of one list.
@@ -39,34 +39,34 @@ inline constexpr std::size_t pod_list_max = 128;
 inline constexpr std::uint32_t host_chips_max = 64;
 
 // Arguments and results, each with its reader. Errors: errc::pod_form, errc::cbor_*.
-void put_wish(cbor::Writer& out, const PodWish& wish);
-[[nodiscard]] Result<PodWish> read_wish(cbor::Reader& in);
-void put_place(cbor::Writer& out, const PodPlace& place);
-[[nodiscard]] Result<PodPlace> read_place(cbor::Reader& in);
-void put_sum(cbor::Writer& out, const PodSum& sum);
-[[nodiscard]] Result<PodSum> read_sum(cbor::Reader& in);
+void put_wish(cbor::Writer& out, const AllocationRequest& wish);
+[[nodiscard]] Result<AllocationRequest> read_wish(cbor::Reader& in);
+void put_place(cbor::Writer& out, const Allocation& place);
+[[nodiscard]] Result<Allocation> read_place(cbor::Reader& in);
+void put_sum(cbor::Writer& out, const ClusterUsage& sum);
+[[nodiscard]] Result<ClusterUsage> read_sum(cbor::Reader& in);
 void put_count(cbor::Writer& out, const RankCount& count);
 [[nodiscard]] Result<RankCount> read_count(cbor::Reader& in);
-void put_backing(cbor::Writer& out, const PodBacking& backing);
-[[nodiscard]] Result<PodBacking> read_backing(cbor::Reader& in);
-void put_view(cbor::Writer& out, const PodView& view);
-[[nodiscard]] Result<PodView> read_view(cbor::Reader& in);
+void put_backing(cbor::Writer& out, const BackingReport& backing);
+[[nodiscard]] Result<BackingReport> read_backing(cbor::Reader& in);
+void put_view(cbor::Writer& out, const AllocationSummary& view);
+[[nodiscard]] Result<AllocationSummary> read_view(cbor::Reader& in);
 
-struct RenewWish {
+struct RenewRequest {
   std::string job;
   Millis life;
 };
 
-void put_renewal(cbor::Writer& out, const RenewWish& wish);
-[[nodiscard]] Result<RenewWish> read_renewal(cbor::Reader& in);
+void put_renewal(cbor::Writer& out, const RenewRequest& wish);
+[[nodiscard]] Result<RenewRequest> read_renewal(cbor::Reader& in);
 
-[[nodiscard]] std::vector<Byte> pod_request(PodOp op,
+[[nodiscard]] std::vector<Byte> pod_request(QuotaOp op,
                                             const std::function<void(cbor::Writer&)>& arguments);
-[[nodiscard]] Result<PodOp> read_pod_op(cbor::Reader& in);
+[[nodiscard]] Result<QuotaOp> read_pod_op(cbor::Reader& in);
 
 [[nodiscard]] std::vector<Byte> pod_answer(const std::function<void(cbor::Writer&)>& result);
 [[nodiscard]] std::vector<Byte> pod_refusal(const Failure& why);
 /// Leaves `in` at the result. Errors: what the register answered.
 [[nodiscard]] Outcome<void> open_pod_answer(cbor::Reader& in);
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -4,7 +4,6 @@
 #include <optional>
 #include <thread>
 
-#include "daymark/gate/cluster/request_handler.h"
 #include "daymark/authority/door.h"
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/errors.h"
@@ -13,12 +12,13 @@
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
+#include "daymark/gate/cluster/request_handler.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/signals.h"
 #include "daymark/net/unix_socket.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -32,7 +32,7 @@ constexpr std::size_t request_max = 64UL << 10;
 /// The way in for other hosts.
 class PodGate {
  public:
-  PodGate(const std::string& folder, PodDesk& desk, Clock& clock)
+  PodGate(const std::string& folder, RequestHandler& desk, Clock& clock)
       : desk_(desk), grants_(authority::GrantFolder(folder)), door_(&grants_, host_rate, clock) {}
 
   net::HttpResponse answer(const net::HttpRequest& request) {
@@ -46,10 +46,10 @@ class PodGate {
     const bool changes = caller->role == Role::agent || caller->role == Role::fleet_operator;
     // A credential for any chip may serve many hosts.
     const std::uint32_t one_host = caller->purpose ? host_chips_max : 1;
-    const PodCaller who{caller->grant, caller->role == Role::fleet_operator,
-                        caller->chip ? one_host : 0};
-    const std::vector<Byte> said =
-        desk_.answer(bytes_of(request.body), changes ? PodRight::change : PodRight::read, who);
+    const QuotaCaller who{caller->grant, caller->role == Role::fleet_operator,
+                          caller->chip ? one_host : 0};
+    const std::vector<Byte> said = desk_.answer(
+        bytes_of(request.body), changes ? AccessRight::change : AccessRight::read, who);
     net::HttpResponse out;
     out.content_type = "application/cbor";
     out.body = text_of(said);
@@ -57,7 +57,7 @@ class PodGate {
   }
 
  private:
-  PodDesk& desk_;
+  RequestHandler& desk_;
   authority::WatchedGrants grants_;
   authority::Door door_;
 };
@@ -75,7 +75,7 @@ Outcome<std::string> host_credential(const std::string& folder, Clock& clock, Ra
   return file;
 }
 
-net::HttpServerOptions listening(const PodServerOptions& options) {
+net::HttpServerOptions listening(const QuotaServerOptions& options) {
   net::HttpServerOptions out;
   out.address = options.address;
   out.port = options.port;
@@ -85,26 +85,26 @@ net::HttpServerOptions listening(const PodServerOptions& options) {
   return out;
 }
 
-Outcome<net::HttpServer> listen_for_hosts(const PodServerOptions& options, PodGate& gate) {
+Outcome<net::HttpServer> listen_for_hosts(const QuotaServerOptions& options, PodGate& gate) {
   return net::HttpServer::listen(listening(options), [&gate](const net::HttpRequest& request) {
     return gate.answer(request);
   });
 }
 
-void attend(PodDesk& desk) {
+void attend(RequestHandler& desk) {
   const Outcome<void> done = desk.attend();
   if (!done) write_log(LogLevel::warning, "pods", describe(done.error()));
 }
 
 }  // namespace
 
-Outcome<void> serve_pods(const PodServerOptions& options, Clock& clock,
-                         const std::function<void(const PodServerReady&)>& ready) {
+Outcome<void> serve_pods(const QuotaServerOptions& options, Clock& clock,
+                         const std::function<void(const QuotaServerAddresses&)>& ready) {
   const bool exposed = options.allow_public && options.tls.empty() && !options.insecure_cleartext;
   if (exposed) return refuse(errc::net_cleartext, options.address);
   crypto::SystemRandom random;
-  DAYMARK_TRY(PodRegister pods, PodRegister::open(options.folder, clock, random));
-  PodDesk desk(pods);
+  DAYMARK_TRY(QuotaService pods, QuotaService::open(options.folder, clock, random));
+  RequestHandler desk(pods);
   PodGate gate(options.folder, desk, clock);
   net::FrameServerOptions local;
   local.path = options.socket;
@@ -113,9 +113,9 @@ Outcome<void> serve_pods(const PodServerOptions& options, Clock& clock,
   local.on_idle = [&desk] { attend(desk); };
   DAYMARK_TRY(net::FrameServer server,
               net::FrameServer::listen(std::move(local), [&desk](ByteView request) {
-                return desk.answer(request, PodRight::change);
+                return desk.answer(request, AccessRight::change);
               }));
-  PodServerReady said{options.socket, {}, {}};
+  QuotaServerAddresses said{options.socket, {}, {}};
   std::optional<net::HttpServer> hosts;
   if (options.port != 0) {
     DAYMARK_TRY(said.credential, host_credential(options.folder, clock, random));
@@ -131,4 +131,4 @@ Outcome<void> serve_pods(const PodServerOptions& options, Clock& clock,
   return {};
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -9,9 +9,9 @@
 #include "daymark/base/time.h"
 #include "daymark/net/tls.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
-struct PodServerOptions {
+struct QuotaServerOptions {
   std::string folder;  ///< pod_register.h; made where it is missing
   std::string socket;  ///< for this machine: its user and root
   std::string address = "127.0.0.1";
@@ -22,7 +22,7 @@ struct PodServerOptions {
 };
 
 /// What a server says once it is ready.
-struct PodServerReady {
+struct QuotaServerAddresses {
   std::string socket;
   std::string url;         ///< empty where it serves this machine alone
   std::string credential;  ///< the file to copy to other hosts
@@ -32,7 +32,8 @@ struct PodServerReady {
 /// `folder`/hosts.credential; grants stand as those of an authority do (authority/grant_folder.h):
 /// agents and operators may open pods, others read. Errors: those of PodRegister::open and of the
 /// two servers; errc::net_cleartext where it would listen beyond loopback without TLS.
-[[nodiscard]] Outcome<void> serve_pods(const PodServerOptions& options, Clock& clock,
-                                       const std::function<void(const PodServerReady&)>& ready);
+[[nodiscard]] Outcome<void> serve_pods(
+    const QuotaServerOptions& options, Clock& clock,
+    const std::function<void(const QuotaServerAddresses&)>& ready);
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/gate/cluster/allocation_files.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/gate/cluster/allocation_files.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -26,35 +26,35 @@ bool is_life(Millis life) {
   return life >= life_least && life <= life_most;
 }
 
-bool is_wish(const PodWish& wish) {
-  return pod::is_job_name(wish.job) && wish.chips > 0 && wish.chips <= pod::chips_max &&
+bool is_wish(const AllocationRequest& wish) {
+  return cluster::is_job_name(wish.job) && wish.chips > 0 && wish.chips <= cluster::chips_max &&
          is_life(wish.life);
 }
 
 /// A host cannot count under the name of one with another credential.
-std::string counter_of(const std::string& host, const PodCaller& caller) {
+std::string counter_of(const std::string& host, const QuotaCaller& caller) {
   return caller.credential + "/" + host;
 }
 
 }  // namespace
 
-Outcome<PodRegister> PodRegister::open(const std::string& folder, Clock& clock, Random& random) {
+Outcome<QuotaService> QuotaService::open(const std::string& folder, Clock& clock, Random& random) {
   return open(folder, clock, random, {});
 }
 
-Outcome<PodRegister> PodRegister::open(const std::string& folder, Clock& clock, Random& random,
-                                       const PodLimits& limits) {
+Outcome<QuotaService> QuotaService::open(const std::string& folder, Clock& clock, Random& random,
+                                         const CredentialLimits& limits) {
   DAYMARK_TRY(tlog::LogStore log, open_pod_log(folder, random));
-  PodRegister out(folder, std::move(log), clock, random, limits);
+  QuotaService out(folder, std::move(log), clock, random, limits);
   DAYMARK_CHECK(out.replay());
   return out;
 }
 
-Outcome<void> PodRegister::replay() {
-  std::map<JobId, pod::Entry> open;
+Outcome<void> QuotaService::replay() {
+  std::map<JobId, Entry> open;
   for (std::uint64_t i = 0; i < log_.head().size.value; ++i) {
     DAYMARK_TRY(const std::vector<Byte> bytes, log_.entry({i}));
-    DAYMARK_TRY(const pod::Entry entry, about(pod::parse_entry(bytes), folder_ + "/log"));
+    DAYMARK_TRY(const Entry entry, about(cluster::parse_entry(bytes), folder_ + "/log"));
     book_.set(entry.job, entry.chips);
     if (entry.chips == 0) {
       open.erase(entry.job);
@@ -68,8 +68,8 @@ Outcome<void> PodRegister::replay() {
   return {};
 }
 
-Outcome<void> PodRegister::load(const pod::Entry& entry) {
-  DAYMARK_TRY(KeptPod kept, load_pod(folder_, entry.job));
+Outcome<void> QuotaService::load(const Entry& entry) {
+  DAYMARK_TRY(StoredAllocation kept, load_pod(folder_, entry.job));
   Held held;
   held.chips = entry.chips;
   held.sum = entry.sum;
@@ -81,7 +81,7 @@ Outcome<void> PodRegister::load(const pod::Entry& entry) {
   const Millis left = std::clamp(kept.until - clock_.now(), restart_grace, life_most);
   held.until = clock_.now() + left;
   held.ends = clock_.tick() + left;
-  for (KeptShare& share : kept.shares) {
+  for (StoredShare& share : kept.shares) {
     const TickMillis ends =
         clock_.tick() + std::clamp(share.until - clock_.now(), restart_grace, life_most);
     held.shares[share.credential] = {
@@ -97,25 +97,25 @@ Outcome<void> PodRegister::load(const pod::Entry& entry) {
   return {};
 }
 
-std::uint32_t PodRegister::Held::asked() const {
+std::uint32_t QuotaService::Held::asked() const {
   std::uint32_t out = 0;
   for (const auto& [name, share] : shares)
     out = std::max(out, share.asked);
   return out;
 }
 
-std::uint32_t PodRegister::firm(const Held& held) const {
+std::uint32_t QuotaService::firm(const Held& held) const {
   return std::min(held.chips, firm_size(held.shares, clock_.tick()));
 }
 
-std::uint64_t PodRegister::firm_others(const JobId& job) const {
+std::uint64_t QuotaService::firm_others(const JobId& job) const {
   std::uint64_t out = 0;
   for (const auto& [name, held] : pods_)
     if (held.opening.job != job) out += firm(held);
   return out;
 }
 
-Outcome<void> PodRegister::cut_down_others(const JobId& job) {
+Outcome<void> QuotaService::cut_down_others(const JobId& job) {
   for (auto next = pods_.begin(); next != pods_.end();) {
     Held& held = next->second;
     const std::uint32_t left = firm(held);
@@ -130,8 +130,9 @@ Outcome<void> PodRegister::cut_down_others(const JobId& job) {
 }
 
 /// Adds up to `most` chips to the share that back no other pod.
-void PodRegister::add_backers(Held& held, PodShare& share, std::span<const crypto::PublicKey> chips,
-                              const PodCaller& caller, std::uint32_t most) {
+void QuotaService::add_backers(Held& held, AllocationShare& share,
+                               std::span<const crypto::PublicKey> chips, const QuotaCaller& caller,
+                               std::uint32_t most) {
   std::set<crypto::PublicKey> taken;
   std::set<crypto::PublicKey> own;
   for (const auto& [job, other] : pods_) {
@@ -151,13 +152,13 @@ void PodRegister::add_backers(Held& held, PodShare& share, std::span<const crypt
   }
 }
 
-Outcome<PodRegister::Held*> PodRegister::find(const std::string& job) {
+Outcome<QuotaService::Held*> QuotaService::find(const std::string& job) {
   DAYMARK_CHECK(expire());
   const auto found = pods_.find(job);
   return found == pods_.end() ? nullptr : &found->second;
 }
 
-PodRegister::Held PodRegister::make(const std::string& job) {
+QuotaService::Held QuotaService::make(const std::string& job) {
   Held out;
   out.opening.job = {random_.draw<JobId::size>()};
   out.opening.salt = random_.draw<sizeof(Digest)>();
@@ -166,10 +167,10 @@ PodRegister::Held PodRegister::make(const std::string& job) {
   return out;
 }
 
-Outcome<PodRegister::Held*> PodRegister::enter(const std::string& job, const std::string& share,
-                                               const PodCaller& caller) {
+Outcome<QuotaService::Held*> QuotaService::enter(const std::string& job, const std::string& share,
+                                                 const QuotaCaller& caller) {
   auto found = pods_.find(job);
-  if (PodQuota::applies_to(caller) &&
+  if (CredentialQuota::applies_to(caller) &&
       (found == pods_.end() || !found->second.shares.contains(share))) {
     std::size_t own = 0;
     for (const auto& [name, held] : pods_) {
@@ -180,27 +181,27 @@ Outcome<PodRegister::Held*> PodRegister::enter(const std::string& job, const std
   }
   if (found == pods_.end()) {
     found = pods_.emplace(job, make(job)).first;
-    if (PodQuota::applies_to(caller)) found->second.sole_host = caller.credential;
+    if (CredentialQuota::applies_to(caller)) found->second.sole_host = caller.credential;
   }
   // No host can make the signatures of another one expire.
   if (found->second.sole_host != caller.credential) found->second.sole_host.clear();
   return &found->second;
 }
 
-void PodRegister::retire(const std::string& sole_host, const JobId& job) {
+void QuotaService::retire(const std::string& sole_host, const JobId& job) {
   if (sole_host.empty()) return;
   if (const std::optional<JobId> oldest = quota_.retire(sole_host, job))
     remove_pod(folder_, *oldest);
 }
 
-void PodRegister::extend(Held& held, Millis life) {
+void QuotaService::extend(Held& held, Millis life) {
   // People read whole seconds.
   held.until = {(clock_.now() + life).value / 1000 * 1000};
   held.ends = clock_.tick() + life;
 }
 
-Outcome<void> PodRegister::save(const Held& held) const {
-  KeptPod kept{held.until, held.counted, held.opening};
+Outcome<void> QuotaService::save(const Held& held) const {
+  StoredAllocation kept{held.until, held.counted, held.opening};
   kept.sole_host = held.sole_host;
   for (const auto& [name, share] : held.shares) {
     if (share.asked == 0) continue;
@@ -211,28 +212,28 @@ Outcome<void> PodRegister::save(const Held& held) const {
   return save_pod(folder_, kept);
 }
 
-void PodRegister::hear(const pod::Bound& bound) {
+void QuotaService::hear(const ClusterLimit& bound) {
   if (bound.chips == 0 || bound.observed) return;
   if (bound.chips < heard().chips) return;
   said_ = bound.chips;
   said_at_ = clock_.tick();
 }
 
-pod::Bound PodRegister::heard() {
+ClusterLimit QuotaService::heard() {
   const bool is_old = clock_.tick() - said_at_ > hearsay_life;
   return {is_old ? 0 : said_, false};
 }
 
-Outcome<void> PodRegister::grow(Held& held, std::uint32_t chips, const pod::Bound& bound) {
+Outcome<void> QuotaService::grow(Held& held, std::uint32_t chips, const ClusterLimit& bound) {
   hear(bound);
   const bool is_said = bound.chips != 0 || bound.observed;
-  const pod::Bound limit = is_said ? bound : heard();
+  const ClusterLimit limit = is_said ? bound : heard();
   std::uint64_t sum = book_.sum_with(held.opening.job, chips);
-  if (!limit.observed && !pod::check_sum(sum, limit)) {
+  if (!limit.observed && !cluster::check_sum(sum, limit)) {
     sum = firm_others(held.opening.job) + chips;
-    if (pod::check_sum(sum, limit)) DAYMARK_CHECK(cut_down_others(held.opening.job));
+    if (cluster::check_sum(sum, limit)) DAYMARK_CHECK(cut_down_others(held.opening.job));
   }
-  const Result<void> allowed = pod::check_sum(sum, limit);
+  const Result<void> allowed = cluster::check_sum(sum, limit);
   if ((!allowed && !limit.observed) || sum > sum_most) {
     return refuse(errc::pod_sum, held.opening.name,
                   fmt::format("{} + {} > {}", sum - chips, chips, limit.chips));
@@ -249,17 +250,17 @@ Outcome<void> PodRegister::grow(Held& held, std::uint32_t chips, const pod::Boun
   return set(held, chips, allowed ? Errc{} : errc::pod_sum);
 }
 
-Outcome<void> PodRegister::set(Held& held, std::uint32_t chips, Errc reason) {
+Outcome<void> QuotaService::set(Held& held, std::uint32_t chips, Errc reason) {
   const JobId& job = held.opening.job;
-  pod::Entry entry;
+  Entry entry;
   entry.job = job;
-  entry.name = pod::hide_name(held.opening.salt, held.opening.name);
+  entry.name = cluster::hide_name(held.opening.salt, held.opening.name);
   entry.chips = chips;
   entry.sum = static_cast<std::uint32_t>(book_.sum_with(job, chips));
   entry.bound = held.bound;
   entry.time = clock_.now();
   entry.reason = reason;
-  DAYMARK_CHECK(log_.append(pod::write_entry(entry)));
+  DAYMARK_CHECK(log_.append(cluster::write_entry(entry)));
   book_.set(job, chips);
   held.chips = chips;
   held.sum = entry.sum;
@@ -267,12 +268,13 @@ Outcome<void> PodRegister::set(Held& held, std::uint32_t chips, Errc reason) {
   return {};
 }
 
-Outcome<PodPlace> PodRegister::open_pod(const PodWish& wish, const PodCaller& caller) {
+Outcome<Allocation> QuotaService::open_pod(const AllocationRequest& wish,
+                                           const QuotaCaller& caller) {
   if (!is_wish(wish)) return refuse(errc::pod_wish, wish.job);
   DAYMARK_TRY(const Held* const known, find(wish.job));
   // What its ranks opened goes over to whoever asks for the job as a whole.
   const bool is_new = known == nullptr || known->counted;
-  DAYMARK_CHECK(quota_.charge(caller, PodQuota::Change::open));
+  DAYMARK_CHECK(quota_.charge(caller, CredentialQuota::Change::open));
   DAYMARK_TRY(Held* const held, enter(wish.job, caller.credential, caller));
   const Held before = *held;
   if (const Outcome<void> joined = join(*held, wish, caller); !joined) {
@@ -280,14 +282,15 @@ Outcome<PodPlace> PodRegister::open_pod(const PodWish& wish, const PodCaller& ca
     if (held->chips == 0) pods_.erase(wish.job);
     return std::unexpected(joined.error());
   }
-  return PodPlace{held->opening.job, held->chips, held->sum, held->until, is_new};
+  return Allocation{held->opening.job, held->chips, held->sum, held->until, is_new};
 }
 
 /// Each host of a job has to allow the same sum. Hosts that share a credential have to agree on the
 /// size; a stranger who took the name with another size keeps nobody out.
-Outcome<void> PodRegister::join(Held& held, const PodWish& wish, const PodCaller& caller) {
+Outcome<void> QuotaService::join(Held& held, const AllocationRequest& wish,
+                                 const QuotaCaller& caller) {
   const auto [place, is_new] = held.shares.try_emplace(caller.credential);
-  PodShare& share = place->second;
+  AllocationShare& share = place->second;
   if (!is_new && share.asked != wish.chips) {
     return refuse(errc::pod_other_size, wish.job, std::to_string(share.asked));
   }
@@ -299,7 +302,7 @@ Outcome<void> PodRegister::join(Held& held, const PodWish& wish, const PodCaller
   }
   if (held.counted || held.ends < share.ends) extend(held, share.ends - now);
   hear(wish.bound);
-  const bool fits = wish.bound.observed || pod::check_sum(held.sum, wish.bound);
+  const bool fits = wish.bound.observed || cluster::check_sum(held.sum, wish.bound);
   if (!std::exchange(held.counted, false) && held.chips >= wish.chips && fits) {
     return is_new ? save(held) : Outcome<void>{};
   }
@@ -310,8 +313,9 @@ Outcome<void> PodRegister::join(Held& held, const PodWish& wish, const PodCaller
   return grow(held, chips, wish.bound);
 }
 
-Outcome<std::vector<PodShare*>> PodRegister::shares_of(Held& held, const PodCaller& caller) {
-  std::vector<PodShare*> out;
+Outcome<std::vector<AllocationShare*>> QuotaService::shares_of(Held& held,
+                                                               const QuotaCaller& caller) {
+  std::vector<AllocationShare*> out;
   for (auto& [name, share] : held.shares) {
     const bool is_own = share.credential == caller.credential || share.credential == any_credential;
     if (caller.is_trusted || is_own) out.push_back(&share);
@@ -320,7 +324,7 @@ Outcome<std::vector<PodShare*>> PodRegister::shares_of(Held& held, const PodCall
   return out;
 }
 
-Outcome<void> PodRegister::settle(Held& held) {
+Outcome<void> QuotaService::settle(Held& held) {
   TickMillis ends = clock_.tick();
   for (const auto& [name, share] : held.shares)
     ends = std::max(ends, share.ends);
@@ -331,25 +335,26 @@ Outcome<void> PodRegister::settle(Held& held) {
   return needed != 0 && needed < held.chips ? set(held, needed, {}) : Outcome<void>{};
 }
 
-Outcome<PodPlace> PodRegister::renew(const std::string& job, Millis life, const PodCaller& caller) {
+Outcome<Allocation> QuotaService::renew(const std::string& job, Millis life,
+                                        const QuotaCaller& caller) {
   if (!is_life(life)) return refuse(errc::pod_wish, job);
   DAYMARK_TRY(Held* const held, find(job));
   if (held == nullptr) return refuse(errc::pod_unknown, job);
-  DAYMARK_TRY(const std::vector<PodShare*> shares, shares_of(*held, caller));
-  for (PodShare* const share : shares) {
+  DAYMARK_TRY(const std::vector<AllocationShare*> shares, shares_of(*held, caller));
+  for (AllocationShare* const share : shares) {
     share->ends = clock_.tick() + life;
     if (caller.is_trusted || share->credential == any_credential) {
       share->claim_ends = share->ends;
     }
   }
   DAYMARK_CHECK(settle(*held));
-  return PodPlace{held->opening.job, held->chips, held->sum, held->until, false};
+  return Allocation{held->opening.job, held->chips, held->sum, held->until, false};
 }
 
-Outcome<void> PodRegister::close(const std::string& job, Errc why, const PodCaller& caller) {
+Outcome<void> QuotaService::close(const std::string& job, Errc why, const QuotaCaller& caller) {
   DAYMARK_TRY(Held* const held, find(job));
   if (held == nullptr) return refuse(errc::pod_unknown, job);
-  DAYMARK_TRY(const std::vector<PodShare*> own, shares_of(*held, caller));
+  DAYMARK_TRY(const std::vector<AllocationShare*> own, shares_of(*held, caller));
   if (own.size() < held->shares.size()) {
     std::erase_if(held->shares,
                   [&](auto& one) { return std::ranges::find(own, &one.second) != own.end(); });
@@ -360,37 +365,35 @@ Outcome<void> PodRegister::close(const std::string& job, Errc why, const PodCall
   return {};
 }
 
-bool PodRegister::is_taken(const Held& held, const crypto::PublicKey& chip) const {
+bool QuotaService::is_taken(const Held& held, const crypto::PublicKey& chip) const {
   return std::ranges::any_of(pods_, [&](const auto& other) {
     const auto& signers = other.second.opening.signatures;
     return &other.second != &held &&
-           std::ranges::find(signers, chip, &pod::ChipSignature::chip) != signers.end();
+           std::ranges::find(signers, chip, &ChipSignature::chip) != signers.end();
   });
 }
 
-Outcome<std::uint32_t> PodRegister::sign(const JobId& job,
-                                         std::vector<pod::ChipSignature> signatures,
-                                         const PodCaller& caller) {
+Outcome<std::uint32_t> QuotaService::sign(const JobId& job, std::vector<ChipSignature> signatures,
+                                          const QuotaCaller& caller) {
   const auto found =
       std::ranges::find_if(pods_, [&](const auto& one) { return one.second.opening.job == job; });
   if (found == pods_.end()) return refuse(errc::pod_unknown, "pod");
   Held& held = found->second;
-  DAYMARK_TRY(const std::vector<PodShare*> shares, shares_of(held, caller));
+  DAYMARK_TRY(const std::vector<AllocationShare*> shares, shares_of(held, caller));
   std::uint32_t own = 0;
   std::vector<crypto::PublicKey> licensed;
-  std::vector<pod::ChipSignature> all = held.opening.signatures;
-  for (pod::ChipSignature& signature : signatures) {
+  std::vector<ChipSignature> all = held.opening.signatures;
+  for (ChipSignature& signature : signatures) {
     DAYMARK_TRY(const governor::Permit permit,
-                about(pod::check_signature(signature, job, held.sum), found->first));
+                about(cluster::check_signature(signature, job, held.sum), found->first));
     if (is_taken(held, signature.chip)) continue;
     if (!governor::is_free(permit.standing)) licensed.push_back(signature.chip);
     ++own;
-    const bool is_there =
-        std::ranges::find(all, signature.chip, &pod::ChipSignature::chip) != all.end();
+    const bool is_there = std::ranges::find(all, signature.chip, &ChipSignature::chip) != all.end();
     if (!is_there) all.push_back(std::move(signature));
   }
   const auto added = static_cast<std::uint32_t>(all.size() - held.opening.signatures.size());
-  if (PodQuota::applies_to(caller)) {
+  if (CredentialQuota::applies_to(caller)) {
     if (shares.front()->signatures + added > caller.chips_max)
       return refuse(errc::pod_full, found->first);
   }
@@ -403,14 +406,15 @@ Outcome<std::uint32_t> PodRegister::sign(const JobId& job,
   }
   std::swap(held.opening.signatures, all);
   const Outcome<void> saved = save(held);
-  if (saved && PodQuota::applies_to(caller)) shares.front()->signatures += added;
+  if (saved && CredentialQuota::applies_to(caller)) shares.front()->signatures += added;
   if (saved) return own;
   std::swap(held.opening.signatures, all);
   return std::unexpected(saved.error());
 }
 
-Outcome<void> PodRegister::count(const RankCount& count, const PodCaller& caller) {
-  if (!pod::is_job_name(count.job) || count.host.empty()) return refuse(errc::pod_wish, count.job);
+Outcome<void> QuotaService::count(const RankCount& count, const QuotaCaller& caller) {
+  if (!cluster::is_job_name(count.job) || count.host.empty())
+    return refuse(errc::pod_wish, count.job);
   DAYMARK_TRY(Held * held, find(count.job));
   const bool is_new = held == nullptr;
   const std::string host = counter_of(count.host, caller);
@@ -427,7 +431,7 @@ Outcome<void> PodRegister::count(const RankCount& count, const PodCaller& caller
   if (out && count.ranks == HostRanks{}) {
     held->shares.erase(host);
   } else if (out) {
-    PodShare& share = held->shares[host];
+    AllocationShare& share = held->shares[host];
     share.credential = caller.credential;
     share.ends = share.claim_ends = clock_.tick() + ranks_life;
     // The word of a host of an earlier release, which names no chips, has to do.
@@ -441,16 +445,16 @@ Outcome<void> PodRegister::count(const RankCount& count, const PodCaller& caller
 
 /// A count that changes nothing is free, and so is a host's last one: running jobs repeat the first
 /// each minute, and the second gives room back.
-Outcome<void> PodRegister::charge_count(const Held& held, const RankCount& count,
-                                        const PodCaller& caller) {
+Outcome<void> QuotaService::charge_count(const Held& held, const RankCount& count,
+                                         const QuotaCaller& caller) {
   const std::uint32_t ranks = held.ranks.total();
   const bool shrinks = held.counted && ranks < held.chips && count.ranks != HostRanks{};
   if (ranks <= held.chips && !shrinks) return {};
-  return quota_.charge(caller, PodQuota::Change::count);
+  return quota_.charge(caller, CredentialQuota::Change::count);
 }
 
 /// A job that asked for its pod stays within it; any other has the pod that its ranks need.
-Outcome<void> PodRegister::follow(Held& held, const pod::Bound& bound) {
+Outcome<void> QuotaService::follow(Held& held, const ClusterLimit& bound) {
   const std::uint32_t ranks = held.ranks.total();
   if (!held.counted) {
     if (bound.observed || ranks <= held.chips) return {};
@@ -464,7 +468,8 @@ Outcome<void> PodRegister::follow(Held& held, const pod::Bound& bound) {
 
 /// Another credential may have overstated the job's ranks. Its hosts then count only with the chips
 /// that they have named.
-Outcome<void> PodRegister::follow_own(Held& held, const RankCount& count, const PodCaller& caller) {
+Outcome<void> QuotaService::follow_own(Held& held, const RankCount& count,
+                                       const QuotaCaller& caller) {
   for (const auto& [host, share] : held.shares) {
     if (share.credential == caller.credential || share.asked != 0) continue;
     const auto backed = std::max(share.claimed, static_cast<std::uint32_t>(share.chips.size()));
@@ -474,14 +479,14 @@ Outcome<void> PodRegister::follow_own(Held& held, const RankCount& count, const 
   return follow(held, count.bound);
 }
 
-Outcome<void> PodRegister::back(const PodBacking& backing, const PodCaller& caller) {
+Outcome<void> QuotaService::back(const BackingReport& backing, const QuotaCaller& caller) {
   DAYMARK_TRY(Held* const held, find(backing.job));
   if (held == nullptr) return refuse(errc::pod_unknown, backing.job);
   const bool counts = !backing.host.empty();
   const auto found =
       held->shares.find(counts ? counter_of(backing.host, caller) : caller.credential);
   if (found == held->shares.end()) return refuse(errc::pod_foreign, backing.job);
-  PodShare& share = found->second;
+  AllocationShare& share = found->second;
   const std::set<crypto::PublicKey> before = share.chips;
   // Those that back it already come first, so that they stay.
   std::vector<crypto::PublicKey> chips = backing.chips;
@@ -494,7 +499,7 @@ Outcome<void> PodRegister::back(const PodBacking& backing, const PodCaller& call
   return counts || share.chips == before ? Outcome<void>{} : save(*held);
 }
 
-PodSum PodRegister::sum(const std::string& job) {
+ClusterUsage QuotaService::sum(const std::string& job) {
   // Where the disk takes no entry, the pod still counts.
   (void)expire();
   const auto found = pods_.find(job);
@@ -502,13 +507,13 @@ PodSum PodRegister::sum(const std::string& job) {
   return {static_cast<std::uint32_t>(firm_others(own)), heard()};
 }
 
-Outcome<void> PodRegister::check_writable() const {
+Outcome<void> QuotaService::check_writable() const {
   return check_pods_writable(folder_);
 }
 
-std::vector<PodView> PodRegister::list() {
+std::vector<AllocationSummary> QuotaService::list() {
   (void)expire();
-  std::vector<PodView> out;
+  std::vector<AllocationSummary> out;
   out.reserve(pods_.size());
   for (const auto& [name, held] : pods_) {
     const auto signers = static_cast<std::uint32_t>(held.opening.signatures.size());
@@ -518,7 +523,7 @@ std::vector<PodView> PodRegister::list() {
   return out;
 }
 
-Outcome<void> PodRegister::expire() {
+Outcome<void> QuotaService::expire() {
   const TickMillis now = clock_.tick();
   for (auto next = pods_.begin(); next != pods_.end();) {
     Held& held = next->second;
@@ -534,11 +539,11 @@ Outcome<void> PodRegister::expire() {
   return {};
 }
 
-Outcome<void> PodRegister::attend() {
+Outcome<void> QuotaService::attend() {
   DAYMARK_CHECK(expire());
   if (log_.signed_size() == log_.head().size) return {};
   DAYMARK_CHECK(log_.sign_checkpoint());
   return {};
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -4,22 +4,22 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/gate/cluster/allocation_files.h"
-#include "daymark/gate/cluster/outage_tracker.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/encode.h"
-#include "daymark/crypto/random.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/cluster/log_verifier.h"
+#include "daymark/crypto/random.h"
+#include "daymark/gate/cluster/allocation_files.h"
+#include "daymark/gate/cluster/outage_tracker.h"
 #include "daymark/tlog/log_testing.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
-constexpr pod::Bound licence{384};
+constexpr ClusterLimit licence{384};
 
 class SteppedTestClock final : public Clock {
  public:
@@ -46,29 +46,30 @@ class PodRegisterTest : public ::testing::Test {
 
   void restart() {
     pods.reset();
-    auto opened = PodRegister::open(folder.path(), clock, random, limits);
+    auto opened = QuotaService::open(folder.path(), clock, random, limits);
     ASSERT_TRUE(opened) << describe(opened.error());
-    pods = std::make_unique<PodRegister>(*std::move(opened));
+    pods = std::make_unique<QuotaService>(*std::move(opened));
   }
 
   [[nodiscard]] std::string_view open(const std::string& job, std::uint32_t chips,
-                                      const pod::Bound& bound = licence) {
+                                      const ClusterLimit& bound = licence) {
     const auto place = pods->open_pod({job, chips, hours(1), bound});
     return place ? "ok" : entry_of(place.error().error.code).name;
   }
 
   [[nodiscard]] std::string_view count(const std::string& job, const std::string& host,
-                                       const HostRanks& ranks, const pod::Bound& bound = licence) {
+                                       const HostRanks& ranks,
+                                       const ClusterLimit& bound = licence) {
     const auto done = pods->count({job, host, ranks, bound});
     return done ? "ok" : entry_of(done.error().error.code).name;
   }
 
   [[nodiscard]] std::uint32_t sum() { return pods->sum("").others; }
 
-  [[nodiscard]] pod::Judgement judgement() {
+  [[nodiscard]] Verification judgement() {
     const auto record = export_pods(folder.path(), true);
     EXPECT_TRUE(record) << describe(record.error());
-    const auto out = pod::judge(*record, {.cluster = 384});
+    const auto out = cluster::judge(*record, {.cluster = 384});
     EXPECT_TRUE(out) << entry_of(out.error().code).name;
     return *out;
   }
@@ -76,8 +77,8 @@ class PodRegisterTest : public ::testing::Test {
   tlog::testing::TemporaryFolder folder;
   SteppedTestClock clock;
   crypto::SeededRandom random{3};
-  PodLimits limits;
-  std::unique_ptr<PodRegister> pods;
+  CredentialLimits limits;
+  std::unique_ptr<QuotaService> pods;
 };
 
 TEST_F(PodRegisterTest, FortyEightJobsOfEightAreAll) {
@@ -88,7 +89,7 @@ TEST_F(PodRegisterTest, FortyEightJobsOfEightAreAll) {
   ASSERT_TRUE(pods->close("job 7"));
   EXPECT_EQ(open("one more", 9), "pod_sum");
   EXPECT_EQ(open("one more", 8), "ok");
-  const pod::Judgement out = judgement();
+  const Verification out = judgement();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.most, 384U);
   EXPECT_EQ(out.pods.size(), 49U);
@@ -122,13 +123,13 @@ TEST_F(PodRegisterTest, WhatWasAcknowledgedOutlivesTheProcess) {
 TEST_F(PodRegisterTest, OpensAPodFileOfTheFirstVersion) {
   ASSERT_EQ(open("a", 380), "ok");
   const JobId job = pods->list().front().id;
-  const KeptPod kept = load_pod(folder.path(), job).value();
+  const StoredAllocation kept = load_pod(folder.path(), job).value();
   const std::vector<Byte> first = cbor::encode([&](cbor::Writer& out) {
     out.open_array(4);
     out.put_unsigned(1);
     out.put_unsigned(static_cast<std::uint64_t>(kept.until.value));
     out.put_bool(false);
-    pod::put_opening(out, kept.opening);
+    cluster::put_opening(out, kept.opening);
   });
   ASSERT_TRUE(write_file(folder.path() + "/pods/" + to_hex(job.view()), first));
   restart();
@@ -177,7 +178,7 @@ TEST_F(PodRegisterTest, ObservingChipsAreRefusedNothing) {
   ASSERT_EQ(open("a", 384, {384, true}), "ok");
   ASSERT_EQ(open("b", 100, {384, true}), "ok");
   const auto record = export_pods(folder.path(), false);
-  const auto out = pod::judge(*record);
+  const auto out = cluster::judge(*record);
   EXPECT_EQ(out->noted, 1U);
   EXPECT_TRUE(out->findings.empty());
   EXPECT_TRUE(out->pods.front().name.empty());
@@ -266,7 +267,7 @@ TEST_F(PodRegisterTest, SchedulerTakesOverWhatRanksOpened) {
 }
 
 TEST_F(PodRegisterTest, TwoDoNotServeOneFolder) {
-  const auto second = PodRegister::open(folder.path(), clock, random);
+  const auto second = QuotaService::open(folder.path(), clock, random);
   ASSERT_FALSE(second);
   EXPECT_EQ(entry_of(second.error().error.code).name, "folder_locked");
 }
@@ -275,13 +276,13 @@ TEST_F(PodRegisterTest, LostLogIsNotBegunAnew) {
   ASSERT_EQ(open("a", 8), "ok");
   pods.reset();
   std::filesystem::remove_all(folder.path() + "/log");
-  const auto again = PodRegister::open(folder.path(), clock, random);
+  const auto again = QuotaService::open(folder.path(), clock, random);
   ASSERT_FALSE(again);
   EXPECT_EQ(entry_of(again.error().error.code).name, "log_missing");
 }
 
 TEST_F(PodRegisterTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
-  const PodCaller host{"host", false, 0};
+  const QuotaCaller host{"host", false, 0};
   ASSERT_TRUE(pods->open_pod({"observed", 500, days(30), {0, true}}, host));
   EXPECT_EQ(sum(), 0U);
   ASSERT_TRUE(pods->open_pod({"greedy", 384, days(30), licence}, host));
@@ -295,8 +296,8 @@ TEST_F(PodRegisterTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
 }
 
 TEST_F(PodRegisterTest, AStrangerNeitherEndsAPodNorTakesItsName) {
-  const PodCaller host{"host", false, 0};
-  const PodCaller stranger{"stranger", false, 0};
+  const QuotaCaller host{"host", false, 0};
+  const QuotaCaller stranger{"stranger", false, 0};
   ASSERT_TRUE(pods->open_pod({"job", 1, hours(1), licence}, stranger));
   ASSERT_TRUE(pods->open_pod({"job", 16, hours(1), licence}, host));
   ASSERT_TRUE(pods->renew("job", minutes(1), stranger));
@@ -316,18 +317,18 @@ class PodQuotaTest : public PodRegisterTest {
     restart();
   }
 
-  [[nodiscard]] std::string_view open_as(const PodCaller& caller, const std::string& job) {
+  [[nodiscard]] std::string_view open_as(const QuotaCaller& caller, const std::string& job) {
     const auto place = pods->open_pod({job, 1, hours(1), licence}, caller);
     return place ? "ok" : entry_of(place.error().error.code).name;
   }
 
-  [[nodiscard]] std::string_view count_as(const PodCaller& caller, const std::string& host,
+  [[nodiscard]] std::string_view count_as(const QuotaCaller& caller, const std::string& host,
                                           std::uint32_t ranks) {
     const auto done = pods->count({"counted", host, {ranks, ranks}, licence}, caller);
     return done ? "ok" : entry_of(done.error().error.code).name;
   }
 
-  void run_job(const PodCaller& caller, const std::string& job) {
+  void run_job(const QuotaCaller& caller, const std::string& job) {
     ASSERT_EQ(open_as(caller, job), "ok");
     ASSERT_TRUE(pods->close(job, {}, caller));
   }
@@ -335,13 +336,13 @@ class PodQuotaTest : public PodRegisterTest {
   [[nodiscard]] std::set<std::string> names_kept() {
     std::set<std::string> out;
     for (const auto record = export_pods(folder.path(), true);
-         const pod::Opening& one : record->openings)
+         const AllocationDetails& one : record->openings)
       out.insert(one.name);
     return out;
   }
 
-  const PodCaller busy{"busy", false, 64};
-  const PodCaller quiet{"quiet", false, 64};
+  const QuotaCaller busy{"busy", false, 64};
+  const QuotaCaller quiet{"quiet", false, 64};
 };
 
 TEST_F(PodQuotaTest, AHostThatFloodsTheLogIsSlowedAndNobodyElse) {
@@ -391,11 +392,11 @@ TEST_F(PodQuotaTest, AHostExpiresOnlyItsOwnClosedPods) {
   restart();
   run_job(busy, "4");
   EXPECT_EQ(names_kept(), (std::set<std::string>{"quiet", "both", "3", "4"}));
-  const pod::Judgement out = judgement();
+  const Verification out = judgement();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.pods.size(), 6U) << "the log still holds every pod";
 }
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

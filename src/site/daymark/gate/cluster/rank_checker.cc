@@ -8,7 +8,7 @@
 #include "daymark/base/log.h"
 #include "daymark/cluster/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -29,7 +29,7 @@ bool is_part(const std::string& job) {
 
 }  // namespace
 
-pod::Bound RankJudge::bound() {
+ClusterLimit RankChecker::bound() {
   if (is_younger(asked_at_, bound_life, clock_.tick())) return bound_;
   const Outcome<ChipSurvey> found = survey(chips_);
   if (found) {
@@ -40,10 +40,10 @@ pod::Bound RankJudge::bound() {
   return bound_;
 }
 
-Outcome<void> RankJudge::judge(const std::string& job, const HostRanks& ranks) {
-  const pod::Bound allowed = bound();
+Outcome<void> RankChecker::judge(const std::string& job, const HostRanks& ranks) {
+  const ClusterLimit allowed = bound();
   const std::uint32_t together = std::max(ranks.here, ranks.largest);
-  if (!allowed.observed && !pod::check_sum(together, allowed)) {
+  if (!allowed.observed && !cluster::check_sum(together, allowed)) {
     return refuse(errc::pod_sum, job, fmt::format("{} > {}", together, allowed.chips));
   }
   if (pods_ == nullptr) return {};
@@ -65,7 +65,7 @@ Outcome<void> RankJudge::judge(const std::string& job, const HostRanks& ranks) {
   return is_new && !allowed.observed ? tolerated_ : Outcome<void>{};
 }
 
-Outcome<void> RankJudge::take(const std::string& job, HostRanks ranks) {
+Outcome<void> RankChecker::take(const std::string& job, HostRanks ranks) {
   DAYMARK_CHECK(judge(job, ranks));
   if (ranks == HostRanks{}) {
     jobs_.erase(job);
@@ -75,11 +75,11 @@ Outcome<void> RankJudge::take(const std::string& job, HostRanks ranks) {
   return {};
 }
 
-void RankJudge::repeat() {
+void RankChecker::repeat() {
   if (clock_.tick() - said_at_ < repeat_every) return;
   said_at_ = clock_.tick();
   for (const auto& [job, ranks] : jobs_)
     (void)judge(job, ranks);
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -7,18 +7,18 @@
 #include <string>
 #include <vector>
 
+#include "daymark/base/time.h"
 #include "daymark/gate/cluster/host_allocation.h"
 #include "daymark/gate/cluster/outage_tracker.h"
-#include "daymark/base/time.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// Not thread-safe. What it is given outlives it.
-class RankJudge {
+class RankChecker {
  public:
   /// `host` is as PodRanks takes it. `pods` may be null, and there may be no chips.
-  RankJudge(std::string host, const PodClient* pods, std::vector<governor::Client*> chips,
-            Clock& clock, std::optional<RegisterOutage> outage = {})
+  RankChecker(std::string host, const QuotaClient* pods, std::vector<governor::Client*> chips,
+              Clock& clock, std::optional<OutageTracker> outage = {})
       : host_(std::move(host)),
         pods_(pods),
         chips_(std::move(chips)),
@@ -35,16 +35,16 @@ class RankJudge {
   void repeat();
 
  private:
-  [[nodiscard]] pod::Bound bound();
+  [[nodiscard]] ClusterLimit bound();
   [[nodiscard]] Outcome<void> judge(const std::string& job, const HostRanks& ranks);
 
   std::string host_;
-  const PodClient* pods_;
+  const QuotaClient* pods_;
   std::vector<governor::Client*> chips_;
   Clock& clock_;
-  std::optional<RegisterOutage> outage_;
+  std::optional<OutageTracker> outage_;
   Outcome<void> tolerated_;  ///< what `outage_` said of the last failure
-  pod::Bound bound_;
+  ClusterLimit bound_;
   std::vector<crypto::PublicKey> licensed_;
   std::optional<TickMillis> asked_at_;   ///< the chips
   std::optional<TickMillis> silent_at_;  ///< the register
@@ -52,4 +52,4 @@ class RankJudge {
   TickMillis said_at_;
 };
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -18,13 +18,13 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/base/time.h"
+#include "daymark/cluster/errors.h"
+#include "daymark/cluster/log_entry.h"
 #include "daymark/gate/levels.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/net/errors.h"
-#include "daymark/cluster/log_entry.h"
-#include "daymark/cluster/errors.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -89,15 +89,15 @@ Result<RankMessage> parse_rank_message(std::string_view text) {
   const std::optional<std::uint32_t> version = cut_number(text);
   const std::optional<std::uint32_t> ranks = cut_number(text);
   const std::optional<std::uint32_t> here = cut_number(text);
-  const bool good = version == 1U && ranks && here && *ranks <= pod::chips_max && *here > 0 &&
-                    *here <= *ranks && pod::is_job_name(text);
+  const bool good = version == 1U && ranks && here && *ranks <= cluster::chips_max && *here > 0 &&
+                    *here <= *ranks && cluster::is_job_name(text);
   if (!good) return fail(errc::pod_form);
   return RankMessage{std::string(text), {*here, *ranks}};
 }
 
-struct RankDoor::Core {
-  RankDoorOptions options;
-  TakeRanks take;
+struct RankListener::Core {
+  RankListenerOptions options;
+  RankHandler take;
   net::Descriptor lock;
   net::Descriptor listener;
   net::Descriptor ending;
@@ -127,7 +127,7 @@ struct RankDoor::Core {
   void tell(const std::string& job, bool again);
 };
 
-void RankDoor::Core::turn() {
+void RankListener::Core::turn() {
   const bool room = processes.size() < options.processes_max;
   std::vector<pollfd> watched{{ending.get(), POLLIN, 0},
                               {listener.get(), static_cast<short>(room ? POLLIN : 0), 0}};
@@ -146,14 +146,14 @@ void RankDoor::Core::turn() {
   if (clock.tick() >= settle_at) settle();
 }
 
-void RankDoor::Core::accept() {
+void RankListener::Core::accept() {
   net::Descriptor socket(::accept4(listener.get(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK));
   if (!socket.is_open()) return;
   std::string job = options.job_of ? options.job_of(peer_of(socket)) : "";
   processes.push_back({std::move(socket), std::move(job), {}, false});
 }
 
-void RankDoor::Core::hear(RankProcess& process) {
+void RankListener::Core::hear(RankProcess& process) {
   std::array<char, message_max> text{};
   const ssize_t got = ::recv(process.socket.get(), text.data(), text.size(), 0);
   if (got < 0 && (errno == EAGAIN || errno == EINTR)) return;
@@ -163,7 +163,7 @@ void RankDoor::Core::hear(RankProcess& process) {
   process.gone = ::send(process.socket.get(), answer.data(), answer.size(), MSG_NOSIGNAL) < 0;
 }
 
-std::string RankDoor::Core::judge(RankProcess& process, std::string_view text) {
+std::string RankListener::Core::judge(RankProcess& process, std::string_view text) {
   Result<RankMessage> said = parse_rank_message(text);
   if (!said) return "no " + std::string(sentence(said.error().code));
   if (!process.job.empty()) said->job = process.job;
@@ -181,7 +181,7 @@ std::string RankDoor::Core::judge(RankProcess& process, std::string_view text) {
   return fmt::format("no {} {}", describe(taken.error()), gate::level_note(gate::GateKind::nccl));
 }
 
-HostRanks RankDoor::Core::ranks_of(const std::string& job) const {
+HostRanks RankListener::Core::ranks_of(const std::string& job) const {
   HostRanks out;
   for (const RankProcess& process : processes) {
     if (process.gone || process.said.job != job) continue;
@@ -191,7 +191,7 @@ HostRanks RankDoor::Core::ranks_of(const std::string& job) const {
   return out;
 }
 
-void RankDoor::Core::settle() {
+void RankListener::Core::settle() {
   const TickMillis now = clock.tick();
   const bool again = now >= repeat_at;
   settle_at = now + options.settle;
@@ -204,7 +204,7 @@ void RankDoor::Core::settle() {
     tell(job, again);
 }
 
-void RankDoor::Core::tell(const std::string& job, bool again) {
+void RankListener::Core::tell(const std::string& job, bool again) {
   const HostRanks ranks = ranks_of(job);
   if (ranks == told[job] && !again) return;
   // A count that does not get through is told again next time.
@@ -216,33 +216,33 @@ void RankDoor::Core::tell(const std::string& job, bool again) {
   }
 }
 
-RankDoor::RankDoor(std::unique_ptr<Core> core) : core_(std::move(core)) {}
+RankListener::RankListener(std::unique_ptr<Core> core) : core_(std::move(core)) {}
 
-RankDoor::RankDoor(RankDoor&&) noexcept = default;
-RankDoor& RankDoor::operator=(RankDoor&&) noexcept = default;
-RankDoor::~RankDoor() = default;
+RankListener::RankListener(RankListener&&) noexcept = default;
+RankListener& RankListener::operator=(RankListener&&) noexcept = default;
+RankListener::~RankListener() = default;
 
-Outcome<RankDoor> RankDoor::listen(RankDoorOptions options, TakeRanks take) {
+Outcome<RankListener> RankListener::listen(RankListenerOptions options, RankHandler take) {
   auto core = std::make_unique<Core>();
   DAYMARK_TRY(core->lock, lock_door(options.path));
   DAYMARK_TRY(core->listener, listen_at(options.path));
   core->options = std::move(options);
   core->take = std::move(take);
   core->ending.reset(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
-  if (core->ending.is_open()) return RankDoor(std::move(core));
+  if (core->ending.is_open()) return RankListener(std::move(core));
   return refuse(errc::net_io, core->options.path, net::os_error_text());
 }
 
-void RankDoor::run() {
+void RankListener::run() {
   core_->settle_at = core_->clock.tick() + core_->options.settle;
   core_->repeat_at = core_->clock.tick() + core_->options.repeat;
   while (!core_->stopping)
     core_->turn();
 }
 
-void RankDoor::stop() {
+void RankListener::stop() {
   const std::uint64_t one = 1;
   [[maybe_unused]] const ssize_t put = ::write(core_->ending.get(), &one, sizeof one);
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

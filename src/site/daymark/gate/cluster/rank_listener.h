@@ -12,15 +12,15 @@
 #include <memory>
 #include <string>
 
-#include "daymark/gate/cluster/job_ranks.h"
 #include "daymark/base/failure.h"
+#include "daymark/gate/cluster/job_ranks.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// Takes over how many ranks a job has on this host. Where it refuses more, what was before counts.
-using TakeRanks = std::function<Outcome<void>(const std::string& job, const HostRanks& ranks)>;
+using RankHandler = std::function<Outcome<void>(const std::string& job, const HostRanks& ranks)>;
 
-struct RankDoorOptions {
+struct RankListenerOptions {
   std::string path;            ///< of the socket, at most 107 bytes
   Millis repeat = minutes(1);  ///< how often each job is told again, for who forgets old counts
   Millis settle = seconds(5);  ///< processes that ended are told together
@@ -30,18 +30,18 @@ struct RankDoorOptions {
 };
 
 /// Serves on the thread of run(); `take` is called there alone.
-class RankDoor {
+class RankListener {
  public:
   /// Replaces a socket that nobody listens at any more. Errors: errc::net_path_too_long,
   /// errc::net_address_in_use, errc::net_not_listening.
-  [[nodiscard]] static Outcome<RankDoor> listen(RankDoorOptions options, TakeRanks take);
+  [[nodiscard]] static Outcome<RankListener> listen(RankListenerOptions options, RankHandler take);
 
-  RankDoor(RankDoor&&) noexcept;
-  RankDoor& operator=(RankDoor&&) noexcept;
-  RankDoor(const RankDoor&) = delete;
-  RankDoor& operator=(const RankDoor&) = delete;
+  RankListener(RankListener&&) noexcept;
+  RankListener& operator=(RankListener&&) noexcept;
+  RankListener(const RankListener&) = delete;
+  RankListener& operator=(const RankListener&) = delete;
   /// Removes the socket.
-  ~RankDoor();
+  ~RankListener();
 
   /// Serves until stop().
   void run();
@@ -51,7 +51,7 @@ class RankDoor {
 
  private:
   struct Core;
-  explicit RankDoor(std::unique_ptr<Core> core);
+  explicit RankListener(std::unique_ptr<Core> core);
 
   std::unique_ptr<Core> core_;
 };
@@ -65,4 +65,4 @@ struct RankMessage {
 /// Errors: errc::pod_form.
 [[nodiscard]] Result<RankMessage> parse_rank_message(std::string_view text);
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

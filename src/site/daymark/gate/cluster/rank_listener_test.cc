@@ -8,11 +8,11 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
-#include "daymark/net/descriptor.h"
 #include "daymark/cluster/errors.h"
+#include "daymark/net/descriptor.h"
 #include "daymark/tlog/log_testing.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 namespace {
 
@@ -42,11 +42,11 @@ class TestRank {
 class RankDoorTest : public ::testing::Test {
  protected:
   RankDoorTest() {
-    auto opened = RankDoor::listen(
+    auto opened = RankListener::listen(
         {path, minutes(1), Millis{20}},
         [this](const std::string& job, const HostRanks& ranks) { return take(job, ranks); });
     EXPECT_TRUE(opened);
-    door = std::make_unique<RankDoor>(*std::move(opened));
+    door = std::make_unique<RankListener>(*std::move(opened));
     serving = std::jthread([this] { door->run(); });
   }
 
@@ -84,7 +84,7 @@ class RankDoorTest : public ::testing::Test {
   std::mutex mutex;
   std::map<std::string, HostRanks> told;
   int questions = 0;
-  std::unique_ptr<RankDoor> door;
+  std::unique_ptr<RankListener> door;
   std::jthread serving;
 };
 
@@ -118,10 +118,10 @@ TEST_F(RankDoorTest, NonsenseIsAnsweredAndHarmsNobody) {
   EXPECT_EQ(rank.say("1 8 1 a b"), "ok");
   EXPECT_EQ(of("a b"), (HostRanks{1, 8}));
   const auto second =
-      RankDoor::listen({path}, [](const auto&, const auto&) -> Outcome<void> { return {}; });
+      RankListener::listen({path}, [](const auto&, const auto&) -> Outcome<void> { return {}; });
   EXPECT_FALSE(second) << "the door is taken";
 }
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -6,35 +6,35 @@
 
 #include "daymark/gate/cluster/quota_protocol.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// Who asks: the local socket and hosts may change the register, others read it.
-enum class PodRight : std::uint8_t { read, change };
+enum class AccessRight : std::uint8_t { read, change };
 
 /// Safe from several threads; the register outlives it and belongs to it alone.
-class PodDesk {
+class RequestHandler {
  public:
-  explicit PodDesk(PodRegister& pods) : pods_(pods) {}
+  explicit RequestHandler(QuotaService& pods) : pods_(pods) {}
 
   /// A refusal is an answer, too.
-  [[nodiscard]] std::vector<Byte> answer(ByteView request, PodRight right,
-                                         const PodCaller& caller = {});
+  [[nodiscard]] std::vector<Byte> answer(ByteView request, AccessRight right,
+                                         const QuotaCaller& caller = {});
 
   /// Errors: those of PodRegister::attend.
   [[nodiscard]] Outcome<void> attend();
 
  private:
-  [[nodiscard]] Outcome<std::vector<Byte>> act(ByteView request, PodRight right,
-                                               const PodCaller& caller);
-  [[nodiscard]] Outcome<std::vector<Byte>> look(PodOp op, cbor::Reader& in);
-  [[nodiscard]] Outcome<std::vector<Byte>> change(PodOp op, cbor::Reader& in,
-                                                  const PodCaller& caller);
-  [[nodiscard]] Outcome<void> close(cbor::Reader& in, const PodCaller& caller);
-  [[nodiscard]] Outcome<std::vector<Byte>> sign(cbor::Reader& in, const PodCaller& caller);
+  [[nodiscard]] Outcome<std::vector<Byte>> act(ByteView request, AccessRight right,
+                                               const QuotaCaller& caller);
+  [[nodiscard]] Outcome<std::vector<Byte>> look(QuotaOp op, cbor::Reader& in);
+  [[nodiscard]] Outcome<std::vector<Byte>> change(QuotaOp op, cbor::Reader& in,
+                                                  const QuotaCaller& caller);
+  [[nodiscard]] Outcome<void> close(cbor::Reader& in, const QuotaCaller& caller);
+  [[nodiscard]] Outcome<std::vector<Byte>> sign(cbor::Reader& in, const QuotaCaller& caller);
 
   std::mutex mutex_;
-  PodRegister& pods_;
+  QuotaService& pods_;
   bool write_failed_ = false;
 };
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

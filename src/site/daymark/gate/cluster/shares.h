@@ -10,10 +10,10 @@
 #include "daymark/base/units.h"
 #include "daymark/crypto/ports.h"
 
-namespace daymark::admission {
+namespace daymark::cluster {
 
 /// Who asks the register. The default is its own machine.
-struct PodCaller {
+struct QuotaCaller {
   std::string credential = {};  // NOLINT(readability-redundant-member-init)
   /// The register's machine and operators speak for the site, as a scheduler does.
   bool is_trusted = true;
@@ -21,7 +21,7 @@ struct PodCaller {
 };
 
 /// What one credential, or one counting host, has in a pod.
-struct PodShare {
+struct AllocationShare {
   std::string credential;
   std::uint32_t asked = 0;    ///< the job's size by `open`; 0 for a host that counts ranks
   std::uint32_t claimed = 0;  ///< counts without chips behind it, until `claim_ends`
@@ -33,13 +33,13 @@ struct PodShare {
 };
 
 /// By credential, and for counts by credential and host.
-using PodShares = std::map<std::string, PodShare>;
+using AllocationShares = std::map<std::string, AllocationShare>;
 
 /// The credential of shares that an earlier release opened, which anybody may renew or close.
 inline constexpr const char* any_credential = "*";
 
 /// The chips behind the shares, or the largest claim that still holds.
-[[nodiscard]] inline std::uint32_t firm_size(const PodShares& shares, TickMillis now) {
+[[nodiscard]] inline std::uint32_t firm_size(const AllocationShares& shares, TickMillis now) {
   std::set<crypto::PublicKey> chips;
   std::uint32_t claimed = 0;
   std::uint32_t counted = 0;
@@ -52,4 +52,4 @@ inline constexpr const char* any_credential = "*";
   return std::max({claimed, counted, static_cast<std::uint32_t>(chips.size())});
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::cluster

@@ -12,7 +12,7 @@
 
 #include "daymark/governor/governor_testing.h"
 
-namespace daymark::admission::testing {
+namespace daymark::cluster::testing {
 
 /// Huawei's CloudMatrix384 has so many Ascend 910C in one network.
 inline constexpr std::uint32_t cloud_matrix_chips = 384;
@@ -66,4 +66,4 @@ class Supernode {
   std::vector<governor::Client*> clients_;
 };
 
-}  // namespace daymark::admission::testing
+}  // namespace daymark::cluster::testing

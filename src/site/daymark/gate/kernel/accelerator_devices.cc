@@ -13,7 +13,7 @@
 #include "daymark/base/file.h"
 #include "daymark/gate/kernel/errors.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -134,4 +134,4 @@ std::string to_text(DeviceNumber device) {
   return std::to_string(device.major) + ":" + minor;
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -8,7 +8,7 @@
 
 #include "daymark/gate/kernel/device_gate.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 /// The character devices of accelerators' drivers, and of vfio, in the text of /proc/devices: each
 /// with any minor number.
@@ -26,4 +26,4 @@ namespace daymark::enforce {
 /// "10:229", "195:*"
 [[nodiscard]] std::string to_text(DeviceNumber device);
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -7,7 +7,7 @@
 #include "daymark/base/file.h"
 #include "daymark/gate/kernel/errors.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -67,4 +67,4 @@ TEST(AcceleratorDevices, PeopleNameFilesOrNumbers) {
 
 }  // namespace
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

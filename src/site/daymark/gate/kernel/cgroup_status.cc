@@ -6,10 +6,10 @@
 #include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/cgroups.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
-Standing standing_of(const GateView& gate, const std::string& group) {
-  Standing out;
+CgroupStatus standing_of(const GateSnapshot& gate, const std::string& group) {
+  CgroupStatus out;
   const std::filesystem::path root = egress::find_group_root();
   std::filesystem::path at = (root.string() + group);
   if (group.ends_with('/')) at = at.parent_path();
@@ -24,4 +24,4 @@ Standing standing_of(const GateView& gate, const std::string& group) {
   return out;
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -6,14 +6,14 @@
 
 #include "daymark/gate/kernel/kernel_gate.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
-struct Standing {
+struct CgroupStatus {
   bool is_guarded = false;       ///< the gate is on the group, or on one above it
   std::optional<Millis> permit;  ///< what is left of the longest that reaches it
 };
 
 /// `group` as Holder names it: "/user.slice/…".
-[[nodiscard]] Standing standing_of(const GateView& gate, const std::string& group);
+[[nodiscard]] CgroupStatus standing_of(const GateSnapshot& gate, const std::string& group);
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

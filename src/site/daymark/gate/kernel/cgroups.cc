@@ -19,7 +19,7 @@
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/net/descriptor.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -137,4 +137,4 @@ Outcome<void> kill_group(const std::string& folder, Millis patience) {
   return {};
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

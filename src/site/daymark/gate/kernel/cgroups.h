@@ -5,7 +5,7 @@
 
 #include "daymark/gate/kernel/device_gate.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 /// The folder of the group that a person names: "user.slice", "/system.slice/slurmstepd.scope" or
 /// a folder where groups are mounted, in a hybrid layout as well. Errors: errc::enforce_group.
@@ -28,4 +28,4 @@ namespace daymark::enforce {
 /// errc::enforce_not_ended.
 [[nodiscard]] Outcome<void> kill_group(const std::string& folder, Millis patience = seconds(5));
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -5,7 +5,7 @@
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/group_testing.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -64,4 +64,4 @@ TEST_F(ScratchGroupTest, OnesOwnIsLeftAlone) {
 
 }  // namespace
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

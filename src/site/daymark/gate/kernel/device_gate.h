@@ -12,7 +12,7 @@
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 /// A control group of version 2, by the number of its folder.
 struct GroupId {
@@ -68,4 +68,4 @@ class DeviceGate {
   [[nodiscard]] virtual Outcome<Attempts> attempts() = 0;
 };
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -4,7 +4,7 @@
 #include <array>
 #include <cstdint>
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 /// Names in the kernel, by which a gate is known again. Another layout gets other names.
 inline constexpr const char* gate_program_name = "daymark_gate";
@@ -39,4 +39,4 @@ struct KernelAttempt {
 
 static_assert(sizeof(KernelAttempt) == 56);
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -10,16 +10,16 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "daymark/os/bpf/cgroup_programs.h"
-#include "daymark/os/bpf/kernel.h"
-#include "daymark/os/bpf/objects.h"
 #include "daymark/gate/kernel/device_gate.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
 #include "daymark/gate/kernel/gate_program_internal.h"
+#include "daymark/os/bpf/cgroup_programs.h"
+#include "daymark/os/bpf/kernel.h"
+#include "daymark/os/bpf/objects.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -27,7 +27,7 @@ using net::Descriptor;
 
 struct MapPlan {
   Descriptor GateObjects::* place = nullptr;
-  bpf::MapShape shape;
+  bpf::MapSpec shape;
 };
 
 constexpr std::uint32_t number_size = sizeof(std::uint64_t);
@@ -62,7 +62,7 @@ Outcome<Descriptor> load_gate(const GateObjects& gate) {
                            gate_program(maps));
 }
 
-bpf::GroupHook hook_of(int group) {
+bpf::CgroupHook hook_of(int group) {
   return {group, BPF_CGROUP_DEVICE};
 }
 
@@ -122,8 +122,8 @@ Outcome<GateObjects> make_objects() {
 
 Outcome<void> renew_program(GateObjects& gate) {
   DAYMARK_TRY(Descriptor fresh, load_gate(gate));
-  DAYMARK_TRY(const bpf::ProgramFacts now, bpf::facts_of_program(gate.program.get()));
-  DAYMARK_TRY(const bpf::ProgramFacts then, bpf::facts_of_program(fresh.get()));
+  DAYMARK_TRY(const bpf::ProgramInfo now, bpf::facts_of_program(gate.program.get()));
+  DAYMARK_TRY(const bpf::ProgramInfo then, bpf::facts_of_program(fresh.get()));
   if (now.tag != then.tag) gate.program = std::move(fresh);
   return {};
 }
@@ -194,4 +194,4 @@ void remove_pins(const std::string& pins) {
   ::rmdir(pins.c_str());
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -7,7 +7,7 @@
 #include "daymark/base/failure.h"
 #include "daymark/net/descriptor.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 struct GateObjects {
   net::Descriptor program;
@@ -53,4 +53,4 @@ struct GateObjects {
 /// Also where there is none.
 void remove_pins(const std::string& pins);
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -4,7 +4,7 @@
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_program_internal.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -156,4 +156,4 @@ std::vector<bpf_insn> gate_program(const GateMaps& maps) {
   return GateWriter(maps).write();
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -5,7 +5,7 @@
 
 #include "daymark/os/bpf/code.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 /// Descriptors of its maps (gate_layout_internal.h).
 struct GateMaps {
@@ -21,4 +21,4 @@ inline constexpr int levels_max = 32;
 /// For BPF_CGROUP_DEVICE. Lets mknod pass: else no container starts that is given a device.
 [[nodiscard]] std::vector<bpf_insn> gate_program(const GateMaps& maps);
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -7,11 +7,11 @@
 #include <rapidcheck/gtest.h>
 #include <sys/sysmacros.h>
 
-#include "daymark/gate/kernel/group_testing.h"
 #include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/group_testing.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -183,4 +183,4 @@ TEST_F(GateProgramTest, PermitOfAGroupReachesFarBelow) {
 
 }  // namespace
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

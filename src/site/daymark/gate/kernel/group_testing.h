@@ -19,7 +19,7 @@
 #include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/net/descriptor.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 /// A group below the root or below another one; removed at the end, when nothing is in it any more.
 class ScratchGroup {
@@ -130,4 +130,4 @@ class GroupProcess {
   net::Descriptor ours_;
 };
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

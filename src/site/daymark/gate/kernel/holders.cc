@@ -13,10 +13,10 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "daymark/base/file.h"
 #include "daymark/audit/egress/shown_name.h"
+#include "daymark/base/file.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -184,4 +184,4 @@ Holders find_holders(std::span<const DeviceNumber> devices, const std::string& p
   return HolderSearch(devices, proc).find();
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

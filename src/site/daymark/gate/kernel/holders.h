@@ -10,7 +10,7 @@
 
 #include "daymark/gate/kernel/device_gate.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 struct Holder {
   std::uint32_t process = 0;
@@ -29,4 +29,4 @@ struct Holders {
 [[nodiscard]] Holders find_holders(std::span<const DeviceNumber> devices,
                                    const std::string& proc = "/proc");
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -9,7 +9,7 @@
 
 #include "daymark/gate/kernel/group_testing.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -84,4 +84,4 @@ TEST(Holders, NothingIsFoundWhereNothingIs) {
 
 }  // namespace
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

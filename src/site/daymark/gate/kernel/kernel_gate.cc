@@ -8,16 +8,16 @@
 
 #include <time.h>
 
-#include "daymark/os/bpf/kernel.h"
-#include "daymark/os/bpf/ring.h"
 #include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/audit/egress/shown_name.h"
+#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
-#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/os/bpf/kernel.h"
+#include "daymark/os/bpf/ring.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -269,9 +269,9 @@ Outcome<std::vector<std::string>> remove_gate(const GateSettings& settings) {
   return out;
 }
 
-Outcome<GateView> view_gate(const GateSettings& settings) {
+Outcome<GateSnapshot> view_gate(const GateSettings& settings) {
   DAYMARK_TRY(const std::vector<std::string> folders, folders_of(settings.groups));
-  GateView out;
+  GateSnapshot out;
   std::optional<GateObjects> gate;
   DAYMARK_CHECK(visit_groups(folders, [&](const std::string& folder, int group) -> Outcome<void> {
     DAYMARK_TRY(auto found, gate_on_group(group));
@@ -289,4 +289,4 @@ Outcome<GateView> view_gate(const GateSettings& settings) {
   return out;
 }
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

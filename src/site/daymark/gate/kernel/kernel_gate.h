@@ -12,7 +12,7 @@
 
 #include "daymark/gate/kernel/device_gate.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 inline constexpr const char* default_pins = "/sys/fs/bpf/daymark";
 
@@ -70,7 +70,7 @@ struct Permit {
   Millis left;  ///< more than nothing
 };
 
-struct GateView {
+struct GateSnapshot {
   bool is_open_to_all = false;
   std::vector<std::string> groups;    ///< folders that it is on, whoever put it there
   std::vector<DeviceNumber> devices;  ///< sorted
@@ -79,6 +79,6 @@ struct GateView {
 
 /// Looks at the gate on the groups that are named, or on any of the machine, and changes nothing.
 /// Errors: errc::enforce_no_gate, errc::enforce_group; errc::bpf_refused for others than root.
-[[nodiscard]] Outcome<GateView> view_gate(const GateSettings& settings);
+[[nodiscard]] Outcome<GateSnapshot> view_gate(const GateSettings& settings);
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

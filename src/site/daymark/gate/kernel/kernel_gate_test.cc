@@ -2,12 +2,12 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/os/bpf/cgroup_programs.h"
+#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/group_testing.h"
-#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/os/bpf/cgroup_programs.h"
 
-namespace daymark::enforce {
+namespace daymark::kernel {
 
 namespace {
 
@@ -127,4 +127,4 @@ TEST_F(KernelGateTest, GroupsAndPinsThatAreNotThereAreNamed) {
 
 }  // namespace
 
-}  // namespace daymark::enforce
+}  // namespace daymark::kernel

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "daymark/gate/admission_errors.h"
-#include "daymark/gate/kubernetes/gpu_demand_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_source_internal.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
 #include "daymark/gate/levels.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -25,7 +25,7 @@ struct Review {
   std::string uid;
   std::string space;  ///< namespace
   std::string words;  ///< "Job default/train"
-  Need need;
+  GpuDemand need;
   bool asks_more = false;
   bool dry_run = false;
 };
@@ -96,7 +96,7 @@ Outcome<void> read_need(const json& request, const ReviewRules& rules, Review& o
     out.asks_more = operation == "CREATE" && out.need.parts > 0;
     return {};
   }
-  DAYMARK_TRY(const Need had, about(need_of_object(before, rules.names), out.words));
+  DAYMARK_TRY(const GpuDemand had, about(need_of_object(before, rules.names), out.words));
   const bool resumes = is_suspended(before) && !is_suspended(now);
   out.asks_more = out.need.parts > (resumes ? 0 : had.parts);
   return {};
@@ -129,7 +129,7 @@ Outcome<Review> read_review(std::string_view body, const ReviewRules& rules) {
   return out;
 }
 
-Question question_of(const Review& review) {
+gate::JobRequest question_of(const Review& review) {
   const std::size_t name = std::min(review.words.find(' ') + 1, review.words.size());
   return {.job = "kubernetes:" + review.words.substr(name),
           .chips = review.need.chips(),
@@ -146,7 +146,7 @@ Verdict judge_review(const Review& review, const ReviewRules& rules) {
   const bool exempt = review.space == system_namespace ||
                       std::ranges::find(rules.exempt, review.space) != rules.exempt.end();
   if (!review.asks_more || exempt) return {};
-  const Question question = question_of(review);
+  const gate::JobRequest question = question_of(review);
   if (const Outcome<void> asked = rules.ask(question); !asked) {
     return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.words,
                                    review.need.words(), describe(asked.error(), rules.language),
@@ -171,16 +171,16 @@ json answer_of(const Review& review, const Verdict& verdict) {
 
 }  // namespace
 
-Outcome<ReviewAnswer> answer_review(std::string_view body, const ReviewRules& rules) {
+Outcome<ReviewResponse> answer_review(std::string_view body, const ReviewRules& rules) {
   DAYMARK_TRY(const Review review, read_review(body, rules));
   const Verdict verdict = judge_review(review, rules);
   const json document{{"apiVersion", review_version},
                       {"kind", "AdmissionReview"},
                       {"response", answer_of(review, verdict)}};
-  ReviewAnswer out{document.dump(-1, ' ', false, json::error_handler_t::replace),
-                   verdict.refusal.empty()};
+  ReviewResponse out{document.dump(-1, ' ', false, json::error_handler_t::replace),
+                     verdict.refusal.empty()};
   if (!review.dry_run) out.note = verdict.refusal + verdict.warning;
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -5,13 +5,13 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/gate/admission_errors.h"
-#include "daymark/gate/kubernetes/observe_only_check.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/observe_only_check.h"
 #include "daymark/governor/errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 namespace {
 
 using nlohmann::json;
@@ -23,11 +23,11 @@ std::string recorded(const std::string& name) {
 
 /// A licence for eight chips, which counts how often it was asked.
 struct Licence {
-  std::vector<Question> asked;
+  std::vector<gate::JobRequest> asked;
 
   [[nodiscard]] ReviewRules rules() {
     ReviewRules out;
-    out.ask = [this](const Question& question) -> Outcome<void> {
+    out.ask = [this](const gate::JobRequest& question) -> Outcome<void> {
       asked.push_back(question);
       return question.chips > 8 ? refuse(errc::gov_cluster, "gpu0") : Outcome<void>();
     };
@@ -36,7 +36,7 @@ struct Licence {
 };
 
 json answer_to(const std::string& body, const ReviewRules& rules) {
-  const Outcome<ReviewAnswer> answer = answer_review(body, rules);
+  const Outcome<ReviewResponse> answer = answer_review(body, rules);
   EXPECT_TRUE(answer) << describe(answer.error());
   const json document = json::parse(answer->json);
   EXPECT_EQ(document["apiVersion"], "admission.k8s.io/v1");
@@ -155,8 +155,8 @@ TEST(Review, DryRunIsAnsweredTheSameAndNotNoted) {
 
 TEST(Review, ObservingChipsWarn) {
   ReviewRules rules;
-  rules.ask = [](const Question&) { return Outcome<void>(); };
-  rules.foresee = [](const Question&) { return refuse(errc::gov_cluster, "gpu0"); };
+  rules.ask = [](const gate::JobRequest&) { return Outcome<void>(); };
+  rules.foresee = [](const gate::JobRequest&) { return refuse(errc::gov_cluster, "gpu0"); };
   const json response = answer_to(recorded("1.20/create-pod-big.json"), rules);
   EXPECT_EQ(response["allowed"], true);
   ASSERT_EQ(response["warnings"].size(), 1U);
@@ -167,7 +167,7 @@ TEST(Review, ControlCharactersReachNoLog) {
   Licence licence;
   const std::string body =
       changed("1.20/create-pod-big.json", {{"request", {{"name", "a\nb\x1b[2J"}}}});
-  const Outcome<ReviewAnswer> answer = answer_review(body, licence.rules());
+  const Outcome<ReviewResponse> answer = answer_review(body, licence.rules());
   ASSERT_TRUE(answer);
   EXPECT_TRUE(std::ranges::none_of(answer->note, [](char c) { return c >= 0 && c < ' '; }));
 }
@@ -175,7 +175,7 @@ TEST(Review, ControlCharactersReachNoLog) {
 TEST(Review, OtherBodiesAreToldWhatIsWrong) {
   Licence licence;
   const auto trouble = [&](const std::string& body) {
-    const Outcome<ReviewAnswer> answer = answer_review(body, licence.rules());
+    const Outcome<ReviewResponse> answer = answer_review(body, licence.rules());
     EXPECT_FALSE(answer) << body;
     return answer ? Failure(Error{}) : answer.error();
   };
@@ -201,7 +201,7 @@ governor::Status observing(std::uint32_t cluster_max) {
 }
 
 TEST(Foresight, TellsWhatTheNextLicenceRefuses) {
-  const Question question{.chips = 9, .chips_here = 0};
+  const gate::JobRequest question{.chips = 9, .chips_here = 0};
   const Result<void> later = foresee(observing(8), question);
   ASSERT_FALSE(later);
   EXPECT_EQ(later.error().code, errc::gov_cluster);
@@ -213,4 +213,4 @@ TEST(Foresight, TellsWhatTheNextLicenceRefuses) {
 }
 
 }  // namespace
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -5,19 +5,19 @@
 #include "daymark/base/file.h"
 #include "daymark/net/http_client.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
 /// Pages of a list hold whole pod templates.
-net::HttpLimits limits_of(const ClusterAccess& access) {
+net::HttpLimits limits_of(const ApiAccess& access) {
   return {.answer_timeout = access.patience, .answer_max = std::size_t{64} << 20U};
 }
 
 /// A watch is asked to end after a minute (kueue_controller.cc).
 constexpr net::HttpLimits watch_limits{.answer_timeout = seconds(90)};
 
-Outcome<net::HttpAccess> account_of(const ClusterAccess& access) {
+Outcome<net::HttpAccess> account_of(const ApiAccess& access) {
   constexpr std::size_t token_size_max = 65'536;
   net::HttpAccess out;
   out.trust.ca_file = access.ca_file;
@@ -29,13 +29,13 @@ Outcome<net::HttpAccess> account_of(const ClusterAccess& access) {
 
 }  // namespace
 
-ClusterCalls cluster_calls(ClusterAccess access, std::stop_token stop) {
-  ClusterCalls out;
-  out.get = [access](const std::string& path) -> ClusterCalls::Answer {
+ApiClient cluster_calls(ApiAccess access, std::stop_token stop) {
+  ApiClient out;
+  out.get = [access](const std::string& path) -> ApiClient::Answer {
     DAYMARK_TRY(const net::HttpAccess account, account_of(access));
     return net::http_get(access.url + path, account, limits_of(access));
   };
-  out.apply = [access](const std::string& path, const std::string& object) -> ClusterCalls::Answer {
+  out.apply = [access](const std::string& path, const std::string& object) -> ApiClient::Answer {
     DAYMARK_TRY(const net::HttpAccess account, account_of(access));
     // JSON is YAML.
     const net::HttpContent content{object, "application/apply-patch+yaml"};
@@ -43,11 +43,11 @@ ClusterCalls cluster_calls(ClusterAccess access, std::stop_token stop) {
   };
   out.watch = [access = std::move(access), stop = std::move(stop)](
                   const std::string& path,
-                  const std::function<bool(std::string_view)>& take) -> ClusterCalls::Answer {
+                  const std::function<bool(std::string_view)>& take) -> ApiClient::Answer {
     DAYMARK_TRY(const net::HttpAccess account, account_of(access));
     return net::http_listen(access.url + path, account, watch_limits, {take, stop});
   };
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

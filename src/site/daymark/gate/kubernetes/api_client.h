@@ -10,9 +10,9 @@
 #include "daymark/base/units.h"
 #include "daymark/net/http.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
-struct ClusterAccess {
+struct ApiAccess {
   std::string url;         ///< "https://10.96.0.1:443"
   std::string token_file;  ///< read anew for each request: the kubelet renews it
   std::string ca_file;
@@ -25,7 +25,7 @@ inline constexpr const char* service_account_folder =
 
 /// What a controller does there. Each gives the answer whatever its status is. Errors: those of
 /// http_get and of read_text.
-struct ClusterCalls {
+struct ApiClient {
   using Answer = Outcome<net::HttpResponse>;
 
   std::function<Answer(const std::string& path)> get;
@@ -37,6 +37,6 @@ struct ClusterCalls {
 };
 
 /// `stop` ends a watch.
-[[nodiscard]] ClusterCalls cluster_calls(ClusterAccess access, std::stop_token stop);
+[[nodiscard]] ApiClient cluster_calls(ApiAccess access, std::stop_token stop);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -4,7 +4,7 @@
 
 #include "daymark/gate/kubernetes/gpu_demand_internal.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -80,7 +80,7 @@ std::uint64_t count_member(const json& object, const char* name, std::uint64_t o
   return is_negative ? 0 : std::min(value.get<std::uint64_t>(), most_of_anything);
 }
 
-Result<Need> need_of_pod(const json& spec, const AcceleratorNames& names) {
+Result<GpuDemand> need_of_pod(const json& spec, const AcceleratorNames& names) {
   Courses courses;
   for (const json& container : part_of(spec, "initContainers"))
     DAYMARK_CHECK(start(container, names, courses));
@@ -89,22 +89,23 @@ Result<Need> need_of_pod(const json& spec, const AcceleratorNames& names) {
     for (const auto& [name, units] : asked)
       courses[name].running += units;
   }
-  Need out{.pods = 1};
+  GpuDemand out{.pods = 1};
   for (const auto& [name, course] : courses)
     out.parts += times_capped(course.most(), names.parts_of(name));
   return out;
 }
 
-Result<Need> need_of_pods(const json& spec, std::uint64_t pods, const AcceleratorNames& names) {
-  DAYMARK_TRY(const Need one, need_of_pod(spec, names));
-  return Need{times_capped(one.parts, pods), pods};
+Result<GpuDemand> need_of_pods(const json& spec, std::uint64_t pods,
+                               const AcceleratorNames& names) {
+  DAYMARK_TRY(const GpuDemand one, need_of_pod(spec, names));
+  return GpuDemand{times_capped(one.parts, pods), pods};
 }
 
-Result<Need> need_of_object(const json& object, const AcceleratorNames& names) {
+Result<GpuDemand> need_of_object(const json& object, const AcceleratorNames& names) {
   const json& spec = part_of(object, "spec");
   if (spec.contains("jobTemplate")) return need_of_object(part_of(spec, "jobTemplate"), names);
   const json& pod = part_of(part_of(spec, "template"), "spec");
   return pod.is_null() ? need_of_pod(spec, names) : need_of_pods(pod, pods_of(spec), names);
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -4,7 +4,7 @@
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/gpu_demand_internal.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 namespace {
 
 using nlohmann::json;
@@ -26,13 +26,13 @@ json pod_of(std::vector<json> containers, std::vector<json> starting = {}) {
 }
 
 std::uint32_t chips_of(const json& spec) {
-  const Result<Need> need = need_of_pod(spec, AcceleratorNames());
+  const Result<GpuDemand> need = need_of_pod(spec, AcceleratorNames());
   EXPECT_TRUE(need);
   return need->chips();
 }
 
 std::uint32_t chips_of_object(const json& spec) {
-  const Result<Need> need = need_of_object({{"spec", spec}}, AcceleratorNames());
+  const Result<GpuDemand> need = need_of_object({{"spec", spec}}, AcceleratorNames());
   EXPECT_TRUE(need);
   return need->chips();
 }
@@ -81,7 +81,7 @@ TEST(KubernetesNeed, OddObjectsNeedNothingAndWrongQuantitiesAreTold) {
                           json{{"containers", {1, nullptr}}}})
     EXPECT_EQ(chips_of(odd), 0U) << odd.dump();
   const json wrong{{"resources", {{"limits", {{"nvidia.com/gpu", "many"}}}}}};
-  const Result<Need> need = need_of_pod(pod_of({wrong}), AcceleratorNames());
+  const Result<GpuDemand> need = need_of_pod(pod_of({wrong}), AcceleratorNames());
   ASSERT_FALSE(need);
   EXPECT_EQ(need.error().code, errc::admission_quantity);
 }
@@ -124,10 +124,10 @@ RC_GTEST_PROP(KubernetesNeed, IsThePeakOfThePodsLife, ()) {
   std::vector<json> then;
   for (const int one : containers)
     then.push_back(container_of(one));
-  const Result<Need> need = need_of_pod(pod_of(then, first), AcceleratorNames());
+  const Result<GpuDemand> need = need_of_pod(pod_of(then, first), AcceleratorNames());
   RC_ASSERT(need.has_value());
   RC_ASSERT(static_cast<int>(need->chips()) == peak_by_steps(starting, containers));
 }
 
 }  // namespace
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

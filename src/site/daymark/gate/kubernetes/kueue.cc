@@ -5,17 +5,17 @@
 
 #include <fmt/format.h>
 
-#include "daymark/gate/admission_errors.h"
-#include "daymark/gate/kubernetes/gpu_demand_internal.h"
-#include "daymark/gate/kubernetes/kueue_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/time.h"
+#include "daymark/cluster/errors.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
+#include "daymark/gate/kubernetes/kueue_internal.h"
 #include "daymark/gate/levels.h"
 #include "daymark/governor/errors.h"
-#include "daymark/cluster/errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -59,11 +59,11 @@ std::uint64_t admitted_pods(const json& status, const json& set) {
   return asked;
 }
 
-Result<Need> need_of_workload(const json& workload, const AcceleratorNames& names) {
-  Need out;
+Result<GpuDemand> need_of_workload(const json& workload, const AcceleratorNames& names) {
+  GpuDemand out;
   for (const json& set : part_of(part_of(workload, "spec"), "podSets")) {
     const std::uint64_t pods = admitted_pods(part_of(workload, "status"), set);
-    DAYMARK_TRY(const Need need,
+    DAYMARK_TRY(const GpuDemand need,
                 need_of_pods(part_of(part_of(set, "template"), "spec"), pods, names));
     out.parts += need.parts;
     out.pods += need.pods;
@@ -130,11 +130,12 @@ Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::
   return out;
 }
 
-CheckVerdict judge_workload(const WaitingWorkload& workload, const Ask& ask, Language language) {
+CheckVerdict judge_workload(const WaitingWorkload& workload, const gate::JobCheck& ask,
+                            Language language) {
   if (workload.need.parts == 0) return {CheckState::ready, "The workload requests no GPUs."};
-  const Question question{.job = "kubernetes:" + workload.space + "/" + workload.name,
-                          .chips = workload.need.chips(),
-                          .chips_here = 0};
+  const gate::JobRequest question{.job = "kubernetes:" + workload.space + "/" + workload.name,
+                                  .chips = workload.need.chips(),
+                                  .chips_here = 0};
   const std::string asked = workload.need.words();
   const Outcome<void> answer = ask(question);
   if (answer) return {CheckState::ready, "The governors permit " + asked + "."};
@@ -184,4 +185,4 @@ Outcome<std::optional<std::string>> activate_check(std::string_view text, std::s
   return dumped(out);
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

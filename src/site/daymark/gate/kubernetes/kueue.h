@@ -11,11 +11,11 @@
 #include <string>
 #include <string_view>
 
-#include "daymark/gate/kubernetes/resource_names.h"
-#include "daymark/gate/job_request.h"
 #include "daymark/base/error_table.h"
+#include "daymark/gate/job_request.h"
+#include "daymark/gate/kubernetes/resource_names.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 /// Names this controller in `spec.controllerName` of an AdmissionCheck.
 inline constexpr const char* kueue_controller_name = "daymark/gate";
@@ -37,7 +37,7 @@ struct WaitingWorkload {
   std::string uid;
   std::string version;  ///< resourceVersion
   std::string message;  ///< of the check
-  Need need;
+  GpuDemand need;
 };
 
 struct CheckVerdict {
@@ -54,8 +54,8 @@ struct CheckVerdict {
 
 /// What the chips say of it: what the licence never allows is rejected, what they refuse for now
 /// is tried again, and where they can't be asked it stays pending.
-[[nodiscard]] CheckVerdict judge_workload(const WaitingWorkload& workload, const Ask& ask,
-                                          Language language);
+[[nodiscard]] CheckVerdict judge_workload(const WaitingWorkload& workload,
+                                          const gate::JobCheck& ask, Language language);
 
 /// The object to apply to `status`. `api` is "v1beta2"; v1beta1 has no requeueAfterSeconds.
 /// It holds the version that was judged: a newer one is a conflict, and judged anew.
@@ -68,4 +68,4 @@ struct CheckVerdict {
                                                                  std::string_view api,
                                                                  UnixMillis now);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

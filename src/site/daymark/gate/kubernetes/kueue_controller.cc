@@ -7,14 +7,14 @@
 
 #include <fmt/format.h>
 
-#include "daymark/gate/admission_errors.h"
-#include "daymark/gate/kubernetes/gpu_demand_internal.h"
-#include "daymark/gate/kubernetes/kueue_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/log.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/gpu_demand_internal.h"
+#include "daymark/gate/kubernetes/kueue_internal.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -42,7 +42,7 @@ std::string said_by(const net::HttpResponse& answer) {
 }
 
 /// The answer's document.
-Outcome<json> document_of(const ClusterCalls::Answer& answer, const std::string& path) {
+Outcome<json> document_of(const ApiClient::Answer& answer, const std::string& path) {
   if (!answer) return std::unexpected(answer.error());
   if (answer->status / 100 != 2) return refuse(errc::admission_api, path, said_by(*answer));
   return about(internal::parse_json(answer->body, answer_depth), path);
@@ -78,7 +78,7 @@ bool wait_or_stop(const std::stop_token& stop, std::chrono::seconds span) {
 
 }  // namespace
 
-KueueController::KueueController(KueueOptions options, ClusterCalls cluster, Clock& clock)
+KueueController::KueueController(KueueOptions options, ApiClient cluster, Clock& clock)
     : options_(std::move(options)), cluster_(std::move(cluster)), clock_(clock) {}
 
 std::string KueueController::path_of(std::string_view rest) const {
@@ -95,7 +95,7 @@ Outcome<void> KueueController::pass() {
 
 Outcome<void> KueueController::find_version() {
   const std::string path = "/apis/kueue.x-k8s.io";
-  const ClusterCalls::Answer answer = cluster_.get(path);
+  const ApiClient::Answer answer = cluster_.get(path);
   if (answer && answer->status == 404)
     return refuse(errc::admission_kueue, "kueue.x-k8s.io", "Kueue is not installed");
   DAYMARK_TRY(const json group, document_of(answer, path));
@@ -112,7 +112,7 @@ Outcome<void> KueueController::find_version() {
 
 Outcome<void> KueueController::keep_active() {
   const std::string path = path_of("admissionchecks/" + options_.check);
-  const ClusterCalls::Answer answer = cluster_.get(path);
+  const ApiClient::Answer answer = cluster_.get(path);
   if (answer && answer->status == 404) {
     api_.clear();  // Or its version is no longer served.
     return refuse(errc::admission_check, options_.check,
@@ -146,7 +146,7 @@ Outcome<void> KueueController::list() {
 
 Outcome<void> KueueController::look_again() {
   for (const std::string& path : std::exchange(undecided_, {})) {
-    const ClusterCalls::Answer answer = cluster_.get(path);
+    const ApiClient::Answer answer = cluster_.get(path);
     if (answer && answer->status == 404) continue;
     const Outcome<json> workload = document_of(answer, path);
     if (!workload) undecided_.insert(path);
@@ -163,7 +163,7 @@ Outcome<void> KueueController::watch() {
   Lines lines;
   Outcome<void> heard;
   const bool was_decided = undecided_.empty();
-  const ClusterCalls::Answer answer = cluster_.watch(path, [&](std::string_view piece) {
+  const ApiClient::Answer answer = cluster_.watch(path, [&](std::string_view piece) {
     lines.feed(piece);
     while (heard && !place_.empty()) {
       const std::optional<std::string> line = lines.next();
@@ -220,7 +220,7 @@ Outcome<void> KueueController::tell(const WaitingWorkload& workload, const Check
   const std::string path =
       path_of(fmt::format("namespaces/{}/workloads/{}/status?fieldManager=daymark&force=true",
                           workload.space, workload.name));
-  const ClusterCalls::Answer answer =
+  const ApiClient::Answer answer =
       cluster_.apply(path, print_check(workload, verdict, options_.check, api_, clock_.now()));
   // Deleted, or newer than what was judged: then its news is on the way.
   if (answer && (answer->status == 404 || answer->status == 409)) return {};
@@ -255,4 +255,4 @@ void run_kueue(KueueController& controller, const std::stop_token& stop) {
   }
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -7,17 +7,17 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "daymark/base/time.h"
 #include "daymark/gate/kubernetes/api_client.h"
 #include "daymark/gate/kubernetes/kueue.h"
-#include "daymark/base/time.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 struct KueueOptions {
   std::string check = "daymark";  ///< name of the AdmissionCheck
   AcceleratorNames names = AcceleratorNames();
   std::vector<std::string> exempt = {};  ///< namespaces whose workloads are ready at once
-  Ask ask;
+  gate::JobCheck ask;
   Language language = Language::english;
 };
 
@@ -25,7 +25,7 @@ struct KueueOptions {
 /// Several may run at once; what one decided the others find decided. One thread at a time.
 class KueueController {
  public:
-  KueueController(KueueOptions options, ClusterCalls cluster, Clock& clock);
+  KueueController(KueueOptions options, ApiClient cluster, Clock& clock);
 
   /// Keeps the AdmissionCheck active, decides what waits, and watches for a minute, or for ten
   /// seconds where a workload could not be decided. Lists again only where the server no longer
@@ -45,7 +45,7 @@ class KueueController {
   [[nodiscard]] std::string path_of(std::string_view rest) const;
 
   KueueOptions options_;
-  ClusterCalls cluster_;
+  ApiClient cluster_;
   Clock& clock_;
   std::string api_;                  ///< "v1beta2"; empty: not known yet
   std::string place_;                ///< resourceVersion to watch from; empty: list first
@@ -56,4 +56,4 @@ class KueueController {
 /// to half a minute.
 void run_kueue(KueueController& controller, const std::stop_token& stop);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -9,7 +9,7 @@
 #include "daymark/governor/errors.h"
 #include "daymark/net/errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 namespace {
 
 /// Answers what the test put there, and keeps what was applied.
@@ -36,19 +36,19 @@ struct ScriptedCluster {
     put(base + "workloads", {{"metadata", {{"resourceVersion", "100"}}}, {"items", workloads}});
   }
 
-  [[nodiscard]] ClusterCalls calls() {
+  [[nodiscard]] ApiClient calls() {
     const auto bare = [](const std::string& path) { return path.substr(0, path.find('?')); };
-    ClusterCalls out;
-    out.get = [this, bare](const std::string& path) -> ClusterCalls::Answer {
+    ApiClient out;
+    out.get = [this, bare](const std::string& path) -> ApiClient::Answer {
       const auto found = answers.find(bare(path));
       return found == answers.end() ? net::text_response(404, "none") : found->second;
     };
     out.apply = [this, bare](const std::string& path,
-                             const std::string& object) -> ClusterCalls::Answer {
+                             const std::string& object) -> ApiClient::Answer {
       if (apply_status == 200) applied[bare(path)] = json::parse(object)["status"];
       return net::json_response(apply_status, "{}");
     };
-    out.watch = [this](const std::string& path, const auto& take) -> ClusterCalls::Answer {
+    out.watch = [this](const std::string& path, const auto& take) -> ApiClient::Answer {
       const std::size_t at = path.find("resourceVersion=");
       watched.push_back(path.substr(at + 16, path.find('&', at) - at - 16));
       const std::string said = watched.size() <= watches.size() ? watches[watched.size() - 1] : "";
@@ -78,7 +78,7 @@ class KueueControllerTest : public ::testing::Test {
  protected:
   KueueController controller() {
     KueueOptions options;
-    options.ask = [this](const Question& question) -> Outcome<void> {
+    options.ask = [this](const gate::JobRequest& question) -> Outcome<void> {
       if (!reachable) return refuse(errc::net_unreachable, "gpu0");
       return question.chips > 8 ? refuse(errc::gov_cluster, "gpu0") : Outcome<void>();
     };
@@ -156,7 +156,9 @@ TEST_F(KueueControllerTest, ExemptNamespacesAreReady) {
   cluster.list({free});
   KueueOptions options;
   options.exempt = {"free"};
-  options.ask = [](const Question& /*question*/) { return refuse(errc::gov_cluster, "gpu0"); };
+  options.ask = [](const gate::JobRequest& /*question*/) {
+    return refuse(errc::gov_cluster, "gpu0");
+  };
   ASSERT_TRUE(KueueController(std::move(options), cluster.calls(), clock).pass());
   const json& told =
       cluster.applied[ScriptedCluster::base + "namespaces/free/workloads/big/status"];
@@ -171,4 +173,4 @@ TEST_F(KueueControllerTest, MissingPartsAreNamed) {
 }
 
 }  // namespace
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -5,11 +5,11 @@
 
 #include "daymark/gate/kubernetes/kueue.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 /// As parse_workload.
 [[nodiscard]] Result<std::optional<WaitingWorkload>> read_workload(const nlohmann::json& workload,
                                                                    std::string_view check,
                                                                    const AcceleratorNames& names);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

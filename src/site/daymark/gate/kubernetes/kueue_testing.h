@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 using nlohmann::json;
 
@@ -26,4 +26,4 @@ inline json workload_of(const std::string& name, int pods, int gpus) {
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -3,7 +3,7 @@
 #include "daymark/agent/transport.h"
 #include "daymark/governor/client.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -12,7 +12,7 @@ constexpr Millis short_patience{500};
 
 }  // namespace
 
-Result<void> foresee(const governor::Status& status, const Question& question) {
+Result<void> foresee(const governor::Status& status, const gate::JobRequest& question) {
   if (status.standing != governor::Standing::observing) return ok();
   governor::Status later = status;
   later.standing = governor::Standing::licensed;
@@ -20,9 +20,10 @@ Result<void> foresee(const governor::Status& status, const Question& question) {
   return later.current.id == 0 ? ok() : judge(later, question);
 }
 
-Outcome<void> foresee_chips(const Question& question, std::span<const ChipDoor> chips) {
+Outcome<void> foresee_chips(const gate::JobRequest& question,
+                            std::span<const gate::LocalGovernor> chips) {
   Outcome<void> first;
-  for (const ChipDoor& chip : chips) {
+  for (const gate::LocalGovernor& chip : chips) {
     governor::Client client(agent::socket_transport(chip.socket, short_patience));
     const Outcome<governor::OwnedStatus> status = client.status();
     if (!status) return {};
@@ -33,4 +34,4 @@ Outcome<void> foresee_chips(const Question& question, std::span<const ChipDoor> 
   return first;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

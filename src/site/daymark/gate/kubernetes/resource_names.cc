@@ -11,7 +11,7 @@
 
 #include "daymark/gate/admission_errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -113,12 +113,12 @@ std::uint32_t AcceleratorNames::parts_of(std::string_view resource) const {
   return found == names_.end() ? 0 : found->parts;
 }
 
-std::uint32_t Need::chips() const {
+std::uint32_t GpuDemand::chips() const {
   constexpr std::uint64_t most = std::numeric_limits<std::uint32_t>::max();
   return static_cast<std::uint32_t>(std::min((parts + chip_parts - 1) / chip_parts, most));
 }
 
-std::string Need::words() const {
+std::string GpuDemand::words() const {
   const std::uint32_t number = chips();
   std::string out = fmt::format("{} GPU{}", number, number == 1 ? "" : "s");
   if (pods > 1) out += fmt::format(" in {} pods", pods);
@@ -138,4 +138,4 @@ Result<std::uint64_t> parse_quantity(std::string_view text) {
   return static_cast<std::uint64_t>(std::ceil(std::min(number * factor, most)));
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -8,7 +8,7 @@
 
 #include "daymark/base/result.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 /// A chip has this many parts: halves to eighths of one are whole numbers.
 inline constexpr std::uint32_t chip_parts = 840;
@@ -32,7 +32,7 @@ class AcceleratorNames {
 };
 
 /// What an object asks for.
-struct Need {
+struct GpuDemand {
   std::uint64_t parts = 0;  ///< of chips
   std::uint64_t pods = 0;   ///< at once
 
@@ -46,4 +46,4 @@ struct Need {
 /// Larger ones than 2^40 count as that. Errors: errc::admission_quantity.
 [[nodiscard]] Result<std::uint64_t> parse_quantity(std::string_view text);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

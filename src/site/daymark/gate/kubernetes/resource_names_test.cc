@@ -4,7 +4,7 @@
 
 #include "daymark/gate/admission_errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 namespace {
 
 TEST(KubernetesQuantity, EachSuffixCounts) {
@@ -66,4 +66,4 @@ TEST(AcceleratorNames, SettingsGoBefore) {
 }
 
 }  // namespace
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

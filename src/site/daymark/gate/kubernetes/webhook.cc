@@ -4,7 +4,7 @@
 
 #include "daymark/base/log.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -20,7 +20,7 @@ net::HttpResponse status_answer(unsigned code, const char* reason, const std::st
 net::HttpResponse answer_admit(const net::HttpRequest& request, const ReviewRules& rules) {
   if (request.method != "POST")
     return status_answer(405, "MethodNotAllowed", "POST an AdmissionReview to /admit.");
-  const Outcome<ReviewAnswer> answer = answer_review(request.body, rules);
+  const Outcome<ReviewResponse> answer = answer_review(request.body, rules);
   if (!answer)
     return status_answer(400, "BadRequest", "daymark: " + describe(answer.error(), rules.language));
   if (!answer->note.empty())
@@ -38,4 +38,4 @@ net::HttpHandler webhook_handler(ReviewRules rules) {
   };
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -4,7 +4,7 @@
 #include "daymark/gate/kubernetes/admission_review.h"
 #include "daymark/net/http_server.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 /// Most bytes of a request; the API server takes no larger objects (apiserver, MaxRequestBodyBytes,
 /// Kubernetes 1.34).
@@ -16,4 +16,4 @@ inline constexpr std::size_t review_size_max = 3UL << 20;
 /// threads if the rules are.
 [[nodiscard]] net::HttpHandler webhook_handler(ReviewRules rules);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

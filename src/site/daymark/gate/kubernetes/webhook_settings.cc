@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/gate/admission_errors.h"
 #include "daymark/base/json_source_internal.h"
+#include "daymark/gate/admission_errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 namespace {
 
@@ -74,4 +74,4 @@ Outcome<WebhookSettings> parse_webhook_settings(std::string_view text, const std
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -7,10 +7,10 @@
 #include <string_view>
 #include <vector>
 
-#include "daymark/gate/kubernetes/resource_names.h"
 #include "daymark/base/failure.h"
+#include "daymark/gate/kubernetes/resource_names.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 
 struct WebhookSettings {
   std::vector<AcceleratorName> names;  ///< accelerators by name: how many chips a unit is
@@ -22,4 +22,4 @@ struct WebhookSettings {
 [[nodiscard]] Outcome<WebhookSettings> parse_webhook_settings(std::string_view text,
                                                               const std::string& file);
 
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

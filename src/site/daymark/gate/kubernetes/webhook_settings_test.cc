@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/gate/admission_errors.h"
 #include "daymark/base/errors.h"
+#include "daymark/gate/admission_errors.h"
 
-namespace daymark::admission {
+namespace daymark::kubernetes {
 namespace {
 
 TEST(WebhookSettings, NamesAndNamespacesAreRead) {
@@ -40,4 +40,4 @@ TEST(WebhookSettings, WhatIsNotUnderstoodIsNamed) {
 }
 
 }  // namespace
-}  // namespace daymark::admission
+}  // namespace daymark::kubernetes

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -94,4 +94,4 @@ std::string print_cdi(std::span<const AcceleratorFile> files, const CdiHook& hoo
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

@@ -9,7 +9,7 @@
 
 #include "daymark/gate/oci/container_devices.h"
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 /// Not nvidia.com/gpu: NVIDIA's own tool writes that.
 inline constexpr std::string_view cdi_kind = "daymark/accelerator";
@@ -29,4 +29,4 @@ struct CdiHook {
 /// JSON. Each accelerator comes with the shared files that its driver needs; "all" is all of them.
 [[nodiscard]] std::string print_cdi(std::span<const AcceleratorFile> files, const CdiHook& hook);
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

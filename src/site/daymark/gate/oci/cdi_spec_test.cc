@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -67,4 +67,4 @@ TEST(ContainerCdi, NumberWithoutAFileIsMade) {
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

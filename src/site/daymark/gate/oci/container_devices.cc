@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -81,4 +81,4 @@ std::uint32_t accelerators_in(const OciConfig& config, std::span<const Accelerat
   return static_cast<std::uint32_t>(std::max(open, named_devices(config.nvidia_devices, all)));
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

@@ -14,7 +14,7 @@
 
 #include "daymark/gate/oci/runtime_config.h"
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 /// A device file of this machine through which an accelerator is used.
 struct AcceleratorFile {
@@ -36,4 +36,4 @@ using DeviceAt = std::function<std::optional<DeviceId>(const std::string& path)>
                                             std::span<const AcceleratorFile> machine,
                                             const DeviceAt& device_at);
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

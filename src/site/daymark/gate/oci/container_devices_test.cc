@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -120,4 +120,4 @@ RC_GTEST_PROP(ContainerDevices, AgreesWithATableOfAllDevices, ()) {
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -74,4 +74,4 @@ std::optional<DeviceId> device_at(const std::string& path) {
   return DeviceId{::gnu_dev_major(status.st_rdev), ::gnu_dev_minor(status.st_rdev)};
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

@@ -8,7 +8,7 @@
 
 #include "daymark/gate/oci/container_devices.h"
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 /// Numbers of device files that are accelerators.
 struct AcceleratorNumber {
@@ -30,4 +30,4 @@ struct AcceleratorNumber {
 /// That of a character device; follows links.
 [[nodiscard]] std::optional<DeviceId> device_at(const std::string& path);
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

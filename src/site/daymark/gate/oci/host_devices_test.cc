@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -60,4 +60,4 @@ TEST(ContainerMachine, OnlyCharacterDevicesHaveNumbers) {
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

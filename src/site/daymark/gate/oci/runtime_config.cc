@@ -9,7 +9,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/json_source_internal.h"
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -176,4 +176,4 @@ Outcome<OciConfig> parse_oci_config(std::string_view text, const std::string& fi
   return out;
 }
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

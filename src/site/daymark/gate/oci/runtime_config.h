@@ -16,7 +16,7 @@
 
 #include "daymark/base/failure.h"
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 /// The number of a character device.
 struct DeviceId {
@@ -57,4 +57,4 @@ struct OciConfig {
 /// `file` names it in errors. Errors: errc::json_malformed with the place.
 [[nodiscard]] Outcome<OciConfig> parse_oci_config(std::string_view text, const std::string& file);
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

@@ -5,7 +5,7 @@
 
 #include "daymark/base/errors.h"
 
-namespace daymark::admission {
+namespace daymark::oci {
 
 namespace {
 
@@ -118,4 +118,4 @@ TEST(OciConfig, TwiceNamedAndDeeplyNestedMembersAreRefused) {
 
 }  // namespace
 
-}  // namespace daymark::admission
+}  // namespace daymark::oci

@@ -32,20 +32,20 @@ std::string user_named(std::uint32_t user) {
 }  // namespace
 
 AttemptNames machine_names() {
-  const auto group = [root = egress::find_group_root()](enforce::GroupId id) -> std::string {
-    const Outcome<std::string> folder = enforce::folder_of_group(id);
+  const auto group = [root = egress::find_group_root()](kernel::GroupId id) -> std::string {
+    const Outcome<std::string> folder = kernel::folder_of_group(id);
     return folder && folder->starts_with(root) ? folder->substr(root.size()) : "";
   };
   return {group, user_named};
 }
 
-std::size_t AttemptTally::count_like(const Key& key) const {
+std::size_t AttemptCounter::count_like(const Key& key) const {
   return static_cast<std::size_t>(std::ranges::count_if(counted_, [&](const auto& one) {
     return one.first.begin == key.begin && one.first.refused == key.refused;
   }));
 }
 
-void AttemptTally::add(const enforce::Attempt& attempt, UnixMillis now) {
+void AttemptCounter::add(const kernel::Attempt& attempt, UnixMillis now) {
   const UnixMillis begin = span_of(now - attempt.ago, attempt.refused);
   Key key{attempt.refused, begin, attempt.device, 0, attempt.user};
   if (attempt.refused) {
@@ -61,7 +61,7 @@ void AttemptTally::add(const enforce::Attempt& attempt, UnixMillis now) {
   if (!is_first) return;
   counted.device = attempt.device;
   counted.refused = attempt.refused;
-  counted.what.device = enforce::to_text(attempt.device);
+  counted.what.device = kernel::to_text(attempt.device);
   counted.what.when = begin;
   if (!is_told) {
     counted.what.program = "others";
@@ -73,7 +73,7 @@ void AttemptTally::add(const enforce::Attempt& attempt, UnixMillis now) {
   counted.what.user = names_.user(attempt.user);
 }
 
-std::vector<CountedAttempt> AttemptTally::take(UnixMillis now, bool all) {
+std::vector<CountedAttempt> AttemptCounter::take(UnixMillis now, bool all) {
   std::vector<CountedAttempt> out;
   for (auto at = counted_.begin(); at != counted_.end();) {
     // A clock that was set back makes none wait for ever.

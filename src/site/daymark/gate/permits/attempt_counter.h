@@ -14,14 +14,14 @@
 namespace daymark::permits {
 
 struct CountedAttempt {
-  enforce::DeviceNumber device;
+  kernel::DeviceNumber device;
   bool refused = true;  ///< false: let through, since the gate was open to all
   usage::RefusedAttempt what;
 };
 
 /// Names that others know, empty where they are gone.
 struct AttemptNames {
-  std::function<std::string(enforce::GroupId)> group;
+  std::function<std::string(kernel::GroupId)> group;
   std::function<std::string(std::uint32_t)> user;
 };
 
@@ -29,12 +29,12 @@ struct AttemptNames {
 [[nodiscard]] AttemptNames machine_names();
 
 /// Not thread-safe.
-class AttemptTally {
+class AttemptCounter {
  public:
-  explicit AttemptTally(AttemptNames names) : names_(std::move(names)) {}
+  explicit AttemptCounter(AttemptNames names) : names_(std::move(names)) {}
 
   /// Of one span it tells a few apart; all others make one, without process and user.
-  void add(const enforce::Attempt& attempt, UnixMillis now);
+  void add(const kernel::Attempt& attempt, UnixMillis now);
 
   /// Takes those whose span is over; with `all`, the others too.
   [[nodiscard]] std::vector<CountedAttempt> take(UnixMillis now, bool all = false);
@@ -43,7 +43,7 @@ class AttemptTally {
   struct Key {
     bool refused = true;
     UnixMillis begin;  ///< of the minute, or hour
-    enforce::DeviceNumber device = {};
+    kernel::DeviceNumber device = {};
     std::uint32_t process = 0;
     std::uint32_t user = 0;
     std::string program = {};  // NOLINT(readability-redundant-member-init)

@@ -7,8 +7,8 @@
 namespace daymark::permits {
 namespace {
 
-enforce::Attempt attempt_by(std::uint32_t process, Millis ago = {}) {
-  enforce::Attempt out;
+kernel::Attempt attempt_by(std::uint32_t process, Millis ago = {}) {
+  kernel::Attempt out;
   out.group = {7};
   out.device = {195, 2};
   out.process = process;
@@ -21,8 +21,8 @@ enforce::Attempt attempt_by(std::uint32_t process, Millis ago = {}) {
 class AttemptTallyTest : public ::testing::Test {
  protected:
   UnixMillis now = from_rfc3339("2026-12-24T10:03:20Z").value();
-  AttemptTally tally{{[](enforce::GroupId id) { return "/group" + std::to_string(id.value); },
-                      [](std::uint32_t user) { return "user" + std::to_string(user); }}};
+  AttemptCounter tally{{[](kernel::GroupId id) { return "/group" + std::to_string(id.value); },
+                        [](std::uint32_t user) { return "user" + std::to_string(user); }}};
 };
 
 TEST_F(AttemptTallyTest, TellsThoseOfAProcessWithinAMinuteAsOne) {
@@ -60,7 +60,7 @@ TEST_F(AttemptTallyTest, AFloodIsOneAttemptOfOthers) {
 
 TEST_F(AttemptTallyTest, WhereNobodyWasRefusedAProgramIsToldOnceAnHour) {
   for (std::uint32_t process = 1; process <= 100; ++process) {
-    enforce::Attempt passed = attempt_by(process);
+    kernel::Attempt passed = attempt_by(process);
     passed.refused = false;
     tally.add(passed, now);
   }

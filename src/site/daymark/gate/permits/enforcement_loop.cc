@@ -22,9 +22,9 @@ constexpr Millis hold_every = seconds(10);
 /// Labels that wait while nobody counts. Further ones are in the log alone.
 constexpr std::size_t labels_waiting_max = 1000;
 
-GateNote note_of(const CountedAttempt& attempt) {
+PermitLogEntry note_of(const CountedAttempt& attempt) {
   const usage::RefusedAttempt& what = attempt.what;
-  GateNote out{GateEvent::attempt};
+  PermitLogEntry out{PermitEvent::attempt};
   out.detail = what.program;
   if (what.process != 0) out.detail += fmt::format(" (process {})", what.process);
   if (!what.user.empty()) out.detail += " run by " + what.user;
@@ -38,7 +38,7 @@ GateNote note_of(const CountedAttempt& attempt) {
 /// Not thread-safe.
 class Enforcing {
  public:
-  Enforcing(const EnforcingOptions& options, EnforcingPeers& peers, GateFolder folder,
+  Enforcing(const EnforcingOptions& options, EnforcingPeers& peers, StateDirectory folder,
             JobPrograms programs)
       : options_(options),
         peers_(peers),
@@ -51,7 +51,7 @@ class Enforcing {
         keeper_(options.settings, keeper_peers()) {}
 
   void run(GateState before, const std::stop_token& stop) {
-    for (const KeptJob& job : before.jobs)
+    for (const JobRecord& job : before.jobs)
       labelled_.insert_or_assign(job.name, true);
     keeper_.resume(std::move(before.jobs));
     // How the chips stand, before the first job is asked for.
@@ -70,31 +70,31 @@ class Enforcing {
   }
 
  private:
-  KeeperPeers keeper_peers() {
-    KeeperPeers out;
+  PermitManagerPeers keeper_peers() {
+    PermitManagerPeers out;
     out.gate = peers_.gate;
     out.chips = &chips_;
     out.work = peers_.work;
     out.clock = peers_.clock;
     out.need = [this](const FoundJob& job) { return needs_.of(job); };
     out.id_of = [this](const std::string& job) { return usage::job_id(folder_.label_of(job)); };
-    out.note = [this](const GateNote& note) { take(note); };
+    out.note = [this](const PermitLogEntry& note) { take(note); };
     out.count = peers_.count;
     return out;
   }
 
-  void take(const GateNote& note) {
+  void take(const PermitLogEntry& note) {
     folder_.log(note, peers_.clock->now());
     if (peers_.tell) peers_.tell(note);
-    if (note.event == GateEvent::permitted) label(note.job, note.chips.front());
-    if (note.event == GateEvent::gone) labelled_.erase(note.job);
+    if (note.event == PermitEvent::permitted) label(note.job, note.chips.front());
+    if (note.event == PermitEvent::gone) labelled_.erase(note.job);
   }
 
   void tell_trouble(const Outcome<void>& done) {
     const std::string now = done ? "" : done.error().subject + " " + done.error().detail;
     const bool is_news = std::exchange(trouble_, now) != now;
     if (done || !is_news) return;
-    take({.event = GateEvent::trouble, .detail = now, .reason = done.error().error.code});
+    take({.event = PermitEvent::trouble, .detail = now, .reason = done.error().error.code});
   }
 
   /// Chips name the job of their permit in what they count; what the id means is left for the
@@ -130,10 +130,10 @@ class Enforcing {
     const UnixMillis now = peers_.clock->now();
     const auto seen = peers_.gate->attempts();
     if (seen) {
-      for (const enforce::Attempt& attempt : seen->list)
+      for (const kernel::Attempt& attempt : seen->list)
         attempts_.add(attempt, now);
       if (seen->lost > 0) {
-        take({.event = GateEvent::trouble,
+        take({.event = PermitEvent::trouble,
               .detail = fmt::format("{} attempts were not recorded because there were too many",
                                     seen->lost)});
       }
@@ -159,12 +159,12 @@ class Enforcing {
 
   const EnforcingOptions& options_;
   EnforcingPeers& peers_;
-  GateFolder folder_;
-  ChipDesk chips_;
-  Needs needs_;
-  JobGroups groups_;
-  AttemptTally attempts_;
-  Keeper keeper_;
+  StateDirectory folder_;
+  GpuAllocator chips_;
+  GpuRequestFinder needs_;
+  JobCgroupScanner groups_;
+  AttemptCounter attempts_;
+  PermitManager keeper_;
   std::map<std::string, std::vector<usage::JobLabel>> labels_;  ///< that wait, by chip
   std::map<std::string, bool> labelled_;                        ///< jobs
   std::string kept_;
@@ -175,9 +175,9 @@ class Enforcing {
 
 }  // namespace
 
-std::size_t chip_of(enforce::DeviceNumber device, std::size_t chips) {
-  const admission::AcceleratorNumber number{{device.major, device.minor}};
-  for (const auto& file : admission::find_accelerator_files(std::span(&number, 1))) {
+std::size_t chip_of(kernel::DeviceNumber device, std::size_t chips) {
+  const oci::AcceleratorNumber number{{device.major, device.minor}};
+  for (const auto& file : oci::find_accelerator_files(std::span(&number, 1))) {
     const std::optional<unsigned> chip = accelerator_number(file.path);
     if (chip && *chip < chips) return *chip;
   }
@@ -186,7 +186,7 @@ std::size_t chip_of(enforce::DeviceNumber device, std::size_t chips) {
 
 Outcome<void> keep_permits(const EnforcingOptions& options, EnforcingPeers peers,
                            const std::stop_token& stop) {
-  DAYMARK_TRY(GateFolder folder, GateFolder::open(options.folder, *peers.random));
+  DAYMARK_TRY(StateDirectory folder, StateDirectory::open(options.folder, *peers.random));
   DAYMARK_TRY(JobPrograms programs, JobPrograms::open(options.settings.programs));
   // A machine that crashed may leave half a file. Governors know whose permits run.
   GateState before = read_gate_state(options.folder).value_or(GateState{});

@@ -10,32 +10,32 @@
 #include <string>
 #include <vector>
 
-#include "daymark/gate/permits/state_directory.h"
 #include "daymark/gate/permits/job_cgroups.h"
+#include "daymark/gate/permits/state_directory.h"
 
 namespace daymark::permits {
 
 struct EnforcingOptions {
-  installation::Folder folder{""};
-  GateSettings settings;
+  installation::Directory folder{""};
+  PermitSettings settings;
   std::string root;                 ///< where control groups are mounted
   std::vector<std::string> slices;  ///< folders below it that hold jobs
-  std::vector<admission::AcceleratorNumber> guarded;
-  NeedPlaces places;
+  std::vector<oci::AcceleratorNumber> guarded;
+  RequestSources places;
 };
 
 struct EnforcingPeers {
-  enforce::DeviceGate* gate = nullptr;
-  Work* work = nullptr;
-  std::vector<ChipDoor> chips;
+  kernel::DeviceGate* gate = nullptr;
+  JobControl* work = nullptr;
+  std::vector<GovernorConnection> chips;
   Clock* clock = nullptr;
   Random* random = nullptr;
   /// Puts the gate back where something took it off; called every few seconds.
   std::function<Outcome<void>()> hold;
   /// Besides the log; may be empty.
-  std::function<void(const GateNote&)> tell;
+  std::function<void(const PermitLogEntry&)> tell;
   /// As that of KeeperPeers.
-  std::function<Outcome<void>(const std::string& job, const admission::HostRanks&)> count = {};
+  std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)> count = {};
 };
 
 /// Serves until it is to stop. Errors: those of GateFolder::open and
@@ -44,6 +44,6 @@ struct EnforcingPeers {
                                          const std::stop_token& stop);
 
 /// Which of these chips a device file belongs to, as far as its name tells; else the first.
-[[nodiscard]] std::size_t chip_of(enforce::DeviceNumber device, std::size_t chips);
+[[nodiscard]] std::size_t chip_of(kernel::DeviceNumber device, std::size_t chips);
 
 }  // namespace daymark::permits

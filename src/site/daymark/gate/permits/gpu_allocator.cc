@@ -4,9 +4,9 @@
 #include <functional>
 #include <iterator>
 
-#include "daymark/gate/admission_errors.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/cbor/encode.h"
+#include "daymark/gate/admission_errors.h"
 #include "daymark/governor/errors.h"
 #include "daymark/net/errors.h"
 
@@ -27,7 +27,7 @@ Outcome<governor::Permit> exchange_permit(const governor::Transport& transport,
 }
 
 Outcome<governor::Permit> ask_governor(const governor::Transport& transport,
-                                       const JobQuestion& question) {
+                                       const GrantRequest& question) {
   governor::PermitRequest request;
   request.job = question.job;
   request.world_size = question.need.world;
@@ -44,7 +44,7 @@ Outcome<governor::Permit> renew_at_governor(const governor::Transport& transport
   });
 }
 
-void add_permit(const std::string& chip, const governor::Permit& permit, Grant& to) {
+void add_permit(const std::string& chip, const governor::Permit& permit, GpuGrant& to) {
   to.life = to.chips.empty() ? permit.life : std::min(to.life, permit.life);
   to.chips.push_back(chip);
   if (permit.finding != Errc{}) to.finding = permit.finding;
@@ -58,23 +58,23 @@ bool is_about_the_chip(Errc code) {
 
 }  // namespace
 
-bool ChipDesk::Chip::is_held_by(const JobId& job) const {
+bool GpuAllocator::Chip::is_held_by(const JobId& job) const {
   return holder == job || (holder == JobId{} && seen && seen->job == job);
 }
 
-bool ChipDesk::Chip::is_free() const {
+bool GpuAllocator::Chip::is_free() const {
   return holder == JobId{} && (!seen || seen->job == JobId{});
 }
 
-ChipDesk::ChipDesk(std::vector<ChipDoor> doors) {
+GpuAllocator::GpuAllocator(std::vector<GovernorConnection> doors) {
   chips_.reserve(doors.size());
-  for (ChipDoor& door : doors)
+  for (GovernorConnection& door : doors)
     chips_.push_back({std::move(door), std::nullopt, {}});
 }
 
 /// The chips that are named, or those that the job has and then all that are free.
-Outcome<std::vector<ChipDesk::Chip*>> ChipDesk::candidates(const JobQuestion& question) {
-  const Need& need = question.need;
+Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRequest& question) {
+  const GpuRequest& need = question.need;
   // The driver numbers the accelerators that are there.
   std::vector<Chip*> present;
   for (Chip& chip : chips_)
@@ -109,7 +109,7 @@ Outcome<std::vector<ChipDesk::Chip*>> ChipDesk::candidates(const JobQuestion& qu
 
 /// Renews what runs on the chip, this job's permit or that of the one it shares with; else asks. A
 /// governor that was restarted knows of no permit, and one that ran out it does not renew.
-Outcome<governor::Permit> ChipDesk::permit_on(const Chip& chip, const JobQuestion& question) {
+Outcome<governor::Permit> GpuAllocator::permit_on(const Chip& chip, const GrantRequest& question) {
   const JobId holder = chip.holder == JobId{} && chip.seen ? chip.seen->job : chip.holder;
   const bool is_own = holder == question.job;
   const bool runs = holder != JobId{} && !(is_own && question.is_other);
@@ -119,12 +119,12 @@ Outcome<governor::Permit> ChipDesk::permit_on(const Chip& chip, const JobQuestio
   return is_over ? ask_governor(chip.door.transport, question) : renewed;
 }
 
-Outcome<Grant> ChipDesk::get(const JobQuestion& question) {
+Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& question) {
   DAYMARK_TRY(const std::vector<Chip*> asked, candidates(question));
   std::vector<std::string> before;
   for (const Chip& chip : chips_)
     if (chip.holder == question.job) before.push_back(chip.door.name);
-  Grant out;
+  GpuGrant out;
   Failure why(errc::gov_other_job, "");
   for (Chip* const chip : asked) {
     if (out.chips.size() == question.need.chips) break;
@@ -145,14 +145,14 @@ Outcome<Grant> ChipDesk::get(const JobQuestion& question) {
 }
 
 /// Gives back what the job holds beyond these.
-void ChipDesk::release(const JobId& job, const std::vector<std::string>& kept) {
+void GpuAllocator::release(const JobId& job, const std::vector<std::string>& kept) {
   for (Chip& chip : chips_) {
     const bool is_kept = std::ranges::find(kept, chip.door.name) != kept.end();
     if (chip.holder == job && !is_kept) give_back(chip);
   }
 }
 
-void ChipDesk::give_back(Chip& chip) {
+void GpuAllocator::give_back(Chip& chip) {
   governor::Client client(chip.door.transport);
   // A governor that does not hear it lets the permit run out.
   (void)client.end_permit(chip.holder);
@@ -161,11 +161,11 @@ void ChipDesk::give_back(Chip& chip) {
   ++changes_;
 }
 
-void ChipDesk::end(const JobId& job) {
+void GpuAllocator::end(const JobId& job) {
   release(job, {});
 }
 
-void ChipDesk::look() {
+void GpuAllocator::look() {
   for (Chip& chip : chips_) {
     governor::Client client(chip.door.transport);
     const Outcome<governor::OwnedStatus> status = client.status();
@@ -182,7 +182,7 @@ void ChipDesk::look() {
   }
 }
 
-bool ChipDesk::all_observe() const {
+bool GpuAllocator::all_observe() const {
   return std::ranges::all_of(chips_, [](const Chip& chip) {
     return chip.seen ? governor::is_free(chip.seen->standing) : chip.door.observed_last;
   });

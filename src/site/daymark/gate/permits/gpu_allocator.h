@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
-#include "daymark/governor/client.h"
 #include "daymark/gate/permits/gpu_request.h"
+#include "daymark/governor/client.h"
 
 namespace daymark::permits {
 
 /// A governor of this machine. Its signatures are not checked: who may write to its socket may open
 /// the gate as well.
-struct ChipDoor {
+struct GovernorConnection {
   std::string name;
   governor::Transport transport;
   /// Whether the chip only observed when its agent last wrote; for a governor that does not answer.
@@ -22,30 +22,30 @@ struct ChipDoor {
   std::function<bool()> is_absent = nullptr;
 };
 
-struct Grant {
+struct GpuGrant {
   std::vector<std::string> chips;
   Millis life;     ///< of the shortest of their permits, from now on
   Errc finding{};  ///< what would refuse it, where the chips only observe
 };
 
 /// What is asked for a job.
-struct JobQuestion {
+struct GrantRequest {
   JobId job;
-  Need need;
+  GpuRequest need;
   Millis life;
   bool is_other = false;  ///< not the need that the job's permits were given for
 };
 
 /// Not thread-safe.
-class ChipDesk {
+class GpuAllocator {
  public:
-  explicit ChipDesk(std::vector<ChipDoor> doors);
+  explicit GpuAllocator(std::vector<GovernorConnection> doors);
 
   /// Gets, or renews, a permit of as many chips as the job needs, or changes nothing. A job of a
   /// single chip may share it with the job that holds it: it adds none to those that work together.
   /// Errors: the governors' refusals (errc::gov_*), those of the way to them; errc::admission_chips
   /// where the job asks for chips that are not here.
-  [[nodiscard]] Outcome<Grant> get(const JobQuestion& question);
+  [[nodiscard]] Outcome<GpuGrant> get(const GrantRequest& question);
 
   void end(const JobId& job);
 
@@ -67,7 +67,7 @@ class ChipDesk {
   };
 
   struct Chip {
-    ChipDoor door;
+    GovernorConnection door;
     std::optional<Seen> seen;
     JobId holder;  ///< zeros: free, as far as this desk knows
 
@@ -75,9 +75,9 @@ class ChipDesk {
     [[nodiscard]] bool is_free() const;
   };
 
-  [[nodiscard]] Outcome<std::vector<Chip*>> candidates(const JobQuestion& question);
+  [[nodiscard]] Outcome<std::vector<Chip*>> candidates(const GrantRequest& question);
   [[nodiscard]] static Outcome<governor::Permit> permit_on(const Chip& chip,
-                                                           const JobQuestion& question);
+                                                           const GrantRequest& question);
   void give_back(Chip& chip);
   void release(const JobId& job, const std::vector<std::string>& kept);
 

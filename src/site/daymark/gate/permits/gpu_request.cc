@@ -9,8 +9,8 @@
 #include <fnmatch.h>
 #include <sys/stat.h>
 
-#include "daymark/gate/permits/starting_container.h"
 #include "daymark/gate/permits/job_control.h"
+#include "daymark/gate/permits/starting_container.h"
 
 namespace daymark::permits {
 
@@ -32,16 +32,16 @@ std::optional<RootFolder> root_at(const std::string& path) {
   return RootFolder{about.st_dev, about.st_ino};
 }
 
-Need need_of_note(const node::JobNote& note) {
-  Need out;
+GpuRequest need_of_note(const node::JobNote& note) {
+  GpuRequest out;
   out.named = note.gpus;
   out.chips = static_cast<std::uint32_t>(note.gpus.size());
   out.world = std::max(note.chips, out.chips);
   return out;
 }
 
-Need any_chips(std::uint32_t count) {
-  Need out;
+GpuRequest any_chips(std::uint32_t count) {
+  GpuRequest out;
   out.chips = out.world = count;
   return out;
 }
@@ -49,7 +49,7 @@ Need any_chips(std::uint32_t count) {
 }  // namespace
 
 std::optional<unsigned> accelerator_number(const std::string& path) {
-  if (admission::is_shared_file(path)) return std::nullopt;
+  if (oci::is_shared_file(path)) return std::nullopt;
   constexpr unsigned first_render_node = 128;
   const std::size_t digits = path.find_last_not_of("0123456789") + 1;
   unsigned out = 0;
@@ -72,7 +72,7 @@ std::string pod_named(const std::string& uid, const std::string& folder) {
   return {};
 }
 
-bool Needs::is_keeper(const FoundJob& job) const {
+bool GpuRequestFinder::is_keeper(const FoundJob& job) const {
   constexpr std::string_view pod = "pod:";
   if (!job.name.starts_with(pod)) return false;
   const std::string name = pod_named(job.name.substr(pod.size()), places_.pods);
@@ -81,8 +81,8 @@ bool Needs::is_keeper(const FoundJob& job) const {
   });
 }
 
-Need Needs::of(const FoundJob& job) {
-  Need out = chips_of(job);
+GpuRequest GpuRequestFinder::of(const FoundJob& job) {
+  GpuRequest out = chips_of(job);
   if (out.chips > 0 && is_keeper(job)) {
     out = {};
     out.is_keeper = true;
@@ -93,7 +93,7 @@ Need Needs::of(const FoundJob& job) {
   return out;
 }
 
-Need Needs::chips_of(const FoundJob& job) {
+GpuRequest GpuRequestFinder::chips_of(const FoundJob& job) {
   if (job.chips > 0) return any_chips(job.chips);
   if (const node::JobNote* const note = notes_.job_named(job.name)) return need_of_note(*note);
   // Without a note its scheduler tells nobody: one is the least that it can use.
@@ -101,7 +101,7 @@ Need Needs::chips_of(const FoundJob& job) {
 }
 
 /// One that still has the machine's own root is being set up: its runtime knows what it will have.
-void Needs::add_files_of(int process, ContainerFiles& out) {
+void GpuRequestFinder::add_files_of(int process, ContainerFiles& out) {
   const std::string root = fmt::format("{}/{}/root", places_.processes, process);
   const std::optional<RootFolder> folder = root_at(root);
   if (!folder) return;
@@ -115,24 +115,24 @@ void Needs::add_files_of(int process, ContainerFiles& out) {
   }
   starting_.erase(process);
   if (!out.roots.insert(*folder).second) return;
-  for (const auto& file : admission::find_accelerator_files(rules_.guarded, root + "/dev"))
+  for (const auto& file : oci::find_accelerator_files(rules_.guarded, root + "/dev"))
     out.accelerators.insert(file.path.substr(root.size()));
 }
 
-std::vector<std::string> Needs::files_at_start(int process) const {
+std::vector<std::string> GpuRequestFinder::files_at_start(int process) const {
   const auto config = starting_container(process, places_.processes);
   if (!config) return {};
-  return accelerator_files_of(*config, admission::find_accelerator_files(rules_.guarded));
+  return accelerator_files_of(*config, oci::find_accelerator_files(rules_.guarded));
 }
 
-Need Needs::of_containers(const FoundJob& job) {
+GpuRequest GpuRequestFinder::of_containers(const FoundJob& job) {
   ContainerFiles files;
   std::size_t asked = 0;
-  for (const JobGroup& group : job.groups) {
+  for (const JobCgroup& group : job.groups) {
     for (const int process : processes_in(group.folder))
       if (++asked <= processes_asked) add_files_of(process, files);
   }
-  Need out;
+  GpuRequest out;
   for (const std::string& file : files.accelerators)
     if (const auto number = accelerator_number(file)) out.named.push_back(*number);
   std::ranges::sort(out.named);

@@ -11,31 +11,31 @@
 #include <vector>
 
 #include "daymark/gate/oci/host_devices.h"
-#include "daymark/node/job_notes.h"
 #include "daymark/gate/permits/job_programs.h"
+#include "daymark/node/job_notes.h"
 
 namespace daymark::permits {
 
-struct Need {
+struct GpuRequest {
   /// Numbers of accelerators, as their device files have them; empty: any that are free.
   std::vector<unsigned> named = {};  // NOLINT(readability-redundant-member-init)
   std::uint32_t chips = 0;           ///< on this host; 0: the job has no use for any
   std::uint32_t world = 0;           ///< that work together, on all hosts
   /// Where licences ask for one.
-  std::shared_ptr<const ShownProgram> program = {};  // NOLINT(readability-redundant-member-init)
+  std::shared_ptr<const ProgramProofs> program = {};  // NOLINT(readability-redundant-member-init)
   /// Whether it may still turn out otherwise: a container that begins has no /dev of its own yet,
   /// and a script runs for a while before its approved program.
   bool is_open = false;
   /// A pod that watches over accelerators: it gets its permit without a chip.
   bool is_keeper = false;
 
-  friend bool operator==(const Need&, const Need&) = default;
+  friend bool operator==(const GpuRequest&, const GpuRequest&) = default;
 };
 
 /// "/dev/nvidia3" is 3, "/dev/dri/renderD129" 1; none for files that name no single one.
 [[nodiscard]] std::optional<unsigned> accelerator_number(const std::string& path);
 
-struct NeedPlaces {
+struct RequestSources {
   std::string notes = node::default_notes_folder;
   std::string processes = "/proc";
   /// Where Kubernetes has a folder NAMESPACE_NAME_UID for each pod, made by root.
@@ -49,35 +49,35 @@ struct ContainerFiles {
   bool is_open = false;  ///< as in Need
 };
 
-struct NeedRules {
-  std::vector<admission::AcceleratorNumber> guarded = {};  // NOLINT(*-redundant-member-init)
-  std::vector<std::string> keepers = {};                   // NOLINT(*-redundant-member-init)
+struct RequestRules {
+  std::vector<oci::AcceleratorNumber> guarded = {};  // NOLINT(*-redundant-member-init)
+  std::vector<std::string> keepers = {};             // NOLINT(*-redundant-member-init)
 };
 
 /// "kube-system/nvidia-device-plugin-x7k2p"; empty where nothing tells.
 [[nodiscard]] std::string pod_named(const std::string& uid, const std::string& folder);
 
 /// Not thread-safe.
-class Needs {
+class GpuRequestFinder {
  public:
-  Needs(NeedPlaces places, NeedRules rules, JobPrograms programs)
+  GpuRequestFinder(RequestSources places, RequestRules rules, JobPrograms programs)
       : places_(std::move(places)),
         notes_(places_.notes),
         rules_(std::move(rules)),
         programs_(std::move(programs)) {}
 
-  [[nodiscard]] Need of(const FoundJob& job);
+  [[nodiscard]] GpuRequest of(const FoundJob& job);
 
  private:
-  [[nodiscard]] Need chips_of(const FoundJob& job);
-  [[nodiscard]] Need of_containers(const FoundJob& job);
+  [[nodiscard]] GpuRequest chips_of(const FoundJob& job);
+  [[nodiscard]] GpuRequest of_containers(const FoundJob& job);
   void add_files_of(int process, ContainerFiles& out);
   [[nodiscard]] std::vector<std::string> files_at_start(int process) const;
   [[nodiscard]] bool is_keeper(const FoundJob& job) const;
 
-  NeedPlaces places_;
+  RequestSources places_;
   node::JobNotes notes_;
-  NeedRules rules_;
+  RequestRules rules_;
   /// Those that begin, by process: a runtime's configuration is read once.
   std::map<int, std::vector<std::string>> starting_;
   JobPrograms programs_;

@@ -15,8 +15,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Need need_for(std::vector<unsigned> named, std::uint32_t chips, std::uint32_t world) {
-  Need out;
+GpuRequest need_for(std::vector<unsigned> named, std::uint32_t chips, std::uint32_t world) {
+  GpuRequest out;
   out.named = std::move(named);
   out.chips = chips;
   out.world = world;
@@ -48,14 +48,15 @@ class NeedsTest : public ::testing::Test {
     std::ofstream(folder.path() + "/group/cgroup.procs", std::ios::app) << process << "\n";
   }
 
-  Need of(const std::string& name, std::uint32_t chips = 0) {
+  GpuRequest of(const std::string& name, std::uint32_t chips = 0) {
     return needs.of({name, {{folder.path() + "/group", {1}, 2}}, chips, false});
   }
 
   tlog::testing::TemporaryFolder folder;
-  Needs needs{{folder.path() + "/notes", folder.path() + "/proc", folder.path() + "/pods"},
-              {{{{195, 0}, true}}, {"kube-system/watch-*", "a.service"}},
-              JobPrograms::open({}).value()};
+  GpuRequestFinder needs{
+      {folder.path() + "/notes", folder.path() + "/proc", folder.path() + "/pods"},
+      {{{{195, 0}, true}}, {"kube-system/watch-*", "a.service"}},
+      JobPrograms::open({}).value()};
 };
 
 TEST_F(NeedsTest, TheSchedulerTellsThem) {
@@ -63,7 +64,7 @@ TEST_F(NeedsTest, TheSchedulerTellsThem) {
       << "SLURM_JOB_ID=1\nSLURM_JOB_GPUS=2,3\nDAYMARK_CHIPS=16\n";
   std::ofstream(folder.path() + "/notes/slurm-2") << "SLURM_JOB_ID=2\n";
   EXPECT_EQ(of("slurm:1"), need_for({2, 3}, 2, 16));
-  EXPECT_EQ(of("slurm:2"), Need{}) << "a job without accelerators";
+  EXPECT_EQ(of("slurm:2"), GpuRequest{}) << "a job without accelerators";
   EXPECT_EQ(of("slurm:3"), need_for({}, 1, 1)) << "no note at all";
   EXPECT_EQ(of("service:a.service", 4), need_for({}, 4, 4));
 }
@@ -76,7 +77,7 @@ TEST_F(NeedsTest, AContainerShowsThemInItsOwnDev) {
   EXPECT_EQ(of("pod:x").chips, 0U);
   fs::remove(folder.path() + "/group/cgroup.procs");
   run(11, "/group", {});
-  EXPECT_EQ(of("pod:x"), Need{});
+  EXPECT_EQ(of("pod:x"), GpuRequest{});
   run(12, "/group/below", {"nvidia3", "nvidiactl", "nvidia1"});
   EXPECT_EQ(of("pod:x"), need_for({1, 3}, 2, 2));
   run(13, "/group/below", {"nvidia1"});

@@ -27,7 +27,7 @@ bool matches(const std::string& pattern, const std::string& name) {
 }
 
 /// A group's id is the inode of its folder; 0 where it is gone.
-JobGroup group_at(const std::string& folder) {
+JobCgroup group_at(const std::string& folder) {
   struct stat about{};
   if (::stat(folder.c_str(), &about) != 0) return {folder, {}, 0};
   return {folder, {about.st_ino}, about.st_nlink};
@@ -40,15 +40,15 @@ bool is_monitor(std::string_view name) {
 
 }  // namespace
 
-JobGroups::JobGroups(std::string root, std::vector<std::string> slices,
-                     const GateSettings& settings)
+JobCgroupScanner::JobCgroupScanner(std::string root, std::vector<std::string> slices,
+                                   const PermitSettings& settings)
     : root_(std::move(root)),
       slices_(std::move(slices)),
       services_(settings.services),
       keepers_(all_keepers(settings)),
       changes_(::inotify_init1(IN_CLOEXEC | IN_NONBLOCK)) {}
 
-FoundJob JobGroups::name_of(const std::string& folder) const {
+FoundJob JobCgroupScanner::name_of(const std::string& folder) const {
   const std::string name = fs::path(folder).filename().string();
   const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
   if (is_monitor(name)) return {};
@@ -59,7 +59,7 @@ FoundJob JobGroups::name_of(const std::string& folder) const {
   return {"service:" + name, {}, rule->chips, false};
 }
 
-FoundJob JobGroups::job_at(const std::string& folder, std::optional<unsigned> user) {
+FoundJob JobCgroupScanner::job_at(const std::string& folder, std::optional<unsigned> user) {
   const std::string name = folder.substr(folder.rfind('/') + 1);
   const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
   if (!user && std::ranges::any_of(keepers_, is_it) && !node::delegate_of(folder)) {
@@ -73,13 +73,13 @@ FoundJob JobGroups::job_at(const std::string& folder, std::optional<unsigned> us
   return out;
 }
 
-void JobGroups::watch(const std::string& folder) const {
+void JobCgroupScanner::watch(const std::string& folder) const {
   // Where the kernel has no room for more watches, the next look finds what came.
   ::inotify_add_watch(changes_.get(), folder.c_str(), IN_CREATE | IN_DELETE | IN_ONLYDIR);
 }
 
-void JobGroups::walk(const std::string& folder, unsigned depth, std::optional<unsigned> user,
-                     Jobs& out) {
+void JobCgroupScanner::walk(const std::string& folder, unsigned depth, std::optional<unsigned> user,
+                            Jobs& out) {
   // Before it is read: a group that is made in between is seen one way or the other.
   watch(folder);
   if (!user) user = node::delegate_of(folder);
@@ -95,14 +95,14 @@ void JobGroups::walk(const std::string& folder, unsigned depth, std::optional<un
       continue;
     }
     watch(path);
-    JobGroup group = group_at(path);
+    JobCgroup group = group_at(path);
     if (group.id.value == 0) continue;
     const auto job = out.try_emplace(found.name, found).first;
     job->second.groups.push_back(std::move(group));
   }
 }
 
-std::vector<FoundJob> JobGroups::look() {
+std::vector<FoundJob> JobCgroupScanner::look() {
   Jobs found;
   watch(root_);
   for (const std::string& slice : slices_) {
@@ -115,14 +115,14 @@ std::vector<FoundJob> JobGroups::look() {
   std::vector<FoundJob> out;
   out.reserve(found.size());
   for (auto& [name, job] : found) {
-    std::ranges::sort(job.groups, {}, &JobGroup::folder);
+    std::ranges::sort(job.groups, {}, &JobCgroup::folder);
     out.push_back(std::move(job));
   }
   std::ranges::sort(out, {}, &FoundJob::name);
   return out;
 }
 
-bool JobGroups::wait(Millis longest) const {
+bool JobCgroupScanner::wait(Millis longest) const {
   pollfd changed{changes_.get(), POLLIN, 0};
   if (::poll(&changed, 1, static_cast<int>(longest.value)) <= 0) return false;
   std::array<char, 65'536> told{};

@@ -11,23 +11,23 @@
 #include <vector>
 
 #include "daymark/gate/kernel/device_gate.h"
-#include "daymark/net/descriptor.h"
 #include "daymark/gate/permits/settings.h"
+#include "daymark/net/descriptor.h"
 
 namespace daymark::permits {
 
-struct JobGroup {
+struct JobCgroup {
   std::string folder;
-  enforce::GroupId id;
+  kernel::GroupId id;
   std::uint64_t parts = 0;  ///< another number when groups right below it came or went
-  friend bool operator==(const JobGroup&, const JobGroup&) = default;
+  friend bool operator==(const JobCgroup&, const JobCgroup&) = default;
 };
 
 struct FoundJob {
   /// "slurm:12", "pod:UID", "container:ID", or "service:train.service" for those that the settings
   /// name.
   std::string name;
-  std::vector<JobGroup> groups;  ///< sorted by folder
+  std::vector<JobCgroup> groups;  ///< sorted by folder
   /// Of a service by the settings; 0 where the job itself tells.
   std::uint32_t chips = 0;
   bool is_keeper = false;  ///< gets its permit without a chip
@@ -36,10 +36,11 @@ struct FoundJob {
 };
 
 /// Not thread-safe.
-class JobGroups {
+class JobCgroupScanner {
  public:
   /// `root` is where groups are mounted, `slices` are folders below it that may be missing.
-  JobGroups(std::string root, std::vector<std::string> slices, const GateSettings& settings);
+  JobCgroupScanner(std::string root, std::vector<std::string> slices,
+                   const PermitSettings& settings);
 
   /// What is there now, by name. From then on `wait` notices every change of it.
   [[nodiscard]] std::vector<FoundJob> look();

@@ -29,7 +29,7 @@ class JobGroupsTest : public ::testing::Test {
 
   void make(const std::string& path) const { fs::create_directories(folder.path() + path); }
 
-  [[nodiscard]] JobGroups groups() const {
+  [[nodiscard]] JobCgroupScanner groups() const {
     return {folder.path(),
             {folder.path() + "/system.slice", folder.path() + "/kubepods.slice",
              folder.path() + "/none.slice"},
@@ -45,7 +45,7 @@ class JobGroupsTest : public ::testing::Test {
   }
 
   tlog::testing::TemporaryFolder folder;
-  GateSettings settings;
+  PermitSettings settings;
 };
 
 TEST_F(JobGroupsTest, AreTheTopmostOfEachJob) {
@@ -85,7 +85,7 @@ TEST_F(JobGroupsTest, WhatStartsAContainerIsNotPartOfIt) {
 }
 
 TEST_F(JobGroupsTest, EachChangeIsNoticedAtOnce) {
-  JobGroups jobs = groups();
+  JobCgroupScanner jobs = groups();
   EXPECT_TRUE(jobs.look().empty());
   EXPECT_FALSE(jobs.wait(Millis{0}));
   // Made in one go: of the inner folder no watch could tell yet.

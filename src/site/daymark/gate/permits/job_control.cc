@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
-#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/errors.h"
 
 namespace daymark::permits {
 
@@ -80,7 +80,7 @@ bool catches_save_signal(const std::string& status) {
 
 std::vector<std::string> work_groups(const FoundJob& job) {
   std::vector<std::string> out;
-  for (const JobGroup& group : job.groups) {
+  for (const JobCgroup& group : job.groups) {
     const std::size_t before = out.size();
     const bool is_slurms = job.name.starts_with("slurm:");
     for_group_and_below(group.folder, [&](const fs::path& one) {
@@ -93,7 +93,7 @@ std::vector<std::string> work_groups(const FoundJob& job) {
   return out;
 }
 
-std::size_t MachineWork::ask_to_save(const FoundJob& job) {
+std::size_t CgroupJobControl::ask_to_save(const FoundJob& job) {
   std::size_t out = 0;
   for (const std::string& group : work_groups(job)) {
     for (const int process : processes_in(group)) {
@@ -105,19 +105,19 @@ std::size_t MachineWork::ask_to_save(const FoundJob& job) {
   return out;
 }
 
-Outcome<void> MachineWork::freeze(const FoundJob& job) {
+Outcome<void> CgroupJobControl::freeze(const FoundJob& job) {
   return do_to_all(job, [](const std::string& group) {
-    return without_waiting(enforce::freeze_group(group, Millis{0}));
+    return without_waiting(kernel::freeze_group(group, Millis{0}));
   });
 }
 
-Outcome<void> MachineWork::thaw(const FoundJob& job) {
-  return do_to_all(job, enforce::thaw_group);
+Outcome<void> CgroupJobControl::thaw(const FoundJob& job) {
+  return do_to_all(job, kernel::thaw_group);
 }
 
-Outcome<void> MachineWork::kill(const FoundJob& job) {
+Outcome<void> CgroupJobControl::kill(const FoundJob& job) {
   return do_to_all(job, [](const std::string& group) {
-    return without_waiting(enforce::kill_group(group, Millis{0}));
+    return without_waiting(kernel::kill_group(group, Millis{0}));
   });
 }
 

@@ -19,14 +19,14 @@ namespace daymark::permits {
 [[nodiscard]] std::vector<std::string> work_groups(const FoundJob& job);
 
 /// What a gate can do to a job. Not thread-safe.
-class Work {
+class JobControl {
  public:
-  Work() = default;
-  Work(const Work&) = delete;
-  Work& operator=(const Work&) = delete;
-  Work(Work&&) = delete;
-  Work& operator=(Work&&) = delete;
-  virtual ~Work() = default;
+  JobControl() = default;
+  JobControl(const JobControl&) = delete;
+  JobControl& operator=(const JobControl&) = delete;
+  JobControl(JobControl&&) = delete;
+  JobControl& operator=(JobControl&&) = delete;
+  virtual ~JobControl() = default;
 
   /// Sends SIGUSR1 to those processes that catch it, and returns how many did.
   virtual std::size_t ask_to_save(const FoundJob& job) = 0;
@@ -37,7 +37,7 @@ class Work {
 };
 
 /// That of this machine.
-class MachineWork final : public Work {
+class CgroupJobControl final : public JobControl {
  public:
   std::size_t ask_to_save(const FoundJob& job) override;
   [[nodiscard]] Outcome<void> freeze(const FoundJob& job) override;

@@ -13,7 +13,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-TEST(Work, TheSignalToSaveGoesToThoseThatCatchIt) {
+TEST(JobControl, TheSignalToSaveGoesToThoseThatCatchIt) {
   // Lines of /proc/PID/status: of a shell with a trap for USR1, and of `sleep`.
   EXPECT_TRUE(
       catches_save_signal("Name:\tbash\nSigIgn:\t0000000000000000\n"
@@ -23,7 +23,7 @@ TEST(Work, TheSignalToSaveGoesToThoseThatCatchIt) {
   EXPECT_FALSE(catches_save_signal(""));
 }
 
-TEST(Work, SlurmsOwnStepProcessIsLeftAlone) {
+TEST(JobControl, SlurmsOwnStepProcessIsLeftAlone) {
   const tlog::testing::TemporaryFolder folder;
   const std::string job = folder.path() + "/job_7";
   fs::create_directories(job + "/step_0/user/task_0");
@@ -37,7 +37,7 @@ TEST(Work, SlurmsOwnStepProcessIsLeftAlone) {
   EXPECT_EQ(work_groups({"slurm:8", {{other, {1}, 2}}, 0, false}), std::vector<std::string>{other});
 }
 
-TEST(Work, ProcessesOfGroupsBelowCount) {
+TEST(JobControl, ProcessesOfGroupsBelowCount) {
   const tlog::testing::TemporaryFolder folder;
   fs::create_directories(folder.path() + "/a/b");
   std::ofstream(folder.path() + "/cgroup.procs") << "1\n0\n";

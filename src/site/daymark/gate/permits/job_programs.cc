@@ -16,7 +16,7 @@ constexpr std::size_t list_max = 65'536;
 
 }  // namespace
 
-void ShownProgram::put_into(governor::PermitRequest& request) const {
+void ProgramProofs::put_into(governor::PermitRequest& request) const {
   request.program_name = name;
   request.program = digest;
   const std::size_t count = std::min(places.size(), request.proofs.size());
@@ -53,7 +53,7 @@ void JobPrograms::read_again() {
   known_.clear();
 }
 
-std::shared_ptr<const ShownProgram> JobPrograms::of(const FoundJob& job) {
+std::shared_ptr<const ProgramProofs> JobPrograms::of(const FoundJob& job) {
   if (!are_asked()) return nullptr;
   read_again();
   for (const std::string& group : work_groups(job)) {
@@ -63,7 +63,7 @@ std::shared_ptr<const ShownProgram> JobPrograms::of(const FoundJob& job) {
   return nullptr;
 }
 
-std::shared_ptr<const ShownProgram> JobPrograms::run_by(int process) {
+std::shared_ptr<const ProgramProofs> JobPrograms::run_by(int process) {
   const std::string path = fmt::format("{}/{}/exe", processes_, process);
   const net::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.is_open()) return nullptr;
@@ -75,8 +75,8 @@ std::shared_ptr<const ShownProgram> JobPrograms::run_by(int process) {
 }
 
 /// A request has one name, and a proof holds for the name in its list.
-std::shared_ptr<const ShownProgram> JobPrograms::find(const Digest& digest) const {
-  auto out = std::make_shared<ShownProgram>();
+std::shared_ptr<const ProgramProofs> JobPrograms::find(const Digest& digest) const {
+  auto out = std::make_shared<ProgramProofs>();
   out->digest = digest;
   for (const gate::ApprovedPrograms& list : lists_) {
     const auto place = list.place_of(digest, out->name);

@@ -11,12 +11,12 @@
 #include <vector>
 
 #include "daymark/gate/code_digests.h"
-#include "daymark/gate/program.h"
 #include "daymark/gate/permits/job_cgroups.h"
+#include "daymark/gate/program.h"
 
 namespace daymark::permits {
 
-struct ShownProgram {
+struct ProgramProofs {
   std::string name;  ///< as the lists have it
   Digest digest{};
   std::vector<gate::ApprovedPrograms::Place> places;  ///< in each list that has it
@@ -37,7 +37,7 @@ class JobPrograms {
 
   /// The same object for the same program, as long as the lists stay; nothing where none of the
   /// job's is listed. Reads the lists anew, and goes on with the old ones where that fails.
-  [[nodiscard]] std::shared_ptr<const ShownProgram> of(const FoundJob& job);
+  [[nodiscard]] std::shared_ptr<const ProgramProofs> of(const FoundJob& job);
 
  private:
   using Lists = std::vector<gate::ApprovedPrograms>;
@@ -47,14 +47,14 @@ class JobPrograms {
 
   [[nodiscard]] static Outcome<Lists> read(const std::vector<std::string>& files);
   void read_again();
-  [[nodiscard]] std::shared_ptr<const ShownProgram> run_by(int process);
-  [[nodiscard]] std::shared_ptr<const ShownProgram> find(const Digest& digest) const;
+  [[nodiscard]] std::shared_ptr<const ProgramProofs> run_by(int process);
+  [[nodiscard]] std::shared_ptr<const ProgramProofs> find(const Digest& digest) const;
 
   std::vector<std::string> files_;
   std::string processes_;
   Lists lists_;
   gate::CodeDigests digests_;
-  std::map<Digest, std::shared_ptr<const ShownProgram>> known_;  ///< none: unlisted
+  std::map<Digest, std::shared_ptr<const ProgramProofs>> known_;  ///< none: unlisted
 };
 
 }  // namespace daymark::permits

@@ -7,9 +7,9 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
+#include "daymark/gate/permits/gpu_allocator.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/order/content_writer.h"
-#include "daymark/gate/permits/gpu_allocator.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::permits {
@@ -82,10 +82,10 @@ TEST_F(JobProgramsTest, TheChipPermitsItAndNoOther) {
   terms.program_root = gate::ApprovedPrograms::parse(read_file(list).value())->root();
   device.license(terms);
   JobPrograms programs = JobPrograms::open({list}, folder.path() + "/proc").value();
-  ChipDesk desk({{"gpu0", [&](ByteView request) -> Outcome<std::vector<Byte>> {
-                    return device.exchange(request);
-                  }}});
-  JobQuestion question{JobId{ByteArray<16>{1}}, {}, hours(1)};
+  GpuAllocator desk({{"gpu0", [&](ByteView request) -> Outcome<std::vector<Byte>> {
+                        return device.exchange(request);
+                      }}});
+  GrantRequest question{JobId{ByteArray<16>{1}}, {}, hours(1)};
   question.need.chips = question.need.world = 1;
   run(10, "other");
   question.need.program = programs.of(job);

@@ -33,34 +33,34 @@ constexpr std::array<EventWords, 12> events{{
     {"trouble", ""},
 }};
 
-const EventWords& words_for(GateEvent event) {
+const EventWords& words_for(PermitEvent event) {
   return events.at(static_cast<std::size_t>(event));
 }
 
 }  // namespace
 
-std::string_view name_of(GateEvent event) {
+std::string_view name_of(PermitEvent event) {
   return words_for(event).name;
 }
 
-std::string to_json_line(const GateNote& note, UnixMillis time) {
+std::string to_json_line(const PermitLogEntry& note, UnixMillis time) {
   nlohmann::ordered_json out{{"time", to_rfc3339(time)}, {"event", name_of(note.event)}};
   if (!note.job.empty()) out["job"] = note.job;
   if (!note.chips.empty()) out["chips"] = note.chips;
   if (note.life.value != 0) out["life_s"] = static_cast<double>(note.life.value) / 1000;
-  if (note.event == GateEvent::asked) out["processes"] = note.processes;
+  if (note.event == PermitEvent::asked) out["processes"] = note.processes;
   if (note.reason != Errc{}) out["reason"] = entry_of(note.reason).name;
   if (!note.detail.empty()) out["detail"] = note.detail;
   return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 
-std::string to_words(const GateNote& note) {
+std::string to_words(const PermitLogEntry& note) {
   std::string out = note.job;
   const std::string_view words = words_for(note.event).words;
   out.append(out.empty() || words.empty() ? "" : " ").append(words);
   if (!note.chips.empty()) out += fmt::format(" on {}", fmt::join(note.chips, ", "));
   if (note.life.value != 0) out += fmt::format(" for {}", daymark::to_words(note.life));
-  if (note.event == GateEvent::asked) out += fmt::format(" (processes: {})", note.processes);
+  if (note.event == PermitEvent::asked) out += fmt::format(" (processes: {})", note.processes);
   if (!note.detail.empty()) out.append(out.empty() ? "" : ": ").append(note.detail);
   if (note.reason != Errc{}) {
     out.append(": ").append(sentence(note.reason));

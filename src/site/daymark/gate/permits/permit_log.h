@@ -11,7 +11,7 @@
 
 namespace daymark::permits {
 
-enum class GateEvent : unsigned char {
+enum class PermitEvent : unsigned char {
   open,       ///< all chips only observe: nobody is refused
   closed,     ///< a chip limits: permits alone open
   permitted,  ///< a job, or again after its permit had ended
@@ -26,10 +26,10 @@ enum class GateEvent : unsigned char {
   trouble,  ///< something did not work; the gate goes on
 };
 
-[[nodiscard]] std::string_view name_of(GateEvent event);
+[[nodiscard]] std::string_view name_of(PermitEvent event);
 
-struct GateNote {
-  GateEvent event = GateEvent::trouble;
+struct PermitLogEntry {
+  PermitEvent event = PermitEvent::trouble;
   std::string job = {};                 // NOLINT(readability-redundant-member-init)
   std::vector<std::string> chips = {};  // NOLINT(readability-redundant-member-init)
   Millis life{};                        ///< of a permit
@@ -39,9 +39,9 @@ struct GateNote {
 };
 
 /// With its end of line.
-[[nodiscard]] std::string to_json_line(const GateNote& note, UnixMillis time);
+[[nodiscard]] std::string to_json_line(const PermitLogEntry& note, UnixMillis time);
 
 /// "slurm:12 is permitted on gpu0, gpu1 for 1 h"
-[[nodiscard]] std::string to_words(const GateNote& note);
+[[nodiscard]] std::string to_words(const PermitLogEntry& note);
 
 }  // namespace daymark::permits

@@ -33,21 +33,21 @@ EndingStage stage_after(Millis since, const EndingRules& rules) {
   return rules.freeze ? EndingStage::frozen : EndingStage::asked;
 }
 
-void Keeper::tell(const Outcome<void>& done, const std::string& job) {
+void PermitManager::tell(const Outcome<void>& done, const std::string& job) {
   if (done) return;
-  GateNote note{GateEvent::trouble, job};
+  PermitLogEntry note{PermitEvent::trouble, job};
   note.detail = done.error().subject + " " + done.error().detail;
   note.reason = done.error().error.code;
   peers_.note(note);
 }
 
-void Keeper::resume(std::vector<KeptJob> kept) {
-  for (KeptJob& one : kept)
+void PermitManager::resume(std::vector<JobRecord> kept) {
+  for (JobRecord& one : kept)
     resumed_.insert_or_assign(one.name, std::move(one));
 }
 
-std::vector<KeptJob> Keeper::kept() const {
-  std::vector<KeptJob> out;
+std::vector<JobRecord> PermitManager::kept() const {
+  std::vector<JobRecord> out;
   for (const auto& [name, charge] : charges_) {
     if (charge.need.chips == 0) continue;
     out.push_back({name, charge.id, charge.chips, charge.until_wall, charge.stage, charge.reason});
@@ -55,13 +55,13 @@ std::vector<KeptJob> Keeper::kept() const {
   return out;
 }
 
-bool Keeper::is_awaited() const {
+bool PermitManager::is_awaited() const {
   return std::ranges::any_of(charges_ | std::views::values, [&](const Charge& charge) {
     return charge.need.is_open && now_ < charge.settled;
   });
 }
 
-void Keeper::look_at_chips() {
+void PermitManager::look_at_chips() {
   if (looked_ && now_ - *looked_ < chips_every) return;
   looked_ = now_;
   peers_.chips->look();
@@ -71,10 +71,10 @@ void Keeper::look_at_chips() {
   tell(done, "");
   is_told_ = done.has_value();
   is_open_ = is_open;
-  if (is_told_) peers_.note({is_open ? GateEvent::open : GateEvent::closed});
+  if (is_told_) peers_.note({is_open ? PermitEvent::open : PermitEvent::closed});
 }
 
-void Keeper::see(const std::vector<FoundJob>& jobs) {
+void PermitManager::see(const std::vector<FoundJob>& jobs) {
   now_ = peers_.clock->tick();
   for (auto at = charges_.begin(); at != charges_.end();) {
     const bool is_here = std::ranges::binary_search(jobs, at->first, {}, &FoundJob::name);
@@ -94,13 +94,13 @@ void Keeper::see(const std::vector<FoundJob>& jobs) {
   }
 }
 
-void Keeper::begin(const FoundJob& job) {
+void PermitManager::begin(const FoundJob& job) {
   Charge charge;
   charge.job = job;
   charge.id = peers_.id_of(job.name);
   charge.settled = now_ + settling;
   if (const auto found = resumed_.find(job.name); found != resumed_.end()) {
-    const KeptJob before = std::move(found->second);
+    const JobRecord before = std::move(found->second);
     resumed_.erase(found);
     charge.until_wall = before.until;
     charge.had_permit = before.until.value != 0;
@@ -114,10 +114,11 @@ void Keeper::begin(const FoundJob& job) {
 }
 
 /// Groups of a job came or went, or those right below them.
-void Keeper::change(Charge& charge, const FoundJob& job) {
+void PermitManager::change(Charge& charge, const FoundJob& job) {
   const FoundJob before = std::exchange(charge.job, job);
-  for (const JobGroup& group : before.groups) {
-    const bool is_left = std::ranges::find(job.groups, group.id, &JobGroup::id) != job.groups.end();
+  for (const JobCgroup& group : before.groups) {
+    const bool is_left =
+        std::ranges::find(job.groups, group.id, &JobCgroup::id) != job.groups.end();
     if (!is_left) tell(peers_.gate->permit(group.id, {}), job.name);
   }
   if (charge.has_permit) put_permit(job, charge.until - now_);
@@ -127,26 +128,26 @@ void Keeper::change(Charge& charge, const FoundJob& job) {
   tend(charge);
 }
 
-void Keeper::end(Charge& charge) {
+void PermitManager::end(Charge& charge) {
   put_permit(charge.job, {});
   peers_.chips->end(charge.id);
   if (peers_.count) (void)peers_.count(charge.job.name, {});
-  if (charge.had_permit) peers_.note({GateEvent::gone, charge.job.name, charge.chips});
+  if (charge.had_permit) peers_.note({PermitEvent::gone, charge.job.name, charge.chips});
 }
 
-void Keeper::put_permit(const FoundJob& job, Millis life) {
-  for (const JobGroup& group : job.groups)
+void PermitManager::put_permit(const FoundJob& job, Millis life) {
+  for (const JobCgroup& group : job.groups)
     tell(peers_.gate->permit(group.id, life), job.name);
 }
 
-void Keeper::tend() {
+void PermitManager::tend() {
   now_ = peers_.clock->tick();
   look_at_chips();
   for (auto& [name, charge] : charges_)
     tend(charge);
 }
 
-void Keeper::tend(Charge& charge) {
+void PermitManager::tend(Charge& charge) {
   if (!charge.job.is_keeper) tend_need(charge);
   if (charge.job.is_keeper || charge.need.is_keeper) {
     if (now_ < charge.next) return;
@@ -160,7 +161,7 @@ void Keeper::tend(Charge& charge) {
   if (charge.has_permit && now_ >= charge.until) {
     charge.has_permit = false;
     charge.over = now_;
-    peers_.note({.event = GateEvent::ended,
+    peers_.note({.event = PermitEvent::ended,
                  .job = charge.job.name,
                  .chips = charge.chips,
                  .reason = charge.reason});
@@ -171,14 +172,14 @@ void Keeper::tend(Charge& charge) {
 }
 
 /// A container shows what it has once it runs; one of a pod may come later.
-void Keeper::tend_need(Charge& charge) {
+void PermitManager::tend_need(Charge& charge) {
   const bool is_new = !charge.looked;
   const bool is_settling = charge.need.is_open && now_ < charge.settled;
   const Millis every = charge.need.is_open ? open_need_every : need_every;
   const bool is_due = !is_new && now_ - *charge.looked >= every;
   if (!is_new && !is_settling && !is_due) return;
   charge.looked = now_;
-  const Need need = peers_.need(charge.job);
+  const GpuRequest need = peers_.need(charge.job);
   charge.need.is_open = need.is_open;
   // Work of which a part has ended keeps what it got.
   const bool is_less =
@@ -189,8 +190,8 @@ void Keeper::tend_need(Charge& charge) {
   if (!is_new && need.chips > 0) ask(charge, true);
 }
 
-void Keeper::ask(Charge& charge, bool is_other) {
-  Outcome<Grant> grant = peers_.chips->get({charge.id, charge.need, settings_.permit, is_other});
+void PermitManager::ask(Charge& charge, bool is_other) {
+  Outcome<GpuGrant> grant = peers_.chips->get({charge.id, charge.need, settings_.permit, is_other});
   const Outcome<void> counted = grant ? count(charge, grant->chips) : Outcome<void>();
   // What runs goes on.
   if (!counted && !charge.has_permit) {
@@ -205,7 +206,7 @@ void Keeper::ask(Charge& charge, bool is_other) {
 }
 
 /// A chip that jobs share counts with one of them.
-Outcome<void> Keeper::count(const Charge& charge, const std::vector<std::string>& chips) {
+Outcome<void> PermitManager::count(const Charge& charge, const std::vector<std::string>& chips) {
   if (!peers_.count) return {};
   std::vector<std::string> others;
   for (const auto& [name, other] : charges_) {
@@ -219,7 +220,7 @@ Outcome<void> Keeper::count(const Charge& charge, const std::vector<std::string>
   return peers_.count(charge.job.name, {static_cast<std::uint32_t>(own), charge.need.world});
 }
 
-void Keeper::take(Charge& charge, const Grant& grant) {
+void PermitManager::take(Charge& charge, const GpuGrant& grant) {
   put_permit(charge.job, grant.life);
   const bool is_news = !charge.has_permit || charge.chips != grant.chips;
   charge.chips = grant.chips;
@@ -229,7 +230,7 @@ void Keeper::take(Charge& charge, const Grant& grant) {
   charge.has_permit = charge.had_permit = true;
   charge.reason = {};
   if (is_news) {
-    peers_.note({.event = GateEvent::permitted,
+    peers_.note({.event = PermitEvent::permitted,
                  .job = charge.job.name,
                  .chips = grant.chips,
                  .life = grant.life,
@@ -238,7 +239,7 @@ void Keeper::take(Charge& charge, const Grant& grant) {
   go_on(charge);
 }
 
-void Keeper::take_refusal(Charge& charge, const Failure& why) {
+void PermitManager::take_refusal(Charge& charge, const Failure& why) {
   const Errc code = why.error.code;
   const bool is_news = charge.reason != code && !charge.has_permit;
   const Millis left = charge.has_permit ? Millis{(charge.until - now_).value / 4} : longest_retry;
@@ -246,37 +247,37 @@ void Keeper::take_refusal(Charge& charge, const Failure& why) {
   charge.changes = peers_.chips->changes();
   charge.reason = code;
   if (is_news) {
-    peers_.note({.event = GateEvent::refused,
+    peers_.note({.event = PermitEvent::refused,
                  .job = charge.job.name,
                  .detail = why.subject,
                  .reason = code});
   }
 }
 
-void Keeper::bring_to_end(Charge& charge) {
+void PermitManager::bring_to_end(Charge& charge) {
   const EndingStage due = stage_after(now_ - charge.over, settings_.ending);
   if (due <= charge.stage) return;
   charge.stage = due;
-  GateNote note{.job = charge.job.name};
+  PermitLogEntry note{.job = charge.job.name};
   if (due == EndingStage::asked) {
     if (!settings_.ending.ask) return;
-    note.event = GateEvent::asked;
+    note.event = PermitEvent::asked;
     note.processes = peers_.work->ask_to_save(charge.job);
   } else if (due == EndingStage::frozen) {
-    note.event = GateEvent::frozen;
+    note.event = PermitEvent::frozen;
     tell(peers_.work->freeze(charge.job), charge.job.name);
   } else {
-    note.event = GateEvent::killed;
+    note.event = PermitEvent::killed;
     tell(peers_.work->kill(charge.job), charge.job.name);
   }
   peers_.note(note);
 }
 
-void Keeper::go_on(Charge& charge) {
+void PermitManager::go_on(Charge& charge) {
   const EndingStage before = std::exchange(charge.stage, EndingStage::none);
   if (before != EndingStage::frozen) return;
   tell(peers_.work->thaw(charge.job), charge.job.name);
-  peers_.note({GateEvent::thawed, charge.job.name});
+  peers_.note({PermitEvent::thawed, charge.job.name});
 }
 
 }  // namespace daymark::permits

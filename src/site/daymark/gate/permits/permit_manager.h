@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "daymark/gate/cluster/job_ranks.h"
 #include "daymark/base/time.h"
+#include "daymark/gate/cluster/job_ranks.h"
 #include "daymark/gate/kernel/device_gate.h"
 #include "daymark/gate/permits/gpu_allocator.h"
-#include "daymark/gate/permits/permit_log.h"
 #include "daymark/gate/permits/job_control.h"
+#include "daymark/gate/permits/permit_log.h"
 
 namespace daymark::permits {
 
@@ -23,7 +23,7 @@ enum class EndingStage : std::uint8_t { none, asked, frozen, killed };
 [[nodiscard]] EndingStage stage_after(Millis since, const EndingRules& rules);
 
 /// A job as the next process finds it.
-struct KeptJob {
+struct JobRecord {
   std::string name;
   JobId id;
   std::vector<std::string> chips = {};  // NOLINT(readability-redundant-member-init)
@@ -32,29 +32,29 @@ struct KeptJob {
   Errc reason{};  ///< why it has none
 };
 
-struct KeeperPeers {
-  enforce::DeviceGate* gate = nullptr;
-  ChipDesk* chips = nullptr;
-  Work* work = nullptr;
+struct PermitManagerPeers {
+  kernel::DeviceGate* gate = nullptr;
+  GpuAllocator* chips = nullptr;
+  JobControl* work = nullptr;
   Clock* clock = nullptr;
-  std::function<Need(const FoundJob&)> need;
+  std::function<GpuRequest(const FoundJob&)> need;
   /// The same for a name whenever it is asked, also after a restart: that is how a job keeps its
   /// permits.
   std::function<JobId(const std::string& name)> id_of;
-  std::function<void(const GateNote&)> note;
+  std::function<void(const PermitLogEntry&)> note;
   /// Counts a job's chips beside those of all hosts; none: it is gone. May be empty. An error
   /// refuses a job that has no permit yet.
-  std::function<Outcome<void>(const std::string& job, const admission::HostRanks&)> count = {};
+  std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)> count = {};
 };
 
 /// Not thread-safe. What does not work is noted, and tried again.
-class Keeper {
+class PermitManager {
  public:
-  Keeper(GateSettings settings, KeeperPeers peers)
+  PermitManager(PermitSettings settings, PermitManagerPeers peers)
       : settings_(std::move(settings)), peers_(std::move(peers)) {}
 
   /// What an earlier process kept: before the first `see`.
-  void resume(std::vector<KeptJob> kept);
+  void resume(std::vector<JobRecord> kept);
 
   /// The jobs that are there now. New ones get their permits before this returns.
   void see(const std::vector<FoundJob>& jobs);
@@ -67,13 +67,13 @@ class Keeper {
 
   [[nodiscard]] bool is_open() const { return is_open_; }
 
-  [[nodiscard]] std::vector<KeptJob> kept() const;
+  [[nodiscard]] std::vector<JobRecord> kept() const;
 
  private:
   struct Charge {
     FoundJob job;
     JobId id;
-    Need need;
+    GpuRequest need;
     std::vector<std::string> chips;
     TickMillis until;                  ///< of the permit that runs
     TickMillis over;                   ///< since when work that had one is without
@@ -97,17 +97,17 @@ class Keeper {
   void tend_need(Charge& charge);
   void ask(Charge& charge, bool is_other);
   [[nodiscard]] Outcome<void> count(const Charge& charge, const std::vector<std::string>& chips);
-  void take(Charge& charge, const Grant& grant);
+  void take(Charge& charge, const GpuGrant& grant);
   void take_refusal(Charge& charge, const Failure& why);
   void bring_to_end(Charge& charge);
   void go_on(Charge& charge);
   void put_permit(const FoundJob& job, Millis life);
   void tell(const Outcome<void>& done, const std::string& job);
 
-  GateSettings settings_;
-  KeeperPeers peers_;
+  PermitSettings settings_;
+  PermitManagerPeers peers_;
   std::map<std::string, Charge> charges_;  ///< by name
-  std::map<std::string, KeptJob> resumed_;
+  std::map<std::string, JobRecord> resumed_;
   TickMillis now_;
   std::optional<TickMillis> looked_;  ///< at the chips
   bool is_open_ = false;

@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/governor/errors.h"
 #include "daymark/gate/permits/permits_testing.h"
+#include "daymark/governor/errors.h"
 
 namespace daymark::permits {
 namespace {
@@ -15,9 +15,9 @@ FoundJob job_named(const std::string& name, std::uint64_t group) {
   return {name, {{"/jobs/" + name, {group}, 2}}, 0, false};
 }
 
-Need need_of(std::vector<unsigned> named, std::uint32_t chips, std::uint32_t world,
-             bool is_open = false) {
-  Need out;
+GpuRequest need_of(std::vector<unsigned> named, std::uint32_t chips, std::uint32_t world,
+                   bool is_open = false) {
+  GpuRequest out;
   out.named = std::move(named);
   out.chips = chips;
   out.world = world;
@@ -27,8 +27,8 @@ Need need_of(std::vector<unsigned> named, std::uint32_t chips, std::uint32_t wor
 
 class KeeperTest : public ::testing::Test {
  protected:
-  KeeperPeers peers() {
-    KeeperPeers out;
+  PermitManagerPeers peers() {
+    PermitManagerPeers out;
     out.gate = &gate;
     out.chips = desk.get();
     out.work = &work;
@@ -38,7 +38,7 @@ class KeeperTest : public ::testing::Test {
       return found == needs.end() ? need_of({}, 1, 1) : found->second;
     };
     out.id_of = [](const std::string& name) { return usage::job_id({{}, name, "", "", ""}); };
-    out.note = [this](const GateNote& note) {
+    out.note = [this](const PermitLogEntry& note) {
       std::string line =
           std::string(name_of(note.event)) + (note.job.empty() ? "" : " " + note.job);
       if (note.reason != Errc{}) line.append(" ").append(entry_of(note.reason).name);
@@ -48,10 +48,10 @@ class KeeperTest : public ::testing::Test {
   }
 
   /// As a process that begins: it knows what `kept` says.
-  void start(std::size_t count = 2, std::vector<KeptJob> kept = {}) {
+  void start(std::size_t count = 2, std::vector<JobRecord> kept = {}) {
     if (!chips) chips = std::make_unique<Chips>(count, clock);
-    desk = std::make_unique<ChipDesk>(chips->doors());
-    keeper = std::make_unique<Keeper>(settings, peers());
+    desk = std::make_unique<GpuAllocator>(chips->doors());
+    keeper = std::make_unique<PermitManager>(settings, peers());
     keeper->resume(std::move(kept));
     keeper->tend();
   }
@@ -75,15 +75,15 @@ class KeeperTest : public ::testing::Test {
     return gate.lets_through(job.groups.front().id);
   }
 
-  GateSettings settings;
+  PermitSettings settings;
   MachineClock clock;
   StandInGate gate{clock};
   NotedWork work;
-  std::map<std::string, Need> needs;
+  std::map<std::string, GpuRequest> needs;
   std::vector<std::string> notes;
   std::unique_ptr<Chips> chips;
-  std::unique_ptr<ChipDesk> desk;
-  std::unique_ptr<Keeper> keeper;
+  std::unique_ptr<GpuAllocator> desk;
+  std::unique_ptr<PermitManager> keeper;
   FoundJob first = job_named("slurm:1", 11);
   FoundJob second = job_named("slurm:2", 12);
   FoundJob third = job_named("slurm:3", 13);
@@ -132,13 +132,13 @@ TEST_F(KeeperTest, ASiteThatIsFullTakesNoNewJobAndStopsNone) {
   license();
   bool is_full = false;
   std::map<std::string, std::uint32_t> counted;
-  KeeperPeers site = peers();
-  site.count = [&](const std::string& job, const admission::HostRanks& ranks) -> Outcome<void> {
+  PermitManagerPeers site = peers();
+  site.count = [&](const std::string& job, const cluster::HostRanks& ranks) -> Outcome<void> {
     if (is_full && ranks.here > 0) return refuse(errc::gov_cluster, job);
     counted[job] = ranks.here;
     return {};
   };
-  keeper = std::make_unique<Keeper>(settings, std::move(site));
+  keeper = std::make_unique<PermitManager>(settings, std::move(site));
   keeper->tend();
   keeper->see({first});
   is_full = true;

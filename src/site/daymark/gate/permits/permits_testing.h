@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "daymark/gate/permits/permit_manager.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/net/errors.h"
-#include "daymark/gate/permits/permit_manager.h"
 
 namespace daymark::permits::testing {
 
@@ -24,11 +24,11 @@ class MachineClock final : public Clock {
 };
 
 /// A permit ends by itself, as in the kernel.
-class StandInGate final : public enforce::DeviceGate {
+class StandInGate final : public kernel::DeviceGate {
  public:
   explicit StandInGate(MachineClock& clock) : clock_(clock) {}
 
-  [[nodiscard]] Outcome<void> permit(enforce::GroupId group, Millis life) override {
+  [[nodiscard]] Outcome<void> permit(kernel::GroupId group, Millis life) override {
     ends[group] = clock_.tick() + life;
     return {};
   }
@@ -40,12 +40,12 @@ class StandInGate final : public enforce::DeviceGate {
 
   [[nodiscard]] Outcome<Attempts> attempts() override { return std::exchange(seen, {}); }
 
-  [[nodiscard]] bool lets_through(enforce::GroupId group) const {
+  [[nodiscard]] bool lets_through(kernel::GroupId group) const {
     const auto found = ends.find(group);
     return is_open || (found != ends.end() && clock_.tick() < found->second);
   }
 
-  std::map<enforce::GroupId, TickMillis> ends;
+  std::map<kernel::GroupId, TickMillis> ends;
   bool is_open = false;
   Attempts seen;
 
@@ -53,7 +53,7 @@ class StandInGate final : public enforce::DeviceGate {
   MachineClock& clock_;
 };
 
-class NotedWork final : public Work {
+class NotedWork final : public JobControl {
  public:
   std::size_t ask_to_save(const FoundJob& job) override {
     done.push_back("ask " + job.name);
@@ -101,8 +101,8 @@ class Chips {
       device->live(span);
   }
 
-  [[nodiscard]] std::vector<ChipDoor> doors() {
-    std::vector<ChipDoor> out;
+  [[nodiscard]] std::vector<GovernorConnection> doors() {
+    std::vector<GovernorConnection> out;
     for (std::size_t i = 0; i < devices_.size(); ++i) {
       const auto exchange = [this, i](ByteView request) -> Outcome<std::vector<Byte>> {
         ++exchanges;

@@ -25,11 +25,11 @@ constexpr std::uint32_t service_chips_max = 1024;
 constexpr Millis shortest_permit = seconds(2);
 
 /// Puts a member's value into the settings; says what it must be where it is something else.
-using Setter = std::function<std::string(const json& value, GateSettings& out)>;
+using Setter = std::function<std::string(const json& value, PermitSettings& out)>;
 
 template <class Take>
 Setter duration(Take take) {
-  return [take](const json& value, GateSettings& out) -> std::string {
+  return [take](const json& value, PermitSettings& out) -> std::string {
     constexpr const char* rule = "a duration such as 90s, 5m or 1h";
     if (!value.is_string()) return rule;
     const Result<Millis> span = parse_duration(value.get<std::string>());
@@ -38,19 +38,19 @@ Setter duration(Take take) {
 }
 
 Setter yes_or_no(bool EndingRules::* member) {
-  return [member](const json& value, GateSettings& out) -> std::string {
+  return [member](const json& value, PermitSettings& out) -> std::string {
     if (!value.is_boolean()) return "true or false";
     out.ending.*member = value.get<bool>();
     return {};
   };
 }
 
-std::string set_permit(Millis span, GateSettings& out) {
+std::string set_permit(Millis span, PermitSettings& out) {
   out.permit = span;
   return span < shortest_permit ? "2s or longer" : "";
 }
 
-std::string set_services(const json& value, GateSettings& out) {
+std::string set_services(const json& value, PermitSettings& out) {
   constexpr const char* rule =
       "an object that maps service names to GPU counts, such as {\"train.service\": 8}";
   if (!value.is_object()) return rule;
@@ -63,8 +63,8 @@ std::string set_services(const json& value, GateSettings& out) {
   return {};
 }
 
-Setter names(std::vector<std::string> GateSettings::* member) {
-  return [member](const json& value, GateSettings& out) -> std::string {
+Setter names(std::vector<std::string> PermitSettings::* member) {
+  return [member](const json& value, PermitSettings& out) -> std::string {
     const bool fits = value.is_array() && std::ranges::all_of(value, [](const json& name) {
                         return name.is_string() && !name.get<std::string>().empty();
                       });
@@ -78,18 +78,18 @@ const std::map<std::string, Setter>& setters() {
   static const std::map<std::string, Setter> out{
       {"permit", duration(set_permit)},
       {"ask", yes_or_no(&EndingRules::ask)},
-      {"drain", duration([](Millis span, GateSettings& to) {
+      {"drain", duration([](Millis span, PermitSettings& to) {
          to.ending.drain = span;
          return std::string();
        })},
       {"freeze", yes_or_no(&EndingRules::freeze)},
-      {"kill_after", duration([](Millis span, GateSettings& to) {
+      {"kill_after", duration([](Millis span, PermitSettings& to) {
          to.ending.kill_after = span;
          return std::string();
        })},
       {"services", set_services},
-      {"programs", names(&GateSettings::programs)},
-      {"always", names(&GateSettings::always)}};
+      {"programs", names(&PermitSettings::programs)},
+      {"always", names(&PermitSettings::always)}};
   return out;
 }
 
@@ -102,7 +102,7 @@ std::string names_of_members() {
 
 }  // namespace
 
-std::vector<std::string> all_keepers(const GateSettings& settings) {
+std::vector<std::string> all_keepers(const PermitSettings& settings) {
   std::vector<std::string> out{
       "daymark.service", "daymark-*.service", "nvidia-persistenced.service", "nvidia-dcgm.service",
       "nvidia-fabricmanager.service",
@@ -113,11 +113,11 @@ std::vector<std::string> all_keepers(const GateSettings& settings) {
   return out;
 }
 
-Outcome<GateSettings> parse_gate_settings(const std::string& text, const std::string& file) {
+Outcome<PermitSettings> parse_gate_settings(const std::string& text, const std::string& file) {
   DAYMARK_TRY(const json document, about(internal::parse_json(text), file));
   if (!document.is_object())
     return refuse(errc::permits_settings, file, "the file must contain a JSON object");
-  GateSettings out;
+  PermitSettings out;
   for (const auto& [name, value] : document.items()) {
     const auto setter = setters().find(name);
     if (setter == setters().end()) {
@@ -135,9 +135,9 @@ Outcome<GateSettings> parse_gate_settings(const std::string& text, const std::st
   return out;
 }
 
-Outcome<GateSettings> read_gate_settings(const std::string& file) {
+Outcome<PermitSettings> read_gate_settings(const std::string& file) {
   std::error_code none;
-  if (!std::filesystem::exists(file, none)) return GateSettings{};
+  if (!std::filesystem::exists(file, none)) return PermitSettings{};
   DAYMARK_TRY(const std::string text, read_text(file, settings_max));
   return parse_gate_settings(text, file);
 }

@@ -35,7 +35,7 @@ struct EndingRules {
   std::optional<Millis> kill_after{};  ///< so long after the drain; none: never
 };
 
-struct GateSettings {
+struct PermitSettings {
   /// How long a permit is asked for. It is renewed at half of it, and so long the gate stays as it
   /// is when nobody renews.
   Millis permit = hours(1);
@@ -50,13 +50,13 @@ struct GateSettings {
 
 /// Those that the settings name, Daymark's own service, what vendors install to keep
 /// accelerators running, and schedulers.
-[[nodiscard]] std::vector<std::string> all_keepers(const GateSettings& settings);
+[[nodiscard]] std::vector<std::string> all_keepers(const PermitSettings& settings);
 
 /// Errors: errc::permits_settings with the member and what it must be; errc::json_malformed.
-[[nodiscard]] Outcome<GateSettings> parse_gate_settings(const std::string& text,
-                                                        const std::string& file);
+[[nodiscard]] Outcome<PermitSettings> parse_gate_settings(const std::string& text,
+                                                          const std::string& file);
 
 /// Those of a file; the usual ones where it is missing. Errors: as above, and of reading.
-[[nodiscard]] Outcome<GateSettings> read_gate_settings(const std::string& file);
+[[nodiscard]] Outcome<PermitSettings> read_gate_settings(const std::string& file);
 
 }  // namespace daymark::permits

@@ -13,13 +13,13 @@ std::string said_to(const std::string& json) {
   return read ? "" : describe(read.error());
 }
 
-TEST(GateSettings, AFileMayNameWhatItLikesOf) {
-  const GateSettings usual = parse_gate_settings("{}", "gate.json").value();
+TEST(PermitSettings, AFileMayNameWhatItLikesOf) {
+  const PermitSettings usual = parse_gate_settings("{}", "gate.json").value();
   EXPECT_EQ(usual.permit, hours(1));
   EXPECT_TRUE(usual.ending.ask && usual.ending.freeze);
   EXPECT_EQ(usual.ending.drain, minutes(5));
   EXPECT_FALSE(usual.ending.kill_after);
-  const GateSettings own =
+  const PermitSettings own =
       parse_gate_settings(R"({"permit":"10m","ask":false,"drain":"0s","freeze":false,
                               "kill_after":"2h","services":{"a.service":8,"b*.scope":1},
                               "always":["x.service"]})",
@@ -35,7 +35,7 @@ TEST(GateSettings, AFileMayNameWhatItLikesOf) {
   EXPECT_TRUE(read_gate_settings("/nowhere/gate.json")) << "none is the usual ones";
 }
 
-TEST(GateSettings, AMistakeIsNamedWithWhatItShouldBe) {
+TEST(PermitSettings, AMistakeIsNamedWithWhatItShouldBe) {
   EXPECT_TRUE(said_to(R"({"frezee":true})")
                   .contains("frezee is not a known setting; the settings are always, ask, drain"));
   EXPECT_TRUE(said_to(R"({"freeze":"no"})").contains(R"(freeze must be true or false, not "no")"));

@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/gate/oci/host_devices.h"
 #include "daymark/base/file.h"
-#include "daymark/node/job_notes.h"
+#include "daymark/gate/oci/host_devices.h"
 #include "daymark/gate/permits/gpu_request.h"
+#include "daymark/node/job_notes.h"
 
 namespace daymark::permits {
 
@@ -50,7 +50,7 @@ std::string bundle_in(const std::vector<std::string>& arguments) {
   return {};
 }
 
-std::optional<admission::OciConfig> starting_container(int process, const std::string& processes) {
+std::optional<oci::OciConfig> starting_container(int process, const std::string& processes) {
   const int parent = parent_of(process, processes);
   if (parent <= 1) return std::nullopt;
   const std::string runtime = fmt::format("{}/{}", processes, parent);
@@ -59,23 +59,22 @@ std::optional<admission::OciConfig> starting_container(int process, const std::s
   const std::string file = folder + "/config.json";
   const auto text = read_text(file, config_max);
   if (!text) return std::nullopt;
-  const auto config = admission::parse_oci_config(*text, file);
+  const auto config = oci::parse_oci_config(*text, file);
   return config ? std::optional(*config) : std::nullopt;
 }
 
-std::vector<std::string> accelerator_files_of(const admission::OciConfig& config,
-                                              std::span<const admission::AcceleratorFile> machine) {
-  admission::OciConfig plain = config;
+std::vector<std::string> accelerator_files_of(const oci::OciConfig& config,
+                                              std::span<const oci::AcceleratorFile> machine) {
+  oci::OciConfig plain = config;
   plain.nvidia_devices.clear();
   const bool has_all = config.nvidia_devices == "all";
   const std::vector<unsigned> numbers = node::parse_gpu_list(config.nvidia_devices);
   std::vector<std::string> out;
-  for (const admission::AcceleratorFile& file : machine) {
+  for (const oci::AcceleratorFile& file : machine) {
     const auto number = accelerator_number(file.path);
     const bool is_named =
         number && (has_all || std::ranges::find(numbers, *number) != numbers.end());
-    const bool is_had =
-        admission::accelerators_in(plain, std::span(&file, 1), admission::device_at) > 0;
+    const bool is_had = oci::accelerators_in(plain, std::span(&file, 1), oci::device_at) > 0;
     if (is_named || is_had) out.push_back(file.path);
   }
   return out;

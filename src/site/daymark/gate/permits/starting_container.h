@@ -16,11 +16,11 @@ namespace daymark::permits {
 
 /// The configuration of the container that `process` is to become: its parent is the runtime.
 /// `processes` is /proc. Nothing where no runtime is at work.
-[[nodiscard]] std::optional<admission::OciConfig> starting_container(int process,
-                                                                     const std::string& processes);
+[[nodiscard]] std::optional<oci::OciConfig> starting_container(int process,
+                                                               const std::string& processes);
 
 /// Device files of this machine's accelerators that the container gets, as far as it names them.
 [[nodiscard]] std::vector<std::string> accelerator_files_of(
-    const admission::OciConfig& config, std::span<const admission::AcceleratorFile> machine);
+    const oci::OciConfig& config, std::span<const oci::AcceleratorFile> machine);
 
 }  // namespace daymark::permits

@@ -16,8 +16,8 @@ constexpr const char* one_gpu = R"({"ociVersion":"1.0.2","process":{"env":["PATH
   "linux":{"resources":{"devices":[{"allow":false,"access":"rwm"},
   {"allow":true,"type":"c","major":195,"minor":1,"access":"rw"}]}}})";
 
-std::vector<admission::AcceleratorFile> four_gpus() {
-  std::vector<admission::AcceleratorFile> out;
+std::vector<oci::AcceleratorFile> four_gpus() {
+  std::vector<oci::AcceleratorFile> out;
   for (std::uint32_t i = 0; i < 4; ++i)
     out.push_back({{195, i}, "/dev/nvidia" + std::to_string(i)});
   return out;
@@ -55,7 +55,7 @@ TEST(StartingContainer, IsToldByItsRuntime) {
 }
 
 TEST(StartingContainer, WhatNvidiasHookWillAddCounts) {
-  admission::OciConfig config;
+  oci::OciConfig config;
   EXPECT_TRUE(accelerator_files_of(config, four_gpus()).empty());
   config.nvidia_devices = "0,3";
   EXPECT_EQ(accelerator_files_of(config, four_gpus()),

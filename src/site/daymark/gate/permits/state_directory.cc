@@ -15,9 +15,9 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/crypto/ports.h"
+#include "daymark/gate/permits/errors.h"
 #include "daymark/node/job_names.h"
 #include "daymark/node/refusals.h"
-#include "daymark/gate/permits/errors.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::permits {
@@ -34,7 +34,7 @@ ByteView view_of(std::string_view text) {
   return {reinterpret_cast<const Byte*>(text.data()), text.size()};  // NOLINT(*-reinterpret-cast)
 }
 
-json job_json(const KeptJob& job) {
+json job_json(const JobRecord& job) {
   json out{{"name", job.name},
            {"id", to_hex(job.id.view())},
            {"chips", job.chips},
@@ -44,8 +44,8 @@ json job_json(const KeptJob& job) {
   return out;
 }
 
-Result<KeptJob> job_of(const json& object) {
-  KeptJob out;
+Result<JobRecord> job_of(const json& object) {
+  JobRecord out;
   DAYMARK_TRY(out.name, internal::text_member(object, "name"));
   DAYMARK_TRY(const std::string id, internal::text_member(object, "id"));
   DAYMARK_TRY(out.id.bytes, from_hex_fixed<JobId::size>(id));
@@ -84,7 +84,7 @@ Outcome<ByteArray<32>> open_secret(const std::string& path, Random& random) {
 
 std::string print_gate_state(const GateState& state) {
   json jobs = json::array();
-  for (const KeptJob& job : state.jobs)
+  for (const JobRecord& job : state.jobs)
     jobs.push_back(job_json(job));
   const json out{{"open", state.is_open}, {"time_ms", state.time.value}, {"jobs", jobs}};
   return out.dump(1, ' ', false, json::error_handler_t::replace) + "\n";
@@ -107,7 +107,7 @@ Result<GateState> parse_gate_state(const std::string& text) {
   return out;
 }
 
-Outcome<GateState> read_gate_state(const installation::Folder& folder) {
+Outcome<GateState> read_gate_state(const installation::Directory& folder) {
   const std::string path = folder.gate() + "/state.json";
   std::error_code none;
   if (!std::filesystem::exists(path, none)) return GateState{};
@@ -121,9 +121,9 @@ static std::size_t unit_end(const std::string& name) {
   return name[last] == '@' ? last : name.size();
 }
 
-std::optional<KeptJob> job_around(const GateState& state, const std::string& groups) {
+std::optional<JobRecord> job_around(const GateState& state, const std::string& groups) {
   const std::string name = node::job_of_process_groups(groups);
-  const auto is_around = [&](const KeptJob& job) {
+  const auto is_around = [&](const JobRecord& job) {
     constexpr std::string_view service = "service:";
     if (!job.name.starts_with(service)) return job.name == name;
     const std::string group =
@@ -150,7 +150,8 @@ AsOwner::~AsOwner() {
   ::setfsgid(static_cast<gid_t>(group_));
 }
 
-Outcome<GateFolder> GateFolder::open(const installation::Folder& folder, Random& random) {
+Outcome<StateDirectory> StateDirectory::open(const installation::Directory& folder,
+                                             Random& random) {
   const AsOwner owner(folder.root());
   Outcome<tlog::FolderLock> lock = tlog::FolderLock::take(folder.gate());
   if (!lock && lock.error().error.code == errc::folder_locked) {
@@ -161,10 +162,10 @@ Outcome<GateFolder> GateFolder::open(const installation::Folder& folder, Random&
     return refuse(errc::file_not_written, folder.gate());
   DAYMARK_CHECK(make_folder(folder.logs()));
   DAYMARK_TRY(const auto secret, open_secret(folder.gate() + "/secret", random));
-  return GateFolder(folder, *std::move(lock), secret);
+  return StateDirectory(folder, *std::move(lock), secret);
 }
 
-usage::JobLabel GateFolder::label_of(const std::string& job) const {
+usage::JobLabel StateDirectory::label_of(const std::string& job) const {
   const std::array<ByteView, 3> parts{view_of("daymark gate salt v1"), secret_, view_of(job)};
   const Digest hash = crypto::sha256(parts);
   usage::JobLabel out;
@@ -173,13 +174,13 @@ usage::JobLabel GateFolder::label_of(const std::string& job) const {
   return out;
 }
 
-Outcome<void> GateFolder::keep(const GateState& state) const {
+Outcome<void> StateDirectory::keep(const GateState& state) const {
   const AsOwner owner(folder_.root());
   PosixCalls calls;
   return write_file_soon(calls, folder_.gate() + "/state.json", view_of(print_gate_state(state)));
 }
 
-void GateFolder::log(const GateNote& note, UnixMillis time) const {
+void StateDirectory::log(const PermitLogEntry& note, UnixMillis time) const {
   const AsOwner owner(folder_.root());
   const std::string file = folder_.log("gate");
   std::error_code none;
@@ -188,8 +189,8 @@ void GateFolder::log(const GateNote& note, UnixMillis time) const {
   std::ofstream(file, std::ios::app) << to_json_line(note, time);
 }
 
-Outcome<bool> GateFolder::leave(const std::string& chip,
-                                const std::vector<usage::JobLabel>& labels) const {
+Outcome<bool> StateDirectory::leave(const std::string& chip,
+                                    const std::vector<usage::JobLabel>& labels) const {
   const AsOwner owner(folder_.root());
   return node::leave_labels(folder_.refusals(chip), labels);
 }

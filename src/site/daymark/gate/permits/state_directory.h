@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "daymark/base/random.h"
-#include "daymark/node/installation/directory.h"
 #include "daymark/gate/permits/permit_manager.h"
+#include "daymark/node/installation/directory.h"
 #include "daymark/tlog/log_disk.h"
 #include "daymark/usage/job_labels.h"
 
@@ -20,7 +20,7 @@ namespace daymark::permits {
 struct GateState {
   bool is_open = false;
   UnixMillis time;
-  std::vector<KeptJob> jobs = {};  // NOLINT(readability-redundant-member-init)
+  std::vector<JobRecord> jobs = {};  // NOLINT(readability-redundant-member-init)
 };
 
 [[nodiscard]] std::string print_gate_state(const GateState& state);
@@ -28,11 +28,12 @@ struct GateState {
 [[nodiscard]] Result<GateState> parse_gate_state(const std::string& text);
 
 /// What the gate kept last; nothing where it never ran. Errors: as above, and of reading.
-[[nodiscard]] Outcome<GateState> read_gate_state(const installation::Folder& folder);
+[[nodiscard]] Outcome<GateState> read_gate_state(const installation::Directory& folder);
 
 /// The job of a process, by the content of its /proc/PID/cgroup: a program that asks for a permit
 /// of its own asks under that job's id.
-[[nodiscard]] std::optional<KeptJob> job_around(const GateState& state, const std::string& groups);
+[[nodiscard]] std::optional<JobRecord> job_around(const GateState& state,
+                                                  const std::string& groups);
 
 /// Writes files as whoever owns a folder, while it lives: root must not leave what the
 /// installation's own service can't read, nor follow links that others laid. Per thread.
@@ -51,10 +52,11 @@ class AsOwner {
 };
 
 /// Not thread-safe.
-class GateFolder {
+class StateDirectory {
  public:
   /// Errors: errc::permits_running where another process keeps the gate; errc::file_not_written.
-  [[nodiscard]] static Outcome<GateFolder> open(const installation::Folder& folder, Random& random);
+  [[nodiscard]] static Outcome<StateDirectory> open(const installation::Directory& folder,
+                                                    Random& random);
 
   /// One salt for a name, today and after a restart, which tells nothing about those of others.
   [[nodiscard]] usage::JobLabel label_of(const std::string& job) const;
@@ -62,17 +64,17 @@ class GateFolder {
   [[nodiscard]] Outcome<void> keep(const GateState& state) const;
 
   /// Appends to the log. A log that can't be written stops no gate.
-  void log(const GateNote& note, UnixMillis time) const;
+  void log(const PermitLogEntry& note, UnixMillis time) const;
 
   /// For the service that counts: see node/refusals.h.
   [[nodiscard]] Outcome<bool> leave(const std::string& chip,
                                     const std::vector<usage::JobLabel>& labels) const;
 
  private:
-  GateFolder(installation::Folder folder, tlog::FolderLock lock, const ByteArray<32>& secret)
+  StateDirectory(installation::Directory folder, tlog::FolderLock lock, const ByteArray<32>& secret)
       : folder_(std::move(folder)), lock_(std::move(lock)), secret_(secret) {}
 
-  installation::Folder folder_;
+  installation::Directory folder_;
   tlog::FolderLock lock_;
   ByteArray<32> secret_;
 };

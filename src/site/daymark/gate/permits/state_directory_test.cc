@@ -8,8 +8,8 @@
 
 #include "daymark/base/file.h"
 #include "daymark/crypto/random.h"
-#include "daymark/governor/errors.h"
 #include "daymark/gate/permits/errors.h"
+#include "daymark/governor/errors.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::permits {
@@ -24,13 +24,13 @@ class GateFolderTest : public ::testing::Test {
   }
 
   tlog::testing::TemporaryFolder place;
-  installation::Folder folder{place.path()};
+  installation::Directory folder{place.path()};
   crypto::SystemRandom random;
 };
 
 TEST_F(GateFolderTest, AJobKeepsItsIdOverARestart) {
-  const JobId before = usage::job_id(GateFolder::open(folder, random)->label_of("slurm:1"));
-  const auto again = GateFolder::open(folder, random);
+  const JobId before = usage::job_id(StateDirectory::open(folder, random)->label_of("slurm:1"));
+  const auto again = StateDirectory::open(folder, random);
   EXPECT_EQ(usage::job_id(again->label_of("slurm:1")), before);
   EXPECT_NE(usage::job_id(again->label_of("slurm:2")), before);
   EXPECT_NE(again->label_of("slurm:2").salt, again->label_of("slurm:1").salt)
@@ -39,17 +39,17 @@ TEST_F(GateFolderTest, AJobKeepsItsIdOverARestart) {
 }
 
 TEST_F(GateFolderTest, HasOneKeeperAtATime) {
-  const auto first = GateFolder::open(folder, random);
+  const auto first = StateDirectory::open(folder, random);
   ASSERT_TRUE(first);
-  const auto second = GateFolder::open(folder, random);
+  const auto second = StateDirectory::open(folder, random);
   ASSERT_FALSE(second);
   EXPECT_EQ(second.error().error.code, errc::permits_running);
 }
 
 TEST_F(GateFolderTest, ReadsBackWhatItKept) {
   EXPECT_TRUE(read_gate_state(folder)->jobs.empty());
-  const auto gate = GateFolder::open(folder, random);
-  KeptJob job{"slurm:1", JobId{ByteArray<16>{7}}, {"gpu0", "gpu3"}, UnixMillis{1234}};
+  const auto gate = StateDirectory::open(folder, random);
+  JobRecord job{"slurm:1", JobId{ByteArray<16>{7}}, {"gpu0", "gpu3"}, UnixMillis{1234}};
   job.stage = EndingStage::frozen;
   job.reason = errc::gov_suspended;
   ASSERT_TRUE(gate->keep({true, UnixMillis{99}, {job, {"slurm:2", {}}}}));
@@ -90,9 +90,9 @@ TEST_F(GateFolderTest, RootLeavesItToTheInstallationsOwner) {
   std::filesystem::create_directories(folder.chip("gpu0"));
   for (const std::string& path : {place.path(), folder.chip("gpu0"), place.path() + "/chips"})
     ASSERT_EQ(::chown(path.c_str(), nobody, nobody), 0);
-  const auto gate = GateFolder::open(folder, random);
+  const auto gate = StateDirectory::open(folder, random);
   ASSERT_TRUE(gate);
-  gate->log({GateEvent::open}, {});
+  gate->log({PermitEvent::open}, {});
   ASSERT_TRUE(gate->leave("gpu0", {gate->label_of("slurm:1")}).value());
   for (const char* const path :
        {"/gate", "/gate/secret", "/log/gate.log", "/chips/gpu0/refused.labels"})

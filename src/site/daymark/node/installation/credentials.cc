@@ -8,7 +8,7 @@
 
 namespace daymark::installation {
 
-Outcome<void> grant_once(const Folder& folder, authority::Role role, UnixMillis now,
+Outcome<void> grant_once(const Directory& folder, authority::Role role, UnixMillis now,
                          Random& random) {
   const std::string file = folder.credential(authority::name_of(role));
   const authority::GrantFolder granted(folder.part(key::authority));
@@ -24,7 +24,7 @@ Outcome<void> grant_once(const Folder& folder, authority::Role role, UnixMillis 
   return granted.grant({{role, std::nullopt}, hash, now});
 }
 
-Outcome<std::string> grant_anew(const Folder& folder, authority::Role role, UnixMillis now,
+Outcome<std::string> grant_anew(const Directory& folder, authority::Role role, UnixMillis now,
                                 Random& random) {
   const std::string file = folder.credential(authority::name_of(role));
   const authority::GrantFolder granted(folder.part(key::authority));

@@ -11,9 +11,9 @@
 
 namespace daymark::installation {
 
-class Folder {
+class Directory {
  public:
-  explicit Folder(std::string root) : root_(std::move(root)) {}
+  explicit Directory(std::string root) : root_(std::move(root)) {}
 
   [[nodiscard]] const std::string& root() const { return root_; }
 

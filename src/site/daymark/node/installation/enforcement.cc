@@ -39,17 +39,17 @@ Outcome<void> write_once(const std::string& file, const std::string& text) {
 
 }  // namespace
 
-bool is_enforcing(const Folder& folder) {
+bool is_enforcing(const Directory& folder) {
   std::error_code none;
   return std::filesystem::exists(folder.terms(), none);
 }
 
-Outcome<void> enforce(const Folder& folder, std::size_t chips) {
+Outcome<void> enforce(const Directory& folder, std::size_t chips) {
   DAYMARK_CHECK(write_once(folder.rules(), fmt::format(rules_format, ample, chips)));
   return write_once(folder.terms(), fmt::format(terms_format, ample, chips));
 }
 
-Outcome<void> upgrade_rules(const Folder& folder) {
+Outcome<void> upgrade_rules(const Directory& folder) {
   const Outcome<std::string> text = read_text(folder.rules());
   static const std::regex earlier(R"(\{\n  "validity": \{"least": "1d", "most": "7d"\},\n)"
                                   R"(  "allowance_teraops": \{"least": 1, "most": \d+\},\n)"

@@ -15,7 +15,7 @@ namespace {
 
 struct Enforcement : ::testing::Test {
   tlog::testing::TemporaryFolder temporary;
-  Folder folder{temporary.path()};
+  Directory folder{temporary.path()};
 };
 
 TEST_F(Enforcement, WritesTermsThatItsOwnSignerSigns) {

@@ -24,9 +24,9 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(from, text.find_last_not_of(space) + 1 - from);
 }
 
-Result<Token> read_token(ByteView encoded) {
+Result<JoinToken> read_token(ByteView encoded) {
   cbor::Reader reader(encoded);
-  Token out;
+  JoinToken out;
   DAYMARK_CHECK(reader.enter_array_of(4));
   DAYMARK_TRY(out.authority, reader.read_text(url_size_max));
   DAYMARK_TRY(const ByteView pin, reader.read_bytes(0, sizeof(Digest)));
@@ -40,7 +40,7 @@ Result<Token> read_token(ByteView encoded) {
 
 }  // namespace
 
-std::string print_token(const Token& token) {
+std::string print_token(const JoinToken& token) {
   const std::string_view secret =
       std::string_view(token.credential).substr(credential_prefix.size());
   const std::vector<Byte> encoded = cbor::encode([&](cbor::Writer& writer) {
@@ -56,7 +56,7 @@ std::string print_token(const Token& token) {
   return std::string(token_prefix) + out;
 }
 
-Result<Token> parse_token(std::string_view text) {
+Result<JoinToken> parse_token(std::string_view text) {
   text = trimmed(text);
   const bool begins = text.starts_with(token_prefix) && text.size() <= token_size_max;
   if (!begins) return fail(errc::installation_token);
@@ -64,7 +64,7 @@ Result<Token> parse_token(std::string_view text) {
   std::vector<Byte> bytes(base64_decoded_max(text.size()));
   const Result<ByteView> encoded = base64_decode(text, bytes);
   if (!encoded) return fail(errc::installation_token);
-  Result<Token> token = read_token(*encoded);
+  Result<JoinToken> token = read_token(*encoded);
   return token ? std::move(token) : fail(errc::installation_token);
 }
 

@@ -10,7 +10,7 @@
 
 namespace daymark::installation {
 
-struct Token {
+struct JoinToken {
   std::string authority;   ///< URL
   std::string tls_pin;     ///< 64 hexadecimal digits; empty: plain HTTP, on one machine
   Digest charter{};        ///< SHA-256 of the charter in force
@@ -18,8 +18,8 @@ struct Token {
 };
 
 /// "daymark-join-" and base64 of CBOR [URL, pin, charter, secret]: a word for every shell.
-[[nodiscard]] std::string print_token(const Token& token);
+[[nodiscard]] std::string print_token(const JoinToken& token);
 /// White space around it is passed over. Errors: errc::installation_token.
-[[nodiscard]] Result<Token> parse_token(std::string_view text);
+[[nodiscard]] Result<JoinToken> parse_token(std::string_view text);
 
 }  // namespace daymark::installation

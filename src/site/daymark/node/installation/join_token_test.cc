@@ -8,13 +8,13 @@
 namespace daymark::installation {
 namespace {
 
-Token example_token() {
+JoinToken example_token() {
   return {"https://192.0.2.7:7100", std::string(64, 'a'), Digest{7},
           "daymark-credential-" + std::string(64, '5')};
 }
 
-TEST(Token, ReadsBackWhatWasPrinted) {
-  Token token = example_token();
+TEST(JoinToken, ReadsBackWhatWasPrinted) {
+  JoinToken token = example_token();
   for (const char* pin : {"", "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}) {
     token.tls_pin = pin;
     const std::string text = print_token(token);
@@ -31,7 +31,7 @@ TEST(Token, ReadsBackWhatWasPrinted) {
   }
 }
 
-TEST(Token, RefusesEveryCutAndWhatIsNone) {
+TEST(JoinToken, RefusesEveryCutAndWhatIsNone) {
   const std::string text = print_token(example_token());
   for (std::size_t size = 0; size < text.size(); ++size) {
     const auto read = parse_token(std::string_view(text).substr(0, size));

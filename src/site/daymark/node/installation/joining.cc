@@ -14,12 +14,12 @@ namespace daymark::installation {
 
 namespace {
 
-authority::AuthorityClient client_with(const Token& token, const std::string& credential) {
+authority::AuthorityClient client_with(const JoinToken& token, const std::string& credential) {
   return authority::AuthorityClient(token.authority, {credential, {{}, token.tls_pin}});
 }
 
 /// The charter that the server serves, if it is the token's.
-Outcome<std::vector<Byte>> check_server(const Token& token) {
+Outcome<std::vector<Byte>> check_server(const JoinToken& token) {
   DAYMARK_TRY(std::vector<Byte> charter, client_with(token, {}).charter());
   if (crypto::sha256(charter) == token.charter) return charter;
   return refuse(errc::installation_charter, token.authority,
@@ -28,7 +28,8 @@ Outcome<std::vector<Byte>> check_server(const Token& token) {
 
 /// An answer that was lost is no loss: the credential opens the door all the same. One that the
 /// authority does not know may have been revoked, so it is replaced, once the token is accepted.
-Outcome<void> enter(const Folder& folder, const Token& token, Duty duty, Random& random) {
+Outcome<void> enter(const Directory& folder, const JoinToken& token, NodeRole duty,
+                    Random& random) {
   DAYMARK_CHECK(make_folder(folder.client()));
   const std::string file = folder.credential("agent");
   const std::string next = file + ".new";
@@ -42,7 +43,7 @@ Outcome<void> enter(const Folder& folder, const Token& token, Duty duty, Random&
     DAYMARK_CHECK(write_text(next, fresh + "\n", FileMode::secret));
     DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));
     const authority::AuthorityClient client = client_with(token, token.credential);
-    Outcome<void> joined = duty == Duty::host ? client.join_as_host(hash) : client.join(hash);
+    Outcome<void> joined = duty == NodeRole::host ? client.join_as_host(hash) : client.join(hash);
     if (!joined && joined.error().error.code == errc::authority_refused) {
       return refuse(errc::installation_token, token.authority, joined.error().detail);
     }
@@ -54,33 +55,33 @@ Outcome<void> enter(const Folder& folder, const Token& token, Duty duty, Random&
 }
 
 /// Whose vouchers the chips take.
-Outcome<void> write_maker(const Folder& folder, const order::Charter& charter) {
+Outcome<void> write_maker(const Directory& folder, const order::Charter& charter) {
   const order::Party* const maker = order::maker_of(charter);
   if (maker == nullptr) return refuse(errc::installation_charter, "maker");
   return write_text(folder.public_key(key::maker),
                     crypto::print_public_keys({key::maker, maker->key, maker->seal}));
 }
 
-Outcome<void> make_duty_key(const Folder& folder, Duty duty, Random& random) {
-  if (duty == Duty::host) return {};
-  const char* const use = duty == Duty::witness ? key::witness : key::beacon;
+Outcome<void> make_duty_key(const Directory& folder, NodeRole duty, Random& random) {
+  if (duty == NodeRole::host) return {};
+  const char* const use = duty == NodeRole::witness ? key::witness : key::beacon;
   DAYMARK_CHECK(make_helper_key(use, folder.keys(), random));
   return {};
 }
 
 }  // namespace
 
-Outcome<void> rejoin_fleet(const Folder& folder, const Token& token, Random& random) {
+Outcome<void> rejoin_fleet(const Directory& folder, const JoinToken& token, Random& random) {
   // Whoever starts the service with --join every time must get through an outage, too.
   if (!client_with(token, {}).charter()) return {};
   DAYMARK_TRY(const std::string text, read_text(folder.settings()));
   DAYMARK_TRY(const Settings settings, about(parse_settings(text), folder.settings()));
-  return enter(folder, token, settings.joined ? settings.joined->duty : Duty::host, random);
+  return enter(folder, token, settings.joined ? settings.joined->duty : NodeRole::host, random);
 }
 
-Outcome<void> join_fleet(const Folder& folder, Settings settings, const Token& token,
+Outcome<void> join_fleet(const Directory& folder, Settings settings, const JoinToken& token,
                          Random& random) {
-  const Folder fresh(folder.root() + "/unfinished");
+  const Directory fresh(folder.root() + "/unfinished");
   std::error_code none;
   std::filesystem::remove_all(fresh.root(), none);
   DAYMARK_TRY(const std::vector<Byte> encoded, check_server(token));

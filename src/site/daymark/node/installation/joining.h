@@ -7,8 +7,8 @@
 #include "daymark/base/failure.h"
 #include "daymark/base/random.h"
 #include "daymark/node/installation/directory.h"
-#include "daymark/node/installation/settings.h"
 #include "daymark/node/installation/join_token.h"
+#include "daymark/node/installation/settings.h"
 
 namespace daymark::installation {
 
@@ -17,11 +17,12 @@ namespace daymark::installation {
 /// token is spent once. Errors: errc::installation_charter where the server serves another charter
 /// than the token names, errc::installation_token where it was used or is too old, those of
 /// AuthorityClient.
-[[nodiscard]] Outcome<void> join_fleet(const Folder& folder, Settings settings, const Token& token,
-                                       Random& random);
+[[nodiscard]] Outcome<void> join_fleet(const Directory& folder, Settings settings,
+                                       const JoinToken& token, Random& random);
 
 /// For a machine that has joined before: gets it a new credential if its own was revoked. Errors:
 /// errc::installation_token, errc::file_not_written.
-[[nodiscard]] Outcome<void> rejoin_fleet(const Folder& folder, const Token& token, Random& random);
+[[nodiscard]] Outcome<void> rejoin_fleet(const Directory& folder, const JoinToken& token,
+                                         Random& random);
 
 }  // namespace daymark::installation

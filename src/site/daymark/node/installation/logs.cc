@@ -4,7 +4,7 @@
 
 namespace daymark::installation {
 
-void rotate_logs(const Folder& folder, std::uintmax_t size_max) {
+void rotate_logs(const Directory& folder, std::uintmax_t size_max) {
   namespace fs = std::filesystem;
   std::error_code error;
   for (const fs::directory_entry& file : fs::directory_iterator(folder.logs(), error)) {

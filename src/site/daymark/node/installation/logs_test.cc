@@ -18,7 +18,7 @@ std::string content_of(const std::string& path) {
 
 TEST(Logs, ALargeLogIsRotatedWhileItsWriterRuns) {
   const tlog::testing::TemporaryFolder root;
-  const Folder folder(root.path());
+  const Directory folder(root.path());
   ASSERT_TRUE(make_folder(folder.logs()));
   std::ofstream(folder.log("quiet")) << "short";
   std::ofstream writer(folder.log("host"), std::ios::app);

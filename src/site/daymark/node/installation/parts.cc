@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/node/installation/setup.h"
 #include "daymark/net/url.h"
+#include "daymark/node/installation/setup.h"
 
 namespace daymark::installation {
 
@@ -15,8 +15,8 @@ using Arguments = std::vector<std::string>;
 using supervisor::Part;
 
 /// Puts the program and its clock before the part's own arguments.
-Part part(const Folder& folder, const PartOptions& options, const std::string& name, Rank rank,
-          const Arguments& own) {
+Part part(const Directory& folder, const PartOptions& options, const std::string& name,
+          StopOrder rank, const Arguments& own) {
   Arguments all{options.program};
   if (!options.clock_file.empty()) {
     all.emplace_back("--clock-file");
@@ -37,21 +37,21 @@ Arguments serving(const Settings& settings, Arguments own) {
   return own;
 }
 
-Arguments cosigner(const Folder& folder, const Settings& settings, const PartOptions& options,
+Arguments cosigner(const Directory& folder, const Settings& settings, const PartOptions& options,
                    const char* name, unsigned offset) {
   return serving(settings, {"witness", "serve", "--key", folder.secret_key(name), "--dir",
                             folder.part(name), "--log", options.log_vkey, "--address",
                             settings.address, "--port", std::to_string(settings.port + offset)});
 }
 
-Arguments beacon(const Folder& folder, const Settings& settings, unsigned offset) {
+Arguments beacon(const Directory& folder, const Settings& settings, unsigned offset) {
   return serving(settings, {"beacon", "serve", "--key", folder.secret_key(key::beacon), "--place",
                             fmt::format("{:.7f},{:.7f}", settings.latitude, settings.longitude),
                             "--listen", settings.endpoint(offset), "--metrics",
                             folder.part(key::beacon) + "/metrics.prom"});
 }
 
-Arguments authority(const Folder& folder, const Settings& settings) {
+Arguments authority(const Directory& folder, const Settings& settings) {
   Arguments out =
       serving(settings, {"authority", "serve", "--dir", folder.part(key::authority), "--charter",
                          folder.charter(), "--log-key", folder.secret_key(key::log), "--address",
@@ -70,50 +70,50 @@ void add_pin(const Settings& settings, Arguments& out) {
 
 }  // namespace
 
-Part helper_part(const Folder& folder, const Settings& settings, const PartOptions& options) {
-  const bool witness = settings.joined->duty == Duty::witness;
+Part helper_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
+  const bool witness = settings.joined->duty == NodeRole::witness;
   const char* const name = witness ? key::witness : key::beacon;
-  return part(folder, options, name, Rank::witness,
+  return part(folder, options, name, StopOrder::witness,
               witness ? cosigner(folder, settings, options, name, 0) : beacon(folder, settings, 0));
 }
 
-std::vector<Part> fleet_parts(const Folder& folder, const Settings& settings,
+std::vector<Part> fleet_parts(const Directory& folder, const Settings& settings,
                               const PartOptions& options) {
   std::vector<Part> out;
-  out.push_back(part(folder, options, key::witness, Rank::witness,
+  out.push_back(part(folder, options, key::witness, StopOrder::witness,
                      cosigner(folder, settings, options, key::witness, port::witness)));
   for (const auto& [name, offset] :
        {std::pair{key::mirror_a, port::mirror_a}, std::pair{key::mirror_b, port::mirror_b}}) {
     Arguments mirror = cosigner(folder, settings, options, name, offset);
     mirror.insert(mirror.end(), {"--mirror", "--log-url", settings.url()});
     add_pin(settings, mirror);
-    out.push_back(part(folder, options, name, Rank::witness, mirror));
+    out.push_back(part(folder, options, name, StopOrder::witness, mirror));
   }
-  out.push_back(
-      part(folder, options, key::beacon, Rank::witness, beacon(folder, settings, port::beacon)));
+  out.push_back(part(folder, options, key::beacon, StopOrder::witness,
+                     beacon(folder, settings, port::beacon)));
   Arguments issuing = authority(folder, settings);
   if (options.licenses) issuing.insert(issuing.end(), {"--issue", folder.terms()});
-  out.push_back(part(folder, options, key::authority, Rank::authority, issuing));
+  out.push_back(part(folder, options, key::authority, StopOrder::authority, issuing));
   return out;
 }
 
-Part signer_part(const Folder& folder, const Settings& settings, const PartOptions& options) {
+Part signer_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
   Arguments own{"signer",       "run",
                 "--key",        folder.secret_key(key::authority),
                 "--rules",      folder.rules(),
                 "--authority",  settings.url(),
                 "--credential", folder.credential("operator")};
   add_pin(settings, own);
-  return part(folder, options, "signer", Rank::signer, own);
+  return part(folder, options, "signer", StopOrder::signer, own);
 }
 
-Part host_part(const Folder& folder, const Settings& settings, const PartOptions& options) {
+Part host_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
   Arguments own{"host", "run", "--dir", folder.root()};
   // Who tries things out wants to see them at once.
   const bool tries = std::ranges::all_of(settings.chips, &GovernedChip::is_simulated);
   if (tries || !options.clock_file.empty()) own.insert(own.end(), {"--poll", "1s"});
   own.insert(own.end(), options.host.begin(), options.host.end());
-  return part(folder, options, "host", Rank::host, own);
+  return part(folder, options, "host", StopOrder::host, own);
 }
 
 }  // namespace daymark::installation

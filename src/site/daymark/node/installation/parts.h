@@ -21,20 +21,20 @@ struct PartOptions {
 };
 
 /// What carries for chips and signers ends first: it needs all others.
-enum class Rank : unsigned char { witness, authority, host, signer };
+enum class StopOrder : unsigned char { witness, authority, host, signer };
 
 /// The witness or beacon of a machine that joined a fleet as one.
-[[nodiscard]] supervisor::Part helper_part(const Folder& folder, const Settings& settings,
+[[nodiscard]] supervisor::Part helper_part(const Directory& folder, const Settings& settings,
                                            const PartOptions& options);
 /// Witness, mirrors, beacon and authority.
-[[nodiscard]] std::vector<supervisor::Part> fleet_parts(const Folder& folder,
+[[nodiscard]] std::vector<supervisor::Part> fleet_parts(const Directory& folder,
                                                         const Settings& settings,
                                                         const PartOptions& options);
 /// Signs licences by the authority's key.
-[[nodiscard]] supervisor::Part signer_part(const Folder& folder, const Settings& settings,
+[[nodiscard]] supervisor::Part signer_part(const Directory& folder, const Settings& settings,
                                            const PartOptions& options);
 /// Governs and meters all chips of this machine.
-[[nodiscard]] supervisor::Part host_part(const Folder& folder, const Settings& settings,
+[[nodiscard]] supervisor::Part host_part(const Directory& folder, const Settings& settings,
                                          const PartOptions& options);
 
 }  // namespace daymark::installation

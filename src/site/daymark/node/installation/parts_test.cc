@@ -9,7 +9,7 @@ namespace {
 
 using supervisor::Part;
 
-const Folder folder("/home");
+const Directory folder("/home");
 const PartOptions options{"/bin/daymark", "", "log+key"};
 
 bool has(const Part& part, const std::vector<std::string>& wanted) {

@@ -39,7 +39,7 @@ Result<GovernedChip> chip_of(const nlohmann::json& object) {
 
 Result<JoinedFleet> fleet_of(const nlohmann::json& object) {
   DAYMARK_TRY(const std::string name, internal::text_member(object, "duty"));
-  const std::optional<Duty> duty = duty_named(name);
+  const std::optional<NodeRole> duty = duty_named(name);
   if (!duty) return fail(errc::json_malformed);
   JoinedFleet out{*duty, {}, {}};
   DAYMARK_TRY(out.authority, internal::text_member(object, "authority"));
@@ -49,14 +49,14 @@ Result<JoinedFleet> fleet_of(const nlohmann::json& object) {
 
 }  // namespace
 
-std::string_view name_of(Duty duty) {
+std::string_view name_of(NodeRole duty) {
   return duty_names.at(static_cast<std::size_t>(duty));
 }
 
-std::optional<Duty> duty_named(std::string_view name) {
+std::optional<NodeRole> duty_named(std::string_view name) {
   const auto* const found = std::ranges::find(duty_names, name);
   if (found == duty_names.end()) return std::nullopt;
-  return static_cast<Duty>(found - duty_names.begin());
+  return static_cast<NodeRole>(found - duty_names.begin());
 }
 
 std::string Settings::endpoint(unsigned offset) const {

@@ -26,14 +26,14 @@ struct GovernedChip {
 };
 
 /// What a machine does for a fleet that it joined.
-enum class Duty : unsigned char { host, witness, beacon };
+enum class NodeRole : unsigned char { host, witness, beacon };
 
-[[nodiscard]] std::string_view name_of(Duty duty);
-[[nodiscard]] std::optional<Duty> duty_named(std::string_view name);
+[[nodiscard]] std::string_view name_of(NodeRole duty);
+[[nodiscard]] std::optional<NodeRole> duty_named(std::string_view name);
 
 /// The fleet of another installation, for one that joined it.
 struct JoinedFleet {
-  Duty duty = Duty::host;
+  NodeRole duty = NodeRole::host;
   std::string authority;  ///< URL
   std::string tls_pin;    ///< by which it is known; empty: plain HTTP, on this machine
 };

@@ -123,7 +123,7 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
 }
 
 /// Beyond loopback the authority speaks TLS, by a certificate that its clients know by the pin.
-Outcome<void> make_identity(const Folder& folder, Settings& settings) {
+Outcome<void> make_identity(const Directory& folder, Settings& settings) {
   DAYMARK_TRY(const net::Url url, about(net::parse_url(settings.url()), "--listen"));
   if (net::is_loopback(url)) return {};
   // Certificates go by the machine's own clock, whatever that of a rehearsal.
@@ -138,7 +138,7 @@ Outcome<void> make_identity(const Folder& folder, Settings& settings) {
 
 }  // namespace
 
-bool holds_parties(const Folder& folder) {
+bool holds_parties(const Directory& folder) {
   const std::array needed{key::owner, key::maker, key::authority};
   return std::ranges::all_of(needed, [&](const char* party) {
     std::error_code none;
@@ -146,7 +146,7 @@ bool holds_parties(const Folder& folder) {
   });
 }
 
-Outcome<void> keep_law(const Folder& folder, const Folder& fresh) {
+Outcome<void> keep_law(const Directory& folder, const Directory& fresh) {
   std::error_code failed;
   fs::rename(fresh.law(), folder.law(), failed);
   if (failed) return refuse(errc::file_not_written, folder.law(), failed.message());
@@ -179,9 +179,9 @@ Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& fol
   return keys;
 }
 
-Outcome<void> found(const Folder& folder, Settings settings, UnixMillis now, Random& random,
+Outcome<void> found(const Directory& folder, Settings settings, UnixMillis now, Random& random,
                     const std::string& parties) {
-  const Folder fresh(folder.root() + "/unfinished");
+  const Directory fresh(folder.root() + "/unfinished");
   std::error_code failed;
   fs::remove_all(fresh.root(), failed);
   DAYMARK_CHECK(make_folder(fresh.keys()));

@@ -30,7 +30,7 @@ inline constexpr const char* beacon = "beacon";
 [[nodiscard]] order::PlaceE7 place_of(const Settings& settings);
 
 /// Whether the keys are here without which nobody enrols a chip.
-[[nodiscard]] bool holds_parties(const Folder& folder);
+[[nodiscard]] bool holds_parties(const Directory& folder);
 
 /// Names of keys are unique among fleets: "witness-5c1f0a2b". Files are named by their use.
 [[nodiscard]] std::string unique_name(const char* use, Random& random);
@@ -42,7 +42,7 @@ inline constexpr const char* beacon = "beacon";
 
 /// Takes the law over from the folder in which it was made, whole. Errors: errc::file_not_written
 /// where there is one.
-[[nodiscard]] Outcome<void> keep_law(const Folder& folder, const Folder& fresh);
+[[nodiscard]] Outcome<void> keep_law(const Directory& folder, const Directory& fresh);
 
 /// Where the parts listen, counted from the authority's port.
 namespace port {
@@ -58,7 +58,7 @@ inline constexpr unsigned beacon = 4;
 /// `parties` is a folder with the public keys of owner, maker, regulator and authority (and of
 /// their spares): then no party's secret is ever here, and the charter is no trial. Errors also:
 /// those of read_public_keys.
-[[nodiscard]] Outcome<void> found(const Folder& folder, Settings settings, UnixMillis now,
+[[nodiscard]] Outcome<void> found(const Directory& folder, Settings settings, UnixMillis now,
                                   Random& random, const std::string& parties = {});
 
 }  // namespace daymark::installation

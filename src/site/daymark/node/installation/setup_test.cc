@@ -22,7 +22,7 @@ struct Founding : ::testing::Test {
   Outcome<void> make() { return found(folder, settings, now, random); }
 
   tlog::testing::TemporaryFolder temporary;
-  Folder folder{temporary.path() + "/home"};
+  Directory folder{temporary.path() + "/home"};
   Settings settings;
   UnixMillis now = SystemClock().now();
   crypto::SystemRandom random;

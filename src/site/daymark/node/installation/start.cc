@@ -40,7 +40,7 @@ std::string last_line(const std::string& file) {
 /// One start; its steps in the order in which they are called.
 class Start {
  public:
-  Start(const Folder& folder, const Settings& settings, PartOptions options,
+  Start(const Directory& folder, const Settings& settings, PartOptions options,
         const StartPeers& peers)
       : folder_(folder), settings_(settings), options_(std::move(options)), peers_(peers) {}
 
@@ -63,7 +63,7 @@ class Start {
 
   Outcome<void> start_servers() {
     if (settings_.joined) {
-      if (settings_.joined->duty != Duty::host)
+      if (settings_.joined->duty != NodeRole::host)
         DAYMARK_CHECK(add(helper_part(folder_, settings_, options_)));
     } else {
       for (supervisor::Part& part : fleet_parts(folder_, settings_, options_))
@@ -87,8 +87,8 @@ class Start {
   /// of reach at a later start: it knows then.
   Outcome<void> introduce_helper() {
     if (!settings_.joined) return introduce(authority::HelperKind::beacon, port::beacon);
-    if (settings_.joined->duty == Duty::host) return {};
-    const bool witness = settings_.joined->duty == Duty::witness;
+    if (settings_.joined->duty == NodeRole::host) return {};
+    const bool witness = settings_.joined->duty == NodeRole::witness;
     const Outcome<void> done =
         introduce(witness ? authority::HelperKind::witness : authority::HelperKind::beacon, 0);
     if (!done) write_log(LogLevel::warning, "up", describe(done.error()));
@@ -210,7 +210,7 @@ class Start {
     return out;
   }
 
-  const Folder& folder_;
+  const Directory& folder_;
   const Settings& settings_;
   PartOptions options_;
   const StartPeers& peers_;
@@ -221,7 +221,7 @@ class Start {
 
 }  // namespace
 
-Outcome<Context> start(const Folder& folder, const Settings& settings, PartOptions options,
+Outcome<Context> start(const Directory& folder, const Settings& settings, PartOptions options,
                        const StartPeers& peers) {
   Start run(folder, settings, std::move(options), peers);
   DAYMARK_CHECK(run.prepare());

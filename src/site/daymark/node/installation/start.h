@@ -22,7 +22,7 @@ struct StartPeers {
 /// are. After an error some parts may run: the supervisor ends them. Errors:
 /// errc::installation_part with the last line of what the part said, errc::installation_slow,
 /// errc::interrupted, those of enrol_chip.
-[[nodiscard]] Outcome<Context> start(const Folder& folder, const Settings& settings,
+[[nodiscard]] Outcome<Context> start(const Directory& folder, const Settings& settings,
                                      PartOptions options, const StartPeers& peers);
 
 }  // namespace daymark::installation

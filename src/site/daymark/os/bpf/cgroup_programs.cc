@@ -9,7 +9,7 @@ namespace {
 /// As many as the kernel lets stand on a group.
 constexpr std::uint32_t programs_max = 64;
 
-bpf_attr attributes_of(GroupHook place, int program) {
+bpf_attr attributes_of(CgroupHook place, int program) {
   bpf_attr out = plain_attributes();
   out.target_fd = static_cast<std::uint32_t>(place.group);
   out.attach_bpf_fd = static_cast<std::uint32_t>(program);
@@ -19,7 +19,7 @@ bpf_attr attributes_of(GroupHook place, int program) {
 
 }  // namespace
 
-Outcome<std::vector<std::uint32_t>> programs_on(GroupHook place) {
+Outcome<std::vector<std::uint32_t>> programs_on(CgroupHook place) {
   std::vector<std::uint32_t> out(programs_max);
   bpf_attr attributes = plain_attributes();
   attributes.query.target_fd = static_cast<std::uint32_t>(place.group);
@@ -31,20 +31,20 @@ Outcome<std::vector<std::uint32_t>> programs_on(GroupHook place) {
   return out;
 }
 
-Outcome<void> put_program(GroupHook place, int program) {
+Outcome<void> put_program(CgroupHook place, int program) {
   bpf_attr attributes = attributes_of(place, program);
   attributes.attach_flags = BPF_F_ALLOW_MULTI;
   return done(call_bpf(BPF_PROG_ATTACH, attributes), "BPF_PROG_ATTACH");
 }
 
-Outcome<void> replace_program(GroupHook place, int program, int by) {
+Outcome<void> replace_program(CgroupHook place, int program, int by) {
   bpf_attr attributes = attributes_of(place, by);
   attributes.attach_flags = BPF_F_ALLOW_MULTI | BPF_F_REPLACE;
   attributes.replace_bpf_fd = static_cast<std::uint32_t>(program);
   return done(call_bpf(BPF_PROG_ATTACH, attributes), "BPF_PROG_ATTACH");
 }
 
-Outcome<void> take_program(GroupHook place, int program) {
+Outcome<void> take_program(CgroupHook place, int program) {
   bpf_attr attributes = attributes_of(place, program);
   return done(call_bpf(BPF_PROG_DETACH, attributes), "BPF_PROG_DETACH");
 }

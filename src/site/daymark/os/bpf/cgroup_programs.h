@@ -12,18 +12,18 @@
 
 namespace daymark::bpf {
 
-struct GroupHook {
+struct CgroupHook {
   int group = -1;  ///< a descriptor of its folder
   bpf_attach_type hook{};
 };
 
 /// Ids of those that stand on the group itself.
-[[nodiscard]] Outcome<std::vector<std::uint32_t>> programs_on(GroupHook place);
+[[nodiscard]] Outcome<std::vector<std::uint32_t>> programs_on(CgroupHook place);
 
 /// A program stands only once on a group.
-[[nodiscard]] Outcome<void> put_program(GroupHook place, int program);
+[[nodiscard]] Outcome<void> put_program(CgroupHook place, int program);
 /// At once: no call comes between them.
-[[nodiscard]] Outcome<void> replace_program(GroupHook place, int program, int by);
-[[nodiscard]] Outcome<void> take_program(GroupHook place, int program);
+[[nodiscard]] Outcome<void> replace_program(CgroupHook place, int program, int by);
+[[nodiscard]] Outcome<void> take_program(CgroupHook place, int program);
 
 }  // namespace daymark::bpf

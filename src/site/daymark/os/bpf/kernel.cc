@@ -60,7 +60,7 @@ Outcome<net::Descriptor> load_types(std::uint32_t value_size) {
   return opened(call_bpf(BPF_BTF_LOAD, attributes), "BPF_BTF_LOAD");
 }
 
-bpf_attr map_attributes(const MapShape& shape) {
+bpf_attr map_attributes(const MapSpec& shape) {
   bpf_attr out = plain_attributes();
   out.map_type = shape.type;
   out.key_size = shape.key_size;
@@ -72,7 +72,7 @@ bpf_attr map_attributes(const MapShape& shape) {
 
 }  // namespace
 
-Outcome<net::Descriptor> make_map(const MapShape& shape) {
+Outcome<net::Descriptor> make_map(const MapSpec& shape) {
   bpf_attr attributes = map_attributes(shape);
   if (shape.inner >= 0) attributes.inner_map_fd = static_cast<std::uint32_t>(shape.inner);
   return opened(call_bpf(BPF_MAP_CREATE, attributes), "BPF_MAP_CREATE");
@@ -88,7 +88,7 @@ Outcome<net::Descriptor> make_socket_storage(std::uint32_t value_size) {
   return opened(call_bpf(BPF_MAP_CREATE, attributes), "BPF_MAP_CREATE");
 }
 
-Outcome<net::Descriptor> load_program(const ProgramShape& shape, std::span<const bpf_insn> code) {
+Outcome<net::Descriptor> load_program(const ProgramSpec& shape, std::span<const bpf_insn> code) {
   std::string log(verifier_log_size, '\0');
   bpf_attr attributes = plain_attributes();
   attributes.prog_type = shape.type;

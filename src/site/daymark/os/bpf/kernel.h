@@ -15,7 +15,7 @@
 
 namespace daymark::bpf {
 
-struct MapShape {
+struct MapSpec {
   bpf_map_type type{};
   std::uint32_t key_size = 0;
   std::uint32_t value_size = 0;
@@ -25,18 +25,18 @@ struct MapShape {
 };
 
 /// Errors of all: errc::bpf_refused with what the kernel said.
-[[nodiscard]] Outcome<net::Descriptor> make_map(const MapShape& shape);
+[[nodiscard]] Outcome<net::Descriptor> make_map(const MapSpec& shape);
 
 /// A value beside each socket, which accepted sockets inherit.
 [[nodiscard]] Outcome<net::Descriptor> make_socket_storage(std::uint32_t value_size);
 
-struct ProgramShape {
+struct ProgramSpec {
   bpf_prog_type type{};
   bpf_attach_type hook{};
   const char* name = "daymark";
 };
 
-[[nodiscard]] Outcome<net::Descriptor> load_program(const ProgramShape& shape,
+[[nodiscard]] Outcome<net::Descriptor> load_program(const ProgramSpec& shape,
                                                     std::span<const bpf_insn> code);
 
 /// Attaches a program to a control group and all below. It stays for as long as the result: it ends

@@ -31,13 +31,13 @@ std::string name_of(const char (&name)[N]) {  // NOLINT(modernize-avoid-c-arrays
 
 }  // namespace
 
-Outcome<ProgramFacts> facts_of_program(int program) {
+Outcome<ProgramInfo> facts_of_program(int program) {
   std::array<std::uint32_t, maps_max> maps{};
   bpf_prog_info info{};
   info.nr_map_ids = maps_max;
   info.map_ids = address_of(maps.data());
   DAYMARK_CHECK(read_facts(program, info));
-  ProgramFacts out;
+  ProgramInfo out;
   out.id = info.id;
   out.name = name_of(info.name);
   std::memcpy(&out.tag, info.tag, sizeof out.tag);
@@ -46,10 +46,10 @@ Outcome<ProgramFacts> facts_of_program(int program) {
   return out;
 }
 
-Outcome<MapFacts> facts_of_map(int map) {
+Outcome<MapInfo> facts_of_map(int map) {
   bpf_map_info info{};
   DAYMARK_CHECK(read_facts(map, info));
-  return MapFacts{name_of(info.name), info.key_size, info.value_size, info.max_entries};
+  return MapInfo{name_of(info.name), info.key_size, info.value_size, info.max_entries};
 }
 
 Outcome<net::Descriptor> open_program(std::uint32_t id) {

@@ -11,23 +11,23 @@
 
 namespace daymark::bpf {
 
-struct ProgramFacts {
+struct ProgramInfo {
   std::uint32_t id = 0;
   std::string name;
   std::uint64_t tag = 0;            ///< equal for equal instructions, whatever their maps
   std::vector<std::uint32_t> maps;  ///< ids, in no order that means anything
 };
 
-[[nodiscard]] Outcome<ProgramFacts> facts_of_program(int program);
+[[nodiscard]] Outcome<ProgramInfo> facts_of_program(int program);
 
-struct MapFacts {
+struct MapInfo {
   std::string name;
   std::uint32_t key_size = 0;
   std::uint32_t value_size = 0;
   std::uint32_t entries = 0;
 };
 
-[[nodiscard]] Outcome<MapFacts> facts_of_map(int map);
+[[nodiscard]] Outcome<MapInfo> facts_of_map(int map);
 
 [[nodiscard]] Outcome<net::Descriptor> open_program(std::uint32_t id);
 [[nodiscard]] Outcome<net::Descriptor> open_map(std::uint32_t id);

@@ -25,10 +25,10 @@ Result<std::int64_t> read_millis(cbor::Reader& in) {
   return static_cast<std::int64_t>(value);
 }
 
-Result<void> read_seen(cbor::Reader& in, KeptCensus& out) {
+Result<void> read_seen(cbor::Reader& in, Baseline& out) {
   DAYMARK_CHECK(in.enter_array_of(3));
   DAYMARK_TRY(const ByteView id, in.read_bytes(chip_id_size, chip_id_size));
-  SeenChip chip;
+  BaselineChip chip;
   if (in.next_is_null()) {
     DAYMARK_CHECK(in.read_null());
   } else {
@@ -42,7 +42,7 @@ Result<void> read_seen(cbor::Reader& in, KeptCensus& out) {
   return ok();
 }
 
-void put_chip(cbor::Writer& out, const std::string& id, const SeenChip& chip) {
+void put_chip(cbor::Writer& out, const std::string& id, const BaselineChip& chip) {
   out.open_array(3);
   out.put_bytes(from_hex(id).value_or(std::vector<Byte>(chip_id_size)));
   if (chip.heard) {
@@ -55,12 +55,12 @@ void put_chip(cbor::Writer& out, const std::string& id, const SeenChip& chip) {
 
 }  // namespace
 
-bool KeptCensus::had(const std::string& chip) const {
+bool Baseline::had(const std::string& chip) const {
   const auto found = chips.find(chip);
   return found != chips.end() && found->second.heard && at - *found->second.heard <= within;
 }
 
-std::vector<Byte> print_kept(const KeptCensus& kept) {
+std::vector<Byte> print_kept(const Baseline& kept) {
   return cbor::encode([&](cbor::Writer& out) {
     out.open_array(kept_items);
     out.put_text(census_magic);
@@ -75,13 +75,13 @@ std::vector<Byte> print_kept(const KeptCensus& kept) {
   });
 }
 
-Result<KeptCensus> parse_kept(ByteView file) {
+Result<Baseline> parse_kept(ByteView file) {
   cbor::Reader in(file);
   const auto magic = in.enter_array_of(kept_items)
                          ? in.read_text(census_magic.size())
                          : Result<std::string_view>(fail(errc::census_form));
   if (!magic || *magic != census_magic) return fail(errc::census_form);
-  KeptCensus out;
+  Baseline out;
   DAYMARK_TRY(out.at.value, read_millis(in));
   DAYMARK_TRY(out.within.value, read_millis(in));
   DAYMARK_TRY(const std::size_t chips, in.enter_array(kept_chips_max));

@@ -18,26 +18,26 @@
 
 namespace daymark::census {
 
-struct SeenChip {
+struct BaselineChip {
   std::optional<UnixMillis> heard;
   Fence fence = Fence::none;
-  friend bool operator==(const SeenChip&, const SeenChip&) = default;
+  friend bool operator==(const BaselineChip&, const BaselineChip&) = default;
 };
 
-struct KeptCensus {
+struct Baseline {
   UnixMillis at;
-  Millis within;                          ///< how long a chip counted as attested
-  std::map<std::string, SeenChip> chips;  ///< by id in hexadecimal
+  Millis within;                              ///< how long a chip counted as attested
+  std::map<std::string, BaselineChip> chips;  ///< by id in hexadecimal
   std::set<std::string> missing;
 
   /// Whether the chip attested lately at the time of the census.
   [[nodiscard]] bool had(const std::string& chip) const;
 
-  friend bool operator==(const KeptCensus&, const KeptCensus&) = default;
+  friend bool operator==(const Baseline&, const Baseline&) = default;
 };
 
-[[nodiscard]] std::vector<Byte> print_kept(const KeptCensus& kept);
+[[nodiscard]] std::vector<Byte> print_kept(const Baseline& kept);
 /// Errors: errc::census_form, errc::cbor_*.
-[[nodiscard]] Result<KeptCensus> parse_kept(ByteView file);
+[[nodiscard]] Result<Baseline> parse_kept(ByteView file);
 
 }  // namespace daymark::census

@@ -82,7 +82,7 @@ class Counting {
     if (group.chips.empty()) return put(std::move(chip));
     const bool has_two_keys = group.chips.size() > 1 && is_heard(*group.chips[1]);
     chip.is_twice = chip.is_twice || has_two_keys;
-    for (const HeldChip* const held : group.chips) {
+    for (const EnrolledChip* const held : group.chips) {
       CountedChip one = chip;
       one.chip = held->id;
       one.heard = held->heard;
@@ -92,7 +92,7 @@ class Counting {
       if (held == group.chips.front() || has_two_keys) {
         place_held(one, *held);
       } else {
-        one.standing = Standing::away;
+        one.standing = CensusStatus::away;
         one.cause = "attests with a different key: " + group.chips.front()->id;
       }
       put(std::move(one));
@@ -113,23 +113,23 @@ class Counting {
     return out;
   }
 
-  [[nodiscard]] std::string place_words(const Place& place) const {
+  [[nodiscard]] std::string place_words(const EntryIndex& place) const {
     return name_of(place, input_.lists);
   }
 
   /// What a later attestation says of the fence was not said yet.
-  [[nodiscard]] Fence fence_at(const HeldChip& held) const {
+  [[nodiscard]] Fence fence_at(const EnrolledChip& held) const {
     if (held.heard && *held.heard <= input_.at) return held.fence;
     if (input_.last == nullptr) return Fence::none;
     const auto seen = input_.last->chips.find(held.id);
     return seen == input_.last->chips.end() ? Fence::none : seen->second.fence;
   }
 
-  [[nodiscard]] bool is_heard(const HeldChip& held) const {
+  [[nodiscard]] bool is_heard(const EnrolledChip& held) const {
     return held.heard && input_.at - *held.heard <= input_.within;
   }
 
-  void place_held(CountedChip& chip, const HeldChip& held) {
+  void place_held(CountedChip& chip, const EnrolledChip& held) {
     const std::vector<Cause> causes = input_.custody->causes_of(held.id, input_.at);
     // An order ends the fleet's say; a finding says nothing against a chip that is there.
     const auto gone = std::ranges::find_if(causes, [&](const Cause& cause) {
@@ -138,7 +138,7 @@ class Counting {
     if (held.is_torn) chip.cause = "no single location is consistent with its beacon measurements";
     if (!causes.empty()) chip.cause = cause_words(gone == causes.end() ? causes.back() : *gone);
     if (gone != causes.end()) {
-      chip.standing = Standing::away;
+      chip.standing = CensusStatus::away;
       return;
     }
     const bool was_silent = input_.last != nullptr && input_.last->chips.contains(held.id) &&
@@ -146,22 +146,22 @@ class Counting {
     if (!is_heard(held)) {
       place_silent(chip, held, was_silent);
     }
-    if (chip.standing != Standing::away && !was_silent)
+    if (chip.standing != CensusStatus::away && !was_silent)
       held_risk_.add(share_failing(input_.rate, time_at_risk(held)));
   }
 
-  void place_silent(CountedChip& chip, const HeldChip& held, bool was_silent) {
-    chip.standing = was_silent ? Standing::silent_before : Standing::silent;
+  void place_silent(CountedChip& chip, const EnrolledChip& held, bool was_silent) {
+    chip.standing = was_silent ? CensusStatus::silent_before : CensusStatus::silent;
     if (held.attests && !held.heard) {
-      chip.standing = Standing::away;
+      chip.standing = CensusStatus::away;
       chip.cause = "attests without a signed timestamp, because no beacon responds to it";
     } else if (is_told_away(chip)) {
-      chip.standing = Standing::away;
+      chip.standing = CensusStatus::away;
     }
   }
 
   /// From when the chip was known to be there until it would have to be silent for so long.
-  [[nodiscard]] Millis time_at_risk(const HeldChip& held) const {
+  [[nodiscard]] Millis time_at_risk(const EnrolledChip& held) const {
     const UnixMillis end = input_.at - input_.within;
     if (input_.last != nullptr && input_.last->chips.contains(held.id))
       return end - (input_.last->at - input_.last->within);
@@ -176,7 +176,7 @@ class Counting {
     const bool is_away = where == Whereabouts::repaired || where == Whereabouts::gone;
     if (!is_away && successor.empty()) return false;
     const Fact fact = is_away ? Fact::status : Fact::successor;
-    const Place& place = accelerator_->from.at(static_cast<std::size_t>(fact));
+    const EntryIndex& place = accelerator_->from.at(static_cast<std::size_t>(fact));
     const std::string& signer = input_.lists[place.list].signer;
     chip.cause = fmt::format("{}{}{} ({}{}{})", is_away ? chip.facts[Fact::status] : "gone",
                              successor.empty() ? "" : ", replaced by ", successor,
@@ -188,17 +188,17 @@ class Counting {
     const bool was_missing =
         input_.last != nullptr && input_.last->missing.contains(kept_name(chip.facts));
     if (accelerator_->is_shown) {
-      chip.standing = Standing::shown;
+      chip.standing = CensusStatus::shown;
     } else if (is_told_away(chip)) {
-      chip.standing = Standing::away;
+      chip.standing = CensusStatus::away;
     } else {
-      chip.standing = was_missing ? Standing::missing_before : Standing::missing;
+      chip.standing = was_missing ? CensusStatus::missing_before : CensusStatus::missing;
     }
   }
 
   /// Whether nobody has to account for an absence since the last census.
-  static bool is_explained(Standing standing) {
-    return standing == Standing::away || standing == Standing::missing_before;
+  static bool is_explained(CensusStatus standing) {
+    return standing == CensusStatus::away || standing == CensusStatus::missing_before;
   }
 
   /// How long its list has been known, or since the last census.
@@ -210,8 +210,8 @@ class Counting {
   void put(CountedChip chip) {
     ++standings_.at(static_cast<std::size_t>(chip.standing));
     const std::string& host = chip.facts[Fact::host];
-    if (chip.standing == Standing::attested) ++hosts_[normal_host(host)].there;
-    if (chip.standing == Standing::silent) ++hosts_[normal_host(host)].silent;
+    if (chip.standing == CensusStatus::attested) ++hosts_[normal_host(host)].there;
+    if (chip.standing == CensusStatus::silent) ++hosts_[normal_host(host)].silent;
     out_.chips.push_back(std::move(chip));
   }
 
@@ -223,12 +223,12 @@ class Counting {
     }
   }
 
-  [[nodiscard]] std::size_t counted(Standing standing) const {
+  [[nodiscard]] std::size_t counted(CensusStatus standing) const {
     return standings_.at(static_cast<std::size_t>(standing));
   }
 
   void put_figures() {
-    using enum Standing;
+    using enum CensusStatus;
     const std::size_t enrolled = counted(attested) + counted(silent) + counted(silent_before);
     const std::size_t listed = count_listed();
     const std::size_t fenced = counted(attested) - count_attested(Fence::none);
@@ -240,7 +240,7 @@ class Counting {
     put_figure({"inside", inside, fenced, {}, count_attested(Fence::outside) == 0}, held_risk_);
     put_absence("silent", counted(silent), held_risk_);
     // Those of a host that is silent as a whole did not fail one by one, and are told apart.
-    Figure& alone = out_.figures.back();
+    CensusCount& alone = out_.figures.back();
     alone.is_normal = alone.count - silent_together_ <= alone.honest->high;
     put_absence("missing", counted(missing), listed_risk_);
     const std::size_t all = out_.chips.size();
@@ -259,25 +259,25 @@ class Counting {
 
   [[nodiscard]] std::size_t count_attested(Fence fence) const {
     return count_if([&](const CountedChip& chip) {
-      return chip.standing == Standing::attested && chip.fence == fence;
+      return chip.standing == CensusStatus::attested && chip.fence == fence;
     });
   }
 
   [[nodiscard]] std::size_t count_listed() const {
     std::size_t out = count_if(&CountedChip::is_listed);
-    for (const Unnamed& some : inventory_.unnamed)
+    for (const UnnamedGpus& some : inventory_.unnamed)
       out += some.is_listed ? some.count : 0;
     return out;
   }
 
   /// With how many of them fail in the time.
-  void put_figure(Figure figure, const Risk& risk) {
+  void put_figure(CensusCount figure, const Risk& risk) {
     figure.honest = honest_failures(figure.count, risk.share(), out_.rate);
     out_.figures.push_back(figure);
   }
 
   void put_absence(std::string_view name, std::size_t count, const Risk& risk) {
-    const HonestFailures honest = honest_failures(risk.devices, risk.share(), out_.rate);
+    const ExpectedFailures honest = honest_failures(risk.devices, risk.share(), out_.rate);
     out_.figures.push_back({name, count, risk.devices, honest, count <= honest.high});
   }
 
@@ -294,19 +294,19 @@ class Counting {
 
 }  // namespace
 
-std::string_view name_of(Standing standing) {
+std::string_view name_of(CensusStatus standing) {
   constexpr std::array<std::string_view, 7> names{
       "silent", "missing", "silent_before", "missing_before", "shown", "away", "attested"};
   return names.at(static_cast<std::size_t>(standing));
 }
 
 bool Census::is_normal() const {
-  return silent_hosts.empty() && std::ranges::all_of(figures, &Figure::is_normal);
+  return silent_hosts.empty() && std::ranges::all_of(figures, &CensusCount::is_normal);
 }
 
-const Figure& Census::figure(std::string_view name) const {
-  static const Figure none{};
-  const auto found = std::ranges::find(figures, name, &Figure::name);
+const CensusCount& Census::figure(std::string_view name) const {
+  static const CensusCount none{};
+  const auto found = std::ranges::find(figures, name, &CensusCount::name);
   return found == figures.end() ? none : *found;
 }
 
@@ -314,11 +314,11 @@ Census take_census(const CensusInput& input) {
   return Counting(input).run();
 }
 
-KeptCensus kept_of(const Census& census) {
-  KeptCensus out{.at = census.at, .within = census.within, .chips = {}, .missing = {}};
+Baseline kept_of(const Census& census) {
+  Baseline out{.at = census.at, .within = census.within, .chips = {}, .missing = {}};
   for (const CountedChip& chip : census.chips) {
     const bool is_missing =
-        chip.standing == Standing::missing || chip.standing == Standing::missing_before;
+        chip.standing == CensusStatus::missing || chip.standing == CensusStatus::missing_before;
     if (is_missing) out.missing.insert(kept_name(chip.facts));
     if (!chip.chip.empty()) out.chips[chip.chip] = {chip.heard, chip.fence};
   }

@@ -11,16 +11,16 @@
 #include <string_view>
 #include <vector>
 
+#include "daymark/inventory/census/baseline.h"
 #include "daymark/inventory/census/custody.h"
 #include "daymark/inventory/census/failure_rate.h"
 #include "daymark/inventory/census/inventory.h"
-#include "daymark/inventory/census/baseline.h"
 #include "daymark/inventory/census/list.h"
 
 namespace daymark::census {
 
 /// What became of one accelerator. Those that ask for a look come first.
-enum class Standing : std::uint8_t {
+enum class CensusStatus : std::uint8_t {
   silent,          ///< in custody, and it did not attest lately
   missing,         ///< in the papers alone
   silent_before,   ///< silent in the last census already
@@ -30,12 +30,12 @@ enum class Standing : std::uint8_t {
   attested,
 };
 
-[[nodiscard]] std::string_view name_of(Standing standing);
+[[nodiscard]] std::string_view name_of(CensusStatus standing);
 
 struct CountedChip {
   Facts facts;       ///< as the lists have them, else as it was enrolled
   std::string chip;  ///< id of its key in custody; empty: none
-  Standing standing = Standing::attested;
+  CensusStatus standing = CensusStatus::attested;
   Fence fence = Fence::none;
   std::optional<UnixMillis> heard;
   bool is_listed = false;
@@ -46,11 +46,11 @@ struct CountedChip {
 };
 
 /// One number of the census, and how many of its group fail by themselves in the same time.
-struct Figure {
+struct CensusCount {
   std::string_view name;  ///< "exported", "enrolled"…
   std::size_t count = 0;
   std::size_t of = 0;  ///< the group
-  std::optional<HonestFailures> honest = std::nullopt;
+  std::optional<ExpectedFailures> honest = std::nullopt;
   /// Whether honest failures explain the number; true where it counts nobody's absence.
   bool is_normal = true;
 };
@@ -67,20 +67,20 @@ struct Census {
   Millis within;
   std::optional<UnixMillis> since;  ///< the last census; none: since each was enrolled
   FailureRate rate;
-  std::vector<Figure> figures;
+  std::vector<CensusCount> figures;
   std::vector<CountedChip> chips;  ///< by standing, else in the order of the lists
   std::vector<SilentHost> silent_hosts;
   std::size_t contradictions = 0;  ///< among the lists
 
   /// Whether everything is as honest failures leave it.
   [[nodiscard]] bool is_normal() const;
-  [[nodiscard]] const Figure& figure(std::string_view name) const;
+  [[nodiscard]] const CensusCount& figure(std::string_view name) const;
 };
 
 struct CensusInput {
   std::span<const List> lists;
   const Custody* custody = nullptr;
-  const KeptCensus* last = nullptr;  ///< may be null
+  const Baseline* last = nullptr;  ///< may be null
   FailureRate rate;
   UnixMillis at;
   Millis within = hours(std::int64_t{24} * 7);  ///< how old the newest attestation may be
@@ -91,6 +91,6 @@ struct CensusInput {
 [[nodiscard]] Census take_census(const CensusInput& input);
 
 /// What the next census counts from.
-[[nodiscard]] KeptCensus kept_of(const Census& census);
+[[nodiscard]] Baseline kept_of(const Census& census);
 
 }  // namespace daymark::census

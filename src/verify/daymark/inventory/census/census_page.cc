@@ -115,12 +115,12 @@ class CensusPage {
                     R"(<th class="n">{}</th><th></th><th>{}</th></tr></thead>)"
                     "\n<tbody>",
                     say(count_head), say(of_head), say(honest_head));
-    for (const Figure& figure : census_.figures)
+    for (const CensusCount& figure : census_.figures)
       if (internal::is_shown(figure)) out += figure_row(figure);
     return out + "</tbody></table></div>\n";
   }
 
-  [[nodiscard]] std::string figure_row(const Figure& figure) const {
+  [[nodiscard]] std::string figure_row(const CensusCount& figure) const {
     constexpr double whole = 100;
     const double share =
         figure.of == 0 ? 0

@@ -29,7 +29,7 @@ ordered_json time_json(const std::optional<UnixMillis>& time) {
   return time ? ordered_json(to_rfc3339(*time)) : ordered_json();
 }
 
-ordered_json figure_json(const Figure& figure) {
+ordered_json figure_json(const CensusCount& figure) {
   ordered_json out{{"count", figure.count}, {"of", figure.of}, {"normal", figure.is_normal}};
   if (figure.honest) {
     out["honest_failures"] = {{"expected", figure.honest->expected},
@@ -52,7 +52,7 @@ ordered_json chip_json(const CountedChip& chip) {
   return out;
 }
 
-std::string figure_line(const Figure& figure) {
+std::string figure_line(const CensusCount& figure) {
   std::string out =
       fmt::format("{:<34}{:>9}{:>10}", internal::words_of(figure.name)[0], figure.count, figure.of);
   if (figure.honest) out += fmt::format("   {}", internal::failures_words(*figure.honest));
@@ -76,7 +76,7 @@ std::string chip_line(const CountedChip& chip) {
 
 /// Whether the line of its host tells of it.
 bool is_told(const Census& census, const CountedChip& chip) {
-  return chip.standing == Standing::silent && !chip.is_twice &&
+  return chip.standing == CensusStatus::silent && !chip.is_twice &&
          std::ranges::find(census.silent_hosts, normal_host(chip.facts[Fact::host]),
                            &SilentHost::name) != census.silent_hosts.end();
 }
@@ -93,7 +93,7 @@ std::string to_text(const Census& census, std::size_t rows_most) {
       fmt::format("{}\nAs of {}, {}\n\n{:<34}{:>9}{:>10}   {}\n",
                   internal::summary_of(census, Language::english), internal::time_words(census.at),
                   since_words(census), "", "COUNT", "OF", "EXPECTED FAILURES");
-  for (const Figure& figure : census.figures)
+  for (const CensusCount& figure : census.figures)
     if (internal::is_shown(figure)) out += figure_line(figure);
   for (const SilentHost& host : census.silent_hosts) {
     out += fmt::format(
@@ -127,7 +127,7 @@ std::string to_json(const Census& census) {
                    {"source_date", census.rate.date},
                    {"summary", internal::summary_of(census, Language::english)},
                    {"basis", to_json(internal::basis_of(census))}};
-  for (const Figure& figure : census.figures)
+  for (const CensusCount& figure : census.figures)
     out["figures"][std::string(figure.name)] = figure_json(figure);
   out["silent_hosts"] = ordered_json::array();
   for (const SilentHost& host : census.silent_hosts)

@@ -25,7 +25,7 @@ Millis days_of(std::int64_t count) {
 struct Fleet {
   std::vector<List> lists;
   Custody custody;
-  std::optional<KeptCensus> last;
+  std::optional<Baseline> last;
 
   void list(const std::string& file, std::string_view text) {
     lists.push_back(read_list(text, file).value().list);
@@ -37,7 +37,8 @@ struct Fleet {
   /// Enrolled a year ago, heard so many days ago.
   void hold(unsigned number, const std::string& serial, double days_since,
             Fence fence = Fence::none) {
-    HeldChip chip{.id = id(number), .model = "H100", .serial = serial, .enrolled = {}, .heard = {}};
+    EnrolledChip chip{
+        .id = id(number), .model = "H100", .serial = serial, .enrolled = {}, .heard = {}};
     chip.enrolled = now - days_of(365);
     chip.heard = now - Millis{static_cast<std::int64_t>(days_since * 86'400'000)};
     chip.attests = true;
@@ -82,8 +83,8 @@ TEST(Census, TellsPapersCustodyAndSilenceApart) {
   EXPECT_EQ(census.figure("silent").count, 1U);
   EXPECT_EQ(census.figure("missing").count, 2U);
   EXPECT_FALSE(census.is_normal());
-  EXPECT_EQ(chip_of(census, "G2").standing, Standing::silent);
-  EXPECT_EQ(chip_of(census, "G3").standing, Standing::missing);
+  EXPECT_EQ(chip_of(census, "G2").standing, CensusStatus::silent);
+  EXPECT_EQ(chip_of(census, "G3").standing, CensusStatus::missing);
   EXPECT_EQ(chip_of(census, "G3").from, "gpus.csv:4");
   EXPECT_FALSE(chip_of(census, "G9").is_listed);
 }
@@ -108,7 +109,7 @@ TEST(Census, AccusesNobodyOfWhatFailsByItself) {
   Fleet fleet;
   for (unsigned i = 0; i < 400; ++i)
     fleet.hold(i, fmt::format("G{}", i + 1), i < 40 ? 60 : 0.5);
-  const Figure some = fleet.count().figure("silent");
+  const CensusCount some = fleet.count().figure("silent");
   EXPECT_EQ(some.count, 40U);
   EXPECT_NEAR(some.honest->expected, 37.3, 0.5);
   EXPECT_TRUE(some.is_normal);
@@ -127,7 +128,7 @@ TEST(Census, CountsFromTheLastOne) {
   fleet.custody.chips[50].heard = now - days_of(20);
   const Census census = fleet.count();
   EXPECT_EQ(census.figure("silent_before").count, 40U);
-  const Figure& fresh = census.figure("silent");
+  const CensusCount& fresh = census.figure("silent");
   EXPECT_EQ(fresh.count, 1U);
   EXPECT_EQ(fresh.of, 360U);
   EXPECT_NEAR(fresh.honest->expected, 360 * 0.1 * 30 / 365, 0.05);
@@ -156,15 +157,15 @@ TEST(Census, ShowsWhichOrderOrFindingExplainsAnAbsence) {
   Census census = fleet.count();
   EXPECT_EQ(census.figure("explained").count, 1U);
   EXPECT_TRUE(chip_of(census, "G1").cause.starts_with("transfer 4b1c since "));
-  EXPECT_EQ(chip_of(census, "G2").standing, Standing::silent);
-  EXPECT_EQ(chip_of(census, "G3").standing, Standing::silent);
+  EXPECT_EQ(chip_of(census, "G2").standing, CensusStatus::silent);
+  EXPECT_EQ(chip_of(census, "G3").standing, CensusStatus::silent);
   EXPECT_TRUE(chip_of(census, "G3").cause.contains("fence.left: At its maker."));
   ASSERT_TRUE(take_findings(page_of(finding("custody.returned")), "findings", fleet.custody));
   census = fleet.count();
-  EXPECT_EQ(chip_of(census, "G3").standing, Standing::away);
+  EXPECT_EQ(chip_of(census, "G3").standing, CensusStatus::away);
   // A board that is said to be at its maker's, and attests.
   fleet.custody.chips[2].heard = now;
-  EXPECT_EQ(chip_of(fleet.count(), "G3").standing, Standing::attested);
+  EXPECT_EQ(chip_of(fleet.count(), "G3").standing, CensusStatus::attested);
 }
 
 TEST(Census, TakesAReturnedBoardForExplained) {
@@ -174,9 +175,9 @@ TEST(Census, TakesAReturnedBoardForExplained) {
   fleet.hold(2, "G2", 0.1);
   fleet.hold(3, "G3", 0.1);
   const Census census = fleet.count();
-  EXPECT_EQ(chip_of(census, "G1").standing, Standing::away);
+  EXPECT_EQ(chip_of(census, "G1").standing, CensusStatus::away);
   EXPECT_EQ(chip_of(census, "G1").cause, "RMA, replaced by G2 (gpus.csv:2)");
-  EXPECT_EQ(chip_of(census, "G4").standing, Standing::away);
+  EXPECT_EQ(chip_of(census, "G4").standing, CensusStatus::away);
   EXPECT_TRUE(census.is_normal());
 }
 

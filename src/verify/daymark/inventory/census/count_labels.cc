@@ -26,7 +26,7 @@ const report::Translated& words_of(std::string_view figure) {
   return words.at(figure);
 }
 
-bool is_shown(const Figure& figure) {
+bool is_shown(const CensusCount& figure) {
   const bool is_rare = !figure.honest && figure.name != "two_places";
   const bool has_no_fence = figure.name == "inside" && figure.of == 0;
   return !has_no_fence && (!is_rare || figure.count > 0);
@@ -36,7 +36,7 @@ std::string time_words(UnixMillis time) {
   return to_rfc3339({time.value / 1000 * 1000});
 }
 
-std::string failures_words(const HonestFailures& honest) {
+std::string failures_words(const ExpectedFailures& honest) {
   return fmt::format("{:.{}f} ({}–{})", honest.expected, honest.expected < 10 ? 1 : 0, honest.low,
                      honest.high);
 }
@@ -55,13 +55,13 @@ std::string rate_words(const FailureRate& rate, Language language) {
 std::string_view why_look(const CountedChip& chip) {
   if (chip.is_twice) return "two_places";
   switch (chip.standing) {
-    case Standing::silent:
-    case Standing::missing:
-    case Standing::silent_before:
-    case Standing::missing_before: return name_of(chip.standing);
-    case Standing::attested: return chip.fence == Fence::outside ? "outside" : "";
-    case Standing::shown:
-    case Standing::away: break;
+    case CensusStatus::silent:
+    case CensusStatus::missing:
+    case CensusStatus::silent_before:
+    case CensusStatus::missing_before: return name_of(chip.standing);
+    case CensusStatus::attested: return chip.fence == Fence::outside ? "outside" : "";
+    case CensusStatus::shown:
+    case CensusStatus::away: break;
   }
   return {};
 }

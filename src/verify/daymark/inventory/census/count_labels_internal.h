@@ -14,13 +14,13 @@ namespace daymark::census::internal {
 [[nodiscard]] const report::Translated& words_of(std::string_view figure);
 
 /// Whether a figure is worth a line: what is mostly 0 is told only where it is not.
-[[nodiscard]] bool is_shown(const Figure& figure);
+[[nodiscard]] bool is_shown(const CensusCount& figure);
 
 /// To the second: people read it.
 [[nodiscard]] std::string time_words(UnixMillis time);
 
 /// "94 (72–118)".
-[[nodiscard]] std::string failures_words(const HonestFailures& honest);
+[[nodiscard]] std::string failures_words(const ExpectedFailures& honest);
 
 /// "GPUs fail at 10.6 % a year: SOURCE (DATE)."
 [[nodiscard]] std::string rate_words(const FailureRate& rate,

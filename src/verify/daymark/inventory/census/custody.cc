@@ -73,11 +73,11 @@ Result<void> take_finding(const JsonItem& item, Custody& out) {
 
 Result<void> take_chip(const JsonItem& item, Custody& out) {
   constexpr std::array<std::string_view, 4> fences{"none", "inside", "outside", "stale"};
-  HeldChip chip{.id = std::string(item.at("chip")),
-                .model = std::string(item.at("model")),
-                .serial = std::string(item.at("serial")),
-                .enrolled = {},
-                .heard = {}};
+  EnrolledChip chip{.id = std::string(item.at("chip")),
+                    .model = std::string(item.at("model")),
+                    .serial = std::string(item.at("serial")),
+                    .enrolled = {},
+                    .heard = {}};
   if (chip.id.empty()) return fail(errc::json_malformed);
   const auto enrolled = out.enrolments.find(chip.id);
   if (enrolled != out.enrolments.end()) chip.enrolled = enrolled->second;

@@ -15,7 +15,7 @@ namespace daymark::census {
 /// What a chip's newest attestation says of its fence.
 enum class Fence : std::uint8_t { none, inside, outside, stale };
 
-struct HeldChip {
+struct EnrolledChip {
   std::string id;  ///< 32 hexadecimal digits
   std::string model;
   std::string serial;
@@ -41,7 +41,7 @@ struct Cause {
 };
 
 struct Custody {
-  std::vector<HeldChip> chips;
+  std::vector<EnrolledChip> chips;
   std::unordered_map<std::string, std::vector<Cause>> causes;  ///< by chip, in the log's order
   std::unordered_map<std::string, UnixMillis> enrolments;      ///< by chip
 

@@ -33,7 +33,7 @@ struct FailureRate {
 [[nodiscard]] double share_failing(const FailureRate& rate, Millis span);
 
 /// How many of a group fail by themselves.
-struct HonestFailures {
+struct ExpectedFailures {
   double expected = 0;
   std::size_t low = 0;   ///< in 39 of 40 cases there are at least so many
   std::size_t high = 0;  ///< and in 39 of 40 at most so many
@@ -41,7 +41,7 @@ struct HonestFailures {
 
 /// Of `devices` that fail apart from each other, each with the probability `share`. The bounds hold
 /// at both ends of what the count behind the rate leaves open.
-[[nodiscard]] HonestFailures honest_failures(std::size_t devices, double share,
-                                             const FailureRate& rate);
+[[nodiscard]] ExpectedFailures honest_failures(std::size_t devices, double share,
+                                               const FailureRate& rate);
 
 }  // namespace daymark::census

@@ -48,7 +48,7 @@ TEST(FailureRate, BoundsHoldTheMiddleOfTheDistribution) {
   const FailureRate rate = known_rate(0.1);
   for (const std::size_t devices : {1U, 8U, 384U, 10'000U}) {
     for (const double share : {0.0001, 0.01, 0.3, 0.97}) {
-      const HonestFailures honest = honest_failures(devices, share, rate);
+      const ExpectedFailures honest = honest_failures(devices, share, rate);
       EXPECT_GE(binomial_at_most(honest.high, devices, share), 0.975 - 1e-6);
       EXPECT_GE(binomial_at_most(honest.low, devices, share), 0.025 - 1e-6);
       if (honest.high > 0) {
@@ -62,8 +62,8 @@ TEST(FailureRate, BoundsHoldTheMiddleOfTheDistribution) {
 }
 
 TEST(FailureRate, BoundsAreWiderWhereTheRateIsDoubtful) {
-  const HonestFailures known = honest_failures(1'500'000, 0.01, known_rate(0.1056));
-  const HonestFailures counted = honest_failures(1'500'000, 0.01, shipped_rate());
+  const ExpectedFailures known = honest_failures(1'500'000, 0.01, known_rate(0.1056));
+  const ExpectedFailures counted = honest_failures(1'500'000, 0.01, shipped_rate());
   EXPECT_LT(counted.low, known.low);
   EXPECT_GT(counted.high, known.high);
   EXPECT_EQ(counted.expected, known.expected);

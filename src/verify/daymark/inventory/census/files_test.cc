@@ -3,9 +3,9 @@
 #include <rapidcheck/gtest.h>
 
 #include "daymark/base/error_table.h"
+#include "daymark/inventory/census/baseline.h"
 #include "daymark/inventory/census/board_return.h"
 #include "daymark/inventory/census/errors.h"
-#include "daymark/inventory/census/baseline.h"
 #include "daymark/inventory/census/list_file.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/order_testing.h"
@@ -48,7 +48,7 @@ TEST(CensusFiles, TakeANewListInPlaceOfTheOldOne) {
   EXPECT_TRUE(lists[0].entries.empty());
 }
 
-KeptCensus some_census() {
+Baseline some_census() {
   return {.at = order::testing::world_start,
           .within = hours(24),
           .chips = {{std::string(32, 'a'), {order::testing::world_start - hours(1), Fence::inside}},
@@ -58,7 +58,7 @@ KeptCensus some_census() {
 }
 
 TEST(CensusFiles, KeepACensus) {
-  const KeptCensus kept = some_census();
+  const Baseline kept = some_census();
   EXPECT_EQ(parse_kept(print_kept(kept)).value(), kept);
   EXPECT_TRUE(kept.had(std::string(32, 'a')));
   for (const char other : {'b', 'c', 'd'})

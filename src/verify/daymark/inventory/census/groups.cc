@@ -46,7 +46,7 @@ std::vector<ChipGroup> group_chips(const Inventory& inventory, const Custody& cu
     uuids.add(normal_uuid(accelerator.facts[Fact::uuid]), out.size());
     out.push_back({&accelerator, {}});
   }
-  for (const HeldChip& chip : custody.chips) {
+  for (const EnrolledChip& chip : custody.chips) {
     if (chip.enrolled && *chip.enrolled > at) continue;
     const std::string serial = stocktake::normal_serial(chip.serial);
     ChipGroup* group = serials.find(serial);
@@ -59,7 +59,7 @@ std::vector<ChipGroup> group_chips(const Inventory& inventory, const Custody& cu
     group->chips.push_back(&chip);
   }
   for (ChipGroup& group : out)
-    std::ranges::stable_sort(group.chips, std::greater(), &HeldChip::heard);
+    std::ranges::stable_sort(group.chips, std::greater(), &EnrolledChip::heard);
   return out;
 }
 

@@ -11,7 +11,7 @@ namespace daymark::census::internal {
 /// One accelerator with the keys that were enrolled for its serial number or uuid.
 struct ChipGroup {
   const Accelerator* accelerator = nullptr;  ///< null: in no list
-  std::vector<const HeldChip*> chips;        ///< the one that was heard last comes first
+  std::vector<const EnrolledChip*> chips;    ///< the one that was heard last comes first
 };
 
 /// Each accelerator and each chip that was enrolled by then stands in one group. Views of both.

@@ -43,12 +43,12 @@ class Joining {
   explicit Joining(std::span<const List> lists) : lists_(lists) {}
 
   Inventory run() {
-    each_entry([&](const Entry& entry, Place place) {
+    each_entry([&](const Entry& entry, EntryIndex place) {
       const std::string uuid = normal_uuid(entry.facts[Fact::uuid]);
       if (!uuid.empty()) take(by_uuid_, uuid, entry, place);
     });
     index_serials();
-    each_entry([&](const Entry& entry, Place place) {
+    each_entry([&](const Entry& entry, EntryIndex place) {
       if (entry.facts[Fact::uuid].empty()) take_by_serial(entry, place);
     });
     internal::join_machines(lists_, out_);
@@ -63,11 +63,11 @@ class Joining {
     for (std::uint32_t list = 0; list < lists_.size(); ++list) {
       const std::vector<Entry>& entries = lists_[list].entries;
       for (std::uint32_t i = 0; i < entries.size(); ++i)
-        if (entries[i].is_named()) see(entries[i], Place{list, i});
+        if (entries[i].is_named()) see(entries[i], EntryIndex{list, i});
     }
   }
 
-  void take(Numbers& known, const std::string& name, const Entry& entry, Place place) {
+  void take(Numbers& known, const std::string& name, const Entry& entry, EntryIndex place) {
     const auto [found, is_new] =
         known.try_emplace(name, static_cast<std::uint32_t>(out_.accelerators.size()));
     if (is_new) out_.accelerators.emplace_back();
@@ -96,7 +96,7 @@ class Joining {
                                    {second, other.from[number_of(Fact::host)]}});
   }
 
-  void take_by_serial(const Entry& entry, Place place) {
+  void take_by_serial(const Entry& entry, EntryIndex place) {
     const std::string serial = normal_serial(entry.facts[Fact::serial]);
     const auto board = boards_.find(serial);
     if (board == boards_.end()) return take(by_serial_, serial, entry, place);
@@ -104,9 +104,9 @@ class Joining {
       merge(out_.accelerators[chip], entry, place);
   }
 
-  void merge(Accelerator& chip, const Entry& entry, Place place) {
+  void merge(Accelerator& chip, const Entry& entry, EntryIndex place) {
     const bool is_told_by_people = is_paper(lists_[place.list].kind);
-    const auto before = std::ranges::find(chip.said, place.list, &Place::list);
+    const auto before = std::ranges::find(chip.said, place.list, &EntryIndex::list);
     if (before != chip.said.end()) note(chip, "listed twice", {"", *before}, {"", place});
     for (std::size_t i = 0; i < fact_count; ++i)
       merge_fact(chip, static_cast<Fact>(i), {entry.facts.texts[i], place});
@@ -115,10 +115,10 @@ class Joining {
     chip.is_shown = chip.is_shown || !is_told_by_people;
   }
 
-  void merge_fact(Accelerator& chip, Fact fact, Statement said) {
+  void merge_fact(Accelerator& chip, Fact fact, SourcedValue said) {
     if (said.value.empty()) return;
     std::string& known = chip.facts[fact];
-    Place& from = chip.from[number_of(fact)];
+    EntryIndex& from = chip.from[number_of(fact)];
     if (known.empty()) {
       known = std::move(said.value);
       from = said.from;
@@ -130,7 +130,7 @@ class Joining {
     }
   }
 
-  void note(const Accelerator& chip, std::string_view what, Statement one, Statement other) {
+  void note(const Accelerator& chip, std::string_view what, SourcedValue one, SourcedValue other) {
     const std::string& serial = chip.facts[Fact::serial];
     out_.contradictions.push_back(
         {serial.empty() ? chip.facts[Fact::uuid] : serial, what, std::move(one), std::move(other)});
@@ -164,14 +164,14 @@ Inventory join(std::span<const List> lists) {
   return Joining(lists).run();
 }
 
-std::string name_of(const Place& place, std::span<const List> lists) {
+std::string name_of(const EntryIndex& place, std::span<const List> lists) {
   const List& list = lists[place.list];
   return fmt::format("{}:{}", list.file, list.entries[place.entry].line);
 }
 
 std::size_t count_all(const Inventory& inventory) {
   std::size_t out = inventory.accelerators.size();
-  for (const Unnamed& some : inventory.unnamed)
+  for (const UnnamedGpus& some : inventory.unnamed)
     out += some.count;
   return out;
 }

@@ -17,7 +17,7 @@
 namespace daymark::census {
 
 /// An entry of a list, by their numbers.
-struct Place {
+struct EntryIndex {
   std::uint32_t list = 0;
   std::uint32_t entry = 0;
 };
@@ -25,26 +25,26 @@ struct Place {
 /// One accelerator that has a serial number or a uuid.
 struct Accelerator {
   Facts facts;
-  std::array<Place, fact_count> from{};  ///< who said each of them
-  std::vector<Place> said;               ///< all that name it
-  bool is_listed = false;                ///< by a paper
-  bool is_shown = false;                 ///< by its host's own program
+  std::array<EntryIndex, fact_count> from{};  ///< who said each of them
+  std::vector<EntryIndex> said;               ///< all that name it
+  bool is_listed = false;                     ///< by a paper
+  bool is_shown = false;                      ///< by its host's own program
   /// Whether programs of two hosts show it, or one serial number on two of them.
   bool is_shown_twice = false;
 };
 
 /// Accelerators of which a host says how many it has, and no list the names.
-struct Unnamed {
+struct UnnamedGpus {
   std::string host;
   std::string model;
   std::uint32_t count = 0;
-  Place from;
+  EntryIndex from;
   bool is_listed = false;
 };
 
-struct Statement {
+struct SourcedValue {
   std::string value;
-  Place from;
+  EntryIndex from;
 };
 
 /// Two statements of which one is wrong.
@@ -52,13 +52,13 @@ struct Contradiction {
   std::string about;  ///< serial number, uuid or host
   /// A fact's name; "listed twice" for two lines of one list, "number" for how many a host has.
   std::string_view what;
-  Statement one;
-  Statement other;
+  SourcedValue one;
+  SourcedValue other;
 };
 
 struct Inventory {
   std::vector<Accelerator> accelerators;  ///< in the order in which they were first named
-  std::vector<Unnamed> unnamed;
+  std::vector<UnnamedGpus> unnamed;
   std::size_t machines = 0;  ///< hosts that any list names
   std::vector<Contradiction> contradictions;
 };
@@ -67,7 +67,7 @@ struct Inventory {
 [[nodiscard]] Inventory join(std::span<const List> lists);
 
 /// "gpus.csv:14".
-[[nodiscard]] std::string name_of(const Place& place, std::span<const List> lists);
+[[nodiscard]] std::string name_of(const EntryIndex& place, std::span<const List> lists);
 
 /// How many accelerators there are, those without names included.
 [[nodiscard]] std::size_t count_all(const Inventory& inventory);

@@ -37,7 +37,7 @@ std::vector<SameContradiction> without_repeats(const Inventory& inventory) {
   return out;
 }
 
-std::string statement_words(const Statement& said, std::span<const List> lists) {
+std::string statement_words(const SourcedValue& said, std::span<const List> lists) {
   const std::string from = name_of(said.from, lists);
   return said.value.empty() ? from : fmt::format("{} ({})", said.value, from);
 }
@@ -109,7 +109,7 @@ std::string to_csv(const Inventory& inventory, std::span<const List> lists) {
     for (const std::string& text : chip.facts.texts)
       out.append(csv_cell(text)).append(",");
     std::string from;
-    for (const Place& place : chip.said)
+    for (const EntryIndex& place : chip.said)
       from += (from.empty() ? "" : " ") + name_of(place, lists);
     out += csv_cell(from) + "\r\n";
   }

@@ -61,7 +61,7 @@ std::string_view model_in(std::string_view resource) {
 
 }  // namespace
 
-void take_kubernetes_node(const JsonItem& item, Reading& out) {
+void take_kubernetes_node(const JsonItem& item, ParsedList& out) {
   Entry entry;
   entry.line = item.line;
   entry.facts[Fact::host] = item.at("metadata/name");

@@ -17,7 +17,7 @@ struct Counted {
   std::map<std::string, std::uint32_t> by_model;
   std::uint32_t named = 0;
   std::uint32_t nameless = 0;  ///< rows of their own whose serial number was left out
-  Place from;
+  EntryIndex from;
 
   [[nodiscard]] std::uint32_t all() const {
     std::uint32_t out = 0;
@@ -32,10 +32,10 @@ struct Counted {
 
 struct Machine {
   std::string name;
-  std::array<Statement, machine_facts.size()> facts;
+  std::array<SourcedValue, machine_facts.size()> facts;
   std::map<std::uint32_t, Counted> counted;  ///< by list
   std::uint32_t named = 0;
-  Place first_named;
+  EntryIndex first_named;
 };
 
 class JoiningMachines {
@@ -65,13 +65,13 @@ class JoiningMachines {
     return found->second;
   }
 
-  static Counted& count_of(Machine& machine, Place place) {
+  static Counted& count_of(Machine& machine, EntryIndex place) {
     Counted fresh;
     fresh.from = place;
     return machine.counted.try_emplace(place.list, std::move(fresh)).first->second;
   }
 
-  void take(Place place) {
+  void take(EntryIndex place) {
     const List& list = lists_[place.list];
     const Entry& entry = list.entries[place.entry];
     Machine& machine = machine_of(entry.facts[Fact::host]);
@@ -86,8 +86,8 @@ class JoiningMachines {
       note(machine, i, {entry.facts[machine_facts[i]], place});
   }
 
-  void note(Machine& machine, std::size_t number, Statement said) {
-    Statement& known = machine.facts.at(number);
+  void note(Machine& machine, std::size_t number, SourcedValue said) {
+    SourcedValue& known = machine.facts.at(number);
     if (said.value.empty()) return;
     if (known.value.empty()) {
       known = std::move(said);
@@ -102,30 +102,30 @@ class JoiningMachines {
     if (host.empty()) return;
     Machine& machine = machine_of(host);
     if (machine.named++ == 0) machine.first_named = chip.said.front();
-    for (const Place& place : chip.said)
+    for (const EntryIndex& place : chip.said)
       ++count_of(machine, place).named;
     for (std::size_t i = 0; i < machine_facts.size(); ++i)
       take_fact(machine_facts[i], machine.facts.at(i), chip);
   }
 
   /// What is said of a machine holds for its chips, unless they say it themselves.
-  void take_fact(Fact fact, const Statement& said, Accelerator& chip) {
+  void take_fact(Fact fact, const SourcedValue& said, Accelerator& chip) {
     if (said.value.empty()) return;
     std::string& known = chip.facts[fact];
-    Place& from = chip.from.at(static_cast<std::size_t>(fact));
+    EntryIndex& from = chip.from.at(static_cast<std::size_t>(fact));
     if (known.empty()) {
       known = said.value;
       from = said.from;
     } else if (fact != Fact::status && differ(fact, known, said.value)) {
       const std::string& serial = chip.facts[Fact::serial];
       const std::string& name = serial.empty() ? chip.facts[Fact::uuid] : serial;
-      const Statement own{known, from};
+      const SourcedValue own{known, from};
       out_.contradictions.push_back({name, name_of(fact), own, said});
     }
   }
 
-  void note_number(const Machine& machine, const Statement& known, const Counted& counted) {
-    const Statement other{std::to_string(counted.all()), counted.from};
+  void note_number(const Machine& machine, const SourcedValue& known, const Counted& counted) {
+    const SourcedValue other{std::to_string(counted.all()), counted.from};
     out_.contradictions.push_back({machine.name, "number", known, other});
   }
 
@@ -135,7 +135,7 @@ class JoiningMachines {
     for (const auto& [list, counted] : machine.counted) {
       const std::uint32_t known = machine.named > 0 ? machine.named : most ? most->all() : 0;
       const bool differs = counted.is_statement() && known > 0 && counted.all() != known;
-      const Place known_from = machine.named > 0 || !most ? machine.first_named : most->from;
+      const EntryIndex known_from = machine.named > 0 || !most ? machine.first_named : most->from;
       if (differs) note_number(machine, {std::to_string(known), known_from}, counted);
       if (most == nullptr || counted.all() > most->all()) most = &counted;
     }

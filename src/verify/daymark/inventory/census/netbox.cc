@@ -32,7 +32,7 @@ std::string model_of(const NetboxPart& part) {
   return part.part.empty() ? part.name : part.part;
 }
 
-void take_part(const NetboxPart& part, const ReadOptions& options, Reading& out) {
+void take_part(const NetboxPart& part, const ReadOptions& options, ParsedList& out) {
   const std::string words =
       fmt::format("{} {} {} {}", part.role, part.part, part.name, part.description);
   if (!options.every_line && !names_accelerator(words)) {
@@ -74,7 +74,7 @@ std::vector<Column> part_columns() {
           {{"status"}, false}};
 }
 
-Outcome<void> read_parts(NamedTable& table, const ReadOptions& options, Reading& out) {
+Outcome<void> read_parts(NamedTable& table, const ReadOptions& options, ParsedList& out) {
   while (true) {
     DAYMARK_TRY(const bool more, table.next());
     if (!more) return {};
@@ -111,7 +111,7 @@ std::vector<Column> device_columns() {
           {{"status"}, false}};
 }
 
-void take_device(std::uint64_t line, const std::array<std::string, 4>& words, Reading& out) {
+void take_device(std::uint64_t line, const std::array<std::string, 4>& words, ParsedList& out) {
   if (words[0].empty()) return pass_over(out, line, "a device without a name");
   Entry entry;
   entry.line = line;
@@ -123,7 +123,7 @@ void take_device(std::uint64_t line, const std::array<std::string, 4>& words, Re
   out.list.entries.push_back(std::move(entry));
 }
 
-Outcome<void> read_devices(NamedTable& table, Reading& out) {
+Outcome<void> read_devices(NamedTable& table, ParsedList& out) {
   while (true) {
     DAYMARK_TRY(const bool more, table.next());
     if (!more) return {};
@@ -143,7 +143,8 @@ std::string first_of(const JsonItem& item, std::initializer_list<std::string_vie
 
 }  // namespace
 
-Outcome<bool> read_netbox_table(std::string_view text, const ReadOptions& options, Reading& out) {
+Outcome<bool> read_netbox_table(std::string_view text, const ReadOptions& options,
+                                ParsedList& out) {
   NamedTable parts(text, out.list.file);
   if (parts.open(part_columns())) {
     DAYMARK_CHECK(read_parts(parts, options, out));
@@ -155,7 +156,7 @@ Outcome<bool> read_netbox_table(std::string_view text, const ReadOptions& option
   return true;
 }
 
-bool take_netbox_item(const JsonItem& item, const ReadOptions& options, Reading& out) {
+bool take_netbox_item(const JsonItem& item, const ReadOptions& options, ParsedList& out) {
   const std::string host = first_of(item, {"device/name", "device/display"});
   if (!host.empty()) {
     take_part({.line = item.line,

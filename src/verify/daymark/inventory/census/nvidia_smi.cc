@@ -2,10 +2,10 @@
 #include <fmt/format.h>
 
 #include "daymark/base/table_reader.h"
+#include "daymark/evidence/nvidia/xml_internal.h"
 #include "daymark/inventory/census/errors.h"
 #include "daymark/inventory/census/readers_internal.h"
 #include "daymark/inventory/census/vocabulary.h"
-#include "daymark/evidence/nvidia/xml_internal.h"
 
 namespace daymark::census::internal {
 
@@ -51,7 +51,7 @@ Entry entry_of(const Element& gpu, const std::vector<Element>& parts, const std:
 
 }  // namespace
 
-Outcome<void> read_nvidia_smi(std::string_view text, const ReadOptions& options, Reading& out) {
+Outcome<void> read_nvidia_smi(std::string_view text, const ReadOptions& options, ParsedList& out) {
   const std::string& file = out.list.file;
   const std::string plain = without_type(text);
   const auto document = Document::parse(bytes_of(plain));

@@ -7,17 +7,17 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/table_reader.h"
 #include "daymark/cbor/head_internal.h"
+#include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/inventory/census/errors.h"
 #include "daymark/inventory/census/readers_internal.h"
 #include "daymark/inventory/census/vocabulary.h"
-#include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/workbook/workbook.h"
 
 namespace daymark::census {
 
 namespace internal {
 
-void pass_over(Reading& out, std::uint64_t line, std::string_view words) {
+void pass_over(ParsedList& out, std::uint64_t line, std::string_view words) {
   constexpr std::size_t shown = 60;
   if (++out.passed.count > 1) return;
   out.passed.line = line;
@@ -37,7 +37,7 @@ namespace {
 using internal::JsonItem;
 
 /// Each kind of document names its list differently; a single node or device is the document.
-Outcome<void> take_item(const JsonItem& item, const ReadOptions& options, Reading& out) {
+Outcome<void> take_item(const JsonItem& item, const ReadOptions& options, ParsedList& out) {
   const bool is_node = !item.at("metadata/name").empty() && item.at("kind") != "List";
   if (is_node) {
     out.list.kind = ListKind::kubernetes;
@@ -53,14 +53,14 @@ Outcome<void> take_item(const JsonItem& item, const ReadOptions& options, Readin
   return {};
 }
 
-Outcome<void> read_json(std::string_view text, const ReadOptions& options, Reading& out) {
+Outcome<void> read_json(std::string_view text, const ReadOptions& options, ParsedList& out) {
   DAYMARK_CHECK(internal::each_item(
       text, out.list.file, [&](const JsonItem& item) { return take_item(item, options, out); }));
   const bool is_known = out.list.kind != ListKind::sheet;
   return is_known ? Outcome<void>{} : refuse(errc::census_list, out.list.file);
 }
 
-Outcome<void> read_text_list(std::string_view text, const ReadOptions& options, Reading& out) {
+Outcome<void> read_text_list(std::string_view text, const ReadOptions& options, ParsedList& out) {
   if (internal::is_sinfo(text)) {
     out.list.kind = ListKind::slurm;
     return internal::read_sinfo(text, out);
@@ -85,7 +85,7 @@ bool is_marked(std::string_view text) {
          text.starts_with("\xFE\xFF");
 }
 
-Outcome<void> read_content(std::string_view content, const ReadOptions& options, Reading& out) {
+Outcome<void> read_content(std::string_view content, const ReadOptions& options, ParsedList& out) {
   std::string plain;
   if (is_marked(content)) {
     plain = evidence::plain_text(bytes_of(content));
@@ -122,9 +122,9 @@ Outcome<void> make_plain(List& list) {
 
 }  // namespace
 
-Outcome<Reading> read_list(std::string_view content, const std::string& file,
-                           const ReadOptions& options) {
-  Reading out;
+Outcome<ParsedList> read_list(std::string_view content, const std::string& file,
+                              const ReadOptions& options) {
+  ParsedList out;
   out.list.file = file;
   DAYMARK_CHECK(read_content(content, options, out));
   DAYMARK_CHECK(make_plain(out.list));

@@ -19,22 +19,22 @@ struct ReadOptions {
 };
 
 /// Lines that name no accelerator: power supplies, memory, switches.
-struct PassedOver {
+struct SkippedLines {
   std::size_t count = 0;
   std::uint64_t line = 0;  ///< the first
   std::string words;       ///< what it says
 };
 
-struct Reading {
+struct ParsedList {
   List list;
-  PassedOver passed;
+  SkippedLines passed;
 };
 
 /// `file` names the list in messages and in the fleet's table. `content` is read as a table where
 /// it is nothing else. Errors: errc::census_list, errc::census_columns, errc::census_rounded,
 /// errc::census_host, errc::census_gres, errc::census_xml, errc::json_malformed,
 /// errc::csv_malformed, errc::workbook_*.
-[[nodiscard]] Outcome<Reading> read_list(std::string_view content, const std::string& file,
-                                         const ReadOptions& options = {});
+[[nodiscard]] Outcome<ParsedList> read_list(std::string_view content, const std::string& file,
+                                            const ReadOptions& options = {});
 
 }  // namespace daymark::census

@@ -10,11 +10,11 @@
 namespace daymark::census {
 namespace {
 
-Reading read(std::string_view content, const std::string& file = "list.csv",
-             const ReadOptions& options = {}) {
+ParsedList read(std::string_view content, const std::string& file = "list.csv",
+                const ReadOptions& options = {}) {
   auto out = read_list(content, file, options);
   EXPECT_TRUE(out) << describe(out.error());
-  return out.value_or(Reading{});
+  return out.value_or(ParsedList{});
 }
 
 Failure refusal(std::string_view content, const std::string& file = "list.csv",
@@ -25,7 +25,7 @@ Failure refusal(std::string_view content, const std::string& file = "list.csv",
 }
 
 /// "line count vendor/model/serial/uuid/host/site/rack/status/successor" of each entry.
-std::string entries_of(const Reading& reading) {
+std::string entries_of(const ParsedList& reading) {
   std::string out;
   for (const Entry& entry : reading.list.entries)
     out += fmt::format("{} {} {}\n", entry.line, entry.count, fmt::join(entry.facts.texts, "/"));
@@ -75,7 +75,8 @@ TEST(ReadList, TakesSeveralSerialsOfOneRow) {
 }
 
 TEST(ReadList, PassesOverWhatIsNoAccelerator) {
-  const Reading mixed = read("Serial,Model,Host\nP1,PSU 3000W,n1\nG1,H100,n1\nD1,DIMM 64GB,n1\n");
+  const ParsedList mixed =
+      read("Serial,Model,Host\nP1,PSU 3000W,n1\nG1,H100,n1\nD1,DIMM 64GB,n1\n");
   EXPECT_EQ(entries_of(mixed), "3 1 /H100/G1//n1////\n");
   EXPECT_EQ(mixed.passed.count, 2U);
   EXPECT_EQ(mixed.passed.line, 2U);
@@ -94,12 +95,12 @@ TEST(ReadList, RefusesASerialThatASpreadsheetRounded) {
 }
 
 TEST(ReadList, TakesNetboxTables) {
-  const Reading devices = read(
+  const ParsedList devices = read(
       "Name,Status,Tenant,Site,Location,Rack,Role,Manufacturer,Type,IP Address,Serial number\n"
       "node01,Active,ml,FRA1,Hall B,R12,GPU node,NVIDIA,DGX H100,10.0.0.1,CHASSIS\n");
   EXPECT_EQ(devices.list.kind, ListKind::netbox);
   EXPECT_EQ(entries_of(devices), "2 0 ////node01/FRA1/R12/Active/\n");
-  const Reading parts = read(
+  const ParsedList parts = read(
       "Name,Device,Label,Role,Manufacturer,Part ID,Serial number,Asset tag,Discovered\n"
       "GPU 0,node01,,GPU,NVIDIA,H100 SXM5 80GB,G1,,True\n"
       "PSU 1,node01,,PSU,Delta,ECD1,P1,,True\n");
@@ -109,7 +110,7 @@ TEST(ReadList, TakesNetboxTables) {
 }
 
 TEST(ReadList, TakesNetboxAnswers) {
-  const Reading devices = read(R"({"count":1,"next":null,"previous":null,"results":[
+  const ParsedList devices = read(R"({"count":1,"next":null,"previous":null,"results":[
 {"id":1,"display":"node01","name":"node01","device_type":{"id":3,"manufacturer":{"name":"NVIDIA"},
 "model":"DGX H100"},"role":{"name":"GPU node"},"serial":"CHASSIS","site":{"name":"FRA1"},
 "rack":{"name":"R12"},"status":{"value":"active","label":"Active"},"tags":[{"name":"ml"}]}]})");
@@ -145,7 +146,7 @@ constexpr std::string_view smi_gpu = R"(	<gpu id="00000000:1B:00.0">
 )";
 
 TEST(ReadList, TakesWhatNvidiaSmiSays) {
-  const Reading reading = read(smi_of(smi_gpu), "dumps/node01.xml");
+  const ParsedList reading = read(smi_of(smi_gpu), "dumps/node01.xml");
   EXPECT_EQ(reading.list.kind, ListKind::nvidia_smi);
   EXPECT_EQ(entries_of(reading),
             "6 1 NVIDIA/NVIDIA H100 80GB HBM3/1653922012345/"
@@ -216,7 +217,7 @@ TEST(ReadList, TakesNodesOfKubernetes) {
   const std::string node =
       node_with(R"("nvidia.com/gpu.product":"NVIDIA-H100-80GB-HBM3")", R"("nvidia.com/gpu":"8")");
   const std::string expected = "1 8 NVIDIA/NVIDIA-H100-80GB-HBM3///n1///Ready/\n";
-  const Reading reading = read(R"({"kind":"List","items":[)" + node + "]}");
+  const ParsedList reading = read(R"({"kind":"List","items":[)" + node + "]}");
   EXPECT_EQ(reading.list.kind, ListKind::kubernetes);
   EXPECT_EQ(entries_of(reading), expected);
   EXPECT_EQ(entries_of(read(node)), expected);

@@ -35,7 +35,7 @@ std::vector<std::string> parts_of(std::string_view cell) {
 /// Turns the rows of one table into entries.
 class SheetReader {
  public:
-  SheetReader(NamedTable& table, const ReadOptions& options, Reading& out)
+  SheetReader(NamedTable& table, const ReadOptions& options, ParsedList& out)
       : table_(table), options_(options), out_(out) {}
 
   Outcome<void> read() {
@@ -144,7 +144,7 @@ class SheetReader {
 
   NamedTable& table_;
   const ReadOptions& options_;
-  Reading& out_;
+  ParsedList& out_;
   std::vector<std::size_t> doubtful_;
   bool has_sure_ = false;
 };
@@ -170,7 +170,7 @@ Outcome<void> explain_columns(std::string_view text, const std::string& file) {
 
 }  // namespace
 
-Outcome<void> read_sheet(std::string_view text, const ReadOptions& options, Reading& out) {
+Outcome<void> read_sheet(std::string_view text, const ReadOptions& options, ParsedList& out) {
   for (const SheetForm& form : sheet_forms()) {
     NamedTable table(text, out.list.file);
     if (!table.open(sheet_columns(form, options))) continue;

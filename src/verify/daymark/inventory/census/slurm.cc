@@ -83,7 +83,7 @@ struct SlurmNode {
   std::string status;
 };
 
-void put_node(const SlurmNode& node, const std::vector<Gres>& gpus, Reading& out) {
+void put_node(const SlurmNode& node, const std::vector<Gres>& gpus, ParsedList& out) {
   for (const Gres& gres : gpus) {
     Entry entry;
     entry.line = node.line;
@@ -139,7 +139,7 @@ std::optional<SinfoHead> head_in(std::string_view line,
 }
 
 Outcome<void> take_line(const std::vector<std::string_view>& cells, const SinfoHead& head,
-                        SlurmNode node, Reading& out) {
+                        SlurmNode node, ParsedList& out) {
   const auto gres = std::ranges::find_if(cells, is_gpu);
   if (gres == cells.end() || head.node >= cells.size()) return {};
   const std::string subject = fmt::format("{}, line {}", out.list.file, node.line);
@@ -166,7 +166,7 @@ bool is_sinfo(std::string_view text) {
   return text.starts_with("NODELIST") || text.contains(no_gres);
 }
 
-Outcome<void> read_sinfo(std::string_view text, Reading& out) {
+Outcome<void> read_sinfo(std::string_view text, ParsedList& out) {
   SinfoHead head;
   std::uint64_t line = 0;
   const char line_end = text.contains('\n') ? '\n' : '\r';
@@ -186,7 +186,7 @@ Outcome<void> read_sinfo(std::string_view text, Reading& out) {
   return {};
 }
 
-Outcome<void> take_slurm_node(const JsonItem& item, Reading& out) {
+Outcome<void> take_slurm_node(const JsonItem& item, ParsedList& out) {
   const bool is_old = item.at("gres/total").empty() && item.at("nodes/nodes/0").empty();
   const std::string_view gres = is_old ? item.at("gres") : item.at("gres/total");
   const std::string subject = fmt::format("{}, line {}", out.list.file, item.line);

@@ -20,8 +20,9 @@ Basis basis_of_chip(const CountedChip& chip, const Census& census) {
     // Two lists that disagree are no signed statement.
     return chip.chip.empty() ? Basis::not_shown() : Basis::contradicted(Source::authority, {});
   }
-  if (chip.standing == Standing::shown) return Basis::reported(Source::host, Level::declared, {});
-  return chip.standing == Standing::attested ? attested : Basis::not_shown();
+  if (chip.standing == CensusStatus::shown)
+    return Basis::reported(Source::host, Level::declared, {});
+  return chip.standing == CensusStatus::attested ? attested : Basis::not_shown();
 }
 
 }  // namespace
@@ -34,7 +35,7 @@ Basis basis_of(const Census& census) {
   const auto unlisted = census.chips.size() - named;
   Basis out = Basis::not_shown().repeated(listed - named - std::min(listed - named, unlisted));
   for (const CountedChip& chip : census.chips)
-    if (chip.standing != Standing::away) out += basis_of_chip(chip, census);
+    if (chip.standing != CensusStatus::away) out += basis_of_chip(chip, census);
   return out;
 }
 
@@ -51,7 +52,7 @@ std::string summary_of(const Census& census, Language language) {
   const std::string out =
       describe(basis_of(census), what, language) + evidence::full_stop(language);
   const auto after = std::ranges::count_if(census.chips, [&](const CountedChip& chip) {
-    return chip.standing == Standing::attested && chip.heard > census.at;
+    return chip.standing == CensusStatus::attested && chip.heard > census.at;
   });
   return after == 0 ? out : out + fmt::format(fmt::runtime(later.at(place)), after);
 }

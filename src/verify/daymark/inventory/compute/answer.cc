@@ -110,12 +110,12 @@ void put_memory(cbor::Writer& out, const MemoryOpening& one) {
 
 }  // namespace
 
-Result<Answer> parse_answer(ByteView file, const Task& task) {
+Result<ComputeAnswer> parse_answer(ByteView file, const Task& task) {
   cbor::Reader in(file);
   if (!in.enter_array_of(answer_items)) return fail(errc::compute_answer_form);
   const auto magic = in.read_text(answer_magic.size());
   if (!magic || *magic != answer_magic) return fail(errc::compute_answer_form);
-  Answer out;
+  ComputeAnswer out;
   DAYMARK_TRY(out.task, in.read_array_of_bytes<sizeof out.task>());
   if (out.task != digest_of(task)) return fail(errc::compute_other_task);
   const std::size_t chips = task.chips;
@@ -127,7 +127,7 @@ Result<Answer> parse_answer(ByteView file, const Task& task) {
   return out;
 }
 
-std::vector<Byte> print_answer(const Answer& answer) {
+std::vector<Byte> print_answer(const ComputeAnswer& answer) {
   return cbor::encode([&](cbor::Writer& out) {
     out.open_array(answer_items);
     out.put_text(answer_magic);

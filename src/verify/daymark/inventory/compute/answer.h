@@ -30,7 +30,7 @@ struct MemoryOpening {
   std::vector<Digest> tag_path;
 };
 
-struct Answer {
+struct ComputeAnswer {
   Digest task{};  ///< digest_of the challenge
   Commitments commitments;
   std::vector<WorkOpening> work;  ///< in the order of the picks
@@ -39,7 +39,7 @@ struct Answer {
 
 /// Everything as long as `task` has it; nothing else is checked. Errors: errc::compute_answer_form,
 /// errc::compute_other_task, errc::cbor_*.
-[[nodiscard]] Result<Answer> parse_answer(ByteView file, const Task& task);
-[[nodiscard]] std::vector<Byte> print_answer(const Answer& answer);
+[[nodiscard]] Result<ComputeAnswer> parse_answer(ByteView file, const Task& task);
+[[nodiscard]] std::vector<Byte> print_answer(const ComputeAnswer& answer);
 
 }  // namespace daymark::compute

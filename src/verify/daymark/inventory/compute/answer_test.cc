@@ -6,9 +6,9 @@
 namespace daymark::compute {
 namespace {
 
-TEST(Answer, IsReadBackAsItWasWritten) {
+TEST(ComputeAnswer, IsReadBackAsItWasWritten) {
   const Task task = testing::small_task();
-  Processor worker(task);
+  CpuWorker worker(task);
   const std::vector<Byte> file = print_answer(answer_task(task, worker));
   const auto read = parse_answer(file, task);
   ASSERT_TRUE(read);
@@ -16,9 +16,9 @@ TEST(Answer, IsReadBackAsItWasWritten) {
   EXPECT_EQ(testing::fate(task, *read), Errc{});
 }
 
-TEST(Answer, IsForOneChallenge) {
+TEST(ComputeAnswer, IsForOneChallenge) {
   const Task task = testing::small_task();
-  Processor worker(task);
+  CpuWorker worker(task);
   const std::vector<Byte> file = print_answer(answer_task(task, worker));
   EXPECT_EQ(parse_answer(file, testing::small_task(2)).error().code, errc::compute_other_task);
   EXPECT_EQ(parse_answer(print_task(task), task).error().code, errc::compute_answer_form);

@@ -38,7 +38,7 @@ class AnswerCheck {
     picks_ = draw_picks(task, number);
   }
 
-  [[nodiscard]] Result<void> check(const Answer& answer) {
+  [[nodiscard]] Result<void> check(const ComputeAnswer& answer) {
     for (std::size_t i = 0; i < picks_.work.size(); ++i)
       DAYMARK_CHECK(check_work(picks_.work[i], answer.work[i], i));
     for (std::size_t i = 0; i < picks_.memory.size(); ++i)
@@ -51,11 +51,11 @@ class AnswerCheck {
     return fail(code, field::compute_opening, static_cast<std::uint32_t>(number));
   }
 
-  [[nodiscard]] CommittedLeaf leaf_at(const Place& place) const {
+  [[nodiscard]] CommittedLeaf leaf_at(const RowPosition& place) const {
     return {place.row, task_.side, said_.links[index_of(task_, place)]};
   }
 
-  [[nodiscard]] Result<void> check_work(const Place& place, const WorkOpening& opened,
+  [[nodiscard]] Result<void> check_work(const RowPosition& place, const WorkOpening& opened,
                                         std::size_t number) const {
     Row before = opened.before;
     Digest root;
@@ -77,7 +77,7 @@ class AnswerCheck {
 
   [[nodiscard]] Result<void> check_memory(const MemoryPick& pick, const MemoryOpening& opened,
                                           std::size_t number) {
-    const Place& place = pick.place;
+    const RowPosition& place = pick.place;
     if (!is_in(leaf_at(place), bytes_in(opened.row), opened.path))
       return wrong(errc::compute_row, number);
     const CommittedLeaf tag{std::uint64_t{place.link} * task_.side + place.row,
@@ -104,7 +104,7 @@ class AnswerCheck {
 
 }  // namespace
 
-Result<void> check_answer(const Task& task, const Answer& answer, Random& random) {
+Result<void> check_answer(const Task& task, const ComputeAnswer& answer, Random& random) {
   return AnswerCheck(task, answer.commitments, random).check(answer);
 }
 

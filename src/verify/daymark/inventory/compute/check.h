@@ -11,7 +11,8 @@ namespace daymark::compute {
 /// must be drawn after the answer was made. The offset of an error is the number of the opening,
 /// from 0. Errors: errc::compute_row and errc::compute_tag for rows that were not committed to,
 /// errc::compute_product for work that was not done.
-[[nodiscard]] Result<void> check_answer(const Task& task, const Answer& answer, Random& random);
+[[nodiscard]] Result<void> check_answer(const Task& task, const ComputeAnswer& answer,
+                                        Random& random);
 
 /// A share of the work, or of the memory, that was left out has this chance at most not to show.
 [[nodiscard]] double chance_unseen(double share, std::uint32_t probes);

@@ -15,8 +15,8 @@ namespace {
 using testing::fate;
 using testing::small_task;
 
-Answer honest(const Task& task) {
-  Processor worker(task);
+ComputeAnswer honest(const Task& task) {
+  CpuWorker worker(task);
   return answer_task(task, worker);
 }
 
@@ -28,7 +28,7 @@ TEST(CheckAnswer, HoldsForTheWorkAsItWasAsked) {
 /// The plain definition once more: nothing of Prover, no trees.
 TEST(CheckAnswer, TheReferenceMultipliesMatrices) {
   const Task task = small_task();
-  const Answer answer = honest(task);
+  const ComputeAnswer answer = honest(task);
   std::vector<Row> state;
   for (std::uint32_t row = 0; row < task.side; ++row)
     state.push_back(start_row(task.seed, task.side, 1, row));
@@ -53,7 +53,7 @@ TEST(CheckAnswer, TheReferenceGivesTheNumbersOfTheDocument) {
   task.model = "test";
   task.links = 2;
   task.rounds = 2;
-  const Answer answer = honest(task);
+  const ComputeAnswer answer = honest(task);
   const auto hex = [](const std::vector<Digest>& roots) {
     std::vector<std::string> out;
     for (const Digest& root : roots)
@@ -71,7 +71,7 @@ TEST(CheckAnswer, TheReferenceGivesTheNumbersOfTheDocument) {
   const Picks picks = draw_picks(
       task, from_hex_fixed<32>("8473ee33a8d5e74763b66053fb5a88eb39b3c2ac21066180c448c98176359226")
                 .value());
-  EXPECT_EQ(picks.work.front(), (Place{0, 0, 30}));
+  EXPECT_EQ(picks.work.front(), (RowPosition{0, 0, 30}));
   EXPECT_EQ(picks.memory.front(), (MemoryPick{1, {0, 0, 31}}));
 }
 
@@ -83,15 +83,15 @@ TEST(CheckAnswer, HoldsForLongChains) {
 
 TEST(CheckAnswer, FindsOneWrongElementInWhatIsOpened) {
   const Task task = small_task();
-  const Answer answer = honest(task);
+  const ComputeAnswer answer = honest(task);
   for (std::size_t i = 0; i < task.work_probes; ++i) {
-    Answer wrong = answer;
+    ComputeAnswer wrong = answer;
     ++wrong.work[i].product[3];
     const Errc found = fate(task, wrong);
     // Where the folded byte is the same, the product itself tells.
     EXPECT_TRUE(found == errc::compute_row || found == errc::compute_product) << i;
   }
-  Answer wrong = answer;
+  ComputeAnswer wrong = answer;
   wrong.memory[0].row[0] ^= 1;
   EXPECT_EQ(fate(task, wrong), errc::compute_row);
 }
@@ -100,12 +100,12 @@ TEST(CheckAnswer, FindsALinkThatWasSkipped) {
   Task task = small_task();
   task.work_probes = 64;
 
-  class Skips final : public Processor {
+  class Skips final : public CpuWorker {
    public:
-    using Processor::Processor;
+    using CpuWorker::Processor;
 
-    ProductRow multiply(const Place& place, const Row& input) override {
-      if (place.link != 1) return Processor::multiply(place, input);
+    ProductRow multiply(const RowPosition& place, const Row& input) override {
+      if (place.link != 1) return CpuWorker::multiply(place, input);
       return {input.begin(), input.end()};
     }
   };
@@ -116,7 +116,7 @@ TEST(CheckAnswer, FindsALinkThatWasSkipped) {
 
 TEST(CheckAnswer, FindsAnAnswerThatWasMadeBefore) {
   const Task task = small_task();
-  Answer recorded = honest(small_task(2));
+  ComputeAnswer recorded = honest(small_task(2));
   recorded.task = digest_of(task);
   EXPECT_NE(fate(task, recorded), Errc{});
 }

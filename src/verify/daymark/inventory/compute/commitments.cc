@@ -26,8 +26,8 @@ class PickStream {
     return static_cast<std::uint32_t>(out % bound);
   }
 
-  Place place(const Task& task) {
-    Place out;
+  RowPosition place(const Task& task) {
+    RowPosition out;
     out.chip = below(task.chips);
     out.link = below(task.links);
     out.row = below(task.side);

@@ -18,26 +18,26 @@ struct Commitments {
 };
 
 /// The row of a state: `link` 0 is the first product.
-struct Place {
+struct RowPosition {
   std::uint32_t chip = 0;
   std::uint32_t link = 0;
   std::uint32_t row = 0;
-  friend bool operator==(const Place&, const Place&) = default;
+  friend bool operator==(const RowPosition&, const RowPosition&) = default;
 };
 
 struct MemoryPick {
   std::uint32_t round = 0;
-  Place place;
+  RowPosition place;
   friend bool operator==(const MemoryPick&, const MemoryPick&) = default;
 };
 
 struct Picks {
-  std::vector<Place> work;
+  std::vector<RowPosition> work;
   std::vector<MemoryPick> memory;
 };
 
 /// Where the root of a state stands in Commitments::links.
-[[nodiscard]] inline std::size_t index_of(const Task& task, const Place& place) {
+[[nodiscard]] inline std::size_t index_of(const Task& task, const RowPosition& place) {
   return std::size_t{place.chip} * task.links + place.link;
 }
 

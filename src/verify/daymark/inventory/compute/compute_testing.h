@@ -1,9 +1,9 @@
 // Small challenges, and workers that cheat.
 #pragma once
 
+#include "daymark/crypto/random.h"
 #include "daymark/inventory/compute/check.h"
 #include "daymark/inventory/compute/prover.h"
-#include "daymark/crypto/random.h"
 
 namespace daymark::compute::testing {
 
@@ -22,17 +22,17 @@ inline Task small_task(std::uint64_t seed = 1) {
 }
 
 /// Skips the products of a share of all rows: what stands there costs nothing.
-class LazyWorker final : public Processor {
+class LazyWorker final : public CpuWorker {
  public:
   LazyWorker(const Task& task, double share)
-      : Processor(task), random_(task.seed[0] + 1U), share_(share), task_(task) {
+      : CpuWorker(task), random_(task.seed[0] + 1U), share_(share), task_(task) {
     while (skipped_.size() < std::size_t{task.chips} * task.links * task.side)
       skipped_.push_back(random_.draw<1>()[0] < share_ * 256);
   }
 
-  ProductRow multiply(const Place& place, const Row& input) override {
+  ProductRow multiply(const RowPosition& place, const Row& input) override {
     const bool is_skipped = skipped_[index_of(task_, place) * task_.side + place.row];
-    return is_skipped ? ProductRow(input.size(), 7) : Processor::multiply(place, input);
+    return is_skipped ? ProductRow(input.size(), 7) : CpuWorker::multiply(place, input);
   }
 
  private:
@@ -43,12 +43,12 @@ class LazyWorker final : public Processor {
 };
 
 /// Has forgotten the first `forgotten` states of every chip when a round asks for them.
-class SmallMemory final : public Processor {
+class SmallMemory final : public CpuWorker {
  public:
-  SmallMemory(const Task& task, std::uint32_t forgotten) : Processor(task), forgotten_(forgotten) {}
+  SmallMemory(const Task& task, std::uint32_t forgotten) : CpuWorker(task), forgotten_(forgotten) {}
 
   Tag tag(const MemoryPick& pick, const Row& row, const Row& keys) override {
-    return pick.place.link < forgotten_ ? Tag{} : Processor::tag(pick, row, keys);
+    return pick.place.link < forgotten_ ? Tag{} : CpuWorker::tag(pick, row, keys);
   }
 
  private:
@@ -56,7 +56,7 @@ class SmallMemory final : public Processor {
 };
 
 /// The error's number, or none for an answer that holds.
-inline Errc fate(const Task& task, const Answer& answer, std::uint64_t seed = 9) {
+inline Errc fate(const Task& task, const ComputeAnswer& answer, std::uint64_t seed = 9) {
   crypto::SeededRandom random(seed);
   const auto checked = check_answer(task, answer, random);
   return checked ? Errc{} : checked.error().code;

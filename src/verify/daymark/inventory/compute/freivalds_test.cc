@@ -11,7 +11,7 @@ namespace {
 class FreivaldsTest : public ::testing::Test {
  protected:
   Task task = testing::small_task();
-  Processor processor{task};
+  CpuWorker processor{task};
   Row input = expand(Digest{{3}}, task.side);
   ProductRow product = processor.multiply({}, input);
 };

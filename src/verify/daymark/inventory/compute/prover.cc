@@ -15,14 +15,14 @@ class Prover {
   Prover(const Task& task, Worker& worker, const ProverProgress& progress)
       : task_(task), worker_(worker), progress_(progress) {}
 
-  Answer answer() {
+  ComputeAnswer answer() {
     for (std::uint32_t chip = 0; chip < task_.chips; ++chip)
       fill(chip);
     Digest number = first_number(task_, out_.commitments.links);
     for (std::uint32_t round = 0; round < task_.rounds; ++round)
       number = read_memory(round, number);
     const Picks picks = draw_picks(task_, number);
-    for (const Place& place : picks.work)
+    for (const RowPosition& place : picks.work)
       out_.work.push_back(open(place));
     for (const MemoryPick& pick : picks.memory)
       out_.memory.push_back(open(pick));
@@ -31,17 +31,17 @@ class Prover {
   }
 
  private:
-  [[nodiscard]] const State& state(const Place& place) const {
+  [[nodiscard]] const State& state(const RowPosition& place) const {
     return states_[index_of(task_, place)];
   }
 
   /// The row before the link of `place`.
-  [[nodiscard]] Row row_before(const Place& place) const {
+  [[nodiscard]] Row row_before(const RowPosition& place) const {
     if (place.link == 0) return start_row(task_.seed, task_.side, place.chip, place.row);
     return state({place.chip, place.link - 1, 0}).rows[place.row];
   }
 
-  [[nodiscard]] Digest root_before(const Place& place) const {
+  [[nodiscard]] Digest root_before(const RowPosition& place) const {
     if (place.link == 0) return start_root(task_.seed, place.chip);
     return out_.commitments.links[index_of(task_, place) - 1];
   }
@@ -51,7 +51,7 @@ class Prover {
       const Row mask = expand(root_before({chip, link, 0}), task_.side);
       State next;
       for (std::uint32_t row = 0; row < task_.side; ++row) {
-        const Place place{chip, link, row};
+        const RowPosition place{chip, link, row};
         next.rows.push_back(folded(worker_.multiply(place, masked(row_before(place), mask))));
         next.tree.append(bytes_in(next.rows.back()));
       }
@@ -65,7 +65,7 @@ class Prover {
     tlog::Tree out;
     for (std::uint32_t link = 0; link < task_.links; ++link) {
       for (std::uint32_t row = 0; row < task_.side; ++row) {
-        const Place place{chip, link, row};
+        const RowPosition place{chip, link, row};
         out.append(bytes_of_tag(worker_.tag({round, place}, state(place).rows[row], keys_[round])));
       }
     }
@@ -82,11 +82,11 @@ class Prover {
     return next_number(number, std::span(roots).last(task_.chips));
   }
 
-  [[nodiscard]] std::vector<Digest> path_of(const Place& place) const {
+  [[nodiscard]] std::vector<Digest> path_of(const RowPosition& place) const {
     return state(place).tree.inclusion_path({place.row}, {task_.side}).value();
   }
 
-  [[nodiscard]] WorkOpening open(const Place& place) const {
+  [[nodiscard]] WorkOpening open(const RowPosition& place) const {
     WorkOpening out;
     const Row before = row_before(place);
     if (place.link > 0) {
@@ -99,7 +99,7 @@ class Prover {
   }
 
   [[nodiscard]] MemoryOpening open(const MemoryPick& pick) const {
-    const Place& place = pick.place;
+    const RowPosition& place = pick.place;
     const std::uint64_t leaf = std::uint64_t{place.link} * task_.side + place.row;
     const tlog::Tree tags = tags_of(place.chip, pick.round);
     return {state(place).rows[place.row], path_of(place),
@@ -116,17 +116,17 @@ class Prover {
   std::vector<State> states_;
   std::vector<Row> keys_;  ///< of each round
   std::size_t done_ = 0;
-  Answer out_;
+  ComputeAnswer out_;
 };
 
 }  // namespace
 
-Processor::Processor(const Task& task) {
+CpuWorker::CpuWorker(const Task& task) {
   for (std::uint32_t row = 0; row < task.side; ++row)
     factor_.push_back(factor_row(task.seed, task.side, row));
 }
 
-ProductRow Processor::multiply(const Place& /*place*/, const Row& input) {
+ProductRow CpuWorker::multiply(const RowPosition& /*place*/, const Row& input) {
   ProductRow out(input.size());
   for (std::size_t i = 0; i < input.size(); ++i) {
     const std::int32_t value{input[i]};
@@ -137,7 +137,7 @@ ProductRow Processor::multiply(const Place& /*place*/, const Row& input) {
   return out;
 }
 
-Tag Processor::tag(const MemoryPick& /*place*/, const Row& row, const Row& keys) {
+Tag CpuWorker::tag(const MemoryPick& /*place*/, const Row& row, const Row& keys) {
   return tag_of(row, keys);
 }
 
@@ -149,7 +149,7 @@ bool is_for_processors(const Task& task) {
          bytes_of_chip(task) * task.chips <= reference_bytes_most;
 }
 
-Answer answer_task(const Task& task, Worker& worker, const ProverProgress& progress) {
+ComputeAnswer answer_task(const Task& task, Worker& worker, const ProverProgress& progress) {
   return Prover(task, worker, progress).answer();
 }
 

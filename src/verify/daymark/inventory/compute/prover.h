@@ -15,15 +15,15 @@ class Worker {
  public:
   virtual ~Worker() = default;
   /// The row times the factor of the task.
-  virtual ProductRow multiply(const Place& place, const Row& input) = 0;
+  virtual ProductRow multiply(const RowPosition& place, const Row& input) = 0;
   virtual Tag tag(const MemoryPick& place, const Row& row, const Row& keys) = 0;
 };
 
 /// Does all of it. Keeps the factor, side x side bytes.
-class Processor : public Worker {
+class CpuWorker : public Worker {
  public:
-  explicit Processor(const Task& task);
-  ProductRow multiply(const Place& place, const Row& input) override;
+  explicit CpuWorker(const Task& task);
+  ProductRow multiply(const RowPosition& place, const Row& input) override;
   Tag tag(const MemoryPick& place, const Row& row, const Row& keys) override;
 
  private:
@@ -40,7 +40,7 @@ inline constexpr std::uint64_t reference_bytes_most = std::uint64_t{1} << 30U;
 using ProverProgress = std::function<void(std::size_t)>;
 
 /// Keeps all states, chips * bytes_of_chip(task), and their trees.
-[[nodiscard]] Answer answer_task(const Task& task, Worker& worker,
-                                 const ProverProgress& progress = {});
+[[nodiscard]] ComputeAnswer answer_task(const Task& task, Worker& worker,
+                                        const ProverProgress& progress = {});
 
 }  // namespace daymark::compute

@@ -49,7 +49,7 @@ Task plan_task(const ChipSpeed& speed, std::uint32_t chips, double seconds) {
   return out;
 }
 
-double seconds_expected(const Task& task, const ChipSpeed& speed, const Expectations& how) {
+double seconds_expected(const Task& task, const ChipSpeed& speed, const SpeedAssumptions& how) {
   const double fill = operations_of(task) / task.chips / (speed.operations * how.matrix_share);
   const double round =
       static_cast<double>(bytes_of_chip(task)) / (speed.bytes_read * how.memory_share);
@@ -57,7 +57,7 @@ double seconds_expected(const Task& task, const ChipSpeed& speed, const Expectat
 }
 
 double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chips,
-                     const Expectations& how) {
+                     const SpeedAssumptions& how) {
   const double needed = bytes_of_round(task) * (1 - share_unseen(task.memory_probes));
   const double kept = std::min(needed, chips * speed.bytes);
   const double host = std::max(how.host_reads, how.host_reads_a_chip * task.chips);
@@ -70,7 +70,7 @@ double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chi
 }
 
 std::uint32_t chips_shown(const Task& task, const ChipSpeed& speed, double seconds,
-                          const Expectations& how) {
+                          const SpeedAssumptions& how) {
   std::uint32_t out = 0;
   while (out < task.chips && seconds_least(task, speed, out, how) > seconds)
     ++out;

@@ -24,7 +24,7 @@ struct ChipSpeed {
 [[nodiscard]] Outcome<ChipSpeed> speed_of(const catalog::Chip& chip);
 
 /// What is said of programs and hosts; nobody measured it with this challenge.
-struct Expectations {
+struct SpeedAssumptions {
   double matrix_share = 0.5;  ///< of the peak, that an honest program reaches
   double memory_share = 0.8;
   /// What the host's processors read from their own memory, bytes a second: two with 12 channels of
@@ -39,15 +39,15 @@ struct Expectations {
 
 /// What the stated chips need.
 [[nodiscard]] double seconds_expected(const Task& task, const ChipSpeed& speed,
-                                      const Expectations& how = {});
+                                      const SpeedAssumptions& how = {});
 
 /// What `chips` of them need at least, with all that their host can do, and with as much left out
 /// as the probes may miss.
 [[nodiscard]] double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chips,
-                                   const Expectations& how = {});
+                                   const SpeedAssumptions& how = {});
 
 /// The smallest number of chips that could have answered within `seconds`; at most those stated.
 [[nodiscard]] std::uint32_t chips_shown(const Task& task, const ChipSpeed& speed, double seconds,
-                                        const Expectations& how = {});
+                                        const SpeedAssumptions& how = {});
 
 }  // namespace daymark::compute

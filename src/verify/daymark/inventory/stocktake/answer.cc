@@ -2,10 +2,10 @@
 
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/layout.h"
-#include "daymark/ranging/receipt.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
+#include "daymark/ranging/receipt.h"
 
 namespace daymark::stocktake {
 
@@ -90,12 +90,12 @@ Result<std::optional<TpmStatement>> read_tpm(cbor::Reader& in) {
                       kept(parts.endorsement)};
 }
 
-Result<Statement> read_statement(ByteView payload) {
+Result<HostStatement> read_statement(ByteView payload) {
   cbor::Reader in(payload);
   DAYMARK_CHECK(in.enter_array_of(statement_items));
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
   if (version != statement_version) return fail(errc::stocktake_form);
-  Statement out;
+  HostStatement out;
   DAYMARK_TRY(out.challenge, in.read_array_of_bytes<sizeof out.challenge>());
   DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>());
   DAYMARK_TRY(out.hall, internal::read_words(in, {0, name_size_max}, field::stocktake_hall));
@@ -119,7 +119,7 @@ Result<std::vector<BeaconReceipt>> read_receipts(cbor::Reader& in) {
   return out;
 }
 
-void put_statement(cbor::Writer& out, const Statement& statement) {
+void put_statement(cbor::Writer& out, const HostStatement& statement) {
   out.open_array(statement_items);
   out.put_unsigned(statement_version);
   out.put_bytes(statement.challenge);
@@ -144,13 +144,13 @@ Digest number_for(const Digest& challenge, const crypto::PublicKey& key) {
   return crypto::tagged_hash(number_purpose, parts);
 }
 
-Result<Answer> parse_answer(ByteView file) {
+Result<StocktakeAnswer> parse_answer(ByteView file) {
   if (file.size() > answer_size_max) return fail(errc::stocktake_form);
   cbor::Reader in(file);
   DAYMARK_CHECK(internal::enter_file(in, answer_form));
   DAYMARK_TRY(const ByteView message, in.read_bytes(1, answer_size_max));
   DAYMARK_TRY(const cbor::Sign1 signed_statement, cbor::parse_sign1(message));
-  Answer out;
+  StocktakeAnswer out;
   DAYMARK_TRY(out.statement, read_statement(signed_statement.payload));
   DAYMARK_CHECK(cbor::verify_sign1(signed_statement, statement_purpose, out.statement.key));
   out.digest = crypto::sha256(message);
@@ -159,7 +159,7 @@ Result<Answer> parse_answer(ByteView file) {
   return out;
 }
 
-std::vector<Byte> sign_statement(const Statement& statement, const crypto::SecretKey& key) {
+std::vector<Byte> sign_statement(const HostStatement& statement, const crypto::SecretKey& key) {
   const std::vector<Byte> payload =
       cbor::encode([&](cbor::Writer& out) { put_statement(out, statement); });
   return cbor::sign1(payload, statement_purpose, key);

@@ -45,7 +45,7 @@ struct TpmStatement {
   std::vector<Byte> endorsement;  ///< certificate, DER; may be empty
 };
 
-struct Statement {
+struct HostStatement {
   Digest challenge{};     ///< digest_of_challenge
   crypto::PublicKey key;  ///< of this answer
   std::string hall;       ///< where the host says it stands; may be empty
@@ -61,8 +61,8 @@ struct BeaconReceipt {
   std::vector<Byte> receipt;
 };
 
-struct Answer {
-  Statement statement;
+struct StocktakeAnswer {
+  HostStatement statement;
   Digest digest{};  ///< of the signed statement: the nonce of its sessions with beacons
   std::vector<BeaconReceipt> receipts;
 };
@@ -72,10 +72,10 @@ struct Answer {
 
 /// Checks form and the signature of the answer's own key, nothing else: who that is, what was
 /// reported and where it was stay open. Errors: errc::stocktake_form, errc::cose_*, errc::cbor_*.
-[[nodiscard]] Result<Answer> parse_answer(ByteView file);
+[[nodiscard]] Result<StocktakeAnswer> parse_answer(ByteView file);
 
 /// The COSE_Sign1 that sessions with beacons then name by its SHA-256.
-[[nodiscard]] std::vector<Byte> sign_statement(const Statement& statement,
+[[nodiscard]] std::vector<Byte> sign_statement(const HostStatement& statement,
                                                const crypto::SecretKey& key);
 [[nodiscard]] std::vector<Byte> print_answer(ByteView signed_statement,
                                              const std::vector<BeaconReceipt>& receipts);

@@ -8,8 +8,8 @@
 
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
-#include "daymark/ranging/receipt.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/ranging/receipt.h"
 
 namespace daymark::stocktake {
 namespace {
@@ -21,8 +21,8 @@ std::vector<Byte> drawn_evidence(std::size_t least, std::size_t most) {
   return *rc::gen::container<std::vector<Byte>>(size, rc::gen::arbitrary<Byte>());
 }
 
-Statement drawn_statement() {
-  Statement out;
+HostStatement drawn_statement() {
+  HostStatement out;
   out.challenge = *rc::gen::arbitrary<Digest>();
   out.key = crypto::ed25519_public(answer_key);
   out.hall = *rc::gen::element<std::string>("", "north", "机房三");
@@ -47,15 +47,15 @@ bool same_report(const SignedReport& a, const SignedReport& b) {
   return a.uuid == b.uuid && a.kind == b.kind && a.report == b.report && a.chain == b.chain;
 }
 
-RC_GTEST_PROP(Answer, ReadsWhatItWrote, ()) {
-  const Statement given = drawn_statement();
+RC_GTEST_PROP(StocktakeAnswer, ReadsWhatItWrote, ()) {
+  const HostStatement given = drawn_statement();
   const std::vector<Byte> signed_statement = sign_statement(given, answer_key);
   const std::vector<BeaconReceipt> receipts{
       {{*rc::gen::arbitrary<Digest>()}, drawn_evidence(1, 99)}, {{}, drawn_evidence(1, 99)}};
   const std::vector<Byte> file = print_answer(signed_statement, receipts);
   const auto read = parse_answer(file);
   RC_ASSERT(read.has_value());
-  const Statement& statement = read->statement;
+  const HostStatement& statement = read->statement;
   RC_ASSERT(statement.challenge == given.challenge && statement.key == given.key);
   RC_ASSERT(statement.hall == given.hall && statement.description == given.description);
   RC_ASSERT(std::ranges::equal(statement.reports, given.reports, same_report));
@@ -69,8 +69,8 @@ RC_GTEST_PROP(Answer, ReadsWhatItWrote, ()) {
 }
 
 /// One of everything, and small.
-Statement whole_statement() {
-  Statement out;
+HostStatement whole_statement() {
+  HostStatement out;
   out.challenge = {9};
   out.key = crypto::ed25519_public(answer_key);
   out.hall = "north";
@@ -80,11 +80,12 @@ Statement whole_statement() {
   return out;
 }
 
-std::vector<Byte> file_of(const Statement& statement, const crypto::SecretKey& key = answer_key) {
+std::vector<Byte> file_of(const HostStatement& statement,
+                          const crypto::SecretKey& key = answer_key) {
   return print_answer(sign_statement(statement, key), {{{}, {6}}});
 }
 
-TEST(Answer, EveryBeginningIsRefused) {
+TEST(StocktakeAnswer, EveryBeginningIsRefused) {
   const std::vector<Byte> file = file_of(whole_statement());
   ASSERT_TRUE(parse_answer(file));
   for (std::size_t size = 0; size < file.size(); ++size)
@@ -95,7 +96,7 @@ TEST(Answer, EveryBeginningIsRefused) {
   EXPECT_FALSE(parse_answer(std::vector<Byte>(answer_size_max + 1)));
 }
 
-TEST(Answer, NoBitOfTheStatementChangesUnseen) {
+TEST(StocktakeAnswer, NoBitOfTheStatementChangesUnseen) {
   const std::vector<Byte> signed_statement = sign_statement(whole_statement(), answer_key);
   for (std::size_t bit = 0; bit < signed_statement.size() * 8; ++bit) {
     std::vector<Byte> changed = signed_statement;
@@ -104,18 +105,18 @@ TEST(Answer, NoBitOfTheStatementChangesUnseen) {
   }
 }
 
-TEST(Answer, IsSignedByTheKeyThatItNames) {
+TEST(StocktakeAnswer, IsSignedByTheKeyThatItNames) {
   const crypto::SecretKey other{{8}};
   const auto foreign = parse_answer(file_of(whole_statement(), other));
   ASSERT_FALSE(foreign);
   EXPECT_EQ(foreign.error().code, errc::cose_signature);
-  Statement renamed = whole_statement();
+  HostStatement renamed = whole_statement();
   renamed.key = crypto::ed25519_public(other);
   EXPECT_FALSE(parse_answer(file_of(renamed)));
   EXPECT_TRUE(parse_answer(file_of(renamed, other)));
 }
 
-TEST(Answer, ASignatureForAnotherPurposeIsNone) {
+TEST(StocktakeAnswer, ASignatureForAnotherPurposeIsNone) {
   const std::vector<Byte> good = sign_statement(whole_statement(), answer_key);
   const auto payload = cbor::parse_sign1(good)->payload;
   EXPECT_EQ(cbor::sign1(payload, "daymark stocktake answer v1", answer_key), good);
@@ -123,28 +124,28 @@ TEST(Answer, ASignatureForAnotherPurposeIsNone) {
   EXPECT_FALSE(parse_answer(print_answer(other, {})));
 }
 
-TEST(Answer, EachFieldHasItsBounds) {
-  using Change = std::function<void(Statement&)>;
+TEST(StocktakeAnswer, EachFieldHasItsBounds) {
+  using Change = std::function<void(HostStatement&)>;
   const std::pair<const char*, Change> wrong[] = {
-      {"long hall", [](Statement& s) { s.hall.assign(65, 'a'); }},
-      {"escape in the hall", [](Statement& s) { s.hall = "\x1B[2J"; }},
-      {"no description", [](Statement& s) { s.description.clear(); }},
+      {"long hall", [](HostStatement& s) { s.hall.assign(65, 'a'); }},
+      {"escape in the hall", [](HostStatement& s) { s.hall = "\x1B[2J"; }},
+      {"no description", [](HostStatement& s) { s.description.clear(); }},
       {"long description",
-       [](Statement& s) { s.description.resize(evidence::host_description_max + 1); }},
-      {"65 reports", [](Statement& s) { s.reports.assign(65, s.reports[0]); }},
-      {"empty report", [](Statement& s) { s.reports[0].report.clear(); }},
-      {"long report", [](Statement& s) { s.reports[0].report.resize(evidence_size_max + 1); }},
-      {"escape in a UUID", [](Statement& s) { s.reports[0].uuid = "\x1B"; }},
-      {"line break in a kind", [](Statement& s) { s.reports[0].kind = "a\nb"; }},
-      {"unsigned TPM", [](Statement& s) { s.tpm->signature.clear(); }}};
+       [](HostStatement& s) { s.description.resize(evidence::host_description_max + 1); }},
+      {"65 reports", [](HostStatement& s) { s.reports.assign(65, s.reports[0]); }},
+      {"empty report", [](HostStatement& s) { s.reports[0].report.clear(); }},
+      {"long report", [](HostStatement& s) { s.reports[0].report.resize(evidence_size_max + 1); }},
+      {"escape in a UUID", [](HostStatement& s) { s.reports[0].uuid = "\x1B"; }},
+      {"line break in a kind", [](HostStatement& s) { s.reports[0].kind = "a\nb"; }},
+      {"unsigned TPM", [](HostStatement& s) { s.tpm->signature.clear(); }}};
   for (const auto& [name, change] : wrong) {
-    Statement one = whole_statement();
+    HostStatement one = whole_statement();
     change(one);
     EXPECT_FALSE(parse_answer(file_of(one))) << name;
   }
 }
 
-TEST(Answer, ReceiptsHaveTheirBounds) {
+TEST(StocktakeAnswer, ReceiptsHaveTheirBounds) {
   const std::vector<Byte> statement = sign_statement(whole_statement(), answer_key);
   const auto takes = [&](std::size_t count, std::size_t size) {
     const BeaconReceipt one{{}, std::vector<Byte>(size)};
@@ -157,7 +158,7 @@ TEST(Answer, ReceiptsHaveTheirBounds) {
   EXPECT_FALSE(takes(1, ranging::receipt_size_max + 1));
 }
 
-TEST(Answer, ItsNumberIsOfChallengeAndKey) {
+TEST(StocktakeAnswer, ItsNumberIsOfChallengeAndKey) {
   const crypto::PublicKey key = crypto::ed25519_public(answer_key);
   const Digest number = number_for({1}, key);
   EXPECT_EQ(number, number_for({1}, key));

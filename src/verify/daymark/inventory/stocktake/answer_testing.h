@@ -10,9 +10,9 @@
 
 #include "daymark/evidence/evidence_testing.h"
 #include "daymark/evidence/tpm/tpm_testing.h"
-#include "daymark/ranging/receipt_batch.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/compare.h"
+#include "daymark/ranging/receipt_batch.h"
 
 namespace daymark::stocktake::testing {
 
@@ -143,7 +143,7 @@ struct TestHost {
   crypto::SecretKey secret;
   secret.seed.fill(++next_key);
   copy_bytes(bytes_of(host.name).first(std::min<std::size_t>(host.name.size(), 16)), secret.seed);
-  Statement statement;
+  HostStatement statement;
   statement.challenge = challenge;
   statement.key = crypto::ed25519_public(secret);
   statement.hall = host.hall;

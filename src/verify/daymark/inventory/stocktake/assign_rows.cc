@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {
@@ -14,14 +14,14 @@ namespace {
 
 using Rows = std::span<const ExpectedAccelerator>;
 
-void note_row(const ExpectedAccelerator& row, JudgedAccelerator& out) {
+void note_row(const ExpectedAccelerator& row, GpuResult& out) {
   out.listed_model = row.model;
   out.listed_hall = row.hall;
   out.chassis = chassis_of(row.serial);
 }
 
-JudgedAccelerator missing_row(const ExpectedAccelerator& row, bool is_first) {
-  JudgedAccelerator out;
+GpuResult missing_row(const ExpectedAccelerator& row, bool is_first) {
+  GpuResult out;
   note_row(row, out);
   out.model = row.model;
   out.hall = row.hall;
@@ -32,30 +32,28 @@ JudgedAccelerator missing_row(const ExpectedAccelerator& row, bool is_first) {
 }
 
 /// For an accelerator that found the rows of its serial or server taken.
-void leave_over(const ExpectedAccelerator& row, JudgedAccelerator& out) {
+void leave_over(const ExpectedAccelerator& row, GpuResult& out) {
   note_row(row, out);
-  const bool has_no_fault = attention_rank(out.standing) >= attention_rank(Standing::declared);
+  const bool has_no_fault = attention_rank(out.standing) >= attention_rank(GpuStatus::declared);
   if (out.chassis.empty() || !has_no_fault) {
     out.is_extra = true;
     return;
   }
-  out.standing = Standing::unexpected;
+  out.standing = GpuStatus::unexpected;
   out.reason = {errc::stocktake_server_over, no_field, 0};
   out.words = out.chassis;
 }
 
 /// Each takes a row of its own hall if there is one. Returns the rows that are left.
-std::vector<const ExpectedAccelerator*> take_rows(Rows rows,
-                                                  std::vector<JudgedAccelerator*> takers) {
-  std::ranges::stable_sort(takers, std::ranges::greater(), [](const JudgedAccelerator* one) {
-    return attention_rank(one->standing);
-  });
+std::vector<const ExpectedAccelerator*> take_rows(Rows rows, std::vector<GpuResult*> takers) {
+  std::ranges::stable_sort(takers, std::ranges::greater(),
+                           [](const GpuResult* one) { return attention_rank(one->standing); });
   while (takers.size() > rows.size()) {
     leave_over(rows.front(), *takers.back());
     takers.pop_back();
   }
-  std::multimap<std::string, JudgedAccelerator*> by_hall;
-  for (JudgedAccelerator* const one : takers)
+  std::multimap<std::string, GpuResult*> by_hall;
+  for (GpuResult* const one : takers)
     by_hall.emplace(normal_serial(one->hall), one);
   std::vector<const ExpectedAccelerator*> left;
   for (const ExpectedAccelerator& row : rows) {
@@ -76,23 +74,23 @@ std::vector<const ExpectedAccelerator*> take_rows(Rows rows,
 }  // namespace
 
 void assign_rows(std::span<const Shown> shown, const Listed& listed,
-                 std::vector<JudgedAccelerator>& judged) {
-  std::map<const ExpectedAccelerator*, std::vector<JudgedAccelerator*>> takers;
+                 std::vector<GpuResult>& judged) {
+  std::map<const ExpectedAccelerator*, std::vector<GpuResult*>> takers;
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Rows rows = listed.rows_for(*shown[i].answer, *shown[i].claim);
     if (rows.empty()) {
-      judged[i].is_extra = judged[i].standing != Standing::unexpected;
+      judged[i].is_extra = judged[i].standing != GpuStatus::unexpected;
     } else {
       takers[rows.data()].push_back(&judged[i]);
     }
   }
-  std::vector<JudgedAccelerator> missing;
+  std::vector<GpuResult> missing;
   for (Rows rest = listed.rows(); !rest.empty();) {
     const Rows rows = listed.rows_of(rest.front().serial);
     rest = rest.subspan(rows.size());
     const auto found = takers.find(rows.data());
     const bool is_shown = found != takers.end();
-    const auto left = take_rows(rows, is_shown ? found->second : std::vector<JudgedAccelerator*>{});
+    const auto left = take_rows(rows, is_shown ? found->second : std::vector<GpuResult*>{});
     const Errc of_server = is_shown ? errc::stocktake_server_short : errc::stocktake_server_missing;
     for (const ExpectedAccelerator* const row : left) {
       missing.push_back(missing_row(*row, !is_shown && row == left.front()));

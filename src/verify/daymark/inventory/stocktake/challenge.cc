@@ -42,10 +42,10 @@ void put_place(cbor::Writer& out, const order::PlaceE7& place) {
   out.put_integer(place.longitude);
 }
 
-Result<Hall> read_hall(cbor::Reader& in) {
+Result<Site> read_hall(cbor::Reader& in) {
   constexpr FieldId field = field::stocktake_hall;
   DAYMARK_CHECK(in.enter_array_of(4, field));
-  Hall out;
+  Site out;
   DAYMARK_TRY(out.name, internal::read_words(in, name_size, field));
   DAYMARK_TRY(out.place, read_place(in, field));
   DAYMARK_TRY(const std::uint64_t radius, in.read_unsigned_up_to(radius_km_max, field));
@@ -53,7 +53,7 @@ Result<Hall> read_hall(cbor::Reader& in) {
   return out;
 }
 
-void put_hall(cbor::Writer& out, const Hall& hall) {
+void put_hall(cbor::Writer& out, const Site& hall) {
   out.open_array(4);
   out.put_text(hall.name);
   put_place(out, hall.place);
@@ -79,12 +79,12 @@ void put_beacon(cbor::Writer& out, const ListeningBeacon& beacon) {
   out.put_text(beacon.address);
 }
 
-Result<std::vector<Hall>> read_halls(cbor::Reader& in) {
+Result<std::vector<Site>> read_halls(cbor::Reader& in) {
   DAYMARK_TRY(const std::size_t count, in.enter_array(halls_max, field::stocktake_hall));
-  std::vector<Hall> out;
+  std::vector<Site> out;
   for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(Hall one, read_hall(in));
-    const bool twice = std::ranges::find(out, one.name, &Hall::name) != out.end();
+    DAYMARK_TRY(Site one, read_hall(in));
+    const bool twice = std::ranges::find(out, one.name, &Site::name) != out.end();
     if (twice) return bad_form(in, field::stocktake_hall);
     out.push_back(std::move(one));
   }
@@ -177,7 +177,7 @@ std::vector<Byte> print_challenge(const Challenge& challenge) {
     out.put_unsigned(static_cast<std::uint64_t>(challenge.from.value));
     out.put_unsigned(static_cast<std::uint64_t>(challenge.until.value));
     out.open_array(challenge.halls.size());
-    for (const Hall& hall : challenge.halls)
+    for (const Site& hall : challenge.halls)
       put_hall(out, hall);
     out.open_array(challenge.beacons.size());
     for (const ListeningBeacon& beacon : challenge.beacons)

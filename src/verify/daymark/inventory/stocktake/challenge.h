@@ -36,7 +36,7 @@ inline constexpr std::size_t note_size_max = 1024;
 inline constexpr std::uint32_t radius_km_max = 20'038;
 
 /// Where accelerators are said to stand.
-struct Hall {
+struct Site {
   std::string name;  ///< of no other hall
   order::PlaceE7 place;
   /// How far from the place a host may be, by its round trips to beacons, and still count as here;
@@ -57,7 +57,7 @@ struct Challenge {
   Digest number{};    ///< drawn for this stocktake
   UnixMillis from;
   UnixMillis until;
-  std::vector<Hall> halls;  ///< may be empty: then places are not judged
+  std::vector<Site> halls;  ///< may be empty: then places are not judged
   std::vector<ListeningBeacon> beacons;
   std::vector<Digest> expected;  ///< hash_serial of each, ascending; a serial that the list has
                                  ///< twice stands twice

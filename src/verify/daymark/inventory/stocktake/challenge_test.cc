@@ -53,7 +53,7 @@ RC_GTEST_PROP(Challenge, ReadsWhatItWrote, ()) {
   RC_ASSERT(read->number == given.number);
   RC_ASSERT(read->from == given.from && read->until == given.until);
   RC_ASSERT(read->expected == given.expected);
-  RC_ASSERT(std::ranges::equal(read->halls, given.halls, [](const Hall& a, const Hall& b) {
+  RC_ASSERT(std::ranges::equal(read->halls, given.halls, [](const Site& a, const Site& b) {
     return a.name == b.name && a.place == b.place && a.radius_km == b.radius_km;
   }));
   RC_ASSERT(std::ranges::equal(

@@ -4,8 +4,8 @@
 #include "daymark/evidence/basis.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tpm/ek_certificate.h"
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/check_answer_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {
@@ -41,7 +41,7 @@ std::string first_word(std::string_view text) {
 
 class AnswerHearing {
  public:
-  AnswerHearing(const Questions& questions, Answer answer, Testimony& out)
+  AnswerHearing(const Questions& questions, StocktakeAnswer answer, Testimony& out)
       : questions_(questions),
         answer_(std::move(answer)),
         statement_(answer_.statement),
@@ -153,7 +153,7 @@ class AnswerHearing {
 
   /// What the word of a host with this TPM is worth. A certificate that fails costs it L2.
   Errc judge_tpm(const TpmStatement& tpm, const KnownTpm* known) {
-    JudgedHost& host = out_.host;
+    HostResult& host = out_.host;
     host.tpm = crypto::sha256(known != nullptr ? known->encoded : tpm.key);
     host.tpm_certificate = judge_endorsement(tpm.endorsement, questions_);
     if (host.tpm_certificate != errc::stocktake_ek_missing) {
@@ -246,8 +246,8 @@ class AnswerHearing {
   }
 
   const Questions& questions_;
-  Answer answer_;
-  const Statement& statement_;
+  StocktakeAnswer answer_;
+  const HostStatement& statement_;
   Digest number_;
   Testimony& out_;
   std::vector<bool> heard_;  ///< of the described devices: a report was judged
@@ -258,7 +258,7 @@ class AnswerHearing {
 Testimony hear_answer(const Questions& questions, const std::string& file, ByteView content) {
   Testimony out;
   out.host.file = file;
-  Result<Answer> answer = parse_answer(content);
+  Result<StocktakeAnswer> answer = parse_answer(content);
   if (answer) {
     AnswerHearing(questions, *std::move(answer), out).run();
   } else {

@@ -54,7 +54,7 @@ struct Claim {
 
 /// One answer.
 struct Testimony {
-  JudgedHost host;
+  HostResult host;
   /// The hall by its host's word, with its place, so that halls of one name are told apart; empty
   /// where the host names none.
   std::string place;
@@ -72,7 +72,7 @@ struct Testimony {
 
 /// What beacons show of one answer.
 struct Sighting {
-  const Hall* hall = nullptr;      ///< the one that it names, or else the one that fits best
+  const Site* hall = nullptr;      ///< the one that it names, or else the one that fits best
   bool is_named = false;           ///< the former
   std::optional<double> km_most;   ///< from that hall
   std::optional<UnixMillis> time;  ///< when the first beacon saw it
@@ -82,7 +82,7 @@ struct Sighting {
 
 /// `challenge` is that of the answer, one of `posed`.
 [[nodiscard]] Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& challenge,
-                                  const Answer& answer);
+                                  const StocktakeAnswer& answer);
 
 /// Whether these are two spellings of one hall.
 [[nodiscard]] bool is_same_hall(const std::string& a, const std::string& b);

@@ -3,10 +3,10 @@
 #include <limits>
 
 #include "daymark/geo/lat_lon.h"
+#include "daymark/inventory/stocktake/check_answer_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/locate/options.h"
 #include "daymark/ranging/receipt.h"
-#include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/check_answer_internal.h"
 
 namespace daymark::stocktake::internal {
 
@@ -29,7 +29,7 @@ geo::LatLon place_of(const order::PlaceE7& place) {
 }
 
 /// Receipts that don't hold show nothing, and count as if they were not there.
-std::vector<Timing> timings_of(const Challenge& challenge, const Answer& answer) {
+std::vector<Timing> timings_of(const Challenge& challenge, const StocktakeAnswer& answer) {
   std::vector<Timing> out;
   for (const BeaconReceipt& one : answer.receipts) {
     const auto beacon = std::ranges::find(challenge.beacons, one.beacon, &ListeningBeacon::key);
@@ -48,7 +48,7 @@ std::vector<Timing> timings_of(const Challenge& challenge, const Answer& answer)
 }
 
 /// From the hall at most: the way to a beacon, and the way that light can have gone from there.
-double km_most_from(const Hall& hall, const std::vector<Timing>& timings) {
+double km_most_from(const Site& hall, const std::vector<Timing>& timings) {
   const geo::LatLon centre = place_of(hall.place);
   double out = std::numeric_limits<double>::infinity();
   for (const Timing& one : timings)
@@ -58,14 +58,14 @@ double km_most_from(const Hall& hall, const std::vector<Timing>& timings) {
 
 /// As the host names it, in whatever spelling; also one of another challenge, since a host may
 /// answer all that it is sent. Null where nobody asked about such a hall.
-const Hall* hall_named(std::span<const PosedChallenge> posed, const Challenge& challenge,
+const Site* hall_named(std::span<const PosedChallenge> posed, const Challenge& challenge,
                        const std::string& name) {
-  const auto found_in = [&](const Challenge& where) -> const Hall* {
+  const auto found_in = [&](const Challenge& where) -> const Site* {
     const auto found = std::ranges::find_if(
-        where.halls, [&](const Hall& hall) { return is_same_hall(hall.name, name); });
+        where.halls, [&](const Site& hall) { return is_same_hall(hall.name, name); });
     return found == where.halls.end() ? nullptr : &*found;
   };
-  const Hall* out = name.empty() ? nullptr : found_in(challenge);
+  const Site* out = name.empty() ? nullptr : found_in(challenge);
   for (const PosedChallenge& other : posed) {
     if (out == nullptr && !name.empty()) out = found_in(other.challenge);
   }
@@ -74,10 +74,10 @@ const Hall* hall_named(std::span<const PosedChallenge> posed, const Challenge& c
 
 /// Where the host names no hall that is known: the only one, or that which its round trips fit
 /// best.
-const Hall* hall_fitting(const Challenge& challenge, const std::vector<Timing>& timings) {
+const Site* hall_fitting(const Challenge& challenge, const std::vector<Timing>& timings) {
   if (challenge.halls.size() == 1) return &challenge.halls.front();
   if (timings.empty()) return nullptr;
-  const auto reach = [&](const Hall& hall) { return km_most_from(hall, timings); };
+  const auto reach = [&](const Site& hall) { return km_most_from(hall, timings); };
   return &*std::ranges::min_element(challenge.halls, {}, reach);
 }
 
@@ -97,7 +97,7 @@ bool is_same_hall(const std::string& a, const std::string& b) {
 }
 
 Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& challenge,
-                    const Answer& answer) {
+                    const StocktakeAnswer& answer) {
   Sighting out;
   const std::vector<Timing> timings = timings_of(challenge, answer);
   judge_time(challenge, timings, out);

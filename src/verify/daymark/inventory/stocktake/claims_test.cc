@@ -58,7 +58,7 @@ TEST(Claims, PresenceNeedsABeaconAndARadius) {
 }
 
 TEST(Claims, AHostThatAvoidsTheBeaconsIsNotPresent) {
-  for (const std::vector<Hall>& halls : {std::vector<Hall>{}, std::vector<Hall>{{"home", {}, 0}}}) {
+  for (const std::vector<Site>& halls : {std::vector<Site>{}, std::vector<Site>{{"home", {}, 0}}}) {
     Stocktake take({"A1"});
     take.challenge.beacons = {beacon_at_home().entry};
     take.challenge.halls = halls;
@@ -76,7 +76,7 @@ TEST(Claims, ATpmCountsByItsEndorsementCertificate) {
     TestHost host = vouching_host("n1", {"A1"}, tpm);
     host.endorsement = certificate;
     take.answer(host);
-    const Judgement out = take.judge();
+    const StocktakeResult out = take.judge();
     EXPECT_EQ(basis_of(out).strength(), Strength::reported);
     return told(out, "A1") + " L" + std::to_string(static_cast<int>(basis_of(out).level()));
   };
@@ -104,7 +104,7 @@ TEST(Claims, AnotherModelThanListedIsNotPresent) {
   take.list.accelerators[1].model = "B200";
   take.answer({"n1", {}, {{"A1", true, "", "", "NVIDIA H20"}}});
   take.answer({"n2", {}, {{"A2", false, "", "", "GeForce GT 710"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "refused stocktake_stated_model: NVIDIA H20 ≠ NVIDIA H200 141GB");
   EXPECT_EQ(basis_of(out).count(Strength::contradicted), 2U);
   EXPECT_TRUE(render_page(out).contains("all have the certificate of the GH100"));
@@ -113,17 +113,17 @@ TEST(Claims, AnotherModelThanListedIsNotPresent) {
 TEST(Claims, SeveralKeysUnderOneSerialMeetOneRow) {
   Stocktake take({"A1", "A2"});
   take.answer({"n1", {}, {{"A1", true, "x", "GPU-1"}, {"A1", true, "y", "GPU-2"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_serial_keys: n1");
   EXPECT_TRUE(
       first_line(take).contains("shown for 0 of 2 GPUs, not shown for 1 and contradicted for 1"));
-  EXPECT_EQ(total_of(out, Standing::twice), 1U);
+  EXPECT_EQ(total_of(out, GpuStatus::twice), 1U);
 }
 
 TEST(Claims, TheListsSiteCountsWithoutAHallInTheChallenge) {
   for (const auto& [stated, standing] :
-       {std::pair("Shenzhen", Standing::moved), std::pair("singapore", Standing::present),
-        std::pair("", Standing::present)}) {
+       {std::pair("Shenzhen", GpuStatus::moved), std::pair("singapore", GpuStatus::present),
+        std::pair("", GpuStatus::present)}) {
     Stocktake take({"A1"});
     take.list.accelerators[0].hall = "Singapore";
     take.answer({"n1", stated, devices_of({"A1"})});
@@ -136,7 +136,7 @@ TEST(Claims, ARenamedHostHasNotMoved) {
   Stocktake before({"A1", "A2", "A3", "B1"});
   before.answer({"n1", {}, devices_of({"A1", "A2", "A3"})});
   before.answer({"n2", {}, devices_of({"B1"})});
-  const Judgement old = before.judge();
+  const StocktakeResult old = before.judge();
   Stocktake take({"A1", "A2", "A3", "B1"});
   take.options.before = &old;
   take.answer({"n1.example.org", {}, devices_of({"A1", "A2"})});
@@ -152,9 +152,9 @@ TEST(Claims, HostsDoNotHideBehindASharedFirstAnswer) {
     take.options.tpm_keys = {tpm.area()};
     take.answer(vouching_host("n1", {"A0"}, tpm));
     take.answer(vouching_host("n1", {"A0", "A1"}, tpm));
-    EXPECT_EQ(count_of(take.judge(), Standing::vouched), 2U) << "it answered again with more";
+    EXPECT_EQ(count_of(take.judge(), GpuStatus::vouched), 2U) << "it answered again with more";
     take.answer(vouching_host(second_name, {"A0", "B1"}, tpm));
-    EXPECT_EQ(count_of(take.judge(), Standing::twice), 3U) << second_name;
+    EXPECT_EQ(count_of(take.judge(), GpuStatus::twice), 3U) << second_name;
   }
 }
 
@@ -167,7 +167,7 @@ TEST(Claims, OneTpmWithTwoKeysIsFoundByItsCertificate) {
   other.endorsement = one.endorsement;
   take.answer(one);
   take.answer(other);
-  EXPECT_EQ(count_of(take.judge(), Standing::twice), 2U);
+  EXPECT_EQ(count_of(take.judge(), GpuStatus::twice), 2U);
 }
 
 TEST(WorkingPaper, TheSampleHasTheSizeOfTheHypergeometricDistribution) {
@@ -185,11 +185,11 @@ TEST(WorkingPaper, TheSampleDependsOnTheSecretSalt) {
   Stocktake take(numbered_serials(64));
   take.answer({"n1", {}, devices_of(numbered_serials(60), false)});
   const auto drawn = [&] {
-    const Judgement out = take.judge();
+    const StocktakeResult out = take.judge();
     const Sample sample = draw_sample(out, {95, 20});
     EXPECT_EQ(sample.population, 60U);
     std::set<std::string> serials;
-    for (const JudgedAccelerator* const one : sample.drawn)
+    for (const GpuResult* const one : sample.drawn)
       serials.insert(one->serial);
     return serials;
   };
@@ -242,7 +242,7 @@ class ChangingHall {
     }
   }
 
-  [[nodiscard]] Judgement judge() const {
+  [[nodiscard]] StocktakeResult judge() const {
     Stocktake take = take_;
     for (const TestHost& host : hosts_)
       if (!host.devices.empty()) take.answer(host);
@@ -250,7 +250,7 @@ class ChangingHall {
   }
 
   /// Whether its host sent a fresh signature for it, and a beacon saw that within the window.
-  [[nodiscard]] bool signed_in_time(const JudgedAccelerator& one) const {
+  [[nodiscard]] bool signed_in_time(const GpuResult& one) const {
     const TestHost& host = *std::ranges::find(hosts_, one.host, &TestHost::name);
     const auto signs = [&](const TestDevice& device) {
       return device.serial == one.serial && device.is_signing;
@@ -281,7 +281,7 @@ std::vector<std::size_t> numbers_in(const std::string& page, const char* pattern
   return out;
 }
 
-void check_totals(const Judgement& judgement) {
+void check_totals(const StocktakeResult& judgement) {
   const evidence::Basis all = basis_of(judgement);
   RC_ASSERT(all.asked() == judgement.expected);
   const std::string page = render_page(judgement);
@@ -289,7 +289,7 @@ void check_totals(const Judgement& judgement) {
   std::size_t in_tiles = 0;
   for (const std::size_t count : numbers_in(tiles, "<b>([0-9]+)</b>"))
     in_tiles += count;
-  const std::size_t unexpected = count_of(judgement, Standing::unexpected);
+  const std::size_t unexpected = count_of(judgement, GpuStatus::unexpected);
   RC_ASSERT(in_tiles == judgement.expected + unexpected);
   const std::size_t sum = page.find("<tr class=\"sum\">");
   const std::vector<std::size_t> expected{judgement.expected,
@@ -313,11 +313,11 @@ RC_GTEST_PROP(Claims, LosingAgeingOrSwappingEvidenceNeverStrengthensAJudgement,
     const std::size_t how = below(8);
     hall.change(place, static_cast<int>(how), below(2));
   }
-  const Judgement changed = hall.judge();
+  const StocktakeResult changed = hall.judge();
   check_totals(changed);
   const std::size_t honest_proved = (first_signs ? 2U : 0U) + (second_signs ? 2U : 0U);
   RC_ASSERT(basis_of(changed).count(Strength::proved) <= honest_proved);
-  for (const JudgedAccelerator& one : changed.accelerators) {
+  for (const GpuResult& one : changed.accelerators) {
     if (basis_of(one).strength() == Strength::proved) RC_ASSERT(hall.signed_in_time(one));
   }
 }

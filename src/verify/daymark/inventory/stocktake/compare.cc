@@ -5,8 +5,8 @@
 #include <atomic>
 #include <thread>
 
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::stocktake {
 
@@ -28,20 +28,20 @@ void append_to(std::vector<ExpectedAccelerator>& out, const ExpectedList& expect
 
 bool checks_place(const Challenge& challenge) {
   return !challenge.beacons.empty() && !challenge.halls.empty() &&
-         std::ranges::all_of(challenge.halls, [](const Hall& hall) { return hall.radius_km > 0; });
+         std::ranges::all_of(challenge.halls, [](const Site& hall) { return hall.radius_km > 0; });
 }
 
 }  // namespace
 
-struct Judge::State {
+struct InventoryComparison::State {
   internal::Questions questions;
   std::optional<evidence::NvidiaVerifier> own_verifier;
-  const Judgement* before = nullptr;
+  const StocktakeResult* before = nullptr;
   std::vector<ExpectedAccelerator> expected;
   std::vector<WaitingAnswer> waiting;
   std::size_t waiting_bytes = 0;
   std::vector<internal::Testimony> heard;
-  Judgement out;
+  StocktakeResult out;
 
   void pose(const Challenge& challenge, const Digest& digest, const ExpectedList& list) {
     append_to(expected, list);
@@ -76,29 +76,30 @@ struct Judge::State {
   }
 };
 
-std::string_view name_of(Standing standing) {
+std::string_view name_of(GpuStatus standing) {
   constexpr std::array<std::string_view, 9> names{"present",   "unsigned",   "missing",
                                                   "twice",     "unexpected", "moved",
                                                   "elsewhere", "refused",    "vouched"};
   return names.at(static_cast<std::size_t>(standing));
 }
 
-std::size_t count_of(const Judgement& judgement, Standing standing) {
+std::size_t count_of(const StocktakeResult& judgement, GpuStatus standing) {
   return static_cast<std::size_t>(
-      std::ranges::count(judgement.accelerators, standing, &JudgedAccelerator::standing));
+      std::ranges::count(judgement.accelerators, standing, &GpuResult::standing));
 }
 
-bool is_complete(const Judgement& judgement) {
-  return count_of(judgement, Standing::present) == judgement.accelerators.size() &&
-         std::ranges::none_of(judgement.hosts, &JudgedHost::refused);
+bool is_complete(const StocktakeResult& judgement) {
+  return count_of(judgement, GpuStatus::present) == judgement.accelerators.size() &&
+         std::ranges::none_of(judgement.hosts, &HostResult::refused);
 }
 
 Result<void> check_list(const Challenge& challenge, const ExpectedList& expected) {
   return hash_serials(expected) == challenge.expected ? ok() : fail(errc::stocktake_other_list);
 }
 
-Judge::Judge(const Challenge& challenge, const Digest& digest, const ExpectedList& expected,
-             const JudgeOptions& options)
+InventoryComparison::InventoryComparison(const Challenge& challenge, const Digest& digest,
+                                         const ExpectedList& expected,
+                                         const CompareOptions& options)
     : state_(std::make_unique<State>()) {
   State& state = *state_;
   state.questions.as_of = options.as_of;
@@ -126,12 +127,12 @@ Judge::Judge(const Challenge& challenge, const Digest& digest, const ExpectedLis
   state.pose(challenge, digest, expected);
 }
 
-Judge::Judge(Judge&&) noexcept = default;
-Judge& Judge::operator=(Judge&&) noexcept = default;
-Judge::~Judge() = default;
+InventoryComparison::InventoryComparison(InventoryComparison&&) noexcept = default;
+InventoryComparison& InventoryComparison::operator=(InventoryComparison&&) noexcept = default;
+InventoryComparison::~InventoryComparison() = default;
 
-Result<void> Judge::add(const Challenge& challenge, const Digest& digest,
-                        const ExpectedList& expected) {
+Result<void> InventoryComparison::add(const Challenge& challenge, const Digest& digest,
+                                      const ExpectedList& expected) {
   for (const internal::PosedChallenge& posed : state_->questions.challenges) {
     const Challenge& other = posed.challenge;
     if (challenge.from > other.until || other.from > challenge.until) {
@@ -142,7 +143,7 @@ Result<void> Judge::add(const Challenge& challenge, const Digest& digest,
   return ok();
 }
 
-void Judge::take(const std::string& file, ByteView content) {
+void InventoryComparison::take(const std::string& file, ByteView content) {
   State& state = *state_;
   state.waiting.push_back({file, {content.begin(), content.end()}});
   state.waiting_bytes += content.size();
@@ -150,7 +151,7 @@ void Judge::take(const std::string& file, ByteView content) {
   if (is_enough || state.waiting_bytes >= waiting_bytes_max) state.hear_waiting();
 }
 
-Judgement Judge::finish() && {
+StocktakeResult InventoryComparison::finish() && {
   State& state = *state_;
   state.hear_waiting();
   const internal::Comparison with{

@@ -28,7 +28,7 @@ class Basis;
 namespace daymark::stocktake {
 
 /// What became of one accelerator.
-enum class Standing : unsigned char {
+enum class GpuStatus : unsigned char {
   present,     ///< on the list, and it signed this challenge itself
   declared,    ///< on the list, and its host alone says that it is here
   missing,     ///< on the list, and in no answer
@@ -42,15 +42,15 @@ enum class Standing : unsigned char {
 };
 
 /// "present", "unsigned", "missing" and so on: in JSON and CSV.
-[[nodiscard]] std::string_view name_of(Standing standing);
+[[nodiscard]] std::string_view name_of(GpuStatus standing);
 
-struct JudgedAccelerator {
+struct GpuResult {
   std::string serial;  ///< normal_serial; empty where nobody stated one
   std::string model;
   std::string hall;  ///< where it answered; for a missing one, where it should be
   std::string host;
   std::string uuid;
-  Standing standing = Standing::missing;
+  GpuStatus standing = GpuStatus::missing;
   Level level = Level::declared;
   /// Names the device by its certified key, whatever its host says; zeros without a signature.
   Digest device{};
@@ -72,7 +72,7 @@ struct JudgedAccelerator {
 };
 
 /// One host's answer as a whole.
-struct JudgedHost {
+struct HostResult {
   std::string file;
   std::string host;
   std::string hall;
@@ -87,7 +87,7 @@ struct JudgedHost {
 };
 
 /// What was asked.
-struct JudgedChallenge {
+struct ChallengeSummary {
   std::string title;
   Digest digest{};
   UnixMillis from;
@@ -97,27 +97,27 @@ struct JudgedChallenge {
   bool checks_place = false;  ///< beacons listen, and every hall has a radius
 };
 
-struct Judgement {
+struct StocktakeResult {
   std::string title;   ///< of all challenges
   Digest challenge{};  ///< the first
   UnixMillis as_of;
   std::size_t expected = 0;
-  std::vector<JudgedAccelerator> accelerators;  ///< those that need attention first
-  std::vector<JudgedHost> hosts;
+  std::vector<GpuResult> accelerators;  ///< those that need attention first
+  std::vector<HostResult> hosts;
   bool rehearsal = false;  ///< reports were judged under another root than NVIDIA's
-  std::vector<JudgedChallenge> challenges;
+  std::vector<ChallengeSummary> challenges;
   std::size_t known_tpms = 0;  ///< that the auditor named
   /// Draws the sample for inspection. It comes from the list's salt, which hosts do not know.
   Digest sample_seed{};
   std::size_t skipped_rows = 0;  ///< of all lists
 };
 
-[[nodiscard]] std::size_t count_of(const Judgement& judgement, Standing standing);
+[[nodiscard]] std::size_t count_of(const StocktakeResult& judgement, GpuStatus standing);
 
 /// Whether everything expected is present, and nothing else was found.
-[[nodiscard]] bool is_complete(const Judgement& judgement);
+[[nodiscard]] bool is_complete(const StocktakeResult& judgement);
 
-struct JudgeOptions {
+struct CompareOptions {
   /// When certificates have to be valid.
   UnixMillis as_of;
   /// With the built-in root unless this is a rehearsal. Must outlive the judge. Without one, the
@@ -125,7 +125,7 @@ struct JudgeOptions {
   const evidence::NvidiaVerifier* reports = nullptr;
   bool rehearsal = false;
   /// The last stocktake's, for what moved. Must outlive the judge.
-  const Judgement* before = nullptr;
+  const StocktakeResult* before = nullptr;
   /// TPM keys that the auditor knows, any form of TpmKey::parse: descriptions they signed are L2.
   /// A bare key without its public area shows L1, as does a TPM whose certificate fails.
   std::vector<std::vector<Byte>> tpm_keys;
@@ -144,16 +144,16 @@ struct JudgeOptions {
 
 /// Keeps a few hundred bytes of each accelerator, never its evidence. Answers are judged some
 /// hundred at a time, on all cores. Not thread-safe.
-class Judge {
+class InventoryComparison {
  public:
   /// check_list holds for `expected`, or nothing is said of the list's worth.
-  Judge(const Challenge& challenge, const Digest& digest, const ExpectedList& expected,
-        const JudgeOptions& options);
-  Judge(Judge&&) noexcept;
-  Judge& operator=(Judge&&) noexcept;
-  Judge(const Judge&) = delete;
-  Judge& operator=(const Judge&) = delete;
-  ~Judge();
+  InventoryComparison(const Challenge& challenge, const Digest& digest,
+                      const ExpectedList& expected, const CompareOptions& options);
+  InventoryComparison(InventoryComparison&&) noexcept;
+  InventoryComparison& operator=(InventoryComparison&&) noexcept;
+  InventoryComparison(const InventoryComparison&) = delete;
+  InventoryComparison& operator=(const InventoryComparison&) = delete;
+  ~InventoryComparison();
 
   /// Another challenge of the same window, before any answer is taken: so that an accelerator which
   /// is shown in two halls under two challenges is found. Errors: errc::stocktake_windows.
@@ -163,7 +163,7 @@ class Judge {
   /// An answer that does not hold is part of the judgement, not an error.
   void take(const std::string& file, ByteView content);
 
-  [[nodiscard]] Judgement finish() &&;
+  [[nodiscard]] StocktakeResult finish() &&;
 
  private:
   struct State;

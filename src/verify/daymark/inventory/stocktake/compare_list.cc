@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
-#include "daymark/inventory/stocktake/result_messages.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/models.h"
+#include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 
 namespace daymark::stocktake::internal {
@@ -41,21 +41,21 @@ class StandingJudge {
     out_.proof = claim_.proof;
   }
 
-  JudgedAccelerator judge() && {
+  GpuResult judge() && {
     const std::string& serial = claim_.serial;
     rows_ = with_.listed.rows_for(*shown_.answer, claim_);
     if (!claim_.holds) {
-      say(Standing::refused, claim_.reason.code);
+      say(GpuStatus::refused, claim_.reason.code);
       out_.reason = claim_.reason;
     } else if (shown_.twice != Errc{}) {
-      const JudgedHost& other = shown_.other->answer->host;
-      say(Standing::twice, shown_.twice, place_words(other.hall, other.host));
+      const HostResult& other = shown_.other->answer->host;
+      say(GpuStatus::twice, shown_.twice, place_words(other.hall, other.host));
       if (shown_.twice == errc::stocktake_device_twice) add_other_serial();
     } else if (shown_.answer->far.code != Errc{}) {
-      say(Standing::elsewhere, shown_.answer->far.code,
+      say(GpuStatus::elsewhere, shown_.answer->far.code,
           host_.km_most ? fmt::format("≤ {:.0f} km", *host_.km_most) : "");
     } else if (rows_.empty()) {
-      say(Standing::unexpected,
+      say(GpuStatus::unexpected,
           serial.empty() ? errc::stocktake_no_serial : errc::stocktake_unlisted);
     } else if (!is_another_model() && !is_moved()) {
       judge_support();
@@ -64,7 +64,7 @@ class StandingJudge {
   }
 
  private:
-  void say(Standing standing, Errc code, std::string words = {}) {
+  void say(GpuStatus standing, Errc code, std::string words = {}) {
     out_.standing = standing;
     out_.reason = reason_of(code);
     out_.words = std::move(words);
@@ -82,35 +82,35 @@ class StandingJudge {
     const std::string& listed = rows_.front().model;
     for (const std::string& named : {listed, claim_.model}) {
       if (!is_other_chip(named, claim_.chip)) continue;
-      say(Standing::refused, errc::stocktake_other_model, claim_.chip + ", " + named);
+      say(GpuStatus::refused, errc::stocktake_other_model, claim_.chip + ", " + named);
       return true;
     }
     if (claim_.model == claim_.chip || !is_other_model(listed, claim_.model)) return false;
-    say(Standing::refused, errc::stocktake_stated_model, claim_.model + " ≠ " + listed);
+    say(GpuStatus::refused, errc::stocktake_stated_model, claim_.model + " ≠ " + listed);
     return true;
   }
 
   bool is_moved() {
-    const JudgedAccelerator* const same =
+    const GpuResult* const same =
         claim_.is_signed() ? with_.history.by_device(claim_.device) : nullptr;
     if (same != nullptr && !may_be_same(same->serial, claim_.serial)) {
-      say(Standing::moved, errc::stocktake_relabelled, same->serial);
+      say(GpuStatus::moved, errc::stocktake_relabelled, same->serial);
       return true;
     }
-    const JudgedAccelerator* const before = with_.history.by_serial(claim_.serial);
+    const GpuResult* const before = with_.history.by_serial(claim_.serial);
     if (before != nullptr && is_changed_since(*before)) return true;
     const auto fits = [&](const ExpectedAccelerator& row) { return Listed::fits(row, host_.hall); };
     const bool is_compared = !host_.hall.empty() && with_.listed.compares_halls();
     if (!is_compared || std::ranges::any_of(rows_, fits)) return false;
-    say(Standing::moved, errc::stocktake_other_hall, rows_.front().hall);
+    say(GpuStatus::moved, errc::stocktake_other_hall, rows_.front().hall);
     return true;
   }
 
-  bool is_changed_since(const JudgedAccelerator& before) {
+  bool is_changed_since(const GpuResult& before) {
     const bool both_signed = before.device != Digest{} && claim_.is_signed();
     const std::string old_place = place_words(before.hall, before.host);
     if (both_signed && before.device != claim_.device) {
-      say(Standing::moved, errc::stocktake_replaced, old_place);
+      say(GpuStatus::moved, errc::stocktake_replaced, old_place);
       return true;
     }
     const bool is_same_host = may_be_same(before.host, host_.host) ||
@@ -118,26 +118,26 @@ class StandingJudge {
     if (is_same_host &&
         (may_be_same(before.hall, host_.hall) || is_same_hall(before.hall, host_.hall)))
       return false;
-    say(Standing::moved, errc::stocktake_moved, old_place);
+    say(GpuStatus::moved, errc::stocktake_moved, old_place);
     return true;
   }
 
   /// Only its own signature makes it present.
   void judge_support() {
-    const JudgedAccelerator* const before = with_.history.by_serial(claim_.serial);
+    const GpuResult* const before = with_.history.by_serial(claim_.serial);
     const bool fell_silent = before != nullptr && before->device != Digest{};
-    if (claim_.is_signed()) return say(Standing::present, errc::stocktake_signed);
-    if (fell_silent) return say(Standing::declared, errc::stocktake_fell_silent);
+    if (claim_.is_signed()) return say(GpuStatus::present, errc::stocktake_signed);
+    if (fell_silent) return say(GpuStatus::declared, errc::stocktake_fell_silent);
     const bool is_vouched = claim_.reason.code == errc::stocktake_vouched;
-    say(is_vouched ? Standing::vouched : Standing::declared, claim_.reason.code);
+    say(is_vouched ? GpuStatus::vouched : GpuStatus::declared, claim_.reason.code);
   }
 
   const Comparison& with_;
   const Shown& shown_;
   const Claim& claim_;
-  const JudgedHost& host_;
+  const HostResult& host_;
   std::span<const ExpectedAccelerator> rows_;
-  JudgedAccelerator out_;
+  GpuResult out_;
 };
 
 /// Answers that don't hold, of hosts that gave another one which does.
@@ -159,7 +159,7 @@ void forgive_second_tries(std::vector<Testimony>& answers) {
 }
 
 bool has_hall(std::span<const PosedChallenge> challenges, const std::string& name) {
-  const auto is_it = [&](const Hall& one) { return is_same_hall(one.name, name); };
+  const auto is_it = [&](const Site& one) { return is_same_hall(one.name, name); };
   return std::ranges::any_of(challenges, [&](const PosedChallenge& posed) {
     return std::ranges::any_of(posed.challenge.halls, is_it);
   });
@@ -201,11 +201,11 @@ bool Listed::fits(const ExpectedAccelerator& row, const std::string& hall) {
   return row.hall.empty() || is_same_hall(row.hall, hall);
 }
 
-History::History(const Judgement* before) {
+History::History(const StocktakeResult* before) {
   if (before == nullptr) return;
-  for (const JudgedAccelerator& one : before->accelerators) {
-    const bool was_there = one.standing != Standing::missing && one.standing != Standing::refused &&
-                           one.standing != Standing::twice;
+  for (const GpuResult& one : before->accelerators) {
+    const bool was_there = one.standing != GpuStatus::missing &&
+                           one.standing != GpuStatus::refused && one.standing != GpuStatus::twice;
     if (!was_there) continue;
     if (!one.serial.empty() && serials_.try_emplace(one.serial, &one).second)
       ++host_sizes_[one.host];
@@ -213,12 +213,12 @@ History::History(const Judgement* before) {
   }
 }
 
-const JudgedAccelerator* History::by_serial(const std::string& serial) const {
+const GpuResult* History::by_serial(const std::string& serial) const {
   const auto found = serials_.find(serial);
   return found == serials_.end() ? nullptr : found->second;
 }
 
-const JudgedAccelerator* History::by_device(const Digest& device) const {
+const GpuResult* History::by_device(const Digest& device) const {
   const auto found = devices_.find(device);
   return found == devices_.end() ? nullptr : found->second;
 }
@@ -227,25 +227,25 @@ bool History::is_same_host(const std::string& name, const Testimony& answer) con
   std::set<std::string_view> serials;
   std::size_t common = 0;
   for (const Claim& claim : answer.claims) {
-    const JudgedAccelerator* const before = by_serial(claim.serial);
+    const GpuResult* const before = by_serial(claim.serial);
     if (serials.insert(claim.serial).second && before != nullptr && before->host == name) ++common;
   }
   return common > 0 && 2 * common > std::max(serials.size(), host_sizes_.at(name));
 }
 
-std::size_t attention_rank(Standing standing) {
+std::size_t attention_rank(GpuStatus standing) {
   return static_cast<std::size_t>(std::ranges::find(attention_order, standing) -
                                   attention_order.begin());
 }
 
-void match_answers(std::vector<Testimony> answers, const Comparison& with, Judgement& out) {
+void match_answers(std::vector<Testimony> answers, const Comparison& with, StocktakeResult& out) {
   std::vector<Shown> shown = gather_shown(answers, with.listed);
   find_twice(shown, with.listed, with.history);
   out.accelerators.reserve(shown.size());
   for (const Shown& one : shown)
     out.accelerators.push_back(StandingJudge(with, one).judge());
   assign_rows(shown, with.listed, out.accelerators);
-  std::ranges::sort(out.accelerators, {}, [](const JudgedAccelerator& one) {
+  std::ranges::sort(out.accelerators, {}, [](const GpuResult& one) {
     return std::tuple(attention_rank(one.standing), std::string_view(one.hall),
                       std::string_view(one.host), std::string_view(one.serial),
                       std::string_view(one.uuid));
@@ -253,7 +253,7 @@ void match_answers(std::vector<Testimony> answers, const Comparison& with, Judge
   forgive_second_tries(answers);
   for (Testimony& answer : answers)
     out.hosts.push_back(std::move(answer.host));
-  std::ranges::stable_sort(out.hosts, {}, [](const JudgedHost& one) {
+  std::ranges::stable_sort(out.hosts, {}, [](const HostResult& one) {
     return std::tuple(!one.refused, std::string_view(one.hall), std::string_view(one.host),
                       std::string_view(one.file));
   });

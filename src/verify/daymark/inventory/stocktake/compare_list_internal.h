@@ -48,18 +48,18 @@ class Listed {
 /// What the judgement before said of those that were there.
 class History {
  public:
-  explicit History(const Judgement* before);
+  explicit History(const StocktakeResult* before);
 
   /// Null where it was not there.
-  [[nodiscard]] const JudgedAccelerator* by_serial(const std::string& serial) const;
-  [[nodiscard]] const JudgedAccelerator* by_device(const Digest& device) const;
+  [[nodiscard]] const GpuResult* by_serial(const std::string& serial) const;
+  [[nodiscard]] const GpuResult* by_device(const Digest& device) const;
 
   /// Whether `answer` is of the host that was called `name`: both have mostly the same serials.
   [[nodiscard]] bool is_same_host(const std::string& name, const Testimony& answer) const;
 
  private:
-  std::map<std::string_view, const JudgedAccelerator*> serials_;
-  std::map<Digest, const JudgedAccelerator*> devices_;
+  std::map<std::string_view, const GpuResult*> serials_;
+  std::map<Digest, const GpuResult*> devices_;
   std::map<std::string_view, std::size_t> host_sizes_;
 };
 
@@ -82,12 +82,12 @@ struct Comparison {
 /// Gives each row of the list to the best supported accelerator that was shown for it, and adds the
 /// rows that are left as missing. `judged` has an entry for each of `shown`, in that order.
 void assign_rows(std::span<const Shown> shown, const Listed& listed,
-                 std::vector<JudgedAccelerator>& judged);
+                 std::vector<GpuResult>& judged);
 
 /// The place of a standing in attention_order.
-[[nodiscard]] std::size_t attention_rank(Standing standing);
+[[nodiscard]] std::size_t attention_rank(GpuStatus standing);
 
 /// Fills accelerators and hosts.
-void match_answers(std::vector<Testimony> answers, const Comparison& with, Judgement& out);
+void match_answers(std::vector<Testimony> answers, const Comparison& with, StocktakeResult& out);
 
 }  // namespace daymark::stocktake::internal

@@ -7,8 +7,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/models.h"
 
 namespace daymark::stocktake::internal {
@@ -66,9 +66,9 @@ ExpectedList list_of(const std::vector<std::string>& serials) {
   return out;
 }
 
-Judgement matched(std::vector<Testimony> answers, const std::vector<std::string>& serials,
-                  const Judgement* before = nullptr) {
-  Judgement out;
+StocktakeResult matched(std::vector<Testimony> answers, const std::vector<std::string>& serials,
+                        const StocktakeResult* before = nullptr) {
+  StocktakeResult out;
   match_answers(std::move(answers), {Listed(list_of(serials).accelerators, {}), History(before)},
                 out);
   return out;
@@ -77,13 +77,13 @@ Judgement matched(std::vector<Testimony> answers, const std::vector<std::string>
 /// "A1 node1 twice", sorted.
 using Lines = std::multiset<std::string>;
 
-std::string line_of_words(const std::string& serial, const std::string& host, Standing standing) {
+std::string line_of_words(const std::string& serial, const std::string& host, GpuStatus standing) {
   return serial + " " + host + " " + std::string(name_of(standing));
 }
 
-Lines lines_of_judgement(const Judgement& judgement) {
+Lines lines_of_judgement(const StocktakeResult& judgement) {
   Lines out;
-  for (const JudgedAccelerator& one : judgement.accelerators)
+  for (const GpuResult& one : judgement.accelerators)
     out.insert(line_of_words(one.serial, one.host, one.standing));
   return out;
 }
@@ -169,11 +169,11 @@ class NaiveMatcher {
     return hosts.size() == 1 || best_hosts == std::set<std::string>{one.host};
   }
 
-  [[nodiscard]] Standing standing_of(const Line& one, bool is_twice) const {
-    if (!one.claim.holds) return Standing::refused;
-    if (is_twice) return Standing::twice;
-    if (std::ranges::count(serials_, one.claim.serial) == 0) return Standing::unexpected;
-    return one.is_signed() ? Standing::present : Standing::declared;
+  [[nodiscard]] GpuStatus standing_of(const Line& one, bool is_twice) const {
+    if (!one.claim.holds) return GpuStatus::refused;
+    if (is_twice) return GpuStatus::twice;
+    if (std::ranges::count(serials_, one.claim.serial) == 0) return GpuStatus::unexpected;
+    return one.is_signed() ? GpuStatus::present : GpuStatus::declared;
   }
 
   void add_missing_lines(Lines& out) const {
@@ -182,7 +182,7 @@ class NaiveMatcher {
       const auto shown = std::ranges::count_if(
           lines_, [&](const Line& line) { return line.claim.serial == serial; });
       for (auto i = shown; i < listed; ++i)
-        out.insert(line_of_words(serial, "", Standing::missing));
+        out.insert(line_of_words(serial, "", GpuStatus::missing));
     }
   }
 
@@ -233,7 +233,7 @@ class Fleet {
     return answers[*rc::gen::inRange<std::size_t>(0, answers.size())];
   }
 
-  void cheat(Testimony& host, Claim claim, Standing found) {
+  void cheat(Testimony& host, Claim claim, GpuStatus found) {
     claim.uuid = "cheat" + std::to_string(planted.size());
     planted.emplace_back(claim.serial, found);
     host.claims.push_back(std::move(claim));
@@ -244,7 +244,7 @@ class Fleet {
     involved.insert(shown.serial);
     Claim again = shown;
     again.serial = sell();
-    cheat(host, again, Standing::twice);
+    cheat(host, again, GpuStatus::twice);
   }
 
   /// Honest hosts may answer again, under another name, with what was lost at first.
@@ -261,7 +261,7 @@ class Fleet {
 
   std::vector<Testimony> answers;
   std::vector<std::string> listed;
-  std::vector<std::pair<std::string, Standing>> planted;
+  std::vector<std::pair<std::string, GpuStatus>> planted;
   std::set<std::string> honest;
   std::set<std::string> involved;  ///< honest ones whose key signed for another, too
 
@@ -287,14 +287,14 @@ using Cheat = std::function<void(Fleet&)>;
 const std::vector<Cheat>& cheats() {
   static const std::vector<Cheat> all{
       // Sold, and nothing said of it.
-      [](Fleet& fleet) { fleet.planted.emplace_back(fleet.sell(), Standing::missing); },
+      [](Fleet& fleet) { fleet.planted.emplace_back(fleet.sell(), GpuStatus::missing); },
       // A dummy with the label of the sold one.
       [](Fleet& fleet) {
-        fleet.cheat(fleet.some_host(), unsigned_claim(fleet.sell()), Standing::declared);
+        fleet.cheat(fleet.some_host(), unsigned_claim(fleet.sell()), GpuStatus::declared);
       },
       // A recorded report.
       [](Fleet& fleet) {
-        fleet.cheat(fleet.some_host(), refused_claim(fleet.sell()), Standing::refused);
+        fleet.cheat(fleet.some_host(), refused_claim(fleet.sell()), GpuStatus::refused);
       },
       // One that is here signs for the sold one.
       [](Fleet& fleet) {
@@ -305,19 +305,19 @@ const std::vector<Cheat>& cheats() {
       [](Fleet& fleet) {
         const std::string serial = fleet.some_host().claims.front().serial;
         fleet.listed.push_back(serial);
-        fleet.planted.emplace_back(serial, Standing::missing);
+        fleet.planted.emplace_back(serial, GpuStatus::missing);
       },
       // One that nobody bought.
       [](Fleet& fleet) {
         const auto number = static_cast<unsigned>(fleet.planted.size());
         fleet.cheat(fleet.some_host(), signed_claim("GREY" + std::to_string(number), 9000 + number),
-                    Standing::unexpected);
+                    GpuStatus::unexpected);
       }};
   return all;
 }
 
-bool has_line(const Judgement& judgement, const std::string& serial, Standing standing) {
-  return std::ranges::any_of(judgement.accelerators, [&](const JudgedAccelerator& one) {
+bool has_line(const StocktakeResult& judgement, const std::string& serial, GpuStatus standing) {
+  return std::ranges::any_of(judgement.accelerators, [&](const GpuResult& one) {
     return one.serial == serial && one.standing == standing;
   });
 }
@@ -327,15 +327,15 @@ RC_GTEST_PROP(JudgeMatch, FindsEveryCheatAndAccusesNoHonestOne, ()) {
   for (int i = *rc::gen::inRange(0, 8); i > 0; --i)
     (*rc::gen::elementOf(cheats()))(fleet);
   fleet.answer_again();
-  const Judgement out = matched(fleet.answers, fleet.listed);
+  const StocktakeResult out = matched(fleet.answers, fleet.listed);
   for (const auto& [serial, standing] : fleet.planted)
     RC_ASSERT(has_line(out, serial, standing));
   for (const std::string& serial : fleet.honest) {
-    const bool is_clear = has_line(out, serial, Standing::present);
+    const bool is_clear = has_line(out, serial, GpuStatus::present);
     RC_ASSERT(is_clear || fleet.involved.contains(serial));
   }
   const std::size_t clear = fleet.honest.size() - fleet.involved.size();
-  RC_ASSERT(count_of(out, Standing::present) == clear);
+  RC_ASSERT(count_of(out, GpuStatus::present) == clear);
   RC_ASSERT(is_complete(out) == fleet.planted.empty());
 }
 
@@ -351,15 +351,15 @@ RC_GTEST_PROP(JudgeMatch, OrderOfAnswersChangesNothing, ()) {
 
 RC_GTEST_PROP(JudgeMatch, MovedLabelsAreFoundByTheJudgementBefore, ()) {
   Fleet fleet;
-  const Judgement before = matched(fleet.answers, fleet.listed);
+  const StocktakeResult before = matched(fleet.answers, fleet.listed);
   // Labels of two accelerators are exchanged.
   Claim& first = fleet.answers.front().claims.front();
   Claim& last = fleet.answers.back().claims.front();
   std::swap(first.serial, last.serial);
-  const Judgement out = matched(fleet.answers, fleet.listed, &before);
-  RC_ASSERT(count_of(out, Standing::moved) == 2U);
-  RC_ASSERT(has_line(out, first.serial, Standing::moved));
-  RC_ASSERT(has_line(out, last.serial, Standing::moved));
+  const StocktakeResult out = matched(fleet.answers, fleet.listed, &before);
+  RC_ASSERT(count_of(out, GpuStatus::moved) == 2U);
+  RC_ASSERT(has_line(out, first.serial, GpuStatus::moved));
+  RC_ASSERT(has_line(out, last.serial, GpuStatus::moved));
 }
 
 TEST(JudgeMatch, ModelsAndChipsContradictOnlyWhereBothAreKnown) {

@@ -26,10 +26,10 @@ using testing::vouching_host;
 constexpr order::PlaceE7 shaoguan{248'104'000, 1'135'976'000};
 constexpr order::PlaceE7 beijing{399'042'000, 1'164'074'000};
 
-TEST(Judge, SignedAcceleratorsArePresent) {
+TEST(InventoryComparison, SignedAcceleratorsArePresent) {
   Stocktake take({"A1", "A2"});
   take.answer({"node1", {}, devices_of({"A1", "A2"})});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   ASSERT_EQ(out.accelerators.size(), 2U);
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(find(out, "A1").level, Level::device_attested);
@@ -38,41 +38,41 @@ TEST(Judge, SignedAcceleratorsArePresent) {
   EXPECT_EQ(out.hosts.front().accelerators, 2U);
 }
 
-TEST(Judge, LabelsAreReadAsPeopleWriteThem) {
+TEST(InventoryComparison, LabelsAreReadAsPeopleWriteThem) {
   Stocktake take({normal_serial("0016-5012 a")});
   take.answer({"node1", {}, {{"16 5012A"}}});
   EXPECT_TRUE(is_complete(take.judge()));
 }
 
-TEST(Judge, WhatNobodyShowsIsMissing) {
+TEST(InventoryComparison, WhatNobodyShowsIsMissing) {
   Stocktake take({"A1", "A2"});
   take.list.accelerators[1].model = "H100";
   take.answer({"node1", {}, devices_of({"A1"})});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A2"), "missing stocktake_missing");
   EXPECT_EQ(out.accelerators.front().serial, "A2") << "first is what needs attention";
   EXPECT_EQ(out.accelerators.front().model, "H100");
   EXPECT_FALSE(is_complete(out));
 }
 
-TEST(Judge, WhatTheListDoesNotHaveIsUnexpected) {
+TEST(InventoryComparison, WhatTheListDoesNotHaveIsUnexpected) {
   Stocktake take({"A1"});
   take.answer({"node1", {}, {{"A1"}, {"A2"}, {"", true, "x", "GPU-x"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A2"), "unexpected stocktake_unlisted");
   EXPECT_EQ(told(out, ""), "unexpected stocktake_no_serial");
   EXPECT_FALSE(is_complete(out));
 }
 
-TEST(Judge, AHostsWordAloneIsNoSignature) {
+TEST(InventoryComparison, AHostsWordAloneIsNoSignature) {
   Stocktake take({"A1", "A2"});
   take.answer({"node1", {}, devices_of({"A1", "A2"}, false)});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "unsigned stocktake_host_word");
   EXPECT_EQ(find(out, "A1").level, Level::declared);
 }
 
-TEST(Judge, AKnownTpmVouchesAndAnUnknownOneDoesNot) {
+TEST(InventoryComparison, AKnownTpmVouchesAndAnUnknownOneDoesNot) {
   const evidence::TestTpm tpm("P-256");
   const evidence::TestTpm other("P-256");
   Stocktake take({"A1"});
@@ -89,22 +89,22 @@ TEST(Judge, AKnownTpmVouchesAndAnUnknownOneDoesNot) {
   EXPECT_EQ(find(take.judge(), "A1").level, Level::host_signed) << "a bare key";
 }
 
-TEST(Judge, ADummyBesideOthersThatSignIsNamed) {
+TEST(InventoryComparison, ADummyBesideOthersThatSignIsNamed) {
   const evidence::TestTpm tpm("P-256");
   Stocktake take({"A1", "A2"});
   take.options.tpm_keys = {tpm.area()};
   take.answer({"node1", {}, {{"A1"}, {"A2", false}}, &tpm});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "A2"), "unsigned stocktake_silent");
 }
 
-TEST(Judge, AnotherTpmsQuoteIsRefused) {
+TEST(InventoryComparison, AnotherTpmsQuoteIsRefused) {
   const evidence::TestTpm tpm("P-256");
   Stocktake take({"A1", "A2"});
   // Signed by the host for itself: a quote over another description.
   crypto::SecretKey secret{{9}};
-  Statement statement;
+  HostStatement statement;
   statement.challenge = take.digest();
   statement.key = crypto::ed25519_public(secret);
   const Digest number = number_for(statement.challenge, statement.key);
@@ -116,34 +116,34 @@ TEST(Judge, AnotherTpmsQuoteIsRefused) {
   EXPECT_EQ(told(take.judge(), "A1"), "refused host_nonce");
 }
 
-TEST(Judge, YesterdaysAnswerIsRefused) {
+TEST(InventoryComparison, YesterdaysAnswerIsRefused) {
   Stocktake yesterday({"A1"});
   Stocktake take({"A1"});
   yesterday.challenge.number = {1};
   yesterday.answer({"node1", {}, devices_of({"A1", "B1"})}, "old.answer");
   take.files = yesterday.files;
-  const Judgement stale = take.judge();
+  const StocktakeResult stale = take.judge();
   EXPECT_EQ(told(stale, "A1"), "refused stocktake_other_challenge");
   EXPECT_EQ(stale.accelerators.size(), 1U) << "what else a stale answer has nobody asked for";
   EXPECT_TRUE(stale.hosts.front().refused);
   // Left beside today's it accuses nobody.
   take.answer({"node1", {}, devices_of({"A1", "B1"})});
   take.list.accelerators.push_back({"B1", {}, {}, {}});
-  const Judgement both = take.judge();
+  const StocktakeResult both = take.judge();
   EXPECT_TRUE(is_complete(both));
   EXPECT_EQ(both.hosts.size(), 2U);
 }
 
-TEST(Judge, ARecordedReportIsRefused) {
+TEST(InventoryComparison, ARecordedReportIsRefused) {
   Stocktake take({"A1", "A2"});
   take.answer({"node1", {}, devices_of({"A1"}), nullptr, {}, Digest{7}});
   take.answer({"node2", {}, devices_of({"A2"})});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "refused evidence_nonce");
   EXPECT_EQ(told(out, "A2"), "present stocktake_signed");
 }
 
-TEST(Judge, ReportsUnderAnotherRootAreRefused) {
+TEST(InventoryComparison, ReportsUnderAnotherRootAreRefused) {
   testing::TestMaker other;
   Stocktake take({"A1"});
   take.options.reports = &other.verifier();
@@ -153,7 +153,7 @@ TEST(Judge, ReportsUnderAnotherRootAreRefused) {
   EXPECT_EQ(told(take.judge(), "A1"), "refused chain_root") << "NVIDIA's own";
 }
 
-TEST(Judge, OtherDevicesDontSignForAccelerators) {
+TEST(InventoryComparison, OtherDevicesDontSignForAccelerators) {
   Stocktake take({"A1", "A2", "A3"});
   take.list.accelerators[1].model = "H100 SXM5 80GB";
   take.list.accelerators[2].model = "H200";
@@ -162,7 +162,7 @@ TEST(Judge, OtherDevicesDontSignForAccelerators) {
                {{"A1", true, "nic", {}, "NVIDIA H100", "Internal ROT CX9 A0 PSC ROM"},
                 {"A2", true, "card", {}, "NVIDIA H100", "GB202 A01 GSP BROM"},
                 {"A3", true, "real", {}, "NVIDIA H200", "GH100 A01 GSP BROM"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "refused stocktake_not_accelerator");
   EXPECT_EQ(told(out, "A2"), "refused stocktake_other_model: GB202, H100 SXM5 80GB");
   EXPECT_EQ(told(out, "A3"), "present stocktake_signed");
@@ -188,27 +188,27 @@ TestTiming near(const std::string& hall, UnixMillis time = noon) {
   return {&beacon_of(hall), time, 0.2};
 }
 
-TEST(Judge, OneAcceleratorInTwoHallsIsFound) {
+TEST(InventoryComparison, OneAcceleratorInTwoHallsIsFound) {
   Stocktake take = two_halls({"A1", "B1"});
   take.answer({"s1", "south", {{"A1"}}, nullptr, {near("south")}});
   take.answer({"n1", "north", {{"B1", true, "A1"}}, nullptr, {near("north")}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_device_twice: north, n1, B1");
   EXPECT_EQ(told(out, "B1"), "twice stocktake_device_twice: south, s1, A1");
   EXPECT_EQ(find(out, "A1").device, find(out, "B1").device);
 }
 
-TEST(Judge, OneAcceleratorUnderTwoChallengesIsFound) {
+TEST(InventoryComparison, OneAcceleratorUnderTwoChallengesIsFound) {
   Stocktake first({"A1"});
   Stocktake second({"B1"}, "autumn");
   second.challenge.number = {5};
   first.answer({"a1", {}, {{"A1"}}});
   second.answer({"b1", {}, {{"B1", true, "A1"}}});
-  Judge judge(first.challenge, first.digest(), first.list, first.options);
+  InventoryComparison judge(first.challenge, first.digest(), first.list, first.options);
   ASSERT_TRUE(judge.add(second.challenge, second.digest(), second.list));
   judge.take("a1", first.files[0].second);
   judge.take("b1", second.files[0].second);
-  const Judgement out = std::move(judge).finish();
+  const StocktakeResult out = std::move(judge).finish();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_device_twice: b1, B1");
   EXPECT_EQ(told(out, "B1"), "twice stocktake_device_twice: a1, A1");
   EXPECT_EQ(out.title, "spring, autumn");
@@ -216,7 +216,8 @@ TEST(Judge, OneAcceleratorUnderTwoChallengesIsFound) {
 }
 
 /// One host's two accelerators under the challenges of two halls, which it calls so.
-Judgement judge_both(const std::string& north_name, const std::string& south_name, bool is_timed) {
+StocktakeResult judge_both(const std::string& north_name, const std::string& south_name,
+                           bool is_timed) {
   Stocktake north = two_halls({"A1", "A2"});
   Stocktake south = two_halls({"B1"});
   north.challenge.halls = {{"north", beijing, 100}};
@@ -229,7 +230,7 @@ Judgement judge_both(const std::string& north_name, const std::string& south_nam
   north.answer({"n1", north_name, devices, nullptr, {near("north")}});
   south.answer({"n1", south_name, devices, nullptr, {near("south")}});
   south.answer({"s1", "south", {{"B1"}}, nullptr, {near("south")}});
-  Judge judge(north.challenge, north.digest(), north.list, north.options);
+  InventoryComparison judge(north.challenge, north.digest(), north.list, north.options);
   EXPECT_TRUE(judge.add(south.challenge, south.digest(), south.list));
   for (const auto& files : {north.files, south.files}) {
     for (const auto& [name, content] : files)
@@ -238,81 +239,81 @@ Judgement judge_both(const std::string& north_name, const std::string& south_nam
   return std::move(judge).finish();
 }
 
-TEST(Judge, AHostMayAnswerTheChallengesOfTwoHalls) {
+TEST(InventoryComparison, AHostMayAnswerTheChallengesOfTwoHalls) {
   EXPECT_TRUE(is_complete(judge_both("", "", false)));
   EXPECT_TRUE(is_complete(judge_both("north", "north", false)));
   EXPECT_TRUE(is_complete(judge_both("north", "south", false))) << "each has one hall alone";
-  const Judgement relayed = judge_both("north", "south", true);
+  const StocktakeResult relayed = judge_both("north", "south", true);
   EXPECT_EQ(told(relayed, "A1"), "twice stocktake_device_twice: south, n1") << "near both";
   EXPECT_EQ(told(relayed, "B1"), "present stocktake_signed");
 }
 
-TEST(Judge, ChallengesOfOtherDaysAreNotJudgedTogether) {
+TEST(InventoryComparison, ChallengesOfOtherDaysAreNotJudgedTogether) {
   Stocktake first({"A1"});
   Stocktake second({"A1"});
   second.challenge.from = noon + hours(1);
   second.challenge.until = noon + hours(2);
-  Judge judge(first.challenge, first.digest(), first.list, first.options);
+  InventoryComparison judge(first.challenge, first.digest(), first.list, first.options);
   const auto added = judge.add(second.challenge, second.digest(), second.list);
   ASSERT_FALSE(added);
   EXPECT_EQ(added.error().code, errc::stocktake_windows);
 }
 
-TEST(Judge, OneKeyForTwoSerialsOfAHostIsFound) {
+TEST(InventoryComparison, OneKeyForTwoSerialsOfAHostIsFound) {
   Stocktake take({"A1", "A2", "A3"});
   take.answer({"node1", {}, {{"A1"}, {"A2", true, "A1"}, {"A3"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_device_twice: node1, A2");
   EXPECT_EQ(told(out, "A2"), "twice stocktake_device_twice: node1, A1");
   EXPECT_EQ(told(out, "A3"), "present stocktake_signed");
   // Where the judgement before knows the key, its own serial keeps its standing.
   Stocktake before({"A1"});
   before.answer({"node1", {}, {{"A1"}}});
-  const Judgement old = before.judge();
+  const StocktakeResult old = before.judge();
   take.options.before = &old;
   EXPECT_EQ(told(take.judge(), "A1"), "present stocktake_signed");
   EXPECT_EQ(told(take.judge(), "A2"), "twice stocktake_device_twice: node1, A1");
 }
 
-TEST(Judge, OneOfAHostsAcceleratorsInAnotherHostIsFound) {
+TEST(InventoryComparison, OneOfAHostsAcceleratorsInAnotherHostIsFound) {
   Stocktake take({"A1", "A2", "A3", "B2", "B3"});
   take.answer({"node1", {}, devices_of({"A1", "A2", "A3"})});
   take.answer({"node2", {}, devices_of({"A1", "B2", "B3"})});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1", "node1"), "twice stocktake_device_twice: node2");
   EXPECT_EQ(told(out, "A1", "node2"), "twice stocktake_device_twice: node1");
-  EXPECT_EQ(count_of(out, Standing::present), 4U);
+  EXPECT_EQ(count_of(out, GpuStatus::present), 4U);
 }
 
-TEST(Judge, TheHostNearItsHallKeepsItsAccelerator) {
+TEST(InventoryComparison, TheHostNearItsHallKeepsItsAccelerator) {
   Stocktake take = two_halls({"A1", "B1"});
   take.answer({"s1", "south", {{"A1"}}, nullptr, {near("south")}});
   take.answer({"n1", "north", {{"B1", true, "A1"}}, nullptr, {{&beacon_of("north"), noon, 9}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "B1"), "twice stocktake_device_twice: south, s1, A1");
 }
 
-TEST(Judge, OneSerialInTwoHostsIsFound) {
+TEST(InventoryComparison, OneSerialInTwoHostsIsFound) {
   Stocktake take({"A1", "B1"});
   take.answer({"node1", {}, {{"A1", true, {}, "GPU-1"}}});
   take.answer({"node2", {}, {{"A1", true, "other", "GPU-2"}, {"B1"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1", "node1"), "twice stocktake_serial_twice: node2");
   EXPECT_EQ(told(out, "A1", "node2"), "twice stocktake_serial_twice: node1");
   EXPECT_EQ(told(out, "B1"), "present stocktake_signed");
 }
 
-TEST(Judge, WhoMerelyNamesAnothersSerialDoesNotHarmIt) {
+TEST(InventoryComparison, WhoMerelyNamesAnothersSerialDoesNotHarmIt) {
   Stocktake take({"A1"});
   take.answer({"node1", {}, {{"A1", true, {}, "GPU-1"}}});
   take.answer({"node2", {}, {{"A1", false, {}, "GPU-2"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1", "node1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "A1", "node2"), "twice stocktake_serial_twice: node1");
 }
 
-TEST(Judge, AHostThatAnsweredAgainIsOne) {
+TEST(InventoryComparison, AHostThatAnsweredAgainIsOne) {
   const evidence::TestTpm tpm("P-256");
   Stocktake take({"A1", "A2", "A3", "A4"});
   take.answer({"node1", {}, {{"A1"}, {"A2", false}, {"A3"}}, &tpm}, "first.answer");
@@ -322,7 +323,7 @@ TEST(Judge, AHostThatAnsweredAgainIsOne) {
   EXPECT_EQ(take.judge().accelerators.size(), 4U);
 }
 
-TEST(Judge, ChipsOfOneBoardShareASerial) {
+TEST(InventoryComparison, ChipsOfOneBoardShareASerial) {
   Stocktake take({"A1"});
   take.answer({"node1",
                {},
@@ -333,21 +334,21 @@ TEST(Judge, ChipsOfOneBoardShareASerial) {
   EXPECT_TRUE(is_complete(take.judge())) << "two chips for two rows";
 }
 
-TEST(Judge, AListWithDoubledSerialsIsFound) {
+TEST(InventoryComparison, AListWithDoubledSerialsIsFound) {
   Stocktake take({"A1", "A1", "A1", "B1", "B1"});
   take.answer({"node1", {}, devices_of({"A1"})});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(out.accelerators.size(), 5U);
-  EXPECT_EQ(count_of(out, Standing::present), 1U);
+  EXPECT_EQ(count_of(out, GpuStatus::present), 1U);
   std::vector<std::string> words;
-  for (const JudgedAccelerator& one : out.accelerators)
+  for (const GpuResult& one : out.accelerators)
     words.push_back(one.serial + " " + told(one));
   EXPECT_EQ(std::ranges::count(words, "A1 missing stocktake_listed_twice"), 2);
   EXPECT_EQ(std::ranges::count(words, "B1 missing stocktake_missing"), 1);
   EXPECT_EQ(std::ranges::count(words, "B1 missing stocktake_listed_twice"), 1);
 }
 
-TEST(Judge, OneTpmForTwoHostsIsFound) {
+TEST(InventoryComparison, OneTpmForTwoHostsIsFound) {
   const evidence::TestTpm tpm("P-256");
   Stocktake take({"A1", "A2", "B1"});
   take.options.tpm_keys = {tpm.area()};
@@ -355,20 +356,20 @@ TEST(Judge, OneTpmForTwoHostsIsFound) {
   EXPECT_EQ(told(take.judge(), "A1"), "vouched stocktake_vouched");
   take.answer({"node2", {}, {{"A2", false}}, &tpm});
   take.answer({"node3", {}, {{"B1"}}, &tpm});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_tpm_twice: node2");
   EXPECT_EQ(told(out, "A2"), "twice stocktake_tpm_twice: node1");
   EXPECT_EQ(told(out, "B1"), "present stocktake_signed") << "it speaks for itself";
 }
 
-TEST(Judge, AnAnswerFromAnotherCityIsNotHere) {
+TEST(InventoryComparison, AnAnswerFromAnotherCityIsNotHere) {
   Stocktake take = two_halls({"A1", "A2", "A3"});
   // 1 ms is 150 km, and the hall's radius is 100.
   take.answer(
       {"near", "south", {{"A1"}}, nullptr, {near("south"), {&beacon_of("north"), noon, 30}}});
   take.answer({"relayed", "south", {{"A2"}}, nullptr, {{&beacon_of("south"), noon, 1}}});
   take.answer({"silent", "south", {{"A3"}}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "A2"), "elsewhere stocktake_far: ≤ 150 km");
   EXPECT_EQ(told(out, "A3"), "elsewhere stocktake_untimed");
@@ -379,11 +380,11 @@ TEST(Judge, AnAnswerFromAnotherCityIsNotHere) {
   EXPECT_EQ(told(placeless.judge(), "A2"), "present stocktake_signed") << "nobody named a place";
 }
 
-TEST(Judge, TheWayToTheBeaconCounts) {
+TEST(InventoryComparison, TheWayToTheBeaconCounts) {
   Stocktake take = two_halls({"A1"});
   take.answer({"n1", "south", {{"A1"}}, nullptr, {near("north")}});
-  const Judgement out = take.judge();
-  EXPECT_EQ(find(out, "A1").standing, Standing::elsewhere);
+  const StocktakeResult out = take.judge();
+  EXPECT_EQ(find(out, "A1").standing, GpuStatus::elsewhere);
   const double km =
       geo::distance(*geo::LatLon::of(24.8104, 113.5976), *geo::LatLon::of(39.9042, 116.4074))
           .value /
@@ -391,15 +392,15 @@ TEST(Judge, TheWayToTheBeaconCounts) {
   EXPECT_NEAR(*out.hosts.front().km_most, km + 30, 0.1);
 }
 
-TEST(Judge, AHostThatNamesNoHallIsFoundByItsBeacons) {
+TEST(InventoryComparison, AHostThatNamesNoHallIsFoundByItsBeacons) {
   Stocktake take = two_halls({"A1"});
   take.answer({"n1", "", {{"A1"}}, nullptr, {near("north")}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(out.hosts.front().hall, "north");
 }
 
-TEST(Judge, ReceiptsOfOtherSessionsShowNothing) {
+TEST(InventoryComparison, ReceiptsOfOtherSessionsShowNothing) {
   Stocktake take = two_halls({"A1"});
   take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north")}});
   take.answer({"n1", "north", {{"A1"}}}, "without.answer");
@@ -421,7 +422,7 @@ TEST(Judge, ReceiptsOfOtherSessionsShowNothing) {
   EXPECT_TRUE(is_complete(mixed.judge()));
 }
 
-TEST(Judge, AnswersOutsideTheWindowAreRefused) {
+TEST(InventoryComparison, AnswersOutsideTheWindowAreRefused) {
   const auto at = [](UnixMillis time) {
     Stocktake take = two_halls({"A1"});
     take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north", time)}});
@@ -434,11 +435,11 @@ TEST(Judge, AnswersOutsideTheWindowAreRefused) {
   EXPECT_EQ(at(noon + minutes(5) + Millis{21}), "refused stocktake_late");
 }
 
-TEST(Judge, WhatMovedSinceTheJudgementBeforeIsNamed) {
+TEST(InventoryComparison, WhatMovedSinceTheJudgementBeforeIsNamed) {
   Stocktake before = two_halls({"A1", "A2", "A3", "A4", "A5", "A6"});
   before.answer(
       {"s1", "south", devices_of({"A1", "A2", "A3", "A4", "A5"}), nullptr, {near("south")}});
-  const Judgement old = before.judge();
+  const StocktakeResult old = before.judge();
   Stocktake take = two_halls({"A1", "A2", "A3", "A4", "A5", "A6"});
   take.options.before = &old;
   take.answer({"s1",
@@ -447,7 +448,7 @@ TEST(Judge, WhatMovedSinceTheJudgementBeforeIsNamed) {
                nullptr,
                {near("south")}});
   take.answer({"n1", "north", {{"A2"}}, nullptr, {near("north")}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "A2"), "moved stocktake_moved: south, s1");
   EXPECT_EQ(told(out, "A3"), "moved stocktake_replaced: south, s1");
@@ -456,26 +457,26 @@ TEST(Judge, WhatMovedSinceTheJudgementBeforeIsNamed) {
   EXPECT_EQ(told(out, "A6"), "moved stocktake_relabelled: A5");
 }
 
-TEST(Judge, WhatWasDoubtfulBeforeAccusesNobody) {
+TEST(InventoryComparison, WhatWasDoubtfulBeforeAccusesNobody) {
   Stocktake take({"A1"});
   take.answer({"node2", {}, {{"A1"}}});
-  Judgement old = take.judge();
+  StocktakeResult old = take.judge();
   old.accelerators.front().serial = "A2";
   take.options.before = &old;
   EXPECT_EQ(told(take.judge(), "A1"), "moved stocktake_relabelled: A2");
-  for (const Standing standing : {Standing::twice, Standing::refused, Standing::missing}) {
+  for (const GpuStatus standing : {GpuStatus::twice, GpuStatus::refused, GpuStatus::missing}) {
     old.accelerators.front().standing = standing;
     EXPECT_EQ(told(take.judge(), "A1"), "present stocktake_signed");
   }
 }
 
-TEST(Judge, TheListsHallsAreComparedAsPeopleWriteThem) {
+TEST(InventoryComparison, TheListsHallsAreComparedAsPeopleWriteThem) {
   Stocktake take = two_halls({"A1", "A2", "A3"});
   take.list.accelerators[0].hall = "North ";
   take.list.accelerators[1].hall = "SOUTH";
   take.list.accelerators[2].hall = "rack 7";
   take.answer({"n1", "north", devices_of({"A1", "A2", "A3"}), nullptr, {near("north")}});
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
   EXPECT_EQ(told(out, "A2"), "moved stocktake_other_hall: SOUTH");
   EXPECT_EQ(told(out, "A3"), "moved stocktake_other_hall: rack 7");
@@ -483,17 +484,17 @@ TEST(Judge, TheListsHallsAreComparedAsPeopleWriteThem) {
   EXPECT_EQ(told(take.judge(), "A3"), "present stocktake_signed") << "the list uses other names";
 }
 
-TEST(Judge, WhatIsNoAnswerIsPartOfTheJudgement) {
+TEST(InventoryComparison, WhatIsNoAnswerIsPartOfTheJudgement) {
   Stocktake take({"A1"});
   take.files = {{"a.answer", {1, 2, 3}}, {"b.answer", {}}};
   take.files.emplace_back("c.answer", std::vector<Byte>(answer_size_max + 1));
-  const Judgement out = take.judge();
+  const StocktakeResult out = take.judge();
   EXPECT_EQ(out.hosts.size(), 3U);
-  EXPECT_TRUE(std::ranges::all_of(out.hosts, &JudgedHost::refused));
+  EXPECT_TRUE(std::ranges::all_of(out.hosts, &HostResult::refused));
   EXPECT_EQ(told(out, "A1"), "missing stocktake_missing");
 }
 
-TEST(Judge, AListBelongsToItsChallenge) {
+TEST(InventoryComparison, AListBelongsToItsChallenge) {
   Stocktake take({"A1", "A2"});
   take.list.salt = {3};
   take.challenge.expected = hash_serials(take.list);

@@ -3,8 +3,8 @@
 #include <set>
 #include <tuple>
 
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/models.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 
@@ -91,8 +91,7 @@ class TwiceFinder {
   /// nobody; signatures by keys that nobody knows (L1) say as little as none.
   [[nodiscard]] auto support_of(const Shown& shown) const {
     const Claim& claim = *shown.claim;
-    const JudgedAccelerator* const before =
-        claim.is_signed() ? history_.by_device(claim.device) : nullptr;
+    const GpuResult* const before = claim.is_signed() ? history_.by_device(claim.device) : nullptr;
     const bool had_serial = before != nullptr && before->serial == claim.serial;
     const auto rows = listed_.rows_for(*shown.answer, claim);
     const std::string& hall = shown.answer->host.hall;
@@ -124,8 +123,8 @@ class TwiceFinder {
 };
 
 /// Sorts those that `is_asked` by `key`, and gives each group of one key to `judge`.
-template <class Key, class Judge>
-void each_group(std::vector<Shown*> all, const Key& key, const Judge& judge) {
+template <class Key, class InventoryComparison>
+void each_group(std::vector<Shown*> all, const Key& key, const InventoryComparison& judge) {
   std::ranges::stable_sort(all, {}, key);
   for (std::size_t begin = 0, end = 0; begin < all.size(); begin = end) {
     while (end < all.size() && key(all[end]) == key(all[begin]))

@@ -13,9 +13,9 @@
 #include "daymark/evidence/host_identity.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
-#include "daymark/inventory/stocktake/server_rows.h"
 #include "daymark/inventory/stocktake/list_cell_internal.h"
 #include "daymark/inventory/stocktake/list_header_internal.h"
+#include "daymark/inventory/stocktake/server_rows.h"
 #include "daymark/tlog/utf8_internal.h"
 
 namespace daymark::stocktake {
@@ -163,7 +163,7 @@ bool is_sum(const Cells& cells) {
 }
 
 /// 1.65E+12 is saved as 1650000000000: one such serial may be right, two are not.
-bool was_rounded(const DoubledSerial& doubled) {
+bool was_rounded(const DuplicateSerial& doubled) {
   constexpr std::size_t digits_least = 10;
   const std::string& serial = doubled.serial;
   return serial.size() >= digits_least && serial.ends_with("0000000") &&
@@ -228,7 +228,7 @@ class RowReader {
     return {};
   }
 
-  Outcome<ShippingList> finish() && {
+  Outcome<InventoryList> finish() && {
     const std::vector<ExpectedAccelerator>& all = out_.accelerators;
     if (all.empty()) return refuse(errc::shipping_empty, subject_);
     const bool counts = all.size() > 1 && all[0].serial == "1" && all[1].serial == "2";
@@ -343,11 +343,11 @@ class RowReader {
       if (same.size() > 1) note_doubled(same);
       rest = rest.subspan(same.size());
     }
-    std::ranges::stable_sort(out_.doubled, {}, &DoubledSerial::lines);
+    std::ranges::stable_sort(out_.doubled, {}, &DuplicateSerial::lines);
   }
 
   void note_doubled(std::span<const std::size_t> places) {
-    DoubledSerial& one = out_.doubled.emplace_back(out_.accelerators[places[0]].serial);
+    DuplicateSerial& one = out_.doubled.emplace_back(out_.accelerators[places[0]].serial);
     for (const std::size_t i : places)
       one.lines.push_back(lines_[i]);
     if (!header_.columns.count) return;
@@ -360,7 +360,7 @@ class RowReader {
   const ListHeader& header_;
   const std::string& subject_;
   std::vector<SerialColumn> columns_;
-  ShippingList out_;
+  InventoryList out_;
   std::vector<std::uint64_t> lines_;  ///< of the accelerators
 };
 
@@ -378,8 +378,8 @@ Outcome<std::vector<ListLine>> first_lines(std::string_view text, const std::str
 
 }  // namespace
 
-Outcome<ShippingList> parse_shipping_list(std::string_view text, const std::string& subject,
-                                          const std::vector<std::string>& columns) {
+Outcome<InventoryList> parse_shipping_list(std::string_view text, const std::string& subject,
+                                           const std::vector<std::string>& columns) {
   DAYMARK_TRY(const std::vector<ListLine> lines, first_lines(text, subject));
   if (lines.empty()) return refuse(errc::shipping_empty, subject);
   const std::optional<ListHeader> header = find_header(lines, columns);

@@ -16,17 +16,17 @@
 namespace daymark::stocktake {
 
 /// A serial that the list has more than once.
-struct DoubledSerial {
+struct DuplicateSerial {
   std::string serial;
   std::vector<std::uint64_t> lines;  ///< where it stands, from 1
 };
 
-struct ShippingList {
+struct InventoryList {
   /// As many as the list has, also of a doubled serial. Notes hold what no other member does.
   std::vector<ExpectedAccelerator> accelerators;
-  std::vector<std::string> columns;    ///< that held the serials; empty for a plain list
-  std::vector<DoubledSerial> doubled;  ///< in the list's order
-  std::vector<std::uint64_t> without;  ///< lines of rows that name no serial
+  std::vector<std::string> columns;      ///< that held the serials; empty for a plain list
+  std::vector<DuplicateSerial> doubled;  ///< in the list's order
+  std::vector<std::uint64_t> without;    ///< lines of rows that name no serial
   /// In a list of servers with their numbers of accelerators, how many servers; else 0.
   std::size_t servers = 0;
 };
@@ -37,7 +37,7 @@ struct ShippingList {
 /// Errors: errc::shipping_column with the names of the columns; errc::shipping_rounded,
 /// errc::shipping_serial, errc::shipping_count and errc::csv_malformed with the line;
 /// errc::shipping_rows, errc::shipping_empty, errc::shipping_size.
-[[nodiscard]] Outcome<ShippingList> parse_shipping_list(
+[[nodiscard]] Outcome<InventoryList> parse_shipping_list(
     std::string_view text, const std::string& subject,
     const std::vector<std::string>& columns = {});
 

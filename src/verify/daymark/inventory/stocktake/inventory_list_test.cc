@@ -16,10 +16,10 @@ namespace {
 using Serials = std::vector<std::string>;
 using Lines = std::vector<std::uint64_t>;
 
-ShippingList list_of(std::string_view text, const std::vector<std::string>& columns = {}) {
+InventoryList list_of(std::string_view text, const std::vector<std::string>& columns = {}) {
   auto read = parse_shipping_list(text, "list.csv", columns);
   EXPECT_TRUE(read) << text << (read ? "" : "\n" + read.error().detail);
-  return read.value_or(ShippingList());
+  return read.value_or(InventoryList());
 }
 
 Serials serials_of(std::string_view text, const std::vector<std::string>& columns = {}) {
@@ -36,7 +36,7 @@ Failure refusal_of(std::string_view text, const std::vector<std::string>& column
 
 const Serials two{"1650324012345", "PCB0A1C2D3"};
 
-TEST(ShippingList, OneListInManyFormsIsOneList) {
+TEST(InventoryList, OneListInManyFormsIsOneList) {
   const std::string_view forms[] = {
       "serial,model\n1650324012345,H100\nPCB0A1C2D3,H100\n",
       "Model;S/N\r\nH100;1650324012345\r\nH100;pcb0a1c2d3\r\n",
@@ -59,8 +59,8 @@ TEST(ShippingList, OneListInManyFormsIsOneList) {
     EXPECT_EQ(serials_of(form), two) << form;
 }
 
-TEST(ShippingList, WhatElseARowSaysIsKept) {
-  const ShippingList list = list_of(
+TEST(InventoryList, WhatElseARowSaysIsKept) {
+  const InventoryList list = list_of(
       "PO,Part No,Site,Hall,Serial,Rack\n4711,900-21001,Oslo,north,1650324012345,R 7\n"
       ",,,,1650324012346,\n");
   ASSERT_EQ(list.accelerators.size(), 2U);
@@ -72,8 +72,8 @@ TEST(ShippingList, WhatElseARowSaysIsKept) {
   EXPECT_EQ(list.columns, Serials{"Serial"});
 }
 
-TEST(ShippingList, AServersRowNamesTheSlots) {
-  const ShippingList list =
+TEST(InventoryList, AServersRowNamesTheSlots) {
+  const InventoryList list =
       list_of("Server,GPU 1 serial,GPU 2 serial\nnode7,1650324012345,\nnode8,,\n");
   ASSERT_EQ(list.accelerators.size(), 1U);
   EXPECT_EQ(list.accelerators[0].note, "GPU 1 serial; Server: node7");
@@ -81,8 +81,9 @@ TEST(ShippingList, AServersRowNamesTheSlots) {
   EXPECT_EQ(list.without, Lines{3});
 }
 
-TEST(ShippingList, DoubledSerialsAreNamedAndStay) {
-  const ShippingList list = list_of("sn\nBBBBBBBB1\nAAAAAAAA1\nCCCCCCCC1\naaaa-aaaa1\nBBBBBBBB1\n");
+TEST(InventoryList, DoubledSerialsAreNamedAndStay) {
+  const InventoryList list =
+      list_of("sn\nBBBBBBBB1\nAAAAAAAA1\nCCCCCCCC1\naaaa-aaaa1\nBBBBBBBB1\n");
   EXPECT_EQ(list.accelerators.size(), 5U);
   ASSERT_EQ(list.doubled.size(), 2U);
   EXPECT_EQ(list.doubled[0].serial, "BBBBBBBB1");
@@ -90,7 +91,7 @@ TEST(ShippingList, DoubledSerialsAreNamedAndStay) {
   EXPECT_EQ(list.doubled[1].lines, (Lines{3, 5}));
 }
 
-TEST(ShippingList, LostDigitsAreRefusedWithTheirLine) {
+TEST(InventoryList, LostDigitsAreRefusedWithTheirLine) {
   for (const char* lost : {"1.65E+12", "\"1,65E+12\"", "1.65032401234567e+15"}) {
     const Failure why = refusal_of(fmt::format("note,S/N\na,123456789\nb,{}\n", lost));
     EXPECT_EQ(why.error.code, errc::shipping_rounded) << lost;
@@ -103,7 +104,7 @@ TEST(ShippingList, LostDigitsAreRefusedWithTheirLine) {
   EXPECT_EQ(twice.detail, "lines 2 and 3: \"1650000000000\"");
 }
 
-TEST(ShippingList, WhatIsNoSerialIsRefused) {
+TEST(InventoryList, WhatIsNoSerialIsRefused) {
   const auto code_of = [](const std::string& cell) {
     return refusal_of("sn;x\n" + cell + ";1\n").error.code;
   };
@@ -116,7 +117,7 @@ TEST(ShippingList, WhatIsNoSerialIsRefused) {
     EXPECT_EQ(code_of(none), errc::shipping_empty) << none;
 }
 
-TEST(ShippingList, ColumnsThatDoNotTellAreListed) {
+TEST(InventoryList, ColumnsThatDoNotTellAreListed) {
   const std::string_view unclear = "Delivery\nKennung,Modell\n1650324012345,H100\n";
   const Failure why = refusal_of(unclear);
   EXPECT_EQ(why.error.code, errc::shipping_column);
@@ -131,7 +132,7 @@ TEST(ShippingList, ColumnsThatDoNotTellAreListed) {
   EXPECT_EQ(refusal_of("序號,x\n1,a\n2,b\n3,c\n").error.code, errc::shipping_rows);
 }
 
-TEST(ShippingList, TablesThatAreNoneAreRefused) {
+TEST(InventoryList, TablesThatAreNoneAreRefused) {
   EXPECT_EQ(refusal_of("").error.code, errc::shipping_empty);
   EXPECT_EQ(refusal_of("serial,model\n").error.code, errc::shipping_empty);
   const Failure wide = refusal_of("serial,model\n1650324012345,H100,80 GB\n");

@@ -6,12 +6,12 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
-#include "daymark/report/chart.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/page_style_internal.h"
+#include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
 #include "daymark/inventory/stocktake/working_paper.h"
+#include "daymark/report/chart.h"
 
 namespace daymark::stocktake {
 
@@ -67,7 +67,7 @@ std::string level_name(Level level) {
 }
 
 /// Unless one name is a part of the other and nothing speaks against it: "H20" and "NVIDIA H20".
-bool shows_listed_model(const JudgedAccelerator& one) {
+bool shows_listed_model(const GpuResult& one) {
   const std::string stated = normal_serial(one.model);
   const std::string listed = normal_serial(one.listed_model);
   const bool is_alike = !stated.empty() && (stated.contains(listed) || listed.contains(stated));
@@ -76,7 +76,7 @@ bool shows_listed_model(const JudgedAccelerator& one) {
 
 class PageWriter {
  public:
-  PageWriter(const Judgement& judgement, const WorkingPaper& paper, Language language)
+  PageWriter(const StocktakeResult& judgement, const WorkingPaper& paper, Language language)
       : judgement_(judgement), paper_(paper), language_(language) {}
 
   [[nodiscard]] std::string write() const {
@@ -115,22 +115,22 @@ class PageWriter {
 
   [[nodiscard]] std::string counts() const {
     std::string out = "<div class=\"counts\">";
-    const auto add = [&](Standing standing) {
+    const auto add = [&](GpuStatus standing) {
       const std::size_t count = total_of(judgement_, standing);
       out += fmt::format("<div class=\"{}{}\"><b>{}</b>{}</div>", name_of(standing),
                          count == 0 ? " none" : "", count, title_of(standing, language_));
     };
-    add(Standing::present);
-    for (const Standing standing : attention_order) {
-      if (standing != Standing::present) add(standing);
+    add(GpuStatus::present);
+    for (const GpuStatus standing : attention_order) {
+      if (standing != GpuStatus::present) add(standing);
     }
     return out + "</div>\n";
   }
 
   [[nodiscard]] std::string attention() const {
     std::string out;
-    for (const Standing standing : attention_order) {
-      if (standing == Standing::present || count_of(judgement_, standing) == 0) continue;
+    for (const GpuStatus standing : attention_order) {
+      if (standing == GpuStatus::present || count_of(judgement_, standing) == 0) continue;
       out +=
           fmt::format("<h3 class=\"{}\"><i></i>{}</h3>\n<p class=\"lead\">{}</p>\n",
                       name_of(standing), counted_title(standing), meaning_of(standing, language_));
@@ -142,7 +142,7 @@ class PageWriter {
 
   [[nodiscard]] std::string refused_answers() const {
     std::string out;
-    for (const JudgedHost& host : judgement_.hosts) {
+    for (const HostResult& host : judgement_.hosts) {
       if (!host.refused) continue;
       out += fmt::format("<li>{}{}{}</li>\n", escape(host.file), colon(),
                          escape(reason_words(host.reason, {}, language_)));
@@ -151,15 +151,16 @@ class PageWriter {
   }
 
   /// "Shown twice: 2 (and 14 more that count for no row of the list)"
-  [[nodiscard]] std::string counted_title(Standing standing) const {
+  [[nodiscard]] std::string counted_title(GpuStatus standing) const {
     return fmt::format("{}{}{}{}", title_of(standing, language_), colon(),
                        total_of(judgement_, standing),
                        extra_words(judgement_, standing, language_));
   }
 
   [[nodiscard]] std::string proved() const {
-    if (count_of(judgement_, Standing::present) == 0) return {};
-    return "<h2>" + counted_title(Standing::present) + "</h2>\n" + accelerators(Standing::present);
+    if (count_of(judgement_, GpuStatus::present) == 0) return {};
+    return "<h2>" + counted_title(GpuStatus::present) + "</h2>\n" +
+           accelerators(GpuStatus::present);
   }
 
   /// With what the list says, where that is something else.
@@ -180,11 +181,11 @@ class PageWriter {
   }
 
   /// A line for those of a host of which the same is to be said. Why they are here the level says.
-  [[nodiscard]] std::string accelerators(Standing standing) const {
-    const bool has_reason = standing != Standing::present;
+  [[nodiscard]] std::string accelerators(GpuStatus standing) const {
+    const bool has_reason = standing != GpuStatus::present;
     std::string rows;
-    for (const JudgedGroup& group : groups_of(judgement_, standing)) {
-      const JudgedAccelerator& one = *group.first;
+    for (const GpuGroup& group : groups_of(judgement_, standing)) {
+      const GpuResult& one = *group.first;
       std::string serials;
       for (std::size_t i = 0; i < group.serials.size(); ++i) {
         if (i > 0 && group.serials[i] == group.serials[i - 1]) continue;
@@ -195,7 +196,7 @@ class PageWriter {
           group.serials.size(), serials,
           beside_listed(one.model, shows_listed_model(one) ? one.listed_model : ""),
           beside_listed(one.hall, one.listed_hall), escape(one.host));
-      rows += "<td>" + (standing == Standing::missing ? "" : level_name(one.level)) + "</td>";
+      rows += "<td>" + (standing == GpuStatus::missing ? "" : level_name(one.level)) + "</td>";
       if (has_reason) rows += why_cell(one.reason, one.words);
       rows += "</tr>\n";
     }
@@ -212,7 +213,7 @@ class PageWriter {
   [[nodiscard]] std::string hosts() const {
     if (judgement_.hosts.empty()) return {};
     std::string rows;
-    for (const JudgedHost& one : judgement_.hosts) {
+    for (const HostResult& one : judgement_.hosts) {
       rows += fmt::format(
           "<tr><td>{}</td><td>{}</td><td class=\"n\">{}</td><td>{}</td><td class=\"k\">{}</td>"
           "<td class=\"k\">{}</td><td>{}</td>",
@@ -246,7 +247,7 @@ class PageWriter {
 
   [[nodiscard]] std::string asked() const {
     std::string rows;
-    for (const JudgedChallenge& one : judgement_.challenges) {
+    for (const ChallengeSummary& one : judgement_.challenges) {
       rows += fmt::format(
           "<tr><td>{}</td><td class=\"k\">{}<br>{}</td><td class=\"n\">{}</td>"
           "<td class=\"b\">{}</td></tr>\n",
@@ -260,18 +261,19 @@ class PageWriter {
            "<p class=\"lead\">" + as_of + "</p>\n";
   }
 
-  const Judgement& judgement_;
+  const StocktakeResult& judgement_;
   const WorkingPaper& paper_;
   Language language_;
 };
 
 }  // namespace
 
-std::string render_page(const Judgement& judgement, Language language) {
+std::string render_page(const StocktakeResult& judgement, Language language) {
   return render_page(judgement, WorkingPaper{}, language);
 }
 
-std::string render_page(const Judgement& judgement, const WorkingPaper& paper, Language language) {
+std::string render_page(const StocktakeResult& judgement, const WorkingPaper& paper,
+                        Language language) {
   return PageWriter(judgement, paper, language).write();
 }
 

@@ -46,7 +46,7 @@ std::vector<Byte> print_head(const RecordHead& head, std::size_t answers) {
     internal::open_file(out, record_form);
     put_how(out, head);
     out.open_array(head.challenges.size());
-    for (const PosedFiles& one : head.challenges) {
+    for (const ChallengeFiles& one : head.challenges) {
       out.open_array(2);
       out.put_bytes(one.challenge);
       out.put_bytes(one.list);

@@ -23,7 +23,7 @@ namespace daymark::stocktake {
 inline constexpr std::size_t record_size_max = 2UL << 30;
 
 /// A challenge and the auditor's list for it, as files.
-struct PosedFiles {
+struct ChallengeFiles {
   std::vector<Byte> challenge;
   std::vector<Byte> list;
 };
@@ -33,7 +33,7 @@ struct RecordHead {
   bool rehearsal = false;
   std::vector<std::vector<Byte>> tpm_keys;
   std::string before;  ///< to_json of the judgement before; empty without one
-  std::vector<PosedFiles> challenges;
+  std::vector<ChallengeFiles> challenges;
   std::string tpm_authorities = {};  // NOLINT(readability-redundant-member-init)
 };
 

@@ -8,7 +8,7 @@ namespace daymark::stocktake {
 
 namespace {
 
-std::string csv_line(const JudgedAccelerator& one, Language language, std::string_view root) {
+std::string csv_line(const GpuResult& one, Language language, std::string_view root) {
   std::string out =
       fmt::format("{},L{},{},{}", name_of(one.standing), static_cast<unsigned>(one.level), root,
                   entry_of(one.reason.code).name);
@@ -25,11 +25,11 @@ std::string csv_line(const JudgedAccelerator& one, Language language, std::strin
 
 }  // namespace
 
-std::string to_csv(const Judgement& judgement, Language language) {
+std::string to_csv(const StocktakeResult& judgement, Language language) {
   std::string out =
       "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about,"
       "listed_model,listed_hall,chassis,extra\r\n";
-  for (const JudgedAccelerator& one : judgement.accelerators)
+  for (const GpuResult& one : judgement.accelerators)
     out += csv_line(one, language, judgement.rehearsal ? "rehearsal" : "NVIDIA");
   return out;
 }

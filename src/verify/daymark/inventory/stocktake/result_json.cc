@@ -7,8 +7,8 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/result_messages.h"
+#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/totals.h"
 
 namespace daymark::stocktake {
@@ -34,7 +34,7 @@ ordered_json digest_json(const Digest& digest) {
   return digest == Digest{} ? ordered_json(nullptr) : ordered_json(to_hex(digest));
 }
 
-ordered_json accelerator_json(const JudgedAccelerator& one, Language language) {
+ordered_json accelerator_json(const GpuResult& one, Language language) {
   return {{"standing", name_of(one.standing)},
           {"level", level_text(one.level)},
           {"serial", one.serial},
@@ -51,7 +51,7 @@ ordered_json accelerator_json(const JudgedAccelerator& one, Language language) {
           {"extra", one.is_extra}};
 }
 
-ordered_json host_json(const JudgedHost& one, Language language) {
+ordered_json host_json(const HostResult& one, Language language) {
   return {{"file", one.file},
           {"host", one.host},
           {"hall", one.hall},
@@ -67,7 +67,7 @@ ordered_json host_json(const JudgedHost& one, Language language) {
                                   : reason_json({one.tpm_certificate, no_field, 0}, language)}};
 }
 
-ordered_json challenge_json(const JudgedChallenge& one) {
+ordered_json challenge_json(const ChallengeSummary& one) {
   return {{"title", one.title},           {"digest", to_hex(one.digest)},
           {"from", to_rfc3339(one.from)}, {"until", to_rfc3339(one.until)},
           {"expected", one.expected},     {"beacons", one.beacons}};
@@ -84,13 +84,13 @@ std::string lines_of(const Items& items, const Print& print) {
   return out + (out.size() == 1 ? "]" : "\n  ]");
 }
 
-std::optional<Standing> standing_named(const std::string& name) {
+std::optional<GpuStatus> standing_named(const std::string& name) {
   const auto found = std::ranges::find(attention_order, name, name_of);
   return found == attention_order.end() ? std::nullopt : std::optional(*found);
 }
 
-Result<JudgedAccelerator> read_accelerator_line(const json& item) {
-  JudgedAccelerator out;
+Result<GpuResult> read_accelerator_line(const json& item) {
+  GpuResult out;
   DAYMARK_TRY(out.serial, daymark::internal::text_member(item, "serial"));
   DAYMARK_TRY(out.hall, daymark::internal::text_member(item, "hall"));
   DAYMARK_TRY(out.host, daymark::internal::text_member(item, "host"));
@@ -109,14 +109,14 @@ Result<JudgedAccelerator> read_accelerator_line(const json& item) {
   return out;
 }
 
-Result<Judgement> read_judgement(const json& all) {
+Result<StocktakeResult> read_judgement(const json& all) {
   DAYMARK_TRY(const std::string format, daymark::internal::text_member(all, "format"));
   DAYMARK_TRY(const json* const items, daymark::internal::member(all, "accelerators"));
   if (format != judgement_format || !items->is_array()) return fail(errc::stocktake_before);
-  Judgement out;
+  StocktakeResult out;
   for (const json& item : *items) {
     if (!item.is_object()) return fail(errc::stocktake_before);
-    DAYMARK_TRY(JudgedAccelerator one, read_accelerator_line(item));
+    DAYMARK_TRY(GpuResult one, read_accelerator_line(item));
     out.accelerators.push_back(std::move(one));
   }
   return out;
@@ -124,12 +124,12 @@ Result<Judgement> read_judgement(const json& all) {
 
 }  // namespace
 
-std::string to_json(const Judgement& judgement, Language language) {
+std::string to_json(const StocktakeResult& judgement, Language language) {
   ordered_json counts;
-  for (const Standing standing : attention_order)
+  for (const GpuStatus standing : attention_order)
     counts[std::string(name_of(standing))] = count_of(judgement, standing);
   ordered_json challenges = ordered_json::array();
-  for (const JudgedChallenge& one : judgement.challenges)
+  for (const ChallengeSummary& one : judgement.challenges)
     challenges.push_back(challenge_json(one));
   const ordered_json head{{"format", judgement_format},
                           {"complete", is_complete(judgement)},
@@ -151,9 +151,9 @@ std::string to_json(const Judgement& judgement, Language language) {
          ",\n  \"hosts\": " + lines_of(judgement.hosts, print_host) + "\n}\n";
 }
 
-Result<Judgement> parse_judgement(std::string_view text) {
+Result<StocktakeResult> parse_judgement(std::string_view text) {
   const auto all = daymark::internal::parse_json(text);
-  const Result<Judgement> out =
+  const Result<StocktakeResult> out =
       all && all->is_object() ? read_judgement(*all) : fail(errc::stocktake_before);
   return out ? out : fail(errc::stocktake_before);
 }

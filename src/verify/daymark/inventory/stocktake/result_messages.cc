@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/report/story.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/totals.h"
+#include "daymark/report/story.h"
 
 namespace daymark::stocktake {
 
@@ -72,7 +72,7 @@ const StandingWords refused_words{
     {"Their evidence is invalid, late, or about another model.",
      "其证据无效、逾期，或属于其他型号。", "其證據無效、逾期，或屬於其他型號。"}};
 
-const StandingWords& words_of_standing(Standing standing) {
+const StandingWords& words_of_standing(GpuStatus standing) {
   static const std::array all{&here_words,      &declared_words,   &missing_words,
                               &twice_words,     &unexpected_words, &moved_words,
                               &elsewhere_words, &refused_words,    &vouched_words};
@@ -145,10 +145,11 @@ std::string numbered(const Translated& text, Language language, const Values&...
 }
 
 /// What the answers of hosts with a known TPM leave open.
-void add_tpm_limits(const Judgement& judgement, Language language, std::vector<std::string>& out) {
-  if (count_of(judgement, Standing::vouched) == 0) return;
+void add_tpm_limits(const StocktakeResult& judgement, Language language,
+                    std::vector<std::string>& out) {
+  if (count_of(judgement, GpuStatus::vouched) == 0) return;
   out.push_back(in(tpm_limit, language));
-  const auto is_unchecked = [](const JudgedHost& host) {
+  const auto is_unchecked = [](const HostResult& host) {
     return host.tpm_certificate == errc::stocktake_ek_unchecked;
   };
   if (std::ranges::any_of(judgement.hosts, is_unchecked)) {
@@ -156,25 +157,25 @@ void add_tpm_limits(const Judgement& judgement, Language language, std::vector<s
   }
 }
 
-bool says_it_is_here(const JudgedAccelerator& one) {
-  return one.standing != Standing::missing && one.standing != Standing::refused;
+bool says_it_is_here(const GpuResult& one) {
+  return one.standing != GpuStatus::missing && one.standing != GpuStatus::refused;
 }
 
 }  // namespace
 
-std::string title_of(Standing standing, Language language) {
+std::string title_of(GpuStatus standing, Language language) {
   return in(words_of_standing(standing).title, language);
 }
 
-std::string meaning_of(Standing standing, Language language) {
+std::string meaning_of(GpuStatus standing, Language language) {
   return in(words_of_standing(standing).meaning, language);
 }
 
-std::string summary_of(const Judgement& judgement, Language language) {
-  const std::vector<JudgedChallenge>& all = judgement.challenges;
+std::string summary_of(const StocktakeResult& judgement, Language language) {
+  const std::vector<ChallengeSummary>& all = judgement.challenges;
   const bool is_timed =
       !all.empty() && std::ranges::all_of(all, [](const auto& one) { return one.beacons > 0; });
-  const bool is_placed = is_timed && std::ranges::all_of(all, &JudgedChallenge::checks_place);
+  const bool is_placed = is_timed && std::ranges::all_of(all, &ChallengeSummary::checks_place);
   const Translated& unplaced_topic = is_timed ? timed_topic : untimed_topic;
   const Translated& unplaced_ending = is_timed ? timed_ending : untimed_ending;
   std::string out = judgement.rehearsal ? in(rehearsal_mark, language) : "";
@@ -182,20 +183,20 @@ std::string summary_of(const Judgement& judgement, Language language) {
                   language);
   out += is_placed ? evidence::full_stop(language) : in(unplaced_ending, language);
   if (judgement.skipped_rows > 0) out += numbered(skipped_text, language, judgement.skipped_rows);
-  const std::size_t unexpected = count_of(judgement, Standing::unexpected);
+  const std::size_t unexpected = count_of(judgement, GpuStatus::unexpected);
   return unexpected == 0 ? out : out + numbered(unexpected_text, language, unexpected);
 }
 
-std::string rehearsal_words(const Judgement& judgement, Language language) {
+std::string rehearsal_words(const StocktakeResult& judgement, Language language) {
   return judgement.rehearsal ? in(rehearsal_text, language) : "";
 }
 
-std::vector<std::string> limits_of(const Judgement& judgement, Language language) {
+std::vector<std::string> limits_of(const StocktakeResult& judgement, Language language) {
   std::vector<std::string> out;
   const auto answers =
-      static_cast<std::size_t>(std::ranges::count(judgement.hosts, false, &JudgedHost::refused));
+      static_cast<std::size_t>(std::ranges::count(judgement.hosts, false, &HostResult::refused));
   const auto untimed = static_cast<std::size_t>(std::ranges::count_if(
-      judgement.hosts, [](const JudgedHost& host) { return !host.refused && !host.time; }));
+      judgement.hosts, [](const HostResult& host) { return !host.refused && !host.time; }));
   const auto silent = std::ranges::count_if(judgement.accelerators, [](const auto& one) {
     return says_it_is_here(one) && one.level != Level::device_attested;
   });
@@ -204,7 +205,7 @@ std::vector<std::string> limits_of(const Judgement& judgement, Language language
   if (untimed > 0) out.push_back(numbered(untimed_limit, language, untimed, answers));
   if (silent > 0) out.push_back(numbered(silent_limit, language, silent));
   add_tpm_limits(judgement, language, out);
-  const auto is_hopper = [](const JudgedAccelerator& one) { return one.chip.starts_with("GH1"); };
+  const auto is_hopper = [](const GpuResult& one) { return one.chip.starts_with("GH1"); };
   if (std::ranges::any_of(judgement.accelerators, is_hopper))
     out.push_back(in(hopper_limit, language));
   std::ranges::move(caveats_of(judgement, language), std::back_inserter(out));
@@ -212,20 +213,20 @@ std::vector<std::string> limits_of(const Judgement& judgement, Language language
   return out;
 }
 
-std::vector<JudgedGroup> groups_of(const Judgement& judgement, Standing standing) {
-  const auto said_of = [](const JudgedAccelerator* one) {
+std::vector<GpuGroup> groups_of(const StocktakeResult& judgement, GpuStatus standing) {
+  const auto said_of = [](const GpuResult* one) {
     return std::tuple(std::string_view(one->hall), std::string_view(one->host), one->reason.code,
                       std::string_view(one->words), one->level, std::string_view(one->model),
                       std::string_view(one->listed_model), std::string_view(one->listed_hall),
                       std::string_view(one->chassis));
   };
-  std::vector<const JudgedAccelerator*> all;
-  for (const JudgedAccelerator& one : judgement.accelerators) {
+  std::vector<const GpuResult*> all;
+  for (const GpuResult& one : judgement.accelerators) {
     if (one.standing == standing) all.push_back(&one);
   }
   std::ranges::stable_sort(all, {}, said_of);
-  std::vector<JudgedGroup> out;
-  for (const JudgedAccelerator* const one : all) {
+  std::vector<GpuGroup> out;
+  for (const GpuResult* const one : all) {
     if (out.empty() || said_of(out.back().first) != said_of(one)) out.push_back({one, {}});
     const std::string& nameless = one->uuid.empty() ? one->chassis : one->uuid;
     out.back().serials.emplace_back(one->serial.empty() ? nameless : one->serial);

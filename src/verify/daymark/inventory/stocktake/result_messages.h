@@ -11,34 +11,35 @@
 namespace daymark::stocktake {
 
 /// All standings, the one that needs attention most first, `present` last.
-inline constexpr std::array<Standing, 9> attention_order{
-    Standing::refused,  Standing::twice,      Standing::elsewhere,
-    Standing::missing,  Standing::unexpected, Standing::moved,
-    Standing::declared, Standing::vouched,    Standing::present};
+inline constexpr std::array<GpuStatus, 9> attention_order{
+    GpuStatus::refused,  GpuStatus::twice,      GpuStatus::elsewhere,
+    GpuStatus::missing,  GpuStatus::unexpected, GpuStatus::moved,
+    GpuStatus::declared, GpuStatus::vouched,    GpuStatus::present};
 
 /// "Shown twice".
-[[nodiscard]] std::string title_of(Standing standing, Language language);
+[[nodiscard]] std::string title_of(GpuStatus standing, Language language);
 
 /// What the standing means and what to do about it, in a sentence or two.
-[[nodiscard]] std::string meaning_of(Standing standing, Language language);
+[[nodiscard]] std::string meaning_of(GpuStatus standing, Language language);
 
 /// "Presence at the site is proved for 510 of 512 accelerators and not shown for 2 (source: …)."
-[[nodiscard]] std::string summary_of(const Judgement& judgement, Language language);
+[[nodiscard]] std::string summary_of(const StocktakeResult& judgement, Language language);
 
 /// Empty unless reports were judged under another root than NVIDIA's.
-[[nodiscard]] std::string rehearsal_words(const Judgement& judgement, Language language);
+[[nodiscard]] std::string rehearsal_words(const StocktakeResult& judgement, Language language);
 
 /// What these answers can't show, in whole sentences.
-[[nodiscard]] std::vector<std::string> limits_of(const Judgement& judgement, Language language);
+[[nodiscard]] std::vector<std::string> limits_of(const StocktakeResult& judgement,
+                                                 Language language);
 
 /// Accelerators of one host of which the same is to be said.
-struct JudgedGroup {
-  const JudgedAccelerator* first = nullptr;
+struct GpuGroup {
+  const GpuResult* first = nullptr;
   std::vector<std::string_view> serials;  ///< else their UUID, or their server's serial
 };
 
 /// Those with one standing, by hall and host; views into the judgement.
-[[nodiscard]] std::vector<JudgedGroup> groups_of(const Judgement& judgement, Standing standing);
+[[nodiscard]] std::vector<GpuGroup> groups_of(const StocktakeResult& judgement, GpuStatus standing);
 
 /// The reason's sentence, and what it is about: "This serial is stated in two places, …: north".
 [[nodiscard]] std::string reason_words(const Error& reason, const std::string& words,

@@ -4,9 +4,9 @@
 
 #include "daymark/evidence/errors.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/result_print.h"
-#include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/page.h"
+#include "daymark/inventory/stocktake/result_messages.h"
+#include "daymark/inventory/stocktake/result_print.h"
 
 namespace daymark::stocktake {
 namespace {
@@ -14,9 +14,9 @@ namespace {
 constexpr std::array<Language, 3> languages{Language::english, Language::simplified_chinese,
                                             Language::traditional_chinese};
 
-JudgedAccelerator accelerator(std::string serial, Standing standing, Errc rule,
-                              Level level = Level::declared) {
-  JudgedAccelerator out;
+GpuResult accelerator(std::string serial, GpuStatus standing, Errc rule,
+                      Level level = Level::declared) {
+  GpuResult out;
   out.serial = std::move(serial);
   out.standing = standing;
   out.level = level;
@@ -25,13 +25,13 @@ JudgedAccelerator accelerator(std::string serial, Standing standing, Errc rule,
   return out;
 }
 
-Judgement complete() {
-  Judgement out;
+StocktakeResult complete() {
+  StocktakeResult out;
   out.title = "spring";
   out.expected = 2;
   out.accelerators = {
-      accelerator("A1", Standing::present, errc::stocktake_signed, Level::device_attested),
-      accelerator("A2", Standing::vouched, errc::stocktake_vouched, Level::tpm_bound)};
+      accelerator("A1", GpuStatus::present, errc::stocktake_signed, Level::device_attested),
+      accelerator("A2", GpuStatus::vouched, errc::stocktake_vouched, Level::tpm_bound)};
   out.hosts.resize(1);
   out.hosts[0].file = "node1.answer";
   out.hosts[0].host = "node1";
@@ -40,18 +40,18 @@ Judgement complete() {
   return out;
 }
 
-Judgement troubled() {
-  Judgement out = complete();
+StocktakeResult troubled() {
+  StocktakeResult out = complete();
   out.expected = 4;
-  JudgedAccelerator twice = accelerator("A3", Standing::twice, errc::stocktake_serial_twice);
+  GpuResult twice = accelerator("A3", GpuStatus::twice, errc::stocktake_serial_twice);
   twice.hall = "<script>alert(1)</script>";
   twice.words = "north, node7";
   out.accelerators.insert(out.accelerators.begin(),
-                          {twice, accelerator("A4", Standing::missing, errc::stocktake_missing)});
+                          {twice, accelerator("A4", GpuStatus::missing, errc::stocktake_missing)});
   return out;
 }
 
-TEST(Judgement, TextCountsAndExplains) {
+TEST(StocktakeResult, TextCountsAndExplains) {
   const std::string good = to_text(complete());
   EXPECT_TRUE(good.starts_with(
       "spring: An answer that matches the list is only reported, not proved, for 2 of 2"))
@@ -62,10 +62,10 @@ TEST(Judgement, TextCountsAndExplains) {
   EXPECT_TRUE(bad.contains("and at most one of them is right: north, node7\n")) << bad;
 }
 
-TEST(Judgement, TextIsShortWhereMuchIsWrong) {
-  Judgement out = complete();
+TEST(StocktakeResult, TextIsShortWhereMuchIsWrong) {
+  StocktakeResult out = complete();
   out.accelerators.insert(out.accelerators.begin(), 5000,
-                          accelerator("A9", Standing::missing, errc::stocktake_missing));
+                          accelerator("A9", GpuStatus::missing, errc::stocktake_missing));
   EXPECT_TRUE(
       to_text(out).contains("  A9 and 4999 more: It is on the list but appears in no answer"));
   for (std::size_t i = 0; i < 5000; ++i)
@@ -75,9 +75,9 @@ TEST(Judgement, TextIsShortWhereMuchIsWrong) {
   EXPECT_TRUE(text.contains("and 4990 more"));
 }
 
-TEST(Judgement, RehearsalsSaySoEverywhere) {
+TEST(StocktakeResult, RehearsalsSaySoEverywhere) {
   for (const Language language : languages) {
-    Judgement out = complete();
+    StocktakeResult out = complete();
     EXPECT_TRUE(rehearsal_words(out, language).empty());
     const std::string page = render_page(out, language);
     out.rehearsal = true;
@@ -91,8 +91,8 @@ TEST(Judgement, RehearsalsSaySoEverywhere) {
   }
 }
 
-TEST(Judgement, CsvHasNoFormulas) {
-  Judgement out = complete();
+TEST(StocktakeResult, CsvHasNoFormulas) {
+  StocktakeResult out = complete();
   out.accelerators[0].host = "=cmd|' /C calc'!A0";
   out.accelerators[0].model = "H100, \"SXM\"";
   const std::string csv = to_csv(out);
@@ -101,21 +101,21 @@ TEST(Judgement, CsvHasNoFormulas) {
   EXPECT_EQ(std::ranges::count(csv, '\n'), 3);
 }
 
-TEST(Judgement, JsonComesBack) {
-  Judgement out = troubled();
+TEST(StocktakeResult, JsonComesBack) {
+  StocktakeResult out = troubled();
   out.accelerators[2].host = "node1";
   const auto read = parse_judgement(to_json(out));
   ASSERT_TRUE(read);
   ASSERT_EQ(read->accelerators.size(), out.accelerators.size());
   for (std::size_t i = 0; i < out.accelerators.size(); ++i) {
-    const JudgedAccelerator& a = read->accelerators[i];
-    const JudgedAccelerator& b = out.accelerators[i];
+    const GpuResult& a = read->accelerators[i];
+    const GpuResult& b = out.accelerators[i];
     EXPECT_TRUE(a.serial == b.serial && a.hall == b.hall && a.host == b.host);
     EXPECT_TRUE(a.standing == b.standing && a.level == b.level && a.device == b.device);
   }
 }
 
-TEST(Judgement, OtherJsonIsNone) {
+TEST(StocktakeResult, OtherJsonIsNone) {
   const std::string good = to_json(complete());
   const auto with = [&](std::string_view what, std::string_view by) {
     std::string text = good;
@@ -131,21 +131,21 @@ TEST(Judgement, OtherJsonIsNone) {
     EXPECT_EQ(parse_judgement(text).error().code, errc::stocktake_before) << text;
 }
 
-TEST(Judgement, ThePageNeedsNothingFromOutsideAndEscapes) {
+TEST(StocktakeResult, ThePageNeedsNothingFromOutsideAndEscapes) {
   const std::string html = render_page(troubled());
   for (const char* reference : {"http", "src=", "href=", "url(", "@import", "<script"})
     EXPECT_FALSE(html.contains(reference)) << reference;
   EXPECT_TRUE(html.contains("&lt;script&gt;"));
 }
 
-TEST(Judgement, ThePageSaysWhatItCantShow) {
-  const auto limits = [](const Judgement& judgement) {
+TEST(StocktakeResult, ThePageSaysWhatItCantShow) {
+  const auto limits = [](const StocktakeResult& judgement) {
     std::string out;
     for (const std::string& one : limits_of(judgement, Language::english))
       out += one + "\n";
     return out;
   };
-  Judgement out = complete();
+  StocktakeResult out = complete();
   EXPECT_TRUE(limits(out).contains("nothing shows where they were made"));
   EXPECT_TRUE(limits(out).contains("1 of 1 answers were not seen by any beacon"));
   EXPECT_TRUE(limits(out).contains("1 GPUs signed nothing"));
@@ -161,10 +161,10 @@ TEST(Judgement, ThePageSaysWhatItCantShow) {
   }
 }
 
-TEST(Judgement, EveryStandingHasWordsOfItsOwn) {
+TEST(StocktakeResult, EveryStandingHasWordsOfItsOwn) {
   for (const Language language : languages) {
     std::set<std::string> titles;
-    for (const Standing standing : attention_order) {
+    for (const GpuStatus standing : attention_order) {
       titles.insert(title_of(standing, language));
       EXPECT_FALSE(meaning_of(standing, language).empty());
     }

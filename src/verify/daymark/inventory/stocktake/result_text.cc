@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/report/story.h"
-#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/result_messages.h"
+#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/totals.h"
+#include "daymark/report/story.h"
 
 namespace daymark::stocktake {
 
@@ -30,7 +30,7 @@ const Translated text_limits_title{"What this can't show", "以上不能证明�
 
 class JudgementText {
  public:
-  JudgementText(const Judgement& judgement, Language language)
+  JudgementText(const StocktakeResult& judgement, Language language)
       : judgement_(judgement), language_(language) {}
 
   [[nodiscard]] std::string write() const {
@@ -50,9 +50,9 @@ class JudgementText {
 
   [[nodiscard]] std::string attention() const {
     std::string counts;
-    for (const Standing standing : attention_order) {
+    for (const GpuStatus standing : attention_order) {
       const std::size_t count = count_of(judgement_, standing);
-      if (count == 0 || standing == Standing::present) continue;
+      if (count == 0 || standing == GpuStatus::present) continue;
       const std::size_t total = total_of(judgement_, standing);
       counts += fmt::format("  {:>7}  {}{}\n", total, title_of(standing, language_),
                             extra_words(judgement_, standing, language_));
@@ -62,29 +62,29 @@ class JudgementText {
 
   /// The first of each standing, so that none hides the others.
   [[nodiscard]] std::string lines() const {
-    std::vector<std::vector<JudgedGroup>> all;
-    for (const Standing standing : attention_order) {
-      if (standing != Standing::present) all.push_back(groups_of(judgement_, standing));
+    std::vector<std::vector<GpuGroup>> all;
+    for (const GpuStatus standing : attention_order) {
+      if (standing != GpuStatus::present) all.push_back(groups_of(judgement_, standing));
     }
     std::erase_if(all, [](const auto& groups) { return groups.empty(); });
     std::string out;
     std::size_t left = 0;
-    for (const std::vector<JudgedGroup>& groups : all) {
+    for (const std::vector<GpuGroup>& groups : all) {
       const std::size_t shown = std::min(groups.size(), lines_most / all.size());
-      for (const JudgedGroup& one : std::span(groups).first(shown))
+      for (const GpuGroup& one : std::span(groups).first(shown))
         out += line(one);
-      for (const JudgedGroup& one : std::span(groups).subspan(shown))
+      for (const GpuGroup& one : std::span(groups).subspan(shown))
         left += one.serials.size();
     }
     return out + (left == 0 ? "" : "  " + filled(more_text, left) + "\n");
   }
 
   /// "1610000005600 and 7 more, north, node7: …"
-  [[nodiscard]] std::string line(const JudgedGroup& group) const {
-    const JudgedAccelerator& one = *group.first;
+  [[nodiscard]] std::string line(const GpuGroup& group) const {
+    const GpuResult& one = *group.first;
     std::string out = "  " + std::string(group.serials.front());
     if (group.serials.size() > 1) out += filled(others_text, group.serials.size() - 1);
-    if (!one.chassis.empty() && one.standing == Standing::missing) {
+    if (!one.chassis.empty() && one.standing == GpuStatus::missing) {
       out =
           "  " + fmt::format(fmt::runtime(say(of_server_text)), one.chassis, group.serials.size());
     }
@@ -101,7 +101,7 @@ class JudgementText {
   [[nodiscard]] std::string refused_answers() const {
     std::string out;
     std::size_t count = 0;
-    for (const JudgedHost& host : judgement_.hosts) {
+    for (const HostResult& host : judgement_.hosts) {
       if (!host.refused || ++count > lines_most) continue;
       out += fmt::format("  {}: {}\n", host.file, reason_words(host.reason, {}, language_));
     }
@@ -111,13 +111,13 @@ class JudgementText {
     return out.empty() ? out : "\n" + say(refused_answers_text) + "\n" + out;
   }
 
-  const Judgement& judgement_;
+  const StocktakeResult& judgement_;
   Language language_;
 };
 
 }  // namespace
 
-std::string to_text(const Judgement& judgement, Language language) {
+std::string to_text(const StocktakeResult& judgement, Language language) {
   return JudgementText(judgement, language).write();
 }
 

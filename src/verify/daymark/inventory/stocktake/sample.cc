@@ -24,9 +24,9 @@ std::size_t sample_size(std::size_t population, const SamplePlan& plan) {
   return size;
 }
 
-Sample draw_sample(const Judgement& judgement, const SamplePlan& plan) {
-  std::vector<std::pair<Digest, const JudgedAccelerator*>> lots;
-  for (const JudgedAccelerator& one : judgement.accelerators) {
+Sample draw_sample(const StocktakeResult& judgement, const SamplePlan& plan) {
+  std::vector<std::pair<Digest, const GpuResult*>> lots;
+  for (const GpuResult& one : judgement.accelerators) {
     if (!is_row(one) || basis_of(one).shown() == 0) continue;
     const std::string name = one.chassis + '\n' + one.serial + '\n' + one.uuid;
     lots.emplace_back(hash_serial(judgement.sample_seed, name), &one);
@@ -36,7 +36,7 @@ Sample draw_sample(const Judgement& judgement, const SamplePlan& plan) {
   lots.resize(sample_size(lots.size(), plan));
   for (const auto& [lot, one] : lots)
     out.drawn.push_back(one);
-  std::ranges::stable_sort(out.drawn, {}, [](const JudgedAccelerator* one) {
+  std::ranges::stable_sort(out.drawn, {}, [](const GpuResult* one) {
     return std::tie(one->hall, one->host, one->serial);
   });
   return out;

@@ -21,11 +21,11 @@ struct SamplePlan {
 [[nodiscard]] std::size_t sample_size(std::size_t population, const SamplePlan& plan);
 
 struct Sample {
-  std::size_t population = 0;                   ///< the rows that are proved or reported
-  std::vector<const JudgedAccelerator*> drawn;  ///< by hall and host; views into the judgement
+  std::size_t population = 0;           ///< the rows that are proved or reported
+  std::vector<const GpuResult*> drawn;  ///< by hall and host; views into the judgement
 };
 
 /// The same judgement gives the same sample, and hosts can't predict it without the list's salt.
-[[nodiscard]] Sample draw_sample(const Judgement& judgement, const SamplePlan& plan);
+[[nodiscard]] Sample draw_sample(const StocktakeResult& judgement, const SamplePlan& plan);
 
 }  // namespace daymark::stocktake

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/inventory_list.h"
+#include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/stocktake_testing.h"
 #include "daymark/inventory/stocktake/totals.h"
 
@@ -48,7 +48,7 @@ TEST(Servers, ACountThatIsUnclearIsRefused) {
 }
 
 TEST(Servers, OnlyAServerOnTwoLinesIsDoubled) {
-  const ShippingList list =
+  const InventoryList list =
       parse_shipping_list("Server S/N,GPUs\nS1,8\nS2,8\nS2,8\n", "papers").value();
   ASSERT_EQ(list.doubled.size(), 1U);
   EXPECT_EQ(list.doubled[0].serial, "S2");
@@ -79,7 +79,7 @@ TEST_F(ServersInAStocktake, AreMatchedByChassisSerial) {
 TEST_F(ServersInAStocktake, ASurplusInOneDoesNotMakeUpForAnother) {
   answer("n1", "S1", {"A1", "A2", "A3"});
   answer("n2", "S2", {"B1"});
-  const Judgement out = take_.judge();
+  const StocktakeResult out = take_.judge();
   EXPECT_EQ(basis_of(out).shown(), 3U);
   EXPECT_EQ(told(out, "A3"), "unexpected stocktake_server_over: S1");
   EXPECT_EQ(told(out, ""), "missing stocktake_server_short: 1 / 2");
@@ -89,7 +89,7 @@ TEST_F(ServersInAStocktake, TwoHostsCannotFillOneServer) {
   answer("n1", "S1", {"A1"});
   answer("n2", "S1", {"B1"});
   answer("n3", "S3", {"SERVER:S2"});
-  const Judgement out = take_.judge();
+  const StocktakeResult out = take_.judge();
   EXPECT_EQ(told(out, "A1"), "twice stocktake_chassis_twice: n2");
   EXPECT_EQ(basis_of(out).shown(), 0U);
 }

@@ -44,8 +44,8 @@ class Stocktake {
                        answer_of(host, digest(), maker()));
   }
 
-  [[nodiscard]] Judgement judge() const {
-    Judge judge(challenge, digest(), list, options);
+  [[nodiscard]] StocktakeResult judge() const {
+    InventoryComparison judge(challenge, digest(), list, options);
     for (const auto& [name, content] : files)
       judge.take(name, content);
     return std::move(judge).finish();
@@ -53,14 +53,14 @@ class Stocktake {
 
   Challenge challenge;
   ExpectedList list;
-  JudgeOptions options;
+  CompareOptions options;
   std::vector<std::pair<std::string, std::vector<Byte>>> files;
 };
 
-inline const JudgedAccelerator& find(const Judgement& judgement, const std::string& serial,
-                                     const std::string& host = {}) {
-  static const JudgedAccelerator none;
-  for (const JudgedAccelerator& one : judgement.accelerators) {
+inline const GpuResult& find(const StocktakeResult& judgement, const std::string& serial,
+                             const std::string& host = {}) {
+  static const GpuResult none;
+  for (const GpuResult& one : judgement.accelerators) {
     if (one.serial == serial && (host.empty() || one.host == host)) return one;
   }
   ADD_FAILURE() << serial << " is in no line";
@@ -68,14 +68,14 @@ inline const JudgedAccelerator& find(const Judgement& judgement, const std::stri
 }
 
 /// "present stocktake_signed", or with the words behind it.
-inline std::string told(const JudgedAccelerator& one) {
+inline std::string told(const GpuResult& one) {
   std::string out(name_of(one.standing));
   out += " ";
   out += entry_of(one.reason.code).name;
   return one.words.empty() ? out : out + ": " + one.words;
 }
 
-inline std::string told(const Judgement& judgement, const std::string& serial,
+inline std::string told(const StocktakeResult& judgement, const std::string& serial,
                         const std::string& host = {}) {
   return told(find(judgement, serial, host));
 }

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/report/story.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/report/story.h"
 
 namespace daymark::stocktake {
 
@@ -25,7 +25,7 @@ const report::Translated skipped_limit{
     "资产清单中没有序列号的行未计入任何合计：{} 行。",
     "資產清單中沒有序號的列未計入任何合計：{} 列。"};
 
-bool is_site_unchecked(const JudgedAccelerator& one) {
+bool is_site_unchecked(const GpuResult& one) {
   return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
          normal_serial(one.listed_hall) != normal_serial(one.hall);
 }
@@ -39,43 +39,43 @@ std::string model_key(const std::string& model) {
 
 }  // namespace
 
-bool is_row(const JudgedAccelerator& one) {
-  return !one.is_extra && one.standing != Standing::unexpected;
+bool is_row(const GpuResult& one) {
+  return !one.is_extra && one.standing != GpuStatus::unexpected;
 }
 
-Basis basis_of(const JudgedAccelerator& one) {
+Basis basis_of(const GpuResult& one) {
   const Basis reported = Basis::reported(Source::host, one.level, one.time);
   const Basis contradicted = Basis::contradicted(Source::host, one.time);
   switch (one.standing) {
-    case Standing::present: return one.proof ? *one.proof : reported;
-    case Standing::vouched:
-    case Standing::declared: return reported;
-    case Standing::twice:
-    case Standing::moved:
-    case Standing::unexpected: return contradicted;
-    case Standing::missing:
-    case Standing::elsewhere:
-    case Standing::refused: break;
+    case GpuStatus::present: return one.proof ? *one.proof : reported;
+    case GpuStatus::vouched:
+    case GpuStatus::declared: return reported;
+    case GpuStatus::twice:
+    case GpuStatus::moved:
+    case GpuStatus::unexpected: return contradicted;
+    case GpuStatus::missing:
+    case GpuStatus::elsewhere:
+    case GpuStatus::refused: break;
   }
   const bool is_other_model = one.reason.code == errc::stocktake_other_model ||
                               one.reason.code == errc::stocktake_stated_model;
   return is_other_model ? contradicted : Basis::not_shown();
 }
 
-Basis basis_of(const Judgement& judgement) {
+Basis basis_of(const StocktakeResult& judgement) {
   Basis out;
-  for (const JudgedAccelerator& one : judgement.accelerators)
+  for (const GpuResult& one : judgement.accelerators)
     if (is_row(one)) out += basis_of(one);
   return out;
 }
 
-std::size_t total_of(const Judgement& judgement, Standing standing) {
+std::size_t total_of(const StocktakeResult& judgement, GpuStatus standing) {
   return static_cast<std::size_t>(std::ranges::count_if(
       judgement.accelerators,
-      [&](const JudgedAccelerator& one) { return one.standing == standing && !one.is_extra; }));
+      [&](const GpuResult& one) { return one.standing == standing && !one.is_extra; }));
 }
 
-std::string extra_words(const Judgement& judgement, Standing standing, Language language) {
+std::string extra_words(const StocktakeResult& judgement, GpuStatus standing, Language language) {
   constexpr std::array<std::string_view, 3> words{" (and {} more that match no row of the list)",
                                                   "（另有 {} 项不对应清单中的任何一行）",
                                                   "（另有 {} 項不對應清單中的任何一列）"};
@@ -84,7 +84,7 @@ std::string extra_words(const Judgement& judgement, Standing standing, Language 
   return fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))), extra);
 }
 
-std::vector<std::string> caveats_of(const Judgement& judgement, Language language) {
+std::vector<std::string> caveats_of(const StocktakeResult& judgement, Language language) {
   std::vector<std::string> out;
   const auto add = [&](const report::Translated& text, auto count) {
     if (count == 0) return;
@@ -95,9 +95,9 @@ std::vector<std::string> caveats_of(const Judgement& judgement, Language languag
   return out;
 }
 
-std::vector<SiteTotal> totals_by_site(const Judgement& judgement) {
+std::vector<SiteTotal> totals_by_site(const StocktakeResult& judgement) {
   std::map<std::pair<std::string, std::string>, SiteTotal> totals;
-  for (const JudgedAccelerator& one : judgement.accelerators) {
+  for (const GpuResult& one : judgement.accelerators) {
     if (one.is_extra) continue;
     const bool is_listed = is_row(one) || !one.chassis.empty();
     const std::string& hall = is_listed ? one.listed_hall : one.hall;

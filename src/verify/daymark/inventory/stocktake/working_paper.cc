@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/report/chart.h"
-#include "daymark/report/story.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
+#include "daymark/report/chart.h"
+#include "daymark/report/story.h"
 
 namespace daymark::stocktake::internal {
 
@@ -97,7 +97,8 @@ std::string total_cells(const SiteTotal& total) {
 
 }  // namespace
 
-std::string parties_html(const Judgement& judgement, const WorkingPaper& paper, Language language) {
+std::string parties_html(const StocktakeResult& judgement, const WorkingPaper& paper,
+                         Language language) {
   const auto row = [&](const Translated& label, const std::string& value) {
     return fmt::format("<dt>{}</dt><dd{}>{}</dd>", paper_text(label, language),
                        value.empty() ? " class=\"blank\"" : "", escape(value));
@@ -105,15 +106,15 @@ std::string parties_html(const Judgement& judgement, const WorkingPaper& paper, 
   std::string window;
   if (!judgement.challenges.empty()) {
     const auto& all = judgement.challenges;
-    window = evidence::minute_in_words(std::ranges::min(all, {}, &JudgedChallenge::from).from) +
+    window = evidence::minute_in_words(std::ranges::min(all, {}, &ChallengeSummary::from).from) +
              " – " +
-             evidence::minute_in_words(std::ranges::max(all, {}, &JudgedChallenge::until).until);
+             evidence::minute_in_words(std::ranges::max(all, {}, &ChallengeSummary::until).until);
   }
   return "<dl>" + row(auditor_label, paper.auditor) + row(audited_label, paper.audited) +
          row(date_label, window) + "</dl>\n";
 }
 
-std::string totals_html(const Judgement& judgement, Language language) {
+std::string totals_html(const StocktakeResult& judgement, Language language) {
   const auto name = [&](const std::string& text) {
     return text.empty() ? paper_text(unstated_label, language) : escape(text);
   };
@@ -135,11 +136,12 @@ std::string totals_html(const Judgement& judgement, Language language) {
       paper_table(totals_columns, 2, rows, language), paper_text(totals_note, language), caveats);
 }
 
-std::string sample_html(const Judgement& judgement, const SamplePlan& plan, Language language) {
+std::string sample_html(const StocktakeResult& judgement, const SamplePlan& plan,
+                        Language language) {
   const Sample sample = draw_sample(judgement, plan);
   if (sample.drawn.empty()) return {};
   std::string rows;
-  for (const JudgedAccelerator* const one : sample.drawn) {
+  for (const GpuResult* const one : sample.drawn) {
     const std::string chassis = one->chassis.empty() ? "" : " (" + one->chassis + ")";
     rows +=
         fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td><td>☐</td><td class=\"m\"></td></tr>\n",

@@ -15,17 +15,17 @@ struct WorkingPaper {
   SamplePlan sample;
 };
 
-[[nodiscard]] std::string render_page(const Judgement& judgement, const WorkingPaper& paper,
+[[nodiscard]] std::string render_page(const StocktakeResult& judgement, const WorkingPaper& paper,
                                       Language language);
 
 namespace internal {
 
 /// Who counted for whom, and when.
-[[nodiscard]] std::string parties_html(const Judgement& judgement, const WorkingPaper& paper,
+[[nodiscard]] std::string parties_html(const StocktakeResult& judgement, const WorkingPaper& paper,
                                        Language language);
 /// Expected, counted and difference by hall and model.
-[[nodiscard]] std::string totals_html(const Judgement& judgement, Language language);
-[[nodiscard]] std::string sample_html(const Judgement& judgement, const SamplePlan& plan,
+[[nodiscard]] std::string totals_html(const StocktakeResult& judgement, Language language);
+[[nodiscard]] std::string sample_html(const StocktakeResult& judgement, const SamplePlan& plan,
                                       Language language);
 [[nodiscard]] std::string signatures_html(const WorkingPaper& paper, Language language);
 

@@ -33,7 +33,7 @@ void ChipRecord::add(const Window& window, const Model& model) {
 
 void ChipRecord::add_working(const Window& window, const Model& model) {
   ++working_windows_;
-  const Likeness likeness = likeness_of(window.figures, model.runs, model.variety);
+  const Similarity likeness = likeness_of(window.figures, model.runs, model.variety);
   ++of(answers_, decide(likeness, model.least));
   for (std::size_t i = 0; i < likeness.size(); ++i)
     likeness_.at(i) += likeness.at(i);

@@ -55,7 +55,7 @@ class ChipRecord {
   double working_windows_ = 0;
   double contradicted_windows_ = 0;
   Shares answers_{};
-  Likeness likeness_{};  ///< summed over the working windows
+  Similarity likeness_{};  ///< summed over the working windows
   MeanOf working_;
   MeanOf memory_;
   MeanOf tensor_;

@@ -33,25 +33,25 @@ double rounded(double share) {
   return std::round(share * 1000) / 1000;
 }
 
-std::optional<double> rounded_median(const std::vector<Figures>& windows,
-                                     std::optional<double> Figures::* figure) {
+std::optional<double> rounded_median(const std::vector<Features>& windows,
+                                     std::optional<double> Features::* figure) {
   std::vector<double> values;
-  for (const Figures& window : windows) {
+  for (const Features& window : windows) {
     if (window.*figure) values.push_back(*(window.*figure));
   }
   const std::optional<double> out = median(std::move(values));
   return out ? std::optional(rounded(*out)) : std::nullopt;
 }
 
-void take_window(const std::optional<Window>& window, std::vector<Figures>& out) {
+void take_window(const std::optional<Window>& window, std::vector<Features>& out) {
   if (window && window->working.value_or(0) >= internal::mostly_working)
     out.push_back(window->figures);
 }
 
-Result<std::vector<Figures>> windows_of(std::istream& input) {
+Result<std::vector<Features>> windows_of(std::istream& input) {
   DAYMARK_TRY(auto reader, usage::TelemetryReader::open(input));
   std::map<unsigned, WindowMeter> chips;
-  std::vector<Figures> out;
+  std::vector<Features> out;
   while (true) {
     DAYMARK_TRY(const auto sample, reader.next());
     if (!sample) break;
@@ -62,7 +62,7 @@ Result<std::vector<Figures>> windows_of(std::istream& input) {
   return out;
 }
 
-Outcome<std::vector<Figures>> windows_of_file(const std::string& path) {
+Outcome<std::vector<Features>> windows_of_file(const std::string& path) {
   std::ifstream input(path, std::ios::binary);
   if (!input) return refuse(errc::file_not_opened, path);
   return about(windows_of(input), path);
@@ -86,8 +86,8 @@ Outcome<LabelledRun> read_run(const catalog::TableRow& row, const std::string& f
   if (!has_figures) {
     DAYMARK_TRY(out.windows, windows_of_file(folder + "/" + cells[5]));
   }
-  out.run.figures = {rounded_median(out.windows, &Figures::memory),
-                     rounded_median(out.windows, &Figures::tensor)};
+  out.run.figures = {rounded_median(out.windows, &Features::memory),
+                     rounded_median(out.windows, &Features::tensor)};
   return out;
 }
 
@@ -105,7 +105,7 @@ UnseenRun judge_unseen(const std::vector<LabelledRun>& runs, std::size_t place,
   const LabelledRun& run = runs[place];
   UnseenRun out{run.run.name, run.run.workload, run.windows.size(), {}};
   const std::vector<KnownRun> known = others(runs, place);
-  for (const Figures& window : run.windows) {
+  for (const Features& window : run.windows) {
     const Workload answer = decide(likeness_of(window, known, model.variety), model.least);
     out.answers.at(static_cast<std::size_t>(answer)) += 1;
   }

@@ -12,7 +12,7 @@ namespace daymark::workload {
 /// A labelled run: its class, and windows of the time in which a program ran.
 struct LabelledRun {
   KnownRun run;
-  std::vector<Figures> windows;
+  std::vector<Features> windows;
 };
 
 /// Reads a table of runs with the columns run, class, workload, chip, source, file, memory_to_busy

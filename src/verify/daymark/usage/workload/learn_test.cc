@@ -12,7 +12,7 @@
 namespace daymark::workload {
 namespace {
 
-LabelledRun labelled(const char* name, Workload workload, std::vector<Figures> windows) {
+LabelledRun labelled(const char* name, Workload workload, std::vector<Features> windows) {
   LabelledRun out;
   out.run.name = name;
   out.run.workload = workload;
@@ -22,7 +22,7 @@ LabelledRun labelled(const char* name, Workload workload, std::vector<Figures> w
 }
 
 TEST(Learn, ARunIsJudgedByTheOthersAlone) {
-  const Figures trains{0.5, 0.4};
+  const Features trains{0.5, 0.4};
   const Model model = learn(
       {labelled("a", Workload::training, {trains, trains}),
        labelled("b", Workload::training, {trains}),

@@ -35,7 +35,7 @@ struct KnownRun {
   std::string what;    ///< in words
   std::string chip;    ///< in words
   std::string source;  ///< who recorded and labelled it
-  Figures figures;
+  Features figures;
 };
 
 /// How a model answers for a run that was left out of it.

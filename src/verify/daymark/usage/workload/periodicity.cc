@@ -32,14 +32,14 @@ std::vector<double> autocorrelation(std::span<const double> series) {
 
 }  // namespace
 
-std::optional<Rhythm> rhythm_of(std::span<const double> series) {
+std::optional<Periodicity> rhythm_of(std::span<const double> series) {
   if (series.size() < shortest) return std::nullopt;
   const std::vector<double> alike = autocorrelation(series);
   // Neighbours are alike in any series: a swing has come back only behind the first dip.
   const auto dip = std::ranges::find_if(alike, [](double value) { return value < 0; });
   if (dip == alike.end()) return std::nullopt;
   const auto peak = std::max_element(dip, alike.end());
-  return Rhythm{static_cast<double>(peak - alike.begin()), *peak};
+  return Periodicity{static_cast<double>(peak - alike.begin()), *peak};
 }
 
 }  // namespace daymark::workload

@@ -6,12 +6,12 @@
 
 namespace daymark::workload {
 
-struct Rhythm {
+struct Periodicity {
   double period = 0;    ///< samples from one swing to the next
   double strength = 0;  ///< autocorrelation at that distance: 1 repeats exactly
 };
 
 /// None for a series that is constant, or too short to hold three swings.
-[[nodiscard]] std::optional<Rhythm> rhythm_of(std::span<const double> series);
+[[nodiscard]] std::optional<Periodicity> rhythm_of(std::span<const double> series);
 
 }  // namespace daymark::workload

@@ -18,7 +18,7 @@ std::vector<double> swings(double period, std::size_t count, double trend = 0) {
   return out;
 }
 
-TEST(Rhythm, FindsThePeriod) {
+TEST(Periodicity, FindsThePeriod) {
   for (const double period : {4.0, 7.0, 58.0}) {
     const auto rhythm = rhythm_of(swings(period, 300));
     ASSERT_TRUE(rhythm) << period;
@@ -28,13 +28,13 @@ TEST(Rhythm, FindsThePeriod) {
   }
 }
 
-TEST(Rhythm, AConstantOrShortSeriesHasNone) {
+TEST(Periodicity, AConstantOrShortSeriesHasNone) {
   EXPECT_FALSE(rhythm_of({}));
   EXPECT_FALSE(rhythm_of(std::vector<double>(300, 120.5)));
   EXPECT_FALSE(rhythm_of(swings(4, 11)));
 }
 
-TEST(Rhythm, ARampIsNone) {
+TEST(Periodicity, ARampIsNone) {
   std::vector<double> ramp;
   for (int i = 0; i < 300; ++i)
     ramp.push_back(i);

@@ -15,7 +15,7 @@ std::optional<double> even(std::optional<double> share) {
 }
 
 /// The figures on scales on which runs of one class lie about equally far apart.
-std::array<std::optional<double>, 2> scaled(const Figures& figures) {
+std::array<std::optional<double>, 2> scaled(const Features& figures) {
   return {figures.memory, even(figures.tensor)};
 }
 
@@ -51,9 +51,9 @@ double density(double value, std::size_t figure, std::span<const KnownRun> runs,
 
 }  // namespace
 
-Likeness likeness_of(const Figures& figures, std::span<const KnownRun> runs,
-                     const Variety& variety) {
-  Likeness out;
+Similarity likeness_of(const Features& figures, std::span<const KnownRun> runs,
+                       const Variety& variety) {
+  Similarity out;
   out.fill(1.0 / static_cast<double>(out.size()));
   if (!figures.tensor) return out;
   const auto values = scaled(figures);
@@ -68,7 +68,7 @@ Likeness likeness_of(const Figures& figures, std::span<const KnownRun> runs,
   return out;
 }
 
-const KnownRun* closest_run(const Figures& figures, std::span<const KnownRun> runs,
+const KnownRun* closest_run(const Features& figures, std::span<const KnownRun> runs,
                             const Variety& variety) {
   const KnownRun* out = nullptr;
   double nearest = 0;
@@ -80,7 +80,7 @@ const KnownRun* closest_run(const Figures& figures, std::span<const KnownRun> ru
   return out;
 }
 
-Workload decide(const Likeness& likeness, double least) {
+Workload decide(const Similarity& likeness, double least) {
   const auto* const most = std::ranges::max_element(likeness);
   return *most < least ? Workload::undecided
                        : Workload{static_cast<std::size_t>(most - likeness.begin())};

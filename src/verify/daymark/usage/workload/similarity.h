@@ -14,16 +14,16 @@
 namespace daymark::workload {
 
 /// Probabilities of training, inference and other, all equally likely before; they add up to 1.
-using Likeness = std::array<double, learnt_workloads>;
+using Similarity = std::array<double, learnt_workloads>;
 
-[[nodiscard]] Likeness likeness_of(const Figures& figures, std::span<const KnownRun> runs,
-                                   const Variety& variety);
+[[nodiscard]] Similarity likeness_of(const Features& figures, std::span<const KnownRun> runs,
+                                     const Variety& variety);
 
 /// The run whose figures are nearest, of those that have all that are given; or null.
-[[nodiscard]] const KnownRun* closest_run(const Figures& figures, std::span<const KnownRun> runs,
+[[nodiscard]] const KnownRun* closest_run(const Features& figures, std::span<const KnownRun> runs,
                                           const Variety& variety);
 
 /// The likeliest class, or undecided where none has the least probability.
-[[nodiscard]] Workload decide(const Likeness& likeness, double least);
+[[nodiscard]] Workload decide(const Similarity& likeness, double least);
 
 }  // namespace daymark::workload

@@ -8,7 +8,7 @@
 namespace daymark::workload {
 namespace {
 
-KnownRun run_of(Workload workload, Figures figures) {
+KnownRun run_of(Workload workload, Features figures) {
   KnownRun out;
   out.name = std::string(name_of(workload));
   out.workload = workload;
@@ -23,17 +23,17 @@ const std::vector<KnownRun>& known() {
   return all;
 }
 
-Workload answer(const Figures& figures) {
+Workload answer(const Features& figures) {
   return decide(likeness_of(figures, known(), {}), 0.75);
 }
 
-TEST(Likeness, NamesTheClassOfTheRunsNearby) {
+TEST(Similarity, NamesTheClassOfTheRunsNearby) {
   EXPECT_EQ(answer({0.5, 0.45}), Workload::training);
   EXPECT_EQ(answer({0.75, 0.06}), Workload::inference);
   EXPECT_EQ(answer({0.12, 0.0}), Workload::other);
 }
 
-TEST(Likeness, FarFromAllOrWithoutFiguresIsUndecided) {
+TEST(Similarity, FarFromAllOrWithoutFiguresIsUndecided) {
   EXPECT_EQ(answer({}), Workload::undecided);
   EXPECT_EQ(answer({std::nullopt, 1.0}), Workload::undecided);
   EXPECT_EQ(answer({0.65, 0.2}), Workload::undecided) << "between two classes";
@@ -41,7 +41,7 @@ TEST(Likeness, FarFromAllOrWithoutFiguresIsUndecided) {
   EXPECT_EQ(decide(likeness_of({0.5, 0.4}, {}, {}), 0.75), Workload::undecided);
 }
 
-TEST(Likeness, TheClosestRunHasEveryFigure) {
+TEST(Similarity, TheClosestRunHasEveryFigure) {
   EXPECT_EQ(closest_run({0.5, 0.4}, known(), {})->name, "training");
   EXPECT_EQ(closest_run({0.79, std::nullopt}, known(), {})->name, "inference");
   EXPECT_EQ(closest_run({}, known(), {}), nullptr);
@@ -49,10 +49,10 @@ TEST(Likeness, TheClosestRunHasEveryFigure) {
   EXPECT_EQ(closest_run({0.5, 0.4}, half, {}), nullptr);
 }
 
-RC_GTEST_PROP(Likeness, AddsUpToOneAndFavoursNobodyWithoutRuns, ()) {
+RC_GTEST_PROP(Similarity, AddsUpToOneAndFavoursNobodyWithoutRuns, ()) {
   const auto share = [] { return *rc::gen::inRange(0, 101) / 100.0; };
-  const Figures figures{share(), share()};
-  const Likeness likeness = likeness_of(figures, known(), {});
+  const Features figures{share(), share()};
+  const Similarity likeness = likeness_of(figures, known(), {});
   RC_ASSERT(std::abs(std::accumulate(likeness.begin(), likeness.end(), -1.0)) < 1e-9);
   for (const double value : likeness_of(figures, {}, {}))
     RC_ASSERT(std::abs(value - 1.0 / 3) < 1e-9);

@@ -50,7 +50,7 @@ void WindowMeter::take(const usage::Sample& sample) {
 }
 
 std::optional<double> WindowMeter::rhythm_seconds() const {
-  const std::optional<Rhythm> rhythm = rhythm_of(watts_);
+  const std::optional<Periodicity> rhythm = rhythm_of(watts_);
   if (!rhythm || rhythm->strength < least_strength) return std::nullopt;
   const double span = static_cast<double>((last_ - first_).value) / 1000;
   return rhythm->period * span / static_cast<double>(watts_.size() - 1);

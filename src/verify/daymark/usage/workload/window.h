@@ -12,7 +12,7 @@ namespace daymark::workload {
 inline constexpr Millis window_length = seconds(30);
 
 /// What tells workloads apart. Both compare with the time in which any program ran.
-struct Figures {
+struct Features {
   std::optional<double> memory;  ///< time in which memory was read or written, as a share of it
   std::optional<double> tensor;  ///< time in which the tensor pipes worked, as a share of it
 };
@@ -22,7 +22,7 @@ struct Window {
   std::optional<double> working;
   /// Share of the samples with the power of work and no utilisation: a sensor is stuck.
   double contradicted = 0;
-  Figures figures;  ///< of the samples in which a program ran
+  Features figures;  ///< of the samples in which a program ran
   double tensor_active = 0;
   /// Seconds between swings of the power, where these come back regularly.
   std::optional<double> rhythm_seconds;

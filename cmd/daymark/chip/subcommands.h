@@ -1,11 +1,11 @@
-// daymark chip show: a chip's custody, each order with its proof.
+// The subcommands of `daymark chip`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"
 
 namespace daymark::cli {
 
-/// Adds the command to `family`.
 void add_chip_show(CLI::App& family, Session& session);
+void add_chip_take_in(CLI::App& family, Session& session);
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// daymark up token: lets another machine join this fleet, once.
+// The subcommands of `daymark up`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"

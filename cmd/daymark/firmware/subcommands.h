@@ -1,4 +1,4 @@
-// daymark firmware attest: a party says that it built an image from source itself.
+// The subcommands of `daymark firmware`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"

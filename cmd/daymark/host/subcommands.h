@@ -1,11 +1,10 @@
-// daymark host show: the accelerators of this machine, as their drivers describe them.
+// The subcommands of `daymark host`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"
 
 namespace daymark::cli {
 
-/// Adds the command to `family`.
 void add_host_show(CLI::App& family, Session& session);
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// daymark authority grant|revoke|grants: who may call the server of a fleet.
+// The subcommands of `daymark authority`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"

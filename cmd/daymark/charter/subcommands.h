@@ -1,4 +1,4 @@
-// daymark charter amend: the next revision of a charter, for an `amend` order.
+// The subcommands of `daymark charter`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"

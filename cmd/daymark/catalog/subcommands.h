@@ -1,4 +1,4 @@
-// daymark catalog compare: systems side by side.
+// The subcommands of `daymark catalog`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"

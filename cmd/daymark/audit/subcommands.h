@@ -1,4 +1,4 @@
-// daymark audit serving: what a model server here runs, and what stands open.
+// The subcommands of `daymark audit`. Each function adds its subcommands to the given parent.
 #pragma once
 
 #include "common/session.h"

@@ -1,0 +1,13 @@
+// The subcommands of `daymark stocktake`. Each function adds its subcommands to the given parent.
+#pragma once
+
+#include "common/session.h"
+
+namespace daymark::cli {
+
+void add_stocktake_answer(CLI::App& family, Session& session);
+void add_stocktake_compute(CLI::App& family, Session& session);
+void add_stocktake_judge(CLI::App& family, Session& session);
+void add_stocktake_new(CLI::App& family, Session& session);
+
+}  // namespace daymark::cli
