@@ -1,10 +1,11 @@
-// Slurm's SPANK plugin: tasks with GPUs start on this node while Daymark's chips permit their job.
-// docs/guides/slurm.md tells how to install it. It needs Slurm's headers alone:
+// A Slurm SPANK plugin that starts GPU tasks on this node only if the governors permit their job.
+// docs/guides/slurm.md explains how to install it. It depends only on Slurm's headers:
 //
 //   g++ -std=c++20 -O2 -fPIC -shared -static-libstdc++ spank_gate.cc -o spank_gate.so
 //
-// slurmstepd asks once a step, as root, before it starts the tasks; each task is then refused by
-// itself. Refusing anywhere else would drain the node, or end srun with status 0.
+// slurmstepd runs the check once for each step, as root, before it starts the tasks. Each task is
+// then refused individually, because refusing at any other point would drain the node or make srun
+// exit with status 0.
 
 #include <algorithm>
 #include <array>
@@ -28,7 +29,7 @@
 
 extern "C" {
 #include <slurm/spank.h>
-// In C++ a constant is nobody else's unless it was declared before.
+// In C++, a constant has internal linkage unless it was first declared extern.
 extern const char plugin_name[];
 extern const char plugin_type[];
 extern const unsigned int plugin_version;
@@ -40,22 +41,22 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-/// What follows the plugin's name in plugstack.conf, as NAME=VALUE.
+/// The NAME=VALUE options that follow the plugin's name in plugstack.conf.
 struct Settings {
   std::string command = "daymark";
   std::string home = "/var/lib/daymark";
   std::string language = "en";
-  std::uint32_t seconds = 5;  ///< to answer in
-  bool strict = false;        ///< whether tasks are refused where nobody answers
+  std::uint32_t seconds = 5;  ///< The timeout for the check.
+  bool strict = false;        ///< Whether to refuse tasks if the check gives no answer.
 };
 
 struct Step {
   std::uint32_t job = 0;
-  std::uint32_t gpus = 0;   ///< on this node
-  std::uint32_t nodes = 1;  ///< of the whole job
+  std::uint32_t gpus = 0;   ///< On this node.
+  std::uint32_t nodes = 1;  ///< For the whole job.
 };
 
-/// What the tasks of this step are told instead of starting; empty: they start.
+/// The message with which this step's tasks are refused, or empty if they may start.
 std::string refusal;
 
 std::uint32_t number_in(std::string_view text) {
@@ -93,8 +94,8 @@ std::uint32_t number_in_job(spank_t spank, const char* name) {
   return known ? number_in(text.data()) : 0;
 }
 
-/// Slurm itself writes the number of GPUs over whatever the job's environment held. The number of
-/// nodes it writes for batch scripts alone: others may raise it, not lower it.
+/// Slurm overwrites the GPU count in the job's environment, so it can be trusted. It overwrites the
+/// node count only for batch scripts, so the environment may raise that number but not lower it.
 Step read_step(spank_t spank) {
   Step out;
   std::uint32_t nodes = 0;
@@ -114,8 +115,8 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
   return out;
 }
 
-/// What slurmstepd set up for itself stays with it: signals, descriptors, environment. -1 where
-/// nothing was started.
+/// The child does not inherit slurmstepd's signal settings, descriptors or environment. Returns -1
+/// if it could not be started.
 pid_t start(std::vector<std::string> words, std::vector<std::string> environment, int output) {
   posix_spawn_file_actions_t files{};
   posix_spawn_file_actions_init(&files);
@@ -161,7 +162,7 @@ void wait_until(pid_t child, Clock::time_point end) {
   }
 }
 
-/// What the program prints until it ends, or is killed.
+/// Runs a program and returns its output. It is killed after the timeout.
 std::string said_by(std::vector<std::string> words, const Settings& settings) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return {};
@@ -178,7 +179,7 @@ std::string said_by(std::vector<std::string> words, const Settings& settings) {
   return out;
 }
 
-/// The text of a member, or nothing. Daymark's own sentences have no quotes within.
+/// The value of a string field, or an empty string. Daymark's messages contain no quotation marks.
 std::string_view member(std::string_view json, std::string_view name) {
   const std::size_t key = json.find(name);
   const std::size_t begin = json.find('"', std::min(key, json.size()) + name.size());
@@ -187,7 +188,7 @@ std::string_view member(std::string_view json, std::string_view name) {
   return is_there ? json.substr(begin + 1, end - begin - 1) : std::string_view();
 }
 
-/// Empty where the tasks may start.
+/// Returns the refusal message, or an empty string if the tasks may start.
 std::string judge(const Step& step, const Settings& settings) {
   const std::string said = said_by(
       {settings.command, "gate", "ask", "--chips", std::to_string(step.gpus * step.nodes), "--here",
@@ -197,7 +198,8 @@ std::string judge(const Step& step, const Settings& settings) {
   const std::string_view verdict = member(said, "\"verdict\":");
   if (verdict == "permitted") return {};
   std::string reason(member(said, "\"text\":"));
-  // The machine has more GPUs than Daymark governs: no chip said a word.
+  // admission_chips means that the machine has more GPUs than Daymark governs. That is not a
+  // refusal by a governor.
   const bool is_told =
       verdict == "refused" && said.find("\"admission_chips\"") == std::string::npos;
   if (is_told) {
@@ -220,7 +222,7 @@ bool has_tasks(spank_t spank) {
 
 extern "C" {
 
-/// Asks. srun, sbatch and salloc load the plugin as well, and have nothing to ask.
+/// Runs the check. srun, sbatch and salloc also load the plugin, but have nothing to check.
 int slurm_spank_init_post_opt(spank_t spank, int count, char* words[]) {
   if (spank_remote(spank) != 1 || !has_tasks(spank)) return ESPANK_SUCCESS;
   try {
@@ -233,7 +235,7 @@ int slurm_spank_init_post_opt(spank_t spank, int count, char* words[]) {
   return ESPANK_SUCCESS;
 }
 
-/// Refuses. Slurm takes none but negative values for that.
+/// Refuses the task. Slurm only treats negative values as a refusal.
 int slurm_spank_task_init_privileged(spank_t spank, int /*count*/, char* /*words*/[]) {
   if (refusal.empty()) return ESPANK_SUCCESS;
   int task = 0;

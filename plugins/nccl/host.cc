@@ -1,9 +1,9 @@
-// Loads the tuner as NCCL does and forms communicators that consist of nothing else, for tests.
+// A test program that loads the tuner as NCCL does, and initialises it for mock communicators.
 //
-//   nccl_host LIBRARY VERSION RANKS…     one communicator after the other, each with one rank here
+//   nccl_host LIBRARY VERSION RANKS…     creates one communicator for each RANKS argument
 //
-// Prints NCCL's result of each, and keeps them until its input ends. RANKS may be N*M: M ranks of
-// one communicator of N are this process.
+// It prints the result of each call, and keeps the communicators until standard input ends. This
+// process is one rank of each, or M of the N ranks if RANKS has the form N*M.
 #include <cstdlib>
 #include <cstring>
 #include <iostream>
@@ -22,14 +22,14 @@ using daymark::nccl::TunerV3;
 using daymark::nccl::TunerV4;
 using daymark::nccl::TunerV5;
 
-/// In place of NCCL's own.
+/// Replaces NCCL's logger.
 template <class... Fixed>
 void print_log(Fixed... fixed, ...) {
   const auto [level, subsystems, file, line, format] = std::tuple(fixed...);
   std::cerr << file << " says at level " << level << ": " << format << '\n';
 }
 
-/// Versions 2 to 4 differ in what they choose alone.
+/// Versions 2 to 4 differ only in their `choose` function.
 template <class Tuner>
 Status init_old(const void* symbol, std::size_t ranks) {
   void* context = nullptr;
@@ -42,7 +42,7 @@ Status init_new(const void* symbol, std::uint64_t communicator, std::size_t rank
   void* context = nullptr;
   const auto& tuner = *static_cast<const TunerV5*>(symbol);
   const Status out = tuner.init(&context, communicator, ranks, 1, print_log, nullptr, nullptr);
-  // NCCL goes on with the collective's own cost table.
+  // The tuner must leave NCCL's cost table unchanged.
   float cost = 1;
   float* costs = &cost;
   int channels = 0;

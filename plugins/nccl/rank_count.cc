@@ -23,7 +23,7 @@ std::string setting(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-/// As schedulers and gates name it.
+/// The job's name, in the form that schedulers and gates use.
 std::string job_name() {
   std::string job = setting("DAYMARK_JOB");
   const std::string slurm = setting("SLURM_JOB_ID");
@@ -51,7 +51,7 @@ bool RankCount::connect() {
   if (path.size() >= sizeof address.sun_path) return false;
   std::memcpy(&address.sun_path, path.data(), path.size());
   socket_ = ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
-  // A door whose queue is full must not hold the process up.
+  // A listener with a full backlog must not block the process.
   const timeval patience{patience_ms / 1000, 0};
   (void)::setsockopt(socket_, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);
   const bool open = socket_ >= 0 && ::connect(socket_, reinterpret_cast<const sockaddr*>(&address),

@@ -1,4 +1,5 @@
-// The ranks of this process, and the door at which they are counted (gate/cluster/rank_listener.h).
+// Tracks this process's ranks and reports them to `daymark pod ranks`
+// (gate/cluster/rank_listener.h).
 #pragma once
 
 #include <cstddef>
@@ -9,13 +10,13 @@
 
 namespace daymark::nccl {
 
-/// What became of a communicator.
+/// The result of reporting a communicator.
 struct RankAnswer {
   enum class Kind { counted, refused, unasked } kind = Kind::counted;
-  std::string reason;  ///< why it was refused, or why nobody could be asked
+  std::string reason;  ///< Why it was refused, or why the counter could not be reached.
 };
 
-/// Safe from several threads. The process counts for as long as this lives.
+/// Thread-safe. The process is counted for as long as this object exists.
 class RankCount {
  public:
   RankCount() = default;
@@ -25,8 +26,8 @@ class RankCount {
   RankCount& operator=(RankCount&&) = delete;
   ~RankCount();
 
-  /// One rank of this process joins a communicator of `ranks`. Asks only where that is more than
-  /// was counted before, and waits for three seconds at most.
+  /// Records that one rank of this process joins a communicator of size `ranks`. It contacts the
+  /// counter only if the count has grown, and waits at most three seconds.
   RankAnswer join(std::uint64_t communicator, std::size_t ranks);
 
   void leave(std::uint64_t communicator);
@@ -34,7 +35,7 @@ class RankCount {
  private:
   struct Joined {
     std::size_t ranks = 0;
-    std::size_t here = 0;  ///< ranks that are this process
+    std::size_t here = 0;  ///< The ranks that belong to this process.
   };
 
   RankAnswer ask(std::size_t ranks, std::size_t here);

@@ -1,5 +1,5 @@
-// NCCL's plugin that counts ranks: a communicator beyond the licensed size does not form. It tunes
-// nothing.
+// An NCCL tuner plugin that counts ranks, and fails any communicator that would exceed the cluster
+// limit. It does no tuning.
 #include <atomic>
 #include <cstdio>
 #include <tuple>
@@ -11,7 +11,7 @@ namespace daymark::nccl {
 
 namespace {
 
-/// Lives until NCCL unloads the library, which it does with the last communicator.
+/// Lives until NCCL unloads the library, which happens when the last communicator is destroyed.
 RankCount& this_process() {
   static RankCount count;
   return count;
@@ -20,7 +20,7 @@ RankCount& this_process() {
 Status admit(std::uint64_t communicator, std::size_t ranks, Logger log) {
   const RankAnswer answer = this_process().join(communicator, ranks);
   if (answer.kind == RankAnswer::Kind::refused) {
-    // NCCL's log is off unless somebody asked for it, and its own error names no reason.
+    // NCCL's log is off by default, and its own error gives no reason.
     (void)std::fprintf(stderr, "daymark: this communicator of %zu ranks is refused: %s\n", ranks,
                        answer.reason.c_str());
     return invalid_usage;
@@ -34,14 +34,14 @@ Status admit(std::uint64_t communicator, std::size_t ranks, Logger log) {
   return success;
 }
 
-/// Communicators have no number before version 5: each process is one rank then.
+/// Before version 5, communicators have no ID, so each process counts as one rank.
 Status init_unnamed(std::size_t ranks, std::size_t /*nodes*/, Logger log, void** context) {
   *context = nullptr;
   static std::atomic<std::uint64_t> next{0};
   return admit(next++, ranks, log);
 }
 
-/// Behind the ranks come nodes, log, domains of NVLink and constants.
+/// The remaining arguments are the node count, the logger, the NVLink domains and the constants.
 template <class... Others>
 Status init_named(void** context, std::uint64_t communicator, std::size_t ranks, Others... others) {
   *context = nullptr;

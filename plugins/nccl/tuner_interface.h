@@ -1,9 +1,9 @@
-// What NCCL asks of a tuner, in declarations of our own: versions 2 to 5 of its interface.
+// Our own declarations of NCCL's tuner plugin interface, versions 2 to 5.
 //
-// The facts are those of NCCL 2.28.9 (library of October 2025, whose names were read) and of its
-// public source, src/include/plugin/tuner, as of 2.30.7. NCCL loads the library that
-// NCCL_TUNER_PLUGIN names and takes the newest version of the interface that both know, by the name
-// of its symbol. A result other than 0 from `init` fails the communicator.
+// They follow the symbols of the NCCL 2.28.9 library and the public source of 2.30.7
+// (src/include/plugin/tuner). NCCL loads the library that NCCL_TUNER_PLUGIN names, and uses the
+// newest interface version for which it finds a symbol. If `init` returns anything but 0, the
+// communicator fails.
 #pragma once
 
 #include <cstddef>
@@ -11,18 +11,18 @@
 
 namespace daymark::nccl {
 
-/// An enumeration there.
+/// An enumeration in NCCL.
 using Status = int;
 inline constexpr Status success = 0;
 inline constexpr Status invalid_usage = 5;
 
 inline constexpr int log_warning = 2;
 inline constexpr unsigned long log_everything = ~0UL;
-/// NCCL's own log, which NCCL_DEBUG switches on.
+/// Writes to NCCL's log, which NCCL_DEBUG enables.
 using Logger = void (*)(int level, unsigned long subsystems, const char* file, int line,
                         const char* format, ...);
 
-/// Sizes of messages decide nothing here: only `init` and the last member are more than formal.
+/// We don't tune anything, so only `init` and `destroy` do any work.
 struct TunerV2 {
   const char* name;
   Status (*init)(std::size_t ranks, std::size_t nodes, Logger log, void** context);

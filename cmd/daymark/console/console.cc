@@ -1,4 +1,4 @@
-// daymark console: the page of this installation in a browser, or saved as one file.
+// daymark console: opens the installation's web console in a browser, or saves it as one file.
 #include "console/console.h"
 
 #include <array>
@@ -139,7 +139,7 @@ bool has_browser() {
   return !environment_text("BROWSER").empty() || !desktop.empty();
 }
 
-/// By way of a secret file: every user of a machine can read a program's arguments.
+/// The link is passed in a private file, because every user can read a program's arguments.
 Outcome<void> open_console(const installation::Directory& folder,
                            const installation::Context& context, UnixMillis now,
                            Language language) {

@@ -1,4 +1,4 @@
-// The console of an installation: where its page lies, and how a browser comes to it.
+// Finds the web console's page and opens it in a browser.
 #pragma once
 
 #include <string>
@@ -11,14 +11,15 @@
 
 namespace daymark::cli {
 
-/// The page beside an installed program, else where script/console builds it. It may be missing.
+/// The path of the installed page, or else of the one that script/console builds. The file may not
+/// exist.
 [[nodiscard]] std::string console_file();
 
-/// Whether there is a desktop, or BROWSER names a program.
+/// True if there is a desktop session, or BROWSER is set.
 [[nodiscard]] bool has_browser();
 
-/// Starts the user's browser on the console, signed in. Errors: those of grant_anew and
-/// write_text, errc::file_not_opened where no browser starts.
+/// Opens the console in the user's browser, already signed in. Errors: those of rotate_credential
+/// and write_text, errc::file_not_opened if no browser starts.
 [[nodiscard]] Outcome<void> open_console(const installation::Directory& folder,
                                          const installation::Context& context, UnixMillis now,
                                          Language language);

@@ -18,7 +18,7 @@ namespace {
 
 struct AskOptions {
   gate::JobRequest question;
-  std::string gate;  ///< whose worth a refusal tells
+  std::string gate;  ///< The gate whose limitations are added to a refusal.
 };
 
 std::vector<std::string> gate_names() {

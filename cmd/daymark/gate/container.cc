@@ -74,7 +74,7 @@ std::string accelerators(std::size_t count) {
   return fmt::format("{} GPU{}", count, count == 1 ? "" : "s");
 }
 
-/// Runtimes show the user what a hook says on stderr.
+/// Container runtimes show a hook's stderr to the user.
 Exit refuse_container(const Failure& why, std::uint32_t count, const Session& session) {
   const std::string asked = count == 0 ? "" : accelerators(count) + " for a container: ";
   session.log(fmt::format("{}{} {}", asked, describe(why, session.language()),
@@ -89,8 +89,8 @@ Exit refuse_container(const Failure& why, std::uint32_t count, const Session& se
   return Exit::negative;
 }
 
-/// What can't be judged starts, unless the site wants it closed: a hook that fails would stop every
-/// container of the machine.
+/// A container that can't be checked starts anyway, unless --strict is set. Otherwise a broken hook
+/// would stop every container on the machine.
 Exit leave_unjudged(const Failure& why, std::uint32_t count, const HookOptions& options,
                     const Session& session) {
   if (options.strict) return refuse_container(why, count, session);
@@ -155,7 +155,7 @@ struct CdiOptions {
   std::string out;
 };
 
-/// Specifications that NVIDIA's tool wrote.
+/// The specifications that NVIDIA's tool has written.
 std::vector<std::string> foreign_specifications() {
   std::vector<std::string> out;
   for (const char* const file : {"/etc/cdi/nvidia.yaml", "/etc/cdi/nvidia.json",

@@ -29,7 +29,7 @@ struct WebhookOptions {
   std::string listen = "127.0.0.1:8443";
   net::TlsIdentity tls;
   std::string settings;
-  std::vector<std::string> made;  ///< folder and name of --self-signed
+  std::vector<std::string> made;  ///< The directory and DNS name given to --self-signed.
   kubernetes::ApiAccess cluster;
 };
 
@@ -90,7 +90,7 @@ Outcome<Exit> make_identity(const WebhookOptions& options, const Session& sessio
   const std::string& folder = options.made.front();
   const std::string certificate = folder + "/tls.crt";
   const std::string key = folder + "/tls.key";
-  // Both or none.
+  // Check first, so that we create either both files or neither.
   if (std::error_code none; std::filesystem::exists(certificate, none))
     return refuse(errc::file_exists, certificate);
   DAYMARK_TRY(const net::MadeCertificate made,
@@ -111,12 +111,12 @@ Outcome<net::HttpServerOptions> listening_at(const WebhookOptions& options) {
   out.address = options.listen.substr(0, options.listen.rfind(':'));
   if (endpoint.ipv6) out.address = out.address.substr(1, out.address.size() - 2);
   out.port = endpoint.port;
-  out.allow_public = true;  // It was named.
+  out.allow_public = true;  // The user chose the address explicitly.
   out.tls = options.tls;
   out.body_max = kubernetes::review_size_max;
   out.threads = 4;
-  // An API server keeps idle connections for 90 s (apimachinery, util/net/http.go): where this side
-  // closed them first, a review could be lost.
+  // The API server keeps idle connections for 90 s (util/net/http.go in apimachinery). If we closed
+  // them first, a review could be lost.
   out.request_timeout = seconds(100);
   out.connections_max = 2048;
   return out;

@@ -1,4 +1,5 @@
-// daymark host: the accelerators of this machine; `run` governs and meters all in one service.
+// daymark host: commands for this machine's GPUs. `host run` governs and meters them in one
+// service.
 #include <filesystem>
 
 #include "common/arguments.h"
@@ -28,7 +29,7 @@ namespace {
 
 struct HostRunOptions {
   std::string folder;
-  std::string exporter;  ///< URL of its page
+  std::string exporter;  ///< The URL of its metrics page.
   std::string poll = "60s";
   std::string period = "1s";
   std::string figures;
@@ -104,7 +105,7 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
     return refuse(errc::installation_none, folder.root(),
                   "run `daymark up`, which creates an installation and also runs this service");
   }
-  // Before any thread begins, which would take the signals as they come.
+  // This must come before any thread starts, or that thread could receive the signals.
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   DAYMARK_TRY(const installation::Settings settings, read_settings(folder));

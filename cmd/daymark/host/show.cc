@@ -15,7 +15,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-/// What a driver says of a chip now. A question that it refuses leaves its default.
+/// The driver's current data for a GPU. A query that fails leaves the default value.
 struct ShownChip {
   device::Identity identity;
   device::Inventory inventory;
@@ -59,7 +59,7 @@ Json shown_json(const ShownChip& chip) {
   return out;
 }
 
-/// Words that are there, in one line.
+/// Joins the values that are present into one line.
 class Words {
  public:
   void add(std::string_view before, const std::string& value) {
@@ -137,7 +137,7 @@ std::string shown_text(const ShownChip& chip) {
          protection_line(chip.inventory);
 }
 
-/// Both forms of the answer, made side by side.
+/// The report as JSON and as text.
 struct HostReport {
   Json vendors = Json::array();
   std::string text = "GPUs on this machine. All values are self-reported by the host (L1).\n";

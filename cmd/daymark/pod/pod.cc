@@ -1,4 +1,4 @@
-// daymark pod: the chips of one job, and the sum over all jobs.
+// daymark pod: manages allocations, which count each job's GPUs against the cluster limit.
 #include <algorithm>
 #include <array>
 
@@ -60,7 +60,7 @@ Outcome<void> check_job(const std::string& job) {
                 "example slurm:12.");
 }
 
-/// PROTOCOL §12.5: a register that does not answer has not said no.
+/// PROTOCOL §12.5: a quota service that does not respond has not refused the job.
 Outcome<Exit> open_without_register(const gate::JobRequest& question, const Failure& silence,
                                     const Session& session) {
   DAYMARK_TRY(const std::optional<PodSetting> named, read_pod_setting());
@@ -115,7 +115,7 @@ Outcome<Exit> renew_pod(const std::string& job, const std::string& life, const S
 Outcome<Exit> close_pod(const std::string& job, const Session& session) {
   DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
   const Outcome<void> closed = pods.close(job);
-  // Each host of a job may close it, also after another one with its credential has.
+  // Every host of a job may close it, even after another host with the same credential has.
   const bool is_closed = closed || closed.error().error.code == errc::pod_unknown;
   if (!is_closed) return std::unexpected(closed.error());
   session.print({{"verdict", "closed"}, {"job", job}},

@@ -16,7 +16,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// The same name that the gate before accelerators has for it.
+/// Returns the same job name that the device gate uses.
 std::string job_of(int process) {
   const Outcome<std::string> groups =
       read_text("/proc/" + std::to_string(process) + "/cgroup", 65'536);
@@ -31,7 +31,7 @@ Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
   cluster::RankChecker judge(machine_name() + "#nccl", pods ? &*pods : nullptr, chips.list(),
                              *clock, home_outage(*clock));
   cluster::RankListenerOptions options{.path = socket};
-  // A container around this very process says nothing about jobs.
+  // If this process runs in a container itself, that container does not identify a job.
   options.job_of = [around = job_of(::getpid())](int process) {
     const std::string job = job_of(process);
     return job == around ? std::string() : job;

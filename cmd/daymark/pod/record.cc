@@ -38,7 +38,7 @@ struct JudgePodsOptions {
   std::uint32_t cluster = 0;
 };
 
-/// What the reader knows beside the record.
+/// What the reader knows from other sources than the record.
 struct KnownPods {
   std::optional<crypto::PublicKey> signer;
   std::optional<cluster::Record> before;

@@ -73,7 +73,7 @@ void add_register(CLI::App& family, Session& session) {
   session.on_run(*command, [options, &session] { return serve_register(*options, session); });
 }
 
-/// A register that does not answer would refuse the next job: it is asked first.
+/// The service is queried first, so that a wrong address is noticed now and not by the next job.
 Outcome<Exit> use_register(PodSetting setting, const Session& session) {
   if (setting.at == "none") {
     DAYMARK_CHECK(write_pod_setting({}));

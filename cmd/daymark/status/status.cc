@@ -1,8 +1,9 @@
-// daymark status, daymark why: what holds, what lapses or binds next, who decided, what lifts it.
-#include "common/arguments.h"
-#include "common/authority_access.h"
+// daymark status and daymark why: show a GPU's state, what happens next, who restricted it and how
+// to lift the restriction.
 #include "chip/attest.h"
 #include "chip/table.h"
+#include "common/arguments.h"
+#include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
@@ -40,7 +41,7 @@ Outcome<agent::AgentState> ask(const std::string& socket) {
   return out;
 }
 
-/// The level that the chip's words have for whoever asks here.
+/// The assurance level of a governor's status, as JSON and as text.
 struct ShownLevel {
   Json document;
   std::string text;
@@ -136,7 +137,7 @@ std::string not_running_text(Language language) {
                    home_folder());
 }
 
-/// Every chip of the installation of `daymark up`.
+/// Shows every GPU of the local installation.
 Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
   const Language language = session.language();
   DAYMARK_TRY(const installation::Context home, required_home(language));
@@ -176,7 +177,7 @@ Outcome<Exit> show_status(const StatusOptions& options, const Session& session) 
   return exit_of(!options.check || agent::may_work(state.status.status.standing));
 }
 
-/// An order as the authority describes it: who signed and why.
+/// Fetches the authority's description of an order, including its signers and reason.
 Outcome<Json> order_facts(const StatusOptions& options, bool asks_home, const Digest& hash) {
   if (options.authority.url.empty() && !asks_home) return Json{{"hash", to_hex(hash)}};
   const std::string path = "/orders/" + to_hex(hash);

@@ -15,7 +15,8 @@ namespace daymark::cli {
 
 namespace {
 
-/// What holds for the chips. {0} is the file of terms and {1} is when they take effect.
+/// Describes the limits that apply to the GPUs. {0} is the terms file and {1} is when they take
+/// effect.
 report::Translated limits_of(const UpReport& report) {
   if (report.settings.joined) {
     return {"The fleet's parties decide which limits apply to its GPUs.\n",
@@ -77,7 +78,7 @@ std::string headline(const UpReport& report) {
                    chips.size(), chips.size() == 1 ? "" : "s", model);
 }
 
-/// What a trial is worth, and the amendment that ends it.
+/// Explains the limits of a trial charter, and how to end the trial.
 report::Translated charter_note(const UpReport& report) {
   if (report.settings.joined) return {};
   if (report.is_unfair) {
@@ -110,7 +111,7 @@ report::Translated charter_note(const UpReport& report) {
       "daymark charter amend --trial no --faults 1\n"};
 }
 
-/// What somebody has to sign before this machine counts.
+/// Says what is still waiting for the parties' approval.
 std::string waiting_text(const UpReport& report) {
   const auto pending =
       std::ranges::count_if(report.context.chips, &installation::ContextChip::pending);
@@ -166,7 +167,7 @@ std::string report_text(const UpReport& report) {
   out +=
       localised(language, {"Next, try these commands in another terminal:\n",
                            "接下来可在另一个终端中运行：\n", "接下來可在另一個終端機中執行：\n"});
-  // A new terminal may not have this one's DAYMARK_HOME.
+  // A new terminal may not inherit DAYMARK_HOME.
   if (report.folder.root() != home_folder() || !report.folder.root().ends_with("/.daymark")) {
     out += fmt::format("  export DAYMARK_HOME={}\n", report.folder.root());
   }

@@ -1,4 +1,4 @@
-// What `daymark up` says once everything runs.
+// The summary that `daymark up` prints once everything is running.
 #pragma once
 
 #include <string>
@@ -17,9 +17,9 @@ struct UpReport {
   const installation::Directory& folder;
   const installation::Settings& settings;
   const installation::Context& context;
-  UnixMillis limited_from;  ///< 0 where the chips have no licence yet
+  UnixMillis limited_from;  ///< 0 if the GPUs have no licence yet.
   UnixMillis now;
-  bool is_unfair = false;  ///< the charter in force is no trial and fails its check
+  bool is_unfair = false;  ///< The charter is not a trial, but fails `charter check`.
   Language language = Language::english;
 };
 

@@ -1,4 +1,4 @@
-// daymark up, daymark down: one command governs this machine.
+// daymark up and daymark down: start and stop all of Daymark on this machine.
 #include <charconv>
 #include <filesystem>
 
@@ -87,7 +87,7 @@ std::vector<std::string> host_arguments(const UpOptions& options) {
   return out;
 }
 
-/// For a person at a desktop. The installation does not depend on it.
+/// Opens the console for a user at a desktop. A failure is only logged.
 void show_console(const UpReport& report) {
   std::error_code none;
   const bool wanted = ::isatty(STDOUT_FILENO) == 1 && has_browser() && !report.settings.joined;
@@ -97,7 +97,7 @@ void show_console(const UpReport& report) {
   if (!opened) write_log(LogLevel::warning, "up", describe(opened.error(), report.language));
 }
 
-/// Runs the installation until somebody stops it.
+/// Runs the installation until it is stopped.
 Outcome<void> run_installation(const Directory& folder, const UpOptions& options,
                                const Session& session, std::optional<Background>& background) {
   DAYMARK_TRY(const tlog::FolderLock lock, tlog::FolderLock::take(folder.root()));

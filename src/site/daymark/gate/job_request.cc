@@ -14,13 +14,13 @@ namespace daymark::gate {
 
 namespace {
 
-/// For the first chip that does not answer, and for those after it: one process serves them all.
+/// One process serves all governors, so after one timeout the others get a much shorter one.
 constexpr Millis first_patience = seconds(2);
 constexpr Millis later_patience{50};
 
 struct ChipAnswer {
   Outcome<void> said;
-  bool is_free = false;  ///< no licence limits it
+  bool is_free = false;  ///< True if no licence restricts the GPU.
 };
 
 ChipAnswer ask_chip(const JobRequest& question, const LocalGovernor& chip, Millis& patience) {
@@ -33,7 +33,7 @@ ChipAnswer ask_chip(const JobRequest& question, const LocalGovernor& chip, Milli
   if (status.error().error.code == errc::net_timeout) patience = later_patience;
   const std::optional<agent::LastState> last = agent::read_last_state(chip.state_file);
   if (last && last->is_free) return {{}, true};
-  // A job for other hosts must not depend on this host's service.
+  // A job that runs on other hosts must not depend on this host's service.
   if (!last || question.chips_here > 0) return {std::unexpected(status.error())};
   const bool fits = last->cluster_max == 0 || question.chips <= last->cluster_max;
   return {fits ? Outcome<void>{} : refuse(errc::gov_cluster, chip.name)};
@@ -48,7 +48,7 @@ bool observed_last(const std::string& state_file) {
 Result<void> judge(const governor::Status& status, const JobRequest& question) {
   if (governor::is_free(status.standing)) return ok();
   const bool bounded = status.current.id != 0 && question.chips > status.current.cluster_max;
-  // PROTOCOL §12.5: the state of a chip is checked on its own host.
+  // PROTOCOL §12.5: a GPU's state is checked on its own host.
   if (question.chips_here == 0) return bounded ? fail(errc::gov_cluster) : ok();
   const bool stopped = status.standing == governor::Standing::suspended ||
                        status.standing == governor::Standing::lapsed;
@@ -67,7 +67,7 @@ std::vector<LocalGovernor> present_chips(std::span<const LocalGovernor> chips) {
 
 Outcome<void> ask_chips(const JobRequest& question, std::span<const LocalGovernor> chips) {
   std::vector<LocalGovernor> present = present_chips(chips);
-  // For the size alone, the licences of a host without accelerators are better than none.
+  // If only the size is checked, the licences of absent GPUs are better than nothing.
   if (present.empty() && question.chips_here == 0) present.assign(chips.begin(), chips.end());
   const std::size_t needed = std::max<std::size_t>(question.chips_here, 1);
   if (present.size() < needed) {
@@ -87,7 +87,7 @@ Outcome<void> ask_chips(const JobRequest& question, std::span<const LocalGoverno
     if (!answer.said && !first) first = answer.said.error();
   }
   if (willing < needed) return std::unexpected(*first);
-  // Only chips without limits said yes. They do not answer for the size of the host's jobs.
+  // Only unrestricted GPUs accepted the job. The size must still be allowed by one of the others.
   JobRequest size = question;
   size.chips_here = 0;
   Outcome<void> out;

@@ -1,7 +1,7 @@
-// What schedulers, container engines and clusters ask before work starts: may it?
+// The check that schedulers, container engines and Kubernetes make before a job starts.
 //
-// The answer is no permit: it says what the chips would say, and reserves nothing. What holds is
-// the permit that the job gets when it runs (gate/kernel/device_gate.h, pod/).
+// The result is not a permit. It predicts the governors' decision and reserves nothing. Enforcement
+// relies on the permit that the job gets when it runs (see gate/kernel and gate/cluster).
 #pragma once
 
 #include <cstdint>
@@ -16,40 +16,39 @@
 namespace daymark::gate {
 
 struct JobRequest {
-  /// The scheduler's name for it, "slurm:12"; may be empty.
+  /// The scheduler's name for the job, such as "slurm:12". May be empty.
   std::string job = {};          // NOLINT(readability-redundant-member-init)
-  std::uint32_t chips = 1;       ///< that are to work together, on all hosts
-  std::uint32_t chips_here = 1;  ///< of them on this host; 0: only its size is judged
+  std::uint32_t chips = 1;       ///< The job's GPUs across all hosts.
+  std::uint32_t chips_here = 1;  ///< Those on this host. If 0, only the job's size is checked.
   std::uint8_t job_class = 0;
-  bool may_share = false;  ///< whether chips count that have another job now
-  bool is_queued = false;  ///< waits for its turn: other jobs are not added up with it
+  bool may_share = false;  ///< Whether to count GPUs that are running another job.
+  bool is_queued = false;  ///< The job is still queued, so running jobs are not added to it.
 };
 
-/// Refuses with the chip's own reason (errc::gov_*), or with that of the way to it.
+/// Fails with the governor's reason (errc::gov_*), or with the error that prevented the query.
 using JobCheck = std::function<Outcome<void>(const JobRequest&)>;
 
-/// What one chip would say, by its status. With `chips_here` 0 only its licence matters.
-/// Errors: the governor's refusals.
+/// Predicts one governor's decision from its status. If `chips_here` is 0, only the licence
+/// matters. Errors: the governor's refusals.
 [[nodiscard]] Result<void> judge(const governor::Status& status, const JobRequest& question);
 
-/// A governor of this machine, and where its agent writes down what it knows.
+/// A governor on this machine, and the state file that its agent writes.
 struct LocalGovernor {
   std::string name;
   std::string socket;      ///< agent/transport.h
   std::string state_file;  ///< may be empty
 };
 
-/// Whether the chip only observed when its agent last wrote its state file.
+/// True if the GPU was in observe-only mode when its agent last wrote the state file.
 [[nodiscard]] bool observed_last(const std::string& state_file);
 
-/// Those whose accelerators are in the machine.
+/// Returns the governors whose GPUs are installed in the machine.
 [[nodiscard]] std::vector<LocalGovernor> present_chips(std::span<const LocalGovernor> chips);
 
-/// Whether enough chips say yes, and one that has a licence allows the size, if any has one. Absent
-/// chips are not asked. A governor that does not answer says yes
-/// where its chip only observed when its agent last wrote, and no otherwise: within three seconds,
-/// since whoever asks holds work up. Errors: the first refusal; errc::admission_chips where the
-/// host has fewer chips.
+/// Checks that enough GPUs accept the job and, if any GPU has a licence, that a licensed one allows
+/// its size. Absent GPUs are not queried. A governor that does not respond counts as accepting only
+/// if its state file shows observe-only mode. The check takes at most three seconds, because a job
+/// is waiting. Errors: the first refusal, or errc::admission_chips if the host has too few GPUs.
 [[nodiscard]] Outcome<void> ask_chips(const JobRequest& question,
                                       std::span<const LocalGovernor> chips);
 

@@ -14,14 +14,14 @@ namespace daymark::node {
 namespace {
 
 constexpr std::string_view exporter_name = "exporter";
-constexpr Millis shortest_life{500};  ///< of a page
+constexpr Millis shortest_life{500};  ///< How long a page is cached.
 
 class ExporterDriver final : public device::Driver {
  public:
   ExporterDriver(FetchPage fetch, Clock& clock)
       : fetch_(std::move(fetch)), clock_(clock), start_(clock.tick()) {}
 
-  /// The chips of the first page keep their numbers.
+  /// GPUs keep the index that they have on the first page.
   [[nodiscard]] Outcome<void> begin() {
     DAYMARK_CHECK(fetch());
     for (const usage::ExporterChip& chip : page_)

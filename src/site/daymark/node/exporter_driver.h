@@ -1,5 +1,5 @@
-// The GPUs that an exporter of metrics on this machine knows (usage/exporter_page.h), for hosts
-// where it runs already.
+// A GPU driver that reads from a metrics exporter (usage/exporter_page.h), for hosts that already
+// run one.
 #pragma once
 
 #include <functional>
@@ -11,15 +11,16 @@
 
 namespace daymark::node {
 
-/// Gets the page. Errors: those of HTTP.
+/// Fetches the exporter's metrics page. Errors: those of the HTTP client.
 using FetchPage = std::function<Outcome<std::string>()>;
 
-/// From http[s]://HOST:PORT/metrics.
+/// `url` has the form http[s]://HOST:PORT/metrics.
 [[nodiscard]] FetchPage fetch_page_of(const std::string& url);
 
-/// Asks the exporter twice a second at most; its values are as old as its own period makes them.
-/// A page that does not come loses all chips. `clock` must outlive it. Errors: those of `fetch` and
-/// usage::parse_exporter_page; errc::device_absent for a page without GPUs.
+/// The driver queries the exporter at most twice a second, and its values are only as fresh as the
+/// exporter's own sampling. If a fetch fails, all GPUs count as lost. `clock` must outlive the
+/// driver. Errors: those of `fetch` and usage::parse_exporter_page, errc::device_absent if the page
+/// lists no GPUs.
 [[nodiscard]] Outcome<std::unique_ptr<device::Driver>> open_exporter(FetchPage fetch, Clock& clock);
 
 }  // namespace daymark::node

@@ -55,7 +55,7 @@ const std::array dcgm_families{
                [](const ChipReading& chip) { return chip.sample.tensor_active; }},
 };
 
-/// As a label's value: a model's name is the driver's text.
+/// Escapes a label value. Model names come from the driver and can contain anything.
 std::string escaped(std::string_view text) {
   std::string out;
   for (const char character : text) {
@@ -87,7 +87,7 @@ void add_family(const DcgmFamily& family, std::span<const ChipMetrics> chips,
 }  // namespace
 
 std::string accelerator_figures(std::span<const ChipMetrics> chips, const std::string& host) {
-  // Gauges are the same in both forms, and the older one has no end.
+  // Gauges are the same in both formats, and the text format has no end marker.
   Exposition out(ExpositionForm::text);
   for (const DcgmFamily& family : dcgm_families)
     add_family(family, chips, host, out);

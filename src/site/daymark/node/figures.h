@@ -1,5 +1,5 @@
-// What is read from accelerators as figures for Prometheus, by the names of DCGM's exporter:
-// dashboards made for it work.
+// Prometheus metrics for the GPUs. They use the names of the DCGM exporter, so that its dashboards
+// work.
 #pragma once
 
 #include <span>
@@ -9,14 +9,14 @@
 
 namespace daymark::node {
 
-/// One chip as it was seen last.
+/// The latest reading of one GPU.
 struct ChipMetrics {
-  std::string name;                           ///< "gpu0", of the installation
-  std::optional<agent::ChipReading> reading;  ///< none where the accelerator does not answer
+  std::string name;                           ///< Its name in the installation, such as "gpu0".
+  std::optional<agent::ChipReading> reading;  ///< Empty if the GPU does not respond.
 };
 
-/// The beginning of a page, which other families and the end must follow. What an accelerator does
-/// not tell has no sample.
+/// Returns the first part of a metrics page; the caller appends other families and the end marker.
+/// A value that a GPU does not report has no sample.
 [[nodiscard]] std::string accelerator_figures(std::span<const ChipMetrics> chips,
                                               const std::string& host);
 

@@ -13,7 +13,7 @@ namespace daymark::node {
 
 namespace {
 
-/// A forgotten job gets another id, which costs a line in the file of labels.
+/// A job that is evicted from the cache gets a new ID, which only costs a line in the label file.
 constexpr std::size_t ids_max = 4096;
 
 std::string groups_of(const std::string& folder, int process) {
@@ -40,7 +40,7 @@ JobId JobFinder::scheduled_job_on(unsigned chip) {
   return note == nullptr ? JobId{} : id_of(note->label);
 }
 
-/// Several jobs may share a chip.
+/// If several jobs share a GPU, their names are joined with "+".
 std::string JobFinder::job_of(const std::vector<int>& processes) const {
   std::set<std::string> names;
   for (const int process : processes)

@@ -1,8 +1,8 @@
-// Whom the accelerators of this machine work for.
+// Finds the job that each GPU of this machine is working for.
 //
-// A job that the scheduler gave a GPU (job_notes.h) has it until it ends, also while it is idle:
-// that is how schedulers count. Else the processes that hold the GPU tell, by their control groups
-// (job_names.h). All of it is the host's word.
+// If the scheduler assigned a GPU to a job (job_notes.h), the job has it until it ends, even while
+// the GPU is idle, because that is how schedulers account. Otherwise the job comes from the cgroups
+// of the processes that have the GPU open (job_names.h). All of this is self-reported by the host.
 #pragma once
 
 #include <map>
@@ -22,7 +22,7 @@ struct JobDirectories {
   std::string processes = "/proc";
 };
 
-/// Draws a salted id for each job that it sees, and keeps its label. Not thread-safe.
+/// Generates a salted ID for each new job, and stores the job's label. Not thread-safe.
 class JobFinder {
  public:
   /// `random` must outlive it.
@@ -32,15 +32,15 @@ class JobFinder {
         labels_(std::move(labels)),
         random_(random) {}
 
-  /// A zero id where nobody is known, or where the label could not be kept. `chip` is the driver's
-  /// number.
+  /// Returns a zero ID if the job is unknown or its label could not be stored. `chip` is the
+  /// driver's index for the GPU.
   [[nodiscard]] JobId job_on(device::Driver& driver, unsigned chip);
 
   /// Like job_on, but only from the scheduler's records. A simulated GPU has no processes.
   [[nodiscard]] JobId scheduled_job_on(unsigned chip);
 
  private:
-  /// The processes that held a chip when it was looked at last, and their job.
+  /// The processes that had a GPU open at the last check, and their job.
   struct Holders {
     std::vector<int> processes;
     std::string job;
@@ -54,7 +54,7 @@ class JobFinder {
   usage::JobLabelFile labels_;
   Random& random_;
   std::map<unsigned, Holders> holders_;
-  std::map<std::string, JobId> ids_;  ///< by the job's name
+  std::map<std::string, JobId> ids_;  ///< Keyed by job name.
 };
 
 // Names from version 0.2.

@@ -34,7 +34,7 @@ class JobFinderTest : public ::testing::Test {
     std::ofstream(place + "/cgroup") << groups;
   }
 
-  /// The label of what was found; empty for nobody.
+  /// The label of the job that was found, or an empty one.
   std::string found(unsigned chip) {
     const JobId id = finder.job_on(driver, chip);
     if (id == JobId{}) return {};

@@ -12,18 +12,18 @@ namespace daymark::node {
 
 namespace {
 
-/// Names of groups may be as long as whoever makes them likes.
+/// Users can create cgroups with arbitrarily long paths.
 constexpr std::size_t groups_max = 8192;
 
 struct GroupName {
   const char* prefix;
-  std::regex pattern;  ///< its first part names the job
+  std::regex pattern;  ///< The first capture group is the job's ID.
 };
 
 const std::array<GroupName, 3>& group_names() {
   static const std::array<GroupName, 3> out{{
       {"slurm:", std::regex("/[^/\n]*slurm[^\n]*/job_([0-9]{1,10})(?![0-9])")},
-      // Engines that use systemd's groups write the UID's dashes as underscores.
+      // With the systemd cgroup driver, the dashes in the UID become underscores.
       {"pod:", std::regex("kubepods[^\n]*pod([0-9a-f]{8}[0-9a-f_-]{24,28})")},
       {"container:", std::regex("(?:^|[^0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])")},
   }};

@@ -1,5 +1,5 @@
-// Which job a process belongs to, by its control group: schedulers and container engines name their
-// groups after what runs there.
+// Derives a process's job from its cgroup. Schedulers and container engines name cgroups after the
+// job that runs in them.
 #pragma once
 
 #include <optional>
@@ -8,20 +8,21 @@
 
 namespace daymark::node {
 
-/// "slurm:1234", "pod:UID" or "container:ID" with the twelve digits that tools show; empty for
-/// others. `groups` is the content of /proc/PID/cgroup, of either version. A job of Slurm counts
-/// before a pod, a pod before its containers.
+/// Returns "slurm:1234", "pod:UID" or "container:ID" (with the usual twelve-digit short ID), or an
+/// empty string for other cgroups. `groups` is the content of /proc/PID/cgroup, for cgroup v1 or
+/// v2. A Slurm job takes precedence over a Kubernetes pod, and a pod over its containers.
 [[nodiscard]] std::string job_in_groups(std::string_view groups);
 
-/// The user other than root who may create groups in this directory, or move processes into it.
+/// The non-root user, if any, who may create cgroups in this directory or move processes into it.
 [[nodiscard]] std::optional<unsigned> delegate_of(const std::string& directory);
 
-/// A user can give any name to a group below one that was delegated to him. Such a job's name ends
-/// with his number, "slurm:12@1000", so that it is never taken for the job that root named so.
+/// Users can choose any name for a cgroup below one that is delegated to them. The name of such a
+/// job ends with the user ID, as in "slurm:12@1000", so that it can't be confused with a job that
+/// root named.
 [[nodiscard]] std::string user_job_name(const std::string& job, std::optional<unsigned> user);
 
-/// job_in_groups, with the user's number where he named the group. `root` is where version 2 is
-/// mounted; empty: the usual places.
+/// Like job_in_groups, but adds the user ID if a user named the cgroup. `root` is the cgroup v2
+/// mount point, or empty for the default.
 [[nodiscard]] std::string job_of_process_groups(std::string_view groups, std::string root = {});
 
 }  // namespace daymark::node

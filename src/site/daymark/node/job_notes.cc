@@ -27,7 +27,7 @@ std::optional<unsigned> number_at(std::string_view& text) {
   return out;
 }
 
-/// "3" or "3-5"
+/// Parses "3" or "3-5".
 void add_range(std::string_view text, std::vector<unsigned>& out) {
   const std::optional<unsigned> first = number_at(text);
   if (!first) return;
@@ -81,7 +81,7 @@ void JobNotes::look() {
     notes_.clear();
     return;
   }
-  // Two changes within a tick of the file system have one time.
+  // Two changes in quick succession can have the same timestamp, so a recent one isn't trusted.
   constexpr std::chrono::seconds settled{2};
   if (changed == changed_ && fs::file_time_type::clock::now() - changed > settled) return;
   changed_ = changed;

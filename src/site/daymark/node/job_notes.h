@@ -1,5 +1,6 @@
-// Notes that a scheduler's prolog leaves for each job of this machine (docs/spec/usage.md): a file
-// slurm-JOBID of lines KEY=value, gone when the job has ended.
+// Reads the files that the scheduler's prolog writes for each job on this machine
+// (docs/spec/usage.md). Each is named slurm-JOBID, contains KEY=value lines, and is deleted when
+// the job ends.
 #pragma once
 
 #include <filesystem>
@@ -13,24 +14,25 @@ namespace daymark::node {
 inline constexpr const char* default_notes_folder = "/run/daymark/jobs";
 
 struct JobNote {
-  usage::JobLabel label;  ///< without its salt
+  usage::JobLabel label;  ///< The salt is not set.
   std::vector<unsigned> gpus;
-  /// DAYMARK_CHIPS: that work together, on all hosts; 0 where the note does not say.
+  /// The job's GPUs across all hosts (DAYMARK_CHIPS), or 0 if the file does not say.
   std::uint32_t chips = 0;
 };
 
-/// "0,2" or "0-3,7", as Slurm writes them; what is no number is passed over.
+/// Parses a Slurm GPU list such as "0,2" or "0-3,7". Malformed items are skipped.
 [[nodiscard]] std::vector<unsigned> parse_gpu_list(std::string_view text);
 
-/// Reads the folder again when it has changed. Not thread-safe.
+/// Rereads the directory whenever it changes. Not thread-safe.
 class JobNotes {
  public:
   explicit JobNotes(std::string folder) : folder_(std::move(folder)) {}
 
-  /// The job that was given this GPU, if there is one. A folder that can't be read has no jobs.
+  /// The job that this GPU is assigned to, or null. An unreadable directory has no jobs.
   [[nodiscard]] const JobNote* job_on(unsigned gpu);
 
-  /// The job of this name ("slurm:1234"), if it left a note. Valid until the next call.
+  /// The job with this name, such as "slurm:1234", or null. The pointer is valid until the next
+  /// call.
   [[nodiscard]] const JobNote* job_named(std::string_view name);
 
  private:

@@ -27,7 +27,7 @@ Outcome<std::unique_ptr<NodeChip>> NodeChip::open(const installation::Directory&
   DAYMARK_TRY(auto outbox, agent::Outbox::open(folder.chip(chip.name) + "/outbox"));
   DAYMARK_TRY(auto records, usage::RecordFile::open(folder.records(chip.name)));
   Parts parts{std::move(host), std::move(outbox), std::move(records)};
-  // Its constructor is private, so make_unique can't call it.
+  // The constructor is private, so make_unique can't call it.
   return std::unique_ptr<NodeChip>(new NodeChip(folder, chip, std::move(parts), options, peers));
 }
 

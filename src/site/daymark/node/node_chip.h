@@ -1,5 +1,5 @@
-// One accelerator of the machine under its charter: the governor, and the agent that carries for
-// it.
+// One governed GPU of this machine: its governor, and the agent that relays the governor's
+// messages.
 #pragma once
 
 #include <memory>
@@ -14,12 +14,12 @@
 
 namespace daymark::node {
 
-/// What all chips of a machine share; it outlives them.
+/// The dependencies that all GPUs of a machine share. They must outlive the GPUs.
 struct NodePeers {
   Clock* clock = nullptr;
   Random* random = nullptr;
   const authority::AuthorityClient* authority = nullptr;
-  /// The hash of the credential with which `authority` is asked.
+  /// The hash of the credential that `authority` uses.
   std::optional<Digest> credential = {};  // NOLINT(readability-redundant-member-init)
 };
 
@@ -27,11 +27,11 @@ struct NodeChipOptions {
   agent::GovernorGround ground;
   agent::AgentOptions agent;
   agent::MeterReading meter;
-  bool applies = false;  ///< asks for its enrolment while it has none
+  bool applies = false;  ///< Whether to request enrolment if the GPU is not enrolled.
   std::function<bool()> is_absent = nullptr;
 };
 
-/// `answer` and `advance` may be called from any thread, all else from one.
+/// `answer` and `advance` are thread-safe. All other methods must be called from one thread.
 class NodeChip {
  public:
   /// Errors: those of GovernorHost::open, Outbox::open and RecordFile::open.
@@ -49,19 +49,19 @@ class NodeChip {
 
   [[nodiscard]] const agent::AgentState& state() const { return agent_.state(); }
 
-  /// As those of GovernorHost.
+  /// These forward to GovernorHost.
   [[nodiscard]] std::vector<Byte> answer(ByteView request) { return parts_.host.answer(request); }
 
   void advance() { parts_.host.advance(); }
 
   void run_round(const std::stop_token& stop) { round_.run(stop); }
 
-  /// Counts what the meter still has, before the machine stops. Errors: those of the meter, the
-  /// governor and the file of records.
+  /// Records the usage that is left in the meter. Call it before shutting down. Errors: those of
+  /// the meter, the governor and the record file.
   [[nodiscard]] Outcome<void> count_rest() { return agent_.count_rest(); }
 
  private:
-  /// What it keeps on disk.
+  /// The components that keep state on disk.
   struct Parts {
     agent::GovernorHost host;
     agent::Outbox outbox;

@@ -16,14 +16,15 @@ namespace {
 
 using governor::UsageRequest;
 
-/// A minute that is metered keeps nearly all of its length.
+/// This keeps the time that denials take from a one-minute reading negligible.
 constexpr std::int64_t refusals_a_reading = 20;
 
 std::int64_t span_of(const UsageRequest& reading) {
   return (reading.end - reading.start).value;
 }
 
-/// What was counted by then stays, as far as a chip can do so much in the time that is left.
+/// Delays the start of a reading. Its usage is kept, up to what the GPU can do in the remaining
+/// time.
 void begin_later(UsageRequest& reading, Millis by, ledger::Peak peak) {
   reading.start = reading.start + by;
   ledger::Sums& use = reading.use;
@@ -50,7 +51,7 @@ class RefusalMeter {
   }
 
  private:
-  /// A file that can't be read now, or whose labels can't be kept, is there the next time.
+  /// If the file can't be read or its labels can't be stored, it is left for the next attempt.
   void take_labels() {
     std::error_code none;
     if (!std::filesystem::exists(places_.left, none)) return;
@@ -71,7 +72,7 @@ class RefusalMeter {
         labels, [&](const auto& one) { return kept_->append(one.second).has_value(); });
   }
 
-  /// As many as have room at the beginning of what the meter says.
+  /// Returns as many queued denials as fit at the start of the reading.
   std::vector<UsageRequest> take_refusals(const UsageRequest& reading) {
     const std::int64_t room = std::clamp<std::int64_t>(span_of(reading) - 1, 0, refusals_a_reading);
     const std::int64_t count = std::min<std::int64_t>(room, std::ssize(waiting_));

@@ -1,8 +1,8 @@
-// What the device gate leaves for the ledgers of chips: `gate enforce` runs apart, and as root, and
-// the service counts.
+// Spool files that pass denied device opens from `gate enforce`, which runs separately as root, to
+// the node service, which records them in the GPU's ledger.
 //
-// A chip has one file at a time, of job labels (usage/job_labels.h): who writes waits until it was
-// taken, who takes deletes it.
+// Each GPU has at most one spool file, containing job labels (usage/job_labels.h). The reader
+// deletes the file, and the writer waits for that before it writes the next.
 #pragma once
 
 #include <string>
@@ -14,19 +14,20 @@
 
 namespace daymark::node {
 
-/// Whether the file was free, and has the labels now. Errors: errc::file_not_written.
+/// Writes the labels and returns true, or returns false if the previous file has not been read yet.
+/// Errors: errc::file_not_written.
 [[nodiscard]] Outcome<bool> leave_labels(const std::string& file,
                                          const std::vector<usage::JobLabel>& labels);
 
 struct DenialSpool {
-  std::string left;    ///< the file of leave_labels
-  std::string labels;  ///< that of the installation, to which its labels go
-  ledger::Peak peak;   ///< of the chip
+  std::string left;    ///< The spool file that leave_labels writes.
+  std::string labels;  ///< The installation's label file, to which the labels are appended.
+  ledger::Peak peak;   ///< The GPU's peak performance.
 };
 
-/// The meter, with a record of no use for each refused attempt. A ledger takes no two records of
-/// one moment, so what the meter counts begins a millisecond later for each. Attempts wait while
-/// the meter says nothing. Errors: those of the meter.
+/// Wraps a meter so that it also returns an empty usage record for each denied attempt. A ledger
+/// does not accept overlapping records, so the meter's own reading starts one millisecond later for
+/// each attempt. Attempts are queued while the meter has no reading. Errors: those of the meter.
 [[nodiscard]] agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool places);
 
 // Names from version 0.2.

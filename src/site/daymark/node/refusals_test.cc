@@ -21,7 +21,7 @@ usage::JobLabel refused_by(const std::string& program) {
 
 class RefusalsTest : public ::testing::Test {
  protected:
-  /// A minute at full speed, all of it held by a job.
+  /// One minute at full speed, all of it used by a job.
   static governor::UsageRequest a_minute(std::int64_t number) {
     governor::UsageRequest out;
     out.start = UnixMillis{} + minutes(number);
@@ -34,7 +34,7 @@ class RefusalsTest : public ::testing::Test {
 
   std::vector<governor::UsageRequest> read() { return meter({}).value(); }
 
-  /// What a chip with this peak would say of these records, one behind the other.
+  /// The result of appending these records to the ledger of a GPU with this peak.
   static void expect_counted(const std::vector<governor::UsageRequest>& readings) {
     UnixMillis end = readings.front().start;
     for (const governor::UsageRequest& one : readings) {

@@ -40,12 +40,12 @@ std::vector<Byte> refusal(Errc code) {
   return written ? std::vector<Byte>(written->begin(), written->end()) : std::vector<Byte>();
 }
 
-/// Says once what a step of the start failed with, where the service can do without it.
+/// Logs the failure of a step that the service can do without.
 void tell(const Outcome<void>& done) {
   if (!done) write_log(LogLevel::warning, "host", describe(done.error()));
 }
 
-/// How long agents rest between two rounds: short after something changed, then longer and longer.
+/// Chooses the pause between agent rounds. It is short after a change, and then backs off.
 class Pace {
  public:
   explicit Pace(Millis longest) : longest_(longest) {}
@@ -54,7 +54,7 @@ class Pace {
     constexpr Millis shortest = seconds(1);
     std::vector<Glimpse> now;
     std::ranges::transform(chips, std::back_inserter(now), glimpse_of);
-    // A chip that stands still waits for whoever lets it go on.
+    // Keep polling quickly while a GPU is stopped, so that it resumes as soon as it may.
     const bool waits = std::ranges::any_of(now, [](const Glimpse& one) { return !one.works; });
     const bool same = std::exchange(seen_, now) == now;
     rest_ = same && !waits ? std::min(rest_ + rest_, longest_) : std::min(shortest, longest_);
@@ -62,7 +62,7 @@ class Pace {
   }
 
  private:
-  /// What changes when orders or licences come.
+  /// The values that change when an order or a licence arrives.
   struct Glimpse {
     bool works = false;
     std::uint64_t taken = 0;
@@ -82,12 +82,12 @@ class Pace {
   std::vector<Glimpse> seen_;
 };
 
-/// The peak of each chip and the meters of all.
+/// The meters of all GPUs, and each GPU's peak performance.
 class Metering {
  public:
   explicit Metering(const ServiceOptions& options) : options_(options) {}
 
-  /// One meter for the accelerators that are here; simulated ones replay their recording.
+  /// Real GPUs share one live meter. Simulated GPUs replay their recordings.
   [[nodiscard]] Outcome<void> open(const NodePeers& peers) {
     for (const GovernedChip& chip : options_.chips) {
       DAYMARK_TRY(const usage::AccountOptions account, options_.account(chip));
@@ -107,7 +107,7 @@ class Metering {
     live.period = options_.sample_period;
     live.job = std::bind_front(&JobFinder::job_on, finder_);
     DAYMARK_TRY(agent::LiveMeter meter, agent::LiveMeter::create(std::move(live), *peers.clock));
-    meter.sample();  // The first round has to know which accelerators are absent.
+    meter.sample();  // The first round must know which GPUs are absent.
     meter_ = std::make_shared<agent::RunningMeter>(std::move(meter));
     return {};
   }
@@ -124,7 +124,7 @@ class Metering {
                 agent::replay_meter({shipped ? options_.recording : metered.recording, metered.gpu,
                                      accounts_[chip].peak_tera_ops, true},
                                     clock));
-    // Beside real GPUs, the scheduler's GPU numbers mean those.
+    // If there are real GPUs, the scheduler's GPU numbers refer to those.
     if (meter_) return replay;
     return agent::MeterReading(
         [replay = std::move(replay), finder = finder_, chip](governor::Status status) {
@@ -134,7 +134,7 @@ class Metering {
         });
   }
 
-  /// None where the accelerator does not answer, or is simulated.
+  /// Returns nothing if the GPU is simulated or does not respond.
   [[nodiscard]] std::optional<agent::ChipReading> look(std::size_t chip) const {
     return options_.chips[chip].is_simulated() ? std::nullopt : meter_->look(place_of(chip));
   }
@@ -148,7 +148,7 @@ class Metering {
   }
 
  private:
-  /// Among those that the meter samples.
+  /// The GPU's index in the live meter.
   [[nodiscard]] std::size_t place_of(std::size_t chip) const {
     const auto end = options_.chips.begin() + static_cast<std::ptrdiff_t>(chip);
     return static_cast<std::size_t>(std::count_if(
@@ -185,9 +185,9 @@ struct Service::Core {
   std::string host = host_name();
   std::optional<net::FrameServer> socket;
   std::optional<net::HttpServer> http;
-  mutable std::mutex mutex;  ///< of the page and of waiting
+  mutable std::mutex mutex;  ///< Guards agents_page, and is used with `changed`.
   std::condition_variable_any changed;
-  std::string agents_page;  ///< as of the newest round
+  std::string agents_page;  ///< The agents' metrics from the latest round.
 };
 
 Outcome<void> Service::Core::open_chips() {
@@ -224,7 +224,7 @@ Outcome<void> Service::Core::listen() {
   return {};
 }
 
-/// A request without an address is for the only chip, if there is one alone.
+/// If there is only one GPU, a request need not name it.
 std::vector<Byte> Service::Core::answer(ByteView received) {
   const agent::AddressedRequest asked = agent::read_address(received);
   if (asked.chip.empty() && chips.size() == 1) return chips.front()->answer(asked.request);
@@ -252,7 +252,7 @@ net::HttpResponse Service::Core::answer_http(const net::HttpRequest& request) co
   return {200, std::string(openmetrics_type), figures(), {}};
 }
 
-/// Every governor has to answer: one that cannot save its state refuses all work.
+/// Every governor must respond, because one that can't save its state refuses all work.
 net::HttpResponse Service::Core::health() const {
   for (const std::unique_ptr<NodeChip>& chip : chips) {
     governor::Client client(

@@ -1,9 +1,9 @@
-// All accelerators of a machine in one service: a governor for each, one loop that carries for all
-// of them, one meter, one socket.
+// The service that runs all GPUs of a machine. Each GPU has its own governor, and they share one
+// agent loop, one meter and one socket.
 //
-//   Folder::host_socket()#NAME     the governor of a chip (agent/transport.h)
-//   Folder::chip(NAME)             what governor and agent keep
-//   Folder::labels()               what the job ids of usage records mean
+//   Directory::host_socket()#NAME   a GPU's governor (agent/transport.h)
+//   Directory::chip(NAME)           the state of its governor and agent
+//   Directory::labels()             the job names for the IDs in usage records
 #pragma once
 
 #include <functional>
@@ -18,27 +18,28 @@
 namespace daymark::node {
 
 struct ServiceOptions {
-  std::string folder;  ///< of the installation
+  std::string folder;  ///< The installation directory.
   std::vector<installation::GovernedChip> chips;
   crypto::PublicKey maker;
-  /// The peak of a chip, by its model.
+  /// Returns a GPU's peak performance, based on its model.
   std::function<Outcome<usage::AccountOptions>(const installation::GovernedChip& chip)> account;
   std::function<Outcome<agent::Drivers>()> open_drivers;
-  std::string recording;              ///< the one that is shipped, for simulated chips
-  std::string notes;                  ///< folder of job notes
-  bool applies = false;               ///< chips without a charter ask for their enrolment
-  agent::AgentOptions agent;          ///< of every chip; its beacons are looked for
-  Millis poll = minutes(1);           ///< longest rest between two rounds of the agents
-  Millis sample_period = seconds(1);  ///< of the meter
-  std::string figures;                ///< HOST:PORT of the page of figures; empty: none
-  bool allow_public = false;          ///< whether that may be another address than loopback
+  std::string recording;              ///< The bundled recording, for simulated GPUs.
+  std::string notes;                  ///< The directory of job files (job_notes.h).
+  bool applies = false;               ///< Whether GPUs without a charter request enrolment.
+  agent::AgentOptions agent;          ///< Shared by all GPUs. Beacons are discovered.
+  Millis poll = minutes(1);           ///< The longest pause between agent rounds.
+  Millis sample_period = seconds(1);  ///< The meter's sampling interval.
+  std::string figures;                ///< HOST:PORT for metrics, or empty to serve none.
+  bool allow_public = false;          ///< Allows that to be a non-loopback address.
 };
 
-/// Belongs to one thread, but for `figures`.
+/// Only `metrics` is thread-safe.
 class Service {
  public:
-  /// What `peers` names outlives it. Errors: those of NodeChip::open, of sockets, of the chips'
-  /// recordings, errc::file_not_written. It starts threads: whoever handles signals begins before.
+  /// The objects in `peers` must outlive the service. This starts threads, so set up signal
+  /// handling first. Errors: those of NodeChip::open, sockets and the GPUs' recordings,
+  /// errc::file_not_written.
   [[nodiscard]] static Outcome<Service> open(ServiceOptions options, const NodePeers& peers);
 
   Service(Service&&) noexcept;
@@ -47,10 +48,10 @@ class Service {
   Service& operator=(const Service&) = delete;
   ~Service();
 
-  /// Serves until it is to stop, and counts the use that is left.
+  /// Serves until `stop` is requested, and then records the remaining usage.
   void run(const std::stop_token& stop);
 
-  /// The page of figures as it is now; empty before the first round.
+  /// The current metrics page. It is empty before the first round.
   [[nodiscard]] std::string figures() const;
 
  private:

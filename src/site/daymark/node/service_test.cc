@@ -14,7 +14,7 @@ namespace {
 
 using governor::testing::verdict;
 
-/// Two accelerators that work.
+/// A driver with two working GPUs.
 class Pair final : public device::Driver {
  public:
   [[nodiscard]] std::string_view name() const override { return "pair"; }
@@ -62,7 +62,7 @@ class ServiceTest : public ::testing::Test {
   tlog::testing::TemporaryFolder folder;
   SystemClock clock;
   crypto::SystemRandom random;
-  authority::AuthorityClient authority{"http://127.0.0.1"};  // chips without a charter ask nobody
+  authority::AuthorityClient authority{"http://127.0.0.1"};  // Unenrolled GPUs never call it.
 };
 
 TEST_F(ServiceTest, AnswersForEachChipAtOneSocket) {

@@ -1,5 +1,5 @@
-// The sum rule of pods: all jobs added up, no more chips work together than the licence allows in
-// one cluster, however the work is split.
+// The cluster limit applies to the total of all allocations, so splitting work into several jobs
+// does not bypass it.
 #pragma once
 
 #include <cstdint>
@@ -10,31 +10,31 @@
 
 namespace daymark::cluster {
 
-/// What the chips of a job may do, as their host says it.
+/// The cluster limit of a job's GPUs, as reported by their host.
 struct ClusterLimit {
-  std::uint32_t chips = 0;  ///< the smallest of their licences' largest clusters; 0: none was said
-  bool observed = false;    ///< they only observe: what would be refused is noted
+  std::uint32_t chips = 0;  ///< The smallest limit in their licences, or 0 if none was reported.
+  bool observed = false;    ///< In observe-only mode, excesses are logged but not refused.
 
   friend constexpr bool operator==(const ClusterLimit&, const ClusterLimit&) = default;
 };
 
-/// Errors: errc::pod_sum where so many may not work together; also for chips that only observe.
+/// Errors: errc::pod_sum if `sum` exceeds the limit, even in observe-only mode.
 [[nodiscard]] Result<void> check_sum(std::uint64_t sum, const ClusterLimit& bound);
 
-/// How many chips each job has at work. Not thread-safe.
+/// The number of GPUs that each job is using. Not thread-safe.
 class AllocationTable {
  public:
   [[nodiscard]] std::uint64_t sum() const { return sum_; }
 
-  /// 0 where the job has no pod.
+  /// Returns 0 if the job has no allocation.
   [[nodiscard]] std::uint32_t chips_of(const JobId& job) const;
 
-  /// The sum, were it so many for this job.
+  /// What the total would be if this job used `chips` GPUs.
   [[nodiscard]] std::uint64_t sum_with(const JobId& job, std::uint32_t chips) const {
     return sum_ - chips_of(job) + chips;
   }
 
-  /// From now on the job has so many; with 0 its pod is closed.
+  /// Sets the job's size. A size of 0 closes its allocation.
   void set(const JobId& job, std::uint32_t chips);
 
  private:

@@ -1,4 +1,4 @@
-// The error constants of pod.
+// The error constants of the cluster quota service.
 #pragma once
 
 #include "daymark/base/error.h"

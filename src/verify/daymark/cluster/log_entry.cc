@@ -49,7 +49,7 @@ bool is_job_name(std::string_view name) {
   if (name.empty() || name.size() > job_name_max) return false;
   for (std::size_t i = 0; i < name.size(); ++i) {
     const auto code = static_cast<Byte>(name[i]);
-    // U+0080 to U+009F steer terminals, too.
+    // U+0080 to U+009F are control characters too.
     const bool escapes =
         code == 0xC2 && i + 1 < name.size() && static_cast<Byte>(name[i + 1]) < 0xA0;
     if (code < 0x20 || code == 0x7F || escapes) return false;

@@ -1,9 +1,9 @@
-// One entry of the log of pods: from now on a job has so many chips at work.
+// An entry in the cluster quota service's log, which records the new size of one job's allocation.
 //
 //   entry = [1, [job, name, chips, sum, bound, observed, time, reason]]
 //
-// A pod has an entry when it opens and one, with 0 chips, when it closes. The name of its job is
-// hidden behind a salt, so that the log can be shown without it. docs/spec/cluster-quota.md.
+// There is an entry when an allocation opens, and one with 0 GPUs when it closes. The job's name is
+// hashed with a salt, so that the log can be shared without it. See docs/spec/cluster-quota.md.
 #pragma once
 
 #include <string_view>
@@ -15,27 +15,27 @@
 namespace daymark::cluster {
 
 struct Entry {
-  JobId job;                ///< drawn by the register: says nothing about the job
-  Digest name{};            ///< hide_name
-  std::uint32_t chips = 0;  ///< of this job; 0: its pod is closed
-  std::uint32_t sum = 0;    ///< of all jobs, with this one
-  ClusterLimit bound;       ///< of the chips of this job; meaningless where it closes
+  JobId job;                ///< A random ID that reveals nothing about the job.
+  Digest name{};            ///< The result of hide_name.
+  std::uint32_t chips = 0;  ///< This job's GPUs, or 0 if the allocation is closed.
+  std::uint32_t sum = 0;    ///< The total of all jobs, including this one.
+  ClusterLimit bound;       ///< The limit of this job's GPUs. Ignored in a closing entry.
   UnixMillis time;
-  Errc reason{};  ///< why it closed, or what its chips would have refused; 0: nothing
+  Errc reason{};  ///< Why it closed, or why enforcing GPUs would have refused it, or 0.
 };
 
 [[nodiscard]] std::vector<Byte> write_entry(const Entry& entry);
 /// Errors: errc::pod_form, errc::cbor_*.
 [[nodiscard]] Result<Entry> parse_entry(ByteView entry);
 
-/// What an entry says of a job's name.
+/// The salted hash that an entry holds in place of the job's name.
 [[nodiscard]] Digest hide_name(const Digest& salt, std::string_view name);
 
-/// Whether it can be a job's name: 1 to 200 bytes, none of them a control character.
+/// True if the name is 1 to 200 bytes long and contains no control characters.
 [[nodiscard]] bool is_job_name(std::string_view name);
 
 inline constexpr std::size_t job_name_max = 200;
-/// Most chips that a pod can have.
+/// The most GPUs that an allocation can have.
 inline constexpr std::uint32_t chips_max = 1'000'000;
 
 }  // namespace daymark::cluster

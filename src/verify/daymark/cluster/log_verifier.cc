@@ -11,7 +11,7 @@ namespace daymark::cluster {
 
 namespace {
 
-/// What the log's signature covers: all entries and nothing else.
+/// Checks that the signed checkpoint covers exactly these entries.
 Result<void> check_log(const Record& record, Verification& out) {
   DAYMARK_TRY(const tlog::VerifierKey key, tlog::parse_vkey(record.vkey));
   DAYMARK_TRY(const tlog::Checkpoint head, tlog::parse_checkpoint(record.head));
@@ -33,7 +33,7 @@ Result<void> check_continues(const Record& record, const Record& before) {
   return continues ? ok() : fail(errc::pod_other_log);
 }
 
-/// Walks through the log from its first entry on.
+/// Replays the log from its first entry.
 class LogWalk {
  public:
   LogWalk(const VerifyOptions& options, Verification& out) : options_(options), out_(out) {}
@@ -95,7 +95,7 @@ class LogWalk {
     }
     const ClusterLimit known{options_.cluster, false};
     const bool within = check_sum(book_.sum(), entry.bound) && check_sum(book_.sum(), known);
-    // Whoever knows that the licence limits these chips is not told otherwise.
+    // If the reader gave a limit, it applies even where the log claims observe-only mode.
     const bool limits = !entry.bound.observed || options_.cluster != 0;
     if (!within && limits) find(entry, errc::pod_exceeded);
     if (!within && !limits) ++out_.noted;
@@ -131,7 +131,7 @@ class LogWalk {
   AllocationTable book_;
   std::uint64_t place_ = 0;
   std::map<JobId, const AllocationDetails*> openings_;
-  std::map<JobId, std::size_t> open_;  ///< places among the pods
+  std::map<JobId, std::size_t> open_;  ///< Indexes into out_.pods.
   std::map<crypto::PublicKey, JobId> chips_;
 };
 

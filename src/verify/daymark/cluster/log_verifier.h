@@ -1,8 +1,9 @@
-// Recomputes a register's record: that its log adds up, that at no time more chips were at work
-// than their licences allow together, and what the chips themselves signed.
+// Verifies an exported log of the cluster quota service. It checks that the totals are correct,
+// that the GPUs in use never exceeded the cluster limit, and that the GPUs' signatures are valid.
 //
-// The sum follows from the order of the entries; no clock is asked. What the judge can't know: jobs
-// that asked nobody, and a pod that was closed while its job went on.
+// The totals follow from the order of the entries and don't depend on a clock. Verification can't
+// detect a job that never requested an allocation, or one that kept running after its allocation
+// was closed.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +17,9 @@
 
 namespace daymark::cluster {
 
-/// What an entry does wrong.
+/// A problem with one log entry.
 struct Finding {
-  std::uint64_t entry = 0;  ///< its place in the log, from 0
+  std::uint64_t entry = 0;  ///< Its index in the log, starting at 0.
   JobId job;
   UnixMillis time;
   Errc code{};
@@ -26,32 +27,33 @@ struct Finding {
 
 struct VerifiedAllocation {
   JobId job;
-  std::string name;           ///< empty where it is not shown
-  std::uint32_t chips = 0;    ///< the most that it had
-  std::uint32_t signers = 0;  ///< licensed chips that signed for the sum
+  std::string name;           ///< Empty if the name is withheld.
+  std::uint32_t chips = 0;    ///< Its largest size.
+  std::uint32_t signers = 0;  ///< The licensed GPUs that signed for the total.
   UnixMillis opened;
-  UnixMillis closed;  ///< 0: open at the end of the record
+  UnixMillis closed;  ///< 0 if it is still open at the end of the record.
 };
 
 struct Verification {
-  crypto::PublicKey signer;  ///< whose register it is the reader has to know
+  crypto::PublicKey signer;  ///< The reader must check that this is the expected service's key.
   tlog::TreeHead head;
-  std::vector<VerifiedAllocation> pods;  ///< in the order in which they opened
-  std::uint64_t most = 0;                ///< chips at work at one time
+  std::vector<VerifiedAllocation> pods;  ///< In the order in which they opened.
+  std::uint64_t most = 0;                ///< The most GPUs that were in use at once.
   UnixMillis most_at;
-  std::uint64_t open_chips = 0;  ///< at the end of the record
-  std::uint64_t noted = 0;       ///< openings that chips which only observe would have refused
-  std::uint64_t unbounded = 0;   ///< openings for which nobody said what the licence allows
+  std::uint64_t open_chips = 0;  ///< The GPUs in use at the end of the record.
+  std::uint64_t noted = 0;       ///< Allocations over the limit in observe-only mode.
+  std::uint64_t unbounded = 0;   ///< Allocations for which no host reported a limit.
   std::vector<Finding> findings;
 };
 
 struct VerifyOptions {
-  std::uint32_t cluster = 0;       ///< the licence's largest cluster, where the reader knows it
-  const Record* before = nullptr;  ///< an earlier record of the same register
+  std::uint32_t cluster = 0;       ///< The licence's cluster limit, or 0 if unknown.
+  const Record* before = nullptr;  ///< An earlier record from the same service.
 };
 
-/// Errors where it is no record that can be judged: errc::pod_form, errc::pod_tree, errc::pod_name,
-/// errc::pod_other_log, errc::note_*, errc::checkpoint_*, errc::cbor_*.
+/// Problems with individual entries are returned as findings. Errors, for a record that can't be
+/// verified at all: errc::pod_form, errc::pod_tree, errc::pod_name, errc::pod_other_log,
+/// errc::note_*, errc::checkpoint_*, errc::cbor_*.
 [[nodiscard]] Result<Verification> judge(const Record& record, const VerifyOptions& options = {});
 
 [[nodiscard]] std::string to_json(const Verification& judgement, Language language);

@@ -14,7 +14,7 @@ namespace {
 
 constexpr UnixMillis noon{1'796'083'200'000};
 
-/// A register of a test's own, which may write what a real one never would.
+/// A mock quota service that can write entries that a real one never would.
 class JudgeTest : public ::testing::Test {
  protected:
   struct Step {
@@ -43,7 +43,7 @@ class JudgeTest : public ::testing::Test {
     return record.openings.emplace_back(std::move(opening));
   }
 
-  /// What chip `number` signs for a job and a sum.
+  /// The signature of GPU `number` for a job and a total.
   static ChipSignature signature(Byte number, Byte job, std::uint32_t sum,
                                  governor::Standing standing = governor::Standing::licensed) {
     const crypto::SecretKey key{{number}};

@@ -1,9 +1,9 @@
-// The log of pods in one file, for whoever judges it (judge.h).
+// The cluster quota service's log, exported as one file for verification (log_verifier.h).
 //
 //   record  = ["daymark-pods-record-v1", log: vkey, head: checkpoint, [* entry: bstr], [* opening]]
 //   opening = [job, salt, name, [* [chip's key, permit]]]
 //
-// The name of a job is empty where it is not to be shown. docs/spec/cluster-quota.md.
+// A job's name is empty if it is withheld. See docs/spec/cluster-quota.md.
 #pragma once
 
 #include <string>
@@ -17,11 +17,11 @@ namespace daymark::cluster {
 
 inline constexpr std::size_t record_size_max = 1UL << 30;
 
-/// What is known of a pod besides its entries.
+/// The data of an allocation that is not in its log entries. The file format calls it an opening.
 struct AllocationDetails {
   JobId job;
-  Digest salt{};     ///< zeros where the name is not shown
-  std::string name;  ///< empty where it is not shown
+  Digest salt{};     ///< All zeros if the name is withheld.
+  std::string name;  ///< Empty if the name is withheld.
   std::vector<ChipSignature> signatures;
 };
 
@@ -30,17 +30,17 @@ void put_opening(cbor::Writer& out, const AllocationDetails& opening);
 [[nodiscard]] Result<AllocationDetails> read_opening(cbor::Reader& in);
 
 struct Record {
-  std::string vkey;                        ///< of the register's log
-  std::string head;                        ///< a signed checkpoint of all entries
-  std::vector<std::vector<Byte>> entries;  ///< all that the log ever had
+  std::string vkey;                        ///< The log's verifier key.
+  std::string head;                        ///< A signed checkpoint that covers all entries.
+  std::vector<std::vector<Byte>> entries;  ///< Every entry since the log was created.
   std::vector<AllocationDetails> openings;
 };
 
 [[nodiscard]] std::vector<Byte> write_record(const Record& record);
-/// Form alone. Errors: errc::pod_form, errc::cbor_*.
+/// Checks only the syntax. Errors: errc::pod_form, errc::cbor_*.
 [[nodiscard]] Result<Record> parse_record(ByteView file);
 
-/// Whether a file begins as a record.
+/// True if the file starts like a record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
 }  // namespace daymark::cluster

@@ -1,5 +1,5 @@
-// What a chip signs when the pod of its job opens: a permit whose world size is the sum of all
-// jobs. A chip whose licence allows fewer refuses it.
+// When a job's allocation opens, each of its GPUs signs a permit whose world size is the total of
+// all jobs. A GPU refuses to sign if its licence allows fewer.
 #pragma once
 
 #include <vector>
@@ -13,8 +13,8 @@ struct ChipSignature {
   std::vector<Byte> permit;  ///< governor/documents.h
 };
 
-/// The permit, for this job and at least `sum` chips. Errors: errc::pod_permit, those of
-/// governor::verify_permit.
+/// Returns the permit if it is for this job and for at least `sum` GPUs. Errors: errc::pod_permit,
+/// those of governor::verify_permit.
 [[nodiscard]] Result<governor::Permit> check_signature(const ChipSignature& signature,
                                                        const JobId& job, std::uint32_t sum);
 

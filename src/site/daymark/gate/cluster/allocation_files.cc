@@ -20,7 +20,7 @@ namespace {
 
 constexpr const char* key_name = "register";
 constexpr std::size_t kept_size_max = 1UL << 30;
-constexpr std::uint64_t kept_version = 3;  // version 1 has no shares, and 2 has no sole host
+constexpr std::uint64_t kept_version = 3;  // Version 2 added shares, and 3 added sole_host.
 
 std::string path_of(const std::string& folder, const JobId& job) {
   return folder + "/pods/" + to_hex(job.view());
@@ -30,7 +30,7 @@ std::string log_of(const std::string& folder) {
   return folder + "/log";
 }
 
-/// Names of logs are unique: each has its key's.
+/// A log's name must be unique, so it includes the key ID.
 tlog::NoteSigner signer_of(const crypto::KeyPair& key) {
   const KeyId id = crypto::key_id(crypto::ed25519_public(key.sign));
   return {"daymark.pods." + to_hex(id.view()), key.sign};
@@ -41,7 +41,7 @@ Outcome<tlog::NoteSigner> read_signer(const std::string& folder) {
   return signer_of(key);
 }
 
-/// A folder that goes away with it.
+/// Removes a directory when it goes out of scope.
 class Scratch {
  public:
   explicit Scratch(std::string path) : path_(std::move(path)) {}
@@ -69,7 +69,7 @@ Outcome<std::vector<AllocationDetails>> read_openings(const std::string& folder,
     const auto job = from_hex_fixed<JobId::size>(file.path().filename().string());
     if (!job) continue;
     Outcome<StoredAllocation> loaded = load_pod(folder, JobId{*job});
-    // The register may have removed it since the directory was listed.
+    // The service may have removed the file since the directory was listed.
     if (!loaded && !std::filesystem::exists(file.path(), none)) continue;
     DAYMARK_TRY(StoredAllocation kept, std::move(loaded));
     if (!names) {
@@ -174,7 +174,8 @@ Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random) 
   if (std::filesystem::exists(folder + "/" + key_name + ".key", none)) {
     DAYMARK_TRY(tlog::NoteSigner signer, read_signer(folder));
     Outcome<tlog::LogStore> log = tlog::LogStore::open(log_of(folder), signer);
-    // Somebody stopped between key and log: no pod was ever opened.
+    // If the first start was interrupted between creating the key and the log, no allocation was
+    // ever opened, and it is safe to create the log now.
     const bool begun = log || log.error().error.code != errc::log_missing ||
                        !std::filesystem::is_empty(folder + "/pods", none);
     return begun ? std::move(log) : tlog::LogStore::create(log_of(folder), std::move(signer));

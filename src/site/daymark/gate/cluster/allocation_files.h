@@ -1,4 +1,4 @@
-// The folder of a register of pods (pod_register.h).
+// The files in the cluster quota service's directory. quota_service.h shows the layout.
 #pragma once
 
 #include <set>
@@ -11,40 +11,41 @@
 
 namespace daymark::cluster {
 
-/// A PodShare of `open`.
+/// The stored form of an AllocationShare that an `open` request created.
 struct StoredShare {
   std::string credential;
   std::uint32_t asked = 0;
-  bool is_firm = false;  ///< counts without chips behind it
+  bool is_firm = false;  ///< True if it counts even when no GPUs back it.
   UnixMillis until;
   std::set<crypto::PublicKey> chips;
 };
 
-/// What the log does not say of a pod.
+/// The state of an allocation that is not in the log.
 struct StoredAllocation {
   UnixMillis until;
   bool counted = false;
   AllocationDetails opening;
   std::vector<StoredShare> shares = {};  // NOLINT(readability-redundant-member-init)
-  /// The credential with a quota that opened the pod, unless another one has joined it.
+  /// The rate-limited credential that opened the allocation, or empty once another one has joined.
   std::string sole_host = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Durable when it returns. Errors: errc::file_not_written.
+/// The file is durable when this returns. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> save_pod(const std::string& folder, const StoredAllocation& kept);
 /// Errors: those of read_file, errc::pod_form, errc::cbor_*.
 [[nodiscard]] Outcome<StoredAllocation> load_pod(const std::string& folder, const JobId& job);
-/// A file that cannot be removed stays until the register starts again.
+/// If the file can't be removed, it stays until the service restarts.
 void remove_pod(const std::string& folder, const JobId& job);
-/// Whether a pod could be saved now. Errors: errc::file_not_written.
+/// Checks that an allocation could be saved now. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> check_pods_writable(const std::string& folder);
 
-/// The log, which is made with its key where the folder has neither. Errors: errc::folder_locked,
-/// errc::log_missing where the log alone is gone; those of LogStore and of key files.
+/// Opens the log, and creates both the log and its key if neither exists. Errors:
+/// errc::folder_locked, errc::log_missing if only the log is missing, those of LogStore and of key
+/// files.
 [[nodiscard]] Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random);
 
-/// The register's record for whoever judges it; also while it serves. Names of jobs only where
-/// `names`. Errors: errc::log_missing; those of copy_log, LogStore and load_pod.
+/// Exports the log for verification. The service may be running. Job names are included only if
+/// `names` is true. Errors: errc::log_missing, those of copy_log, LogStore and load_allocation.
 [[nodiscard]] Outcome<Record> export_pods(const std::string& folder, bool names);
 
 }  // namespace daymark::cluster

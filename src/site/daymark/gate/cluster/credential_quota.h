@@ -1,4 +1,4 @@
-// What one host's credential may store in the pod register (PROTOCOL §12.7).
+// Limits how much one host's credential can store in the cluster quota service (PROTOCOL §12.7).
 #pragma once
 
 #include <cstddef>
@@ -16,19 +16,20 @@
 namespace daymark::cluster {
 
 struct CredentialLimits {
-  authority::RateLimit changes{1, 10'000};  ///< requests that add an entry to the log
-  std::size_t shares = 1'024;               ///< in all open pods together
-  std::size_t closed_pods = 20'000;         ///< whose names and signatures stay on disk
+  authority::RateLimit changes{1, 10'000};  ///< For requests that add a log entry.
+  std::size_t shares = 1'024;               ///< Across all open allocations.
+  std::size_t closed_pods = 20'000;         ///< Closed allocations whose files are kept.
 };
 
-/// Limits the credentials that speak for one host. A credential for any chip has no quota, because
-/// one of the hosts that share it could use it up for all of them. Not thread-safe.
+/// Applies to credentials that belong to a single host. A credential that is valid for any GPU has
+/// no quota, because one of the hosts that share it could exhaust it for the rest. Not thread-safe.
 class CredentialQuota {
  public:
-  /// Every user of a host can report ranks, so counts have a budget apart from the scheduler's.
+  /// Any user of a host can report ranks, so rank counts and scheduler requests have separate
+  /// budgets.
   enum class Change : std::uint8_t { open, count };
 
-  /// `clock` outlives the quota.
+  /// `clock` must outlive the quota.
   CredentialQuota(const CredentialLimits& limits, Clock& clock)
       : limits_(limits),
         changes_(std::make_unique<authority::RateLimiter>(limits.changes, clock)) {}
@@ -38,11 +39,11 @@ class CredentialQuota {
   /// Errors: errc::pod_quota.
   [[nodiscard]] Outcome<void> charge(const QuotaCaller& caller, Change change);
 
-  /// Whether a caller that has `held` shares may have another. Errors: errc::pod_quota.
+  /// Checks that a caller with `held` shares may have another. Errors: errc::pod_quota.
   [[nodiscard]] Outcome<void> check_room(const QuotaCaller& caller, std::size_t held) const;
 
-  /// Notes a closed pod that only this credential had joined. Returns the credential's oldest one
-  /// where that is no longer kept.
+  /// Records a closed allocation that only this credential had joined. If the credential now has
+  /// too many, returns the oldest, whose file the caller should delete.
   [[nodiscard]] std::optional<JobId> retire(const std::string& credential, const JobId& job);
 
  private:

@@ -8,7 +8,7 @@ namespace daymark::cluster {
 
 namespace {
 
-/// 0 where the chip knows none.
+/// The GPU's cluster limit, or 0 if it has no licence.
 std::uint32_t bound_of(const governor::Status& status) {
   const bool is_free = governor::is_free(status.standing);
   const governor::HeldLicence& licence =
@@ -16,13 +16,14 @@ std::uint32_t bound_of(const governor::Status& status) {
   return licence.id == 0 ? 0 : licence.cluster_max;
 }
 
-/// The smaller of two bounds, of which 0 is none.
+/// The smaller of two limits, where 0 means no limit.
 std::uint32_t least(std::uint32_t a, std::uint32_t b) {
   if (a == 0 || b == 0) return std::max(a, b);
   return std::min(a, b);
 }
 
-/// What the chip signs; none where it judges the program first, which nobody knows yet.
+/// Returns nothing if the GPU only signs for approved programs, because the program is not known
+/// yet.
 Outcome<std::optional<ChipSignature>> signature_of(governor::Client& chip, const Allocation& place,
                                                    Millis life) {
   governor::PermitRequest request;
@@ -49,7 +50,7 @@ Outcome<std::uint32_t> sign_with(const QuotaClient& pods, const SignedAllocation
   return pods.sign(wanted.place.job, out);
 }
 
-/// Those that signed for another job don't count: the next ones are asked.
+/// A GPU that has signed for another job doesn't count, so the next one is tried instead.
 Outcome<std::uint32_t> sign_until(const QuotaClient& pods, const SignedAllocation& wanted,
                                   Millis life, std::span<governor::Client* const> chips) {
   std::uint32_t out = 0;
@@ -95,11 +96,11 @@ Outcome<SignedAllocation> open_with_chips(const QuotaClient& pods, AllocationReq
   out.signers = here;
   const Outcome<std::uint32_t> signers = sign_until(pods, out, wish.life, found.free);
   if (!signers) {
-    // It ends by itself where even this does not get through.
+    // If this request fails too, the allocation expires by itself.
     if (out.place.is_new) (void)pods.close(wish.job, signers.error().error.code);
     return std::unexpected(signers.error());
   }
-  // Chips that judge the program first sign nothing, and back the pod all the same.
+  // GPUs that only sign for approved programs still back the allocation.
   if (*signers < here && !found.licensed.empty()) {
     (void)pods.back({wish.job, {}, here, found.licensed});
   }

@@ -1,4 +1,5 @@
-// The chips of one host in a pod: what their licences allow together, and their signatures for it.
+// One host's part in an allocation: the cluster limit that its GPUs' licences set, and the GPUs'
+// signatures for the allocation.
 #pragma once
 
 #include <span>
@@ -9,29 +10,29 @@
 
 namespace daymark::cluster {
 
-/// What several chips say.
+/// A summary of the status of several GPUs.
 struct ChipSurvey {
-  ClusterLimit bound;                        ///< what all of them allow
-  std::vector<governor::Client*> free = {};  ///< those that no job has
-  /// The keys of those that a licence limits.
+  ClusterLimit bound;                        ///< The strictest of their limits.
+  std::vector<governor::Client*> free = {};  ///< The GPUs that have no job.
+  /// The public keys of the GPUs that a licence restricts.
   std::vector<crypto::PublicKey> licensed = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// A chip that only observes says what its next terms would allow. Errors: a governor's silence.
+/// A GPU in observe-only mode reports the limit of its upcoming licence. Fails if a governor does
+/// not respond.
 [[nodiscard]] Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips);
 
-/// A pod, and how many chips of this host signed for it.
+/// An allocation, and the number of this host's GPUs that signed for it.
 struct SignedAllocation {
   Allocation place;
   std::uint32_t signers = 0;
 };
 
-/// Opens the job's pod, or takes part in it, and lets `here` of these chips sign for the sum of all
-/// jobs. They are free again then: whoever starts work on them asks for the permit of its own
-/// program. A chip that has a job or signed for another pod is passed over, as is one that wants to
-/// know the program first.
-/// Where one refuses, the pod that this call opened is closed. Errors: those of PodClient::open and
-/// sign; errc::gov_*.
+/// Opens or joins the job's allocation, and has `here` of these GPUs sign for the total of all
+/// jobs. The GPUs are free again afterwards, and whoever starts work on them requests a permit for
+/// its own program. A GPU is skipped if it has a job, has signed for another allocation, or only
+/// signs for approved programs. If a GPU refuses, an allocation that this call opened is closed
+/// again. Errors: those of QuotaClient::open and QuotaClient::sign, errc::gov_*.
 [[nodiscard]] Outcome<SignedAllocation> open_with_chips(const QuotaClient& pods,
                                                         AllocationRequest wish, std::uint32_t here,
                                                         std::span<governor::Client* const> chips);

@@ -19,7 +19,7 @@ namespace daymark::cluster {
 
 namespace {
 
-/// A register without a socket between.
+/// A quota service that is called directly, without a socket.
 class LocalPods {
  public:
   LocalPods() { EXPECT_TRUE(opened_) << describe(opened_.error()); }
@@ -60,12 +60,12 @@ std::string_view fate(const Outcome<SignedAllocation>& place) {
 
 class CloudMatrixTest : public ::testing::Test {
  protected:
-  /// One machine for all tests: its chips keep no job.
+  /// All tests share one machine, because its GPUs keep no job.
   static void SetUpTestSuite() { machine = std::make_unique<testing::Supernode>(385); }
 
   static void TearDownTestSuite() { machine.reset(); }
 
-  /// The node with this number has eight chips.
+  /// The eight GPUs of the node with this number.
   static Chips node(std::size_t number) { return Chips(machine->clients()).subspan(number * 8, 8); }
 
   static std::unique_ptr<testing::Supernode> machine;
@@ -125,7 +125,7 @@ TEST_F(CloudMatrixTest, AHostStoresNoMoreSignaturesThanItCanHaveChips) {
 }
 
 TEST_F(CloudMatrixTest, ChipsRefuseWhatTheirHostExaggerates) {
-  // A host says to the register that its chips allow more than they do.
+  // The host reports a higher limit than its GPUs' licences have.
   const auto place = pods.open({"a", 385, hours(1), {1000}});
   ASSERT_TRUE(place);
   governor::PermitRequest request;

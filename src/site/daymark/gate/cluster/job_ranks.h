@@ -1,4 +1,4 @@
-// The chips or ranks of one job, as the hosts that run them count them (pod_rank_judge.h).
+// Adds up the GPUs or ranks that the hosts of one job report (see rank_checker.h).
 #pragma once
 
 #include <cstdint>
@@ -9,28 +9,29 @@
 
 namespace daymark::cluster {
 
-/// What a host says of a job.
+/// One host's count for a job.
 struct HostRanks {
-  std::uint32_t here = 0;     ///< on this host
-  std::uint32_t largest = 0;  ///< of the largest communicator that they are in, on all hosts
+  std::uint32_t here = 0;  ///< The job's ranks on this host.
+  /// The size of the largest communicator that they are in, across hosts.
+  std::uint32_t largest = 0;
 
   friend constexpr bool operator==(const HostRanks&, const HostRanks&) = default;
 };
 
-/// Many small communicators count like one large one. Not thread-safe.
+/// Many small communicators count the same as one large one. Not thread-safe.
 class JobRanks {
  public:
-  /// The ranks of all hosts together, or of the largest communicator where that has more: its other
-  /// hosts will come.
+  /// The sum over all hosts, or the size of the largest communicator if that is greater, because
+  /// its other hosts have yet to report.
   [[nodiscard]] std::uint32_t total() const;
 
-  /// Replaces what the host said before; none at all is forgotten. Two that count the same on one
-  /// host are "node7#gate" and "node7#nccl": the larger number counts.
+  /// Replaces the host's previous count; a zero count removes it. Two sources on one host, such as
+  /// "node7#gate" and "node7#nccl", count the same ranks, so only the larger number is used.
   void set(const std::string& host, HostRanks ranks, TickMillis now);
 
   [[nodiscard]] HostRanks of(const std::string& host) const;
 
-  /// Forgets hosts that were last heard before `then`.
+  /// Removes the hosts whose last report is older than `then`.
   void forget(TickMillis then);
 
  private:

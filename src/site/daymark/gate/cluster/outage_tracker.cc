@@ -54,7 +54,7 @@ Outcome<void> OutageTracker::tolerate(const Failure& why,
   const OutageClock clock = clock_of(chips, clock_->now());
   const Result<UnixMillis> since = from_rfc3339(read_text(file_, 64).value_or(""));
   if (!since || *since > clock.now + hours(1)) {
-    // Where the disk is full as well, the outage begins with the next job.
+    // If the disk is full too, the outage is counted from the next job.
     (void)write_text(file_, to_rfc3339(clock.now));
     record("this host now decides using only its own GPUs: " + describe(why));
     return {};

@@ -1,4 +1,4 @@
-// How long a host has gone without its register of pods (PROTOCOL §12.5).
+// Tracks how long a host has been unable to use the cluster quota service (PROTOCOL §12.5).
 #pragma once
 
 #include <span>
@@ -11,25 +11,26 @@
 
 namespace daymark::cluster {
 
-/// Whether the register judged the job. Everything else, such as a revoked credential or a full
-/// disk, is a failure of the register and no refusal.
+/// True if the error is the service's decision about the job. Any other error, such as a revoked
+/// credential or a full disk, is a failure of the service and not a refusal.
 [[nodiscard]] bool is_pod_verdict(Errc code);
 
-/// A register that fails has not said no, so a host decides by its own chips. It does so for the
-/// notice period only, or stopping the register would lift the limit. The beginning of the outage
-/// is in a file, which all gates of the host share, and each outage is recorded in FILE.log.
+/// A failing service has not refused the job, so the host decides using its own GPUs. It does this
+/// only for the notice period, because otherwise stopping the service would remove the limit. All
+/// gates on the host share one file that holds the start of the outage. Each outage is also
+/// recorded in FILE.log.
 class OutageTracker {
  public:
-  /// `clock` outlives it.
+  /// `clock` must outlive the tracker.
   OutageTracker(std::string file, Clock& clock) : file_(std::move(file)), clock_(&clock) {}
 
-  /// Notes a failure. Time and notice period are those of the first chip that has a charter, so
-  /// that a wrong clock on the host does not cut the period short. Errors: errc::pod_silent once
-  /// the period is over.
+  /// Records a failure. The time and the notice period come from the first GPU that has a charter,
+  /// so that a wrong host clock can't shorten the period. Errors: errc::pod_silent once the period
+  /// is over.
   [[nodiscard]] Outcome<void> tolerate(const Failure& why,
                                        std::span<governor::Client* const> chips) const;
 
-  /// Notes that the register answers.
+  /// Records that the service is responding.
   void end() const;
 
  private:

@@ -20,7 +20,7 @@ bool is_about_size(const Outcome<void>& asked) {
   return !asked && asked.error().error.code == errc::gov_cluster;
 }
 
-/// Chips that only observe say yes to any number, and need no register.
+/// GPUs in observe-only mode accept any size, so they don't need the quota service.
 Outcome<void> ask_without_sum(gate::JobRequest question, std::span<const gate::LocalGovernor> chips,
                               const Failure& silence) {
   if (chips.empty()) return std::unexpected(silence);

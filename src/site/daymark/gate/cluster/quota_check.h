@@ -1,4 +1,5 @@
-// The question before a job starts (question.h), with all other jobs of the site counted in.
+// Checks a job before it starts (gate/job_request.h), taking all other jobs at the site into
+// account.
 #pragma once
 
 #include <span>
@@ -9,10 +10,11 @@
 
 namespace daymark::cluster {
 
-/// Whether the chips here allow the job beside all others that have a pod. A host without chips
-/// goes by what other hosts said within the last hour. Reserves nothing. Errors: errc::pod_sum;
-/// those of ask_chips; errc::pod_silent where a licence limits the chips and the register has
-/// failed for longer than `outage` tolerates, or at all where that is null.
+/// Checks that this host's GPUs allow the job in addition to all jobs that have an allocation. A
+/// host without GPUs uses the limit that other hosts reported within the last hour. Nothing is
+/// reserved. Errors: errc::pod_sum; those of ask_chips; errc::pod_silent if a licence restricts the
+/// GPUs and the service has been failing for longer than `outage` tolerates. If `outage` is null,
+/// no failure is tolerated.
 [[nodiscard]] Outcome<void> ask_with_pods(const gate::JobRequest& question,
                                           std::span<const gate::LocalGovernor> chips,
                                           const QuotaClient& pods,

@@ -14,7 +14,7 @@ namespace daymark::cluster {
 
 namespace {
 
-/// The result of an answer, by its reader. Errors: what the register answered.
+/// Decodes a response's result with `read`. Errors: the service's refusal.
 template <class Read>
 auto result_of(ByteView answer, Read read)
     -> Outcome<typename decltype(read(std::declval<cbor::Reader&>()))::value_type> {
@@ -25,7 +25,7 @@ auto result_of(ByteView answer, Read read)
   return out;
 }
 
-/// Whether the register is not there, and not just unwilling.
+/// True if the service could not be reached, as opposed to refusing the request.
 bool is_silence(Errc code) {
   constexpr std::array silent{errc::net_unreachable, errc::net_timeout, errc::net_closed};
   return std::ranges::find(silent, code) != silent.end();

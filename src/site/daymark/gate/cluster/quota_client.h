@@ -1,4 +1,4 @@
-// A typed client of a register of pods, over any channel.
+// A client for the cluster quota service.
 #pragma once
 
 #include <functional>
@@ -10,19 +10,19 @@
 
 namespace daymark::cluster {
 
-/// Sends one request and returns its response.
+/// Sends one request and returns the response.
 using QuotaChannel = std::function<Outcome<std::vector<Byte>>(ByteView request)>;
 
-/// How long a register may take. Whoever asks holds up a job.
+/// The request timeout. It is short, because a job is waiting for the answer.
 inline constexpr Millis pod_patience = seconds(5);
 
-/// The register of this machine, at its socket. Not safe from several threads.
+/// A channel to the service on this machine, through its Unix socket. Not thread-safe.
 [[nodiscard]] QuotaChannel pod_socket(const std::string& path);
-/// One that serves others: its URL, and the credential that it gave this host.
+/// A channel to a remote service. `access` contains the credential that it issued to this host.
 [[nodiscard]] QuotaChannel pod_url(const std::string& url, const net::HttpAccess& access);
 
-/// As safe from several threads as its channel. Each function returns what the register refused;
-/// errc::pod_silent where nobody answers; errc::pod_form.
+/// Thread-safe if its channel is. Errors of every method: the service's refusal, errc::pod_silent
+/// if it does not respond, errc::pod_form.
 class QuotaClient {
  public:
   explicit QuotaClient(QuotaChannel channel) : channel_(std::move(channel)) {}
@@ -30,13 +30,15 @@ class QuotaClient {
   [[nodiscard]] Outcome<Allocation> open(const AllocationRequest& wish) const;
   [[nodiscard]] Outcome<Allocation> renew(const std::string& job, Millis life) const;
   [[nodiscard]] Outcome<void> close(const std::string& job, Errc why = {}) const;
-  /// In as many requests as it takes. How many of these chips are the pod's.
+  /// Sends the signatures, in several requests if necessary. Returns how many of these GPUs now
+  /// belong to the allocation.
   [[nodiscard]] Outcome<std::uint32_t> sign(const JobId& job,
                                             std::span<const ChipSignature> signatures) const;
   [[nodiscard]] Outcome<ClusterUsage> sum(const std::string& job) const;
   [[nodiscard]] Outcome<std::vector<AllocationSummary>> list() const;
   [[nodiscard]] Outcome<void> count(const RankCount& count) const;
-  /// A register of an earlier release refuses it, and counts the whole pod anyway.
+  /// A service from an earlier release rejects this request, and counts the whole allocation
+  /// anyway.
   [[nodiscard]] Outcome<void> back(const BackingReport& backing) const;
 
  private:

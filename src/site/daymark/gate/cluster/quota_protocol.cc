@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint64_t message_version = 1;
 constexpr std::size_t words_max = 1024;
 
-/// The same as a wish, a count and a view, with texts as views.
+/// The *Parts structs mirror the request types, with string views in place of strings.
 struct WishParts {
   std::string_view job;
   Millis life;

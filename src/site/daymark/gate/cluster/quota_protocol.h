@@ -1,9 +1,9 @@
-// What a register of pods is asked, in bytes: over its local socket and over HTTP alike.
+// The wire format of the cluster quota service, which is the same on its Unix socket and over HTTP.
 //
 //   request  = [1, op, argument…]
 //   response = [1, 0, result] / [1, error, subject: tstr, detail: tstr]
 //
-// docs/spec/cluster-quota.md lists the ops.
+// docs/spec/cluster-quota.md lists the operations.
 #pragma once
 
 #include <functional>
@@ -27,18 +27,18 @@ enum class QuotaOp : std::uint8_t {
   back = 8,
 };
 
-/// Whether it leaves the register as it is.
+/// True if the operation changes nothing.
 [[nodiscard]] constexpr bool only_reads(QuotaOp op) {
   return op == QuotaOp::sum || op == QuotaOp::list;
 }
 
-/// Most signatures of one request, and most pods of one list.
+/// The most signatures in one request, and the most allocations in one page of a list.
 inline constexpr std::size_t pod_signatures_max = 32;
 inline constexpr std::size_t pod_list_max = 128;
-/// Most chips of one host.
+/// The most GPUs that one host can have.
 inline constexpr std::uint32_t host_chips_max = 64;
 
-// Arguments and results, each with its reader. Errors: errc::pod_form, errc::cbor_*.
+// Writers and readers for the arguments and results. Errors: errc::pod_form, errc::cbor_*.
 void put_wish(cbor::Writer& out, const AllocationRequest& wish);
 [[nodiscard]] Result<AllocationRequest> read_wish(cbor::Reader& in);
 void put_place(cbor::Writer& out, const Allocation& place);
@@ -66,7 +66,7 @@ void put_renewal(cbor::Writer& out, const RenewRequest& wish);
 
 [[nodiscard]] std::vector<Byte> pod_answer(const std::function<void(cbor::Writer&)>& result);
 [[nodiscard]] std::vector<Byte> pod_refusal(const Failure& why);
-/// Leaves `in` at the result. Errors: what the register answered.
+/// Reads the start of a response and leaves `in` at the result. Errors: the service's refusal.
 [[nodiscard]] Outcome<void> open_pod_answer(cbor::Reader& in);
 
 }  // namespace daymark::cluster

@@ -25,11 +25,11 @@ namespace {
 using authority::Role;
 
 constexpr Millis attend_every = seconds(2);
-/// One credential may serve hundreds of hosts, whose jobs begin together.
+/// Hundreds of hosts may share one credential, and their jobs start at the same time.
 constexpr authority::RateLimit host_rate{5'000, 20'000};
 constexpr std::size_t request_max = 64UL << 10;
 
-/// The way in for other hosts.
+/// Authenticates and serves the HTTP requests of other hosts.
 class PodGate {
  public:
   PodGate(const std::string& folder, RequestHandler& desk, Clock& clock)
@@ -44,7 +44,7 @@ class PodGate {
     if (!caller) return authority::error_response(caller.error());
     if (door_.wait_of(*caller).value > 0) return net::text_response(429, "too many requests");
     const bool changes = caller->role == Role::agent || caller->role == Role::fleet_operator;
-    // A credential for any chip may serve many hosts.
+    // A credential that is valid for any GPU may be shared by many hosts.
     const std::uint32_t one_host = caller->purpose ? host_chips_max : 1;
     const QuotaCaller who{caller->grant, caller->role == Role::fleet_operator,
                           caller->chip ? one_host : 0};
@@ -62,7 +62,7 @@ class PodGate {
   authority::Door door_;
 };
 
-/// The file first: a credential that nobody holds must not be granted.
+/// The file is written first, so that we never grant a credential that nobody has.
 Outcome<std::string> host_credential(const std::string& folder, Clock& clock, Random& random) {
   std::string file = folder + "/hosts.credential";
   const authority::GrantFolder grants(folder);

@@ -13,12 +13,12 @@ namespace {
 
 constexpr Millis life_least = minutes(1);
 constexpr Millis life_most = days(30);
-/// For hosts to renew what ended while nobody served.
+/// Gives hosts time to renew allocations that expired while the service was down.
 constexpr Millis restart_grace = minutes(10);
-/// Hosts repeat what they count each minute.
+/// Hosts resend their counts every minute.
 constexpr Millis ranks_life = minutes(3);
 constexpr Millis hearsay_life = hours(1);
-/// For the other hosts of a job to join its pod.
+/// Gives a job's other hosts time to join its allocation.
 constexpr Millis claim_life = minutes(10);
 constexpr std::uint64_t sum_most = 1'000'000'000;
 
@@ -31,7 +31,7 @@ bool is_wish(const AllocationRequest& wish) {
          is_life(wish.life);
 }
 
-/// A host cannot count under the name of one with another credential.
+/// The key includes the credential, so that a host can't report under another host's name.
 std::string counter_of(const std::string& host, const QuotaCaller& caller) {
   return caller.credential + "/" + host;
 }
@@ -129,7 +129,7 @@ Outcome<void> QuotaService::cut_down_others(const JobId& job) {
   return {};
 }
 
-/// Adds up to `most` chips to the share that back no other pod.
+/// Adds up to `most` GPUs to the share, skipping those that back another allocation.
 void QuotaService::add_backers(Held& held, AllocationShare& share,
                                std::span<const crypto::PublicKey> chips, const QuotaCaller& caller,
                                std::uint32_t most) {
@@ -137,7 +137,7 @@ void QuotaService::add_backers(Held& held, AllocationShare& share,
   std::set<crypto::PublicKey> own;
   for (const auto& [job, other] : pods_) {
     for (const auto& [name, one] : other.shares) {
-      // Another credential's word takes no chip away from its host.
+      // A report under another credential can't take a GPU away from its host.
       if (one.credential != caller.credential) continue;
       own.insert(one.chips.begin(), one.chips.end());
       if (&other != &held) taken.insert(one.chips.begin(), one.chips.end());
@@ -183,7 +183,7 @@ Outcome<QuotaService::Held*> QuotaService::enter(const std::string& job, const s
     found = pods_.emplace(job, make(job)).first;
     if (CredentialQuota::applies_to(caller)) found->second.sole_host = caller.credential;
   }
-  // No host can make the signatures of another one expire.
+  // This prevents one host from making another host's signatures expire.
   if (found->second.sole_host != caller.credential) found->second.sole_host.clear();
   return &found->second;
 }
@@ -195,7 +195,7 @@ void QuotaService::retire(const std::string& sole_host, const JobId& job) {
 }
 
 void QuotaService::extend(Held& held, Millis life) {
-  // People read whole seconds.
+  // Rounded down to whole seconds for display.
   held.until = {(clock_.now() + life).value / 1000 * 1000};
   held.ends = clock_.tick() + life;
 }
@@ -238,7 +238,7 @@ Outcome<void> QuotaService::grow(Held& held, std::uint32_t chips, const ClusterL
     return refuse(errc::pod_sum, held.opening.name,
                   fmt::format("{} + {} > {}", sum - chips, chips, limit.chips));
   }
-  // Chips signed for the sum of that time, so a pod that they signed for begins anew.
+  // The GPUs signed for the old total, so a signed allocation is closed and reopened with a new ID.
   if (!held.opening.signatures.empty()) {
     DAYMARK_CHECK(set(held, 0, {}));
     held.opening = make(held.opening.name).opening;
@@ -272,7 +272,7 @@ Outcome<Allocation> QuotaService::open_pod(const AllocationRequest& wish,
                                            const QuotaCaller& caller) {
   if (!is_wish(wish)) return refuse(errc::pod_wish, wish.job);
   DAYMARK_TRY(const Held* const known, find(wish.job));
-  // What its ranks opened goes over to whoever asks for the job as a whole.
+  // An allocation that rank counts opened is taken over by the first request for the whole job.
   const bool is_new = known == nullptr || known->counted;
   DAYMARK_CHECK(quota_.charge(caller, CredentialQuota::Change::open));
   DAYMARK_TRY(Held* const held, enter(wish.job, caller.credential, caller));
@@ -285,8 +285,8 @@ Outcome<Allocation> QuotaService::open_pod(const AllocationRequest& wish,
   return Allocation{held->opening.job, held->chips, held->sum, held->until, is_new};
 }
 
-/// Each host of a job has to allow the same sum. Hosts that share a credential have to agree on the
-/// size; a stranger who took the name with another size keeps nobody out.
+/// Every host of a job must allow the same total. Hosts that share a credential must agree on the
+/// size, but a third party that took the job's name with a different size can't lock them out.
 Outcome<void> QuotaService::join(Held& held, const AllocationRequest& wish,
                                  const QuotaCaller& caller) {
   const auto [place, is_new] = held.shares.try_emplace(caller.credential);
@@ -397,7 +397,7 @@ Outcome<std::uint32_t> QuotaService::sign(const JobId& job, std::vector<ChipSign
     if (shares.front()->signatures + added > caller.chips_max)
       return refuse(errc::pod_full, found->first);
   }
-  // Whoever fills the pod with signatures of his own keeps out no other host's.
+  // A host that fills the allocation with its own signatures can't lock out another host.
   const bool is_alone = shares.size() == held.shares.size() && held.shares.size() == 1;
   if (all.size() > held.chips && is_alone) return refuse(errc::pod_full, found->first);
   all.resize(std::min<std::size_t>(all.size(), held.chips));
@@ -434,7 +434,7 @@ Outcome<void> QuotaService::count(const RankCount& count, const QuotaCaller& cal
     AllocationShare& share = held->shares[host];
     share.credential = caller.credential;
     share.ends = share.claim_ends = clock_.tick() + ranks_life;
-    // The word of a host of an earlier release, which names no chips, has to do.
+    // A host from an earlier release does not name its GPUs, so we accept its count as reported.
     const std::uint32_t said =
         caller.is_trusted ? std::max(count.ranks.here, count.ranks.largest) : count.ranks.here;
     share.claimed = share.names_chips || count.bound.observed || caller.chips_max != 0 ? 0 : said;
@@ -443,8 +443,8 @@ Outcome<void> QuotaService::count(const RankCount& count, const QuotaCaller& cal
   return out;
 }
 
-/// A count that changes nothing is free, and so is a host's last one: running jobs repeat the first
-/// each minute, and the second gives room back.
+/// A count that changes nothing is not charged, because running jobs resend it every minute. Nor is
+/// a host's final count, because it releases capacity.
 Outcome<void> QuotaService::charge_count(const Held& held, const RankCount& count,
                                          const QuotaCaller& caller) {
   const std::uint32_t ranks = held.ranks.total();
@@ -453,7 +453,7 @@ Outcome<void> QuotaService::charge_count(const Held& held, const RankCount& coun
   return quota_.charge(caller, CredentialQuota::Change::count);
 }
 
-/// A job that asked for its pod stays within it; any other has the pod that its ranks need.
+/// A job that requested its allocation must stay within it. Any other allocation follows the ranks.
 Outcome<void> QuotaService::follow(Held& held, const ClusterLimit& bound) {
   const std::uint32_t ranks = held.ranks.total();
   if (!held.counted) {
@@ -466,8 +466,8 @@ Outcome<void> QuotaService::follow(Held& held, const ClusterLimit& bound) {
   return ranks < held.chips ? set(held, ranks, {}) : Outcome<void>();
 }
 
-/// Another credential may have overstated the job's ranks. Its hosts then count only with the chips
-/// that they have named.
+/// Another credential may have overstated the job's ranks. This retries with that credential's
+/// hosts limited to the GPUs that they have named.
 Outcome<void> QuotaService::follow_own(Held& held, const RankCount& count,
                                        const QuotaCaller& caller) {
   for (const auto& [host, share] : held.shares) {
@@ -488,7 +488,7 @@ Outcome<void> QuotaService::back(const BackingReport& backing, const QuotaCaller
   if (found == held->shares.end()) return refuse(errc::pod_foreign, backing.job);
   AllocationShare& share = found->second;
   const std::set<crypto::PublicKey> before = share.chips;
-  // Those that back it already come first, so that they stay.
+  // Put the GPUs that already back the share first, so that they are kept.
   std::vector<crypto::PublicKey> chips = backing.chips;
   std::ranges::stable_partition(chips, [&](const auto& chip) { return before.contains(chip); });
   for (const crypto::PublicKey& chip : chips)
@@ -500,7 +500,7 @@ Outcome<void> QuotaService::back(const BackingReport& backing, const QuotaCaller
 }
 
 ClusterUsage QuotaService::sum(const std::string& job) {
-  // Where the disk takes no entry, the pod still counts.
+  // If the closing entry can't be written, the allocation still counts.
   (void)expire();
   const auto found = pods_.find(job);
   const JobId own = found == pods_.end() ? JobId{} : found->second.opening.job;

@@ -1,17 +1,18 @@
-// The register of a site's pods: which jobs are at work, with how many chips, and how many that are
-// together.
+// The cluster quota service tracks a site's allocations: which jobs are running, how many GPUs each
+// uses, and the total.
 //
-//   DIR/register.key   the log's key (0600)
-//   DIR/log/           an entry for each pod that opened or closed (cluster/log_entry.h)
-//   DIR/pods/JOB       the job's name, its salt, its end, and what its chips signed (0600)
+//   DIR/register.key   the log's signing key (0600)
+//   DIR/log/           an entry for each change to an allocation (cluster/log_entry.h)
+//   DIR/pods/JOB       the job's name, salt and expiry, and its GPUs' signatures (0600)
 //
-// The register counts, and chips judge: the bound comes with each question from the host whose
-// chips are to work, and they sign for the sum. What it acknowledged is on disk.
+// The service only counts; the GPUs decide. Each request carries the limit of the host whose GPUs
+// will do the work, and those GPUs sign for the total. A change is on disk before it is
+// acknowledged.
 //
-// No host can hold more than its own chips against others for long. A pod counts with the licensed
-// chips that back it; the rest of what a licensed host asked for is held for ten minutes, and what
-// the site's scheduler asked for is held throughout. A pod is cut down to that when another job
-// needs the room.
+// A host can't block other jobs for long with more GPUs than it has. The firm size of an allocation
+// is the number of licensed GPUs that back it. Anything more that a licensed host requested is
+// reserved for ten minutes, and anything that the site's scheduler requested is reserved until the
+// allocation ends. An allocation shrinks to its firm size when another job needs the room.
 #pragma once
 
 #include <map>
@@ -32,26 +33,26 @@
 
 namespace daymark::cluster {
 
-/// What a job needs.
+/// A request to open or join a job's allocation.
 struct AllocationRequest {
-  std::string job;  ///< as its scheduler names it: "slurm:12"
+  std::string job;  ///< The scheduler's name for the job, such as "slurm:12".
   std::uint32_t chips = 1;
-  Millis life = hours(24);  ///< how long it stays open where nobody renews it
-  ClusterLimit bound = {};  ///< of the asker's own chips
+  Millis life = hours(24);  ///< How long it stays open unless it is renewed.
+  ClusterLimit bound = {};  ///< The limit of the caller's own GPUs.
 };
 
-/// What a job got.
+/// An allocation that was granted.
 struct Allocation {
   JobId job;
   std::uint32_t chips = 0;
-  std::uint32_t sum = 0;  ///< of all jobs when it opened: for as many its chips sign
+  std::uint32_t sum = 0;  ///< The total of all jobs when it opened. Its GPUs sign for this number.
   UnixMillis until;
-  bool is_new = false;  ///< whether this very question opened it
+  bool is_new = false;  ///< True if this request opened it.
 };
 
 struct ClusterUsage {
-  std::uint32_t others = 0;  ///< chips of all other jobs
-  /// The largest that any host said within the last hour: for askers that have no chips.
+  std::uint32_t others = 0;  ///< The GPUs of all other jobs.
+  /// The largest limit that a host reported within the last hour, for callers that have no GPUs.
   ClusterLimit bound;
 };
 
@@ -62,65 +63,67 @@ struct AllocationSummary {
   std::uint32_t signers = 0;
   UnixMillis opened;
   UnixMillis until;
-  bool counted = false;  ///< opened by its ranks, not by a scheduler
+  bool counted = false;  ///< True if rank counts opened it, rather than a scheduler.
 };
 
-/// What a host counts of one job's ranks.
+/// One host's report of a job's ranks.
 struct RankCount {
   std::string job;
   std::string host;
   HostRanks ranks;
-  ClusterLimit bound;  ///< of that host's chips
+  ClusterLimit bound;  ///< The limit of that host's GPUs.
 };
 
-/// A host's word that so many of its licensed chips work for a job.
+/// A host's own report that `here` of its licensed GPUs are working for a job.
 struct BackingReport {
   std::string job;
-  std::string host;  ///< as in RankCount; empty for a host that opened the pod
+  std::string host;  ///< As in RankCount, or empty if the host opened the allocation itself.
   std::uint32_t here = 0;
-  std::vector<crypto::PublicKey> chips;  ///< all its licensed ones: the register picks free ones
+  std::vector<crypto::PublicKey> chips;  ///< All its licensed GPUs. The service picks free ones.
 };
 
-/// Not thread-safe. `clock` and `random` outlive it.
+/// Not thread-safe. `clock` and `random` must outlive it.
 class QuotaService {
  public:
-  /// Makes the folder where it is missing. Pods that ended while nobody served stay open for ten
-  /// more minutes, in which their hosts can renew them. Errors: errc::folder_locked, those of
-  /// LogStore, read_key_pair and read_file.
+  /// Creates the directory if necessary. Allocations that expired while the service was down stay
+  /// open for ten more minutes, so that their hosts can renew them. Errors: errc::folder_locked,
+  /// those of LogStore, read_key_pair and read_file.
   [[nodiscard]] static Outcome<QuotaService> open(const std::string& folder, Clock& clock,
                                                   Random& random);
   [[nodiscard]] static Outcome<QuotaService> open(const std::string& folder, Clock& clock,
                                                   Random& random, const CredentialLimits& limits);
 
-  /// Opens the job's pod; where it is open the same place again, for its other hosts. Errors:
-  /// errc::pod_wish, errc::pod_other_size, errc::pod_sum, errc::pod_quota, errc::file_not_written.
+  /// Opens the job's allocation. If it is already open, the caller joins it and gets the same
+  /// allocation. Errors: errc::pod_wish, errc::pod_other_size, errc::pod_sum, errc::pod_quota,
+  /// errc::file_not_written.
   [[nodiscard]] Outcome<Allocation> open_pod(const AllocationRequest& wish,
                                              const QuotaCaller& caller = {});
 
-  /// A host renews its own share, a trusted caller all. Errors: errc::pod_unknown, errc::pod_wish,
-  /// errc::pod_foreign, errc::file_not_written.
+  /// A host renews its own share, and a trusted caller renews all shares. Errors:
+  /// errc::pod_unknown, errc::pod_wish, errc::pod_foreign, errc::file_not_written.
   [[nodiscard]] Outcome<Allocation> renew(const std::string& job, Millis life,
                                           const QuotaCaller& caller = {});
 
-  /// A host gives up its own share, and the pod ends with the last one; a trusted caller ends it.
-  /// `why` stands in the log: 0, or what refused the job. Errors: errc::pod_unknown,
-  /// errc::pod_foreign, errc::file_not_written.
+  /// A host releases its own share, and the allocation closes with the last share. A trusted caller
+  /// closes it at once. `why` is written to the log; it is 0, or the error that refused the job.
+  /// Errors: errc::pod_unknown, errc::pod_foreign, errc::file_not_written.
   [[nodiscard]] Outcome<void> close(const std::string& job, Errc why = {},
                                     const QuotaCaller& caller = {});
 
-  /// Keeps what chips signed, but for those that signed for another open pod: how many of these
-  /// chips are this one's. Errors, where nothing is kept: those of pod::check_signature,
-  /// errc::pod_unknown, errc::pod_full.
+  /// Stores the GPUs' signatures, except those of GPUs that signed for another open allocation.
+  /// Returns how many of these GPUs belong to this one. Nothing is stored on error. Errors: those
+  /// of check_signature, errc::pod_unknown, errc::pod_full.
   [[nodiscard]] Outcome<std::uint32_t> sign(const JobId& job, std::vector<ChipSignature> signatures,
                                             const QuotaCaller& caller = {});
 
-  /// Takes over a host's count. A job with a pod has to stay within it; any other gets one that
-  /// grows and shrinks with its ranks. Where it is refused the former count stays. Errors:
-  /// errc::pod_wish, errc::pod_ranks, errc::pod_sum, errc::pod_quota, errc::file_not_written.
+  /// Records a host's rank count. A job that requested an allocation must stay within it. Any other
+  /// job gets an allocation that grows and shrinks with its ranks. If the count is refused, the
+  /// previous one remains. Errors: errc::pod_wish, errc::pod_ranks, errc::pod_sum, errc::pod_quota,
+  /// errc::file_not_written.
   [[nodiscard]] Outcome<void> count(const RankCount& count, const QuotaCaller& caller = {});
 
-  /// Follows `open_pod` or `count`. Errors: errc::pod_unknown, errc::pod_foreign,
-  /// errc::file_not_written.
+  /// Records which GPUs back the caller's share. Call it after `allocate` or `count`. Errors:
+  /// errc::pod_unknown, errc::pod_foreign, errc::file_not_written.
   [[nodiscard]] Outcome<void> back(const BackingReport& backing, const QuotaCaller& caller = {});
 
   [[nodiscard]] ClusterUsage sum(const std::string& job);
@@ -128,10 +131,10 @@ class QuotaService {
   /// Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> check_writable() const;
 
-  /// By name.
+  /// The open allocations, sorted by job name.
   [[nodiscard]] std::vector<AllocationSummary> list();
 
-  /// Ends what nobody renewed, and signs the log's head. To be called every few seconds.
+  /// Closes expired allocations and signs a checkpoint of the log. Call it every few seconds.
   /// Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> attend();
 
@@ -147,9 +150,9 @@ class QuotaService {
     bool counted = false;
     JobRanks ranks;
     AllocationShares shares;
-    std::string sole_host;  ///< as in KeptPod
+    std::string sole_host;  ///< See StoredAllocation.
 
-    /// What `open` asked for; more than `chips` once the pod was cut down.
+    /// The size that was requested, which exceeds `chips` if the allocation has been shrunk.
     [[nodiscard]] std::uint32_t asked() const;
   };
 
@@ -165,7 +168,8 @@ class QuotaService {
   [[nodiscard]] Outcome<void> load(const Entry& entry);
   [[nodiscard]] Outcome<Held*> find(const std::string& job);
   [[nodiscard]] Held make(const std::string& job);
-  /// The pod in which the caller has, or may take, the share of this name; made where none is open.
+  /// Returns the allocation in which the caller has, or may take, the named share. Creates it if
+  /// the job has none.
   [[nodiscard]] Outcome<Held*> enter(const std::string& job, const std::string& share,
                                      const QuotaCaller& caller);
   [[nodiscard]] Outcome<void> charge_count(const Held& held, const RankCount& count,
@@ -180,12 +184,13 @@ class QuotaService {
   [[nodiscard]] Outcome<void> cut_down_others(const JobId& job);
   void add_backers(Held& held, AllocationShare& share, std::span<const crypto::PublicKey> chips,
                    const QuotaCaller& caller, std::uint32_t most);
-  /// Sets the pod's end and size by the shares that are left.
+  /// Recomputes the allocation's expiry and size from its remaining shares.
   [[nodiscard]] Outcome<void> settle(Held& held);
   [[nodiscard]] Outcome<void> save(const Held& held) const;
-  /// Gives the job so many chips, if the bound allows the sum; the pod's file comes first.
+  /// Grows the allocation to `chips` if the limit allows the new total. Its file is written before
+  /// the log entry.
   [[nodiscard]] Outcome<void> grow(Held& held, std::uint32_t chips, const ClusterLimit& bound);
-  /// The log's entry, then the book.
+  /// Appends the log entry, and then updates the table.
   [[nodiscard]] Outcome<void> set(Held& held, std::uint32_t chips, Errc reason);
   [[nodiscard]] Outcome<void> expire();
   [[nodiscard]] Outcome<void> follow(Held& held, const ClusterLimit& bound);
@@ -202,8 +207,8 @@ class QuotaService {
   Random& random_;
   CredentialQuota quota_;
   AllocationTable book_;
-  std::map<std::string, Held, std::less<>> pods_;  ///< by the name of the job
-  std::uint32_t said_ = 0;                         ///< the largest bound that a host said
+  std::map<std::string, Held, std::less<>> pods_;  ///< Keyed by job name.
+  std::uint32_t said_ = 0;                         ///< The largest limit that a host has reported.
   TickMillis said_at_;
 };
 

@@ -309,7 +309,7 @@ TEST_F(PodRegisterTest, AStrangerNeitherEndsAPodNorTakesItsName) {
   EXPECT_EQ(sum(), 0U);
 }
 
-/// Two hosts with a credential each, under small limits.
+/// Two hosts with their own credentials and small quotas.
 class PodQuotaTest : public PodRegisterTest {
  protected:
   PodQuotaTest() {

@@ -12,7 +12,7 @@ namespace daymark::cluster {
 
 namespace {
 
-/// Hundreds of ranks come at once.
+/// The limit is cached, because hundreds of ranks can arrive at once.
 constexpr Millis bound_life = seconds(5);
 constexpr Millis silence_life = seconds(10);
 constexpr Millis repeat_every = minutes(1);
@@ -21,8 +21,8 @@ bool is_younger(const std::optional<TickMillis>& when, Millis age, TickMillis no
   return when && now - *when < age;
 }
 
-/// Kubernetes and engines name each host's part of a job by itself: a communicator over all of them
-/// is no size of one part.
+/// Kubernetes and container engines give each host's part of a job its own name. The size of a
+/// communicator that spans those parts is therefore not the size of any one of them.
 bool is_part(const std::string& job) {
   return job.starts_with("pod:") || job.starts_with("container:");
 }

@@ -1,5 +1,5 @@
-// Judges how many chips or ranks a host's jobs have: by the register of pods where it answers, else
-// by the licences of the host's own chips alone.
+// Checks the GPU or rank counts of a host's jobs against the cluster limit. It uses the cluster
+// quota service if that responds, and otherwise only the licences of the host's own GPUs.
 #pragma once
 
 #include <map>
@@ -13,10 +13,11 @@
 
 namespace daymark::cluster {
 
-/// Not thread-safe. What it is given outlives it.
+/// Not thread-safe. The client, the governors and the clock must outlive it.
 class RankChecker {
  public:
-  /// `host` is as PodRanks takes it. `pods` may be null, and there may be no chips.
+  /// `host` has the form that JobRanks::set expects. `service` may be null, and `chips` may be
+  /// empty.
   RankChecker(std::string host, const QuotaClient* pods, std::vector<governor::Client*> chips,
               Clock& clock, std::optional<OutageTracker> outage = {})
       : host_(std::move(host)),
@@ -25,13 +26,13 @@ class RankChecker {
         clock_(clock),
         outage_(std::move(outage)) {}
 
-  /// A register that fails stops no job that runs, and new ones only when `outage` says so; for ten
-  /// seconds nobody waits for it again. Errors: errc::pod_sum, errc::pod_ranks, errc::pod_wish,
-  /// errc::pod_silent.
+  /// Checks and records a job's count. A failing service never stops a running job, and stops new
+  /// jobs only once `outage` no longer tolerates it. After a failure, the service is not queried
+  /// for ten seconds. Errors: errc::pod_sum, errc::pod_ranks, errc::pod_wish, errc::pod_silent.
   [[nodiscard]] Outcome<void> take(const std::string& job, HostRanks ranks);
 
-  /// Says again what was taken, each minute: the register forgets old counts. To be called every
-  /// few seconds by whoever does not say it again by himself.
+  /// Resends the recorded counts once a minute, because the service expires old ones. Call it every
+  /// few seconds, unless you resend the counts yourself.
   void repeat();
 
  private:
@@ -43,11 +44,11 @@ class RankChecker {
   std::vector<governor::Client*> chips_;
   Clock& clock_;
   std::optional<OutageTracker> outage_;
-  Outcome<void> tolerated_;  ///< what `outage_` said of the last failure
+  Outcome<void> tolerated_;  ///< The result of `outage_` for the last failure.
   ClusterLimit bound_;
   std::vector<crypto::PublicKey> licensed_;
-  std::optional<TickMillis> asked_at_;   ///< the chips
-  std::optional<TickMillis> silent_at_;  ///< the register
+  std::optional<TickMillis> asked_at_;   ///< When the GPUs were last queried.
+  std::optional<TickMillis> silent_at_;  ///< When the service last failed.
   std::map<std::string, HostRanks> jobs_;
   TickMillis said_at_;
 };

@@ -31,16 +31,16 @@ namespace {
 constexpr std::size_t message_max = 512;
 constexpr unsigned everybody = 0666;
 
-/// A process with a communicator.
+/// A connected process that has a communicator.
 struct RankProcess {
   net::Descriptor socket;
-  std::string job;  ///< as the host knows it
+  std::string job;  ///< The job according to its cgroup. May be empty.
   RankMessage said;
   bool gone = false;
 };
 
-/// Holds `path`.lock, so that nobody else replaces the socket; the kernel drops it with the
-/// process.
+/// Locks `path`.lock, so that no other process replaces the socket. The kernel releases the lock
+/// when we exit.
 Outcome<net::Descriptor> lock_door(const std::string& path) {
   const std::string lock = path + ".lock";
   net::Descriptor out(::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
@@ -66,14 +66,14 @@ Outcome<net::Descriptor> listen_at(const std::string& path) {
   return out;
 }
 
-/// The process that connected; 0 where it is in no place that this one sees.
+/// The PID of the peer, or 0 if it is not visible in our PID namespace.
 int peer_of(const net::Descriptor& socket) {
   ucred peer{};
   socklen_t size = sizeof peer;
   return ::getsockopt(socket.get(), SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid : 0;
 }
 
-/// The next number and the space behind it.
+/// Consumes a number and the space after it.
 std::optional<std::uint32_t> cut_number(std::string_view& text) {
   std::uint32_t out = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
@@ -102,7 +102,7 @@ struct RankListener::Core {
   net::Descriptor listener;
   net::Descriptor ending;
   std::list<RankProcess> processes;
-  std::map<std::string, HostRanks> told;  ///< by job
+  std::map<std::string, HostRanks> told;  ///< The last accepted count of each job.
   SystemClock clock;
   TickMillis settle_at{};
   TickMillis repeat_at{};
@@ -207,7 +207,7 @@ void RankListener::Core::settle() {
 void RankListener::Core::tell(const std::string& job, bool again) {
   const HostRanks ranks = ranks_of(job);
   if (ranks == told[job] && !again) return;
-  // A count that does not get through is told again next time.
+  // A count that is not accepted is sent again next time.
   if (!take(job, ranks)) return;
   if (ranks == HostRanks{}) {
     told.erase(job);

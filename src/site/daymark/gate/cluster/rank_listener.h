@@ -1,11 +1,11 @@
-// Where the processes of a host say how many ranks they join: NCCL's plugin (plugins/nccl) knocks
-// here before a communicator forms.
+// The socket on which a host's processes report their ranks. The NCCL plugin (plugins/nccl)
+// connects to it before a communicator is created.
 //
-//   process -> "1 RANKS HERE JOB"   ranks of its largest communicator, and how many it is itself
-//   answer  <- "ok" / "no REASON"
+//   request:  "1 RANKS HERE JOB"   the largest communicator's size, and the process's own ranks
+//   response: "ok" / "no REASON"
 //
-// One message each (SOCK_SEQPACKET). A process counts for as long as its connection stands, so that
-// one which is killed is forgotten. Everybody on the host may connect.
+// Each is one SOCK_SEQPACKET message. A process is counted while its connection is open, so a
+// killed process is dropped automatically. Every user on the host may connect.
 #pragma once
 
 #include <functional>
@@ -17,23 +17,25 @@
 
 namespace daymark::cluster {
 
-/// Takes over how many ranks a job has on this host. Where it refuses more, what was before counts.
+/// Receives a job's rank count for this host. If it refuses an increase, the previous count
+/// remains.
 using RankHandler = std::function<Outcome<void>(const std::string& job, const HostRanks& ranks)>;
 
 struct RankListenerOptions {
-  std::string path;            ///< of the socket, at most 107 bytes
-  Millis repeat = minutes(1);  ///< how often each job is told again, for who forgets old counts
-  Millis settle = seconds(5);  ///< processes that ended are told together
+  std::string path;            ///< The socket's path, at most 107 bytes long.
+  Millis repeat = minutes(1);  ///< How often counts are resent, so that they don't expire.
+  Millis settle = seconds(5);  ///< Process exits are reported in batches at this interval.
   std::size_t processes_max = 4096;
-  /// The job of a process, as the host knows it; empty: what the process says counts.
+  /// Looks up the job of a process ID. If it returns an empty string, the job name that the process
+  /// reports is used.
   std::function<std::string(int process)> job_of = {};
 };
 
-/// Serves on the thread of run(); `take` is called there alone.
+/// Serves on the thread that calls run(), and calls `take` only on that thread.
 class RankListener {
  public:
-  /// Replaces a socket that nobody listens at any more. Errors: errc::net_path_too_long,
-  /// errc::net_address_in_use, errc::net_not_listening.
+  /// Replaces a stale socket. Errors: errc::net_path_too_long, errc::net_address_in_use,
+  /// errc::net_not_listening.
   [[nodiscard]] static Outcome<RankListener> listen(RankListenerOptions options, RankHandler take);
 
   RankListener(RankListener&&) noexcept;
@@ -43,10 +45,10 @@ class RankListener {
   /// Removes the socket.
   ~RankListener();
 
-  /// Serves until stop().
+  /// Serves until stop() is called.
   void run();
 
-  /// From any thread.
+  /// May be called from any thread.
   void stop();
 
  private:
@@ -56,7 +58,7 @@ class RankListener {
   std::unique_ptr<Core> core_;
 };
 
-/// What a process says.
+/// A parsed request from a process.
 struct RankMessage {
   std::string job;
   HostRanks ranks;

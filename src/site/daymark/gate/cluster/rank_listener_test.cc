@@ -16,7 +16,7 @@ namespace daymark::cluster {
 
 namespace {
 
-/// A process as the door sees it.
+/// A process that is connected to the listener.
 class TestRank {
  public:
   explicit TestRank(const std::string& path)

@@ -47,8 +47,8 @@ Outcome<std::vector<Byte>> RequestHandler::look(QuotaOp op, cbor::Reader& in) {
   DAYMARK_TRY(const std::string_view job, in.read_text(cluster::job_name_max));
   DAYMARK_CHECK(in.expect_end());
   if (op == QuotaOp::sum) {
-    // The sum lacks the jobs that could not be stored, and hosts would take it for the outage's
-    // end.
+    // After a failed write, the total omits the jobs that could not be stored. A successful
+    // response would also make hosts think that the outage is over.
     if (write_failed_) DAYMARK_CHECK(pods_.check_writable());
     write_failed_ = false;
     return pod_answer([&](cbor::Writer& out) { put_sum(out, pods_.sum(std::string(job))); });

@@ -1,4 +1,4 @@
-// Answers what a register of pods is asked, from wherever the question came.
+// Decodes requests to the cluster quota service and dispatches them, for both the socket and HTTP.
 #pragma once
 
 #include <mutex>
@@ -8,19 +8,19 @@
 
 namespace daymark::cluster {
 
-/// Who asks: the local socket and hosts may change the register, others read it.
+/// The local socket and hosts may change allocations. Other callers may only read them.
 enum class AccessRight : std::uint8_t { read, change };
 
-/// Safe from several threads; the register outlives it and belongs to it alone.
+/// Thread-safe. The service must outlive the handler, and nothing else may use it.
 class RequestHandler {
  public:
   explicit RequestHandler(QuotaService& pods) : pods_(pods) {}
 
-  /// A refusal is an answer, too.
+  /// Returns the encoded response, which may be a refusal.
   [[nodiscard]] std::vector<Byte> answer(ByteView request, AccessRight right,
                                          const QuotaCaller& caller = {});
 
-  /// Errors: those of PodRegister::attend.
+  /// Calls QuotaService::tick and returns its errors.
   [[nodiscard]] Outcome<void> attend();
 
  private:

@@ -1,4 +1,5 @@
-// Who has joined a pod, and how much of it counts against other jobs (PROTOCOL §12.1).
+// Tracks who has joined an allocation, and how much of it counts against other jobs (PROTOCOL
+// §12.1).
 #pragma once
 
 #include <algorithm>
@@ -12,33 +13,34 @@
 
 namespace daymark::cluster {
 
-/// Who asks the register. The default is its own machine.
+/// The sender of a request. The default value is a client on the service's own machine.
 struct QuotaCaller {
   std::string credential = {};  // NOLINT(readability-redundant-member-init)
-  /// The register's machine and operators speak for the site, as a scheduler does.
+  /// True for the service's machine and for operators. They act for the whole site, as a scheduler
+  /// does.
   bool is_trusted = true;
-  std::uint32_t chips_max = 0;  ///< that it may back in all pods together; 0: no limit
+  std::uint32_t chips_max = 0;  ///< The most GPUs that it may back in total, or 0 for no limit.
 };
 
-/// What one credential, or one counting host, has in a pod.
+/// The part of an allocation that belongs to one credential, or to one host that reports ranks.
 struct AllocationShare {
   std::string credential;
-  std::uint32_t asked = 0;    ///< the job's size by `open`; 0 for a host that counts ranks
-  std::uint32_t claimed = 0;  ///< counts without chips behind it, until `claim_ends`
+  std::uint32_t asked = 0;    ///< The requested job size, or 0 for a host that reports ranks.
+  std::uint32_t claimed = 0;  ///< Counts until `claim_ends`, even if no GPUs back it.
   TickMillis claim_ends;
   TickMillis ends;
-  bool names_chips = false;           ///< it has said which of its chips work for the job
-  std::set<crypto::PublicKey> chips;  ///< licensed ones
-  std::uint32_t signatures = 0;       ///< that it has added to the pod
+  bool names_chips = false;           ///< True once it has reported which GPUs work for the job.
+  std::set<crypto::PublicKey> chips;  ///< The licensed GPUs that back it.
+  std::uint32_t signatures = 0;       ///< How many it has added to the allocation.
 };
 
-/// By credential, and for counts by credential and host.
+/// Keyed by credential, or by credential and host for rank counts.
 using AllocationShares = std::map<std::string, AllocationShare>;
 
-/// The credential of shares that an earlier release opened, which anybody may renew or close.
+/// The credential of shares that an earlier release opened. Anyone may renew or close them.
 inline constexpr const char* any_credential = "*";
 
-/// The chips behind the shares, or the largest claim that still holds.
+/// The number of GPUs that back the shares, or the largest unexpired claim if that is greater.
 [[nodiscard]] inline std::uint32_t firm_size(const AllocationShares& shares, TickMillis now) {
   std::set<crypto::PublicKey> chips;
   std::uint32_t claimed = 0;

@@ -1,8 +1,9 @@
-// Chips that one network joins, each with the governor's real core, in one process: CloudMatrix384
-// is 384 of them under licences for clusters of 384. Tests only; link daymark_governor_testing.
+// A test fixture of GPUs on one fabric, each running the real governor core in this process. By
+// default it models a CloudMatrix384: 384 GPUs with a cluster limit of 384. Link
+// daymark_governor_testing.
 //
-//   Supernode machine;                       // some seconds
-//   open_with_chips(pods, {.job = "llm", .chips = 384}, 384, machine.clients());
+//   Supernode machine;  // Takes a few seconds.
+//   open_with_chips(client, {.job = "llm", .chips = 384}, 384, machine.clients());
 #pragma once
 
 #include <memory>
@@ -14,10 +15,10 @@
 
 namespace daymark::cluster::testing {
 
-/// Huawei's CloudMatrix384 has so many Ascend 910C in one network.
+/// The number of Ascend 910C chips in Huawei's CloudMatrix384.
 inline constexpr std::uint32_t cloud_matrix_chips = 384;
 
-/// All chips are licensed, and their terms in force.
+/// All GPUs start with a licence that is in force.
 class Supernode {
  public:
   explicit Supernode(std::uint32_t chips = cloud_matrix_chips,
@@ -31,14 +32,15 @@ class Supernode {
     license(cluster);
   }
 
-  /// In the order of the chips' numbers.
+  /// Ordered by GPU number.
   [[nodiscard]] const std::vector<governor::Client*>& clients() const { return clients_; }
 
   [[nodiscard]] governor::testing::Device& device(std::size_t i) { return *devices_.at(i); }
 
   [[nodiscard]] UnixMillis now() const { return world_.now; }
 
-  /// Gives all chips licences of these terms, and lets their notice pass: it is one time for all.
+  /// Gives every GPU a licence with this cluster limit, and advances their shared clock past the
+  /// notice period.
   void license(std::uint32_t cluster) {
     governor::testing::Terms terms;
     terms.cluster_max = cluster;

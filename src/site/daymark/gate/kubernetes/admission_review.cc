@@ -18,21 +18,21 @@ using nlohmann::json;
 
 constexpr const char* review_version = "admission.k8s.io/v1";
 constexpr const char* system_namespace = "kube-system";
-/// An object has fewer: 20 were seen.
+/// The deepest real object that we have seen had 20 levels.
 constexpr int review_depth = 64;
 
 struct Review {
   std::string uid;
   std::string space;  ///< namespace
-  std::string words;  ///< "Job default/train"
+  std::string words;  ///< Such as "Job default/train".
   GpuDemand need;
   bool asks_more = false;
   bool dry_run = false;
 };
 
-/// Names go into messages and logs: one line, and not for ever.
+/// Names appear in messages and logs, so they are truncated and kept to one line.
 std::string name_member(const json& object, const char* name) {
-  constexpr std::size_t longest = 253;  // RFC 1123, as Kubernetes has it
+  constexpr std::size_t longest = 253;  // The Kubernetes limit, from RFC 1123.
   const json& value = part_of(object, name);
   std::string out = value.is_string() ? value.get<std::string>() : std::string();
   if (out.size() > longest) out.resize(longest);
@@ -40,7 +40,7 @@ std::string name_member(const json& object, const char* name) {
   return out;
 }
 
-/// Pods of a controller get their names after they were admitted.
+/// Pods that a controller creates only get their names after admission.
 std::string object_name(const json& request) {
   const json& meta = part_of(part_of(request, "object"), "metadata");
   for (const std::string& name :
@@ -53,7 +53,7 @@ bool is_suspended(const json& object) {
   return part_of(part_of(object, "spec"), "suspend") == true;
 }
 
-/// Where the API server has the object that is scaled; empty where a part is no name of Kubernetes.
+/// The API path of the object being scaled, or empty if a component is not a valid Kubernetes name.
 std::string scaled_path(const json& request) {
   const json& resource = part_of(request, "resource");
   std::string out = "/apis";
@@ -70,7 +70,7 @@ std::string scaled_path(const json& request) {
   return out;
 }
 
-/// A Scale has the number of pods alone.
+/// A Scale object only has the number of pods, so the pod template must be fetched.
 Outcome<void> read_scale(const json& request, const ReviewRules& rules, Review& out) {
   const std::string path = scaled_path(request);
   if (!rules.fetch || path.empty()) return {};
@@ -136,7 +136,7 @@ gate::JobRequest question_of(const Review& review) {
           .chips_here = 0};
 }
 
-/// The answer's members beside uid.
+/// The fields of the response other than uid.
 struct Verdict {
   std::string refusal = {};
   std::string warning = {};

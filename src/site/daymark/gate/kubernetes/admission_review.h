@@ -1,6 +1,7 @@
-// What the API server of Kubernetes asks before it stores an object, and the answer.
+// Decides whether Kubernetes may admit a pod or another object that requests GPUs. The API server
+// sends an AdmissionReview before it stores the object, and webhook.h passes it to answer_review.
 //
-// Form: AdmissionReview of admission.k8s.io/v1 (k8s.io/api/admission/v1/types.go, Kubernetes 1.34).
+// The format is admission.k8s.io/v1 (k8s.io/api/admission/v1/types.go, Kubernetes 1.34).
 #pragma once
 
 #include <functional>
@@ -14,14 +15,15 @@
 
 namespace daymark::kubernetes {
 
-/// Whose word decides. Safe from several threads if the functions are.
+/// The settings and checks that decide a review. Thread-safe if the functions are.
 struct ReviewRules {
   AcceleratorNames names = AcceleratorNames();
   std::vector<std::string> exempt = {};  ///< namespaces, besides kube-system
   gate::JobCheck ask;
-  gate::JobCheck foresee = {};  ///< refuses what chips would refuse that only observe; may be empty
-  /// The object at a path of the API server: who scales a Deployment sends no template. Without it
-  /// the pods are judged as they are made.
+  /// Optional. Fails if GPUs in observe-only mode would refuse the job.
+  gate::JobCheck foresee = {};
+  /// Fetches the object at an API path, because a request to scale a Deployment does not include
+  /// its pod template. If this is empty, the pods are checked as they are created.
   std::function<Outcome<std::string>(const std::string& path)> fetch = {};
   Language language = Language::english;
 };
@@ -29,13 +31,13 @@ struct ReviewRules {
 struct ReviewResponse {
   std::string json;
   bool allowed = true;
-  std::string note = {};  ///< one line about a refusal or warning that was no dry run, or empty
+  std::string note = {};  ///< A line to log for a refusal or warning. Empty for a dry run.
 };
 
-/// An object that asks for accelerators is put to `ask` when it is made, grows, is scaled up or
-/// resumed. All else is allowed: deletions, exempt namespaces, updates that ask for no more. Errors
-/// (subject: where): errc::json_malformed, errc::admission_review, errc::admission_quantity; those
-/// of `fetch`.
+/// An object that requests GPUs is checked with `rules.ask` when it is created, enlarged, scaled up
+/// or resumed. Everything else is allowed: deletions, exempt namespaces, and updates that request
+/// no more than before. Errors, whose subject locates the problem: errc::json_malformed,
+/// errc::admission_review, errc::admission_quantity, those of `rules.fetch`.
 [[nodiscard]] Outcome<ReviewResponse> answer_review(std::string_view body,
                                                     const ReviewRules& rules);
 

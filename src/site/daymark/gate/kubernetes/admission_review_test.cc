@@ -21,7 +21,7 @@ std::string recorded(const std::string& name) {
   return read_text(std::string(DAYMARK_SOURCE_DIR) + "/tests/vectors/kubernetes/" + name).value();
 }
 
-/// A licence for eight chips, which counts how often it was asked.
+/// A licence for eight GPUs that counts how often it is checked.
 struct Licence {
   std::vector<gate::JobRequest> asked;
 
@@ -46,7 +46,7 @@ json answer_to(const std::string& body, const ReviewRules& rules) {
   return document["response"];
 }
 
-/// A recorded request that is changed by a merge patch (RFC 7396).
+/// A recorded request with a merge patch (RFC 7396) applied.
 std::string changed(const std::string& name, const json& patch) {
   json document = json::parse(recorded(name));
   document.merge_patch(patch);

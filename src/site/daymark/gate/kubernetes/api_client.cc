@@ -9,12 +9,12 @@ namespace daymark::kubernetes {
 
 namespace {
 
-/// Pages of a list hold whole pod templates.
+/// List pages can be large, because they contain whole pod templates.
 net::HttpLimits limits_of(const ApiAccess& access) {
   return {.answer_timeout = access.patience, .answer_max = std::size_t{64} << 20U};
 }
 
-/// A watch is asked to end after a minute (kueue_controller.cc).
+/// The controller asks the server to end each watch after a minute (kueue_controller.cc).
 constexpr net::HttpLimits watch_limits{.answer_timeout = seconds(90)};
 
 Outcome<net::HttpAccess> account_of(const ApiAccess& access) {
@@ -37,7 +37,7 @@ ApiClient cluster_calls(ApiAccess access, std::stop_token stop) {
   };
   out.apply = [access](const std::string& path, const std::string& object) -> ApiClient::Answer {
     DAYMARK_TRY(const net::HttpAccess account, account_of(access));
-    // JSON is YAML.
+    // JSON is valid YAML.
     const net::HttpContent content{object, "application/apply-patch+yaml"};
     return net::http_send("PATCH", access.url + path, content, account, limits_of(access));
   };

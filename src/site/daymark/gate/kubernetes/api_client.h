@@ -1,4 +1,4 @@
-// The API server of a cluster, as a process with a service account reaches it.
+// A client for the Kubernetes API server that authenticates with a service account.
 #pragma once
 
 #include <functional>
@@ -14,29 +14,30 @@ namespace daymark::kubernetes {
 
 struct ApiAccess {
   std::string url;         ///< "https://10.96.0.1:443"
-  std::string token_file;  ///< read anew for each request: the kubelet renews it
+  std::string token_file;  ///< Read for each request, because the kubelet renews the token.
   std::string ca_file;
-  Millis patience = seconds(30);  ///< for an answer
+  Millis patience = seconds(30);  ///< The response timeout.
 };
 
-/// Where every pod finds its account.
+/// The directory in which Kubernetes mounts a pod's service account.
 inline constexpr const char* service_account_folder =
     "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/// What a controller does there. Each gives the answer whatever its status is. Errors: those of
-/// http_get and of read_text.
+/// The API calls that a controller needs. Each returns the response, whatever its HTTP status.
+/// Errors: those of http_get and read_text.
 struct ApiClient {
   using Answer = Outcome<net::HttpResponse>;
 
   std::function<Answer(const std::string& path)> get;
-  /// Server-side apply: the fields in `object` become ours, others stay.
+  /// Server-side apply. We take ownership of the fields in `object`, and other fields are
+  /// unchanged.
   std::function<Answer(const std::string& path, const std::string& object)> apply;
-  /// Each piece of the answer as it comes, until `take` says no or the server has said all.
+  /// Passes each chunk of the response to `take`, until that returns false or the response ends.
   std::function<Answer(const std::string& path, const std::function<bool(std::string_view)>& take)>
       watch;
 };
 
-/// `stop` ends a watch.
+/// Requesting `stop` ends a running watch.
 [[nodiscard]] ApiClient cluster_calls(ApiAccess access, std::stop_token stop);
 
 }  // namespace daymark::kubernetes

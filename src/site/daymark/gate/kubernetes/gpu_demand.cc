@@ -10,7 +10,7 @@ namespace {
 
 using nlohmann::json;
 
-/// Far beyond any cluster, and far from the end of the numbers.
+/// A cap that is larger than any cluster, and small enough to prevent overflow.
 constexpr std::uint64_t most_of_anything = std::uint64_t{1} << 50U;
 
 std::uint64_t times_capped(std::uint64_t a, std::uint64_t b) {
@@ -19,8 +19,8 @@ std::uint64_t times_capped(std::uint64_t a, std::uint64_t b) {
 
 using Units = std::map<std::string, std::uint64_t, std::less<>>;
 
-/// Accelerators that one container asks for. Extended resources have equal limits and requests;
-/// either may be all that was written.
+/// The GPUs that one container requests. For extended resources the limit and the request are
+/// equal, and a manifest may give only one of them.
 Result<Units> units_of(const json& container, const AcceleratorNames& names) {
   Units out;
   for (const char* const list : {"limits", "requests"}) {
@@ -36,11 +36,11 @@ Result<Units> units_of(const json& container, const AcceleratorNames& names) {
   return out;
 }
 
-/// Of one accelerator's units in the course of a pod.
+/// The units of one resource that a pod uses over its lifetime.
 struct Course {
-  std::uint64_t staying = 0;  ///< of sidecars
-  std::uint64_t peak = 0;     ///< while init containers run
-  std::uint64_t running = 0;  ///< of containers
+  std::uint64_t staying = 0;  ///< Used by sidecars.
+  std::uint64_t peak = 0;     ///< The peak while init containers run.
+  std::uint64_t running = 0;  ///< Used by regular containers.
 
   [[nodiscard]] std::uint64_t most() const { return std::max(peak, staying + running); }
 };
@@ -58,7 +58,7 @@ Result<void> start(const json& container, const AcceleratorNames& names, Courses
   return ok();
 }
 
-/// Pods of a template that run at once.
+/// The number of pods from a template that run at once.
 std::uint64_t pods_of(const json& spec) {
   if (spec.contains("replicas")) return count_member(spec, "replicas", 1);
   return std::min(count_member(spec, "parallelism", 1),

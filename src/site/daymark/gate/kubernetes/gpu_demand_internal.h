@@ -1,4 +1,4 @@
-// How many accelerators an object of Kubernetes asks for. Not installed.
+// Computes how many GPUs a Kubernetes object requests.
 #pragma once
 
 #include <cstdint>
@@ -9,27 +9,27 @@
 
 namespace daymark::kubernetes {
 
-/// What one pod needs at the same time: by name, the containers and the sidecars together, or the
-/// greatest init container with the sidecars before it (KEP-753, "Resources calculation").
-/// Errors: errc::admission_quantity.
+/// The peak demand of one pod. For each resource, this is the larger of the containers plus the
+/// sidecars, and the largest init container plus the sidecars that start before it (KEP-753,
+/// "Resources calculation"). Errors: errc::admission_quantity.
 [[nodiscard]] Result<GpuDemand> need_of_pod(const nlohmann::json& spec,
                                             const AcceleratorNames& names);
 
-/// `pods` of them. Errors: as above.
+/// The demand of `pods` such pods. Errors: errc::admission_quantity.
 [[nodiscard]] Result<GpuDemand> need_of_pods(const nlohmann::json& spec, std::uint64_t pods,
                                              const AcceleratorNames& names);
 
-/// Of a pod, or of whatever has a template of pods: with `replicas`, with `parallelism` and
-/// `completions`, or, as a DaemonSet, at least one. null and what has no pods need nothing.
-/// Errors: as above.
+/// The demand of a pod, or of any object that has a pod template. The number of pods comes from
+/// `replicas`, or from `parallelism` and `completions`; a DaemonSet counts as one pod. Null and
+/// objects without pods need nothing. Errors: errc::admission_quantity.
 [[nodiscard]] Result<GpuDemand> need_of_object(const nlohmann::json& object,
                                                const AcceleratorNames& names);
 
-/// The member as a whole number from 0 on, or `otherwise`.
+/// The field as a non-negative integer, or `otherwise` if it is not an integer.
 [[nodiscard]] std::uint64_t count_member(const nlohmann::json& object, const char* name,
                                          std::uint64_t otherwise);
 
-/// The member, or null. `object` may be anything.
+/// The field, or null if it is missing or `object` is not an object.
 [[nodiscard]] const nlohmann::json& part_of(const nlohmann::json& object, const char* name);
 
 }  // namespace daymark::kubernetes

@@ -96,8 +96,8 @@ struct Started {
   bool stays = false;
 };
 
-/// What runs at each moment of a pod's life, step by step: init containers in turn, each ending
-/// before the next starts but for sidecars; then all containers.
+/// Simulates a pod step by step. Init containers run in turn, and each one except a sidecar ends
+/// before the next starts. Then all regular containers run.
 int peak_by_steps(const std::vector<Started>& starting, const std::vector<int>& containers) {
   std::vector<int> running;
   int peak = 0;

@@ -22,12 +22,12 @@ namespace {
 using nlohmann::json;
 using OrderedJson = nlohmann::ordered_json;
 
-/// Templates of pods are as deep as in reviews.
+/// The same nesting limit as for admission reviews.
 constexpr int workload_depth = 64;
-/// A chip's licence, suspension or allowance changes in hours.
+/// Licences, suspensions and allowances change over hours, so frequent retries would not help.
 constexpr int retry_seconds = 300;
 
-/// Whether the list `conditions` has this type with status True.
+/// True if `conditions` contains this type with the status True.
 bool holds(const json& status, std::string_view type) {
   const json& conditions = part_of(status, "conditions");
   return std::ranges::any_of(conditions, [&](const json& condition) {
@@ -49,7 +49,8 @@ bool waits_for(const json& status, std::string_view check) {
   return undecided && holds(status, "QuotaReserved") && !over;
 }
 
-/// Pods of a set that Kueue admits: fewer than were asked for, where a job allows that.
+/// The number of pods that Kueue admits from a pod set. With partial admission, this can be fewer
+/// than were requested.
 std::uint64_t admitted_pods(const json& status, const json& set) {
   const std::uint64_t asked = count_member(set, "count", 1);
   for (const json& assigned : part_of(part_of(status, "admission"), "podSetAssignments")) {
@@ -86,12 +87,12 @@ CheckState state_after(Errc refusal) {
   return asked || refusal == errc::pod_sum ? CheckState::retry : CheckState::pending;
 }
 
-/// Kubernetes writes whole seconds.
+/// Kubernetes timestamps have whole seconds.
 std::string moment(UnixMillis now) {
   return to_rfc3339(UnixMillis{now.value - now.value % 1000});
 }
 
-/// An object of Kueue that names itself and holds a status.
+/// The header of a Kueue object, to which the caller adds a status.
 OrderedJson object_of(std::string_view api, const char* kind, OrderedJson metadata) {
   return {{"apiVersion", fmt::format("kueue.x-k8s.io/{}", api)},
           {"kind", kind},

@@ -1,9 +1,9 @@
-// Kueue's admission checks: which workload waits for ours, and what it is told.
+// Kueue admission checks: finds the workloads that are waiting for our check, and builds the reply.
 //
-// kueue.x-k8s.io: v1beta2 since Kueue 0.15, alone since 0.20; v1beta1 before. Workloads have
-// `status.admissionChecks`, AdmissionChecks a condition `Active`, both in the subresource `status`
-// (kubernetes-sigs/kueue, apis/kueue/v1beta2/workload_types.go and admissioncheck_types.go,
-// CHANGELOG-0.20.md, read on 24 December 2026).
+// Kueue serves kueue.x-k8s.io/v1beta2 from 0.15, and only that version from 0.20. Older releases
+// serve v1beta1. A Workload has `status.admissionChecks` and an AdmissionCheck has the condition
+// `Active`, both in the `status` subresource. See apis/kueue/v1beta2/workload_types.go,
+// admissioncheck_types.go and CHANGELOG-0.20.md in kubernetes-sigs/kueue.
 #pragma once
 
 #include <cstdint>
@@ -17,26 +17,26 @@
 
 namespace daymark::kubernetes {
 
-/// Names this controller in `spec.controllerName` of an AdmissionCheck.
+/// The value of `spec.controllerName` in the AdmissionChecks that this controller handles.
 inline constexpr const char* kueue_controller_name = "daymark/gate";
 
-/// How Kueue goes on from there.
+/// The state of a check, which tells Kueue what to do with the workload.
 enum class CheckState : std::uint8_t {
-  pending,   ///< nobody could be asked yet: it waits, with its quota
-  ready,     ///< it may start
-  retry,     ///< not now: its quota is free for others, and it is asked for again
-  rejected,  ///< not under this licence: it is deactivated
+  pending,   ///< No governor could be queried yet. The workload waits and keeps its quota.
+  ready,     ///< The workload may start.
+  retry,     ///< Refused for now. Kueue releases the quota and checks again later.
+  rejected,  ///< The licence does not allow it. Kueue deactivates the workload.
 };
 
 [[nodiscard]] std::string_view name_of(CheckState state);
 
-/// A workload with quota whose check by our name is undecided.
+/// A workload that has reserved quota and is waiting for our check.
 struct WaitingWorkload {
   std::string space;  ///< namespace
   std::string name;
   std::string uid;
-  std::string version;  ///< resourceVersion
-  std::string message;  ///< of the check
+  std::string version;  ///< Its resourceVersion.
+  std::string message;  ///< The current message of the check.
   GpuDemand need;
 };
 
@@ -45,25 +45,26 @@ struct CheckVerdict {
   std::string message;
 };
 
-/// None where the workload needs no word of ours: it has no quota, was decided, admitted, evicted
-/// or finished, or its queue does not name the check. Errors: errc::json_malformed where it has no
-/// name, errc::admission_quantity.
+/// Returns nothing if the workload needs no decision from us: it has no quota, its queue does not
+/// use the check, or it was already decided, admitted, evicted or finished. Errors:
+/// errc::json_malformed if it has no name, errc::admission_quantity.
 [[nodiscard]] Result<std::optional<WaitingWorkload>> parse_workload(std::string_view text,
                                                                     std::string_view check,
                                                                     const AcceleratorNames& names);
 
-/// What the chips say of it: what the licence never allows is rejected, what they refuse for now
-/// is tried again, and where they can't be asked it stays pending.
+/// Decides a workload. It is rejected if the licence never allows it, retried if the GPUs refuse it
+/// for now, and left pending if they can't be queried.
 [[nodiscard]] CheckVerdict judge_workload(const WaitingWorkload& workload,
                                           const gate::JobCheck& ask, Language language);
 
-/// The object to apply to `status`. `api` is "v1beta2"; v1beta1 has no requeueAfterSeconds.
-/// It holds the version that was judged: a newer one is a conflict, and judged anew.
+/// Builds the object to apply to the workload's `status`. `api` is a version such as "v1beta2";
+/// v1beta1 has no requeueAfterSeconds. The object contains the resourceVersion that was checked, so
+/// a workload that has changed since then causes a conflict and is checked again.
 [[nodiscard]] std::string print_check(const WaitingWorkload& workload, const CheckVerdict& verdict,
                                       std::string_view check, std::string_view api, UnixMillis now);
 
-/// The object that makes the AdmissionCheck active, or none where it is. Errors:
-/// errc::admission_check where another controller has it; errc::json_malformed.
+/// Builds the object that marks the AdmissionCheck as active, or returns nothing if it already is.
+/// Errors: errc::admission_check if it belongs to another controller, errc::json_malformed.
 [[nodiscard]] Outcome<std::optional<std::string>> activate_check(std::string_view text,
                                                                  std::string_view api,
                                                                  UnixMillis now);

@@ -34,26 +34,26 @@ std::string version_of(const json& object) {
   return string_member(part_of(object, "metadata"), "resourceVersion");
 }
 
-/// What the API server says of a refusal: a Status with a message, or something else.
+/// Describes an error response, including the message if the body is a Kubernetes Status.
 std::string said_by(const net::HttpResponse& answer) {
   const Result<json> status = internal::parse_json(answer.body);
   const std::string message = status ? string_member(*status, "message") : std::string();
   return fmt::format("{} {}", answer.status, message.empty() ? "(no message)" : message);
 }
 
-/// The answer's document.
+/// Parses the body of a successful response.
 Outcome<json> document_of(const ApiClient::Answer& answer, const std::string& path) {
   if (!answer) return std::unexpected(answer.error());
   if (answer->status / 100 != 2) return refuse(errc::admission_api, path, said_by(*answer));
   return about(internal::parse_json(answer->body, answer_depth), path);
 }
 
-/// Cuts a stream into lines.
+/// Splits a stream into lines.
 class Lines {
  public:
   void feed(std::string_view piece) { text_.append(piece); }
 
-  /// The next whole line, or none yet.
+  /// The next complete line, or nothing if it has not arrived yet.
   std::optional<std::string> next() {
     const std::size_t end = text_.find('\n');
     if (end == std::string::npos) return std::nullopt;
@@ -68,7 +68,7 @@ class Lines {
   std::string text_;
 };
 
-/// True once stopped.
+/// Returns true if `stop` was requested.
 bool wait_or_stop(const std::stop_token& stop, std::chrono::seconds span) {
   std::mutex mutex;
   std::condition_variable_any changed;
@@ -114,7 +114,7 @@ Outcome<void> KueueController::keep_active() {
   const std::string path = path_of("admissionchecks/" + options_.check);
   const ApiClient::Answer answer = cluster_.get(path);
   if (answer && answer->status == 404) {
-    api_.clear();  // Or its version is no longer served.
+    api_.clear();  // The server may have stopped serving this API version.
     return refuse(errc::admission_check, options_.check,
                   "create it as described in docs/guides/kubernetes.md");
   }
@@ -171,7 +171,7 @@ Outcome<void> KueueController::watch() {
       heard = hear(*line);
     }
     const bool goes_on = heard && !place_.empty() && lines.size() < event_size_max;
-    // What could not be decided is looked at again soon, not in a minute.
+    // End the watch early if a workload became undecided, so that it is retried soon.
     return goes_on && was_decided == undecided_.empty();
   });
   if (!heard) return heard;
@@ -199,7 +199,7 @@ Outcome<void> KueueController::hear(std::string_view line) {
 
 Outcome<void> KueueController::decide(const json& object) {
   const auto read = read_workload(object, options_.check, options_.names);
-  // One that can't be read must not hold up the others.
+  // A malformed workload must not block the others.
   if (!read)
     write_log(LogLevel::warning, "kueue", "skipping a workload: " + describe(read.error()));
   const std::optional<WaitingWorkload> waiting = read ? *read : std::nullopt;
@@ -222,7 +222,7 @@ Outcome<void> KueueController::tell(const WaitingWorkload& workload, const Check
                           workload.space, workload.name));
   const ApiClient::Answer answer =
       cluster_.apply(path, print_check(workload, verdict, options_.check, api_, clock_.now()));
-  // Deleted, or newer than what was judged: then its news is on the way.
+  // The workload was deleted or has changed. The watch will deliver that event.
   if (answer && (answer->status == 404 || answer->status == 409)) return {};
   if (answer && (answer->status == 400 || answer->status == 422)) {
     write_log(LogLevel::warning, "kueue", path + ": " + said_by(*answer));

@@ -1,4 +1,4 @@
-// Answers Kueue's admission checks as long as it runs.
+// The controller that decides Kueue admission checks (`daymark gate kueue`).
 #pragma once
 
 #include <set>
@@ -14,23 +14,25 @@
 namespace daymark::kubernetes {
 
 struct KueueOptions {
-  std::string check = "daymark";  ///< name of the AdmissionCheck
+  std::string check = "daymark";  ///< The name of the AdmissionCheck.
   AcceleratorNames names = AcceleratorNames();
   std::vector<std::string> exempt = {};  ///< namespaces whose workloads are ready at once
   gate::JobCheck ask;
   Language language = Language::english;
 };
 
-/// Follows the cluster's workloads: one list, then a watch that goes on where the last one ended.
-/// Several may run at once; what one decided the others find decided. One thread at a time.
+/// Lists the cluster's workloads once and then watches them, resuming each watch where the last one
+/// ended. Several controllers can run at once, because each sees the decisions of the others. Not
+/// thread-safe.
 class KueueController {
  public:
   KueueController(KueueOptions options, ApiClient cluster, Clock& clock);
 
-  /// Keeps the AdmissionCheck active, decides what waits, and watches for a minute, or for ten
-  /// seconds where a workload could not be decided. Lists again only where the server no longer
-  /// knows the place (410 Gone). Errors, after which the next pass goes on: those of the calls,
-  /// errc::admission_api, errc::admission_kueue, errc::admission_check, errc::json_malformed.
+  /// Keeps the AdmissionCheck active, decides the waiting workloads, and then watches for a minute,
+  /// or for ten seconds if a workload could not be decided. It lists the workloads again only if
+  /// our resourceVersion has expired (410 Gone). The next pass can continue after any error.
+  /// Errors: those of the API calls, errc::admission_api, errc::admission_kueue,
+  /// errc::admission_check, errc::json_malformed.
   [[nodiscard]] Outcome<void> pass();
 
  private:
@@ -47,13 +49,13 @@ class KueueController {
   KueueOptions options_;
   ApiClient cluster_;
   Clock& clock_;
-  std::string api_;                  ///< "v1beta2"; empty: not known yet
-  std::string place_;                ///< resourceVersion to watch from; empty: list first
-  std::set<std::string> undecided_;  ///< paths of workloads
+  std::string api_;                  ///< Such as "v1beta2", or empty until it is discovered.
+  std::string place_;                ///< Where the watch resumes. If empty, we must list first.
+  std::set<std::string> undecided_;  ///< The API paths of workloads that are still pending.
 };
 
-/// Passes until it is stopped; after trouble, which is logged once, it waits longer each time, up
-/// to half a minute.
+/// Runs passes until `stop` is requested. A repeated error is logged once, and retries back off to
+/// 30 seconds.
 void run_kueue(KueueController& controller, const std::stop_token& stop);
 
 }  // namespace daymark::kubernetes

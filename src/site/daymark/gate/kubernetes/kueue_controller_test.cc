@@ -12,11 +12,11 @@
 namespace daymark::kubernetes {
 namespace {
 
-/// Answers what the test put there, and keeps what was applied.
+/// A mock API server that returns prepared responses and records what was applied.
 struct ScriptedCluster {
-  std::map<std::string, net::HttpResponse> answers;  ///< by the path without its query
-  std::vector<std::string> watches;                  ///< what each watch says
-  std::vector<std::string> watched;                  ///< where they began
+  std::map<std::string, net::HttpResponse> answers;  ///< Keyed by the path without its query.
+  std::vector<std::string> watches;                  ///< The events of each watch.
+  std::vector<std::string> watched;                  ///< Where each watch started.
   std::map<std::string, json> applied;
   unsigned apply_status = 200;
 
@@ -52,7 +52,7 @@ struct ScriptedCluster {
       const std::size_t at = path.find("resourceVersion=");
       watched.push_back(path.substr(at + 16, path.find('&', at) - at - 16));
       const std::string said = watched.size() <= watches.size() ? watches[watched.size() - 1] : "";
-      // In pieces that end anywhere.
+      // Chunks may end in the middle of a line.
       for (std::size_t i = 0; i < said.size(); i += 7)
         if (!take(std::string_view(said).substr(i, 7))) break;
       return net::json_response(200, "");

@@ -1,4 +1,4 @@
-// Workloads that are parsed already: lists and watches hold them inside other JSON. Not installed.
+// Reads workloads that are already parsed, because lists and watch events embed them in other JSON.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -7,7 +7,7 @@
 
 namespace daymark::kubernetes {
 
-/// As parse_workload.
+/// Like parse_workload.
 [[nodiscard]] Result<std::optional<WaitingWorkload>> read_workload(const nlohmann::json& workload,
                                                                    std::string_view check,
                                                                    const AcceleratorNames& names);

@@ -1,4 +1,4 @@
-// Workloads as Kueue writes them. Tests only.
+// Test workloads in the form that Kueue writes.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@ namespace daymark::kubernetes {
 
 using nlohmann::json;
 
-/// With quota, and with our check undecided.
+/// A workload that has reserved quota and is waiting for our check.
 inline json workload_of(const std::string& name, int pods, int gpus) {
   const json container{{"name", "c"},
                        {"resources", {{"requests", {{"nvidia.com/gpu", std::to_string(gpus)}}}}}};

@@ -7,7 +7,7 @@ namespace daymark::kubernetes {
 
 namespace {
 
-/// A warning is not worth a wait.
+/// The timeout is short, because a warning is not worth a delay.
 constexpr Millis short_patience{500};
 
 }  // namespace

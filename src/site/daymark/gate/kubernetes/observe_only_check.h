@@ -1,4 +1,4 @@
-// What chips would refuse that refuse nothing yet.
+// Predicts what GPUs in observe-only mode would refuse, so that the webhook can add a warning.
 #pragma once
 
 #include <span>
@@ -7,12 +7,12 @@
 
 namespace daymark::kubernetes {
 
-/// Refuses where the chip only observes, has a licence that it will hold or held last, and would
-/// refuse by that. Errors: the governor's refusals.
+/// Fails if the GPU is in observe-only mode and its upcoming or most recent licence would refuse
+/// the job. Errors: the governor's refusals.
 [[nodiscard]] Result<void> foresee(const governor::Status& status,
                                    const gate::JobRequest& question);
 
-/// The same for a host: where any of its chips would permit the work or says nothing, it passes.
+/// The same check for a whole host. It passes if any GPU would permit the job or does not respond.
 /// Errors: the first refusal.
 [[nodiscard]] Outcome<void> foresee_chips(const gate::JobRequest& question,
                                           std::span<const gate::LocalGovernor> chips);

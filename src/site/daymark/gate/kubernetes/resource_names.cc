@@ -20,9 +20,9 @@ struct KnownName {
   std::uint32_t parts;
 };
 
-/// The first that fits counts. From the device plugins' names as the charts of HAMi 2.10.0 list
-/// them, NVIDIA's device plugin (gpu.shared, mig-*), AMD's (partitions by compute mode) and
-/// Neuron's, read on 24 December 2026. A share of unknown size counts as a chip.
+/// The first match applies. The names come from the charts of HAMi 2.10.0 and from the device
+/// plugins of NVIDIA (gpu.shared, mig-*), AMD (partitions by compute mode) and Neuron, as of
+/// December 2026. A share of unknown size counts as a whole GPU.
 constexpr auto known_names = std::to_array<KnownName>({
     {"nvidia.com/gpu", chip_parts},
     {"nvidia.com/gpu.shared", chip_parts},
@@ -71,7 +71,8 @@ bool fits(std::string_view pattern, std::string_view name) {
   return name.size() >= begin.size() + end.size() && name.starts_with(begin) && name.ends_with(end);
 }
 
-/// What a quantity's suffix multiplies by (apimachinery, resource.Quantity); 0 for none of them.
+/// The multiplier of a quantity's suffix (resource.Quantity in apimachinery), or 0 if it is
+/// unknown.
 double factor_of(std::string_view suffix) {
   struct Suffix {
     std::string_view text;

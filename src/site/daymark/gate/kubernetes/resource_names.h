@@ -1,4 +1,5 @@
-// By which names pods ask Kubernetes for accelerators, and how much of a chip each name is.
+// The resource names under which Kubernetes pods request GPUs, and the fraction of a GPU that each
+// one represents.
 #pragma once
 
 #include <cstdint>
@@ -10,40 +11,42 @@
 
 namespace daymark::kubernetes {
 
-/// A chip has this many parts: halves to eighths of one are whole numbers.
+/// One GPU is divided into this many parts, so that every fraction from 1/2 to 1/8 is a whole
+/// number.
 inline constexpr std::uint32_t chip_parts = 840;
 
 struct AcceleratorName {
-  std::string pattern;      ///< "example.com/npu"; one * stands for anything
-  std::uint32_t parts = 0;  ///< of a chip that one unit is at least; 0: no accelerator
+  std::string pattern;  ///< A name such as "example.com/npu". One * matches any text.
+  /// The fewest GPU parts in one unit, or 0 if the resource is not a GPU.
+  std::uint32_t parts = 0;
 };
 
-/// Immutable; safe from several threads.
+/// Immutable, and therefore thread-safe.
 class AcceleratorNames {
  public:
-  /// The names in use; what `more` says goes before them.
+  /// Contains the built-in names. Entries in `more` take precedence over them.
   explicit AcceleratorNames(std::vector<AcceleratorName> more = {});
 
-  /// Parts of a chip that one unit of the resource is; 0 for what is no accelerator.
+  /// The number of GPU parts in one unit of the resource, or 0 if it is not a GPU.
   [[nodiscard]] std::uint32_t parts_of(std::string_view resource) const;
 
  private:
   std::vector<AcceleratorName> names_;
 };
 
-/// What an object asks for.
+/// The GPUs that a Kubernetes object requests.
 struct GpuDemand {
-  std::uint64_t parts = 0;  ///< of chips
-  std::uint64_t pods = 0;   ///< at once
+  std::uint64_t parts = 0;  ///< In units of 1/chip_parts of a GPU.
+  std::uint64_t pods = 0;   ///< The number of pods that run at the same time.
 
-  /// The fewest chips that hold them all.
+  /// `parts`, rounded up to whole GPUs.
   [[nodiscard]] std::uint32_t chips() const;
-  /// "16 accelerators in 4 pods".
+  /// A description such as "16 GPUs in 4 pods".
   [[nodiscard]] std::string words() const;
 };
 
-/// The whole number that a quantity of Kubernetes stands for: "16", "2k", "1e3", "500m" (upwards).
-/// Larger ones than 2^40 count as that. Errors: errc::admission_quantity.
+/// Parses a Kubernetes quantity such as "16", "2k", "1e3" or "500m" and rounds it up. The result is
+/// capped at 2^40. Errors: errc::admission_quantity.
 [[nodiscard]] Result<std::uint64_t> parse_quantity(std::string_view text);
 
 }  // namespace daymark::kubernetes

@@ -8,7 +8,7 @@ namespace daymark::kubernetes {
 
 namespace {
 
-/// Status of Kubernetes (apimachinery, meta/v1/types.go).
+/// A Kubernetes Status response (meta/v1/types.go in apimachinery).
 net::HttpResponse status_answer(unsigned code, const char* reason, const std::string& message) {
   using Json = nlohmann::ordered_json;
   const Json status{{"kind", "Status"},    {"apiVersion", "v1"}, {"metadata", Json::object()},

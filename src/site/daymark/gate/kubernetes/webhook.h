@@ -1,4 +1,4 @@
-// The webhook's routes: what is asked over HTTP, and what comes back.
+// The HTTP routes of the Kubernetes admission webhook (`daymark gate webhook`).
 #pragma once
 
 #include "daymark/gate/kubernetes/admission_review.h"
@@ -6,14 +6,14 @@
 
 namespace daymark::kubernetes {
 
-/// Most bytes of a request; the API server takes no larger objects (apiserver, MaxRequestBodyBytes,
-/// Kubernetes 1.34).
+/// The largest request body in bytes. The API server does not accept larger objects either
+/// (MaxRequestBodyBytes in apiserver, Kubernetes 1.34).
 inline constexpr std::size_t review_size_max = 3UL << 20;
 
-/// POST /admit answers reviews, GET /healthz says that the server lives. What is no review is
-/// answered 400 as a Status of Kubernetes, which the API server shows: then the cluster's
-/// failurePolicy decides. Refusals and warnings are logged, but for dry runs. Safe from several
-/// threads if the rules are.
+/// Serves admission reviews at POST /admit and a liveness check at GET /healthz. A malformed review
+/// gets a 400 response with a Kubernetes Status, which the API server displays, and the cluster's
+/// failurePolicy then decides. Refusals and warnings are logged, except for dry runs. Thread-safe
+/// if the rules are.
 [[nodiscard]] net::HttpHandler webhook_handler(ReviewRules rules);
 
 }  // namespace daymark::kubernetes

@@ -14,7 +14,7 @@ namespace {
 
 using nlohmann::json;
 
-/// A unit may be a whole machine, hardly more.
+/// One unit of a resource may be a whole machine, but hardly more.
 constexpr double most_chips_a_unit = 1024;
 
 Outcome<std::vector<AcceleratorName>> read_resources(const json& value, const std::string& file) {
@@ -36,7 +36,7 @@ Outcome<std::vector<AcceleratorName>> read_resources(const json& value, const st
     }
     out.push_back({name, static_cast<std::uint32_t>(std::llround(number * chip_parts))});
   }
-  // A name itself goes before patterns that it fits.
+  // Exact names take precedence over patterns.
   std::ranges::stable_partition(
       out, [](const AcceleratorName& name) { return name.pattern.find('*') == std::string::npos; });
   return out;

@@ -1,4 +1,4 @@
-// The settings file of the Kubernetes gates.
+// The settings file of the webhook and the Kueue controller.
 //
 //   {"resources": {"example.com/npu": 1, "example.com/half-npu": 0.5}, "exempt_namespaces": ["ci"]}
 #pragma once
@@ -13,12 +13,12 @@
 namespace daymark::kubernetes {
 
 struct WebhookSettings {
-  std::vector<AcceleratorName> names;  ///< accelerators by name: how many chips a unit is
+  std::vector<AcceleratorName> names;  ///< Additional resource names that count as GPUs.
   std::vector<std::string> exempt;     ///< namespaces where anything may start
 };
 
-/// Both members may be missing. Errors (subject: the file): errc::json_malformed,
-/// errc::admission_settings with the member and what it may be.
+/// Both fields are optional. Errors, with the file as their subject: errc::json_malformed,
+/// errc::admission_settings with the field and its allowed values.
 [[nodiscard]] Outcome<WebhookSettings> parse_webhook_settings(std::string_view text,
                                                               const std::string& file);
 

@@ -15,8 +15,8 @@ using nlohmann::ordered_json;
 constexpr std::string_view device_folder = "/dev/";
 constexpr int hook_seconds_max = 10;
 
-/// What programs open beside an accelerator's own file. Not among them: files that configure a
-/// driver, and those of other accelerators, such as /dev/dri/card1.
+/// The shared files that programs open together with a GPU's own file. This excludes files that
+/// configure a driver, and files of other GPUs such as /dev/dri/card1.
 struct Companions {
   std::string_view own;
   std::array<std::string_view, 4> shared;
@@ -80,7 +80,7 @@ std::string print_cdi(std::span<const AcceleratorFile> files, const CdiHook& hoo
   for (const AcceleratorFile& file : own)
     devices.push_back(device_with(cdi_name(file), {&file, 1}, files));
   if (!own.empty()) devices.push_back(device_with("all", own, files));
-  // A device without edits of its own is refused.
+  // CDI rejects a device that has no edits of its own.
   const ordered_json mark = ordered_json::array({"DAYMARK_PERMIT=asked"});
   devices.push_back(device_of(cdi_permit, {{"env", mark}}));
   const ordered_json asks{{"hookName", "createRuntime"},

@@ -14,7 +14,7 @@ using testing::ElementsAre;
 const CdiHook asking{
     "/usr/bin/daymark", {"daymark", "gate", "hook"}, {"DAYMARK_HOME=/var/lib/daymark"}};
 
-/// Names of devices, and the files that the one called `name` brings.
+/// Returns the files that the CDI device called `name` includes.
 std::vector<std::string> names_in(const json& document) {
   std::vector<std::string> out;
   for (const json& device : document.at("devices"))

@@ -7,7 +7,7 @@ namespace daymark::oci {
 
 namespace {
 
-/// runc takes a rule that allows type 'a' for all devices, whatever numbers stand beside it.
+/// runc applies an allow rule of type 'a' to all devices, whatever numbers it gives.
 bool concerns(const DeviceRule& rule, DeviceId device) {
   if (rule.type == 'a' && rule.allow) return true;
   return rule.type != 'b' && rule.opens && rule.major.value_or(device.major) == device.major &&
@@ -19,7 +19,7 @@ bool lies_below(const std::string& file, const std::string& folder) {
                            (folder.ends_with('/') || file[folder.size()] == '/'));
 }
 
-/// What a container holds, apart from the rules.
+/// Decides which device files a container can reach.
 class Contents {
  public:
   Contents(const OciConfig& config, const DeviceAt& device_at)
@@ -42,7 +42,7 @@ class Contents {
   std::set<DeviceId> bound_;
 };
 
-/// Of "0,1", "all" or "GPU-3f2c…"; parts of one GPU ("0:1,0:2") count once.
+/// Counts the GPUs in "0,1", "all" or "GPU-3f2c…". Partitions of one GPU ("0:1,0:2") count once.
 std::size_t named_devices(std::string_view list, std::size_t all) {
   if (list == "all") return all;
   std::set<std::string_view> out;

@@ -1,8 +1,8 @@
-// How many accelerators a container gets, by the rules that its runtime will set.
+// Counts the GPUs that a container can use, based on the cgroup device rules that its runtime will
+// set.
 //
-// --device, CDI, --device-cgroup-rule and --privileged all end in those rules. Where there are
-// none, as for containers that a user runs without root, what is in the container counts: device
-// files and bound paths.
+// --device, CDI, --device-cgroup-rule and --privileged all result in such rules. A rootless
+// container has no rules, so its device files and bind mounts are counted instead.
 #pragma once
 
 #include <cstdint>
@@ -16,22 +16,22 @@
 
 namespace daymark::oci {
 
-/// A device file of this machine through which an accelerator is used.
+/// A device file on this machine that gives access to a GPU.
 struct AcceleratorFile {
   DeviceId id;
   std::string path = {};  // NOLINT(readability-redundant-member-init)
-  /// All accelerators share it, as /dev/nvidiactl: it counts as one where none of their own is
-  /// open.
+  /// True for a file that all GPUs share, such as /dev/nvidiactl. It counts as one GPU if the
+  /// container has no file of a specific GPU.
   bool shared = false;
 };
 
-/// The number of the device file that a path leads to; none where it is something else.
+/// Returns the device number of the file at a path, or nothing if it is not a device file.
 using DeviceAt = std::function<std::optional<DeviceId>(const std::string& path)>;
 
-/// Whether the rules let it be opened. Without rules: no.
+/// True if the rules allow the device to be opened. An empty list allows nothing.
 [[nodiscard]] bool may_open(std::span<const DeviceRule> rules, DeviceId device);
 
-/// Of the accelerators of this machine, those that the container gets.
+/// The number of this machine's GPUs that the container can use.
 [[nodiscard]] std::uint32_t accelerators_in(const OciConfig& config,
                                             std::span<const AcceleratorFile> machine,
                                             const DeviceAt& device_at);

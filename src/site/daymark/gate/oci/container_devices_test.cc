@@ -80,8 +80,8 @@ TEST(ContainerDevices, WhatNvidiasHookAddsCounts) {
   EXPECT_EQ(named(""), 0U);
 }
 
-/// What the kernel would do, in a world of 4 x 4 device numbers: every cell is written by every
-/// rule that names it.
+/// A model of the kernel with 4 x 4 device numbers, in which each rule overwrites every cell that
+/// it matches.
 std::set<DeviceId> open_cells(const std::vector<DeviceRule>& rules) {
   std::map<DeviceId, bool> cells;
   for (const DeviceRule& rule : rules) {

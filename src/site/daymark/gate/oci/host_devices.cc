@@ -17,7 +17,8 @@ bool is_among(const AcceleratorNumber& number, DeviceId device) {
   return number.id.major == device.major && (number.any_minor || number.id.minor == device.minor);
 }
 
-/// Sorted by path. Links, such as those of /dev/char, stand for files that are found anyway.
+/// Sorted by path. Symbolic links, such as those in /dev/char, are skipped, because their targets
+/// are found anyway.
 std::vector<AcceleratorFile> files_in(const std::string& folder) {
   std::vector<AcceleratorFile> out;
   for (const char* const part : {"", "/dri", "/vfio", "/vfio/devices", "/nvidia-caps"}) {

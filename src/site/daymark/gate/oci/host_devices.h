@@ -1,4 +1,4 @@
-// The device files of this machine's accelerators, found by their numbers.
+// Finds the device files of this machine's GPUs by their device numbers.
 #pragma once
 
 #include <span>
@@ -10,24 +10,25 @@
 
 namespace daymark::oci {
 
-/// Numbers of device files that are accelerators.
+/// A device number, or all minor numbers of one major number, that belongs to GPUs.
 struct AcceleratorNumber {
   DeviceId id;
   bool any_minor = false;
-  /// By a person: each of them is an accelerator of its own, whatever its file is called.
+  /// True if the operator listed it. Each match then counts as a separate GPU, whatever its file is
+  /// called.
   bool named = false;
 };
 
-/// Whether all accelerators share the file: not /dev/nvidia0, /dev/davinci0, /dev/dri/renderD128 or
-/// /dev/vfio/12, whose names end in the number of one.
+/// True if all GPUs share the file. False for files whose names end in a GPU's number, such as
+/// /dev/nvidia0, /dev/davinci0, /dev/dri/renderD128 and /dev/vfio/12.
 [[nodiscard]] bool is_shared_file(std::string_view path);
 
-/// One for each file in `folder` and the folders of drivers below it that has such a number. A
-/// number that a person named and that no file has there stands for itself.
+/// Returns the files with one of these numbers in the directory and in its driver subdirectories. A
+/// number that the operator listed but that has no file is returned with an empty path.
 [[nodiscard]] std::vector<AcceleratorFile> find_accelerator_files(
     std::span<const AcceleratorNumber> numbers, const std::string& folder = "/dev");
 
-/// That of a character device; follows links.
+/// The device number of a character device. Symbolic links are followed.
 [[nodiscard]] std::optional<DeviceId> device_at(const std::string& path);
 
 }  // namespace daymark::oci

@@ -15,7 +15,7 @@ namespace {
 
 using nlohmann::json;
 
-/// The member at the end of `path`, or null where any of them is missing or null.
+/// The field at the end of `path`, or null if any step is missing or null.
 const json& member_at(const json& from, std::initializer_list<const char*> path) {
   static const json nothing;
   const json* at = &from;
@@ -32,12 +32,12 @@ std::string text_at(const json& from, const char* name) {
   return value.is_string() ? value.get<std::string>() : std::string();
 }
 
-/// One document, whose errors name the file and the member.
+/// Reads one document. Errors name the file and the field.
 class OciReader {
  public:
   OciReader(const json& document, std::string file) : document_(document), file_(std::move(file)) {}
 
-  /// A missing list is an empty one.
+  /// A missing list is treated as empty.
   template <class T>
   Outcome<std::vector<T>> list(std::initializer_list<const char*> path,
                                Result<T> (*read)(const json&)) const {
@@ -69,7 +69,7 @@ class OciReader {
   std::string file_;
 };
 
-/// Absent, null and -1 mean any.
+/// A missing value, null and -1 all match any number.
 Result<std::optional<std::uint32_t>> device_part(const json& rule, const char* name) {
   const json& value = member_at(rule, {name});
   if (value.is_null()) return std::nullopt;
@@ -98,7 +98,7 @@ Result<DeviceRule> read_rule(const json& entry) {
   return out;
 }
 
-/// Block devices and pipes are none.
+/// Returns nothing for block devices and pipes.
 Result<std::optional<DeviceId>> read_node(const json& entry) {
   const std::string type = text_at(entry, "type");
   if (type != "c" && type != "u") return std::nullopt;
@@ -107,7 +107,7 @@ Result<std::optional<DeviceId>> read_node(const json& entry) {
   return DeviceId{major.value_or(0), minor.value_or(0)};
 }
 
-/// The source of a bind mount; empty for other mounts.
+/// The source of a bind mount, or an empty string for other mounts.
 Result<std::string> read_bind(const json& entry) {
   if (!entry.is_object()) return fail(errc::json_malformed);
   const json& options = member_at(entry, {"options"});
@@ -128,7 +128,7 @@ Result<std::string> read_hook_program(const json& entry) {
   return path.substr(path.rfind('/') + 1);
 }
 
-/// Docker's `--gpus` and NVIDIA's runtime in its "legacy" mode leave the devices to a hook, which
+/// Docker's `--gpus` and the "legacy" mode of NVIDIA's runtime leave the devices to a hook, which
 /// reads them from the container's environment.
 Outcome<std::string> nvidia_devices_of(const OciReader& reader) {
   constexpr std::array<std::string_view, 2> programs{"nvidia-container-runtime-hook",

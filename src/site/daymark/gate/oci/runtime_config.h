@@ -1,8 +1,8 @@
-// What a container runtime tells its hooks, and what the bundle's config.json says that the
-// container may use (OCI runtime specification 1.0).
+// Parses the state that a container runtime passes to its hooks, and the device settings in the
+// bundle's config.json (OCI runtime specification 1.0).
 //
-// Engines write these files, so what has another form than the specification's is refused with its
-// place; members that say nothing of devices are passed over.
+// Container engines write these files, so a value that does not follow the specification is an
+// error, reported with its path. Fields that don't concern devices are ignored.
 #pragma once
 
 #include <compare>
@@ -18,43 +18,44 @@
 
 namespace daymark::oci {
 
-/// The number of a character device.
+/// The device number of a character device.
 struct DeviceId {
   std::uint32_t major = 0;
   std::uint32_t minor = 0;
   friend constexpr auto operator<=>(const DeviceId&, const DeviceId&) = default;
 };
 
-/// Who may open what. Of several rules for a device the last counts.
+/// A cgroup device rule. If several rules match a device, the last one applies.
 struct DeviceRule {
   bool allow = false;
-  char type = 'a';                          ///< 'b' block, 'c' character, 'a' both
+  char type = 'a';                          ///< 'b' for block, 'c' for character, 'a' for both.
   std::optional<std::uint32_t> major = {};  // NOLINT(readability-redundant-member-init)
   std::optional<std::uint32_t> minor = {};  // NOLINT(readability-redundant-member-init)
-  bool opens = true;                        ///< reading or writing; false: mknod alone
+  bool opens = true;                        ///< False if the rule only covers mknod.
 };
 
 struct OciState {
   std::string id;
-  std::string bundle;  ///< folder of config.json
+  std::string bundle;  ///< The directory that contains config.json.
 };
 
 struct OciConfig {
-  /// Empty: the engine has no say over devices, as without root.
+  /// Empty if the engine does not control device access, as with rootless containers.
   std::vector<DeviceRule> rules = {};  // NOLINT(readability-redundant-member-init)
-  /// Device files that the runtime makes.
+  /// The device files that the runtime creates.
   std::vector<DeviceId> nodes = {};  // NOLINT(readability-redundant-member-init)
-  /// Paths of the host that it mounts.
+  /// The host paths that it bind-mounts.
   std::vector<std::string> binds = {};                  // NOLINT(readability-redundant-member-init)
   std::map<std::string, std::string> annotations = {};  // NOLINT(readability-redundant-member-init)
-  /// What NVIDIA's own hook adds where this file does not say so: "all", "0,1"; else empty.
+  /// The GPUs that NVIDIA's hook will add, such as "all" or "0,1". They are not among the devices
+  /// above. Empty if there is no such hook.
   std::string nvidia_devices = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Errors: errc::json_malformed with the place.
+/// Errors: errc::json_malformed, with the position of the problem.
 [[nodiscard]] Outcome<OciState> parse_oci_state(std::string_view text);
 
-/// `file` names it in errors. Errors: errc::json_malformed with the place.
+/// `file` is the subject of errors. Errors: errc::json_malformed, with the position of the problem.
 [[nodiscard]] Outcome<OciConfig> parse_oci_config(std::string_view text, const std::string& file);
 
 }  // namespace daymark::oci

@@ -18,7 +18,7 @@ Outcome<OciConfig> parse(std::string_view json) {
   return parse_oci_config(json, "config.json");
 }
 
-/// The beginning of "linux.resources.devices" of one rule.
+/// Parses a configuration with these entries in linux.resources.devices.
 Outcome<OciConfig> with_rule(const std::string& rule) {
   return parse(R"({"linux":{"resources":{"devices":[)" + rule + "]}}}");
 }

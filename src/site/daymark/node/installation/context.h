@@ -1,5 +1,5 @@
-// client/context.json: what commands need to know of an installation, so that nobody has to type
-// it.
+// client/context.json holds an installation's addresses and file names, so that users don't have to
+// pass them to every command.
 #pragma once
 
 #include <string>
@@ -12,19 +12,19 @@ namespace daymark::installation {
 
 struct ContextChip {
   std::string name;
-  std::string id;        ///< 32 hexadecimal digits
-  std::string governor;  ///< its socket
-  bool pending = false;  ///< whether it waits for the signatures of its parties; not kept
+  std::string id;        ///< The chip ID, as 32 hexadecimal digits.
+  std::string governor;  ///< The path of its socket.
+  bool pending = false;  ///< True if its enrolment awaits the parties' signatures. Not stored.
 };
 
 struct Context {
   std::string authority;  ///< URL
   std::string credential;
-  std::string charter;      ///< file
-  std::string fingerprint;  ///< of the charter
-  bool trial = false;       ///< whether the charter is one (docs/spec/charter.md)
+  std::string charter;      ///< The path of the charter file.
+  std::string fingerprint;  ///< The charter's fingerprint.
+  bool trial = false;       ///< True for a trial charter (docs/spec/charter.md).
   std::vector<ContextChip> chips;
-  /// Of the authority; empty: plain HTTP.
+  /// The authority's TLS pin, or empty for plain HTTP.
   std::string tls_pin = {};  // NOLINT(readability-redundant-member-init)
 };
 
@@ -32,8 +32,8 @@ struct Context {
 /// Errors: errc::json_malformed.
 [[nodiscard]] Result<Context> parse_context(std::string_view json);
 
-/// The chips that somebody means: by name, by id, or by the beginning of an id, at least four
-/// digits. Several where that is not unique.
+/// Returns the GPUs that match a name, a chip ID, or at least four leading digits of an ID. An
+/// ambiguous prefix returns several.
 [[nodiscard]] std::vector<ContextChip> chips_named(const Context& context, std::string_view text);
 
 }  // namespace daymark::installation

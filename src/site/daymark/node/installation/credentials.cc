@@ -17,7 +17,7 @@ Outcome<void> grant_once(const Directory& folder, authority::Role role, UnixMill
     DAYMARK_TRY(const std::string credential, authority::read_credential(file));
     if (grants.of(credential)) return {};
   }
-  // A secret that the authority does not know may have been revoked, so it is never granted.
+  // A secret that the authority does not know may have been revoked, so we never grant it again.
   const std::string fresh = authority::make_credential(random);
   DAYMARK_CHECK(write_text(file, fresh + "\n", FileMode::secret));
   DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));

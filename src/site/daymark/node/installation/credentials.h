@@ -1,4 +1,4 @@
-// Credentials of an installation's own clients.
+// Credentials for an installation's own clients.
 #pragma once
 
 #include "daymark/authority/roles.h"
@@ -9,13 +9,13 @@
 
 namespace daymark::installation {
 
-/// The role's credential lies in the client's folder afterwards, and the authority knows it;
-/// nothing changes where both is so, and otherwise the secret is a new one. Errors: those of
-/// GrantFolder, errc::file_not_written.
+/// Ensures that the client directory has a credential for the role and that the authority accepts
+/// it. If either is missing, a new secret is generated. Errors: those of GrantFolder,
+/// errc::file_not_written.
 [[nodiscard]] Outcome<void> grant_once(const Directory& folder, authority::Role role,
                                        UnixMillis now, Random& random);
 
-/// A fresh credential of the role; the one that this gave before is revoked. Errors: as above.
+/// Issues a new credential for the role and revokes the previous one. Errors: those of grant_once.
 [[nodiscard]] Outcome<std::string> grant_anew(const Directory& folder, authority::Role role,
                                               UnixMillis now, Random& random);
 

@@ -1,9 +1,9 @@
-// Where an installation keeps what: every path below its one folder.
+// The layout of an installation directory.
 //
-//   law/         charter, settings and the parties' keys: made whole, or not at all
-//   authority/   witness/ mirror-a/ mirror-b/ chips/NAME/   what each part keeps
+//   law/         the charter, settings and parties' keys, created atomically
+//   authority/ witness/ mirror-a/ mirror-b/ chips/NAME/   the state of each service
 //   client/      credentials, and context.json for commands
-//   log/         what each part prints
+//   log/         the output of each service
 #pragma once
 
 #include <string>
@@ -33,18 +33,18 @@ class Directory {
     return keys() + "/" + std::string(name) + ".pub";
   }
 
-  /// The authority's certificate, where it listens beyond loopback.
+  /// The authority's certificate, if it listens on an address other than loopback.
   [[nodiscard]] std::string certificate() const { return law() + "/tls.pem"; }
 
   [[nodiscard]] std::string certificate_key() const { return law() + "/tls.key"; }
 
-  /// What licences permit, where the installation issues any: its chips are limited by these terms.
+  /// The licence terms. The file exists only if the installation issues licences.
   [[nodiscard]] std::string terms() const { return root_ + "/terms.json"; }
 
-  /// The rules by which the authority's key signs licences unattended.
+  /// The rules under which the authority's key signs licences automatically.
   [[nodiscard]] std::string rules() const { return root_ + "/rules.json"; }
 
-  /// What the part of this name keeps.
+  /// The state directory of the named service.
   [[nodiscard]] std::string part(std::string_view name) const {
     return root_ + "/" + std::string(name);
   }
@@ -53,33 +53,33 @@ class Directory {
     return root_ + "/chips/" + std::string(name);
   }
 
-  /// Of the service that governs all chips.
+  /// The socket of the service that governs all GPUs.
   [[nodiscard]] std::string host_socket() const { return root_ + "/host.sock"; }
 
-  /// By which one of them is reached (agent/transport.h).
+  /// The address of one GPU's governor on that socket (agent/transport.h).
   [[nodiscard]] std::string socket(std::string_view chip_name) const {
     return host_socket() + "#" + std::string(chip_name);
   }
 
-  /// What the chip's agent last wrote down.
+  /// The state file that the GPU's agent writes.
   [[nodiscard]] std::string state(std::string_view chip_name) const {
     return chip(chip_name) + "/state.json";
   }
 
-  /// Usage that the chip counted.
+  /// The GPU's usage records.
   [[nodiscard]] std::string records(std::string_view chip_name) const {
     return chip(chip_name) + "/usage.records";
   }
 
-  /// What the device gate leaves for that ledger (node/refusals.h).
+  /// The spool file through which the device gate reports denied opens (node/refusals.h).
   [[nodiscard]] std::string refusals(std::string_view chip_name) const {
     return chip(chip_name) + "/refused.labels";
   }
 
-  /// What the job ids of those records mean.
+  /// Maps the job IDs in usage records to job names.
   [[nodiscard]] std::string labels() const { return root_ + "/usage.labels"; }
 
-  /// What the device gate does with jobs (gate/permits/settings.h), and what it keeps.
+  /// The device gate's settings file, and its state directory.
   [[nodiscard]] std::string gate_settings() const { return root_ + "/gate.json"; }
 
   [[nodiscard]] std::string gate() const { return root_ + "/gate"; }
@@ -92,7 +92,7 @@ class Directory {
 
   [[nodiscard]] std::string context() const { return client() + "/context.json"; }
 
-  /// Number of the process that runs it.
+  /// The PID file of `daymark up`.
   [[nodiscard]] std::string process() const { return root_ + "/process"; }
 
   [[nodiscard]] std::string logs() const { return root_ + "/log"; }

@@ -13,8 +13,8 @@ namespace daymark::installation {
 
 namespace {
 
-/// 10^12 operations: more than any chip of today does in a week, so that the default limits time
-/// and clusters alone.
+/// In tera-operations. This is more than any current GPU does in a week, so the default terms only
+/// limit time and cluster size.
 constexpr std::uint64_t ample = 100'000'000'000;
 
 constexpr std::string_view terms_format = R"({{

@@ -1,4 +1,4 @@
-// Turns an installation from one that observes into one that licenses.
+// Switches an installation from observe-only mode to issuing licences.
 #pragma once
 
 #include "daymark/base/failure.h"
@@ -8,19 +8,20 @@
 
 namespace daymark::installation {
 
-/// Whether licences are issued: it has terms.
+/// True if the installation has licence terms, and therefore issues licences.
 [[nodiscard]] bool is_enforcing(const Directory& folder);
 
-/// Writes terms.json and rules.json, unless they are there: licences of a week for clusters of all
-/// chips. Errors: errc::file_not_written.
+/// Writes terms.json and rules.json unless they exist. The defaults are one-week licences whose
+/// cluster limit is the number of GPUs. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> enforce(const Directory& folder, std::size_t chips);
 
-/// An earlier release wrote a rules.json that signed no denial, and so no batch that held one. This
-/// adds "denials" to such a file; one that its owner rewrote stays. Errors: errc::file_not_written.
+/// An earlier release wrote a rules.json that never signed a denial, and so never signed a batch
+/// that contained one. This adds "denials" to such a file, unless its owner has edited it. Errors:
+/// errc::file_not_written.
 [[nodiscard]] Outcome<void> upgrade_rules(const Directory& folder);
 
-/// When the terms of the chips' licences begin, the first of them (PROTOCOL §2.4); 0 where some
-/// chip has no licence yet.
+/// The earliest time at which a GPU's licence terms take effect (PROTOCOL §2.4), or 0 if any GPU
+/// has no licence yet.
 [[nodiscard]] UnixMillis limited_from(const Context& context);
 
 }  // namespace daymark::installation

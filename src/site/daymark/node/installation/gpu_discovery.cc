@@ -15,8 +15,8 @@ namespace daymark::installation {
 
 namespace {
 
-constexpr unsigned recorded_chips = 8;  // in the recording that is shipped
-constexpr unsigned simulated_max = 64;  // also stated in chips_usage
+constexpr unsigned recorded_chips = 8;  // In the bundled recording.
+constexpr unsigned simulated_max = 64;  // chips_usage also states this limit.
 constexpr std::string_view simulated = "simulated:";
 constexpr std::string_view replay = "replay:";
 
@@ -56,12 +56,12 @@ Outcome<std::vector<GovernedChip>> chips_in(const std::string& file) {
   return out;
 }
 
-/// Chips of one board share its serial number.
+/// GPUs on the same board share its serial number.
 bool is_shared(const std::string& serial, const std::vector<device::Identity>& all) {
   return std::ranges::count(all, serial, &device::Identity::serial) > 1;
 }
 
-/// Those of all vendors. A driver that does not work is an error where no other one has chips.
+/// Finds the GPUs of all vendors. A broken driver is an error only if no other driver has GPUs.
 Outcome<std::vector<GovernedChip>> detect(const device::VendorLibraries& libraries) {
   SystemClock clock;
   std::vector<device::Identity> found;

@@ -1,4 +1,4 @@
-// The accelerators that a new installation governs: those of this machine, or simulated ones.
+// Chooses the GPUs that a new installation governs: this machine's, or simulated ones.
 #pragma once
 
 #include <string>
@@ -11,19 +11,21 @@
 
 namespace daymark::installation {
 
-/// The detail of errc::usage_wrong from choose_chips.
+/// The detail of the errc::usage_wrong that choose_chips returns.
 inline constexpr std::string_view chips_usage =
     "--chips must be detect, simulated:N with N from 1 to 64, or replay:FILE.";
 
-/// "detect": the accelerators of all vendors that are here, else eight simulated ones.
-/// "simulated:N": N that replay the shipped recording of eight H100s. "replay:FILE": one for each
-/// of the recording's chips. Errors: errc::usage_wrong, those of usage::account_file;
-/// errc::device_library_refused where a vendor's driver is here and does not work.
+/// `choice` is one of:
+///   detect        the GPUs of all vendors in this machine, or eight simulated ones if it has none
+///   simulated:N   N GPUs that replay the bundled recording of eight H100s
+///   replay:FILE   one simulated GPU for each GPU in the recording
+/// Errors: errc::usage_wrong, those of usage::account_file, errc::device_library_refused if a
+/// vendor's driver is installed but does not work.
 [[nodiscard]] Outcome<std::vector<GovernedChip>> choose_chips(
     const std::string& wish, const device::VendorLibraries& libraries = {});
 
-/// Accelerators that came into the machine since `chips` were chosen, with names of their own; none
-/// for chips that are simulated. Errors: those of choose_chips.
+/// Returns the GPUs that were added to the machine since `chips` were chosen, with unused names.
+/// Returns none for a simulated installation. Errors: those of choose_chips.
 [[nodiscard]] Outcome<std::vector<GovernedChip>> find_new_chips(
     const std::vector<GovernedChip>& chips, const device::VendorLibraries& libraries = {});
 

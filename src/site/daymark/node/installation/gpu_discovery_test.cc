@@ -47,7 +47,7 @@ TEST(Chips, AreThoseOfARecording) {
   EXPECT_FALSE(choose_chips("replay:/nowhere.csv"));
 }
 
-/// The stand-in for NVIDIA's library, with its file of GPUs.
+/// Uses the mock NVIDIA library, which reads its GPUs from a file.
 class NewChipsTest : public ::testing::Test {
  protected:
   NewChipsTest() { put({"GPU-a", "GPU-b"}); }

@@ -1,5 +1,5 @@
-// The one-time token by which another machine joins a fleet: where its authority is, by what the
-// machine knows it, and a secret that opens the door once.
+// The one-time token with which another machine joins a fleet. It contains the authority's address,
+// the values that authenticate the authority, and a single-use secret.
 #pragma once
 
 #include <string>
@@ -12,14 +12,15 @@ namespace daymark::installation {
 
 struct JoinToken {
   std::string authority;   ///< URL
-  std::string tls_pin;     ///< 64 hexadecimal digits; empty: plain HTTP, on one machine
-  Digest charter{};        ///< SHA-256 of the charter in force
-  std::string credential;  ///< of the role newcomer
+  std::string tls_pin;     ///< 64 hexadecimal digits, or empty for plain HTTP on one machine.
+  Digest charter{};        ///< The SHA-256 of the charter in force.
+  std::string credential;  ///< A credential with the role newcomer.
 };
 
-/// "daymark-join-" and base64 of CBOR [URL, pin, charter, secret]: a word for every shell.
+/// Returns "daymark-join-" followed by the base64 of the CBOR array [URL, pin, charter, secret].
+/// The result needs no quoting in a shell.
 [[nodiscard]] std::string print_token(const JoinToken& token);
-/// White space around it is passed over. Errors: errc::installation_token.
+/// Surrounding white space is ignored. Errors: errc::installation_token.
 [[nodiscard]] Result<JoinToken> parse_token(std::string_view text);
 
 }  // namespace daymark::installation

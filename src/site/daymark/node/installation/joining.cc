@@ -18,7 +18,7 @@ authority::AuthorityClient client_with(const JoinToken& token, const std::string
   return authority::AuthorityClient(token.authority, {credential, {{}, token.tls_pin}});
 }
 
-/// The charter that the server serves, if it is the token's.
+/// Fetches the server's charter and checks it against the token.
 Outcome<std::vector<Byte>> check_server(const JoinToken& token) {
   DAYMARK_TRY(std::vector<Byte> charter, client_with(token, {}).charter());
   if (crypto::sha256(charter) == token.charter) return charter;
@@ -26,8 +26,9 @@ Outcome<std::vector<Byte>> check_server(const JoinToken& token) {
                 "create a new token with `daymark up token`");
 }
 
-/// An answer that was lost is no loss: the credential opens the door all the same. One that the
-/// authority does not know may have been revoked, so it is replaced, once the token is accepted.
+/// Exchanges the token for an agent credential. A lost response does no harm, because the saved
+/// credential already works. A credential that the authority does not know may have been revoked,
+/// so it is replaced once the token is accepted.
 Outcome<void> enter(const Directory& folder, const JoinToken& token, NodeRole duty,
                     Random& random) {
   DAYMARK_CHECK(make_folder(folder.client()));
@@ -54,7 +55,7 @@ Outcome<void> enter(const Directory& folder, const JoinToken& token, NodeRole du
   return failed ? refuse(errc::file_not_written, file, failed.message()) : Outcome<void>{};
 }
 
-/// Whose vouchers the chips take.
+/// Saves the maker's public key, which the governors use to verify vouchers.
 Outcome<void> write_maker(const Directory& folder, const order::Charter& charter) {
   const order::Party* const maker = order::maker_of(charter);
   if (maker == nullptr) return refuse(errc::installation_charter, "maker");
@@ -72,7 +73,7 @@ Outcome<void> make_duty_key(const Directory& folder, NodeRole duty, Random& rand
 }  // namespace
 
 Outcome<void> rejoin_fleet(const Directory& folder, const JoinToken& token, Random& random) {
-  // Whoever starts the service with --join every time must get through an outage, too.
+  // A service that passes --join at every start must also start while the authority is down.
   if (!client_with(token, {}).charter()) return {};
   DAYMARK_TRY(const std::string text, read_text(folder.settings()));
   DAYMARK_TRY(const Settings settings, about(parse_settings(text), folder.settings()));

@@ -1,7 +1,7 @@
-// Joins the fleet of another installation by a one-time token.
+// Joins another installation's fleet with a one-time join token.
 //
-// The server shows that it is the right one, by its TLS key and by the charter's fingerprint,
-// before the token's secret is sent.
+// The server is authenticated by its TLS key and the charter's fingerprint before the token's
+// secret is sent.
 #pragma once
 
 #include "daymark/base/failure.h"
@@ -12,15 +12,15 @@
 
 namespace daymark::installation {
 
-/// The folder has the fleet's law and an agent's credential afterwards; a witness or beacon also a
-/// key of its own. `settings` say what the machine does there. May be repeated after any error: the
-/// token is spent once. Errors: errc::installation_charter where the server serves another charter
-/// than the token names, errc::installation_token where it was used or is too old, those of
-/// AuthorityClient.
+/// Stores the fleet's charter and an agent credential in the directory, and generates a key if the
+/// machine joins as a witness or beacon. `settings` gives the machine's role. It is safe to retry
+/// after any error, because the token is used only once. Errors: errc::installation_charter if the
+/// server's charter is not the one in the token, errc::installation_token if the token was used or
+/// has expired, those of AuthorityClient.
 [[nodiscard]] Outcome<void> join_fleet(const Directory& folder, Settings settings,
                                        const JoinToken& token, Random& random);
 
-/// For a machine that has joined before: gets it a new credential if its own was revoked. Errors:
+/// Gets a new credential for a machine that has already joined, if its own was revoked. Errors:
 /// errc::installation_token, errc::file_not_written.
 [[nodiscard]] Outcome<void> rejoin_fleet(const Directory& folder, const JoinToken& token,
                                          Random& random);

@@ -14,7 +14,7 @@ namespace {
 using Arguments = std::vector<std::string>;
 using supervisor::Part;
 
-/// Puts the program and its clock before the part's own arguments.
+/// Prepends the program and its clock option to the service's own arguments.
 Part part(const Directory& folder, const PartOptions& options, const std::string& name,
           StopOrder rank, const Arguments& own) {
   Arguments all{options.program};
@@ -31,7 +31,7 @@ bool is_public(const Settings& settings) {
   return url && !net::is_loopback(*url);
 }
 
-/// A server's own arguments, with leave to listen where it is told to.
+/// Adds --allow-public if the server listens on a non-loopback address.
 Arguments serving(const Settings& settings, Arguments own) {
   if (is_public(settings)) own.emplace_back("--allow-public");
   return own;
@@ -62,7 +62,7 @@ Arguments authority(const Directory& folder, const Settings& settings) {
   return out;
 }
 
-/// By what a part knows the authority.
+/// Adds the authority's TLS pin, if it has one.
 void add_pin(const Settings& settings, Arguments& out) {
   if (settings.authority_pin().empty()) return;
   out.insert(out.end(), {"--tls-pin", settings.authority_pin()});
@@ -109,7 +109,7 @@ Part signer_part(const Directory& folder, const Settings& settings, const PartOp
 
 Part host_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
   Arguments own{"host", "run", "--dir", folder.root()};
-  // Who tries things out wants to see them at once.
+  // Poll often in a simulation, so that changes show up at once.
   const bool tries = std::ranges::all_of(settings.chips, &GovernedChip::is_simulated);
   if (tries || !options.clock_file.empty()) own.insert(own.end(), {"--poll", "1s"});
   own.insert(own.end(), options.host.begin(), options.host.end());

@@ -1,4 +1,4 @@
-// The programs of an installation as command lines of `daymark`.
+// Builds the `daymark` command line for each service of an installation.
 #pragma once
 
 #include <string>
@@ -10,30 +10,31 @@
 
 namespace daymark::installation {
 
-/// What every part is run with.
+/// The options that all services share.
 struct PartOptions {
-  std::string program;     ///< path of `daymark`
-  std::string clock_file;  ///< simulation only; may be empty
-  std::string log_vkey;    ///< verifier key of the fleet's log
-  bool licenses = false;   ///< whether licences are issued
-  /// Further arguments of `host run`.
+  std::string program;     ///< The path of `daymark`.
+  std::string clock_file;  ///< For simulations only. May be empty.
+  std::string log_vkey;    ///< The verifier key of the fleet's log.
+  bool licenses = false;   ///< Whether the authority issues licences.
+  /// Extra arguments for `host run`.
   std::vector<std::string> host = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// What carries for chips and signers ends first: it needs all others.
+/// Services stop from the last value to the first, because the signer and the host service depend
+/// on the others.
 enum class StopOrder : unsigned char { witness, authority, host, signer };
 
-/// The witness or beacon of a machine that joined a fleet as one.
+/// The witness or beacon of a machine that joined a fleet in that role.
 [[nodiscard]] supervisor::Part helper_part(const Directory& folder, const Settings& settings,
                                            const PartOptions& options);
-/// Witness, mirrors, beacon and authority.
+/// The witness, the mirrors, the beacon and the authority.
 [[nodiscard]] std::vector<supervisor::Part> fleet_parts(const Directory& folder,
                                                         const Settings& settings,
                                                         const PartOptions& options);
-/// Signs licences by the authority's key.
+/// The service that signs licences with the authority's key.
 [[nodiscard]] supervisor::Part signer_part(const Directory& folder, const Settings& settings,
                                            const PartOptions& options);
-/// Governs and meters all chips of this machine.
+/// The service that governs and meters all GPUs in this machine.
 [[nodiscard]] supervisor::Part host_part(const Directory& folder, const Settings& settings,
                                          const PartOptions& options);
 

@@ -22,7 +22,7 @@ bool is_free(const std::string& address, std::uint16_t port, int type) {
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owned(found, ::freeaddrinfo);
   const net::Descriptor socket(::socket(found->ai_family, type | SOCK_CLOEXEC, 0));
   const int on = 1;
-  // As the servers do: a port whose last connections are dying is free.
+  // The servers set this too, so a port in TIME_WAIT counts as free.
   if (type == SOCK_STREAM) ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   return socket.is_open() && ::bind(socket.get(), found->ai_addr, found->ai_addrlen) == 0;
 }

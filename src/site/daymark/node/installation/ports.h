@@ -1,4 +1,4 @@
-// Which ports a new installation can have.
+// Finds free ports for a new installation.
 #pragma once
 
 #include <cstdint>
@@ -7,11 +7,11 @@
 
 namespace daymark::installation {
 
-/// Ports of an installation, from the authority's on.
+/// The number of consecutive ports that an installation uses, starting with the authority's.
 inline constexpr unsigned ports_needed = 5;
 
-/// The first port from `first` on that is in use, by TCP or by UDP; none where all are free, as far
-/// as the next moment tells. `address` is numeric.
+/// Returns the first port of the range starting at `first` that is in use for TCP or UDP, or
+/// nothing if all are free at the moment. `address` must be numeric.
 [[nodiscard]] std::optional<std::uint16_t> used_port(const std::string& address,
                                                      std::uint16_t first);
 

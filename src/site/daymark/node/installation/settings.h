@@ -1,4 +1,4 @@
-// What was decided when an installation was made: its address, its place and its chips.
+// The settings that are fixed when an installation is created: its address, location and GPUs.
 #pragma once
 
 #include <cstdint>
@@ -11,54 +11,55 @@
 
 namespace daymark::installation {
 
-/// Replays the telemetry that Daymark ships, wherever the program lies.
+/// Selects the recording that is bundled with Daymark, wherever the program is installed.
 inline constexpr std::string_view shipped_recording = "shipped";
 
-/// One accelerator and what stands beside it.
+/// One GPU of the installation, real or simulated.
 struct GovernedChip {
-  std::string name;  ///< "gpu0": of its folder, and for people
+  std::string name;  ///< Such as "gpu0". It is also the name of the GPU's directory.
   std::string model;
   std::string serial;
-  std::string recording;  ///< file of telemetry that its meter replays; shipped_recording; or none
-  unsigned gpu = 0;       ///< whose samples of it
+  /// The telemetry file to replay, shipped_recording, or empty for a real GPU.
+  std::string recording;
+  unsigned gpu = 0;  ///< Which GPU of the recording to replay.
 
   [[nodiscard]] bool is_simulated() const { return !recording.empty(); }
 };
 
-/// What a machine does for a fleet that it joined.
+/// The role in which a machine joined a fleet.
 enum class NodeRole : unsigned char { host, witness, beacon };
 
 [[nodiscard]] std::string_view name_of(NodeRole duty);
 [[nodiscard]] std::optional<NodeRole> duty_named(std::string_view name);
 
-/// The fleet of another installation, for one that joined it.
+/// The fleet that this machine has joined.
 struct JoinedFleet {
   NodeRole duty = NodeRole::host;
   std::string authority;  ///< URL
-  std::string tls_pin;    ///< by which it is known; empty: plain HTTP, on this machine
+  std::string tls_pin;    ///< The authority's TLS pin, or empty for plain HTTP on this machine.
 };
 
 struct Settings {
   std::string address = "127.0.0.1";
-  /// The authority's port; witness, mirrors and beacon have the next four.
+  /// The authority's port. The witness, the mirrors and the beacon use the next four.
   std::uint16_t port = 7100;
   double latitude = 0;
   double longitude = 0;
   std::vector<GovernedChip> chips;
-  /// The pin of the own authority's certificate; empty: it speaks plain HTTP, on loopback.
+  /// The pin of this installation's own authority, or empty if it uses plain HTTP on loopback.
   std::string tls_pin = {};                // NOLINT(readability-redundant-member-init)
   std::optional<JoinedFleet> joined = {};  // NOLINT(readability-redundant-member-init)
 
-  /// URL of the authority that these chips obey, and its pin.
+  /// The URL and the TLS pin of the authority that governs these GPUs.
   [[nodiscard]] std::string authority() const { return joined ? joined->authority : url(); }
 
   [[nodiscard]] const std::string& authority_pin() const {
     return joined ? joined->tls_pin : tls_pin;
   }
 
-  /// URL of the part whose port is so far after the authority's.
+  /// The URL of the service whose port is `offset` above the authority's.
   [[nodiscard]] std::string url(unsigned offset = 0) const;
-  /// "127.0.0.1:7104"
+  /// The same service's address and port, such as "127.0.0.1:7104".
   [[nodiscard]] std::string endpoint(unsigned offset) const;
 };
 

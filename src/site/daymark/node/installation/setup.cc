@@ -25,10 +25,11 @@ namespace fs = std::filesystem;
 
 constexpr Millis sunset_after = days(730);
 
-/// Makes and keeps the keys of one folder.
+/// Generates keys and saves them in one directory.
 class KeyMaker {
  public:
-  /// `parties`: where the public keys of parties lie that keep their secrets; empty: they are made.
+  /// `parties` is the directory with the parties' public keys. If it is empty, their keys are
+  /// generated.
   KeyMaker(std::string folder, std::string parties, Random& random)
       : folder_(std::move(folder)), parties_(std::move(parties)), random_(random) {}
 
@@ -41,7 +42,7 @@ class KeyMaker {
     return out;
   }
 
-  /// A witness or mirror at `url`; the log, where there is none.
+  /// A witness or mirror at `url`, or the log if `url` is empty.
   Outcome<order::WitnessSpec> helper(const char* name, Byte type, std::string url) {
     DAYMARK_TRY(const crypto::KeyPair keys, make_helper_key(name, folder_, random_));
     return order::WitnessSpec{keys.name, tlog::format_vkey({keys.name, keys.sign}, type),
@@ -59,7 +60,7 @@ class KeyMaker {
     return crypto::public_keys(keys);
   }
 
-  /// The party has its role's name here, whatever that in its file; a copy of the key stays.
+  /// Copies a party's public key. The party is named after its role, whatever name the file has.
   [[nodiscard]] Outcome<order::PartySpec> foreign_party(order::Role role,
                                                         const std::string& name) const {
     order::PartySpec out;
@@ -112,7 +113,7 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
   order::CharterSpec spec;
   spec.name = keys.holds_parties() ? "Trial on one machine" : "Fleet";
   spec.edition = order::Edition::second;
-  // Whoever holds the parties' keys, the witness and the beacon run on this one machine.
+  // The witness and the beacon run on this machine, whoever holds the parties' keys.
   spec.trial = true;
   spec.bounds = order::default_bounds(spec.edition);
   spec.silence = {order::OnSilence::observe, days(30), now + sunset_after};
@@ -122,11 +123,11 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
   return order::charter_new(spec, random);
 }
 
-/// Beyond loopback the authority speaks TLS, by a certificate that its clients know by the pin.
+/// On a non-loopback address the authority uses TLS, with a certificate that its clients pin.
 Outcome<void> make_identity(const Directory& folder, Settings& settings) {
   DAYMARK_TRY(const net::Url url, about(net::parse_url(settings.url()), "--listen"));
   if (net::is_loopback(url)) return {};
-  // Certificates go by the machine's own clock, whatever that of a rehearsal.
+  // Certificates use the system clock, even in a simulation.
   DAYMARK_TRY(const net::MadeCertificate made,
               net::make_certificate(url.host, SystemClock().now()));
   DAYMARK_CHECK(write_text(folder.certificate(), made.certificate));

@@ -1,6 +1,6 @@
-// Makes the law of a new installation: keys, a trial charter that observes, and its settings.
+// Creates a new installation: its keys, its settings, and a trial charter in observe-only mode.
 //
-// Where one person holds every key, the charter is marked as a trial (docs/spec/charter.md): it
+// The charter is marked as a trial (docs/spec/charter.md) because one person runs everything. It
 // proves nothing to others, and every verdict under it says so.
 #pragma once
 
@@ -13,7 +13,7 @@
 
 namespace daymark::installation {
 
-/// Names of the keys below law/keys: parties, log, witness, mirrors and beacon.
+/// The names of the key files in law/keys.
 namespace key {
 inline constexpr const char* owner = "owner";
 inline constexpr const char* maker = "maker";
@@ -26,25 +26,25 @@ inline constexpr const char* mirror_b = "mirror-b";
 inline constexpr const char* beacon = "beacon";
 }  // namespace key
 
-/// The beacon's place, as charters have it.
+/// The beacon's location, in the form that charters use.
 [[nodiscard]] order::PlaceE7 place_of(const Settings& settings);
 
-/// Whether the keys are here without which nobody enrols a chip.
+/// True if this machine has all the secret keys that are needed to enrol a GPU.
 [[nodiscard]] bool holds_parties(const Directory& folder);
 
-/// Names of keys are unique among fleets: "witness-5c1f0a2b". Files are named by their use.
+/// Returns a key name that is unique across fleets, such as "witness-5c1f0a2b".
 [[nodiscard]] std::string unique_name(const char* use, Random& random);
 
-/// Makes a helper's key of a unique name, as USE.key and USE.pub in `folder`. Errors: those of
-/// write_keys.
+/// Generates a uniquely named key for a witness, mirror, beacon or log, and saves it as USE.key and
+/// USE.pub in the directory. Errors: those of write_keys.
 [[nodiscard]] Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& folder,
                                                        Random& random);
 
-/// Takes the law over from the folder in which it was made, whole. Errors: errc::file_not_written
-/// where there is one.
+/// Atomically moves law/ into place from the staging directory `fresh`. Errors:
+/// errc::file_not_written if it already exists.
 [[nodiscard]] Outcome<void> keep_law(const Directory& folder, const Directory& fresh);
 
-/// Where the parts listen, counted from the authority's port.
+/// The port of each service, as an offset from the authority's port.
 namespace port {
 inline constexpr unsigned witness = 1;
 inline constexpr unsigned mirror_a = 2;
@@ -52,12 +52,11 @@ inline constexpr unsigned mirror_b = 3;
 inline constexpr unsigned beacon = 4;
 }  // namespace port
 
-/// The folder has its law afterwards, whole; after an error or a crash it has none. Errors:
-/// errc::file_not_written, those of charter_new.
+/// Creates law/ atomically, so an error or a crash leaves none.
 ///
-/// `parties` is a folder with the public keys of owner, maker, regulator and authority (and of
-/// their spares): then no party's secret is ever here, and the charter is no trial. Errors also:
-/// those of read_public_keys.
+/// If `parties` is set, it is a directory with the public keys of the owner, maker, regulator and
+/// authority, and optionally their spare keys. No party's secret key is then stored on this
+/// machine. Errors: errc::file_not_written, those of charter_new and read_public_keys.
 [[nodiscard]] Outcome<void> found(const Directory& folder, Settings settings, UnixMillis now,
                                   Random& random, const std::string& parties = {});
 

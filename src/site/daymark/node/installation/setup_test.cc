@@ -48,7 +48,7 @@ TEST_F(Founding, KeepsSecretsToTheUser) {
 }
 
 TEST_F(Founding, BeginsAnewAfterACrash) {
-  // What a founding that was killed half-way leaves.
+  // This is what remains if setup is killed half-way.
   ASSERT_TRUE(make_folder(folder.root() + "/unfinished/law/keys"));
   ASSERT_TRUE(write_text(folder.root() + "/unfinished/law/keys/owner.key", "half"));
   ASSERT_TRUE(make());

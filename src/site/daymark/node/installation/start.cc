@@ -37,7 +37,7 @@ std::string last_line(const std::string& file) {
   return text->substr(begin, end + 1 - begin);
 }
 
-/// One start; its steps in the order in which they are called.
+/// The steps of one start, in the order in which they are called.
 class Start {
  public:
   Start(const Directory& folder, const Settings& settings, PartOptions options,
@@ -78,13 +78,13 @@ class Start {
   Outcome<void> start_host() {
     if (settings_.chips.empty()) return {};
     DAYMARK_CHECK(add(host_part(folder_, settings_, options_)));
-    // All chips answer at one socket, from one moment on.
+    // All governors start responding at the same time, so it is enough to wait for the first.
     governor::Client first(agent::socket_transport(folder_.socket(settings_.chips[0].name)));
     return wait_for("host", [&] { return first.identify().has_value(); });
   }
 
-  /// The beacon, and whoever joined to help, say where they are. A fleet that was joined may be out
-  /// of reach at a later start: it knows then.
+  /// Registers the address of our beacon, or of the witness or beacon that joined a fleet. A joined
+  /// fleet may be unreachable at a later start, but it already knows the address by then.
   Outcome<void> introduce_helper() {
     if (!settings_.joined) return introduce(authority::HelperKind::beacon, port::beacon);
     if (settings_.joined->duty == NodeRole::host) return {};
@@ -95,8 +95,8 @@ class Start {
     return {};
   }
 
-  /// Several at once, since most of an enrolment is waiting for cosignatures; fewer than the
-  /// authority lets wait.
+  /// Enrols several GPUs in parallel, because enrolment mostly waits for cosignatures. The number
+  /// stays below the authority's limit on waiting requests.
   Outcome<void> enrol() {
     std::vector<Outcome<ContextChip>> chips(settings_.chips.size(), ContextChip{});
     std::vector<std::jthread> workers;
@@ -121,7 +121,7 @@ class Start {
   }
 
   Outcome<Context> finish() {
-    // What strangers trust is the first charter: amendments are proven from it.
+    // Third parties trust the first charter, because amendments are proved from it.
     DAYMARK_TRY(const std::vector<Byte> first, read_file(folder_.charter()));
     const Outcome<std::vector<Byte>> in_force = authority_->charter();
     DAYMARK_TRY(const order::Charter charter,
@@ -137,14 +137,14 @@ class Start {
   }
 
  private:
-  /// An operator's of the own fleet, an agent's of one that was joined.
+  /// The operator credential for our own fleet, or the agent credential for a joined one.
   [[nodiscard]] std::string client_credential() const {
     using authority::Role;
     const Role role = settings_.joined ? Role::agent : Role::fleet_operator;
     return folder_.credential(authority::name_of(role));
   }
 
-  /// Of the charter's first log.
+  /// The verifier key of the charter's first log.
   [[nodiscard]] Outcome<std::string> log_vkey() const {
     DAYMARK_TRY(const std::vector<Byte> encoded,
                 read_file(folder_.charter(), order::charter_size_max));
@@ -185,7 +185,7 @@ class Start {
     return {};
   }
 
-  /// The chip, which is enrolled unless it was, or waits for parties that are elsewhere.
+  /// Enrols the GPU, unless it is already enrolled or needs signatures from parties elsewhere.
   Outcome<ContextChip> enrol_once(const GovernedChip& chip) const {
     governor::Client client(agent::socket_transport(folder_.socket(chip.name)));
     DAYMARK_TRY(const governor::OwnedStatus status, client.status());

@@ -1,4 +1,4 @@
-// Starts an installation: every part, each chip enrolled, and what commands need to know of it.
+// Starts an installation: runs its services, enrols its GPUs and writes client/context.json.
 #pragma once
 
 #include <functional>
@@ -12,16 +12,16 @@ namespace daymark::installation {
 
 struct StartPeers {
   supervisor::Supervisor* parts = nullptr;
-  Clock* clock = nullptr;  ///< of the domain; may be stepped
+  Clock* clock = nullptr;  ///< The protocol's clock, which a simulation may step.
   Random* random = nullptr;
-  /// Lets real time pass; true once nobody waits for the start any more.
+  /// Sleeps in real time. Returns true if the start has been cancelled.
   std::function<bool(Millis)> pause;
 };
 
-/// Every part runs and every chip is enrolled afterwards, and client/context.json says where they
-/// are. After an error some parts may run: the supervisor ends them. Errors:
-/// errc::installation_part with the last line of what the part said, errc::installation_slow,
-/// errc::interrupted, those of enrol_chip.
+/// On success, every service is running, every GPU is enrolled or awaiting approval, and
+/// client/context.json is up to date. After an error some services may still be running, and the
+/// supervisor must stop them. Errors: errc::installation_part with the last line of the service's
+/// log, errc::installation_slow, errc::interrupted, those of enrol_chip.
 [[nodiscard]] Outcome<Context> start(const Directory& folder, const Settings& settings,
                                      PartOptions options, const StartPeers& peers);
 
