@@ -32,19 +32,13 @@ constexpr auto make_fields() {
 #define DAYMARK_ERROR(number, name, english, simplified, traditional)
 #define DAYMARK_FIELD(number, name, label) {FieldId{number}, label},
 #include "daymark/base/errors/all.inc"
+#include "daymark/base/text.h"
 #undef DAYMARK_ERROR
 #undef DAYMARK_FIELD
   });
 }
 
-/// Text of others must not steer the terminal that shows it.
-std::string without_controls(std::string text) {
-  const auto steers = [](char c) {
-    return (static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t') || c == '\x7F';
-  };
-  std::ranges::replace_if(text, steers, '?');
-  return text;
-}
+constexpr SanitiseOptions keep_layout{.keep = "\n\t"};
 
 /// The offset of these errors is a position in a binary file. A name that ends in "_" is a prefix.
 constexpr auto binary_errors = std::to_array<std::string_view>({"bundle_malformed",
@@ -155,7 +149,7 @@ std::string describe(const Failure& failure, Language language) {
   if (detail_suffices(failure, language)) {
     const bool names_subject =
         failure.detail.starts_with(failure.subject + " ") || failure.subject == "daymark";
-    return without_controls(names_subject ? failure.detail : out + failure.detail);
+    return sanitise(names_subject ? failure.detail : out + failure.detail, keep_layout);
   }
   out += sentence(failure.error.code, language);
   if (const std::string position = position_of(failure.error); !position.empty())
@@ -163,7 +157,7 @@ std::string describe(const Failure& failure, Language language) {
   // A server's refusal may only repeat the sentence.
   const bool repeats = failure.detail.ends_with(sentence(failure.error.code, language));
   if (!failure.detail.empty() && !repeats) out += fmt::format(" [{}]", failure.detail);
-  return without_controls(std::move(out));
+  return sanitise(out, keep_layout);
 }
 
 Language language_of(std::string_view tag) {

@@ -1,10 +1,10 @@
-#include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/json_source_internal.h"
+#include "daymark/base/text.h"
 
 namespace daymark::internal {
 
@@ -115,10 +115,7 @@ std::string shown_json(const json& value) {
   if (value.is_object()) return "an object";
   if (value.is_array()) return "a list";
   const std::string all = value.dump(-1, ' ', false, json::error_handler_t::replace);
-  std::size_t end = std::min(all.size(), most);
-  while (end < all.size() && (static_cast<unsigned char>(all[end]) & 0xC0U) == 0x80)
-    --end;
-  return end == all.size() ? all : all.substr(0, end) + "…";
+  return all.size() <= most ? all : std::string(utf8_prefix(all, most)) + "…";
 }
 
 Result<const json*> member(const json& object, const char* name) {

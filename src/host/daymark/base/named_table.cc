@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/text.h"
 
 namespace daymark {
 
@@ -20,17 +21,9 @@ constexpr std::size_t shown_max = 40;
 constexpr std::array<std::string_view, 8> total_words{"total", "totals", "sum",  "summe",
                                                       "合计",  "总计",   "合計", "總計"};
 
-std::string in_small_letters(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return out;
-}
-
 /// "Min RTT ms" is min_rtt_ms.
 std::string column_name(std::string_view text) {
-  std::string out = in_small_letters(text);
+  std::string out = ascii_lower(text);
   std::ranges::replace(out, ' ', '_');
   return out;
 }
@@ -38,37 +31,15 @@ std::string column_name(std::string_view text) {
 /// Below the rows a sum would be one more of them.
 bool is_total(std::string_view cell) {
   if (cell.ends_with(':')) cell.remove_suffix(1);
-  return std::ranges::find(total_words, in_small_letters(cell)) != total_words.end();
-}
-
-/// The bytes behind the first one of a character that begins so; none for no beginning.
-std::optional<std::size_t> following(unsigned char first) {
-  if (first < 0x80) return 0;
-  if (first >= 0xC2 && first < 0xE0) return 1;
-  if (first >= 0xE0 && first < 0xF0) return 2;
-  return first >= 0xF0 && first < 0xF5 ? std::optional<std::size_t>(3) : std::nullopt;
-}
-
-bool is_utf8(std::string_view text) {
-  while (!text.empty()) {
-    const auto more = following(static_cast<unsigned char>(text.front()));
-    if (!more || text.size() <= *more) return false;
-    const auto continues = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80; };
-    if (!std::ranges::all_of(text.substr(1, *more), continues)) return false;
-    text.remove_prefix(*more + 1);
-  }
-  return true;
+  return std::ranges::find(total_words, ascii_lower(cell)) != total_words.end();
 }
 
 /// A value as a message shows it.
 std::string shown(std::string_view cell) {
-  if (!is_utf8(cell)) return "the text is not UTF-8; save the table as CSV UTF-8";
-  std::size_t end = std::min(cell.size(), shown_max);
-  while (end < cell.size() && (static_cast<unsigned char>(cell[end]) & 0xC0U) == 0x80)
-    --end;
-  std::string out(cell.substr(0, end));
+  if (!is_valid_utf8(cell)) return "the text is not UTF-8; save the table as CSV UTF-8";
+  std::string out(utf8_prefix(cell, shown_max));
   std::ranges::replace(out, '\n', ' ');
-  return fmt::format("\"{}{}\"", out, end < cell.size() ? "…" : "");
+  return fmt::format("\"{}{}\"", out, out.size() < cell.size() ? "…" : "");
 }
 
 }  // namespace
@@ -142,7 +113,7 @@ Outcome<bool> NamedTable::next() {
                   fmt::format("line {} contains a total ({}); delete that line", reader_.line(),
                               shown(cells_.front())));
   }
-  const auto other = std::ranges::find_if_not(cells_, is_utf8);
+  const auto other = std::ranges::find_if_not(cells_, is_valid_utf8);
   if (other == cells_.end()) return true;
   return refuse(errc::csv_malformed, subject_,
                 fmt::format("line {}: {}", reader_.line(), shown(*other)));

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/text.h"
 
 namespace daymark {
 
@@ -124,9 +125,7 @@ std::optional<std::string_view> take_cell(std::span<char>& rest, char separator)
 }  // namespace
 
 std::string_view trimmed(std::string_view text) {
-  const std::size_t from = text.find_first_not_of(blank);
-  if (from == std::string_view::npos) return {};
-  return text.substr(from, text.find_last_not_of(blank) + 1 - from);
+  return trim(text, blank);
 }
 
 TableReader::TableReader(std::istream& input) : input_(input), buffer_(table_line_max + 1, '\0') {}

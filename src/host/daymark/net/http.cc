@@ -3,18 +3,11 @@
 #include <algorithm>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 
 namespace daymark::net {
 
 namespace {
-
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-bool same_name(std::string_view a, std::string_view b) {
-  return std::ranges::equal(a, b, [](char x, char y) { return lower(x) == lower(y); });
-}
 
 std::optional<std::string> percent_decode(std::string_view text) {
   std::string out;
@@ -37,7 +30,7 @@ std::optional<std::string> percent_decode(std::string_view text) {
 
 std::string_view header_of(const std::vector<HttpHeader>& headers, std::string_view name) {
   const auto found = std::ranges::find_if(
-      headers, [name](const HttpHeader& header) { return same_name(header.name, name); });
+      headers, [name](const HttpHeader& header) { return equals_ignore_case(header.name, name); });
   return found == headers.end() ? std::string_view() : std::string_view(found->value);
 }
 

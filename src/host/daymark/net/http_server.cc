@@ -21,6 +21,7 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/stream_internal.h"
 #include "daymark/net/tls_renewal_internal.h"
@@ -95,8 +96,7 @@ class Session;
 /// It cannot do that with an address or with "localhost".
 bool is_local_host(std::string_view host) {
   if (host.empty() || host.starts_with('[')) return true;
-  std::string name(host.substr(0, host.find(':')));
-  std::ranges::transform(name, name.begin(), [](unsigned char c) { return std::tolower(c); });
+  const std::string name = ascii_lower(host.substr(0, host.find(':')));
   ErrorCode error;
   (void)asio::ip::make_address_v4(name, error);
   return !error || name == "localhost" || name.ends_with(".localhost");

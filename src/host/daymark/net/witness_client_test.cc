@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http_testing.h"
 #include "daymark/tlog/errors.h"
@@ -14,13 +15,6 @@
 
 namespace daymark::net {
 namespace {
-
-class FixedClock final : public Clock {
- public:
-  UnixMillis now() override { return {1'700'000'000'000}; }
-
-  TickMillis tick() override { return {0}; }
-};
 
 class MemoryStore final : public tlog::WitnessStore {
  public:
@@ -77,7 +71,7 @@ class WitnessClient : public testing::Test {
                                        }});
   }
 
-  FixedClock clock_;
+  ManualClock clock_;
   MemoryStore store_;
   tlog::NoteSigner log_ = signer("log.example", 1);
   tlog::Witness witness_{signer("witness.example", 2), store_, clock_};

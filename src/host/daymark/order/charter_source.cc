@@ -2,17 +2,15 @@
 
 #include <algorithm>
 
-#include "daymark/base/json_source_internal.h"
+#include "daymark/base/json_node.h"
+#include "daymark/order/charter_fields_internal.h"
 #include "daymark/order/charter_words_internal.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/json_node_internal.h"
 #include "daymark/tlog/policy.h"
 
 namespace daymark::order {
 
 namespace {
-
-using internal::JsonNode;
 
 Outcome<std::string> text_at(const JsonNode& node, std::string_view name) {
   DAYMARK_TRY(const JsonNode member, node.at(name));
@@ -25,7 +23,7 @@ Outcome<std::string> word_at(const JsonNode& node, std::string_view name) {
   DAYMARK_TRY(std::string text, member.text());
   const bool one_word = std::ranges::all_of(
       text, [](char c) { return static_cast<unsigned char>(c) > ' ' && c != 0x7F; });
-  if (!one_word || text.empty()) return member.refused();
+  if (!one_word || text.empty()) return member.must_be("a single word");
   return text;
 }
 
@@ -127,9 +125,9 @@ class SourceReader {
       DAYMARK_TRY(const crypto::PublicKeys keys, keys_at(item, "key"));
       beacon.key = keys.sign;
       DAYMARK_TRY(const JsonNode latitude, item.at("lat"));
-      DAYMARK_TRY(beacon.place.latitude, latitude.degrees(90));
+      DAYMARK_TRY(beacon.place.latitude, internal::read_degrees(latitude, 90));
       DAYMARK_TRY(const JsonNode longitude, item.at("lon"));
-      DAYMARK_TRY(beacon.place.longitude, longitude.degrees(180));
+      DAYMARK_TRY(beacon.place.longitude, internal::read_degrees(longitude, 180));
       spec_.beacons.push_back(std::move(beacon));
     }
     return {};
@@ -138,11 +136,10 @@ class SourceReader {
   Outcome<void> read_quorums(const JsonNode& root) {
     if (!root.has("quorums")) return {};
     DAYMARK_TRY(const JsonNode node, root.at("quorums"));
-    if (!node.value().is_object()) return node.refused();
-    for (const auto& [name, value] : node.value().items()) {
-      const JsonNode policy(value, "quorums." + name);
+    DAYMARK_TRY(const auto quorums, node.fields());
+    for (const auto& [name, policy] : quorums) {
       const auto kind = kind_named(name);
-      if (!kind) return policy.refused(errc::order_kind);
+      if (!kind) return policy.must_be("named after a kind of order", errc::order_kind);
       DAYMARK_TRY(spec_.quorums[*kind], policy.text());
     }
     return {};
@@ -157,7 +154,7 @@ class SourceReader {
     for (const auto& [word, member] : internal::bound_words) {
       if (!node.has(word)) continue;
       DAYMARK_TRY(const JsonNode bound, node.at(word));
-      DAYMARK_TRY(spec_.bounds.*member, bound.span());
+      DAYMARK_TRY(spec_.bounds.*member, bound.whole_seconds());
     }
     return read_number(node, "tick_drift_ppm", spec_.bounds.tick_drift_ppm);
   }
@@ -170,7 +167,7 @@ class SourceReader {
     DAYMARK_TRY(const std::size_t number, action.word(internal::silence_words));
     spec_.silence.action = static_cast<OnSilence>(number);
     DAYMARK_TRY(const JsonNode longest, node.at("lapsed_longest"));
-    DAYMARK_TRY(spec_.silence.lapsed_longest, longest.span());
+    DAYMARK_TRY(spec_.silence.lapsed_longest, longest.whole_seconds());
     DAYMARK_TRY(const JsonNode sunset, node.at("sunset"));
     DAYMARK_TRY(spec_.silence.sunset, sunset.time());
     return {};
@@ -183,8 +180,9 @@ class SourceReader {
 }  // namespace
 
 Outcome<CharterSpec> parse_charter_source(std::string_view json, const KeyReader& keys) {
-  DAYMARK_TRY(const nlohmann::json document, daymark::internal::read_json(json, "charter"));
-  return SourceReader(keys).read(JsonNode(document, ""));
+  DAYMARK_TRY(const JsonDocument document,
+              JsonDocument::parse(json, {.name = "charter", .path_is_subject = true}));
+  return SourceReader(keys).read(document.root());
 }
 
 }  // namespace daymark::order

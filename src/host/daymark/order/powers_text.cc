@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text_table.h"
 #include "daymark/order/phrases_internal.h"
 #include "daymark/order/powers.h"
 
@@ -69,18 +70,6 @@ std::string cell_of(const std::vector<Effect>& effects, Language language) {
   return out.empty() ? std::string(internal::text_of(Phrase::nothing, language)) : out;
 }
 
-/// Columns of a terminal: characters of three bytes, here Chinese ones, are two wide.
-std::size_t width_of(std::string_view text) {
-  std::size_t out = 0;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if ((byte & 0xC0U) != 0x80U) out += byte >= 0xE0U ? 2 : 1;
-  }
-  return out;
-}
-
-using TableRow = std::array<std::string, 3>;
-
 }  // namespace
 
 std::string_view name_of(Plight plight) {
@@ -96,25 +85,14 @@ std::string effect_words(const Effect& effect, Language language) {
 
 std::string print_powers(const std::vector<Power>& powers, Language language) {
   const auto head = [&](Phrase phrase) { return std::string(internal::text_of(phrase, language)); };
-  std::vector<TableRow> rows = {
-      {head(Phrase::column_who), head(Phrase::column_silent), head(Phrase::column_wrong)}};
+  TextTable table({}, {.indent = 2});
+  table.add_row(
+      {head(Phrase::column_who), head(Phrase::column_silent), head(Phrase::column_wrong)});
   for (const Power& power : powers) {
-    rows.push_back({title_of(power, language), cell_of(power.silent, language),
-                    cell_of(power.wrong, language)});
+    table.add_row({title_of(power, language), cell_of(power.silent, language),
+                   cell_of(power.wrong, language)});
   }
-  std::array<std::size_t, 2> widths{};
-  for (const TableRow& row : rows) {
-    for (std::size_t i = 0; i < widths.size(); ++i)
-      widths.at(i) = std::max(widths.at(i), width_of(row.at(i)));
-  }
-  std::string out = head(Phrase::table_title) + "\n";
-  for (const TableRow& row : rows) {
-    out += "  ";
-    for (std::size_t i = 0; i < widths.size(); ++i)
-      out += row.at(i) + std::string(widths.at(i) - width_of(row.at(i)) + 2, ' ');
-    out += row.back() + "\n";
-  }
-  return out;
+  return head(Phrase::table_title) + "\n" + table.str();
 }
 
 }  // namespace daymark::order

@@ -5,28 +5,24 @@
 #include <memory>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_source_internal.h"
+#include "daymark/base/json_node.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/json_node_internal.h"
 
 namespace daymark::order {
 
 namespace {
 
-using internal::JsonNode;
-
 constexpr std::size_t programs_most = 64;
 
 Outcome<std::uint64_t> count_at(const JsonNode& bounds, std::string_view name) {
   DAYMARK_TRY(const JsonNode end, bounds.at(name));
-  if (!end.value().is_number_unsigned()) return end.refused();
-  return end.value().get<std::uint64_t>();
+  return end.number<std::uint64_t>();
 }
 
 Outcome<Millis> span_at(const JsonNode& bounds, std::string_view name) {
   DAYMARK_TRY(const JsonNode end, bounds.at(name));
-  return end.span();
+  return end.whole_seconds();
 }
 
 /// Both ends of the member `name`, each read by `read`.
@@ -38,7 +34,7 @@ Outcome<Between<Value>> between(const JsonNode& root, std::string_view name,
   Between<Value> out;
   DAYMARK_TRY(out.least, read(bounds, "least"));
   DAYMARK_TRY(out.most, read(bounds, "most"));
-  if (out.most < out.least) return bounds.refused();
+  if (out.most < out.least) return bounds.must_be("a range whose least is not above its most");
   return out;
 }
 
@@ -46,7 +42,7 @@ Outcome<std::vector<Digest>> programs_at(const JsonNode& root) {
   std::vector<Digest> out;
   if (!root.has("programs")) return out;
   DAYMARK_TRY(const JsonNode list, root.at("programs"));
-  if (list.value() == "any") return out;
+  if (list.is("any")) return out;
   DAYMARK_TRY(const auto items, list.items(programs_most));
   for (const JsonNode& item : items) {
     DAYMARK_TRY(const Digest program, item.bytes<32>());
@@ -112,8 +108,9 @@ std::string_view broken(const Leaf& leaf, const SigningRules& rules) {
 }  // namespace
 
 Outcome<SigningRules> parse_signing_rules(std::string_view json) {
-  DAYMARK_TRY(const nlohmann::json document, daymark::internal::read_json(json, "rules"));
-  const JsonNode root(document, "");
+  DAYMARK_TRY(const JsonDocument document,
+              JsonDocument::parse(json, {.name = "rules", .path_is_subject = true}));
+  const JsonNode root = document.root();
   DAYMARK_CHECK(
       root.has_only({"validity", "allowance_teraops", "cluster", "link_megabytes_per_second",
                      "programs", "denials", "fence", "level_least", "job_classes"}));

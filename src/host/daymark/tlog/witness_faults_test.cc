@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/base/file_simulated_testing.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/mirror_store.h"
 #include "daymark/tlog/tlog_testing.h"
@@ -15,13 +16,6 @@ using simulated::Fault;
 using simulated::Files;
 using simulated::Unsynced;
 using testing::signer_of;
-
-class SteadyClock final : public Clock {
- public:
-  UnixMillis now() override { return {9'000'000}; }
-
-  TickMillis tick() override { return {9'000'000}; }
-};
 
 /// Two histories of one log that share two entries, and the requests for them.
 class TwoHistories {
@@ -94,7 +88,7 @@ class WitnessProcess {
   }
 
  private:
-  SteadyClock clock_;
+  ManualClock clock_{UnixMillis{9'000'000}};
   Outcome<FileWitnessStore> store_;
   std::optional<Witness> witness_;
 };

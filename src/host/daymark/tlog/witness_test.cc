@@ -5,6 +5,7 @@
 
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/log_testing.h"
 #include "daymark/tlog/mirror_store.h"
@@ -16,18 +17,6 @@ namespace daymark::tlog {
 namespace {
 
 using testing::signer_of;
-
-class FixedClock final : public Clock {
- public:
-  UnixMillis now() override { return now_; }
-
-  TickMillis tick() override { return {now_.value}; }
-
-  void set(std::int64_t millis) { now_ = {millis}; }
-
- private:
-  UnixMillis now_{1'700'000'000'000};
-};
 
 class MemoryWitnessStore final : public WitnessStore {
  public:
@@ -87,7 +76,7 @@ class WitnessTest : public ::testing::Test {
   NoteSigner log_ = signer_of("log.example", 1);
   NoteSigner key_ = signer_of("w.example", 7);
   Tree tree_;
-  FixedClock clock_;
+  ManualClock clock_;
   MemoryWitnessStore store_;
   Witness witness_{key_, store_, clock_};
 };
@@ -219,14 +208,14 @@ TEST_F(WitnessTest, RefusesAnotherForm) {
 }
 
 TEST_F(WitnessTest, NeedsAClock) {
-  clock_.set(0);
+  clock_.set(UnixMillis{0});
   expect_refused(request(0, 3), 500, errc::cosignature_time);
   EXPECT_EQ(store_.records(), 0);
 }
 
 TEST_F(WitnessTest, RefusesWhileItsClockIsBehindACosignatureThatItGave) {
   ASSERT_EQ(witness_.add_checkpoint(request(0, 3)).status, 200);
-  clock_.set(1'699'999'999'000);
+  clock_.set(UnixMillis{1'699'999'999'000});
   expect_refused(request(3, 5), 500, errc::witness_clock);
   expect_refused(request(3, 3), 500, errc::witness_clock);
   EXPECT_EQ(store_.records(), 1);
@@ -236,7 +225,7 @@ TEST_F(WitnessTest, RefusesWhileItsClockIsBehindACosignatureThatItGave) {
   const WitnessAnswer answer = restarted.add_checkpoint(request(3, 5));
   EXPECT_EQ(answer.status, 500);
   EXPECT_EQ(answer.why->error.code, errc::witness_clock);
-  clock_.set(1'700'000'000'500);
+  clock_.set(UnixMillis{1'700'000'000'500});
   EXPECT_EQ(restarted.add_checkpoint(request(3, 5)).status, 200);
 }
 

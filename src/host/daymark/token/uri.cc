@@ -4,6 +4,7 @@
 #include <array>
 #include <optional>
 
+#include "daymark/base/text.h"
 #include "daymark/token/errors.h"
 
 namespace daymark::token {
@@ -197,10 +198,7 @@ class AttributeWriter {
 
 bool is_token_uri(std::string_view text) {
   // RFC 3986 §3.1: schemes have no case.
-  const std::size_t size = std::min(text.size(), uri_scheme.size());
-  return std::ranges::equal(text.substr(0, size), uri_scheme, [](char a, char b) {
-    return (a >= 'A' && a <= 'Z' ? static_cast<char>(a - 'A' + 'a') : a) == b;
-  });
+  return starts_with_ignore_case(text, uri_scheme);
 }
 
 Result<TokenUri> parse_token_uri(std::string_view text) {

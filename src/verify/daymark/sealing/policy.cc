@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 
-#include "daymark/base/json_source_internal.h"
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/json_node.h"
+#include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/geo/polygon.h"
-#include "daymark/order/json_node_internal.h"
 #include "daymark/sealing/errors.h"
 
 namespace daymark::sealing {
@@ -14,7 +16,6 @@ namespace daymark::sealing {
 namespace {
 
 using governor::Standing;
-using order::internal::JsonNode;
 
 constexpr std::size_t listed_most = 10'000;
 constexpr Millis request_age_default = minutes(10);
@@ -35,13 +36,14 @@ Outcome<std::vector<std::string>> words_of(const JsonNode& node) {
     DAYMARK_TRY(std::string text, item.text());
     out.push_back(std::move(text));
   }
-  return out.empty() ? Outcome<std::vector<std::string>>(node.refused()) : std::move(out);
+  return out.empty() ? Outcome<std::vector<std::string>>(node.must_be("a list that is not empty"))
+                     : std::move(out);
 }
 
 template <std::size_t N, class Value>
 Outcome<void> read_hashes(const JsonNode& node, std::vector<Value>& out) {
   DAYMARK_TRY(const std::vector<JsonNode> items, node.items(listed_most));
-  if (items.empty()) return node.refused();
+  if (items.empty()) return node.must_be("a list that is not empty");
   out.reserve(items.size());
   for (const JsonNode& item : items) {
     DAYMARK_TRY(const ByteArray<N> bytes, item.bytes<N>());
@@ -61,16 +63,11 @@ Outcome<std::vector<std::string>> codes_of(const JsonNode& node) {
   return out;
 }
 
-Outcome<bool> read_flag(const JsonNode& node) {
-  return node.value().is_boolean() ? Outcome<bool>(node.value().get<bool>()) : node.refused();
-}
-
 Outcome<void> read_circle(const JsonNode& node, ZoneClause& out) {
   DAYMARK_TRY(const JsonNode near, node.at("near"));
   DAYMARK_TRY(const JsonNode within, node.at("within_km"));
   DAYMARK_TRY(out.near, near.text());
-  if (!within.value().is_number()) return within.refused();
-  out.within_km = within.value().get<double>();
+  DAYMARK_TRY(out.within_km, within.real());
   return {};
 }
 
@@ -98,11 +95,11 @@ Outcome<ZoneClause> read_zone(const JsonNode& node) {
   DAYMARK_CHECK(read_area(node, out));
   if (node.has("fence")) {
     DAYMARK_TRY(const JsonNode fence, node.at("fence"));
-    DAYMARK_TRY(out.fence, read_flag(fence));
+    DAYMARK_TRY(out.fence, fence.boolean());
   }
   if (node.has("still")) {
     DAYMARK_TRY(const JsonNode still, node.at("still"));
-    DAYMARK_TRY(out.still, still.span());
+    DAYMARK_TRY(out.still, still.whole_seconds());
   }
   const bool inside = !out.countries.empty() || !out.near.empty() || !out.polygon.empty();
   const int asked = static_cast<int>(inside) + static_cast<int>(!out.not_countries.empty()) +
@@ -124,15 +121,17 @@ Outcome<std::vector<Standing>> read_standings(const JsonNode& root) {
     DAYMARK_TRY(const std::size_t number, item.word(released_to));
     out.push_back(static_cast<Standing>(number));
   }
-  return out.empty() ? Outcome<std::vector<Standing>>(node.refused()) : std::move(out);
+  return out.empty() ? Outcome<std::vector<Standing>>(node.must_be("a list that is not empty"))
+                     : std::move(out);
 }
 
 /// A span of the policy above nothing; `otherwise` where it is not written.
 Outcome<Millis> read_span(const JsonNode& root, const char* name, Millis otherwise) {
   if (!root.has(name) && otherwise > Millis{0}) return otherwise;
   DAYMARK_TRY(const JsonNode node, root.at(name));
-  DAYMARK_TRY(const Millis span, node.span());
-  return span > Millis{0} && span <= lasts_most ? Outcome<Millis>(span) : node.refused();
+  DAYMARK_TRY(const Millis span, node.whole_seconds());
+  return span > Millis{0} && span <= lasts_most ? Outcome<Millis>(span)
+                                                : node.must_be("within the allowed range");
 }
 
 Outcome<void> read_lists(const JsonNode& root, ReleasePolicy& out) {
@@ -165,7 +164,7 @@ Outcome<void> read_clauses(const JsonNode& root, ReleasePolicy& out) {
   }
   if (root.has("licence")) {
     DAYMARK_TRY(const JsonNode node, root.at("licence"));
-    DAYMARK_TRY(out.licence, read_flag(node));
+    DAYMARK_TRY(out.licence, node.boolean());
   }
   return {};
 }
@@ -212,8 +211,9 @@ std::string_view name_of(governor::Standing standing) {
 }
 
 Outcome<ReleasePolicy> parse_policy(std::string_view text) {
-  DAYMARK_TRY(const nlohmann::json document, daymark::internal::read_json(text, "policy"));
-  const JsonNode root(document, "policy");
+  DAYMARK_TRY(const JsonDocument document,
+              JsonDocument::parse(text, {.name = "policy", .path_is_subject = true}));
+  const JsonNode root = document.root("policy");
   DAYMARK_CHECK(root.has_only({"charter", "chips", "zone", "firmware", "programs", "level",
                                "standings", "licence", "request_age", "lasts"}));
   ReleasePolicy out;
