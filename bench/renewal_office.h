@@ -76,7 +76,7 @@ class RenewalOffice {
 
   BenchFolder folder_;
   order::testing::World world_;
-  authority::testing::WorldClock clock_{world_};
+  ManualClock clock_{&world_.now};
   tlog::NoteSigner log_;
   std::map<std::string, tlog::NoteSigner> peers_;
   crypto::SystemRandom random_;

@@ -15,6 +15,7 @@
 #include "daymark/authority/order_desk.h"
 #include "daymark/authority/renewal_desk.h"
 #include "daymark/authority/sqlite_records.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/net/errors.h"
 #include "daymark/order/order_testing.h"
 #include "daymark/tlog/log_testing.h"
@@ -47,19 +48,6 @@ class QuickFolder {
 
  private:
   std::string path_;
-};
-
-/// The world's time.
-class WorldClock final : public Clock {
- public:
-  explicit WorldClock(order::testing::World& world) : world_(world) {}
-
-  [[nodiscard]] UnixMillis now() override { return world_.now; }
-
-  [[nodiscard]] TickMillis tick() override { return {world_.now.value}; }
-
- private:
-  order::testing::World& world_;
 };
 
 /// Three witnesses "http://w0" to "http://w2", two of which are the quorum; mirrors "http://m" and
@@ -158,7 +146,7 @@ class Office {
   }
 
   order::testing::World world;
-  WorldClock clock{world};
+  ManualClock clock{&world.now};
   std::unique_ptr<Records> records;
   MemoryArchive archive;
   std::unique_ptr<Publisher> publisher;

@@ -4,12 +4,11 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_source_internal.h"
+#include "daymark/base/json_node.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/judge.h"
@@ -20,44 +19,23 @@ namespace daymark::authority {
 
 namespace {
 
-using TermsJson = nlohmann::json;
-
-/// Thrown and caught in this file only, beside the JSON library's own exceptions.
-struct Wrong {
-  std::string member;
-};
-
-template <std::size_t N>
-ByteArray<N> hex_of(const TermsJson& value, const char* member) {
-  const auto bytes = from_hex_fixed<N>(value.get<std::string>());
-  if (!bytes) throw Wrong{member};
-  return *bytes;
-}
-
-/// Whole seconds, which is what the wire carries.
-UnixMillis time_of(const TermsJson& value, const char* member) {
-  const auto time = from_rfc3339(value.get<std::string>());
-  if (!time || time->value % 1000 != 0) throw Wrong{member};
-  return *time;
-}
-
 template <class Unsigned>
-Unsigned number_of(const TermsJson& value, const char* member) {
-  if (!value.is_number_unsigned()) throw Wrong{member};
-  const auto number = value.get<std::uint64_t>();
-  if (number > std::numeric_limits<Unsigned>::max()) throw Wrong{member};
-  return static_cast<Unsigned>(number);
+Outcome<Unsigned> number_at(const JsonNode& object, std::string_view name) {
+  DAYMARK_TRY(const JsonNode field, object.at(name));
+  return field.number<Unsigned>();
 }
 
-order::FenceAlternative alternative_of(const TermsJson& value, std::size_t beacons) {
+Outcome<order::FenceAlternative> alternative_of(const JsonNode& node, std::size_t beacons) {
   order::FenceAlternative out;
-  out.needed = number_of<std::uint8_t>(value.at("needed"), "fence.needed");
-  for (const TermsJson& clause : value.at("clauses")) {
-    if (out.clause_count == order::fence_clauses_max) throw Wrong{"fence.clauses"};
+  DAYMARK_TRY(out.needed, number_at<std::uint8_t>(node, "needed"));
+  DAYMARK_TRY(const JsonNode list, node.at("clauses"));
+  DAYMARK_TRY(const std::vector<JsonNode> items, list.items(order::fence_clauses_max));
+  for (const JsonNode& clause : items) {
     order::FenceClause& into = out.clauses[out.clause_count++];
-    into.beacon = number_of<std::uint8_t>(clause.at("beacon"), "fence.beacon");
-    into.round_trip_us_max = number_of<std::uint32_t>(clause.at("rtt_us"), "fence.rtt_us");
-    if (into.beacon >= beacons) throw Wrong{"fence.beacon"};
+    DAYMARK_TRY(const JsonNode beacon, clause.at("beacon"));
+    DAYMARK_TRY(into.beacon, beacon.number<std::uint8_t>());
+    if (into.beacon >= beacons) return beacon.must_be("the index of a beacon in the charter");
+    DAYMARK_TRY(into.round_trip_us_max, number_at<std::uint32_t>(clause, "rtt_us"));
   }
   const auto clauses = std::span(out.clauses).first(out.clause_count);
   std::ranges::sort(clauses, {}, &order::FenceClause::beacon);
@@ -75,49 +53,55 @@ void take_beacons(const order::Charter& charter, order::Fence& fence) {
   }
 }
 
-order::Fence fence_of(const TermsJson& value, const order::Charter& charter) {
+Outcome<order::Fence> fence_of(const JsonNode& node, const order::Charter& charter) {
   order::Fence out;
-  out.faults = number_of<std::uint8_t>(value.at("faults"), "fence.faults");
+  DAYMARK_TRY(out.faults, number_at<std::uint8_t>(node, "faults"));
   take_beacons(charter, out);
-  for (const TermsJson& alternative : value.at("alternatives")) {
-    if (out.alternative_count == order::fence_alternatives_max) throw Wrong{"fence.alternatives"};
-    out.alternatives[out.alternative_count++] = alternative_of(alternative, out.beacon_count);
+  DAYMARK_TRY(const JsonNode list, node.at("alternatives"));
+  DAYMARK_TRY(const std::vector<JsonNode> items, list.items(order::fence_alternatives_max));
+  for (const JsonNode& item : items) {
+    DAYMARK_TRY(out.alternatives[out.alternative_count++], alternative_of(item, out.beacon_count));
   }
   return out;
 }
 
-void take_member(const std::string& name, const TermsJson& value, const order::Charter& charter,
-                 LicenceTerms& out) {
+Outcome<void> read_term(std::string_view name, const JsonNode& field, const order::Charter& charter,
+                        LicenceTerms& out) {
   if (name == "validity_s") {
-    out.validity = seconds(number_of<std::uint32_t>(value, "validity_s"));
+    DAYMARK_TRY(const std::uint32_t validity, field.number(1));
+    out.validity = seconds(validity);
   } else if (name == "not_before") {
-    out.not_before = time_of(value, "not_before");
+    DAYMARK_TRY(out.not_before, field.time());
   } else if (name == "allowance_teraops") {
-    out.allowance = {number_of<std::uint64_t>(value, "allowance_teraops")};
+    DAYMARK_TRY(out.allowance.value, field.number<std::uint64_t>());
   } else if (name == "cluster_max") {
-    out.cluster_max = number_of<std::uint32_t>(value, "cluster_max");
+    DAYMARK_TRY(out.cluster_max, field.number());
   } else if (name == "link_megabytes_per_second") {
-    out.link_megabytes_per_second = number_of<std::uint32_t>(value, "link_megabytes_per_second");
+    DAYMARK_TRY(out.link_megabytes_per_second, field.number());
   } else if (name == "program_root") {
-    out.program_root = hex_of<32>(value, "program_root");
+    DAYMARK_TRY(out.program_root, field.bytes<sizeof(Digest)>());
   } else if (name == "level_least") {
-    out.level_least = number_of<std::uint8_t>(value, "level_least");
+    DAYMARK_TRY(out.level_least, field.number<std::uint8_t>());
   } else if (name == "job_classes") {
-    out.job_classes = number_of<std::uint32_t>(value, "job_classes");
+    DAYMARK_TRY(out.job_classes, field.number());
   } else if (name == "fence") {
-    out.has_fence = !value.is_null();
-    if (out.has_fence) out.fence = fence_of(value, charter);
+    out.has_fence = !field.is_null();
+    if (!out.has_fence) return {};
+    DAYMARK_TRY(out.fence, fence_of(field, charter));
   } else {
-    throw Wrong{name};
+    return field.invalid("is not a known field");
   }
+  return {};
 }
 
-/// A leaf that no chip reads would be found only when its batch is signed and in the log.
-void check_readable(const order::Leaf& leaf) {
+/// Rejects a leaf that a chip could not parse. Otherwise the mistake would be noticed only after
+/// its batch had been signed and logged.
+Outcome<void> check_readable(const order::Leaf& leaf, const JsonNode& source) {
   std::vector<Byte> space(order::leaf_size_max);
   const Result<ByteView> written = order::write_leaf(leaf, space);
   const auto read = written ? order::parse_leaf(*written) : std::unexpected(written.error());
-  if (!read) throw Wrong{std::string(label_of(read.error().field))};
+  if (read) return {};
+  return source.invalid(fmt::format("has an invalid value: {}", label_of(read.error().field)));
 }
 
 /// How long after its last receipt a chip may still show that an alternative holds: what it may
@@ -132,51 +116,74 @@ Millis shown_for(const order::FenceAlternative& alternative) {
   return {std::int64_t{needed} * 1'000'000 / 2002};
 }
 
-LicenceTerms licence_of(const TermsJson& members, const order::Charter& charter,
-                        LicenceTerms start) {
-  for (const auto& [name, value] : members.items())
-    take_member(name, value, charter, start);
-  if (start.validity.value <= 0) throw Wrong{"validity_s"};
+/// Applies the fields of `node`, other than those in `skipped`, on top of `start`.
+Outcome<LicenceTerms> licence_of(const JsonNode& node, const order::Charter& charter,
+                                 LicenceTerms start,
+                                 std::span<const std::string_view> skipped = {}) {
+  DAYMARK_TRY(const std::vector<JsonNode::Field> fields, node.fields());
+  for (const auto& [name, field] : fields) {
+    if (std::ranges::find(skipped, name) != skipped.end()) continue;
+    DAYMARK_CHECK(read_term(name, field, charter, start));
+  }
+  if (start.validity.value <= 0) return node.error(R"("validity_s" is missing)");
   order::Leaf leaf;
   grant(start, UnixMillis{}, leaf);
-  check_readable(leaf);
+  DAYMARK_CHECK(check_readable(leaf, node));
   return start;
 }
 
-DenialTerms denial_of(const TermsJson& value) {
+Outcome<DenialTerms> denial_of(const JsonNode& node) {
   DenialTerms out;
-  out.reason = value.at("reason").get<std::string>();
-  if (out.reason.empty() || out.reason.size() > order::reason_size_max) throw Wrong{"deny.reason"};
-  if (value.contains("finding")) out.finding = hex_of<32>(value.at("finding"), "deny.finding");
-  if (value.contains("appeal_until")) {
-    out.appeal_until = time_of(value.at("appeal_until"), "deny.appeal_until");
+  DAYMARK_TRY(const JsonNode reason, node.at("reason"));
+  DAYMARK_TRY(out.reason, reason.text());
+  if (out.reason.empty() || out.reason.size() > order::reason_size_max) {
+    return reason.must_be(fmt::format("1 to {} bytes long", order::reason_size_max));
+  }
+  if (const auto finding = node.find("finding")) {
+    DAYMARK_TRY(out.finding, finding->bytes<sizeof(Digest)>());
+  }
+  if (const auto until = node.find("appeal_until")) {
+    DAYMARK_TRY(out.appeal_until, until->time());
   }
   order::Leaf leaf;
   deny(out, leaf);
-  check_readable(leaf);
+  DAYMARK_CHECK(check_readable(leaf, node));
   return out;
 }
 
-ChipId chip_of(const std::string& text, const char* member) {
-  return ChipId{hex_of<16>(TermsJson(text), member)};
+/// Reads an optional object whose field names are chip IDs.
+Outcome<std::vector<std::pair<ChipId, JsonNode>>> by_chip(const JsonNode& root,
+                                                          std::string_view name) {
+  std::vector<std::pair<ChipId, JsonNode>> out;
+  const auto object = root.find(name);
+  if (!object || object->is_null()) return out;
+  DAYMARK_TRY(std::vector<JsonNode::Field> fields, object->fields());
+  for (auto& [chip, field] : fields) {
+    const auto id = from_hex_fixed<ChipId::size>(chip);
+    if (!id) return field.invalid("is not a chip ID");
+    out.emplace_back(ChipId{*id}, std::move(field));
+  }
+  return out;
 }
 
-BatchTerms terms_of(TermsJson document, const order::Charter& charter) {
+Outcome<BatchTerms> terms_of(const JsonNode& root, const order::Charter& charter) {
+  constexpr std::array<std::string_view, 3> sections{"terms", "deny", "simulate_omission"};
   BatchTerms out;
-  const TermsJson chips = document.value("terms", TermsJson::object());
-  const TermsJson denials = document.value("deny", TermsJson::object());
-  const TermsJson omissions = document.value("simulate_omission", TermsJson::array());
-  for (const char* name : {"terms", "deny", "simulate_omission"})
-    document.erase(name);
-  out.common = licence_of(document, charter, {});
-  for (const auto& [chip, members] : chips.items()) {
-    out.chips[chip_of(chip, "terms")] = licence_of(members, charter, out.common);
+  DAYMARK_TRY(out.common, licence_of(root, charter, {}, sections));
+  DAYMARK_TRY(const auto chips, by_chip(root, "terms"));
+  for (const auto& [chip, node] : chips) {
+    DAYMARK_TRY(out.chips[chip], licence_of(node, charter, out.common));
   }
-  for (const auto& [chip, denial] : denials.items()) {
-    out.denials[chip_of(chip, "deny")] = denial_of(denial);
+  DAYMARK_TRY(const auto denials, by_chip(root, "deny"));
+  for (const auto& [chip, node] : denials) {
+    DAYMARK_TRY(out.denials[chip], denial_of(node));
   }
-  for (const TermsJson& chip : omissions) {
-    out.simulated_omissions.insert(chip_of(chip.get<std::string>(), "simulate_omission"));
+  const auto omissions = root.find("simulate_omission");
+  if (!omissions || omissions->is_null()) return out;
+  DAYMARK_TRY(const std::vector<JsonNode> omitted, omissions->items());
+  for (const JsonNode& chip : omitted) {
+    DAYMARK_TRY(const auto id, chip.bytes<ChipId::size>());
+    out.simulated_omissions.insert(ChipId{id});
   }
   return out;
 }
@@ -232,15 +239,8 @@ bool needs_no_finding(const order::Leaf& leaf) {
 }
 
 Outcome<BatchTerms> parse_terms(std::string_view json, const order::Charter& charter) {
-  DAYMARK_TRY(const TermsJson document, internal::read_json(json, "terms"));
-  if (!document.is_object()) return refuse(errc::json_malformed, "terms");
-  try {
-    return terms_of(document, charter);
-  } catch (const Wrong& wrong) {
-    return refuse(errc::json_malformed, "terms", wrong.member);
-  } catch (const TermsJson::exception& malformed) {
-    return refuse(errc::json_malformed, "terms", malformed.what());
-  }
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(json, {"terms"}));
+  return terms_of(document.root(), charter);
 }
 
 Outcome<void> check_terms(const LicenceTerms& terms, const order::Charter& charter,

@@ -90,7 +90,7 @@ TEST(BatchTerms, RefusesWhatItDoesNotKnowOrCannotRead) {
 TEST(BatchTerms, NamesTheMember) {
   const auto terms = parse_terms(R"({"validity_s": 1, "unheard_of": 1})", charter());
   ASSERT_FALSE(terms);
-  EXPECT_EQ(terms.error().detail, "unheard_of");
+  EXPECT_EQ(terms.error().detail, R"("unheard_of" is not a known field)");
 }
 
 TEST(BatchTerms, TooManyClausesAreRefused) {
@@ -102,7 +102,10 @@ TEST(BatchTerms, TooManyClausesAreRefused) {
           clauses + "]}]}}",
       charter());
   ASSERT_FALSE(terms);
-  EXPECT_EQ(terms.error().detail, "fence.clauses");
+  EXPECT_EQ(
+      terms.error().detail,
+      fmt::format(R"("fence.alternatives[0].clauses" must be a list of 0 to {} items, but has {})",
+                  order::fence_clauses_max, order::fence_clauses_max + 1));
 }
 
 std::string fenced(const std::string& alternative, const std::string& faults = "1") {

@@ -2,6 +2,7 @@
 
 #include "daymark/authority/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 
 namespace daymark::authority {
 
@@ -12,13 +13,7 @@ constexpr std::string_view bearer_scheme = "bearer ";
 /// The scheme's name has no case (RFC 9110 §11.1).
 std::optional<std::string_view> presented_credential(const net::HttpRequest& request) {
   std::string_view value = net::header_of(request.headers, "Authorization");
-  const auto same = [](char a, char b) {
-    return (a >= 'A' && a <= 'Z' ? static_cast<char>(a - 'A' + 'a') : a) == b;
-  };
-  if (value.size() < bearer_scheme.size()) return std::nullopt;
-  if (!std::ranges::equal(value.substr(0, bearer_scheme.size()), bearer_scheme, same)) {
-    return std::nullopt;
-  }
+  if (!starts_with_ignore_case(value, bearer_scheme)) return std::nullopt;
   value.remove_prefix(bearer_scheme.size());
   return value;
 }

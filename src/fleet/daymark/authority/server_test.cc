@@ -15,6 +15,7 @@
 #include "daymark/authority/serving_testing.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/tls_testing.h"
 #include "daymark/tlog/witness.h"
@@ -40,19 +41,6 @@ struct TermBlocked {
     ::sigaddset(&term, SIGTERM);
     ::pthread_sigmask(SIG_BLOCK, &term, nullptr);
   }
-};
-
-/// The world's time, for the threads of server and witnesses.
-class SharedClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return {now_.load()}; }
-
-  [[nodiscard]] TickMillis tick() override { return {now_.load()}; }
-
-  void follow(const order::testing::World& world) { now_ = world.now.value; }
-
- private:
-  std::atomic<std::int64_t> now_{order::testing::world_start.value};
 };
 
 class ServerTest : public ::testing::Test {
@@ -109,7 +97,7 @@ class ServerTest : public ::testing::Test {
     const auto done = client().submit(order::print_order_file(file));
     (void)world.prove(unsigned_file, {"owner", "regulator-a"});
     world.now = world.now + seconds(1);
-    clock.follow(world);
+    clock.set(world.now);
     return verdict(done);
   }
 
@@ -130,7 +118,7 @@ class ServerTest : public ::testing::Test {
   TermBlocked blocked;
   testing::QuickFolder folder;
   order::testing::World world;
-  SharedClock clock;
+  ManualClock clock{order::testing::world_start};
   ServerOptions options;
   std::string url;
   net::HttpAccess access;

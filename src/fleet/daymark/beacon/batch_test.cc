@@ -84,13 +84,13 @@ TEST(BeaconBatch, SessionsThatEndTogetherShareOneRoot) {
   ASSERT_TRUE(due);
   EXPECT_TRUE(sent_at(scene, *due - 1).empty());
   EXPECT_EQ(scene.service.counters().receipts, 0U);
-  scene.clock.time.value += 3;
+  scene.clock.advance(Millis{3});
   const auto sent = sent_at(scene, *due);
   ASSERT_EQ(sent.size(), 7U);
   for (const Measured& one : all) {
     const auto verified = verify(scene, one, sent.at(one.source));
     ASSERT_TRUE(verified);
-    EXPECT_EQ(verified->receipt().time, scene.clock.time);  // of the root, not of the session
+    EXPECT_EQ(verified->receipt().time, scene.clock.now());  // of the root, not of the session
     EXPECT_EQ(root_of(sent.at(one.source)), root_of(sent.begin()->second));
   }
   EXPECT_EQ(scene.service.counters().batches, 1U);

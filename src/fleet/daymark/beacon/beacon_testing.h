@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/beacon/service.h"
 #include "daymark/crypto/random.h"
 
@@ -11,14 +12,7 @@ namespace daymark::beacon::testing {
 
 inline constexpr std::int64_t milli = 1'000'000;
 
-class FixedClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return time; }
-
-  [[nodiscard]] TickMillis tick() override { return {}; }
-
-  UnixMillis time{1'772'366'400'000};
-};
+inline constexpr UnixMillis start_time{1'772'366'400'000};
 
 inline BeaconSettings settings() {
   BeaconSettings out;
@@ -42,7 +36,7 @@ struct Scene {
       : used(with), service(with, clock, random) {}
 
   BeaconSettings used;
-  FixedClock clock;
+  ManualClock clock{start_time};
   crypto::SeededRandom random{3};
   BeaconService service;
   crypto::SecretKey chip{{9}};

@@ -64,7 +64,7 @@ class SimulatedPeer {
     return ranging::parse_packet(last_).value();
   }
 
-  testing::FixedClock clock_;
+  ManualClock clock_{testing::start_time};
   crypto::SeededRandom random_{5};
   BeaconSettings settings_ = testing::settings();
   order::BeaconEntry entry_;
@@ -106,7 +106,7 @@ struct MeshScene {
   SimulatedPeer self{"a", 1, 10};
   SimulatedPeer b{"b", 2, 20};
   SimulatedPeer c{"c", 3, 30};
-  testing::FixedClock clock;
+  ManualClock clock{testing::start_time};
   crypto::SystemRandom random;
   std::filesystem::path folder;
   MeshOptions options;
@@ -126,7 +126,7 @@ TEST(MeshPublisher, PublishesWhatItsPeersSigned) {
   const auto mesh = scene.published();
   ASSERT_TRUE(mesh);
   EXPECT_EQ(mesh->beacon(), 0U);
-  EXPECT_EQ(mesh->time(), scene.clock.time);
+  EXPECT_EQ(mesh->time(), scene.clock.now());
   std::map<std::size_t, std::int64_t> round_trips;
   for (const auto& timing : mesh->timings())
     round_trips[timing.peer] = timing.receipt.least_round_trip.value;

@@ -27,7 +27,7 @@ TEST(BeaconServer, AnswersOverRealSockets) {
   EXPECT_EQ(receipt->exchanges, 4U);
   EXPECT_GT(receipt->least_round_trip.value, 0);
   EXPECT_LT(receipt->least_round_trip.value, 500 * testing::milli);
-  EXPECT_EQ(receipt->time, beacon.clock.time);
+  EXPECT_EQ(receipt->time, beacon.clock.now());
 }
 
 /// Seconds of a core that the beacon used while `span` passed.
@@ -79,7 +79,7 @@ TEST(BeaconServer, SurvivesNoise) {
 }
 
 TEST(BeaconServer, RefusesAddressesThatAreNotItsOwn) {
-  testing::FixedClock clock;
+  ManualClock clock{testing::start_time};
   crypto::SeededRandom random(1);
   BeaconOptions options;
   options.settings = testing::settings();
@@ -92,7 +92,7 @@ TEST(BeaconServer, RefusesAddressesThatAreNotItsOwn) {
 }
 
 TEST(BeaconServer, StopsBeforeAndWhileRunning) {
-  testing::FixedClock clock;
+  ManualClock clock{testing::start_time};
   crypto::SeededRandom random(1);
   BeaconOptions options;
   options.settings = testing::settings();

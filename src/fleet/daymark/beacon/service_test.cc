@@ -25,7 +25,7 @@ TEST(BeaconService, MeasuresTheLeastRoundTripAndSignsIt) {
   ASSERT_TRUE(verified);
   EXPECT_EQ(verified->receipt().least_round_trip.value, 12 * milli + 1000);  // error added
   EXPECT_EQ(verified->receipt().exchanges, 4U);
-  EXPECT_EQ(verified->receipt().time, scene.clock.time);
+  EXPECT_EQ(verified->receipt().time, scene.clock.now());
   EXPECT_EQ(verified->receipt().radius, scene.used.clock_radius);
   EXPECT_EQ(scene.service.counters().receipts, 1U);
 }
@@ -34,7 +34,7 @@ TEST(BeaconService, RepeatsTheReceiptButNotTheSigning) {
   Scene scene;
   ASSERT_TRUE(scene.open_session());
   const auto receipt = scene.run({milli, milli, milli, milli});
-  scene.clock.time.value += 5000;
+  scene.clock.advance(Millis{5000});
   const auto again = scene.send(ranging::ReadyPacket{scene.id});
   const auto* packet = std::get_if<ranging::ReceiptPacket>(&*again);
   ASSERT_NE(packet, nullptr);
@@ -384,7 +384,7 @@ TEST(BeaconService, SimulatedFaultsAreSigned) {
   const auto verified = scene.verify(receipt);
   ASSERT_TRUE(verified);
   EXPECT_EQ(verified->receipt().least_round_trip.value, milli);
-  EXPECT_EQ(verified->receipt().time, scene.clock.time - hours(2));
+  EXPECT_EQ(verified->receipt().time, scene.clock.now() - hours(2));
 }
 
 /// Whatever the delays, the receipt never states less than the least true round trip.

@@ -34,7 +34,7 @@ struct RunningBeacon {
   [[nodiscard]] const BeaconSettings& settings() const { return options.settings; }
 
   BeaconOptions options;
-  FixedClock clock;
+  ManualClock clock{start_time};
   crypto::SeededRandom random{8};
   std::optional<BeaconServer> server;
   std::thread thread;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/monitor/monitor_testing.h"
 #include "daymark/order/leaf.h"
@@ -103,7 +104,7 @@ class SeveralLogs : public ::testing::Test {
   OwnLog north_{"north.example"};
   OwnLog south_{"south.example"};
   std::vector<Byte> first_;
-  testing::FixedClock clock_;
+  ManualClock clock_{order::testing::world_start};
   std::array<testing::Disks, 2> disks_;
   std::array<testing::FakeSource*, 2> sources_{};
   testing::FakeSource mirror_{"mirror"};

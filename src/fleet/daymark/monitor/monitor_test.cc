@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/governor/documents.h"
 #include "daymark/governor/errors.h"
 #include "daymark/monitor/errors.h"
@@ -58,7 +59,7 @@ class Following : public ::testing::Test {
   }
 
   World world_;
-  testing::FixedClock clock_;
+  ManualClock clock_{order::testing::world_start};
   testing::Disks disks_;
   testing::FakeSource log_{"log"};
   testing::FakeSource mirror_{"mirror"};

@@ -56,15 +56,6 @@ class FakeSource final : public LogSource {
   std::string name_;
 };
 
-class FixedClock final : public Clock {
- public:
-  UnixMillis now() override { return time; }
-
-  TickMillis tick() override { return {time.value}; }
-
-  UnixMillis time = order::testing::world_start;
-};
-
 /// Two disks that outlive the monitor on them.
 struct Disks {
   std::shared_ptr<tlog::testing::Platter> state = std::make_shared<tlog::testing::Platter>();

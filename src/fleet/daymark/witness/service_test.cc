@@ -11,6 +11,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http_testing.h"
 #include "daymark/net/log_client.h"
@@ -24,13 +25,6 @@ namespace daymark::witness {
 namespace {
 
 constexpr const char* origin = "log.example/1";
-
-class FixedClock final : public Clock {
- public:
-  UnixMillis now() override { return {1'700'000'000'000}; }
-
-  TickMillis tick() override { return {0}; }
-};
 
 tlog::NoteSigner signer(const std::string& name, Byte number) {
   tlog::NoteSigner out{name, {}};
@@ -131,7 +125,7 @@ class WitnessServiceTest : public testing::Test {
   }
 
   std::string folder_;
-  FixedClock clock_;
+  ManualClock clock_;
   std::atomic<int> fetches_{0};
   std::string withheld_;
   std::string altered_;

@@ -6,31 +6,22 @@
 #include "daymark/authority/authority_testing.h"
 #include "daymark/authority/postgres/log_files.h"
 #include "daymark/authority/postgres/session_testing.h"
+#include "daymark/base/manual_clock.h"
 
 namespace daymark::authority::postgres {
 namespace {
 
 using testing::verdict;
 
-class SetClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return {}; }
-
-  [[nodiscard]] TickMillis tick() override { return ticks = ticks + lag; }
-
-  TickMillis ticks;
-  Millis lag;  ///< between two looks
-};
-
 struct Candidate {
   Candidate(const store::PostgresUrl& url, std::string name, TickMillis start)
       : address{std::move(name), ""}, session(open_home(url).value()) {
-    clock.ticks = start;
+    clock.set(UnixMillis{start.value});
   }
 
   /// Whether it holds the lease afterwards.
   bool step(Millis later = {}) {
-    clock.ticks = clock.ticks + later;
+    clock.advance(later);
     EXPECT_EQ(verdict(lease.step(address)), "ok");
     const std::optional<LeaseToken> token = lease.view().token;
     if (token) session->lead(token);
@@ -41,7 +32,7 @@ struct Candidate {
 
   ReplicaAddress address;
   std::unique_ptr<Session> session;
-  SetClock clock;
+  ManualClock clock;
   crypto::SystemRandom random;
   Lease lease{session->database(), clock, random};
 };
@@ -85,7 +76,7 @@ TEST_F(LeaseTest, ALeaseThatStandsStillIsTaken) {
 }
 
 TEST_F(LeaseTest, WhoCannotBeatKnowsIt) {
-  first.clock.ticks = first.clock.ticks + lease_time;
+  first.clock.advance(lease_time);
   EXPECT_FALSE(first.lease.view().is_alive);
   EXPECT_TRUE(first.step());
   EXPECT_TRUE(first.lease.view().is_alive);
@@ -103,7 +94,7 @@ TEST_F(LeaseTest, AResignedLeaseIsFreeAtOnceForOthers) {
 }
 
 TEST_F(LeaseTest, ALeaderWhoseLinkBecomesSlowMakesRoom) {
-  first.clock.lag = SlowdownWatch::excess;
+  first.clock.set_step_per_tick(SlowdownWatch::excess);
   EXPECT_TRUE(first.step());
   EXPECT_FALSE(first.step(SlowdownWatch::lasting));
   EXPECT_TRUE(second.step());
