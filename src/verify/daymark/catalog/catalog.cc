@@ -8,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/name_text_internal.h"
 #include "daymark/catalog/table.h"
@@ -92,7 +93,7 @@ class RowReader {
     std::string date = row_.cells[at_ + 1];
     std::ranges::replace(date, '/', '-');
     if (!is_date(date)) note({errc::catalog_source, field::source_date, 0}, at_ + 1);
-    const std::string confidence = in_small_letters(row_.cells[at_ + 2]);
+    const std::string confidence = ascii_lower(row_.cells[at_ + 2]);
     if (confidence != "high" && confidence != "medium" && confidence != "low")
       note({errc::catalog_source, field::confidence, 0}, at_ + 2);
     Provenance out{row_.cells[at_], date, confidence, row_.cells[at_ + 3]};
@@ -200,7 +201,7 @@ Outcome<std::vector<Entry>> read_entries(std::string_view text, std::string_view
 
 template <class Entry>
 const Entry* find_entry(const std::vector<Entry>& entries, std::string_view id) {
-  const auto found = std::ranges::find(entries, in_small_letters(id), &Entry::id);
+  const auto found = std::ranges::find(entries, ascii_lower(id), &Entry::id);
   return found == entries.end() ? nullptr : &*found;
 }
 
@@ -285,10 +286,10 @@ const Chip* Catalog::find_chip(std::string_view id) const {
 }
 
 const Chip* Catalog::find_model(std::string_view model) const {
-  const std::string small = in_small_letters(model);
+  const std::string small = ascii_lower(model);
   const std::vector<std::string_view> words = words_of(small);
   const auto found = std::ranges::find_if(chips_, [&](const Chip& chip) {
-    return std::ranges::find(words, in_small_letters(type_in(chip.name))) != words.end();
+    return std::ranges::find(words, ascii_lower(type_in(chip.name))) != words.end();
   });
   return found == chips_.end() ? nullptr : &*found;
 }

@@ -7,8 +7,6 @@
 
 namespace daymark::catalog {
 
-[[nodiscard]] std::string in_small_letters(std::string_view text);
-
 /// Splits "A100-SXM4-80GB" into the words A100, SXM4 and 80GB.
 [[nodiscard]] std::vector<std::string_view> words_of(std::string_view name);
 

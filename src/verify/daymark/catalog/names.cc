@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/name_text_internal.h"
 
@@ -14,12 +15,12 @@ namespace {
 
 /// Whether `typed` spells consecutive words of `name`, ignoring letter case and spaces.
 bool spells_part_of(std::string_view typed, std::string_view name) {
-  const std::string wanted = in_small_letters(fmt::format("{}", fmt::join(words_of(typed), "")));
+  const std::string wanted = ascii_lower(fmt::format("{}", fmt::join(words_of(typed), "")));
   const std::vector<std::string_view> words = words_of(name);
   for (std::size_t first = 0; first < words.size(); ++first) {
     std::string joined;
     for (std::size_t i = first; i < words.size(); ++i) {
-      joined += in_small_letters(words[i]);
+      joined += ascii_lower(words[i]);
       if (joined == wanted) return true;
     }
   }
@@ -37,13 +38,6 @@ const System* system_by_words(const Catalog& catalog, std::string_view typed) {
 
 }  // namespace
 
-std::string in_small_letters(std::string_view text) {
-  std::string out(text);
-  for (char& c : out)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return out;
-}
-
 std::vector<std::string_view> words_of(std::string_view name) {
   constexpr std::string_view between = " -()";
   std::vector<std::string_view> out;
@@ -60,10 +54,8 @@ std::vector<std::string> names_in(std::string_view list) {
   std::vector<std::string> out;
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(';'), list.size());
-    const std::string_view name = list.substr(0, end);
-    const std::size_t first = name.find_first_not_of(' ');
-    if (first != std::string_view::npos)
-      out.emplace_back(name.substr(first, name.find_last_not_of(' ') + 1 - first));
+    const std::string_view name = trim(list.substr(0, end), " ");
+    if (!name.empty()) out.emplace_back(name);
     list.remove_prefix(std::min(end + 1, list.size()));
   }
   return out;

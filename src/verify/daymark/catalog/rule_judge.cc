@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/name_text_internal.h"
 
@@ -90,8 +91,9 @@ RuleFinding find(const ExportRule& rule, const ChipMeasures& chip) {
 
 bool covers(const ExportRule& rule, std::string_view vendor) {
   return vendor.empty() || rule.vendors.empty() ||
-         std::ranges::find(rule.vendors, in_small_letters(vendor), in_small_letters) !=
-             rule.vendors.end();
+         std::ranges::any_of(rule.vendors, [vendor](std::string_view one) {
+           return equals_ignore_case(one, vendor);
+         });
 }
 
 RuleFinding not_applied(const ExportRule& rule, std::string_view vendor) {

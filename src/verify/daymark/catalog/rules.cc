@@ -11,6 +11,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/named_table.h"
+#include "daymark/base/text.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/name_text_internal.h"
 #include "daymark/catalog/table.h"
@@ -76,9 +77,8 @@ std::vector<Column> rule_columns() {
 
 /// "Case by case" and "case-by-case" are case_by_case.
 std::optional<RuleEffect> effect_in(std::string_view cell) {
-  std::string word(cell);
+  std::string word = ascii_lower(cell);
   for (char& c : word) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
     if (c == ' ' || c == '-') c = '_';
   }
   if (word.empty() || word == "controlled") return RuleEffect::controlled;

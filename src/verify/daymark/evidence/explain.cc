@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/encode.h"
+#include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/governor/governor_explain.h"
@@ -118,13 +119,20 @@ Result<Explanation> explain_any(ByteView content) {
 }
 
 std::string explanation_text(const Explanation& explanation) {
-  std::string out = fmt::format("{} (not verified)\n", explanation.kind);
+  const TextColumn offset{Align::right, 6};
+  const TextColumn size{Align::right, 4, 1};
+  const TextColumn line{Align::right, 4};
+  std::vector<TextColumn> columns;
+  if (explanation.place == "offset") columns = {offset, size};
+  if (explanation.place == "line") columns = {line};
+  TextTable table(columns);
   for (const ExplainedField& field : explanation.fields) {
-    if (explanation.place == "offset") out += fmt::format("{:>6} {:>4}  ", field.place, field.size);
-    if (explanation.place == "line") out += fmt::format("{:>4}  ", field.place);
-    out += fmt::format("{}: {}\n", field.name, field.value);
+    std::vector<std::string> row{std::to_string(field.place), std::to_string(field.size)};
+    row.resize(columns.size());
+    row.push_back(fmt::format("{}: {}", field.name, field.value));
+    table.add_row(std::move(row));
   }
-  return out;
+  return fmt::format("{} (not verified)\n{}", explanation.kind, table.str());
 }
 
 std::string explanation_json(const Explanation& explanation) {

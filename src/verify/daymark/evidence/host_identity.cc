@@ -8,6 +8,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 
@@ -37,8 +38,8 @@ bool has_only(const json& object, std::span<const std::string_view> names) {
 Result<std::string> printable_text(const json& value, bool needed) {
   if (!value.is_string()) return bad_host();
   const auto& text = value.get_ref<const std::string&>();
-  const bool plain = text.size() <= host_text_max && (!needed || !text.empty()) &&
-                     std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+  const bool plain =
+      text.size() <= host_text_max && (!needed || !text.empty()) && is_printable_ascii(text);
   return plain ? Result<std::string>(text) : bad_host();
 }
 

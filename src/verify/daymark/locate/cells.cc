@@ -2,6 +2,7 @@
 #include <array>
 #include <charconv>
 
+#include "daymark/base/text.h"
 #include "daymark/geo/errors.h"
 #include "daymark/locate/cells_internal.h"
 
@@ -36,11 +37,8 @@ Outcome<geo::LatLon> place_in(const NamedTable& table, std::size_t latitude,
 bool is_unanswered(std::string_view cell) {
   constexpr std::array<std::string_view, 11> words{
       "", "-1", "*", "-", "na", "n/a", "nan", "null", "timeout", "timed out", "none"};
-  return std::ranges::any_of(words, [cell](std::string_view word) {
-    return std::ranges::equal(word, cell, {}, {}, [](char c) {
-      return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    });
-  });
+  return std::ranges::any_of(
+      words, [cell](std::string_view word) { return equals_ignore_case(word, cell); });
 }
 
 }  // namespace daymark::locate

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/locate/evaluate.h"
 
 namespace daymark::locate {
@@ -60,17 +61,23 @@ EvaluationJson estimate_json(const EstimateTally& tally) {
           {"area_90_km2", spread_json(tally.area90_km2)}};
 }
 
-std::string zone_line(const ZoneTally& zone) {
-  const auto percent = [](std::size_t part, std::size_t whole) {
-    return whole == 0 ? 0.0 : 100.0 * static_cast<double>(part) / static_cast<double>(whole);
-  };
-  return fmt::format(
-      "{:<8} {:<8} {:6.1f}% {:6.1f}% {:6.1f}%   {:4} of {:4} in, {:4} of {:4} out   {} "
-      "(at most {:.2f}%)\n",
-      word_of(zone.kind), zone.name, percent(zone.inside, zone.nodes()),
-      percent(zone.outside, zone.nodes()), percent(zone.undecided, zone.nodes()), zone.inside_true,
-      zone.lies_in, zone.outside_true, zone.nodes() - zone.lies_in, zone.wrong(),
-      100 * bound_of(upper_bound_95(zone.wrong(), zone.nodes())));
+std::string zones_table(const std::vector<ZoneTally>& zones) {
+  const TextColumn number{Align::right};
+  TextTable table({{}, {.gap = 1}, number, number, number});
+  table.add_row({"zone", "", "inside", "outside", "undecided", "proved where declared", "false"});
+  for (const ZoneTally& zone : zones) {
+    const auto percent = [all = static_cast<double>(zone.nodes())](std::size_t part) {
+      return fmt::format("{:.1f}%", all == 0 ? 0.0 : 100.0 * static_cast<double>(part) / all);
+    };
+    const std::string proved =
+        fmt::format("{:4} of {:4} in, {:4} of {:4} out", zone.inside_true, zone.lies_in,
+                    zone.outside_true, zone.nodes() - zone.lies_in);
+    const double bound = 100 * bound_of(upper_bound_95(zone.wrong(), zone.nodes()));
+    table.add_row({std::string(word_of(zone.kind)), zone.name, percent(zone.inside),
+                   percent(zone.outside), percent(zone.undecided), proved,
+                   fmt::format("{} (at most {:.2f}%)", zone.wrong(), bound)});
+  }
+  return table.str();
 }
 
 std::string estimate_text(const EstimateTally& tally) {
@@ -111,13 +118,11 @@ std::string to_json(const Evaluation& evaluation) {
 }
 
 std::string to_text(const Evaluation& evaluation) {
-  std::string out = fmt::format(
-      "{} nodes, {} delays; {:.1f} km/ms, {} faulty operators, landmarks {}\n"
-      "zone              inside outside undecided  proved where declared          false\n",
-      evaluation.nodes, evaluation.rows, evaluation.request.speed.km_per_ms,
-      evaluation.request.faults, to_text(evaluation.request.selection));
-  for (const ZoneTally& zone : evaluation.zones)
-    out += zone_line(zone);
+  std::string out =
+      fmt::format("{} nodes, {} delays; {:.1f} km/ms, {} faulty operators, landmarks {}\n",
+                  evaluation.nodes, evaluation.rows, evaluation.request.speed.km_per_ms,
+                  evaluation.request.faults, to_text(evaluation.request.selection));
+  out += zones_table(evaluation.zones);
   out += fmt::format(
       "proved to be outside mainland China: {} of {} nodes located elsewhere; for {}, the delays "
       "allow either\n",

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/text.h"
 #include "daymark/geo/errors.h"
 #include "daymark/locate/cells_internal.h"
 #include "daymark/locate/errors.h"
@@ -24,9 +25,8 @@ enum DelayColumn : std::size_t { source_column, target_column, delay_column };
 
 /// Two letters; small ones are taken as well.
 std::optional<std::string> country_code(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) {
-    if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+  const std::string out = ascii_upper(text);
+  for (const char c : out) {
     if (c < 'A' || c > 'Z') return std::nullopt;
   }
   return out.empty() || out.size() == 2 ? std::optional(out) : std::nullopt;

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/geo/region.h"
 #include "daymark/locate/errors.h"
 
@@ -112,25 +113,28 @@ std::string to_json(const Reach& reach) {
 }
 
 std::string to_text(const Reach& reach) {
-  std::string out = fmt::format(
-      "from {}\n"
-      "   ms  read as      km/ms   radius  area 1000 km2  conclusion\n",
-      to_text(reach.from));
+  const TextColumn number{Align::right};
+  TextTable circles({{Align::right, 5}, {}, number, number, number});
+  circles.add_row({"ms", "read as", "km/ms", "radius", "area 1000 km2", "conclusion"});
   for (const ReachCircle& circle : reach.circles) {
     const std::string proves = circle.within.empty()
                                    ? fmt::format("allows {}", fmt::join(circle.countries, " "))
                                    : "proves " + circle.within;
-    out += fmt::format("{:5g}  {:<10} {:7.1f} {:6.0f} km {:13.0f}   {}\n", circle.ms,
-                       name_of(circle.reading), circle.speed.km_per_ms, circle.radius_km,
-                       circle.area_km2 / 1000, proves);
+    circles.add_row({fmt::format("{:g}", circle.ms), std::string(name_of(circle.reading)),
+                     fmt::format("{:.1f}", circle.speed.km_per_ms),
+                     fmt::format("{:.0f} km", circle.radius_km),
+                     fmt::format("{:.0f}", circle.area_km2 / 1000), proves});
   }
+  std::string out = fmt::format("from {}\n{}", to_text(reach.from), circles.str());
   if (reach.places.empty()) return out;
-  out += "location           km    min. round trip in fibre  at the speed of light\n";
+  TextTable places({{}, number, number, number});
+  places.add_row({"location", "km", "min. round trip in fibre", "at the speed of light"});
   for (const ReachPlace& place : reach.places) {
-    out += fmt::format("{:<14} {:6.0f} {:22.2f} ms {:19.2f} ms\n", place.id, place.km,
-                       place.least_rtt_fiber_ms, place.least_rtt_light_ms);
+    places.add_row({place.id, fmt::format("{:.0f}", place.km),
+                    fmt::format("{:.2f} ms", place.least_rtt_fiber_ms),
+                    fmt::format("{:.2f} ms", place.least_rtt_light_ms)});
   }
-  return out;
+  return out + places.str();
 }
 
 }  // namespace daymark::locate

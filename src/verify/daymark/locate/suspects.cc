@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/geo/region.h"
 #include "daymark/locate/cover_internal.h"
 #include "daymark/locate/locate.h"
@@ -176,20 +177,24 @@ std::string to_text(const SuspectReport& report, const DelayMatrix& matrix) {
       "{} pairs among {} nodes are farther apart than their delays allow; at least {} declared "
       "locations are wrong, or a delay is wrong\n",
       report.contradictions, report.contradicted, report.least_wrong);
+  TextTable table({{Align::left, 8}}, {.indent = 2, .gap = 1});
   for (const Suspect& suspect : report.suspects) {
     const Node& node = nodes[suspect.node];
     const Contradiction& worst = suspect.evidence.front();
     const std::size_t other = worst.source == suspect.node ? worst.target : worst.source;
-    out += fmt::format(
-        "  {:<8} {} ({}, {}): {} contradictions; {:.3f} ms from {} ({}), declared {:.0f} km away, "
-        "but the delay allows at most {:.0f} km\n",
-        doubt_name(suspect.doubt), node.id, node.city, node.country, suspect.evidence.size(),
-        worst.rtt_ms, nodes[other].id, nodes[other].city, worst.apart_km, worst.reach_km);
+    const std::string evidence = fmt::format(
+        "{} ({}, {}): {} contradictions; {:.3f} ms from {} ({}), declared {:.0f} km away, "
+        "but the delay allows at most {:.0f} km",
+        node.id, node.city, node.country, suspect.evidence.size(), worst.rtt_ms, nodes[other].id,
+        nodes[other].city, worst.apart_km, worst.reach_km);
+    table.add_row({std::string(doubt_name(suspect.doubt)), evidence});
     if (!suspect.allowed) continue;
-    out +=
-        fmt::format("           the landmarks that are not suspect put it within {:.0f} km of {}\n",
-                    std::ceil(suspect.allowed->radius_km), to_text(suspect.allowed->centroid));
+    table.add_row(
+        {"",
+         fmt::format("the landmarks that are not suspect put it within {:.0f} km of {}",
+                     std::ceil(suspect.allowed->radius_km), to_text(suspect.allowed->centroid))});
   }
+  out += table.str();
   out +=
       "certain: the node is in every smallest set of wrong locations that explains the "
       "contradictions.\n"

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/workbook/styles_internal.h"
 
 namespace daymark::workbook {
@@ -51,7 +52,7 @@ std::string codes_of(std::string_view format) {
       if (inside.find_first_not_of("hHmMsS") == std::string_view::npos) out += '[';
       at = end;
     } else {
-      out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      out += ascii_lower(c);
     }
   }
   return out;

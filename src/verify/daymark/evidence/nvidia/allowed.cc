@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/appraisal_internal.h"
 
@@ -15,7 +16,7 @@ namespace {
 /// A letter without its case; 0 for what people put between letters or leave out: "LS_10", "LS10".
 char bare_letter(char c) {
   if (c == '_' || c == '-') return '\0';
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return ascii_lower(c);
 }
 
 std::string bare_text(std::string_view text) {

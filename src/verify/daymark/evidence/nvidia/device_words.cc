@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/evidence/nvidia/device_words_internal.h"
 
 namespace daymark::evidence {
@@ -20,10 +21,6 @@ struct Architecture {
 constexpr std::array<Architecture, 4> architectures{
     {{"HOPPER", "GH"}, {"BLACKWELL", "GB"}, {"RUBIN", "GR"}, {"LS10", "LS_10"}}};
 
-char capital(char c) {
-  return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-}
-
 bool is_printable(ByteView text) {
   return std::ranges::all_of(text, [](Byte c) { return c > 0x20 && c < 0x7F; });
 }
@@ -38,7 +35,7 @@ std::string_view type_of(std::string_view model) {
 
 std::optional<std::string_view> model_prefix_of(std::string_view architecture) {
   for (const Architecture& one : architectures) {
-    if (std::ranges::equal(architecture, one.name, {}, capital)) return one.model_prefix;
+    if (equals_ignore_case(architecture, one.name)) return one.model_prefix;
   }
   return std::nullopt;
 }

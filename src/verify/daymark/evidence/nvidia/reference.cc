@@ -2,25 +2,18 @@
 
 #include <algorithm>
 
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 
 namespace daymark::evidence {
 
 namespace {
 
-char lower_letter(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-bool same_version(std::string_view a, std::string_view b) {
-  return std::ranges::equal(a, b, {}, lower_letter, lower_letter);
-}
-
 /// Checks that the file is the one that is wanted.
 Result<void> check_fits(const VerifiedRim& rim, const ReferenceNeed& need, UnixMillis as_of) {
   if (rim.kind() != need.kind) return fail(errc::rim_missing);
   if (rim.content().product != need.product) return fail(errc::rim_product);
-  if (!same_version(rim.content().version, need.version)) return fail(errc::rim_version);
+  if (!equals_ignore_case(rim.content().version, need.version)) return fail(errc::rim_version);
   return rim.check_valid_at(as_of);
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/explain.h"
 #include "daymark/evidence/nvidia/device_words_internal.h"
 #include "daymark/evidence/nvidia/spdm_cursor_internal.h"
@@ -65,7 +66,7 @@ constexpr Byte no_identity = 0xFF;
 bool is_shown_as_text(ByteView data) {
   while (!data.empty() && data.back() == 0)
     data = data.first(data.size() - 1);
-  return !data.empty() && std::ranges::all_of(data, [](Byte c) { return c >= 0x20 && c < 0x7F; });
+  return !data.empty() && is_printable_ascii(text_of(data));
 }
 
 std::string text_without_padding(ByteView data) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/rim_internal.h"
 
@@ -145,8 +146,7 @@ Result<std::vector<xml::Element>> root_parts(const xml::Element& root) {
 }
 
 bool is_plain_text(std::string_view text) {
-  return !text.empty() && text.size() <= 128 &&
-         std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+  return !text.empty() && text.size() <= 128 && is_printable_ascii(text);
 }
 
 }  // namespace

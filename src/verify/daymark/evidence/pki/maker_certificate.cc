@@ -8,6 +8,7 @@
 #include <openssl/x509v3.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/pki/openssl_internal.h"
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/governor/errors.h"
@@ -79,8 +80,7 @@ bool set_name(X509_NAME* name, const char* field, const std::string& value) {
 }
 
 bool is_maker_name(std::string_view name) {
-  const auto plain = [](char c) { return c >= ' ' && c <= '~'; };
-  return !name.empty() && name.size() <= name_most && std::ranges::all_of(name, plain);
+  return !name.empty() && name.size() <= name_most && is_printable_ascii(name);
 }
 
 /// Version 3, a serial number, valid from `now` on.

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "daymark/base/json_internal.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/base64url_internal.h"
 #include "daymark/evidence/tokens/cose_message.h"
@@ -31,9 +32,7 @@ Result<void> check_algorithm(const json& header, const VerifyingKey& key) {
   const auto named = internal::text_member(header, "alg");
   if (!named) return fail(errc::jwt_algorithm, field::token_header);
   // RFC 8725 §3.1, §3.2. "none" comes in any case in attacks.
-  std::string lower;
-  for (const char c : *named)
-    lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string lower = ascii_lower(*named);
   if (lower == "none") return fail(errc::jwt_none, field::token_header);
   if (lower.starts_with("hs")) return fail(errc::jwt_shared_secret, field::token_header);
   const bool right = is_named(key.algorithm(), *named);

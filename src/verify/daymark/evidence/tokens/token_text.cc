@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/tokens/token_text_internal.h"
 
@@ -10,18 +11,10 @@ namespace daymark::evidence {
 
 namespace {
 
-constexpr std::string_view blanks = " \t\r\n";
-
 bool take_prefix(std::string_view& text, std::string_view prefix) {
   if (!text.starts_with(prefix)) return false;
   text.remove_prefix(prefix.size());
   return true;
-}
-
-std::string_view without_blank_ends(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(blanks);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
 }
 
 std::string component_words(const PsaComponent& component) {
@@ -44,16 +37,16 @@ std::string submodule_words(const EarSubmodule& submodule) {
 std::string_view trimmed_text(ByteView content) {
   std::string_view text = text_of(content);
   take_prefix(text, "\xEF\xBB\xBF");
-  text = without_blank_ends(text);
+  text = trim(text);
   // As an HTTP header has it, and as a shell prints a member of JSON.
-  if (take_prefix(text, "Bearer ")) text = without_blank_ends(text);
+  if (take_prefix(text, "Bearer ")) text = trim(text);
   const bool quoted = text.size() > 1 && text.starts_with("\"eyJ") && text.ends_with('"');
   return quoted ? text.substr(1, text.size() - 2) : text;
 }
 
 std::string one_line(std::string_view text) {
   std::string out(text);
-  std::erase_if(out, [](char c) { return blanks.find(c) != std::string_view::npos; });
+  std::erase_if(out, [](char c) { return ascii_whitespace.contains(c); });
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include <openssl/core_names.h>
 #include <openssl/x509v3.h>
 
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/openssl_internal.h"
 #include "daymark/evidence/pki/pem.h"
@@ -84,8 +85,7 @@ std::string attribute_of(const X509_NAME* name, const char* oid) {
   const BytesOwner owner(raw);
   if (size <= 0 || static_cast<std::size_t>(size) > attribute_size_max) return {};
   std::string out(raw, raw + size);
-  const bool printable = std::ranges::all_of(out, [](char c) { return c >= ' ' && c <= '~'; });
-  return printable ? out : std::string();
+  return is_printable_ascii(out) ? out : std::string();
 }
 
 bool serves_endorsement(const X509* certificate) {
@@ -211,9 +211,7 @@ bool is_software_tpm(const EkCertificate& certificate) {
   // TCG vendor ids: "IBM" as libtpms states it, GOOG, MSFT, VMW, AMZN.
   constexpr std::array<std::string_view, 4> clouds{"id:474F4F47", "id:4D534654", "id:564D5700",
                                                    "id:414D5A4E"};
-  std::string model = certificate.model;
-  std::ranges::transform(model, model.begin(),
-                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  const std::string model = ascii_lower(certificate.model);
   // Google's virtual TPMs have certificates that name no maker.
   const bool google = certificate.issuer.find("OU=Google Cloud,") != std::string::npos;
   return google || certificate.manufacturer == "id:00001014" ||

@@ -6,6 +6,7 @@
 
 #include "daymark/base/encode.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tpm/pcr_values_internal.h"
@@ -173,10 +174,8 @@ Result<PcrBanks> json_values(std::string_view text) {
 }  // namespace
 
 std::uint16_t bank_of_name(std::string_view name) {
-  std::string plain;
-  for (const char letter : name) {
-    if (letter != '-') plain += static_cast<char>(letter >= 'a' ? letter - 'a' + 'A' : letter);
-  }
+  std::string plain = ascii_upper(name);
+  std::erase(plain, '-');
   if (plain == "SHA1") return tpm_alg::sha1;
   if (plain == "SHA256") return tpm_alg::sha256;
   if (plain == "SHA384") return tpm_alg::sha384;
