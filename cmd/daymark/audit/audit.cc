@@ -1,5 +1,5 @@
-// daymark audit host: what this host can offer, what each level still lacks, and which functions of
-// management stand open.
+// daymark audit host: reports the evidence that this host can provide, what is missing for each
+// assurance level, and its exposed management functions.
 #include "audit/egress.h"
 #include "audit/subcommands.h"
 #include "common/commands.h"
@@ -23,7 +23,7 @@ struct AuditOptions {
   std::string describe;
 };
 
-/// A list that the user named, else the shipped one.
+/// Returns the file that the user specified, or else the list shipped with Daymark.
 std::string list_file(const std::string& named, const char* shipped) {
   return named.empty() ? data_path(shipped) : named;
 }

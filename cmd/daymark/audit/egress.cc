@@ -45,7 +45,8 @@ std::string host_name() {
   return ::gethostname(out.data(), out.size() - 1) == 0 ? egress::shown_name(out.data(), 255) : "";
 }
 
-/// A folder that is not there would be noticed only once the counting began.
+/// Checks the directory now, because otherwise the error would appear only after recording has
+/// started.
 Outcome<std::string> record_folder(const std::string& record) {
   const fs::path folder = fs::absolute(record).parent_path();
   std::error_code none;
@@ -55,7 +56,7 @@ Outcome<std::string> record_folder(const std::string& record) {
   return folder.string();
 }
 
-/// The key beside the record, made where there is none.
+/// Returns the key file next to the record, and creates it if necessary.
 Outcome<std::string> key_in(const std::string& folder, const Session& session) {
   std::string file = folder + "/" + own_key + ".key";
   std::error_code none;
@@ -82,7 +83,7 @@ Outcome<egress::Record> record_to_go_on(const EgressOptions& options, egress::Re
   return std::move(before.record);
 }
 
-/// The kernel counts where it can; a control group can be watched by nothing else.
+/// Prefers eBPF and falls back to polling, which cannot be limited to one cgroup.
 Outcome<std::unique_ptr<egress::Source>> open_source(const EgressOptions& options,
                                                      const Session& session) {
   if (options.only_tables) return egress::open_table_source();
@@ -93,7 +94,7 @@ Outcome<std::unique_ptr<egress::Source>> open_source(const EgressOptions& option
   return egress::open_table_source();
 }
 
-/// What the options ask for, before anything is made or watched.
+/// Validates the options and returns an empty record for them, without side effects.
 Outcome<egress::Record> plan_of(const EgressOptions& options) {
   egress::Record out;
   out.host = host_name();
@@ -105,7 +106,7 @@ Outcome<egress::Record> plan_of(const EgressOptions& options) {
 }
 
 Outcome<Exit> record_egress(const EgressOptions& options, const Session& session) {
-  // Before any thread begins, which would take the signals as they come.
+  // This must come before any thread starts, or that thread could receive the signals.
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
   const std::unique_ptr<Clock> clock = session.clock();

@@ -1,4 +1,4 @@
-// An audit as JSON and as text.
+// Formats a host audit as JSON and as text.
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 

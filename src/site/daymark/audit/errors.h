@@ -1,4 +1,4 @@
-// The error constants of audit.
+// Error constants for the host audit.
 #pragma once
 
 #include "daymark/base/error.h"

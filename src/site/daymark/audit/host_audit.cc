@@ -73,7 +73,7 @@ LevelReadiness tpm_level(const HostAudit& audit) {
   note_tpm(out, files);
   note_banks(out, files);
   note(out, files.tpm_device, "the device /dev/tpmrm0", "the device /dev/tpmrm0 does not exist");
-  // What makes a quote say more; without it L2 stands all the same.
+  // These make a quote more informative, but L2 does not require them.
   if (files.event_log.empty()) {
     out.present.emplace_back("a boot event log in the crypto-agile format");
   }

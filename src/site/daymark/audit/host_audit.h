@@ -1,6 +1,6 @@
-// What this host can offer as evidence, what each assurance level still lacks, and which of its
-// versions are known to be vulnerable. Changes nothing, sends nothing, asks the TPM nothing. All of
-// it is the host's own word about itself: nothing here is a verdict.
+// Reports which evidence this host can provide, what is missing for each assurance level, and which
+// installed versions have known vulnerabilities. The audit changes nothing, sends nothing and does
+// not query the TPM. Its results are self-reported by the host and are not verified.
 #pragma once
 
 #include <string>
@@ -16,28 +16,29 @@
 namespace daymark::audit {
 
 struct AuditSources {
-  /// Put before every path; empty for the machine itself.
+  /// A directory that is prepended to every path; empty for the real machine.
   std::string root;
   std::string nvml = "libnvidia-ml.so.1";
   VulnerabilityList vulnerabilities;
   ManagementList management;
-  const egress::Record* egress = nullptr;  ///< what left this machine, where that was recorded
+  /// An optional record of this machine's outbound traffic.
+  const egress::Record* egress = nullptr;
   UnixMillis now;
 };
 
-/// A version of a component, held against the list.
+/// An installed version and its known vulnerabilities.
 struct AuditedVersion {
   std::string component;
   std::string version;
   VulnerabilityFinding finding;
 };
 
-/// What a level rests on here: sentences.
+/// The requirements of an assurance level that this host meets or lacks, as sentences.
 struct LevelReadiness {
   Level level{};
   std::vector<std::string> present;
   std::vector<std::string> missing;
-  /// What this kernel does not show.
+  /// Requirements that cannot be checked on this kernel.
   std::vector<std::string> unknown = {};  // NOLINT(readability-redundant-member-init)
 
   [[nodiscard]] bool reachable() const { return missing.empty() && unknown.empty(); }
@@ -47,13 +48,13 @@ struct HostAudit {
   UnixMillis time;
   HostFiles files;
   NvmlReport nvml;
-  std::string nvml_problem;  ///< name of the error; empty where the library answered
-  std::string nvml_cause;    ///< a sentence for it, where the library said more
+  std::string nvml_problem;  ///< The error name if NVML failed, otherwise empty.
+  std::string nvml_cause;    ///< An explanation of that error, if NVML gave a reason.
   std::vector<AuditedVersion> versions;
   std::string list_as_of;
-  std::vector<LevelReadiness> levels;         ///< L0 to L4
-  std::vector<std::string> warnings;          ///< debug switches and the like
-  std::vector<ManagementFinding> management;  ///< open ones first
+  std::vector<LevelReadiness> levels;         ///< L0 to L4.
+  std::vector<std::string> warnings;          ///< Insecure settings and other problems.
+  std::vector<ManagementFinding> management;  ///< The most exposed come first.
   std::string management_as_of;
   std::size_t management_looked_for = 0;
 };
@@ -63,7 +64,7 @@ struct HostAudit {
 [[nodiscard]] std::string to_json(const HostAudit& audit);
 [[nodiscard]] std::string to_text(const HostAudit& audit);
 
-/// The description that a TPM's quote can commit to (evidence/host_identity.h).
+/// Returns the host description that a TPM quote can cover (evidence/host_identity.h).
 [[nodiscard]] evidence::HostDescription describe_host(const HostAudit& audit);
 
 }  // namespace daymark::audit

@@ -24,7 +24,7 @@ std::vector<PciAccelerator> read_accelerators(const RootReader& root) {
   return out;
 }
 
-/// An EFI variable of one byte behind four of attributes (kernel, filesystems/efivarfs).
+/// Reads a one-byte EFI variable. efivarfs puts four bytes of attributes before the value.
 Switch read_efi_switch(const RootReader& root, std::string_view name) {
   const auto content =
       root.bytes("/sys/firmware/efi/efivars/" + std::string(name) + std::string(efi_global), 64);
@@ -43,7 +43,7 @@ std::string read_log_state(const RootReader& root) {
   return parsed ? std::string() : std::string(entry_of(parsed.error().code).name);
 }
 
-/// "[none] integrity confidentiality": the chosen one stands in brackets.
+/// Returns the selected value, in brackets, from text such as "[none] integrity confidentiality".
 std::string chosen_of(const std::string& text) {
   const std::size_t open = text.find('[');
   const std::size_t close = text.find(']');
@@ -61,8 +61,8 @@ std::vector<std::string> read_banks_of(const RootReader& root) {
   return out;
 }
 
-/// By tpm_version_major since kernel 5.6. Before, a resource manager's device or the ACPI name
-/// tells a TPM 2.0, and the capabilities an older one.
+/// Linux 5.6 and later have tpm_version_major. On older kernels, the resource manager device or the
+/// ACPI description indicates TPM 2.0, and the capabilities file indicates TPM 1.x.
 std::string read_tpm_version(const RootReader& root) {
   const std::string folder = "/sys/class/tpm/tpm0";
   if (!root.exists(folder)) return {};

@@ -1,5 +1,4 @@
-// What a host's own files say of it: /sys, /proc, /dev below one root, read and never written. Host
-// only; a root of a test's making stands in for the machine.
+// Reads a host's hardware and security settings from /sys, /proc and /dev.
 #pragma once
 
 #include <optional>
@@ -8,38 +7,39 @@
 
 namespace daymark::audit {
 
-/// A display or 3D controller of NVIDIA's on the PCI bus, whatever driver it has.
+/// An NVIDIA display or 3D controller on the PCI bus, whichever driver it uses.
 struct PciAccelerator {
   std::string address;
-  std::string device_id;  ///< "0x2329"
-  bool iommu = false;     ///< belongs to an IOMMU group
+  std::string device_id;  ///< Such as "0x2329".
+  bool iommu = false;     ///< True if it belongs to an IOMMU group.
 };
 
 enum class Switch { off, on, unknown };
 
 struct HostFiles {
   std::vector<PciAccelerator> accelerators;
-  std::string driver;  ///< of the loaded kernel module; empty without one
+  std::string driver;  ///< The version of NVIDIA's kernel module; empty if it is not loaded.
   Switch secure_boot = Switch::unknown;
-  Switch setup_mode = Switch::unknown;  ///< keys of Secure Boot can be replaced
+  Switch setup_mode = Switch::unknown;  ///< If on, the Secure Boot keys can be replaced.
   bool efi = false;
   std::size_t iommu_groups = 0;
-  bool tpm_shown = false;   ///< the kernel shows a TPM, whatever it says of it
-  std::string tpm_version;  ///< "2"; empty without a TPM, and where the kernel does not say
-  /// "sha1", "sha256", … as the kernel shows them since 5.12; empty before.
+  bool tpm_shown = false;   ///< The kernel lists a TPM, even if its version is unknown.
+  std::string tpm_version;  ///< "1" or "2"; empty if there is no TPM or the version is unknown.
+  /// The PCR banks, such as "sha256". Empty before Linux 5.12.
   std::vector<std::string> tpm_banks;
-  bool tpm_device = false;  ///< /dev/tpmrm0 is there
-  /// Name of the reason why the boot's event log is of no use; empty where it parses.
+  bool tpm_device = false;  ///< True if /dev/tpmrm0 exists.
+  /// Why the boot event log is unusable ("absent", "unreadable" or an error name); empty if it is
+  /// valid.
   std::string event_log = "absent";
-  std::string lockdown;             ///< "none", "integrity", "confidentiality"; empty: unknown
-  std::optional<int> ptrace_scope;  ///< of Yama
+  std::string lockdown;             ///< "none", "integrity" or "confidentiality"; empty if unknown.
+  std::optional<int> ptrace_scope;  ///< The setting of the Yama security module.
   std::optional<int> sysrq;
   std::optional<int> kexec_disabled;
   std::string kernel;
-  std::string triton;  ///< version of an installed inference server
+  std::string triton;  ///< The installed version of Triton Inference Server.
 };
 
-/// `root` is put before every path; empty for the machine itself. What can't be read is unknown.
+/// `root` is prepended to every path. Values that cannot be read are reported as unknown.
 [[nodiscard]] HostFiles read_host_files(const std::string& root);
 
 }  // namespace daymark::audit

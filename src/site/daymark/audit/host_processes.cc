@@ -28,7 +28,7 @@ std::set<std::string> sockets_of(const RootReader& root, const std::string& file
   return out;
 }
 
-/// "0100007F:15B3": words of 32 bits as this machine holds them, and the port.
+/// Parses an address such as "0100007F:15B3": 32-bit words in host byte order, then the port.
 ListeningPlace place_in(const std::string& text) {
   constexpr std::size_t word_digits = 8;
   ListeningPlace out;
@@ -59,7 +59,8 @@ void add_listeners(const std::string& table, const std::set<std::string>& socket
   std::istringstream lines(table);
   for (std::string line; std::getline(lines, line);) {
     std::istringstream cells(line);
-    // sl, local, remote, state, queues, timer, retransmits, user, timeout, inode
+    // The columns are sl, local, remote, state, queues, timer, retransmits, user, timeout and
+    // inode.
     std::array<std::string, 10> row;
     for (std::string& cell : row)
       cells >> cell;

@@ -1,4 +1,4 @@
-// The running processes that a list asks for, and where they take connections. Not installed.
+// Finds running processes and the TCP addresses that they listen on.
 #pragma once
 
 #include <cstdint>
@@ -10,27 +10,27 @@
 
 namespace daymark::audit {
 
-/// As long as the kernel keeps names of processes.
+/// The kernel truncates process names to this length.
 inline constexpr std::size_t process_name_max = 15;
 
-/// Where a process takes connections.
+/// An address that a process listens on.
 struct ListeningPlace {
-  std::string address;  ///< "127.0.0.1", "[::1]"
+  std::string address;  ///< Such as "127.0.0.1" or "[::1]".
   std::uint16_t port = 0;
-  bool is_every = false;  ///< at every address of this family
+  bool is_every = false;  ///< True for the wildcard address.
 
   friend bool operator==(const ListeningPlace&, const ListeningPlace&) = default;
 };
 
 struct RunningProcess {
   std::string id;
-  /// "127.0.0.1:5555", "every address, port 9400"
+  /// Its listening addresses as text, such as "127.0.0.1:5555" or "all addresses, port 9400".
   std::vector<std::string> listens;
-  bool is_readable = false;                 ///< else where it listens is known to root alone
-  std::vector<ListeningPlace> places = {};  ///< the same as `listens`
+  bool is_readable = false;                 ///< False if inspecting its sockets needs root.
+  std::vector<ListeningPlace> places = {};  ///< The same addresses as `listens`.
 };
 
-/// By name, as the kernel cuts it.
+/// Returns the IDs of all processes, keyed by their truncated names.
 [[nodiscard]] std::multimap<std::string, std::string> read_process_ids(const RootReader& root);
 
 [[nodiscard]] RunningProcess read_process(const RootReader& root, const std::string& id);

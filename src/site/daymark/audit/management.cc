@@ -18,14 +18,14 @@ namespace {
 constexpr std::array unit_folders{"/etc/systemd/system", "/run/systemd/system",
                                   "/usr/lib/systemd/system", "/lib/systemd/system"};
 
-/// `pattern` has one '*'.
+/// `pattern` must contain exactly one '*'.
 bool fits(const std::string& name, const std::string& pattern) {
   const std::size_t star = pattern.find('*');
   return name.size() + 1 >= pattern.size() && name.starts_with(pattern.substr(0, star)) &&
          name.ends_with(pattern.substr(star + 1));
 }
 
-/// Adds what is in a folder and fits one part of a path.
+/// Appends the entries of a directory that match one component of a path pattern.
 void add_fitting(const RootReader& root, const std::string& folder, const std::string& part,
                  std::vector<std::string>& out) {
   const std::string inside = folder + "/";
@@ -38,7 +38,7 @@ void add_fitting(const RootReader& root, const std::string& folder, const std::s
   }
 }
 
-/// Paths that are there, for one with a '*' in some of its parts.
+/// Returns the existing paths that match a pattern. Each component may contain one '*'.
 std::vector<std::string> paths_like(const RootReader& root, const std::string& pattern) {
   std::vector<std::string> out{""};
   std::istringstream parts(pattern.substr(1));
@@ -55,7 +55,7 @@ std::string kernel_name(const std::string& process) {
   return process.substr(0, process_name_max);
 }
 
-/// Looks for one function after another.
+/// Searches a host for management functions.
 class ManagementSearch {
  public:
   ManagementSearch(const std::string& root, const egress::Record* egress)
@@ -107,7 +107,7 @@ class ManagementSearch {
     }
   }
 
-  /// Whether some target wants the unit, so that it starts with the machine.
+  /// Returns true if a systemd target wants or requires the unit, so that it starts at boot.
   [[nodiscard]] bool is_wanted(const std::string& unit) const {
     return std::ranges::any_of(unit_folders, [&](const std::string& folder) {
       const std::vector<std::string> wants = paths_like(root_, folder + "/*.wants/" + unit);
@@ -153,7 +153,7 @@ class ManagementSearch {
     }
   }
 
-  /// Also of a function that is not there any more.
+  /// Reports recorded traffic even if the function has been uninstalled since.
   void add_egress(ManagementFinding& out) const {
     if (egress_ == nullptr) return;
     std::set<std::string> names;
@@ -174,7 +174,7 @@ class ManagementSearch {
 
   RootReader root_;
   const egress::Record* egress_;
-  std::multimap<std::string, std::string> processes_;  ///< ids by name
+  std::multimap<std::string, std::string> processes_;  ///< Process IDs by name.
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Which management functions a host shows, and whether they are open. What runs inside chips and
-// management controllers shows nothing here: a function that isn't found may be there all the same.
+// Finds the management functions on a host and reports how exposed they are. Software inside chips
+// and management controllers is not visible, so a function that is not found may still exist.
 #pragma once
 
 #include <span>
@@ -12,10 +12,10 @@
 namespace daymark::audit {
 
 enum class ManagementState : unsigned char {
-  present,    ///< installed, or declared by the firmware
-  permitted,  ///< a setting or the mode of a device lets it be used
+  present,    ///< Installed, or declared by the firmware.
+  permitted,  ///< A setting or a device's permissions allow its use.
   running,
-  listening,  ///< runs, and takes connections
+  listening,  ///< Running and accepting connections.
 };
 
 [[nodiscard]] std::string_view name_of(ManagementState state);
@@ -23,12 +23,12 @@ enum class ManagementState : unsigned char {
 struct ManagementFinding {
   ManagementFunction function;
   ManagementState state = ManagementState::present;
-  std::vector<std::string> here;  ///< how it shows: sentences
-  std::vector<std::string> shut;  ///< the same, for this host
+  std::vector<std::string> here;  ///< Sentences that describe what was found.
+  std::vector<std::string> shut;  ///< Instructions for disabling it on this host.
 };
 
-/// Reads files below `root` alone; empty for the machine itself. `egress` adds what a function's
-/// processes sent; null without a record.
+/// `root` is prepended to every path. If `egress` is not null, the findings include the traffic
+/// that each function's processes sent.
 [[nodiscard]] std::vector<ManagementFinding> find_management(
     std::span<const ManagementFunction> functions, const std::string& root,
     const egress::Record* egress);

@@ -36,7 +36,7 @@ constexpr std::array lists{ListMember{"processes", &ManagementFunction::processe
                            ListMember{"doors", &ManagementFunction::doors},
                            ListMember{"sources", &ManagementFunction::sources}};
 
-/// Reads the entries one after another; `subject` and the entry's number stand in every failure.
+/// Parses the list. Every error includes `subject` and the number of the entry.
 class ManagementReader {
  public:
   explicit ManagementReader(std::string subject) : subject_(std::move(subject)) {}

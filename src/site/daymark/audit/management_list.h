@@ -1,6 +1,6 @@
-// Management functions of accelerators and their machines: what each can do, how it shows on a host
-// and how it is shut. A dated list in which every entry names its sources
-// (data/audit/management.json).
+// A dated list of the management functions of accelerators and their hosts
+// (data/audit/management.json). Each entry says what the function can do, how to detect it and how
+// to disable it, and cites its sources.
 #pragma once
 
 #include <string>
@@ -11,10 +11,10 @@
 
 namespace daymark::audit {
 
-/// Largest list.
+/// The maximum size of a list file.
 inline constexpr std::size_t management_list_max = 1UL << 20;
 
-/// A line "NAME: VALUE" of a file that permits something.
+/// A line "NAME: VALUE" in a file that enables a function.
 struct PermittingSetting {
   std::string file;
   std::string name;
@@ -23,26 +23,26 @@ struct PermittingSetting {
 
 struct ManagementFunction {
   std::string name;
-  std::string vendor;  ///< who made it
-  std::string kind;    ///< "remote management", "firmware update", "telemetry", "debugging", …
-  std::string can;     ///< a sentence
-  std::string shut;    ///< the same, beside ending its service
-  // How it shows. A path may have one '*' in each of its parts.
+  std::string vendor;
+  std::string kind;  ///< Such as "remote management", "firmware update" or "telemetry".
+  std::string can;   ///< A sentence that says what it can do.
+  std::string shut;  ///< A sentence that says how to disable it, apart from stopping its service.
+  // How to detect it. Each component of a path may contain one '*'.
   std::vector<std::string> processes;
-  std::vector<std::string> units;  ///< of systemd
-  std::vector<std::string> files;  ///< there, and of use to whoever may run or read them
-  std::vector<std::string> doors;  ///< devices: whoever may open one has the function
+  std::vector<std::string> units;  ///< systemd units.
+  std::vector<std::string> files;  ///< Files that provide it to anyone who can run or read them.
+  std::vector<std::string> doors;  ///< Device files that provide it to anyone who can open them.
   std::vector<PermittingSetting> settings;
   std::vector<std::string> sources;
 };
 
 struct ManagementList {
-  std::string as_of;  ///< date
+  std::string as_of;  ///< A date such as "2026-01-31".
   std::vector<ManagementFunction> functions;
 };
 
-/// `subject` names the text in failures. Errors: errc::audit_management with entry and member;
-/// errc::json_malformed with the line.
+/// `subject` identifies the file in errors. Errors: errc::audit_management with the entry and
+/// field, or errc::json_malformed with the line.
 [[nodiscard]] Outcome<ManagementList> read_management(std::string_view text, std::string subject);
 
 }  // namespace daymark::audit

@@ -1,5 +1,4 @@
-// What NVIDIA's management library (NVML) reports of this host. The library is opened at run time.
-// Reads alone; nothing is set.
+// Queries NVIDIA's management library (NVML), which is loaded at run time. No setting is changed.
 #pragma once
 
 #include <string>
@@ -14,16 +13,15 @@ namespace daymark::audit {
 struct NvmlReport {
   std::string driver;
   std::vector<evidence::ReportedDevice> devices;
-  std::vector<device::Inventory> inventories;  ///< of the same devices
+  std::vector<device::Inventory> inventories;  ///< One for each of `devices`.
   device::Protection protection;
 };
 
-/// What an answer of NVML to its start means, and what helps. NVML's codes.
+/// Explains an error code from NVML's initialisation, and suggests a remedy.
 [[nodiscard]] std::string nvml_cause(int code);
 
-/// Opens, asks and closes `library` (a name for dlopen). A text that the library does not give
-/// stays empty. Errors: errc::audit_nvml_missing, errc::audit_nvml_refused with the
-/// cause.
+/// Loads `library` with dlopen, queries it and unloads it. Strings that NVML does not provide stay
+/// empty. Errors: errc::audit_nvml_missing, or errc::audit_nvml_refused with the cause.
 [[nodiscard]] Outcome<NvmlReport> read_nvml(const std::string& library);
 
 }  // namespace daymark::audit

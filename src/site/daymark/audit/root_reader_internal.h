@@ -1,4 +1,4 @@
-// A host's files below one root. Reads alone. Not installed.
+// Read-only access to a host's files under a root directory.
 #pragma once
 
 #include <algorithm>
@@ -16,7 +16,7 @@ class RootReader {
  public:
   explicit RootReader(std::string root) : root_(std::move(root)) {}
 
-  /// Without white space at its end; empty where it can't be read.
+  /// Returns a file's text without trailing white space, or "" if it cannot be read.
   [[nodiscard]] std::string text(const std::string& path) const {
     auto content = read_text(root_ + path, text_size_max);
     if (!content) return {};
@@ -45,13 +45,13 @@ class RootReader {
     return std::filesystem::exists(root_ + path, ignored);
   }
 
-  /// Also a symbolic link that leads nowhere.
+  /// Like exists(), but also true for a dangling symbolic link.
   [[nodiscard]] bool has(const std::string& path) const {
     std::error_code ignored;
     return std::filesystem::exists(std::filesystem::symlink_status(root_ + path, ignored));
   }
 
-  /// Names in a folder, sorted; none where there is no such folder.
+  /// Returns the sorted entries of a directory, or none if it does not exist.
   [[nodiscard]] std::vector<std::string> names(const std::string& path) const {
     std::vector<std::string> out;
     std::error_code problem;
@@ -63,20 +63,20 @@ class RootReader {
     return out;
   }
 
-  /// What a symbolic link names; empty where there is none.
+  /// Returns the target of a symbolic link, or "" if the path is not a link.
   [[nodiscard]] std::string link(const std::string& path) const {
     std::error_code ignored;
     return std::filesystem::read_symlink(root_ + path, ignored).string();
   }
 
-  /// Whether the names in a folder may be seen.
+  /// Returns true if the directory can be listed.
   [[nodiscard]] bool is_open_folder(const std::string& path) const {
     std::error_code problem;
     const std::filesystem::directory_iterator at(root_ + path, problem);
     return !problem;
   }
 
-  /// Whether users who neither own the file nor are in its group may read or write it.
+  /// Returns true if the file is world-readable or world-writable.
   [[nodiscard]] bool is_for_everybody(const std::string& path) const {
     using std::filesystem::perms;
     std::error_code ignored;

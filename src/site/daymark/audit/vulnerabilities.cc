@@ -21,7 +21,7 @@ using nlohmann::json;
 
 constexpr std::size_t entries_max = 4096;
 
-/// About the entry `number`, from 0; `what` names the member and what it should be.
+/// `number` is the entry's index, from 0. `what` names the field and the expected value.
 std::unexpected<Failure> bad_entry(std::size_t number, const std::string& what) {
   const Error error{errc::audit_list, field::audit_entry, static_cast<std::uint32_t>(number)};
   return std::unexpected(Failure(error, "", fmt::format("entry {}: {}", number + 1, what)));
@@ -32,7 +32,7 @@ std::unexpected<Failure> bad_list(std::string what) {
   return std::unexpected(Failure(error, "", std::move(what)));
 }
 
-/// Numbers between dots; nothing where there is anything else.
+/// Parses numbers separated by dots. Returns nothing for any other text.
 std::optional<std::vector<std::uint32_t>> numbers_of(std::string_view version) {
   std::vector<std::uint32_t> out;
   const char* at = version.data();
@@ -58,7 +58,7 @@ struct Version {
   friend auto operator<=>(const Version&, const Version&) = default;
 };
 
-/// "0.8.5.post1", "0.11.0rc2", "2.72.0dev", "0.17.1+cu128"; nothing for other forms.
+/// Parses versions such as "0.8.5.post1", "0.11.0rc2", "2.72.0dev" and "0.17.1+cu128".
 std::optional<Version> version_in(std::string_view text) {
   constexpr std::array<std::string_view, 4> before_release{"a", "b", "rc", "dev"};
   constexpr std::array<std::string_view, 2> after_release{"+", "post"};
@@ -81,7 +81,7 @@ bool is_date(std::string_view text) {
   return text.size() == form.size() && std::ranges::equal(form, text, fits);
 }
 
-/// The first member that is not as it should be, with its value; empty where all are.
+/// Describes the first invalid field, or returns "" if all are valid.
 std::string trouble_with(const Vulnerability& entry) {
   if (!numbers_of(entry.before))
     return fmt::format("before is \"{}\", not a version number such as 1.2.3", entry.before);
@@ -169,7 +169,7 @@ Outcome<VulnerabilityList> read_vulnerabilities(std::string_view text, const std
   DAYMARK_TRY(const json all, daymark::internal::read_json(text, subject));
   auto out = list_in(all);
   if (out) return out;
-  // The words name the entry.
+  // The detail already names the entry.
   return refuse(out.error().error.code, subject, out.error().detail);
 }
 

@@ -1,5 +1,5 @@
-// Versions with known vulnerabilities, from a dated list in which every entry names its source
-// (data/audit/vulnerabilities.json, data/serving/vulnerabilities.json).
+// A dated list of known vulnerabilities, in which every entry cites its source
+// (data/audit/vulnerabilities.json and data/serving/vulnerabilities.json).
 #pragma once
 
 #include <string>
@@ -10,39 +10,40 @@
 
 namespace daymark::audit {
 
-/// Largest list.
+/// The maximum size of a list file.
 inline constexpr std::size_t vulnerability_list_max = 1UL << 20;
 
 struct Vulnerability {
-  std::string component;  ///< "nvidia-driver", "triton" or "vllm"
-  std::string branch;     ///< first number of the versions it is about; empty for all
-  std::string before;     ///< the first version without it
+  std::string component;  ///< "nvidia-driver", "triton" or "vllm".
+  std::string branch;     ///< The major version that the entry applies to; empty for all.
+  std::string before;     ///< The first version with the fix.
   std::vector<std::string> ids;
-  std::string published;  ///< date
+  std::string published;  ///< A date such as "2026-01-31".
   std::string source;
-  std::string from = {};  ///< the first version with it; empty: whatever is before `before`
-  std::string what = {};  ///< a sentence, or empty
+  std::string from = {};  ///< The first affected version; empty if all earlier ones are affected.
+  std::string what = {};  ///< An optional one-sentence description.
 };
 
 struct VulnerabilityList {
-  std::string as_of;  ///< date
+  std::string as_of;  ///< A date such as "2026-01-31".
   std::vector<Vulnerability> entries;
 };
 
-/// Errors: errc::audit_list with the number of the entry, errc::json_malformed.
+/// Errors: errc::audit_list with the entry's index, errc::json_malformed.
 [[nodiscard]] Result<VulnerabilityList> parse_vulnerabilities(std::string_view text);
 
-/// The same about the file `subject`; the failure names entry, member and value.
+/// Like parse_vulnerabilities, but errors name the file `subject`, the entry, the field and its
+/// value.
 [[nodiscard]] Outcome<VulnerabilityList> read_vulnerabilities(std::string_view text,
                                                               const std::string& subject);
 
-/// Whether a version is lower, number by number: 570.86 is lower than 570.195.03. What stands
-/// before a release is lower than it (0.11.0rc1), what was built or patched from it is not
-/// (0.8.5.post1, 0.17.1+cu128). False where either has another form.
+/// Compares versions numerically, so 570.86 is before 570.195.03. A pre-release (0.11.0rc1) is
+/// before its release, but a post-release or local build (0.8.5.post1, 0.17.1+cu128) is not.
+/// Returns false if either version cannot be parsed.
 [[nodiscard]] bool is_version_before(std::string_view version, std::string_view other);
 
-/// The entries that are about this version. Where no entry is about its branch, nothing is known:
-/// `branch_listed` says whether one is.
+/// The entries that apply to a version. If `branch_listed` is false, the list does not cover the
+/// version's release branch, and an empty result means nothing.
 struct VulnerabilityFinding {
   std::vector<Vulnerability> matches;
   bool branch_listed = false;

@@ -1,4 +1,4 @@
-// The error constants of records of what left a machine, which recorder and readers share.
+// Error constants for egress records, shared by the recorder and the verifier.
 #pragma once
 
 #include "daymark/base/error.h"

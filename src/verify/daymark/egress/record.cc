@@ -22,7 +22,7 @@ std::uint64_t add_up(std::uint64_t a, std::uint64_t b) {
   return a > most - b ? most : a + b;
 }
 
-/// The COSE_Sign1 within a file.
+/// Extracts the COSE_Sign1 message from a record file.
 Result<ByteView> message_in(ByteView file) {
   cbor::Reader in(file);
   const bool named = in.enter_array_of(2) && in.read_text(magic.size()) == magic;

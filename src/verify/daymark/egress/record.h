@@ -1,11 +1,11 @@
-// What left a machine, as its recorder (`daymark audit egress`) counted and signed it.
+// A signed record of a machine's outbound traffic, as written by `daymark audit egress`.
 //
 //   file   = ["daymark-egress-record-v1", bstr record]
 //   record = COSE_Sign1 by the recorder's key, "daymark egress record v1"
 //
-// It is the host's own word: a level of L1 at most. What the recorder can't see, and when it saw
-// nothing, stands in the record as numbers of errors, whose sentences are those of the table of
-// errors. docs/spec/usage.md.
+// The record is self-reported by the host, so its assurance level is L1 at most. It lists the
+// recorder's blind spots and the reasons for any gaps as error numbers, whose texts are in the
+// error table. The format is specified in docs/spec/usage.md.
 #pragma once
 
 #include <string>
@@ -19,30 +19,30 @@
 
 namespace daymark::egress {
 
-/// Most of each in one record.
+/// The maximum numbers of flows, periods and interfaces in a record.
 inline constexpr std::size_t flows_max = 65'536;
 inline constexpr std::size_t periods_max = 4'096;
 inline constexpr std::size_t interfaces_max = 1'024;
-/// Largest file.
+/// The maximum size of a record file.
 inline constexpr std::size_t record_size_max = 64UL << 20;
 
-// Longest names, in bytes.
+// The maximum lengths of names, in bytes.
 inline constexpr std::size_t process_size_max = 15;
 inline constexpr std::size_t program_size_max = 64;
 inline constexpr std::size_t unit_size_max = 256;
 
-/// How bytes were counted.
+/// How the traffic was counted.
 enum class CountingMethod : std::uint8_t {
-  programs = 1,  ///< in the kernel, packet by packet: bytes of IP packets with their headers
-  tables = 2,    ///< by looking at the kernel's sockets: bytes of content that were received
+  programs = 1,  ///< eBPF programs counted every IP packet, including its headers.
+  tables = 2,    ///< TCP sockets were polled for the payload bytes that the peer acknowledged.
 };
 
-/// A span in which the recorder worked.
+/// An interval during which the recorder was running.
 struct Period {
   UnixMillis from;
-  UnixMillis until;  ///< of the last look
+  UnixMillis until;  ///< The time of the last sample.
   CountingMethod way = CountingMethod::programs;
-  Errc ending{};  ///< errc::egress_over and those behind it
+  Errc ending{};  ///< Why it ended: errc::egress_over or one of the codes that follow it.
 };
 
 struct Sum {
@@ -53,7 +53,7 @@ struct Sum {
   friend bool operator==(const Sum&, const Sum&) = default;
 };
 
-/// An IPv4 address has the first four bytes.
+/// An IP address. IPv4 uses the first four bytes.
 struct Address {
   ByteArray<16> bytes{};
   bool is_v6 = false;
@@ -61,18 +61,18 @@ struct Address {
   friend auto operator<=>(const Address&, const Address&) = default;
 };
 
-/// "192.0.2.1", "2001:db8::1"
+/// Formats an address as "192.0.2.1" or "2001:db8::1".
 [[nodiscard]] std::string to_text(const Address& address);
 
-/// Who sent, and where to.
+/// The sender and destination of a flow.
 struct FlowKey {
-  std::string process;  ///< as it calls itself; empty where nobody is known
-  std::string program;  ///< name of the file that it runs; empty where it was not seen
-  std::string unit;     ///< its control group: "/system.slice/ssh.service"
+  std::string process;  ///< The process name; empty if unknown.
+  std::string program;  ///< The file name of its executable; empty if not recorded.
+  std::string unit;     ///< Its cgroup, such as "/system.slice/ssh.service".
   Address address;
-  std::uint16_t port = 0;     ///< there; the own one where `served`; 0 where the protocol has none
-  std::uint8_t protocol = 0;  ///< IANA's number
-  bool served = false;        ///< the other side asked for the connection
+  std::uint16_t port = 0;     ///< The remote port, or the local one if `served`; 0 if none.
+  std::uint8_t protocol = 0;  ///< The IANA protocol number.
+  bool served = false;        ///< True if the peer opened the connection.
 
   friend auto operator<=>(const FlowKey&, const FlowKey&) = default;
 };
@@ -80,30 +80,31 @@ struct FlowKey {
 struct Flow {
   FlowKey key;
   Sum sum;
-  UnixMillis first;  ///< when a look first and last found something new
+  /// `first` and `last` are the times of the first and last samples with traffic.
+  UnixMillis first;
   UnixMillis last;
 };
 
-/// What an interface sent, whoever it was for and whatever the recorder saw of it.
+/// The total that a network interface sent according to its own counter, independent of the flows.
 struct Interface {
-  std::string name;  ///< "eth0"; "mlx5_0/1" for a port of InfiniBand
+  std::string name;  ///< Such as "eth0", or "mlx5_0/1" for an InfiniBand port.
   std::uint64_t bytes = 0;
 };
 
 struct Record {
   std::string host;
-  std::string group;            ///< the control group that was watched; empty for the whole machine
-  Millis asked;                 ///< how long it was to be
-  std::vector<Period> periods;  ///< at least one; ascending, without overlap
-  std::vector<Flow> flows;      ///< the largest first
-  Sum loopback;                 ///< stayed within a network namespace
-  Sum unheld;                   ///< left, and had no place in a table
-  Sum small;                    ///< flows that were dropped for larger ones, together
+  std::string group;            ///< The recorded cgroup; empty for the whole machine.
+  Millis asked;                 ///< The requested duration.
+  std::vector<Period> periods;  ///< At least one, in ascending order and without overlap.
+  std::vector<Flow> flows;      ///< Sorted by size, largest first.
+  Sum loopback;                 ///< Traffic that stayed within a network namespace.
+  Sum unheld;                   ///< Outbound traffic that did not fit in the kernel's table.
+  Sum small;                    ///< The total of the flows dropped to make room for larger ones.
   std::vector<Interface> interfaces;
-  std::vector<Errc> unseen;  ///< errc::egress_unseen_root and those behind it
+  std::vector<Errc> unseen;  ///< Blind spots: errc::egress_unseen_root and the codes after it.
 };
 
-/// A span within the time that was asked for, of which the record says nothing.
+/// An interval within the requested duration that the record does not cover.
 struct Gap {
   UnixMillis from;
   UnixMillis until;
@@ -112,22 +113,23 @@ struct Gap {
 
 [[nodiscard]] std::vector<Gap> gaps_of(const Record& record);
 
-/// What left: flows and all that had no place among them.
+/// Returns all outbound traffic, including what is not listed as a flow.
 [[nodiscard]] Sum total_of(const Record& record);
 
-/// A record whose signature holds.
+/// A record with a valid signature.
 struct SignedRecord {
   Record record;
-  crypto::PublicKey key;  ///< whose it is the reader has to know
+  crypto::PublicKey key;  ///< The caller must check that this key belongs to the expected signer.
 };
 
-/// Errors: errc::egress_record with field and byte; errc::cose_signature; errc::cbor_*.
+/// Parses a record file and verifies its signature. Errors: errc::egress_record with the field and
+/// offset, errc::cose_signature, errc::cbor_*.
 [[nodiscard]] Result<SignedRecord> verify_record(ByteView file);
 
 /// Errors: those of the signer.
 [[nodiscard]] Outcome<std::vector<Byte>> sign_record(const Record& record, crypto::Signer& signer);
 
-/// Whether a file begins as a record.
+/// Returns true if the file starts like an egress record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
 }  // namespace daymark::egress

@@ -67,7 +67,8 @@ constexpr auto interface_layout = cbor::layout<InterfaceParts>(
     DAYMARK_MEMBER(InterfaceParts, name, field::egress_interface, interface_size_max),
     DAYMARK_MEMBER(InterfaceParts, bytes, field::egress_interface));
 
-/// Names reach terminals: no control characters, also not those of U+0080 to U+009F.
+/// Names are printed on terminals, so they must not contain control characters, including U+0080 to
+/// U+009F. This check is part of the record format.
 bool is_shown(std::string_view text) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     const auto code = static_cast<Byte>(text[i]);
@@ -87,7 +88,7 @@ std::unexpected<Error> bad(FieldId field, std::uint32_t offset) {
   return fail(errc::egress_record, field, offset);
 }
 
-/// Reads the parts of a record one after another.
+/// Parses the payload of a record.
 class RecordReader {
  public:
   explicit RecordReader(ByteView payload) : in_(payload) {}

@@ -82,7 +82,7 @@ Json flow_json(const Flow& flow) {
           {"last", to_rfc3339(flow.last)}};
 }
 
-/// "tcp 192.0.2.1:443"; "tcp 192.0.2.7, asked at port 22" where this machine served it.
+/// Formats a destination as "tcp 192.0.2.1:443" or "tcp 192.0.2.7, inbound to port 22".
 std::string destination(const FlowKey& key) {
   const std::string address = to_text(key.address);
   const std::string protocol = protocol_name(key.protocol);
@@ -92,7 +92,7 @@ std::string destination(const FlowKey& key) {
   return fmt::format("{} {}:{}", protocol, address, key.port);
 }
 
-/// A process that calls itself otherwise than its file is named both ways.
+/// Shows the executable too if its name differs from the process name.
 std::string sender(const FlowKey& key) {
   const bool same = key.program.empty() || key.program.starts_with(key.process);
   if (key.process.empty()) return std::string(nobody);

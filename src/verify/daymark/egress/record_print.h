@@ -1,4 +1,4 @@
-// A record of what left a machine for people and programs.
+// Formats an egress record as text, JSON or CSV.
 #pragma once
 
 #include <string>
@@ -8,17 +8,17 @@
 
 namespace daymark::egress {
 
-/// Everything in it; reasons and limits in `language`.
+/// Returns the whole record. Reasons and blind spots are described in `language`.
 [[nodiscard]] std::string to_json(const SignedRecord& record, Language language);
 
-/// The largest flows, the gaps, and what was not seen.
+/// Returns a summary with the largest flows, the gaps and the blind spots.
 [[nodiscard]] std::string to_text(const SignedRecord& record, Language language);
 
-/// RFC 4180, a flow a line, with a line of names. Text that a spreadsheet would take for a formula
-/// begins with an apostrophe.
+/// Returns RFC 4180 CSV with a header line and one line per flow. Text that a spreadsheet would
+/// treat as a formula is prefixed with an apostrophe.
 [[nodiscard]] std::string to_csv(const Record& record);
 
-/// "1.2 GB", in steps of 1000.
+/// Formats a size with decimal units, such as "1.2 GB".
 [[nodiscard]] std::string bytes_in_words(std::uint64_t bytes);
 
 }  // namespace daymark::egress

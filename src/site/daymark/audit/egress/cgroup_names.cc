@@ -15,10 +15,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Most groups that are named.
+/// The maximum size of the cache.
 constexpr std::size_t groups_max = 65'536;
 
-/// A group's id is the inode of its folder.
+/// A cgroup's ID is the inode number of its directory.
 std::uint64_t inode_of(const std::string& folder) {
   struct stat out{};
   return ::stat(folder.c_str(), &out) == 0 ? out.st_ino : 0;
@@ -58,7 +58,7 @@ std::string CgroupNames::name_of(std::uint64_t id) {
   auto found = names_.find(id);
   if (found == names_.end() && may_search_) {
     search();
-    found = names_.try_emplace(id).first;  // one that is gone does not come back
+    found = names_.try_emplace(id).first;  // Cache the miss, because IDs are not reused.
   }
   return found == names_.end() ? std::string() : found->second;
 }

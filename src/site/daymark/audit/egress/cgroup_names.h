@@ -1,4 +1,4 @@
-// Paths of control groups by the ids that the kernel counts them under. Linux only.
+// Maps the kernel's cgroup IDs to paths.
 #pragma once
 
 #include <cstdint>
@@ -7,19 +7,18 @@
 
 namespace daymark::egress {
 
-/// Where control groups of version 2 are mounted; empty where nowhere. `mounts` is
-/// /proc/self/mounts.
+/// Returns the mount point of cgroup v2, or an empty string if it is not mounted.
 [[nodiscard]] std::string find_group_root(const std::string& mounts = "/proc/self/mounts");
 
 class CgroupNames {
  public:
-  /// `root` as find_group_root gives it.
+  /// `root` is the mount point of cgroup v2.
   explicit CgroupNames(std::string root) : root_(std::move(root)) {}
 
-  /// Lets the next unknown id have all groups looked at: once for each call.
+  /// Allows one more scan of the cgroup tree, which happens at the next unknown ID.
   void allow_search() { may_search_ = true; }
 
-  /// "/system.slice/ssh.service"; empty for one that is gone.
+  /// Returns a path such as "/system.slice/ssh.service", or "" if the cgroup no longer exists.
   [[nodiscard]] std::string name_of(std::uint64_t id);
 
  private:

@@ -1,5 +1,5 @@
-// Sums by sender and destination, in bounded memory: where there is no more place the smaller half
-// is added up and dropped, so that many small flows can't hide a large one.
+// Adds up traffic by sender and destination in bounded memory. When the table is full, the smaller
+// half of the flows is merged into one total, so many small flows cannot hide a large one.
 #pragma once
 
 #include <map>
@@ -12,15 +12,15 @@ namespace daymark::egress {
 /// Not thread-safe.
 class FlowTable {
  public:
-  /// Holds `most` flows, at least two: some 300 bytes each.
+  /// `most` is the capacity in flows, at least 2. Each flow takes about 300 bytes.
   explicit FlowTable(std::size_t most = egress::flows_max) : most_(most) {}
 
   void add(const Flow& flow);
 
-  /// All flows, the largest first.
+  /// Returns all flows, largest first.
   [[nodiscard]] std::vector<Flow> flows() const;
 
-  /// What was dropped since the last call.
+  /// Returns the total of the flows dropped since the previous call.
   [[nodiscard]] Sum take_small();
 
  private:

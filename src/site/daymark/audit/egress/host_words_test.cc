@@ -1,4 +1,4 @@
-// What a host's own files say: below folders of the tests' making.
+// Tests the readers of /proc and /sys with mock directory trees.
 #include <filesystem>
 #include <fstream>
 
@@ -55,8 +55,8 @@ TEST_F(HostWordsTest, ProcessesAreNamedButNotTheirArguments) {
   EXPECT_EQ(holders.at(4711).name, "kworker/0:1");
   EXPECT_EQ(holders.at(4711).program, "python3.11");
   EXPECT_EQ(holders.at(4711).unit, "/system.slice/x.service");
-  EXPECT_EQ(holders.at(815).program, "");  // as it calls itself
-  // The id was given to another process since.
+  EXPECT_EQ(holders.at(815).program, "");  // The same as the process name.
+  // The ID has been reused by another process.
   EXPECT_EQ(processes.program_of(7, "wget"), std::nullopt);
   EXPECT_EQ(processes.program_of(9, "curl"), std::nullopt);
   EXPECT_EQ(processes.program_of(0, ""), std::nullopt);
@@ -81,7 +81,7 @@ TEST_F(HostWordsTest, InterfacesCountWhatIsNew) {
   ASSERT_EQ(found.size(), 2U);
   EXPECT_EQ(found[0].name, "eth0");
   EXPECT_EQ(found[0].bytes, 500U);
-  // Only one of them leads out of the machine; it was made anew, and counts from zero.
+  // Only eth0 is a physical interface. It has been recreated, so its counter restarted.
   fs::create_directories(root + "/sys/class/net/eth0/device");
   put("/sys/class/infiniband/mlx5_0/ports/1/counters/port_xmit_data", "25\n");
   sent(30, 900);
@@ -103,7 +103,7 @@ TEST_F(HostWordsTest, GroupsAreNamedByTheirId) {
   EXPECT_EQ(names.name_of(id_of("/system.slice/ssh.service")), "/system.slice/ssh.service");
   EXPECT_EQ(names.name_of(id_of("")), "/");
   fs::create_directories(root + "/late.scope");
-  EXPECT_EQ(names.name_of(id_of("/late.scope")), "");  // one search a look
+  EXPECT_EQ(names.name_of(id_of("/late.scope")), "");  // Only one scan is allowed per sample.
   names.allow_search();
   EXPECT_EQ(names.name_of(id_of("/late.scope")), "/late.scope");
   put("/mounts", "proc /proc proc rw 0 0\ncgroup2 /sys/fs/cgroup/unified cgroup2 rw 0 0\n");

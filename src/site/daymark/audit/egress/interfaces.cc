@@ -16,9 +16,9 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t counters_size_max = std::size_t{1} << 20U;
 constexpr std::size_t interface_name_max = 64;
-/// Where /proc/net/dev has the bytes that were sent, behind the name.
+/// The column of /proc/net/dev with the bytes sent, counted from after the name.
 constexpr int sent_column = 9;
-/// port_xmit_data counts words of four bytes (Documentation/ABI/stable/sysfs-class-infiniband).
+/// port_xmit_data counts 4-byte words (Documentation/ABI/stable/sysfs-class-infiniband).
 constexpr std::uint64_t infiniband_word = 4;
 
 std::vector<fs::path> entries_of(const std::string& folder) {
@@ -30,7 +30,7 @@ std::vector<fs::path> entries_of(const std::string& folder) {
   return out;
 }
 
-/// "  eth0: 1 2 …"; nothing for the two lines of titles.
+/// Parses a line such as "  eth0: 1 2 …". Returns nothing for the two header lines.
 std::optional<std::pair<std::string, std::uint64_t>> counter_in(const std::string& line) {
   const std::size_t begin = line.find_first_not_of(' ');
   const std::size_t colon = line.find(':');
@@ -91,7 +91,7 @@ std::vector<Interface> InterfaceCounters::take() {
   std::vector<Interface> out;
   for (const auto& [name, count] : now) {
     const std::uint64_t before = last_.contains(name) ? last_.at(name) : 0;
-    // One that was made anew counts from zero.
+    // The counter restarts at zero if the interface has been recreated.
     const std::uint64_t sent = count >= before ? count - before : count;
     if (sent > 0) out.push_back({shown_name(name, interface_name_max), sent});
   }

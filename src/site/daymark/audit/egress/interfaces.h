@@ -1,5 +1,5 @@
-// What network interfaces sent by their own counters, whoever it was for: the measure for what a
-// recorder saw.
+// Reads the transmit counters of the network interfaces. Comparing them with the recorded flows
+// shows how much the recorder missed.
 #pragma once
 
 #include <cstdint>
@@ -13,11 +13,12 @@ namespace daymark::egress {
 
 class InterfaceCounters {
  public:
-  /// `root` is put before /proc and /sys; empty for the machine itself.
+  /// `root` is prepended to /proc and /sys.
   explicit InterfaceCounters(std::string root = {});
 
-  /// What each sent since the last call; those with hardware behind them where there are such, else
-  /// all but loopback. Ports of InfiniBand are named "mlx5_0/1".
+  /// Returns the bytes that each interface sent since the previous call. If the machine has
+  /// physical interfaces, only those are listed; otherwise all except loopback are. InfiniBand
+  /// ports have names such as "mlx5_0/1".
   [[nodiscard]] std::vector<Interface> take();
 
  private:

@@ -20,10 +20,10 @@ constexpr std::int16_t at(std::size_t offset) {
   return static_cast<std::int16_t>(offset);
 }
 
-/// Places on the stack of 512 bytes, from its end.
+/// Offsets from the top of the stack.
 constexpr std::int16_t key_at = -at(sizeof(KernelFlowKey));
 constexpr std::int16_t sum_at = key_at - at(sizeof(KernelFlowSum));
-/// The IP header without options, later the two ports.
+/// A buffer for the IP header without options, and later for the two ports.
 constexpr std::int16_t header_at = sum_at - 40;
 constexpr std::int16_t index_at = header_at - 8;
 
@@ -39,7 +39,7 @@ constexpr Cell in_header(std::int16_t offset) {
   return {frame, static_cast<std::int16_t>(header_at + offset)};
 }
 
-/// r6 is the packet all along.
+/// Assembles the counting program. r6 points to the packet throughout.
 class CountWriter {
  public:
   explicit CountWriter(const KernelMaps& maps) : maps_(maps) {}
@@ -62,7 +62,7 @@ class CountWriter {
   }
 
  private:
-  /// Reads `size` bytes of the packet from where r2 says; unreadable ones go to `otherwise`.
+  /// Reads `size` bytes of the packet at offset r2. Jumps to `otherwise` if that fails.
   void read_packet(std::int32_t size, bpf::Code::Label otherwise) {
     code_.copy(r1, r6);
     code_.load_address(r3, in_header(0));
@@ -123,7 +123,7 @@ class CountWriter {
     code_.store(byte, in_key(offsetof(KernelFlowKey, protocol)), r8);
   }
 
-  /// Leaves in r9 whether this side was asked for the connection.
+  /// Sets r9 to 1 if the peer opened the connection.
   void put_owner() {
     const auto stranger = code_.label();
     const auto known = code_.label();
@@ -166,7 +166,7 @@ class CountWriter {
     code_.place(other);
   }
 
-  /// Of the protocols whose headers begin with two ports.
+  /// Applies to protocols whose headers start with the two ports.
   void put_ports() {
     const auto found = code_.label();
     const auto none = code_.label();
@@ -194,7 +194,7 @@ class CountWriter {
     code_.place(none);
   }
 
-  /// Looks the key up in the map whose pointer r9 holds; adds to what is there.
+  /// Looks up the key in the map that r9 points to, and adds to the entry.
   void add_to_known(bpf::Code::Label otherwise) {
     code_.copy(r1, r9);
     code_.load_address(r2, in_key(0));
@@ -206,7 +206,7 @@ class CountWriter {
     code_.jump(done_);
   }
 
-  /// To the sum that r0 points to.
+  /// Adds to the counters that r0 points to.
   void add_sum() {
     code_.load(full, r1, in_sum(offsetof(KernelFlowSum, bytes)));
     code_.add_atomically({r0, at(offsetof(KernelFlowSum, bytes))}, r1);
@@ -230,7 +230,7 @@ class CountWriter {
     code_.set(r4, BPF_NOEXIST);
     code_.call(BPF_FUNC_map_update_elem);
     code_.jump_if(BPF_JEQ, r0, 0, done_);
-    // Another processor was faster, or the map is full.
+    // Another CPU inserted the key first, or the map is full.
     add_to_known(unheld_);
   }
 
@@ -257,7 +257,7 @@ std::vector<bpf_insn> owner_program(const KernelMaps& maps, Moment moment) {
   bpf::Code code;
   const auto done = code.label();
   if (moment == Moment::create) {
-    code.copy(r2, r1);  // the context is the socket
+    code.copy(r2, r1);  // The context is the socket.
   } else {
     code.load(full, r2, {r1, at(offsetof(bpf_sock_addr, sk))});
   }

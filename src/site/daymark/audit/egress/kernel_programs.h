@@ -1,5 +1,6 @@
-// The two programs that count what leaves: one notes who a socket belongs to, the other adds up its
-// packets. Nothing is changed or held back. No helper that asks for a licence of the GPL.
+// The egress counters as assembled instructions. One program records the owner of each socket, and
+// the other counts its packets. Daymark itself loads audit/egress/egress_counters.bpf.c; this
+// header remains for code that was written for version 0.2.
 #pragma once
 
 #include <vector>
@@ -8,20 +9,20 @@
 
 namespace daymark::egress {
 
-/// Descriptors of their maps.
+/// File descriptors for the programs' maps.
 struct KernelMaps {
-  int owners;  ///< KernelOwner beside each socket, handed on to accepted ones
-  int flows;   ///< one place with the map in use: KernelFlowKey to KernelFlowSum
-  int totals;  ///< KernelFlowSum by KernelTotal
+  int owners;  ///< A KernelOwner per socket, inherited by accepted sockets.
+  int flows;   ///< An array with one entry: the active map from KernelFlowKey to KernelFlowSum.
+  int totals;  ///< A KernelFlowSum for each KernelTotal.
 };
 
-/// When a process is noted for its socket.
+/// The socket operation at which the owner is recorded.
 enum class Moment : unsigned char { create, connect, send };
 
-/// For BPF_CGROUP_INET_SOCK_CREATE, and the hooks of connect and sendmsg.
+/// Returns the program for BPF_CGROUP_INET_SOCK_CREATE or for the connect and sendmsg hooks.
 [[nodiscard]] std::vector<bpf_insn> owner_program(const KernelMaps& maps, Moment moment);
 
-/// For BPF_CGROUP_INET_EGRESS.
+/// Returns the program for BPF_CGROUP_INET_EGRESS.
 [[nodiscard]] std::vector<bpf_insn> count_program(const KernelMaps& maps);
 
 }  // namespace daymark::egress

@@ -100,8 +100,8 @@ std::string_view name_in(const ProcessName& name) {
   return all.substr(0, all.find('\0'));
 }
 
-/// Whether ids of processes mean here what they mean to the kernel: a container has its own. The
-/// outermost namespace has a fixed number (PROC_PID_INIT_INO).
+/// The eBPF programs report process IDs of the initial PID namespace, which differ from those in a
+/// container. That namespace has a fixed inode number (PROC_PID_INIT_INO).
 bool is_outermost_for_processes() {
   constexpr ino_t outermost = 0xEFFFFFFC;
   struct stat about{};
@@ -127,7 +127,8 @@ class KernelSource final : public Source {
   }
 
   [[nodiscard]] Outcome<Sample> look() override {
-    // The old map is handed over when no program writes to it any more: nothing is lost.
+    // Swap the two flow maps. The update returns only when no program writes to the old map any
+    // more, so no packet is lost.
     std::swap(counting_.flows.front(), counting_.flows.back());
     const int fresh = counting_.flows.front().get();
     const int full = counting_.flows.back().get();
@@ -169,7 +170,7 @@ class KernelSource final : public Source {
     return out;
   }
 
-  /// Also of a process that ended since it was seen last.
+  /// Remembers the result, so that it is still known after the process has exited.
   std::string program_of(std::uint64_t process, const std::string& name) {
     if (auto program = processes_.program_of(process, name)) {
       if (programs_.size() >= programs_max) programs_.clear();
@@ -200,7 +201,7 @@ class KernelSource final : public Source {
   bool knows_ids_ = is_outermost_for_processes();
   CgroupNames groups_;
   Processes processes_;
-  std::unordered_map<std::uint64_t, SeenProgram> programs_;  ///< by id of the process
+  std::unordered_map<std::uint64_t, SeenProgram> programs_;  ///< By process ID.
   PreexistingSockets older_{processes_};
   std::vector<KernelFlowKey> keys_;
   std::vector<KernelFlowSum> sums_;

@@ -1,6 +1,6 @@
-// Counts in the kernel, packet by packet, whatever happens between two looks: by BPF programs on a
-// control group and all below. They go when this object or its process goes, however it ends.
-// Linux 6.1 and later, root.
+// Counts every outbound packet of a cgroup and its descendants with eBPF programs
+// (egress_counters.bpf.c). The programs are detached when the source is destroyed or the process
+// dies. This needs root and Linux 6.1 or later.
 #pragma once
 
 #include <memory>
@@ -11,10 +11,10 @@
 namespace daymark::egress {
 
 struct KernelSourceOptions {
-  std::string root;   ///< where control groups are mounted; see find_group_root
-  std::string group;  ///< the one to watch, below `root`; empty: all
-  /// Flows between two looks; more are counted as unheld. Takes some 400 bytes of the kernel's
-  /// memory for each.
+  std::string root;   ///< The mount point of cgroup v2.
+  std::string group;  ///< The directory of the cgroup to record; empty for the whole machine.
+  /// The maximum number of flows between two samples. Further traffic is counted as `unheld`. Each
+  /// flow takes about 400 bytes of kernel memory.
   std::uint32_t flows = 16'384;
 };
 

@@ -31,7 +31,7 @@ class TableSource final : public Source {
             errc::egress_unseen_namespaces, errc::egress_unseen_names};
   }
 
-  /// Takes what is there as sent before.
+  /// Reads the current counters as the baseline.
   Outcome<void> begin() {
     DAYMARK_TRY(const auto sockets, read_sockets(IPPROTO_TCP));
     for (const Socket& socket : sockets)
@@ -63,7 +63,7 @@ class TableSource final : public Source {
     bool is_named = false;
   };
 
-  /// One look at all processes, and only where a socket is new.
+  /// Scans the processes only if there is a new socket.
   void name_new_ones(const std::vector<Socket>& sockets) {
     const bool any = std::ranges::any_of(
         sockets, [&](const Socket& socket) { return !known_[socket.cookie].is_named; });
@@ -100,7 +100,7 @@ class TableSource final : public Source {
   }
 
   Processes processes_;
-  std::unordered_map<std::uint64_t, Known> known_;  ///< by cookie
+  std::unordered_map<std::uint64_t, Known> known_;  ///< By socket cookie.
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
-// For hosts whose kernel takes no programs: looks at the kernel's TCP sockets now and then, and
-// adds up what their peers acknowledged. Misses much, and says so. Linux 4.2 and later.
+// The fallback for hosts without eBPF. It polls the kernel's TCP sockets and adds up the bytes that
+// their peers acknowledged. It misses much traffic, and the record says so. This needs Linux 4.2 or
+// later.
 #pragma once
 
 #include <memory>
@@ -8,7 +9,7 @@
 
 namespace daymark::egress {
 
-/// What was sent before is not counted. Errors: errc::egress_tables.
+/// Traffic sent before this call is not counted. Errors: errc::egress_tables.
 [[nodiscard]] Outcome<std::unique_ptr<Source>> open_table_source();
 
 }  // namespace daymark::egress

@@ -8,7 +8,7 @@ namespace daymark::egress {
 
 namespace {
 
-/// A search reads the open files of every process.
+/// Searches are rate-limited, because each one reads the open files of every process.
 constexpr unsigned looks_between_searches = 10;
 constexpr std::size_t sockets_max = 65'536;
 
@@ -25,7 +25,7 @@ void PreexistingSockets::search() {
   const auto holders = processes_.socket_holders();
   for (const auto protocol : std::to_array<std::uint8_t>({IPPROTO_TCP, IPPROTO_UDP})) {
     const auto sockets = read_sockets(protocol);
-    if (!sockets) continue;  // they stay without a name
+    if (!sockets) continue;  // These sockets stay unattributed.
     for (const Socket& socket : *sockets) {
       const auto holder = holders.find(socket.inode);
       if (holder == holders.end()) continue;
@@ -42,7 +42,7 @@ const ProcessLabel* PreexistingSockets::known(const PreexistingSocket& socket) c
 
 const ProcessLabel* PreexistingSockets::listener(const PreexistingSocket& socket) const {
   const auto found = listeners_.find(socket.own_port);
-  // The same port may be another process's in another network namespace.
+  // A process in another network namespace may be using the same port.
   const bool fits = found != listeners_.end() && found->second.unit == socket.unit;
   return fits ? &found->second : nullptr;
 }
@@ -51,7 +51,7 @@ SocketOwner PreexistingSockets::holder_of(const PreexistingSocket& socket) {
   const bool is_new = known(socket) == nullptr && listener(socket) == nullptr;
   if (is_new && looks_ == 0) {
     search();
-    holders_.try_emplace(socket.cookie);  // one that is gone does not come back
+    holders_.try_emplace(socket.cookie);  // Cache the miss, because IDs are not reused.
   }
   const ProcessLabel* const server = listener(socket);
   const ProcessLabel* const words = server != nullptr ? server : known(socket);

@@ -1,5 +1,5 @@
-// Who holds sockets of which the programs in the kernel know nobody: they were made before the
-// recording, or accepted from such. Linux only.
+// Finds the owners of sockets that the eBPF programs cannot attribute, because they were created
+// before the recording started or accepted from such a socket.
 #pragma once
 
 #include <cstdint>
@@ -9,41 +9,41 @@
 
 namespace daymark::egress {
 
-/// What the kernel tells of such a socket.
+/// What the eBPF program reports about such a socket.
 struct PreexistingSocket {
   std::uint64_t cookie = 0;
   std::uint16_t own_port = 0;
-  std::string unit;  ///< where it was made
+  std::string unit;  ///< The cgroup in which it was created.
 };
 
 struct SocketOwner {
   std::string name;
   std::string program;
-  bool served = false;  ///< this side was asked for the connection
+  bool served = false;  ///< True if the peer opened the connection.
 };
 
-/// Sees the recorder's own network namespace. Not thread-safe.
+/// Finds only sockets in the caller's network namespace. Not thread-safe.
 class PreexistingSockets {
  public:
-  /// `processes` outlives it.
+  /// `processes` must outlive this object.
   explicit PreexistingSockets(const Processes& processes) : processes_(processes) {}
 
-  /// Lets the next unknown socket have all looked at again, if some looks have passed since.
+  /// Call this once per sample. After enough samples, an unknown socket triggers a new search.
   void allow_search();
 
-  /// Name and program are empty for one that nobody holds, or that is gone.
+  /// The name and program are empty if the socket has been closed or no process has it open.
   [[nodiscard]] SocketOwner holder_of(const PreexistingSocket& socket);
 
  private:
   void search();
   [[nodiscard]] const ProcessLabel* known(const PreexistingSocket& socket) const;
-  /// The one that listens at the socket's own port, in the same unit.
+  /// Returns the process in the same cgroup that listens on the socket's local port.
   [[nodiscard]] const ProcessLabel* listener(const PreexistingSocket& socket) const;
 
   const Processes& processes_;
-  std::unordered_map<std::uint64_t, ProcessLabel> holders_;    ///< by cookie
-  std::unordered_map<std::uint16_t, ProcessLabel> listeners_;  ///< by port of TCP
-  unsigned looks_ = 0;                                         ///< before the next search
+  std::unordered_map<std::uint64_t, ProcessLabel> holders_;    ///< By socket cookie.
+  std::unordered_map<std::uint16_t, ProcessLabel> listeners_;  ///< By TCP port.
+  unsigned looks_ = 0;                                         ///< Samples until the next search.
 };
 
 }  // namespace daymark::egress

@@ -1,5 +1,5 @@
-// What /proc says of the processes that send. Reads alone. Never a command line: it may hold
-// secrets.
+// Looks up the processes that send traffic in /proc. It never reads command lines, because they may
+// contain secrets.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace daymark::egress {
 
-/// As a record names it (outflow::FlowKey).
+/// Identifies a process with the same fields as FlowKey.
 struct ProcessLabel {
   std::string name;
   std::string program;
@@ -18,16 +18,16 @@ struct ProcessLabel {
 
 class Processes {
  public:
-  /// `folder` is /proc, or one of a test's making.
+  /// Tests can pass another directory in place of /proc.
   explicit Processes(std::string folder = "/proc") : folder_(std::move(folder)) {}
 
-  /// The file that a process runs, where it is called otherwise than the process calls itself; else
-  /// empty. Nothing where no process of this id and name is left.
+  /// Returns the file name of the process's executable, or an empty string if that starts with the
+  /// process name. Returns nothing if no process has this ID and name any more.
   [[nodiscard]] std::optional<std::string> program_of(std::uint64_t process,
                                                       const std::string& name) const;
 
-  /// Who holds each socket, by its inode: one look at all processes. Without root those of other
-  /// users are missing.
+  /// Scans all processes and returns the owner of each socket, by inode number. Without root, other
+  /// users' processes are missing.
   [[nodiscard]] std::unordered_map<std::uint64_t, ProcessLabel> socket_holders() const;
 
  private:

@@ -14,9 +14,9 @@ Recorder::Recorder(Record before) : record_(std::move(before)) {
 
 void Recorder::open_period(UnixMillis now) {
   std::vector<Period>& periods = record_.periods;
-  // A clock that was set back must not make two periods overlap.
+  // Periods must not overlap, even if the clock has been set back.
   if (!periods.empty()) now = std::max(now, periods.back().until);
-  // Its time is then a gap, which hides nothing.
+  // The dropped period is then reported as a gap, and its flows are kept.
   if (periods.size() == egress::periods_max) periods.pop_back();
   periods.push_back({now, now, way_, errc::egress_untold});
 }
@@ -38,7 +38,7 @@ void Recorder::take(const Sample& look, const std::vector<Interface>& interfaces
     open_period(now);
   }
   Period& period = record_.periods.back();
-  // When in between the counting was taken away nobody knows.
+  // If the counters were detached, we don't know when, so the period ends at the previous sample.
   if (!look.is_removed) period.until = std::max(now, period.until);
   for (Flow flow : look.flows) {
     flow.first = flow.last = period.until;

@@ -1,4 +1,4 @@
-// Adds up what a source finds, and keeps the times in which nobody looked apart. No clock, no disk.
+// Accumulates samples into a record, and tracks the periods that they cover. It does no I/O.
 #pragma once
 
 #include "daymark/audit/egress/flow_table.h"
@@ -6,27 +6,27 @@
 
 namespace daymark::egress {
 
-/// Without a look for so long a source that polls has missed what happened.
+/// If a polling source is not sampled for this long, the interval is recorded as a gap.
 inline constexpr Millis silence_max = seconds(10);
 
 /// Not thread-safe.
 class Recorder {
  public:
-  /// Goes on with what `before` holds; a new record has host, group and span alone.
+  /// Continues the record `before`. For a new record, set only its host, cgroup and duration.
   explicit Recorder(Record before);
 
-  /// From now on `source` is looked at.
+  /// Starts a new period with samples from `source`.
   void begin(const Source& source, UnixMillis now);
 
   void take(const Sample& look, const std::vector<Interface>& interfaces, UnixMillis now);
 
-  /// `reason` as in outflow::Period::ending. Until then the record says errc::egress_untold.
+  /// Sets Period::ending for the current period, which is errc::egress_untold until then.
   void end(Errc reason);
 
-  /// As it stands: what a reader finds if the recorder dies now.
+  /// Returns the record so far.
   [[nodiscard]] Record record() const;
 
-  /// When the time that was asked for is over.
+  /// Returns the end of the requested duration.
   [[nodiscard]] UnixMillis planned_end() const;
 
  private:

@@ -59,7 +59,7 @@ Outcome<void> run_recording(const Recording& how, Recorder& recorder, Clock& clo
   Run run(how, recorder, clock);
   DAYMARK_CHECK(run.open());
   Outcome<void> lived = run.live();
-  // What was seen until then stays; why it ended is in the error.
+  // Save the traffic recorded so far. The caller gets the original error.
   if (!lived) (void)how.save(recorder.record());
   return lived;
 }

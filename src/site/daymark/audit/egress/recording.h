@@ -1,5 +1,5 @@
-// The life of a recording: looks once a second, saves once a minute, goes on where the counting was
-// taken away.
+// The recording loop. It takes samples, saves the record periodically, and reattaches the counters
+// if someone detaches them.
 #pragma once
 
 #include <functional>
@@ -12,16 +12,16 @@ namespace daymark::egress {
 
 struct Recording {
   Millis look_every = seconds(1);
-  /// What is lost at most if the recorder dies.
+  /// The most that is lost if the recorder crashes.
   Millis save_every = minutes(1);
   std::function<Outcome<std::unique_ptr<Source>>()> open;
   std::function<Outcome<void>(const Record&)> save;
-  /// Waits for so long; true where it was told to stop.
+  /// Sleeps for the given time. Returns true if the recording should stop.
   std::function<bool(Millis)> sleep;
 };
 
-/// Goes on until the recorder's planned end, or until `sleep` says so; the whole record is saved
-/// then. Errors: those of `open`, `save` and the source, after saving what was seen.
+/// Records until the planned end or until `sleep` returns true, and then saves the record. Errors:
+/// those of `open`, `save` and the source. The traffic recorded before an error is saved.
 [[nodiscard]] Outcome<void> run_recording(const Recording& how, Recorder& recorder, Clock& clock);
 
 }  // namespace daymark::egress

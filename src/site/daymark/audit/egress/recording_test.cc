@@ -1,4 +1,4 @@
-// Recordings of a source of our own making, on a clock that we step.
+// Tests the recording loop with a mock source and a manual clock.
 #include "daymark/audit/egress/recording.h"
 
 #include <gtest/gtest.h>
@@ -20,7 +20,7 @@ class SteppedClock final : public Clock {
   UnixMillis time = start;
 };
 
-/// Sends 100 bytes between two looks.
+/// Reports 100 bytes in every sample.
 class SteadySource final : public Source {
  public:
   SteadySource(CountingMethod way, int* looks) : way_(way), looks_(looks) {}
@@ -83,7 +83,7 @@ class RecordingTest : public ::testing::Test {
 TEST_F(RecordingTest, EndsWhenItsTimeIsOver) {
   how.save_every = seconds(4);
   ASSERT_TRUE(run(plan(seconds(10))));
-  // At once, after 4 and 8 seconds, and at the end.
+  // It is saved at the start, after 4 and 8 seconds, and at the end.
   ASSERT_EQ(saved.size(), 4U);
   EXPECT_EQ(saved[1].periods.back().ending, errc::egress_untold);
   EXPECT_EQ(saved[1].flows[0].sum.bytes, 400U);
@@ -104,7 +104,7 @@ TEST_F(RecordingTest, GoesOnAfterACrashWithAGap) {
   stop_at = start + seconds(5);
   how.save_every = seconds(2);
   ASSERT_TRUE(run(plan(seconds(18))));
-  const Record crashed = saved[2];  // of the fourth second
+  const Record crashed = saved[2];  // The record saved after four seconds.
   clock.time = start + seconds(10);
   ASSERT_TRUE(run(crashed));
   const Record& last = saved.back();
@@ -138,7 +138,7 @@ TEST_F(RecordingTest, WhatWasSeenIsKeptWhereTheSourceFails) {
 TEST_F(RecordingTest, PollingMissesWhatHappenedWhileItSlept) {
   how.look_every = seconds(11);
   ASSERT_TRUE(run(plan(seconds(30))));
-  EXPECT_TRUE(egress::gaps_of(saved.back()).empty());  // the kernel counted on
+  EXPECT_TRUE(egress::gaps_of(saved.back()).empty());  // The kernel kept counting.
   looks = 0;
   way = CountingMethod::tables;
   clock.time = start;

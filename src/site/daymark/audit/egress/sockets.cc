@@ -19,16 +19,16 @@ namespace daymark::egress {
 
 namespace {
 
-/// The kernel fills at most 32 KiB at once.
+/// The kernel returns at most 32 KiB per read.
 constexpr std::size_t answer_size_max = 65'536;
-constexpr std::uint8_t state_listen = 10;  // TCP_LISTEN of include/net/tcp_states.h
+constexpr std::uint8_t state_listen = 10;  // TCP_LISTEN in include/net/tcp_states.h.
 
 struct Request {
   nlmsghdr head;
   inet_diag_req_v2 question;
 };
 
-/// A structure at the beginning of `bytes`; nothing where these are too few.
+/// Reads a structure from the start of `bytes`. Returns nothing if they are too short.
 template <class Structure>
 std::optional<Structure> structure_at(ByteView bytes) {
   if (bytes.size() < sizeof(Structure)) return std::nullopt;
@@ -37,7 +37,7 @@ std::optional<Structure> structure_at(ByteView bytes) {
   return out;
 }
 
-/// Items of netlink begin at multiples of four.
+/// Netlink messages and attributes are aligned to four bytes.
 constexpr std::size_t aligned(std::size_t size) {
   return (size + 3) & ~std::size_t{3};
 }
@@ -67,7 +67,7 @@ std::uint16_t host_order(std::uint16_t port) {
   return get_big_endian<std::uint16_t>(bytes);
 }
 
-/// Older kernels give a shorter tcp_info.
+/// Older kernels return a shorter tcp_info.
 Sum sent_in(ByteView attributes) {
   while (const auto head = structure_at<nlattr>(attributes)) {
     if (head->nla_len < sizeof(nlattr) || head->nla_len > attributes.size()) break;
@@ -101,7 +101,7 @@ std::unexpected<Failure> no_answer() {
   return refuse(errc::egress_tables, "sock_diag", net::os_error_text());
 }
 
-/// Takes the messages of one answer; true once the last one came.
+/// Parses one netlink response. Returns true at the end of the dump.
 Outcome<bool> take_messages(ByteView answer, std::vector<Socket>& out) {
   while (const auto head = structure_at<nlmsghdr>(answer)) {
     const bool fits = head->nlmsg_len >= sizeof(nlmsghdr) && head->nlmsg_len <= answer.size();

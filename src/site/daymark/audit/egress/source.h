@@ -1,4 +1,4 @@
-// Where a recorder learns what left.
+// The interface through which the recorder samples outbound traffic.
 #pragma once
 
 #include <vector>
@@ -7,12 +7,12 @@
 
 namespace daymark::egress {
 
-/// What is new since the look before.
+/// The traffic since the previous sample.
 struct Sample {
-  std::vector<Flow> flows;  ///< without times
+  std::vector<Flow> flows;  ///< Their timestamps are not set.
   Sum loopback;
   Sum unheld;
-  /// Somebody took the counting away since: what came after is missing.
+  /// True if someone has detached the counters, so that later traffic is missing.
   bool is_removed = false;
 };
 
@@ -27,10 +27,11 @@ class Source {
 
   [[nodiscard]] virtual CountingMethod way() const = 0;
 
-  /// What it can't see, ascending: errc::egress_unseen_root and those behind it.
+  /// Returns the source's blind spots in ascending order: errc::egress_unseen_root and the codes
+  /// after it.
   [[nodiscard]] virtual std::vector<Errc> unseen() const = 0;
 
-  /// Errors: errc::bpf_refused, errc::egress_tables.
+  /// Takes a sample. Errors: errc::bpf_refused, errc::egress_tables.
   [[nodiscard]] virtual Outcome<Sample> look() = 0;
 
  protected:

@@ -1,4 +1,4 @@
-// A server of a test's making: what it answers, and what it was asked. Tests only.
+// A mock model server for tests, which records the requests that it receives.
 #pragma once
 
 #include <map>
@@ -12,8 +12,8 @@
 namespace daymark::serving::testing {
 
 struct FakeServer {
-  std::map<std::string, net::HttpResponse> answers;  ///< by path; 404 for others
-  std::string silent_at;                             ///< answers nothing there
+  std::map<std::string, net::HttpResponse> answers;  ///< By path. Other paths return 404.
+  std::string silent_at;                             ///< Requests for this path time out.
   std::vector<std::string> asked;
 
   void put(const std::string& path, std::string json, unsigned status = 200) {

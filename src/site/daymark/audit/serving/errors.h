@@ -1,4 +1,4 @@
-// The error constants of serving.
+// Error constants for the audit of model servers.
 #pragma once
 
 #include "daymark/base/error.h"

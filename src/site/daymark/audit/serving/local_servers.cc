@@ -43,7 +43,7 @@ std::vector<LocalServer> find_servers(const std::string& root) {
     if (!command) continue;
     out.push_back({id, *command, false, "", false});
     add_places(audit::read_process(reader, id), out.back());
-    // Another namespace has a loopback of its own.
+    // Another network namespace has its own loopback interface.
     if (reader.link(fmt::format("/proc/{}/ns/net", id)) != own_network) out.back().url.clear();
   }
   return out;

@@ -1,4 +1,5 @@
-// The model servers that run on this machine: found by their programs' names, and asked nothing.
+// Finds the model servers on this machine by their process names and command lines, without
+// contacting them.
 #pragma once
 
 #include <string>
@@ -9,16 +10,16 @@
 namespace daymark::serving {
 
 struct LocalServer {
-  std::string process;  ///< its id
+  std::string process;  ///< The process ID.
   ServerCommand command;
-  bool is_everywhere = false;  ///< takes connections at every address
-  /// Where this machine reaches it by its loopback; empty where it doesn't listen there, is in
-  /// another network namespace, or belongs to another user.
+  bool is_everywhere = false;  ///< True if it listens on all addresses.
+  /// Its loopback URL. This is empty if it does not listen on loopback, is in another network
+  /// namespace, or cannot be inspected by this user.
   std::string url;
-  bool has_metrics = false;  ///< Triton's own port for them takes connections
+  bool has_metrics = false;  ///< True if Triton listens on its metrics port.
 };
 
-/// Reads /proc below `root`; empty for the machine itself.
+/// `root` is prepended to /proc.
 [[nodiscard]] std::vector<LocalServer> find_servers(const std::string& root = {});
 
 }  // namespace daymark::serving

@@ -1,4 +1,4 @@
-// What a model server showed, and what of it stands open.
+// The result of auditing a model server.
 #pragma once
 
 #include <cstdint>
@@ -16,32 +16,32 @@ namespace daymark::serving {
 
 enum class ServerKind : std::uint8_t { triton, vllm };
 
-/// "triton", "vllm": as lists of known vulnerabilities call them, too.
+/// Returns "triton" or "vllm", which are also the component names in the vulnerability list.
 [[nodiscard]] std::string_view name_of(ServerKind kind);
 
 struct ListedModel {
   std::string name;
-  std::string version;  ///< may be empty, as the others below
+  std::string version;  ///< This and the following fields may be empty.
   std::string state;
   std::string backend;
 };
 
 struct ServingFinding {
-  Errc what{};           ///< errc::serving_*
-  bool is_open = false;  ///< else it is said for completeness
+  Errc what{};           ///< One of errc::serving_*.
+  bool is_open = false;  ///< True for an exposure, false for an informational note.
   std::string detail = {};
 };
 
-/// The server's own words, cut and without what would steer a terminal.
+/// Strings that come from the server are truncated, and control characters in them are replaced.
 struct ServerReport {
   ServerKind kind = ServerKind::triton;
-  std::string url;      ///< empty where it wasn't asked
-  std::string process;  ///< its id, where it runs here and was found
-  std::string version;  ///< empty where it wasn't told
+  std::string url;      ///< Empty if the server was not queried.
+  std::string process;  ///< The process ID, if it was found on this machine.
+  std::string version;  ///< Empty if the server did not report it.
   audit::VulnerabilityFinding known = {};
   std::vector<ListedModel> models = {};
   std::vector<ServingFinding> findings = {};
-  std::optional<Failure> problem = {};  ///< why it could not be asked, or not to the end
+  std::optional<Failure> problem = {};  ///< Why the audit failed or is incomplete.
 
   void add(Errc what, bool is_open, std::string detail = {}) {
     findings.push_back({what, is_open, std::move(detail)});
@@ -50,10 +50,10 @@ struct ServerReport {
   [[nodiscard]] bool is_open() const;
 };
 
-/// Holds the version against the list.
+/// Adds the known vulnerabilities of the server's version to the report.
 void judge_version(const audit::VulnerabilityList& list, ServerReport& report);
 
-/// One JSON object for all servers.
+/// Returns one JSON object for all servers.
 [[nodiscard]] std::string to_json(std::span<const ServerReport> reports, const std::string& as_of,
                                   Language language);
 [[nodiscard]] std::string to_text(std::span<const ServerReport> reports, const std::string& as_of,

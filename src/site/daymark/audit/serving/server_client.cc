@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t shown_place_max = 200;
 
-/// Clients of the models are given an address that ends with the interface's version.
+/// Users often paste the URL that they give to model clients, which ends with the API version.
 std::string plain_url(std::string url) {
   if (!url.contains("://")) url.insert(0, "http://");
   for (const std::string_view ending : {"/", "/v1", "/v2", "/"}) {

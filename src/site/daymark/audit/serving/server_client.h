@@ -1,5 +1,4 @@
-// The way to a model server's HTTP interface: questions that only read, and no redirect is
-// followed.
+// A read-only HTTP client for a model server. It does not follow redirects.
 #pragma once
 
 #include <functional>
@@ -12,20 +11,21 @@
 
 namespace daymark::serving {
 
-/// Asks one path of the server. Implementations: open_door, and tests' own.
+/// Sends requests to one server. Tests replace the two functions.
 struct ServerClient {
-  std::string url;  ///< what the paths are put behind
+  std::string url;  ///< The base URL.
   std::function<Outcome<net::HttpResponse>(const std::string& path)> get;
-  /// With "{}" as JSON: for the one question of Triton's that reads by POST.
+  /// Sends the JSON body "{}". Triton's repository index is a read-only endpoint that needs POST.
   std::function<Outcome<net::HttpResponse>(const std::string& path)> post;
 };
 
-/// As people type it: "localhost:8000", "http://host:8000/v1/". The answer to a question has ten
+/// Accepts URLs such as "localhost:8000" and "http://host:8000/v1/". Each response is limited to 10
 /// seconds and 8 MiB.
 [[nodiscard]] ServerClient open_door(const std::string& url, const net::TlsTrust& trust);
 
-/// The answer's JSON. Errors: those of the way; errc::serving_redirect with where it leads;
-/// errc::net_status for other statuses than 200; errc::serving_answer where it is no JSON.
+/// Parses a response as JSON. Errors: the error in `answer`; errc::serving_redirect with the
+/// target; errc::net_status for any other status than 200; errc::serving_answer if the body is not
+/// JSON.
 [[nodiscard]] Outcome<nlohmann::json> json_in(Outcome<net::HttpResponse> answer,
                                               const std::string& path);
 

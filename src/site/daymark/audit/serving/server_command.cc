@@ -17,7 +17,7 @@ std::vector<std::string_view> words_of(std::string_view arguments) {
   return out;
 }
 
-/// The value of "--name=value" or "--name value"; of several the last, as the servers take it.
+/// Returns the value of "--name=value" or "--name value". The last one wins, as in the servers.
 std::string_view value_of(const std::vector<std::string_view>& words, std::string_view name) {
   std::string_view out;
   for (std::size_t i = 0; i < words.size(); ++i) {
@@ -30,8 +30,8 @@ std::string_view value_of(const std::vector<std::string_view>& words, std::strin
   return out;
 }
 
-/// "vllm serve MODEL", "python -m vllm.entrypoints.openai.api_server": engines and other helpers of
-/// the server are called otherwise.
+/// Matches "vllm serve MODEL" and "python -m vllm.entrypoints.openai.api_server", but not the
+/// server's engine and worker processes.
 bool is_vllm(std::string_view name, const std::vector<std::string_view>& words) {
   const auto serves = std::ranges::find(words, "serve");
   const auto module = std::ranges::find(words, "-m");

@@ -1,5 +1,5 @@
-// How a model server was started, as far as that decides what stands open. Of the command line only
-// this is kept: the rest may hold secrets.
+// The command-line options of a model server that affect its exposure. Other arguments are not
+// kept, because they may contain secrets.
 #pragma once
 
 #include <cstdint>
@@ -13,15 +13,16 @@ namespace daymark::serving {
 
 struct ServerCommand {
   ServerKind kind = ServerKind::triton;
-  std::uint16_t port = 8000;       ///< of its HTTP interface; both have the same by default
+  std::uint16_t port = 8000;       ///< The HTTP port. Both servers have the same default.
   bool loads_models = false;       ///< Triton: --model-control-mode=explicit
   bool polls_repository = false;   ///< Triton: --model-control-mode=poll
   std::uint16_t metrics_port = 0;  ///< Triton: 0 with --allow-metrics=false
-  bool keeps_repository = false;   ///< Triton: --http-restricted-api names the model repository
+  bool keeps_repository = false;   ///< Triton: --http-restricted-api covers the model repository
 };
 
-/// `name` is the process's (/proc/PID/comm), `arguments` its command line with a NUL behind each
-/// word. None for other programs. Settings in files and in the environment are not seen.
+/// `name` is the process name (/proc/PID/comm), and `arguments` is its NUL-separated command line.
+/// Returns nothing for other programs. Settings in files and environment variables are not
+/// detected.
 [[nodiscard]] std::optional<ServerCommand> parse_server_command(std::string_view name,
                                                                 std::string_view arguments);
 

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t backends_asked_max = 100;
 
-/// A name as one part of a path (RFC 3986 §2.3).
+/// Percent-encodes a name as one path segment (RFC 3986 §2.3).
 std::string path_part(std::string_view name) {
   std::string out;
   for (const char c : name) {
@@ -30,7 +30,7 @@ std::string path_part(std::string_view name) {
   return out;
 }
 
-/// The questions one after another, as long as the server answers.
+/// Queries a Triton server until all checks are done or it stops responding.
 class TritonLook {
  public:
   TritonLook(const ServerClient& door, const LocalServer* here) : door_(door), here_(here) {
@@ -57,7 +57,8 @@ class TritonLook {
   }
 
  private:
-  /// None where it refuses, which is what an operator may want, or has stopped answering.
+  /// Returns nothing if the server has stopped responding or rejects the request. A rejection is
+  /// not a problem, because the operator may have restricted the endpoint.
   std::optional<nlohmann::json> answer_to(const std::string& path, bool by_post = false) {
     if (report_.problem) return std::nullopt;
     auto answer = json_in(by_post ? door_.post(path) : door_.get(path), path);
@@ -79,7 +80,7 @@ class TritonLook {
     look_at_backends();
   }
 
-  /// The index answered without a key.
+  /// Called when the repository index was readable without an API key.
   void judge_repository() {
     if (here_ == nullptr) {
       report_.add(errc::serving_repository, false);

@@ -1,4 +1,4 @@
-// A Triton Inference Server, looked at from outside. Reads alone.
+// Audits a Triton Inference Server with read-only HTTP requests.
 #pragma once
 
 #include "daymark/audit/serving/local_servers.h"
@@ -7,9 +7,9 @@
 
 namespace daymark::serving {
 
-/// Version, models with their backends, and what answers without a key. `here`: how it was started,
-/// where it runs on this machine; else null. Ends with the first question that is not answered in
-/// time: then `problem` says so.
+/// Reports the version, the models with their backends, and the endpoints that need no API key.
+/// `here` is the server's process if it runs on this machine, and null otherwise. The audit stops
+/// at the first timeout and sets `problem`.
 [[nodiscard]] ServerReport look_at_triton(const ServerClient& door, const LocalServer* here);
 
 }  // namespace daymark::serving

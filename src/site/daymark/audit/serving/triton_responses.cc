@@ -11,7 +11,7 @@ namespace daymark::serving {
 std::optional<std::string> triton_version_in(const nlohmann::json& metadata) {
   const std::string version = words_in(metadata, "version");
   if (version.empty()) return std::nullopt;
-  // Its name can be set; other servers have no such extension.
+  // The server's name is configurable, but only Triton has this extension.
   const auto extensions = metadata.find("extensions");
   const bool has_list = extensions != metadata.end() && extensions->is_array();
   const bool is_triton =

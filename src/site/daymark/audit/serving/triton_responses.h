@@ -1,6 +1,5 @@
-// What Triton Inference Server answers, read: its metadata, the models, how one is run. Documented
-// at https://github.com/triton-inference-server/server/tree/main/docs/protocol (read in December
-// 2026).
+// Parses the responses of Triton Inference Server. They are documented at
+// https://github.com/triton-inference-server/server/tree/main/docs/protocol (as of December 2026).
 #pragma once
 
 #include <cstddef>
@@ -14,19 +13,21 @@
 
 namespace daymark::serving {
 
-/// Most models that are listed.
+/// The maximum number of models in a report.
 inline constexpr std::size_t models_max = 1000;
 
-/// GET /v2. None where it is another server that speaks the same protocol.
+/// Parses GET /v2. Returns nothing for other servers that use the same protocol.
 [[nodiscard]] std::optional<std::string> triton_version_in(const nlohmann::json& metadata);
 
-/// POST /v2/repository/index. None where it has another form.
+/// Parses POST /v2/repository/index. Returns nothing if the response is malformed.
 [[nodiscard]] std::optional<std::vector<ListedModel>> models_in(const nlohmann::json& index);
 
-/// GET /v2/models/NAME/config: "python", "onnxruntime", "tensorrt_plan"; empty where it isn't told.
+/// Parses GET /v2/models/NAME/config. Returns a backend such as "python", "onnxruntime" or
+/// "tensorrt_plan", or "" if none is given.
 [[nodiscard]] std::string backend_in(const nlohmann::json& config);
 
-/// GET /v2/systemsharedmemory/status: the regions' names. None where it has another form.
+/// Parses GET /v2/systemsharedmemory/status and returns the region names, or nothing if the
+/// response is malformed.
 [[nodiscard]] std::optional<std::vector<std::string>> regions_in(const nlohmann::json& status);
 
 }  // namespace daymark::serving

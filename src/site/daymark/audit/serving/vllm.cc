@@ -41,7 +41,7 @@ class VllmLook {
   }
 
  private:
-  /// None where the server has stopped answering; then nothing more is asked.
+  /// Returns nothing once a request has failed, and sends no further requests.
   std::optional<net::HttpResponse> answer_to(const std::string& path) {
     if (report_.problem) return std::nullopt;
     auto answer = door_.get(path);
@@ -65,7 +65,7 @@ class VllmLook {
     report_.add(errc::serving_keyless, true);
   }
 
-  /// The server's own description may be switched off.
+  /// The OpenAPI description may be disabled.
   void look_at_paths() {
     auto answer = answer_to("/openapi.json");
     if (!answer || answer->status != status_good) return;

@@ -1,4 +1,4 @@
-// A vLLM server, looked at from outside. Reads alone.
+// Audits a vLLM server with read-only HTTP requests.
 #pragma once
 
 #include "daymark/audit/serving/local_servers.h"
@@ -7,9 +7,9 @@
 
 namespace daymark::serving {
 
-/// Version, models, whether it asks for a key, and what it lets everybody do. `here` as for
-/// look_at_triton. Ends with the first question that is not answered in time: then `problem` says
-/// so.
+/// Reports the version, the models, whether an API key is required, and the endpoints that anyone
+/// can use. `here` is the server's process if it runs on this machine, and null otherwise. The
+/// audit stops at the first timeout and sets `problem`.
 [[nodiscard]] ServerReport look_at_vllm(const ServerClient& door, const LocalServer* here);
 
 }  // namespace daymark::serving

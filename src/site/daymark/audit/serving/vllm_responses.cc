@@ -12,7 +12,7 @@ namespace daymark::serving {
 
 namespace {
 
-// "Unprotected Endpoints" of the guide, without those that only tell something.
+// The "Unprotected Endpoints" in vLLM's security guide, except those that only return information.
 constexpr std::array<std::string_view, 17> control_paths{"/pause",
                                                          "/resume",
                                                          "/abort_requests",

@@ -1,5 +1,5 @@
-// What a vLLM server answers, read. Documented in vLLM's guide on security
-// (https://docs.vllm.ai/en/stable/usage/security/, read in December 2026).
+// Parses the responses of a vLLM server. The endpoints are described in vLLM's security guide
+// (https://docs.vllm.ai/en/stable/usage/security/, as of December 2026).
 #pragma once
 
 #include <optional>
@@ -12,19 +12,20 @@
 
 namespace daymark::serving {
 
-/// GET /version; empty where it has another form.
+/// Parses GET /version. Returns "" if the response is malformed.
 [[nodiscard]] std::string vllm_version_in(const nlohmann::json& version);
 
-/// GET /v1/models. None where it has another form.
+/// Parses GET /v1/models. Returns nothing if the response is malformed.
 [[nodiscard]] std::optional<std::vector<ListedModel>> served_models_in(const nlohmann::json& list);
 
 struct OpenPaths {
-  std::vector<std::string> controls;  ///< change or stop the running server
-  std::vector<std::string> guarded;   ///< the same, but behind the key, where there is one
-  std::vector<std::string> past_key;  ///< use the models, whatever --api-key says
+  std::vector<std::string> controls;  ///< Endpoints that reconfigure or stop the server.
+  /// Like `controls`, but protected by the API key if one is set.
+  std::vector<std::string> guarded;
+  std::vector<std::string> past_key;  ///< Inference endpoints that ignore --api-key.
 };
 
-/// GET /openapi.json: those of its paths that others should not reach.
+/// Parses GET /openapi.json and returns the endpoints that should not be exposed.
 [[nodiscard]] OpenPaths open_paths_in(const nlohmann::json& description);
 
 }  // namespace daymark::serving

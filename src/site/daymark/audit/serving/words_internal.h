@@ -1,4 +1,4 @@
-// Words out of a server's answers, as a report may show them. Not installed.
+// Extracts strings from a server's responses so that they are safe to print.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace daymark::serving {
 
-/// The string member `name` of an object, cut to 200 bytes; empty where there is none.
+/// Returns the string field `name`, truncated to 200 bytes, or "" if there is none.
 [[nodiscard]] inline std::string words_in(const nlohmann::json& object, const char* name) {
   constexpr std::size_t most = 200;
   const auto found = object.is_object() ? object.find(name) : object.end();

@@ -21,20 +21,23 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t text_max = 65'536;
 
-/// How drivers begin the names of their devices: NVIDIA's modules (nvidia, nvidia-uvm, nvidia-caps
-/// and more), AMD's kfd, the kernel's vfio and vfio-dev, and Ascend's, by the source of its driver.
+/// Prefixes of the device names that drivers register: NVIDIA's modules (nvidia, nvidia-uvm,
+/// nvidia-caps and others), AMD's kfd, the kernel's vfio and vfio-dev, and the names in the source
+/// code of the Ascend driver.
 constexpr std::array<std::string_view, 10> driver_names{
     "nvidia",  "kfd",    "vfio",         "davinci",  "devdrv",
     "vdevdrv", "vtsdrv", "hisi_davinci", "hisi_hdc", "devmm"};
 
-/// Ascend's files: a version of its driver may name its devices otherwise.
+/// Prefixes of Ascend's device files. They are checked too, because other driver versions may
+/// register different names.
 constexpr std::array<std::string_view, 3> file_names{"davinci", "devmm_svm", "hisi_hdc"};
 
-/// By the kernel's list of numbers (Documentation/admin-guide/devices.txt): NVIDIA's cards, and
-/// /dev/vfio/vfio. Guarded before their drivers are loaded.
+/// Devices with fixed numbers (Documentation/admin-guide/devices.txt in Linux): NVIDIA GPUs and
+/// /dev/vfio/vfio. They are guarded even before their drivers are loaded.
 constexpr std::array fixed_devices{DeviceNumber{195, any_minor}, DeviceNumber{10, 196}};
 
-/// Memory and null, terminals, the terminal of a process, pseudo-terminals.
+/// Major numbers that every program needs: /dev/null and related devices, terminals, /dev/tty and
+/// pseudo-terminals.
 constexpr std::array<std::uint32_t, 4> common_majors{1, 4, 5, 136};
 
 constexpr std::string_view amd_vendor = "0x1002";
@@ -51,7 +54,7 @@ std::optional<std::uint32_t> number_in(std::string_view digits) {
   return whole ? std::optional(out) : std::nullopt;
 }
 
-/// "226:128"
+/// Parses "226:128" or "195:*".
 std::optional<DeviceNumber> numbers_in(std::string_view text) {
   const std::size_t colon = text.find(':');
   if (colon == std::string_view::npos) return std::nullopt;

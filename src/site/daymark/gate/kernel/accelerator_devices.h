@@ -1,5 +1,5 @@
-// Which device files are accelerators here. Drivers get most of their major numbers anew at each
-// start of the machine, and when they are loaded.
+// Finds the device numbers of this machine's accelerators. Most major numbers are assigned when a
+// driver is loaded, so they can change at every boot.
 #pragma once
 
 #include <string>
@@ -10,20 +10,20 @@
 
 namespace daymark::kernel {
 
-/// The character devices of accelerators' drivers, and of vfio, in the text of /proc/devices: each
-/// with any minor number.
+/// Parses the text of /proc/devices and returns the character devices of accelerator drivers and
+/// vfio, each with any_minor.
 [[nodiscard]] std::vector<DeviceNumber> accelerator_majors(std::string_view proc_devices);
 
-/// All accelerators of the machine, sorted: those of /proc/devices, those whose numbers never
-/// change, Ascend's by the names of their files, and what draws and computes on AMD's GPUs
-/// (/dev/dri). `root` stands before /proc, /dev and /sys. What can't be read is left out.
+/// Returns all accelerator devices, sorted: those in /proc/devices, those with fixed numbers,
+/// Ascend devices found by file name, and the display and render nodes of AMD GPUs (/dev/dri).
+/// `root` is prepended to /proc, /dev and /sys. Unreadable files are skipped.
 [[nodiscard]] std::vector<DeviceNumber> accelerator_devices(const std::string& root = "");
 
-/// What a person names: "10:229", "195:*" or "/dev/fuse". Errors: errc::enforce_device;
-/// errc::enforce_common_device for what every program opens.
+/// Parses a device given as "10:229", "195:*" or "/dev/fuse". Errors: errc::enforce_device, or
+/// errc::enforce_common_device for devices that every program needs, such as /dev/null.
 [[nodiscard]] Outcome<DeviceNumber> parse_device(const std::string& named);
 
-/// "10:229", "195:*"
+/// Formats a device as "10:229" or "195:*".
 [[nodiscard]] std::string to_text(DeviceNumber device);
 
 }  // namespace daymark::kernel

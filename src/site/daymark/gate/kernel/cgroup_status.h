@@ -1,4 +1,4 @@
-// What the gate says of the groups that processes are in.
+// Works out how the gate applies to a cgroup.
 #pragma once
 
 #include <optional>
@@ -9,11 +9,11 @@
 namespace daymark::kernel {
 
 struct CgroupStatus {
-  bool is_guarded = false;       ///< the gate is on the group, or on one above it
-  std::optional<Millis> permit;  ///< what is left of the longest that reaches it
+  bool is_guarded = false;       ///< The gate is attached to the cgroup or an ancestor.
+  std::optional<Millis> permit;  ///< The remaining time of the longest permit that applies.
 };
 
-/// `group` as Holder names it: "/user.slice/…".
+/// `group` is a path as in Holder::group, such as "/user.slice".
 [[nodiscard]] CgroupStatus standing_of(const GateSnapshot& gate, const std::string& group);
 
 }  // namespace daymark::kernel

@@ -1,4 +1,4 @@
-// Control groups of version 2: found, halted and ended. Linux 5.14 or later; root.
+// Finds, freezes and kills cgroups (v2). This needs root and Linux 5.14 or later.
 #pragma once
 
 #include <string>
@@ -7,25 +7,28 @@
 
 namespace daymark::kernel {
 
-/// The folder of the group that a person names: "user.slice", "/system.slice/slurmstepd.scope" or
-/// a folder where groups are mounted, in a hybrid layout as well. Errors: errc::enforce_group.
+/// Returns the directory of a cgroup given as "user.slice", as "/system.slice/slurmstepd.scope" or
+/// as a path under the cgroup mount point. The hybrid layout is supported. Errors:
+/// errc::enforce_group.
 [[nodiscard]] Outcome<std::string> find_group(const std::string& named);
 
 /// Errors: errc::enforce_group.
 [[nodiscard]] Outcome<GroupId> id_of_group(const std::string& folder);
 
-/// The folder of a group, without a search. Errors: errc::enforce_group where it is gone.
+/// Returns a cgroup's directory without searching the tree. Errors: errc::enforce_group if the
+/// cgroup no longer exists.
 [[nodiscard]] Outcome<std::string> folder_of_group(GroupId group);
 
-/// Halts all processes of a group and below, until thaw_group or kill_group, and waits for it. Work
-/// that an accelerator began goes on there, and its memory stays taken. Errors:
-/// errc::enforce_own_group for a group that this process is in; errc::enforce_group;
-/// errc::enforce_not_frozen where a process does not halt in time: it halts when it can.
+/// Freezes all processes in a cgroup and its descendants, and waits until they are frozen. Work
+/// that is already running on an accelerator continues, and its memory stays allocated. Errors:
+/// errc::enforce_own_group if the caller is in the cgroup; errc::enforce_group;
+/// errc::enforce_not_frozen on timeout, in which case the remaining processes freeze as soon as
+/// they can.
 [[nodiscard]] Outcome<void> freeze_group(const std::string& folder, Millis patience = seconds(5));
 [[nodiscard]] Outcome<void> thaw_group(const std::string& folder);
 
-/// Ends all processes of a group and below, frozen ones too, and waits for it. Errors: as above;
-/// errc::enforce_not_ended.
+/// Kills all processes in a cgroup and its descendants, even frozen ones, and waits until they have
+/// exited. Errors: as for freeze_group, with errc::enforce_not_ended on timeout.
 [[nodiscard]] Outcome<void> kill_group(const std::string& folder, Millis patience = seconds(5));
 
 }  // namespace daymark::kernel

@@ -1,8 +1,9 @@
-// The gate below all others: who may open an accelerator's device files.
+// The interface of the device gate, which decides who may open an accelerator's device files. It
+// also applies to programs that bypass the other gates.
 //
-// Closed is the normal state. A permit lets one control group, and all below it, open them until
-// its end, which the kernel keeps by itself: also when whoever gave it is dead. What is open stays
-// open: descriptors are not taken back.
+// Access is denied by default. A permit lets one cgroup and its descendants open the devices until
+// it expires. The kernel enforces the expiry, even if the process that issued the permit has died.
+// Files that are already open stay open.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@
 
 namespace daymark::kernel {
 
-/// A control group of version 2, by the number of its folder.
+/// The ID of a cgroup (v2), which is the inode number of its directory.
 struct GroupId {
   std::uint64_t value = 0;
   friend constexpr auto operator<=>(const GroupId&, const GroupId&) = default;
@@ -26,18 +27,18 @@ struct DeviceNumber {
   friend constexpr auto operator<=>(const DeviceNumber&, const DeviceNumber&) = default;
 };
 
-/// In place of a minor number: all of them.
+/// A wildcard that matches every minor number.
 inline constexpr std::uint32_t any_minor = 0xFFFF'FFFF;
 
-/// Somebody opened an accelerator without a permit, or tried to.
+/// An attempt to open an accelerator without a permit.
 struct Attempt {
   GroupId group;
   DeviceNumber device;
   std::uint32_t process = 0;
   std::uint32_t user = 0;
-  bool refused = true;  ///< false: let through, since the gate was open to all
-  Millis ago{};         ///< before the call that told it
-  /// As the process calls itself; what would steer a terminal is replaced.
+  bool refused = true;  ///< False if it was allowed because the gate was open to all.
+  Millis ago{};         ///< How long before the call of attempts() it happened.
+  /// The process name, with control characters replaced.
   std::string name = {};  // NOLINT(readability-redundant-member-init)
 };
 
@@ -51,15 +52,16 @@ class DeviceGate {
   DeviceGate& operator=(DeviceGate&&) = delete;
   virtual ~DeviceGate() = default;
 
-  /// Replaces the group's permit; 0 ends it now. Errors of all: errc::bpf_refused.
+  /// Sets the cgroup's permit to expire after `life`. Zero revokes it. All methods fail with
+  /// errc::bpf_refused.
   [[nodiscard]] virtual Outcome<void> permit(GroupId group, Millis life) = 0;
 
-  /// Open to all, and without end: for chips that only observe. Attempts without a permit are still
-  /// noted. Closing it leaves the permits of groups.
+  /// Allows every process to open the devices until further notice, for observe-only mode. Attempts
+  /// without a permit are still recorded. Closing the gate again keeps existing permits.
   [[nodiscard]] virtual Outcome<void> open_to_all(bool open) = 0;
 
-  /// What happened since the last call, oldest first. Where nobody called for long the newest are
-  /// lost, and `lost` counts them.
+  /// The attempts since the previous call, oldest first. If the buffer has filled up in between,
+  /// the newest attempts are dropped and counted in `lost`.
   struct Attempts {
     std::vector<Attempt> list;
     std::uint64_t lost = 0;

@@ -1,4 +1,4 @@
-// The error constants of enforce.
+// Error constants for the kernel gate.
 #pragma once
 
 #include "daymark/base/error.h"

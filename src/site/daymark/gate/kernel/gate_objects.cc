@@ -44,7 +44,7 @@ constexpr std::array map_plans{
     MapPlan{&GateObjects::attempts,
             {BPF_MAP_TYPE_RINGBUF, 0, 0, attempts_size, -1, attempts_map_name}}};
 
-/// Puts a map where it belongs, if anywhere.
+/// Stores the map in `out` if its name and layout match one of the gate's maps.
 void sort_in(Descriptor map, GateObjects& out) {
   const auto facts = bpf::facts_of_map(map.get());
   if (!facts) return;
@@ -66,13 +66,13 @@ bpf::CgroupHook hook_of(int group) {
   return {group, BPF_CGROUP_DEVICE};
 }
 
-/// Programs of ours on a group, of whatever version.
+/// Returns the gate programs of any Daymark version that are attached to the cgroup.
 Outcome<std::vector<Descriptor>> gates_on(int group) {
   DAYMARK_TRY(const std::vector<std::uint32_t> ids, bpf::programs_on(hook_of(group)));
   std::vector<Descriptor> out;
   for (const std::uint32_t id : ids) {
     Outcome<Descriptor> program = bpf::open_program(id);
-    if (!program) continue;  // it went meanwhile
+    if (!program) continue;  // It has just been unloaded.
     const auto facts = bpf::facts_of_program(program->get());
     if (facts && facts->name == gate_program_name) out.push_back(*std::move(program));
   }
@@ -88,7 +88,7 @@ std::string pin_in(const std::string& pins) {
   return pins + "/program";
 }
 
-/// Everybody may write where a bpffs is mounted without more: a pin there could be anybody's.
+/// A BPF file system is world-writable by default, so any user could have created a pin in it.
 bool only_root_writes(const std::string& folder) {
   struct stat about{};
   return ::lstat(folder.c_str(), &about) == 0 && S_ISDIR(about.st_mode) && about.st_uid == 0 &&

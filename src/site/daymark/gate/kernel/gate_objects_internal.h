@@ -1,4 +1,4 @@
-// The gate's program and maps: made, or found where an earlier process left them.
+// Creates the gate's eBPF program and maps, or finds those that an earlier process left behind.
 #pragma once
 
 #include <optional>
@@ -17,40 +17,42 @@ struct GateObjects {
   net::Descriptor attempts;
 };
 
-/// Nothing where the program is another's, or of a layout that this version does not write.
+/// Opens the maps of a gate program. Returns nothing if it is some other program, or if its maps
+/// have a layout that this version does not use.
 [[nodiscard]] std::optional<GateObjects> objects_of(net::Descriptor program);
 
-/// A gate that is on no group yet and permits nothing. Errors: errc::bpf_refused.
+/// Loads a new gate, which has no permits and is not attached yet. Errors: errc::bpf_refused.
 [[nodiscard]] Outcome<GateObjects> make_objects();
 
-/// Puts this version's program in place of an older one, over the same maps. Errors:
-/// errc::bpf_refused.
+/// Loads this version's program on the gate's existing maps, and stores it in `gate` if it differs
+/// from the current one. Errors: errc::bpf_refused.
 [[nodiscard]] Outcome<void> renew_program(GateObjects& gate);
 
-/// The folder of a group, opened.
+/// Opens a cgroup's directory.
 [[nodiscard]] net::Descriptor open_folder(const std::string& folder);
 
-/// The gate on this very group, if any. `group` is a descriptor of its folder. Errors:
-/// errc::bpf_refused.
+/// Returns the gate that is attached directly to the cgroup, if any. `group` is a file descriptor
+/// for its directory. Errors: errc::bpf_refused.
 [[nodiscard]] Outcome<std::optional<GateObjects>> gate_on_group(int group);
 
-/// Makes the gate the only one of ours on the group. Returns whether there was none. Errors:
-/// errc::bpf_refused.
+/// Attaches the gate and detaches any other Daymark gate from the cgroup. Returns true if the
+/// cgroup had no gate before. Errors: errc::bpf_refused.
 [[nodiscard]] Outcome<bool> put_on_group(int group, const GateObjects& gate);
 
-/// Takes all of ours off; false where there was none. Errors: errc::bpf_refused.
+/// Detaches every Daymark gate. Returns false if there was none. Errors: errc::bpf_refused.
 [[nodiscard]] Outcome<bool> take_off_group(int group);
 
-/// Whether a bpffs is mounted where the folder of the pins is, or would be.
+/// Returns true if the parent of the directory `pins` is on a BPF file system.
 [[nodiscard]] bool has_bpffs(const std::string& pins);
 
-/// Nothing where there is none, or where others than root could have put it there.
+/// Returns the pinned gate, or nothing if there is none or if a user other than root could have
+/// pinned it.
 [[nodiscard]] std::optional<GateObjects> pinned_gate(const std::string& pins);
 
 /// Errors: errc::enforce_pins, errc::bpf_refused.
 [[nodiscard]] Outcome<void> pin_objects(const std::string& pins, const GateObjects& gate);
 
-/// Also where there is none.
+/// Does nothing if there is nothing to remove.
 void remove_pins(const std::string& pins);
 
 }  // namespace daymark::kernel

@@ -1,4 +1,4 @@
-// The program in the kernel against a plain model of it, by processes that open devices.
+// Compares the eBPF program with a simple model, using real processes that open devices.
 #include <algorithm>
 #include <filesystem>
 #include <set>
@@ -15,7 +15,7 @@ namespace daymark::kernel {
 
 namespace {
 
-/// What the header promises, step by step.
+/// A direct implementation of the rules in device_gate.h.
 struct NaiveGate {
   std::set<DeviceNumber> devices;
   std::set<GroupId> permitted;
@@ -25,14 +25,14 @@ struct NaiveGate {
     return devices.contains(device) || devices.contains({device.major, any_minor});
   }
 
-  /// `groups`: the process's own and all above it.
+  /// `groups` are the process's cgroup and its ancestors.
   [[nodiscard]] bool permits(const std::vector<GroupId>& groups) const {
     return std::ranges::any_of(groups, [&](GroupId group) { return permitted.contains(group); });
   }
 };
 
-/// Groups a, a/b, a/b/c and d below one that is guarded, a process in each, and files of devices
-/// that every machine has.
+/// A guarded cgroup with the descendants a, a/b, a/b/c and d, a process in each, and device files
+/// that work on every machine.
 class GateProgramTest : public testing::Test {
  protected:
   static constexpr std::array<DeviceNumber, 4> devices{{{1, 3}, {1, 5}, {1, 7}, {10, 229}}};
@@ -63,7 +63,7 @@ class GateProgramTest : public testing::Test {
   void TearDown() override {
     processes_.clear();
     while (!groups_.empty())
-      groups_.pop_back();  // those below first
+      groups_.pop_back();  // Remove children before their parents.
     std::filesystem::remove_all(folder_);
   }
 
@@ -71,7 +71,7 @@ class GateProgramTest : public testing::Test {
     return folder_ + "/" + std::to_string(device.major) + "-" + std::to_string(device.minor);
   }
 
-  /// Of a group by its place, and of those above it that have one.
+  /// Returns the IDs of the cgroup with this index and of its ancestors.
   [[nodiscard]] std::vector<GroupId> lineage(std::size_t group) const {
     std::vector<GroupId> out;
     for (std::size_t i = 0; i < groups_.size(); ++i) {

@@ -1,5 +1,5 @@
-// Control groups of a test's making, and processes in them that open files when they are told to.
-// Needs root; all of it goes with its objects.
+// Temporary cgroups for tests, and processes in them that open files on request. These need root,
+// and clean up in their destructors.
 #pragma once
 
 #include <array>
@@ -21,14 +21,14 @@
 
 namespace daymark::kernel {
 
-/// A group below the root or below another one; removed at the end, when nothing is in it any more.
+/// A temporary cgroup. The destructor removes it once it is empty.
 class ScratchGroup {
  public:
   explicit ScratchGroup(std::string folder) : folder_(std::move(folder)) {
     is_made_ = ::mkdir(folder_.c_str(), 0755) == 0;
   }
 
-  /// Without a root where groups are mounted nowhere.
+  /// Creates a cgroup directly under the cgroup root.
   static std::unique_ptr<ScratchGroup> at_root(const std::string& name) {
     return std::make_unique<ScratchGroup>(egress::find_group_root() + "/" + name +
                                           std::to_string(::getpid()));
@@ -40,7 +40,7 @@ class ScratchGroup {
   ScratchGroup& operator=(ScratchGroup&&) = delete;
 
   ~ScratchGroup() {
-    // A process that was waited for leaves its group a moment later.
+    // A process leaves its cgroup shortly after it has been reaped.
     for (int i = 0; is_made_ && i < 100 && ::rmdir(folder_.c_str()) != 0 && errno == EBUSY; ++i)
       ::usleep(10'000);
   }
@@ -54,7 +54,7 @@ class ScratchGroup {
   bool is_made_ = false;
 };
 
-/// A process in a group.
+/// A child process in a cgroup.
 class GroupProcess {
  public:
   enum class Work : unsigned char { open, hold, map, make_node };
@@ -86,7 +86,8 @@ class GroupProcess {
 
   [[nodiscard]] pid_t id() const { return process_; }
 
-  /// The errno of it, 0 for success. `number` is flags for open, and the device for mknod.
+  /// Performs an operation in the child and returns its errno, or 0 on success. `number` is the
+  /// flags for open, or the device number for mknod.
   int ask(Work work, const std::string& file, std::uint64_t number = O_RDONLY) {
     Request request{work, number, {}};
     file.copy(request.file.data(), request.file.size() - 1);

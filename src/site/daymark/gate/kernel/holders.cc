@@ -23,7 +23,7 @@ namespace {
 constexpr std::size_t comm_size_max = 64;
 constexpr std::size_t maps_size_max = std::size_t{64} << 20U;
 
-/// An opened folder of /proc. What is in it comes and goes.
+/// An open directory in /proc, whose entries can disappear at any time.
 class ProcFolder {
  public:
   explicit ProcFolder(const std::string& path) : folder_(::opendir(path.c_str())) {}
@@ -32,7 +32,7 @@ class ProcFolder {
 
   [[nodiscard]] int get() const { return ::dirfd(folder_.get()); }
 
-  /// Calls `each` with the names that are numbers.
+  /// Calls `each` for every numeric entry.
   template <class Each>
   void for_numbers(Each each) const {
     // NOLINTNEXTLINE(concurrency-mt-unsafe): the folder is this object's own.
@@ -50,7 +50,7 @@ class ProcFolder {
   std::unique_ptr<DIR, Close> folder_;
 };
 
-/// What the kernel knows without asking the file's system, which may hang.
+/// Returns cached file attributes. Querying the file system could hang, for example on NFS.
 std::optional<struct statx> facts_at(int folder, const char* name) {
   struct statx out{};
   const bool good = ::statx(folder, name, AT_STATX_DONT_SYNC | AT_NO_AUTOMOUNT,
@@ -101,7 +101,7 @@ class HolderSearch {
     files.for_numbers([&](const char* name) { add(device_at(files.get(), name)); });
   }
 
-  /// Threads may have descriptors that their process does not share.
+  /// A thread can have its own file descriptor table.
   void add_threads(const std::string& process, const std::string& folder) {
     constexpr std::uint32_t links_of_one_thread = 3;
     const std::string threads = folder + "/task";
@@ -114,7 +114,7 @@ class HolderSearch {
     });
   }
 
-  /// A mapping keeps a device in use when its descriptor is closed.
+  /// A memory mapping keeps a device in use after its file descriptor has been closed.
   void add_mapped(const std::string& folder) {
     const auto maps = read_text(folder + "/maps", maps_size_max);
     if (!maps) return;
@@ -127,7 +127,8 @@ class HolderSearch {
     }
   }
 
-  /// "from-to rights offset device inode": the last two name the file, which many map.
+  /// `line` is "from-to permissions offset device inode". Many processes map the same file, so
+  /// results are cached by device and inode.
   std::optional<DeviceNumber> device_mapped(const std::string& folder, std::string_view line) {
     const std::string_view range = line.substr(0, line.find(' '));
     std::size_t at = range.size();
@@ -142,7 +143,7 @@ class HolderSearch {
     return known->second;
   }
 
-  /// One that is wanted.
+  /// Returns the file's device number if it is one of the wanted devices.
   [[nodiscard]] std::optional<DeviceNumber> device_at(int folder, const char* name) const {
     const auto about = facts_at(folder, name);
     if (!about || !S_ISCHR(about->stx_mode)) return std::nullopt;
@@ -173,7 +174,7 @@ class HolderSearch {
 
   std::span<const DeviceNumber> wanted_;
   std::string proc_;
-  std::vector<DeviceNumber> found_;  ///< of the process that is looked at
+  std::vector<DeviceNumber> found_;  ///< The devices of the current process.
   std::map<std::string, std::optional<DeviceNumber>, std::less<>> files_;
   Holders out_;
 };

@@ -1,7 +1,7 @@
-// Who holds an accelerator right now: what was open before the gate closed stays open.
+// Finds the processes that have an accelerator open. Closing the gate does not affect them.
 //
-// Not seen: descriptors that lie in a socket on their way to somebody, and those that only an
-// io_uring holds.
+// The search misses file descriptors that are in transit on a Unix socket or held only by an
+// io_uring.
 #pragma once
 
 #include <span>
@@ -15,17 +15,17 @@ namespace daymark::kernel {
 struct Holder {
   std::uint32_t process = 0;
   std::uint32_t user = 0;
-  std::string name;                   ///< as the process calls itself, fit for a terminal
-  std::string group;                  ///< of version 2: "/user.slice/…"; empty where unknown
-  std::vector<DeviceNumber> devices;  ///< open or mapped; sorted
+  std::string name;                   ///< The process name, with control characters replaced.
+  std::string group;                  ///< Its cgroup (v2), such as "/user.slice"; empty if unknown.
+  std::vector<DeviceNumber> devices;  ///< The devices that it has open or mapped, sorted.
 };
 
 struct Holders {
-  std::vector<Holder> list;  ///< by process
-  std::size_t unseen = 0;    ///< processes that this user may not look at
+  std::vector<Holder> list;  ///< Sorted by process ID.
+  std::size_t unseen = 0;    ///< The number of processes that this user may not inspect.
 };
 
-/// `proc` is /proc. Waits for no file system that hangs.
+/// `proc` is the path of /proc. The search does not block on unresponsive file systems.
 [[nodiscard]] Holders find_holders(std::span<const DeviceNumber> devices,
                                    const std::string& proc = "/proc");
 

@@ -25,7 +25,7 @@ class HoldersTest : public testing::Test {
     process_ = std::make_unique<GroupProcess>(group_->folder(), 65534);
   }
 
-  /// The process, if it holds one of these.
+  /// Returns the test's process if it has one of the devices open.
   std::vector<Holder> look(std::span<const DeviceNumber> devices) const {
     std::vector<Holder> out = find_holders(devices).list;
     std::erase_if(out, [&](const Holder& holder) {

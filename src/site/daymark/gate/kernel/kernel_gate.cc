@@ -26,7 +26,7 @@ namespace fs = std::filesystem;
 constexpr std::uint64_t nanos_a_milli = 1'000'000;
 constexpr std::uint32_t guarded = 1;
 
-/// By the clock that the program in the kernel reads.
+/// Reads the same clock as the eBPF program.
 std::uint64_t nanos_since_start() {
   timespec now{};
   ::clock_gettime(CLOCK_BOOTTIME, &now);
@@ -34,7 +34,7 @@ std::uint64_t nanos_since_start() {
          static_cast<std::uint64_t>(now.tv_nsec);
 }
 
-/// As far away as numbers reach, where life is longer.
+/// Returns the expiry time, saturating at the largest value.
 std::uint64_t end_after(Millis life) {
   constexpr std::uint64_t most = std::numeric_limits<std::uint64_t>::max();
   const std::uint64_t now = nanos_since_start();
@@ -55,7 +55,7 @@ Outcome<void> write_number(const GateObjects& gate, GateNumber number, std::uint
   return bpf::put_value(gate.numbers.get(), &number, &value);
 }
 
-/// Those that are there while nobody changes them.
+/// Returns the keys of a map. The result is complete only if the map is not modified meanwhile.
 template <class Key>
 std::vector<Key> keys_of(int map) {
   std::vector<Key> out;
@@ -69,7 +69,7 @@ std::vector<Key> keys_of(int map) {
 
 Outcome<void> replace_devices(const GateObjects& gate, std::span<const DeviceNumber> devices) {
   if (devices.empty()) return {};
-  // New ones first: none is open in between.
+  // Add the new devices first, so that no device is unguarded in between.
   for (const DeviceNumber& device : devices)
     DAYMARK_CHECK(bpf::put_value(gate.devices.get(), &device, &guarded));
   for (const DeviceNumber& device : keys_of<DeviceNumber>(gate.devices.get())) {
@@ -91,12 +91,12 @@ std::vector<Permit> permits_of(const GateObjects& gate) {
   return out;
 }
 
-/// Permits that ran out take places until somebody clears them away.
+/// Expired permits occupy entries in the map until they are removed.
 void forget_ended(const GateObjects& gate) {
   const std::vector<Permit> live = permits_of(gate);
   for (const GroupId group : keys_of<GroupId>(gate.permits.get())) {
     if (std::ranges::binary_search(live, group, {}, &Permit::group)) continue;
-    // It stays denied either way.
+    // A failure is harmless, because an expired permit allows nothing.
     (void)bpf::remove_value(gate.permits.get(), &group);
   }
 }
@@ -126,7 +126,7 @@ Outcome<std::vector<OpenedGroup>> open_groups(const std::vector<std::string>& na
   return out;
 }
 
-/// Those that are named, or all of the machine.
+/// Returns the directories of the named cgroups, or of all cgroups if none is named.
 Outcome<std::vector<std::string>> folders_of(const std::vector<std::string>& named) {
   std::vector<std::string> out;
   out.reserve(named.size());
@@ -145,7 +145,7 @@ Outcome<std::vector<std::string>> folders_of(const std::vector<std::string>& nam
   return out;
 }
 
-/// Those that go meanwhile are left out.
+/// Skips cgroups that are removed during the visit.
 template <class Visit>
 Outcome<void> visit_groups(const std::vector<std::string>& folders, Visit visit) {
   for (const std::string& folder : folders) {
@@ -158,7 +158,7 @@ Outcome<void> visit_groups(const std::vector<std::string>& folders, Visit visit)
   return {};
 }
 
-/// One that is at work goes before one that is only pinned: it has the permits.
+/// Prefers an attached gate to one that is only pinned, because it has the current permits.
 Outcome<std::optional<GateObjects>> find_older(const std::vector<OpenedGroup>& groups,
                                                const std::string& pins) {
   for (const OpenedGroup& one : groups) {
@@ -168,7 +168,7 @@ Outcome<std::optional<GateObjects>> find_older(const std::vector<OpenedGroup>& g
   return pinned_gate(pins);
 }
 
-/// What was there, in this version's form, or a new gate.
+/// Upgrades an existing gate to this version's program, or creates a new gate.
 Outcome<GateObjects> take_over(std::optional<GateObjects> older, const GateSettings& settings) {
   if (older) {
     DAYMARK_CHECK(renew_program(*older));
@@ -185,7 +185,7 @@ Outcome<GateObjects> take_over(std::optional<GateObjects> older, const GateSetti
 struct KernelGate::Parts {
   GateObjects gate;
   bpf::RingReader ring;
-  std::vector<std::string> groups;  ///< folders
+  std::vector<std::string> groups;  ///< Their directories.
 };
 
 KernelGate::KernelGate(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}

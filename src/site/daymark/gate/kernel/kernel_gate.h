@@ -1,8 +1,9 @@
-// The device gate in the kernel: a program on control groups, with its permits beside it.
+// The device gate in the kernel: an eBPF program (device_gate.bpf.c) that is attached to cgroups,
+// and the maps that contain its permits.
 //
-// It outlives whoever opened it, closed or open to all, and whoever opens it next takes it over
-// with its permits. Only remove_gate takes it away. Linux 6.1 or later, root, control groups of
-// version 2.
+// The gate stays in place, whether closed or open to all, after the process that opened it exits.
+// The next process takes it over with its permits. Only remove_gate removes it. It needs root,
+// cgroup v2 and Linux 6.1 or later.
 #pragma once
 
 #include <memory>
@@ -17,35 +18,37 @@ namespace daymark::kernel {
 inline constexpr const char* default_pins = "/sys/fs/bpf/daymark";
 
 struct GateSettings {
-  /// The groups to guard, each with all below it, as find_group understands them.
+  /// The cgroups to guard, including their descendants, in any form that find_group accepts.
   std::vector<std::string> groups = {};  // NOLINT(readability-redundant-member-init)
-  /// Take the place of those that were guarded so far; where none are named these stay.
+  /// The devices to guard. They replace those of an existing gate, unless the list is empty.
   std::vector<DeviceNumber> devices = {};  // NOLINT(readability-redundant-member-init)
-  /// A folder for the program's pin ("program") where a bpffs is mounted, made where it is missing.
+  /// The directory in which the program is pinned as "program". It is created if necessary, and
+  /// ignored unless it is on a BPF file system.
   std::string pins = default_pins;
-  /// How a gate begins that was not there yet. An older one stays as it is.
+  /// Whether a new gate starts open to all. An existing gate keeps its state.
   bool starts_open = false;
 };
 
 class KernelGate final : public DeviceGate {
  public:
-  /// Puts the gate on the groups, and pins it where there is a bpffs. Errors: errc::bpf_refused,
-  /// errc::enforce_group, errc::enforce_pins.
+  /// Attaches the gate to the cgroups, and pins it if a BPF file system is mounted. Errors:
+  /// errc::bpf_refused, errc::enforce_group, errc::enforce_pins.
   [[nodiscard]] static Outcome<std::unique_ptr<KernelGate>> open(const GateSettings& settings);
 
   ~KernelGate() override;
 
   [[nodiscard]] Outcome<void> permit(GroupId group, Millis life) override;
   [[nodiscard]] Outcome<void> open_to_all(bool open) override;
-  /// For one process at a time.
+  /// Only one process at a time may read the attempts.
   [[nodiscard]] Outcome<Attempts> attempts() override;
 
-  /// Replaces the guarded devices, unless there are none: a driver that is loaded later brings new
-  /// numbers.
+  /// Replaces the guarded devices, unless the list is empty. This is needed when a driver is loaded
+  /// later and gets new device numbers.
   [[nodiscard]] Outcome<void> guard(std::span<const DeviceNumber> devices);
 
-  /// Puts the gate back on groups that are without it: systemd removes an emptied slice, and makes
-  /// it anew when it is needed. Returns how many there were; those that are gone don't count.
+  /// Reattaches the gate to cgroups that have lost it, and returns their number. This happens
+  /// because systemd removes an empty slice and recreates it when needed. Cgroups that do not exist
+  /// at the moment are skipped.
   [[nodiscard]] Outcome<std::size_t> hold();
 
  private:
@@ -56,29 +59,30 @@ class KernelGate final : public DeviceGate {
   std::unique_ptr<Parts> parts_;
 };
 
-/// Only pins the gate, for systemd to put it on slices (packaging/systemd). `groups` are left
-/// alone. Errors: errc::bpf_refused; errc::enforce_pins where no bpffs is.
+/// Pins the gate without attaching it, so that systemd can attach it to slices (packaging/systemd).
+/// `groups` is ignored. Errors: errc::bpf_refused, or errc::enforce_pins if there is no BPF file
+/// system.
 [[nodiscard]] Outcome<void> pin_gate(const GateSettings& settings);
 
-/// Takes the gate off the groups that are named, or off all of the machine, and its pin away:
-/// whoever may open the files opens the devices. Returns the folders that it was on. Errors:
-/// errc::bpf_refused, errc::enforce_group.
+/// Detaches the gate from the named cgroups, or from all cgroups if none is named, and removes its
+/// pin. After that, only file permissions protect the devices. Returns the directories from which
+/// it was detached. Errors: errc::bpf_refused, errc::enforce_group.
 [[nodiscard]] Outcome<std::vector<std::string>> remove_gate(const GateSettings& settings);
 
 struct Permit {
   GroupId group;
-  Millis left;  ///< more than nothing
+  Millis left;  ///< The time until it expires, always positive.
 };
 
 struct GateSnapshot {
   bool is_open_to_all = false;
-  std::vector<std::string> groups;    ///< folders that it is on, whoever put it there
-  std::vector<DeviceNumber> devices;  ///< sorted
-  std::vector<Permit> permits;        ///< by group
+  std::vector<std::string> groups;    ///< The cgroup directories that it is attached to.
+  std::vector<DeviceNumber> devices;  ///< Sorted.
+  std::vector<Permit> permits;        ///< Sorted by cgroup ID.
 };
 
-/// Looks at the gate on the groups that are named, or on any of the machine, and changes nothing.
-/// Errors: errc::enforce_no_gate, errc::enforce_group; errc::bpf_refused for others than root.
+/// Reads the state of the gate on the named cgroups, or on any cgroup if none is named. Errors:
+/// errc::enforce_no_gate, errc::enforce_group, or errc::bpf_refused if the caller is not root.
 [[nodiscard]] Outcome<GateSnapshot> view_gate(const GateSettings& settings);
 
 }  // namespace daymark::kernel

@@ -55,7 +55,7 @@ TEST_F(KernelGateTest, NextProcessTakesItOverWithPermitsAndState) {
   ASSERT_TRUE(gate_->permit(group, hours(1)));
   gate_.reset();
   EXPECT_EQ(opened(), 0);
-  settings_.starts_open = true;  // of no account for a gate that is there
+  settings_.starts_open = true;  // This has no effect on an existing gate.
   for (int i = 0; i < 3; ++i)
     gate_ = *KernelGate::open(settings_);
   EXPECT_EQ(programs(), 1U);

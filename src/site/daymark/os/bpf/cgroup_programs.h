@@ -1,6 +1,7 @@
-// Programs that stay on a control group when whoever put them there ends. Others may stand beside
-// them and on groups below, and all of them must agree: none takes another's place
-// (BPF_F_ALLOW_MULTI). Errors of all: errc::bpf_refused with what the kernel said.
+// Attaches eBPF programs to a cgroup so that they stay after the attaching process exits. Programs
+// are attached with BPF_F_ALLOW_MULTI: other programs can be attached to the same cgroup or its
+// descendants, none overrides another, and an operation is allowed only if all of them allow it.
+// All functions fail with errc::bpf_refused and the kernel's error message.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +14,16 @@
 namespace daymark::bpf {
 
 struct CgroupHook {
-  int group = -1;  ///< a descriptor of its folder
+  int group = -1;  ///< A file descriptor for the cgroup's directory.
   bpf_attach_type hook{};
 };
 
-/// Ids of those that stand on the group itself.
+/// Returns the IDs of the programs that are attached directly to the cgroup.
 [[nodiscard]] Outcome<std::vector<std::uint32_t>> programs_on(CgroupHook place);
 
-/// A program stands only once on a group.
+/// Attaches a program. The same program cannot be attached to a cgroup twice.
 [[nodiscard]] Outcome<void> put_program(CgroupHook place, int program);
-/// At once: no call comes between them.
+/// Replaces `program` with `by` atomically, so that no operation goes unchecked.
 [[nodiscard]] Outcome<void> replace_program(CgroupHook place, int program, int by);
 [[nodiscard]] Outcome<void> take_program(CgroupHook place, int program);
 

@@ -1,4 +1,5 @@
-// A BPF program, written instruction by instruction: with labels in place of distances.
+// An assembler for eBPF programs, with labels for jump targets. Daymark's own programs are written
+// in C; this header remains for code that was written for version 0.2.
 //
 //   Code code;
 //   const Code::Label done = code.label();
@@ -18,7 +19,7 @@ enum class Register : std::uint8_t { r0, r1, r2, r3, r4, r5, r6, r7, r8, r9, fra
 
 enum class Width : std::uint8_t { byte = BPF_B, half = BPF_H, word = BPF_W, full = BPF_DW };
 
-/// Memory that a register points to.
+/// A memory operand: a base register and an offset.
 struct Cell {
   Register base = Register::r0;
   std::int16_t offset = 0;
@@ -30,37 +31,37 @@ class Code {
     std::size_t number;
   };
 
-  /// A label that stands nowhere yet.
+  /// Creates a label. Its position is set later by place().
   [[nodiscard]] Label label();
-  /// Puts it before the next instruction.
+  /// Makes the label refer to the next instruction.
   void place(Label label);
 
   void copy(Register to, Register from);
   void set(Register to, std::int32_t value);
-  /// `operation`: BPF_ADD, BPF_AND, BPF_LSH, BPF_RSH and the like, on 64 bits.
+  /// A 64-bit ALU operation, such as BPF_ADD, BPF_AND, BPF_LSH or BPF_RSH.
   void change(std::uint8_t operation, Register to, std::int32_t value);
-  /// A number of 16 bits from the network's order.
+  /// Converts a 16-bit number from network byte order.
   void to_host_order(Register number);
 
   void load(Width width, Register to, Cell from);
   void store(Width width, Cell to, Register from);
   void store_number(Width width, Cell to, std::int32_t value);
-  /// 64 bits at once for all processors.
+  /// A 64-bit atomic addition.
   void add_atomically(Cell to, Register from);
 
-  /// `map` is a descriptor.
+  /// `map` is a file descriptor.
   void load_map(Register to, int map);
   void load_address(Register to, Cell of);
   void call(bpf_func_id function);
 
   void jump(Label to);
-  /// `operation`: BPF_JEQ, BPF_JNE and the like, on 64 bits.
+  /// A 64-bit conditional jump. `operation` is BPF_JEQ, BPF_JNE or similar.
   void jump_if(std::uint8_t operation, Register number, std::int32_t value, Label to);
   void jump_if(std::uint8_t operation, Register number, Register other, Label to);
-  /// Ends the program with this answer.
+  /// Exits the program with this return value.
   void answer(std::int32_t value);
 
-  /// Every label that is jumped to has its place by now.
+  /// Resolves the jumps. Every label that is a jump target must have been placed.
   [[nodiscard]] std::vector<bpf_insn> finish() const;
 
  private:
@@ -72,7 +73,7 @@ class Code {
   void put(std::uint8_t code, Register to, Register from, std::int16_t offset, std::int32_t value);
 
   std::vector<bpf_insn> code_;
-  std::vector<std::size_t> places_;  ///< by number of the label
+  std::vector<std::size_t> places_;  ///< The instruction index of each label.
   std::vector<Jump> jumps_;
 };
 

@@ -1,4 +1,4 @@
-// The error constants of bpf.
+// Error constants for eBPF.
 #pragma once
 
 #include "daymark/base/error.h"

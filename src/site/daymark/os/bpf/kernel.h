@@ -1,5 +1,8 @@
-// Programs and maps in the kernel, by the system call bpf(2). Linux only; needs the right to load
-// programs (root, or CAP_BPF and CAP_NET_ADMIN).
+// Creates and accesses eBPF programs and maps through libbpf. This needs Linux, and either root or
+// CAP_BPF and CAP_NET_ADMIN. Functions that return an Outcome fail with errc::bpf_refused and the
+// kernel's error message.
+//
+// The first call that creates an object turns off libbpf's logging for the whole process.
 #pragma once
 
 #include <cstddef>
@@ -20,14 +23,13 @@ struct MapSpec {
   std::uint32_t key_size = 0;
   std::uint32_t value_size = 0;
   std::uint32_t entries = 0;
-  int inner = -1;                ///< for a map of maps: one such as it will hold
-  const char* name = "daymark";  ///< at most 15 letters, digits and underscores; so are programs'
+  int inner = -1;                ///< For a map of maps, a template for the inner maps.
+  const char* name = "daymark";  ///< At most 15 letters, digits and underscores.
 };
 
-/// Errors of all: errc::bpf_refused with what the kernel said.
 [[nodiscard]] Outcome<net::Descriptor> make_map(const MapSpec& shape);
 
-/// A value beside each socket, which accepted sockets inherit.
+/// Creates a map that stores one value per socket. Accepted sockets inherit the listener's value.
 [[nodiscard]] Outcome<net::Descriptor> make_socket_storage(std::uint32_t value_size);
 
 struct ProgramSpec {
@@ -39,27 +41,28 @@ struct ProgramSpec {
 [[nodiscard]] Outcome<net::Descriptor> load_program(const ProgramSpec& shape,
                                                     std::span<const bpf_insn> code);
 
-/// Attaches a program to a control group and all below. It stays for as long as the result: it ends
-/// with its process, however that ends.
+/// Attaches a program to a cgroup and its descendants, and returns the link. The program is
+/// detached when the link is closed, which also happens if the process crashes.
 [[nodiscard]] Outcome<net::Descriptor> attach_program(int program, int group, bpf_attach_type hook);
 
-/// False once somebody took the program off, or its control group is gone.
+/// Returns false if the program has been detached or its cgroup has been removed.
 [[nodiscard]] bool is_attached(int link);
 
-/// Replaces a value. For a map of maps it returns when no program uses the old one any more.
+/// Inserts or replaces a value. For a map of maps, the call returns only when no running program
+/// uses the old inner map.
 [[nodiscard]] Outcome<void> put_value(int map, const void* key, const void* value);
-/// Whether there was one.
+/// Copies the value for `key`. Returns false if there is none.
 [[nodiscard]] bool get_value(int map, const void* key, void* value);
 
-/// Also where there is none.
+/// Does nothing if there is nothing to remove.
 [[nodiscard]] Outcome<void> remove_value(int map, const void* key);
 
-/// The key behind `key` in no order that means anything, the first one for nullptr; false at the
-/// end. A key that is gone meanwhile makes it begin anew.
+/// Gets the key after `key`, or the first key if `key` is null. Returns false at the end. The order
+/// is unspecified, and iteration restarts if `key` has been deleted in the meantime.
 [[nodiscard]] bool next_key(int map, const void* key, void* next);
 
-/// Takes every entry out: `keys` and `values` have room for all that the map can hold, one behind
-/// the other. Returns how many.
+/// Removes all entries from the map and returns their number. `keys` and `values` are arrays of
+/// `most` elements, which must be at least the map's capacity.
 [[nodiscard]] Outcome<std::size_t> take_all(int map, std::size_t most, void* keys, void* values);
 
 }  // namespace daymark::bpf

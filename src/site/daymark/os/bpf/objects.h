@@ -1,5 +1,5 @@
-// Programs and maps that are in the kernel already: found by each other, and kept by files of a
-// bpffs. Errors of all: errc::bpf_refused with what the kernel said.
+// Inspects eBPF programs and maps that are already loaded, and pins them in a BPF file system
+// (bpffs). All functions fail with errc::bpf_refused and the kernel's error message.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@ namespace daymark::bpf {
 struct ProgramInfo {
   std::uint32_t id = 0;
   std::string name;
-  std::uint64_t tag = 0;            ///< equal for equal instructions, whatever their maps
-  std::vector<std::uint32_t> maps;  ///< ids, in no order that means anything
+  std::uint64_t tag = 0;            ///< A hash of the instructions, independent of the maps.
+  std::vector<std::uint32_t> maps;  ///< The IDs of its maps, in unspecified order.
 };
 
 [[nodiscard]] Outcome<ProgramInfo> facts_of_program(int program);
@@ -32,7 +32,7 @@ struct MapInfo {
 [[nodiscard]] Outcome<net::Descriptor> open_program(std::uint32_t id);
 [[nodiscard]] Outcome<net::Descriptor> open_map(std::uint32_t id);
 
-/// Keeps a program or map until the file is removed; takes the place of an older one at once.
+/// Keeps a program or map loaded until the file is removed. Replaces an existing pin atomically.
 [[nodiscard]] Outcome<void> pin(int object, const std::string& path);
 [[nodiscard]] Outcome<net::Descriptor> open_pinned(const std::string& path);
 

@@ -1,4 +1,5 @@
-// Records that a program leaves in a ring (BPF_MAP_TYPE_RINGBUF), oldest first.
+// Reads the records that an eBPF program writes to a ring buffer (BPF_MAP_TYPE_RINGBUF), oldest
+// first.
 #pragma once
 
 #include <cstddef>
@@ -10,13 +11,14 @@
 
 namespace daymark::bpf {
 
-/// For one reader at a time: where it stopped, the next one goes on, in whichever process.
+/// A ring buffer can have only one reader at a time. The kernel stores the read position, so the
+/// next reader continues from there, even in another process.
 class RingReader {
  public:
   /// `size` is the map's number of entries, in bytes. Errors: errc::bpf_refused.
   [[nodiscard]] static Outcome<RingReader> open(int map, std::size_t size);
 
-  /// Hands over what is complete, and makes room for more.
+  /// Calls `take` for each complete record and frees its space.
   void take_all(const std::function<void(std::span<const std::byte>)>& take);
 
  private:
