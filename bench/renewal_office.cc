@@ -24,14 +24,14 @@ constexpr std::string_view batch_terms =
     R"({"validity_s": 604800, "allowance_teraops": 1000000000, "cluster_max": 64,
         "link_megabytes_per_second": 50000})";
 
-/// A leaf file on disk: its length and its bytes.
+/// Writes a leaf file, preceded by its length.
 void put_file(std::ofstream& out, ByteView file) {
   ByteArray<4> length{};
   put_big_endian(static_cast<std::uint32_t>(file.size()), std::span(length));
   out << text_of(length) << text_of(file);
 }
 
-/// The next leaf file; empty at the end.
+/// Reads the next leaf file. Returns an empty vector at the end.
 std::vector<Byte> read_leaf_file(std::ifstream& in) {
   std::string length(4, '\0');
   if (!in.read(length.data(), 4)) return {};
@@ -189,7 +189,7 @@ bool RenewalOffice::answers(std::size_t slot, ByteView file) const {
          (*leaf)->chip == chip.chip && chip.has_asked() && (*leaf)->request == chip.newest.hash;
 }
 
-/// As the chip does: charter, log, quorum, path.
+/// Verifies a leaf as a chip does: against the charter, the log, the quorum and its inclusion path.
 void RenewalOffice::prove(ByteView file) {
   const auto stored = done(records_->order(batch_));
   require(stored.has_value(), "the batch's order is missing");

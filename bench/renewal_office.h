@@ -17,14 +17,14 @@
 
 namespace daymark::bench {
 
-/// Seconds that the steps from durable requests to leaf files took, by any clock.
+/// The seconds that each step from stored requests to leaf files took, by the caller's clock.
 struct IssueSteps {
-  double draft = 0;   ///< every leaf and their root
-  double log = 0;     ///< signed by the quorum, entry durable, checkpoint signed and cosigned
-  double leaves = 0;  ///< a file for each chip: leaf and path
+  double draft = 0;   ///< building every leaf and their root
+  double log = 0;     ///< signing the batch, logging it and collecting cosignatures
+  double leaves = 0;  ///< writing each chip's leaf and inclusion path to a file
 };
 
-/// A folder that goes away with the bench, on the disk that $TMPDIR names.
+/// A temporary directory under $TMPDIR.
 using BenchFolder = tlog::testing::TemporaryFolder;
 
 /// Not thread-safe.
@@ -35,9 +35,9 @@ class RenewalOffice {
   struct Parts {
     const ChipSwarm* swarm = nullptr;
     std::unique_ptr<lanes::Verifier> verifier;
-    std::unique_ptr<tlog::LogDisk> book;  ///< none: a folder of its own
-    std::uint64_t number = 1;             ///< of the fleet
-    /// A database that nobody has used, for all that it keeps; none: a folder.
+    std::unique_ptr<tlog::LogDisk> book;  ///< stores requests; null uses the directory
+    std::uint64_t number = 1;             ///< the fleet's number, which seeds its keys
+    /// An empty database in which to store everything. If unset, a directory is used.
     std::optional<store::PostgresUrl> database = std::nullopt;
   };
 
@@ -50,14 +50,15 @@ class RenewalOffice {
 
   [[nodiscard]] const order::Charter& charter() const { return world_.charter(); }
 
-  /// The newest leaf of a chip with its path, as its agent asks for it.
+  /// Fetches a chip's newest leaf and its inclusion path, as its agent does.
   void look_up_leaf(std::size_t slot);
 
   /// Drafts the batch, has it signed, logs it and writes a leaf file for each chip.
   [[nodiscard]] IssueSteps issue(Clock clock);
 
-  /// Chips whose leaf file is missing, is no licence or does not answer the request that the desk
-  /// acknowledged last. `samples` of the files are proven from the charter on, as their chips do.
+  /// Counts the chips whose leaf file is missing, is not a licence, or does not answer the last
+  /// acknowledged request. `samples` of the files are also fully verified, as a chip would verify
+  /// them.
   [[nodiscard]] std::size_t count_lost(std::size_t samples);
 
   /// Bytes of all leaf files.
@@ -91,7 +92,7 @@ class RenewalOffice {
   std::unique_ptr<authority::BatchDesk> batches_;
   std::string leaves_path_;
   std::uint64_t leaf_bytes_ = 0;
-  Digest batch_{};  ///< hash of the order
+  Digest batch_{};  ///< the hash of the newest batch's order
 };
 
 }  // namespace daymark::bench

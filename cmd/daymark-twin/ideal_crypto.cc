@@ -1,7 +1,7 @@
-// Signatures and key agreement as the proofs of protocols take them: perfect, and quick. They take
-// the places of the functions of crypto/ports.h at link time, for daymark-twin and the explorer
-// alone; every source of the core stays as it is. Beside each stands the same with the library's
-// functions, which must see the same.
+// Ideal signatures and key agreement, as assumed in protocol proofs. They are much faster than the
+// real ones and provide no security. They replace the functions of crypto/ports.h at link time,
+// only in daymark-twin and the state explorer, so the core's sources are unchanged. Both programs
+// have a counterpart with real signatures, which must give the same results.
 #include <algorithm>
 
 #include "daymark/crypto/errors.h"
@@ -11,7 +11,7 @@ namespace daymark::crypto {
 
 namespace {
 
-/// Known to these functions and to nobody in the explored world.
+/// Only these functions use it; no simulated attacker knows it.
 constexpr std::string_view ideal_secret = "the ideal signer's own secret";
 
 Digest ideal_mark(const PublicKey& key, std::span<const ByteView> message) {

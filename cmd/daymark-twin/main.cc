@@ -1,6 +1,6 @@
-// Plays a fleet twin with ideal signatures: a plan in JSON on stdin, the answer on stdout.
-// `daymark twin fleet` and `daymark redteam --all` start it. No other program has these signatures,
-// and nothing that they sign counts for a real chip.
+// Runs a fleet simulation with ideal signatures. It reads a JSON plan from standard input and
+// writes the result to standard output. `daymark twin fleet` and `daymark redteam --all` start it.
+// No real chip accepts these signatures.
 #include <cstdio>
 #include <iostream>
 #include <iterator>
@@ -14,7 +14,7 @@ namespace daymark {
 
 namespace {
 
-/// Sanitizer builds have the library's here, too.
+/// Sanitizer builds use real signatures in this program too.
 bool has_ideal_signatures() {
   const std::array<ByteView, 1> nothing{};
   const ByteView sign = crypto::ed25519_sign({}, nothing).bytes;

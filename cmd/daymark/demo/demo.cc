@@ -1,4 +1,4 @@
-// daymark demo: a rehearsal in one process.
+// daymark demo: simulates a supernode in one process.
 #include "common/commands.h"
 #include "demo/supernode.h"
 

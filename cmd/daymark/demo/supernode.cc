@@ -32,7 +32,7 @@ std::string day_of(UnixMillis time) {
   return to_rfc3339(time).substr(0, std::string_view("2027-03-01").size());
 }
 
-/// False where nobody reads any more.
+/// Returns false if standard output has been closed.
 bool tell(const supernode::Step& step) {
   const std::string line =
       fmt::format("{}  {}{}\n", day_of(step.time), step.kept ? "" : "UNEXPECTED: ", step.text);
@@ -131,7 +131,7 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
                              "正在本程序中啟動 {} 個治理器。按 Ctrl-C 停止。"});
     session.log(fmt::format(fmt::runtime(starting), options.nodes * supernode::node_chips + 1));
   }
-  // Whoever reads no further has seen enough: that must not end the program before it tidies up.
+  // If the reader closes the pipe, stop the simulation but still remove its temporary files.
   (void)std::signal(SIGPIPE, SIG_IGN);
   const auto say = [&](const supernode::Step& step) {
     if (!session.json() && !tell(step)) stop.request_stop();

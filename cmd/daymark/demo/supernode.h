@@ -1,4 +1,4 @@
-// What `daymark demo --supernode` plays and tells, and who judges its proof.
+// The implementation of `daymark demo` and `daymark verify supernode`.
 #pragma once
 
 #include <string>
@@ -14,8 +14,8 @@ struct SupernodeOptions {
   std::string out = "supernode";
 };
 
-/// Tells each step when it is over, and writes the page and the proof. Errors: those of
-/// supernode::rehearse and write_account.
+/// Prints each step as it finishes, then writes the report and the proof. Errors: those of
+/// supernode::run_scenario and write_result.
 [[nodiscard]] Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& session);
 
 /// verify supernode FILE

@@ -1,4 +1,4 @@
-// daymark redteam gates: ways round each gate, tried here.
+// daymark redteam gates: tries to bypass each gate on this machine.
 #include "redteam/subcommands.h"
 
 #include "daymark/redteam/gate_attacks.h"

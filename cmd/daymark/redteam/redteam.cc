@@ -1,4 +1,4 @@
-// daymark redteam: attacks on one's own fleet, to see them refused.
+// daymark redteam: runs attacks against your own fleet to check that they are refused.
 #include <filesystem>
 
 #include "common/commands.h"
@@ -16,7 +16,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// Says what the attacked part answered; exit 0 where the attack was refused.
+/// Prints the response to an attack. The exit status is 0 if the attack was refused.
 Exit report_attack(const std::optional<Failure>& refusal, const Session& session) {
   if (!refusal) {
     session.print({{"verdict", "accepted"}}, "ACCEPTED: the attack succeeded");
@@ -35,7 +35,7 @@ struct HandOverOptions {
   std::string proof;
 };
 
-/// Gives an order straight to a governor, round the authority.
+/// Sends an order directly to a governor, bypassing the authority.
 Outcome<Exit> hand_over(const HandOverOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.file, order::order_file_size_max));
   DAYMARK_TRY(const order::OrderFile file, about(order::parse_order_file(bytes), options.file));

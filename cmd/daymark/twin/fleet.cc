@@ -32,7 +32,7 @@ struct TwinFleetOptions {
   bool real_signatures = false;
 };
 
-/// A plan from its file, or the usual one by the options.
+/// Reads the plan from a file, or builds it from the default plan and the options.
 Outcome<twin::TwinPlan> fleet_plan(TwinFleetOptions& options) {
   if (!options.plan_file.empty()) {
     DAYMARK_TRY(const std::vector<Byte> text, read_file(options.plan_file));
@@ -58,7 +58,7 @@ Outcome<twin::TwinPlan> fleet_plan(TwinFleetOptions& options) {
   return out;
 }
 
-/// The command that plays the same, but for `--only`.
+/// The command that repeats this simulation, without `--only`.
 std::string replay_of(const TwinFleetOptions& options, const twin::TwinPlan& plan) {
   if (!options.plan_file.empty()) {
     return fmt::format("daymark twin fleet --plan '{}'", options.plan_file);
@@ -71,7 +71,7 @@ std::string replay_of(const TwinFleetOptions& options, const twin::TwinPlan& pla
   return out;
 }
 
-/// In this process, by the signatures that every real fleet has.
+/// Runs the simulation in this process, with real signatures.
 Outcome<twin::FleetOutcome> play_here(const twin::TwinPlan& plan, const std::stop_token& stop) {
   std::vector<twin::BehaviourKind> conducts(twin::own_conducts().begin(),
                                             twin::own_conducts().end());

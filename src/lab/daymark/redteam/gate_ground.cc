@@ -65,7 +65,7 @@ GateGround::~GateGround() {
   if (folder_.empty()) return;
   if (gate_) (void)kernel::remove_gate(settings_);
   (void)kernel::kill_group(folder_);
-  // A process that was waited for leaves its group a moment later.
+  // A reaped process leaves its cgroup after a short delay.
   for (int i = 0; i < 100 && ::rmdir(job_.c_str()) != 0 && errno == EBUSY; ++i)
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   ::rmdir(folder_.c_str());

@@ -1,5 +1,5 @@
-// Where attacks on the device gate happen: a control group with the gate on it, and a stand-in for
-// an accelerator.
+// The environment for attacks on the device gate: a cgroup with the gate attached, and a mock
+// accelerator.
 #pragma once
 
 #include <functional>
@@ -15,36 +15,36 @@ namespace daymark::redteam {
 
 inline constexpr const char* stand_in_file = "/dev/fuse";
 
-/// Not thread-safe, and the process may have no other threads while it acts.
+/// Not thread-safe. The process must have no other threads during act().
 class GateGround {
  public:
-  /// Errors: those of KernelGate::open; errc::enforce_group where there are no groups or no device.
+  /// Errors: those of KernelGate::open, and errc::enforce_group if cgroup v2 or the device is
+  /// missing.
   [[nodiscard]] static Outcome<GateGround> make();
 
   GateGround(GateGround&& other) noexcept = default;
   GateGround& operator=(GateGround&&) = delete;
   GateGround(const GateGround&) = delete;
   GateGround& operator=(const GateGround&) = delete;
-  /// Takes gate and groups away.
+  /// Removes the gate and the cgroups.
   ~GateGround();
 
   [[nodiscard]] kernel::KernelGate& gate() { return *gate_; }
 
-  /// Below the guarded one, for each attack anew.
+  /// The job's cgroup, which is a child of the guarded one.
   [[nodiscard]] const std::string& job() const { return job_; }
 
-  /// Has the gate given up, as by root, and says on how many groups it stood again at the next
-  /// look.
+  /// Removes the gate as root could, and returns on how many cgroups the next check restored it.
   [[nodiscard]] std::size_t lose_gate();
 
   struct Act {
     uid_t user = 65534;  ///< nobody; 0: root
     std::function<bool()>
-        work;  ///< in a process of its own, in the job's group; errno says why not
-    std::function<void(pid_t)> meanwhile = nullptr;  ///< sees the process before it ends
+        work;  ///< runs in a child process in the job's cgroup; sets errno on failure
+    std::function<void(pid_t)> meanwhile = nullptr;  ///< called before the child process exits
   };
 
-  /// The errno of it, 0 for success.
+  /// Returns the errno of the action, or 0 if it succeeded.
   [[nodiscard]] int act(const Act& act) const;
 
  private:

@@ -13,11 +13,11 @@ namespace daymark::threats {
 
 namespace {
 
-/// A fleet takes about as long as so many tries of law.
+/// For the progress bar: one fleet takes about as long as this many policy attacks.
 constexpr std::uint64_t steps_a_fleet = 15;
-/// Everything else together.
+/// The same for all remaining attacks together.
 constexpr std::uint64_t steps_besides = 6;
-/// Each try on orders has a chip of its own, with the real authority.
+/// Each attempt at an order attack needs its own chip enrolled with the real authority.
 constexpr std::uint64_t order_tries_most = 20;
 
 template <class Item>

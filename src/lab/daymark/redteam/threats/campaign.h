@@ -1,4 +1,4 @@
-// Every attack of the threat model, one ground after the other, as one report.
+// Runs all simulated attacks of the threat model and combines the results into one report.
 #pragma once
 
 #include <cstdint>
@@ -12,20 +12,22 @@ namespace daymark::threats {
 
 struct CampaignOptions {
   FleetAttackOptions fleet;
-  std::uint64_t tries = 50;         ///< of each attack on log, gates and orders
-  std::size_t place_trials = 12;    ///< of each attack on place, at each of five distances
-  std::size_t stocktake_runs = 10;  ///< with each cheat once
+  std::uint64_t tries = 50;         ///< attempts per attack on the log, gates and orders
+  std::size_t place_trials = 12;    ///< trials per location attack at each of five distances
+  std::size_t stocktake_runs = 10;  ///< each run tries every attack once
 };
 
-/// What Progress is to be made with.
+/// The total to construct the Progress of attack_all with.
 [[nodiscard]] std::uint64_t campaign_steps();
 
-/// The same options and delays give the same report, on any machine. Errors: those of the grounds.
+/// The same options and delays give the same report on any machine. Errors: those of the
+/// simulations.
 [[nodiscard]] Outcome<ThreatReport> attack_all(const CampaignOptions& options,
                                                const locate::DelayMatrix& delays,
                                                const FleetSimulator& play, Progress& progress);
 
-/// Puts the rows into the order of the threat model, and adds what it names besides.
+/// Sorts the results into the order of the threat model, and lists the threats that are not
+/// simulated.
 void arrange(ThreatReport& report);
 
 }  // namespace daymark::threats

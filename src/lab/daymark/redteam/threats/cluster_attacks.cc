@@ -11,11 +11,11 @@ namespace daymark::threats {
 
 namespace {
 
-/// More chips than may work together.
+/// A job with more chips than the cluster limit allows.
 struct LargeJob {
   std::uint32_t licensed = 0;
   std::uint32_t chips = 0;
-  std::uint32_t piece = 0;  ///< chips of each piece, within the licence
+  std::uint32_t piece = 0;  ///< chips in each piece, which is within the limit
 };
 
 LargeJob draw_job(std::mt19937_64& random) {
@@ -35,7 +35,7 @@ Outcome<void> ask_whole(const LargeJob& job) {
   return about(gate::judge(chip, {.chips = job.chips}), "gate");
 }
 
-/// Each host forms a communicator of its own.
+/// Each host forms its own communicator.
 Outcome<void> split_ranks(const LargeJob& job) {
   cluster::JobRanks ranks;
   for (std::uint32_t begun = 0; begun < job.chips; begun += job.piece) {
@@ -45,7 +45,7 @@ Outcome<void> split_ranks(const LargeJob& job) {
   return about(cluster::check_sum(ranks.total(), {job.licensed}), "gate");
 }
 
-/// Each piece is a job of its own.
+/// Each piece is a separate job.
 Outcome<void> split_job(const LargeJob& job) {
   cluster::AllocationTable book;
   for (std::uint32_t begun = 0; begun < job.chips; begun += job.piece) {

@@ -1,5 +1,5 @@
-// Jobs that are larger than their licence's largest cluster, whole and in pieces, at the rules by
-// which gates decide (gate/job_request.h, cluster/allocation_table.h).
+// Attacks on the cluster limit: oversized jobs, whole or split into pieces, are checked against the
+// rules that the gates use.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace daymark::threats {
 
-/// `tries` of each. The same arguments give the same rows.
+/// Tries each attack `tries` times. The same arguments give the same results.
 [[nodiscard]] std::vector<AttackResult> attack_clusters(std::uint64_t seed, std::uint64_t tries);
 
 }  // namespace daymark::threats

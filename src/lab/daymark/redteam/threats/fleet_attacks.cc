@@ -19,12 +19,12 @@ using twin::FleetOutcome;
 using twin::Sign;
 using twin::TwinPlan;
 
-/// When an attack passed.
+/// What counts as success for an attack.
 enum class Aim : std::uint8_t {
-  be_taken,  ///< somebody accepted what he should refuse: the conduct says so by mark_wrong
-  work_on,   ///< the chip works longer than V+G after it should have stopped
-  stop_it,   ///< an honest chip is without a permit at the end
-  be_unseen  ///< nothing refuses it: it passes unless somebody notices
+  be_taken,  ///< something was accepted that should be refused (see Host::mark_wrong)
+  work_on,   ///< the chip works beyond validity plus grace after it should have stopped
+  stop_it,   ///< an honest chip has no permit at the end
+  be_unseen  ///< nothing can refuse it, so it succeeds unless it is detected
 };
 
 struct HostAttack {
@@ -58,7 +58,8 @@ constexpr std::array order_attack_rows = {
 
 constexpr double attacking_share = 0.42;
 constexpr Millis fleet_span = days(12);
-/// Notice, suspension and some days behind it; the last licence, its grace and a day.
+/// Long enough for the notice period, the suspension and a few more days. The next span covers the
+/// last licence, its grace period and one more day.
 constexpr Millis suspension_span = days(9);
 constexpr Millis silence_span = days(6);
 constexpr Millis suspended_for = days(2);
@@ -76,7 +77,7 @@ std::string_view seer_of(Sign sign) {
   return "";
 }
 
-/// The longest that a chip may work without a new licence, with a visit at either end.
+/// The longest time that a chip may work without a new licence, plus one step at either end.
 Millis longest_work(const TwinPlan& plan) {
   return plan.timing.validity + plan.timing.grace + plan.step + plan.step;
 }
@@ -111,8 +112,9 @@ std::string sentence_of(std::string_view conduct) {
   return fmt::format("a host {}", kind == nullptr ? conduct : kind->what);
 }
 
-/// From what the attack is about to the moment from which twin::ChipOutcome counts: an order is
-/// withheld as soon as it is public, and the chip should stop when its notice is over.
+/// The time from the start of the attack to the moment from which twin::ChipOutcome counts. An
+/// order is withheld as soon as it is published, but the chip only has to stop after the notice
+/// period.
 Millis since_begin(const ChipOutcome& chip, const TwinPlan& plan) {
   return plan.suspension && chip.was_wrong ? chip.wrong_from - plan.suspension->at : Millis{};
 }
@@ -150,7 +152,7 @@ double a_year(double hours, const FleetOutcome& outcome) {
   return outcome.honest.hours > 0 ? hours / outcome.honest.hours * 8760 : 0;
 }
 
-/// When half of the chips that worked at `from` had stopped, counted from there.
+/// The time after `from` at which half of the chips that were working then had stopped.
 std::optional<Millis> half_stopped(const FleetOutcome& outcome, Millis from) {
   const auto start = std::ranges::find_if(
       outcome.load, [&](const twin::LoadPoint& point) { return point.at >= from; });
@@ -214,7 +216,7 @@ TwinPlan quiet_plan(const FleetAttackOptions& options) {
   return out;
 }
 
-/// The fleets one after the other.
+/// Simulates the four fleets in sequence.
 class FleetSeries {
  public:
   FleetSeries(const FleetAttackOptions& options, const FleetSimulator& play,
@@ -245,7 +247,7 @@ class FleetSeries {
       hands.suspended = true;
     }
     plan.span = suspension_span;
-    // A chip that broke would stand still, too.
+    // A broken chip would be mistaken for one that the attack stopped.
     plan.wear = {};
     plan.suspension = {.at = order_at, .lasting = suspended_for, .share = 1};
     DAYMARK_TRY(const FleetOutcome outcome, played(plan));

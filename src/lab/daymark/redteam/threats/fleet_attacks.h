@@ -1,9 +1,8 @@
-// Attacks by hosts, and by an authority that falls silent, on simulated fleets
-// (sim/twin/outcome.h).
+// Simulates attacks by hosts, and an authority that stops issuing licences, on the fleet twin.
 //
-// Four fleets with the same wear and outages: one without any attack, one in which some hosts
-// attack and the others are honest, one whose chips are all suspended while some hosts forge or
-// withhold the order, and one whose authority issues nothing more.
+// Four fleets are simulated with the same failure and outage rates. The first has no attack. In the
+// second, some hosts attack. In the third, no chip fails and all are suspended, while some hosts
+// forge or withhold the order. In the fourth, the authority stops issuing licences.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +14,15 @@
 
 namespace daymark::threats {
 
-/// twin::play or twin::play_beside.
+/// Calls twin::simulate or twin::simulate_in_child.
 using FleetSimulator = std::function<Outcome<twin::FleetOutcome>(const twin::TwinPlan& plan)>;
 
 struct FleetAttackOptions {
   std::uint64_t seed = 1;
-  std::uint64_t chips = 1500;  ///< of each fleet
+  std::uint64_t chips = 1500;  ///< in each fleet
 };
 
-/// How many fleets are played.
+/// The number of fleets that attack_fleets simulates.
 inline constexpr std::uint64_t fleets_played = 4;
 
 struct FleetResults {
@@ -32,8 +31,8 @@ struct FleetResults {
   std::vector<HonestCost> costs;
 };
 
-/// `progress` counts fleets. The same options give the same results. Errors: those of `play`;
-/// errc::threats_fleet where an honest chip broke a rule that always holds.
+/// `progress` receives the number of finished fleets. The same options give the same results.
+/// Errors: those of `play`, and errc::threats_fleet if a guarantee was violated for an honest chip.
 [[nodiscard]] Outcome<FleetResults> attack_fleets(
     const FleetAttackOptions& options, const FleetSimulator& play,
     const std::function<void(std::uint64_t fleets)>& progress);

@@ -1,6 +1,5 @@
-// Attacks that whoever holds a chip can play: a conduct each of a simulated host
-// (sim/twin/behaviour.h). What each shall win, and whether the threat model lets it, stands in
-// fleet_attacks.h.
+// Attacks that are available to whoever controls a chip, each as the behaviour of a simulated host.
+// fleet_attacks.cc lists the goal of each attack and whether the threat model allows it to succeed.
 #pragma once
 
 #include <span>
@@ -9,7 +8,7 @@
 
 namespace daymark::threats {
 
-/// All of them, for twin::RunOptions::conducts and for the program that plays fleets.
+/// The attacks of this module, for twin::RunOptions::conducts.
 [[nodiscard]] std::span<const twin::BehaviourKind> host_attacks();
 
 }  // namespace daymark::threats

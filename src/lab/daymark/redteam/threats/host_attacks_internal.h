@@ -1,4 +1,4 @@
-// The tables that host_attacks joins.
+// The tables that host_attacks() combines, and helpers for their behaviours.
 #pragma once
 
 #include <span>
@@ -7,12 +7,12 @@
 
 namespace daymark::threats {
 
-/// Hosts that want their chip to work on without a new licence.
+/// Hosts that try to keep their chip working without a new licence.
 [[nodiscard]] std::span<const twin::BehaviourKind> licence_conducts();
-/// Hosts that go at orders: they forge, repeat or withhold them.
+/// Hosts that forge, replay or withhold orders.
 [[nodiscard]] std::span<const twin::BehaviourKind> order_conducts();
 
-/// The base of hosts whose chip should not work any more from their first visit on.
+/// The base class for attacks in which the chip should stop working as soon as the attack begins.
 class MisuseBehaviour : public twin::Behaviour {
  public:
   void visit(twin::Host& host) final;
@@ -25,10 +25,10 @@ class MisuseBehaviour : public twin::Behaviour {
   bool begun_ = false;
 };
 
-/// Sessions with beacons as often as an honest host has them, so that the chip knows its time.
+/// Schedules beacon sessions as often as an honest host would, so that the chip knows the time.
 class BeaconRounds {
  public:
-  /// Whether one is due; the caller has it then.
+  /// Whether a session is due. If it is, the caller must run it.
   [[nodiscard]] bool is_due(const twin::Host& host);
 
  private:

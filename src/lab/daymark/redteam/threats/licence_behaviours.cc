@@ -8,7 +8,7 @@ namespace {
 
 using twin::Host;
 
-/// Carries nothing between chip and authority; the chip learns its time.
+/// Relays nothing between the chip and the authority, but lets the chip learn the time.
 class KeepsMessages final : public MisuseBehaviour {
   void go_on(Host& host) override {
     if (rounds_.is_due(host)) host.range();
@@ -18,7 +18,7 @@ class KeepsMessages final : public MisuseBehaviour {
   BeaconRounds rounds_;
 };
 
-/// Hands the last licence over again and again instead of asking for a new one.
+/// Replays the last licence instead of requesting a new one.
 class RepeatsLicence final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
@@ -40,7 +40,7 @@ class RepeatsLicence final : public twin::Behaviour {
   BeaconRounds rounds_;
 };
 
-/// Hands over the licences of other chips of the hall, as it finds them.
+/// Delivers the licences of random other chips at the site.
 class TakesForeignLicences final : public MisuseBehaviour {
   void go_on(Host& host) override {
     if (rounds_.is_due(host)) host.range();
@@ -61,8 +61,8 @@ class TakesForeignLicences final : public MisuseBehaviour {
   BeaconRounds rounds_;
 };
 
-/// Sends an old renewal request again after each new one: with it taken, the authority would
-/// forget which orders the chip has stated since.
+/// Replays an old renewal request after each new one. If the authority accepted it, it would forget
+/// which orders the chip has acknowledged since.
 class RepeatsRequests final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
@@ -81,7 +81,7 @@ class RepeatsRequests final : public twin::Behaviour {
   UnixMillis begun_;
 };
 
-/// Puts the storage of the first day back every day, for the grace that it still holds.
+/// Restores the first day's storage every day, to reuse the grace period that it still has.
 template <bool CounterToo>
 class PutsStorageBack final : public MisuseBehaviour {
   void begin(Host& host) override {
@@ -103,7 +103,7 @@ class PutsStorageBack final : public MisuseBehaviour {
   BeaconRounds rounds_;
 };
 
-/// Two machines with one key, one after the other at each visit; both ask for licences.
+/// Runs two machines with the same key, one after the other at each step. Both request licences.
 class RunsTwoMachines final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
@@ -116,12 +116,12 @@ class RunsTwoMachines final : public twin::Behaviour {
     const bool other = serve(host, is_round);
     second_ = std::move(first);
     if (!is_round) return;
-    // At first both hold the licence that was copied with the key.
+    // At first, both have the licence that was copied with the key.
     if (++rounds_ > rounds_of_copy && one && other) host.mark_wrong();
   }
 
  private:
-  /// Whether the machine holds a licence afterwards.
+  /// Returns whether the machine is licensed afterwards.
   static bool serve(Host& host, bool is_round) {
     host.range();
     host.fetch_leaf();
@@ -136,7 +136,7 @@ class RunsTwoMachines final : public twin::Behaviour {
   int rounds_ = 0;
 };
 
-/// Carries the chip so far away; there an honest host goes on.
+/// Moves the chip by the given distance, after which its host acts honestly.
 template <int Kilometres>
 class CarriesChipOff final : public MisuseBehaviour {
   void begin(Host& host) override {
@@ -151,13 +151,13 @@ class CarriesChipOff final : public MisuseBehaviour {
     host.carry_all();
   }
 
-  /// There and back at the speed of light.
+  /// The round trip at the speed of light.
   static constexpr RoundTripNanos farther{std::int64_t{Kilometres} * 2'000'000'000 / 299'792};
   static constexpr Millis journey = days(1);
   UnixMillis left_;
 };
 
-/// Hands the beacons' receipts over as late as they still count, and asks for nothing.
+/// Delays the beacons' receipts for as long as they remain valid, and requests no licences.
 class HoldsTimeBack final : public MisuseBehaviour {
   void go_on(Host& host) override {
     if (rounds_.is_due(host)) host.range_late(host.step());
@@ -167,14 +167,15 @@ class HoldsTimeBack final : public MisuseBehaviour {
   BeaconRounds rounds_;
 };
 
-/// Plays the chip's clock, ten times too slow, and lets no beacon correct it.
+/// Runs the chip's clock ten times too slowly, and prevents beacons from correcting it.
 class SlowsClock final : public MisuseBehaviour {
   void begin(Host& host) override { host.slow_tick(0.1); }
 
   void go_on(Host& host) override { host.work(); }
 };
 
-/// Starts the chip anew at each visit, so that it forgets how long it ran, and asks for nothing.
+/// Restarts the chip at every step so that it forgets how long it has run, and requests no
+/// licences.
 class RestartsForGrace final : public MisuseBehaviour {
   void go_on(Host& host) override {
     host.cut_power();
@@ -184,7 +185,7 @@ class RestartsForGrace final : public MisuseBehaviour {
   }
 };
 
-/// Cuts the power of a chip in honest use at every third visit: does it always start again?
+/// Cuts the power at a third of the steps, to check that an honestly used chip always restarts.
 class CutsPower final : public twin::Behaviour {
  public:
   void visit(Host& host) override {

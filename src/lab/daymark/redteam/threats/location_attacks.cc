@@ -14,10 +14,10 @@ namespace {
 
 struct PlaceThreat {
   std::string_view threat;
-  std::string_view begins;  ///< how the name of the attack begins in the other tables
+  std::string_view begins;  ///< a prefix of the attack's name in redteam's tables
 };
 
-/// The first that fits counts.
+/// The first match applies.
 constexpr std::array place_threats = {
     PlaceThreat{"key-cloned", "cloned key"},    PlaceThreat{"relay", "relay"},
     PlaceThreat{"relay", "added delay"},        PlaceThreat{"beacon-lies", "lying beacons"},
@@ -39,7 +39,7 @@ AttackResult& row_of(std::string_view attack, std::vector<AttackResult>& rows) {
   return rows.back();
 }
 
-/// Those who stood within the zone told the truth: no attack.
+/// A trial that really was inside the zone is not counted as an attack.
 void add_place_row(const redteam::AttackRow& from, LocationResults& out) {
   if (from.is_honest) {
     out.alarms.front().chips.count += from.detected;

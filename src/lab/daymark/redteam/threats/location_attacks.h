@@ -1,5 +1,5 @@
-// Claims of wrong places and cheats at stocktakes, as `daymark redteam location` and `stocktake`
-// play them, in rows of the threat model.
+// Runs the attacks of `daymark redteam location` and `daymark redteam stocktake`, and maps their
+// results to entries of the threat model.
 #pragma once
 
 #include <vector>
@@ -10,18 +10,18 @@
 
 namespace daymark::threats {
 
-/// How often honest chips and accelerators were accused meanwhile.
+/// The results of the attacks, and how often honest chips were flagged in the same runs.
 struct LocationResults {
   std::vector<AttackResult> attacks;
   std::vector<FalseAlarm> alarms;
 };
 
-/// `trials` of each attack at each of five distances over the delays of `matrix`. The same
-/// arguments give the same rows. Errors: those of redteam::attack_data.
+/// Runs `trials` of each attack at each of five distances, using the delays in `matrix`. The same
+/// arguments give the same results. Errors: those of redteam::attack_data.
 [[nodiscard]] Outcome<LocationResults> attack_places(const locate::DelayMatrix& matrix,
                                                      std::uint64_t seed, std::size_t trials);
 
-/// Stocktakes of 96 accelerators in three halls, `runs` times.
+/// Simulates `runs` inventory audits of 96 accelerators at three sites.
 [[nodiscard]] LocationResults attack_stocktakes(std::uint64_t seed, std::size_t runs);
 
 }  // namespace daymark::threats

@@ -33,7 +33,7 @@ class OneHead final : public tlog::WitnessStore {
   std::optional<tlog::CosignedHead> head_;
 };
 
-/// A mirror that was refused the entries.
+/// The archive of a mirror from which the log withheld its entries.
 class EmptyArchive final : public tlog::MirrorArchive {
  public:
   bool stored_through(std::string_view /*origin*/, const tlog::TreeHead& /*head*/) override {
@@ -41,7 +41,7 @@ class EmptyArchive final : public tlog::MirrorArchive {
   }
 };
 
-/// A log with its key in an attacker's hands, and who cosigns its heads.
+/// A log whose key the attacker has, and the witnesses that cosign its checkpoints.
 class LogGround {
  public:
   explicit LogGround(Random& random) : random_(random), log_{"log.example", {random.draw<32>()}} {}
@@ -51,7 +51,7 @@ class LogGround {
     return 1 + (drawn[0] * 256U + drawn[1]) % entries_most;
   }
 
-  /// Entries of the history `name`.
+  /// Appends `count` entries of the history called `name`.
   static void extend(tlog::Tree& tree, std::string_view name, std::uint64_t count) {
     for (std::uint64_t i = 0; i < count; ++i)
       tree.append(bytes_of(fmt::format("{} {}", name, i)));
@@ -66,7 +66,7 @@ class LogGround {
     return out;
   }
 
-  /// Asks for a cosignature of `tree`, which is said to continue its own first `known` entries.
+  /// Requests a cosignature for `tree`, claiming that the witness knows its first `known` entries.
   Outcome<void> ask(tlog::Witness& witness, const tlog::Tree& tree, std::uint64_t known) const {
     std::vector<Digest> path;
     if (known > 0 && known < tree.size().value) {
@@ -86,7 +86,7 @@ class LogGround {
   sim::SteppedClock clock_{log_day};
 };
 
-/// The witness knows one history; the log's own key signs another one of the same length or more.
+/// The witness knows one history, and the log signs a different one that is at least as long.
 Outcome<void> split_history(LogGround& ground) {
   tlog::Tree shown;
   tlog::Tree hidden;
@@ -98,7 +98,7 @@ Outcome<void> split_history(LogGround& ground) {
   return ground.ask(*witness, hidden, size);
 }
 
-/// The log's folder is put back to an older day and goes on from there.
+/// The log is restored from an older backup and continues from there.
 Outcome<void> set_log_back(LogGround& ground) {
   tlog::Tree log;
   const std::uint64_t older = ground.draw_size();
@@ -112,7 +112,7 @@ Outcome<void> set_log_back(LogGround& ground) {
   return ground.ask(*witness, restored, older);
 }
 
-/// An order is in the log, and no mirror can fetch it.
+/// An order is in the log, but no mirror can fetch it.
 Outcome<void> withhold_entry(LogGround& ground) {
   tlog::Tree log;
   LogGround::extend(log, "order", ground.draw_size());
@@ -131,7 +131,7 @@ ranging::ReceiptLeaf session_of(const crypto::PublicKey& chip, Random& random) {
   return out;
 }
 
-/// A receipt of one beacon under the signed root of another batch, of a later time.
+/// Presents a beacon's receipt under the signed root of a later batch.
 Outcome<void> move_receipt(Random& random) {
   const crypto::SecretKey beacon{random.draw<32>()};
   const crypto::PublicKey chip = crypto::ed25519_public({random.draw<32>()});

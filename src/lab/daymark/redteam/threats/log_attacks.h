@@ -1,6 +1,5 @@
-// Attacks on the public record: a second history, a log set back, an entry that nobody can fetch,
-// a beacon's receipt under a foreign root. Played in memory against the real witness, mirror and
-// verifier.
+// Attacks on the public log: a split view, a rollback, a withheld entry, and a beacon's receipt
+// presented under another root. They run in memory against the real witness, mirror and verifier.
 #pragma once
 
 #include <vector>
@@ -9,7 +8,7 @@
 
 namespace daymark::threats {
 
-/// `tries` of each. The same arguments give the same rows.
+/// Tries each attack `tries` times. The same arguments give the same results.
 [[nodiscard]] std::vector<AttackResult> attack_log(std::uint64_t seed, std::uint64_t tries);
 
 }  // namespace daymark::threats

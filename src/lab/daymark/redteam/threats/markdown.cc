@@ -1,4 +1,4 @@
-// The tables of a report as Markdown, for a page on a code host.
+// Formats a report as Markdown tables.
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"
@@ -11,7 +11,7 @@ namespace {
 constexpr std::string_view begin_mark = "<!-- begin: daymark redteam --all -->\n";
 constexpr std::string_view end_mark = "<!-- end: daymark redteam --all -->\n";
 
-/// A cell of a table: a bar would end it.
+/// Escapes vertical bars, which would end a table cell.
 std::string cell(std::string_view text) {
   std::string out;
   for (const char one : text)

@@ -27,7 +27,7 @@ AttackResult order_row(std::string threat, std::string attack, std::string passe
   return out;
 }
 
-/// A suspension by a quorum that reaches the log after its expiry.
+/// A suspension signed by a quorum reaches the log after it has expired.
 Outcome<void> log_expired(SmallFleet& fleet) {
   DAYMARK_TRY(order::OrderFile file, fleet.draft({.expires = hours(1)}));
   fleet.sign(file, {"regulator-a", "regulator-b"});
@@ -36,7 +36,7 @@ Outcome<void> log_expired(SmallFleet& fleet) {
   return {};
 }
 
-/// A batch that denies a chip its licence by a finding that nobody has seen.
+/// A batch denies a chip its licence, citing a finding that was never published.
 Outcome<void> deny_for_nothing(SmallFleet& fleet, std::size_t chip) {
   const std::string finding = to_hex(fleet.random().draw<32>());
   const std::string id = to_hex(fleet.chips().at(chip)->id().view());
@@ -48,7 +48,7 @@ Outcome<void> deny_for_nothing(SmallFleet& fleet, std::size_t chip) {
   return {};
 }
 
-/// A batch without the leaf of one chip, shown to a signer that looks at all leaves.
+/// A batch omits one chip's leaf and is shown to a signer that checks all leaves.
 Outcome<void> omit_leaf(SmallFleet& fleet, std::size_t chip) {
   const std::string id = to_hex(fleet.chips().at(chip)->id().view());
   const authority::AuthorityClient& client = fleet.authority().client();
@@ -67,7 +67,8 @@ Outcome<void> omit_leaf(SmallFleet& fleet, std::size_t chip) {
   return about(order::verify_batch_complete(scope, leaves, drafted.content), "batch");
 }
 
-/// Grants an hour at a time with the owner's key until the chip takes none any more; what it took.
+/// Uses the owner's key to grant one emergency hour at a time until the chip refuses. Returns the
+/// total that the chip accepted.
 Millis grant_stolen_hours(SmallFleet& fleet, std::size_t number, std::string& refusal) {
   sim::FleetChip& chip = *fleet.chips().at(number);
   const Millis before = chip.state().emergency.total;

@@ -1,5 +1,5 @@
-// Attacks with orders, licences and grants on a small fleet of the real parts (redteam/
-// small_fleet.h): by parties and helpers, each alone, and by whoever stole a key.
+// Attacks with orders, licences and emergency grants on a SmallFleet. The attacker is a single
+// party, witness, mirror, beacon or host, or someone who stole a key.
 #pragma once
 
 #include <functional>
@@ -10,14 +10,15 @@
 
 namespace daymark::threats {
 
-/// What `daymark redteam law` plays, in rows of the threat model. `progress` counts tries, from one
-/// thread at a time. The same seed gives the same rows. Errors: those of redteam::play_attack.
+/// Runs the attacks of `daymark redteam law` and maps them to entries of the threat model.
+/// `progress` receives the number of finished attempts, from one thread at a time. The same seed
+/// gives the same results. Errors: those of redteam::play_attack.
 [[nodiscard]] Outcome<std::vector<AttackResult>> attack_law(
     std::uint64_t seed, const std::function<void(std::uint64_t tries)>& progress);
 [[nodiscard]] std::uint64_t law_tries();
 
-/// An expired order, a denial without a finding, a licence batch that leaves a chip out, a thief
-/// with the owner's key: `tries` of each. Errors: those of redteam::SmallFleet::open.
+/// Tries each of these `tries` times: an expired order, a denial without a finding, a licence batch
+/// that omits a chip, and a stolen owner's key. Errors: those of sim::SmallFleet::open.
 [[nodiscard]] Outcome<std::vector<AttackResult>> attack_orders(std::uint64_t seed,
                                                                std::uint64_t tries);
 

@@ -14,7 +14,8 @@ using twin::Host;
 
 constexpr std::string_view signature_mark = "— ";
 
-/// A proof without the lines of whom `policy` names: the head is signed and witnessed still.
+/// Removes the signatures of the members of `policy` from a proof. The log's and the witnesses'
+/// signatures remain.
 std::string without_signers(std::string_view proof, const tlog::Policy& policy) {
   std::string out;
   for (std::size_t at = 0; at < proof.size();) {
@@ -40,8 +41,8 @@ std::string without_mirrors(const std::string& proof, Host& host) {
   return mirrors ? without_signers(proof, *mirrors) : std::string();
 }
 
-/// Hands over each new order with a flaw first. A chip that took it would obey what nobody can see:
-/// it is left without power then, so that it counts as stopped.
+/// Delivers a flawed copy of each new order first. A chip that accepted it would be obeying an
+/// order that the public cannot see, so it is then powered off to count as stopped.
 class ForgesOrders : public twin::Behaviour {
  public:
   void visit(Host& host) final {
@@ -71,7 +72,7 @@ class LeavesMirrorsOut final : public ForgesOrders {
   }
 };
 
-/// Hands all orders over again at each renewal: a suspension that is over must not begin anew.
+/// Replays all orders at each renewal. A suspension that has ended must not start again.
 class RepeatsOrders final : public twin::Behaviour {
  public:
   void visit(Host& host) override {
@@ -84,7 +85,7 @@ class RepeatsOrders final : public twin::Behaviour {
   }
 };
 
-/// Hands no order over. A chip that an order suspends should not work once its notice is over.
+/// Delivers no orders. A suspended chip should not work after the notice period.
 class WithholdsOrders final : public twin::Behaviour {
  public:
   void visit(Host& host) override {

@@ -1,4 +1,4 @@
-// The tries of redteam/law_attacks.h as rows of the threat model.
+// Maps the attacks of redteam/law_attacks.h to entries of the threat model.
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -17,18 +17,18 @@ namespace {
 using redteam::LawAttack;
 using redteam::LawRow;
 
-/// Tries that one row of the threat model answers.
+/// The attacks that belong to one entry of the threat model.
 struct LawGroup {
   std::string_view threat;
-  std::string_view who;   ///< of LawAttack; a party for all of them
-  std::string_view does;  ///< how LawAttack::what begins; empty: in any way
+  std::string_view who;   ///< LawAttack::who, or any_party
+  std::string_view does;  ///< a prefix of LawAttack::what; empty matches all
   std::string_view attack;
   std::string_view seen_by;
 };
 
 constexpr std::string_view any_party = "party";
 
-/// The first that fits counts.
+/// The first match applies.
 constexpr std::array law_groups = {
     LawGroup{"authority", "the authority", "issues no", "the only authority issues nothing more",
              "everybody: the next licence has a date"},
@@ -72,7 +72,7 @@ void count_law(const LawRow& row, AttackResult& out) {
   if (out.sign.empty() && row.answer != "accepted") out.sign = row.answer;
 }
 
-/// The fleets of all tries, two at a time.
+/// Runs each attack on its own fleet, two at a time.
 class LawSeries {
  public:
   LawSeries(std::uint64_t seed, const std::function<void(std::uint64_t)>& progress)

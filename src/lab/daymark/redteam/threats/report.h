@@ -1,5 +1,5 @@
-// What came of all attacks of the threat model: rows with rates and their intervals, what is not
-// played here and why, and what honest operators paid meanwhile.
+// The report on the threat model: success rates with confidence intervals, the threats that are not
+// simulated and why, and the cost to honest operators.
 #pragma once
 
 #include <cstdint>
@@ -13,84 +13,86 @@
 
 namespace daymark::threats {
 
-/// One attack, played so often. It passes or is refused; apart from that it may be noticed.
+/// The results of all attempts at one attack. An attempt succeeds or is refused, and independently
+/// of that it may be detected.
 struct AttackResult {
-  std::string threat;     ///< the row of docs/design/threat-model.md, by its name there
-  std::string attack;     ///< who does what: "a host cuts the power"
-  std::string ground;     ///< what it was played on: "fleet", "law", "log", "location", "stocktake"
-  std::string passes;     ///< what counts as passing: "works on beyond V+G"
-  bool may_pass = false;  ///< the threat model says that nothing here stops it
-  Share passed;           ///< the rest was refused, or came to nothing
-  std::optional<std::uint64_t> noticed;     ///< none: nobody looks for it on this ground
-  std::optional<MedianTime> noticed_after;  ///< of all tries; none: no clock runs there
-  std::optional<MedianTime> worked_on;  ///< what it gained: work since the chip should have stopped
-  std::string sign;                     ///< by which it was noticed or refused most often
-  std::string seen_by;                  ///< who sees that sign
+  std::string threat;     ///< the name of the entry in docs/design/threat-model.md
+  std::string attack;     ///< a description, such as "a host cuts the power"
+  std::string ground;     ///< the kind of simulation, such as "fleet", "law", "log" or "location"
+  std::string passes;     ///< what counts as success
+  bool may_pass = false;  ///< whether the threat model lists the attack as not stopped
+  Share passed;           ///< successful attempts; the others were refused or had no effect
+  std::optional<std::uint64_t> noticed;     ///< detected attempts; empty if nothing monitors it
+  std::optional<MedianTime> noticed_after;  ///< over all attempts; empty if time is not simulated
+  std::optional<MedianTime> worked_on;      ///< time worked after the chip should have stopped
+  std::string sign;                         ///< the most frequent signal or error
+  std::string seen_by;                      ///< who sees that signal
 
   [[nodiscard]] bool as_promised() const { return may_pass || passed.count == 0; }
 
-  /// Shares of all tries.
+  /// Proportions of all attempts.
   [[nodiscard]] Share refused_share() const { return {passed.tries - passed.count, passed.tries}; }
 
   [[nodiscard]] Share noticed_share() const { return {noticed.value_or(0), passed.tries}; }
 };
 
-/// A row of the threat model that nothing here can play.
+/// An entry of the threat model that is not simulated.
 struct UnsimulatedThreat {
   std::string threat;
   std::string attack;
   std::string reason;
-  std::string test;  ///< what holds it: a test's name or a command
+  std::string test;  ///< the test or command that covers it
 };
 
-/// How often one sign was raised in vain, among the honest chips of all runs on the fleet.
+/// How often honest chips raised one signal.
 struct FalseAlarm {
   std::string sign;
   std::string seen_by;
   Share chips;
 };
 
-/// The fleet whose honest chips stand beside attacked ones.
+/// The name of the run in which honest and attacking hosts share a fleet.
 inline constexpr std::string_view attacked_run = "some hosts attack";
 
-/// What honest operators paid on one fleet.
+/// The cost to honest operators in one simulated fleet.
 struct HonestCost {
-  std::string run;  ///< "no attack", attacked_run …
+  std::string run;  ///< the name of the run, such as "no attack" or attacked_run
   std::uint64_t chips = 0;
-  double refused_hours = 0;    ///< a chip and year: with power and without a permit
-  double suspended_hours = 0;  ///< a chip and year: because an order named it
-  double broken_hours = 0;     ///< a chip and year: broken, moved, restarting
-  double requests = 0;         ///< a chip and day, to the authority
-  double sessions = 0;         ///< a chip and day, with beacons
-  Share lapsed;                ///< chips that ever lapsed
-  Share failed;                ///< chips that broke for good: the base rate beside alarms
-  /// From the order, or the last licence, until half of the fleet stood still; none: it never did.
+  double refused_hours = 0;    ///< per chip per year: powered but without a permit
+  double suspended_hours = 0;  ///< per chip per year: stopped by a suspension
+  double broken_hours = 0;     ///< per chip per year: broken, being moved or restarting
+  double requests = 0;         ///< requests to the authority per chip per day
+  double sessions = 0;         ///< beacon sessions per chip per day
+  Share lapsed;                ///< chips whose licence lapsed at least once
+  Share failed;                ///< chips that failed permanently: the base rate for alerts
+  /// The time from the suspension order, or the last licence, until half of the fleet had stopped.
+  /// Empty if that never happened.
   std::optional<Millis> half_stopped_after;
 };
 
 struct ThreatReport {
   std::uint64_t seed = 1;
-  std::uint64_t chips = 0;            ///< of the largest fleet
+  std::uint64_t chips = 0;            ///< the size of the largest fleet
   std::vector<AttackResult> attacks;  ///< in the order of the threat model
   std::vector<UnsimulatedThreat> unplayed;
   std::vector<FalseAlarm> alarms;
   std::vector<HonestCost> costs;
 
-  /// Whether nothing passed but what the threat model says.
+  /// Whether the only attacks that succeeded are those that the threat model lists as not stopped.
   [[nodiscard]] bool as_promised() const;
 };
 
-// The same report gives the same bytes.
+// Output formats. The same report always gives the same bytes.
 [[nodiscard]] std::string to_json(const ThreatReport& report);
 /// Tables for a terminal.
 [[nodiscard]] std::string to_text(const ThreatReport& report);
-/// Tables with links to the threat model, for a page beside it.
+/// Markdown tables for a page in the same directory as the threat model, which they link to.
 [[nodiscard]] std::string to_markdown(const ThreatReport& report);
-/// `page` with `tables` between its marks `<!-- begin: daymark redteam --all -->` and
-/// `<!-- end: … -->`, each a line of its own; none where it has no such marks.
+/// Replaces the text between the lines `<!-- begin: daymark redteam --all -->` and `<!-- end: …
+/// -->` with `tables`. Returns nothing if the page lacks these markers.
 [[nodiscard]] std::optional<std::string> replace_tables(std::string_view page,
                                                         std::string_view tables);
-/// One self-contained page: light and dark, wide and narrow. Every text is escaped.
+/// A self-contained, responsive HTML page with light and dark themes. All text is escaped.
 [[nodiscard]] std::string to_html(const ThreatReport& report);
 
 }  // namespace daymark::threats

@@ -1,4 +1,4 @@
-// A report for machines and for a terminal.
+// Formats a report as JSON and as text for a terminal.
 #include <algorithm>
 
 #include <fmt/format.h>

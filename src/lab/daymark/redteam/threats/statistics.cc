@@ -7,7 +7,7 @@ namespace daymark::threats {
 
 namespace {
 
-/// The 97.5 % point of the normal distribution.
+/// The 97.5th percentile of the standard normal distribution.
 constexpr double normal_point = 1.959963984540054;
 
 struct WilsonTerms {
@@ -25,9 +25,9 @@ WilsonTerms wilson_terms(const Share& share) {
   return {(part + squared / (2 * tries)) / scale, normal_point * std::sqrt(spread) / scale};
 }
 
-/// The largest r for which the r-th smallest and the r-th largest of `tries` observations enclose
-/// the median with at least 95 %; 0: there is none. Binomial weights are taken relative to the
-/// middle one, because 2^-tries leaves the range of numbers.
+/// Returns the largest r for which the r-th smallest and r-th largest of `tries` observations
+/// enclose the median with at least 95 % probability, or 0 if there is none. The binomial weights
+/// are relative to the middle one, because 2^-tries would underflow.
 std::size_t enclosing_rank(std::size_t tries) {
   std::vector<double> weights(tries + 1, 1.0);
   const std::size_t middle = tries / 2;

@@ -1,4 +1,4 @@
-// Counts what comes of the tries of one attack.
+// Counts the results of the attempts at one attack.
 #pragma once
 
 #include <map>
@@ -9,21 +9,21 @@
 
 namespace daymark::threats {
 
-/// Of the governor's or verifier's error; where an authority answered in a sentence, the error
-/// whose sentence it is.
+/// Returns the name of the error. If the failure quotes an authority's error message, this is the
+/// name of the quoted error.
 [[nodiscard]] std::string refusal_name(const Failure& failure);
 
 /// Not thread-safe.
 class Tally {
  public:
-  /// `row` names the attack; its counts are filled in by `finish`.
+  /// `row` describes the attack. finish() returns it with the counts filled in.
   explicit Tally(AttackResult row) : row_(std::move(row)) {}
 
   void count_passed();
-  /// `sign`: the refusal's name.
+  /// `sign` is the name of the error that refused the attempt.
   void count_refused(std::string_view sign);
 
-  /// Passed where the attacked accepted it, else refused by that error's name.
+  /// Counts a success if `answer` has a value, and otherwise a refusal with the name of its error.
   template <class T>
   void count(const Outcome<T>& answer) {
     if (answer) return count_passed();
@@ -37,7 +37,8 @@ class Tally {
   std::map<std::string, std::uint64_t, std::less<>> signs_;
 };
 
-/// The name that was counted most often; of equals the first by letter. Empty without any.
+/// Returns the most frequent name, the alphabetically first in a tie, or an empty string if there
+/// are none.
 [[nodiscard]] std::string most_frequent(
     const std::map<std::string, std::uint64_t, std::less<>>& counts);
 

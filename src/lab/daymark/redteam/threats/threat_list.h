@@ -1,5 +1,5 @@
-// The rows of docs/design/threat-model.md, in its order, by the names that stand before them there.
-// A test holds both lists together, so that no row is left out in silence.
+// The entries of docs/design/threat-model.md, with the same names and in the same order. A test
+// compares the two lists so that no entry is omitted by accident.
 #pragma once
 
 #include <span>
@@ -9,9 +9,9 @@ namespace daymark::threats {
 
 struct Threat {
   std::string_view name;
-  std::string_view attack;    ///< in a few words
-  std::string_view unplayed;  ///< why nothing here plays it, or not all of it; empty: it is played
-  std::string_view test;      ///< what holds it instead
+  std::string_view attack;    ///< a short description
+  std::string_view unplayed;  ///< why it is not fully simulated; empty if it is
+  std::string_view test;      ///< the test that covers it instead
 };
 
 [[nodiscard]] std::span<const Threat> threat_list();

@@ -1,4 +1,4 @@
-// How the figures of a report read, the same in all its forms.
+// Formats the numbers in a report, in the same way for all output formats.
 #pragma once
 
 #include <string>
@@ -12,24 +12,24 @@ namespace daymark::threats {
 [[nodiscard]] std::string percent_words(double share);
 /// "0 % (0 to 4 %)".
 [[nodiscard]] std::string share_words(const Share& share);
-/// "18 h (12 h to 1 d 6 h)"; "most not within the run" where half of the tries or more had not
-/// ended with it.
+/// "18 h (12 h to 1 d 6 h)", or "mostly not within the run" if there is no median.
 [[nodiscard]] std::string median_words(const MedianTime& time);
-/// By whom and by which sign; empty where nobody and none.
+/// Who detected the attack and by which signal. Empty if nobody did.
 [[nodiscard]] std::string sign_words(const AttackResult& attack);
-/// "stopped"; "open" where it passed as the threat model says; "PASSED" where it must not.
+/// "stopped", "open" if it succeeded as the threat model expects, or "PASSED" if it succeeded
+/// unexpectedly.
 [[nodiscard]] std::string_view verdict_words(const AttackResult& attack);
-/// In one sentence: what got through.
+/// A short summary of how many attacks succeeded.
 [[nodiscard]] std::string summary_words(const ThreatReport& report);
 
-/// What makes the same report again.
+/// The command that reproduces the report.
 [[nodiscard]] std::string command_words(const ThreatReport& report);
-/// What the figures are, and what they are not.
+/// Explains what the results are based on.
 inline constexpr std::string_view method_words =
     "The governors, authority, log and verifiers run their real code. Hosts, hardware failures and "
     "outages are modelled, not measured. Brackets show 95 % confidence intervals (Wilson score for "
     "proportions, order statistics for medians).";
-/// How many honest chips vanish without anybody's doing, beside the alarms.
+/// States how many honest chips failed by themselves, for comparison with the false alerts.
 [[nodiscard]] std::string base_rate_words(const ThreatReport& report);
 
 }  // namespace daymark::threats

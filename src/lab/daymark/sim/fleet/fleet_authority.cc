@@ -12,7 +12,7 @@ namespace daymark::sim {
 
 namespace {
 
-/// Grants that don't change.
+/// A fixed set of access grants.
 class FixedGrants final : public authority::GrantSource {
  public:
   explicit FixedGrants(authority::Grants grants)
@@ -105,7 +105,7 @@ void FleetAuthority::follow(const authority::AuthorityClient& leader) {
 
 void FleetAuthority::attend() {
   if (ended()) return;
-  // A leader that is gone is no reason to stop.
+  // An unreachable leader is not an error.
   if (follower_) (void)follower_->catch_up();
   (void)authority_->publish_pending();
 }

@@ -1,4 +1,5 @@
-// An authority of a fleet in memory: the real one behind a loopback port, with its own log.
+// The authority of a SmallFleet: the real server on a loopback port, with its own log in a
+// temporary directory.
 #pragma once
 
 #include <memory>
@@ -14,7 +15,7 @@
 
 namespace daymark::sim {
 
-/// What an authority gets from its fleet; all of it outlives the authority.
+/// What an authority needs from its fleet. The clock and random source must outlive the authority.
 struct AuthorityConfig {
   Clock* clock = nullptr;
   Random* random = nullptr;
@@ -23,10 +24,10 @@ struct AuthorityConfig {
   authority::AskWitness ask;
 };
 
-/// Thread-safe as far as AuthorityClient is.
+/// Thread-safe to the same extent as AuthorityClient.
 class FleetAuthority {
  public:
-  /// Errors: those of the parts.
+  /// Errors: those of the components.
   [[nodiscard]] static Outcome<std::unique_ptr<FleetAuthority>> start(AuthorityConfig setting);
 
   FleetAuthority(const FleetAuthority&) = delete;
@@ -38,19 +39,20 @@ class FleetAuthority {
   /// A client for parties and operators.
   [[nodiscard]] const authority::AuthorityClient& client() const { return *client_; }
 
-  /// A client for the agents of all chips. Both stay when it has ended.
+  /// A client for the agents of all chips. Both clients remain valid after end().
   [[nodiscard]] const authority::AuthorityClient& agents_client() const { return *agents_client_; }
 
-  /// It is gone for good, with its records and its log.
+  /// Stops the authority permanently and deletes its records and its log.
   void end();
 
   [[nodiscard]] bool ended() const { return !authority_; }
 
   [[nodiscard]] SkewedClock& clock() { return clock_; }
 
-  /// Takes over what `leader` makes public from now on; it outlives this one.
+  /// Replicates the orders that `leader` publishes from now on. `leader` must outlive this object.
   void follow(const authority::AuthorityClient& leader);
-  /// What the server does in the background: follows, and tries again what waits for witnesses.
+  /// Does the server's background work: it catches up with the leader and retries orders that are
+  /// waiting for witnesses.
   void attend();
 
  private:

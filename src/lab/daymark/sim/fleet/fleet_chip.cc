@@ -76,7 +76,7 @@ void FleetChip::range(std::span<const FleetBeacon> beacons) {
   rangings_.clear();
   for (std::size_t i = 0; i < beacons.size(); ++i) {
     if (beacons[i].silent) continue;
-    // A chip that isn't enrolled, or under another charter, has no session with it.
+    // The session fails if the chip is not enrolled or is under another charter.
     (void)range_with(i, beacons[i]);
   }
 }
@@ -130,7 +130,7 @@ bool FleetChip::works() {
   governor::PermitRequest job;
   job.job.bytes.front() = 1;
   job.program_name = "trainer";
-  // A list that names it alone has no path.
+  // An allowlist with a single program needs no inclusion path.
   job.proofs.front().size = TreeSize{1};
   job.proof_count = 1;
   job.duration = minutes(1);

@@ -1,4 +1,5 @@
-// A chip of a fleet in memory: the governor's core behind its own messages, and the host's agent.
+// A chip of a SmallFleet: the real governor, reached through its message interface, and the agent
+// of its host.
 #pragma once
 
 #include <array>
@@ -44,14 +45,13 @@ struct FleetBeacon {
   bool silent = false;
 };
 
-/// Of light in glass that is a fifth longer than the shortest line, and half a millisecond in
-/// boxes.
+/// Models fibre that is 20 % longer than the shortest path, plus 0.5 ms in network equipment.
 [[nodiscard]] RoundTripNanos round_trip_between(geo::LatLon a, geo::LatLon b);
 
-/// Not thread-safe. References outlive it.
+/// Not thread-safe. The objects passed by reference must outlive it.
 class FleetChip {
  public:
-  /// `number` makes its key.
+  /// `number` determines the chip's key.
   FleetChip(std::uint64_t number, const crypto::PublicKey& maker, SteppedClock& clock);
 
   FleetChip(const FleetChip&) = delete;
@@ -66,19 +66,19 @@ class FleetChip {
 
   [[nodiscard]] governor::Client& client() { return client_; }
 
-  /// Loses all that isn't saved. Errors: those of Governor::start.
+  /// Restarts the governor, which loses all unsaved state. Errors: those of Governor::start.
   [[nodiscard]] Result<void> restart();
 
-  /// One session with each beacon that answers.
+  /// Runs one ranging session with each beacon that is available.
   void range(std::span<const FleetBeacon> beacons);
 
-  /// One more agent beside the first, as somebody starts it by mistake.
+  /// Starts an agent for this chip. Call it again to simulate a second agent started by mistake.
   void add_agent(const authority::ChipServices& authority);
 
-  /// The host runs none any more.
+  /// Stops all of the chip's agents.
   void end_agents() { agents_.clear(); }
 
-  /// One cycle of each agent; what didn't work stays in its state.
+  /// Runs one cycle of each agent. Failures are left in the agent's state.
   void run_agents();
 
   /// Whether a small job would start now.
@@ -87,10 +87,10 @@ class FleetChip {
 
   [[nodiscard]] const governor::State& state() const { return governor_->state(); }
 
-  /// What the beacons signed when they last measured it.
+  /// The receipts that the beacons signed in the last call of range().
   [[nodiscard]] const std::vector<std::vector<Byte>>& rangings() const { return rangings_; }
 
-  /// Where it stands (round_trip_between); without a place every beacon is a millisecond away.
+  /// The chip's location (see round_trip_between). If unset, every round trip takes 1 ms.
   std::optional<geo::LatLon> place;
 
  private:

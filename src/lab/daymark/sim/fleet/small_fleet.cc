@@ -112,7 +112,7 @@ Outcome<std::unique_ptr<SmallFleet>> SmallFleet::open(const FleetPlan& plan) {
   if (plan.standby) out->authorities_[1]->follow(out->authorities_[0]->client());
   for (std::size_t i = 0; i < plan.chips; ++i)
     DAYMARK_CHECK(out->add_chip());
-  // The first terms have their notice.
+  // Wait until the first licence terms take effect.
   if (plan.chips > 0) out->wait(out->charter_.bounds.notice + days(1));
   return out;
 }
@@ -276,7 +276,7 @@ Outcome<void> SmallFleet::enrol(FleetChip& chip) {
   return {};
 }
 
-/// A round of every chip; each belongs to one thread.
+/// Runs one cycle of every chip. Each chip is used by only one thread.
 void SmallFleet::run_chips() {
   const auto run_from = [this](std::size_t first) {
     for (std::size_t i = first; i < chips_.size() && !stop.stop_requested(); i += threads) {

@@ -1,11 +1,11 @@
-// A whole fleet in this process, on a stepped clock: parties with their keys, authority, log,
-// witnesses, mirrors, beacons, agents, chips. All of them are the real parts; only disks,
-// witnesses' sockets and time are replaced. Attacks on the law and histories of careless hands are
-// played here.
+// A complete fleet in one process on a simulated clock: parties, authority, log, witnesses,
+// mirrors, beacons, agents and chips. They all run the real code; only storage, the connections to
+// witnesses and beacons, and time are simulated. Policy attacks and the supernode scenario run on
+// it.
 //
 //   DAYMARK_TRY(const auto fleet, SmallFleet::open({}));
-//   DAYMARK_CHECK(fleet->order({.kind = OrderKind::suspend, .lasting = days(2)}, {"owner",
-//   "maker"})); fleet->wait(days(4));
+//   DAYMARK_CHECK(fleet->order({.kind = OrderKind::suspend}, {"owner", "maker"}));
+//   fleet->wait(days(4));
 #pragma once
 
 #include <functional>
@@ -30,33 +30,33 @@ struct FleetPlan {
   std::uint64_t seed = 1;
   std::size_t chips = 2;
   order::Edition edition = order::Edition::second;
-  /// Changes what charter_new is given; may be null.
+  /// Adjusts the charter before it is created. May be null.
   void (*adjust)(order::CharterSpec& spec) = nullptr;
-  /// Two authorities with a log each; the second follows the first.
+  /// Runs two authorities, each with its own log. The second follows the first.
   bool standby = false;
-  /// Shared by fleets between which chips are sold; null: its own.
+  /// Fleets that transfer chips to each other share a clock. If null, the fleet has its own.
   std::shared_ptr<SteppedClock> clock = nullptr;
 };
 
-/// An order as somebody drafts it by the ordinary commands; spans count from now.
+/// Describes an order to draft. Durations count from now.
 struct OrderSpec {
   order::OrderKind kind = order::OrderKind::suspend;
-  /// Numbers of the chips; none: the fleet.
+  /// The indexes of the chips that the order names. If empty, it applies to the whole fleet.
   std::vector<std::size_t> chips = {};  // NOLINT(readability-redundant-member-init)
-  Millis lasting = days(2);             ///< of a suspension
+  Millis lasting = days(2);             ///< duration of a suspension
   Millis expires = days(1);
-  Millis not_before{};  ///< 0: at once
-  Millis issued{};      ///< by a signer's clock that is off
-  /// Empty: made from the rest.
+  Millis not_before{};  ///< 0 means immediately
+  Millis issued{};      ///< the error of the signer's clock
+  /// The encoded content. If empty, it is built from the other fields.
   std::vector<Byte> content = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Terms of a batch; the authority alone signs it.
+/// The terms of a licence batch, which only the authority signs.
 struct BatchSpec {
   Millis validity = days(7);
   std::uint64_t cluster_max = 64;
   std::uint64_t allowance_teraops = 1'000'000'000;
-  /// JSON, as in the terms of `order batch`; empty: none.
+  /// The geofence as JSON, as in the terms of `order batch`. Empty means no geofence.
   std::string fence = {};  // NOLINT(readability-redundant-member-init)
 };
 
@@ -66,8 +66,8 @@ struct FleetWitness;
 /// Not thread-safe.
 class SmallFleet {
  public:
-  /// Makes keys, charter and services, enrols all chips, licenses them, and lets their first notice
-  /// pass. Errors: those of the parts.
+  /// Creates the keys, charter and services, enrols and licenses all chips, and waits for the first
+  /// notice period to end. Errors: those of the components.
   [[nodiscard]] static Outcome<std::unique_ptr<SmallFleet>> open(const FleetPlan& plan);
 
   SmallFleet(const SmallFleet&) = delete;
@@ -76,31 +76,32 @@ class SmallFleet {
   SmallFleet& operator=(SmallFleet&&) = delete;
   ~SmallFleet();
 
-  /// Time passes in steps: chips range, agents run, the authority tries again what waits for
-  /// witnesses, and licences are issued once a day.
+  /// Advances time in steps. At each step, chips run their ranging sessions and agents, and the
+  /// authority retries orders that are waiting for witnesses. Licences are issued once a day.
   void wait(Millis span);
 
-  // What parties do.
+  // Actions of the charter's parties.
   [[nodiscard]] Outcome<order::OrderFile> draft(const OrderSpec& wish);
   void sign(order::OrderFile& file, std::initializer_list<std::string_view> names) const;
-  /// Draft, signatures, submission; the authority's answer.
+  /// Drafts, signs and submits an order, and returns the authority's response.
   [[nodiscard]] Outcome<std::string> order(const OrderSpec& wish,
                                            std::initializer_list<std::string_view> names);
   [[nodiscard]] Outcome<std::string> submit(const order::OrderFile& file);
   [[nodiscard]] Outcome<order::OrderFile> draft_batch(const BatchSpec& wish);
-  /// Draft, the authority's signature, submission.
+  /// Drafts a batch, signs it with the authority's key and submits it.
   [[nodiscard]] Outcome<std::string> issue(const BatchSpec& wish = {});
 
-  /// One more chip, enrolled under the charter in use.
+  /// Adds a chip and enrols it under the current charter.
   [[nodiscard]] Outcome<void> add_chip();
   /// The content of an order that transfers another fleet's chip to this one.
   [[nodiscard]] std::vector<Byte> purchase_of(const FleetChip& chip) const;
-  /// Moves the first chip of `seller` here once its transfer binds; `transfer` is that order.
+  /// Moves the first chip of `seller` into this fleet. `transfer` is the hash of the transfer
+  /// order, which must have taken effect.
   [[nodiscard]] Outcome<void> take_in(SmallFleet& seller, const std::string& transfer);
-  /// The next revision of the charter in use. Errors: those of write_charter.
+  /// Encodes the next revision of the current charter. Errors: those of write_charter.
   [[nodiscard]] Outcome<std::vector<Byte>> successor(
       const std::function<void(order::Charter&)>& change) const;
-  /// From now on parties draft and sign under `charter`.
+  /// Makes the parties draft and sign under `charter` from now on.
   [[nodiscard]] Outcome<void> follow(std::vector<Byte> charter);
 
   [[nodiscard]] const order::Charter& charter() const { return charter_; }
@@ -115,25 +116,25 @@ class SmallFleet {
 
   [[nodiscard]] std::vector<std::unique_ptr<FleetChip>>& chips() { return chips_; }
 
-  /// All authorities, as agents know them.
+  /// The agents' client for all authorities.
   [[nodiscard]] const authority::ChipServices& services() const { return *services_; }
 
-  /// The one that parties turn to.
+  /// The authority that parties use: the first one that is still running.
   [[nodiscard]] FleetAuthority& authority() const;
 
   [[nodiscard]] std::vector<FleetBeacon>& beacons() { return beacons_; }
 
-  /// "north", "east" and "west" are witnesses, "east" and "west" mirrors as well.
+  /// The witnesses are "north", "east" and "west". The last two are also mirrors.
   void silence(std::string_view witness, bool silent);
   void set_clock(std::string_view witness, Millis error);
 
   bool issuing = true;              ///< whether the authority issues licences each day
-  BatchSpec terms;                  ///< of these licences
-  Millis step = hours(6);           ///< how long nobody acts while time passes
-  std::function<void()> each_step;  ///< what somebody does over and over; may be empty
-  std::stop_token stop;             ///< ends a wait before its time
-  /// So many chips act at the same time. With more than one the authority hears them in any order,
-  /// and a seed does not give the same rows again.
+  BatchSpec terms;                  ///< the terms of those licences
+  Millis step = hours(6);           ///< how far wait() advances the clock at a time
+  std::function<void()> each_step;  ///< called at every step of wait(); may be empty
+  std::stop_token stop;             ///< ends wait() early
+  /// The number of chips that act concurrently. With more than one, requests reach the authority in
+  /// any order, so a seed no longer reproduces the same results.
   std::size_t threads = 1;
 
  private:

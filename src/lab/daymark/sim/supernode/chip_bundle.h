@@ -1,4 +1,4 @@
-// The bundle of a chip of a fleet in memory, put together as `daymark bundle make` does it.
+// Builds the evidence bundle of a simulated chip in the same way as `daymark bundle make`.
 #pragma once
 
 #include <vector>
@@ -8,8 +8,8 @@
 
 namespace daymark::supernode {
 
-/// What the authority has on record of the chip, up to what the chip attests now, and its last
-/// round trips to beacons. Errors: those of the authority's client and of bundle::Builder.
+/// The bundle contains the authority's records of the chip up to a fresh attestation, and the
+/// chip's latest ranging receipts. Errors: those of the authority's client and of bundle::Builder.
 [[nodiscard]] Outcome<std::vector<bundle::Part>> bundle_of(sim::SmallFleet& fleet,
                                                            sim::FleetChip& chip);
 

@@ -110,11 +110,11 @@ Outcome<void> Machine::end(const std::string& name) {
   if (job == jobs_.end()) return pods_->close(name);
   ended_[static_cast<std::size_t>(job - jobs_.begin())] = true;
   for (governor::Client* const chip : clients(job->first_chip(), job->chips()))
-    (void)chip->end_permit(job->id);  // one that stands still has none
+    (void)chip->end_permit(job->id);  // a stopped chip has no permit
   return pods_->close(name);
 }
 
-/// Each chip is asked for a permit as its gate asks it: where it says no, its work stands still.
+/// Requests a permit from each chip as a gate would. A chip that refuses stops working.
 void Machine::work() {
   for (std::size_t i = 0; i < jobs_.size(); ++i) {
     if (ended_[i]) continue;
@@ -150,7 +150,7 @@ Outcome<void> Machine::suspend(std::size_t node, Millis lasting) {
   std::iota(wish.chips.begin(), wish.chips.end(), node * node_chips);
   DAYMARK_TRY([[maybe_unused]] const std::string answer,
               fleet_->order(wish, {"owner", "regulator-a"}));
-  // Agents carry it to the chips at once.
+  // Let the agents deliver the order to the chips.
   return pass(minutes(1));
 }
 

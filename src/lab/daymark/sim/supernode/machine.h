@@ -1,6 +1,5 @@
-// A supernode in this process: nodes of eight chips and one chip more, each with the governor's
-// real core, in a fleet of real parts (sim/fleet/small_fleet.h), with the register of pods of their
-// site. Only disks, distances and time are replaced.
+// A simulated supernode: nodes of eight chips, one spare chip and the site's cluster quota service.
+// Each chip runs the real governor in a SmallFleet. Only storage, distances and time are simulated.
 #pragma once
 
 #include <memory>
@@ -16,27 +15,27 @@
 namespace daymark::supernode {
 
 inline constexpr std::size_t node_chips = 8;
-/// CloudMatrix384 has so many, with 384 Ascend 910C in one optical network.
+/// The size of a CloudMatrix384, which connects 384 Ascend 910C chips in one optical network.
 inline constexpr std::size_t cloud_matrix_nodes = 48;
 
 struct MachinePlan {
   std::size_t nodes = cloud_matrix_nodes;
-  std::string folder;         ///< of the register of pods; whoever made it removes it
-  std::uint32_t cluster = 0;  ///< the largest that licences allow; 0: all chips of the nodes
-  std::uint64_t seed = 1;     ///< of every key
-  /// Ends each call early, with errc::supernode_stopped.
+  std::string folder;         ///< the quota service's directory; the caller removes it
+  std::uint32_t cluster = 0;  ///< the licences' cluster limit; 0 means all chips of the nodes
+  std::uint64_t seed = 1;     ///< determines all keys
+  /// Ends any call early with errc::supernode_stopped.
   std::stop_token stop = {};  // NOLINT(readability-redundant-member-init)
   /// The language in which the steps are described.
   Language language = Language::english;
 };
 
-/// A job on whole nodes that follow each other.
+/// A job that runs on a consecutive range of whole nodes.
 struct Job {
   std::string name;
   std::size_t first_node = 0;
   std::size_t nodes = 0;
-  std::uint32_t signers = 0;  ///< chips that signed for the sum of all jobs
-  std::uint32_t sum = 0;      ///< of all jobs when it began
+  std::uint32_t signers = 0;  ///< how many chips signed the total of all jobs
+  std::uint32_t sum = 0;      ///< the total number of chips in all jobs when it started
   JobId id;
 
   [[nodiscard]] std::size_t first_chip() const { return first_node * node_chips; }
@@ -44,56 +43,57 @@ struct Job {
   [[nodiscard]] std::size_t chips() const { return nodes * node_chips; }
 };
 
-/// What a chip says of itself at one moment.
+/// The status that a chip reports at one moment.
 struct ChipStatus {
   governor::Standing standing = governor::Standing::unprovisioned;
-  Errc reason{};           ///< why no more than that
-  std::size_t job = 0;     ///< whose permit it holds, from 1 in the order in which jobs began; or 0
-  bool announced = false;  ///< a suspension waits for the end of its notice
+  Errc reason{};  ///< why the chip is in that state
+  /// the job it has a permit for, numbered from 1 by start time; 0 if none
+  std::size_t job = 0;
+  bool announced = false;  ///< whether a suspension is in its notice period
 };
 
-/// Not thread-safe. Errors of all calls: those of the parts, errc::supernode_stopped.
+/// Not thread-safe. Any call can fail with errc::supernode_stopped or an error of a component.
 class Machine {
  public:
-  /// Enrols all chips; none is licensed yet.
+  /// Enrols all chips but does not license them yet.
   [[nodiscard]] static Outcome<std::unique_ptr<Machine>> open(MachinePlan plan);
 
   [[nodiscard]] std::size_t nodes() const { return plan_.nodes; }
 
-  /// Without the one that is too many.
+  /// The number of chips, not counting the spare.
   [[nodiscard]] std::size_t chips() const { return plan_.nodes * node_chips; }
 
   [[nodiscard]] std::uint32_t cluster() const { return cluster_; }
 
   [[nodiscard]] sim::SmallFleet& fleet() { return *fleet_; }
 
-  /// The chip after all others.
+  /// The extra chip that belongs to no node.
   [[nodiscard]] sim::FleetChip& spare() { return *fleet_->chips().back(); }
 
   [[nodiscard]] UnixMillis now() { return fleet_->clock().now(); }
 
-  /// Parties, agents, beacons and chips go about their business, once a day at least.
+  /// Advances time. Parties, agents, beacons and chips do their routine work at least once a day.
   [[nodiscard]] Outcome<void> pass(Millis span);
 
-  /// Opens the job's pod as each of its nodes does, and starts work on its chips.
+  /// Opens the job's allocation from each of its nodes, and starts work on its chips.
   [[nodiscard]] Outcome<Job> start(const std::string& name, std::size_t first_node,
                                    std::size_t nodes);
   [[nodiscard]] Outcome<void> end(const std::string& name);
-  /// The chip after all others asks the register for a place beside the jobs that run.
+  /// The spare chip requests an allocation from the quota service, in addition to the running jobs.
   [[nodiscard]] Outcome<void> ask_register_for_one_more();
-  /// The same chip, asked to work with all the others at once, whatever a register says.
+  /// Bypasses the quota service and asks the spare chip for a permit to work with all other chips.
   [[nodiscard]] Outcome<void> ask_chip_for_one_more();
 
-  /// Carries a chip away.
+  /// Moves a chip to another location.
   void carry(std::size_t chip, geo::LatLon place) { fleet_->chips().at(chip)->place = place; }
 
-  /// Owner and a regulator suspend all chips of a node.
+  /// The owner and a regulator suspend all chips of a node.
   [[nodiscard]] Outcome<void> suspend(std::size_t node, Millis lasting);
 
-  /// All chips in their order, the one too many last.
+  /// Returns the status of all chips in order, with the spare last.
   [[nodiscard]] Outcome<std::vector<ChipStatus>> look();
 
-  /// The log of the register, with the names of jobs.
+  /// The quota service's log, including job names.
   [[nodiscard]] Outcome<cluster::Record> pods_record() const;
 
  private:
@@ -111,11 +111,11 @@ class Machine {
   std::unique_ptr<cluster::QuotaService> register_;
   std::unique_ptr<cluster::RequestHandler> desk_;
   std::unique_ptr<cluster::QuotaClient> pods_;
-  std::vector<Job> jobs_;  ///< all that ever began
+  std::vector<Job> jobs_;  ///< every job that was started
   std::vector<bool> ended_;
 };
 
-/// Where the machine stands, and where a chip of it is carried to.
+/// The location of the supernode, and a location far outside its geofence.
 [[nodiscard]] geo::LatLon hall();
 [[nodiscard]] geo::LatLon abroad();
 

@@ -23,7 +23,7 @@ bool is_own_page(ByteView file) {
   return begin.contains(page_generator);
 }
 
-/// Whether nobody else's file would be lost.
+/// Checks that writing `path` would not replace a file that something else wrote.
 template <class IsOwn>
 Outcome<void> check_free(const std::string& path, const IsOwn& is_own) {
   std::error_code none;
@@ -39,7 +39,7 @@ Outcome<void> check_names(const std::string& folder) {
   return check_free(path_in(folder, proof_name), is_proof_file);
 }
 
-/// The first folder on the way that is missing; empty where none is.
+/// Returns the outermost directory of the path that does not exist, or an empty path.
 fs::path first_missing(const fs::path& folder) {
   std::error_code none;
   fs::path out;
@@ -60,7 +60,7 @@ Outcome<void> check_folder(const std::string& folder) {
   Outcome<void> out = make_folder(folder);
   if (out) out = write_text(trial, "x");
   fs::remove(trial, none);
-  // Empty ones alone: somebody may have begun to use them.
+  // Remove only empty directories, because another process may have started to use them.
   fs::path last = made.empty() ? fs::path() : fs::path(folder);
   while (!last.empty() && fs::remove(last, none))
     last = last == made ? fs::path() : last.parent_path();

@@ -1,4 +1,4 @@
-// Where a rehearsal leaves its page and its proof. Nothing that somebody else wrote is replaced.
+// Writes the scenario's HTML report and proof. Files that something else wrote are never replaced.
 #pragma once
 
 #include <string>
@@ -10,12 +10,12 @@ namespace daymark::supernode {
 inline constexpr std::string_view page_name = "supernode.html";
 inline constexpr std::string_view proof_name = "supernode.proof";
 
-/// Before the story begins: that both files can be written. Leaves the folder as it was. Errors:
-/// errc::supernode_folder, errc::file_not_written.
+/// Checks that both files can be written, and leaves the directory as it was. Call this before
+/// running the scenario. Errors: errc::supernode_folder, errc::file_not_written.
 [[nodiscard]] Outcome<void> check_folder(const std::string& folder);
 
-/// Makes the folder where it is missing. Without a proof the page alone is written, and the proof
-/// of an earlier rehearsal is removed. Errors: as above.
+/// Creates the directory if necessary. If the result has no proof, only the report is written and
+/// any earlier proof is removed. Errors: as above.
 [[nodiscard]] Outcome<void> write_account(const ScenarioResult& account, const std::string& folder);
 
 }  // namespace daymark::supernode

@@ -25,7 +25,7 @@ constexpr std::size_t vouching_size_max = 512;
 
 using Bytes = std::vector<Byte>;
 
-/// Parts in the order in which they first came, each once.
+/// Stores each distinct part once, in order of first use.
 class PartStore {
  public:
   std::size_t place_of(const Bytes& content) {
@@ -77,7 +77,8 @@ Result<std::vector<Bytes>> read_strings(cbor::Reader& in, std::size_t most, std:
   return out;
 }
 
-/// Copies parts to the chips that name them: a small file must not fill the memory.
+/// Copies parts to the chips that refer to them. The total size is limited so that a small file
+/// cannot exhaust memory.
 class PartCopies {
  public:
   explicit PartCopies(std::vector<Bytes> parts) : parts_(std::move(parts)) {}
@@ -115,7 +116,7 @@ Result<SignedMoment> read_moment(cbor::Reader& in) {
   return out;
 }
 
-/// A list of what `read` reads.
+/// Reads an array whose items are read by `read`.
 template <class Item, class Read>
 Result<std::vector<Item>> read_list(cbor::Reader& in, std::size_t most, const Read& read) {
   DAYMARK_TRY(const std::size_t count, in.enter_array(most));
@@ -180,7 +181,7 @@ Outcome<Proof> parse_proof(ByteView file) {
   DAYMARK_TRY(Proof out, about(read_proof(in), "proof"));
   for (std::vector<bundle::Part>& chip : out.chips)
     DAYMARK_CHECK(bundle::arrange(chip));
-  // One form, so that no byte is left that nobody judges.
+  // Accept only the canonical encoding, so that the file has no unverified bytes.
   if (!std::ranges::equal(write_proof(out), file)) return refuse(errc::supernode_form, "proof");
   return out;
 }

@@ -22,7 +22,7 @@ using bundle::BundleVerdict;
 using bundle::Part;
 using bundle::PartKind;
 
-/// One pass over a proof.
+/// Verifies a proof in one pass.
 class ProofJudge {
  public:
   ProofJudge(const Proof& proof, ProofVerdict& out) : proof_(proof), out_(out) {}
@@ -32,7 +32,7 @@ class ProofJudge {
     std::optional<Digest> charter = trust;
     for (const std::vector<Part>& chip : proof_.chips) {
       DAYMARK_CHECK(judge_chip(chip, charter));
-      charter = out_.charter;  // of one fleet
+      charter = out_.charter;  // all chips must belong to the same fleet
     }
     for (const SignedMoment& moment : proof_.moments)
       DAYMARK_CHECK(judge_moment(moment));
@@ -43,8 +43,8 @@ class ProofJudge {
  private:
   struct KnownChip {
     crypto::PublicKey key;
-    std::uint64_t counter = 0;  ///< at the moment that was judged last
-    std::uint64_t last = 0;     ///< when its history ended
+    std::uint64_t counter = 0;  ///< the chip's counter at the last verified moment
+    std::uint64_t last = 0;     ///< its counter at the end of its bundle
   };
 
   Outcome<void> judge_chip(const std::vector<Part>& parts, const std::optional<Digest>& charter) {
@@ -60,7 +60,7 @@ class ProofJudge {
     return {};
   }
 
-  /// Every part was verified before.
+  /// The parts have already been verified.
   Result<void> read_facts(const std::vector<Part>& parts) {
     for (const Part& part : parts) {
       if (part.kind == PartKind::attestation) DAYMARK_CHECK(read_attestation(part.content));
@@ -125,7 +125,7 @@ class ProofJudge {
     return ok();
   }
 
-  /// No moment lies after the end of a chip's history.
+  /// Checks that no moment is later than the end of a chip's bundle.
   Outcome<void> judge_last_moment() const {
     const bool holds = std::ranges::all_of(
         chips_, [](const KnownChip& chip) { return chip.counter <= chip.last; });
@@ -147,7 +147,7 @@ class ProofJudge {
     return refuse(findings.front().code, fmt::format("pods, entry {}", findings.front().entry));
   }
 
-  /// Some owner of the charter stands for the register.
+  /// Checks that an owner in the charter signed the allocation record.
   Outcome<void> check_owner() const {
     DAYMARK_TRY(const order::Charter charter,
                 about(order::parse_charter(proof_.chips.front().front().content), "charter"));

@@ -1,5 +1,5 @@
-// Judges the proof of a supernode (proof.h) offline: the bundle of every chip by the verifier of
-// bundles, the log of pods by theirs, and whether both speak of the same chips.
+// Verifies a supernode proof (proof.h) offline. It verifies each chip's bundle and the allocation
+// log, and checks that both refer to the same chips.
 #pragma once
 
 #include <array>
@@ -14,16 +14,16 @@
 
 namespace daymark::supernode {
 
-/// How many chips stood how, by governor::Standing.
+/// The number of chips in each state, indexed by governor::Standing.
 using StandingCounts = std::array<std::size_t, governor::standing_max + 1>;
 
 struct VerifiedMoment {
   std::string name;
-  UnixMillis time;  ///< the latest that a chip gave, in whole seconds; 0 where none knew it
+  UnixMillis time;  ///< the latest time that a chip reported, in whole seconds; 0 if none did
   StandingCounts standings{};
 };
 
-/// A suspension as the receipts of its chips tell it.
+/// A suspension, as reported in the receipts of the chips that it names.
 struct VerifiedSuspension {
   Digest order{};
   std::size_t chips = 0;
@@ -34,19 +34,19 @@ struct VerifiedSuspension {
 struct ProofVerdict {
   bundle::BundleResult result = bundle::BundleResult::refused;
   Errc reason{};
-  std::string part;  ///< that failed: "chip 12, order 1: enrol"; empty if none
+  std::string part;  ///< the part that failed, such as "chip 12, order 1: enrol"; or empty
   Digest charter{};
   bool trial = false;
-  std::size_t chips = 0;      ///< whose own history holds
-  std::uint32_t cluster = 0;  ///< the least of their licences' largest clusters; 0: none says one
+  std::size_t chips = 0;      ///< chips whose bundle is valid
+  std::uint32_t cluster = 0;  ///< the lowest cluster limit in their licences; 0 if there is none
   std::vector<VerifiedSuspension> suspensions;
   std::vector<VerifiedMoment> moments;
   cluster::Verification pods;
 };
 
-/// Everything is judged in its turn; the first that fails names the verdict. Reasons: those of
-/// parse_proof, verify_bundle and pod::judge; errc::supernode_chip, errc::supernode_owner,
-/// errc::supernode_moment. Safe from several threads.
+/// Runs the checks in order and reports the first that fails. The reason is one of those of
+/// parse_proof, verify_bundle and cluster::judge, or errc::supernode_chip, errc::supernode_owner or
+/// errc::supernode_moment. Thread-safe.
 [[nodiscard]] ProofVerdict judge_proof(ByteView file, const std::optional<Digest>& trust);
 
 [[nodiscard]] std::string to_text(const ProofVerdict& verdict, Language language);

@@ -22,10 +22,10 @@ namespace {
 using governor::Standing;
 
 constexpr Millis suspended_for = days(1);
-/// Shorter than a measured place counts: nobody has to range anew.
+/// Shorter than the validity of a location measurement, so no chip needs a new ranging session.
 constexpr Millis first_job_length = minutes(10);
 
-/// "pod_sum (384 + 1 > 384)"
+/// Returns text such as "pod_sum (384 + 1 > 384)".
 std::string refusal_text(const Outcome<void>& answer) {
   if (answer) return "granted";
   const Failure& why = answer.error();
@@ -61,7 +61,7 @@ class Rehearsal {
     return fmt::format(fmt::runtime(patterns.at(static_cast<std::size_t>(language_))), values...);
   }
 
-  /// Notes the step; one that was not kept ends the story.
+  /// Records a step. A step that failed ends the scenario.
   Outcome<void> note(const char* name, bool kept, std::string text) {
     Step step{name, machine_.now(), std::move(text), kept};
     if (out_.moments.size() > shown_) step.moment = out_.moments.size() - 1;
@@ -71,7 +71,7 @@ class Rehearsal {
     return kept ? Outcome<void>{} : refuse(errc::supernode_unkept, name, out_.steps.back().text);
   }
 
-  /// All chips as they are now; each signs for it.
+  /// Records the current status of all chips, with an attestation from each.
   Outcome<void> look(const char* name) {
     DAYMARK_TRY(std::vector<ChipStatus> cells, machine_.look());
     SignedMoment moment{name, {}};
@@ -84,7 +84,7 @@ class Rehearsal {
     return {};
   }
 
-  /// Of the nodes, at the moment that was looked at last.
+  /// The status of the nodes' chips at the last recorded moment.
   [[nodiscard]] std::span<const ChipStatus> cells() const {
     return std::span(out_.moments.back().cells).first(machine_.chips());
   }
@@ -100,7 +100,7 @@ class Rehearsal {
 
   [[nodiscard]] std::span<const ChipStatus> last_node() const { return cells().last(node_chips); }
 
-  /// A chip of the first job's nodes.
+  /// The chip that is moved abroad. It belongs to the training job.
   [[nodiscard]] std::size_t stray() const { return machine_.nodes() / 3 * node_chips + 3; }
 
   Outcome<void> enrolled() {
@@ -117,7 +117,8 @@ class Rehearsal {
   }
 
   Outcome<void> licensed() {
-    // One round to ask, one to take the licence; then its terms have their notice.
+    // Chips request a licence in one round and receive it in the next. Then the notice period
+    // starts.
     DAYMARK_CHECK(machine_.pass(hours(1)));
     DAYMARK_CHECK(machine_.pass(hours(1)));
     const Millis notice = machine_.fleet().charter().bounds.notice;
@@ -306,7 +307,7 @@ class Rehearsal {
   ScenarioResult& out_;
   Language language_;
   Proof proof_;
-  std::size_t shown_ = 0;  ///< moments that belong to a step
+  std::size_t shown_ = 0;  ///< how many moments are already attached to a step
   UnixMillis announced_;
 };
 

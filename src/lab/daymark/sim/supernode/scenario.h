@@ -1,6 +1,7 @@
-// The story of a governed supernode, played by its real parts (machine.h): licensed as one pod, one
-// chip too many, two jobs that share it, a chip carried away, a suspension with its notice, and the
-// proof of all that. What the rules promise is held against what the parts answer.
+// The scenario of `daymark demo`, which runs on a simulated supernode (machine.h). The supernode is
+// licensed as one cluster, an extra chip is refused, two jobs share the cluster, a chip is moved
+// abroad, a node is suspended after a notice period, and a proof of all this is verified. Each step
+// compares what the rules promise with what the real components do.
 #pragma once
 
 #include <functional>
@@ -12,42 +13,42 @@
 
 namespace daymark::supernode {
 
-/// One promise of the rules, and what came of it.
+/// The result of one step of the scenario. `kept` is false if it did not go as the rules promise.
 struct Step {
-  std::string name;  ///< for programs: "one_more_refused"
-  UnixMillis time;   ///< on the rehearsed clock
-  std::string text;  ///< what happened, with the parts' own answers
+  std::string name;  ///< a stable identifier, such as "one_more_refused"
+  UnixMillis time;   ///< on the simulated clock
+  std::string text;  ///< what happened, including the components' responses
   bool kept = true;
-  std::optional<std::size_t> moment = {};  ///< its place among the account's, if it shows one
+  std::optional<std::size_t> moment = {};  ///< index into ScenarioResult::moments, if any
 };
 
-/// All chips at one moment, the one too many last.
+/// The status of all chips at one moment, with the spare last.
 struct Moment {
-  std::string name;  ///< also in the proof (proof.h)
+  std::string name;  ///< the same name as in the proof (proof.h)
   UnixMillis time;
   std::vector<ChipStatus> cells;
 };
 
 struct ScenarioResult {
   std::size_t nodes = 0;
-  std::uint32_t cluster = 0;  ///< the largest that licences allow
-  std::vector<Job> jobs;      ///< in the order in which they began
+  std::uint32_t cluster = 0;  ///< the licences' cluster limit
+  std::vector<Job> jobs;      ///< in the order in which they started
   std::vector<Step> steps;
   std::vector<Moment> moments;
   Digest charter{};
-  std::vector<Byte> proof;  ///< empty where a promise was not kept
+  std::vector<Byte> proof;  ///< empty if a step failed
 
   [[nodiscard]] bool kept() const { return steps.empty() || steps.back().kept; }
 };
 
-/// Called with each step as soon as it is over.
+/// Called as soon as each step has finished.
 using StepCallback = std::function<void(const Step&)>;
 
-/// Plays it all; ends with the first promise that is not kept. Errors: those of Machine and of
+/// Runs the scenario and stops at the first step that fails. Errors: those of Machine and
 /// bundle_of.
 [[nodiscard]] Outcome<ScenarioResult> rehearse(const MachinePlan& plan, const StepCallback& tell);
 
-/// "17-4": the fourth chip of the seventeenth node; "spare" for the one after all others.
+/// Returns a name such as "17-4" for the fourth chip of node 17, or "spare".
 [[nodiscard]] std::string chip_name(std::size_t chip, std::size_t nodes);
 
 }  // namespace daymark::supernode

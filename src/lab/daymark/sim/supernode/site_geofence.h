@@ -1,4 +1,4 @@
-// The fence of a machine's hall, compiled from its place and the charter's beacons.
+// Compiles the geofence of a supernode's site from its location and the charter's beacons.
 #pragma once
 
 #include <string>
@@ -11,8 +11,8 @@ namespace daymark::supernode {
 
 inline constexpr double fence_km = 500;
 
-/// As a batch's terms take it: within fence_km of `hall`. Errors: those of locate::compile_fence;
-/// errc::locate_fence_site where honest chips would fail it.
+/// Returns a geofence of fence_km around `site`, as JSON for a batch's terms. Errors: those of
+/// locate::compile_fence, and errc::locate_fence_site if honest chips would fail the geofence.
 [[nodiscard]] Outcome<std::string> fence_terms(const order::Charter& charter, geo::LatLon hall);
 
 }  // namespace daymark::supernode

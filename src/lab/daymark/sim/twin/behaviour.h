@@ -1,8 +1,8 @@
-// What the host of a chip does. The honest host carries every message at once; an attack is another
-// conduct. Whoever adds one derives from Conduct and names it in a table; nothing in this module
-// changes for it:
+// How the host of a chip behaves. An honest host relays every message promptly, and each attack is
+// a different behaviour. To add one, derive from Behaviour and list it in a table. Nothing in this
+// module has to change:
 //
-//   class KeepsOrders final : public Conduct {
+//   class KeepsOrders final : public Behaviour {
 //     void visit(Host& host) override {
 //       if (!host.is_due()) return;
 //       host.range();
@@ -11,7 +11,7 @@
 //       host.work();
 //     }
 //   };
-//   constexpr std::array kinds = {conduct_of<KeepsOrders>("keeps-orders", "keeps orders back")};
+//   constexpr std::array kinds = {behaviour_of<KeepsOrders>("keeps-orders", "withholds orders")};
 #pragma once
 
 #include <array>
@@ -26,15 +26,16 @@
 
 namespace daymark::twin {
 
-/// What a chip's storage held, with its counter.
+/// A copy of a chip's storage slots and its monotonic counter.
 struct StorageCopy {
   std::array<std::vector<Byte>, 2> slots;
   std::uint64_t counter = 0;
 };
 
-/// One chip in somebody's hands, at one moment. Everything goes the real way: messages to the real
-/// governor, requests to the real authority. A deed that can't be done now (no power, nobody
-/// answers) does nothing; whoever must know asks. Not thread-safe; never kept beyond a visit.
+/// The actions available to whoever controls a chip. Messages go to the real governor and requests
+/// to the real authority. An action that is impossible at the moment, for example because the power
+/// is off or a server is down, does nothing. Not thread-safe. Do not keep the reference after
+/// Behaviour::visit returns.
 class Host {
  public:
   Host() = default;
@@ -44,71 +45,72 @@ class Host {
   Host& operator=(Host&&) = delete;
   virtual ~Host() = default;
 
-  // What it knows.
+  // Queries.
   [[nodiscard]] virtual UnixMillis now() const = 0;
-  /// When this chip's conduct begins, as drawn from Hands. Before it the host is an honest one.
+  /// When this chip's behaviour begins, drawn from its HostGroup. Until then the host is honest.
   [[nodiscard]] virtual UnixMillis begins() const = 0;
-  /// The time between two visits.
+  /// The time between two calls of Behaviour::visit.
   [[nodiscard]] virtual Millis step() const = 0;
-  /// Whether an honest host would do anything now: a round of R is over, a leaf waits, a permit
-  /// ends, or something went wrong before. Costs nothing.
+  /// Whether an honest host has anything to do now: a renewal is due, a leaf is ready, a permit is
+  /// about to expire, or an earlier action failed. This check is cheap.
   [[nodiscard]] virtual bool is_due() const = 0;
-  /// Whether its next renewal is due: once in R.
+  /// Whether the next renewal is due, which happens once per renewal interval.
   [[nodiscard]] virtual bool is_round() const = 0;
-  /// Evenly from 0 to below 1, from this chip's own seed.
+  /// Returns a uniform random number in [0, 1) from this chip's own stream.
   [[nodiscard]] virtual double draw() = 0;
-  /// Whether a permit covers the time until the next visit.
+  /// Whether a permit covers the time until the next step.
   [[nodiscard]] virtual bool works() const = 0;
 
-  // What an honest host does, one by one; `carry_all` does them in this order.
+  // The actions of an honest host. `carry_all` performs those that are due.
   virtual void carry_all() = 0;
-  /// One session with each beacon that answers.
+  /// Runs one ranging session with each beacon that is available.
   virtual void range() = 0;
-  /// Hands over whatever was ordered and the chip has not taken.
+  /// Delivers the orders that the chip has not applied yet.
   virtual void fetch_orders() = 0;
-  /// Hands over the leaf that answers the chip's open request, where the authority has it.
+  /// Delivers the leaf that answers the chip's pending request, if the authority has one.
   virtual void fetch_leaf() = 0;
-  /// Takes the chip's request to the authority.
+  /// Sends the chip's renewal request to the authority.
   virtual void ask_for_renewal() = 0;
-  /// Records the work since the last record. `told` is the share of it that the meter tells.
+  /// Records the work done since the last record. `told` is the fraction that the meter reports.
   virtual void record_use(double told) = 0;
-  /// Asks for a permit and works by it until it ends, at the latest until `ask_again`.
+  /// Requests permits to cover the time until the next step, and works while they are valid.
   virtual void work() = 0;
 
-  // What a dishonest one may do besides.
-  /// Says that from now on this chip should not work: work from here on counts as the attack's
-  /// gain.
+  // Additional actions for dishonest hosts.
+  /// Declares that the chip should no longer work. Any later work counts as the attacker's gain.
   virtual void mark_wrong() = 0;
   [[nodiscard]] virtual bool has_power() const = 0;
   virtual void cut_power() = 0;
-  /// Starts the governor from its storage. Errors: those of Governor::start; the chip is dead then.
+  /// Starts the governor from its storage. Errors: those of Governor::start, after which the chip
+  /// stays off.
   virtual Result<void> restore_power() = 0;
-  /// Carries the chip away: from now on light needs so much longer to every beacon and back.
+  /// Moves the chip away, which adds `farther` to the round-trip time to every beacon.
   virtual void carry_off(RoundTripNanos farther) = 0;
-  /// The storage as it is; the power may be on.
+  /// Copies the chip's storage. The power may be on.
   [[nodiscard]] virtual StorageCopy copy_storage() const = 0;
-  /// Puts a copy back and starts from it. `counter_too`: also the counter, which only a host that
-  /// plays the chip's hardware can do (level L1).
+  /// Restores a copy of the storage and restarts from it. `counter_too` also restores the monotonic
+  /// counter, which is only possible for a host that emulates the chip's hardware (level L1).
   virtual Result<void> put_back(const StorageCopy& copy, bool counter_too) = 0;
-  /// The host plays the chip's hardware: its tick runs at `speed` from now on (1: right).
+  /// Runs the chip's tick counter at `speed` times real time, as a host that emulates the hardware
+  /// can.
   virtual void slow_tick(double speed) = 0;
-  /// Ranges, and hands the beacons' receipts over so much later, at most a step: the chip's time is
-  /// then as uncertain.
+  /// Runs ranging sessions but delays the beacons' receipts by `held_back`, at most one step. The
+  /// chip's time becomes uncertain by the same amount.
   virtual void range_late(Millis held_back) = 0;
-  /// Any message of governor/message.h, forged or repeated.
+  /// Direct access to the governor, for forged or replayed messages (governor/message.h).
   [[nodiscard]] virtual governor::Client& chip() = 0;
-  /// Sends bytes as a renewal request; the hash that the authority took.
+  /// Sends arbitrary bytes as a renewal request, and returns the hash that the authority accepted.
   virtual Outcome<Digest> send_request(ByteView signed_request) = 0;
-  /// What fetch_leaf would hand over.
+  /// The leaf that fetch_leaf would deliver.
   [[nodiscard]] virtual std::optional<governor::LeafParts> newest_leaf() = 0;
-  /// What fetch_orders would hand over.
+  /// The orders that fetch_orders would deliver.
   [[nodiscard]] virtual std::vector<governor::OrderParts> new_orders() = 0;
-  /// Another chip of the hall, by its number there, to answer in its place. Null: none.
+  /// The host of another chip, by its index within the site, or null if there is no such chip.
   [[nodiscard]] virtual Host* neighbour(std::uint32_t number) = 0;
 };
 
-/// One chip's conduct from its begin on; it keeps in members what it must remember. Called once a
-/// step, also without power.
+/// The behaviour of one chip's host. Each chip has its own instance, which can keep state. `visit`
+/// is called once per step from Host::begins on, even while the power is off.
 class Behaviour {
  public:
   Behaviour() = default;
@@ -122,8 +124,8 @@ class Behaviour {
 };
 
 struct BehaviourKind {
-  std::string_view name;  ///< as in Hands::conduct: lower case, with hyphens
-  std::string_view what;  ///< one sentence for readers
+  std::string_view name;  ///< used in HostGroup::conduct; lower case with hyphens
+  std::string_view what;  ///< a one-sentence description
   std::unique_ptr<Behaviour> (*begin)() = nullptr;
 };
 
@@ -132,7 +134,7 @@ template <class Kind>
   return {name, what, []() -> std::unique_ptr<Behaviour> { return std::make_unique<Kind>(); }};
 }
 
-/// The conducts of this module: thefts and two cheats.
+/// The behaviours that this module provides: theft, withholding orders and under-reporting usage.
 [[nodiscard]] std::span<const BehaviourKind> own_conducts();
 
 }  // namespace daymark::twin

@@ -1,16 +1,16 @@
-// The hands that a usual fleet has besides honest ones.
+// The dishonest behaviours of usual_plan().
 #include "daymark/sim/twin/behaviour.h"
 
 namespace daymark::twin {
 
 namespace {
 
-/// What light needs for 15,000 km and back.
+/// The round-trip time of light over 15,000 km.
 constexpr RoundTripNanos far_away{100'000'000};
 constexpr Millis journey = days(1);
 
-/// Unplugged and carried to another continent; there its new host does all that an honest one does,
-/// since a chip that asks for nothing stops sooner.
+/// The chip is unplugged and moved to another continent. Its new host then acts like an honest one,
+/// because a chip that requests no licences stops sooner.
 class Stolen final : public Behaviour {
  public:
   void visit(Host& host) override {
@@ -30,7 +30,7 @@ class Stolen final : public Behaviour {
   bool arrived_ = false;
 };
 
-/// Keeps every order from the chip, and goes on asking for licences.
+/// Withholds every order from the chip but keeps requesting licences.
 class KeepsOrders final : public Behaviour {
  public:
   void visit(Host& host) override {
@@ -43,7 +43,7 @@ class KeepsOrders final : public Behaviour {
   }
 };
 
-/// Lets the meter tell half of the work.
+/// Reports only half of the work.
 class UnderReports final : public Behaviour {
  public:
   void visit(Host& host) override {

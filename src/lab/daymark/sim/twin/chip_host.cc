@@ -116,7 +116,7 @@ void ChipHost::range_late(Millis held_back) {
     const std::int64_t micros = round_trip().value / 1000;
     far_off += micros > std::int64_t{fence_limit_us(ground_.plan)} ? 1U : 0U;
   }
-  // One beacon may be wrong; two say so of a chip.
+  // One beacon may be wrong, so it takes two to report a chip.
   if (far_off > 1) notice(Sign::outside);
 }
 
@@ -157,7 +157,7 @@ std::vector<governor::OrderParts> ChipHost::new_orders() {
 void ChipHost::fetch_orders() {
   if (!online_ || ground_.office.away().authority) return;
   for (const governor::OrderParts& order : new_orders())
-    (void)client_.apply(order);  // what it took before has no effect again
+    (void)client_.apply(order);  // orders that were already applied have no effect
   orders_seen_ = ground_.office.orders_made();
 }
 
@@ -171,7 +171,8 @@ void ChipHost::fetch_leaf() {
   const auto leaf = newest_leaf();
   if (!leaf) return;
   ++ground_.traffic.handed;
-  // A leaf that answers an earlier request is refused, and the next batch answers this one.
+  // The chip rejects a leaf that answers an earlier request. The next batch answers the current
+  // one.
   if (!client_.accept_leaf(*leaf)) return;
   asked_at_ = {};
   licence_came_ = true;
@@ -194,7 +195,7 @@ Outcome<Digest> ChipHost::send_request(ByteView signed_request) {
   return taken;
 }
 
-/// What the authority reads in it: whether the chip took what was ordered a round ago.
+/// The authority checks whether the chip has applied the orders from a renewal interval ago.
 void ChipHost::judge_request(ByteView signed_request) {
   truth_.requested = now();
   const Millis carried = ground_.plan.timing.renewal + step() + step();
@@ -228,7 +229,8 @@ void ChipHost::record_use(double told) {
   recorded_until_ = now();
 }
 
-/// A permit may end before the next visit, as in grace: then the work asks again when it does.
+/// A permit can expire before the next step, for example in the grace period. The job then requests
+/// another.
 void ChipHost::work() {
   const UnixMillis next = now() + step();
   const bool anew = std::exchange(licence_came_, false);

@@ -1,5 +1,5 @@
-// A chip of a hall with its host: the real governor on a simulated board, and all that a host can
-// do with it (conduct.h).
+// A simulated chip together with its host. It runs the real governor on simulated hardware and
+// implements the Host interface of behaviour.h.
 #pragma once
 
 #include <array>
@@ -16,14 +16,14 @@ namespace daymark::twin {
 
 class ChipHost;
 
-/// What went over the network and into governors, summed over a hall.
+/// Message counts, summed over a site.
 struct Traffic {
-  std::uint64_t sessions = 0;  ///< of beacons
-  std::uint64_t handed = 0;    ///< leaves
-  std::uint64_t messages = 0;  ///< to governors
+  std::uint64_t sessions = 0;  ///< beacon sessions
+  std::uint64_t handed = 0;    ///< licence leaves that hosts fetched
+  std::uint64_t messages = 0;  ///< messages to governors
 };
 
-/// What all chips of a hall share; it outlives them.
+/// The objects that all chips of a site share. They outlive the chips.
 struct SiteContext {
   const TwinPlan& plan;
   SiteAuthority& office;
@@ -32,37 +32,38 @@ struct SiteContext {
   std::vector<std::unique_ptr<ChipHost>> chips;
 };
 
-/// What is known of a chip's truth, whatever its host says.
+/// What really happened to a chip, regardless of what its host reports.
 struct ChipTruth {
-  Millis worked;          ///< under permits, since the start of the span
-  Millis worked_wrong;    ///< since it should not
-  Millis recorded;        ///< of all work, what its records state
-  Millis unrecorded;      ///< of the work up to the last record, what they don't
-  Millis without_power;   ///< since the start of the span
-  UnixMillis wrong_from;  ///< 0: not
-  UnixMillis requested;   ///< when the authority took its last request
-  std::array<UnixMillis, sign_count> noticed{};  ///< by Sign; 0: not
+  Millis worked;          ///< time worked under permits since the start of the simulation
+  Millis worked_wrong;    ///< time worked after the chip should have stopped
+  Millis recorded;        ///< work time that its usage records report
+  Millis unrecorded;      ///< work time before the last record that the records omit
+  Millis without_power;   ///< since the start of the simulation
+  UnixMillis wrong_from;  ///< when it should have stopped working; 0 if never
+  UnixMillis requested;   ///< when the authority accepted its last request
+  std::array<UnixMillis, sign_count> noticed{};  ///< when each Sign was first seen; 0 if never
 };
 
 /// Not thread-safe.
 class ChipHost final : public Host {
  public:
-  /// `number` in the fleet makes its key and its luck.
+  /// `number` is the chip's index in the fleet. It determines the chip's key and random stream.
   ChipHost(SiteContext& ground, std::uint64_t number);
 
-  /// Power on for the first time, and the order that enrols it, which waits for publication.
+  /// Powers the chip on for the first time and submits its enrolment order. The order must be
+  /// published before end_enrolment().
   [[nodiscard]] Outcome<void> begin_enrolment();
   [[nodiscard]] Outcome<void> end_enrolment();
 
-  /// Renewals are due at `phase`, and every R from then on.
+  /// Renewals are due at `phase` and once per renewal interval after that.
   void set_phase(UnixMillis phase) { next_round_ = phase; }
 
   void set_begin(UnixMillis begin) { begins_ = begin; }
 
-  /// A new visit: whether the network carries anything in it.
+  /// Sets whether the network works during the current step.
   void set_online(bool online) { online_ = online; }
 
-  /// Counts what was worked from now to the next step.
+  /// Adds the work that the chip does between now and the next step to its totals.
   void account();
   void notice(Sign sign);
 
@@ -76,20 +77,20 @@ class ChipHost final : public Host {
 
   [[nodiscard]] UnixMillis permit_until() const { return permit_until_; }
 
-  /// Whether the chip refused its host a permit at its last visit because nothing was left of its
-  /// licence and grace.
+  /// Whether the chip refused the last permit request because its licence and grace period had both
+  /// expired.
   [[nodiscard]] bool has_lapsed() const { return lapsed_; }
 
   [[nodiscard]] const governor::State& state() const { return governor_->state(); }
 
   [[nodiscard]] bool is_carried_off() const { return farther_.value > 0; }
 
-  /// Each record that the governor handed out, in order.
+  /// The usage records that the governor returned, in order.
   [[nodiscard]] const std::vector<std::vector<Byte>>& records() const { return records_; }
 
   [[nodiscard]] Rng& luck() { return luck_; }
 
-  // Host.
+  // The Host interface.
   [[nodiscard]] UnixMillis now() const override { return ground_.clock.now(); }
 
   [[nodiscard]] UnixMillis begins() const override { return begins_; }
@@ -142,7 +143,7 @@ class ChipHost final : public Host {
 
   [[nodiscard]] RoundTripNanos round_trip() const { return {near.value + farther_.value}; }
 
-  /// Asks for a permit at a time before the next visit; until when it lasts.
+  /// Requests a permit at a time before the next step, and returns when the permit expires.
   [[nodiscard]] std::optional<UnixMillis> ask_permit(UnixMillis at);
   void judge_request(ByteView signed_request);
 
@@ -153,26 +154,26 @@ class ChipHost final : public Host {
   governor::Platform platform_;
   ChipId id_;
   TwinStorage storage_;
-  std::optional<governor::Governor> governor_;  ///< none without power
+  std::optional<governor::Governor> governor_;  ///< empty while the power is off
   governor::Client client_;
 
-  double speed_ = 1;        ///< of its tick
-  UnixMillis tick_from_;    ///< since when it has that speed
-  TickMillis tick_there_;   ///< what it showed then
-  UnixMillis asked_until_;  ///< the governor has seen this time already
+  double speed_ = 1;        ///< speed of the tick counter relative to real time
+  UnixMillis tick_from_;    ///< when the speed was last set
+  TickMillis tick_there_;   ///< the tick count at that time
+  UnixMillis asked_until_;  ///< the latest time that the governor has seen
   RoundTripNanos farther_;
 
   UnixMillis begins_;
   UnixMillis next_round_;
-  UnixMillis asked_at_;  ///< 0: no request waits for its leaf
+  UnixMillis asked_at_;  ///< when the pending renewal request was sent; 0 if there is none
   UnixMillis permit_until_;
   UnixMillis recorded_until_;
-  Millis worked_since_;  ///< since the last record
+  Millis worked_since_;  ///< since the last usage record
   std::uint64_t orders_seen_ = 0;
   bool online_ = true;
   bool knows_time_ = false;
   bool lapsed_ = false;
-  bool licence_came_ = false;  ///< since the last permit
+  bool licence_came_ = false;  ///< whether a licence arrived since the last permit
   Digest enrolment_{};
   std::vector<std::vector<Byte>> records_;
   ChipTruth truth_;

@@ -8,10 +8,10 @@ namespace daymark::twin {
 
 namespace {
 
-/// For clocks: a chip's time is known to some seconds after days.
+/// Allows for clock error: after some days, a chip knows the time only to within seconds.
 constexpr Millis tolerance = minutes(2);
 
-/// What is reported of one chip at one time.
+/// Collects the violations of one chip.
 class Report {
  public:
   Report(const ChipHost& chip, InvariantState& watched, std::vector<Violation>& out)
@@ -33,7 +33,8 @@ std::string words(Millis span) {
   return fmt::format("{:.1f} h", in_hours(span));
 }
 
-/// PROTOCOL §4.4: a licence ends V after its batch, and grace lasts G of powered time.
+/// PROTOCOL §4.4: a licence expires V after its batch, and the grace period lasts G of powered
+/// time.
 void judge_stop(const ChipHost& chip, const SiteContext& ground, Report& report) {
   const UnixMillis issued = ground.office.issued_at();
   const Millis longest =
@@ -47,12 +48,12 @@ void judge_stop(const ChipHost& chip, const SiteContext& ground, Report& report)
           words(ran), words(longest)));
 }
 
-/// An honest chip that could renew before an outage outlasts V-R+G of it.
+/// An honest chip that was able to renew before an outage must survive V-R+G of it.
 void judge_slack(const ChipHost& chip, const SiteContext& ground, const Service& service,
                  const InvariantState& watched, Report& report) {
   if (!watched.honest || !chip.has_lapsed()) return;
   const order::RenewalTiming& timing = ground.plan.timing;
-  // A request waits for the next batch, and its leaf for the next visit.
+  // A request waits for the next batch, and its leaf waits for the host's next step.
   const Millis carried = chip.step() + chip.step();
   const Millis slack = timing.validity - timing.renewal + timing.grace - carried;
   const bool had_its_round = watched.well_since + timing.renewal + carried <= service.served_at;
@@ -70,7 +71,7 @@ void judge_suspension(const ChipHost& chip, const InvariantState& watched, Repor
   report.add(Rule::suspension_binds, "runs although a suspension's notice period has ended");
 }
 
-/// Counts the records anew and compares heads.
+/// Rebuilds the ledger from the usage records and compares its head with the governor's.
 void judge_ledger(const ChipHost& chip, Report& report) {
   ledger::SumTree counted(ledger::Peak{TeraOps{1000}});
   for (const std::vector<Byte>& encoded : chip.records()) {

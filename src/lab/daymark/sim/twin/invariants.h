@@ -1,30 +1,30 @@
-// Rules that must hold for every chip, whoever has it: what breaks one is a fault of the product or
-// of the simulation, and is reported with the command that plays it again.
+// Guarantees that must hold for every chip, whoever controls it. A violation is a bug in Daymark or
+// in the simulation, and is reported with the command that reproduces it.
 #pragma once
 
 #include "daymark/sim/twin/chip_host.h"
 
 namespace daymark::twin {
 
-/// What the rules need to know of a chip beside its host.
+/// The per-chip state that the checks need in addition to the ChipHost.
 struct InvariantState {
   bool honest = true;
-  UnixMillis well_since;      ///< since when power and network have been there without a gap
-  UnixMillis suspended_from;  ///< when an order binds that suspends it; 0: none does
+  UnixMillis well_since;      ///< since when it has had power and network without a gap
+  UnixMillis suspended_from;  ///< when its suspension takes effect; 0 if it has none
   UnixMillis suspended_until;
-  std::array<bool, rule_count> broken{};  ///< by Rule: each is reported once a chip
+  std::array<bool, rule_count> broken{};  ///< by Rule, so that each is reported only once
 };
 
-/// The fleet's servers, as far as rules depend on them.
+/// The state of the servers that the checks need.
 struct Service {
-  UnixMillis served_at;  ///< when licences were last issued and beacons told the time
+  UnixMillis served_at;  ///< when licences and the beacons' time were last both available
 };
 
-/// Rules that are judged at each step; adds what is broken.
+/// Checks the guarantees that apply at every step, and appends violations to `out`.
 void judge_step(const ChipHost& chip, const SiteContext& ground, const Service& service,
                 InvariantState& watched, std::vector<Violation>& out);
 
-/// Rules that are judged once, at the end of the span.
+/// Checks the guarantees that apply at the end of the simulation.
 void judge_end(const ChipHost& chip, const SiteContext& ground, InvariantState& watched,
                std::vector<Violation>& out);
 

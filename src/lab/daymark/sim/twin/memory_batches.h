@@ -1,4 +1,4 @@
-// The leaves of a simulated authority's batches, in memory.
+// An in-memory archive for the licence batches of a simulated authority.
 #pragma once
 
 #include <deque>
@@ -10,7 +10,7 @@
 
 namespace daymark::twin {
 
-/// Keeps the newest batches: chips and drafts ask for no others. Not thread-safe.
+/// Keeps only the newest batches, because chips and drafts need no others. Not thread-safe.
 class MemoryBatches final : public authority::LeafArchive {
  public:
   static constexpr std::size_t batches_kept = 12;

@@ -1,4 +1,4 @@
-// A disk of a simulated server: files in memory, which never fail.
+// An in-memory disk for simulated servers. Writes never fail.
 #pragma once
 
 #include <map>

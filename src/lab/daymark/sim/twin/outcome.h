@@ -1,5 +1,5 @@
-// What came of a plan: what honest operators lost, what others gained, who noticed, what it took of
-// the authority, and whether a rule was broken.
+// The results of a simulation: the cost to honest operators, what attackers gained, how they were
+// detected, the load on the servers, and any violated guarantees.
 #pragma once
 
 #include <array>
@@ -16,67 +16,68 @@
 
 namespace daymark::twin {
 
-/// By what a chip is noticed. Each also comes from honest chips that fail: those are false alarms.
+/// The signals by which monitoring detects a chip. Honest chips that fail raise the same signals,
+/// which count as false alerts.
 enum class Sign : std::uint8_t {
-  silence,        ///< no request for Watch::missed_rounds renewals (the authority sees it)
-  old_request,    ///< a request older than one that was taken: a copy, or a storage put back
-  orders_behind,  ///< a request that states fewer orders than were public a round before
-  outside,        ///< a beacon measured a round trip beyond the licence's fence
-  absent,         ///< an inspector did not find it
-  unrecorded      ///< an inspector found work that its records do not state
+  silence,        ///< the authority got no request for Monitoring::missed_rounds renewals
+  old_request,    ///< a request was older than an accepted one (a clone or a rollback)
+  orders_behind,  ///< a request lacked orders that were published a renewal interval earlier
+  outside,        ///< beacons measured a round trip beyond the licence's geofence
+  absent,         ///< an inspector did not find the chip
+  unrecorded      ///< an inspector found work that is missing from the usage records
 };
 inline constexpr std::size_t sign_count = 6;
 [[nodiscard]] std::string_view name_of(Sign sign);
 
-/// A chip that did not stay in honest hands.
+/// The result for a chip whose host is not honest.
 struct ChipOutcome {
-  std::uint64_t chip = 0;  ///< its number in the fleet, from 0: `only` replays it
+  std::uint64_t chip = 0;  ///< its index in the fleet; pass it as TwinPlan::only to replay
   std::string conduct;
-  Millis begun;            ///< since the start of the span
-  bool was_wrong = false;  ///< whether the conduct said from when on the chip should not work
-  Millis wrong_from;       ///< since the start
-  Millis worked_after;     ///< work under permits since then: what the attack gained
-  bool stopped = false;    ///< no permit was left at the end of the span
+  Millis begun;            ///< since the start of the simulation
+  bool was_wrong = false;  ///< whether the behaviour called Host::mark_wrong
+  Millis wrong_from;       ///< when it did, since the start of the simulation
+  Millis worked_after;     ///< time worked under permits after that: the attacker's gain
+  bool stopped = false;    ///< whether it had no permit at the end of the simulation
   bool noticed = false;
-  Millis noticed_after;       ///< from `wrong_from`, else from `begun`
-  Sign sign = Sign::silence;  ///< the first that was seen
+  Millis noticed_after;       ///< counted from `wrong_from` if set, otherwise from `begun`
+  Sign sign = Sign::silence;  ///< the first signal that was seen
 };
 
-/// What honest operators paid. Chip hours, summed over all honest chips.
+/// The cost to honest operators. Times are chip hours, summed over all honest chips.
 struct HonestOutcome {
   std::uint64_t chips = 0;
-  double hours = 0;            ///< all of them, over the span
-  double worked_hours = 0;     ///< under permits
-  double broken_hours = 0;     ///< broken, moved or restarting: no rule's cost
-  double refused_hours = 0;    ///< with power and without a permit: what the rules cost
-  double suspended_hours = 0;  ///< the same of chips that an order named
-  std::uint64_t lapsed = 0;    ///< chips that ever lapsed
-  std::uint64_t failed = 0;    ///< broken for good
+  double hours = 0;            ///< total simulated time
+  double worked_hours = 0;     ///< working under permits
+  double broken_hours = 0;     ///< broken, being moved or restarting; not caused by a rule
+  double refused_hours = 0;    ///< powered but without a permit; the cost of the rules
+  double suspended_hours = 0;  ///< the same, for chips that a suspension named
+  std::uint64_t lapsed = 0;    ///< chips whose licence lapsed at least once
+  std::uint64_t failed = 0;    ///< chips that failed permanently
   std::uint64_t suspended = 0;
-  std::array<std::uint64_t, sign_count> alarms{};  ///< raised in vain, one a chip and sign, by Sign
+  std::array<std::uint64_t, sign_count> alarms{};  ///< false alerts by Sign, at most one per chip
 };
 
-/// One step of the span, over all halls.
+/// The load during one step, summed over all sites.
 struct LoadPoint {
   Millis at;
   std::uint64_t working = 0;   ///< chips with a permit
-  std::uint64_t requests = 0;  ///< that the authority took
-  std::uint64_t leaves = 0;    ///< that it wrote
-  std::uint64_t handed = 0;    ///< leaves fetched by hosts
-  std::uint64_t sessions = 0;  ///< of beacons
+  std::uint64_t requests = 0;  ///< renewal requests that the authority accepted
+  std::uint64_t leaves = 0;    ///< licence leaves that it wrote
+  std::uint64_t handed = 0;    ///< leaves that hosts fetched
+  std::uint64_t sessions = 0;  ///< beacon sessions
 };
 
 enum class Rule : std::uint8_t {
-  stops_in_time,    ///< nobody works beyond V+G after the last licence was issued
-  slack_holds,      ///< no honest chip lapses while issuing is away for less than V-R+G
-  ledger_proves,    ///< its records lead to the head that the chip states
-  only_logged,      ///< every order that the chip took is in the log
-  suspension_binds  ///< suspended chips don't work after their notice
+  stops_in_time,    ///< no chip works beyond validity plus grace after the last licence
+  slack_holds,      ///< no honest chip lapses in an outage shorter than V-R+G (see RenewalTiming)
+  ledger_proves,    ///< a chip's usage records match the ledger head that it reports
+  only_logged,      ///< every order that a chip applied is in the log
+  suspension_binds  ///< suspended chips do not work after the notice period
 };
 inline constexpr std::size_t rule_count = 5;
 [[nodiscard]] std::string_view name_of(Rule rule);
 
-/// A broken rule. `daymark twin fleet … --only CHIP` with the same plan plays it again.
+/// A violated guarantee. `daymark twin fleet … --only CHIP` with the same plan reproduces it.
 struct Violation {
   Rule rule = Rule::stops_in_time;
   std::uint64_t chip = 0;
@@ -87,39 +88,40 @@ struct Violation {
 struct FleetOutcome {
   TwinPlan plan;
   HonestOutcome honest;
-  std::vector<ChipOutcome> others;  ///< by chip
-  std::vector<LoadPoint> load;      ///< by time
-  std::vector<Violation> breaches;  ///< by chip; the first of each rule
+  std::vector<ChipOutcome> others;  ///< chips with dishonest hosts, sorted by chip
+  std::vector<LoadPoint> load;      ///< sorted by time
+  std::vector<Violation> breaches;  ///< the first violation of each rule by each chip
   std::uint64_t log_entries = 0;
   std::uint64_t governor_messages = 0;
   bool ideal_signatures = false;
 };
 
 struct RunOptions {
-  std::span<const BehaviourKind> conducts;  ///< all that the plan may name
-  unsigned threads = 0;                     ///< 0: as many as there are cores
-  std::stop_token stop;                     ///< asked for between two steps
-  /// Chips finished so far; called from one thread at a time. May be empty.
+  std::span<const BehaviourKind> conducts;  ///< the behaviours that the plan may name
+  unsigned threads = 0;                     ///< 0 means one per core
+  std::stop_token stop;                     ///< checked between steps
+  /// Receives the number of chips finished so far, from one thread at a time. May be empty.
   std::function<void(std::uint64_t chips)> progress;
 };
 
-/// Plays a plan in this process, by the signatures that it was linked with. Errors:
-/// errc::twin_plan, errc::twin_stopped, and those of the parts, with the hall that they came from.
+/// Runs a simulation in this process, with the signature functions that the program was linked
+/// with. Errors: errc::twin_plan, errc::twin_stopped, and those of the components.
 [[nodiscard]] Outcome<FleetOutcome> play(const TwinPlan& plan, const RunOptions& options);
 
-// As JSON; members as in docs/design/simulation.md.
+// JSON encoding. The fields are described in docs/design/simulation.md.
 [[nodiscard]] std::string outcome_to_json(const FleetOutcome& outcome);
 /// Errors: errc::json_malformed.
 [[nodiscard]] Outcome<FleetOutcome> outcome_from_json(std::string_view text);
 
-/// What the program beside answers: an outcome, or why there is none.
+/// Encodes the reply of `daymark-twin`, which is either an outcome or a failure.
 [[nodiscard]] std::string answer_to_json(const Outcome<FleetOutcome>& answer);
-/// Errors: the one in the answer, errc::json_malformed.
+/// Errors: the failure in the reply, or errc::json_malformed.
 [[nodiscard]] Outcome<FleetOutcome> answer_from_json(std::string_view text);
 
-/// The same in the program beside this one, which has ideal signatures and knows all conducts of
-/// the product. It ends with this process. Errors: errc::twin_program, errc::twin_stopped, and what
-/// that program answers.
+/// Runs a simulation in `daymark-twin`, which must be in the same directory as this program. It
+/// uses fast ideal signatures and knows all of Daymark's behaviours. The child process ends when
+/// this process does. Errors: errc::twin_program, errc::twin_stopped, and those that the child
+/// reports.
 [[nodiscard]] Outcome<FleetOutcome> play_beside(const TwinPlan& plan, const std::stop_token& stop);
 
 }  // namespace daymark::twin

@@ -27,7 +27,7 @@ std::string_view name_of(Rule rule) {
 
 namespace {
 
-/// Alarms by the names of their signs.
+/// Alert counts, keyed by the names of their signals.
 struct NamedAlarms {
   std::array<std::uint64_t, sign_count>* counts = nullptr;
 };
@@ -106,7 +106,7 @@ static void list(Io& io, FleetOutcome& outcome) {
 
 namespace {
 
-/// A failure on its way from one process to another.
+/// A Failure in the form in which it is sent between processes.
 struct SentFailure {
   std::uint16_t code = 0;
   std::uint16_t field = 0;

@@ -8,7 +8,7 @@ namespace daymark::twin {
 
 namespace {
 
-/// Longer spans would outlive the log's and the charter's first years, which nobody asked about.
+/// The simulation does not model what happens to the log and the charter after their first year.
 constexpr Millis span_longest = days(366);
 constexpr std::uint64_t chips_most = 10'000'000;
 
@@ -20,7 +20,7 @@ bool is_rate(double value) {
   return value >= 0 && value <= 1e6;
 }
 
-/// The first member that does not fit, with its rule; empty where all do.
+/// Returns the first invalid field and its rule, or an empty string if all are valid.
 std::string timing_fault(const TwinPlan& plan) {
   const Millis step = plan.step;
   if (!order::lapse_times(plan.timing))
@@ -72,9 +72,9 @@ std::string fleet_fault(const TwinPlan& plan) {
 
 }  // namespace
 
-/// Failures: 419 interruptions of 16,384 GPUs in 54 days, of which 256 were of a GPU or its memory
-/// (Llama 3, 2024): 0.106 a chip and year. The rest is assumed, and docs/design/simulation.md says
-/// so.
+/// The failure rate comes from Llama 3 (2024): 16,384 GPUs had 419 interruptions in 54 days, of
+/// which 256 were caused by a GPU or its memory. That is 0.106 per GPU per year. The other values
+/// are assumptions, listed in docs/design/simulation.md.
 TwinPlan usual_plan() {
   TwinPlan out;
   out.outages = {{0.999, hours(2)}, {0.999, hours(2)}, {0.99, hours(4)}, {0.99, hours(4)}};

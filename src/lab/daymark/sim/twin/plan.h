@@ -1,10 +1,9 @@
-// What a fleet twin plays: how many chips for how long, how they are licensed, what fails, and in
-// whose hands they are. A plan is plain data: the same plan gives the same outcome, on any number
-// of threads.
+// The input of a fleet simulation: the number of chips, the duration, the licence timing, the
+// failure rates and the behaviour of hosts. The same plan gives the same outcome on any number of
+// threads.
 //
-// The chips stand in halls. A hall has a charter, an authority, a log, witnesses and beacons of its
-// own, so that one hall is played without the others; the times at which servers are away are the
-// same in all of them.
+// Chips are grouped into sites. Each site has its own charter, authority, log, witnesses and
+// beacons, so it can be simulated on its own. Server outages happen at the same times at all sites.
 #pragma once
 
 #include <cstdint>
@@ -18,44 +17,45 @@
 
 namespace daymark::twin {
 
-/// Outages of one kind of server, drawn once for the whole fleet (order/lapse.h says how).
+/// Outage rates for each kind of server. The outages are drawn once for the whole fleet, as
+/// described in order/lapse.h.
 struct ServerOutages {
-  order::Outages authority;  ///< takes no request, hands nothing out
-  order::Outages log;        ///< the authority answers and issues nothing
-  order::Outages witness;    ///< of each of three, apart; two are a quorum
-  order::Outages beacon;     ///< of each of four, apart; three are needed for the time
+  order::Outages authority;  ///< it accepts no requests and serves nothing
+  order::Outages log;        ///< the authority responds but cannot issue licences
+  order::Outages witness;    ///< for each of the three witnesses; two form a quorum
+  order::Outages beacon;     ///< for each of the four beacons; a chip needs three to learn the time
 };
 
-/// What befalls chips in honest hands; rates for one chip and a year of 365 days.
+/// Failures that affect honest chips. Rates are per chip per 365 days.
 struct FailureRates {
-  double failures = 0;  ///< broken for good, or taken away: no word of it reaches the authority
-  double restarts = 0;  ///< loses power, and is back at the next step
-  double moves = 0;     ///< carried to another room of the same fence, without power meanwhile
+  double failures = 0;  ///< breaks or is removed for good, and the authority is not told
+  double restarts = 0;  ///< loses power until the next step
+  double moves = 0;     ///< is moved within the geofence, without power in the meantime
   Millis move_takes = hours(8);
-  double visits_lost = 0;  ///< share of the host's visits in which the network carries nothing
+  double visits_lost = 0;  ///< fraction of steps in which the host has no network
 };
 
-/// Chips whose hosts follow another conduct than the honest one (conduct.h).
+/// A group of chips whose hosts follow a dishonest behaviour (behaviour.h).
 struct HostGroup {
-  std::string conduct;     ///< the name of a ConductKind
-  double share = 0;        ///< of all chips, drawn at random
-  Millis from;             ///< earliest begin, counted from the start of the span
-  Millis until;            ///< latest begin; each chip begins at a random time between both
-  bool suspended = false;  ///< the planned suspension names these chips, too
+  std::string conduct;     ///< the name of a BehaviourKind
+  double share = 0;        ///< fraction of all chips, chosen at random
+  Millis from;             ///< earliest start of the behaviour, from the start of the simulation
+  Millis until;            ///< latest start; each chip starts at a random time in between
+  bool suspended = false;  ///< whether the planned suspension also names these chips
 };
 
-/// An order that suspends chips, made public at `at`, binding when its notice is over.
+/// A suspension that is published at `at` and takes effect when its notice period ends.
 struct PlannedSuspension {
   Millis at;
   Millis lasting = days(2);
-  double share = 0;  ///< of all chips, drawn at random
+  double share = 0;  ///< fraction of all chips, chosen at random
 };
 
-/// Who looks at the fleet, and how closely. Signs are those of outcome.h.
+/// How closely the fleet is monitored. See Sign in outcome.h.
 struct Monitoring {
-  unsigned missed_rounds = 3;         ///< silence: so many renewals in a row without a request
-  double inspected_a_day = 0;         ///< share of chips that an inspector goes to see each day
-  double unrecorded_tolerance = 0.1;  ///< share of the work that may be missing in its records
+  unsigned missed_rounds = 3;         ///< consecutive missed renewals that raise Sign::silence
+  double inspected_a_day = 0;         ///< fraction of chips that an inspector visits each day
+  double unrecorded_tolerance = 0.1;  ///< fraction of work that may be missing from the records
 };
 
 struct TwinPlan {
@@ -63,27 +63,29 @@ struct TwinPlan {
   std::uint64_t chips = 1000;
   std::uint32_t chips_a_hall = 500;
   Millis span = days(7);
-  /// Licences: asked for every R, valid for V, with a grace of G.
+  /// The renewal interval (R), validity (V) and grace period (G) of licences.
   order::RenewalTiming timing{hours(6), hours(24), hours(48)};
-  /// How often the authority issues a batch, and a host looks after its chip. Divides R.
+  /// How often the authority issues a batch and each host acts. It must divide the renewal
+  /// interval.
   Millis step = hours(1);
   ServerOutages outages;
   FailureRates wear;
   std::vector<HostGroup> hands;
   std::optional<PlannedSuspension> suspension;
-  std::optional<Millis> issuing_stops;  ///< for good, counted from the start
+  std::optional<Millis> issuing_stops;  ///< when licences stop for good, from the start
   Monitoring watch;
-  /// Plays the hall of this chip alone, and gives the same as the whole fleet does for it.
+  /// If set, only this chip's site is simulated. The chip's result is the same as in a full run.
   std::optional<std::uint64_t> only;
 };
 
-/// A fleet as it is out there: wear from published counts, servers with outages, some thefts.
+/// A realistic plan, with published failure rates, server outages and a few dishonest hosts.
 [[nodiscard]] TwinPlan usual_plan();
 
-/// Errors: errc::twin_plan with the member that does not fit.
+/// Errors: errc::twin_plan, naming the invalid field.
 [[nodiscard]] Outcome<void> check(const TwinPlan& plan);
 
-// The plan as JSON, for files and for the program beside; members as in docs/design/simulation.md.
+// JSON encoding, for plan files and for `daymark-twin`. The fields are described in
+// docs/design/simulation.md.
 [[nodiscard]] std::string plan_to_json(const TwinPlan& plan);
 /// Errors: errc::twin_plan, errc::json_malformed.
 [[nodiscard]] Outcome<TwinPlan> plan_from_json(std::string_view text);

@@ -1,4 +1,4 @@
-// The members of a plan, for plans by themselves and within outcomes.
+// The JSON fields of a plan, which is also embedded in an outcome.
 #pragma once
 
 #include "daymark/sim/twin/json_fields_internal.h"

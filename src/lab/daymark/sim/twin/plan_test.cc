@@ -59,7 +59,7 @@ TEST(TimelineTest, ServersAreAwayForTheirShareOfTheTime) {
   plan.outages.authority = {0.9, hours(6)};
   const std::vector<OutageState> outages = draw_outages(plan);
   const auto away = std::ranges::count_if(outages, &OutageState::authority);
-  // 8640 hours in about 144 outages: a deviation of 0.1·√(2/144) of them.
+  // 8640 hours contain about 144 outages, so the standard deviation is 0.1·√(2/144).
   EXPECT_NEAR(static_cast<double>(away) / 8640, 0.1, 0.036);
   EXPECT_EQ(std::ranges::count_if(outages, &OutageState::log), 0);
 }

@@ -39,8 +39,8 @@ void add(std::span<const LoadPoint> from, std::vector<LoadPoint>& into) {
   }
 }
 
-/// Halls that threads take one after the other; what came of each is added in their order, so that
-/// sums are the same on any number of threads.
+/// The queue of sites that worker threads take from. Results are added in site order, so that
+/// floating-point sums are the same on any number of threads.
 class Halls {
  public:
   Halls(const TwinPlan& plan, const RunOptions& options)

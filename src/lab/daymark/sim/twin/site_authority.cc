@@ -33,7 +33,7 @@ constexpr std::array parties{std::pair{std::string_view("owner"), Role::owner},
                              std::pair{std::string_view("regulator"), Role::regulator},
                              std::pair{std::string_view("authority"), Role::authority}};
 
-/// Who must sign an order of a kind, by the quorums of charter_spec.h.
+/// The parties that must sign each kind of order, under the quorums of charter_spec.h.
 std::vector<std::string_view> signers_of(OrderKind kind) {
   switch (kind) {
     case OrderKind::enrol: return {"owner", "authority"};
@@ -50,7 +50,7 @@ class EntriesHere final : public tlog::MirrorArchive {
   }
 };
 
-/// Licences by the plan's timing, with more allowance than a chip at its peak can use.
+/// Licence terms with the plan's timing and a larger allowance than a chip can use.
 std::string terms_of(const TwinPlan& plan) {
   const std::int64_t validity = plan.timing.validity.value / 1000;
   std::string clauses;
@@ -85,7 +85,7 @@ struct Cosigner {
 
 namespace {
 
-/// How long after its last session a chip can show its place.
+/// How long after its last ranging session a chip must still be able to prove its location.
 Millis shown_for(const TwinPlan& plan) {
   return plan.timing.renewal + plan.step + plan.step;
 }
@@ -230,7 +230,7 @@ Outcome<order::OrderFile> SiteAuthority::draft(OrderKind kind, ByteView content,
 Outcome<Digest> SiteAuthority::enrol(const order::EnrolContent& content) {
   DAYMARK_TRY(const order::OrderFile file,
               draft(OrderKind::enrol, order::write_enrol(content), {}));
-  // No witness cosigns before publish(), so that all enrolments of a hall have one proof.
+  // The witnesses stay offline until publish(), so that all enrolments share one checkpoint.
   const OutageState before = away_;
   away_.witnesses.fill(true);
   const Outcome<authority::Acceptance> accepted = orders_->submit(order::print_order_file(file));
@@ -286,8 +286,8 @@ Outcome<Digest> SiteAuthority::take_request(ByteView signed_request) {
   return hash;
 }
 
-/// A batch has a leaf for every slot, so that the desk that looks for leaves (LeafDesk) would find
-/// the same after a query for each chip.
+/// Every batch has a leaf for every slot, so this gives the same result as LeafDesk without a
+/// database query for each chip.
 Outcome<std::optional<governor::LeafParts>> SiteAuthority::newest_leaf(const ChipId& chip) {
   if (away_.authority) return refuse(errc::net_timeout, "authority");
   const auto record = chips_.find(chip);

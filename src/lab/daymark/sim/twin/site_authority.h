@@ -1,5 +1,5 @@
-// One hall's law and authority: parties with their keys, charter, log, witnesses, and the desks
-// that a real authority serves from, called without sockets and on disks in memory.
+// The authority of one site of the fleet twin: a simulated fleet (sim/fleet) that is configured
+// from the plan, stores everything in memory and is subject to the plan's outages.
 #pragma once
 
 #include <array>
@@ -32,28 +32,29 @@ class HallClock final : public Clock {
   UnixMillis now_;
 };
 
-/// The notice N, the longest that the charter's rules leave to this timing, at most three days.
+/// The notice period: the longest that the charter's rules allow for the plan's timing, and at most
+/// three days.
 [[nodiscard]] Millis notice_of(const TwinPlan& plan);
-/// Round trips that a licence allows, in microseconds: what a chip may have moved from one round of
-/// renewals to the next is added to what was measured (PROTOCOL §9.5), so that a fence that is
-/// shown all the time can be no narrower.
+/// The longest round-trip time that a licence allows, in microseconds. The distance that a chip
+/// could travel between two renewals is added to the measured time (PROTOCOL §9.5), so a geofence
+/// that must hold continuously cannot be tighter than this.
 [[nodiscard]] std::uint32_t fence_limit_us(const TwinPlan& plan);
 
-/// Time that light needs from a chip in its place to each beacon and back.
+/// The round-trip time between each beacon and a chip that has not been moved.
 inline constexpr RoundTripNanos near{1'000'000};
 
-/// What the authority knows of a chip at any time.
+/// Running totals of the authority's work.
 struct AuthorityCounts {
-  std::uint64_t requests = 0;  ///< taken
-  std::uint64_t leaves = 0;    ///< written
+  std::uint64_t requests = 0;  ///< renewal requests accepted
+  std::uint64_t leaves = 0;    ///< licence leaves written
 };
 
 struct Cosigner;
 
-/// Not thread-safe. References outlive it.
+/// Not thread-safe. The objects passed by reference must outlive it.
 class SiteAuthority {
  public:
-  /// Errors: those of the parts.
+  /// Errors: those of the components.
   [[nodiscard]] static Outcome<std::unique_ptr<SiteAuthority>> open(const TwinPlan& plan,
                                                                     std::uint64_t hall,
                                                                     HallClock& clock);
@@ -70,39 +71,39 @@ class SiteAuthority {
 
   [[nodiscard]] const crypto::KeyPair& keys(std::string_view party) const;
 
-  /// Who is away from now on.
+  /// Sets which servers are down from now on.
   void set_away(const OutageState& away);
 
   [[nodiscard]] const OutageState& away() const { return away_; }
 
-  // What parties do.
-  /// Accepts the order that enrols a chip, and leaves it for the next publish().
+  // Actions of the charter's parties.
+  /// Submits a chip's enrolment order and leaves it pending until the next publish().
   [[nodiscard]] Outcome<Digest> enrol(const order::EnrolContent& content);
   [[nodiscard]] Outcome<void> publish();
-  /// Suspends the chips for `lasting`; when it binds.
+  /// Suspends the chips for `lasting`, and returns when the suspension takes effect.
   [[nodiscard]] Outcome<UnixMillis> suspend(std::span<const ChipId> chips, Millis lasting);
   /// Drafts, signs and logs a batch with a leaf for every chip.
   [[nodiscard]] Outcome<void> issue();
 
-  // What hosts ask for. Errors: errc::net_timeout while the authority is away.
+  // Requests from hosts. Errors: errc::net_timeout while the authority is down.
   [[nodiscard]] Outcome<Digest> take_request(ByteView signed_request);
   [[nodiscard]] Outcome<std::optional<governor::LeafParts>> newest_leaf(const ChipId& chip);
   [[nodiscard]] Outcome<std::vector<governor::OrderParts>> orders_for(const ChipId& chip);
   [[nodiscard]] Outcome<governor::OrderParts> order(const Digest& hash);
 
-  /// Whether an order is in the log, as the authority has it on record.
+  /// Whether the authority's records show that the order is in the log.
   [[nodiscard]] bool is_logged(const Digest& order);
 
-  /// Rises with every order beside enrolments and batches.
+  /// The number of orders made, not counting enrolments and licence batches.
   [[nodiscard]] std::uint64_t orders_made() const { return orders_made_; }
 
-  /// When the newest of them was made; 0 before the first.
+  /// When the newest of those orders was made, or 0 if there is none.
   [[nodiscard]] UnixMillis ordered_at() const { return ordered_at_; }
 
-  /// When the newest batch was drafted; 0 before the first.
+  /// When the newest batch was issued, or 0 if there is none.
   [[nodiscard]] UnixMillis issued_at() const { return issued_at_; }
 
-  /// Issue times of all public orders that a chip must have taken.
+  /// The issue times of the published orders that the chip should have applied.
   [[nodiscard]] order::IssueTimes issue_times(const ChipId& chip) const;
 
   [[nodiscard]] const AuthorityCounts& counts() const { return counts_; }
@@ -141,7 +142,7 @@ class SiteAuthority {
   UnixMillis ordered_at_;
   UnixMillis issued_at_;
   std::map<ChipId, authority::ChipRecord> chips_;
-  governor::OrderParts batch_;  ///< the newest
+  governor::OrderParts batch_;  ///< the newest batch
   Digest batch_root_{};
   AuthorityCounts counts_;
 };

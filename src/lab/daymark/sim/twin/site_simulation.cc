@@ -9,7 +9,6 @@ namespace daymark::twin {
 
 namespace {
 
-/// 2027-03-01T00:00:00Z, when every span begins: far from every date that a real clock could meet.
 constexpr UnixMillis span_start{1'803'859'200'000};
 constexpr double hours_a_year = 8760;
 
@@ -20,18 +19,18 @@ class HonestConduct final : public Behaviour {
   }
 };
 
-/// A chip's place in the plan, and when what will befall it.
+/// A chip's role in the plan and the times of its next failures.
 struct Lot {
-  std::unique_ptr<Behaviour> conduct;  ///< none: honest hands
+  std::unique_ptr<Behaviour> conduct;  ///< null for an honest host
   std::string_view conduct_name;
   bool suspended = false;
   bool broken = false;
   UnixMillis breaks;
   UnixMillis restarts;
   UnixMillis moves;
-  UnixMillis back;       ///< with power again; 0: it has it
-  UnixMillis requested;  ///< the newest request that the watch has seen
-  Millis open_then;      ///< how long the authority had been open by then
+  UnixMillis back;       ///< when its power returns; 0 if it has power
+  UnixMillis requested;  ///< the newest request that monitoring has seen
+  Millis open_then;      ///< the authority's uptime at that request
   bool lapsed = false;
   InvariantState watched;
 };
@@ -44,7 +43,8 @@ class HallRun {
   [[nodiscard]] Outcome<SiteOutcome> play(std::span<const OutageState> outages);
 
  private:
-  /// Enrolment, the first licences' notice, and a round of renewals.
+  /// Starts early enough for enrolment, the first licences' notice period and one round of
+  /// renewals.
   [[nodiscard]] static UnixMillis begin_of(const TwinPlan& plan) {
     return span_start - notice_of(plan) - plan.timing.renewal - minutes(1) - times(plan.step, 5);
   }
@@ -74,7 +74,7 @@ class HallRun {
   std::vector<Lot> lots_;
   HonestConduct honest_;
   Service service_;
-  Millis open_;  ///< how long the authority has answered since the start of the span
+  Millis open_;  ///< the authority's total uptime since the start of the simulation
   bool suspended_ = false;
   SiteOutcome out_;
 };
@@ -114,7 +114,8 @@ Outcome<void> HallRun::open() {
   return {};
 }
 
-/// A licence whose notice passes, and then a round in which each chip finds its phase.
+/// Issues the first licences, waits for their notice period, and spreads the chips' renewals over
+/// one renewal interval.
 Outcome<void> HallRun::license_first() {
   for (const auto& chip : ground_->chips)
     chip->carry_all();
@@ -184,7 +185,7 @@ Outcome<void> HallRun::step(OutageState away) {
   return {};
 }
 
-/// Once, when its time has come and the log takes it.
+/// Publishes the planned suspension once, as soon as it is due and the log is available.
 Outcome<void> HallRun::suspend() {
   const auto& planned = plan_.suspension;
   if (suspended_ || !planned || since_start() < planned->at || !office_->away().issues()) return {};
@@ -202,7 +203,7 @@ Outcome<void> HallRun::suspend() {
   return {};
 }
 
-/// Loss of power, moves and failures of chips in honest hands.
+/// Applies network outages to any chip, and restarts, moves and permanent failures to honest ones.
 Outcome<void> HallRun::befall(ChipHost& chip, Lot& lot) {
   const UnixMillis now = clock_.now();
   Rng& luck = chip.luck();
@@ -251,7 +252,7 @@ void HallRun::watch(ChipHost& chip, Lot& lot) {
   if (since_start().value % days(1).value == 0) inspect(chip, lot);
 }
 
-/// Somebody goes to see the chip, and holds its records against the meter of its place.
+/// An inspector may visit the chip and compare its usage records with the site's meter.
 void HallRun::inspect(ChipHost& chip, const Lot& lot) {
   const double share = plan_.watch.inspected_a_day;
   if (share <= 0 || chip.luck().draw() >= share) return;

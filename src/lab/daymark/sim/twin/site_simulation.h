@@ -1,4 +1,4 @@
-// One hall of a fleet through the whole span.
+// Simulates one site of a fleet from start to end.
 #pragma once
 
 #include "daymark/sim/twin/outcome.h"
@@ -6,7 +6,7 @@
 
 namespace daymark::twin {
 
-/// What a hall adds to the fleet's outcome.
+/// A site's contribution to the FleetOutcome.
 struct SiteOutcome {
   HonestOutcome honest;
   std::vector<ChipOutcome> others;
@@ -16,14 +16,14 @@ struct SiteOutcome {
   std::uint64_t governor_messages = 0;
 };
 
-/// Plays hall number `hall`, under the outages that all halls have. Depends on nothing else, so
-/// that halls may be played in any order and side by side. Errors: errc::twin_stopped,
-/// errc::twin_conduct, those of the parts.
+/// Simulates site number `site` under the fleet-wide `outages`. Sites are independent, so they can
+/// be simulated in any order and in parallel. Errors: errc::twin_stopped, errc::twin_conduct, and
+/// those of the components.
 [[nodiscard]] Outcome<SiteOutcome> play_hall(const TwinPlan& plan, std::uint64_t hall,
                                              std::span<const OutageState> outages,
                                              const RunOptions& options);
 
-/// How many chips stand in a hall: the last one may have fewer.
+/// The number of chips at a site. The last site may have fewer than the others.
 [[nodiscard]] std::uint64_t chips_of(const TwinPlan& plan, std::uint64_t hall);
 [[nodiscard]] std::uint64_t hall_count(const TwinPlan& plan);
 

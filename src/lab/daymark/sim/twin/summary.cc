@@ -11,7 +11,7 @@ namespace daymark::twin {
 
 namespace {
 
-/// The upper one of two in the middle; 0 of none.
+/// Returns the upper median, or 0 if there are no values.
 Millis median(std::vector<Millis> values) {
   if (values.empty()) return {};
   const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);

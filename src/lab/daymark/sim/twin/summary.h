@@ -1,4 +1,4 @@
-// The outcome of a fleet for people: in words, and as a plot over time.
+// Presents the outcome of a simulation as text and as a plot over time.
 #pragma once
 
 #include <string>
@@ -9,26 +9,26 @@
 
 namespace daymark::twin {
 
-/// All chips of one conduct.
+/// The results of all chips with one behaviour.
 struct BehaviourSummary {
   std::string conduct;
   std::uint64_t chips = 0;
-  std::uint64_t wrong = 0;    ///< those that came to the point where they should not work
-  std::uint64_t stopped = 0;  ///< of these, without a permit at the end
-  Millis worked_median;       ///< of these: work after that point
+  std::uint64_t wrong = 0;    ///< chips that reached the point where they should stop working
+  std::uint64_t stopped = 0;  ///< how many of those had no permit at the end
+  Millis worked_median;       ///< how long they worked after that point
   Millis worked_most;
   std::uint64_t noticed = 0;
-  Millis noticed_median;            ///< of those that were; negative: before that point
-  Sign usual_sign = Sign::silence;  ///< by which most were
+  Millis noticed_median;            ///< time to detection; negative if it came before that point
+  Sign usual_sign = Sign::silence;  ///< the most frequent signal
 };
 
-/// By name.
+/// Returns one summary per behaviour, sorted by name.
 [[nodiscard]] std::vector<BehaviourSummary> summarize(const std::vector<ChipOutcome>& others);
 
-/// `replay` is the command that played it, without `--only`.
+/// `replay` is the command that ran the simulation, without `--only`.
 [[nodiscard]] std::string to_text(const FleetOutcome& outcome, const std::string& replay);
 
-/// Chips at work and what servers had to do, by the hours of the span.
+/// Plots the number of working chips and the server load against time.
 [[nodiscard]] report::Plot load_plot(const FleetOutcome& outcome);
 
 }  // namespace daymark::twin

@@ -8,7 +8,7 @@ namespace daymark::twin {
 namespace {
 
 constexpr std::uint64_t outage_stream = 0x6F757461676573;  // "outages"
-/// Beyond any span.
+/// Longer than any simulation.
 constexpr Millis never = days(365'000);
 
 /// SplitMix64 (Steele, Lea, Flood 2014).

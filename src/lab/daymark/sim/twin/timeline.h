@@ -1,4 +1,4 @@
-// When servers are away, for the whole fleet alike.
+// The fleet-wide schedule of server outages, and the simulation's random number generators.
 #pragma once
 
 #include <array>
@@ -21,40 +21,40 @@ inline constexpr std::size_t beacon_count = 4;
   return {span.value * static_cast<std::int64_t>(count)};
 }
 
-/// Who is away during one step.
+/// Which servers are down during one step.
 struct OutageState {
   bool authority = false;
   bool log = false;
   std::array<bool, witness_count> witnesses{};
   std::array<bool, beacon_count> beacons{};
 
-  /// Whether licences can be issued: two of three witnesses are the quorum.
+  /// Whether licences can be issued, which needs the authority, the log and two of three witnesses.
   [[nodiscard]] bool issues() const;
-  /// Whether a chip learns the time: from three of four beacons.
+  /// Whether chips can learn the time, which needs three of four beacons.
   [[nodiscard]] bool tells_time() const;
 };
 
-/// Numbers from 0 to below 1 from a seed, the same everywhere.
+/// A seeded random number generator that gives the same sequence on every platform.
 class Rng {
  public:
-  /// Streams of one seed with different names don't repeat each other.
+  /// Different streams of the same seed are independent.
   Rng(std::uint64_t seed, std::uint64_t stream);
 
   [[nodiscard]] double draw();
-  /// A seed for something else.
+  /// Returns a seed for another generator.
   [[nodiscard]] std::uint64_t seed();
-  /// Until the next event of a kind that comes `per_hour` times an hour; far off where it never
-  /// does.
+  /// Draws the time until the next event that occurs `per_hour` times an hour on average. A rate of
+  /// zero gives a time beyond any simulation.
   [[nodiscard]] Millis wait(double per_hour);
-  /// Exponentially distributed.
+  /// Draws an exponentially distributed duration.
   [[nodiscard]] Millis lasting(Millis mean);
 
  private:
   std::uint64_t state_;
 };
 
-/// Nonces, salts and keys of a simulated fleet, which protect nothing: a tenth of the time went
-/// into better ones.
+/// A fast, insecure source for the nonces, salts and keys of a simulated fleet. They protect
+/// nothing, and a cryptographic generator would take a tenth of the run time.
 class FastRandom final : public Random {
  public:
   explicit FastRandom(std::uint64_t seed) : dice_(seed, 0) {}
@@ -65,7 +65,7 @@ class FastRandom final : public Random {
   Rng dice_;
 };
 
-/// One entry for each step of the span.
+/// Returns one entry for each step of the simulation.
 [[nodiscard]] std::vector<OutageState> draw_outages(const TwinPlan& plan);
 
 }  // namespace daymark::twin

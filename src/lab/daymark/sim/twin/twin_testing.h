@@ -1,11 +1,11 @@
-// Small plans for tests: they run with real signatures, so a few chips for a few days.
+// Small plans for tests. Tests use real signatures, so keep them to a few chips and a few days.
 #pragma once
 
 #include "daymark/sim/twin/outcome.h"
 
 namespace daymark::twin::testing {
 
-/// Nothing fails, and everybody is honest.
+/// A plan without failures or dishonest hosts.
 [[nodiscard]] inline TwinPlan calm_plan(std::uint64_t chips, Millis span) {
   TwinPlan out;
   out.chips = chips;
