@@ -1,4 +1,4 @@
-// The installation that a command means where nobody names one.
+// Finds the default installation and its GPUs.
 #pragma once
 
 #include <optional>
@@ -14,10 +14,10 @@ namespace daymark::cli {
 inline constexpr const char* home_help =
     "Installation directory (default: $DAYMARK_HOME, or ~/.daymark)";
 
-/// `asked`, else the default, as an absolute path.
+/// Returns the absolute path of `asked` or, if that is empty, of the default installation.
 [[nodiscard]] std::string home_folder(const std::string& asked = {});
 
-/// The secret keys of owner, maker, regulator and authority that lie in the default installation.
+/// The paths of the maker, owner, regulator and authority keys in the default installation.
 [[nodiscard]] std::vector<std::string> home_keys();
 
 /// The one GPU of `home` that has this name, chip ID or start of a chip ID. Errors:
@@ -26,18 +26,18 @@ inline constexpr const char* home_help =
                                                            const std::string& text,
                                                            Language language);
 
-/// The id of a chip that is named by it, or by name or beginning in the default installation.
-/// Errors: errc::usage_wrong with the chips there are.
+/// Accepts a chip ID, or the name or ID prefix of a GPU in the default installation. Errors:
+/// errc::usage_wrong, listing the GPUs to choose from.
 [[nodiscard]] Outcome<std::string> chip_id_of(const std::string& text);
 
-/// Whether the accelerator of this chip of the default installation is not in the machine.
+/// True if this GPU of the default installation is missing from the machine.
 [[nodiscard]] bool is_absent(const installation::ContextChip& chip);
 
-/// The same by the chip's socket; false for one that is not of the default installation.
+/// Like is_absent(), given the governor's socket. It is false for a GPU of another installation.
 [[nodiscard]] bool is_absent_at(const std::string& socket);
 
-/// What `daymark up` left for commands in the default folder; none where it never ran there.
-/// Errors: those of read_text and parse_context.
+/// Reads the context file that `daymark up` writes to the default installation. It is empty if
+/// `daymark up` never ran there. Errors: those of read_text and parse_context.
 [[nodiscard]] Outcome<std::optional<installation::Context>> home_context();
 
 }  // namespace daymark::cli

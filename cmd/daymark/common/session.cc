@@ -15,7 +15,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// What to add to the notice about a clock file that has no effect yet.
+/// Explains why the clock file has no effect, or returns an empty text if it is valid.
 report::Translated doubt_about_clock(const std::string& path) {
   std::error_code none;
   if (!std::filesystem::exists(path, none)) {
@@ -78,7 +78,8 @@ void Session::log(const std::string& line) const {
 
 namespace {
 
-/// Failures to read a file for what it is not; JSON with a wrong member may be the right kind.
+/// True if the error could mean that the file is of another type. A JSON file with a wrong field
+/// may well be of the right type.
 bool may_be_another(Errc code, const FileKind& kind) {
   const std::string_view name = entry_of(code).name;
   if (code == errc::secret_exposed) return kind.name == "a public key";
@@ -86,7 +87,7 @@ bool may_be_another(Errc code, const FileKind& kind) {
          (name.ends_with("_malformed") && !kind.json);
 }
 
-/// The sentence for people: where a file of another kind was named, that says so.
+/// The message for a failure. If the user gave a file of the wrong type, it says what the file is.
 std::string words_of(const Failure& failure, Language language) {
   const FileKind* const kind = failure.subject.empty() ? nullptr : kind_of_file(failure.subject);
   if (kind == nullptr || !may_be_another(failure.error.code, *kind)) {

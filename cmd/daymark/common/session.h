@@ -1,4 +1,4 @@
-// What every command of the program gets: how to print, in which language, by which clock.
+// The state that all commands share: output format, language and clock.
 #pragma once
 
 #include <functional>
@@ -14,36 +14,36 @@
 
 namespace daymark::cli {
 
-/// Exit statuses of every command.
+/// The exit statuses of all commands.
 enum class Exit : int { success = 0, negative = 1, wrong_use = 2, not_done = 3 };
 
 /// One run of the program. Results go to stdout, everything else to stderr; with --json stdout is
 /// exactly one JSON document.
 class Session {
  public:
-  /// Adds the options that every command understands.
+  /// Adds the options that all commands accept.
   void add_options(CLI::App& app);
 
   [[nodiscard]] bool json() const { return json_; }
 
-  /// Whether a person reads what is printed: a terminal, and no --json.
+  /// True if stdout is a terminal and --json is not given.
   [[nodiscard]] bool at_terminal() const;
 
   [[nodiscard]] Language language() const;
 
-  /// The machine's clock, or the one that --clock-file steps (simulation only; said on stderr).
+  /// The system clock or, with --clock-file, a simulated clock, which is announced on stderr.
   [[nodiscard]] std::unique_ptr<Clock> clock() const;
 
-  /// For programs that are started with the same clock; empty: the machine's.
+  /// The --clock-file to pass to child programs. It is empty for the system clock.
   [[nodiscard]] const std::string& clock_file() const { return clock_file_; }
 
-  /// Prints a result: `document` with --json, else `text`.
+  /// Prints `document` if --json is given, and otherwise `text`.
   void print(const nlohmann::ordered_json& document, const std::string& text) const;
-  /// The same with a document that is JSON text already.
+  /// Like print(), for a document that is already serialised.
   void print_text(const std::string& json_text, const std::string& text) const;
-  /// Prints a line of log to stderr.
+  /// Prints one line to stderr.
   void log(const std::string& line) const;
-  /// Prints one sentence (or the JSON error document) and returns the exit status for it.
+  /// Prints the error, as JSON if --json is given, and returns its exit status.
   [[nodiscard]] Exit report(const Failure& failure) const;
 
   /// Makes `work` the action of `command`: its result becomes the exit status of the program.
@@ -61,10 +61,10 @@ class Session {
   Exit exit_ = Exit::success;
 };
 
-/// {"code", "name", "text"} of an error in the session's language.
+/// Returns {"code", "name", "text"} for an error.
 [[nodiscard]] nlohmann::ordered_json error_json(Errc code, Language language);
 
-/// The exit status of a verdict: 0 if positive, else 1.
+/// The exit status for a verdict: 0 if it is positive, otherwise 1.
 [[nodiscard]] constexpr Exit exit_of(bool positive) {
   return positive ? Exit::success : Exit::negative;
 }

@@ -12,7 +12,7 @@ namespace {
 /// CLI11 has its messages only as English text, so they are recognised by their form.
 struct ParserMessage {
   const char* pattern;
-  std::array<const char*, 3> text;  ///< By Language. $1 and $2 are the pattern's groups.
+  std::array<const char*, 3> text;  ///< $1, $2 and so on are the pattern's groups.
 };
 
 constexpr auto parser_messages = std::to_array<ParserMessage>({

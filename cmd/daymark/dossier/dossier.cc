@@ -1,4 +1,4 @@
-// daymark dossier: a written list of questions, answered clause by clause.
+// daymark dossier: answers a form, clause by clause, from a directory of evidence.
 #include <algorithm>
 #include <filesystem>
 #include <map>

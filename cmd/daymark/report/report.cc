@@ -1,4 +1,4 @@
-// daymark report: one page out of the story that a rehearsal wrote.
+// daymark report: renders the story file of a simulation as an HTML page.
 #include "common/commands.h"
 
 #include "daymark/base/file.h"

@@ -30,7 +30,7 @@ Json statement_json(const Statement& statement, const BundleVerdict& verdict) {
           {"strength", name_of(strength_of(statement, verdict))}};
 }
 
-/// The first sentence; for a bundle that was refused, the reason.
+/// The first sentence of the output. For a rejected bundle it is the reason.
 std::string summary_of(const BundleVerdict& verdict, Language language) {
   constexpr std::array<std::string_view, 3> proved{
       "The public log proves the orders for GPU {}, and its host reports that it obeyed no "

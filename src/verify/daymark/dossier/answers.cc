@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, 5> answers_members{"format", "form", "by"
                                                           "answers"};
 constexpr std::array<std::string_view, 3> answer_members{"question", "text", "files"};
 
-/// As `--blank` wrote it, and nobody filled it in.
+/// True for an answer that is still empty, as `--blank` wrote it.
 bool is_blank(const Json& value) {
   if (value.is_object() && value.contains("text")) return is_blank(value.at("text"));
   return value.is_string() && value.get_ref<const std::string&>().empty();
@@ -44,7 +44,7 @@ Outcome<WrittenAnswer> read_answer(const std::string& clause, const Json& value,
                                    const FilePlace& place) {
   WrittenAnswer out;
   out.clause = clause;
-  // Plain text stands for an object with nothing else.
+  // A plain string is short for {"text": …}.
   const Json object = value.is_object() && value.contains("text") ? value : Json{{"text", value}};
   const Members members(object, place, fmt::format("answer to {}", clause.substr(0, 64)));
   DAYMARK_CHECK(members.allow(answer_members));

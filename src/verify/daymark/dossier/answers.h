@@ -1,4 +1,5 @@
-// What only people can say, in a file that they write. Nothing in it is verified.
+// The file of written answers, for questions that only a person can answer. Nothing in it is
+// verified.
 //
 //   {"format": "daymark answers v1", "form": "h20-buyers", "by": "…", "date": "2026-12-01",
 //    "answers": {"why": "…", "problems": {"text": "…", "files": ["test-report.pdf"]}}}
@@ -13,30 +14,30 @@
 
 namespace daymark::dossier {
 
-/// Largest file of answers.
+/// The maximum size of an answers file, in bytes.
 inline constexpr std::size_t answers_size_max = 4UL << 20;
 
 struct WrittenAnswer {
   std::string clause;
   report::Translated text;
-  std::vector<std::string> files;  ///< in the same folder, that go with it
+  std::vector<std::string> files;  ///< Attachments, which are in the evidence directory.
 };
 
 struct Answers {
-  std::string form;  ///< empty: for every form that has the clauses
+  std::string form;  ///< If empty, the answers apply to any form that has their clauses.
   std::string by;
   std::string date;
-  std::vector<WrittenAnswer> answers;  ///< those left blank are none
+  std::vector<WrittenAnswer> answers;  ///< Answers that were left blank are omitted.
 };
 
-/// Whether a file says that it is one.
+/// True if the format name appears near the start of the text.
 [[nodiscard]] bool is_answers_file(std::string_view text);
 
-/// Errors: errc::dossier_answers about `subject`, with clause, member and rule.
+/// Errors: errc::dossier_answers about `subject`, naming the clause, the field and the rule.
 [[nodiscard]] Outcome<Answers> parse_answers(std::string_view text, const std::string& subject);
 
-/// A file to fill in: an empty answer for each clause that asks for a written one, beside its
-/// question in `language`.
+/// Returns a template with an empty answer for each clause that needs a written one. The questions
+/// are in `language`.
 [[nodiscard]] std::string blank_answers(const Form& form, Language language);
 
 }  // namespace daymark::dossier

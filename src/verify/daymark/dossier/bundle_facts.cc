@@ -25,7 +25,7 @@ using bundle::Part;
 using bundle::PartKind;
 using order::OrderKind;
 
-/// Newer ones say more of where a chip is.
+/// Only the newest measurements are kept, because they say most about where a GPU is now.
 constexpr std::size_t timings_max = 32;
 constexpr std::size_t quorums_said_max = 6;
 
@@ -73,7 +73,7 @@ class FactReader {
     return {};
   }
 
-  /// The first statements are those on the orders, in their turn.
+  /// The verdict's first statements correspond to the orders, in the same sequence.
   Outcome<void> take_order(const Part& part) {
     DAYMARK_TRY(const governor::OrderParts parts,
                 about(bundle::parse_order_part(part.content), part.name));
@@ -136,7 +136,7 @@ class FactReader {
     return {};
   }
 
-  /// Operators as the charters name them: they stand and fall together.
+  /// The beacon's operator according to the charters. Beacons of one operator can fail together.
   std::string operator_of(const KeyId& beacon) const {
     for (const order::Charter* charter : charters_.all()) {
       for (const order::BeaconEntry& entry : charter->beacon_list()) {
@@ -153,7 +153,7 @@ class FactReader {
     for (const ranging::Receipt& receipt : receipts_) {
       const auto place =
           geo::LatLon::of(receipt.place.latitude * 1e-7, receipt.place.longitude * 1e-7);
-      // `daymark up` without --place puts its beacon there.
+      // `daymark up` puts its beacon at 0,0 if it is given no location.
       const bool has_no_place = receipt.place.latitude == 0 && receipt.place.longitude == 0;
       out_.has_placeless_beacon |= has_no_place;
       if (!place || has_no_place) continue;

@@ -1,4 +1,4 @@
-// What stands in a bundle that was verified, for questions that its statements put in words only.
+// Facts from a verified bundle that its verdict gives only as prose.
 #pragma once
 
 #include <string>
@@ -16,28 +16,29 @@ namespace daymark::dossier::internal {
 struct BundleFacts {
   ChipId chip;
   std::string serial;
-  Level level = Level::declared;  ///< of the chip's attestation, as a bundle shows it
-  std::string orders;             ///< "enrol, 2 × suspend"
-  /// "Example fleet (2026-03-01)", with an arrow to each that took it over.
+  Level level = Level::declared;  ///< The level of the GPU's attestation, at most L1.
+  std::string orders;             ///< For example, "enrol, 2 × suspend".
+  /// The fleets that have owned the GPU, with owner and date, joined by arrows.
   std::string holders;
-  // Of the charter that the chip holds.
+  // The next six members describe the GPU's current charter.
   std::string charter_name;
-  std::string quorum;        ///< who can suspend: "owner + regulator-a, …"
-  std::string fence_quorum;  ///< who can sign licences, and so set a fence
-  std::string beacons;       ///< "tokyo (operator-a), …"
+  std::string quorum;        ///< The groups that can suspend it, such as "owner + regulator-a, …".
+  std::string fence_quorum;  ///< The groups that can sign licences, and so set a geofence.
+  std::string beacons;       ///< For example, "tokyo (operator-a), …".
   std::vector<order::CharterFinding> unfair;
   std::uint32_t faults = 0;
-  /// Age counts from the newest of them.
+  /// Their ages are relative to the newest one.
   std::vector<locate::Measurement> timings;
-  UnixMillis timed;                   ///< the newest of them
-  bool has_placeless_beacon = false;  ///< whose round trips are not among them
-  bool has_report = false;            ///< of an accelerator beside it
+  UnixMillis timed;  ///< The time of the newest measurement.
+  /// A beacon has no location, so its measurements were left out.
+  bool has_placeless_beacon = false;
+  bool has_report = false;  ///< The bundle includes a device report.
 
-  /// "≤ 427 km from 1.3403,103.7059"
+  /// The tightest distance bound and the location of its beacon.
   [[nodiscard]] std::string nearest() const;
 };
 
-/// `bytes` were found consistent. Errors: those of the parsers, which then can't occur.
+/// `bytes` must already have been verified, so the errors of the parsers cannot occur.
 [[nodiscard]] Outcome<BundleFacts> facts_of_bundle(ByteView bytes,
                                                    const bundle::BundleVerdict& verdict);
 

@@ -15,7 +15,7 @@ namespace {
 using evidence::Basis;
 using internal::Serials;
 
-/// What people wrote, as findings about single clauses.
+/// Converts written answers to findings about single clauses.
 class AnswerReader {
  public:
   AnswerReader(const Form& form, std::vector<Exhibit>& exhibits, const Serials& subject,
@@ -54,7 +54,7 @@ class AnswerReader {
     exhibit.findings.push_back(std::move(written));
   }
 
-  /// A date has no time zone, and begins up to 14 hours earlier in the east than in UTC.
+  /// The date has no time zone, and a day begins up to 14 hours earlier in the east than in UTC.
   [[nodiscard]] UnixMillis time_of(const Answers& answers) const {
     const UnixMillis day = from_rfc3339(answers.date + "T00:00:00Z").value_or(UnixMillis{});
     return day - hours(14) <= options_.as_of ? std::min(day, options_.as_of) : day;
@@ -82,7 +82,7 @@ bool answers_clause(const Finding& finding, Proof proof, const std::string& clau
   return finding.proof == proof && (finding.clause.empty() || finding.clause == clause);
 }
 
-/// What speaks against it comes first, then the strongest proof.
+/// Contradicting evidence comes first, then the strongest proof.
 bool stands_before(const Ground& a, const Ground& b) {
   const auto rank = [](const Ground& ground) {
     return ground.finding.bearing == Bearing::denies ? -1
@@ -98,7 +98,7 @@ State state_of(evidence::Strength strength) {
   return states.at(static_cast<std::size_t>(strength));
 }
 
-/// What holds for each accelerator of the dossier.
+/// The evidence for each GPU of the dossier.
 using ByAccelerator = std::map<std::string_view, Basis>;
 
 std::shared_ptr<const Basis> sum_of(const ByAccelerator& each) {
@@ -108,7 +108,7 @@ std::shared_ptr<const Basis> sum_of(const ByAccelerator& each) {
   return std::make_shared<const Basis>(out);
 }
 
-/// Each accelerator gets its best evidence, and the weakest accelerator decides.
+/// Evaluates one clause. Each GPU gets its best evidence, and the weakest GPU decides the state.
 class ClauseJudge {
  public:
   ClauseJudge(const Clause& clause, const std::vector<Exhibit>& exhibits, const Serials& subject)
@@ -119,7 +119,7 @@ class ClauseJudge {
     for (const Proof proof : clause_.proof)
       lines.push_back(line_of(proof));
     out.conclusions.push_back(sum_of(together_));
-    // A written answer stands with its clause whether it was asked for or not.
+    // A written answer is shown with its clause even if the form did not ask for one.
     if (std::ranges::find(clause_.proof, Proof::statement) != clause_.proof.end()) return;
     Line written = line_of(Proof::statement);
     if (!written.grounds.empty()) lines.push_back(std::move(written));
@@ -159,7 +159,7 @@ class ClauseJudge {
   const Clause& clause_;
   const std::vector<Exhibit>& exhibits_;
   const Serials& subject_;
-  ByAccelerator together_;  ///< over the lines so far
+  ByAccelerator together_;  ///< Combined over the lines so far.
 };
 
 }  // namespace

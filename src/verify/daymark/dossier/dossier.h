@@ -1,9 +1,9 @@
-// A written list of questions, answered clause by clause from a folder of evidence.
+// Answers a form, clause by clause, from a directory of evidence.
 //
 //   DAYMARK_TRY(const Dossier dossier, make_dossier(form, folder, options));
-//   write_text("dossier.html", page_of(dossier, Language::english));   // page.h
+//   write_text("dossier.html", page_of(dossier, {}));   // page.h
 //
-// Nothing in it calls a chip free of back doors: no file can show that.
+// A dossier never claims that a GPU has no back door, because no file can show that.
 #pragma once
 
 #include <map>
@@ -17,58 +17,59 @@
 namespace daymark::dossier {
 
 enum class State : unsigned char {
-  contradicted,  ///< a signed statement answers no
+  contradicted,  ///< A signed statement contradicts it.
   proved,
-  declared,  ///< somebody says so
+  declared,  ///< It is reported, but not proved.
   missing,
-  untestable,  ///< no test can show it
+  untestable,  ///< No test can show it.
 };
 
-/// "proved", …: in JSON and style sheets.
+/// The name used in JSON and CSS, such as "proved".
 [[nodiscard]] std::string_view name_of(State state);
 
-/// What one file contributes.
+/// A finding and the file that it comes from.
 struct Ground {
-  std::size_t exhibit = 0;  ///< in Dossier::exhibits
+  std::size_t exhibit = 0;  ///< An index into Dossier::exhibits.
   Finding finding;
 };
 
-/// One question of a clause.
+/// One check of a clause, with its result.
 struct Line {
   Proof proof = Proof::genuine;
   State state = State::missing;
-  Level level = Level::declared;  ///< the weakest among the accelerators
-  std::vector<Ground> grounds;    ///< what speaks against it first
-  /// About all accelerators of the dossier; null where no test can show it.
+  Level level = Level::declared;  ///< The lowest level among the GPUs.
+  std::vector<Ground> grounds;    ///< Contradicting evidence comes first.
+  /// Covers all GPUs of the dossier. It is null if the check is untestable.
   std::shared_ptr<const evidence::Basis> basis;
 };
 
 struct Dossier {
   Form form;
-  std::vector<Exhibit> exhibits;         ///< one for each file
-  std::vector<std::vector<Line>> lines;  ///< for each clause
+  std::vector<Exhibit> exhibits;         ///< One for each file.
+  std::vector<std::vector<Line>> lines;  ///< One list for each clause.
   UnixMillis as_of;
   Trust trust;
-  std::string place;  ///< as it was named; empty where it was not
-  /// The accelerators that it is about, ascending. One without a serial has its UUID or chip id.
+  std::string place;  ///< The declared location as it was typed, or empty.
+  /// The GPUs that the dossier covers, sorted. A GPU without a serial is named by its UUID or chip
+  /// ID.
   std::vector<std::string> serials;
-  std::map<std::string, std::string> named;  ///< ExamineOptions::serials
+  std::map<std::string, std::string> named;  ///< A copy of ExamineOptions::serials.
   Millis max_age;
   std::string submitter;
   std::string recipient;
-  /// For each clause: what holds for all of its testable questions together.
+  /// For each clause, the combined result of its testable checks.
   std::vector<std::shared_ptr<const evidence::Basis>> conclusions;
 };
 
 [[nodiscard]] std::size_t count_of(const Dossier& dossier, State state);
 
-/// Errors: those of examine.
+/// Errors: those of examine().
 [[nodiscard]] Outcome<Dossier> make_dossier(Form form, const Folder& folder,
                                             const ExamineOptions& options);
 
-/// One JSON object; sentences in `language`.
+/// Returns one JSON object, with its sentences in `language`.
 [[nodiscard]] std::string to_json(const Dossier& dossier, Language language);
-/// A line for each question.
+/// Prints one line for each check.
 [[nodiscard]] std::string to_text(const Dossier& dossier, Language language);
 
 }  // namespace daymark::dossier

@@ -1,4 +1,4 @@
-// A dossier as JSON and as text.
+// Prints a dossier as JSON and as text.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
@@ -157,7 +157,7 @@ class Printer {
   Language language_;
 };
 
-/// Files that speak against a line, or were meant to answer it and do not.
+/// Lists the files that contradict a check, or that were meant to answer it but do not.
 std::string doubts_in_words(const Line& line, const Dossier& dossier, Language language) {
   std::string out;
   for (const Ground& ground : line.grounds) {

@@ -1,4 +1,4 @@
-// A folder in memory, filled from the recorded evidence of the repository. Tests only.
+// An evidence directory in memory, filled from the repository's recorded evidence. For tests only.
 #pragma once
 
 #include <algorithm>
@@ -27,7 +27,7 @@ class FolderInMemory {
     return *this;
   }
 
-  /// A file of the repository.
+  /// Adds a file from the repository.
   FolderInMemory& copy(const std::string& name, const std::string& from) {
     const auto content = read_file(source_dir + "/" + from);
     EXPECT_TRUE(content) << from;
@@ -35,7 +35,7 @@ class FolderInMemory {
     return *this;
   }
 
-  /// A genuine report with its chain, and what is known of its firmware.
+  /// Adds a genuine report, its certificate chain and the reference values for its firmware.
   FolderInMemory& put_h100() {
     return copy("gpu.hex", h100 + "report.hex")
         .copy("gpu.pem", h100 + "chain.pem")
@@ -43,7 +43,7 @@ class FolderInMemory {
         .copy("vbios.xml", h100 + "rim-vbios.xml");
   }
 
-  /// What a host says of its H20s, unsigned.
+  /// Adds an unsigned description of a host with H20 GPUs.
   FolderInMemory& put_host(const std::string& host, const std::vector<std::string>& serials) {
     evidence::HostDescription described{host, "570.86.15", {}, {}};
     for (const std::string& serial : serials)
@@ -71,7 +71,7 @@ class FolderInMemory {
   std::map<std::string, std::vector<Byte>> files_;
 };
 
-/// When the recorded certificates were valid.
+/// Uses a time at which the recorded certificates were valid.
 inline ExamineOptions recorded_options() {
   ExamineOptions out;
   out.as_of = *from_rfc3339("2025-08-21T12:00:00Z");
@@ -90,7 +90,7 @@ inline Digest example_charter() {
   return *from_hex_fixed<sizeof(Digest)>(std::string_view(text).substr(0, 2 * sizeof(Digest)));
 }
 
-/// A form with one clause, "all", that asks every question.
+/// A form with one clause, "all", that asks for every check.
 inline Form form_of_everything() {
   Form out;
   out.name = "everything";

@@ -16,7 +16,7 @@ namespace {
 using evidence::NamedContent;
 using internal::Scene;
 
-/// Small files that others need while they are judged.
+/// Small files that stay in memory, because they are needed to verify others.
 constexpr std::array<FileKind, 9> companions{
     FileKind::references,    FileKind::certificates,        FileKind::revocation,
     FileKind::tpm_statement, FileKind::tpm_signature,       FileKind::tpm_values,
@@ -34,7 +34,7 @@ class Examination {
     for (const std::string& name : folder_.files)
       out_.push_back(look_at(name));
     read_companions();
-    // These name the accelerators and their hosts. Bundles also tell which chips are trusted.
+    // These files name the GPUs and their hosts. Bundles also determine which GPUs are trusted.
     examine_all(FileKind::bundle, internal::examine_bundle);
     examine_all(FileKind::host_description, internal::examine_host_description);
     examine_all(FileKind::stocktake_record, internal::examine_stocktake_record);
@@ -43,7 +43,7 @@ class Examination {
          [&](const NamedContent& file, Exhibit& out) { stocktakes.take(file, out); });
     std::move(stocktakes).finish(out_);
     examine_all(FileKind::host_audit, internal::examine_host_audit);
-    // These count for accelerators that the files above have named.
+    // These files apply to the GPUs that the files above have named.
     examine_all(FileKind::usage, internal::examine_usage);
     examine_all(FileKind::device_evidence, internal::examine_reports);
     examine_all(FileKind::tpm_statement, internal::examine_tpm);
@@ -104,7 +104,7 @@ class Examination {
     for (Exhibit& one : out_) {
       if (one.kind != kind) continue;
       const auto content = folder_.read(one.name);
-      // Somebody may write while it is read: what was hashed is what is judged.
+      // The file may have changed since it was hashed, and the page must match what was verified.
       if (content && crypto::sha256(*content) == one.sha256) {
         work(NamedContent{one.name, *content, std::nullopt}, one);
       } else {

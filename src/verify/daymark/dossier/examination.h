@@ -1,5 +1,5 @@
-// Examines a folder of files that other commands wrote: what each is, whether it holds, and which
-// question it answers. Offline; the same files and options give the same exhibits.
+// Examines a directory of files that other commands wrote: what each file is, whether it is valid,
+// and which checks it answers. It works offline and is deterministic.
 #pragma once
 
 #include <functional>
@@ -19,50 +19,51 @@ class NvidiaVerifier;
 
 namespace daymark::dossier {
 
-/// Most files of one folder, and the largest that is read.
+/// The maximum number of files in a directory, and the maximum size of one.
 inline constexpr std::size_t files_max = 20'000;
 inline constexpr std::size_t file_size_max = 256UL << 20;
 
-/// Of a signer, in any form that some verifier reads.
+/// A signer's public key, in any format that one of the verifiers reads.
 struct TrustedKey {
-  std::string file;  ///< as commands name it
+  std::string file;  ///< The file name to use in commands.
   std::vector<Byte> content;
 };
 
-/// Whose signatures prove something. What others signed is their declaration.
+/// The signers whose signatures count as proof. Anything else that is signed is only reported.
 struct Trust {
   std::vector<Digest> charters;
   std::vector<ChipId> chips;
   std::vector<TrustedKey> keys;
 };
 
-/// Where accelerators are said to be.
+/// The location that the submitter declares for the GPUs.
 struct DeclaredPlace {
   geo::Zone zone;
-  std::string text;  ///< as it was named
+  std::string text;  ///< As it was typed.
 };
 
 struct ExamineOptions {
-  /// The date of the dossier. Evidence from after it does not count.
+  /// The date of the dossier. Later evidence does not count.
   UnixMillis as_of;
   Trust trust;
   std::optional<DeclaredPlace> place;
-  Millis max_age = hours(std::int64_t{24} * 90);  ///< older evidence does not count
-  /// The accelerators that the dossier is about: their models, which may be empty, by serial.
-  /// Without any, it is about all that its files name.
+  Millis max_age = hours(std::int64_t{24} * 90);  ///< Older evidence does not count.
+  /// The GPUs that the dossier covers, as a map from serial to model. A model may be empty. If the
+  /// map is empty, the dossier covers all GPUs that the files name.
   std::map<std::string, std::string> serials = {};  // NOLINT(readability-redundant-member-init)
-  /// Verifies the reports in stocktakes; null for NVIDIA's root.
+  /// Verifies the reports in stocktakes. If it is null, NVIDIA's root certificate is used.
   const evidence::NvidiaVerifier* reports = nullptr;
 };
 
 struct Folder {
   std::vector<std::string> files;
-  /// May be asked twice for a file.
+  /// May be called more than once for a file.
   std::function<Outcome<std::vector<Byte>>(const std::string& name)> read;
 };
 
-/// One exhibit for each file, in their order; one that can't be read or does not hold is an exhibit
-/// with a problem. Errors: errc::dossier_size; those of evidence::Verifier::create.
+/// Returns one exhibit for each file, in the same order. A file that is unreadable or invalid
+/// becomes an exhibit with a problem. Errors: errc::dossier_size, and those of
+/// evidence::Verifier::create.
 [[nodiscard]] Outcome<std::vector<Exhibit>> examine(const Folder& folder,
                                                     const ExamineOptions& options);
 

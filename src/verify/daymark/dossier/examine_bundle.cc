@@ -1,5 +1,5 @@
-// Bundles: the public history of one chip, and what follows from it for custody, licence, commands
-// and place.
+// Examines bundles. A bundle is the public history of one GPU, and answers the checks `custody`,
+// `licence`, `commands` and `place`.
 #include <algorithm>
 #include <memory>
 
@@ -20,10 +20,10 @@ using evidence::Basis;
 using evidence::NamedContent;
 using evidence::Source;
 
-/// Answered by bundles, and so by none that is broken.
+/// An invalid bundle contradicts each of these checks.
 constexpr std::array<Proof, 3> bundle_proofs{Proof::custody, Proof::licence, Proof::commands};
 
-/// What a bundle proves depends on whose charter it stands under.
+/// A bundle proves something only if its charter is trusted.
 class BundleExaminer {
  public:
   BundleExaminer(const bundle::BundleVerdict& verdict, BundleFacts facts, Exhibit& out)
@@ -33,8 +33,8 @@ class BundleExaminer {
     return verdict_.result == bundle::BundleResult::verified && !verdict_.trial;
   }
 
-  /// Only the log's part of a bundle is proved. It is as old as the chip's attestation, which says
-  /// that no later order is left out.
+  /// Only the part of a bundle that comes from the log is proved. It takes the date of the GPU's
+  /// attestation, which states that no later order is missing.
   [[nodiscard]] Basis logged() const {
     return bundle::publication_of(verdict_).dated(bundle::history_of(verdict_).time());
   }

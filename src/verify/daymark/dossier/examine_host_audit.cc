@@ -1,4 +1,4 @@
-// What `daymark audit host --json` printed.
+// Examines the output of `daymark audit host --json`.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -15,7 +15,7 @@ namespace {
 
 using AuditJson = nlohmann::json;
 
-/// The list of this name; empty where there is none.
+/// Returns the array with this name, or an empty one.
 const AuditJson& list_in(const AuditJson& object, const char* name) {
   static const AuditJson none = AuditJson::array();
   const bool has = object.is_object() && object.contains(name) && object.at(name).is_array();
@@ -58,7 +58,7 @@ Serials serials_in(const AuditJson& audit) {
   return out;
 }
 
-/// Management functions that are more than there: permitted, running or listening.
+/// Lists the management functions that are permitted, running or listening, not merely installed.
 std::string open_functions(const AuditJson& audit) {
   WordCount out;
   if (!audit.contains("management")) return {};
@@ -72,7 +72,6 @@ std::string open_functions(const AuditJson& audit) {
   return out.text();
 }
 
-/// The same figures in each language.
 report::Translated audit_in_words(const AuditJson& audit) {
   const std::size_t warnings = list_in(audit, "warnings").size();
   const std::size_t vulnerable = vulnerable_versions(audit);

@@ -1,4 +1,4 @@
-// Signatures of models (OpenSSF).
+// Examines OpenSSF model signatures.
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"

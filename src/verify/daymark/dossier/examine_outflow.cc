@@ -1,4 +1,4 @@
-// Records of what left a machine.
+// Examines records of outbound traffic.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -17,7 +17,7 @@ namespace {
 using evidence::NamedContent;
 
 constexpr std::size_t flows_said_max = 5;
-/// A day, less a minute: a recording of 24 h ends with its last look.
+/// One minute is allowed, because a 24-hour recording ends with its last sample.
 constexpr Millis recorded_least = hours(24) - minutes(1);
 
 Millis time_recorded(const egress::Record& record) {
@@ -27,7 +27,7 @@ Millis time_recorded(const egress::Record& record) {
   return out;
 }
 
-/// Whether a trusted key of ours is this one.
+/// Returns the trusted key that equals `key`, or null.
 const TrustedKey* holder_of(const crypto::PublicKey& key, const Scene& scene) {
   const auto& keys = scene.options.trust.keys;
   const auto found = std::ranges::find_if(keys, [&](const TrustedKey& one) {
@@ -44,7 +44,7 @@ std::string flow_in_words(const egress::Flow& flow) {
                      egress::bytes_in_words(flow.sum.bytes));
 }
 
-/// How much, from when to when, and the largest flows.
+/// The volume, the period and the largest flows.
 std::string outflow_in_words(const egress::Record& record) {
   std::string out = fmt::format(
       "{}: {} / {}, {} – {}", record.host, egress::bytes_in_words(egress::total_of(record).bytes),
@@ -55,7 +55,7 @@ std::string outflow_in_words(const egress::Record& record) {
   return out + (record.flows.size() > flows_said_max ? "; …" : "");
 }
 
-/// With what the recorder says that it could not see.
+/// Appends what the recorder reports that it could not see.
 report::Translated with_limits(const std::string& text, const egress::Record& record) {
   report::Translated out = in_every_language(text);
   for (const Errc limit : record.unseen) {

@@ -1,4 +1,4 @@
-// Reports of accelerators, with the chains, reference values and revocation answers of the folder.
+// Examines GPU reports, using the chains, reference values and OCSP responses in the evidence.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -18,9 +18,9 @@ using evidence::Question;
 
 using Verdicts = std::vector<EvidenceVerdict>;
 
-/// Where the chain that lies beside a report does not fit it.
+/// The most chains that are tried if the one beside a report does not match it.
 constexpr std::size_t chains_tried = 64;
-/// More would be those of other devices.
+/// With more OCSP responses than this, most belong to other devices, so the command names none.
 constexpr std::size_t answers_named_most = 16;
 
 bool lacks_chain(const Verdicts& verdicts) {
@@ -35,7 +35,7 @@ bool all_held(const Verdicts& verdicts) {
   });
 }
 
-/// What revocation answers leave open is judged without them, and said beside it.
+/// If the OCSP responses are inconclusive, the report is verified without them, with a remark.
 bool is_open_on_revocation(const Verdicts& verdicts) {
   return std::ranges::any_of(verdicts, [](const EvidenceVerdict& one) {
     return one.genuine.finding == evidence::Finding::unknown && !one.revocation.empty();
@@ -84,7 +84,7 @@ class ReportExaminer {
     out.command += " --as-of " + to_rfc3339(scene_.options.as_of);
   }
 
-  /// Why the revocation answers of the folder decide nothing; 0 where they do, or there are none.
+  /// Why the OCSP responses are inconclusive; 0 if they are conclusive or there are none.
   [[nodiscard]] Errc open_revocation() const { return open_; }
 
  private:
@@ -97,7 +97,7 @@ class ReportExaminer {
     return all_held(verdicts) || is_open_on_revocation(verdicts);
   }
 
-  /// The chain that was meant, or another one that fits; else what comes of the first.
+  /// Tries the chain beside the report, then the others. If none matches, returns the first result.
   Outcome<Verdicts> judge_with_chains(Verdicts without) {
     const Companion* const meant = scene_.beside(file_.name, FileKind::certificates);
     chain_ = meant;

@@ -1,5 +1,5 @@
-// Evidence that somebody's key signed: TPMs, descriptions of hosts, tokens, governors. No
-// accelerator signed it for this dossier, so it is reported at most.
+// Examines signed evidence from TPMs, hosts, tokens and governors. No GPU signed it for this
+// dossier, so it counts as reported at best.
 #include <algorithm>
 
 #include "daymark/base/hex.h"
@@ -16,8 +16,8 @@ using evidence::EvidenceVerdict;
 using evidence::NamedContent;
 using evidence::Question;
 
-/// Judges by itself, and where that leaves it open under each trusted key. A key that does not fit
-/// accuses nobody: another one may have signed.
+/// Verifies a file without a key and, if that is undecided, with each trusted key. A key that does
+/// not match is no contradiction, because another key may have signed the file.
 class KeyTrial {
  public:
   using Use = bool (*)(const TrustedKey& key, Question& question);
@@ -39,7 +39,7 @@ class KeyTrial {
     return by_itself;
   }
 
-  /// Under which it holds; null for none.
+  /// The key that verified the file, or null.
   [[nodiscard]] const TrustedKey* key() const { return key_; }
 
  private:
@@ -76,7 +76,7 @@ Bearing bearing_of_signed(evidence::Verdict verdict) {
   return verdict == evidence::Verdict::refused ? Bearing::denies : Bearing::open;
 }
 
-/// Signature, values and log that lie beside a raw statement.
+/// Adds the signature, PCR values and event log that are beside a raw statement.
 void add_tpm_parts(const std::string& name, const Scene& scene, Question& question, Exhibit& out) {
   const auto take = [&](FileKind kind, std::string_view option, auto& target) {
     const Companion* const part = scene.beside(name, kind);
@@ -116,7 +116,7 @@ std::string described(const evidence::HostDescription& host) {
   return (host.host.empty() ? "" : host.host + ": ") + products.text() + ", driver " + host.driver;
 }
 
-/// Returns the accelerators that the host reports as the models that the submitter lists.
+/// Returns the GPUs whose reported model agrees with the submitter's list.
 Serials add_described(const evidence::HostDescription& host, Equipment& equipment, Exhibit& out) {
   Serials all;
   Serials matching;
@@ -158,7 +158,7 @@ void examine_host_description(const NamedContent& file, Scene& scene, Exhibit& o
     out.problem = verdict.error().error.code;
     return;
   }
-  // Whoever signed it, no accelerator did.
+  // A GPU never signs a host description, so it proves nothing.
   const bool refused = verdict->verdict == evidence::Verdict::refused;
   Finding finding = finding_of(Proof::genuine, refused ? Bearing::denies : Bearing::declares,
                                verdict->reason.code, verdict->level);
@@ -177,9 +177,9 @@ void examine_token(const NamedContent& file, const Scene& scene, Exhibit& out) {
   out.command = "daymark evidence verify " + shell_word(file.name);
   KeyTrial trial(file, scene, question_at(scene));
   const auto verdict = trial.judge(use_verifying_key);
-  // Reference values are nobody's evidence.
+  // A CoRIM contains reference values, not evidence.
   if (verdict && verdict->kind == "corim") return;
-  // A token names no serial.
+  // A token contains no serial.
   finish(verdict, Proof::genuine, trial, {unnamed_accelerator}, out);
 }
 

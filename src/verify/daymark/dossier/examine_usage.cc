@@ -1,4 +1,4 @@
-// Proofs of use: hours that chips counted.
+// Examines usage proofs, which contain the hours that GPUs counted.
 #include <algorithm>
 
 #include <fmt/format.h>

@@ -62,7 +62,7 @@ Translated in_every_language(const std::string& text) {
 }
 
 std::string shell_word(const std::string& text) {
-  // A name must not become an option.
+  // A file name must not be taken for an option.
   std::string word = text.starts_with('-') ? "./" + text : text;
   if (!word.empty() && std::ranges::all_of(word, is_plain_in_shell)) return word;
   std::string out = "'";

@@ -1,4 +1,4 @@
-// What a file of the folder turned out to be, and what it says to which question.
+// An exhibit is one file of the evidence directory, with its type and its findings.
 #pragma once
 
 #include <cstdint>
@@ -18,30 +18,30 @@ class Basis;
 
 namespace daymark::dossier {
 
-/// Told by the content alone.
+/// The type of a file, recognised from its content alone.
 enum class FileKind : unsigned char {
-  device_evidence,  ///< reports of accelerators
-  references,       ///< a maker's reference values
+  device_evidence,  ///< GPU attestation reports.
+  references,       ///< A maker's reference values.
   certificates,     ///< PEM
-  revocation,       ///< OCSP answers
+  revocation,       ///< OCSP responses.
   tpm_statement,
   tpm_signature,
-  tpm_values,  ///< of PCRs
+  tpm_values,  ///< PCR values.
   boot_log,
   host_description,
-  activation,  ///< of a TPM's credential
+  activation,  ///< The activation of a TPM credential.
   token,       ///< COSE, JWT, EAR, CoRIM
-  governor,    ///< an attestation
+  governor,    ///< A governor's attestation.
   bundle,
   usage,
   model_signature,
   host_audit,
-  outflow,  ///< a record of what left a machine
+  outflow,  ///< A record of a machine's outbound traffic.
   stocktake_challenge,
   stocktake_list,
   stocktake_answer,
   stocktake_record,
-  answers,  ///< that people wrote
+  answers,  ///< Written answers.
   attachment,
   public_key,
   secret_key,
@@ -50,14 +50,15 @@ enum class FileKind : unsigned char {
 
 [[nodiscard]] const report::Translated& title_of(FileKind kind);
 
-/// Proves nothing.
+/// Recognises the type without verifying the file.
 [[nodiscard]] FileKind recognise(ByteView content);
 
-/// What a file does to a question. One that is `open` was meant to answer it and does not; one that
-/// `denies` is invalid, or answers no.
+/// How a file affects a check. `declares` means that it reports the answer without proof, `open`
+/// that it was meant to answer the check but does not, and `denies` that it is invalid or
+/// contradicts the check.
 enum class Bearing : unsigned char { proves, declares, open, denies };
 
-/// What a finding says about one accelerator.
+/// The evidence that a finding gives for one GPU.
 struct Support {
   std::string serial;
   std::shared_ptr<const evidence::Basis> basis;
@@ -66,25 +67,25 @@ struct Support {
 struct Finding {
   Proof proof = Proof::genuine;
   Bearing bearing = Bearing::open;
-  Errc reason{};             ///< its sentence
-  report::Translated words;  ///< names and figures, or what somebody wrote; may be empty
+  Errc reason{};             ///< Selects the sentence that explains the finding.
+  report::Translated words;  ///< Details, or the text of a written answer. May be empty.
   Level level = Level::declared;
-  UnixMillis as_of;                ///< 0 where no time belongs to it
-  std::string by;                  ///< who says so, where nothing proves it
-  std::string clause;              ///< the only one that it answers; empty: all
-  std::vector<std::string> files;  ///< that go with it
-  /// The accelerators that it counts for. A finding without any counts for nothing.
+  UnixMillis as_of;                ///< 0 if the finding is undated.
+  std::string by;                  ///< Who reported it, if it is not proved.
+  std::string clause;              ///< The only clause that it answers, or empty for all clauses.
+  std::vector<std::string> files;  ///< Attachments.
+  /// The GPUs that the finding applies to. Without any, it does not count.
   std::vector<Support> supports;
 };
 
 [[nodiscard]] Finding finding_of(Proof proof, Bearing bearing, Errc reason,
                                  Level level = Level::declared);
 
-/// A version with known vulnerabilities that a host's audit found.
+/// A software version with known vulnerabilities, found by a host audit.
 struct KnownVulnerability {
   std::string component;
   std::string version;
-  std::vector<std::string> ids;  ///< CVE
+  std::vector<std::string> ids;  ///< CVE IDs.
   std::string fixed_in;
   std::string source;
 
@@ -92,24 +93,25 @@ struct KnownVulnerability {
 };
 
 struct Exhibit {
-  std::string name;  ///< within the folder
+  std::string name;  ///< Relative to the evidence directory.
   Digest sha256{};
   std::uint64_t size = 0;
   FileKind kind = FileKind::other;
-  Errc problem{};             ///< why it counts for nothing; 0 where it does, or is for no question
-  std::string problem_words;  ///< what the problem is about; may be empty
+  Errc problem{};             ///< Why the file does not count; 0 if it counts or is unused.
+  std::string problem_words;  ///< Details of the problem. May be empty.
   std::vector<Finding> findings;
-  std::string command;              ///< checks it offline, in the folder; may be empty
-  std::vector<std::string> beside;  ///< files that the command names
+  /// Verifies the file offline, in the evidence directory. May be empty.
+  std::string command;
+  std::vector<std::string> beside;  ///< The other files that the command needs.
   std::vector<KnownVulnerability> vulnerabilities;
-  /// Of a bundle: who can suspend and locate the chip under its charter.
+  /// For a bundle, who can suspend and locate the GPU under its charter.
   report::Translated powers;
 };
 
-/// One word for every language.
+/// Uses the same text for all three languages.
 [[nodiscard]] report::Translated in_every_language(const std::string& text);
 
-/// A word for a shell, whatever is in it.
+/// Quotes any text as one shell word.
 [[nodiscard]] std::string shell_word(const std::string& text);
 
 }  // namespace daymark::dossier

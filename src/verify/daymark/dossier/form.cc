@@ -26,7 +26,7 @@ constexpr std::array<std::string_view, 3> source_members{"title", "address", "da
 constexpr std::array<std::string_view, 6> clause_members{"id",    "where", "text",
                                                          "quote", "note",  "proof"};
 
-/// What a shell, a file system and JSON's paths take as it is.
+/// True if the text needs no quoting in a shell, a file name or a JSON path.
 bool is_form_word(std::string_view text) {
   const auto fits = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
@@ -93,7 +93,7 @@ Outcome<Clause> read_clause(const Members& members) {
   return out;
 }
 
-/// "clause 2 (kyc)", as far as it says its name.
+/// For example, "clause 2 (kyc)", or "clause 2" if it has no ID.
 std::string name_of_clause(const Json& value, std::size_t number) {
   const bool named = value.is_object() && value.contains("id") && value.at("id").is_string();
   if (!named) return fmt::format("clause {}", number);

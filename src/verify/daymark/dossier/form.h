@@ -1,4 +1,4 @@
-// Forms: written lists of questions, as dated data with their source. docs/spec/reports.md.
+// A form is a dated list of questions, with its sources. See docs/spec/reports.md.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace daymark::dossier {
 
-/// Largest file of a form.
+/// The maximum size of a form file, in bytes.
 inline constexpr std::size_t form_size_max = 1UL << 20;
 
 struct Source {
@@ -20,28 +20,28 @@ struct Source {
 };
 
 struct Clause {
-  std::string id;            ///< once in its form; answers name it
-  std::string where;         ///< in the source; may be empty
-  report::Translated text;   ///< what is asked, in the form's own words
-  std::string quote;         ///< a few words of the source, in its language; may be empty
-  report::Translated note;   ///< may be empty
-  std::vector<Proof> proof;  ///< that answer it, each once
+  std::string id;            ///< Unique within the form. Written answers refer to it.
+  std::string where;         ///< Its position in the source. May be empty.
+  report::Translated text;   ///< The question, as the form words it.
+  std::string quote;         ///< A short quotation in the source's language. May be empty.
+  report::Translated note;   ///< May be empty.
+  std::vector<Proof> proof;  ///< The checks that answer the clause, without duplicates.
 };
 
 struct Form {
   std::string name;
-  std::string date;  ///< of what it is taken from
+  std::string date;  ///< The date of the source document.
   report::Translated title;
-  report::Translated status;  ///< what binds whom; may be empty
+  report::Translated status;  ///< Its legal status and whom it applies to. May be empty.
   std::vector<Source> sources;
   std::vector<Clause> clauses;
-  report::Translated disclosure;  ///< stands on the cover; may be empty
+  report::Translated disclosure;  ///< Printed on the cover. May be empty.
 
-  /// Null where no clause has this id.
+  /// Returns null if no clause has this ID.
   [[nodiscard]] const Clause* find(std::string_view id) const;
 };
 
-/// Errors: errc::dossier_form about `subject`, with clause, member and rule.
+/// Errors: errc::dossier_form about `subject`, naming the clause, the field and the rule.
 [[nodiscard]] Outcome<Form> parse_form(std::string_view text, const std::string& subject);
 
 }  // namespace daymark::dossier

@@ -1,4 +1,4 @@
-// A dossier as one page without anything from outside, for a screen and for paper.
+// Renders a dossier as a self-contained HTML page for screen and print.
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@
 namespace daymark::dossier {
 
 struct PageFrame {
-  Language first = Language::english;  ///< the others are a click away
-  std::string remake;                  ///< makes the same page of the same files
+  Language first = Language::english;  ///< The language that is shown when the page opens.
+  std::string remake;                  ///< The command that recreates the page from the same files.
 };
 
-/// In three languages, of which one is shown. What people wrote is escaped. The same dossier and
-/// frame give the same bytes.
+/// The page contains all three languages and shows one at a time. Text from users is escaped, and
+/// the output is deterministic.
 [[nodiscard]] std::string page_of(const Dossier& dossier, const PageFrame& frame);
 
 }  // namespace daymark::dossier

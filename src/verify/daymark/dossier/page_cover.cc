@@ -1,4 +1,4 @@
-// The cover of a dossier: what its recipient reads first, and signs for.
+// The cover page of a dossier: parties, conclusions, disclosures and a signature line.
 #include <algorithm>
 #include <span>
 
@@ -17,7 +17,7 @@ namespace {
 using report::escape;
 using report::Translated;
 
-/// The annex has them all.
+/// Annex A lists all serials.
 constexpr std::size_t cover_serials_max = 8;
 
 const Translated submitter_label{"Submitted by", "提交方", "提交方"};

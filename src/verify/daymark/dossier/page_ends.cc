@@ -1,4 +1,4 @@
-// What stands behind the clauses of the page: the limits of all tests, and the annexes.
+// The sections after the clauses: the limits of testing, and the annexes.
 #include <algorithm>
 #include <set>
 
@@ -56,7 +56,7 @@ const Translated get_title{"For the submitter: how to add what is not shown",
 const Translated file_word{"File", "文件", "檔案"};
 const Translated kind_word{"Type", "类型", "類型"};
 
-/// Keys are named with those who are trusted, and nobody is told where a secret one lies.
+/// Trusted public keys are listed elsewhere, and the page must not reveal where a secret key is.
 bool is_listed(const Exhibit& exhibit) {
   if (exhibit.kind == FileKind::secret_key || exhibit.kind == FileKind::public_key) return false;
   return exhibit.kind != FileKind::other || exhibit.problem != Errc{};

@@ -1,4 +1,4 @@
-// The parts that the page of a dossier is made of.
+// The sections of a dossier's page.
 #pragma once
 
 #include <string>
@@ -17,28 +17,28 @@ extern const std::string_view page_script;
 /// "<h2>…</h2>"
 [[nodiscard]] std::string heading(const report::Translated& text);
 
-/// A state with a mark that paper shows as well; `text` is markup.
+/// A state badge, with a symbol that also works without colour. `text` is HTML.
 [[nodiscard]] std::string mark_html(State state, const std::string& text);
 
-/// The mark of a line, with count, level and date.
+/// The badge of a line, with its GPU count, level and date.
 [[nodiscard]] std::string state_html(const Line& line, const Dossier& dossier);
 
-/// Who answers to whom, for which accelerators, and with which conclusions.
+/// The submitter, the recipient, the GPUs and the conclusions.
 [[nodiscard]] std::string cover_html(const Dossier& dossier);
 
-/// The serials, the files, and all shell commands. `remake` makes the page again.
+/// The serials, the files and the shell commands. `remake` is the command that recreates the page.
 [[nodiscard]] std::string annexes_html(const Dossier& dossier, const std::string& remake);
 
-/// All clauses with their states.
+/// An overview of all clauses and their states.
 [[nodiscard]] std::string glance_html(const Dossier& dossier);
 
-/// One question of a clause with its evidence.
+/// One check of a clause, with its evidence.
 [[nodiscard]] std::string line_html(const Line& line, const Dossier& dossier);
 
-/// What states and levels mean.
+/// Explains the states and evidence levels.
 [[nodiscard]] std::string legend_html();
 
-/// Why nothing here says that there is no back door.
+/// Explains why no test can show that there is no back door.
 [[nodiscard]] std::string limits_html();
 
 }  // namespace daymark::dossier::internal

@@ -1,4 +1,4 @@
-// The lines of a clause in the page, with their evidence.
+// Renders the checks of a clause, with their evidence.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -15,7 +15,7 @@ namespace {
 using report::escape;
 using report::Translated;
 
-/// Files shown beside one question; the list of files has them all.
+/// The most files shown for one check. Annex B lists them all.
 constexpr std::size_t grounds_shown_max = 8;
 
 const Translated by_text{"Reported by", "声明者", "聲明者"};
@@ -39,12 +39,12 @@ std::string attachments_html(const Finding& finding, const Dossier& dossier) {
   return out;
 }
 
-/// What somebody wrote speaks for itself.
+/// A written answer is shown in place of a reason.
 bool is_written(const Finding& finding) {
   return finding.proof == Proof::statement;
 }
 
-/// What it is about, who says it, and of which time.
+/// What the finding is about, who reported it, and its date.
 std::string circumstances_html(const Finding& finding) {
   std::string out;
   const auto add = [&](const std::string& part) { out += (out.empty() ? "" : " · ") + part; };
@@ -71,7 +71,7 @@ std::string ground_html(const Ground& ground, const Dossier& dossier) {
 
 std::string line_html(const Line& line, const Dossier& dossier) {
   const ProofKind& kind = kind_of(line.proof);
-  // What is kept on one sheet of paper: a heading with the first that stands below it.
+  // The class "keep" prevents a page break between the heading and its first piece of evidence.
   std::string out = fmt::format(
       "<div class=\"line {}\"><div class=\"keep\"><div class=\"head\"><h3>{}</h3>{}</div>",
       name_of(line.state), say(kind.title), state_html(line, dossier));

@@ -1,4 +1,4 @@
-// States in the page: their marks, what they mean, and all of them at a glance.
+// State badges, their legend and the overview table.
 #include <fmt/format.h>
 
 #include "daymark/dossier/page_internal.h"
@@ -13,7 +13,7 @@ using report::Translated;
 
 constexpr std::array<std::string_view, 3> span_tags{"en", "zh-Hans", "zh-Hant"};
 
-/// For paper without colours.
+/// Indexed by State. The symbols make a black-and-white print readable.
 constexpr std::array<std::string_view, 5> state_marks{"✗", "✓", "○", "–", "?"};
 
 const std::array<Translated, 5> state_meanings{
@@ -42,7 +42,7 @@ const Translated glance_title{"Overview", "概览", "概覽"};
 const Translated levels_text{"The level shows what the evidence depends on:",
                              "等级说明证明的依据：", "級別說明證明的依據："};
 
-/// "Levels say …: L0 somebody says so; L1 …."
+/// One sentence that explains all evidence levels.
 Translated levels_in_words() {
   constexpr std::array<std::string_view, 3> separators{"; ", "；", "；"};
   constexpr std::array<std::string_view, 3> stops{".", "。", "。"};

@@ -14,7 +14,7 @@ using Commands = std::array<std::string_view, 1>;
 constexpr std::array<std::string_view, 2> report_commands{
     "daymark stocktake judge site.challenge *.answer --record site.record",
     "daymark audit host --describe host.json"};
-// It prints the versions whose reference values are needed.
+// This command prints the versions for which reference values are needed.
 constexpr Commands version_commands{"daymark audit host"};
 constexpr Commands bundle_commands{"daymark bundle make --chip gpu0 --out gpu0.bundle"};
 constexpr std::array<std::string_view, 3> stocktake_commands{

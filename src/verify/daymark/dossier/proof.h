@@ -1,4 +1,4 @@
-// The questions that can be judged from files, by the names under which forms ask them.
+// The checks that a form can ask for.
 #pragma once
 
 #include <span>
@@ -10,45 +10,45 @@
 namespace daymark::dossier {
 
 enum class Proof : unsigned char {
-  genuine,    ///< a genuine accelerator
-  firmware,   ///< its firmware is the maker's
-  place,      ///< within a region
-  stocktake,  ///< those on a list are here
-  host,       ///< what its host offers and leaves open
-  egress,     ///< what left the machine
-  custody,    ///< whose it was since its enrolment
-  usage,      ///< hours by month
-  licence,    ///< only a public quorum suspends it
-  commands,   ///< no command outside the public log
-  model,      ///< signed models
-  statement,  ///< what only people can say
-  intent,     ///< no test can show it
-  back_door,  ///< the same
+  genuine,    ///< The GPU is genuine.
+  firmware,   ///< Its firmware is the maker's.
+  place,      ///< It is within a region.
+  stocktake,  ///< The GPUs on an inventory list are present.
+  host,       ///< The host's capabilities and exposure.
+  egress,     ///< The machine's outbound traffic.
+  custody,    ///< Who has owned it since its enrolment.
+  usage,      ///< Its hours by month.
+  licence,    ///< Only a public quorum can suspend it.
+  commands,   ///< It obeyed no order outside the public log.
+  model,      ///< The models are signed.
+  statement,  ///< A written answer.
+  intent,     ///< No test can show it.
+  back_door,  ///< No test can show it.
 };
 
-/// Sentences are those of the table of errors.
+/// Describes one check. The Errc members select sentences from the error table.
 struct ProofKind {
   Proof proof = Proof::genuine;
-  std::string_view name;  ///< "back-door": in forms and JSON
+  std::string_view name;  ///< The name in forms and JSON, such as "back-door".
   report::Translated title;
-  Errc shows;  ///< what it means when it is proved; why no test shows it, where none does
-  Errc lacks;  ///< what it does not show even then
-  Errc get;    ///< how to get it
-  /// Typed by whoever wants it. FORM stands for the form's name.
+  Errc shows;  ///< What a proof shows or, if the check is untestable, why no test can show it.
+  Errc lacks;  ///< What even a proof does not show.
+  Errc get;    ///< How to obtain the evidence.
+  /// The commands that produce the evidence. FORM is a placeholder for the form's name.
   std::span<const std::string_view> commands;
 
   [[nodiscard]] bool is_testable() const { return commands.data() != nullptr; }
 };
 
-/// All of them, in the order of Proof.
+/// All checks, in the order of Proof.
 [[nodiscard]] std::span<const ProofKind> proof_kinds();
 
 [[nodiscard]] const ProofKind& kind_of(Proof proof);
 
-/// Null where no question has this name.
+/// Returns null if no check has this name.
 [[nodiscard]] const ProofKind* proof_named(std::string_view name);
 
-/// A sentence of the table of errors in its three languages.
+/// The error table's sentence for `code`, in all three languages.
 [[nodiscard]] report::Translated sentences_of(Errc code);
 
 }  // namespace daymark::dossier

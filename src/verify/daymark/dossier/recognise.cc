@@ -28,7 +28,7 @@ struct Mark {
   FileKind kind;
 };
 
-/// Words that stand near the beginning of such a file and of no other.
+/// Text that appears near the start of one kind of file only.
 constexpr std::array<Mark, 9> marks{{{"daymark-secret-key ", FileKind::secret_key},
                                      {"daymark-opening-key ", FileKind::secret_key},
                                      {"daymark-credential-", FileKind::secret_key},
@@ -51,7 +51,8 @@ Kind by_own_form(ByteView content) {
   if (stocktake::is_record_file(content)) return FileKind::stocktake_record;
   if (stocktake::is_answer_file(content)) return FileKind::stocktake_answer;
   if (stocktake::is_expected_file(content)) return FileKind::stocktake_list;
-  // An array of four that begins with version 1 and a month, or none (usage/disclosure.h).
+  // A CBOR array of four items that starts with version 1 and a month, which may be empty
+  // (usage/disclosure.h).
   const std::string_view text = text_of(content.first(std::min<std::size_t>(content.size(), 3)));
   const bool is_usage = text == "\x84\x01\x60" || text == "\x84\x01\x67";
   return is_usage ? Kind(FileKind::usage) : std::nullopt;
@@ -69,8 +70,8 @@ Kind by_json(std::string_view text) {
   return std::nullopt;
 }
 
-/// Any text of hexadecimal digits could be a report: real ones are longer than a fingerprint, and
-/// begin with a version of SPDM.
+/// Any hexadecimal text parses as a report. A real one is longer than a fingerprint and starts with
+/// an SPDM version.
 bool is_report(ByteView content) {
   constexpr std::size_t least = 256;
   const auto items = evidence::parse_evidence_file(content);

@@ -1,4 +1,4 @@
-// What the examination of one file may look at besides that file.
+// The context that is shared by the examinations of all files.
 #pragma once
 
 #include <map>
@@ -10,7 +10,7 @@
 
 namespace daymark::dossier::internal {
 
-/// A file that goes with others: a chain, a signature, reference values.
+/// A file that is needed to verify others, such as a chain, a signature or reference values.
 class Companion {
  public:
   Companion(std::string file, std::vector<Byte> bytes);
@@ -18,7 +18,7 @@ class Companion {
   std::string name;
   std::vector<Byte> content;
   std::string folder;
-  std::string stem;  ///< of the name, without folder and ending
+  std::string stem;  ///< The name without its directory and extension.
 };
 
 using Companions = std::vector<Companion>;
@@ -29,20 +29,20 @@ struct Scene {
   std::map<FileKind, Companions> parts;
   std::vector<evidence::ReferenceFile> references;
   evidence::StapledAnswers answers;
-  std::vector<ChipId> chips;              ///< trusted: named, or enrolled under a trusted charter
-  std::map<ChipId, std::string> serials;  ///< of the chips that have a bundle
+  std::vector<ChipId> chips;              ///< Trusted directly, or through a trusted charter.
+  std::map<ChipId, std::string> serials;  ///< For the GPUs that have a bundle.
   Equipment equipment;
 
   [[nodiscard]] const Companions& all(FileKind kind) const;
 
-  /// The one that lies beside `name` and is called like it, or is the only one there. Nothing rests
-  /// on that: the wrong one proves nothing.
+  /// Finds the file of this kind in the same directory as `name` that has the same stem, or that is
+  /// the only one there. A wrong guess is harmless, because verification then fails.
   [[nodiscard]] const Companion* beside(const std::string& name, FileKind kind) const;
 
   [[nodiscard]] bool trusts(const ChipId& chip) const;
 };
 
-// Each fills in findings, command and what goes with it, or the problem.
+// Each function fills in the findings, the command and the files that it needs, or the problem.
 void examine_reports(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_tpm(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_token(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
@@ -51,12 +51,12 @@ void examine_usage(const evidence::NamedContent& file, const Scene& scene, Exhib
 void examine_outflow(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 void examine_model(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
 
-// These also add the accelerators that the file names to the scene.
+// These also add the GPUs that the file names to the context.
 void examine_bundle(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
 void examine_host_description(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
 void examine_host_audit(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
 
-/// "8 × GH100 A01 GSP BROM, 2 × …" of equal words.
+/// Counts equal strings and prints them as "8 × GH100 A01 GSP BROM, 2 × …".
 class WordCount {
  public:
   void add(const std::string& word) { ++counts_[word]; }
@@ -67,15 +67,14 @@ class WordCount {
   std::map<std::string, std::size_t> counts_;
 };
 
-/// What a host signed, at L1: under a key that the reader does not know, `reason` gives way to
-/// that.
+/// A level L1 finding that a host signed. If the key is not trusted, that replaces `reason`.
 [[nodiscard]] Finding reported_by_host(bool is_trusted, Proof proof, Errc reason,
                                        const Serials& serials, UnixMillis time);
 
-/// Puts equal findings of many devices together.
+/// Merges the equal findings of many devices.
 class Tally {
  public:
-  /// `what` is the device in words; the finding's own words are not looked at.
+  /// `what` describes the device. The finding's own `words` are ignored.
   void add(const Finding& finding, const std::string& what);
 
   [[nodiscard]] std::vector<Finding> finish() &&;
@@ -89,7 +88,7 @@ class Tally {
   std::vector<Group> groups_;
 };
 
-/// Files that a command names, each once, with the option before it.
+/// Appends an option and its file to the exhibit's command, and records that the file is needed.
 void name_file(Exhibit& out, std::string_view option, const std::string& file);
 
 }  // namespace daymark::dossier::internal

@@ -1,4 +1,4 @@
-// What the judgement of a stocktake says to the questions of a dossier, accelerator by accelerator.
+// Converts the result of a stocktake to findings for each GPU.
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -22,7 +22,8 @@ using stocktake::GpuResult;
 using stocktake::GpuStatus;
 using stocktake::StocktakeResult;
 
-/// A name for each entry. The accelerators that a listed server lacks have none, and get a number.
+/// Names each entry. GPUs that are missing from a listed server have no serial, so they are
+/// numbered.
 std::vector<std::string> names_in(const StocktakeResult& judgement) {
   std::vector<std::string> out;
   std::map<std::string_view, std::size_t> lacking;
@@ -76,7 +77,7 @@ Finding finding_of_count(const StocktakeResult& judgement) {
   return out;
 }
 
-/// One finding for all accelerators of which the same is said.
+/// Merges the GPUs that have the same result into one finding.
 class DeviceFindings {
  public:
   void add(const GpuResult& one, const std::string& name, const Equipment& equipment) {
@@ -134,7 +135,7 @@ void add_judgement(const StocktakeResult& judgement, Equipment& equipment, Exhib
   Finding count = finding_of_count(judgement);
   DeviceFindings devices;
   std::map<std::string, Serials> hosts;
-  // A serial that the list has twice needs both rows.
+  // If a serial is listed twice, both rows must be satisfied.
   std::map<std::string, Basis> rows;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const GpuResult& one = judgement.accelerators[i];

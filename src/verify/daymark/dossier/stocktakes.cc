@@ -15,14 +15,14 @@ namespace {
 using evidence::NamedContent;
 using stocktake::StocktakeResult;
 
-/// More answers than these are named by their folder.
+/// With more answers than this, the command names their directory.
 constexpr std::size_t answers_named_max = 4;
 
 bool is_tpm_authority(const TrustedKey& key) {
   return evidence::parse_pem_authorities(text_of(key.content)).has_value();
 }
 
-/// Certificates have to be valid when the answers were made.
+/// Certificates must have been valid when the answers were made.
 stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge, const Scene& scene) {
   stocktake::CompareOptions out;
   out.as_of = std::min(scene.options.as_of, challenge.until);
@@ -43,7 +43,7 @@ void name_tpm_keys(const Scene& scene, Exhibit& out) {
   }
 }
 
-/// Which of the lists a challenge was made of.
+/// Finds the list from which the challenge was made.
 const Companion* list_of(const stocktake::Challenge& challenge, const Scene& scene,
                          stocktake::ExpectedList& out) {
   for (const Companion& part : scene.all(FileKind::stocktake_list)) {

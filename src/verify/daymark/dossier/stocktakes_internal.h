@@ -1,5 +1,5 @@
-// The stocktakes of a folder: challenge, list and answers, which only together say something, and
-// records that have them all.
+// Evaluates the stocktakes in the evidence. Each is either a challenge, a list and answers in
+// separate files, or one record that contains them all.
 #pragma once
 
 #include <map>
@@ -12,22 +12,22 @@
 
 namespace daymark::dossier::internal {
 
-/// Keeps no answer: they may be thousands. Not thread-safe.
+/// Does not keep the answers in memory, because there may be thousands. Not thread-safe.
 class Stocktakes {
  public:
-  /// Challenges and lists are among the scene's parts.
+  /// The context must already contain the challenges and lists.
   explicit Stocktakes(Scene& scene);
 
   void take(const evidence::NamedContent& answer, Exhibit& out);
 
-  /// Puts what was found to the exhibits of the challenges.
+  /// Adds the findings to the exhibit of each challenge.
   void finish(std::vector<Exhibit>& exhibits) &&;
 
  private:
   struct Stocktake {
-    std::string challenge;  ///< files
+    std::string challenge;  ///< This and `list` are file names.
     std::string list;
-    std::optional<stocktake::InventoryComparison> judge;  ///< none without a list
+    std::optional<stocktake::InventoryComparison> judge;  ///< Empty if the list is missing.
     std::vector<std::string> answers;
   };
 
@@ -39,7 +39,7 @@ class Stocktakes {
 
 void examine_stocktake_record(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
 
-/// Adds findings on the stocktake itself, on genuineness and on firmware.
+/// Adds the findings for the checks `stocktake`, `genuine` and `firmware`.
 void add_judgement(const stocktake::StocktakeResult& judgement, Equipment& equipment, Exhibit& out);
 
 }  // namespace daymark::dossier::internal

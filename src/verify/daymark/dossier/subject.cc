@@ -14,7 +14,7 @@ using evidence::Basis;
 using evidence::Strength;
 
 std::string short_host_name(const std::string& host) {
-  // An address has no domain.
+  // An IP address has no domain to remove.
   const bool is_address = host.find_first_not_of("0123456789.") == std::string::npos;
   std::string out = is_address ? host : host.substr(0, host.find('.'));
   std::ranges::transform(out, out.begin(),

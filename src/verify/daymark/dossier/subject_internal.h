@@ -1,4 +1,4 @@
-// Which accelerators a dossier is about, and which of them each finding counts for.
+// Determines which GPUs a dossier covers (its subject), and which of them each finding applies to.
 #pragma once
 
 #include <map>
@@ -13,48 +13,48 @@ namespace daymark::dossier::internal {
 
 using Serials = std::set<std::string>;
 
-/// Stands for the accelerators of a dossier whose files name none.
+/// A placeholder for the GPUs of a dossier whose files name none.
 inline constexpr const char* unnamed_accelerator = "";
 
-/// normal_serial, or `other_name` for an accelerator that has no serial.
+/// Returns the normalised serial, or `other_name` if the GPU has no serial.
 [[nodiscard]] std::string name_of_accelerator(const std::string& serial,
                                               const std::string& other_name);
 
-/// The accelerators that the files name, and the hosts that they are in.
+/// The GPUs that the files name, and their hosts.
 class Equipment {
  public:
   explicit Equipment(const ExamineOptions& options);
 
-  /// Accelerators whose host is not known.
+  /// Adds GPUs whose host is unknown.
   void add(const Serials& serials);
-  /// Those of one host. `host` may be empty.
+  /// Adds the GPUs of one host. `host` may be empty.
   void add_host(const std::string& host, const Serials& serials);
 
-  /// Those that the submitter named, or else all that were added, or else unnamed_accelerator.
+  /// The GPUs that the submitter named, or else all that were added, or else unnamed_accelerator.
   [[nodiscard]] Serials subject() const;
 
-  /// Whether the submitter lists this accelerator as another model than `stated`.
+  /// True if the submitter lists this GPU as a different model from `stated`.
   [[nodiscard]] bool is_other_model(const std::string& serial, const std::string& stated) const;
 
-  /// Those in the host of this name. Where no file knows the name, or `host` is empty: the subject,
-  /// provided that all of it is in one host that has no other name.
+  /// The GPUs in the named host. If the name is unknown or empty, this returns the subject,
+  /// provided that all of it is in one host that is not known by another name.
   [[nodiscard]] Serials in_host(const std::string& host) const;
 
  private:
   Serials asked_;
-  std::map<std::string, std::string> models_;  ///< of those
+  std::map<std::string, std::string> models_;  ///< The models of the GPUs in asked_.
   Serials found_;
-  std::multimap<std::string, Serials> hosts_;  ///< by name without domain, in small letters
+  std::multimap<std::string, Serials> hosts_;  ///< By lower-case name without the domain.
 };
 
-/// Lets a finding count for accelerators, and sets its bearing to what `basis` allows.
+/// Applies a finding to these GPUs, and derives its bearing from `basis`.
 void support(Finding& finding, const Serials& serials, const evidence::Basis& basis);
 
-/// Takes from a finding what is about other accelerators, too old, or from after the dossier's
-/// date. If nothing is left, the finding says why.
+/// Removes the evidence that is about other GPUs, too old, or later than the dossier's date. If
+/// none is left, the finding's reason says why.
 void confine(Finding& finding, const Serials& subject, const ExamineOptions& options);
 
-/// examine, with the subject.
+/// The result of examine(), with the subject.
 struct Examined {
   std::vector<Exhibit> exhibits;
   Serials subject;

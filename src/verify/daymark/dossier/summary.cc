@@ -34,7 +34,7 @@ const Translated summary_form{
 const Translated adverse_form{" Files that are invalid or contradict an answer: {}.",
                               "无效或与答复相矛盾的文件：{} 份。",
                               "無效或與答覆相矛盾的檔案：{} 份。"};
-/// By evidence::Strength.
+/// Indexed by evidence::Strength.
 const std::array<Translated, 4> conclusion_forms{
     {{"Signed evidence contradicts a check{}", "{}有核验项与已签名的证据相矛盾",
       "{}有核驗項與已簽章的證據相矛盾"},
@@ -60,7 +60,7 @@ Translated in_each_language(const Say& say) {
   return {say(0), say(1), say(2)};
 }
 
-/// "not shown: a stocktake, use by month"
+/// For example, "not shown: a stocktake, monthly usage".
 std::string lines_in_state(const std::vector<Line>& lines, State state, std::size_t language) {
   std::string titles;
   for (const Line& line : lines) {
@@ -143,7 +143,7 @@ Translated extent_of(const Line& line, const Dossier& dossier) {
   if (basis.shown() > 0 && !is_against)
     rest = fmt::format(", L{}", static_cast<unsigned>(basis.level()));
   if (basis.time().value != 0) rest += ", " + to_rfc3339(basis.time()).substr(0, 10);
-  // The count is of the state that the line has.
+  // Count the GPUs that are in the line's state.
   return in_each_language([&](std::size_t language) {
     const std::size_t count =
         line.state == State::declared ? basis.shown() : basis.count(basis.strength());

@@ -1,4 +1,4 @@
-// What a dossier comes to, in sentences: the same on the terminal, in JSON and on the cover.
+// The conclusions of a dossier, shared by the text output, the JSON output and the cover page.
 #pragma once
 
 #include <set>
@@ -9,34 +9,34 @@
 
 namespace daymark::dossier {
 
-/// "proved", "reported", "not shown"…: the states as people read them.
+/// The displayed name of a state, such as "proved", "reported" or "not shown".
 [[nodiscard]] const report::Translated& title_of(State state);
 
-/// Whether the file counts for an accelerator of the dossier.
+/// True if the file counts as evidence for at least one GPU of the dossier.
 [[nodiscard]] bool counts(const Exhibit& exhibit);
 
-/// The first sentence: about all questions together.
+/// Summarises all checks.
 [[nodiscard]] report::Translated summary_of(const Dossier& dossier);
 
-/// One sentence for the clause at this place of the form.
+/// One sentence about the clause with this index.
 [[nodiscard]] report::Translated conclusion_of(const Dossier& dossier, std::size_t clause);
 
-/// "for 7 of 8, L3, 2026-12-24": for how many accelerators the line has its state, at which level
-/// and from when. Empty where no test can show it.
+/// How many GPUs are in the line's state, with the level and date, as in "for 7 of 8, L3,
+/// 2026-12-24". It is empty for an untestable check.
 [[nodiscard]] report::Translated extent_of(const Line& line, const Dossier& dossier);
 
-/// The form's disclosure, then who holds which power under each charter in the bundles. Empty where
-/// the form has none.
+/// The form's disclosure, followed by who has which powers under each charter in the bundles. It is
+/// empty if the form has no disclosure.
 [[nodiscard]] std::vector<report::Translated> disclosure_of(const Dossier& dossier);
 
-/// Of all audits of hosts that count, each once.
+/// The vulnerabilities from all host audits that count, without duplicates.
 [[nodiscard]] std::vector<KnownVulnerability> vulnerabilities_of(const Dossier& dossier);
 
-/// How many files are invalid or speak against a question, whether the form asks it or not.
+/// The number of files that are invalid or contradict a check, even one that the form omits.
 [[nodiscard]] std::size_t adverse_files(const Dossier& dossier);
 
-/// What no line shows of a file, because the form does not ask for it: why it speaks against a
-/// question, or why it counts for nothing.
+/// Why a file contradicts a check or does not count, for checks that the form omits. No line of the
+/// dossier would show these reasons.
 [[nodiscard]] std::set<Errc> unasked_remarks(const Dossier& dossier, const Exhibit& exhibit);
 
 }  // namespace daymark::dossier

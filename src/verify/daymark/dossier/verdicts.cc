@@ -8,7 +8,7 @@ using evidence::EvidenceVerdict;
 
 namespace {
 
-/// A report that holds does not count by itself: nothing shows whose it is, or how old.
+/// A valid report does not count on its own, because nothing shows whose it is or how old it is.
 Finding finding_of_report(Proof proof, Bearing bearing, Errc reason, Level level) {
   if (bearing == Bearing::proves)
     return finding_of(proof, Bearing::open, errc::dossier_unbound, level);
@@ -24,7 +24,7 @@ Bearing bearing_of(evidence::Finding finding) {
 
 Bearing bearing_of_known(const evidence::Answer& known) {
   if (known.finding == evidence::Finding::held) return Bearing::proves;
-  // What else keeps firmware from being known lies with the reference values, not with the device.
+  // Any other reason is a problem of the reference values, not of the device.
   const Errc reason = known.reason.code;
   const bool is_against = reason == errc::rim_mismatch || reason == errc::rim_block_missing ||
                           reason == errc::rim_security_version;
@@ -43,7 +43,7 @@ void tally_device(const EvidenceVerdict& verdict, Tally& tally) {
   const std::string what = words_of(verdict);
   const Errc reason =
       verdict.genuine.reason.code == Errc{} ? verdict.reason.code : verdict.genuine.reason.code;
-  // A report that is no report was judged on its form alone.
+  // The report was malformed, so its signature was never checked.
   const bool unread = verdict.genuine.finding == evidence::Finding::not_judged;
   const Bearing genuine = unread ? Bearing::denies : bearing_of(verdict.genuine.finding);
   tally.add(finding_of_report(Proof::genuine, genuine, reason, verdict.level), what);

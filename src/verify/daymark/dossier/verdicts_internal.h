@@ -1,4 +1,4 @@
-// Verdicts on evidence as findings.
+// Converts evidence verdicts to findings.
 #pragma once
 
 #include "daymark/dossier/scene_internal.h"
@@ -6,13 +6,14 @@
 
 namespace daymark::dossier::internal {
 
-/// What an accelerator's report says to the questions of its genuineness and firmware.
+/// Adds the findings of a GPU's report for the checks `genuine` and `firmware`.
 void tally_device(const evidence::EvidenceVerdict& verdict, Tally& tally);
 
-/// What the comparison with reference values says about a device.
+/// Converts the result of a comparison with reference values.
 [[nodiscard]] Bearing bearing_of_known(const evidence::Answer& known);
 
-/// "GH100 A01 GSP BROM, driver 550.90.07, VBIOS 96.00.9F.00.01"; empty where no device is known.
+/// For example, "GH100 A01 GSP BROM, driver 550.90.07, VBIOS 96.00.9F.00.01". It is empty if the
+/// device is unknown.
 [[nodiscard]] std::string words_of(const evidence::EvidenceVerdict& verdict);
 
 }  // namespace daymark::dossier::internal

@@ -1,4 +1,4 @@
-// A basis as a sentence and as JSON.
+// Prints a Basis as a sentence and as JSON.
 #include <vector>
 
 #include <fmt/format.h>
@@ -42,7 +42,7 @@ constexpr Phrase reported_lead{"{0} is only reported, not proved, for {1} of {2}
 constexpr Phrase nothing_lead{"{0} is shown for {1} of {2} GPUs",
                               "{0}：{2} 张加速卡中，{1} 张有证据支持",
                               "{0}：{2} 張加速卡中，{1} 張有證據支持"};
-/// By Strength.
+/// Indexed by Strength.
 constexpr std::array<Phrase, 3> other_counts{
     {{"contradicted for {}", "{} 张与证据矛盾", "{} 張與證據矛盾"},
      {"not shown for {}", "{} 张未能证明", "{} 張未能證明"},
@@ -59,7 +59,7 @@ std::string fill_phrase(const Phrase& phrase, Language language, const Values&..
   return fmt::format(fmt::runtime(phrase.at(static_cast<std::size_t>(language))), values...);
 }
 
-/// "a, b and c"; in Chinese with `chinese_comma` between all of them.
+/// Returns "a, b and c". In Chinese, `chinese_comma` separates all parts.
 std::string join_phrases(const std::vector<std::string>& parts, Language language,
                          std::string_view chinese_comma) {
   std::string out;

@@ -1,4 +1,4 @@
-// The page of a report: what got through first, bars for intervals, no outside reference.
+// Renders attack results as a self-contained HTML page, with successful attacks first.
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"
@@ -38,7 +38,7 @@ td,.w,.m{border:0;padding:3px 0;width:100%}td:empty{display:none}
 td[title]::before{content:attr(title) ": ";color:var(--soft)}}
 </style>)";
 
-/// Figures with what belongs to them on a line of its own: "18 h (12 h to 20 h)".
+/// Moves the part in brackets to a second line, as in "18 h (12 h to 20 h)".
 std::string two_lines(std::string_view words) {
   const std::size_t bracket = std::min(words.find(" ("), words.size());
   std::string out(words.substr(0, bracket));
@@ -48,7 +48,7 @@ std::string two_lines(std::string_view words) {
   return out;
 }
 
-/// The interval as a band, the measured share as a line in it.
+/// Draws the confidence interval as a band, and the measured rate as a line within it.
 std::string interval_bar(const Share& share, std::string_view kind) {
   if (share.tries == 0) return {};
   const std::string words = fmt::format("{} of {}", share_words(share), share.tries);

@@ -47,7 +47,7 @@ pre{background:var(--card);border:1px solid var(--line);border-radius:10px;paddi
 white-space:pre-wrap;overflow-wrap:anywhere;font-size:14px}
 </style>)";
 
-/// How cells that look alike are shown.
+/// The CSS class, letter and description of a cell.
 struct Look {
   std::string_view style;
   char letter = 0;
@@ -128,7 +128,7 @@ class PageWriter {
            legend(moment) + "</figure>\n";
   }
 
-  /// What is to be seen, with its numbers; the most frequent need not come first.
+  /// Lists each kind of cell with its count, in order of first appearance.
   [[nodiscard]] std::string legend(const Moment& moment) const {
     std::vector<std::pair<Look, std::size_t>> seen;
     for (const ChipStatus& cell : moment.cells) {

@@ -1,4 +1,4 @@
-// The story of a governed supernode as one page without script, network or outside reference.
+// Renders a supernode simulation as a self-contained HTML page without scripts.
 #pragma once
 
 #include <string>
@@ -7,13 +7,13 @@
 
 namespace daymark::supernode {
 
-/// What stands in the page's head, by which its own file is known again.
+/// This tag in the page's head lets the demo recognise a page that it wrote earlier.
 inline constexpr std::string_view page_generator =
     R"(<meta name="generator" content="daymark demo">)";
 
-/// Each step with all chips of the machine as cells that are told apart by letters, not by colours
-/// alone; it follows the reader's choice of light or dark. Names are escaped. The same account
-/// gives the same bytes. `proof_path` is the file that the command at the end checks.
+/// Shows each step with a grid of all GPUs. States are marked with letters as well as colours, and
+/// the page follows the reader's light or dark theme. Names are escaped, and the output is
+/// deterministic. `proof_path` is the file named in the verification command at the end.
 [[nodiscard]] std::string render_page(const ScenarioResult& account, const std::string& proof_path);
 
 }  // namespace daymark::supernode

@@ -13,7 +13,7 @@ std::size_t occurrences(std::string_view text, std::string_view what) {
   return out;
 }
 
-/// Two nodes: one chip of each state, the others at work.
+/// Two nodes, with one GPU in each state and the rest running a job.
 ScenarioResult small_account() {
   ScenarioResult out;
   out.nodes = 2;

@@ -1,4 +1,4 @@
-// A census as one page without any outside reference.
+// Renders a census as a self-contained HTML page.
 #include <algorithm>
 #include <array>
 

@@ -49,7 +49,7 @@ const Translated listed_as_text{"listed as {}", "清单所列：{}", "清單所�
 const Translated as_of_text{"Certificates were verified as of {}.", "证书的有效性按 {} 核验。",
                             "憑證的有效性按 {} 核驗。"};
 
-/// What each level rests on, from L0 on; this judgement has no higher one than L3.
+/// What each evidence level depends on, from L0 to L3. A stocktake never reaches L4.
 const std::array<Translated, 4> level_words{
     {{"L0: reported without proof", "L0：单方声明", "L0：單方聲明"},
      {"L1: signed by a key that the auditor does not know and that anyone who controls the host "
@@ -66,7 +66,8 @@ std::string level_name(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
 }
 
-/// Unless one name is a part of the other and nothing speaks against it: "H20" and "NVIDIA H20".
+/// The listed model is hidden if one name contains the other, as with "H20" and "NVIDIA H20",
+/// unless the result reports a model mismatch.
 bool shows_listed_model(const GpuResult& one) {
   const std::string stated = normal_serial(one.model);
   const std::string listed = normal_serial(one.listed_model);
@@ -150,7 +151,7 @@ class PageWriter {
     return out.empty() ? out : "<ul>" + out + "</ul>\n";
   }
 
-  /// "Shown twice: 2 (and 14 more that count for no row of the list)"
+  /// For example, "Missing: 2 (and 14 more that match no row of the list)".
   [[nodiscard]] std::string counted_title(GpuStatus standing) const {
     return fmt::format("{}{}{}{}", title_of(standing, language_), colon(),
                        total_of(judgement_, standing),
@@ -163,7 +164,7 @@ class PageWriter {
            accelerators(GpuStatus::present);
   }
 
-  /// With what the list says, where that is something else.
+  /// The reported value, followed by the value in the inventory list if that differs.
   [[nodiscard]] std::string beside_listed(const std::string& stated,
                                           const std::string& listed) const {
     if (listed.empty() || normal_serial(listed) == normal_serial(stated)) return escape(stated);
@@ -180,7 +181,8 @@ class PageWriter {
            "</tbody></table></div>\n";
   }
 
-  /// A line for those of a host of which the same is to be said. Why they are here the level says.
+  /// One row for each group of GPUs with the same host and result. Proved GPUs need no reason
+  /// column.
   [[nodiscard]] std::string accelerators(GpuStatus standing) const {
     const bool has_reason = standing != GpuStatus::present;
     std::string rows;
@@ -220,7 +222,7 @@ class PageWriter {
           escape(one.hall), escape(one.host), one.accelerators, level_name(one.level),
           one.km_most ? fmt::format("≤ {:.0f} km", *one.km_most) : "",
           one.time ? to_rfc3339(*one.time) : "", escape(one.file));
-      // What an answer that holds is worth its level says.
+      // Show a reason only for rejected or repeated answers, or a problem with the TPM certificate.
       const bool is_told = one.refused || one.reason.code == errc::stocktake_again;
       const Error told = is_told ? one.reason : Error{one.tpm_certificate, no_field, 0};
       rows += (told.code == Errc{} ? "<td></td>" : why_cell(told, {})) + "</tr>\n";

@@ -1,4 +1,4 @@
-// The judgement of a stocktake as one page, on the screen and on paper.
+// Renders the result of a stocktake as an HTML page for screen and print.
 #pragma once
 
 #include <string>
@@ -8,9 +8,9 @@
 
 namespace daymark::stocktake {
 
-/// A self-contained HTML page that follows the reader's choice of light or dark: totals, what needs
-/// attention with its reasons, a sample to inspect, what all this can't show, and the hosts. Names
-/// that hosts and lists state are escaped. The same judgement gives the same bytes.
+/// The page shows the totals, the GPUs that need attention and why, a sample to inspect, the limits
+/// of the evidence, and the hosts. It is self-contained and follows the reader's light or dark
+/// theme. Names from hosts and lists are escaped, and the output is deterministic.
 [[nodiscard]] std::string render_page(const StocktakeResult& judgement,
                                       Language language = Language::english);
 

@@ -72,7 +72,7 @@ const std::string& paper_text(const Translated& text, Language language) {
   return text.at(static_cast<std::size_t>(language));
 }
 
-/// The columns from `numbers_from` on hold numbers.
+/// The columns from `numbers_from` onwards contain numbers and are aligned to the right.
 std::string paper_table(std::span<const Translated> columns, std::size_t numbers_from,
                         const std::string& rows, Language language) {
   std::string head;

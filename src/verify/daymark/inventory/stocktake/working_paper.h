@@ -1,4 +1,4 @@
-// The page of a stocktake as an auditor's working paper.
+// The parts of the stocktake page that make it an auditor's working paper.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace daymark::stocktake {
 
-/// A name that is empty leaves a line to fill in by hand.
+/// An empty name leaves a line to fill in by hand.
 struct WorkingPaper {
   std::string auditor;
   std::string audited;
@@ -20,10 +20,10 @@ struct WorkingPaper {
 
 namespace internal {
 
-/// Who counted for whom, and when.
+/// The auditor, the audited party and the time of the count.
 [[nodiscard]] std::string parties_html(const StocktakeResult& judgement, const WorkingPaper& paper,
                                        Language language);
-/// Expected, counted and difference by hall and model.
+/// The expected and counted GPUs and their difference, by site and model.
 [[nodiscard]] std::string totals_html(const StocktakeResult& judgement, Language language);
 [[nodiscard]] std::string sample_html(const StocktakeResult& judgement, const SamplePlan& plan,
                                       Language language);
