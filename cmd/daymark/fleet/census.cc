@@ -17,7 +17,7 @@ struct CensusOptions {
   AuthorityAccess authority;
   std::string at;
   std::string within = "7d";
-  double yearly_percent = 0;  ///< 0: that of the data
+  double yearly_percent = 0;  ///< With 0, the rate is read from the data directory.
   std::string csv;
   std::string html;
   std::size_t rows = 20;
@@ -25,7 +25,7 @@ struct CensusOptions {
   bool places = false;
 };
 
-/// So many chips are asked about one by one where nobody says so: it takes a few seconds.
+/// Up to this number of GPUs, locations are checked by default. That takes a few seconds.
 constexpr std::size_t places_asked = 256;
 
 Outcome<census::FailureRate> rate_of(const CensusOptions& options) {

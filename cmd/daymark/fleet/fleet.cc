@@ -1,5 +1,4 @@
-// daymark fleet timing: when a fleet stops once issuing stops, and how often it does so by
-// mischance.
+// daymark fleet, and its subcommand timing, which calculates when GPUs stop without new licences.
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "fleet/subcommands.h"

@@ -35,7 +35,7 @@ struct ImportOptions {
   bool apply = false;
 };
 
-/// What one file would add.
+/// Describes what one file adds.
 struct Imported {
   Json document;
   std::string text;
@@ -70,7 +70,7 @@ Outcome<void> name_column(const std::string& text, census::ReadOptions& out) {
   return {};
 }
 
-/// The charter that says whose word a returned board is: the one named, else the installation's.
+/// Reads the given charter, or else the installation's.
 Outcome<std::vector<Byte>> bytes_of_charter(const std::string& asked) {
   if (!asked.empty()) return read_file(asked, order::charter_size_max);
   DAYMARK_TRY(const auto home, home_context());
@@ -131,7 +131,7 @@ Outcome<void> forget(const std::vector<std::string>& names, std::vector<List>& l
   return {};
 }
 
-/// Reads the files one after another into `lists`.
+/// Reads the files into `lists`.
 Outcome<Imported> take_files(const ImportOptions& options, const Session& session,
                              std::vector<List>& lists) {
   Imported out{.document = Json::array(), .text = {}};

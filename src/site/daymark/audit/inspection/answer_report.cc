@@ -37,9 +37,9 @@ Errc worth_of(Level level) {
   }
 }
 
-/// Without its subject, which differs for each accelerator.
+/// Omits the subject, which differs for each GPU.
 std::string cause_of(const Failure& failure, Language language) {
-  // Drivers' libraries give a status code, as in "NVML returned 3".
+  // Driver libraries report a status code, as in "NVML returned 3".
   constexpr std::string_view returned = " returned ";
   std::string detail = failure.detail;
   if (const std::size_t at = detail.find(returned); at != std::string::npos)
@@ -51,7 +51,7 @@ std::string key_of(const stocktake::TpmStatement& tpm) {
   return to_hex(crypto::sha256(tpm.key));
 }
 
-/// Why an accelerator has no higher level, and what would give it one.
+/// Explains why a GPU has no higher level, and how to raise it.
 std::vector<std::string> advice_on(const HostAnswer& answer, const Accelerator& one,
                                    Language language) {
   if (one.report) return {};
@@ -71,7 +71,7 @@ std::vector<std::string> advice_on(const HostAnswer& answer, const Accelerator& 
   return out;
 }
 
-/// Accelerators of one level for one reason.
+/// GPUs that have the same level for the same reason.
 struct Group {
   Level level;
   std::vector<std::string> advice;
@@ -109,7 +109,7 @@ std::string text_of_group(const Group& group, Language language) {
   return out;
 }
 
-/// Whether an auditor would count an answer that existed then.
+/// True if the auditor would accept an answer made at this time.
 bool is_within(const stocktake::Challenge& challenge, UnixMillis time) {
   return challenge.from <= time && time <= challenge.until;
 }

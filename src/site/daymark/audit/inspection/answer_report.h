@@ -1,5 +1,5 @@
-// What an answer is worth, told to whoever gives it: each accelerator with its level, why it has no
-// higher one, and how to get it.
+// The report that a host's operator sees after answering a stocktake. It shows each GPU's evidence
+// level, why the level is not higher, and how to raise it.
 #pragma once
 
 #include <string>
@@ -9,16 +9,16 @@
 
 namespace daymark::inspection {
 
-/// Refers to all but the file's name.
+/// The referenced objects must outlive the report.
 struct AnswerReport {
   const AnswerRequest& question;
   const HostAnswer& answer;
-  std::string file;  ///< where the answer was written
+  std::string file;  ///< Where the answer was written.
 };
 
 [[nodiscard]] std::string to_text(const AnswerReport& report, Language language);
 
-/// Times by RFC 3339, keys as hexadecimal digits.
+/// Times are in RFC 3339 format and keys are hexadecimal.
 [[nodiscard]] std::string to_json(const AnswerReport& report, Language language);
 
 }  // namespace daymark::inspection

@@ -14,7 +14,7 @@ using testing::identity_of;
 
 const AnswerRequest question{testing::challenge(), {5}, "node7", "Hall A"};
 
-/// One accelerator that signed, two that did not, and one that is lost.
+/// One GPU that signed, two that did not, and one that is lost.
 HostAnswer answer_with(Outcome<stocktake::TpmStatement> tpm) {
   HostAnswer out{{}, {}, std::move(tpm), {}};
   out.survey =

@@ -12,7 +12,7 @@ namespace daymark::inspection {
 
 namespace {
 
-/// The side of the answer's key in a session with one beacon.
+/// Runs the host's side of a session with one beacon, using the answer's key.
 class StatementPort final : public agent::GovernorPort {
  public:
   StatementPort(const SignedStatement& statement, const stocktake::ListeningBeacon& beacon,
@@ -32,7 +32,8 @@ class StatementPort final : public agent::GovernorPort {
     NonceFirst random(statement_.digest, random_);
     ByteArray<ranging::opening_size_max> space{};
     DAYMARK_TRY(const ByteView opening, session_.open(statement_.key, entry_.key, random, space));
-    // Else the digest, which everybody knows, would have become a secret of the session.
+    // If the session drew its values in another order, the public digest could become its secret
+    // key.
     if (session_.nonce() != statement_.digest) return refuse(errc::internal, "ranging nonce");
     return std::vector<Byte>(opening.begin(), opening.end());
   }
@@ -79,7 +80,7 @@ bool has_no_room(const Outcome<TimedStatement>& outcome) {
   return code == errc::beacon_rate || code == errc::beacon_busy;
 }
 
-/// One to four seconds, so that hosts that were refused together don't come back together.
+/// Returns a random delay of one to four seconds, so that rejected hosts don't retry together.
 Millis next_rest(Random& random) {
   const Byte drawn = random.draw<1>()[0];
   return seconds(1) + Millis{drawn * 3000 / 255};

@@ -1,7 +1,7 @@
-// Beacons time a host that answers a stocktake: each runs one session with the answer's own key,
-// whose nonce is the digest of what the host signed.
+// Has beacons measure a host that answers a stocktake. Each beacon runs one session with the
+// answer's key, and the session's nonce is the digest of the signed statement.
 //
-// A receipt then shows when the statement existed, and how far from the beacon its key was.
+// A receipt then shows when the statement existed, and how far its key was from the beacon.
 #pragma once
 
 #include <functional>
@@ -15,44 +15,45 @@
 
 namespace daymark::inspection {
 
-/// A beacon's receipt as it came, and what it says.
+/// A beacon's receipt, both encoded and parsed.
 struct TimedStatement {
   std::vector<Byte> receipt;
   ranging::Receipt said;
 };
 
 struct BeaconTiming {
-  std::string beacon;  ///< its name
+  std::string beacon;  ///< The beacon's name.
   crypto::PublicKey key;
-  Outcome<TimedStatement> outcome;  ///< or why the beacon did not time this host
+  Outcome<TimedStatement> outcome;  ///< The receipt, or why the measurement failed.
 };
 
-/// Lets time pass.
+/// Sleeps for the given time.
 using Pause = std::function<void(Millis)>;
 
 void sleep_for(Millis span);
 
 struct TimingOptions {
-  /// A beacon takes a nonce once, so a session can't be run again for a better round trip: it looks
-  /// without sleeping from the start.
+  /// A beacon accepts each nonce once, so a session can't be repeated to get a shorter round trip.
+  /// It therefore busy-polls from the start.
   agent::RangingPatience session{seconds(1), 4, seconds(15), true};
-  /// How often a beacon is asked that has no room now: a whole hall answers at one moment.
+  /// How often to try a busy beacon. All hosts of a site tend to answer at the same moment.
   unsigned attempts = 8;
   Pause pause = sleep_for;
 };
 
-/// What the host signed, and the key that did.
+/// The digest of the host's signed statement, and the key that signed it.
 struct SignedStatement {
   Digest digest{};
   crypto::SecretKey key;
 };
 
-/// One beacon after the other, so that no session lengthens another's round trips.
+/// Contacts the beacons one at a time, so that no session lengthens the round trips of another.
 [[nodiscard]] std::vector<BeaconTiming> time_statement(
     const SignedStatement& statement, const std::vector<stocktake::ListeningBeacon>& beacons,
     Random& random, const TimingOptions& patience = {});
 
-/// Farther from the beacon no answer can have come in this time, by the speed of light in vacuum.
+/// Returns the greatest distance from the beacon that this round trip allows, at the speed of light
+/// in a vacuum.
 [[nodiscard]] double km_most(RoundTripNanos round_trip);
 
 }  // namespace daymark::inspection

@@ -20,8 +20,8 @@ stocktake::ListeningBeacon listening(const RunningBeacon& beacon) {
           net::print_endpoint(beacon.local())};
 }
 
-/// ranging::ChipSession must draw its nonce first: else the digest, which everybody knows, would be
-/// a secret key of the session.
+/// ranging::ChipSession must draw its nonce first. Otherwise the public digest would become the
+/// session's secret key.
 TEST(NonceFirst, BecomesTheNonceOfASessionAndNothingElse) {
   crypto::SeededRandom rest(1);
   crypto::SeededRandom same(1);
@@ -85,7 +85,7 @@ TEST(BeaconTiming, NamesEachBeaconThatDidNotMeasure) {
   EXPECT_EQ(timings[3].outcome.error().error.code, errc::net_timeout);
 }
 
-/// A whole hall answers at one moment, often from one address.
+/// All hosts of a site answer at the same moment, often from one address.
 TEST(BeaconTiming, ComesBackToABeaconWithoutRoom) {
   beacon::BeaconOptions options;
   options.settings = beacon::testing::settings();

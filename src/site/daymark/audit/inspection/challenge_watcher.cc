@@ -28,7 +28,7 @@ bool is_challenge_name(const fs::path& path) {
   return extension == ".challenge" && !path.filename().string().starts_with('.');
 }
 
-/// Whether an earlier answer to the same challenge is there.
+/// True if the file already contains an answer to this challenge.
 bool is_answered(const std::string& answer, const Digest& challenge) {
   const auto file = read_file(answer, stocktake::answer_size_max);
   if (!file) return false;
@@ -62,7 +62,7 @@ void ChallengeWatcher::look_at(const std::string& path, Clock& clock, const Answ
   struct stat now{};
   if (::stat(path.c_str(), &now) != 0 || !S_ISREG(now.st_mode)) return;
   constexpr std::int64_t nanos = 1'000'000'000;
-  // Not that of the content alone: a file that may be read now is new, too.
+  // We use ctime rather than mtime, so that a file whose permissions were fixed is read again.
   const std::int64_t changed = now.st_ctim.tv_sec * nanos + now.st_ctim.tv_nsec;
   Seen& seen = seen_[path];
   if (seen.changed != changed || seen.size != now.st_size) {

@@ -1,9 +1,10 @@
-// A folder in which auditors or operators leave challenges: each is answered beside it, once.
+// Watches a directory for stocktake challenges and answers each of them once, in the same
+// directory.
 //
-//   hall.challenge  ->  hall.node7.answer
+//   site.challenge  ->  site.node7.answer
 //
-// Many hosts may share the folder. What was answered is known by the answers alone, so a service
-// that starts again goes on where it was. A file that changes is a new challenge.
+// Many hosts may share the directory. The answer files are the only state, so a service continues
+// correctly after a restart. A file that changes counts as a new challenge.
 #pragma once
 
 #include <functional>
@@ -16,43 +17,43 @@
 
 namespace daymark::inspection {
 
-/// Where the answer of `host` belongs that nobody gave another name: beside the challenge.
+/// Returns the default path of the host's answer, which is beside the challenge.
 [[nodiscard]] std::string answer_beside(const std::string& challenge, const std::string& host);
 
 struct AnswerTask {
   std::string challenge;
-  std::string answer;  ///< the file to write
+  std::string answer;  ///< The file to write.
 };
 
-/// Belongs to one thread.
+/// This class is not thread-safe.
 class ChallengeWatcher {
  public:
   using Answer = std::function<Outcome<void>(const AnswerTask& task)>;
   using Tell = std::function<void(const std::string& line)>;
 
-  /// `tell` hears once of each challenge that was answered, waits, came too late or is none, and of
-  /// each new reason why one could not be answered.
+  /// `tell` receives one log line when a challenge is answered, is waiting, is too late or is
+  /// invalid, and one for each new reason why answering failed.
   ChallengeWatcher(std::string folder, std::string host, Tell tell)
       : folder_(std::move(folder)), host_(std::move(host)), tell_(std::move(tell)) {}
 
-  /// Answers what is new, or was refused half a minute ago, while its window is open.
+  /// Answers new challenges whose window is open, and retries failed ones after 30 seconds.
   void look(Clock& clock, const Answer& answer);
 
  private:
-  /// One file as it was when it was looked at.
+  /// The state of one file at the last scan.
   struct Seen {
-    std::int64_t changed = 0;  ///< nanoseconds since 1970
+    std::int64_t changed = 0;  ///< In nanoseconds since 1970.
     std::int64_t size = 0;
     enum class Stage : unsigned char {
       fresh,
-      doubtful,  ///< can't be read, and may still be on its way
-      open,      ///< a challenge that has no answer yet
-      settled,   ///< answered, or no challenge
+      doubtful,  ///< It can't be parsed, but may still be being written.
+      open,      ///< It is a challenge without an answer.
+      settled,   ///< It was answered, or is not a challenge.
     } stage = Stage::fresh;
     Digest digest{};
     UnixMillis from;
     UnixMillis until;
-    TickMillis again;  ///< not before, after a failure
+    TickMillis again;  ///< The earliest retry after a failure.
     std::string told;
   };
 

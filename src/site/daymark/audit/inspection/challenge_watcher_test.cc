@@ -29,7 +29,7 @@ class MovedClock final : public Clock {
   UnixMillis time = testing::challenge().from;
 };
 
-/// The least that parse_answer takes.
+/// Returns the smallest answer that parse_answer accepts.
 std::vector<Byte> answer_to(const Digest& challenge) {
   const crypto::SecretKey key{{3}};
   stocktake::HostStatement statement;
@@ -124,7 +124,7 @@ TEST_F(ChallengeFolders, SayWhatCameTooLate) {
   look(at);
   EXPECT_THAT(asked, IsEmpty());
   EXPECT_THAT(told, ElementsAre(HasSubstr("came too late")));
-  clock.time = testing::challenge().until;  // the clock was wrong, and was set
+  clock.time = testing::challenge().until;  // The clock was wrong and has been corrected.
   look(at);
   EXPECT_EQ(asked.size(), 1U);
 }

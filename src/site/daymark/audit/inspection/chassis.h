@@ -1,4 +1,4 @@
-// The serial numbers by which delivery notes name a server.
+// Reads a server's serial numbers, by which delivery notes identify it.
 #pragma once
 
 #include <string>
@@ -6,14 +6,14 @@
 
 namespace daymark::inspection {
 
-/// Where Linux shows what the firmware (SMBIOS) states.
+/// The directory in which Linux exposes the firmware's SMBIOS data.
 inline constexpr const char* dmi_directory = "/sys/class/dmi/id";
 
-/// Whether a description of a host can hold this as a chassis serial.
+/// True if a host description accepts this text as a chassis serial.
 [[nodiscard]] bool is_chassis_serial(const std::string& text);
 
-/// Those of the system and of its chassis, each once. Only root may read them; for other users, and
-/// where the firmware states none, the result is empty.
+/// Returns the system and chassis serials without duplicates. The result is empty if the firmware
+/// has none or if the user is not root.
 [[nodiscard]] std::vector<std::string> read_chassis_serials(const std::string& directory);
 
 }  // namespace daymark::inspection

@@ -15,7 +15,7 @@ namespace daymark::inspection {
 
 namespace {
 
-/// The answer's own key, erased with this.
+/// The key of one answer, which the destructor erases.
 class AnswerKey {
  public:
   explicit AnswerKey(Random& random) : secret_{random.draw<32>()} {}
@@ -78,7 +78,7 @@ Level HostAnswer::level_of(const Accelerator& accelerator) const {
 
 std::string host_name(const std::string& given) {
   std::array<char, 128> space{};
-  // A longer name is cut, and no system has one.
+  // A longer name would be truncated, but no system has one.
   if (::gethostname(space.data(), space.size() - 1) != 0) space = {};
   std::string out = given.empty() ? std::string(space.data()) : given.substr(0, space.size() - 1);
   if (out.empty()) out = "host";

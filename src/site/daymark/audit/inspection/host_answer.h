@@ -1,7 +1,7 @@
-// One host answers a stocktake.
+// Produces this host's answer to a stocktake challenge.
 //
-//   DAYMARK_CHECK(check_window(question.challenge, clock.now()));
-//   DAYMARK_TRY(const HostAnswer answer, answer_stocktake(question, means));
+//   DAYMARK_CHECK(check_window(request.challenge, clock.now()));
+//   DAYMARK_TRY(const HostAnswer answer, answer_stocktake(request, environment));
 //   write_file(path, answer.file);
 #pragma once
 
@@ -16,20 +16,21 @@
 
 namespace daymark::inspection {
 
-/// What is asked, and where this host says that it stands.
+/// A challenge, together with what this host states about itself.
 struct AnswerRequest {
   stocktake::Challenge challenge;
-  Digest digest{};   ///< of the challenge's file
-  std::string host;  ///< this machine's name
-  std::string hall;  ///< one of the challenge's, if it has any; may be empty
-  /// Serial numbers of this server.
+  Digest digest{};   ///< The digest of the challenge file.
+  std::string host;  ///< This machine's name.
+  /// The site, which is one of the challenge's sites if it has any. May be empty.
+  std::string hall;
+  /// The serial numbers of this server.
   std::vector<std::string> chassis = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Lets the host's TPM sign a description.
+/// Signs a host description with the host's TPM.
 using TpmSigner = std::function<Outcome<stocktake::TpmStatement>(ByteView description)>;
 
-/// What an answer is made with. All that it names outlives the call.
+/// The devices and services that answer_stocktake uses. They must outlive the call.
 struct AnswerEnvironment {
   const std::vector<device::Vendor>& vendors;
   TpmSigner vouch;
@@ -38,29 +39,31 @@ struct AnswerEnvironment {
 };
 
 struct HostAnswer {
-  std::vector<Byte> file;  ///< for the auditor
+  std::vector<Byte> file;  ///< The file to send to the auditor.
   Survey survey;
-  Outcome<stocktake::TpmStatement> tpm;  ///< or why none signed
+  Outcome<stocktake::TpmStatement> tpm;  ///< The TPM's quote, or why there is none.
   std::vector<BeaconTiming> timings;
 
-  /// On what the presence of an accelerator of `survey` rests.
+  /// Returns the evidence level of a GPU from `survey`.
   [[nodiscard]] Level level_of(const Accelerator& accelerator) const;
 };
 
-/// This machine's name, or `given` in its place, as descriptions and names of files take it.
+/// Returns `given`, or else this machine's name, in a form that is valid in host descriptions and
+/// file names.
 [[nodiscard]] std::string host_name(const std::string& given = {});
 
 /// Errors: errc::inspection_early, errc::inspection_late with the times.
 [[nodiscard]] Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now);
 
-/// The hall as the challenge writes it, whatever the case of `named`; without a name the only hall,
-/// or none of several; `named` itself where the challenge has none. Errors:
-/// errc::inspection_hall with the names there are.
+/// Looks up `named` among the challenge's sites, ignoring case. If `named` is empty, it returns the
+/// only site, or an empty string if there are several. If the challenge has no sites, it returns
+/// `named`. Errors: errc::inspection_hall, with the available names.
 [[nodiscard]] Outcome<std::string> choose_hall(const stocktake::Challenge& challenge,
                                                const std::string& named);
 
-/// Takes seconds: accelerators sign, then the TPM, then the beacons measure. What can't be had is
-/// named in the result; errc::inspection_empty where no accelerator can be described.
+/// The GPUs sign first, then the TPM, and then the beacons measure, which takes a few seconds in
+/// all. A step that fails is recorded in the result. Errors: errc::inspection_empty if no GPU can
+/// be described.
 [[nodiscard]] Outcome<HostAnswer> answer_stocktake(const AnswerRequest& question,
                                                    const AnswerEnvironment& means);
 

@@ -1,4 +1,4 @@
-// Accelerators and a challenge for the tests of inspection.
+// Mock GPUs and a challenge for the tests of this module.
 #pragma once
 
 #include <memory>
@@ -11,7 +11,7 @@
 
 namespace daymark::inspection::testing {
 
-/// An accelerator that answers by what stands here.
+/// A mock GPU.
 struct Chip {
   Outcome<device::Identity> identity;
   bool signs = false;
@@ -37,7 +37,7 @@ class Chips final : public device::Driver {
     return refuse(errc::device_unsupported, std::to_string(chip));
   }
 
-  /// The "report" is the nonce.
+  /// The mock report is just the nonce.
   [[nodiscard]] Outcome<device::Attestation> attest(unsigned chip,
                                                     const ByteArray<32>& nonce) override {
     if (!chips_[chip].signs) return refuse(errc::device_unsupported, "chip", "NVML says 3");
@@ -55,7 +55,7 @@ class Chips final : public device::Driver {
   return out;
 }
 
-/// Open for a minute from 1000 s on, for two halls.
+/// A challenge for two sites that opens at 1000 s and lasts one minute.
 [[nodiscard]] inline stocktake::Challenge challenge() {
   stocktake::Challenge out;
   out.title = "Spring";

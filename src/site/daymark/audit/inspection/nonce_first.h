@@ -1,4 +1,4 @@
-// Randomness whose first draw is a given digest.
+// A random source whose first draw is a given digest.
 #pragma once
 
 #include <utility>
@@ -7,8 +7,10 @@
 
 namespace daymark::inspection {
 
-/// ranging::ChipSession draws its nonce before its keys: with this, the nonce names what a beacon
-/// is to have seen. Everything after it comes from `rest`, which must outlive this.
+/// Lets the caller choose the nonce of a ranging::ChipSession, which draws its nonce before its
+/// keys. The session is firmware code and has no nonce parameter, so callers must check
+/// ChipSession::nonce() afterwards. All later draws come from `rest`, which must outlive this
+/// object.
 class NonceFirst final : public Random {
  public:
   NonceFirst(const Digest& nonce, Random& rest) : nonce_(nonce), rest_(rest) {}

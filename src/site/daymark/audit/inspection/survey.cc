@@ -4,30 +4,30 @@
 
 #include <fmt/format.h>
 
-#include "daymark/device/errors.h"
 #include "daymark/audit/inspection/errors.h"
+#include "daymark/device/errors.h"
 
 namespace daymark::inspection {
 
 namespace {
 
-constexpr std::size_t text_max = 128;  // of a description
+constexpr std::size_t text_max = 128;  // The longest field of a host description.
 constexpr const char* not_stated = "not stated";
 
-/// What a description may hold: other characters are shown as a question mark.
+/// Truncates a field and replaces everything except printable ASCII with a question mark.
 std::string plain_text(std::string text, const char* otherwise) {
   text.resize(std::min(text.size(), text_max));
   std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
   return text.empty() ? otherwise : std::move(text);
 }
 
-/// `fallback` names it where the driver has no UUID.
+/// `fallback` is used if the driver reports no UUID.
 evidence::ReportedDevice described_as(const device::Identity& identity,
                                       const std::string& fallback) {
   evidence::ReportedDevice out;
   out.product = plain_text(identity.model, not_stated);
   out.uuid = plain_text(identity.uuid, fallback.c_str());
-  // Drivers repeat the UUID where a board has no serial.
+  // Drivers repeat the UUID if a board has no serial.
   if (identity.serial != identity.uuid) out.serial = plain_text(identity.serial, "");
   out.pci = plain_text(identity.pci, not_stated);
   out.vbios = plain_text(identity.firmware, not_stated);
@@ -70,7 +70,7 @@ class Surveyor {
     out_.accelerators.push_back({vendor.name, std::move(described), std::move(report)});
   }
 
-  /// Why a description can't hold it as well.
+  /// Returns why the GPU can't be added to the description, or 0.
   [[nodiscard]] Errc obstacle_to(const evidence::ReportedDevice& described) const {
     const auto has_its_uuid = [&](const Accelerator& other) {
       return other.described.uuid == described.uuid;
@@ -80,14 +80,14 @@ class Surveyor {
     return is_full ? errc::inspection_many : Errc{};
   }
 
-  /// A host of one vendor states its driver's version alone, as NVIDIA's tools do.
+  /// With only one vendor, the text is just the driver version, as in NVIDIA's tools.
   void note_driver(const std::string& vendor, const std::string& version) {
     if (version.empty() || std::exchange(driver_of_, vendor) == vendor) return;
     out_.driver += (out_.driver.empty() ? "" : ", " + vendor + " ") + version;
   }
 
   const Digest& number_;
-  std::string driver_of_;  ///< the vendor whose version was noted last
+  std::string driver_of_;  ///< The vendor whose version was added last.
   Survey out_;
 };
 

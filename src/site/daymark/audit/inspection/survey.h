@@ -1,5 +1,4 @@
-// What the accelerators of this host show for a stocktake: what their drivers say of them, and what
-// they sign themselves.
+// Collects each GPU's identity from its driver, and its signed report, for a stocktake.
 #pragma once
 
 #include <string>
@@ -11,22 +10,23 @@
 namespace daymark::inspection {
 
 struct Accelerator {
-  std::string vendor;  ///< "nvidia"
-  /// As descriptions of hosts have it: plain ASCII, and nothing empty but the serial.
+  std::string vendor;  ///< For example "nvidia".
+  /// The entry for the host description. All fields are printable ASCII, and only the serial may be
+  /// empty.
   evidence::ReportedDevice described;
-  /// Its own report about the number, or why it gave none.
+  /// Its signed report for the nonce, or why there is none.
   Outcome<device::Attestation> report;
 };
 
 struct Survey {
-  std::string driver;  ///< versions, as one text; never empty
+  std::string driver;  ///< The driver versions as one string, which is never empty.
   std::vector<Accelerator> accelerators;
-  /// Those that did not say what they are, and vendors whose driver does not work.
+  /// The GPUs that could not be identified, and the vendors whose driver does not work.
   std::vector<Failure> left_out;
 };
 
-/// Asks every accelerator to sign `number`. One that fails stops no other. At most
-/// evidence::host_devices_max are taken. Vendors without a library are passed over.
+/// Has every GPU sign the nonce `number`, up to evidence::host_devices_max GPUs. A failure of one
+/// GPU does not affect the others. Vendors whose library is not installed are skipped.
 [[nodiscard]] Survey survey_host(const std::vector<device::Vendor>& vendors, const Digest& number);
 
 }  // namespace daymark::inspection

@@ -55,7 +55,7 @@ TEST(Survey, StatesTheDriversOfSeveralVendors) {
   EXPECT_EQ(survey_host(vendors, {}).driver, "570.86, amd 6.12");
 }
 
-/// Whatever drivers say, descriptions of hosts take it.
+/// Checks that a host description accepts whatever the drivers report.
 TEST(Survey, MakesTextsThatADescriptionTakes) {
   device::Identity odd;
   odd.model = "H20 \x1B[31m\xE5\x8D\xA1" + std::string(200, 'x');
@@ -88,7 +88,7 @@ TEST(Survey, TakesAUuidOnceAndNoMoreThanFit) {
 
 TEST(Survey, DoesNotTakeTheUuidForASerial) {
   device::Identity same = identity_of("GPU-a");
-  same.serial = same.uuid;  // as drivers say it of a board without one
+  same.serial = same.uuid;  // Drivers report this for a board without a serial.
   EXPECT_EQ(survey_host(vendors_of({{same, true}}), {}).accelerators[0].described.serial, "");
 }
 

@@ -1,4 +1,5 @@
-// The host's TPM vouches for what drivers say of accelerators that sign nothing.
+// Signs a host description with the host's TPM. This supports what drivers report about GPUs that
+// can't sign.
 #pragma once
 
 #include <string>
@@ -9,18 +10,19 @@
 
 namespace daymark::inspection {
 
-/// Where Linux shows a machine's TPM to several programs at once.
+/// The Linux TPM resource manager, which several programs can use at once.
 inline constexpr const char* tpm_device = "/dev/tpmrm0";
 
-/// In place of a TCTI: no TPM signs.
+/// Pass this instead of a TCTI to answer without a TPM.
 inline constexpr const char* no_tpm = "none";
 
-/// The TPM that `tcti` names, else the machine's own. Errors: errc::inspection_unasked for no_tpm,
-/// errc::inspection_no_tpm where the machine has none, those of tpm::Tpm::open.
+/// Opens the TPM that `tcti` names, or the machine's own if it is empty. Errors:
+/// errc::inspection_unasked for no_tpm, errc::inspection_no_tpm if the machine has none, and those
+/// of tpm::Tpm::open.
 [[nodiscard]] Outcome<tpm::Tpm> open_tpm(const std::string& tcti);
 
-/// A quote over tpm::quoted_pcrs that commits to the description, with the key that signed it and
-/// the TPM's certificate where it has one. Errors: those of tpm::Tpm.
+/// Returns a quote over tpm::quoted_pcrs that commits to the description, with the signing key and
+/// the TPM's certificate if it has one. Errors: those of tpm::Tpm.
 [[nodiscard]] Outcome<stocktake::TpmStatement> vouch(tpm::Tpm& tpm, ByteView description);
 
 }  // namespace daymark::inspection

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/evidence/errors.h"
 #include "daymark/audit/inspection/errors.h"
+#include "daymark/evidence/errors.h"
 #include "daymark/tpm/errors.h"
 #include "daymark/tpm/soft_tpm_testing.h"
 
@@ -14,7 +14,7 @@ constexpr std::string_view description = R"({"format": "daymark host v1", "host"
   "driver": "570.86", "nonce": "", "devices": [{"product": "NVIDIA H20", "uuid": "GPU-a",
   "serial": "165", "pci": "00000000:3B:00.0", "vbios": "96.00"}]})";
 
-/// What our verifier makes of it where the asker knows `key`.
+/// Returns the verifier's result when it trusts `key`.
 evidence::EvidenceVerdict judged(const stocktake::TpmStatement& given, const std::vector<Byte>& key,
                                  std::string_view about) {
   evidence::HostEvidence evidence;

@@ -1,9 +1,9 @@
-// What a census saw, kept for the next one to count from.
+// The saved state of a census, which is the baseline for the next one.
 //
 //   ["daymark census v1", at, within, [* [chip: bstr .size 16, heard, fence]], [* missing]]
 //
-// `heard` is null for a chip that never attested; `missing` are serial numbers or uuids as they are
-// compared. docs/spec/inventory.md.
+// `heard` is null for a GPU that never attested. `missing` contains normalised serial numbers or
+// UUIDs. See docs/spec/inventory.md.
 #pragma once
 
 #include <map>
@@ -26,11 +26,11 @@ struct BaselineChip {
 
 struct Baseline {
   UnixMillis at;
-  Millis within;                              ///< how long a chip counted as attested
-  std::map<std::string, BaselineChip> chips;  ///< by id in hexadecimal
+  Millis within;                              ///< How long an attestation counted as recent.
+  std::map<std::string, BaselineChip> chips;  ///< By hexadecimal chip ID.
   std::set<std::string> missing;
 
-  /// Whether the chip attested lately at the time of the census.
+  /// True if the GPU had attested recently at the time of the census.
   [[nodiscard]] bool had(const std::string& chip) const;
 
   friend bool operator==(const Baseline&, const Baseline&) = default;

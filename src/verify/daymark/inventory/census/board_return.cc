@@ -22,7 +22,7 @@ constexpr std::size_t return_items = 6;
 constexpr std::size_t return_word_max = 128;
 constexpr std::int64_t millis_of_second = 1000;
 
-/// Plain words alone, since they reach terminals.
+/// Rejects control characters, because the text is printed on terminals.
 Result<std::string> read_word(cbor::Reader& in, std::size_t least) {
   DAYMARK_TRY(const std::string_view text, in.read_text(return_word_max));
   const bool is_plain = text.size() >= least && shortened(text, return_word_max) == text;

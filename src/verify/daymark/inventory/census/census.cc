@@ -15,21 +15,21 @@ namespace daymark::census {
 
 namespace {
 
-constexpr std::size_t shown_digits = 12;  // of a hash: enough to ask for it
+constexpr std::size_t shown_digits = 12;  // Enough digits of a hash to look it up.
 
-/// "release 4b1c… since 2026-03-01T12:00:00Z: returned to its maker".
+/// Returns a text such as "release 4b1c… since 2026-03-01T12:00:00Z: returned to its maker".
 std::string cause_words(const Cause& cause) {
   return fmt::format("{} {} since {}{}{}", cause.kind, cause.hash.substr(0, shown_digits),
                      to_rfc3339(cause.since), cause.reason.empty() ? "" : ": ", cause.reason);
 }
 
-/// A name that stays the same however it is written.
+/// Returns the normalised serial or UUID under which a baseline stores the GPU.
 std::string kept_name(const Facts& facts) {
   const std::string serial = stocktake::normal_serial(facts[Fact::serial]);
   return serial.empty() ? normal_uuid(facts[Fact::uuid]) : serial;
 }
 
-/// A group of which some fail by themselves, each with its own time.
+/// A group of GPUs that may fail, each of which was at risk for a different time.
 struct Risk {
   std::size_t devices = 0;
   double shares = 0;
@@ -44,10 +44,10 @@ struct Risk {
   }
 };
 
-/// Chips in custody on one host.
+/// Counts the GPUs in custody on one host.
 struct HostCount {
   std::size_t there = 0;
-  std::size_t silent = 0;  ///< since the last census
+  std::size_t silent = 0;  ///< Those that fell silent since the previous census.
 };
 
 class Counting {
@@ -117,7 +117,7 @@ class Counting {
     return name_of(place, input_.lists);
   }
 
-  /// What a later attestation says of the fence was not said yet.
+  /// Ignores the geofence state of an attestation that is newer than the census.
   [[nodiscard]] Fence fence_at(const EnrolledChip& held) const {
     if (held.heard && *held.heard <= input_.at) return held.fence;
     if (input_.last == nullptr) return Fence::none;
@@ -131,7 +131,7 @@ class Counting {
 
   void place_held(CountedChip& chip, const EnrolledChip& held) {
     const std::vector<Cause> causes = input_.custody->causes_of(held.id, input_.at);
-    // An order ends the fleet's say; a finding says nothing against a chip that is there.
+    // An order takes the GPU out of the fleet. A finding only explains a GPU that is silent.
     const auto gone = std::ranges::find_if(causes, [&](const Cause& cause) {
       return cause.explains && (cause.kind != "finding" || !is_heard(held));
     });
@@ -160,7 +160,8 @@ class Counting {
     }
   }
 
-  /// From when the chip was known to be there until it would have to be silent for so long.
+  /// Returns the period in which a failure would make the GPU count as silent in this census. It
+  /// starts when the GPU was last known to be present.
   [[nodiscard]] Millis time_at_risk(const EnrolledChip& held) const {
     const UnixMillis end = input_.at - input_.within;
     if (input_.last != nullptr && input_.last->chips.contains(held.id))
@@ -168,7 +169,7 @@ class Counting {
     return held.enrolled ? end - *held.enrolled : Millis{};
   }
 
-  /// Whether a paper says that it was sent back, sold or lost; notes which.
+  /// True if a list says that the GPU was returned, sold or lost. It also sets the cause.
   [[nodiscard]] bool is_told_away(CountedChip& chip) const {
     if (accelerator_ == nullptr) return false;
     const Whereabouts where = whereabouts_of(chip.facts[Fact::status]);
@@ -196,12 +197,12 @@ class Counting {
     }
   }
 
-  /// Whether nobody has to account for an absence since the last census.
+  /// True if this status needs no new explanation since the previous census.
   static bool is_explained(CensusStatus standing) {
     return standing == CensusStatus::away || standing == CensusStatus::missing_before;
   }
 
-  /// How long its list has been known, or since the last census.
+  /// Returns the time since the previous census, or else since the GPU's list was imported.
   [[nodiscard]] Millis time_listed() const {
     const UnixMillis known = input_.lists[accelerator_->said.front().list].taken;
     return input_.at - (input_.last == nullptr ? known : input_.last->at);
@@ -236,10 +237,10 @@ class Counting {
     put_figure({"exported", listed, listed}, listed_risk_);
     put_figure({"enrolled", enrolled, listed}, held_risk_);
     put_figure({"attested", counted(attested), enrolled}, held_risk_);
-    // No failure puts a chip out of its fence, or into two places.
+    // A hardware failure can't move a GPU outside its geofence or into two locations.
     put_figure({"inside", inside, fenced, {}, count_attested(Fence::outside) == 0}, held_risk_);
     put_absence("silent", counted(silent), held_risk_);
-    // Those of a host that is silent as a whole did not fail one by one, and are told apart.
+    // GPUs on an entirely silent host did not fail independently, so they are reported separately.
     CensusCount& alone = out_.figures.back();
     alone.is_normal = alone.count - silent_together_ <= alone.honest->high;
     put_absence("missing", counted(missing), listed_risk_);
@@ -270,7 +271,7 @@ class Counting {
     return out;
   }
 
-  /// With how many of them fail in the time.
+  /// Adds a count together with its expected failures.
   void put_figure(CensusCount figure, const Risk& risk) {
     figure.honest = honest_failures(figure.count, risk.share(), out_.rate);
     out_.figures.push_back(figure);
@@ -283,7 +284,7 @@ class Counting {
 
   const CensusInput& input_;
   Inventory inventory_;
-  const Accelerator* accelerator_ = nullptr;  ///< of the group that is counted
+  const Accelerator* accelerator_ = nullptr;  ///< The GPU of the current group.
   Census out_;
   std::array<std::size_t, 7> standings_{};
   std::map<std::string, HostCount> hosts_;

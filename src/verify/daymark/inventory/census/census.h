@@ -1,6 +1,7 @@
-// Who is there? What the lists name against what the law knows: enrolled, attested lately, within
-// its fence, silent, missing, in two places. Beside each number stands how many fail by themselves
-// in the same time: silence alone is no evidence against anybody.
+// A census compares the imported inventory lists with the authority's records. It counts the GPUs
+// that are enrolled, recently attested, inside their geofence, silent, missing, or in two
+// locations. Each count comes with the number of ordinary hardware failures to expect in the same
+// period, because silence alone is not evidence of wrongdoing.
 //
 //   const Census census = take_census({.lists = lists, .custody = &custody, .at = now});
 #pragma once
@@ -19,44 +20,44 @@
 
 namespace daymark::census {
 
-/// What became of one accelerator. Those that ask for a look come first.
+/// The outcome of a census for one GPU. The statuses that need attention come first.
 enum class CensusStatus : std::uint8_t {
-  silent,          ///< in custody, and it did not attest lately
-  missing,         ///< in the papers alone
-  silent_before,   ///< silent in the last census already
-  missing_before,  ///< missing in the last census already
-  shown,           ///< its host shows it, but it is not in custody
-  away,            ///< an order, a finding or a record says where it went
+  silent,          ///< It is in custody, but has not attested recently.
+  missing,         ///< It appears only in the inventory lists.
+  silent_before,   ///< It was already silent in the previous census.
+  missing_before,  ///< It was already missing in the previous census.
+  shown,           ///< Its host reports it, but it is not in custody.
+  away,            ///< An order, a finding or a record explains its absence.
   attested,
 };
 
 [[nodiscard]] std::string_view name_of(CensusStatus standing);
 
 struct CountedChip {
-  Facts facts;       ///< as the lists have them, else as it was enrolled
-  std::string chip;  ///< id of its key in custody; empty: none
+  Facts facts;       ///< From the lists, or else from its enrolment.
+  std::string chip;  ///< The chip ID of its key in custody, or empty.
   CensusStatus standing = CensusStatus::attested;
   Fence fence = Fence::none;
   std::optional<UnixMillis> heard;
   bool is_listed = false;
-  /// One key or one serial number in two places: two hosts show it, or two keys attest for it.
+  /// True if two hosts report it, or two keys attest for it, or its key is in two locations.
   bool is_twice = false;
-  std::string cause;  ///< the order, finding or record that is about it, in words
-  std::string from;   ///< "gpus.csv:14"
+  std::string cause;  ///< Describes the order, finding or record that concerns it.
+  std::string from;   ///< The file and line that list it, such as "gpus.csv:14".
 };
 
-/// One number of the census, and how many of its group fail by themselves in the same time.
+/// One count of a census, with the number of hardware failures to expect in the same period.
 struct CensusCount {
-  std::string_view name;  ///< "exported", "enrolled"…
+  std::string_view name;  ///< For example "exported" or "enrolled".
   std::size_t count = 0;
-  std::size_t of = 0;  ///< the group
+  std::size_t of = 0;  ///< The size of the group that was examined.
   std::optional<ExpectedFailures> honest = std::nullopt;
-  /// Whether honest failures explain the number; true where it counts nobody's absence.
+  /// True if ordinary failures explain the count, or if it does not count absent GPUs.
   bool is_normal = true;
 };
 
-/// A host of which two accelerators or more fell silent, and none is left: one cause, and not their
-/// failing.
+/// A host with two or more GPUs, all of which fell silent. This suggests one common cause rather
+/// than separate failures.
 struct SilentHost {
   std::string name;
   std::size_t count = 0;
@@ -65,14 +66,15 @@ struct SilentHost {
 struct Census {
   UnixMillis at;
   Millis within;
-  std::optional<UnixMillis> since;  ///< the last census; none: since each was enrolled
+  /// The time of the previous census. Without one, each GPU counts from its enrolment.
+  std::optional<UnixMillis> since;
   FailureRate rate;
   std::vector<CensusCount> figures;
-  std::vector<CountedChip> chips;  ///< by standing, else in the order of the lists
+  std::vector<CountedChip> chips;  ///< Sorted by status, then in the order of the lists.
   std::vector<SilentHost> silent_hosts;
-  std::size_t contradictions = 0;  ///< among the lists
+  std::size_t contradictions = 0;  ///< The number of contradictions between the lists.
 
-  /// Whether everything is as honest failures leave it.
+  /// True if ordinary failures explain all counts.
   [[nodiscard]] bool is_normal() const;
   [[nodiscard]] const CensusCount& figure(std::string_view name) const;
 };
@@ -80,17 +82,18 @@ struct Census {
 struct CensusInput {
   std::span<const List> lists;
   const Custody* custody = nullptr;
-  const Baseline* last = nullptr;  ///< may be null
+  const Baseline* last = nullptr;  ///< The previous census. May be null.
   FailureRate rate;
   UnixMillis at;
-  Millis within = hours(std::int64_t{24} * 7);  ///< how old the newest attestation may be
+  /// The greatest age of an attestation that still counts as recent.
+  Millis within = hours(std::int64_t{24} * 7);
 };
 
-/// What is newer than `at` counts only as far as it proves that a chip was still there. The same
-/// input gives the same census.
+/// Data that is newer than `at` is used only as evidence that a GPU was still present. The same
+/// input always gives the same census.
 [[nodiscard]] Census take_census(const CensusInput& input);
 
-/// What the next census counts from.
+/// Returns the baseline for the next census.
 [[nodiscard]] Baseline kept_of(const Census& census);
 
 }  // namespace daymark::census

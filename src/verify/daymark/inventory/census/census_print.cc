@@ -59,7 +59,7 @@ std::string figure_line(const CensusCount& figure) {
   return out + (figure.is_normal ? "\n" : "   <- check\n");
 }
 
-/// What a line of text calls an accelerator.
+/// Describes a GPU in one line.
 std::string chip_line(const CountedChip& chip) {
   const std::string& serial = chip.facts[Fact::serial];
   const std::string& uuid = chip.facts[Fact::uuid];
@@ -74,7 +74,7 @@ std::string chip_line(const CountedChip& chip) {
   return out + (chip.from.empty() ? "\n" : " [" + chip.from + "]\n");
 }
 
-/// Whether the line of its host tells of it.
+/// True if the line about its silent host already covers this GPU.
 bool is_told(const Census& census, const CountedChip& chip) {
   return chip.standing == CensusStatus::silent && !chip.is_twice &&
          std::ranges::find(census.silent_hosts, normal_host(chip.facts[Fact::host]),

@@ -1,4 +1,4 @@
-// A census for people, programs and spreadsheets.
+// Prints a census as text, JSON, CSV or HTML.
 #pragma once
 
 #include <string>
@@ -9,15 +9,15 @@
 
 namespace daymark::census {
 
-/// The figures, and what asks for a look, at most `rows_most` accelerators.
+/// Prints the counts, and at most `rows_most` of the GPUs that need attention.
 [[nodiscard]] std::string to_text(const Census& census, std::size_t rows_most = 20);
-/// All of it.
+/// Prints the complete census.
 [[nodiscard]] std::string to_json(const Census& census);
-/// One line an accelerator. What a spreadsheet would compute stays text.
+/// Prints one row per GPU. Cells that look like formulas are escaped.
 [[nodiscard]] std::string to_csv(const Census& census);
 
-/// A self-contained page that follows the reader's choice of light or dark: the figures beside what
-/// fails by itself, and what asks for a look.
+/// Returns a self-contained HTML report with the counts, the expected failures and the GPUs that
+/// need attention.
 [[nodiscard]] std::string to_page(const Census& census, Language language = Language::english);
 
 }  // namespace daymark::census

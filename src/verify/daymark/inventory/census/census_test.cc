@@ -21,7 +21,7 @@ Millis days_of(std::int64_t count) {
   return hours(24 * count);
 }
 
-/// A fleet as lists and the authority tell it.
+/// A fleet as the lists and the authority describe it.
 struct Fleet {
   std::vector<List> lists;
   Custody custody;
@@ -34,7 +34,7 @@ struct Fleet {
 
   static std::string id(unsigned number) { return fmt::format("{:032x}", number); }
 
-  /// Enrolled a year ago, heard so many days ago.
+  /// A GPU that was enrolled a year ago and last attested the given number of days ago.
   void hold(unsigned number, const std::string& serial, double days_since,
             Fence fence = Fence::none) {
     EnrolledChip chip{
@@ -147,7 +147,7 @@ TEST(Census, ShowsWhichOrderOrFindingExplainsAnAbsence) {
     ASSERT_TRUE(take_orders(page_of(text), "orders", fleet.custody));
   };
   order("transfer", 1, now - days_of(80));
-  order("release", 2, now + days_of(1));  // does not bind yet
+  order("release", 2, now + days_of(1));  // It has not taken effect yet.
   const auto finding = [&](const char* code) {
     return fmt::format(R"({{"hash":"77aa","chip":"{}","code":"{}","decision":"At its maker.",)"
                        R"("logged_at":"{}"}})",
@@ -163,7 +163,7 @@ TEST(Census, ShowsWhichOrderOrFindingExplainsAnAbsence) {
   ASSERT_TRUE(take_findings(page_of(finding("custody.returned")), "findings", fleet.custody));
   census = fleet.count();
   EXPECT_EQ(chip_of(census, "G3").standing, CensusStatus::away);
-  // A board that is said to be at its maker's, and attests.
+  // A board that was reported as returned still attests.
   fleet.custody.chips[2].heard = now;
   EXPECT_EQ(chip_of(fleet.count(), "G3").standing, CensusStatus::attested);
 }
@@ -186,7 +186,7 @@ TEST(Census, FindsOneSerialUnderTwoKeys) {
   fleet.list("gpus.csv", "Serial\nG1\n");
   fleet.hold(1, "G1", 0.1);
   fleet.hold(2, "G1", 90);
-  // An old key beside a new one is a governor that was set up again.
+  // An old key beside a new one means that the governor was set up again.
   EXPECT_EQ(fleet.figure("two_places"), 0U);
   EXPECT_EQ(fleet.figure("explained"), 1U);
   EXPECT_EQ(fleet.figure("exported"), 1U);
@@ -214,7 +214,7 @@ TEST(Census, ReadsTheStateAsOfATime) {
   fleet.custody.chips[0].enrolled = now - days_of(10);
   EXPECT_EQ(fleet.count(now - days_of(20)).figure("enrolled").count, 1U);
   EXPECT_EQ(fleet.count(now - days_of(36)).figure("attested").count, 1U);
-  // Heard later: it was there, and what it says of its fence came later.
+  // A later attestation shows that the GPU was present, but its geofence state does not count.
   EXPECT_EQ(fleet.count(now - days_of(50)).figure("attested").count, 1U);
   EXPECT_EQ(fleet.count(now - days_of(500)).figure("enrolled").count, 0U);
 }

@@ -1,4 +1,4 @@
-// Sentences that text and page have in common.
+// The labels and sentences that the text and HTML reports of a census share.
 #pragma once
 
 #include <string>
@@ -10,23 +10,23 @@
 
 namespace daymark::census::internal {
 
-/// What a figure counts, in three languages.
+/// Returns the label of a count.
 [[nodiscard]] const report::Translated& words_of(std::string_view figure);
 
-/// Whether a figure is worth a line: what is mostly 0 is told only where it is not.
+/// True if the count is printed. Counts that are usually 0 are printed only when they are not.
 [[nodiscard]] bool is_shown(const CensusCount& figure);
 
-/// To the second: people read it.
+/// Formats a time in whole seconds.
 [[nodiscard]] std::string time_words(UnixMillis time);
 
-/// "94 (72–118)".
+/// Returns a text such as "94 (72–118)".
 [[nodiscard]] std::string failures_words(const ExpectedFailures& honest);
 
-/// "GPUs fail at 10.6 % a year: SOURCE (DATE)."
+/// Returns a text such as "Assumed GPU failure rate is 10.6 % a year: SOURCE (DATE)".
 [[nodiscard]] std::string rate_words(const FailureRate& rate,
                                      Language language = Language::english);
 
-/// The words (words_of) for what somebody should look into; empty where there is nothing.
+/// Returns the name of the count that explains why this GPU needs attention, or an empty string.
 [[nodiscard]] std::string_view why_look(const CountedChip& chip);
 
 }  // namespace daymark::census::internal

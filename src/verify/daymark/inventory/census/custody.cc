@@ -15,12 +15,12 @@ namespace {
 
 using internal::JsonItem;
 
-/// Findings with such a code say where a chip went; others accuse it of something else.
+/// Findings with this code prefix say where a GPU went. Other findings don't explain an absence.
 constexpr std::string_view custody_code = "custody.";
 
 using TakeRecord = Result<void> (*)(const JsonItem& item, Custody& out);
 
-/// None where the member is null or missing.
+/// Returns nullopt if the field is null or missing.
 Result<std::optional<UnixMillis>> time_at(const JsonItem& item, std::string_view path) {
   const std::string_view text = item.at(path);
   if (text.empty()) return std::optional<UnixMillis>{};
@@ -38,7 +38,7 @@ void note_order(const std::string& chip, const Cause& cause, Custody& out) {
   }
 }
 
-/// One that is not public yet binds nobody.
+/// An order that is not in the log yet has no effect.
 Result<void> take_order(const JsonItem& item, Custody& out) {
   DAYMARK_TRY(const auto logged, time_at(item, "logged_at"));
   DAYMARK_TRY(const auto binds, time_at(item, "binds_at"));

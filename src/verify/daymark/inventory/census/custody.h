@@ -1,4 +1,4 @@
-// What the law knows of a fleet's chips: the authority's records as they are asked for by HTTP.
+// The authority's records of a fleet's GPUs, as read from its HTTP API.
 #pragma once
 
 #include <optional>
@@ -12,46 +12,48 @@
 
 namespace daymark::census {
 
-/// What a chip's newest attestation says of its fence.
+/// The geofence state in a GPU's latest attestation.
 enum class Fence : std::uint8_t { none, inside, outside, stale };
 
 struct EnrolledChip {
-  std::string id;  ///< 32 hexadecimal digits
+  std::string id;  ///< The chip ID, as 32 hexadecimal digits.
   std::string model;
   std::string serial;
-  std::optional<UnixMillis> enrolled;  ///< when the log had it; none: taken in from another fleet
-  /// The least time that its newest attestation proves; none where it never attested, or had no
+  /// When the enrolment was logged. Not set if it was transferred from another fleet.
+  std::optional<UnixMillis> enrolled;
+  /// The earliest time that its latest attestation proves. Not set if it never attested or had no
   /// signed time.
   std::optional<UnixMillis> heard;
-  bool attests = false;  ///< whether there is an attestation
+  bool attests = false;  ///< True if there is an attestation.
   Fence fence = Fence::none;
-  bool is_torn = false;  ///< no single place agrees with what beacons measured (places.h)
+  /// True if no single location fits the beacons' measurements (location_check.h).
+  bool is_torn = false;
 };
 
-/// An order or a finding about one chip.
+/// An order or a finding about one GPU.
 struct Cause {
-  std::string kind;  ///< "transfer", "release", "suspend", "finding"
+  std::string kind;  ///< For example "transfer", "release", "suspend" or "finding".
   std::string hash;
   std::string reason;
-  UnixMillis since;                 ///< when it binds or was on record
-  std::optional<UnixMillis> until;  ///< of a suspension
-  /// Whether the chip has left by it. Others are told beside a silent chip: a suspended one may be
-  /// switched off.
+  UnixMillis since;                 ///< When it takes effect or was logged.
+  std::optional<UnixMillis> until;  ///< The end of a suspension.
+  /// True if it explains why the GPU left the fleet. Other causes are only shown beside a silent
+  /// GPU, because a suspended GPU may have been switched off.
   bool explains = false;
 };
 
 struct Custody {
   std::vector<EnrolledChip> chips;
-  std::unordered_map<std::string, std::vector<Cause>> causes;  ///< by chip, in the log's order
-  std::unordered_map<std::string, UnixMillis> enrolments;      ///< by chip
+  std::unordered_map<std::string, std::vector<Cause>> causes;  ///< By chip ID, in log order.
+  std::unordered_map<std::string, UnixMillis> enrolments;      ///< By chip ID.
 
-  /// All that hold for a chip at a time, oldest first.
+  /// Returns the causes that apply to a GPU at the given time, oldest first.
   [[nodiscard]] std::vector<Cause> causes_of(const std::string& chip, UnixMillis at) const;
 };
 
-// Pages of GET /orders, /findings and /chips (docs/reference/http-api.md); orders come before
-// chips. Each returns the cursor of the next page, empty behind the last. Errors, about `subject`:
-// errc::json_malformed, errc::time_malformed.
+// Each function parses one page of GET /orders, /findings or /chips (docs/reference/http-api.md).
+// Orders must be read before chips. It returns the cursor of the next page, which is empty after
+// the last one. Errors, about `subject`: errc::json_malformed, errc::time_malformed.
 [[nodiscard]] Outcome<std::string> take_orders(std::string_view page, const std::string& subject,
                                                Custody& out);
 [[nodiscard]] Outcome<std::string> take_findings(std::string_view page, const std::string& subject,

@@ -16,8 +16,8 @@ constexpr double millis_of_day = 86'400'000;
 constexpr double tail = 0.025;
 constexpr double deviations_of_tail = 1.96;
 
-/// The smallest number of failures that at least `probability` of all cases don't exceed: walks the
-/// binomial distribution from its most likely value, so that nothing underflows.
+/// Returns a quantile of the binomial distribution. It works outwards from the mode to avoid
+/// underflow.
 std::size_t binomial_quantile(std::size_t devices, double share, double probability) {
   if (share <= 0 || devices == 0) return 0;
   if (share >= 1) return devices;
@@ -25,7 +25,7 @@ std::size_t binomial_quantile(std::size_t devices, double share, double probabil
   const double odds = share / (1 - share);
   const auto middle = static_cast<std::size_t>(std::min(n, std::floor((n + 1) * share)));
   constexpr double negligible = 1e-12;
-  // Weights relative to that of the most likely value.
+  // The weights are relative to that of the mode.
   std::vector<double> below;
   double weight = 1;
   for (std::size_t k = middle; k > 0 && weight > negligible; --k) {
@@ -76,7 +76,7 @@ Outcome<FailureRate> read_failure_rate(std::string_view table, const std::string
 }
 
 FailureRate known_rate(double yearly) {
-  // So many were counted that nothing is left open.
+  // A huge observed count makes the statistical uncertainty negligible.
   constexpr double many = 1e12;
   return {.failures = yearly * many, .device_days = many * days_of_year, .source = {}, .date = {}};
 }

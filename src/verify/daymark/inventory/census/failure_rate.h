@@ -1,4 +1,5 @@
-// How many accelerators fall silent honestly: whoever counts the missing must know it.
+// Estimates how many GPUs fail for ordinary reasons, which is needed to interpret a count of silent
+// or missing GPUs.
 #pragma once
 
 #include <cstddef>
@@ -10,37 +11,37 @@
 
 namespace daymark::census {
 
-/// Failures that somebody counted (data/fleet/README.md).
+/// An observed failure count and its source (data/fleet/README.md).
 struct FailureRate {
   double failures = 0;
   double device_days = 0;
   std::string source;
-  std::string date;  ///< of the source
+  std::string date;  ///< The date of the source.
 
-  /// Share of devices that fail in 365 days.
+  /// Returns the share of devices that fail in 365 days.
   [[nodiscard]] double yearly() const;
 };
 
-/// The first row of a table with the columns failures, devices, days, source and source_date.
+/// Reads the first row of a table with the columns failures, devices, days, source and source_date.
 /// Errors: errc::csv_malformed, errc::census_rate.
 [[nodiscard]] Outcome<FailureRate> read_failure_rate(std::string_view table,
                                                      const std::string& subject);
 
-/// A rate that its user knows, without a doubt about it.
+/// Returns a rate that is treated as exact, without statistical uncertainty.
 [[nodiscard]] FailureRate known_rate(double yearly);
 
-/// Probability that a device fails within a span; 0 for none.
+/// Returns the probability that a device fails within `span`, or 0 for an empty span.
 [[nodiscard]] double share_failing(const FailureRate& rate, Millis span);
 
-/// How many of a group fail by themselves.
+/// The number of ordinary failures to expect in a group.
 struct ExpectedFailures {
   double expected = 0;
-  std::size_t low = 0;   ///< in 39 of 40 cases there are at least so many
-  std::size_t high = 0;  ///< and in 39 of 40 at most so many
+  std::size_t low = 0;   ///< The 2.5 % quantile.
+  std::size_t high = 0;  ///< The 97.5 % quantile.
 };
 
-/// Of `devices` that fail apart from each other, each with the probability `share`. The bounds hold
-/// at both ends of what the count behind the rate leaves open.
+/// Assumes that each of `devices` fails independently with probability `share`. The bounds also
+/// allow for the uncertainty of the observed count behind `rate`.
 [[nodiscard]] ExpectedFailures honest_failures(std::size_t devices, double share,
                                                const FailureRate& rate);
 

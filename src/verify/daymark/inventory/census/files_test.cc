@@ -1,4 +1,4 @@
-// The files of the module: lists, kept censuses, returned boards.
+// Tests the file formats of this module: lists, baselines and board returns.
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -65,7 +65,7 @@ TEST(CensusFiles, KeepACensus) {
     EXPECT_FALSE(kept.had(std::string(32, other)));
 }
 
-/// Anything but a whole file is refused, and nothing is read beyond it.
+/// Checks that a truncated file is rejected without reading past its end.
 template <class Parse>
 void refuse_parts(const std::vector<Byte>& file, Parse parse) {
   for (std::size_t size = 0; size < file.size(); ++size)

@@ -9,8 +9,8 @@ namespace daymark::census::internal {
 
 namespace {
 
-/// Groups by each name that an accelerator has. Chips of one board share its serial number: such a
-/// name means the first of them that has no key yet.
+/// Indexes groups by serial and UUID. GPUs on one board share a serial, which then refers to the
+/// first of them that has no key yet.
 class GroupIndex {
  public:
   explicit GroupIndex(std::vector<ChipGroup>& groups) : groups_(groups) {}
@@ -19,7 +19,7 @@ class GroupIndex {
     if (!name.empty()) by_name_[name].push_back(group);
   }
 
-  /// None where no accelerator has the name.
+  /// Returns null if no GPU has this name.
   [[nodiscard]] ChipGroup* find(const std::string& name) {
     const auto found = by_name_.find(name);
     if (found == by_name_.end()) return nullptr;

@@ -1,4 +1,4 @@
-// Which keys in custody stand for which accelerator.
+// Matches the keys in custody with the GPUs in the inventory lists.
 #pragma once
 
 #include <vector>
@@ -8,13 +8,14 @@
 
 namespace daymark::census::internal {
 
-/// One accelerator with the keys that were enrolled for its serial number or uuid.
+/// One GPU and the keys that were enrolled for its serial number or UUID.
 struct ChipGroup {
-  const Accelerator* accelerator = nullptr;  ///< null: in no list
-  std::vector<const EnrolledChip*> chips;    ///< the one that was heard last comes first
+  const Accelerator* accelerator = nullptr;  ///< Null if it is in no list.
+  std::vector<const EnrolledChip*> chips;    ///< The most recently attested key comes first.
 };
 
-/// Each accelerator and each chip that was enrolled by then stands in one group. Views of both.
+/// Puts each listed GPU, and each key that was enrolled by `at`, into exactly one group. The groups
+/// point into both arguments.
 [[nodiscard]] std::vector<ChipGroup> group_chips(const Inventory& inventory, const Custody& custody,
                                                  UnixMillis at);
 

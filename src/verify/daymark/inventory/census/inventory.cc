@@ -19,7 +19,7 @@ constexpr std::size_t number_of(Fact fact) {
   return static_cast<std::size_t>(fact);
 }
 
-/// Whether only one of two statuses can be true.
+/// True if the two statuses contradict each other.
 bool are_other_whereabouts(std::string_view a, std::string_view b) {
   const Whereabouts first = whereabouts_of(a);
   const Whereabouts second = whereabouts_of(b);
@@ -36,8 +36,8 @@ bool are_other_makers(std::string_view a, std::string_view b) {
   return !first.empty() && !second.empty() && first != second;
 }
 
-/// Joins accelerators entry by entry: those with a uuid first, since two chips of one board share
-/// its serial number.
+/// Merges entries into GPUs. Entries with a UUID come first, because two GPUs on one board share a
+/// serial number.
 class Joining {
  public:
   explicit Joining(std::span<const List> lists) : lists_(lists) {}
@@ -84,7 +84,7 @@ class Joining {
     }
   }
 
-  /// Chips of one board are in one host.
+  /// GPUs on one board must be in the same host.
   void compare_hosts(Accelerator& one, Accelerator& other) {
     const std::string& first = one.facts[Fact::host];
     const std::string& second = other.facts[Fact::host];

@@ -1,8 +1,8 @@
-// What several lists say together: each accelerator once, and where they contradict each other.
+// Merges several lists into one inventory, with each GPU once, and finds their contradictions.
 //
-// Lists name the same accelerator by serial number or uuid. What one says and another doesn't is
-// put together; where two differ, what was said first is shown, and the difference is told with
-// file and line. Nothing is decided here.
+// Entries describe the same GPU if they have the same serial number or UUID. Their facts are
+// combined. If two lists disagree, the first value is shown and the difference is reported with
+// file and line. This code does not decide which list is right.
 #pragma once
 
 #include <array>
@@ -16,24 +16,25 @@
 
 namespace daymark::census {
 
-/// An entry of a list, by their numbers.
+/// Identifies an entry by the index of its list and its index in that list.
 struct EntryIndex {
   std::uint32_t list = 0;
   std::uint32_t entry = 0;
 };
 
-/// One accelerator that has a serial number or a uuid.
+/// One GPU that has a serial number or a UUID.
 struct Accelerator {
   Facts facts;
-  std::array<EntryIndex, fact_count> from{};  ///< who said each of them
-  std::vector<EntryIndex> said;               ///< all that name it
-  bool is_listed = false;                     ///< by a paper
-  bool is_shown = false;                      ///< by its host's own program
-  /// Whether programs of two hosts show it, or one serial number on two of them.
+  std::array<EntryIndex, fact_count> from{};  ///< The source of each fact.
+  std::vector<EntryIndex> said;               ///< All entries that name this GPU.
+  /// True if it is in a list that people maintain (is_paper).
+  bool is_listed = false;
+  bool is_shown = false;  ///< True if a tool on its host reports it.
+  /// True if two hosts report this GPU or its serial number.
   bool is_shown_twice = false;
 };
 
-/// Accelerators of which a host says how many it has, and no list the names.
+/// GPUs that are counted for a host, but that no list identifies.
 struct UnnamedGpus {
   std::string host;
   std::string model;
@@ -47,29 +48,30 @@ struct SourcedValue {
   EntryIndex from;
 };
 
-/// Two statements of which one is wrong.
+/// Two values that can't both be right.
 struct Contradiction {
-  std::string about;  ///< serial number, uuid or host
-  /// A fact's name; "listed twice" for two lines of one list, "number" for how many a host has.
+  std::string about;  ///< The serial number, UUID or host that it concerns.
+  /// The name of a fact, or "listed twice" for two lines of one list, or "number" for a host's GPU
+  /// count.
   std::string_view what;
   SourcedValue one;
   SourcedValue other;
 };
 
 struct Inventory {
-  std::vector<Accelerator> accelerators;  ///< in the order in which they were first named
+  std::vector<Accelerator> accelerators;  ///< In the order of their first mention.
   std::vector<UnnamedGpus> unnamed;
-  std::size_t machines = 0;  ///< hosts that any list names
+  std::size_t machines = 0;  ///< The number of hosts in all lists.
   std::vector<Contradiction> contradictions;
 };
 
-/// The same lists give the same inventory.
+/// The same lists always give the same inventory.
 [[nodiscard]] Inventory join(std::span<const List> lists);
 
-/// "gpus.csv:14".
+/// Returns the file and line, such as "gpus.csv:14".
 [[nodiscard]] std::string name_of(const EntryIndex& place, std::span<const List> lists);
 
-/// How many accelerators there are, those without names included.
+/// Returns the number of GPUs, including the unnamed ones.
 [[nodiscard]] std::size_t count_all(const Inventory& inventory);
 
 }  // namespace daymark::census

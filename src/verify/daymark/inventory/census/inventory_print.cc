@@ -17,7 +17,7 @@ namespace {
 
 using nlohmann::ordered_json;
 
-/// Contradictions that are one to people: two files that call a site by two names.
+/// Contradictions with the same cause, such as two files that use different names for a site.
 struct SameContradiction {
   const Contradiction* first = nullptr;
   std::size_t count = 0;

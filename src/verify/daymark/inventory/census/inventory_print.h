@@ -1,4 +1,4 @@
-// What an import finds, for people, programs and spreadsheets.
+// Prints a merged inventory as text, JSON or CSV.
 #pragma once
 
 #include <span>
@@ -8,16 +8,16 @@
 
 namespace daymark::census {
 
-/// How many there are, and the contradictions. Those that differ in the accelerator alone are told
-/// once, with their number; at most `rows_most` lines of them.
+/// Prints the totals and at most `rows_most` lines of contradictions. Contradictions that differ
+/// only in the GPU are printed once, with a count.
 [[nodiscard]] std::string to_text(const Inventory& inventory, std::span<const List> lists,
                                   std::size_t rows_most = 20);
 
-/// Numbers and each contradiction, as one JSON object.
+/// Prints the totals and every contradiction as one JSON object.
 [[nodiscard]] std::string to_json(const Inventory& inventory, std::span<const List> lists);
 
-/// One line an accelerator, with the places that name it. What a spreadsheet would compute stays
-/// text.
+/// Prints one row per GPU, with the files and lines that name it. Cells that look like formulas are
+/// escaped.
 [[nodiscard]] std::string to_csv(const Inventory& inventory, std::span<const List> lists);
 
 }  // namespace daymark::census

@@ -71,7 +71,7 @@ TEST(Inventory, KnowsAnAcceleratorThatTwoHostsShow) {
   const std::vector<List> lists{smi("n1", {{"G1", "U1"}}), smi("n2", {{"G1", "U1"}})};
   EXPECT_TRUE(join(lists).accelerators[0].is_shown_twice);
   EXPECT_EQ(contradictions_of(lists), "G1 host: n1 (n1.xml:2), n2 (n2.xml:2)\n");
-  // A paper that names another host is out of date, and no second place.
+  // A list that names another host is out of date, and does not count as a second location.
   const std::vector<List> moved{smi("n1", {{"G1", "U1"}}),
                                 list_of("a.csv", "Serial,Host\nG1,n2\n")};
   EXPECT_FALSE(join(moved).accelerators[0].is_shown_twice);
@@ -84,7 +84,7 @@ TEST(Inventory, TakesChipsOfOneBoardForTwo) {
   ASSERT_EQ(inventory.accelerators.size(), 2U);
   EXPECT_EQ(inventory.accelerators[1].facts[Fact::site], "FRA1");
   EXPECT_TRUE(inventory.contradictions.empty());
-  // In two hosts it is a serial number that was copied.
+  // The same serial in two hosts must have been copied.
   const std::vector<List> copied{smi("n1", {{"B1", "U1"}}), smi("n2", {{"B1", "U2"}})};
   EXPECT_EQ(contradictions_of(copied), "B1 host: n1 (n1.xml:2), n2 (n2.xml:2)\n");
   EXPECT_TRUE(join(copied).accelerators[1].is_shown_twice);

@@ -15,7 +15,7 @@ using nlohmann::json;
 
 constexpr std::size_t json_nesting_max = 32;
 
-/// Hands out characters and counts the lines that they end.
+/// An input iterator over characters that counts lines.
 class CountingLines {
  public:
   using iterator_category = std::input_iterator_tag;
@@ -47,7 +47,7 @@ class CountingLines {
   std::uint64_t* line_;
 };
 
-/// Gathers one item at a time.
+/// Collects one item at a time.
 class Gathering final : public nlohmann::json_sax<json> {
  public:
   Gathering(const TakeItem& take, const std::uint64_t& line) : take_(take), line_(line) {}
@@ -90,10 +90,10 @@ class Gathering final : public nlohmann::json_sax<json> {
   struct Level {
     bool is_array = false;
     std::size_t index = 0;
-    std::string name;  ///< of the member that comes next
+    std::string name;  ///< The name of the next field.
   };
 
-  /// Levels around an item: the array, and the object that has it.
+  /// Returns the nesting depth of items, which counts their array and any object around it.
   [[nodiscard]] std::size_t depth_of_items() const {
     if (levels_.empty()) return 0;
     const bool in_member = !levels_[0].is_array && levels_.size() > 1 && levels_[1].is_array;
@@ -123,7 +123,7 @@ class Gathering final : public nlohmann::json_sax<json> {
     return count();
   }
 
-  /// The next element has another number.
+  /// Advances the index to the next element.
   bool count() {
     if (!levels_.empty()) ++levels_.back().index;
     return true;
@@ -139,7 +139,7 @@ class Gathering final : public nlohmann::json_sax<json> {
     return count();
   }
 
-  /// An element, or the document around them.
+  /// Returns the current element, or else the enclosing document.
   JsonItem& current() { return depth_of_items() == 0 ? document_ : element_; }
 
   const TakeItem& take_;

@@ -1,5 +1,5 @@
-// Long lists in JSON, item by item: what tools write of a large cluster is too much to hold at
-// once.
+// Parses long JSON arrays one item at a time, because the export of a large cluster is too big to
+// keep in memory as a document.
 #pragma once
 
 #include <cstdint>
@@ -13,21 +13,22 @@
 
 namespace daymark::census::internal {
 
-/// One object with all that is in it, as texts by their paths: "status/capacity/nvidia.com/gpu",
-/// "node/state/0". Null values are left out.
+/// One object, flattened to strings with paths such as "status/capacity/nvidia.com/gpu" or
+/// "node/state/0". Null values are omitted.
 struct JsonItem {
-  std::string_view list;   ///< the member of the document that holds it; empty: the document itself
-  std::uint64_t line = 0;  ///< where it begins, from 1
+  std::string_view list;   ///< The top-level field that contains it. Empty for the document itself.
+  std::uint64_t line = 0;  ///< The line where it begins, counted from 1.
   std::vector<std::pair<std::string, std::string>> values;
 
-  /// Empty where there is none.
+  /// Returns an empty string if the path does not exist.
   [[nodiscard]] std::string_view at(std::string_view path) const;
 };
 
 using TakeItem = std::function<Outcome<void>(const JsonItem& item)>;
 
-/// Calls `take` for each element of an array, or of each array that is a member of an object; then
-/// for what else the object holds. Errors: errc::json_malformed with the line, those of `take`.
+/// Calls `take` for each element of a top-level array, or of each array in a top-level object, and
+/// then for the rest of that object. Errors: errc::json_malformed with the line, and those of
+/// `take`.
 [[nodiscard]] Outcome<void> each_item(std::string_view text, const std::string& subject,
                                       const TakeItem& take);
 

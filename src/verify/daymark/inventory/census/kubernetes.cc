@@ -1,4 +1,4 @@
-// Kubernetes tells how many accelerators a node offers, and labels say which.
+// Reads Kubernetes nodes. Resources give the number of GPUs and labels give their model.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -13,10 +13,10 @@ constexpr std::uint32_t devices_of_node_max = 1024;
 constexpr std::string_view capacity = "status/capacity/";
 constexpr std::string_view labels = "metadata/labels/";
 
-/// Whose devices a resource counts, and the label that names their model.
+/// A vendor's resource name, and the label that contains the model.
 struct VendorResource {
   std::string_view vendor;
-  std::string_view resource;  ///< or its beginning, where the rest is the model
+  std::string_view resource;  ///< The resource name, or its prefix if the rest is the model.
   std::string_view label;
 };
 
@@ -38,8 +38,8 @@ std::string_view label_in(const JsonItem& item, std::string_view name) {
   return name.empty() ? std::string_view() : item.at(std::string(labels) + std::string(name));
 }
 
-/// A GPU that several pods share, or that is cut into slices, is offered several times or under
-/// other names: NVIDIA's own label counts GPUs.
+/// A shared or partitioned GPU is advertised several times or under other names. NVIDIA's label
+/// counts physical GPUs.
 std::uint32_t gpus_by_label(const JsonItem& item) {
   return number_in(label_in(item, "nvidia.com/gpu.count"));
 }
@@ -53,7 +53,7 @@ std::string status_of(const JsonItem& item) {
   }
 }
 
-/// "Ascend910" of "huawei.com/Ascend910"; "amd.com/gpu" names none.
+/// Returns "Ascend910" for "huawei.com/Ascend910", and nothing for "amd.com/gpu".
 std::string_view model_in(std::string_view resource) {
   resource.remove_prefix(resource.find('/') + 1);
   return resource == "gpu" ? std::string_view() : resource;

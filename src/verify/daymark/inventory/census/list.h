@@ -1,7 +1,7 @@
-// What lists say of accelerators: one model, whichever tool wrote them.
+// The common representation of inventory lists, whichever tool wrote them.
 //
-// A list is kept as it was read. What several say of the same accelerator is joined anew each time
-// (inventory.h), so that no contradiction is decided by the order in which they came.
+// Each list is stored as it was read. The lists are merged again on each use (inventory.h), so the
+// order of imports never decides a contradiction.
 #pragma once
 
 #include <array>
@@ -14,27 +14,27 @@
 
 namespace daymark::census {
 
-/// Who speaks. Numbers are kept in files.
+/// The source of a list. The numbers are stored in files.
 enum class ListKind : std::uint8_t {
   sheet = 1,
   netbox = 2,
   nvidia_smi = 3,
   slurm = 4,
   kubernetes = 5,
-  returned = 6,  ///< a signed statement (board_return.h)
+  returned = 6,  ///< A signed board return record (board_return.h).
 };
 
 inline constexpr std::size_t list_kind_count = 6;
 
-/// "spreadsheet", "NetBox", "nvidia-smi"…
+/// Returns a name such as "table", "NetBox" or "nvidia-smi".
 [[nodiscard]] std::string_view name_of(ListKind kind);
 
-/// Whether people keep the list; the others are told by the machines themselves.
+/// True if people maintain the list, and false if the machines report it themselves.
 [[nodiscard]] constexpr bool is_paper(ListKind kind) {
   return kind == ListKind::sheet || kind == ListKind::netbox || kind == ListKind::returned;
 }
 
-/// What an entry may say.
+/// The fields of an entry.
 enum class Fact : std::uint8_t {
   vendor,
   model,
@@ -44,15 +44,15 @@ enum class Fact : std::uint8_t {
   site,
   rack,
   status,
-  successor,  ///< serial number of the board that came in its place
+  successor,  ///< The serial number of the replacement board.
 };
 
 inline constexpr std::size_t fact_count = 9;
 
-/// "vendor", "model"…
+/// Returns a name such as "vendor" or "model".
 [[nodiscard]] std::string_view name_of(Fact fact);
 
-/// Texts as they were written, without the white space around them; empty where nothing was said.
+/// The values as they were written, without surrounding white space. A missing value is empty.
 struct Facts {
   std::array<std::string, fact_count> texts;
 
@@ -67,10 +67,10 @@ struct Facts {
   friend bool operator==(const Facts&, const Facts&) = default;
 };
 
-/// One accelerator, several alike on a host, or a host alone.
+/// Describes one GPU, several identical GPUs on a host, or only a host.
 struct Entry {
-  std::uint64_t line = 0;  ///< where it begins in the file, from 1
-  /// Without serial and uuid: how many there are; 0 where the entry is about the host alone.
+  std::uint64_t line = 0;  ///< The line where it begins in the file, counted from 1.
+  /// The number of GPUs if there is no serial or UUID. It is 0 if the entry only describes a host.
   std::uint32_t count = 1;
   Facts facts;
 
@@ -82,10 +82,10 @@ struct Entry {
 };
 
 struct List {
-  std::string file;  ///< as it was named when it was taken in
+  std::string file;  ///< The file name that was given at import.
   ListKind kind = ListKind::sheet;
-  std::string signer;  ///< party that signed it; empty for the word of whoever keeps it
-  UnixMillis taken;    ///< when it was taken in
+  std::string signer;  ///< The party that signed it, or empty if it is unsigned.
+  UnixMillis taken;    ///< When it was imported.
   std::vector<Entry> entries;
 
   friend bool operator==(const List&, const List&) = default;

@@ -1,10 +1,10 @@
-// The lists of a fleet in one file, as `daymark fleet import --apply` keeps them.
+// The file in which `daymark fleet import --apply` stores a fleet's lists.
 //
 //   file  = ["daymark fleet lists v1", [* list]]
 //   list  = [file, kind, signer, taken, [* entry]]
 //   entry = [line, count, vendor, model, serial, uuid, host, site, rack, status, successor]
 //
-// docs/spec/inventory.md.
+// See docs/spec/inventory.md.
 #pragma once
 
 #include <span>
@@ -16,12 +16,12 @@
 
 namespace daymark::census {
 
-/// Deterministic CBOR: one way to write each.
+/// The output is deterministic CBOR.
 [[nodiscard]] std::vector<Byte> print_lists(std::span<const List> lists);
 /// Errors: errc::census_form, errc::cbor_*.
 [[nodiscard]] Result<std::vector<List>> parse_lists(ByteView file);
 
-/// Adds a list, in place of the one that was read from the same file before.
+/// Adds a list, replacing any earlier list with the same file name.
 void take_in(List list, std::vector<List>& lists);
 
 }  // namespace daymark::census

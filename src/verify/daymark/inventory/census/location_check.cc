@@ -16,20 +16,20 @@ constexpr std::size_t receipts_of_chip_max = 256;
 constexpr double metres_of_km = 1000;
 constexpr double degrees_of_e7 = 1e-7;
 
-/// A receipt that holds, with the number of its beacon's operator.
+/// A valid receipt, with the index of its beacon's operator.
 struct TimedReceipt {
   ranging::Receipt receipt;
   std::uint32_t operator_id = 0;
 };
 
-/// By the first beacon that names the same operator.
+/// An operator is identified by the index of its first beacon.
 std::uint32_t operator_number(const order::Charter& charter, const order::BeaconEntry& beacon) {
   const auto found = std::ranges::find(charter.beacon_list(), beacon.operator_name,
                                        &order::BeaconEntry::operator_name);
   return static_cast<std::uint32_t>(found - charter.beacon_list().begin());
 }
 
-/// The session's nonce is the receipt's own: which session it was does not matter here.
+/// Any session is acceptable here, so the receipt is verified against its own nonce.
 std::optional<TimedReceipt> verified(ByteView message, const ChipId& chip,
                                      const order::Charter& charter) {
   const auto claimed = ranging::parse_receipt(message);
@@ -45,7 +45,7 @@ std::optional<TimedReceipt> verified(ByteView message, const ChipId& chip,
   return TimedReceipt{held->receipt(), operator_number(charter, *beacon)};
 }
 
-/// Where the key may have been at `as_of`, by one receipt.
+/// Returns the area in which one receipt allows the key to be at `as_of`.
 Result<geo::Disc> disc_of(const TimedReceipt& timed, UnixMillis as_of) {
   const ranging::Receipt& receipt = timed.receipt;
   DAYMARK_TRY(const geo::LatLon place, geo::LatLon::of(receipt.place.latitude * degrees_of_e7,

@@ -1,4 +1,4 @@
-// Whether one key answers in two places, by what beacons measured of it.
+// Uses beacon measurements to detect a key that answers from two locations.
 #pragma once
 
 #include <vector>
@@ -9,11 +9,11 @@
 
 namespace daymark::census {
 
-/// Whether no single place agrees with the round trips to the chip's key, even where as many
-/// operators of beacons lie as the charter reckons with (PROTOCOL §9.4): the key answers in two
-/// places, or more of them lie. `list` is the authority's answer, a CBOR array of receipts; what
-/// the charter's beacons did not sign for this chip is passed over. Errors: errc::cbor_* for a list
-/// of another form.
+/// True if no single location fits the round trips to the chip's key, even if as many beacon
+/// operators lie as the charter tolerates (PROTOCOL §9.4). Either the key is in two locations or
+/// more operators are lying. `list` is the authority's response, a CBOR array of receipts. Receipts
+/// that the charter's beacons did not sign for this chip are ignored. Errors: errc::cbor_* if the
+/// list is malformed.
 [[nodiscard]] Result<bool> is_in_two_places(ByteView list, const ChipId& chip,
                                             const order::Charter& charter);
 

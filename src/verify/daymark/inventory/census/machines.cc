@@ -11,12 +11,12 @@ namespace {
 
 constexpr auto machine_facts = std::to_array<Fact>({Fact::site, Fact::rack, Fact::status});
 
-/// How many accelerators one list has on a machine.
+/// The number of GPUs that one list has for a host.
 struct Counted {
-  /// As it counts them, by type. A machine may stand in several lines, once for each partition.
+  /// The stated counts by type. A host may appear in several lines, once for each partition.
   std::map<std::string, std::uint32_t> by_model;
   std::uint32_t named = 0;
-  std::uint32_t nameless = 0;  ///< rows of their own whose serial number was left out
+  std::uint32_t nameless = 0;  ///< Rows for single GPUs that have no serial number.
   EntryIndex from;
 
   [[nodiscard]] std::uint32_t all() const {
@@ -26,14 +26,14 @@ struct Counted {
     return std::max(out, named + nameless);
   }
 
-  /// Whether the list says how many there are, and not just names some.
+  /// True if the list states a count, rather than only naming some GPUs.
   [[nodiscard]] bool is_statement() const { return !by_model.empty(); }
 };
 
 struct Machine {
   std::string name;
   std::array<SourcedValue, machine_facts.size()> facts;
-  std::map<std::uint32_t, Counted> counted;  ///< by list
+  std::map<std::uint32_t, Counted> counted;  ///< By list index.
   std::uint32_t named = 0;
   EntryIndex first_named;
 };
@@ -108,7 +108,7 @@ class JoiningMachines {
       take_fact(machine_facts[i], machine.facts.at(i), chip);
   }
 
-  /// What is said of a machine holds for its chips, unless they say it themselves.
+  /// A host's fact applies to its GPUs unless they have their own value.
   void take_fact(Fact fact, const SourcedValue& said, Accelerator& chip) {
     if (said.value.empty()) return;
     std::string& known = chip.facts[fact];
@@ -129,7 +129,8 @@ class JoiningMachines {
     out_.contradictions.push_back({machine.name, "number", known, other});
   }
 
-  /// Lists that count more than are named tell of others; which list is right stays open.
+  /// A count above the number of named GPUs implies unnamed ones. We don't decide which list is
+  /// right.
   void compare(const Machine& machine) {
     const Counted* most = nullptr;
     for (const auto& [list, counted] : machine.counted) {

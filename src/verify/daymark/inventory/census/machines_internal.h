@@ -1,15 +1,15 @@
-// What lists say of the machines around accelerators.
+// Merges what the lists say about hosts into the inventory.
 #pragma once
 
 #include "daymark/inventory/census/inventory.h"
 
 namespace daymark::census::internal {
 
-/// Whether only one of two statements can be true, however they are spelt.
+/// True if two values of a fact contradict each other, ignoring differences in spelling.
 [[nodiscard]] bool differ(Fact fact, std::string_view a, std::string_view b);
 
-/// Gives accelerators the site, rack and status of their machine where nobody says theirs, and
-/// compares how many a machine has with those that are named.
+/// Copies a host's site, rack and status to those of its GPUs that have none, and compares its GPU
+/// count with the number of named GPUs.
 void join_machines(std::span<const List> lists, Inventory& out);
 
 }  // namespace daymark::census::internal

@@ -1,4 +1,4 @@
-// NetBox: machines are devices, and what is in them are inventory items or modules.
+// Reads NetBox exports, in which hosts are devices and their GPUs are inventory items or modules.
 #include <array>
 
 #include <fmt/format.h>
@@ -11,21 +11,21 @@ namespace daymark::census::internal {
 
 namespace {
 
-/// An inventory item or a module, whichever way it was exported.
+/// An inventory item or a module, from either export format.
 struct NetboxPart {
   std::uint64_t line = 0;
   std::string host;
   std::string name;
   std::string role;
   std::string vendor;
-  std::string part;  ///< type of a module, part number of an inventory item
+  std::string part;  ///< The type of a module, or the part number of an inventory item.
   std::string description;
   std::string serial;
   std::string uuid;
   std::string status;
 };
 
-/// The words that name the type; else what was said first.
+/// Returns the first field that names a GPU type, or else the first that is not empty.
 std::string model_of(const NetboxPart& part) {
   for (const std::string* text : {&part.part, &part.name, &part.description})
     if (!type_of(*text).empty()) return *text;
@@ -134,7 +134,7 @@ Outcome<void> read_devices(NamedTable& table, ParsedList& out) {
   }
 }
 
-/// The first of these members that says something.
+/// Returns the first of these fields that has a value.
 std::string first_of(const JsonItem& item, std::initializer_list<std::string_view> paths) {
   for (const std::string_view path : paths)
     if (std::string text = said(item.at(path)); !text.empty()) return text;

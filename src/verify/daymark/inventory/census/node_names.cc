@@ -11,7 +11,7 @@ namespace daymark::census::internal {
 
 namespace {
 
-/// Up to the next comma outside brackets.
+/// Consumes the text up to the next comma outside brackets.
 std::string_view take_name(std::string_view& rest) {
   std::size_t at = 0;
   int depth = 0;
@@ -29,7 +29,7 @@ std::optional<std::uint64_t> whole_number(std::string_view text) {
   return is_whole ? std::optional(out) : std::nullopt;
 }
 
-/// "01-04" or "07" as texts of one width.
+/// Expands "01-04" or "07" to numbers of equal width.
 Result<std::vector<std::string>> numbers_of(std::string_view range) {
   const std::size_t dash = range.find('-');
   const std::string_view first = range.substr(0, dash);
@@ -43,7 +43,7 @@ Result<std::vector<std::string>> numbers_of(std::string_view range) {
   return out;
 }
 
-/// Puts each number of the bracket behind each name so far.
+/// Appends each number in the bracket to each name.
 Result<std::vector<std::string>> with_numbers(const std::vector<std::string>& names,
                                               std::string_view bracket) {
   std::vector<std::string> numbers;

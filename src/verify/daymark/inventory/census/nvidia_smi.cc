@@ -1,4 +1,4 @@
-// `nvidia-smi -q -x`: what one host's driver says of its GPUs.
+// Reads the output of `nvidia-smi -q -x`, which describes the GPUs of one host.
 #include <fmt/format.h>
 
 #include "daymark/base/table_reader.h"
@@ -14,8 +14,9 @@ namespace {
 using evidence::xml::Document;
 using evidence::xml::Element;
 
-/// The tool names a document type that it does not bring, and the reader takes none: blanks stand
-/// for it, so that lines keep their numbers. One that brings definitions stays, and is refused.
+/// nvidia-smi refers to an external DTD, but the XML reader rejects any DOCTYPE. We overwrite it
+/// with blanks, which keeps the line numbers. A DOCTYPE with inline definitions is kept, and so is
+/// rejected.
 std::string without_type(std::string_view text) {
   std::string out(text);
   const std::size_t from = out.find("<!DOCTYPE nvidia_smi_log");
@@ -27,7 +28,7 @@ std::string without_type(std::string_view text) {
   return out;
 }
 
-/// Names of elements and the facts that they are.
+/// Maps an XML element to a fact.
 struct GpuElement {
   std::string_view name;
   Fact fact;

@@ -36,7 +36,7 @@ namespace {
 
 using internal::JsonItem;
 
-/// Each kind of document names its list differently; a single node or device is the document.
+/// Each format uses a different name for its array. A single node or device is the whole document.
 Outcome<void> take_item(const JsonItem& item, const ReadOptions& options, ParsedList& out) {
   const bool is_node = !item.at("metadata/name").empty() && item.at("kind") != "List";
   if (is_node) {
@@ -73,13 +73,13 @@ Outcome<void> read_text_list(std::string_view text, const ReadOptions& options, 
   return internal::read_sheet(text, options, out);
 }
 
-/// Behind white space.
+/// Skips leading white space.
 char first_character(std::string_view text) {
   const std::size_t at = text.find_first_not_of(" \t\r\n");
   return at == std::string_view::npos ? '\0' : text[at];
 }
 
-/// Whether it begins with a byte order mark: PowerShell writes one into what it redirects.
+/// True if the text starts with a byte order mark, which PowerShell adds to redirected output.
 bool is_marked(std::string_view text) {
   return text.starts_with("\xEF\xBB\xBF") || text.starts_with("\xFF\xFE") ||
          text.starts_with("\xFE\xFF");
@@ -105,7 +105,7 @@ Outcome<void> read_content(std::string_view content, const ReadOptions& options,
   return internal::read_nvidia_smi(content, options, out);
 }
 
-/// What is kept reaches terminals and files of text.
+/// Stored values are later printed on terminals and written to text files.
 Outcome<void> make_plain(List& list) {
   const auto is_text = [](const std::string& text) {
     return cbor::internal::is_utf8(bytes_of(text));

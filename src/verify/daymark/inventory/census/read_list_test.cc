@@ -58,7 +58,7 @@ TEST(ReadList, TakesAColumnByTheNameThatIsGiven) {
 }
 
 TEST(ReadList, KeepsTheMachinesSerialApart) {
-  // The machine's serial stands beside those of its GPUs, or beside their number.
+  // The server's serial appears beside the serials or the count of its GPUs.
   EXPECT_EQ(entries_of(read("Hostname,Serial,GPU Model,GPU Serial\nn1,CHASSIS,H100,G1\n")),
             "2 1 /H100/G1//n1////\n");
   EXPECT_EQ(entries_of(read("Hostname,Serial,Model,GPUs\nn1,CHASSIS,DGX H100,8\n")),
@@ -81,7 +81,7 @@ TEST(ReadList, PassesOverWhatIsNoAccelerator) {
   EXPECT_EQ(mixed.passed.count, 2U);
   EXPECT_EQ(mixed.passed.line, 2U);
   EXPECT_EQ(mixed.passed.words, "PSU 3000W");
-  // Part numbers alone say nothing against the rows that have them.
+  // Rows are kept if all models are unknown part numbers.
   EXPECT_EQ(read("Serial,Model\nG1,900-21010\nG2,900-21010\n").list.entries.size(), 2U);
   ReadOptions all;
   all.every_line = true;
@@ -177,7 +177,7 @@ TEST(ReadList, TakesSinfoAsPeopleTypeIt) {
       "2 8 /h100///gpu-01///idle/\n2 8 /h100///gpu-02///idle/\n2 8 /h100///gpu-11///idle/\n");
   EXPECT_EQ(entries_of(read("NODELIST GRES\rgpu-01 gpu:8\r")), "2 8 ////gpu-01////\n");
   EXPECT_EQ(entries_of(read("gpu-01,gpu:8\n")), "1 8 ////gpu-01////\n");
-  // Slices of GPUs are none.
+  // MIG slices don't count as GPUs.
   EXPECT_EQ(entries_of(read("n1 gpu:1g.10gb:7,gpu:a100:1\n")), "1 1 /a100///n1////\n");
 }
 

@@ -1,4 +1,4 @@
-// The readers behind read_list. Each adds to a reading whose list has its file's name.
+// The readers behind read_list. Each appends to a ParsedList whose file name is already set.
 #pragma once
 
 #include <optional>
@@ -10,10 +10,10 @@ namespace daymark::census::internal {
 
 void pass_over(ParsedList& out, std::uint64_t line, std::string_view words);
 
-/// Whether the text is a table of NetBox's; then it is read. Errors: errc::csv_malformed.
+/// Reads the text and returns true if it is a NetBox table. Errors: errc::csv_malformed.
 [[nodiscard]] Outcome<bool> read_netbox_table(std::string_view text, const ReadOptions& options,
                                               ParsedList& out);
-/// A device, an inventory item or a module of NetBox's API. False for anything else.
+/// Reads a device, inventory item or module from NetBox's API. Returns false for anything else.
 bool take_netbox_item(const JsonItem& item, const ReadOptions& options, ParsedList& out);
 
 /// Errors: errc::census_columns, errc::census_rounded, errc::census_host, errc::csv_malformed.
@@ -24,18 +24,18 @@ bool take_netbox_item(const JsonItem& item, const ReadOptions& options, ParsedLi
 [[nodiscard]] Outcome<void> read_nvidia_smi(std::string_view text, const ReadOptions& options,
                                             ParsedList& out);
 
-/// Whether some line has GPUs as Slurm writes them: "gpu:h100:8".
+/// True if any line has GPUs in Slurm's notation, such as "gpu:h100:8".
 [[nodiscard]] bool is_sinfo(std::string_view text);
 /// Errors: errc::census_gres.
 [[nodiscard]] Outcome<void> read_sinfo(std::string_view text, ParsedList& out);
-/// A node of `sinfo --json`, of Slurm 22.05 or of 23.11 and later; passes over one without GPUs.
-/// Errors: errc::census_gres.
+/// Reads a node from `sinfo --json` (Slurm 22.05, or 23.11 and later), and skips it if it has no
+/// GPUs. Errors: errc::census_gres.
 [[nodiscard]] Outcome<void> take_slurm_node(const JsonItem& item, ParsedList& out);
 
-/// A node of Kubernetes; passes over one without accelerators.
+/// Reads a Kubernetes node, and skips it if it has no GPUs.
 void take_kubernetes_node(const JsonItem& item, ParsedList& out);
 
-/// The host that a list without one is about. Errors: errc::census_host.
+/// Returns the host for a list that names none. Errors: errc::census_host.
 [[nodiscard]] Outcome<std::string> host_of_list(const ReadOptions& options,
                                                 const std::string& file);
 

@@ -1,4 +1,4 @@
-// Tables that people keep, with whatever columns they have.
+// Reads hand-maintained tables with arbitrary columns.
 #include <algorithm>
 #include <charconv>
 
@@ -18,7 +18,8 @@ namespace {
 constexpr std::uint32_t count_of_row_max = 100'000;
 constexpr std::size_t shown_of_line = 160;
 
-/// Several serials in one cell, as people type them. A space may stand inside one.
+/// Splits a cell with several serials. A space is not a separator, because a serial may contain
+/// one.
 std::vector<std::string> parts_of(std::string_view cell) {
   constexpr std::string_view between = ",;|\n";
   std::vector<std::string> out;
@@ -32,7 +33,7 @@ std::vector<std::string> parts_of(std::string_view cell) {
   return out;
 }
 
-/// Turns the rows of one table into entries.
+/// Converts the rows of one table to entries.
 class SheetReader {
  public:
   SheetReader(NamedTable& table, const ReadOptions& options, ParsedList& out)
@@ -51,7 +52,7 @@ class SheetReader {
  private:
   [[nodiscard]] std::string cell(std::size_t column) const { return said(table_.cell(column)); }
 
-  /// What the row says of all its accelerators.
+  /// Returns the facts that apply to all GPUs in the row.
   [[nodiscard]] Entry common() const {
     Entry out;
     out.line = table_.line();
@@ -61,7 +62,8 @@ class SheetReader {
     std::string& model = out.facts[Fact::model];
     std::string& host = out.facts[Fact::host];
     if (std::string own = cell(sheet_gpu_model); !own.empty()) model = std::move(own);
-    // "name" is the host beside a model, as in asset lists, and the model as in nvidia-smi's CSV.
+    // "name" is the host if there is also a model, as in asset lists. Otherwise it is the model, as
+    // in nvidia-smi's CSV.
     const std::string name = cell(sheet_name);
     if (model.empty()) {
       model = name;
@@ -81,7 +83,7 @@ class SheetReader {
     return out;
   }
 
-  /// None where the table has no such column, or the cell no number.
+  /// Returns nullopt if the table has no count column or the cell is not a valid count.
   [[nodiscard]] std::optional<std::uint32_t> count() const {
     const std::optional<double> number = table_.number(sheet_count);
     if (!number || *number < 0 || *number > count_of_row_max) return std::nullopt;
@@ -97,7 +99,7 @@ class SheetReader {
                     fmt::format("line {}: {}", entry.line, serial));
     }
     const std::uint32_t alike = count().value_or(1);
-    // One serial for several is that of the machine around them.
+    // If several GPUs have one serial, it is the serial of their server.
     const bool is_machine = named.size() <= 1 && entry.facts[Fact::uuid].empty() &&
                             (alike != 1 || names_machine(entry.facts[Fact::model]));
     if (is_machine) entry.count = alike == 1 ? 0 : alike;
@@ -119,8 +121,8 @@ class SheetReader {
       return pass_over(out_, entry.line,
                        model.empty() ? "it has neither a serial number nor a host" : model);
     }
-    // Without a serial, a uuid or a number the row is about its host, or an accelerator whose
-    // serial was left out.
+    // A row without a serial, UUID or count describes either its host or a GPU whose serial was
+    // omitted.
     if (!entry.is_named() && !count() && !names_accelerator(model)) entry.count = 0;
     const std::string words = model + " " + cell(sheet_words);
     const bool is_sure = entry.count == 0 || model.empty() || options_.every_line ||
@@ -130,8 +132,8 @@ class SheetReader {
     out_.list.entries.push_back(std::move(entry));
   }
 
-  /// Part numbers say nothing here. Where all models are such, all rows are taken; where others are
-  /// known, the rest is something else.
+  /// Part numbers don't show whether a row is a GPU. If no model is recognised, all rows are kept.
+  /// Otherwise the unrecognised rows are skipped.
   void settle_doubts() {
     if (!has_sure_ || doubtful_.empty()) return;
     std::vector<Entry>& entries = out_.list.entries;
@@ -149,7 +151,8 @@ class SheetReader {
   bool has_sure_ = false;
 };
 
-/// Why no form fits. Errors: errc::csv_malformed where it is no table, errc::census_columns.
+/// Explains why no layout matches. Errors: errc::csv_malformed if it is not a table, otherwise
+/// errc::census_columns.
 Outcome<void> explain_columns(std::string_view text, const std::string& file) {
   NamedTable any(text, file);
   const std::string_view none = "\n";

@@ -15,7 +15,7 @@ constexpr auto column_of(Fact fact) {
   return static_cast<std::size_t>(fact);
 }
 
-/// Of accelerators for certain.
+/// Column names that certainly refer to the serials of GPUs.
 const Names& own_serial_names() {
   static const Names names{"gpu_serial",
                            "gpu_serial_number",
@@ -75,7 +75,7 @@ Names serial_names() {
   return out;
 }
 
-/// By fact, then as SheetColumn counts on.
+/// Indexed by Fact and then by SheetColumn.
 const std::vector<Names>& all_names() {
   static const std::vector<Names> names{
       {"vendor", "manufacturer", "maker", "make", "brand", "oem", "厂商", "廠商", "制造商",
@@ -106,7 +106,7 @@ const std::vector<Names>& all_names() {
   return names;
 }
 
-/// "gpu0_serial", "gpu_0_sn"…
+/// Returns names such as "gpu0_serial" and "gpu_0_sn".
 std::vector<std::string> names_of_serial(std::size_t number) {
   std::vector<std::string> out;
   for (const char* const between : {"", "_", "-"}) {
@@ -116,7 +116,7 @@ std::vector<std::string> names_of_serial(std::size_t number) {
   return out;
 }
 
-/// For 0 to 15.
+/// Returns the names for GPUs 0 to 15.
 const std::array<std::vector<std::string>, serials_of_row>& numbered_names() {
   static const auto names = [] {
     std::array<std::vector<std::string>, serials_of_row> out;

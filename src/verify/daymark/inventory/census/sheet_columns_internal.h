@@ -1,4 +1,4 @@
-// What people call the columns of a table of accelerators.
+// The column names that are recognised in a table of GPUs.
 #pragma once
 
 #include <vector>
@@ -8,30 +8,30 @@
 
 namespace daymark::census::internal {
 
-/// Columns beside those of the facts, which come first, in their order.
+/// Additional columns. Their numbers follow those of the facts.
 enum SheetColumn : std::size_t {
-  sheet_count = fact_count,  ///< how many there are
-  sheet_name,                ///< of the host or of the model: the other columns tell
+  sheet_count = fact_count,  ///< The number of GPUs.
+  sheet_name,                ///< The host or the model, depending on the other columns.
   sheet_words,
-  sheet_gpu_model,     ///< where "model" is the machine's
-  sheet_first_serial,  ///< of several in one row; `serials_of_row` columns
+  sheet_gpu_model,     ///< Used if "model" is the server's model.
+  sheet_first_serial,  ///< The first of `serials_of_row` numbered serial columns.
 };
 
 inline constexpr std::size_t serials_of_row = 16;
 
-/// One way to read a table: the columns without which it is another one.
+/// One table layout, identified by the columns that it requires.
 struct SheetForm {
   std::vector<std::size_t> needed;
-  /// Whether the serial numbers are said to be those of accelerators: a table may have the
-  /// machine's beside them.
+  /// True if the column name says that the serials belong to GPUs. Such a table may also have the
+  /// server's serial.
   bool has_own_serials = false;
 };
 
-/// From the most telling to the least.
+/// The most specific layout comes first.
 [[nodiscard]] const std::vector<SheetForm>& sheet_forms();
 
-/// The columns of a form. Where the options name one, it goes by that name alone. Views of the
-/// options and of constants.
+/// Returns the columns of a layout. A column that the options name is recognised only by that name.
+/// The result points into the options.
 [[nodiscard]] std::vector<Column> sheet_columns(const SheetForm& form, const ReadOptions& options);
 
 }  // namespace daymark::census::internal

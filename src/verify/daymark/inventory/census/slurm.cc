@@ -1,4 +1,4 @@
-// Slurm tells how many GPUs of which type a node has, by `sinfo` as text or as JSON.
+// Reads the number and type of each node's GPUs from the text or JSON output of `sinfo`.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -22,16 +22,16 @@ constexpr std::string_view no_gres = "(null)";
 
 /// GPUs of one type.
 struct Gres {
-  std::string type;  ///< may be empty
+  std::string type;  ///< May be empty.
   std::uint32_t count = 0;
 };
 
-/// Slices of a GPU are none: "gpu:1g.10gb:7".
+/// MIG slices, such as "gpu:1g.10gb:7", don't count as GPUs.
 bool is_slice(std::string_view type) {
   return type.contains("g.") && type.contains("gb");
 }
 
-/// Up to the next comma outside parentheses: "gpu:a100:4(S:0,1),nvme:1".
+/// Consumes the text up to the next comma outside parentheses, as in "gpu:a100:4(S:0,1),nvme:1".
 std::string_view take_gres(std::string_view& rest) {
   std::size_t at = 0;
   int depth = 0;
@@ -42,8 +42,8 @@ std::string_view take_gres(std::string_view& rest) {
   return out;
 }
 
-/// "gpu:TYPE:COUNT(S:0-1)", "gpu:COUNT" or "gpu". Errors: errc::census_gres where the number is
-/// missing behind a type: sinfo cuts its columns.
+/// Parses "gpu:TYPE:COUNT(S:0-1)", "gpu:COUNT" or "gpu". Errors: errc::census_gres if a type has no
+/// count, which happens when sinfo truncates a column.
 Result<Gres> read_gres(std::string_view text) {
   text = text.substr(0, text.find('('));
   const std::size_t first = text.find(':');
@@ -64,7 +64,7 @@ bool is_gpu(std::string_view gres) {
   return gres == "gpu" || gres.starts_with("gpu:") || gres.starts_with("npu:");
 }
 
-/// Without other resources and without slices.
+/// Skips other resources and MIG slices.
 Result<std::vector<Gres>> gpus_in(std::string_view text) {
   std::vector<Gres> out;
   while (!text.empty()) {
@@ -76,7 +76,7 @@ Result<std::vector<Gres>> gpus_in(std::string_view text) {
   return out;
 }
 
-/// Nodes with their GPUs. A node stands in the list once for each partition that has it.
+/// A node and its GPUs. A node appears once for each of its partitions.
 struct SlurmNode {
   std::uint64_t line = 0;
   std::string name;
@@ -95,7 +95,7 @@ void put_node(const SlurmNode& node, const std::vector<Gres>& gpus, ParsedList& 
   }
 }
 
-/// The columns of a line. Whoever parts them by commas has none inside a node's name.
+/// Splits a line into columns. If commas are the separator, node names can't contain any.
 std::vector<std::string_view> columns_of(std::string_view line) {
   const bool has_bars = line.contains('|');
   const std::string_view between = has_bars ? "|" : " \t";
@@ -114,14 +114,14 @@ std::vector<std::string_view> columns_of(std::string_view line) {
   return out;
 }
 
-/// Where the lines have what; the first column is the node where no head says otherwise.
+/// The column positions. Without a header, the first column is the node.
 struct SinfoHead {
   std::size_t node = 0;
   std::optional<std::size_t> state;
-  bool has_fixed_columns = false;  ///< of sinfo -O, which cuts what is longer
+  bool has_fixed_columns = false;  ///< True for sinfo -O, which truncates long values.
 };
 
-/// Width of a column of sinfo -O where nobody asks for another.
+/// The default column width of sinfo -O.
 constexpr std::size_t fixed_width = 20;
 
 std::optional<SinfoHead> head_in(std::string_view line,

@@ -17,7 +17,7 @@ Basis basis_of_chip(const CountedChip& chip, const Census& census) {
   const Basis attested = Basis::reported(Source::authority, Level::host_signed, heard)
                              .judged_at(census.at, census.within);
   if (chip.is_twice) {
-    // Two lists that disagree are no signed statement.
+    // Only signed statements can contradict each other, and lists are unsigned.
     return chip.chip.empty() ? Basis::not_shown() : Basis::contradicted(Source::authority, {});
   }
   if (chip.standing == CensusStatus::shown)
@@ -30,7 +30,7 @@ Basis basis_of_chip(const CountedChip& chip, const Census& census) {
 Basis basis_of(const Census& census) {
   const auto named =
       static_cast<std::size_t>(std::ranges::count_if(census.chips, &CountedChip::is_listed));
-  // Lists may count accelerators without naming them. Chips on no list may be those.
+  // A list may count GPUs without naming them. Enrolled GPUs that are in no list may be those.
   const std::size_t listed = std::max(named, census.figure("exported").count);
   const auto unlisted = census.chips.size() - named;
   Basis out = Basis::not_shown().repeated(listed - named - std::min(listed - named, unlisted));

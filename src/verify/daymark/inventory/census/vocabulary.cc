@@ -15,8 +15,8 @@ namespace daymark::census {
 
 namespace {
 
-/// Types of accelerators for data centres. Whoever has another one is told by the words below, or
-/// takes in every line.
+/// Known data centre GPU types. Other types are recognised by accelerator_words, or need
+/// --every-line.
 constexpr auto known_types = std::to_array<std::string_view>(
     {"A10",   "A16",   "A30",    "A40",    "A100",      "A800",      "B100",     "B200",
      "B300",  "GB200", "GB300",  "GH200",  "H20",       "H100",      "H200",     "H800",
@@ -28,7 +28,7 @@ constexpr auto accelerator_words =
     std::to_array<std::string_view>({"gpu", "npu", "accelerator", "tesla", "instinct", "ascend",
                                      "gaudi", "加速卡", "加速器", "显卡", "顯示卡"});
 
-/// Machines that are named for the accelerators in them.
+/// These words identify servers, which are often named after their GPUs.
 constexpr auto machine_words =
     std::to_array<std::string_view>({"dgx", "hgx", "server", "chassis", "服务器", "伺服器"});
 
@@ -50,7 +50,7 @@ struct StatusWord {
   Whereabouts means;
 };
 
-/// The first that a status holds counts: "failed, returned to vendor" is with its maker.
+/// The first entry that matches a status decides its meaning.
 constexpr auto status_words = std::to_array<StatusWord>({
     {"decommission", Whereabouts::gone}, {"retired", Whereabouts::gone},
     {"sold", Whereabouts::gone},         {"scrap", Whereabouts::gone},
@@ -91,7 +91,7 @@ bool is_letter(char c) {
   return small(c) >= 'a' && small(c) <= 'z';
 }
 
-/// In capitals; "Ascend 910B" is one word.
+/// Splits a text into upper-case words. "Ascend 910B" counts as one word.
 std::vector<std::string> type_words(std::string_view text) {
   std::vector<std::string> out(1);
   for (const char c : text) {
@@ -106,7 +106,7 @@ std::vector<std::string> type_words(std::string_view text) {
   return out;
 }
 
-/// An L40S is an L40 here, and an Ascend910B4 an Ascend910; an L40 is no L4.
+/// L40S continues L40, and Ascend910B4 continues Ascend910, but L40 does not continue L4.
 bool continues(std::string_view longer, std::string_view shorter) {
   return longer.starts_with(shorter) &&
          (longer.size() == shorter.size() || is_letter(longer[shorter.size()]));
@@ -132,7 +132,8 @@ bool all_digits(std::string_view text) {
   return !text.empty() && std::ranges::all_of(text, is_digit);
 }
 
-/// Digits in groups of three, as "1,652,823" and "1.652.823". Spaces are no part of a serial.
+/// True for digits in groups of three, as in "1,652,823" or "1.652.823". Spaces are not handled,
+/// because serials are compared without them.
 bool has_thousands(std::string_view text) {
   const std::size_t first = text.find_first_of(",.'");
   if (first > 3 || !all_digits(text.substr(0, first))) return false;
@@ -149,7 +150,7 @@ struct Scientific {
   std::size_t power = 0;
 };
 
-/// "1.65282E+12".
+/// Parses a number such as "1.65282E+12".
 std::optional<Scientific> scientific(std::string_view text) {
   const std::size_t exponent = text.find_first_of("eE");
   if (exponent == std::string_view::npos) return std::nullopt;
@@ -168,7 +169,7 @@ std::optional<Scientific> scientific(std::string_view text) {
   return out;
 }
 
-/// Whether a word begins so: "normal" holds no RMA, and "inactive" is not active.
+/// True if a word starts with `beginning`. "normal" does not match "rma", nor "inactive" "active".
 bool holds_word(std::string_view text, std::string_view beginning) {
   for (std::size_t at = text.find(beginning); at != std::string_view::npos;
        at = text.find(beginning, at + 1)) {

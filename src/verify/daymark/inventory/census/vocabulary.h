@@ -1,4 +1,5 @@
-// What people and their tools mean by the words of a list.
+// Interprets and normalises the values in inventory lists: models, vendors, hosts, serials and
+// statuses.
 #pragma once
 
 #include <cstdint>
@@ -7,62 +8,65 @@
 
 namespace daymark::census {
 
-/// Without white space around it and control characters in it; empty for what stands for nothing:
-/// "N/A", "-", "none", "unknown", "(null)", "[Not Supported]".
+/// Trims a value and replaces its control characters. Returns an empty string for placeholders such
+/// as "N/A", "-", "none", "unknown", "(null)" and "[Not Supported]".
 [[nodiscard]] std::string said(std::string_view text);
 
-/// The beginning of a text in at most `most` bytes, whole characters; without control characters.
+/// Replaces control characters. A text of more than `most` bytes is cut at a character boundary and
+/// gets an ellipsis.
 [[nodiscard]] std::string shortened(std::string_view text, std::size_t most);
 
-/// "1 machine", "2 machines".
+/// Returns a text such as "1 machine" or "2 machines".
 [[nodiscard]] std::string counted(std::size_t count, std::string_view noun);
 
-/// The word that names the type of an accelerator, in capitals: "H100" of "NVIDIA-H100-80GB-HBM3".
-/// Empty where none is known.
+/// Returns the GPU type in upper case, such as "H100" for "NVIDIA-H100-80GB-HBM3", or an empty
+/// string if it is unknown.
 [[nodiscard]] std::string type_of(std::string_view model);
 
-/// Whether the words are about an accelerator, and not about another part of a server.
+/// True if the text describes a GPU rather than another part of a server.
 [[nodiscard]] bool names_accelerator(std::string_view words);
 
-/// Whether a model is that of a machine, which may be named for the accelerators in it: "DGX H100".
+/// True if the model is a server, which may be named after its GPUs, as "DGX H100" is.
 [[nodiscard]] bool names_machine(std::string_view model);
 
-/// Whether two models can't be one: both name a type, and neither type continues the other by a
-/// letter ("Ascend910" and "Ascend910B4" can be one, "L4" and "L40" can't).
+/// True if both models name a known type and the types differ. A suffix that starts with a letter
+/// is no difference: "Ascend910" matches "Ascend910B4", but "L4" does not match "L40".
 [[nodiscard]] bool are_other_models(std::string_view a, std::string_view b);
 
-/// "nvidia", "amd", "huawei"…; empty for those who build boards or servers with them.
+/// Returns the chip maker, such as "nvidia", "amd" or "huawei". It is empty for makers of boards
+/// and servers.
 [[nodiscard]] std::string maker_of(std::string_view vendor);
 
-/// As uuids are compared: small letters and digits, without "GPU-".
+/// Normalises a UUID to lower-case letters and digits, without the prefix "GPU-".
 [[nodiscard]] std::string normal_uuid(std::string_view text);
 
-/// As hosts are compared: small letters, without the domain. Addresses stay whole.
+/// Normalises a host name to lower case, without its domain. IP addresses are kept whole.
 [[nodiscard]] std::string normal_host(std::string_view text);
 
-/// As sites and racks are compared: small letters and digits; other scripts stay as they are.
+/// Normalises a site or rack to lower-case letters and digits. Non-ASCII characters are kept.
 [[nodiscard]] std::string normal_words(std::string_view text);
 
-/// A serial number that a spreadsheet took for a number, as it was: "1652823054321" of
-/// "1,652,823,054,321", "1652823054321.0" and "1.652823054321E+12". Others stay as they are.
+/// Restores a serial that a spreadsheet formatted as a number. "1,652,823,054,321",
+/// "1652823054321.0" and "1.652823054321E+12" all become "1652823054321". Other serials are
+/// unchanged.
 [[nodiscard]] std::string unformatted(std::string_view serial);
 
-/// Whether a spreadsheet kept a rounded number in place of a serial: "1.65282E+12".
+/// True if a spreadsheet rounded the serial, as in "1.65282E+12".
 [[nodiscard]] bool is_rounded(std::string_view serial);
 
-/// What a status says of where an accelerator is.
+/// What the status in a list says about where a GPU is.
 enum class Whereabouts : std::uint8_t {
   unknown,
   in_use,
-  stored,    ///< spare, planned, on its way here
-  repaired,  ///< failed, or with its maker
-  gone,      ///< retired, sold, lost
+  stored,    ///< It is a spare, planned or in transit.
+  repaired,  ///< It has failed or is with its maker.
+  gone,      ///< It was retired, sold or lost.
 };
 
 [[nodiscard]] Whereabouts whereabouts_of(std::string_view status);
 
-/// The host that a file is named for: "node07" of "dumps/nvidia-smi_node07.xml". Empty where
-/// nothing but the tool's name is left.
+/// Derives a host from a file name, such as "node07" from "dumps/nvidia-smi_node07.xml". Returns an
+/// empty string if the name only identifies the tool.
 [[nodiscard]] std::string host_of_file(std::string_view path);
 
 }  // namespace daymark::census

@@ -14,7 +14,7 @@ namespace {
 constexpr std::string_view answer_magic = "daymark-compute-answer-v1";
 constexpr std::size_t answer_items = 6;
 
-/// Items that lie one behind the other in a byte string, as in memory or little-endian.
+/// Reads fixed-size items that are concatenated in a byte string.
 template <class Item>
 Result<std::vector<Item>> packed(cbor::Reader& in, std::size_t least, std::size_t most) {
   DAYMARK_TRY(const ByteView bytes,

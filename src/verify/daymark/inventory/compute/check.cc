@@ -11,10 +11,10 @@ namespace daymark::compute {
 
 namespace {
 
-/// A leaf in one of the trees that the chips committed to.
+/// A leaf in one of the Merkle trees that the GPUs committed to.
 struct CommittedLeaf {
   std::uint64_t index;
-  std::uint64_t size;  ///< of its tree
+  std::uint64_t size;  ///< The size of its tree.
   const Digest& root;
 };
 
@@ -97,7 +97,7 @@ class AnswerCheck {
   const Task& task_;
   const Commitments& said_;
   ProductCheck products_;
-  std::vector<Digest> numbers_;  ///< of each round
+  std::vector<Digest> numbers_;  ///< One for each round.
   std::map<std::uint32_t, Row> keys_;
   Picks picks_;
 };

@@ -1,5 +1,4 @@
-// Checks an answer to a compute challenge on a processor, in a small part of the time that the work
-// took.
+// Checks the answer to a compute challenge on a CPU, in a fraction of the time that the work took.
 #pragma once
 
 #include "daymark/base/random.h"
@@ -7,18 +6,19 @@
 
 namespace daymark::compute {
 
-/// Whether every opened row is what the chips committed to, and what the task asks for. `random`
-/// must be drawn after the answer was made. The offset of an error is the number of the opening,
-/// from 0. Errors: errc::compute_row and errc::compute_tag for rows that were not committed to,
+/// Checks that every opened row matches the commitments and was computed correctly. The prover must
+/// not be able to predict `random`. An error's offset is the index of the opening. Errors:
+/// errc::compute_row and errc::compute_tag for rows that don't match the commitments, and
 /// errc::compute_product for work that was not done.
 [[nodiscard]] Result<void> check_answer(const Task& task, const ComputeAnswer& answer,
                                         Random& random);
 
-/// A share of the work, or of the memory, that was left out has this chance at most not to show.
+/// Returns an upper bound on the probability that the probes miss a skipped share of work or
+/// memory.
 [[nodiscard]] double chance_unseen(double share, std::uint32_t probes);
 
-/// The largest share that may be missing where the chance is 2^-20 although the chips tried 2^40
-/// last rounds, each with other picks.
+/// Returns the largest share that can be skipped with a success probability of 2^-20, even if the
+/// prover tries 2^40 variants of the last round to get different picks.
 [[nodiscard]] double share_unseen(std::uint32_t probes);
 
 }  // namespace daymark::compute

@@ -1,4 +1,4 @@
-// Answers with planted faults: each is found, and as often as is promised.
+// Injects faults into answers, and checks that they are found with the stated probability.
 #include "daymark/inventory/compute/check.h"
 
 #include <cmath>
@@ -25,7 +25,7 @@ TEST(CheckAnswer, HoldsForTheWorkAsItWasAsked) {
     EXPECT_EQ(fate(small_task(seed), honest(small_task(seed)), seed), Errc{});
 }
 
-/// The plain definition once more: nothing of Prover, no trees.
+/// A direct implementation of the definition, without the prover or Merkle trees.
 TEST(CheckAnswer, TheReferenceMultipliesMatrices) {
   const Task task = small_task();
   const ComputeAnswer answer = honest(task);
@@ -47,7 +47,8 @@ TEST(CheckAnswer, TheReferenceMultipliesMatrices) {
   EXPECT_EQ(answer.commitments.links[task.links], tree.head().root) << "the second chip's first";
 }
 
-/// Of a second implementation, in Python, written after docs/spec/inventory.md, which has them.
+/// These values come from a separate Python implementation of docs/spec/inventory.md, which lists
+/// them.
 TEST(CheckAnswer, TheReferenceGivesTheNumbersOfTheDocument) {
   Task task;
   task.model = "test";
@@ -88,7 +89,7 @@ TEST(CheckAnswer, FindsOneWrongElementInWhatIsOpened) {
     ComputeAnswer wrong = answer;
     ++wrong.work[i].product[3];
     const Errc found = fate(task, wrong);
-    // Where the folded byte is the same, the product itself tells.
+    // If the folded byte is unchanged, the product check finds the fault.
     EXPECT_TRUE(found == errc::compute_row || found == errc::compute_product) << i;
   }
   ComputeAnswer wrong = answer;
@@ -121,7 +122,7 @@ TEST(CheckAnswer, FindsAnAnswerThatWasMadeBefore) {
   EXPECT_NE(fate(task, recorded), Errc{});
 }
 
-/// `cheat` answers many challenges; gives the share of those that pass.
+/// Returns the share of challenges for which the answer of `cheat` is accepted.
 template <class Cheat>
 double share_passed(Task task, const Cheat& cheat) {
   constexpr int challenges = 300;

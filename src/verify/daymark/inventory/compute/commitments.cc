@@ -13,7 +13,7 @@ Digest hash_roots(std::string_view purpose, const Digest& before, std::span<cons
   return crypto::tagged_hash(purpose, bytes);
 }
 
-/// Numbers below a bound, one after the other; 64 bits keep them even to 2^-47.
+/// Generates numbers below a bound. With 64 bits per draw, the bias is at most 2^-47.
 class PickStream {
  public:
   explicit PickStream(const Digest& number) : number_(number) {}

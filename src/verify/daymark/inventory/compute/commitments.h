@@ -1,5 +1,5 @@
-// What the chips commit to while they work, and what follows from it: the number of each round, and
-// at the end the rows that are opened. Prover and verifier both draw them here.
+// The commitments that the GPUs make while they work, and the values derived from them: the seed of
+// each round, and the rows to open at the end. The prover and the verifier share this code.
 #pragma once
 
 #include <vector>
@@ -10,14 +10,14 @@
 namespace daymark::compute {
 
 struct Commitments {
-  /// Roots over the rows of each state, chip after chip.
+  /// The Merkle root over the rows of each state, ordered by GPU and then by link.
   std::vector<Digest> links;
-  /// Roots over the tags of all rows of a chip, round after round, and in it chip after chip.
+  /// The Merkle root over the tags of all rows of a GPU, ordered by round and then by GPU.
   std::vector<Digest> rounds;
   friend bool operator==(const Commitments&, const Commitments&) = default;
 };
 
-/// The row of a state: `link` 0 is the first product.
+/// Identifies a row of a state. Link 0 is the first product.
 struct RowPosition {
   std::uint32_t chip = 0;
   std::uint32_t link = 0;
@@ -36,19 +36,19 @@ struct Picks {
   std::vector<MemoryPick> memory;
 };
 
-/// Where the root of a state stands in Commitments::links.
+/// Returns the index of a state's root in Commitments::links.
 [[nodiscard]] inline std::size_t index_of(const Task& task, const RowPosition& place) {
   return std::size_t{place.chip} * task.links + place.link;
 }
 
-/// The first round's number: no chip knows it before all have filled their memory.
+/// Returns the seed of the first round. No GPU knows it until all have filled their memory.
 [[nodiscard]] Digest first_number(const Task& task, std::span<const Digest> links);
-/// The number behind a round, from the roots of all its chips.
+/// Derives the seed of the next round from the roots of all GPUs in this round.
 [[nodiscard]] Digest next_number(const Digest& number, std::span<const Digest> roots);
-/// What a row is multiplied by in the round with this number.
+/// Returns the keys by which rows are multiplied in the round with this seed.
 [[nodiscard]] Row keys_of_round(const Task& task, const Digest& number);
 
-/// By the number behind the last round.
+/// `number` is the seed that follows the last round.
 [[nodiscard]] Picks draw_picks(const Task& task, const Digest& number);
 
 }  // namespace daymark::compute

@@ -7,7 +7,7 @@
 
 namespace daymark::compute::testing {
 
-/// Two chips of three states of 32 x 32, read in two rounds.
+/// Two GPUs with three states of 32 x 32 each, read in two rounds.
 inline Task small_task(std::uint64_t seed = 1) {
   Task out;
   crypto::SeededRandom(seed).fill(out.seed);
@@ -21,7 +21,7 @@ inline Task small_task(std::uint64_t seed = 1) {
   return out;
 }
 
-/// Skips the products of a share of all rows: what stands there costs nothing.
+/// Returns a constant instead of the product for a share of all rows.
 class LazyWorker final : public CpuWorker {
  public:
   LazyWorker(const Task& task, double share)
@@ -42,7 +42,7 @@ class LazyWorker final : public CpuWorker {
   std::vector<bool> skipped_;
 };
 
-/// Has forgotten the first `forgotten` states of every chip when a round asks for them.
+/// Does not keep the first `forgotten` states of each GPU in memory.
 class SmallMemory final : public CpuWorker {
  public:
   SmallMemory(const Task& task, std::uint32_t forgotten) : CpuWorker(task), forgotten_(forgotten) {}
@@ -55,7 +55,7 @@ class SmallMemory final : public CpuWorker {
   std::uint32_t forgotten_;
 };
 
-/// The error's number, or none for an answer that holds.
+/// Returns the error code, or 0 for a valid answer.
 inline Errc fate(const Task& task, const ComputeAnswer& answer, std::uint64_t seed = 9) {
   crypto::SeededRandom random(seed);
   const auto checked = check_answer(task, answer, random);

@@ -8,7 +8,7 @@ namespace {
 
 __extension__ using Wide = __int128;
 
-/// Below `prime`, each number as likely as any other.
+/// Returns a uniformly distributed number below `prime`.
 std::uint64_t draw_below(std::uint64_t prime, Random& random) {
   const std::uint64_t mask = std::bit_ceil(prime) - 1;
   while (true) {
@@ -20,7 +20,7 @@ std::uint64_t draw_below(std::uint64_t prime, Random& random) {
   }
 }
 
-/// Sums of 2^16 products of 32 and 61 bits stay below 2^110.
+/// A sum of 2^16 products of 32-bit and 61-bit numbers stays below 2^110, so it can't overflow.
 template <class Item>
 std::uint64_t dot(const std::vector<Item>& row, const std::vector<std::uint64_t>& numbers,
                   std::uint64_t prime) {

@@ -4,7 +4,7 @@ namespace daymark::compute {
 
 namespace {
 
-/// A matrix that a chip keeps, with the tree over its rows.
+/// A matrix that a GPU keeps, with the Merkle tree over its rows.
 struct State {
   std::vector<Row> rows;
   tlog::Tree tree;
@@ -35,7 +35,7 @@ class Prover {
     return states_[index_of(task_, place)];
   }
 
-  /// The row before the link of `place`.
+  /// Returns the input row of the link at `place`.
   [[nodiscard]] Row row_before(const RowPosition& place) const {
     if (place.link == 0) return start_row(task_.seed, task_.side, place.chip, place.row);
     return state({place.chip, place.link - 1, 0}).rows[place.row];
@@ -72,7 +72,7 @@ class Prover {
     return out;
   }
 
-  /// Gives the number of the next round.
+  /// Returns the seed of the next round.
   Digest read_memory(std::uint32_t round, const Digest& number) {
     keys_.push_back(keys_of_round(task_, number));
     std::vector<Digest>& roots = out_.commitments.rounds;
@@ -114,7 +114,7 @@ class Prover {
   Worker& worker_;
   const ProverProgress& progress_;
   std::vector<State> states_;
-  std::vector<Row> keys_;  ///< of each round
+  std::vector<Row> keys_;  ///< One for each round.
   std::size_t done_ = 0;
   ComputeAnswer out_;
 };
@@ -142,7 +142,7 @@ Tag CpuWorker::tag(const MemoryPick& /*place*/, const Row& row, const Row& keys)
 }
 
 bool is_for_processors(const Task& task) {
-  // Opened tags are computed once more, each with all of its chip.
+  // To open a tag, the prover recomputes all tags of that GPU.
   const double reads = task.rounds * static_cast<double>(task.chips) + task.memory_probes;
   const double tags = 2.0 * tag_width * static_cast<double>(bytes_of_chip(task)) * reads;
   return operations_of(task) + tags <= reference_operations_most &&

@@ -1,5 +1,6 @@
-// Answers a compute challenge: the reference, on a processor. It fills the memory, reads it round
-// after round and opens what the last round asks for, as a program for accelerators has to.
+// The reference prover for compute challenges, which runs on a CPU. It does what a GPU prover would
+// have to do: fill the memory, read it in each round, and open the rows that the last round
+// selects.
 #pragma once
 
 #include <functional>
@@ -10,16 +11,16 @@
 
 namespace daymark::compute {
 
-/// The two things that cost an accelerator its time. Prover::answer calls them row by row.
+/// The two operations that take a GPU's time. answer_task calls them for each row.
 class Worker {
  public:
   virtual ~Worker() = default;
-  /// The row times the factor of the task.
+  /// Multiplies a row by the task's factor.
   virtual ProductRow multiply(const RowPosition& place, const Row& input) = 0;
   virtual Tag tag(const MemoryPick& place, const Row& row, const Row& keys) = 0;
 };
 
-/// Does all of it. Keeps the factor, side x side bytes.
+/// Does all the work on the CPU. It keeps the factor in memory (side x side bytes).
 class CpuWorker : public Worker {
  public:
   explicit CpuWorker(const Task& task);
@@ -30,16 +31,16 @@ class CpuWorker : public Worker {
   std::vector<Row> factor_;
 };
 
-/// The most that the reference takes on: a few minutes, and 1 GiB.
+/// The limits of the reference prover, which amount to a few minutes and 1 GiB.
 inline constexpr double reference_operations_most = 1e12;
 inline constexpr std::uint64_t reference_bytes_most = std::uint64_t{1} << 30U;
 
 [[nodiscard]] bool is_for_processors(const Task& task);
 
-/// Told after each state and each round: how many are done.
+/// Called after each state and each round with the number of completed steps.
 using ProverProgress = std::function<void(std::size_t)>;
 
-/// Keeps all states, chips * bytes_of_chip(task), and their trees.
+/// Keeps all states in memory (chips * bytes_of_chip(task) bytes), as well as their Merkle trees.
 [[nodiscard]] ComputeAnswer answer_task(const Task& task, Worker& worker,
                                         const ProverProgress& progress = {});
 

@@ -1,10 +1,13 @@
-// A compute challenge: work that only so many real chips can do in time, for those that sign
-// nothing. The seed fixes it all.
+// A compute challenge counts GPUs that can't sign. It is work that only the claimed number of GPUs
+// can finish in time, and is determined entirely by a seed.
 //
-// Each chip fills its memory with the states of a chain: matrices of bytes, `side` x `side`, each
-// the folded product of the one before (arithmetic.h). Then it reads the whole of it, round after
-// round: the number of a round comes from the one before, and with it the tag of every row. At the
-// end the last round says which rows are opened. docs/spec/inventory.md.
+// This module is experimental. It has only a CPU prover (prover.h), so no GPU can answer a
+// challenge yet, and only small trial challenges can be run.
+//
+// Each GPU fills its memory with a chain of states. A state is a `side` x `side` matrix of bytes,
+// and is the folded product of the previous state (arithmetic.h). The GPU then reads all states in
+// each of several rounds and computes a tag for every row. Each round's seed depends on the
+// previous round, and the last round selects the rows to open. See docs/spec/inventory.md.
 #pragma once
 
 #include <string>
@@ -15,7 +18,7 @@
 
 namespace daymark::compute {
 
-/// Sums of `side` products of bytes fit into 32 bits.
+/// The limit on `side` ensures that a sum of `side` byte products fits in 32 bits.
 inline constexpr std::uint32_t side_least = 32;
 inline constexpr std::uint32_t side_most = 65'536;
 inline constexpr std::uint32_t chips_most = 1024;
@@ -25,26 +28,26 @@ inline constexpr std::uint32_t probes_most = 4096;
 inline constexpr std::size_t model_size_most = 64;
 
 struct Task {
-  Digest seed{};      ///< drawn for this challenge
-  std::string model;  ///< what the chips are said to be: an entry of the catalogue, or empty
+  Digest seed{};      ///< Drawn at random for this challenge.
+  std::string model;  ///< The claimed model's ID in the catalogue, or empty.
   std::uint32_t chips = 1;
-  std::uint32_t side = side_least;  ///< a power of two
-  std::uint32_t links = 1;          ///< states that one chip keeps
+  std::uint32_t side = side_least;  ///< A power of two.
+  std::uint32_t links = 1;          ///< The number of states that each GPU keeps.
   std::uint32_t rounds = 1;
-  std::uint32_t work_probes = 1;    ///< products that are opened at the end
-  std::uint32_t memory_probes = 1;  ///< tags of rows
+  std::uint32_t work_probes = 1;    ///< The number of products that are opened.
+  std::uint32_t memory_probes = 1;  ///< The number of row tags that are opened.
   friend bool operator==(const Task&, const Task&) = default;
 };
 
-/// Bytes that one chip keeps.
+/// Returns the number of bytes that each GPU keeps in memory.
 [[nodiscard]] std::uint64_t bytes_of_chip(const Task& task);
-/// Multiplications and additions until all chips have filled their memory.
+/// Returns the multiplications and additions that all GPUs need to fill their memory.
 [[nodiscard]] double operations_of(const Task& task);
 
 /// Errors: errc::compute_form with the field, errc::cbor_*.
 [[nodiscard]] Result<Task> parse_task(ByteView file);
 [[nodiscard]] std::vector<Byte> print_task(const Task& task);
-/// Names a challenge: SHA-256 of its file.
+/// Returns the SHA-256 of the challenge file, which identifies the challenge.
 [[nodiscard]] Digest digest_of(const Task& task);
 
 }  // namespace daymark::compute

@@ -13,12 +13,12 @@ namespace {
 constexpr double tera = 1e12;
 constexpr double giga = 1e9;
 
-/// What all chips read in a round.
+/// Returns the bytes that all GPUs read in one round.
 double bytes_of_round(const Task& task) {
   return static_cast<double>(bytes_of_chip(task)) * task.chips;
 }
 
-/// Bytes of states that chips compute anew in a second: each costs a row of products.
+/// Returns the bytes of state that one GPU can recompute per second. Each costs a row of products.
 double bytes_made_again(const Task& task, const ChipSpeed& speed) {
   return speed.operations / (2.0 * task.side);
 }
@@ -26,7 +26,7 @@ double bytes_made_again(const Task& task, const ChipSpeed& speed) {
 }  // namespace
 
 Outcome<ChipSpeed> speed_of(const catalog::Chip& chip) {
-  // Bytes fit into BF16 as they are; in FP8 they take three products of halves.
+  // BF16 represents bytes exactly. In FP8, a byte product takes three products of half bytes.
   const double fastest = std::max(
       {chip.int8_tops.value_or(0), chip.bf16_tflops.value_or(0), chip.fp8_tflops.value_or(0) / 3});
   if (fastest == 0) return refuse(errc::compute_figures, chip.id, "int8_dense_tops");
@@ -63,7 +63,7 @@ double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chi
   const double host = std::max(how.host_reads, how.host_reads_a_chip * task.chips);
   const double elsewhere = host + chips * bytes_made_again(task, speed);
   const double reading = chips == 0 ? 0 : kept / (chips * speed.bytes_read);
-  // Where the chips' own reading takes longer, the host takes over a part of it.
+  // If the GPUs' own reads are the bottleneck, the host takes over some of them.
   const double together = needed / (chips * speed.bytes_read + elsewhere);
   const double missing = (needed - kept) / elsewhere;
   return task.rounds * std::max(missing, std::min(reading, together));

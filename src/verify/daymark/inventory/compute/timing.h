@@ -1,9 +1,9 @@
-// How long a compute challenge takes, by the catalogue's figures, and how many chips an answer
-// shows that came within some time.
+// Estimates from the catalogue's specifications how long a compute challenge takes, and how many
+// GPUs a given response time demonstrates.
 //
-// What separates N chips from fewer is their memory. Fewer hold less of what each round reads; the
-// rest comes from the host's own memory, or is computed again, and both are slower. All figures
-// that help a cheat are taken at their peak. docs/spec/inventory.md.
+// Memory capacity is what distinguishes N GPUs from fewer. Fewer GPUs can't keep everything that a
+// round reads, so the rest must come from host memory or be recomputed, and both are slower. Every
+// value that would help a cheating host is taken at its peak. See docs/spec/inventory.md.
 #pragma once
 
 #include <cstdint>
@@ -13,40 +13,41 @@
 
 namespace daymark::compute {
 
-/// One chip, by the catalogue.
+/// The specifications of one GPU, from the catalogue.
 struct ChipSpeed {
-  double operations = 0;  ///< a second, on bytes, by whatever of its units is fastest
-  double bytes = 0;       ///< of memory; a gigabyte of the catalogue is 2^30
-  double bytes_read = 0;  ///< a second
+  double operations = 0;  ///< Byte operations per second, on its fastest unit.
+  double bytes = 0;       ///< Memory size. A gigabyte in the catalogue is 2^30 bytes.
+  double bytes_read = 0;  ///< Memory bandwidth, in bytes per second.
 };
 
-/// Errors: errc::compute_figures with what is missing.
+/// Errors: errc::compute_figures, with the name of the missing specification.
 [[nodiscard]] Outcome<ChipSpeed> speed_of(const catalog::Chip& chip);
 
-/// What is said of programs and hosts; nobody measured it with this challenge.
+/// Assumptions about provers and hosts. They have not been measured with this challenge.
 struct SpeedAssumptions {
-  double matrix_share = 0.5;  ///< of the peak, that an honest program reaches
+  double matrix_share = 0.5;  ///< The share of peak speed that an honest prover reaches.
   double memory_share = 0.8;
-  /// What the host's processors read from their own memory, bytes a second: two with 12 channels of
-  /// 8800 MT/s; and for each chip, where there are many.
+  /// The memory bandwidth of the host's CPUs, in bytes per second. The default is for two CPUs with
+  /// 12 channels at 8800 MT/s. With many GPUs, the value per GPU applies if its total is larger.
   double host_reads = 1.7e12;
   double host_reads_a_chip = 2.8e11;
 };
 
-/// A challenge for `chips` of this speed: 96 % of their memory, read for about `seconds`. The seed
-/// is left to the caller.
+/// Plans a challenge that fills 96 % of the GPUs' memory and reads it for about `seconds`. The
+/// caller sets the seed.
 [[nodiscard]] Task plan_task(const ChipSpeed& speed, std::uint32_t chips, double seconds);
 
-/// What the stated chips need.
+/// Returns the time that the claimed GPUs are expected to need.
 [[nodiscard]] double seconds_expected(const Task& task, const ChipSpeed& speed,
                                       const SpeedAssumptions& how = {});
 
-/// What `chips` of them need at least, with all that their host can do, and with as much left out
-/// as the probes may miss.
+/// Returns the least time that `chips` GPUs need if their host helps as much as it can, and if they
+/// skip as much as the probes may miss.
 [[nodiscard]] double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chips,
                                    const SpeedAssumptions& how = {});
 
-/// The smallest number of chips that could have answered within `seconds`; at most those stated.
+/// Returns the smallest number of GPUs that could have answered within `seconds`, up to the claimed
+/// number.
 [[nodiscard]] std::uint32_t chips_shown(const Task& task, const ChipSpeed& speed, double seconds,
                                         const SpeedAssumptions& how = {});
 

@@ -69,7 +69,7 @@ Result<std::vector<SignedReport>> read_reports(cbor::Reader& in) {
     ReportParts parts;
     const std::uint32_t start = in.offset();
     DAYMARK_CHECK(cbor::read_layout(in, report_layout, parts));
-    // Both reach terminals; the chain is read as PEM.
+    // Both fields are printed on terminals. The chain is only parsed as PEM.
     if (!internal::is_words(parts.uuid) || !internal::is_words(parts.kind)) {
       return fail(errc::stocktake_form, field::stocktake_report, start);
     }

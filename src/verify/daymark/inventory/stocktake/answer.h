@@ -1,15 +1,15 @@
-// One host's answer to a stocktake: what its accelerators and its TPM signed for one number, and
-// what beacons measured meanwhile.
+// One host's answer to a stocktake challenge. It contains what the host's GPUs and TPM signed, and
+// the receipts of the beacons that measured the host.
 //
 //   answer    = ["daymark-stocktake-answer-v1", statement, [* [beacon key, receipt]]]
 //   statement = COSE_Sign1 by the answer's key, "daymark stocktake answer v1":
-//               [1, challenge digest, key, hall, description, [* report], tpm or null]
+//               [1, challenge digest, key, site, description, [* report], tpm or null]
 //
-// The key is drawn for one answer. The number that accelerators and TPM sign comes from challenge
-// and key, so that no older evidence fits and no other answer can use it. The sessions with beacons
-// are run by the same key, with the statement's digest as nonce: a receipt shows when the whole
-// statement existed, and how far from the beacon whoever held the key was.
-// docs/spec/inventory.md.
+// The host generates a new key for each answer. The nonce that its GPUs and TPM sign is derived
+// from the challenge and that key, so old evidence can't be replayed and no other answer can reuse
+// it. The same key runs the beacon sessions, with the statement's digest as their nonce. A receipt
+// therefore shows when the complete statement existed, and how far the holder of the key was from
+// the beacon. See docs/spec/inventory.md.
 #pragma once
 
 #include <optional>
@@ -23,39 +23,39 @@
 
 namespace daymark::stocktake {
 
-/// Largest answer file: 64 accelerators with their chains.
+/// The largest answer file, which has room for 64 GPUs and their certificate chains.
 inline constexpr std::size_t answer_size_max = 4UL << 20;
-/// Largest report, chain, attested structure, key or certificate in it.
+/// The largest report, chain, attested structure, key or certificate in an answer.
 inline constexpr std::size_t evidence_size_max = 0xFFFF;
 inline constexpr std::size_t receipts_max = 256;
 
-/// An accelerator's own signed report.
+/// An attestation report that a GPU signed.
 struct SignedReport {
-  std::string uuid;  ///< of the described device that it belongs to, by the host's word
-  std::string kind;  ///< device::Attestation::kind: "nvidia-spdm"
+  std::string uuid;  ///< The device in the host description that it belongs to (self-reported).
+  std::string kind;  ///< A device::Attestation::kind, such as "nvidia-spdm".
   std::vector<Byte> report;
-  std::string chain;  ///< PEM, leaf first
+  std::string chain;  ///< PEM, with the leaf first.
 };
 
-/// The host's TPM about the description; see evidence::HostEvidence.
+/// A TPM quote that commits to the host description. See evidence::HostEvidence.
 struct TpmStatement {
   std::vector<Byte> attest;
   std::vector<Byte> signature;
   std::vector<Byte> key;
-  std::vector<Byte> endorsement;  ///< certificate, DER; may be empty
+  std::vector<Byte> endorsement;  ///< The endorsement certificate (DER). May be empty.
 };
 
 struct HostStatement {
-  Digest challenge{};     ///< digest_of_challenge
-  crypto::PublicKey key;  ///< of this answer
-  std::string hall;       ///< where the host says it stands; may be empty
-  /// A file of evidence/host_identity.h whose nonce is number_for(challenge, key).
+  Digest challenge{};     ///< The result of digest_of_challenge.
+  crypto::PublicKey key;  ///< The key that was generated for this answer.
+  std::string hall;       ///< The self-reported site. May be empty.
+  /// A host description (evidence/host_identity.h) whose nonce is number_for(challenge, key).
   std::vector<Byte> description;
   std::vector<SignedReport> reports;
   std::optional<TpmStatement> tpm;
 };
 
-/// What one beacon signed for the session of this answer's key.
+/// The receipt that one beacon signed for its session with the answer's key.
 struct BeaconReceipt {
   crypto::PublicKey beacon;
   std::vector<Byte> receipt;
@@ -63,24 +63,25 @@ struct BeaconReceipt {
 
 struct StocktakeAnswer {
   HostStatement statement;
-  Digest digest{};  ///< of the signed statement: the nonce of its sessions with beacons
+  Digest digest{};  ///< The digest of the signed statement, used as the beacon sessions' nonce.
   std::vector<BeaconReceipt> receipts;
 };
 
-/// What accelerators and TPM are asked to sign.
+/// Returns the nonce that the GPUs and the TPM must sign.
 [[nodiscard]] Digest number_for(const Digest& challenge, const crypto::PublicKey& key);
 
-/// Checks form and the signature of the answer's own key, nothing else: who that is, what was
-/// reported and where it was stay open. Errors: errc::stocktake_form, errc::cose_*, errc::cbor_*.
+/// Checks only the format and the signature of the answer's own key. It does not verify the
+/// reports, the TPM quote or the receipts. Errors: errc::stocktake_form, errc::cose_*,
+/// errc::cbor_*.
 [[nodiscard]] Result<StocktakeAnswer> parse_answer(ByteView file);
 
-/// The COSE_Sign1 that sessions with beacons then name by its SHA-256.
+/// Returns a COSE_Sign1 message. Beacon sessions refer to it by its SHA-256.
 [[nodiscard]] std::vector<Byte> sign_statement(const HostStatement& statement,
                                                const crypto::SecretKey& key);
 [[nodiscard]] std::vector<Byte> print_answer(ByteView signed_statement,
                                              const std::vector<BeaconReceipt>& receipts);
 
-/// Whether a file begins as an answer.
+/// True if the file begins like an answer.
 [[nodiscard]] bool is_answer_file(ByteView file);
 
 }  // namespace daymark::stocktake

@@ -68,7 +68,7 @@ RC_GTEST_PROP(StocktakeAnswer, ReadsWhatItWrote, ()) {
   RC_ASSERT(is_answer_file(file));
 }
 
-/// One of everything, and small.
+/// A small answer that uses every field.
 HostStatement whole_statement() {
   HostStatement out;
   out.challenge = {9};

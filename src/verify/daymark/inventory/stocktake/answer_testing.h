@@ -1,5 +1,5 @@
-// Halls full of accelerators of our own making, for the tests: devices under one root, hosts that
-// answer for them, beacons that time the hosts.
+// Simulated sites for tests: GPUs under one root certificate, hosts that answer for them, and
+// beacons that measure the hosts.
 #pragma once
 
 #include <array>
@@ -16,7 +16,7 @@
 
 namespace daymark::stocktake::testing {
 
-/// Certifies devices that differ in the key of their boot ROM and share that of their reports.
+/// Certifies devices that have different boot ROM keys but share the key that signs reports.
 class TestMaker {
  public:
   TestMaker() : chain_(evidence::good_plan()), verifier_(*make_verifier(chain_.root())) {}
@@ -25,7 +25,8 @@ class TestMaker {
 
   [[nodiscard]] std::string root() const { return chain_.root(); }
 
-  /// PEM, leaf first: always the same for one name. `model` is the boot ROM's.
+  /// Returns the chain as PEM, leaf first, and always the same one for a name. `model` is the name
+  /// of the boot ROM.
   [[nodiscard]] const std::string& chain_of(const std::string& name,
                                             const std::string& model = "GH100 TEST BROM") {
     std::string& out = chains_[name];
@@ -33,7 +34,7 @@ class TestMaker {
     return out;
   }
 
-  /// What any of its devices signs for this number.
+  /// Returns the report that any of its devices signs for this nonce.
   [[nodiscard]] std::vector<Byte> sign_report(const Digest& number) const {
     evidence::ReportPlan plan;
     copy_bytes(number, MutableBytes(plan.request).subspan(4));
@@ -46,7 +47,7 @@ class TestMaker {
     return evidence::NvidiaVerifier(std::move(chains));
   }
 
-  /// The test chain's certificate `number` with another key and issuer; names stay unless given.
+  /// Gives a certificate another key and signs it again.
   static void issue(X509* certificate, EVP_PKEY* key, EVP_PKEY* issuer) {
     X509_set_pubkey(certificate, key);
     X509_sign(certificate, issuer, EVP_sha384());
@@ -85,8 +86,8 @@ class TestMaker {
 struct TestDevice {
   std::string serial;
   bool is_signing = true;
-  std::string chip = {};  ///< whose certificate it has; its serial's where empty
-  std::string uuid = {};  ///< "GPU-" and its serial where empty
+  std::string chip = {};  ///< Selects its certificate. Defaults to the serial.
+  std::string uuid = {};  ///< Defaults to "GPU-" and the serial.
   std::string product = "NVIDIA H100 80GB HBM3";
   std::string boot_rom = "GH100 TEST BROM";
 };
@@ -96,7 +97,7 @@ struct TestBeacon {
   ListeningBeacon entry;
 };
 
-/// How a beacon sees a host.
+/// One beacon's measurement of a host.
 struct TestTiming {
   const TestBeacon* beacon = nullptr;
   UnixMillis time;
@@ -109,7 +110,7 @@ struct TestHost {
   std::vector<TestDevice> devices;
   const evidence::TestTpm* tpm = nullptr;
   std::vector<TestTiming> timings = {};
-  /// Yesterday's number in place of today's.
+  /// If set, the GPUs sign this old nonce instead of the current one.
   std::optional<Digest> stale_number = {};  // NOLINT(readability-redundant-member-init)
   std::vector<Byte> endorsement = {};       // NOLINT(readability-redundant-member-init)
   std::vector<std::string> chassis = {};    // NOLINT(readability-redundant-member-init)
@@ -136,7 +137,7 @@ struct TestHost {
   return out;
 }
 
-/// What an honest program answers for this host, whatever the host is.
+/// Returns the answer that the unmodified program would give on this host.
 [[nodiscard]] inline std::vector<Byte> answer_of(const TestHost& host, const Digest& challenge,
                                                  TestMaker& maker) {
   static Byte next_key = 0;

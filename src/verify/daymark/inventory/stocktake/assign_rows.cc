@@ -1,4 +1,4 @@
-// Which accelerator counts for which row of the list. Every row is counted exactly once.
+// Assigns GPUs to the rows of the list, so that every row is counted exactly once.
 #include <algorithm>
 #include <iterator>
 
@@ -31,7 +31,7 @@ GpuResult missing_row(const ExpectedAccelerator& row, bool is_first) {
   return out;
 }
 
-/// For an accelerator that found the rows of its serial or server taken.
+/// Handles a GPU for which all rows of its serial or server are taken.
 void leave_over(const ExpectedAccelerator& row, GpuResult& out) {
   note_row(row, out);
   const bool has_no_fault = attention_rank(out.standing) >= attention_rank(GpuStatus::declared);
@@ -44,7 +44,7 @@ void leave_over(const ExpectedAccelerator& row, GpuResult& out) {
   out.words = out.chassis;
 }
 
-/// Each takes a row of its own hall if there is one. Returns the rows that are left.
+/// Each GPU takes a row of its own site if possible. Returns the remaining rows.
 std::vector<const ExpectedAccelerator*> take_rows(Rows rows, std::vector<GpuResult*> takers) {
   std::ranges::stable_sort(takers, std::ranges::greater(),
                            [](const GpuResult* one) { return attention_rank(one->standing); });

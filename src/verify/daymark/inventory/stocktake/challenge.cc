@@ -17,7 +17,7 @@ constexpr internal::FileForm list_with_skipped_form{list_form.magic, 4};
 constexpr internal::WordSize name_size{1, name_size_max};
 constexpr std::int64_t latitude_most = 900'000'000;
 constexpr std::int64_t longitude_most = 1'800'000'000;
-/// 9999-12-31T23:59:59.999Z: what RFC 3339 can still write.
+/// This is 9999-12-31T23:59:59.999Z, the last time that RFC 3339 can represent.
 constexpr std::uint64_t time_most = 253'402'300'799'999;
 
 std::unexpected<Error> bad_form(const cbor::Reader& in, FieldId field) {

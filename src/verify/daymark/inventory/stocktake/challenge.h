@@ -1,12 +1,12 @@
-// What an auditor asks of halls full of accelerators, and the list that only the auditor holds.
+// The two files with which an auditor starts a stocktake (an inventory audit).
 //
-//   hall.challenge  goes to the hosts: fresh numbers, a window in time, the halls, the beacons that
-//                   listen, and the expected serials as salted hashes
-//   hall.list       stays with the auditor (0600) until the judgement: the salt, and the expected
-//                   accelerators in clear
+//   site.challenge  is sent to the hosts. It contains a nonce, a time window, the sites, the
+//                   beacons, and salted hashes of the expected serials.
+//   site.list       stays with the auditor (mode 0600) until the answers are verified. It
+//                   contains the salt and the expected GPUs in plain text.
 //
-// Serials are short enough to be tried out: without the salt nobody finds them in the hashes, and
-// with it everybody sees that the list was fixed before the answers came.
+// Serials are short enough to guess by brute force, so the salt is kept secret at first. Once it is
+// disclosed, anyone can check that the list was fixed before the answers arrived. See
 // docs/spec/inventory.md.
 #pragma once
 
@@ -25,79 +25,80 @@ inline constexpr std::size_t expected_max = 1'000'000;
 inline constexpr std::size_t halls_max = 256;
 inline constexpr std::size_t beacons_max = 64;
 
-// Longest texts, in bytes of UTF-8. None holds control characters.
+// Maximum lengths of texts, in bytes of UTF-8. No text may contain control characters.
 inline constexpr std::size_t title_size_max = 256;
-inline constexpr std::size_t name_size_max = 64;  ///< of halls, beacons and their addresses
+inline constexpr std::size_t name_size_max = 64;  ///< For site names, beacon names and addresses.
 inline constexpr std::size_t serial_size_max = 64;
 inline constexpr std::size_t model_size_max = 128;
 inline constexpr std::size_t note_size_max = 1024;
 
-/// Half the way round the Earth: every place is within it.
+/// Half of the Earth's circumference, so this radius covers every location.
 inline constexpr std::uint32_t radius_km_max = 20'038;
 
-/// Where accelerators are said to stand.
+/// A location, such as a data centre, where GPUs are claimed to be.
 struct Site {
-  std::string name;  ///< of no other hall
+  std::string name;  ///< Unique within the challenge.
   order::PlaceE7 place;
-  /// How far from the place a host may be, by its round trips to beacons, and still count as here;
-  /// 0: distances are not judged.
+  /// A host counts as being at the site if its round trips to beacons put it within this distance
+  /// of `place`. With 0, distances are not checked.
   std::uint32_t radius_km = 0;
 };
 
-/// A landmark that times hosts during the window.
+/// A beacon that measures round trips to the hosts during the time window.
 struct ListeningBeacon {
   std::string name;
-  crypto::PublicKey key;  ///< of no other beacon
+  crypto::PublicKey key;  ///< Unique within the challenge.
   order::PlaceE7 place;
-  std::string address;  ///< "192.0.2.1:4460"
+  std::string address;  ///< For example "192.0.2.1:4460".
 };
 
 struct Challenge {
-  std::string title;  ///< the auditor's words
-  Digest number{};    ///< drawn for this stocktake
+  std::string title;  ///< Chosen by the auditor.
+  Digest number{};    ///< A random nonce for this stocktake.
   UnixMillis from;
   UnixMillis until;
-  std::vector<Site> halls;  ///< may be empty: then places are not judged
+  std::vector<Site> halls;  ///< If this is empty, locations are not checked.
   std::vector<ListeningBeacon> beacons;
-  std::vector<Digest> expected;  ///< hash_serial of each, ascending; a serial that the list has
-                                 ///< twice stands twice
+  /// The hash_serial of each row of the list, sorted. A serial that is listed twice appears twice.
+  std::vector<Digest> expected;
 };
 
-/// An accelerator that the papers say is here.
+/// A GPU that the inventory list expects.
 struct ExpectedAccelerator {
-  std::string serial;  ///< as normal_serial gives it
-  std::string model;   ///< empty where the list has none
-  std::string hall;    ///< the same
-  std::string note;    ///< the row's other words: order number, rack
+  std::string serial;  ///< Normalised with normal_serial.
+  std::string model;   ///< Empty if the list has no model.
+  std::string hall;    ///< The site. Empty if the list has none.
+  std::string note;    ///< The row's other cells, such as the order number or rack.
 };
 
 struct ExpectedList {
   Digest salt{};
   std::vector<ExpectedAccelerator> accelerators;
-  std::uint32_t skipped_rows = 0;  ///< of the papers, because they had no serial
+  std::uint32_t skipped_rows = 0;  ///< Rows of the inventory list that had no serial.
 };
 
 /// SHA-256("daymark stocktake serial v1" || 00 || salt || serial).
 [[nodiscard]] Digest hash_serial(const Digest& salt, std::string_view serial);
 
-/// Without white space, hyphens and leading zeros, in capitals: as labels, drivers and spreadsheets
-/// write one serial. Full-width letters and digits become plain ones. Empty for zeros alone, which
-/// drivers report where a board states none.
+/// Normalises a serial so that the spellings on labels, in drivers and in spreadsheets compare
+/// equal. It removes white space, hyphens and leading zeros, and converts letters to upper case and
+/// full-width characters to ASCII. A serial of only zeros, which drivers report for a board that
+/// has none, becomes empty.
 [[nodiscard]] std::string normal_serial(std::string_view text);
 
-/// What a challenge shows of a list: hash_serial of each, ascending.
+/// Returns the sorted hashes that a challenge publishes for this list.
 [[nodiscard]] std::vector<Digest> hash_serials(const ExpectedList& list);
 
-/// Names a challenge: SHA-256 of its file.
+/// Returns the SHA-256 of the challenge file, which identifies the challenge.
 [[nodiscard]] Digest digest_of_challenge(ByteView file);
 
-// One way to write each. Errors: errc::stocktake_form, errc::cbor_*.
+// Each value has exactly one encoding. Errors: errc::stocktake_form, errc::cbor_*.
 [[nodiscard]] Result<Challenge> parse_challenge(ByteView file);
 [[nodiscard]] std::vector<Byte> print_challenge(const Challenge& challenge);
 [[nodiscard]] Result<ExpectedList> parse_expected(ByteView file);
 [[nodiscard]] std::vector<Byte> print_expected(const ExpectedList& list);
 
-// Whether a file begins as a challenge, or as the auditor's list.
+// True if the file begins like a challenge, or like the auditor's list.
 [[nodiscard]] bool is_challenge_file(ByteView file);
 [[nodiscard]] bool is_expected_file(ByteView file);
 

@@ -63,7 +63,7 @@ RC_GTEST_PROP(Challenge, ReadsWhatItWrote, ()) {
   RC_ASSERT(is_challenge_file(file) && !is_expected_file(file));
 }
 
-/// One of everything.
+/// A challenge that uses every field.
 Challenge whole_challenge() {
   Challenge out;
   out.title = "Audit of three halls";
@@ -166,7 +166,8 @@ TEST(Serial, IsOneInEverySpelling) {
 }
 
 TEST(Serial, IsHashedWithItsSalt) {
-  // printf 'daymark stocktake serial v1\0' with 32 zero bytes and "123" behind it | sha256sum
+  // The expected value is the sha256sum of 'daymark stocktake serial v1\0', 32 zero bytes and
+  // "123".
   EXPECT_EQ(to_hex(hash_serial({}, "123")),
             "479f7bf3665ed6dee62beec967e264b4181f6fb6c70125a2d9a5fb6ea19168e0");
   EXPECT_NE(hash_serial({1}, "123"), hash_serial({}, "123"));

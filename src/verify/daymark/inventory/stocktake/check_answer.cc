@@ -1,4 +1,4 @@
-// One answer by itself: its form, what its host states, what its TPM and accelerators signed.
+// Verifies one answer: its format, its host description, and the signatures of its TPM and GPUs.
 #include <algorithm>
 
 #include "daymark/evidence/basis.h"
@@ -16,14 +16,14 @@ using evidence::EvidenceVerdict;
 using evidence::HostDescription;
 using evidence::Verdict;
 
-/// The kind whose reports evidence::NvidiaVerifier takes.
+/// The kind of report that evidence::NvidiaVerifier accepts.
 constexpr std::string_view nvidia_kind = "nvidia-spdm";
 
-/// The largest servers hold so many, such as the DGX-2.
+/// The largest servers, such as the DGX-2, have this many GPUs.
 constexpr std::size_t server_devices_most = 16;
 
-/// An answer does not link the certificate to the key that signed. That takes a credential
-/// activation, which is for the auditor to run before naming the key.
+/// An answer does not link the certificate to the signing key. That needs a credential activation,
+/// which the auditor has to run before trusting the key.
 Errc judge_endorsement(ByteView der, const Questions& questions) {
   const auto certificate = evidence::read_ek_certificate(der);
   if (!certificate) return errc::stocktake_ek_missing;
@@ -34,7 +34,7 @@ Errc judge_endorsement(ByteView der, const Questions& questions) {
   return issued ? errc::stocktake_ek_trusted : errc::stocktake_ek_issuer;
 }
 
-/// "GH100" of "GH100 A01 GSP BROM".
+/// Returns "GH100" for "GH100 A01 GSP BROM".
 std::string first_word(std::string_view text) {
   return std::string(text.substr(0, text.find(' ')));
 }
@@ -111,7 +111,7 @@ class AnswerHearing {
     if (sighting.time_reason.code != Errc{}) refuse_all(sighting.time_reason);
   }
 
-  /// The auditor's own copy of the key that signed, so that its attributes count.
+  /// Finds the auditor's copy of the signing key. Only the attributes of that copy can be trusted.
   [[nodiscard]] const KnownTpm* known_tpm(ByteView encoded) const {
     const auto key = evidence::TpmKey::parse(encoded);
     if (!key) return nullptr;
@@ -151,7 +151,7 @@ class AnswerHearing {
     }
   }
 
-  /// What the word of a host with this TPM is worth. A certificate that fails costs it L2.
+  /// Determines the evidence level of a host with this TPM. An invalid certificate prevents L2.
   Errc judge_tpm(const TpmStatement& tpm, const KnownTpm* known) {
     HostResult& host = out_.host;
     host.tpm = crypto::sha256(known != nullptr ? known->encoded : tpm.key);
@@ -168,8 +168,8 @@ class AnswerHearing {
     return host.tpm_certificate;
   }
 
-  /// The described device that a report belongs to by the host's word; a new one where there is
-  /// none, or where another report has been judged for it.
+  /// Returns the described device that the host assigns this report to. It adds a new device if
+  /// there is none, or if that device already has a report.
   Claim& claim_for(const SignedReport& report) {
     const auto found = std::ranges::find(out_.claims, report.uuid, &Claim::uuid);
     const auto place = static_cast<std::size_t>(found - out_.claims.begin());
@@ -183,7 +183,7 @@ class AnswerHearing {
     return extra;
   }
 
-  /// A device's own signature stands by itself, whatever the host's description is worth.
+  /// A GPU's own signature counts regardless of the level of the host's description.
   void judge_report(SignedReport& report) {
     if (heard_.empty()) heard_.resize(out_.claims.size());
     Claim& claim = claim_for(report);
@@ -204,7 +204,7 @@ class AnswerHearing {
     }
   }
 
-  /// Revocation answers that are about other devices leave a report as it is without them.
+  /// Revocation responses about other devices don't affect the result for this report.
   [[nodiscard]] evidence::CheckedReport check(const evidence::NvidiaEvidence& report) const {
     evidence::VerifyOptions options{.nonce = number_, .as_of = questions_.as_of};
     options.answers = questions_.revocation;
@@ -230,7 +230,8 @@ class AnswerHearing {
     if (claim.model.empty()) claim.model = claim.chip;
   }
 
-  /// Where one signs, confidential mode is on: a dummy beside it does not.
+  /// If one GPU signs, confidential mode is on, so a GPU beside it that does not sign may be a
+  /// dummy.
   void name_the_silent() {
     if (std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
     for (Claim& claim : out_.claims) {
@@ -250,7 +251,7 @@ class AnswerHearing {
   const HostStatement& statement_;
   Digest number_;
   Testimony& out_;
-  std::vector<bool> heard_;  ///< of the described devices: a report was judged
+  std::vector<bool> heard_;  ///< For each described device, whether a report was checked.
 };
 
 }  // namespace

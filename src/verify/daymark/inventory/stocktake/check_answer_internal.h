@@ -1,4 +1,4 @@
-// What one answer shows by itself, before it is compared with others.
+// Verifies a single answer, before it is compared with other answers.
 #pragma once
 
 #include <span>
@@ -13,7 +13,7 @@
 
 namespace daymark::stocktake::internal {
 
-/// A challenge that answers may name, without its hashes.
+/// A challenge that answers may refer to, without its serial hashes.
 struct PosedChallenge {
   Challenge challenge;
   Digest digest{};
@@ -24,24 +24,24 @@ struct KnownTpm {
   std::vector<Byte> encoded;
 };
 
-/// What judging an answer takes. Constant meanwhile: threads share it.
+/// Everything that is needed to verify an answer. Threads share it, so it must not change.
 struct Questions {
   std::vector<PosedChallenge> challenges;
   const evidence::NvidiaVerifier* reports = nullptr;
   UnixMillis as_of;
   std::vector<KnownTpm> tpms;
-  /// None where the auditor named none; an error where they can't be read.
+  /// Empty if the auditor supplied none, or an error if they can't be parsed.
   std::optional<Result<evidence::EkAuthorities>> tpm_authorities;
   std::span<const evidence::ReferenceFile> references;
   const evidence::StapledAnswers* revocation = nullptr;
 };
 
-/// One accelerator in one answer.
+/// One GPU in one answer.
 struct Claim {
   std::string serial;
-  std::string model;  ///< as the host calls it
+  std::string model;  ///< As the host reports it.
   std::string uuid;
-  std::string chip;  ///< as its certificate calls it: "GH100"; empty without a signature
+  std::string chip;  ///< The chip in its certificate, such as "GH100". Empty if it did not sign.
   Digest device{};
   Level level = Level::declared;
   bool holds = true;
@@ -52,39 +52,40 @@ struct Claim {
   [[nodiscard]] bool is_signed() const { return level == Level::device_attested; }
 };
 
-/// One answer.
+/// The result of verifying one answer.
 struct Testimony {
   HostResult host;
-  /// The hall by its host's word, with its place, so that halls of one name are told apart; empty
-  /// where the host names none.
+  /// The self-reported site together with its coordinates, which distinguish sites of the same
+  /// name. Empty if the host names no site.
   std::string place;
   std::vector<Claim> claims;
-  /// Why the host is not shown to be in its hall; code 0 where it is, or nobody asked.
+  /// Why the host is not shown to be at its site. The code is 0 if it is, or if this was not
+  /// checked.
   Error far{};
-  UnixMillis time;                   ///< as JudgedAccelerator::time
-  std::vector<std::string> servers;  ///< server_row of each chassis serial that it states
-  Digest endorsement{};              ///< SHA-256 of its TPM's certificate; zeros without one
+  UnixMillis time;                   ///< See GpuResult::time.
+  std::vector<std::string> servers;  ///< The server_row of each chassis serial that it states.
+  Digest endorsement{};              ///< The SHA-256 of its TPM's certificate, or zeros.
 };
 
-/// Safe from several threads.
+/// This is thread-safe.
 [[nodiscard]] Testimony hear_answer(const Questions& questions, const std::string& file,
                                     ByteView content);
 
-/// What beacons show of one answer.
+/// What the beacon receipts show about one answer.
 struct Sighting {
-  const Site* hall = nullptr;      ///< the one that it names, or else the one that fits best
-  bool is_named = false;           ///< the former
-  std::optional<double> km_most;   ///< from that hall
-  std::optional<UnixMillis> time;  ///< when the first beacon saw it
-  Error time_reason{};             ///< too early or too late; code 0 where neither is shown
+  const Site* hall = nullptr;      ///< The site that the answer names, or else the best fit.
+  bool is_named = false;           ///< True if the answer names that site.
+  std::optional<double> km_most;   ///< The upper bound on the distance from that site.
+  std::optional<UnixMillis> time;  ///< When the first beacon saw the answer.
+  Error time_reason{};             ///< Set if the answer is shown to be too early or too late.
   Error far{};
 };
 
-/// `challenge` is that of the answer, one of `posed`.
+/// `challenge` is the one that was answered, and must be among `posed`.
 [[nodiscard]] Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& challenge,
                                   const StocktakeAnswer& answer);
 
-/// Whether these are two spellings of one hall.
+/// True if these are two spellings of the same site.
 [[nodiscard]] bool is_same_hall(const std::string& a, const std::string& b);
 
 }  // namespace daymark::stocktake::internal

@@ -1,4 +1,4 @@
-// Where and when an answer was, by the beacons that timed it.
+// Determines from the beacon receipts where and when an answer was made.
 #include <algorithm>
 #include <limits>
 
@@ -16,7 +16,7 @@ constexpr double e7 = 1e7;
 constexpr double nanos_per_ms = 1e6;
 constexpr double metres_per_km = 1e3;
 
-/// One beacon's word: the answer was within `km` of `place` at `time`.
+/// A beacon's statement that the answer was within `km` of `place` at `time`.
 struct Timing {
   geo::LatLon place;
   double km = 0;
@@ -28,7 +28,7 @@ geo::LatLon place_of(const order::PlaceE7& place) {
   return geo::LatLon::of(place.latitude / e7, place.longitude / e7).value_or(geo::LatLon());
 }
 
-/// Receipts that don't hold show nothing, and count as if they were not there.
+/// Invalid receipts are ignored.
 std::vector<Timing> timings_of(const Challenge& challenge, const StocktakeAnswer& answer) {
   std::vector<Timing> out;
   for (const BeaconReceipt& one : answer.receipts) {
@@ -47,7 +47,8 @@ std::vector<Timing> timings_of(const Challenge& challenge, const StocktakeAnswer
   return out;
 }
 
-/// From the hall at most: the way to a beacon, and the way that light can have gone from there.
+/// Returns the upper bound on the distance from the site. This is the distance from the site to a
+/// beacon, plus the distance that light can have travelled from there.
 double km_most_from(const Site& hall, const std::vector<Timing>& timings) {
   const geo::LatLon centre = place_of(hall.place);
   double out = std::numeric_limits<double>::infinity();
@@ -56,8 +57,8 @@ double km_most_from(const Site& hall, const std::vector<Timing>& timings) {
   return out;
 }
 
-/// As the host names it, in whatever spelling; also one of another challenge, since a host may
-/// answer all that it is sent. Null where nobody asked about such a hall.
+/// Finds the site that the host names, in any spelling. It may belong to another challenge, because
+/// a host may answer every challenge that it receives. Returns null for an unknown site.
 const Site* hall_named(std::span<const PosedChallenge> posed, const Challenge& challenge,
                        const std::string& name) {
   const auto found_in = [&](const Challenge& where) -> const Site* {
@@ -72,8 +73,8 @@ const Site* hall_named(std::span<const PosedChallenge> posed, const Challenge& c
   return out;
 }
 
-/// Where the host names no hall that is known: the only one, or that which its round trips fit
-/// best.
+/// For a host that names no known site, returns the only site or the one that best fits its round
+/// trips.
 const Site* hall_fitting(const Challenge& challenge, const std::vector<Timing>& timings) {
   if (challenge.halls.size() == 1) return &challenge.halls.front();
   if (timings.empty()) return nullptr;
@@ -81,7 +82,7 @@ const Site* hall_fitting(const Challenge& challenge, const std::vector<Timing>& 
   return &*std::ranges::min_element(challenge.halls, {}, reach);
 }
 
-/// Judged by the beacon that saw the answer first: by then it was made.
+/// Uses the first beacon that saw the answer, because the answer existed by then.
 void judge_time(const Challenge& challenge, const std::vector<Timing>& timings, Sighting& out) {
   if (timings.empty()) return;
   const Timing& first = *std::ranges::min_element(timings, {}, &Timing::time);

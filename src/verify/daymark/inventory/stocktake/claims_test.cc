@@ -1,4 +1,4 @@
-// A judgement claims no more than its evidence shows, and its totals add up.
+// Checks that a result claims no more than its evidence shows, and that its totals add up.
 #include <regex>
 #include <set>
 
@@ -249,7 +249,7 @@ class ChangingHall {
     return take.judge();
   }
 
-  /// Whether its host sent a fresh signature for it, and a beacon saw that within the window.
+  /// True if its host sent a fresh signature for it, and a beacon saw that within the window.
   [[nodiscard]] bool signed_in_time(const GpuResult& one) const {
     const TestHost& host = *std::ranges::find(hosts_, one.host, &TestHost::name);
     const auto signs = [&](const TestDevice& device) {

@@ -12,7 +12,7 @@ namespace daymark::stocktake {
 
 namespace {
 
-// Answers wait until there are enough for all cores, within a few megabytes.
+// Answers are buffered until there are enough for all cores, up to a few megabytes.
 constexpr std::size_t waiting_answers_max = 256;
 constexpr std::size_t waiting_bytes_max = 16UL << 20;
 
@@ -21,7 +21,7 @@ struct WaitingAnswer {
   std::vector<Byte> content;
 };
 
-/// The lists of several challenges as one.
+/// Combines the lists of several challenges.
 void append_to(std::vector<ExpectedAccelerator>& out, const ExpectedList& expected) {
   out.insert(out.end(), expected.accelerators.begin(), expected.accelerators.end());
 }
@@ -55,7 +55,7 @@ struct InventoryComparison::State {
                               checks_place(challenge)});
   }
 
-  /// Judges what waits on all cores, and keeps the order in which it came.
+  /// Verifies the buffered answers on all cores, preserving their order.
   void hear_waiting() {
     const std::size_t first = heard.size();
     heard.resize(first + waiting.size());
@@ -105,7 +105,7 @@ InventoryComparison::InventoryComparison(const Challenge& challenge, const Diges
   state.questions.as_of = options.as_of;
   state.questions.reports = options.reports;
   if (options.reports == nullptr) {
-    // Fails only where the library lacks what it takes: then no report would be genuine.
+    // This fails only if the crypto library lacks an algorithm. No report is accepted in that case.
     auto own = evidence::NvidiaVerifier::create();
     if (own) state.questions.reports = &state.own_verifier.emplace(*std::move(own));
   }

@@ -1,13 +1,21 @@
-// Judges the answers to a stocktake: which of the expected accelerators are here, at which level,
-// and what else the answers show. Offline; the same files give the same judgement.
+// Compares an inventory list with the hosts' answers to a stocktake. The result says which of the
+// expected GPUs are present, at which evidence level, and what else the answers contain. It works
+// offline, and the same files always give the same result.
 //
-//   Judge judge(challenge, digest, expected, options);
-//   for (each file) judge.take(name, content);
-//   const Judgement judgement = std::move(judge).finish();
+//   InventoryComparison comparison(challenge, digest, expected, options);
+//   for (each file) comparison.take(name, content);
+//   const StocktakeResult result = std::move(comparison).finish();
 //
-// Whatever accuses rests on what was signed or stated, never on a delay: a round trip proves that a
-// host is near, and a long one proves nothing. Where two statements can't both be right and nothing
-// tells which is, both are shown. docs/spec/inventory.md.
+// The steps are in these files, in this order:
+//   check_answer.cc     verifies one answer, with check_location.cc for its beacon receipts
+//   merge_answers.cc    merges repeated answers from the same host
+//   find_duplicates.cc  finds a key, serial, chassis or TPM that is in two locations
+//   compare_list.cc     compares each GPU with the list and with the previous result
+//   assign_rows.cc      assigns GPUs to rows and reports the remaining rows as missing
+//
+// A contradiction is always based on something that was signed or stated, never on a delay: a short
+// round trip proves that a host is near, but a long one proves nothing. If two statements conflict
+// and nothing shows which is right, both are reported. See docs/spec/inventory.md.
 #pragma once
 
 #include <memory>
@@ -27,66 +35,69 @@ class Basis;
 
 namespace daymark::stocktake {
 
-/// What became of one accelerator.
+/// The outcome of a stocktake for one GPU.
 enum class GpuStatus : unsigned char {
-  present,     ///< on the list, and it signed this challenge itself
-  declared,    ///< on the list, and its host alone says that it is here
-  missing,     ///< on the list, and in no answer
-  twice,       ///< one key or one serial in two places
-  unexpected,  ///< in an answer, and not on the list
-  moved,       ///< in another hall or host, or under another serial, than in the judgement before;
-               ///< or in another hall than the list names
-  elsewhere,   ///< its host is not shown to be within its hall's radius, by any beacon's round trip
-  refused,     ///< its evidence does not hold: stale, recorded, forged, of another device or model
-  vouched,     ///< on the list, and reported by a host whose TPM the auditor knows
+  present,     ///< It is listed and signed this challenge itself.
+  declared,    ///< It is listed, but is only self-reported by its host.
+  missing,     ///< It is listed, but appears in no answer.
+  twice,       ///< Its key or serial appears in two locations.
+  unexpected,  ///< It appears in an answer, but is not listed.
+  /// Its site differs from the list, or its site, host or serial differs from the previous result.
+  moved,
+  elsewhere,  ///< No beacon's round trip shows that its host is within the site's radius.
+  refused,    ///< Its evidence is stale, replayed, forged, or from another device or model.
+  vouched,    ///< It is listed, and reported by a host whose TPM the auditor knows.
 };
 
-/// "present", "unsigned", "missing" and so on: in JSON and CSV.
+/// Returns the name that is used in JSON and CSV, such as "present", "unsigned" or "missing".
 [[nodiscard]] std::string_view name_of(GpuStatus standing);
 
 struct GpuResult {
-  std::string serial;  ///< normal_serial; empty where nobody stated one
+  std::string serial;  ///< Normalised with normal_serial. Empty if none was stated.
   std::string model;
-  std::string hall;  ///< where it answered; for a missing one, where it should be
+  std::string hall;  ///< The site where it answered or, if it is missing, where it is listed.
   std::string host;
   std::string uuid;
   GpuStatus standing = GpuStatus::missing;
   Level level = Level::declared;
-  /// Names the device by its certified key, whatever its host says; zeros without a signature.
+  /// Identifies the device by its certified key, regardless of what its host states. All zeros if
+  /// it did not sign.
   Digest device{};
-  Error reason;       ///< the rule that decided
-  std::string words;  ///< what the rule is about: the other place, the kilometres
-  // What the list says of it; empty where the list says nothing.
+  Error reason;       ///< The rule that decided the status.
+  std::string words;  ///< Details of the reason, such as the other location or a distance.
+  // The values from the inventory list. They are empty if the list has none.
   std::string listed_model;
   std::string listed_hall;
-  std::string chassis;  ///< the listed server that it counts for; empty in a list of accelerators
-  /// It is not unexpected, but counts for no row of the list: another entry has taken the row, or
-  /// there is none. Without these and the unexpected ones, there is one entry for each row.
+  /// The listed server that it counts for. Empty if the list is of single GPUs.
+  std::string chassis;
+  /// True if it is not `unexpected` but counts for no row, because another entry took the row or no
+  /// row exists. Without these entries and the unexpected ones, there is exactly one entry for each
+  /// row of the list.
   bool is_extra = false;
-  std::string chip;  ///< as its certificate names it: "GH100"; empty without a signature
-  /// When a beacon saw its answer, or else when the window opened; 0 without an answer.
+  std::string chip;  ///< The chip in its certificate, such as "GH100". Empty if it did not sign.
+  /// When a beacon saw its answer, or else when the window opened. It is 0 if there is no answer.
   UnixMillis time;
-  evidence::Answer firmware;  ///< compared with JudgeOptions::references
+  evidence::Answer firmware;  ///< The result of the comparison with CompareOptions::references.
   /// Null unless it signed this challenge.
   std::shared_ptr<const evidence::Basis> proof;
 };
 
-/// One host's answer as a whole.
+/// The result for one host's answer as a whole.
 struct HostResult {
   std::string file;
   std::string host;
   std::string hall;
-  Level level = Level::declared;   ///< of its description
-  std::optional<double> km_most;   ///< from its hall at most, by its best beacon
-  std::optional<UnixMillis> time;  ///< when a beacon first saw its statement
-  Digest tpm{};                    ///< SHA-256 of the TPM's key; zeros where none vouches
-  std::size_t accelerators = 0;    ///< that it describes
+  Level level = Level::declared;   ///< The evidence level of its description.
+  std::optional<double> km_most;   ///< The best upper bound on its distance from the site.
+  std::optional<UnixMillis> time;  ///< When a beacon first saw its statement.
+  Digest tpm{};                    ///< The SHA-256 of the TPM's key, or zeros if no TPM signed.
+  std::size_t accelerators = 0;    ///< The number of GPUs that it describes.
   Error reason;
-  bool refused = false;    ///< the answer as a whole does not hold
-  Errc tpm_certificate{};  ///< errc::stocktake_ek_*; 0 where no TPM signed
+  bool refused = false;    ///< True if the whole answer was rejected.
+  Errc tpm_certificate{};  ///< One of errc::stocktake_ek_*, or 0 if no TPM signed.
 };
 
-/// What was asked.
+/// A challenge as the result reports it.
 struct ChallengeSummary {
   std::string title;
   Digest digest{};
@@ -94,59 +105,62 @@ struct ChallengeSummary {
   UnixMillis until;
   std::size_t expected = 0;
   std::size_t beacons = 0;
-  bool checks_place = false;  ///< beacons listen, and every hall has a radius
+  bool checks_place = false;  ///< True if there are beacons and every site has a radius.
 };
 
 struct StocktakeResult {
-  std::string title;   ///< of all challenges
-  Digest challenge{};  ///< the first
+  std::string title;   ///< The titles of all challenges.
+  Digest challenge{};  ///< The first one.
   UnixMillis as_of;
   std::size_t expected = 0;
-  std::vector<GpuResult> accelerators;  ///< those that need attention first
+  std::vector<GpuResult> accelerators;  ///< Those that need attention come first.
   std::vector<HostResult> hosts;
-  bool rehearsal = false;  ///< reports were judged under another root than NVIDIA's
+  /// True in a simulation, which uses a root certificate other than NVIDIA's.
+  bool rehearsal = false;
   std::vector<ChallengeSummary> challenges;
-  std::size_t known_tpms = 0;  ///< that the auditor named
-  /// Draws the sample for inspection. It comes from the list's salt, which hosts do not know.
+  std::size_t known_tpms = 0;  ///< The number of TPM keys that the auditor supplied.
+  /// The seed of the inspection sample. It is derived from the list's salt, which hosts don't know.
   Digest sample_seed{};
-  std::size_t skipped_rows = 0;  ///< of all lists
+  std::size_t skipped_rows = 0;  ///< The total over all lists.
 };
 
 [[nodiscard]] std::size_t count_of(const StocktakeResult& judgement, GpuStatus standing);
 
-/// Whether everything expected is present, and nothing else was found.
+/// True if every expected GPU is present and nothing else was found.
 [[nodiscard]] bool is_complete(const StocktakeResult& judgement);
 
 struct CompareOptions {
-  /// When certificates have to be valid.
+  /// The time at which certificates must be valid.
   UnixMillis as_of;
-  /// With the built-in root unless this is a rehearsal. Must outlive the judge. Without one, the
-  /// judge makes its own with the built-in root.
+  /// Verifies the GPUs' reports, and must outlive the comparison. It uses the built-in root
+  /// certificate except in a simulation (`rehearsal`). If it is null, the comparison creates one
+  /// with the built-in root.
   const evidence::NvidiaVerifier* reports = nullptr;
   bool rehearsal = false;
-  /// The last stocktake's, for what moved. Must outlive the judge.
+  /// The previous result, used to find GPUs that moved. It must outlive the comparison.
   const StocktakeResult* before = nullptr;
-  /// TPM keys that the auditor knows, any form of TpmKey::parse: descriptions they signed are L2.
-  /// A bare key without its public area shows L1, as does a TPM whose certificate fails.
+  /// TPM keys that the auditor knows, in any format of TpmKey::parse. A description that one of
+  /// them signed reaches L2. It only reaches L1 if the key lacks its public area or the TPM's
+  /// certificate is invalid.
   std::vector<std::vector<Byte>> tpm_keys;
   // NOLINTBEGIN(readability-redundant-member-init)
-  /// Certificates of TPM makers, PEM. Without them, issuers of endorsement certificates are not
-  /// checked.
+  /// Certificates of TPM makers (PEM). Without them, the issuers of endorsement certificates are
+  /// not checked.
   std::string tpm_authorities = {};
-  /// Reference values for firmware, and revocation answers. Both must outlive the judge.
+  /// Firmware reference values and revocation responses. Both must outlive the comparison.
   std::span<const evidence::ReferenceFile> references = {};
   const evidence::StapledAnswers* revocation = nullptr;
   // NOLINTEND(readability-redundant-member-init)
 };
 
-/// Checks that a challenge was made of this list. Errors: errc::stocktake_other_list.
+/// Checks that the challenge was created from this list. Errors: errc::stocktake_other_list.
 [[nodiscard]] Result<void> check_list(const Challenge& challenge, const ExpectedList& expected);
 
-/// Keeps a few hundred bytes of each accelerator, never its evidence. Answers are judged some
-/// hundred at a time, on all cores. Not thread-safe.
+/// Verifies answers in batches of a few hundred, on all cores. It keeps a few hundred bytes per GPU
+/// and discards the evidence. It is not thread-safe.
 class InventoryComparison {
  public:
-  /// check_list holds for `expected`, or nothing is said of the list's worth.
+  /// Call check_list first. Otherwise nothing shows that `expected` belongs to the challenge.
   InventoryComparison(const Challenge& challenge, const Digest& digest,
                       const ExpectedList& expected, const CompareOptions& options);
   InventoryComparison(InventoryComparison&&) noexcept;
@@ -155,12 +169,12 @@ class InventoryComparison {
   InventoryComparison& operator=(const InventoryComparison&) = delete;
   ~InventoryComparison();
 
-  /// Another challenge of the same window, before any answer is taken: so that an accelerator which
-  /// is shown in two halls under two challenges is found. Errors: errc::stocktake_windows.
+  /// Adds another challenge with an overlapping window, so that a GPU that answers for two sites
+  /// under two challenges is detected. Call it before take. Errors: errc::stocktake_windows.
   [[nodiscard]] Result<void> add(const Challenge& challenge, const Digest& digest,
                                  const ExpectedList& expected);
 
-  /// An answer that does not hold is part of the judgement, not an error.
+  /// An invalid answer is not an error. It is reported in the result.
   void take(const std::string& file, ByteView content);
 
   [[nodiscard]] StocktakeResult finish() &&;

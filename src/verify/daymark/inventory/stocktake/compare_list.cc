@@ -1,4 +1,4 @@
-// Gives each accelerator its standing.
+// Compares each reported GPU with the inventory list and the previous result, and sets its status.
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -19,7 +19,7 @@ constexpr Error reason_of(Errc code) {
   return {code, no_field, 0};
 }
 
-/// Neither is known to be another than the other.
+/// True if the values are equal or either is unknown.
 bool may_be_same(const std::string& a, const std::string& b) {
   return a.empty() || b.empty() || a == b;
 }
@@ -70,14 +70,14 @@ class StandingJudge {
     out_.words = std::move(words);
   }
 
-  /// One key for two serials in one host: the place alone would not tell them apart.
+  /// If one key has two serials in the same host, the location alone does not distinguish them.
   void add_other_serial() {
     const std::string& other = shown_.other->claim->serial;
     if (other.empty() || other == claim_.serial) return;
     out_.words += (out_.words.empty() ? "" : ", ") + other;
   }
 
-  /// By its certificate, or by what its host states.
+  /// Checks both the GPU's certificate and the model that its host reports.
   bool is_another_model() {
     const std::string& listed = rows_.front().model;
     for (const std::string& named : {listed, claim_.model}) {
@@ -122,7 +122,7 @@ class StandingJudge {
     return true;
   }
 
-  /// Only its own signature makes it present.
+  /// A GPU counts as present only if it signed itself.
   void judge_support() {
     const GpuResult* const before = with_.history.by_serial(claim_.serial);
     const bool fell_silent = before != nullptr && before->device != Digest{};
@@ -140,7 +140,7 @@ class StandingJudge {
   GpuResult out_;
 };
 
-/// Answers that don't hold, of hosts that gave another one which does.
+/// Handles invalid answers from hosts that also sent a valid one.
 void forgive_second_tries(std::vector<Testimony>& answers) {
   std::map<std::pair<std::string_view, std::string_view>, bool> held;
   for (const Testimony& answer : answers) {

@@ -1,4 +1,4 @@
-// What all answers show together, held against the list and the judgement before.
+// Compares all verified answers with the inventory list and with the previous result.
 #pragma once
 
 #include <map>
@@ -10,51 +10,51 @@
 
 namespace daymark::stocktake::internal {
 
-/// One accelerator at one place, out of all that answers say of it there.
+/// One GPU in one location, merged from all answers that report it there.
 struct Shown {
   const Testimony* answer = nullptr;
   const Claim* claim = nullptr;
-  /// Numbers hosts. A host that answered twice is one.
+  /// The index of its host. A host that answered twice has one index.
   std::size_t machine = 0;
-  Errc twice{};                  ///< the rule that it breaks together with another; 0 for none
-  const Shown* other = nullptr;  ///< that other one
+  Errc twice{};                  ///< The duplicate rule that it violates, or 0.
+  const Shown* other = nullptr;  ///< The entry that it conflicts with.
 };
 
-/// What the auditor's lists say, by serial.
+/// The rows of the auditor's lists, indexed by serial.
 class Listed {
  public:
   Listed(std::vector<ExpectedAccelerator> accelerators, std::span<const PosedChallenge> challenges);
 
   [[nodiscard]] std::span<const ExpectedAccelerator> rows_of(std::string_view serial) const;
 
-  /// Those of its serial, or else those of its host as a server.
+  /// Returns the rows of the GPU's serial, or else the rows that list its host as a server.
   [[nodiscard]] std::span<const ExpectedAccelerator> rows_for(const Testimony& answer,
                                                               const Claim& claim) const;
 
   [[nodiscard]] std::span<const ExpectedAccelerator> rows() const { return rows_; }
 
-  /// False where the challenges have halls and the list uses none of their names. Hosts must then
-  /// answer with names that can't be compared with the list's.
+  /// False if the challenges have sites but the list uses none of their names. The hosts then have
+  /// to answer with site names that can't be compared with the list.
   [[nodiscard]] bool compares_halls() const { return compares_halls_; }
 
-  /// Whether a row names this hall, or none.
+  /// True if the row names this site or no site.
   [[nodiscard]] static bool fits(const ExpectedAccelerator& row, const std::string& hall);
 
  private:
-  std::vector<ExpectedAccelerator> rows_;  ///< by serial, then hall
+  std::vector<ExpectedAccelerator> rows_;  ///< Sorted by serial, then by site.
   bool compares_halls_ = true;
 };
 
-/// What the judgement before said of those that were there.
+/// The GPUs that were found in the previous stocktake.
 class History {
  public:
   explicit History(const StocktakeResult* before);
 
-  /// Null where it was not there.
+  /// Returns null if the GPU was not found then.
   [[nodiscard]] const GpuResult* by_serial(const std::string& serial) const;
   [[nodiscard]] const GpuResult* by_device(const Digest& device) const;
 
-  /// Whether `answer` is of the host that was called `name`: both have mostly the same serials.
+  /// True if `answer` comes from the host that was called `name`, because most serials match.
   [[nodiscard]] bool is_same_host(const std::string& name, const Testimony& answer) const;
 
  private:
@@ -63,14 +63,14 @@ class History {
   std::map<std::string_view, std::size_t> host_sizes_;
 };
 
-/// Each accelerator once for each host that shows it. Answers that are refused as a whole add those
-/// on the list that nobody else shows.
+/// Returns each GPU once for each host that reports it. A rejected answer contributes only the
+/// listed GPUs that no other answer reports.
 [[nodiscard]] std::vector<Shown> gather_shown(std::span<const Testimony> answers,
                                               const Listed& listed);
 
-/// Finds one key, serial, chassis or TPM in two places. Where one place is better supported than
-/// all others it keeps its standing: by a beacon, by the judgement before, by a signature, by the
-/// list.
+/// Finds a key, serial, chassis or TPM that is in two locations. If one location is better
+/// supported than all others (by a beacon, the previous result, a signature or the list), the GPU
+/// there keeps its status.
 void find_twice(std::vector<Shown>& shown, const Listed& listed, const History& history);
 
 /// What the answers are compared with.
@@ -79,15 +79,16 @@ struct Comparison {
   History history;
 };
 
-/// Gives each row of the list to the best supported accelerator that was shown for it, and adds the
-/// rows that are left as missing. `judged` has an entry for each of `shown`, in that order.
+/// Assigns each row of the list to the best supported GPU that was reported for it, and appends the
+/// remaining rows as missing. `judged` has one entry for each element of `shown`, in the same
+/// order.
 void assign_rows(std::span<const Shown> shown, const Listed& listed,
                  std::vector<GpuResult>& judged);
 
-/// The place of a standing in attention_order.
+/// Returns the position of a status in attention_order.
 [[nodiscard]] std::size_t attention_rank(GpuStatus standing);
 
-/// Fills accelerators and hosts.
+/// Fills `out.accelerators` and `out.hosts`.
 void match_answers(std::vector<Testimony> answers, const Comparison& with, StocktakeResult& out);
 
 }  // namespace daymark::stocktake::internal

@@ -1,5 +1,5 @@
-// Standings against a naive second matcher, and against the truth: fleets with cheats planted at
-// random.
+// Compares the statuses with a naive second implementation, and with the known truth about fleets
+// that contain random fraud.
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -88,7 +88,7 @@ Lines lines_of_judgement(const StocktakeResult& judgement) {
   return out;
 }
 
-/// The same rules said once more, pair by pair.
+/// A second implementation of the rules, which compares every pair.
 class NaiveMatcher {
  public:
   NaiveMatcher(const std::vector<Testimony>& answers, const std::vector<std::string>& serials)
@@ -100,7 +100,7 @@ class NaiveMatcher {
   [[nodiscard]] Lines lines() {
     for (Line& one : lines_)
       one.is_twice = one.is_signed() && shares_key(one);
-    // All at once: who is refuted by a serial still counts for the others.
+    // All rules apply at once, so an entry that one serial refutes still counts for the others.
     std::vector<bool> by_serial;
     for (const Line& one : lines_)
       by_serial.push_back(one.claim.holds && !has_best_claim_to_serial(one));
@@ -122,7 +122,7 @@ class NaiveMatcher {
     [[nodiscard]] bool is_signed() const { return claim.holds && claim.is_signed(); }
   };
 
-  /// One for each key of a serial; else one for the serial, the best.
+  /// Keeps one entry for each key of a serial, or else the best entry for the serial.
   void take(const Testimony& answer) {
     std::set<std::string> done;
     for (const Claim& first : answer.claims) {
@@ -154,7 +154,7 @@ class NaiveMatcher {
 
   static int weight(const Line& one) { return (one.is_twice ? 0 : 2) + (one.is_signed() ? 1 : 0); }
 
-  /// Nobody elsewhere says as much for this serial, or more.
+  /// True if no other location has equal or better evidence for this serial.
   [[nodiscard]] bool has_best_claim_to_serial(const Line& one) const {
     int best = -1;
     std::set<std::string> hosts;
@@ -190,7 +190,7 @@ class NaiveMatcher {
   std::vector<Line> lines_;
 };
 
-/// Few serials and keys, so that all of it collides.
+/// Uses few serials and keys, so that they often collide.
 Claim drawn_claim() {
   const std::string serial(1, static_cast<char>('A' + *rc::gen::inRange(0, 5)));
   const int kind = *rc::gen::inRange(0, 6);
@@ -212,8 +212,8 @@ RC_GTEST_PROP(JudgeMatch, AgreesWithTheNaiveMatcher, ()) {
             NaiveMatcher(answers, serials).lines());
 }
 
-/// A fleet whose truth is known. Each accelerator that was listed and sold is covered up by some
-/// cheat, or not at all.
+/// A fleet whose true state is known. Each listed GPU that was sold is either hidden by some fraud
+/// or simply absent.
 class Fleet {
  public:
   Fleet() {
@@ -222,7 +222,7 @@ class Fleet {
       add_host(host, *rc::gen::inRange(1, 9));
   }
 
-  /// Another accelerator is on the list, and was sold; its label is here.
+  /// A GPU that has the label of a listed GPU that was sold.
   std::string sell() {
     const std::string serial = "SOLD" + std::to_string(sold_++);
     listed.push_back(serial);
@@ -239,7 +239,7 @@ class Fleet {
     host.claims.push_back(std::move(claim));
   }
 
-  /// Which accelerator's key signs for the sold one. Nobody can tell which of both is there.
+  /// The GPU whose key signs for the sold one. Nobody can tell which of the two is present.
   void show_again(const Claim& shown, Testimony& host) {
     involved.insert(shown.serial);
     Claim again = shown;
@@ -247,7 +247,7 @@ class Fleet {
     cheat(host, again, GpuStatus::twice);
   }
 
-  /// Honest hosts may answer again, under another name, with what was lost at first.
+  /// Honest hosts may answer again under another name, with the GPUs that failed at first.
   void answer_again() {
     const std::size_t count = answers.size();
     for (std::size_t i = 0; i < count; ++i) {
@@ -263,7 +263,7 @@ class Fleet {
   std::vector<std::string> listed;
   std::vector<std::pair<std::string, GpuStatus>> planted;
   std::set<std::string> honest;
-  std::set<std::string> involved;  ///< honest ones whose key signed for another, too
+  std::set<std::string> involved;  ///< Honest GPUs whose key also signed for another.
 
  private:
   void add_host(int host, int devices) {
@@ -286,28 +286,28 @@ using Cheat = std::function<void(Fleet&)>;
 
 const std::vector<Cheat>& cheats() {
   static const std::vector<Cheat> all{
-      // Sold, and nothing said of it.
+      // The GPU was sold and is not reported.
       [](Fleet& fleet) { fleet.planted.emplace_back(fleet.sell(), GpuStatus::missing); },
-      // A dummy with the label of the sold one.
+      // A dummy has the label of the sold GPU.
       [](Fleet& fleet) {
         fleet.cheat(fleet.some_host(), unsigned_claim(fleet.sell()), GpuStatus::declared);
       },
-      // A recorded report.
+      // A report is replayed.
       [](Fleet& fleet) {
         fleet.cheat(fleet.some_host(), refused_claim(fleet.sell()), GpuStatus::refused);
       },
-      // One that is here signs for the sold one.
+      // A GPU that is present signs for the sold one.
       [](Fleet& fleet) {
         const Claim shown = fleet.some_host().claims.front();
         fleet.show_again(shown, fleet.some_host());
       },
-      // The list has one twice, so that the count is right.
+      // The list has a duplicate, so that the count is right.
       [](Fleet& fleet) {
         const std::string serial = fleet.some_host().claims.front().serial;
         fleet.listed.push_back(serial);
         fleet.planted.emplace_back(serial, GpuStatus::missing);
       },
-      // One that nobody bought.
+      // A GPU is present that nobody bought.
       [](Fleet& fleet) {
         const auto number = static_cast<unsigned>(fleet.planted.size());
         fleet.cheat(fleet.some_host(), signed_claim("GREY" + std::to_string(number), 9000 + number),
@@ -352,7 +352,7 @@ RC_GTEST_PROP(JudgeMatch, OrderOfAnswersChangesNothing, ()) {
 RC_GTEST_PROP(JudgeMatch, MovedLabelsAreFoundByTheJudgementBefore, ()) {
   Fleet fleet;
   const StocktakeResult before = matched(fleet.answers, fleet.listed);
-  // Labels of two accelerators are exchanged.
+  // The labels of two GPUs are swapped.
   Claim& first = fleet.answers.front().claims.front();
   Claim& last = fleet.answers.back().claims.front();
   std::swap(first.serial, last.serial);

@@ -1,4 +1,4 @@
-// Each standing out of whole answers, with what must not lead to it.
+// Produces each status from complete answers, and checks similar cases that must not produce it.
 #include "daymark/inventory/stocktake/compare.h"
 
 #include <gtest/gtest.h>
@@ -102,7 +102,7 @@ TEST(InventoryComparison, ADummyBesideOthersThatSignIsNamed) {
 TEST(InventoryComparison, AnotherTpmsQuoteIsRefused) {
   const evidence::TestTpm tpm("P-256");
   Stocktake take({"A1", "A2"});
-  // Signed by the host for itself: a quote over another description.
+  // The quote is for a different description.
   crypto::SecretKey secret{{9}};
   HostStatement statement;
   statement.challenge = take.digest();
@@ -126,7 +126,7 @@ TEST(InventoryComparison, YesterdaysAnswerIsRefused) {
   EXPECT_EQ(told(stale, "A1"), "refused stocktake_other_challenge");
   EXPECT_EQ(stale.accelerators.size(), 1U) << "what else a stale answer has nobody asked for";
   EXPECT_TRUE(stale.hosts.front().refused);
-  // Left beside today's it accuses nobody.
+  // An old answer beside the current one is not a contradiction.
   take.answer({"node1", {}, devices_of({"A1", "B1"})});
   take.list.accelerators.push_back({"B1", {}, {}, {}});
   const StocktakeResult both = take.judge();
@@ -168,7 +168,7 @@ TEST(InventoryComparison, OtherDevicesDontSignForAccelerators) {
   EXPECT_EQ(told(out, "A3"), "present stocktake_signed");
 }
 
-/// Two halls, each with a beacon.
+/// Two sites, each with a beacon.
 Stocktake two_halls(const std::vector<std::string>& serials) {
   static const TestBeacon south = testing::beacon_at(1, shaoguan);
   static const TestBeacon north = testing::beacon_at(2, beijing);
@@ -215,7 +215,7 @@ TEST(InventoryComparison, OneAcceleratorUnderTwoChallengesIsFound) {
   EXPECT_EQ(out.expected, 2U);
 }
 
-/// One host's two accelerators under the challenges of two halls, which it calls so.
+/// One host answers the challenges of two sites for its two GPUs, using the given site names.
 StocktakeResult judge_both(const std::string& north_name, const std::string& south_name,
                            bool is_timed) {
   Stocktake north = two_halls({"A1", "A2"});
@@ -266,7 +266,7 @@ TEST(InventoryComparison, OneKeyForTwoSerialsOfAHostIsFound) {
   EXPECT_EQ(told(out, "A1"), "twice stocktake_device_twice: node1, A2");
   EXPECT_EQ(told(out, "A2"), "twice stocktake_device_twice: node1, A1");
   EXPECT_EQ(told(out, "A3"), "present stocktake_signed");
-  // Where the judgement before knows the key, its own serial keeps its standing.
+  // If the previous result has the key, the serial that it had then keeps its status.
   Stocktake before({"A1"});
   before.answer({"node1", {}, {{"A1"}}});
   const StocktakeResult old = before.judge();
@@ -364,7 +364,7 @@ TEST(InventoryComparison, OneTpmForTwoHostsIsFound) {
 
 TEST(InventoryComparison, AnAnswerFromAnotherCityIsNotHere) {
   Stocktake take = two_halls({"A1", "A2", "A3"});
-  // 1 ms is 150 km, and the hall's radius is 100.
+  // 1 ms corresponds to 150 km, and the site's radius is 100 km.
   take.answer(
       {"near", "south", {{"A1"}}, nullptr, {near("south"), {&beacon_of("north"), noon, 30}}});
   take.answer({"relayed", "south", {{"A2"}}, nullptr, {{&beacon_of("south"), noon, 1}}});
@@ -405,7 +405,7 @@ TEST(InventoryComparison, ReceiptsOfOtherSessionsShowNothing) {
   take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north")}});
   take.answer({"n1", "north", {{"A1"}}}, "without.answer");
   const auto with = parse_answer(take.files[0].second);
-  // Another answer's receipt behind this statement.
+  // The statement comes with the receipt of another answer.
   Stocktake mixed = take;
   const auto signed_statement = [](ByteView file) {
     cbor::Reader in(file);
@@ -428,7 +428,7 @@ TEST(InventoryComparison, AnswersOutsideTheWindowAreRefused) {
     take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north", time)}});
     return told(take.judge(), "A1");
   };
-  // A beacon's clock is right within 20 ms.
+  // A beacon's clock is accurate to 20 ms.
   EXPECT_EQ(at(noon - minutes(5) - Millis{21}), "refused stocktake_early");
   EXPECT_EQ(at(noon - minutes(5) - Millis{20}), "present stocktake_signed");
   EXPECT_EQ(at(noon + minutes(5) + Millis{20}), "present stocktake_signed");

@@ -1,4 +1,4 @@
-// What the files of a stocktake have in common: how they begin, and people's words in them.
+// Helpers that all stocktake file formats share: the file header and text fields.
 #pragma once
 
 #include <string>
@@ -11,27 +11,27 @@
 
 namespace daymark::stocktake::internal {
 
-/// An array of `items`, the first of which is `magic`.
+/// A file is a CBOR array of `items` elements, the first of which is `magic`.
 struct FileForm {
   std::string_view magic;
   std::size_t items;
 };
 
-/// Looks at the first bytes alone.
+/// Reads only the first bytes of the file.
 [[nodiscard]] bool begins_as(ByteView file, const FileForm& form);
 
 /// Errors: errc::stocktake_form.
 [[nodiscard]] Result<void> enter_file(cbor::Reader& in, const FileForm& form);
 void open_file(cbor::Writer& out, const FileForm& form);
 
-/// Without control characters: words reach terminals.
+/// True if the text has no control characters, so that it is safe to print on a terminal.
 [[nodiscard]] bool is_words(std::string_view text);
 
-/// `text` as words of at most `most` bytes: control characters are spaces, and what is too long
-/// ends between two characters.
+/// Replaces control characters with spaces and truncates the text to at most `most` bytes, at a
+/// character boundary.
 [[nodiscard]] std::string fit_words(std::string_view text, std::size_t most);
 
-/// How long words may be, in bytes.
+/// The allowed length of a text, in bytes.
 struct WordSize {
   std::size_t least;
   std::size_t most;

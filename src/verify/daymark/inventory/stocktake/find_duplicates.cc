@@ -1,4 +1,4 @@
-// One key, serial, chassis or TPM in two places: of two such statements one at most is right.
+// Finds a key, serial, chassis or TPM that is in two locations. At most one of them can be right.
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -13,7 +13,7 @@ namespace daymark::stocktake::internal {
 namespace {
 
 using Group = std::span<Shown* const>;
-/// By UUID and serial.
+/// Pairs of UUID and serial.
 using Devices = std::set<std::pair<std::string_view, std::string_view>>;
 
 Devices devices_of(const Testimony& answer) {
@@ -35,18 +35,18 @@ class TwiceFinder {
  public:
   TwiceFinder(const Listed& listed, const History& history) : listed_(listed), history_(history) {}
 
-  /// A key signs for one device, so that each of a group is a side of its own.
+  /// A key belongs to one device, so every entry in the group conflicts with every other.
   void judge_device(Group group) const {
     if (group.size() > 1) settle(group, errc::stocktake_device_twice, by_itself);
   }
 
-  /// For those of one serial or of one listed server: a host is one side.
+  /// Checks the entries of one serial or listed server. Entries on the same host don't conflict.
   void judge_hosts(Group group, Errc rule) const {
     const auto elsewhere = [&](const Shown* one) { return !by_machine(*one, *group.front()); };
     if (std::ranges::any_of(group, elsewhere)) settle(group, rule, by_machine);
   }
 
-  /// For those that signed under one serial in one host.
+  /// Checks the GPUs that signed under one serial in one host.
   void judge_board(Group group) const {
     const Claim& first = *group.front()->claim;
     const std::size_t listed = listed_.rows_of(first.serial).size();
@@ -55,9 +55,8 @@ class TwiceFinder {
       blame(*one, errc::stocktake_serial_keys, *group.front());
   }
 
-  /// Nothing tells which of the answers is right, since their accelerators signed nothing. A host
-  /// may answer again under another name with the same devices, or under its name with more of
-  /// them.
+  /// The GPUs signed nothing, so nothing shows which answer is right. A host may answer again under
+  /// another name with the same devices, or under the same name with more devices.
   static void judge_tpm(Group group) {
     const auto size = [](const Shown* one) { return one->answer->claims.size(); };
     const Shown& fullest = **std::ranges::max_element(group, {}, size);
@@ -87,8 +86,9 @@ class TwiceFinder {
     one.other = &other;
   }
 
-  /// What speaks for this statement, the strongest first. One that another rule refuted accuses
-  /// nobody; signatures by keys that nobody knows (L1) say as little as none.
+  /// Ranks the support for a statement, with the strongest criterion first. A statement that
+  /// another rule refuted can't contradict others. Signatures by unknown keys (L1) count as no
+  /// signature.
   [[nodiscard]] auto support_of(const Shown& shown) const {
     const Claim& claim = *shown.claim;
     const GpuResult* const before = claim.is_signed() ? history_.by_device(claim.device) : nullptr;
@@ -122,7 +122,7 @@ class TwiceFinder {
   const History& history_;
 };
 
-/// Sorts those that `is_asked` by `key`, and gives each group of one key to `judge`.
+/// Sorts the entries by `key`, and calls `judge` for each group with the same key.
 template <class Key, class InventoryComparison>
 void each_group(std::vector<Shown*> all, const Key& key, const InventoryComparison& judge) {
   std::ranges::stable_sort(all, {}, key);
@@ -167,7 +167,7 @@ void find_twice(std::vector<Shown>& shown, const Listed& listed, const History& 
   };
   each_group(those(shown, [&](const Shown& one) { return !server_of(&one).empty(); }), server_of,
              [&](Group group) { finder.judge_hosts(group, errc::stocktake_chassis_twice); });
-  // A TPM can have any number of keys, but its certificate gives it away.
+  // A TPM can create any number of keys, but its certificate identifies it.
   for (const auto tpm_of : {key_of_tpm, certificate_of_tpm}) {
     const auto is_asked = [&](const Shown& one) {
       return !one.claim->is_signed() && tpm_of(&one) != Digest{};

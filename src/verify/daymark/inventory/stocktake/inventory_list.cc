@@ -23,7 +23,7 @@ namespace daymark::stocktake {
 namespace {
 
 constexpr std::size_t title_lines_max = 20;
-/// Shorter ones are counts, ticks or remarks where no name says that the column holds serials.
+/// In an unnamed column, shorter values are taken to be counts, ticks or remarks.
 constexpr std::size_t sure_serial_least = 8;
 
 using Cells = std::vector<std::string>;
@@ -39,7 +39,7 @@ bool is_unicode(std::string_view text) {
 struct ListLine {
   std::uint64_t number = 0;
   Cells cells;
-  bool by_spaces = false;  ///< no other character stands between its cells
+  bool by_spaces = false;  ///< True if only spaces separate its cells.
 };
 
 std::string in_one(const Cells& cells) {
@@ -50,7 +50,7 @@ std::size_t filled(const Cells& cells) {
   return cells.size() - static_cast<std::size_t>(std::ranges::count(cells, std::string()));
 }
 
-/// Reads lines of a table whose separator a title may not know.
+/// Reads the lines of a table. Title lines may not use the table's separator.
 class ListReader {
  public:
   ListReader(std::string_view text, const std::string& subject)
@@ -84,15 +84,16 @@ class ListReader {
   std::vector<std::string_view> cells_;
 };
 
-/// Where the table begins, and what its columns hold.
+/// The position of the header and the meaning of its columns.
 struct ListHeader {
-  std::uint64_t line = 0;  ///< 0 for a plain list of serials
+  std::uint64_t line = 0;  ///< It is 0 for a plain list of serials.
   Cells names;
   internal::ListColumns columns;
-  bool is_one_column = false;  ///< spaces stand in its cells, not between them
+  bool is_one_column = false;  ///< True if spaces are part of the cells rather than separators.
 };
 
-/// Whether spaces part columns: then the next line has as many of them. "Serial Number" is one.
+/// True if spaces separate columns, in which case the next line has as many cells. "Serial Number"
+/// is one column.
 bool has_columns(const std::vector<ListLine>& lines, std::size_t place) {
   constexpr std::array<std::string_view, 4> numbers{"number", "numbers", "no", "nr"};
   const Cells& cells = lines[place].cells;
@@ -122,7 +123,7 @@ bool holds_serials_alone(const ListLine& line) {
   return serials && !serials->empty() && std::ranges::all_of(*serials, is_sure);
 }
 
-/// A title may speak of serials, too: a header has more cells, or fewer words in them.
+/// A title may also mention serials. The real header has more cells, or fewer words per cell.
 bool is_clearer(const ListHeader& one, const ListHeader& other) {
   const auto words = [](const ListHeader& header) {
     return internal::ColumnName(header.names[header.columns.serials.front()]).words.size();
@@ -152,7 +153,7 @@ std::string names_in(const std::vector<ListLine>& lines) {
   return fmt::format("the columns are: {}", fmt::join(names, ", "));
 }
 
-/// Whether a row below the table sums it up.
+/// True for a row of totals.
 bool is_sum(const Cells& cells) {
   constexpr std::array<std::string_view, 10> words{"total", "totals", "subtotal", "sum",  "summe",
                                                    "合计",  "合計",   "总计",     "總計", "小计"};
@@ -162,7 +163,7 @@ bool is_sum(const Cells& cells) {
   return std::ranges::any_of(words, [&](std::string_view word) { return name.has(word); });
 }
 
-/// 1.65E+12 is saved as 1650000000000: one such serial may be right, two are not.
+/// A spreadsheet saves 1.65E+12 as 1650000000000. One such serial may be real, but not two.
 bool was_rounded(const DuplicateSerial& doubled) {
   constexpr std::size_t digits_least = 10;
   const std::string& serial = doubled.serial;
@@ -170,7 +171,7 @@ bool was_rounded(const DuplicateSerial& doubled) {
          serial.find_first_not_of("0123456789") == std::string::npos;
 }
 
-/// "8", "8.0", "8卡" or "8 x H20".
+/// A cell such as "8", "8.0", "8卡" or "8 x H20".
 struct CountCell {
   std::size_t count = 0;
   std::string model;
@@ -194,7 +195,7 @@ std::optional<CountCell> read_count(const std::string& written) {
   return std::ranges::find(units, rest) == units.end() ? std::nullopt : std::optional(out);
 }
 
-/// Makes accelerators out of rows.
+/// Converts rows to GPUs.
 class RowReader {
  public:
   RowReader(const ListHeader& header, const std::string& subject)
@@ -202,7 +203,7 @@ class RowReader {
     for (const std::size_t column : header.columns.serials) {
       columns_.push_back({column, true});
       if (header.columns.count) continue;
-      // A name over several columns stands in the first of them alone.
+      // A merged header cell has its name only in the first column.
       for (std::size_t i = column + 1; i < header.names.size() && header.names[i].empty(); ++i)
         columns_.push_back({i, false});
     }
@@ -255,11 +256,11 @@ class RowReader {
     return header_.names[header_.columns.serials.front()];
   }
 
-  /// How many serials it held.
+  /// Returns the number of serials in the cell.
   Outcome<std::size_t> take_cell(const ListLine& line, const SerialColumn& column) {
     const std::string& cell = line.cells[column.place];
     const std::string& name = header_.names[column.place];
-    // Some lists repeat their header on each page, and sums stand below.
+    // Some lists repeat their header on each page, and end with totals.
     const bool is_header = column.is_named && !name.empty() && cell == name;
     const bool is_count = cell.size() < sure_serial_least && is_sum(line.cells);
     if (is_header || is_count) return std::size_t{0};
@@ -315,7 +316,7 @@ class RowReader {
     return {};
   }
 
-  /// What no other member holds, with the names of the columns.
+  /// Returns the remaining cells with their column names.
   [[nodiscard]] std::string note_of(const ListLine& line, const SerialColumn& column) const {
     Cells out;
     if (columns_.size() > 1 && column.is_named) out.push_back(header_.names[column.place]);
@@ -361,7 +362,7 @@ class RowReader {
   const std::string& subject_;
   std::vector<SerialColumn> columns_;
   InventoryList out_;
-  std::vector<std::uint64_t> lines_;  ///< of the accelerators
+  std::vector<std::uint64_t> lines_;  ///< The line of each GPU.
 };
 
 Outcome<std::vector<ListLine>> first_lines(std::string_view text, const std::string& subject) {
@@ -392,7 +393,7 @@ Outcome<InventoryList> parse_shipping_list(std::string_view text, const std::str
   RowReader rows(*header, subject);
   std::uint64_t number = 0;
   while (true) {
-    // The header's separator is the table's.
+    // The header determines the table's separator.
     if (number < header->line) reader.forget_separator();
     DAYMARK_TRY(std::optional<ListLine> line, reader.next());
     if (!line) return std::move(rows).finish();

@@ -1,8 +1,9 @@
-// The auditor's papers: which accelerators should be here, in tables as people keep them.
+// Reads the auditor's inventory list, a table of the GPUs that should be present.
 //
-// Any names of columns, in many languages; titles above the header, empty rows, sums below; one
-// accelerator a row or one server with all of its accelerators; several serials in one cell. Also a
-// plain list of serials, one a line, and a list of servers with their numbers of accelerators.
+// The reader accepts column names in many languages, titles above the header, empty rows and
+// totals. A row may describe one GPU or one server with all its GPUs, and a cell may contain
+// several serials. It also reads a plain list with one serial per line, and a list of servers with
+// their GPU counts.
 #pragma once
 
 #include <cstdint>
@@ -15,24 +16,25 @@
 
 namespace daymark::stocktake {
 
-/// A serial that the list has more than once.
+/// A serial that appears in the list more than once.
 struct DuplicateSerial {
   std::string serial;
-  std::vector<std::uint64_t> lines;  ///< where it stands, from 1
+  std::vector<std::uint64_t> lines;  ///< The line numbers where it appears, counted from 1.
 };
 
 struct InventoryList {
-  /// As many as the list has, also of a doubled serial. Notes hold what no other member does.
+  /// One entry per listed GPU, including duplicates. The notes contain the remaining cells.
   std::vector<ExpectedAccelerator> accelerators;
-  std::vector<std::string> columns;      ///< that held the serials; empty for a plain list
-  std::vector<DuplicateSerial> doubled;  ///< in the list's order
-  std::vector<std::uint64_t> without;    ///< lines of rows that name no serial
-  /// In a list of servers with their numbers of accelerators, how many servers; else 0.
+  /// The names of the serial columns. Empty for a plain list.
+  std::vector<std::string> columns;
+  std::vector<DuplicateSerial> doubled;  ///< In the order of the list.
+  std::vector<std::uint64_t> without;    ///< The line numbers of rows without a serial.
+  /// The number of servers if this is a list of servers with GPU counts, otherwise 0.
   std::size_t servers = 0;
 };
 
-/// `text` is a table for TableReader. `columns` are those of the serials, in any spelling of their
-/// names; without them they are told by their names.
+/// `text` is a table in a format that TableReader accepts. `columns` names the serial columns, in
+/// any spelling. If it is empty, they are detected from the header.
 ///
 /// Errors: errc::shipping_column with the names of the columns; errc::shipping_rounded,
 /// errc::shipping_serial, errc::shipping_count and errc::csv_malformed with the line;

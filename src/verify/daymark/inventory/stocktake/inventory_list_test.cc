@@ -124,7 +124,7 @@ TEST(InventoryList, ColumnsThatDoNotTellAreListed) {
   EXPECT_EQ(why.detail, "the columns are: Kennung, Modell");
   EXPECT_EQ(serials_of(unclear, {"kennung"}), Serials{"1650324012345"});
   EXPECT_EQ(refusal_of(unclear, {"Serial"}).error.code, errc::shipping_column);
-  // Two could be meant.
+  // Two columns are candidates.
   const std::string_view both = "Serial,Old serial\n1650324012345,1650324012346\n";
   EXPECT_EQ(refusal_of(both).error.code, errc::shipping_column);
   EXPECT_EQ(serials_of(both, {"old-serial"}), Serials{"1650324012346"});
@@ -142,7 +142,7 @@ TEST(InventoryList, TablesThatAreNoneAreRefused) {
   EXPECT_TRUE(foreign.detail.ends_with("save the table as CSV UTF-8")) << foreign.detail;
 }
 
-/// Whatever stands around them, serials come out as they went in.
+/// Serials are read unchanged, whatever surrounds them.
 RC_GTEST_PROP(ShippingListProperty, EverySerialIsFoundOnce, ()) {
   const auto serials = *rc::gen::container<std::vector<std::string>>(
       rc::gen::map(rc::gen::inRange<std::uint64_t>(1, 999'999'999'999),
@@ -158,7 +158,7 @@ RC_GTEST_PROP(ShippingListProperty, EverySerialIsFoundOnce, ()) {
   RC_ASSERT(serials_of(text) == serials);
 }
 
-/// Whatever stands in a cell, what comes out of it fits into a list.
+/// Anything that is extracted from a cell is valid in a list.
 RC_GTEST_PROP(ShippingListProperty, SerialsAreNormal, ()) {
   const auto pieces = *rc::gen::container<std::vector<std::string>>(rc::gen::element<std::string>(
       "0", "1", "165", "12345678", "E", "+", ".", ",", "-", " ", "/", "'", "\"", "=", "SN", ":",

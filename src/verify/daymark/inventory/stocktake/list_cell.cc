@@ -12,7 +12,7 @@ namespace daymark::stocktake::internal {
 
 namespace {
 
-/// Shorter ones are groups of digits: accelerators have 12 characters and more.
+/// Shorter strings are digit groups of one serial. GPU serials have at least 12 characters.
 constexpr std::size_t whole_serial_least = 8;
 
 bool is_digit(char c) {
@@ -23,7 +23,7 @@ bool are_digits(std::string_view text) {
   return !text.empty() && std::ranges::all_of(text, is_digit);
 }
 
-/// Whether a serial in its normal form is what people write where there is none.
+/// True if a normalised serial is a placeholder for a missing value.
 bool says_none(std::string_view normal) {
   constexpr std::array<std::string_view, 14> words{"",        "NA",  "N/A", "#N/A", "NONE",
                                                    "NULL",    "TBD", "TBA", "?",    "/",
@@ -31,7 +31,8 @@ bool says_none(std::string_view normal) {
   return std::ranges::find(words, normal) != words.end();
 }
 
-/// Without what keeps spreadsheets from taking a serial for a number: ="0165", '0165.
+/// Removes the quoting that stops spreadsheets from converting a serial to a number: ="0165",
+/// '0165.
 std::string_view without_armour(std::string_view text) {
   text = trimmed(text);
   if (text.starts_with("=\"") && text.ends_with('"') && text.size() > 2)
@@ -41,7 +42,7 @@ std::string_view without_armour(std::string_view text) {
   return text;
 }
 
-/// "S/N: 165…" is 165….
+/// Removes a label such as "S/N: ".
 std::string_view without_label(std::string_view text) {
   const std::size_t digit = text.find_first_of("0123456789");
   const std::size_t end = text.substr(0, digit).find_last_of(": ");
@@ -50,7 +51,7 @@ std::string_view without_label(std::string_view text) {
   return has_label ? trimmed(text.substr(end + 1)) : text;
 }
 
-/// 1.65E+12, or 1,65E+12.
+/// Matches values such as 1.65E+12 and 1,65E+12.
 bool is_rounded(std::string_view text) {
   const std::size_t exponent = text.find_first_of("eE");
   if (exponent == std::string_view::npos || exponent == 0) return false;
@@ -62,7 +63,7 @@ bool is_rounded(std::string_view text) {
   return are_digits(mantissa) && are_digits(power) && marks <= 1 && (is_signed || marks == 1);
 }
 
-/// "1650324012345.0": a number that a program wrote with its fraction.
+/// Removes the fraction from a value such as "1650324012345.0".
 std::string_view without_fraction(std::string_view text) {
   const std::size_t mark = text.find_first_of(".,");
   if (mark == std::string_view::npos || !are_digits(text.substr(0, mark))) return text;
@@ -72,7 +73,7 @@ std::string_view without_fraction(std::string_view text) {
   return is_zero ? text.substr(0, mark) : text;
 }
 
-/// 1,650,324,012,345.
+/// Matches values such as 1,650,324,012,345.
 bool has_thousands(std::string_view text) {
   const std::size_t first = text.find_first_of(",.'");
   if (first == std::string_view::npos || first == 0 || first > 3) return false;
@@ -85,7 +86,7 @@ bool has_thousands(std::string_view text) {
   return true;
 }
 
-/// "1650324012345-1650324012352" and "… to …".
+/// Matches values such as "1650324012345-1650324012352" and "… to …".
 bool is_range(std::string_view text) {
   for (const std::string_view between : {"-", "–", "—", "~", "～", "至", " to ", ".."}) {
     const std::size_t at = text.find(between);
@@ -118,7 +119,8 @@ std::vector<std::string_view> split_at(std::string_view text,
   return out;
 }
 
-/// White space and slashes part serials where each part is long enough for one, else groups of one.
+/// Splits at white space and slashes if every part is long enough to be a serial. Otherwise the
+/// parts are groups of one serial.
 std::vector<std::string_view> split_whole(std::string_view text) {
   constexpr std::array<std::string_view, 6> marks{" ", "\t", "\n", "/", "+", "&"};
   std::vector<std::string_view> out = split_at(text, marks);

@@ -1,4 +1,4 @@
-// Reads the serials out of one cell of a list.
+// Extracts the serials from one cell of an inventory list.
 #pragma once
 
 #include <string>
@@ -9,10 +9,10 @@
 
 namespace daymark::stocktake::internal {
 
-/// As normal_serial gives them. None where the cell says that there is none: "", "n/a", "-".
-/// Several may stand in one cell; one may be written in groups.
-/// Errors: errc::shipping_rounded for 1.65E+12, errc::shipping_range for a first and a last one,
-/// errc::shipping_serial for what is too long or holds control characters.
+/// Returns normalised serials, or none for a placeholder such as "", "n/a" or "-". A cell may
+/// contain several serials, and a serial may be written in groups of digits. Errors:
+/// errc::shipping_rounded for a value such as 1.65E+12, errc::shipping_range for a range, and
+/// errc::shipping_serial for a serial that is too long or has control characters.
 [[nodiscard]] Result<std::vector<std::string>> serials_in(std::string_view cell);
 
 }  // namespace daymark::stocktake::internal

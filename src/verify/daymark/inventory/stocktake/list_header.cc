@@ -8,7 +8,7 @@ namespace daymark::stocktake::internal {
 
 namespace {
 
-// Words in order: those in front say it more surely.
+// The most reliable words come first.
 
 constexpr std::array<std::string_view, 22> serial_words{
     "serial",   "serials",  "sn",       "sns",          "serialno", "serialnumber",
@@ -18,7 +18,7 @@ constexpr std::array<std::string_view, 22> serial_words{
 constexpr std::array<std::string_view, 18> accelerator_words{
     "gpu", "gpus", "accelerator", "accelerators", "npu",    "card",   "cards", "module", "oam",
     "sxm", "chip", "chips",       "board",        "加速卡", "加速器", "显卡",  "顯卡",   "顯示卡"};
-/// Things that have serials, too.
+/// Other equipment that has serials.
 constexpr std::array<std::string_view, 29> other_words{
     "server", "servers", "node",   "host",      "chassis",     "rack",      "switch", "nic",
     "cpu",    "psu",     "disk",   "baseboard", "motherboard", "mainboard", "system", "box",
@@ -60,7 +60,7 @@ char small(char c) {
   return letter_of(c) == Letter::capital ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
-/// Where the surest of `words` stands that the name has; none where it has none.
+/// Returns the index of the first of `words` that the name contains, or nullopt.
 std::optional<std::size_t> rank_of(const ColumnName& name, Words words) {
   const auto found =
       std::ranges::find_if(words, [&](std::string_view word) { return name.has(word); });
@@ -84,7 +84,7 @@ std::optional<std::size_t> surest_column(const Names& names, Words words,
   return out;
 }
 
-/// One column, or several that differ by numbers alone.
+/// True for one column, or for several whose names differ only in numbers.
 bool are_family(const Names& names, const std::vector<std::size_t>& columns) {
   return std::ranges::all_of(
       columns, [&](std::size_t i) { return names[i].family() == names[columns.front()].family(); });
@@ -104,14 +104,14 @@ std::vector<std::size_t> serial_columns(const Names& names) {
   return std::move(out);
 }
 
-/// "GPUs" or "GPU count". A plain "Quantity" on a delivery note counts servers.
+/// Matches "GPUs" and "GPU count", but not "Quantity", which counts servers on a delivery note.
 bool is_count_name(const ColumnName& name) {
   if (is_serial_name(name)) return false;
   return std::ranges::find(count_names, name.joined()) != count_names.end() ||
          (rank_of(name, accelerator_words) && rank_of(name, count_words));
 }
 
-/// The column of servers' serials, where no column holds those of accelerators.
+/// Finds the column of server serials, if no column has GPU serials.
 std::optional<std::size_t> server_column(const Names& names) {
   std::optional<std::size_t> out;
   std::size_t least = server_words.size();
@@ -128,12 +128,13 @@ std::optional<std::size_t> server_column(const Names& names) {
     return i != out || rank_of(names[i], accelerator_words);
   };
   const bool is_named_server = out && rank_of(names[*out], server_words);
-  // "GPU server serial" names both; "Server serial" beside "Serial" leaves the latter to the GPUs.
+  // "GPU server serial" is a server's serial. If there are both "Server serial" and "Serial", the
+  // latter belongs to the GPUs.
   if (is_named_server && serials == std::vector{*out}) return out;
   return std::ranges::any_of(serials, is_accelerator) ? std::nullopt : out;
 }
 
-/// "GPU model" comes before the model of the server.
+/// Prefers "GPU model" to the server's model.
 std::optional<std::size_t> model_column(const Names& names, const std::vector<std::size_t>& taken) {
   std::vector<std::size_t> others = taken;
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -1,4 +1,4 @@
-// Tells by their names what the columns of a list hold.
+// Identifies the columns of an inventory list by their names.
 #pragma once
 
 #include <cstddef>
@@ -11,34 +11,36 @@
 
 namespace daymark::stocktake::internal {
 
-/// The words of a column's name: "GPU1_SerialNo." has gpu, 1, serial and no.
+/// A column name split into words. "GPU1_SerialNo." becomes gpu, 1, serial and no.
 struct ColumnName {
   explicit ColumnName(std::string_view written);
 
-  /// Small ASCII letters; all else stays as it is.
+  /// The name with its ASCII letters in lower case.
   std::string text;
   std::vector<std::string> words;
 
-  /// The words in a row: equal for two spellings of one name.
+  /// Concatenates the words, so that two spellings of a name compare equal.
   [[nodiscard]] std::string joined() const;
-  /// The same without numbers: equal for "GPU 1 serial" and "GPU 2 serial".
+  /// Like joined, but without numbers, so that "GPU 1 serial" equals "GPU 2 serial".
   [[nodiscard]] std::string family() const;
-  /// Whole words; parts of a text in scripts that have no spaces.
+  /// Matches whole words, or substrings in scripts that have no spaces.
   [[nodiscard]] bool has(std::string_view word) const;
 };
 
-/// Whether a name is one that serials go by.
+/// True if this is a usual name for a column of serials.
 [[nodiscard]] bool is_serial_name(const ColumnName& name);
 
 struct ListColumns {
-  std::vector<std::size_t> serials;  ///< ascending
+  std::vector<std::size_t> serials;  ///< In ascending order.
   std::optional<std::size_t> model;
   std::optional<std::size_t> hall;
-  /// How many accelerators a server has. With it, `serials` is the one column of servers' serials.
+  /// The column with the number of GPUs per server. If it is set, `serials` has only the column
+  /// with the servers' serials.
   std::optional<std::size_t> count;
 };
 
-/// Of a header. No serials where no column is known to hold them, or where several could.
+/// The result has no `serials` if no column is recognised as serials, or if the choice is
+/// ambiguous.
 [[nodiscard]] ListColumns find_columns(const std::vector<std::string>& header,
                                        const std::vector<std::string>& asked);
 

@@ -1,5 +1,5 @@
-// Out of many answers, each accelerator once for each host that shows it: hosts answer again where
-// the first try failed, and boards have several chips.
+// Merges the answers so that each GPU appears once for each host that reports it. A host may answer
+// again after a failure, and a board may have several GPUs.
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -10,11 +10,11 @@ namespace daymark::stocktake::internal {
 
 namespace {
 
-/// A device by its host's word.
+/// Identifies a device by its self-reported values.
 using Named = std::pair<std::string_view, std::string_view>;
 
-/// Answers that describe mostly the same devices are of one host, whatever it is called there, if
-/// they don't name two halls. Nothing is won by posing as one: each device counts once.
+/// Answers with mostly the same devices come from one host, whatever name they use, unless they
+/// name different sites. Posing as one host gains nothing, because each device counts once.
 class MachineNumbers {
  public:
   std::size_t number_of(const Testimony& answer) {
@@ -46,8 +46,8 @@ class MachineNumbers {
     return answer.host.km_most && answer.far.code == Errc{};
   }
 
-  /// A host that is sent the challenges of two halls may name the only hall of each. That it can't
-  /// be in both is shown where beacons found it near both.
+  /// A host that receives the challenges of two sites may name the only site of each. This is a
+  /// contradiction only if beacons found it near both.
   [[nodiscard]] bool may_be(std::size_t machine, const Testimony& answer) const {
     const Testimony& first = *machines_[machine].first;
     const bool is_one_hall =
@@ -56,18 +56,18 @@ class MachineNumbers {
     return is_one_hall || (is_one_name && !(is_placed(first) && is_placed(answer)));
   }
 
-  std::multimap<std::string_view, std::size_t> devices_;  ///< machines by UUID
+  std::multimap<std::string_view, std::size_t> devices_;  ///< Maps a UUID to host indices.
   std::vector<Machine> machines_;
 };
 
-/// The more of it, the more an answer says for an accelerator.
+/// Returns a value that is greater for better evidence of a GPU.
 auto strength_of(const Shown& shown) {
   const Claim& claim = *shown.claim;
   const bool is_near = shown.answer->far.code == Errc{};
   return std::tuple(claim.holds, claim.is_signed(), is_near, !claim.serial.empty(), claim.level);
 }
 
-/// Sorts by `key`, the strongest first, and keeps of each group what `keep` chooses.
+/// Sorts by `key`, with the best evidence first, and lets `keep` select from each group.
 template <class Key, class Keep>
 void thin_out(std::vector<Shown>& all, const Key& key, const Keep& keep) {
   std::ranges::stable_sort(all, [&](const Shown& a, const Shown& b) {
@@ -88,7 +88,7 @@ void keep_strongest(std::span<const Shown> group, std::vector<Shown>& out) {
   out.push_back(group.front());
 }
 
-/// Chips of one board share its serial, and count as several where each signs by its own key.
+/// GPUs on one board share a serial. They count separately if each signs with its own key.
 void keep_each_key(std::span<const Shown> group, std::vector<Shown>& out) {
   std::set<Digest> seen;
   for (const Shown& one : group) {
@@ -97,7 +97,7 @@ void keep_each_key(std::span<const Shown> group, std::vector<Shown>& out) {
   }
 }
 
-/// Of answers that are refused as a whole, what is on the list and in no other one.
+/// Adds the GPUs from rejected answers that are listed and appear in no other answer.
 void add_refused(std::span<const Testimony> answers, const Listed& listed,
                  std::vector<Shown>& out) {
   std::set<Named> seen;

@@ -10,12 +10,12 @@ namespace daymark::stocktake {
 namespace {
 
 struct ModelOfChip {
-  std::string_view model;  ///< as a word of what people and drivers write
-  std::string_view chip;   ///< what its certificate begins with
+  std::string_view model;  ///< A word in the model name of a list or driver.
+  std::string_view chip;   ///< The prefix of the chip name in its certificate.
 };
 
-/// Chips by the device numbers in NVIDIA's gpu-admin-tools (2025): GB100 and GB102 are Blackwell's
-/// accelerators, GB202 to GB207 its graphics cards, some of which sign reports as well.
+/// The chips follow the device numbers in NVIDIA's gpu-admin-tools (2025). GB100 and GB102 are
+/// Blackwell data centre GPUs. GB202 to GB207 are graphics cards, some of which also sign reports.
 constexpr auto chips_of_models = std::to_array<ModelOfChip>({{"H100", "GH1"},
                                                              {"H200", "GH1"},
                                                              {"H800", "GH1"},
@@ -27,11 +27,11 @@ constexpr auto chips_of_models = std::to_array<ModelOfChip>({{"H100", "GH1"},
                                                              {"GB200", "GB1"},
                                                              {"GB300", "GB1"}});
 
-/// What certificates of accelerators and graphics cards begin with; others are not judged.
+/// The known chip prefixes in certificates. Other chips are not checked.
 constexpr std::array<std::string_view, 3> chips_known{"GH1", "GB1", "GB2"};
 
-/// Names by which lists and drivers tell one model from another. The words of an entry are
-/// synonyms. Huawei's and AMD's drivers do not use the names on invoices, so only the maker counts.
+/// The words that distinguish models in lists and drivers. The words of one entry are synonyms.
+/// Huawei's and AMD's drivers don't use the names on invoices, so only the maker is compared.
 constexpr auto nvidia_models = std::to_array<std::array<std::string_view, 2>>({{"H20"},
                                                                                {"H100"},
                                                                                {"H200"},
@@ -59,7 +59,7 @@ bool is_part_of_word(char c) {
   return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
 }
 
-/// Whether `text`, in capitals, has `word` between other characters than letters and digits.
+/// True if `text`, which is in upper case, contains `word` as a whole word.
 bool has_word(std::string_view text, std::string_view word) {
   for (std::size_t at = text.find(word); at < text.size(); at = text.find(word, at + 1)) {
     const std::size_t end = at + word.size();
@@ -75,7 +75,7 @@ std::string in_capitals(std::string_view text) {
   return out;
 }
 
-/// The first word of each entry of nvidia_models that `text`, in capitals, names.
+/// Returns the first word of each entry of nvidia_models that appears in the upper-case `text`.
 std::set<std::string_view> nvidia_models_in(std::string_view text) {
   std::set<std::string_view> out;
   for (const auto& [name, synonym] : nvidia_models) {
@@ -102,7 +102,8 @@ bool is_other_chip(std::string_view model, std::string_view chip) {
 bool is_other_model(std::string_view listed, std::string_view stated) {
   const std::string wanted = in_capitals(listed);
   const std::string found = in_capitals(stated);
-  // What an answer says where the driver names no model, and what drivers call samples.
+  // An answer has "not stated" if the driver names no model. The last name is for engineering
+  // samples.
   if (found.empty() || found == "NOT STATED" || found == "NVIDIA GRAPHICS DEVICE") return false;
   const std::set<std::string_view> wanted_models = nvidia_models_in(wanted);
   const std::set<std::string_view> found_models = nvidia_models_in(found);
@@ -116,7 +117,7 @@ bool is_other_model(std::string_view listed, std::string_view stated) {
 }
 
 std::size_t chips_per_board(std::string_view chip) {
-  // A GB200 or GB300 board carries two GPUs; a Hopper module or card carries one.
+  // A GB200 or GB300 board has two GPUs. A Hopper module or card has one.
   return chip.starts_with("GH1") ? 1 : 2;
 }
 

@@ -1,4 +1,4 @@
-// Which names of accelerators can be those of one model.
+// Decides whether two names can refer to the same GPU model.
 #pragma once
 
 #include <cstddef>
@@ -6,15 +6,14 @@
 
 namespace daymark::stocktake {
 
-/// Whether a model's name and a certified chip contradict each other; false wherever either is
-/// unknown here.
+/// True if a model name contradicts the chip in a certificate. False if either is unknown.
 [[nodiscard]] bool is_other_chip(std::string_view model, std::string_view chip);
 
-/// Whether the model that a host states is not the one on the list; false where the list names no
-/// model that is known here.
+/// True if the host reports a model other than the listed one. False if the listed model is
+/// unknown.
 [[nodiscard]] bool is_other_model(std::string_view listed, std::string_view stated);
 
-/// How many certified chips of this kind can share one board, and so one serial.
+/// Returns how many certified chips of this kind can share a board, and therefore a serial.
 [[nodiscard]] std::size_t chips_per_board(std::string_view chip);
 
 }  // namespace daymark::stocktake

@@ -1,12 +1,13 @@
-// The record of a stocktake: all that a stranger needs to judge it anew, offline.
+// The record of a stocktake, which contains everything that a third party needs to verify it again
+// offline.
 //
 //   record = ["daymark-stocktake-record-v1", how, [+ [challenge, list]], [* [name, answer]]]
-//   how    = [as of ms, rehearsal, [* TPM key], judgement before as JSON, or null,
+//   how    = [as of ms, simulation, [* TPM key], previous result as JSON or null,
 //             ? certificates of TPM makers as PEM]
 //
-// Files stand in it as they were. The list gives the salt away, so that everybody sees that it was
-// fixed before the answers came. Which TPMs are known is the auditor's word; NVIDIA's root is the
-// reader's own, and a rehearsal's root is never taken from a record.
+// The files are stored unchanged. The list discloses the salt, so anyone can check that it was
+// fixed before the answers arrived. The reader has to trust the auditor's choice of known TPMs. The
+// root certificate is never taken from a record, not even in a simulation.
 #pragma once
 
 #include <string>
@@ -19,10 +20,10 @@
 
 namespace daymark::stocktake {
 
-/// Room for some hundred thousand accelerators.
+/// This is enough for several hundred thousand GPUs.
 inline constexpr std::size_t record_size_max = 2UL << 30;
 
-/// A challenge and the auditor's list for it, as files.
+/// The contents of a challenge file and of the auditor's list for it.
 struct ChallengeFiles {
   std::vector<Byte> challenge;
   std::vector<Byte> list;
@@ -32,28 +33,29 @@ struct RecordHead {
   UnixMillis as_of;
   bool rehearsal = false;
   std::vector<std::vector<Byte>> tpm_keys;
-  std::string before;  ///< to_json of the judgement before; empty without one
+  std::string before;  ///< The previous result (to_json), or empty.
   std::vector<ChallengeFiles> challenges;
   std::string tpm_authorities = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct Record {
   RecordHead head;
-  /// Names of files and their contents; views into what was parsed.
+  /// File names and contents. The contents point into the parsed buffer.
   std::vector<std::pair<std::string, ByteView>> answers;
 };
 
-/// Form alone. Errors: errc::stocktake_record with the byte where it breaks.
+/// Checks only the format. Errors: errc::stocktake_record, with the offset of the bad byte.
 [[nodiscard]] Result<Record> parse_record(ByteView file);
 
-/// Whether a file begins as a record.
+/// True if the file begins like a record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
-/// A file's name as it may be printed: "?" for what is no plain character, where any is none.
+/// Returns a file name that is safe to print. If the name has any unprintable character, all bytes
+/// outside printable ASCII are replaced with "?".
 [[nodiscard]] std::string printable_name(std::string_view name);
 
-/// Writes a record answer by answer, through little memory. The file is there once it is finished,
-/// whole, and not at all before.
+/// Writes a record one answer at a time, using little memory. The file appears atomically when
+/// finish succeeds.
 class RecordWriter {
  public:
   /// `calls` must outlive the writer.
@@ -64,7 +66,8 @@ class RecordWriter {
   RecordWriter& operator=(RecordWriter&&) = delete;
   ~RecordWriter();
 
-  /// `answers` have to follow. Errors: errc::file_not_written, also of the next two.
+  /// `answers` is the number of calls to add that must follow. All three methods can fail with
+  /// errc::file_not_written.
   [[nodiscard]] Outcome<void> open(const RecordHead& head, std::size_t answers);
   [[nodiscard]] Outcome<void> add(const std::string& name, ByteView answer);
   [[nodiscard]] Outcome<void> finish();

@@ -84,7 +84,7 @@ TEST(Record, AFaultLeavesWhatWasThere) {
       files.repair();
       const auto found = read_file(files, "a");
       ASSERT_TRUE(found);
-      // A name that could not be synced may be the new one already.
+      // If syncing the directory failed, the file may already have been replaced.
       EXPECT_TRUE(parse_record(*found) || (!written && text_of(*found) == "old")) << at;
       std::vector<std::string> names;
       ASSERT_EQ(files.list(".", names), 0);

@@ -73,7 +73,7 @@ ordered_json challenge_json(const ChallengeSummary& one) {
           {"expected", one.expected},     {"beacons", one.beacons}};
 }
 
-/// One item a line. Whole documents of this size would take many times their length in memory.
+/// Prints one item per line. Building the whole document would take many times its size in memory.
 template <class Items, class Print>
 std::string lines_of(const Items& items, const Print& print) {
   std::string out = "[";
@@ -144,7 +144,7 @@ std::string to_json(const StocktakeResult& judgement, Language language) {
                           {"counts", std::move(counts)},
                           {"limits", limits_of(judgement, language)}};
   std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);
-  out.resize(out.rfind('\n'));  // the brace that closes it
+  out.resize(out.rfind('\n'));  // Remove the closing brace.
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };
   const auto print_host = [&](const auto& one) { return host_json(one, language); };
   return out + ",\n  \"accelerators\": " + lines_of(judgement.accelerators, print_accelerator) +

@@ -144,7 +144,7 @@ std::string numbered(const Translated& text, Language language, const Values&...
   return fmt::format(fmt::runtime(in(text, language)), values...);
 }
 
-/// What the answers of hosts with a known TPM leave open.
+/// Adds the limitations that apply to answers from hosts with a known TPM.
 void add_tpm_limits(const StocktakeResult& judgement, Language language,
                     std::vector<std::string>& out) {
   if (count_of(judgement, GpuStatus::vouched) == 0) return;

@@ -1,4 +1,4 @@
-// What a judgement is called in words, for text and page alike.
+// The translated sentences that the text and HTML reports of a stocktake share.
 #pragma once
 
 #include <array>
@@ -10,42 +10,43 @@
 
 namespace daymark::stocktake {
 
-/// All standings, the one that needs attention most first, `present` last.
+/// All statuses, from the one that needs most attention to `present`.
 inline constexpr std::array<GpuStatus, 9> attention_order{
     GpuStatus::refused,  GpuStatus::twice,      GpuStatus::elsewhere,
     GpuStatus::missing,  GpuStatus::unexpected, GpuStatus::moved,
     GpuStatus::declared, GpuStatus::vouched,    GpuStatus::present};
 
-/// "Shown twice".
+/// Returns a heading such as "Shown twice".
 [[nodiscard]] std::string title_of(GpuStatus standing, Language language);
 
-/// What the standing means and what to do about it, in a sentence or two.
+/// Explains in one or two sentences what the status means and what to do about it.
 [[nodiscard]] std::string meaning_of(GpuStatus standing, Language language);
 
-/// "Presence at the site is proved for 510 of 512 accelerators and not shown for 2 (source: …)."
+/// Returns a sentence such as "Presence at the site is proved for 510 of 512 accelerators and not
+/// shown for 2 (source: …)."
 [[nodiscard]] std::string summary_of(const StocktakeResult& judgement, Language language);
 
-/// Empty unless reports were judged under another root than NVIDIA's.
+/// Returns the warning that this is a simulation, or an empty string if it is not.
 [[nodiscard]] std::string rehearsal_words(const StocktakeResult& judgement, Language language);
 
-/// What these answers can't show, in whole sentences.
+/// Returns sentences that describe what these answers can't show.
 [[nodiscard]] std::vector<std::string> limits_of(const StocktakeResult& judgement,
                                                  Language language);
 
-/// Accelerators of one host of which the same is to be said.
+/// GPUs of one host that have the same status for the same reason.
 struct GpuGroup {
   const GpuResult* first = nullptr;
-  std::vector<std::string_view> serials;  ///< else their UUID, or their server's serial
+  std::vector<std::string_view> serials;  ///< Without a serial, the UUID or chassis serial is used.
 };
 
-/// Those with one standing, by hall and host; views into the judgement.
+/// Returns the groups with this status, sorted by site and host. They point into the result.
 [[nodiscard]] std::vector<GpuGroup> groups_of(const StocktakeResult& judgement, GpuStatus standing);
 
-/// The reason's sentence, and what it is about: "This serial is stated in two places, …: north".
+/// Joins the reason's sentence and its details: "This serial is stated in two places, …: north".
 [[nodiscard]] std::string reason_words(const Error& reason, const std::string& words,
                                        Language language);
 
-/// "north, node7"; either alone where the other is not known.
+/// Returns "north, node7", or only one of the two if the other is unknown.
 [[nodiscard]] std::string place_words(const std::string& hall, const std::string& host);
 
 }  // namespace daymark::stocktake

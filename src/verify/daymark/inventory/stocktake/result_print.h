@@ -1,4 +1,4 @@
-// A judgement for people, spreadsheets and programs; page.h has it as a page.
+// Prints a stocktake result as text, CSV or JSON. The HTML report is in page.h.
 #pragma once
 
 #include <string>
@@ -8,22 +8,21 @@
 
 namespace daymark::stocktake {
 
-/// A few lines: the counts, what needs attention (the first of it where it is much), and what all
-/// this can't show.
+/// Returns a short summary: the counts, the first entries that need attention, and the limitations.
 [[nodiscard]] std::string to_text(const StocktakeResult& judgement,
                                   Language language = Language::english);
 
-/// RFC 4180 with a line of names, one accelerator a line. Text that a spreadsheet would take for a
-/// formula begins with an apostrophe.
+/// Returns RFC 4180 CSV with a header and one row per GPU. Text that a spreadsheet would treat as a
+/// formula is prefixed with an apostrophe.
 [[nodiscard]] std::string to_csv(const StocktakeResult& judgement,
                                  Language language = Language::english);
 
-/// One object (docs/spec/inventory.md), of which each accelerator and each host is a line.
+/// Returns one object (docs/spec/inventory.md), with each GPU and each host on its own line.
 [[nodiscard]] std::string to_json(const StocktakeResult& judgement,
                                   Language language = Language::english);
 
-/// What to_json wrote, as far as a later judgement compares with it: each accelerator with serial,
-/// device, place, standing and level. Errors: errc::stocktake_before.
+/// Parses the output of to_json, but only the fields that a later comparison needs: each GPU's
+/// serial, device, location, status and level. Errors: errc::stocktake_before.
 [[nodiscard]] Result<StocktakeResult> parse_judgement(std::string_view text);
 
 }  // namespace daymark::stocktake

@@ -1,4 +1,4 @@
-// A judgement as text, table, JSON and page.
+// Prints a result as text, CSV, JSON and HTML.
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 

@@ -14,7 +14,7 @@ namespace {
 
 using report::Translated;
 
-/// More would hide the counts above them.
+/// More lines would scroll the counts off the screen.
 constexpr std::size_t lines_most = 20;
 
 const Translated attention_text{"Needs attention", "需要关注", "需要關注"};
@@ -60,7 +60,7 @@ class JudgementText {
     return counts.empty() ? counts : "\n" + say(attention_text) + "\n" + counts + "\n" + lines();
   }
 
-  /// The first of each standing, so that none hides the others.
+  /// Prints the first few groups of each status, so that one status does not hide the others.
   [[nodiscard]] std::string lines() const {
     std::vector<std::vector<GpuGroup>> all;
     for (const GpuStatus standing : attention_order) {
@@ -79,7 +79,7 @@ class JudgementText {
     return out + (left == 0 ? "" : "  " + filled(more_text, left) + "\n");
   }
 
-  /// "1610000005600 and 7 more, north, node7: …"
+  /// Returns a line such as "1610000005600 and 7 more, north, node7: …".
   [[nodiscard]] std::string line(const GpuGroup& group) const {
     const GpuResult& one = *group.first;
     std::string out = "  " + std::string(group.serials.front());
@@ -97,7 +97,7 @@ class JudgementText {
     return fmt::format(fmt::runtime(say(text)), count);
   }
 
-  /// Also the answers of which no accelerator could be read.
+  /// This includes the answers from which no GPU could be read.
   [[nodiscard]] std::string refused_answers() const {
     std::string out;
     std::size_t count = 0;

@@ -14,7 +14,7 @@ std::size_t tolerated_count(std::size_t population, const SamplePlan& plan) {
 }
 
 std::size_t sample_size(std::size_t population, const SamplePlan& plan) {
-  // A chance that equals the risk must not fail by rounding.
+  // The margin prevents a rounding error from rejecting a probability that equals the risk.
   const double risk = ((100 - plan.confidence) / 100) * (1 + 1e-9);
   const std::size_t there = population - tolerated_count(population, plan);
   double all_found = 1;

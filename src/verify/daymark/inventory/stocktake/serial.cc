@@ -8,10 +8,10 @@ namespace {
 
 constexpr std::string_view serial_purpose = "daymark stocktake serial v1";
 
-/// Spaces and dashes beyond those of cut_plain, and marks that nobody sees.
+/// Spaces, dashes and invisible marks, in addition to the range that cut_plain handles.
 constexpr std::array<std::string_view, 5> blanks{"\u00A0", "\u00AD", "\u2212", "\u3000", "\uFEFF"};
 
-/// The ASCII character that a full-width form at the start of `text` stands for; 0 for none.
+/// Returns the ASCII equivalent of a full-width character at the start of `text`, or 0.
 char narrow(std::string_view text) {
   const bool is_wide = text.starts_with("\xEF\xBC") || text.starts_with("\xEF\xBD");
   if (!is_wide || text.size() < 3) return '\0';
@@ -20,14 +20,14 @@ char narrow(std::string_view text) {
   return code > ' ' && code < 0x7F ? static_cast<char>(code) : '\0';
 }
 
-/// Takes off a character, or the first byte of one that means nothing here; a space for whatever
-/// only parts others.
+/// Removes and returns one character, or one byte of a character that needs no conversion. Any
+/// separator is returned as a space.
 char cut_plain(std::string_view& text) {
   if (const char plain = narrow(text); plain != '\0') {
     text.remove_prefix(3);
     return plain;
   }
-  // U+2000 to U+203F: spaces, dashes, quotes, directions.
+  // U+2000 to U+203F are spaces, dashes, quotation marks and direction marks.
   if (text.starts_with("\xE2\x80") && text.size() > 2) {
     text.remove_prefix(3);
     return ' ';

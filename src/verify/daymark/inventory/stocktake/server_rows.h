@@ -1,5 +1,6 @@
-// Servers in the auditor's list. A server with eight accelerators is eight rows whose serial is
-// "SERVER:" and its chassis serial, so the challenge commits to it as to any other row.
+// Represents servers in the auditor's list. A server with eight GPUs becomes eight rows whose
+// serial is "SERVER:" followed by the chassis serial, so the challenge commits to them like any
+// other row.
 #pragma once
 
 #include <string>
@@ -9,12 +10,12 @@ namespace daymark::stocktake {
 
 inline constexpr std::string_view server_row_prefix = "SERVER:";
 
-/// `chassis` is as normal_serial gives it.
+/// `chassis` must be normalised with normal_serial.
 [[nodiscard]] inline std::string server_row(std::string_view chassis) {
   return std::string(server_row_prefix).append(chassis);
 }
 
-/// Empty for the row of a single accelerator.
+/// Returns an empty string for the row of a single GPU.
 [[nodiscard]] inline std::string_view chassis_of(std::string_view row) {
   return row.starts_with(server_row_prefix) ? row.substr(server_row_prefix.size()) : "";
 }

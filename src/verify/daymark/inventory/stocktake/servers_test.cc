@@ -1,4 +1,4 @@
-// Lists of servers with a number of accelerators, from the papers to the judgement.
+// Follows lists of servers with GPU counts from the table to the result.
 #include <gtest/gtest.h>
 
 #include "daymark/inventory/stocktake/errors.h"

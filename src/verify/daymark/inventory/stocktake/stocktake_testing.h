@@ -1,4 +1,4 @@
-// One stocktake in memory, from the list to the judgement. Tests only.
+// Runs a stocktake in memory, from the list to the result. For tests only.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -67,7 +67,7 @@ inline const GpuResult& find(const StocktakeResult& judgement, const std::string
   return none;
 }
 
-/// "present stocktake_signed", or with the words behind it.
+/// Returns "present stocktake_signed", followed by the details if there are any.
 inline std::string told(const GpuResult& one) {
   std::string out(name_of(one.standing));
   out += " ";
@@ -85,7 +85,7 @@ inline const evidence::TestMaker& tpm_maker() {
   return the_maker;
 }
 
-/// A host with a hardware TPM, whose accelerators sign nothing.
+/// A host with a hardware TPM, whose GPUs sign nothing.
 inline TestHost vouching_host(const std::string& name, const std::vector<std::string>& serials,
                               const evidence::TestTpm& tpm) {
   TestHost out{name, {}, devices_of(serials, false), &tpm};

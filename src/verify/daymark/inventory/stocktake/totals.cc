@@ -30,7 +30,7 @@ bool is_site_unchecked(const GpuResult& one) {
          normal_serial(one.listed_hall) != normal_serial(one.hall);
 }
 
-/// "H20" and "NVIDIA H20" are one model.
+/// "H20" and "NVIDIA H20" get the same key.
 std::string model_key(const std::string& model) {
   constexpr std::string_view maker = "NVIDIA";
   const std::string out = normal_serial(model);

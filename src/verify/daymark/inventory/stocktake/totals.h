@@ -1,4 +1,4 @@
-// What a judgement adds up to. Every total counts rows of the list, each of them once.
+// The totals of a stocktake result. Each total counts every row of the list once.
 #pragma once
 
 #include <string>
@@ -9,35 +9,36 @@
 
 namespace daymark::stocktake {
 
-/// Whether the entry stands for a row of the list.
+/// True if the entry counts for a row of the list.
 [[nodiscard]] bool is_row(const GpuResult& one);
 
-/// What supports the claim that this accelerator is where the list has it.
+/// Returns the evidence for the claim that this GPU is where the list says.
 [[nodiscard]] evidence::Basis basis_of(const GpuResult& one);
 
-/// The same for all rows of the list.
+/// Returns the combined evidence for all rows of the list.
 [[nodiscard]] evidence::Basis basis_of(const StocktakeResult& judgement);
 
-/// count_of without the extra entries.
+/// Like count_of, but without the extra entries.
 [[nodiscard]] std::size_t total_of(const StocktakeResult& judgement, GpuStatus standing);
 
-/// " (and 14 more that count for no row of the list)"; empty where the standing has no extra entry.
+/// Returns " (and 14 more that match no row of the list)", or an empty string if the status has no
+/// extra entries.
 [[nodiscard]] std::string extra_words(const StocktakeResult& judgement, GpuStatus standing,
                                       Language language);
 
-/// What a reader of the totals must know: rows that were left out, sites that were not checked.
+/// Returns warnings about the totals: rows that were skipped and sites that were not checked.
 [[nodiscard]] std::vector<std::string> caveats_of(const StocktakeResult& judgement,
                                                   Language language);
 
 struct SiteTotal {
-  /// As the list has them, or as the host states them for an unexpected accelerator.
+  /// The values from the list or, for an unexpected GPU, from its host.
   std::string hall;
   std::string model;
   evidence::Basis rows;
   std::size_t unexpected = 0;
 };
 
-/// By hall, then model.
+/// The totals are sorted by site, then by model.
 [[nodiscard]] std::vector<SiteTotal> totals_by_site(const StocktakeResult& judgement);
 
 }  // namespace daymark::stocktake
