@@ -11,7 +11,7 @@ sodium=${DAYMARK_LIBSODIUM:-build/libsodium}/src/libsodium
 mkdir -p "$work"
 c=(-std=c11 -w -I "$sodium" -I "$sodium/include/sodium" -I "$sodium/include" -DSODIUM_STATIC -DCONFIGURED=1 -DNATIVE_LITTLE_ENDIAN=1
   -DHAVE_TI_MODE=1)
-check() { # C++-COMPILER C-COMPILER OPTIMISATION
+build_and_test() { # C++-COMPILER C-COMPILER OPTIMISATION
   local flags=("$3" -gdwarf-4 -ffunction-sections) source objects=()
   for source in firmware/{ed25519,sodium_shim,sodium_curve,scalar,sha512}.c \
     "$sodium"/crypto_shorthash/siphash24/ref/shorthash_siphash24_ref.c; do
@@ -27,8 +27,8 @@ check() { # C++-COMPILER C-COMPILER OPTIMISATION
   judge || { cat "$work/valgrind.log"; echo "firmware_constant_time: time depends on a secret ($1 $3)"; exit 1; }
   if judge leak; then echo "firmware_constant_time: a planted leak was not noticed"; exit 1; fi
 }
-check g++ gcc -Os
-check g++ gcc -O2
+build_and_test g++ gcc -Os
+build_and_test g++ gcc -O2
 # The chip's compiler, which valgrind's judgement is most worth for.
-! command -v clang++-19 >/dev/null || check clang++-19 clang-19 -Oz
+! command -v clang++-19 >/dev/null || build_and_test clang++-19 clang-19 -Oz
 echo "firmware_constant_time: no branch and no address depends on a secret, a planted branch is noticed"

@@ -1,15 +1,12 @@
 #!/usr/bin/env bash
 # Checks the contents of the Debian package: package.sh DEB. script/package runs it.
 set -euo pipefail
-root=$(mktemp -d)
-trap 'rm -rf "$root"' EXIT
-dpkg-deb --raw-extract "$1" "$root/package"
-cd "$root/package"
-passed=0
-failed=0
-check() { # WHAT COMMAND…
-  if "${@:2}" >/dev/null; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "The package is wrong: $1"; fi
-}
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+dpkg-deb --raw-extract "$1" "$work/package"
+. "$(dirname "$0")/../program/checks.sh"
+cd "$work/package"
+set +e
 has() { test -s "$(find usr DEBIAN -path "$1" -print -quit)"; } # PATTERN
 lacks() { ! has "$1"; }                                         # PATTERN
 
@@ -25,5 +22,4 @@ for file in 'usr/include/*' '*.a' '*_test' '*libnvidia-ml*'; do
 done
 check "it does not depend on the libraries that it links" grep -E '^Depends:.*libsodium23.*' DEBIAN/control
 check "its program does not run" usr/bin/daymark catalog show cm384
-echo "package: $passed passed, $failed failed"
-[ $failed = 0 ]
+finish

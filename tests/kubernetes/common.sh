@@ -28,19 +28,11 @@ isolate() { # ARGUMENT… : the script's
   exit
 }
 
-check() { # WHAT COMMAND… : must succeed
-  local what=$1
-  shift
-  "$@" >"$work/said" 2>&1 && { passed=$((passed + 1)); return; }
-  failed=$((failed + 1))
-  echo "$what: $(tail -c 900 "$work/said")"
-  return 1
-}
 
 within() { # SECONDS WHAT COMMAND…
   local end=$((SECONDS + $1))
   while ((SECONDS < end)); do
-    "${@:3}" >/dev/null 2>&1 && { passed=$((passed + 1)); return; }
+    "${@:3}" >/dev/null 2>&1 && { pass; return; }
     sleep 0.2
   done
   check "${@:2}"

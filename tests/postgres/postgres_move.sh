@@ -13,9 +13,6 @@ trap stop_all EXIT
 set_clock 2026-03-01T00:00:00Z
 # shellcheck source=tests/program/checks.sh
 . tests/program/checks.sh
-holds() { # WHAT COMMAND…
-  if "${@:2}" >/dev/null; then passed=$((passed + 1)); else failed=$((failed + 1)) && echo "not so: $1"; fi
-}
 store="postgres://postgres:swordfish@/postgres?host=$work/server"
 spawn postgres tests/postgres/server.sh "$work/server" fsync=off
 make_keys
@@ -88,8 +85,8 @@ DAYMARK_STORE=$store json 0 '.role == "auditor"' authority grant --role auditor 
 serve replica $((port + 30)) --store "$store"
 wait_for curl -sf "http://127.0.0.1:$((port + 30))/healthz"
 json 0 '.chips == 2' authority move --from "$store" --to "$work/authority"
-holds "the replica ends with 3" stopped_with replica 3
-holds "it says where the fleet went" grep -q "moved to another store.*$work/authority" "$work/replica.log"
+check "the replica ends with 3" stopped_with replica 3
+check "it says where the fleet went" grep -q "moved to another store.*$work/authority" "$work/replica.log"
 wait_for in_folder
 license_all
 
@@ -106,9 +103,9 @@ stopped_with writer 0
 json 0 "[.grants[].id] | $(jq -Rs 'split("\n")[:-1]' "$work/acknowledged") as \$all | (\$all | length > 10) and (\$all - . == [])" \
   authority grants --dir "$work/authority"
 json 0 '.items | length == 2' chip list --authority "$authority" --credential "$work/later.cred"
-holds "no chip ever stood" jq -es 'all(.state == "observing" or .state == "licensed")' "$work/lanes.jsonl"
-holds "all chips are licensed" jq -es 'all(.state == "licensed" and .consistent)' "${states[@]}"
-holds "no password is told" test -z "$(grep -rls swordfish "$work"/*.log "$work/authority")"
+check "no chip ever stood" jq -es 'all(.state == "observing" or .state == "licensed")' "$work/lanes.jsonl"
+check "all chips are licensed" jq -es 'all(.state == "licensed" and .consistent)' "${states[@]}"
+check "no password is told" test -z "$(grep -rls swordfish "$work"/*.log "$work/authority")"
 
 for wrong in "" "--store $store --address 0.0.0.0 --allow-public" "--store $store --advertise db:7100"; do
   # shellcheck disable=SC2086 # several words

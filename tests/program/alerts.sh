@@ -8,8 +8,7 @@ trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 promtool=$(command -v promtool || echo build/promtool)
 if [ ! -x "$promtool" ]; then finish "alerts: promtool is missing (script/bootstrap test)"; exit 0; fi
-check() { if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$*: $(head -c 500 "$work/said")"; fi; }
-check "$promtool" check rules packaging/alerts.yml
+succeeds "$promtool" check rules packaging/alerts.yml
 
 # What an agent writes is well formed, and has what the rules ask for.
 export DAYMARK_HOME=$work/home
@@ -17,9 +16,9 @@ trap 'daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
 daymark up --chips simulated:1 --enforce --detach >/dev/null 2>"$work/err" || { cat "$work/err"; exit 1; }
 figures=$DAYMARK_HOME/chips/gpu0/metrics.prom
 until_true test -s "$figures"
-check "$promtool" check metrics <"$figures"
+succeeds "$promtool" check metrics <"$figures"
 curl -sf -H "Authorization: Bearer $(cat "$DAYMARK_HOME/client/operator.credential")" \
   "$(jq -r .authority "$DAYMARK_HOME/client/context.json")/metrics" >"$work/authority"
 known() { grep -qE "^$1[ {]" "$figures" "$work/authority" || grep -q "\"${1#daymark_}\"" src/site/daymark/{agent/agent_metrics,node/figures}.cc src/fleet/daymark/authority/metrics.cc; }
-while read -r name; do check known "$name"; done < <(grep -oE 'daymark_[a-z_]+' packaging/alerts.yml | sort -u)
+while read -r name; do succeeds known "$name"; done < <(grep -oE 'daymark_[a-z_]+' packaging/alerts.yml | sort -u)
 finish

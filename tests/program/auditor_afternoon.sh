@@ -33,7 +33,7 @@ listen() { # FIRST_PORT : a beacon for each hall
   done
 }
 new() { # SEASON
-  daymark stocktake new --list "$1.csv" --window 20m --title "Three sites, $1" --out "$1.challenge" "${halls[@]}" >"$1.new" || failed=$((failed + 1))
+  daymark stocktake new --list "$1.csv" --window 20m --title "Three sites, $1" --out "$1.challenge" "${halls[@]}" >"$1.new" || fail "stocktake new $1"
 }
 # As an operator does it: once more where a busy machine was slow to answer the beacon.
 answer() { # SEASON TRIES HOST HALL
@@ -52,12 +52,6 @@ judge() { # STATUS FILE… : into judged.json
   daymark stocktake judge "${@:2}" --rehearsal-root maker.root.pem --json >judged.json 2>err
   local got=$?
   check "judge ${*:2} ends with $got, not $1: $(head -c 300 err)" [ $got = "$1" ]
-}
-check() { # WHAT COMMAND…
-  if "${@:2}"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1"
-  fi
 }
 
 # Spring: everything is as the papers say.

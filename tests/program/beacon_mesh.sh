@@ -99,5 +99,5 @@ json 2 '.error.name == "usage_wrong"' "${start[@]}" --place "$place" --peer jaka
 json 2 .error beacon serve --key "$work/keys/jurong.key" --place "$place" --mesh "$work/none.mesh"
 refused mesh_beacon beacon serve --key "$work/keys/owner.key" --charter "$work/fleet.charter" --mesh "$work/none.mesh" --place "$place" \
   --peer "jakarta=127.0.0.1:$((port + 11))"
-[ ! -e "$work/none.mesh" ] && passed=$((passed + 1)) || failed=$((failed + 1))
+succeeds test ! -e "$work/none.mesh"
 finish

@@ -14,7 +14,7 @@ json 0 '.figures.dense_bf16_pflops.cm384 | .published == 300 and .from_parts == 
 json 0 '.figures.scaleup_tb_per_s_both_ways.cm384 | .from_parts == 301.056 and .others[0].value == 268.8' catalog compare CM384 NVL72
 json 0 '.figures.dense_bf16_pflops["atlas950-pod"].value == null' catalog compare atlas950-pod nvl72 hgx-h20
 json 0 '.items | length == 1' catalog check nvl72
-grep -q '288.8' "$work/compared.svg" && passed=$((passed + 1)) || { failed=$((failed + 1)) && echo "no picture"; }
+grep -q '288.8' "$work/compared.svg" && pass || { fail "no picture"; }
 json 2 '.error.name == "usage_wrong"' catalog compare cm384
 refused catalog_unknown catalog compare cm384 cm385
 refused file_not_written catalog compare cm384 nvl72 --svg "$work/none/x.svg"
@@ -24,9 +24,8 @@ json 0 '(.summary | startswith("The catalogue contains")) and any(.items[]; .id 
 json 0 '.items[0].chip == "h20-sxm" and (.summary | contains("NVIDIA H20 SXM 96GB has 148 TFLOPS"))' catalog show H20
 json 0 '.systems == ["cm384", "nvl72"] and (.summary | contains("1.667 times"))' catalog compare CloudMatrix384 'GB200 NVL72'
 json 0 '.figures.memory_gb_per_chip["h20-sxm"].times_reference == 1.2' catalog compare H20 H100
-if [ "$(daymark catalog compare H20 H100 | head -1)" = "$(jq -r .summary "$work/answer")" ]; then passed=$((passed + 1)); else
-  failed=$((failed + 1))
-  echo "the text does not open with the summary"
+if [ "$(daymark catalog compare H20 H100 | head -1)" = "$(jq -r .summary "$work/answer")" ]; then pass; else
+  fail "the text does not open with the summary"
 fi
 
 # One chip under five generations of rules.

@@ -15,8 +15,6 @@ make_charter >/dev/null
 fleet=$work/fleet.charter
 key() { echo "$work/keys/$1.key"; }
 source_with() { jq "$1" "$work/fleet.json" >"$work/changed.json"; } # FILTER
-same() { if cmp -s "$1" "$2"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$1 and $2 differ"; fi; }
-absent() { if [ ! -e "$1" ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$1 was written"; fi; }
 
 # The table, and what is refused for it: by the second edition alone.
 source_with '.edition = 2 | del(.trial)'
@@ -27,24 +25,24 @@ json 0 '.powers[] | select(.does | index("log")) | .silent[0] | .what == "unlogg
   charter check "$work/second-edition.charter"
 source_with '.edition = 2 | .beacons |= .[:3]'
 json 1 '.fair == false and ([.findings[].name] | unique) == ["charter_beacons"]' charter new "$work/changed.json" --out "$work/none.charter"
-absent "$work/none.charter"
+succeeds test ! -e "$work/none.charter"
 source_with 'del(.edition) | .beacons |= .[:3]'
 json 0 .fingerprint charter new "$work/changed.json" --out "$work/first.charter"
 json 0 '.fair and .findings == [] and .edition == 1 and ([.advice[].name] | index("charter_beacons") != null)' charter check "$work/first.charter"
 source_with '.edition = 2 | .trial = true | .faults = 0 | .beacons |= .[:1]'
 json 0 '.report.findings != [] and .report.trial' charter new "$work/changed.json" --out "$work/trial.charter"
 json 0 '.fair == false and .trial' charter check "$work/trial.charter"
-daymark charter check "$work/trial.charter" 2>/dev/null | grep -q "^trial: proves nothing to others" && passed=$((passed + 1)) || failed=$((failed + 1))
+succeeds grep -q "^trial: proves nothing to others" <(daymark charter check "$work/trial.charter" 2>/dev/null)
 
 # Nothing is destroyed, and no charter begins after its end.
 cp "$fleet" "$work/older"
 json 0 ".kept == \"$fleet.1\"" charter new "$work/fleet.json" --out "$fleet"
-same "$fleet.1" "$work/older"
+succeeds cmp "$fleet.1" "$work/older"
 json 0 ".kept == \"$fleet.2\"" charter new "$work/fleet.json" --out "$fleet"
 cp "$work/older" "$fleet"
 source_with 'del(.edition) | .silence.sunset = "2026-02-28T00:00:00Z"'
 refused charter_sunset charter new "$work/changed.json" --out "$work/none.charter"
-absent "$work/none.charter"
+succeeds test ! -e "$work/none.charter"
 
 # The next revision.
 json 0 '.changes | map(.member) == ["bounds.appeal", "revision", "silence.sunset"]' \
@@ -54,7 +52,7 @@ json 0 '[.changes[].member] | index("parties.regulator-b.key") != null' charter 
   --key "regulator-b=$work/keys/second-owner.pub" --spare "regulator-b=$work/keys/second-spare.pub" --remove-witness west \
   --witness "west=$(jq -r .witness_vkey "$work/log.example.json"),http://127.0.0.1:1"
 json 1 '.findings[0].name == "charter_stop_before_notice"' charter amend "$work/none.charter" --from "$fleet" --bound grace=1s --bound time_age=1m
-absent "$work/none.charter"
+succeeds test ! -e "$work/none.charter"
 json 2 '.error.name == "usage_wrong"' charter amend "$work/none.charter" --from "$fleet"
 json 2 '.error.name == "usage_wrong"' charter amend "$work/none.charter" --sunset 2030-01-01
 json 2 '.error.name == "usage_wrong"' charter amend "$work/none.charter" --from "$fleet" --bound notices=1d
@@ -69,7 +67,7 @@ as signer json 2 '.error.name == "usage_wrong"' order draft release "${law[@]}" 
 as signer json 2 '.error.name == "usage_wrong"' order draft suspend "${law[@]}" --reason x --for 12h --until 2026-05-01T00:00:00Z --out "$work/s.order"
 as signer refused order_bounds order draft suspend "${law[@]}" --reason x --for 365d --out "$work/s.order"
 as signer refused order_bounds order draft suspend "${law[@]}" --reason x --for 12h --expires 400d --out "$work/s.order"
-absent "$work/s.order"
+succeeds test ! -e "$work/s.order"
 daymark gate approve "$(command -v daymark)" --out "$work/programs.cbor" >/dev/null
 as signer json 0 .order order draft policy "${law[@]}" --programs "$work/programs.cbor" --out "$work/p.order"
 json 0 '.until == "2026-05-31T00:00:00Z" or (.until | startswith("2026-05-31"))' order show "$work/p.order" --charter "$fleet"

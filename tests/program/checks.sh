@@ -1,7 +1,22 @@
-# What the scripts over the real binary count and how they end. Sourced; `work` is the script's folder, with its clock in it.
+# The library of all shell tests. A test sets `work` to its temporary directory, sources this file, and ends with `finish`.
 passed=0
 failed=0
-finish() { # [SKIP REASON…] : a count of its own, beside the unit tests of a module of the same name
+pass() { passed=$((passed + 1)); }
+fail() { # MESSAGE
+  failed=$((failed + 1))
+  echo "failed: $1"
+}
+check() { # WHAT COMMAND… : the command must succeed. Its output stays in $work/said.
+  if "${@:2}" >"$work/said" 2>&1; then pass; else
+    fail "$1: $(tail -c 900 "$work/said")"
+    return 1
+  fi
+}
+succeeds() { check "$*" "$@"; } # COMMAND…
+same() { # WHAT EXPECTED ACTUAL
+  if [ "$2" = "$3" ]; then pass; else fail "$1: expected '$2', got '$3'"; fi
+}
+finish() { # [SKIP REASON…] : prints the totals and records them for tests/count.py
   local name
   name=$(basename "$0" .sh)
   [ -z "${DAYMARK_RESULTS:-}" ] || printf '%s\n' "$passed $failed $#" "$@" >"$DAYMARK_RESULTS/$name.count"
@@ -19,10 +34,7 @@ until_true() { # COMMAND…
   done
 }
 eventually() { # WHAT COMMAND… : a check that waits
-  if until_true "${@:2}"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$1: $("${@:2}" 2>&1 | head -c 400)"
-  fi
+  if until_true "${@:2}"; then pass; else fail "$1: $("${@:2}" 2>&1 | head -c 400)"; fi
 }
 flip_byte() { # FILE OFFSET : writing a fixed value would change nothing in one of 256 random files
   local byte
@@ -34,9 +46,8 @@ json() { # STATUS FILTER COMMAND… : exit status, and one JSON document for whi
   shift 2
   daymark --clock-file "$work/clock" "$@" --json >"$work/answer" 2>"$work/err"
   got=$?
-  if [ "$got" = "$want" ] && jq -es "length == 1 and (.[0] | $filter)" "$work/answer" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "daymark $*: expected exit $want and $filter; got exit $got and $(head -c 300 "$work/answer")"
+  if [ "$got" = "$want" ] && jq -es "length == 1 and (.[0] | $filter)" "$work/answer" >/dev/null 2>&1; then pass; else
+    fail "daymark $*: expected exit $want and $filter; got exit $got and $(head -c 300 "$work/answer")"
     head -3 "$work/err"
   fi
 }

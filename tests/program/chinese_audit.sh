@@ -19,9 +19,8 @@ chinese() { # STATUS ARGUMENT… : the command exits with STATUS, and prints Chi
   status=$?
   # Options, paths, identifiers and abbreviations are not words.
   english=$(LC_ALL=C grep -oE '[A-Za-z0-9_./:?=&-]+' <<<"$text" | sed 's/[.:]*$//' | grep -E '^[A-Za-z]{3,}$' | grep '[a-z]' | grep -vxE "$allowed")
-  if [ "$status" = "$1" ] && [ -z "$english" ] && LC_ALL=C grep -q $'[\xE4-\xE9]' <<<"$text"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "daymark --lang $language ${*:2}: exit $status, English: ${english//$'\n'/ }"
+  if [ "$status" = "$1" ] && [ -z "$english" ] && LC_ALL=C grep -q $'[\xE4-\xE9]' <<<"$text"; then pass; else
+    fail "daymark --lang $language ${*:2}: exit $status, English: ${english//$'\n'/ }"
   fi
 }
 

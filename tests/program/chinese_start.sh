@@ -22,9 +22,8 @@ chinese() { # STATUS ARGUMENT… : a pattern for the exit status; stdout and std
   daymark --lang "$language" "$@" >"$work/said" 2>&1
   got=$?
   words=$(english_words <"$work/said" | xargs)
-  if [[ $got =~ $want ]] && [ -z "$words" ] && grep -qP '\p{Han}' "$work/said"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "daymark --lang $language $*: expected exit $want and no English; got exit $got and: $words"
+  if [[ $got =~ $want ]] && [ -z "$words" ] && grep -qP '\p{Han}' "$work/said"; then pass; else
+    fail "daymark --lang $language $*: expected exit $want and no English; got exit $got and: $words"
     cat "$work/said"
   fi
 }

@@ -15,14 +15,6 @@ ended() {
   rm -rf "$work"
 }
 trap ended EXIT
-check() { # WHAT COMMAND… : must succeed
-  local what=$1
-  shift
-  if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$what: $(head -c 600 "$work/said")"
-  fi
-}
 says() { # PATTERN COMMAND… : exit status 0, and these words
   "${@:2}" >"$work/words" 2>&1 || { cat "$work/words"; return 1; }
   grep -qE -- "$1" "$work/words" || { cat "$work/words"; return 1; }
@@ -107,7 +99,7 @@ bundle() { # STAGE RULES : the same by runc alone
 tar -C "$work/image" -c . | engine import -q - localhost/busybox:1 >"$work/image.log" 2>&1
 # shellcheck disable=SC2119
 if ! pod >"$work/plain" 2>&1; then
-  grep -q "daymark:" "$work/plain" && failed=$((failed + 1))
+  grep -q "daymark:" "$work/plain" && fail "a container without GPUs was affected"
   finish "containers: podman starts none here: $(tail -n 1 "$work/plain")"
   exit
 fi

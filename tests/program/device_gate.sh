@@ -26,9 +26,6 @@ clean() {
   rm -rf "$work"
 }
 trap clean EXIT
-check() { # NAME COMMAND…
-  if "${@:2}"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "failed: $1"; fi
-}
 
 # Anybody is told what is wrong.
 json 0 '.gate and (.holders | type) == "array"' gate holders --devices 240:77

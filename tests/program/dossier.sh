@@ -9,12 +9,6 @@ export DAYMARK_HOME=$work/none
 . tests/program/checks.sh
 echo 0 >"$work/clock"
 at=2025-08-21T12:00:00Z
-check() { # WHAT COMMAND…
-  if "${@:2}" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1"
-  fi
-}
 in_page() { check "the page says $2" grep -qF -- "$2" "$1"; }
 state() { # CLAUSE PROOF STATE : a filter
   printf '[.clauses[] | select(.id == "%s").lines[] | select(.proof == "%s").state] == ["%s"]' "$1" "$2" "$3"

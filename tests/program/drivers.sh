@@ -35,7 +35,7 @@ echo nonsense >"$work/ascend"
 json 0 '.vendors[0].chips | .[0].watts == 412.5 and .[1].problem.name == "device_lost" and .[1].problem.detail == "NVML returned 15"' host show
 json 0 '.vendors[2].problem.name == "device_library_refused" and .vendors[1].chips[0].busy == 0.98' host show
 said() { # WORDS: for people
-  if daymark host show 2>/dev/null | grep -qF "$1"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "host show does not say: $1"; fi
+  if daymark host show 2>/dev/null | grep -qF "$1"; then pass; else fail "host show does not say: $1"; fi
 }
 said "self-reported by the host (L1)"
 said "1 x nvlink to a switch"

@@ -19,9 +19,6 @@ clean() {
   rm -rf "$work"
 }
 trap clean EXIT
-check() { # NAME COMMAND…
-  if "${@:2}"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "failed: $1"; fi
-}
 
 # Without root the commands still say what is wrong.
 json 2 '.error.name == "usage_wrong"' audit egress

@@ -61,7 +61,7 @@ as operator json 0 ".leaves[0].kind == \"denial\" and .leaves[0].reason == \"abr
   --out "$work/b.order"
 as signer json 0 '.signatures == 1' order sign "$work/b.order" --key "$(key authority)" --authority "$authority"
 as signer daymark --clock-file "$work/clock" order sign "$work/b.order" --key "$(key owner)" --authority "$authority" \
-  2>/dev/null | grep -q "${id_of[1]} denied: abroad; finding $finding" && passed=$((passed + 1)) || { failed=$((failed + 1)); echo "the denial is not shown"; }
+  2>/dev/null | grep -q "${id_of[1]} denied: abroad; finding $finding" && pass || { fail "the denial is not shown"; }
 terms_denying "${id_of[1]}" ""
 as operator declined authority_finding_unknown order batch "$work/terms.json" --authority "$authority" --out "$work/c.order"
 terms_denying "${id_of[2]}" "$finding"

@@ -10,12 +10,6 @@ unset DAYMARK_CREDENTIAL
 echo 0 >"$work/clock"
 trap 'pkill_host CONT; daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
 pkill_host() { for id in $(pgrep -f "host run.*$DAYMARK_HOME"); do kill "-$1" "$id"; done; }
-check() { # WHAT COMMAND…
-  if "${@:2}" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1"
-  fi
-}
 step_days() { echo $(($(cat "$work/clock") + $1 * 86400000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 
 # Lists as the tools write them.

@@ -20,29 +20,28 @@ make_keys
 make_charter >/dev/null
 start_witnesses
 start_authority
-passed=0
-failed=0
+. tests/program/checks.sh
 submit() { # N EXPECTED_EXIT
   local file=$work/$1.order answer
   as signer dm order draft suspend --authority "$authority" --reason "rehearsal $1" --for 1h --out "$file" >/dev/null
   signed "$file" owner regulator-a
   answer=$(as signer daymark --clock-file "$work/clock" order submit "$file" --authority "$authority" --json 2>/dev/null)
-  if [ $? = "$2" ]; then passed=$((passed + 1)); else failed=$((failed + 1)) && echo "order $1: expected exit $2, got: $answer"; fi
+  if [ $? = "$2" ]; then pass; else fail "order $1: expected exit $2, got: $answer"; fi
 }
 refuses_to_start() { # ERROR_NAME PORT
   local answer status
   answer=$(timeout 20 daymark --clock-file "$work/clock" authority serve --dir "$work/authority" --charter "$work/fleet.charter" \
     --log-key "$work/keys/log.example.key" --port "$2" --json 2>/dev/null)
   status=$?
-  if [ "$status" = 3 ] && [ "$(jq -r .error.name <<<"$answer")" = "$1" ]; then passed=$((passed + 1)); else
-    failed=$((failed + 1)) && echo "authority serve: expected $1 and exit 3, got exit $status: $answer"; fi
+  if [ "$status" = 3 ] && [ "$(jq -r .error.name <<<"$answer")" = "$1" ]; then pass; else
+    fail "authority serve: expected $1 and exit 3, got exit $status: $answer"; fi
 }
 submit 1 0
 submit 2 0
 refuses_to_start folder_locked $((port + 1))
 dd if=/dev/zero of="$work/authority/fill" bs=1k 2>/dev/null
 submit 3 3
-ask auditor /orders >"$work/full.json" || failed=$((failed + 1))
+ask auditor /orders >"$work/full.json" || fail "the authority does not list its orders"
 rm "$work/authority/fill"
 submit 4 0
 kill -9 "${pid_of[authority]}"
@@ -52,7 +51,5 @@ refuses_to_start file_not_written "$port"
 mount -o remount,rw "$work/authority"
 start_authority
 submit 5 0
-[ "$(ask auditor /orders | jq '[.items[] | select(.logged_at != null)] | length')" -ge 4 ] && passed=$((passed + 1)) || failed=$((failed + 1))
-[ -z "${DAYMARK_RESULTS:-}" ] || echo "$passed $failed 0" >"$DAYMARK_RESULTS/full_disk.count"
-echo "$passed passed, $failed failed"
-[ "$failed" = 0 ]
+succeeds test "$(ask auditor /orders | jq '[.items[] | select(.logged_at != null)] | length')" -ge 4
+finish

@@ -22,9 +22,6 @@ clean() {
   rm -rf "$work"
 }
 trap clean EXIT
-check() { # NAME COMMAND…
-  if "${@:2}" >/dev/null; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "failed: $1"; fi
-}
 
 # Anybody is told what is wrong, before anything is touched.
 gate=(gate enforce)

@@ -71,24 +71,20 @@ service() { # SLICE : what a service there is told when it opens the device
 scope() { # NAME : the same in a scope, as container engines and Slurm make them
   inside systemd-run --quiet --scope "--unit=$1" bash -c 'exec 3<>/dev/fuse && echo opened' | sed 's/.*: //'
 }
-check() { # NAME WORDS COMMAND…
-  local got
-  got=$("${@:3}")
-  if [ "$got" = "$2" ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "failed: $1: $got $(head -c 300 "$work/said")"; fi
-}
+prints() { local got; got=$("${@:3}"); same "$1 $(head -c 300 "$work/said")" "$2" "$got"; } # WHAT OUTPUT COMMAND…
 refused="Operation not permitted"
-check "the gate is loaded before the slice and closed" "$refused" service gpu-jobs.slice
-check "other slices are free" opened service other.slice
-check "a scope is guarded by its name" "$refused" scope docker-0123
-check "others are not" opened scope other-0123
+prints "the gate is loaded before the slice and closed" "$refused" service gpu-jobs.slice
+prints "other slices are free" opened service other.slice
+prints "a scope is guarded by its name" "$refused" scope docker-0123
+prints "others are not" opened scope other-0123
 inside systemctl start gpu.slice
 inside /gates/gate_keeper permit gpu.slice 60000 gpu.slice
-check "a permit of the slice reaches those below" opened service gpu-jobs.slice
+prints "a permit of the slice reaches those below" opened service gpu-jobs.slice
 inside systemctl stop gpu.slice
-check "the slice comes back with its gate" "$refused" service gpu.slice
+prints "the slice comes back with its gate" "$refused" service gpu.slice
 inside systemctl stop gpu.slice
 inside rm /sys/fs/bpf/daymark/program
-check "without the pin nothing starts in it" "No such file or directory" service gpu-jobs.slice
+prints "without the pin nothing starts in it" "No such file or directory" service gpu-jobs.slice
 inside systemctl restart daymark-gate-pin.service
-check "until it is loaded again" "$refused" service gpu-jobs.slice
+prints "until it is loaded again" "$refused" service gpu-jobs.slice
 finish

@@ -74,7 +74,7 @@ fi
 # The TPM's statements about an attestation of their own, for the nonce of this submodule. Without an enrolment nobody knows
 # which TPM it is (tpm_port.sh has one).
 mkdir "$work/tpm"
-swtpm_setup --tpm2 --tpmstate "$work/tpm" --pcr-banks sha256 >/dev/null 2>&1 || { failed=1; echo "swtpm_setup failed"; finish; exit; }
+swtpm_setup --tpm2 --tpmstate "$work/tpm" --pcr-banks sha256 >/dev/null 2>&1 || { fail "swtpm_setup failed"; finish; exit; }
 spawn tpm swtpm socket --tpm2 --tpmstate "dir=$work/tpm" --server "type=unixio,path=$work/t.sock" \
   --ctrl "type=unixio,path=$work/t.sock.ctrl" --flags not-need-init,startup-clear
 wait_for test -S "$work/t.sock.ctrl"

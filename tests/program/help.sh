@@ -13,16 +13,14 @@ says() { # STATUS PATTERN COMMAND… : one line on stderr that holds the pattern
   shift 2
   daymark "$@" >"$work/answer" 2>"$work/err"
   got=$?
-  if [ "$got" = "$want" ] && grep -qE "$pattern" "$work/err"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "daymark $*: exit $got, expected $want: $(head -c 300 "$work/err")"
+  if [ "$got" = "$want" ] && grep -qE "$pattern" "$work/err"; then pass; else
+    fail "daymark $*: exit $got, expected $want: $(head -c 300 "$work/err")"
   fi
 }
-holds() { if "$@"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$*"; fi; }
 
 daymark --help >"$work/help"
-holds test "$(awk '/^  / { print $1 }' "$work/help" | head -n 5 | xargs)" = "up status why console down"
-holds test "$(grep -c '^Subcommands:' "$work/help")" = 0 # Every command is in a group.
+succeeds test "$(awk '/^  / { print $1 }' "$work/help" | head -n 5 | xargs)" = "up status why console down"
+succeeds test "$(grep -c '^Subcommands:' "$work/help")" = 0 # Every command is in a group.
 says 2 '^daymark: A command is missing or unknown. Did you mean .daymark status.' statsu
 says 2 'Did you mean .daymark charter check.' charter chek
 says 2 'See .daymark --help' frobnicate
@@ -44,19 +42,19 @@ says 0 'does not exist yet' --clock-file "$work/missing" authority grant --dir "
 
 # An option's former spelling is accepted, but only the plain one is shown.
 daymark up --help >"$work/help"
-holds grep -q '^  --metrics TEXT' "$work/help"
-holds test "$(grep -c -e --figures "$work/help")" = 0
+succeeds grep -q '^  --metrics TEXT' "$work/help"
+succeeds test "$(grep -c -e --figures "$work/help")" = 0
 says 2 '^daymark: --metrics needs a value' up --figures
 
 daymark completion >"$work/completion"
-holds bash -n "$work/completion"
+succeeds bash -n "$work/completion"
 completed() { # WORD… : what the last one may become
   bash -c '. "$1"; shift; COMP_WORDS=(daymark "$@"); COMP_CWORD=$#; _daymark; echo "${COMPREPLY[*]}"' _ "$work/completion" "$@"
 }
-holds test "$(completed charter am)" = amend
-holds test "$(completed gate run --pass)" = --pass-status
+succeeds test "$(completed charter am)" = amend
+succeeds test "$(completed gate run --pass)" = --pass-status
 
 daymark man --out "$work/man" >/dev/null
-holds test -s "$work/man/daymark-charter-new.1"
-holds grep -q '^\.B \\-\\-enforce' "$work/man/daymark-up.1"
+succeeds test -s "$work/man/daymark-charter-new.1"
+succeeds grep -q '^\.B \\-\\-enforce' "$work/man/daymark-up.1"
 finish

@@ -46,8 +46,8 @@ eventually "the other's is nobody's" stated '[.lines[] | select(.chip == "gpu0")
 chips() { daymark status --json | jq -ce '[.chips[] | [.chip, .state]]'; }
 before=$(chips)
 pkill -9 -f "host run --dir $DAYMARK_HOME"
-same() { [ "$(chips)" = "$before" ]; }
-eventually "the same chips after kill -9" same
+same_chips() { [ "$(chips)" = "$before" ]; }
+eventually "the same chips after kill -9" same_chips
 gpus "a:fails 999" "b:fails 999"
 answers() { page && grep -qF "daymark_accelerator_answers{name=\"$1\"} $2" "$work/page"; }
 eventually "a driver that is gone is told" answers gpu0 0

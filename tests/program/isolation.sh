@@ -20,7 +20,6 @@ export DAYMARK_HOME=$work/fleet LD_LIBRARY_PATH=${2%/*/*}/fakes DAYMARK_FAKE_NVM
 on() { DAYMARK_HOME=$work/$1 "${@:2}"; } # MACHINE COMMAND…
 skip() { echo $(($(<"$work/clock") + $1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; } # MINUTES
 shows() { dm "${@:2}" --json | jq -e "$1"; } # FILTER COMMAND…
-holds() { if "${@:2}" >/dev/null 2>&1; then passed=$((passed + 1)); else failed=$((failed + 1)) && echo "failed: $1"; fi; }
 run_refuses() { [[ $(dm gate run "${@:2}" -- /bin/true 2>&1) == refused:*"($1)"* ]]; } # ERROR OPTION…
 gpus() { printf 'gpu\nname NVIDIA H20\nuuid GPU-%s\nserial 165%s\nwatts 400\nbusy 97\n' "$@" >"$work/gpus"; }
 token() { dm up token "$@" --json | jq -r .token; }
@@ -28,13 +27,13 @@ token() { dm up token "$@" --json | jq -r .token; }
 # A GPU that was taken out answers for nothing, also once it is released. A missing driver makes no GPU absent.
 gpus 0 0 1 1
 json 0 .trial up --detach --enforce --listen "127.0.0.1:$port"
-holds "the signer's rules allow denials" jq -e '.denials == "with_finding"' "$DAYMARK_HOME/rules.json"
+check "the signer's rules allow denials" jq -e '.denials == "with_finding"' "$DAYMARK_HOME/rules.json"
 json 0 . down
 skip 4400
 gpus 1 1
 json 0 . up --detach
 eventually "gpu0 is absent" shows '[.chips[] | [.state, .absent]] == [["licensed", true], ["licensed", false]]' status
-holds "no job runs on it" run_refuses device_absent --chip gpu0
+check "no job runs on it" run_refuses device_absent --chip gpu0
 json 0 . order draft release --chip gpu0 --reason returned --out "$work/release"
 json 0 '.order.kind == "release"' order sign "$work/release" --key "$DAYMARK_HOME/law/keys/owner.key" --key "$DAYMARK_HOME/law/keys/maker.key"
 json 0 . order submit "$work/release"
@@ -45,7 +44,7 @@ for present in "1 1" "0 0 1 1"; do
   gpus $present
   json 0 . up --detach
   json 1 '.reason.name == "gov_cluster"' gate ask --chips 999
-  holds "the licence of gpu1 binds" run_refuses gov_cluster --world 999
+  check "the licence of gpu1 binds" run_refuses gov_cluster --world 999
 done
 json 0 . down
 gpus 1 1
@@ -116,7 +115,7 @@ json 0 . authority backup "$DAYMARK_HOME/authority" --out "$work/backup"
 listing() { find "$work/backup" -printf '%p %s %T@\n' | sort; }
 before=$(listing)
 json 0 . authority check "$work/backup" --charter "$DAYMARK_HOME/law/fleet.charter"
-holds "the backup is unchanged" [ "$(listing)" = "$before" ]
+check "the backup is unchanged" [ "$(listing)" = "$before" ]
 flip_byte "$(find "$work/backup/log/tile/0" -type f | sort -V | tail -1)" 5
 refused log_corrupt authority check "$work/backup" --charter "$DAYMARK_HOME/law/fleet.charter"
 
@@ -125,6 +124,6 @@ mkdir "$work/public"
 cp "$DAYMARK_HOME"/law/keys/*.pub "$work/public"
 on parties json 0 .trial up --detach --listen "127.0.0.1:$((port + 30))" --parties "$work/public" --chips simulated:1
 answers() { [ "$(curl -s -o /dev/null -w '%{http_code}' -H "Host: $2" "http://127.0.0.1:$((port + 30))/charter")" = "$1" ]; }
-holds "localhost is answered" answers 200 localhost:7100
-holds "another name is not" answers 421 rebound.example
+check "localhost is answered" answers 200 localhost:7100
+check "another name is not" answers 421 rebound.example
 finish

@@ -22,12 +22,6 @@ ended() { for home in beacon witness host used parties fleet; do DAYMARK_HOME=$w
 trap 'ended; rm -rf "$work"' EXIT
 at() { DAYMARK_HOME=$work/homes/$1 "${@:2}"; } # HOME COMMAND…
 up() { daymark --clock-file "$work/clock" up --detach "$@" --json 2>"$work/err" || { head -3 "$work/err"; return 1; }; }
-check() { # WHAT COMMAND… : must succeed
-  if "${@:2}" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$1: $(head -c 400 "$work/said")"
-  fi
-}
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 token() { daymark --clock-file "$work/clock" up token "$@" --json | jq -r .token; }
 all_are() { daymark --clock-file "$work/clock" status --json | jq -e --arg state "$1" '.chips | length > 0 and all(.state == $state)'; }

@@ -10,14 +10,6 @@ unset DAYMARK_CREDENTIAL KUBERNETES_SERVICE_HOST KUBERNETES_SERVICE_PORT
 echo 0 >"$work/clock"
 started=()
 trap 'kill "${started[@]}" 2>/dev/null; daymark down >/dev/null 2>&1; wait; rm -rf "$work"' EXIT
-check() { # WHAT COMMAND… : must succeed
-  local what=$1
-  shift
-  if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$what: $(head -c 600 "$work/said")"
-  fi
-}
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
@@ -52,10 +44,9 @@ answers() { # WHAT BODY-FILE FILTER : an AdmissionReview for which it holds, wit
   admit "$2"
   if [ "$(cat "$work/status")" = 200 ] && jq -e --arg uid "$(jq -r .request.uid "$2")" \
     ".apiVersion == \"admission.k8s.io/v1\" and .kind == \"AdmissionReview\" and (.response | .uid == \$uid and ($3))" "$work/answer" >/dev/null; then
-    passed=$((passed + 1))
+    pass
   else
-    failed=$((failed + 1))
-    echo "$1: $(cat "$work/status") $(head -c 600 "$work/answer")"
+    fail "$1: $(cat "$work/status") $(head -c 600 "$work/answer")"
   fi
 }
 clear() { # WHAT STATUS PATTERN BODY-FILE : refused at once, with a sentence

@@ -13,17 +13,15 @@ make_keys
 make_charter >/dev/null
 start_witnesses
 start_authority
-passed=0
-failed=0
+. tests/program/checks.sh
 watch() { # STATUS ALARMS ARGUMENT… : one round; the alarms by name, blank between them
   local want=$1 alarms=$2 got said
   shift 2
   daymark --clock-file "$work/clock" log monitor --once --json "$@" >"$work/watch.json" 2>"$work/watch.err"
   got=$?
   said=$(jq -rs 'if length == 1 then .[0] | (.error.name // ([.alarms[].alarm] | join(" "))) else "no document" end' "$work/watch.json")
-  if [ "$got" = "$want" ] && [ "$said" = "$alarms" ]; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "log monitor $*: exit $got '$said', expected $want '$alarms'"
+  if [ "$got" = "$want" ] && [ "$said" = "$alarms" ]; then pass; else
+    fail "log monitor $*: exit $got '$said', expected $want '$alarms'"
     head -3 "$work/watch.err"
   fi
 }
@@ -42,7 +40,7 @@ mine+=(--chip "${id_of[1]}")
 suspend 1 "export review" 12h owner regulator-a >/dev/null
 watch 1 monitor_names_chip "${mine[@]}"
 jq -e '.alarms[0] | .kind == "suspend" and .reason == "export review" and .notice_left_s > 86000 and .notice_left_s <= 86400' \
-  "$work/watch.json" >/dev/null && passed=$((passed + 1)) || { failed=$((failed + 1)); echo "wrong alarm: $(cat "$work/watch.json")"; }
+  "$work/watch.json" >/dev/null && pass || { fail "wrong alarm: $(cat "$work/watch.json")"; }
 watch 0 "" "${mine[@]}"
 suspend 2 "export review" 12h owner regulator-a >/dev/null
 watch 0 "" "${mine[@]}"
@@ -98,6 +96,4 @@ watch 3 proof_log_unknown "${alone[@]}" --also-head $split/checkpoint-a
 watch 3 net_unreachable --charter "$work/fleet.charter" --dir "$work/nobody" --log-url http://127.0.0.1:9
 watch 3 file_not_opened --charter "$work/missing" --dir "$work/none"
 watch 2 usage_wrong --dir "$work/none"
-[ -z "${DAYMARK_RESULTS:-}" ] || echo "$passed $failed 0" >"$DAYMARK_RESULTS/log_monitor.count"
-echo "$passed passed, $failed failed"
-[ "$failed" = 0 ]
+finish

@@ -16,12 +16,6 @@ clean() {
   rm -rf "$work"
 }
 trap clean EXIT
-check() { # WHAT COMMAND… : must succeed
-  if "${@:2}" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$1: $(head -c 400 "$work/said")"
-  fi
-}
 has() { jq -es "$2" "$1"; } # FILE FILTER : over all lines
 
 # Programs of our own: a shell that does what it is told, and one that nobody approved.
@@ -70,7 +64,7 @@ json 1 '.reason.name == "gate_libraries_other"' "${run[@]}" --mapped note -- "$s
 approve '.libraries > 1' "$server" --with-libraries
 
 # A job stands still for it, until a list approves it.
-daymark gate run --programs "$list" --mapped refuse --log "$work/refuse.log" --pass-status -- "$server" -c "trap '' USR1; $work/stranger 3; exit 7" &
+daymark gate run --programs "$list" --mapped refuse --log "$work/refuse.log" --pass-status -- "$server" -c "$work/stranger 3; exit 7" &
 job=$!
 check "it stands still" until_true has "$work/refuse.log" "any(.[]; .event == \"paused\" and .reason == \"gate_code_unlisted\" and .file == \"$work/stranger\")"
 json 0 '.verdict == "ran"' gate run --json -- /bin/true
@@ -95,7 +89,7 @@ json 1 '.reason.name == "model_unlisted"' "${run[@]}" "${signed[@]}" -- "$server
 rm "$work/llama/new"
 
 # It stands still when somebody changes the model under it.
-daymark gate run --programs "$list" "${signed[@]}" --log "$work/model.log" --pass-status -- "$server" -c "trap : USR1; while [ ! -e $work/end ]; do sleep 0.1; done; exit 5; : $work/llama" &
+daymark gate run --programs "$list" "${signed[@]}" --log "$work/model.log" --pass-status -- "$server" -c "while [ ! -e $work/end ]; do sleep 0.1; done; exit 5; : $work/llama" &
 job=$!
 check "the server starts" until_true has "$work/model.log" 'any(.[]; .event == "started")'
 cp "$work/llama/weights" "$work/weights"

@@ -21,9 +21,8 @@ read_by_pcp >"$work/read"
 has() { # VALUE…
   local value
   for value in "$@"; do
-    if grep -qxF "nvidia.$value" "$work/read"; then passed=$((passed + 1)); else
-      failed=$((failed + 1))
-      echo "PCP did not read $value: $(grep -F "nvidia.${value%% *}" "$work/read" | head -3) $(head -2 "$work/err")"
+    if grep -qxF "nvidia.$value" "$work/read"; then pass; else
+      fail "PCP did not read $value: $(grep -F "nvidia.${value%% *}" "$work/read" | head -3) $(head -2 "$work/err")"
     fi
   done
 }
@@ -32,5 +31,5 @@ has "power gpu0 value 412000" "power gpu1 value 900500" "energy gpu0 value 12345
   "memactive gpu0 value 40" "temperature gpu0 value 61" "memused gpu0 value 2147483648" "memtotal gpu0 value 103079215104"
 has "nprocs gpu0 value 2"
 # What a GPU has no line for is no value, never zero.
-if grep -q "temperature gpu1" "$work/read"; then failed=$((failed + 1)); echo "PCP read a temperature that nobody stated"; else passed=$((passed + 1)); fi
+if grep -q "temperature gpu1" "$work/read"; then fail "PCP read a temperature that nobody stated"; else pass; fi
 finish

@@ -17,12 +17,6 @@ clean() {
   rm -rf "$work"
 }
 trap clean EXIT
-check() { # WHAT COMMAND… : must succeed
-  if "${@:2}" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1: $(head -c 300 "$work/said")"
-  fi
-}
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json | jq -e --arg state "$1" '[.chips[].state] == [$state, $state]'; }
@@ -68,7 +62,7 @@ json 0 '.verdict == "permitted"' gate ask --chips 383 --job slurm:1
 json 0 '.chips == 384 and [.pods[].job] == ["slurm:1", "slurm:2"]' pod list
 json 0 '.signed_by == 1' pod show --job slurm:2
 refused pod_unknown pod show --job slurm:3
-check "a refusal says what it is worth" grep -q "L1, gate pod" <(daymark --clock-file "$work/clock" pod open --job slurm:3 --chips 1 2>/dev/null)
+check "the denial names level and gate" grep -q "L1, gate pod" <(daymark --clock-file "$work/clock" pod open --job slurm:3 --chips 1 2>/dev/null)
 check "also in Chinese" grep -q "所有作业合计" <(daymark --clock-file "$work/clock" --lang zh-Hans pod open --job slurm:3 --chips 1 2>/dev/null)
 
 # A crash loses nothing, and stops no work before the notice period has passed.

@@ -7,7 +7,6 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 echo 0 >"$work/clock"
-holds() { if "$@"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$*"; fi; }
 
 json 2 '.error.name == "usage_wrong"' redteam
 json 2 '.error.name == "usage_wrong"' redteam --html "$work/page.html"
@@ -20,22 +19,22 @@ refused file_exists redteam --all --markdown "$work/notes.md"
 # Stopped on the way, it leaves the page of before.
 echo old >"$work/page.html"
 timeout -s INT 2 daymark redteam --all --chips 200 --html "$work/page.html" >/dev/null 2>&1
-holds grep -qx old "$work/page.html"
+succeeds grep -qx old "$work/page.html"
 
 json 0 '.as_promised and ([.attacks[] | select(.passed.count > 0)] | all(.may_pass)) and (.honest_cost | length) == 4' \
   redteam --all --chips 200 --html "$work/page.html" --markdown "$work/page.md"
-holds grep -q '</html>' "$work/page.html"
-holds test "$(grep -cE 'https?://|<script' "$work/page.html")" = 0
+succeeds grep -q '</html>' "$work/page.html"
+succeeds test "$(grep -cE 'https?://|<script' "$work/page.html")" = 0
 
 # The Markdown tables list the same attacks as the JSON output.
 rows() { sed -nE 's/^\| (.*) \| \[([a-z-]+)\]\(threat-model.md#.*/\2 \1/p' "$1" | sort; }
 jq -r '.attacks[] | .threat + " " + .attack' "$work/answer" | sort >"$work/printed"
 rows "$work/page.md" >"$work/written"
-holds test -s "$work/printed"
-holds diff "$work/printed" "$work/written"
+succeeds test -s "$work/printed"
+succeeds diff "$work/printed" "$work/written"
 
 # Every threat in the output is a row of the threat model, and every row is either simulated or listed as not simulated.
 jq -r '.attacks[], .not_played[] | .threat' "$work/answer" | sort -u >"$work/covered"
 sed -nE 's/^\| <a id="([a-z-]+)">.*/\1/p' docs/design/threat-model.md | sort >"$work/documented"
-holds diff "$work/covered" "$work/documented"
+succeeds diff "$work/covered" "$work/documented"
 finish

@@ -17,22 +17,13 @@ clean_up() {
   rm -rf "$work"
 }
 trap clean_up EXIT
-holds() { # WHAT COMMAND… : must succeed
-  local what=$1
-  shift
-  if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$what: $(head -c 400 "$work/said")"
-  fi
-}
 says() { # STATUS PATTERN COMMAND… : one line on stderr that holds the pattern
   local want=$1 pattern=$2 got
   shift 2
   daymark --clock-file "$work/clock" "$@" >"$work/answer" 2>"$work/err"
   got=$?
-  if [ "$got" = "$want" ] && [ "$(grep -vc 'simulation:' "$work/err")" = 1 ] && grep -qE "$pattern" "$work/err"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "daymark $*: exit $got, expected $want: $(head -c 300 "$work/err")"
+  if [ "$got" = "$want" ] && [ "$(grep -vc 'simulation:' "$work/err")" = 1 ] && grep -qE "$pattern" "$work/err"; then pass; else
+    fail "daymark $*: exit $got, expected $want: $(head -c 300 "$work/err")"
   fi
 }
 dm() { daymark --clock-file "$work/clock" "$@"; }
@@ -52,7 +43,7 @@ chmod +x "$work/data/run.sh"
 # What does not fit is said before anything is written.
 policy here.json '"zone": {"near": "1.35,103.82", "within_km": 500}'
 json 0 '.files == 3 and (.id | length) == 64' seal "$work/data" --policy "$work/here.json" --out "$work/data.sealed"
-holds "the key is the owner's alone" test "$(stat -c %a "$work/data.key")" = 600
+check "the key is the owner's alone" test "$(stat -c %a "$work/data.key")" = 600
 json 0 '.files == 1' seal "$work/data/a.txt" --policy "$work/here.json" --out "$work/other.sealed"
 json 3 '.error.name == "file_exists"' seal "$work/data" --policy "$work/here.json" --out "$work/data.sealed"
 json 3 '.error.name == "sealing_inside"' seal "$work/data" --policy "$work/here.json" --out "$work/data/x.sealed"
@@ -65,19 +56,19 @@ policy nowhere.json '"zone": {"countries": ["QQ"]}'
 json 3 '.error.name == "country_unknown"' seal "$work/data" --policy "$work/nowhere.json" --out "$work/x.sealed"
 json 2 '.error.text | test("--policy")' seal "$work/data"
 json 2 '.error.name == "usage_wrong"' unseal "$work/data.sealed"
-holds "nothing is left of them" test ! -e "$work/x.sealed" -a ! -e "$work/x.key" -a -z "$(ls "$work" | grep part)"
+check "nothing is left of them" test ! -e "$work/x.sealed" -a ! -e "$work/x.key" -a -z "$(ls "$work" | grep part)"
 
 # Asked, released, opened, once.
 asked() { dm unseal --request "$work/data.sealed" --out "$work/$1.request"; }
-holds "the chip learns the time" until_true asked first
+check "the chip learns the time" until_true asked first
 json 0 '.meets' unseal --request "$work/data.sealed" --out "$work/first.request" --chip gpu0
 json 0 '.released and .trial and .number == 1' seal release "$work/first.request" --key "$work/data.key" --out "$work/first.grant"
 json 1 '.reason.name == "release_again" and .number == 2' seal release "$work/first.request" --key "$work/data.key" --out "$work/second.grant"
-holds "no second grant" test ! -e "$work/second.grant"
+check "no second grant" test ! -e "$work/second.grant"
 says 3 'released to a different GPU' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open" --chip gpu1
 json 0 '.files == 3' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open"
-holds "the data are the same" diff -r "$work/data" "$work/open"
-holds "they are this user's alone" test "$(stat -c %a "$work/open")" = 700
+check "the data are the same" diff -r "$work/data" "$work/open"
+check "they are this user's alone" test "$(stat -c %a "$work/open")" = 700
 says 3 'already' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/open" --chip gpu0
 says 3 'private key for this request was not found' unseal "$work/data.sealed" --grant "$work/first.grant" --out "$work/again" --chip gpu0
 
@@ -120,47 +111,47 @@ if ! unsealed run --keep-key --pass-status -- true >"$work/said" 2>&1 && grep -q
   finish "memory: this system allows no namespaces"
   exit
 fi
-holds "a program reads them" test "$(unsealed run --keep-key --pass-status -- sh -c 'cat "$DAYMARK_DATA/a.txt"' 2>/dev/null)" = secret
-holds "an argument {} names their directory" grep -qx a.txt <(unsealed run --keep-key --pass-status -- ls '{}' 2>/dev/null)
+check "a program reads them" test "$(unsealed run --keep-key --pass-status -- sh -c 'cat "$DAYMARK_DATA/a.txt"' 2>/dev/null)" = secret
+check "an argument {} names their directory" grep -qx a.txt <(unsealed run --keep-key --pass-status -- ls '{}' 2>/dev/null)
 unsealed run --keep-key --pass-status -- sh -c 'exit 7' 2>/dev/null
-holds "its status comes back" test $? = 7
-holds "a script runs" test "$(unsealed run --keep-key --pass-status -- "$work/data/run.sh" 2>/dev/null)" = secret
+check "its status comes back" test $? = 7
+check "a script runs" test "$(unsealed run --keep-key --pass-status -- "$work/data/run.sh" 2>/dev/null)" = secret
 unsealed run --keep-key -- sh -c "echo \$DAYMARK_DATA >$work/place; sleep 3$$ & exit 0" >/dev/null 2>&1
-holds "nobody else sees them" test ! -e "$(cat "$work/place")"
+check "nobody else sees them" test ! -e "$(cat "$work/place")"
 none_sleeps() { ! pgrep -f "^sleep 3$$\$"; }
-holds "what it left running is ended" until_true none_sleeps
+check "what it left running is ended" until_true none_sleeps
 
 # Where owner and host can talk, one command does it all.
 port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
 daymark --clock-file "$work/clock" seal serve --key "$work/data.key" --port "$port" --json >"$work/served" 2>"$work/serve.log" &
 server=$!
-holds "the owner listens" until_true test -s "$work/served"
+check "the owner listens" until_true test -s "$work/served"
 by_owner=(unseal "$work/data.sealed" --owner "http://127.0.0.1:$port" --chip gpu0)
 credential=(--owner-credential "$(jq -r .credential "$work/served")")
 ask_owner() { rm -rf "$work/asked" && dm "${by_owner[@]}" "${credential[@]}" --out "$work/asked"; }
-holds "it releases" until_true ask_owner
-holds "the same data" diff -r "$work/data" "$work/asked"
+check "it releases" until_true ask_owner
+check "the same data" diff -r "$work/data" "$work/asked"
 says 3 '401' "${by_owner[@]}" --out "$work/again"
 json 3 '.error.name == "sealing_other" and (.error.text | test("request"))' unseal "$work/other.sealed" "${by_owner[@]:2}" "${credential[@]}" --out "$work/again"
-holds "no key is left of it" test "$(find "$DAYMARK_HOME/unsealing" -newer "$work/served" | grep -c open)" = 0
+check "no key is left of it" test "$(find "$DAYMARK_HOME/unsealing" -newer "$work/served" | grep -c open)" = 0
 kill "$server"
 wait "$server"
 json 0 '[.entries[] | select(.released)] | length > 2' seal log "$work/data.key"
 
 # The end: asked, then ended.
 unsealed run --keep-key --notice 1m -- sh -c "trap 'echo saved >$work/saved; exit 3' TERM; echo >$work/started; while :; do sleep 0.1; done" >"$work/ended" 2>&1 &
-holds "a long one starts" until_true test -e "$work/started"
+check "a long one starts" until_true test -e "$work/started"
 step 479
 wait $!
-holds "it could save" test -s "$work/saved"
+check "it could save" test -s "$work/saved"
 grant last
 rm -f "$work/started"
 unsealed last --keep-key --json -- sh -c "trap '' TERM; echo >$work/started; while :; do sleep 0.1; done" >"$work/ended" 2>/dev/null &
-holds "a stubborn one starts" until_true test -e "$work/started"
+check "a stubborn one starts" until_true test -e "$work/started"
 step 481
 wait $!
-holds "it was ended" test $? = 1
-holds "by the release" jq -e '.reason.name == "grant_ended"' "$work/ended"
+check "it was ended" test $? = 1
+check "by the release" jq -e '.reason.name == "grant_ended"' "$work/ended"
 says 3 'The grant has expired' unseal "$work/data.sealed" --grant "$work/last.grant" --out "$work/again" --chip gpu0
 says 3 'private key for this request was not found' unseal "$work/data.sealed" --grant "$work/last.grant" --out "$work/again" --chip gpu0
 
@@ -176,22 +167,22 @@ for signal in INT KILL; do
   while no_part; do :; done
   kill -$signal $!
   wait $! 2>/dev/null
-  holds "nothing is left after SIG$signal" until_true no_part
-  holds "nor under its name" test ! -e "$work/plain"
+  check "nothing is left after SIG$signal" until_true no_part
+  check "nor under its name" test ! -e "$work/plain"
 done
 rm -f "$work/started"
 daymark "${large[@]}" --keep-key -- sh -c "echo >$work/started; exec sleep 301" >/dev/null 2>&1 &
 until_true test -e "$work/started"
 kill -9 $!
 none_sleeps_on() { ! pgrep -f '^sleep 301$'; }
-holds "the program ends with whoever holds its data" until_true none_sleeps_on
+check "the program ends with whoever holds its data" until_true none_sleeps_on
 cp "$work/large.sealed" "$work/broken.sealed"
 flip_byte "$work/broken.sealed" 200000000
 says 3 'corrupt, truncated' unseal "$work/broken.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/plain"
 mkdir "$work/small"
 if mount -t tmpfs -o size=1m daymark-test "$work/small" 2>/dev/null; then
   says 3 'No space left' unseal "$work/large.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/small/plain"
-  holds "a full disk keeps nothing" test -z "$(ls "$work/small")"
+  check "a full disk keeps nothing" test -z "$(ls "$work/small")"
 fi
 says 3 'No space left.*--room' unseal "$work/large.sealed" --grant "$work/large.grant" --chip gpu0 --keep-key --room 1m -- true
 json 0 '.files == 4' unseal "$work/large.sealed" --grant "$work/large.grant" --chip gpu0 --out "$work/plain"

@@ -22,7 +22,7 @@ printf 'statedir = %s\nsigningkey = %s/key.pem\nissuercert = %s/issuer.pem\ncert
 printf -- '--platform-manufacturer Test\n--platform-version 1\n--platform-model Test\n' >"$work/ca.options"
 printf 'create_certs_tool = %s\ncreate_certs_tool_config = %s/ca.conf\ncreate_certs_tool_options = %s/ca.options\nactive_pcr_banks = sha256\n' \
   "$(command -v swtpm_localca)" "$work" "$work" >"$work/setup.conf"
-swtpm_setup --tpm2 --tpmstate "$work/tpm" --config "$work/setup.conf" --create-ek-cert --pcr-banks sha256 >/dev/null 2>&1 || { failed=1; echo "swtpm_setup failed"; finish; exit; }
+swtpm_setup --tpm2 --tpmstate "$work/tpm" --config "$work/setup.conf" --create-ek-cert --pcr-banks sha256 >/dev/null 2>&1 || { fail "swtpm_setup failed"; finish; exit; }
 spawn tpm swtpm socket --tpm2 --tpmstate "dir=$work/tpm" --server "type=unixio,path=$work/t.sock" \
   --ctrl "type=unixio,path=$work/t.sock.ctrl" --flags not-need-init,startup-clear
 wait_for test -S "$work/t.sock.ctrl"

@@ -14,12 +14,6 @@ clean() {
   rm -rf "$work"
 }
 trap clean EXIT
-check() { # WHAT COMMAND… : must succeed
-  if "${@:2}" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$1: $(head -c 400 "$work/said")"
-  fi
-}
 python=$(python3 -c 'import sys; print(sys.executable)')
 mkdir "$work/bin"
 # A program's name is that of its file: so a process is taken for Triton or vLLM.

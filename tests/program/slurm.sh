@@ -11,14 +11,6 @@ kit=$PWD/packaging/slurm
 . tests/program/slurm_node.sh
 export DAYMARK_HOME=$work/home DAYMARK_JOBS=$work/jobs
 trap 'daymark down >/dev/null 2>&1; stop_slurm; umount "$work/small" 2>/dev/null; rm -rf "$work"' EXIT
-check() { # WHAT COMMAND…
-  local what=$1
-  shift
-  if "$@" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $what"
-  fi
-}
 is() { [ "$1" = "$2" ] || { echo "expected '$2', got '$1'"; return 1; }; }
 
 # Without Slurm: what its environment may hold. The status is 0, always.

@@ -14,14 +14,6 @@ export DAYMARK_HOME=$work/home
 . tests/program/slurm_node.sh
 trap 'daymark down >/dev/null 2>&1; stop_slurm; rm -rf "$work"' EXIT
 echo 0 >"$work/clock"
-check() { # WHAT COMMAND…
-  local what=$1
-  shift
-  if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $what: $(head -c 600 "$work/said")"
-  fi
-}
 node_is_idle() { [ "$(sinfo -h -o %T)" = idle ]; }
 runs() { timeout 60 "$@" && until_true node_is_idle; }
 refused_with() { # TEXT COMMAND… : ends with a status, says so, and leaves the node as it was

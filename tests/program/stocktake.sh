@@ -21,14 +21,6 @@ fakes=$(dirname "$(dirname "$2")")/fakes
 export DAYMARK_TPM=none DAYMARK_HOME=$work/home LD_LIBRARY_PATH=$fakes
 echo 0 >"$work/clock"
 port=$(free_base)
-check() { # WHAT COMMAND…
-  local what=$1
-  shift
-  if "$@" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $what"
-  fi
-}
 
 # Hosts whose GPUs are text files. Those of a simulated maker sign in confidential mode.
 host() { # NAME MODE, then SERIAL or SERIAL=DEVICE of each GPU

@@ -10,12 +10,6 @@ trap 'rm -rf "$work"' EXIT
 unset DAYMARK_HALL DAYMARK_TPM
 LD_LIBRARY_PATH=$(dirname "$(dirname "$2")")/fakes
 export LD_LIBRARY_PATH
-check() { # WHAT COMMAND…
-  if "${@:2}" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1"
-  fi
-}
 cd "$work" || exit
 machine() { # HOST SERIAL… : a host whose accelerators sign
   local serial
@@ -26,7 +20,7 @@ machine() { # HOST SERIAL… : a host whose accelerators sign
 } >"$1.gpus"
 answer() { # CHALLENGE HOST [FOLDER]
   mkdir -p "${3:-.}"
-  DAYMARK_FAKE_NVML=$PWD/$2.gpus daymark stocktake answer "$1" --host "$2" --tpm none --out "${3:-.}" >/dev/null || failed=$((failed + 1))
+  DAYMARK_FAKE_NVML=$PWD/$2.gpus daymark stocktake answer "$1" --host "$2" --tpm none --out "${3:-.}" >/dev/null || fail "$2 did not answer"
 }
 machine n1 A1 A2
 machine n2 B1 B2

@@ -11,28 +11,22 @@ new() { # STATUS FILTER OPTION… : of a stocktake whose files are not there yet
   rm -f "$work"/hall.*
   json "$1" "$2" stocktake new --out "$work/hall.challenge" "${@:3}"
 }
-holds() { # COMMAND… : what must succeed
-  if "$@" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $*"
-  fi
-}
 
 printf 'Delivery 4711\n\nHall;Model;S/N\nnorth;H20;01650324012345\nsouth;H20;pcb-0a1c2d3\n' >"$work/papers.csv"
 new 0 '.accelerators == 2 and .columns == ["S/N"] and .listed_halls == ["north", "south"] and .doubled == []' --list "$work/papers.csv"
-holds test "$(stat -c %a "$work/hall.list") $(stat -c %a "$work/hall.challenge")" = "600 644"
-holds grep -q 1650324012345 "$work/hall.list"
-holds test -z "$(grep -a 1650324012345 "$work/hall.challenge")"
+succeeds test "$(stat -c %a "$work/hall.list") $(stat -c %a "$work/hall.challenge")" = "600 644"
+succeeds grep -q 1650324012345 "$work/hall.list"
+succeeds test -z "$(grep -a 1650324012345 "$work/hall.challenge")"
 
 # Answers may be under way to a challenge that is there.
 cp "$work/hall.challenge" "$work/kept"
 refused file_exists stocktake new --list "$work/papers.csv" --out "$work/hall.challenge"
 rm "$work/hall.list"
 refused file_exists stocktake new --list "$work/papers.csv" --out "$work/hall.challenge"
-holds cmp "$work/kept" "$work/hall.challenge"
-holds test ! -e "$work/hall.list"
+succeeds cmp "$work/kept" "$work/hall.challenge"
+succeeds test ! -e "$work/hall.list"
 json 0 .digest stocktake new --list "$work/papers.csv" --out "$work/hall.challenge" --replace
-holds test -e "$work/hall.list"
+succeeds test -e "$work/hall.list"
 
 # A workbook, with a number for a serial and a cover in front.
 python3 - "$work/papers.xlsx" <<'PYTHON'
@@ -62,7 +56,7 @@ for wrong in "--window 0s" "--from 2020-01-01T00:00:00Z" "--hall north" "--hall 
   # shellcheck disable=SC2086
   new 2 '.error.name == "usage_wrong"' --list "$work/papers.csv" $wrong
 done
-holds test -z "$(find "$work" -name 'hall.*')"
+succeeds test -z "$(find "$work" -name 'hall.*')"
 
 # Beacons by their key files.
 daymark keygen b1 --out "$work" >/dev/null

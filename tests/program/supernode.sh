@@ -8,12 +8,6 @@ export TMPDIR=$work/tmp
 mkdir "$TMPDIR"
 trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
-check() { # WHAT COMMAND… : must succeed
-  if "${@:2}" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1: $(head -c 300 "$work/said")"
-  fi
-}
 clean() { [ -z "$(ls -A "$TMPDIR")" ]; }
 echo 0 >"$work/clock"
 

@@ -47,7 +47,7 @@ json 3 '.error.name == "token_key_missing"' keygen none --token "$(uri owner not
 json 3 '.error.name == "token_key_type"' keygen none --token "$(uri owner other)" --out "$work/none"
 json 3 '.error.name == "token_module_missing"' keygen none --token "pkcs11:token=owner;object=signing?module-path=$work/no.so&pin-source=$work/pin" --out "$work/none"
 json 3 '.error.name == "token_pin_exposed"' keygen none --token "$(uri owner)&pin-value=4321" --out "$work/none"
-grep -q 4321 "$work/answer" "$work/err" && { failed=$((failed + 1)); echo "the answer repeats the PIN"; }
+grep -q 4321 "$work/answer" "$work/err" && fail "the answer repeats the PIN"
 json 3 '.error.name == "token_pin_missing"' keygen none --token "pkcs11:token=owner;object=signing?module-path=$module" --out "$work/none"
 DAYMARK_TOKEN_PIN=4321 json 0 '.sign' keygen by-environment --token "pkcs11:token=owner;object=signing?module-path=$module" --out "$work/none"
 

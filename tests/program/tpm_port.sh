@@ -18,9 +18,8 @@ trap stop_all EXIT
 set_clock "$(date -u -d '1 hour' +%Y-%m-%dT%H:%M:%SZ)"
 
 says() { # TEXT FILE
-  if grep -q "$1" "$2"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "no '$1' in: $(head -c 300 "$2")"
+  if grep -q "$1" "$2"; then pass; else
+    fail "no '$1' in: $(head -c 300 "$2")"
   fi
 }
 
@@ -31,7 +30,7 @@ printf -- '--platform-manufacturer Test\n--platform-version 1\n--platform-model 
 printf 'create_certs_tool = %s\ncreate_certs_tool_config = %s/ca.conf\ncreate_certs_tool_options = %s/ca.options\nactive_pcr_banks = sha256\n' \
   "$(command -v swtpm_localca)" "$work" "$work" >"$work/setup.conf"
 for i in 1 2; do
-  swtpm_setup --tpm2 --tpmstate "$work/tpm$i" --config "$work/setup.conf" --create-ek-cert --pcr-banks sha256 >/dev/null 2>&1 || { failed=1; echo "swtpm_setup failed"; finish; exit; }
+  swtpm_setup --tpm2 --tpmstate "$work/tpm$i" --config "$work/setup.conf" --create-ek-cert --pcr-banks sha256 >/dev/null 2>&1 || { fail "swtpm_setup failed"; finish; exit; }
   spawn "tpm$i" swtpm socket --tpm2 --tpmstate "dir=$work/tpm$i" --server "type=unixio,path=$work/t$i.sock" \
     --ctrl "type=unixio,path=$work/t$i.sock.ctrl" --flags not-need-init,startup-clear
   wait_for test -S "$work/t$i.sock.ctrl"
@@ -103,7 +102,7 @@ stop_governor
 cp "$work/chip1.spare" "$work/g1/chip.tpm"
 start_governor
 json 0 '.level == "L2"' status --governor "$work/g1.sock" "${judged[@]}"
-if cmp -s "$work/chip1.spare" "$work/g1/chip.tpm"; then failed=$((failed + 1)) && echo "the spare was not sealed again"; else passed=$((passed + 1)); fi
+if cmp -s "$work/chip1.spare" "$work/g1/chip.tpm"; then fail "the spare was not sealed again"; else pass; fi
 if [ -n "$keep" ]; then
   mkdir -p "$keep"
   cp "$work/chip.attested" "$work/chip.tpm-enrolment" "$work/authorities.pem" "$work/keys/maker.pub" "$keep/"

@@ -29,7 +29,7 @@ done
 collective '.time_s > .bound_s' --system atlas900-sc --ranks 165000 --bytes 1GB --algorithm hierarchical
 collective '(.items | length) == 25 and .items[0].bytes == 1024' --system nvl72 --all-sizes --svg "$work/curve.svg"
 json 0 '.' twin collective --system cm384 --bytes 1e9
-grep -q '<svg' "$work/curve.svg" || { failed=$((failed + 1)); echo "no curve drawn"; }
+grep -q '<svg' "$work/curve.svg" || fail "no curve drawn"
 
 collective '.summary | test("CloudMatrix384.*estimated")' --system 910C --bytes 1GiB
 wrong cm384 --system cm385 --ranks 8 --bytes 1GiB

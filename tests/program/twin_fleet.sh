@@ -18,18 +18,16 @@ json 0 '.ideal_signatures and .honest.chips < 8 and (.others | length) > 0' twin
 jq -c 'del(.ideal_signatures)' "$work/answer" >"$work/ideal"
 json 0 '.ideal_signatures | not' twin fleet --plan "$work/plan.json" --real-signatures
 jq -c 'del(.ideal_signatures)' "$work/answer" >"$work/real"
-if cmp -s "$work/ideal" "$work/real"; then passed=$((passed + 1)); else
-  failed=$((failed + 1))
-  echo "ideal and real signatures give different outcomes"
+if cmp -s "$work/ideal" "$work/real"; then pass; else
+  fail "ideal and real signatures give different outcomes"
 fi
 
 # The usual fleet, its plot, and one hall of it again.
 json 0 '(.load | length) == 24 and .breaches == [] and (.summary | startswith("In a simulation of 60 GPUs"))' \
   twin fleet --chips 60 --days 1 --svg "$work/load.svg"
 json 0 '.plan.only == 7 and .honest.hours > 0' twin fleet --chips 60 --days 1 --only 7
-if grep -q "GPUs running" "$work/load.svg"; then passed=$((passed + 1)); else
-  failed=$((failed + 1))
-  echo "no plot"
+if grep -q "GPUs running" "$work/load.svg"; then pass; else
+  fail "no plot"
 fi
 
 refused twin_plan twin fleet --only 60 --chips 60 --days 1

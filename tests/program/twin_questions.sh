@@ -38,9 +38,8 @@ refused file_not_opened twin stop --fleet "$work/none.csv"
 
 # The picture, and the text with both columns.
 json 0 '.figures' twin stop --svg "$work/stop.svg"
-if grep -q '<svg' "$work/stop.svg" && daymark twin stop | grep -q 'formula  simulated'; then passed=$((passed + 1)); else
-  failed=$((failed + 1))
-  echo "twin stop: no picture, or no text"
+if grep -q '<svg' "$work/stop.svg" && daymark twin stop | grep -q 'formula  simulated'; then pass; else
+  fail "twin stop: no picture, or no text"
 fi
 
 # What nobody can answer is wrong use, and names the option.

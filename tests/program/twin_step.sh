@@ -56,9 +56,8 @@ json 0 '.figures.joined_worth_chips.value > 15000' \
 wrong twin cluster-limit "${run[@]}" --licences 2
 wrong twin cluster-limit --chip h100-sxm --licensed 0 --model 405b --training-tokens 15T
 for picture in links days; do
-  if grep -q "</svg>" "$work/$picture.svg" && grep -q simulated "$work/$picture.svg"; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$picture.svg is not the plot"
+  if grep -q "</svg>" "$work/$picture.svg" && grep -q simulated "$work/$picture.svg"; then pass; else
+    fail "$picture.svg is not the plot"
   fi
 done
 finish

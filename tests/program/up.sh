@@ -10,14 +10,6 @@ unset DAYMARK_CREDENTIAL
 echo 0 >"$work/clock"
 up() { daymark --clock-file "$work/clock" up --detach "$@" --json; }
 trap 'daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
-check() { # WHAT COMMAND… : must succeed
-  local what=$1
-  shift
-  if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "$what: $(head -c 400 "$work/said")"
-  fi
-}
 parts_of() { pgrep -f -- "$DAYMARK_HOME/" | wc -l; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" '[.chips[].state] == [$state, $state]'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }

@@ -9,12 +9,6 @@ unset DAYMARK_CREDENTIAL
 . tests/program/checks.sh
 echo 0 >"$work/clock"
 trap 'daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
-check() { # WHAT COMMAND…
-  if "${@:2}" >/dev/null 2>&1; then passed=$((passed + 1)); else
-    failed=$((failed + 1))
-    echo "failed: $1"
-  fi
-}
 fakes=$(dirname "$(dirname "$2")")/fakes
 mkdir "$DAYMARK_JOBS"
 for gpu in a b; do printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-$gpu" "serial $gpu" "watts 400" "busy 97" "tensor 50" "clock 1700"; done >"$DAYMARK_FAKE_NVML"

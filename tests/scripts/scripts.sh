@@ -6,9 +6,6 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 . script/common.sh
-same() { # WHAT EXPECTED ACTUAL
-  if [ "$2" = "$3" ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "$1: expected '$2', got '$3'"; fi
-}
 
 for name in bootstrap build demo fuzz package test; do
   same "$name --help" 1 "$(cd / && "$1/script/$name" --help | grep -c "^Usage: script/$name")"

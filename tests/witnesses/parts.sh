@@ -2,16 +2,9 @@
 # The peer, the servers and the checks that the other files share. Sourced.
 
 # --- checks --------------------------------------------------------------------------------------
-miss() {
-  failed=$((failed + 1))
-  echo "${BASH_SOURCE[2]##*/}:${BASH_LINENO[1]}: $*"
-}
-holds() { # COMMAND…
-  if "$@" >"$work/said" 2>&1; then passed=$((passed + 1)); else miss "$*: $(head -c 300 "$work/said")"; fi
-}
 fails() { # WORDS COMMAND… : for that reason and no other
-  if ! "${@:2}" >"$work/said" 2>&1 && grep -qF -- "$1" "$work/said"; then passed=$((passed + 1)); else
-    miss "${*:2}: expected '$1': $(head -c 300 "$work/said")"
+  if ! "${@:2}" >"$work/said" 2>&1 && grep -qF -- "$1" "$work/said"; then pass; else
+    fail "${*:2}: expected '$1': $(head -c 300 "$work/said")"
   fi
 }
 http() { # URL [CURL OPTION…] : prints status and content type; the body goes to $work/body
@@ -20,13 +13,13 @@ http() { # URL [CURL OPTION…] : prints status and content type; the body goes 
 answers() { # STATUS WITNESS_URL <REQUEST
   local got
   got=$(http "$2/add-checkpoint" --data-binary @-)
-  if [ "${got%% *}" = "$1" ]; then passed=$((passed + 1)); else miss "$2: $got, expected $1: $(head -c 200 "$work/body")"; fi
+  if [ "${got%% *}" = "$1" ]; then pass; else fail "$2: $got, expected $1: $(head -c 200 "$work/body")"; fi
 }
 conflicts() { # SIZE WITNESS_URL <REQUEST
   local got
   got=$(http "$2/add-checkpoint" --data-binary @-)
-  if [ "$got" = "409 text/x.tlog.size" ] && cmp -s "$work/body" <(echo "$1"); then passed=$((passed + 1)); else
-    miss "$2: $got, expected 409 with $1: $(head -c 200 "$work/body")"
+  if [ "$got" = "409 text/x.tlog.size" ] && cmp -s "$work/body" <(echo "$1"); then pass; else
+    fail "$2: $got, expected 409 with $1: $(head -c 200 "$work/body")"
   fi
 }
 serves() { # URL CHECKPOINT_FILE VKEY… : that head, under all these keys

@@ -30,7 +30,7 @@ cosigns_growth() { # URL VKEY
   answers 422 "$1" < <(from 1 2 | sed '1s/1/0/')
   for size in 1 2 255 256 257 700 700; do
     answers 200 "$1" < <(from $old $size)
-    holds is_cosigned "$work/head.$size" "$2"
+    succeeds is_cosigned "$work/head.$size" "$2"
     old=$size
   done
   fails "invalid signature" is_cosigned "$work/head.257" "$2"
@@ -52,7 +52,7 @@ refuses_the_rest() { # URL
 ignores_what_it_does_not_know() { # URL VKEY : an extension line, and the signatures of strangers
   signed_by other "\$a an extension" >"$work/extended"
   answers 200 "$1" < <(peer request "$files/other" 700 <"$work/extended" && cat tests/witnesses/examples/response)
-  holds is_cosigned "$work/extended" "$2"
+  succeeds is_cosigned "$work/extended" "$2"
   fails "invalid signature" is_cosigned "$work/head.800" "$2"
 }
 
@@ -66,16 +66,16 @@ stop judge
 monitored=$(at 13)/$(origin_hash log.other.example/2026)/checkpoint
 both=("$(log_key other)" "$(witness_key north)")
 start_ours ours 13 --log "$(log_key other)"
-holds is_absent "$monitored"
+succeeds is_absent "$monitored"
 cosigns_growth "$(at 13)" "$(witness_key north)"
-holds serves "$monitored" "$work/head.700" "${both[@]}"
-holds is_absent "$(at 13)/$(origin_hash unknown.example)/checkpoint"
+succeeds serves "$monitored" "$work/head.700" "${both[@]}"
+succeeds is_absent "$(at 13)/$(origin_hash unknown.example)/checkpoint"
 # What it refuses it refuses from its disk, and a refusal changes nothing for monitors.
 stop ours
 start_ours ours 13 --log "$(log_key other)"
 refuses_the_rest "$(at 13)"
-holds serves "$monitored" "$work/head.700" "${both[@]}"
+succeeds serves "$monitored" "$work/head.700" "${both[@]}"
 ignores_what_it_does_not_know "$(at 13)" "$(witness_key north)"
-holds serves "$monitored" "$work/extended" "${both[@]}"
-holds test "$(grep -c "^— " "$work/body")" = 2 # the strangers' lines are not passed on
+succeeds serves "$monitored" "$work/extended" "${both[@]}"
+succeeds test "$(grep -c "^— " "$work/body")" = 2 # the strangers' lines are not passed on
 stop ours

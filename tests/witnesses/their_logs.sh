@@ -15,22 +15,22 @@ copy=$mirror/$(origin_hash example.com/log/testdata)
 old=0
 for size in {0..15}; do
   answers 200 "$mirror" < <(peer request "$files/tessera" "$old" <"$tessera/checkpoint.$size")
-  holds is_cosigned "$tessera/checkpoint.$size" "${ours[@]}"
+  succeeds is_cosigned "$tessera/checkpoint.$size" "${ours[@]}"
   old=$size
 done
-holds serves "$copy/checkpoint" "$tessera/checkpoint" "$tessera_key" "${ours[@]}"
-holds peer audit "$copy" "$tessera_key" <"$tessera/checkpoint"
+succeeds serves "$copy/checkpoint" "$tessera/checkpoint" "$tessera_key" "${ours[@]}"
+succeeds peer audit "$copy" "$tessera_key" <"$tessera/checkpoint"
 conflicts 15 "$mirror" < <(peer request "$files/tessera" 14 <"$tessera/checkpoint")
 
 # Full tiles, a second level, and a partial bundle that has given way to the full one.
 copy=$mirror/$(origin_hash log.other.example/2026)
-holds is_absent "$copy/checkpoint"
+succeeds is_absent "$copy/checkpoint"
 rm -r "$work/files/other/tile/entries/000.p"
 answers 200 "$mirror" < <(from 0 255)
-holds is_cosigned "$work/head.255" "${ours[@]}"
+succeeds is_cosigned "$work/head.255" "${ours[@]}"
 answers 200 "$mirror" < <(from 255 700)
-holds is_cosigned "$work/head.700" "${ours[@]}"
-holds peer audit "$copy" "$(log_key other)" <"$work/head.700"
+succeeds is_cosigned "$work/head.700" "${ours[@]}"
+succeeds peer audit "$copy" "$(log_key other)" <"$work/head.700"
 fails "another root" peer audit "$copy" "$(log_key other)" <"$work/fork.700"
 
 # Entries that don't lead to the root get the witness's cosignature, but not the mirror's.
@@ -38,12 +38,12 @@ bundle=$work/files/other/tile/entries/003.p/32
 mv "$bundle" "$work/bundle"
 sed 's/entry 799/entry 999/' "$work/bundle" >"$bundle"
 answers 200 "$mirror" < <(from 700 800)
-holds is_cosigned "$work/head.800" "${ours[0]}"
+succeeds is_cosigned "$work/head.800" "${ours[0]}"
 fails "no verifiable signatures" is_cosigned "$work/head.800" "${ours[1]}"
 mv "$work/bundle" "$bundle"
 answers 200 "$mirror" < <(from 800 800)
-holds serves "$copy/checkpoint" "$work/head.800" "$(log_key other)" "${ours[@]}"
-holds peer audit "$copy" "$(log_key other)" <"$work/head.800"
+succeeds serves "$copy/checkpoint" "$work/head.800" "$(log_key other)" "${ours[@]}"
+succeeds peer audit "$copy" "$(log_key other)" <"$work/head.800"
 stop mirror
 
 # Daymark's monitor reads the peer's log, and notices its second history.

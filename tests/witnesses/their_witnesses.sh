@@ -35,13 +35,13 @@ for reason in one two three; do
   json 0 .logged_at "${submit[@]}"
 done
 order=$(jq -r .hash "$work/answer")
-holds audit "${their_keys[@]}"
-holds test "$(verdicts_of w1)" = "200 200 200"
+succeeds audit "${their_keys[@]}"
+succeeds test "$(verdicts_of w1)" = "200 200 200"
 
 # The proof that a chip gets holds for the stranger too.
 as auditor dm log proof "$order" --authority "$authority" --out "$work/third" >/dev/null
 proof=$work/third.tlog-proof
-holds peer included "$work/third.entry" "$(log_key log.example)" "${their_keys[@]}" <"$proof"
+succeeds peer included "$work/third.entry" "$(log_key log.example)" "${their_keys[@]}" <"$proof"
 fails "invalid transparency proof" peer included "$work/next.order" "$(log_key log.example)" <"$proof"
 verify=(log verify --entry "$work/third.entry" --charter "$work/fleet.charter" --mirrors)
 json 0 '.verdict == "logged"' "${verify[@]}" --proof "$proof"
@@ -53,20 +53,20 @@ stop authority
 start_authority
 draft four
 json 0 .logged_at "${submit[@]}"
-holds test "$(verdicts_of w1)" = "200 200 200 409 200"
+succeeds test "$(verdicts_of w1)" = "200 200 200 409 200"
 
 # A forged cosignature is left out, and an answer of strangers alone counts for nothing.
 faults forged none none
 draft five
 json 0 .logged_at "${submit[@]}"
-holds audit "${their_keys[@]:1}"
+succeeds audit "${their_keys[@]:1}"
 fails "no verifiable signatures" audit "${their_keys[0]}"
 faults forged missing none
 draft six
 is_not_logged "Too few witnesses"
 faults none none none
 json 0 .logged_at "${submit[@]}"
-holds audit "${their_keys[@]}"
+succeeds audit "${their_keys[@]}"
 
 # The same key over an empty folder begins a second history: it gets no cosignature from them.
 stop authority
@@ -79,7 +79,7 @@ start_witness 2
 start_authority
 draft anew
 is_not_logged "already cosigned a later checkpoint"
-holds test "$(sort -u "$work"/w?.log)" = 409
+succeeds test "$(sort -u "$work"/w?.log)" = 409
 stop authority
 
 # Past full tiles, which would take hundreds of orders: the same log and client under a benchmark.
@@ -89,10 +89,10 @@ mkdir "$work/bench" "$work/bench-fork"
 peer_keygen wide.example wide
 start_theirs wide 23 "$(log_key log.example)"
 json 0 '.proof_samples > 256' "${bench[@]}" --dir "$work/bench" --witness "$(at 23)/prefix"
-holds test "$(sort -u "$work/wide.log")" = 200
+succeeds test "$(sort -u "$work/wide.log")" = 200
 ln -s "$work/bench/log-grouped" "$work/files/wide"
-holds peer audit "$files/wide" "$(log_key log.example)" "$(witness_key wide)" <"$work/files/wide/checkpoint"
+succeeds peer audit "$files/wide" "$(log_key log.example)" "$(witness_key wide)" <"$work/files/wide/checkpoint"
 
 # To the authority's witnesses that is a second history too, and a longer one: its proof fails.
 refused net_witness_refused "${bench[@]}" --dir "$work/bench-fork" --witness "$(at 20)/prefix"
-holds test "$(tail -n 2 "$work/w1.log" | paste -sd ' ')" = "409 422"
+succeeds test "$(tail -n 2 "$work/w1.log" | paste -sd ' ')" = "409 422"
