@@ -1,5 +1,6 @@
 # Keeps the include paths, names and CMake targets of earlier releases working, from the table in moves.txt.
 # The project's own code cannot use them: they exist only in an installation, and where Daymark is a subproject.
+cmake_policy(VERSION 3.25)
 
 # daymark_read_moves(KIND OUT) sets OUT to the table's rows of one kind, without that first word.
 function(daymark_read_moves kind out)
@@ -72,3 +73,8 @@ function(daymark_write_released_headers directory)
     file(APPEND ${directory}/daymark/${new} "#include \"daymark/${old}\"\n")
   endforeach()
 endfunction()
+
+# `cmake -DDIRECTORY=… -P DaymarkReleased.cmake` writes the headers without a build.
+if(CMAKE_SCRIPT_MODE_FILE STREQUAL CMAKE_CURRENT_LIST_FILE)
+  daymark_write_released_headers(${DIRECTORY})
+endif()

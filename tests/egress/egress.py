@@ -14,8 +14,8 @@ def sources(root):
     """What speaks HTTP on its own: the clients of the modules and of the commands."""
     modules = root / 'src'
     files = list(modules.glob('*/daymark/authority/client.cc')) + list(modules.glob('*/daymark/net/*client.cc'))
-    commands = (root / 'cmd' / 'daymark').glob('*.cc')
-    return [*files, *(file for file in commands if 'authority/client.h' in file.read_text(encoding='utf-8'))]
+    others = [file for directory in ('cmd', 'src') for file in (root / directory).rglob('*.cc') if not file.stem.endswith('_test')]
+    return [*files, *(file for file in others if 'daymark/authority/client' in file.read_text(encoding='utf-8'))]
 
 
 def paths(text):

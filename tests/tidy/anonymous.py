@@ -86,6 +86,8 @@ class Targets:
             return None
         if folder.startswith("src/chip/"):  # found by glob, not by name
             folder, name = folder.replace("chip", "host", 1), "*_test" if name.endswith("_test.cc") else "*_chip"
+        if folder.startswith("cmd/daymark/"):
+            folder = "cmd/daymark"
         if folder not in self.folders:
             lists = self.root / folder / "CMakeLists.txt"
             self.folders[folder] = self.read(lists.read_text() if lists.is_file() else "")

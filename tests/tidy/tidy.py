@@ -18,13 +18,13 @@ from private_words import check_private_words
 FILE_LINES, FUNCTION_LINES, NESTING, PARAMETERS, COLUMNS = 600, 60, 3, 5, 100
 # The order in which src/CMakeLists.txt names them.
 LISTS = (pathlib.Path(__file__).parents[2] / "src/CMakeLists.txt").read_text()
-MODULES = " ".join(re.findall(r"^set\([a-z]+ ([a-z ]+)\)$", LISTS, re.M)).split()
+LIBRARIES = " ".join(re.findall(r"^set\([a-z]+ ([a-z/\s]+)\)$", LISTS, re.M)).split()
 MARKERS = re.compile(r"\b(TO" r"DO|FIX" r"ME|XX" r"X|HA" r"CK)\b")
 PATHS = re.compile(r"(^|[^\w.$}])/(wor[k]|ho[m]e|roo[t]|Use[r]s)/")
 # Programs of releases, which stay as they were written.
 KEPT = "tests/released/"
 # Modules that only these folders may include: nothing that proves may rest on them.
-RESERVED = {"lanes": ("src/fleet/daymark/lanes", "src/fleet/daymark/authority", "src/lab/daymark/redteam", "src/lab/daymark/twin",
+RESERVED = {"lanes": ("src/fleet/daymark/lanes", "src/fleet/daymark/authority", "src/lab/daymark/redteam", "src/lab/daymark/sim",
                       "bench", "fuzz")}
 # Folders of a module, each using only those before it and what lies beside the folders. Tests may
 # use any.
@@ -145,15 +145,23 @@ def in_module(name):
     return parts[3:] if parts[0] == "src" and len(parts) > 4 else []
 
 
+def library_of(parts: list[str]) -> str:
+    """The library of a file, given the parts of its path below daymark/."""
+    return "/".join(parts[:2]) if "/".join(parts[:2]) in LIBRARIES else parts[0]
+
+
 def check_order(name, text):
     parts = in_module(name)
-    if not parts:
+    if not parts or name.startswith("src/released/"):
         return
-    rank = MODULES.index(parts[0])
+    own = library_of(parts)
     for match in INCLUDE.finditer(text):
-        if MODULES.index(match.group(2)) > rank:
-            line = text.count("\n", 0, match.start()) + 1
-            yield line, f"module {parts[0]} includes {match.group(1)}, which stands below it"
+        used = library_of(match.group(1).split("/")[1:])
+        line = text.count("\n", 0, match.start()) + 1
+        if used not in LIBRARIES:
+            yield line, f"{match.group(1)} belongs to no library; see cmake/moves.txt for its present path"
+        elif LIBRARIES.index(used) > LIBRARIES.index(own):
+            yield line, f"{own} includes {match.group(1)}, which comes later in src/CMakeLists.txt"
 
 
 def check_folders(name, text):

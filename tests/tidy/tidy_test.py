@@ -16,7 +16,9 @@ int f(int a) {
 '''
 DEEP = "int f(int a) {\n" + "if (a) {\n" * 4 + "}\n" * 4 + "}\n"
 PLANTED = {
-    "upward": ("src/host/daymark/base/x.cc", '#include "daymark/order/order.h"\n', "stands below"),
+    "upward": ("src/host/daymark/base/x.cc", '#include "daymark/order/order.h"\n', "comes later"),
+    "upward in a module": ("src/site/daymark/gate/x.cc", '#include "daymark/gate/permits/settings.h"\n', "comes later"),
+    "forwarding header": ("src/site/daymark/gate/x.cc", '#include "daymark/permits/keeper.h"\n', "belongs to no library"),
     "folder": ("src/verify/daymark/evidence/pki/x.cc", '#include "daymark/evidence/tpm/tpm_key.h"\n', "comes after it"),
     "reserved": ("src/fleet/daymark/monitor/x.cc", '#include "daymark/lanes/verifier.h"\n', "is reserved for"),
     "long file": ("src/host/daymark/base/x.cc", "\n" * 601, "file of"),
