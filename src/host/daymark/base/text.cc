@@ -93,12 +93,16 @@ bool is_valid_utf8(std::string_view text) {
 }
 
 std::string_view utf8_prefix(std::string_view text, std::size_t max_bytes) {
-  if (text.size() <= max_bytes) return text;
-  // A character has at most three continuation bytes. A longer run is invalid and is cut anywhere.
-  for (std::size_t back = 0; back <= std::min<std::size_t>(3, max_bytes); ++back) {
-    if (!is_utf8_continuation(text[max_bytes - back])) return text.substr(0, max_bytes - back);
+  if (text.size() < max_bytes) return text;
+  text = text.substr(0, max_bytes);
+  // An incomplete character has at most three bytes.
+  for (std::size_t present = 1; present <= std::min<std::size_t>(3, max_bytes); ++present) {
+    const char c = text[max_bytes - present];
+    if (is_utf8_continuation(c)) continue;
+    const auto needed = static_cast<std::size_t>(std::countl_one(static_cast<unsigned char>(c)));
+    return present < needed ? text.substr(0, max_bytes - present) : text;
   }
-  return text.substr(0, max_bytes);
+  return text;
 }
 
 std::string sanitise(std::string_view text, SanitiseOptions options) {

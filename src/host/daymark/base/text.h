@@ -36,6 +36,7 @@ inline constexpr std::string_view ascii_whitespace = " \t\r\n";
 [[nodiscard]] bool is_valid_utf8(std::string_view text);
 
 /// Returns at most `max_bytes` from the start of `text`, without splitting a UTF-8 character.
+/// This also works if the text has already been cut to `max_bytes`, as the kernel cuts names.
 [[nodiscard]] std::string_view utf8_prefix(std::string_view text, std::size_t max_bytes);
 
 struct SanitiseOptions {

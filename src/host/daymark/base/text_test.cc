@@ -43,6 +43,8 @@ TEST(Text, CutsBetweenCharacters) {
   EXPECT_EQ(utf8_prefix("a中文", 4), "a中");
   EXPECT_EQ(utf8_prefix("a中文", 99), "a中文");
   EXPECT_EQ(utf8_prefix("😀", 3), "");
+  EXPECT_EQ(utf8_prefix("😀", 4), "😀");
+  EXPECT_EQ(utf8_prefix("a\xE4\xB8", 3), "a");
   EXPECT_EQ(utf8_prefix(std::string(9, '\x80'), 6).size(), 6U);
 }
 

@@ -1,14 +1,10 @@
 #include "daymark/evidence/policy.h"
 
-#include <algorithm>
 #include <array>
 #include <charconv>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json_node.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
@@ -26,36 +22,6 @@ constexpr std::array<std::string_view, 6> demandable{
 constexpr std::array<std::string_view, 9> policy_members{
     "models", "drivers",       "vbios",        "modes",     "demand",
     "pcrs",   "hold_accepted", "tpm_firmware", "ek_issuers"};
-
-/// With what is wrong, in words.
-std::unexpected<Failure> policy_refused(std::string words) {
-  return std::unexpected(
-      Failure(Error{errc::policy_form, field::policy_member, 0}, {}, std::move(words)));
-}
-
-Outcome<std::vector<std::string>> read_texts(const std::string& name, const nlohmann::json& value) {
-  const auto refused = [&] {
-    return policy_refused(fmt::format("\"{}\" must be a list of at most {} strings: [\"…\"]", name,
-                                      policy_entries_max));
-  };
-  if (!value.is_array() || value.size() > policy_entries_max) return refused();
-  std::vector<std::string> out;
-  for (const nlohmann::json& one : value) {
-    if (!one.is_string() || one.get_ref<const std::string&>().empty()) return refused();
-    out.push_back(one.get<std::string>());
-  }
-  return out;
-}
-
-Outcome<std::vector<Digest>> read_fingerprints(const std::vector<std::string>& texts) {
-  std::vector<Digest> out;
-  for (const std::string& text : texts) {
-    const auto digest = from_hex_fixed<sizeof(Digest)>(text);
-    if (!digest) return policy_refused(fmt::format("\"{}\" is not 64 hexadecimal digits", text));
-    out.push_back(*digest);
-  }
-  return out;
-}
 
 /// "SHA256:7:<hex>".
 std::optional<AllowedPcr> pcr_of(std::string_view text) {
@@ -80,28 +46,6 @@ std::optional<AllowedPcr> pcr_of(std::string_view text) {
   return out;
 }
 
-Outcome<std::vector<AllowedPcr>> read_pcrs(const std::vector<std::string>& texts) {
-  std::vector<AllowedPcr> out;
-  for (const std::string& text : texts) {
-    auto pcr = pcr_of(text);
-    if (!pcr) {
-      return policy_refused(
-          fmt::format("\"{}\" must have the form bank:number:digest, such as SHA256:7:…", text));
-    }
-    out.push_back(*std::move(pcr));
-  }
-  return out;
-}
-
-Outcome<void> check_demands(const std::vector<std::string>& questions) {
-  for (const std::string& question : questions) {
-    if (std::ranges::find(demandable, question) != demandable.end()) continue;
-    return policy_refused(fmt::format("\"{}\" cannot be demanded; the choices are {}", question,
-                                      fmt::join(demandable, ", ")));
-  }
-  return {};
-}
-
 /// Where a member's texts are kept as they are.
 std::vector<std::string>* list_of(std::string_view name, EvidencePolicy& policy) {
   const std::array<std::pair<std::string_view, std::vector<std::string>*>, 7> lists{
@@ -118,34 +62,39 @@ std::vector<std::string>* list_of(std::string_view name, EvidencePolicy& policy)
   return nullptr;
 }
 
-Outcome<void> read_member(const std::string& name, const nlohmann::json& value,
-                          EvidencePolicy& out) {
-  // A member that is not understood might be a demand: refused rather than passed over.
-  if (std::ranges::find(policy_members, name) == policy_members.end()) {
-    return policy_refused(fmt::format("\"{}\" is not a policy field; the fields are: {}", name,
-                                      fmt::join(policy_members, ", ")));
-  }
-  DAYMARK_TRY(auto texts, read_texts(name, value));
+/// Adds one item of the list `name` to the policy.
+Outcome<void> read_policy_item(std::string_view name, const JsonNode& item, EvidencePolicy& out) {
   if (name == "hold_accepted") {
-    DAYMARK_TRY(out.hold_accepted, read_fingerprints(texts));
+    DAYMARK_TRY(out.hold_accepted.emplace_back(), item.bytes<sizeof(Digest)>());
     return {};
   }
+  DAYMARK_TRY(std::string text, item.text());
+  if (text.empty()) return item.invalid("is empty");
   if (name == "pcrs") {
-    DAYMARK_TRY(out.pcrs, read_pcrs(texts));
+    auto pcr = pcr_of(text);
+    if (!pcr) return item.must_be("in the form bank:number:digest, such as SHA256:7:…");
+    out.pcrs.push_back(*std::move(pcr));
     return {};
   }
-  if (name == "demand") DAYMARK_CHECK(check_demands(texts));
-  *list_of(name, out) = std::move(texts);
+  if (name == "demand") DAYMARK_CHECK(item.word(demandable));
+  list_of(name, out)->push_back(std::move(text));
   return {};
 }
 
 Outcome<EvidencePolicy> read_policy_members(std::string_view text) {
-  if (text.size() > policy_size_max) return policy_refused("it is larger than 64 KiB");
-  DAYMARK_TRY(const nlohmann::json document, internal::parse_json(plain_text(bytes_of(text))));
-  if (!document.is_object()) return policy_refused("it does not begin with \"{\"");
+  if (text.size() > policy_size_max)
+    return refuse(errc::policy_form, {}, "it is larger than 64 KiB");
+  DAYMARK_TRY(const JsonDocument document,
+              JsonDocument::parse(plain_text(bytes_of(text)), {{}, errc::policy_form}));
+  // An unknown field might be a requirement, so it is rejected and not ignored.
+  DAYMARK_CHECK(document.root().has_only(policy_members));
+  DAYMARK_TRY(const std::vector<JsonNode::Field> lists, document.root().fields());
   EvidencePolicy out;
-  for (const auto& [name, value] : document.items())
-    DAYMARK_CHECK(read_member(name, value, out));
+  for (const auto& [name, list] : lists) {
+    DAYMARK_TRY(const std::vector<JsonNode> items, list.items(policy_entries_max));
+    for (const JsonNode& item : items)
+      DAYMARK_CHECK(read_policy_item(name, item, out));
+  }
   return out;
 }
 
@@ -153,7 +102,10 @@ Outcome<EvidencePolicy> read_policy_members(std::string_view text) {
 
 Outcome<EvidencePolicy> read_policy(std::string_view text, std::string file) {
   auto out = read_policy_members(text);
-  if (!out) out.error().subject = std::move(file);
+  if (out) return out;
+  Failure& failure = out.error();
+  failure.subject = std::move(file);
+  if (failure.error.code == errc::policy_form) failure.error.field = field::policy_member;
   return out;
 }
 

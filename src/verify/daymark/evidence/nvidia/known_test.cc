@@ -200,8 +200,8 @@ TEST(Allowed, RefusedPoliciesNameWhatIsWrong) {
   const auto words = [](const char* text) { return read_policy(text, "p.json").error(); };
   EXPECT_EQ(words(R"({"model": ["GH100"]})").subject, "p.json");
   EXPECT_TRUE(
-      words(R"({"model": ["GH100"]})").detail.starts_with("\"model\" is not a policy field"));
-  EXPECT_TRUE(words(R"({"demand": ["luck"]})").detail.contains("\"luck\" cannot be demanded"));
+      words(R"({"model": ["GH100"]})").detail.starts_with("\"model\" is not a known field"));
+  EXPECT_TRUE(words(R"({"demand": ["luck"]})").detail.ends_with("issuer, event log, not \"luck\""));
   EXPECT_TRUE(words(R"({"modes": "any"})").detail.contains("\"modes\" must be a list"));
   EXPECT_TRUE(read_policy("\xEF\xBB\xBF{\"models\": [\"GH100\"]}"));
 }
