@@ -163,7 +163,7 @@ void wait_until(pid_t child, Clock::time_point end) {
 }
 
 /// Runs a program and returns its output. It is killed after the timeout.
-std::string said_by(std::vector<std::string> words, const Settings& settings) {
+std::string run_for_output(std::vector<std::string> words, const Settings& settings) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return {};
   const Clock::time_point end = Clock::now() + std::chrono::seconds(settings.seconds);
@@ -180,7 +180,7 @@ std::string said_by(std::vector<std::string> words, const Settings& settings) {
 }
 
 /// The value of a string field, or an empty string. Daymark's messages contain no quotation marks.
-std::string_view member(std::string_view json, std::string_view name) {
+std::string_view json_field(std::string_view json, std::string_view name) {
   const std::size_t key = json.find(name);
   const std::size_t begin = json.find('"', std::min(key, json.size()) + name.size());
   const std::size_t end = json.find('"', std::min(begin, json.size()) + 1);
@@ -189,22 +189,22 @@ std::string_view member(std::string_view json, std::string_view name) {
 }
 
 /// Returns the refusal message, or an empty string if the tasks may start.
-std::string judge(const Step& step, const Settings& settings) {
-  const std::string said = said_by(
+std::string check_step(const Step& step, const Settings& settings) {
+  const std::string output = run_for_output(
       {settings.command, "gate", "ask", "--chips", std::to_string(step.gpus * step.nodes), "--here",
        std::to_string(step.gpus), "--may-share", "--job", "slurm:" + std::to_string(step.job),
        "--gate", "slurm", "--lang", settings.language, "--json"},
       settings);
-  const std::string_view verdict = member(said, "\"verdict\":");
+  const std::string_view verdict = json_field(output, "\"verdict\":");
   if (verdict == "permitted") return {};
-  std::string reason(member(said, "\"text\":"));
+  std::string reason(json_field(output, "\"text\":"));
   // admission_chips means that the machine has more GPUs than Daymark governs. That is not a
   // refusal by a governor.
-  const bool is_told =
-      verdict == "refused" && said.find("\"admission_chips\"") == std::string::npos;
-  if (is_told) {
+  const bool is_refusal =
+      verdict == "refused" && output.find("\"admission_chips\"") == std::string::npos;
+  if (is_refusal) {
     const std::string gpus = std::to_string(step.gpus * step.nodes);
-    return gpus + " GPUs: " + reason.append(" ").append(member(said, "\"note\":"));
+    return gpus + " GPUs: " + reason.append(" ").append(json_field(output, "\"note\":"));
   }
   if (reason.empty()) reason = "no answer from " + settings.command;
   slurm_info("daymark: job %u with %u GPUs here %s: %s", step.job, step.gpus,
@@ -228,7 +228,7 @@ int slurm_spank_init_post_opt(spank_t spank, int count, char* words[]) {
   try {
     const Step step = read_step(spank);
     const std::span given(words, static_cast<std::size_t>(count));
-    if (step.gpus > 0) refusal = judge(step, read_settings(given));
+    if (step.gpus > 0) refusal = check_step(step, read_settings(given));
   } catch (const std::exception& failed) {
     slurm_error("daymark: %s", failed.what());
   }

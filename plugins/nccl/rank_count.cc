@@ -15,8 +15,8 @@ namespace daymark::nccl {
 
 namespace {
 
-constexpr int patience_ms = 3000;
-constexpr const char* usual_door = "/run/daymark-ranks/socket";
+constexpr int timeout_ms = 3000;
+constexpr const char* default_socket = "/run/daymark-ranks/socket";
 
 std::string setting(const char* name) {
   const char* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nobody sets it
@@ -45,15 +45,15 @@ void RankCount::close() {
 bool RankCount::connect() {
   if (socket_ >= 0) return true;
   const std::string named = setting("DAYMARK_RANKS");
-  const std::string path = named.empty() ? usual_door : named;
+  const std::string path = named.empty() ? default_socket : named;
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   if (path.size() >= sizeof address.sun_path) return false;
   std::memcpy(&address.sun_path, path.data(), path.size());
   socket_ = ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
   // A listener with a full backlog must not block the process.
-  const timeval patience{patience_ms / 1000, 0};
-  (void)::setsockopt(socket_, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);
+  const timeval timeout{timeout_ms / 1000, 0};
+  (void)::setsockopt(socket_, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
   const bool open = socket_ >= 0 && ::connect(socket_, reinterpret_cast<const sockaddr*>(&address),
                                               sizeof address) == 0;
   if (!open) close();
@@ -69,7 +69,7 @@ RankAnswer RankCount::join(std::uint64_t communicator, std::size_t ranks) {
   const std::size_t most = std::max(counted_ranks_, ranks);
   const bool is_more = here > counted_here_ || most > counted_ranks_;
   if (!is_more && socket_ >= 0) return {};
-  RankAnswer answer = ask(most, here);
+  RankAnswer answer = report(most, here);
   if (answer.kind == RankAnswer::Kind::counted) {
     counted_ranks_ = most;
     counted_here_ = here;
@@ -85,19 +85,19 @@ void RankCount::leave(std::uint64_t communicator) {
   if (found != joined_.end() && --found->second.here == 0) joined_.erase(found);
 }
 
-RankAnswer RankCount::ask(std::size_t ranks, std::size_t here) {
+RankAnswer RankCount::report(std::size_t ranks, std::size_t here) {
   using Kind = RankAnswer::Kind;
-  if (!connect()) return {Kind::unasked, "the rank counter (daymark pod ranks) is not running"};
-  const std::string question =
+  if (!connect()) return {Kind::unreachable, "the rank counter (daymark pod ranks) is not running"};
+  const std::string request =
       "1 " + std::to_string(ranks) + " " + std::to_string(here) + " " + job_name();
   std::array<char, 2048> answer{};
   pollfd watched{socket_, POLLIN, 0};
-  const bool answered = ::send(socket_, question.data(), question.size(), MSG_NOSIGNAL) >= 0 &&
-                        ::poll(&watched, 1, patience_ms) == 1;
+  const bool answered = ::send(socket_, request.data(), request.size(), MSG_NOSIGNAL) >= 0 &&
+                        ::poll(&watched, 1, timeout_ms) == 1;
   const ssize_t size = answered ? ::recv(socket_, answer.data(), answer.size(), 0) : -1;
   if (size <= 0) {
     close();
-    return {Kind::unasked, "the rank counter (daymark pod ranks) is not responding"};
+    return {Kind::unreachable, "the rank counter (daymark pod ranks) is not responding"};
   }
   const std::string text(answer.data(), static_cast<std::size_t>(size));
   if (text == "ok") return {};

@@ -12,7 +12,7 @@ namespace daymark::nccl {
 
 /// The result of reporting a communicator.
 struct RankAnswer {
-  enum class Kind { counted, refused, unasked } kind = Kind::counted;
+  enum class Kind { counted, refused, unreachable } kind = Kind::counted;
   std::string reason;  ///< Why it was refused, or why the counter could not be reached.
 };
 
@@ -38,7 +38,7 @@ class RankCount {
     std::size_t here = 0;  ///< The ranks that belong to this process.
   };
 
-  RankAnswer ask(std::size_t ranks, std::size_t here);
+  RankAnswer report(std::size_t ranks, std::size_t here);
   [[nodiscard]] bool connect();
   void close();
 

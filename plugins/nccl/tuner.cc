@@ -25,9 +25,10 @@ Status admit(std::uint64_t communicator, std::size_t ranks, Logger log) {
                        answer.reason.c_str());
     return invalid_usage;
   }
-  static std::atomic<bool> told{false};
-  const bool is_news = answer.kind == RankAnswer::Kind::unasked && !told.exchange(true);
-  if (is_news && log != nullptr) {
+  static std::atomic<bool> has_warned{false};
+  const bool should_warn =
+      answer.kind == RankAnswer::Kind::unreachable && !has_warned.exchange(true);
+  if (should_warn && log != nullptr) {
     log(log_warning, log_everything, "daymark", 0, "daymark: ranks are not counted: %s",
         answer.reason.c_str());
   }

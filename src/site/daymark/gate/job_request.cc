@@ -15,27 +15,27 @@ namespace daymark::gate {
 namespace {
 
 /// One process serves all governors, so after one timeout the others get a much shorter one.
-constexpr Millis first_patience = seconds(2);
-constexpr Millis later_patience{50};
+constexpr Millis first_timeout = seconds(2);
+constexpr Millis later_timeout{50};
 
-struct ChipAnswer {
-  Outcome<void> said;
+struct GovernorResponse {
+  Outcome<void> result;
   bool is_free = false;  ///< True if no licence restricts the GPU.
 };
 
-ChipAnswer ask_chip(const JobRequest& question, const LocalGovernor& chip, Millis& patience) {
-  governor::Client client(agent::socket_transport(chip.socket, patience));
+GovernorResponse ask_chip(const JobRequest& request, const LocalGovernor& chip, Millis& timeout) {
+  governor::Client client(agent::socket_transport(chip.socket, timeout));
   const Outcome<governor::OwnedStatus> status = client.status();
   if (status) {
-    return {about(judge(status->status, question), chip.name),
+    return {about(judge(status->status, request), chip.name),
             governor::is_free(status->status.standing)};
   }
-  if (status.error().error.code == errc::net_timeout) patience = later_patience;
+  if (status.error().error.code == errc::net_timeout) timeout = later_timeout;
   const std::optional<agent::LastState> last = agent::read_last_state(chip.state_file);
   if (last && last->is_free) return {{}, true};
   // A job that runs on other hosts must not depend on this host's service.
-  if (!last || question.chips_here > 0) return {std::unexpected(status.error())};
-  const bool fits = last->cluster_max == 0 || question.chips <= last->cluster_max;
+  if (!last || request.chips_here > 0) return {std::unexpected(status.error())};
+  const bool fits = last->cluster_max == 0 || request.chips <= last->cluster_max;
   return {fits ? Outcome<void>{} : refuse(errc::gov_cluster, chip.name)};
 }
 
@@ -45,15 +45,15 @@ bool observed_last(const std::string& state_file) {
   return agent::read_last_state(state_file).value_or(agent::LastState{}).is_free;
 }
 
-Result<void> judge(const governor::Status& status, const JobRequest& question) {
+Result<void> judge(const governor::Status& status, const JobRequest& request) {
   if (governor::is_free(status.standing)) return ok();
-  const bool bounded = status.current.id != 0 && question.chips > status.current.cluster_max;
+  const bool bounded = status.current.id != 0 && request.chips > status.current.cluster_max;
   // PROTOCOL §12.5: a GPU's state is checked on its own host.
-  if (question.chips_here == 0) return bounded ? fail(errc::gov_cluster) : ok();
+  if (request.chips_here == 0) return bounded ? fail(errc::gov_cluster) : ok();
   const bool stopped = status.standing == governor::Standing::suspended ||
                        status.standing == governor::Standing::lapsed;
   if (stopped) return fail(status.reason);
-  if (!question.may_share && status.job != JobId{}) return fail(errc::gov_other_job);
+  if (!request.may_share && status.job != JobId{}) return fail(errc::gov_other_job);
   return bounded ? fail(errc::gov_cluster) : ok();
 }
 
@@ -65,34 +65,34 @@ std::vector<LocalGovernor> present_chips(std::span<const LocalGovernor> chips) {
   return out;
 }
 
-Outcome<void> ask_chips(const JobRequest& question, std::span<const LocalGovernor> chips) {
+Outcome<void> ask_chips(const JobRequest& request, std::span<const LocalGovernor> chips) {
   std::vector<LocalGovernor> present = present_chips(chips);
   // If only the size is checked, the licences of absent GPUs are better than nothing.
-  if (present.empty() && question.chips_here == 0) present.assign(chips.begin(), chips.end());
-  const std::size_t needed = std::max<std::size_t>(question.chips_here, 1);
+  if (present.empty() && request.chips_here == 0) present.assign(chips.begin(), chips.end());
+  const std::size_t needed = std::max<std::size_t>(request.chips_here, 1);
   if (present.size() < needed) {
-    return refuse(errc::admission_chips, question.job, std::to_string(present.size()));
+    return refuse(errc::admission_chips, request.job, std::to_string(present.size()));
   }
-  std::size_t willing = 0;
+  std::size_t accepting = 0;
   std::optional<Failure> first;
-  std::vector<const LocalGovernor*> unwilling;
-  Millis patience = first_patience;
+  std::vector<const LocalGovernor*> refusing;
+  Millis timeout = first_timeout;
   bool is_licensed = false;
   for (const LocalGovernor& chip : present) {
-    const ChipAnswer answer = ask_chip(question, chip, patience);
-    willing += answer.said ? 1U : 0U;
-    is_licensed = is_licensed || (answer.said && !answer.is_free);
-    if (willing >= needed && is_licensed) return {};
-    if (!answer.said) unwilling.push_back(&chip);
-    if (!answer.said && !first) first = answer.said.error();
+    const GovernorResponse answer = ask_chip(request, chip, timeout);
+    accepting += answer.result ? 1U : 0U;
+    is_licensed = is_licensed || (answer.result && !answer.is_free);
+    if (accepting >= needed && is_licensed) return {};
+    if (!answer.result) refusing.push_back(&chip);
+    if (!answer.result && !first) first = answer.result.error();
   }
-  if (willing < needed) return std::unexpected(*first);
+  if (accepting < needed) return std::unexpected(*first);
   // Only unrestricted GPUs accepted the job. The size must still be allowed by one of the others.
-  JobRequest size = question;
+  JobRequest size = request;
   size.chips_here = 0;
   Outcome<void> out;
-  for (const LocalGovernor* const chip : unwilling) {
-    out = ask_chip(size, *chip, patience).said;
+  for (const LocalGovernor* const chip : refusing) {
+    out = ask_chip(size, *chip, timeout).result;
     if (out) break;
   }
   return out;

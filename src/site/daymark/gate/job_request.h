@@ -30,7 +30,7 @@ using JobCheck = std::function<Outcome<void>(const JobRequest&)>;
 
 /// Predicts one governor's decision from its status. If `chips_here` is 0, only the licence
 /// matters. Errors: the governor's refusals.
-[[nodiscard]] Result<void> judge(const governor::Status& status, const JobRequest& question);
+[[nodiscard]] Result<void> judge(const governor::Status& status, const JobRequest& request);
 
 /// A governor on this machine, and the state file that its agent writes.
 struct LocalGovernor {
@@ -49,7 +49,7 @@ struct LocalGovernor {
 /// its size. Absent GPUs are not queried. A governor that does not respond counts as accepting only
 /// if its state file shows observe-only mode. The check takes at most three seconds, because a job
 /// is waiting. Errors: the first refusal, or errc::admission_chips if the host has too few GPUs.
-[[nodiscard]] Outcome<void> ask_chips(const JobRequest& question,
+[[nodiscard]] Outcome<void> ask_chips(const JobRequest& request,
                                       std::span<const LocalGovernor> chips);
 
 }  // namespace daymark::gate

@@ -33,9 +33,9 @@ TEST(JobRequest, SuspendedChipGivesItsReasonAndAFreeOneNone) {
   governor::Status status = licensed(8);
   status.standing = governor::Standing::suspended;
   status.reason = errc::gov_suspended;
-  const Result<void> said = judge(status, {});
-  ASSERT_FALSE(said);
-  EXPECT_EQ(said.error().code, errc::gov_suspended);
+  const Result<void> result = judge(status, {});
+  ASSERT_FALSE(result);
+  EXPECT_EQ(result.error().code, errc::gov_suspended);
   status.standing = governor::Standing::observing;
   EXPECT_TRUE(judge(status, {.chips = 9}));
 }
@@ -51,14 +51,14 @@ TEST(JobRequest, RunningJobMattersWhereTheWorkIsToStartNow) {
 TEST(JobRequest, SilentChipIsJudgedByWhatItsAgentWroteLast) {
   const std::string file = std::filesystem::temp_directory_path() /
                            ("daymark-question-" + std::to_string(::getpid()) + ".json");
-  const std::array doors{LocalGovernor{"gpu0", file + ".no-socket", file}};
-  EXPECT_FALSE(ask_chips({}, doors));
+  const std::array governors{LocalGovernor{"gpu0", file + ".no-socket", file}};
+  EXPECT_FALSE(ask_chips({}, governors));
   agent::AgentState state;
   for (const auto standing :
        {governor::Standing::observing, governor::Standing::licensed, governor::Standing::lapsed}) {
     state.status.status.standing = standing;
     ASSERT_TRUE(write_text(file, agent::agent_state_json(state)));
-    EXPECT_EQ(ask_chips({}, doors).has_value(), governor::is_free(standing));
+    EXPECT_EQ(ask_chips({}, governors).has_value(), governor::is_free(standing));
   }
   std::filesystem::remove(file);
 }

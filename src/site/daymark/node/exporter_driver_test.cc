@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/net/errors.h"
@@ -10,15 +11,6 @@ namespace daymark::node {
 namespace {
 
 using governor::testing::verdict;
-
-class HeldClock final : public Clock {
- public:
-  UnixMillis now() override { return {at}; }
-
-  TickMillis tick() override { return {at}; }
-
-  std::int64_t at = 0;
-};
 
 class ExporterDriverTest : public ::testing::Test {
  protected:
@@ -36,7 +28,7 @@ class ExporterDriverTest : public ::testing::Test {
       "DCGM_FI_DEV_POWER_USAGE{gpu=\"0\",UUID=\"GPU-a\",modelName=\"NVIDIA H20\"} 100\n"
       "DCGM_FI_DEV_POWER_USAGE{gpu=\"1\",UUID=\"GPU-b\",modelName=\"NVIDIA H20\"} 200\n";
   int asked = 0;
-  HeldClock clock;
+  ManualClock clock{UnixMillis{0}};
 };
 
 TEST_F(ExporterDriverTest, ReadsOnePageForAllChips) {
@@ -47,7 +39,7 @@ TEST_F(ExporterDriverTest, ReadsOnePageForAllChips) {
   EXPECT_EQ((*driver)->sample(0)->watts, 100);
   EXPECT_EQ((*driver)->sample(1)->watts, 200);
   EXPECT_EQ(asked, 1);
-  clock.at = 1000;
+  clock.set({1000});
   EXPECT_EQ((*driver)->sample(0)->at, seconds(1));
   EXPECT_EQ(asked, 2);
   EXPECT_EQ(verdict((*driver)->sample(2)), "device_number");
@@ -55,11 +47,11 @@ TEST_F(ExporterDriverTest, ReadsOnePageForAllChips) {
 
 TEST_F(ExporterDriverTest, LosesWhatThePageLacks) {
   auto driver = open();
-  clock.at = 1000;
+  clock.set({1000});
   page = page.substr(page.find('\n') + 1);
   EXPECT_EQ(verdict((*driver)->sample(0)), "device_lost");
   EXPECT_EQ((*driver)->sample(1)->watts, 200) << "it keeps its number";
-  clock.at = 2000;
+  clock.set({2000});
   page.clear();
   EXPECT_EQ(verdict((*driver)->sample(1)), "net_unreachable");
 }

@@ -10,20 +10,20 @@ namespace daymark::node {
 
 namespace {
 
-using Figure = std::optional<double>;
+using MetricValue = std::optional<double>;
 
-Figure times(Figure value, double factor) {
-  return value ? Figure(*value * factor) : std::nullopt;
+MetricValue times(MetricValue value, double factor) {
+  return value ? MetricValue(*value * factor) : std::nullopt;
 }
 
-Figure mebibytes(const std::optional<std::uint64_t>& bytes) {
-  return bytes ? Figure(static_cast<double>(*bytes) / (1 << 20)) : std::nullopt;
+MetricValue mebibytes(const std::optional<std::uint64_t>& bytes) {
+  return bytes ? MetricValue(static_cast<double>(*bytes) / (1 << 20)) : std::nullopt;
 }
 
 struct DcgmFamily {
   const char* name;
   const char* help;
-  Figure (*value)(const agent::ChipReading& reading);
+  MetricValue (*value)(const agent::ChipReading& reading);
 };
 
 using agent::ChipReading;
@@ -77,7 +77,7 @@ void add_family(const DcgmFamily& family, std::span<const ChipMetrics> chips,
                 const std::string& host, Exposition& out) {
   bool begun = false;
   for (const ChipMetrics& chip : chips) {
-    const Figure value = chip.reading ? family.value(*chip.reading) : std::nullopt;
+    const MetricValue value = chip.reading ? family.value(*chip.reading) : std::nullopt;
     if (!value) continue;
     if (!std::exchange(begun, true)) out.foreign_gauge(family.name, family.help);
     out.sample(*value, labels_of(chip, host));
@@ -86,7 +86,7 @@ void add_family(const DcgmFamily& family, std::span<const ChipMetrics> chips,
 
 }  // namespace
 
-std::string accelerator_figures(std::span<const ChipMetrics> chips, const std::string& host) {
+std::string accelerator_metrics(std::span<const ChipMetrics> chips, const std::string& host) {
   // Gauges are the same in both formats, and the text format has no end marker.
   Exposition out(ExpositionForm::text);
   for (const DcgmFamily& family : dcgm_families)

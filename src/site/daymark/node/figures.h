@@ -17,10 +17,15 @@ struct ChipMetrics {
 
 /// Returns the first part of a metrics page; the caller appends other families and the end marker.
 /// A value that a GPU does not report has no sample.
-[[nodiscard]] std::string accelerator_figures(std::span<const ChipMetrics> chips,
+[[nodiscard]] std::string accelerator_metrics(std::span<const ChipMetrics> chips,
                                               const std::string& host);
 
 // Names from version 0.2.
 using ChipFigures = ChipMetrics;
+
+[[nodiscard]] inline std::string accelerator_figures(std::span<const ChipMetrics> chips,
+                                                     const std::string& host) {
+  return accelerator_metrics(chips, host);
+}
 
 }  // namespace daymark::node

@@ -5,9 +5,9 @@
 namespace daymark::node {
 namespace {
 
-class FiguresTest : public ::testing::Test {
+class MetricsTest : public ::testing::Test {
  protected:
-  FiguresTest() {
+  MetricsTest() {
     agent::ChipReading reading;
     reading.identity.uuid = "GPU-a";
     reading.identity.vendor = "nvidia";
@@ -23,8 +23,8 @@ class FiguresTest : public ::testing::Test {
   std::vector<ChipMetrics> chips{{"gpu0", {}}, {"gpu1", {}}};
 };
 
-TEST_F(FiguresTest, HaveTheNamesAndUnitsOfDcgmsExporter) {
-  const std::string page = accelerator_figures(chips, "node7");
+TEST_F(MetricsTest, HaveTheNamesAndUnitsOfDcgmsExporter) {
+  const std::string page = accelerator_metrics(chips, "node7");
   const std::string labels =
       R"({gpu="4",UUID="GPU-a",pci_bus_id="00000000:3B:00.0",device="nvidia4",)"
       R"(modelName="H\"20\" ",Hostname="node7"})";
@@ -34,8 +34,8 @@ TEST_F(FiguresTest, HaveTheNamesAndUnitsOfDcgmsExporter) {
   EXPECT_FALSE(page.contains("DCGM_FI_DEV_SM_CLOCK")) << "absent, not zero";
 }
 
-TEST_F(FiguresTest, TellAChipThatDoesNotAnswer) {
-  const std::string page = accelerator_figures(chips, "node7");
+TEST_F(MetricsTest, TellAChipThatDoesNotAnswer) {
+  const std::string page = accelerator_metrics(chips, "node7");
   EXPECT_TRUE(page.contains("\ndaymark_accelerator_answers{name=\"gpu0\"} 1\n"));
   EXPECT_TRUE(page.contains("\ndaymark_accelerator_answers{name=\"gpu1\"} 0\n"));
 }

@@ -1,6 +1,5 @@
 #include "daymark/node/job_finder.h"
 
-#include <fstream>
 #include <iterator>
 #include <set>
 
@@ -8,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/node/job_names.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::node {
 
@@ -15,11 +15,6 @@ namespace {
 
 /// A job that is evicted from the cache gets a new ID, which only costs a line in the label file.
 constexpr std::size_t ids_max = 4096;
-
-std::string groups_of(const std::string& folder, int process) {
-  std::ifstream input(fmt::format("{}/{}/cgroup", folder, process));
-  return {std::istreambuf_iterator<char>(input), {}};
-}
 
 }  // namespace
 
@@ -42,9 +37,10 @@ JobId JobFinder::scheduled_job_on(unsigned chip) {
 
 /// If several jobs share a GPU, their names are joined with "+".
 std::string JobFinder::job_of(const std::vector<int>& processes) const {
+  const os::ProcFs proc(directories_.processes);
   std::set<std::string> names;
   for (const int process : processes)
-    names.insert(job_of_process_groups(groups_of(folders_.processes, process)));
+    names.insert(job_of_process_groups(proc.read(process, "cgroup").value_or("")));
   names.erase("");
   return fmt::format("{}", fmt::join(names, "+"));
 }

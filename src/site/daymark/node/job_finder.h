@@ -26,9 +26,9 @@ struct JobDirectories {
 class JobFinder {
  public:
   /// `random` must outlive it.
-  JobFinder(JobDirectories folders, usage::JobLabelFile labels, Random& random)
-      : folders_(std::move(folders)),
-        notes_(folders_.notes),
+  JobFinder(JobDirectories directories, usage::JobLabelFile labels, Random& random)
+      : directories_(std::move(directories)),
+        notes_(directories_.notes),
         labels_(std::move(labels)),
         random_(random) {}
 
@@ -49,7 +49,7 @@ class JobFinder {
   [[nodiscard]] std::string job_of(const std::vector<int>& processes) const;
   [[nodiscard]] JobId id_of(usage::JobLabel label);
 
-  JobDirectories folders_;
+  JobDirectories directories_;
   JobNotes notes_;
   usage::JobLabelFile labels_;
   Random& random_;

@@ -29,7 +29,7 @@ class Holder final : public device::Driver {
 class JobFinderTest : public ::testing::Test {
  protected:
   void run(int process, const std::string& groups) const {
-    const std::string place = folder.path() + "/" + std::to_string(process);
+    const std::string place = directory.path() + "/" + std::to_string(process);
     std::filesystem::create_directory(place);
     std::ofstream(place + "/cgroup") << groups;
   }
@@ -41,12 +41,12 @@ class JobFinderTest : public ::testing::Test {
     return usage::read_job_labels(labels)->at(id).name;
   }
 
-  tlog::testing::TemporaryFolder folder;
-  std::string labels = folder.path() + "/usage.labels";
+  tlog::testing::TemporaryFolder directory;
+  std::string labels = directory.path() + "/usage.labels";
   crypto::SystemRandom random;
   Holder driver;
   JobFinder finder{
-      {folder.path(), folder.path()}, usage::JobLabelFile::open(labels).value(), random};
+      {directory.path(), directory.path()}, usage::JobLabelFile::open(labels).value(), random};
 };
 
 TEST_F(JobFinderTest, AsksTheGroupsOfWhoHoldsAChip) {
@@ -65,7 +65,7 @@ TEST_F(JobFinderTest, AsksTheGroupsOfWhoHoldsAChip) {
 TEST_F(JobFinderTest, BelievesTheSchedulerFirst) {
   run(10, "0::/slurm/job_5/step_0");
   driver.held_by = {10};
-  std::ofstream(folder.path() + "/slurm-9") << "SLURM_JOB_ID=9\nSLURM_JOB_GPUS=1\n";
+  std::ofstream(directory.path() + "/slurm-9") << "SLURM_JOB_ID=9\nSLURM_JOB_GPUS=1\n";
   EXPECT_EQ(found(0), "slurm:5");
   EXPECT_EQ(found(1), "slurm:9");
   driver.held_by.clear();

@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <regex>
 
-#include <sys/stat.h>
-#include <unistd.h>
+#include "daymark/os/cgroup.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::node {
 
@@ -45,16 +44,7 @@ std::string job_in_groups(std::string_view groups) {
 }
 
 std::optional<unsigned> delegate_of(const std::string& directory) {
-  for (const std::string& path : {directory, directory + "/cgroup.procs"}) {
-    struct stat about{};
-    if (::stat(path.c_str(), &about) != 0) continue;
-    const bool is_trusted = about.st_uid == 0 || about.st_uid == ::geteuid();
-    const bool is_shared =
-        (about.st_mode & S_IWOTH) != 0 ||
-        ((about.st_mode & S_IWGRP) != 0 && about.st_gid != 0 && about.st_gid != ::getegid());
-    if (!is_trusted || is_shared) return about.st_uid;
-  }
-  return std::nullopt;
+  return os::cgroup_delegate(directory);
 }
 
 std::string user_job_name(const std::string& job, std::optional<unsigned> user) {
@@ -63,20 +53,16 @@ std::string user_job_name(const std::string& job, std::optional<unsigned> user) 
 
 std::string job_of_process_groups(std::string_view groups, std::string root) {
   std::string job = job_in_groups(groups);
-  const std::size_t line = groups.starts_with("0::") ? 0 : groups.find("\n0::");
-  if (job.empty() || line == std::string_view::npos) return job;
-  if (std::error_code none; root.empty()) {
-    const bool is_hybrid = std::filesystem::exists("/sys/fs/cgroup/unified/cgroup.procs", none);
-    root = is_hybrid ? "/sys/fs/cgroup/unified" : "/sys/fs/cgroup";
-  }
-  std::string_view path = groups.substr(groups.find("::", line) + 2);
-  path = path.substr(0, std::min(path.find('\n'), groups_max));
+  const std::string path = os::parse_cgroup_path(groups).substr(0, groups_max);
+  if (job.empty() || path.empty()) return job;
+  if (root.empty()) root = os::cgroup_mount();
+  if (root.empty()) return job;
   std::optional<unsigned> user;
-  for (std::size_t end = path.find('/', 1); !user && end != std::string_view::npos;
+  for (std::size_t end = path.find('/', 1); !user && end != std::string::npos;
        end = path.find('/', end + 1)) {
-    const std::string above(path.substr(0, end));
+    const std::string above = path.substr(0, end);
     if (job_in_groups("0::" + above) == job) break;
-    user = delegate_of(root + above);
+    user = os::cgroup_delegate(root + above);
   }
   return user_job_name(job, user);
 }

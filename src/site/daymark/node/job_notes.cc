@@ -74,9 +74,9 @@ std::vector<unsigned> parse_gpu_list(std::string_view text) {
   return out;
 }
 
-void JobNotes::look() {
+void JobNotes::refresh() {
   std::error_code failed;
-  const fs::file_time_type changed = fs::last_write_time(folder_, failed);
+  const fs::file_time_type changed = fs::last_write_time(directory_, failed);
   if (failed) {
     notes_.clear();
     return;
@@ -86,7 +86,7 @@ void JobNotes::look() {
   if (changed == changed_ && fs::file_time_type::clock::now() - changed > settled) return;
   changed_ = changed;
   notes_.clear();
-  for (fs::directory_iterator at(folder_, failed), end; !failed && at != end;
+  for (fs::directory_iterator at(directory_, failed), end; !failed && at != end;
        at.increment(failed)) {
     if (notes_.size() == notes_max) return;
     if (!at->path().filename().string().starts_with("slurm-")) continue;
@@ -95,7 +95,7 @@ void JobNotes::look() {
 }
 
 const JobNote* JobNotes::job_on(unsigned gpu) {
-  look();
+  refresh();
   const auto found = std::ranges::find_if(notes_, [gpu](const JobNote& note) {
     return std::ranges::find(note.gpus, gpu) != note.gpus.end();
   });
@@ -103,7 +103,7 @@ const JobNote* JobNotes::job_on(unsigned gpu) {
 }
 
 const JobNote* JobNotes::job_named(std::string_view name) {
-  look();
+  refresh();
   const auto found =
       std::ranges::find_if(notes_, [&](const JobNote& note) { return note.label.name == name; });
   return found == notes_.end() ? nullptr : &*found;

@@ -26,7 +26,7 @@ struct JobNote {
 /// Rereads the directory whenever it changes. Not thread-safe.
 class JobNotes {
  public:
-  explicit JobNotes(std::string folder) : folder_(std::move(folder)) {}
+  explicit JobNotes(std::string directory) : directory_(std::move(directory)) {}
 
   /// The job that this GPU is assigned to, or null. An unreadable directory has no jobs.
   [[nodiscard]] const JobNote* job_on(unsigned gpu);
@@ -36,9 +36,9 @@ class JobNotes {
   [[nodiscard]] const JobNote* job_named(std::string_view name);
 
  private:
-  void look();
+  void refresh();
 
-  std::string folder_;
+  std::string directory_;
   std::filesystem::file_time_type changed_;
   std::vector<JobNote> notes_;
 };

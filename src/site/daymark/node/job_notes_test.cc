@@ -12,11 +12,11 @@ namespace {
 class JobNotesTest : public ::testing::Test {
  protected:
   void write(const std::string& name, const std::string& text) const {
-    std::ofstream(folder.path() + "/" + name) << text;
+    std::ofstream(directory.path() + "/" + name) << text;
   }
 
-  tlog::testing::TemporaryFolder folder;
-  JobNotes notes{folder.path()};
+  tlog::testing::TemporaryFolder directory;
+  JobNotes notes{directory.path()};
 };
 
 TEST_F(JobNotesTest, TellTheJobOfAGpuUntilItEnds) {
@@ -29,7 +29,7 @@ TEST_F(JobNotesTest, TellTheJobOfAGpuUntilItEnds) {
   EXPECT_EQ(notes.job_on(2)->label.user, "ada");
   EXPECT_EQ(notes.job_on(2)->label.account, "a=b");
   EXPECT_EQ(notes.job_on(1), nullptr);
-  std::filesystem::remove(folder.path() + "/slurm-12");
+  std::filesystem::remove(directory.path() + "/slurm-12");
   EXPECT_EQ(notes.job_on(2), nullptr);
 }
 

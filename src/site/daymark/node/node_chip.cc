@@ -6,39 +6,39 @@ namespace daymark::node {
 
 namespace {
 
-agent::RoundOptions round_options(const installation::Directory& folder,
+agent::RoundOptions round_options(const installation::Directory& directory,
                                   const installation::GovernedChip& chip, bool applies) {
   agent::RoundOptions out;
   if (applies) out.label = {chip.model, chip.serial};
-  out.state_file = folder.state(chip.name);
-  out.metrics_file = folder.chip(chip.name) + "/metrics.prom";
+  out.state_file = directory.state(chip.name);
+  out.metrics_file = directory.chip(chip.name) + "/metrics.prom";
   out.who = chip.name;
-  out.beacons_file = folder.chip(chip.name) + "/beacons";
+  out.beacons_file = directory.chip(chip.name) + "/beacons";
   return out;
 }
 
 }  // namespace
 
-Outcome<std::unique_ptr<NodeChip>> NodeChip::open(const installation::Directory& folder,
+Outcome<std::unique_ptr<NodeChip>> NodeChip::open(const installation::Directory& directory,
                                                   const installation::GovernedChip& chip,
                                                   NodeChipOptions options, const NodePeers& peers) {
-  options.ground.folder = folder.chip(chip.name);
+  options.ground.folder = directory.chip(chip.name);
   DAYMARK_TRY(auto host, agent::GovernorHost::open(options.ground, *peers.clock, *peers.random));
-  DAYMARK_TRY(auto outbox, agent::Outbox::open(folder.chip(chip.name) + "/outbox"));
-  DAYMARK_TRY(auto records, usage::RecordFile::open(folder.records(chip.name)));
+  DAYMARK_TRY(auto outbox, agent::Outbox::open(directory.chip(chip.name) + "/outbox"));
+  DAYMARK_TRY(auto records, usage::RecordFile::open(directory.records(chip.name)));
   Parts parts{std::move(host), std::move(outbox), std::move(records)};
   // The constructor is private, so make_unique can't call it.
-  return std::unique_ptr<NodeChip>(new NodeChip(folder, chip, std::move(parts), options, peers));
+  return std::unique_ptr<NodeChip>(new NodeChip(directory, chip, std::move(parts), options, peers));
 }
 
-NodeChip::NodeChip(const installation::Directory& folder, const installation::GovernedChip& chip,
+NodeChip::NodeChip(const installation::Directory& directory, const installation::GovernedChip& chip,
                    Parts parts, const NodeChipOptions& options, const NodePeers& peers)
     : name_(chip.name),
       parts_(std::move(parts)),
       client_(parts_.host.transport()),
       recorder_(client_, std::move(parts_.records), *peers.random),
       agent_(options.agent, agent_peers(options, peers)),
-      round_(agent_, client_, *peers.authority, round_options(folder, chip, options.applies)) {}
+      round_(agent_, client_, *peers.authority, round_options(directory, chip, options.applies)) {}
 
 agent::AgentPeers NodeChip::agent_peers(const NodeChipOptions& options, const NodePeers& peers) {
   agent::AgentPeers out;

@@ -36,7 +36,7 @@ class NodeChip {
  public:
   /// Errors: those of GovernorHost::open, Outbox::open and RecordFile::open.
   [[nodiscard]] static Outcome<std::unique_ptr<NodeChip>> open(
-      const installation::Directory& folder, const installation::GovernedChip& chip,
+      const installation::Directory& directory, const installation::GovernedChip& chip,
       NodeChipOptions options, const NodePeers& peers);
 
   NodeChip(const NodeChip&) = delete;
@@ -68,7 +68,7 @@ class NodeChip {
     usage::RecordFile records;
   };
 
-  NodeChip(const installation::Directory& folder, const installation::GovernedChip& chip,
+  NodeChip(const installation::Directory& directory, const installation::GovernedChip& chip,
            Parts parts, const NodeChipOptions& options, const NodePeers& peers);
 
   [[nodiscard]] agent::AgentPeers agent_peers(const NodeChipOptions& options,

@@ -34,18 +34,17 @@ void begin_later(UsageRequest& reading, Millis by, ledger::Peak peak) {
   use.ops_low = std::min(use.ops_low, use.ops_high);
 }
 
-class RefusalMeter {
+class DenialMeter {
  public:
-  RefusalMeter(agent::MeterReading meter, DenialSpool places)
-      : meter_(std::move(meter)), places_(std::move(places)) {}
+  DenialMeter(agent::MeterReading meter, DenialSpool spool)
+      : meter_(std::move(meter)), spool_(std::move(spool)) {}
 
   Outcome<std::vector<UsageRequest>> read(const governor::Status& status) {
     take_labels();
     DAYMARK_TRY(std::vector<UsageRequest> out, meter_(status));
     if (waiting_.empty() || out.empty()) return out;
     std::vector<UsageRequest> refusals = take_refusals(out.front());
-    begin_later(out.front(), Millis{usage::refusal_span.value * std::ssize(refusals)},
-                places_.peak);
+    begin_later(out.front(), Millis{usage::refusal_span.value * std::ssize(refusals)}, spool_.peak);
     std::ranges::move(out, std::back_inserter(refusals));
     return refusals;
   }
@@ -54,17 +53,17 @@ class RefusalMeter {
   /// If the file can't be read or its labels can't be stored, it is left for the next attempt.
   void take_labels() {
     std::error_code none;
-    if (!std::filesystem::exists(places_.left, none)) return;
-    const Outcome<usage::JobLabels> left = usage::read_job_labels(places_.left);
+    if (!std::filesystem::exists(spool_.left, none)) return;
+    const Outcome<usage::JobLabels> left = usage::read_job_labels(spool_.left);
     if (!left || !keep(*left)) return;
-    std::filesystem::remove(places_.left, none);
+    std::filesystem::remove(spool_.left, none);
     for (const auto& [id, label] : *left)
       if (usage::refusal_of(label)) waiting_.push_back(id);
   }
 
   bool keep(const usage::JobLabels& labels) {
     if (!kept_) {
-      Outcome<usage::JobLabelFile> file = usage::JobLabelFile::open(places_.labels);
+      Outcome<usage::JobLabelFile> file = usage::JobLabelFile::open(spool_.labels);
       if (!file) return false;
       kept_ = *std::move(file);
     }
@@ -89,7 +88,7 @@ class RefusalMeter {
   }
 
   agent::MeterReading meter_;
-  DenialSpool places_;
+  DenialSpool spool_;
   std::optional<usage::JobLabelFile> kept_;
   std::deque<JobId> waiting_;
 };
@@ -106,8 +105,8 @@ Outcome<bool> leave_labels(const std::string& file, const std::vector<usage::Job
   return true;
 }
 
-agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool places) {
-  return [core = std::make_shared<RefusalMeter>(std::move(meter), std::move(places))](
+agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool spool) {
+  return [core = std::make_shared<DenialMeter>(std::move(meter), std::move(spool))](
              const governor::Status& status) { return core->read(status); };
 }
 

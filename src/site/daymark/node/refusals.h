@@ -28,7 +28,7 @@ struct DenialSpool {
 /// Wraps a meter so that it also returns an empty usage record for each denied attempt. A ledger
 /// does not accept overlapping records, so the meter's own reading starts one millisecond later for
 /// each attempt. Attempts are queued while the meter has no reading. Errors: those of the meter.
-[[nodiscard]] agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool places);
+[[nodiscard]] agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool spool);
 
 // Names from version 0.2.
 using RefusalPlaces = DenialSpool;

@@ -49,9 +49,9 @@ class RefusalsTest : public ::testing::Test {
     }
   }
 
-  tlog::testing::TemporaryFolder folder;
-  std::string left = folder.path() + "/refused.labels";
-  std::string labels = folder.path() + "/usage.labels";
+  tlog::testing::TemporaryFolder directory;
+  std::string left = directory.path() + "/refused.labels";
+  std::string labels = directory.path() + "/usage.labels";
   std::vector<governor::UsageRequest> said;
   agent::MeterReading meter = with_refusals(
       [this](const governor::Status& /*status*/) {
@@ -100,7 +100,7 @@ TEST_F(RefusalsTest, ManyOfThemShareAFewReadings) {
 TEST_F(RefusalsTest, AFileThatWasNotTakenIsNotWrittenOver) {
   EXPECT_TRUE(leave_labels(left, {refused_by("a")}).value());
   EXPECT_FALSE(leave_labels(left, {refused_by("b")}).value());
-  EXPECT_FALSE(leave_labels(folder.path() + "/none/refused.labels", {refused_by("a")}));
+  EXPECT_FALSE(leave_labels(directory.path() + "/none/refused.labels", {refused_by("a")}));
   (void)read();
   EXPECT_TRUE(leave_labels(left, {refused_by("b")}).value());
 }

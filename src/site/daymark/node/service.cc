@@ -41,45 +41,45 @@ std::vector<Byte> refusal(Errc code) {
 }
 
 /// Logs the failure of a step that the service can do without.
-void tell(const Outcome<void>& done) {
+void log_failure(const Outcome<void>& done) {
   if (!done) write_log(LogLevel::warning, "host", describe(done.error()));
 }
 
 /// Chooses the pause between agent rounds. It is short after a change, and then backs off.
-class Pace {
+class PollBackoff {
  public:
-  explicit Pace(Millis longest) : longest_(longest) {}
+  explicit PollBackoff(Millis longest) : longest_(longest) {}
 
-  [[nodiscard]] Millis rest_after(const std::vector<std::unique_ptr<NodeChip>>& chips) {
+  [[nodiscard]] Millis pause_after(const std::vector<std::unique_ptr<NodeChip>>& chips) {
     constexpr Millis shortest = seconds(1);
-    std::vector<Glimpse> now;
-    std::ranges::transform(chips, std::back_inserter(now), glimpse_of);
+    std::vector<Activity> now;
+    std::ranges::transform(chips, std::back_inserter(now), activity_of);
     // Keep polling quickly while a GPU is stopped, so that it resumes as soon as it may.
-    const bool waits = std::ranges::any_of(now, [](const Glimpse& one) { return !one.works; });
+    const bool waits = std::ranges::any_of(now, [](const Activity& one) { return !one.works; });
     const bool same = std::exchange(seen_, now) == now;
-    rest_ = same && !waits ? std::min(rest_ + rest_, longest_) : std::min(shortest, longest_);
-    return rest_;
+    pause_ = same && !waits ? std::min(pause_ + pause_, longest_) : std::min(shortest, longest_);
+    return pause_;
   }
 
  private:
   /// The values that change when an order or a licence arrives.
-  struct Glimpse {
+  struct Activity {
     bool works = false;
     std::uint64_t taken = 0;
     std::uint64_t refused = 0;
 
-    friend bool operator==(const Glimpse&, const Glimpse&) = default;
+    friend bool operator==(const Activity&, const Activity&) = default;
   };
 
-  [[nodiscard]] static Glimpse glimpse_of(const std::unique_ptr<NodeChip>& chip) {
+  [[nodiscard]] static Activity activity_of(const std::unique_ptr<NodeChip>& chip) {
     const agent::AgentState& state = chip->state();
     return {agent::may_work(state.status.status.standing),
             state.orders_applied + state.licences_accepted, state.status.status.refusal_total};
   }
 
   Millis longest_;
-  Millis rest_;
-  std::vector<Glimpse> seen_;
+  Millis pause_;
+  std::vector<Activity> seen_;
 };
 
 /// The meters of all GPUs, and each GPU's peak performance.
@@ -118,7 +118,7 @@ class Metering {
 
   [[nodiscard]] Outcome<agent::MeterReading> reading(std::size_t chip, Clock& clock) const {
     const GovernedChip& metered = options_.chips[chip];
-    if (!metered.is_simulated()) return agent::reading_of(meter_, place_of(chip));
+    if (!metered.is_simulated()) return agent::reading_of(meter_, meter_index(chip));
     const bool shipped = metered.recording == installation::shipped_recording;
     DAYMARK_TRY(agent::MeterReading replay,
                 agent::replay_meter({shipped ? options_.recording : metered.recording, metered.gpu,
@@ -135,12 +135,12 @@ class Metering {
   }
 
   /// Returns nothing if the GPU is simulated or does not respond.
-  [[nodiscard]] std::optional<agent::ChipReading> look(std::size_t chip) const {
-    return options_.chips[chip].is_simulated() ? std::nullopt : meter_->look(place_of(chip));
+  [[nodiscard]] std::optional<agent::ChipReading> last_reading(std::size_t chip) const {
+    return options_.chips[chip].is_simulated() ? std::nullopt : meter_->look(meter_index(chip));
   }
 
   [[nodiscard]] bool is_absent(std::size_t chip) const {
-    return !options_.chips[chip].is_simulated() && meter_->is_absent(place_of(chip));
+    return !options_.chips[chip].is_simulated() && meter_->is_absent(meter_index(chip));
   }
 
   void stop() const {
@@ -149,7 +149,7 @@ class Metering {
 
  private:
   /// The GPU's index in the live meter.
-  [[nodiscard]] std::size_t place_of(std::size_t chip) const {
+  [[nodiscard]] std::size_t meter_index(std::size_t chip) const {
     const auto end = options_.chips.begin() + static_cast<std::ptrdiff_t>(chip);
     return static_cast<std::size_t>(std::count_if(
         options_.chips.begin(), end, [](const GovernedChip& one) { return !one.is_simulated(); }));
@@ -169,11 +169,11 @@ struct Service::Core {
 
   [[nodiscard]] Outcome<void> open_chips();
   [[nodiscard]] Outcome<void> listen();
-  [[nodiscard]] Outcome<void> listen_for_figures();
+  [[nodiscard]] Outcome<void> listen_for_metrics();
   [[nodiscard]] std::vector<Byte> answer(ByteView received);
   [[nodiscard]] net::HttpResponse answer_http(const net::HttpRequest& request) const;
   [[nodiscard]] net::HttpResponse health() const;
-  [[nodiscard]] std::string figures() const;
+  [[nodiscard]] std::string metrics() const;
   void run_agents(const std::stop_token& stop);
   void count_rest();
   void write_agents_page();
@@ -193,7 +193,7 @@ struct Service::Core {
 Outcome<void> Service::Core::open_chips() {
   DAYMARK_CHECK(metering.open(peers));
   DAYMARK_TRY(const Digest program, agent::own_program());
-  const installation::Directory folder(options.folder);
+  const installation::Directory directory(options.folder);
   for (std::size_t i = 0; i < options.chips.size(); ++i) {
     NodeChipOptions how;
     how.ground.maker = options.maker;
@@ -203,9 +203,9 @@ Outcome<void> Service::Core::open_chips() {
     how.applies = options.applies;
     how.is_absent = [this, i] { return metering.is_absent(i); };
     DAYMARK_TRY(agent::MeterReading meter, metering.reading(i, *peers.clock));
-    how.meter = with_refusals(std::move(meter), {folder.refusals(options.chips[i].name),
-                                                 folder.labels(), metering.peak(i)});
-    DAYMARK_TRY(auto chip, NodeChip::open(folder, options.chips[i], std::move(how), peers));
+    how.meter = with_refusals(std::move(meter), {directory.refusals(options.chips[i].name),
+                                                 directory.labels(), metering.peak(i)});
+    DAYMARK_TRY(auto chip, NodeChip::open(directory, options.chips[i], std::move(how), peers));
     chips.push_back(std::move(chip));
   }
   return {};
@@ -232,7 +232,7 @@ std::vector<Byte> Service::Core::answer(ByteView received) {
   return found == chips.end() ? refusal(errc::agent_chip_unknown) : (*found)->answer(asked.request);
 }
 
-Outcome<void> Service::Core::listen_for_figures() {
+Outcome<void> Service::Core::listen_for_metrics() {
   if (options.figures.empty()) return {};
   DAYMARK_TRY(const net::Endpoint endpoint,
               about(net::parse_endpoint(options.figures), options.figures));
@@ -249,7 +249,7 @@ Outcome<void> Service::Core::listen_for_figures() {
 net::HttpResponse Service::Core::answer_http(const net::HttpRequest& request) const {
   if (request.path == "/healthz") return health();
   if (request.path != "/metrics") return net::text_response(404, "Metrics are served at /metrics.");
-  return {200, std::string(openmetrics_type), figures(), {}};
+  return {200, std::string(openmetrics_type), metrics(), {}};
 }
 
 /// Every governor must respond, because one that can't save its state refuses all work.
@@ -263,12 +263,13 @@ net::HttpResponse Service::Core::health() const {
   return net::text_response(200, "ok");
 }
 
-std::string Service::Core::figures() const {
+std::string Service::Core::metrics() const {
   std::vector<ChipMetrics> seen;
   for (std::size_t i = 0; i < chips.size(); ++i)
-    if (!options.chips[i].is_simulated()) seen.push_back({chips[i]->name(), metering.look(i)});
+    if (!options.chips[i].is_simulated())
+      seen.push_back({chips[i]->name(), metering.last_reading(i)});
   const std::lock_guard guard(mutex);
-  return accelerator_figures(seen, host) + agents_page;
+  return accelerator_metrics(seen, host) + agents_page;
 }
 
 void Service::Core::write_agents_page() {
@@ -283,12 +284,12 @@ void Service::Core::write_agents_page() {
 }
 
 void Service::Core::run_agents(const std::stop_token& stop) {
-  Pace pace(options.poll);
+  PollBackoff backoff(options.poll);
   while (!stop.stop_requested()) {
     for (const std::unique_ptr<NodeChip>& chip : chips)
       if (!stop.stop_requested()) chip->run_round(stop);
     write_agents_page();
-    const std::chrono::milliseconds rest(pace.rest_after(chips).value);
+    const std::chrono::milliseconds rest(backoff.pause_after(chips).value);
     std::unique_lock lock(mutex);
     changed.wait_for(lock, stop, rest, [] { return false; });
   }
@@ -297,14 +298,14 @@ void Service::Core::run_agents(const std::stop_token& stop) {
 void Service::Core::count_rest() {
   metering.stop();
   for (const std::unique_ptr<NodeChip>& chip : chips)
-    tell(chip->count_rest());
+    log_failure(chip->count_rest());
 }
 
 Outcome<Service> Service::open(ServiceOptions options, const NodePeers& peers) {
   auto core = std::make_unique<Core>(std::move(options), peers);
   DAYMARK_CHECK(core->open_chips());
   DAYMARK_CHECK(core->listen());
-  DAYMARK_CHECK(core->listen_for_figures());
+  DAYMARK_CHECK(core->listen_for_metrics());
   return Service(std::move(core));
 }
 
@@ -324,8 +325,8 @@ void Service::run(const std::stop_token& stop) {
   if (core_->http) core_->http->stop();
 }
 
-std::string Service::figures() const {
-  return core_->figures();
+std::string Service::metrics() const {
+  return core_->metrics();
 }
 
 }  // namespace daymark::node

@@ -52,7 +52,10 @@ class Service {
   void run(const std::stop_token& stop);
 
   /// The current metrics page. It is empty before the first round.
-  [[nodiscard]] std::string figures() const;
+  [[nodiscard]] std::string metrics() const;
+
+  // Names from version 0.2.
+  [[nodiscard]] std::string figures() const { return metrics(); }
 
  private:
   struct Core;

@@ -38,7 +38,7 @@ class ServiceTest : public ::testing::Test {
  protected:
   [[nodiscard]] Outcome<Service> open() {
     ServiceOptions options;
-    options.folder = folder.path();
+    options.folder = directory.path();
     options.chips = {{"gpu0", "H20", "GPU-a", "", 0}, {"gpu1", "H20", "GPU-b", "", 0}};
     options.account = [](const installation::GovernedChip& /*chip*/) {
       usage::AccountOptions out;
@@ -55,11 +55,11 @@ class ServiceTest : public ::testing::Test {
   }
 
   [[nodiscard]] Outcome<governor::Identity> identify(const std::string& address) const {
-    governor::Client client(agent::socket_transport(folder.path() + "/host.sock" + address));
+    governor::Client client(agent::socket_transport(directory.path() + "/host.sock" + address));
     return client.identify();
   }
 
-  tlog::testing::TemporaryFolder folder;
+  tlog::testing::TemporaryFolder directory;
   SystemClock clock;
   crypto::SystemRandom random;
   authority::AuthorityClient authority{"http://127.0.0.1"};  // Unenrolled GPUs never call it.
@@ -84,7 +84,7 @@ TEST_F(ServiceTest, ShowsWhatItsMeterSees) {
   std::string page;
   for (int i = 0; i < 500 && !page.contains("GPU-b"); ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    page = service->figures();
+    page = service->metrics();
   }
   EXPECT_TRUE(page.contains("\nDCGM_FI_DEV_POWER_USAGE{gpu=\"1\",UUID=\"GPU-b\"")) << page;
 }

@@ -17,36 +17,37 @@ JobId numbered(Byte number) {
   return out;
 }
 
-TEST(PodBook, JobsOfEightFillTheLicenceLikeOneOfAll) {
-  AllocationTable book;
+TEST(AllocationTable, JobsOfEightFillTheLicenceLikeOneOfAll) {
+  AllocationTable table;
   constexpr ClusterLimit licence{384};
   for (Byte job = 0; job < 48; ++job) {
-    ASSERT_TRUE(check_sum(book.sum_with(numbered(job), 8), licence)) << int{job};
-    book.set(numbered(job), 8);
+    ASSERT_TRUE(check_sum(table.sum_with(numbered(job), 8), licence)) << int{job};
+    table.set(numbered(job), 8);
   }
-  EXPECT_EQ(book.sum(), 384U);
-  const Result<void> next = check_sum(book.sum_with(numbered(48), 1), licence);
+  EXPECT_EQ(table.sum(), 384U);
+  const Result<void> next = check_sum(table.sum_with(numbered(48), 1), licence);
   ASSERT_FALSE(next);
   EXPECT_EQ(next.error().code, errc::pod_sum);
-  book.set(numbered(5), 0);
-  EXPECT_TRUE(check_sum(book.sum_with(numbered(48), 8), licence));
+  table.set(numbered(5), 0);
+  EXPECT_TRUE(check_sum(table.sum_with(numbered(48), 8), licence));
 }
 
-TEST(PodBook, BoundThatNobodySaidRefusesNothing) {
+TEST(AllocationTable, BoundThatNobodySaidRefusesNothing) {
   EXPECT_TRUE(check_sum(1'000'000, {}));
   EXPECT_FALSE(check_sum(2, {1, true}));
 }
 
-RC_GTEST_PROP(PodBook, SumIsThatOfAllJobs, (const std::vector<std::pair<Byte, Byte>>& steps)) {
-  AllocationTable book;
+RC_GTEST_PROP(AllocationTable, SumIsThatOfAllJobs,
+              (const std::vector<std::pair<Byte, Byte>>& steps)) {
+  AllocationTable table;
   std::array<std::uint64_t, 256> naive{};
   for (const auto& [job, chips] : steps) {
     naive.at(job) = chips;
     const std::uint64_t all = std::accumulate(naive.begin(), naive.end(), std::uint64_t{0});
-    RC_ASSERT(book.sum_with(numbered(job), chips) == all);
-    book.set(numbered(job), chips);
-    RC_ASSERT(book.sum() == all);
-    RC_ASSERT(book.chips_of(numbered(job)) == chips);
+    RC_ASSERT(table.sum_with(numbered(job), chips) == all);
+    table.set(numbered(job), chips);
+    RC_ASSERT(table.sum() == all);
+    RC_ASSERT(table.chips_of(numbered(job)) == chips);
   }
 }
 

@@ -20,7 +20,7 @@ Entry opened() {
   return out;
 }
 
-TEST(PodEntry, IsReadAsItWasWritten) {
+TEST(LogEntry, IsReadAsItWasWritten) {
   const std::vector<Byte> bytes = write_entry(opened());
   const auto read = parse_entry(bytes);
   ASSERT_TRUE(read) << entry_of(read.error().code).name;
@@ -30,7 +30,7 @@ TEST(PodEntry, IsReadAsItWasWritten) {
   EXPECT_EQ(read->reason, errc::pod_sum);
 }
 
-TEST(PodEntry, CutOrLongerBytesAreRefused) {
+TEST(LogEntry, CutOrLongerBytesAreRefused) {
   std::vector<Byte> bytes = write_entry(opened());
   for (std::size_t size = 0; size < bytes.size(); ++size)
     EXPECT_FALSE(parse_entry(ByteView(bytes).first(size))) << size;
@@ -41,13 +41,13 @@ TEST(PodEntry, CutOrLongerBytesAreRefused) {
   EXPECT_FALSE(parse_entry(write_entry(large)));
 }
 
-TEST(PodEntry, NameIsHiddenBehindItsSalt) {
+TEST(LogEntry, NameIsHiddenBehindItsSalt) {
   EXPECT_EQ(hide_name(Digest{1}, "a"), hide_name(Digest{1}, "a"));
   EXPECT_NE(hide_name(Digest{1}, "a"), hide_name(Digest{2}, "a"));
   EXPECT_NE(hide_name(Digest{1}, "a"), hide_name(Digest{1}, "b"));
 }
 
-TEST(PodEntry, NamesOfJobsSteerNoTerminal) {
+TEST(LogEntry, NamesOfJobsSteerNoTerminal) {
   for (const char* good : {"slurm:12", "team/模型 7", "=1+1"})
     EXPECT_TRUE(is_job_name(good)) << good;
   for (const std::string& bad : {std::string(), std::string("a\nb"), std::string("\x1b[2J"),

@@ -34,31 +34,31 @@ Result<void> check_continues(const Record& record, const Record& before) {
 }
 
 /// Replays the log from its first entry.
-class LogWalk {
+class LogReplay {
  public:
-  LogWalk(const VerifyOptions& options, Verification& out) : options_(options), out_(out) {}
+  LogReplay(const VerifyOptions& options, Verification& out) : options_(options), out_(out) {}
 
-  void know(const AllocationDetails& opening) { openings_[opening.job] = &opening; }
+  void add_details(const AllocationDetails& opening) { openings_[opening.job] = &opening; }
 
-  Result<void> take(const Entry& entry) {
-    const std::uint32_t had = book_.chips_of(entry.job);
-    book_.set(entry.job, entry.chips);
-    if (book_.sum() != entry.sum) find(entry, errc::pod_wrong_sum);
+  Result<void> apply(const Entry& entry) {
+    const std::uint32_t had = table_.chips_of(entry.job);
+    table_.set(entry.job, entry.chips);
+    if (table_.sum() != entry.sum) add_finding(entry, errc::pod_wrong_sum);
     if (entry.chips == 0) {
       close(entry);
     } else {
       DAYMARK_CHECK(open(entry));
-      if (entry.chips > had) judge_growth(entry);
+      if (entry.chips > had) verify_growth(entry);
     }
-    ++place_;
+    ++index_;
     return ok();
   }
 
-  void finish() { out_.open_chips = book_.sum(); }
+  void finish() { out_.open_chips = table_.sum(); }
 
  private:
-  void find(const Entry& entry, Errc code) {
-    out_.findings.push_back({place_, entry.job, entry.time, code});
+  void add_finding(const Entry& entry, Errc code) {
+    out_.findings.push_back({index_, entry.job, entry.time, code});
   }
 
   Result<void> open(const Entry& entry) {
@@ -66,13 +66,13 @@ class LogWalk {
     if (is_new) {
       out_.pods.push_back({.job = entry.job, .name = {}, .opened = entry.time, .closed = {}});
     }
-    VerifiedAllocation& pod = out_.pods[found->second];
-    pod.chips = std::max(pod.chips, entry.chips);
+    VerifiedAllocation& allocation = out_.pods[found->second];
+    allocation.chips = std::max(allocation.chips, entry.chips);
     const auto known = openings_.find(entry.job);
     if (known == openings_.end() || known->second->name.empty()) return ok();
     const AllocationDetails& opening = *known->second;
     if (hide_name(opening.salt, opening.name) != entry.name) return fail(errc::pod_name);
-    pod.name = opening.name;
+    allocation.name = opening.name;
     return ok();
   }
 
@@ -88,48 +88,49 @@ class LogWalk {
     std::erase_if(chips_, [&](const auto& one) { return one.second == job; });
   }
 
-  void judge_growth(const Entry& entry) {
-    if (book_.sum() > out_.most) {
-      out_.most = book_.sum();
+  void verify_growth(const Entry& entry) {
+    if (table_.sum() > out_.most) {
+      out_.most = table_.sum();
       out_.most_at = entry.time;
     }
     const ClusterLimit known{options_.cluster, false};
-    const bool within = check_sum(book_.sum(), entry.bound) && check_sum(book_.sum(), known);
+    const bool within = check_sum(table_.sum(), entry.bound) && check_sum(table_.sum(), known);
     // If the reader gave a limit, it applies even where the log claims observe-only mode.
     const bool limits = !entry.bound.observed || options_.cluster != 0;
-    if (!within && limits) find(entry, errc::pod_exceeded);
+    if (!within && limits) add_finding(entry, errc::pod_exceeded);
     if (!within && !limits) ++out_.noted;
     if (entry.bound.chips == 0 && limits && options_.cluster == 0) ++out_.unbounded;
-    judge_signatures(entry);
+    verify_signatures(entry);
   }
 
-  void judge_signatures(const Entry& entry) {
-    VerifiedAllocation& pod = out_.pods[open_.at(entry.job)];
-    pod.signers = 0;
+  void verify_signatures(const Entry& entry) {
+    VerifiedAllocation& allocation = out_.pods[open_.at(entry.job)];
+    allocation.signers = 0;
     forget_chips(entry.job);
     const auto known = openings_.find(entry.job);
     if (known == openings_.end()) return;
     for (const ChipSignature& signature : known->second->signatures) {
       const Result<governor::Permit> permit = check_signature(signature, entry.job, entry.sum);
       if (!permit) {
-        find(entry, permit.error().code);
+        add_finding(entry, permit.error().code);
       } else if (!governor::is_free(permit->standing)) {
-        count_signer(entry, signature.chip, pod);
+        count_signer(entry, signature.chip, allocation);
       }
     }
-    if (pod.signers > entry.chips) find(entry, errc::pod_full);
+    if (allocation.signers > entry.chips) add_finding(entry, errc::pod_full);
   }
 
-  void count_signer(const Entry& entry, const crypto::PublicKey& chip, VerifiedAllocation& pod) {
+  void count_signer(const Entry& entry, const crypto::PublicKey& chip,
+                    VerifiedAllocation& allocation) {
     const auto [found, is_new] = chips_.try_emplace(chip, entry.job);
-    if (found->second != entry.job) find(entry, errc::pod_chip_taken);
-    if (is_new) ++pod.signers;
+    if (found->second != entry.job) add_finding(entry, errc::pod_chip_taken);
+    if (is_new) ++allocation.signers;
   }
 
   const VerifyOptions& options_;
   Verification& out_;
-  AllocationTable book_;
-  std::uint64_t place_ = 0;
+  AllocationTable table_;
+  std::uint64_t index_ = 0;
   std::map<JobId, const AllocationDetails*> openings_;
   std::map<JobId, std::size_t> open_;  ///< Indexes into out_.pods.
   std::map<crypto::PublicKey, JobId> chips_;
@@ -141,14 +142,15 @@ Result<Verification> judge(const Record& record, const VerifyOptions& options) {
   Verification out;
   DAYMARK_CHECK(check_log(record, out));
   if (options.before != nullptr) DAYMARK_CHECK(check_continues(record, *options.before));
-  LogWalk walk(options, out);
+  LogReplay replay(options, out);
   for (const AllocationDetails& opening : record.openings)
-    walk.know(opening);
+    replay.add_details(opening);
   for (const std::vector<Byte>& entry : record.entries) {
     DAYMARK_TRY(const Entry parsed, parse_entry(entry));
-    DAYMARK_CHECK(walk.take(parsed));
+    DAYMARK_CHECK(replay.apply(parsed));
   }
-  walk.finish();
+  replay.finish();
+  if (options.signer != nullptr && out.signer != *options.signer) return fail(errc::pod_signer);
   return out;
 }
 

@@ -49,14 +49,16 @@ struct Verification {
 struct VerifyOptions {
   std::uint32_t cluster = 0;       ///< The licence's cluster limit, or 0 if unknown.
   const Record* before = nullptr;  ///< An earlier record from the same service.
+  /// The key that must have signed the log, if the reader knows it.
+  const crypto::PublicKey* signer = nullptr;
 };
 
 /// Problems with individual entries are returned as findings. Errors, for a record that can't be
 /// verified at all: errc::pod_form, errc::pod_tree, errc::pod_name, errc::pod_other_log,
-/// errc::note_*, errc::checkpoint_*, errc::cbor_*.
+/// errc::pod_signer, errc::note_*, errc::checkpoint_*, errc::cbor_*.
 [[nodiscard]] Result<Verification> judge(const Record& record, const VerifyOptions& options = {});
 
-[[nodiscard]] std::string to_json(const Verification& judgement, Language language);
-[[nodiscard]] std::string to_text(const Verification& judgement, Language language);
+[[nodiscard]] std::string to_json(const Verification& verification, Language language);
+[[nodiscard]] std::string to_text(const Verification& verification, Language language);
 
 }  // namespace daymark::cluster

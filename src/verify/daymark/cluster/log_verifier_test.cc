@@ -15,7 +15,7 @@ namespace {
 constexpr UnixMillis noon{1'796'083'200'000};
 
 /// A mock quota service that can write entries that a real one never would.
-class JudgeTest : public ::testing::Test {
+class LogVerifierTest : public ::testing::Test {
  protected:
   struct Step {
     Byte job = 0;
@@ -82,7 +82,7 @@ class JudgeTest : public ::testing::Test {
   tlog::NoteSigner signer{"pods.example", crypto::SecretKey{{9}}};
 };
 
-TEST_F(JudgeTest, TwoJobsThatSplitTheLicenceHold) {
+TEST_F(LogVerifierTest, TwoJobsThatSplitTheLicenceHold) {
   add({1, 192, 192});
   add({2, 192, 384});
   add({1, 0, 192});
@@ -105,33 +105,33 @@ TEST_F(JudgeTest, TwoJobsThatSplitTheLicenceHold) {
   EXPECT_NE(to_text(*out, Language::english).find("at most 384"), std::string::npos);
 }
 
-TEST_F(JudgeTest, OneChipTooManyIsFound) {
+TEST_F(LogVerifierTest, OneChipTooManyIsFound) {
   add({1, 384, 384});
   EXPECT_EQ(found(), Names{});
   add({2, 1, 385});
   EXPECT_EQ(found(), Names{"pod_exceeded"});
 }
 
-TEST_F(JudgeTest, HostThatSaysALargerBoundConvincesNobodyWhoKnowsTheLicence) {
+TEST_F(LogVerifierTest, HostThatSaysALargerBoundConvincesNobodyWhoKnowsTheLicence) {
   add({1, 500, 500, {1000}});
   EXPECT_EQ(found(), Names{});
   EXPECT_EQ(found({.cluster = 384}), Names{"pod_exceeded"});
 }
 
-TEST_F(JudgeTest, ObservingChipsAreNoted) {
+TEST_F(LogVerifierTest, ObservingChipsAreNoted) {
   add({1, 500, 500, {384, true}});
   EXPECT_EQ(found(), Names{});
   EXPECT_EQ(judge(record)->noted, 1U);
   EXPECT_EQ(found({.cluster = 384}), Names{"pod_exceeded"});
 }
 
-TEST_F(JudgeTest, SumThatDoesNotFollowIsFound) {
+TEST_F(LogVerifierTest, SumThatDoesNotFollowIsFound) {
   add({1, 300, 300});
   add({2, 300, 300});
   EXPECT_EQ(found(), (Names{"pod_wrong_sum", "pod_exceeded"}));
 }
 
-TEST_F(JudgeTest, SignaturesAreOfThisJobAndSum) {
+TEST_F(LogVerifierTest, SignaturesAreOfThisJobAndSum) {
   add({1, 2, 2});
   add({2, 2, 4});
   open(1);
@@ -151,7 +151,7 @@ TEST_F(JudgeTest, SignaturesAreOfThisJobAndSum) {
   EXPECT_EQ(found(), Names{});
 }
 
-TEST_F(JudgeTest, ChipMayServeTheNextJob) {
+TEST_F(LogVerifierTest, ChipMayServeTheNextJob) {
   add({1, 1, 1});
   add({1, 0, 0});
   add({2, 1, 1});
@@ -160,7 +160,7 @@ TEST_F(JudgeTest, ChipMayServeTheNextJob) {
   EXPECT_EQ(found(), Names{});
 }
 
-TEST_F(JudgeTest, AlteredLogIsNoRecord) {
+TEST_F(LogVerifierTest, AlteredLogIsNoRecord) {
   add({1, 8, 8});
   add({2, 8, 16});
   sign_head();
@@ -175,7 +175,7 @@ TEST_F(JudgeTest, AlteredLogIsNoRecord) {
   EXPECT_FALSE(parse_record(bytes_of("no record")));
 }
 
-TEST_F(JudgeTest, LogThatWasBegunAnewIsNotTheEarlierOne) {
+TEST_F(LogVerifierTest, LogThatWasBegunAnewIsNotTheEarlierOne) {
   add({1, 8, 8});
   sign_head();
   const Record before = record;

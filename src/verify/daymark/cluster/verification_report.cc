@@ -19,18 +19,19 @@ Json moment(UnixMillis time) {
   return time.value == 0 ? Json(nullptr) : Json(to_rfc3339(time));
 }
 
-std::uint64_t signed_pods(const Verification& judgement) {
+std::uint64_t signed_allocations(const Verification& verification) {
   return static_cast<std::uint64_t>(std::ranges::count_if(
-      judgement.pods, [](const VerifiedAllocation& pod) { return pod.signers > 0; }));
+      verification.pods,
+      [](const VerifiedAllocation& allocation) { return allocation.signers > 0; }));
 }
 
-Json pod_json(const VerifiedAllocation& pod) {
-  return {{"pod", to_hex(pod.job.view())},
-          {"job", pod.name.empty() ? Json(nullptr) : Json(pod.name)},
-          {"chips", pod.chips},
-          {"signed_by", pod.signers},
-          {"opened", moment(pod.opened)},
-          {"closed", moment(pod.closed)}};
+Json allocation_json(const VerifiedAllocation& allocation) {
+  return {{"pod", to_hex(allocation.job.view())},
+          {"job", allocation.name.empty() ? Json(nullptr) : Json(allocation.name)},
+          {"chips", allocation.chips},
+          {"signed_by", allocation.signers},
+          {"opened", moment(allocation.opened)},
+          {"closed", moment(allocation.closed)}};
 }
 
 Json finding_json(const Finding& finding, Language language) {
@@ -44,51 +45,52 @@ Json finding_json(const Finding& finding, Language language) {
 
 }  // namespace
 
-std::string to_json(const Verification& judgement, Language language) {
+std::string to_json(const Verification& verification, Language language) {
   Json pods = Json::array();
-  for (const VerifiedAllocation& pod : judgement.pods)
-    pods.push_back(pod_json(pod));
+  for (const VerifiedAllocation& allocation : verification.pods)
+    pods.push_back(allocation_json(allocation));
   Json findings = Json::array();
-  for (const Finding& finding : judgement.findings)
+  for (const Finding& finding : verification.findings)
     findings.push_back(finding_json(finding, language));
-  const Json out{{"signer", to_hex(judgement.signer.bytes)},
-                 {"entries", judgement.head.size.value},
-                 {"root", to_hex(judgement.head.root)},
+  const Json out{{"signer", to_hex(verification.signer.bytes)},
+                 {"entries", verification.head.size.value},
+                 {"root", to_hex(verification.head.root)},
                  {"level", "L1"},
-                 {"most_chips", judgement.most},
-                 {"most_at", moment(judgement.most_at)},
-                 {"open_chips", judgement.open_chips},
-                 {"noted", judgement.noted},
-                 {"unbounded", judgement.unbounded},
+                 {"most_chips", verification.most},
+                 {"most_at", moment(verification.most_at)},
+                 {"open_chips", verification.open_chips},
+                 {"noted", verification.noted},
+                 {"unbounded", verification.unbounded},
                  {"findings", std::move(findings)},
                  {"pods", std::move(pods)}};
   return out.dump(2, ' ', false, Json::error_handler_t::replace);
 }
 
-std::string to_text(const Verification& judgement, Language language) {
+std::string to_text(const Verification& verification, Language language) {
   std::string out = fmt::format("allocations: {}; signed by licensed GPUs: {}\n",
-                                judgement.pods.size(), signed_pods(judgement));
-  if (judgement.most > 0) {
-    out += fmt::format("at most {} GPUs were in use at once, at {}\n", judgement.most,
-                       to_rfc3339(judgement.most_at));
+                                verification.pods.size(), signed_allocations(verification));
+  if (verification.most > 0) {
+    out += fmt::format("at most {} GPUs were in use at once, at {}\n", verification.most,
+                       to_rfc3339(verification.most_at));
   }
-  if (judgement.noted > 0) {
+  if (verification.noted > 0) {
     out += fmt::format("allocations that exceeded a licence on GPUs in observe-only mode: {}\n",
-                       judgement.noted);
+                       verification.noted);
   }
-  if (judgement.unbounded > 0) {
+  if (verification.unbounded > 0) {
     out += fmt::format(
         "allocations for which no host reported the licence limit: {}; give the limit with "
         "--cluster\n",
-        judgement.unbounded);
+        verification.unbounded);
   }
-  const std::size_t shown = std::min(findings_shown, judgement.findings.size());
-  for (const Finding& finding : std::span(judgement.findings).first(shown)) {
+  const std::size_t shown = std::min(findings_shown, verification.findings.size());
+  for (const Finding& finding : std::span(verification.findings).first(shown)) {
     out += fmt::format("entry {}, {}: {}\n", finding.entry, to_rfc3339(finding.time),
                        sentence(finding.code, language));
   }
-  if (shown < judgement.findings.size()) {
-    out += fmt::format("and {} more; use --json to list them\n", judgement.findings.size() - shown);
+  if (shown < verification.findings.size()) {
+    out +=
+        fmt::format("and {} more; use --json to list them\n", verification.findings.size() - shown);
   }
   return out;
 }

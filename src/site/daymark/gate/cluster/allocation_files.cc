@@ -19,15 +19,15 @@ namespace daymark::cluster {
 namespace {
 
 constexpr const char* key_name = "register";
-constexpr std::size_t kept_size_max = 1UL << 30;
-constexpr std::uint64_t kept_version = 3;  // Version 2 added shares, and 3 added sole_host.
+constexpr std::size_t file_size_max = 1UL << 30;
+constexpr std::uint64_t file_version = 3;  // Version 2 added shares, and 3 added sole_host.
 
-std::string path_of(const std::string& folder, const JobId& job) {
-  return folder + "/pods/" + to_hex(job.view());
+std::string path_of(const std::string& directory, const JobId& job) {
+  return directory + "/pods/" + to_hex(job.view());
 }
 
-std::string log_of(const std::string& folder) {
-  return folder + "/log";
+std::string log_of(const std::string& directory) {
+  return directory + "/log";
 }
 
 /// A log's name must be unique, so it includes the key ID.
@@ -36,8 +36,9 @@ tlog::NoteSigner signer_of(const crypto::KeyPair& key) {
   return {"daymark.pods." + to_hex(id.view()), key.sign};
 }
 
-Outcome<tlog::NoteSigner> read_signer(const std::string& folder) {
-  DAYMARK_TRY(const crypto::KeyPair key, crypto::read_key_pair(folder + "/" + key_name + ".key"));
+Outcome<tlog::NoteSigner> read_signer(const std::string& directory) {
+  DAYMARK_TRY(const crypto::KeyPair key,
+              crypto::read_key_pair(directory + "/" + key_name + ".key"));
   return signer_of(key);
 }
 
@@ -62,21 +63,21 @@ class Scratch {
   std::string path_;
 };
 
-Outcome<std::vector<AllocationDetails>> read_openings(const std::string& folder, bool names) {
+Outcome<std::vector<AllocationDetails>> read_openings(const std::string& directory, bool names) {
   std::vector<AllocationDetails> out;
   std::error_code none;
-  for (const auto& file : std::filesystem::directory_iterator(folder + "/pods", none)) {
+  for (const auto& file : std::filesystem::directory_iterator(directory + "/pods", none)) {
     const auto job = from_hex_fixed<JobId::size>(file.path().filename().string());
     if (!job) continue;
-    Outcome<StoredAllocation> loaded = load_pod(folder, JobId{*job});
+    Outcome<StoredAllocation> loaded = load_allocation(directory, JobId{*job});
     // The service may have removed the file since the directory was listed.
     if (!loaded && !std::filesystem::exists(file.path(), none)) continue;
-    DAYMARK_TRY(StoredAllocation kept, std::move(loaded));
+    DAYMARK_TRY(StoredAllocation stored, std::move(loaded));
     if (!names) {
-      kept.opening.name.clear();
-      kept.opening.salt = {};
+      stored.opening.name.clear();
+      stored.opening.salt = {};
     }
-    out.push_back(std::move(kept.opening));
+    out.push_back(std::move(stored.opening));
   }
   std::ranges::sort(out, {}, &AllocationDetails::job);
   return out;
@@ -104,7 +105,7 @@ Result<std::vector<StoredShare>> read_shares(cbor::Reader& in) {
     share.asked = static_cast<std::uint32_t>(asked);
     DAYMARK_TRY(share.is_firm, in.read_bool());
     DAYMARK_TRY(share.until.value, in.read_integer());
-    DAYMARK_TRY(const std::size_t chips, in.enter_array(kept_size_max));
+    DAYMARK_TRY(const std::size_t chips, in.enter_array(file_size_max));
     for (std::size_t i = 0; i < chips; ++i) {
       DAYMARK_TRY(const ByteArray<32> key, in.read_array_of_bytes<32>());
       share.chips.insert({key});
@@ -115,30 +116,30 @@ Result<std::vector<StoredShare>> read_shares(cbor::Reader& in) {
 
 }  // namespace
 
-Outcome<void> save_pod(const std::string& folder, const StoredAllocation& kept) {
+Outcome<void> save_allocation(const std::string& directory, const StoredAllocation& stored) {
   const std::vector<Byte> content = cbor::encode([&](cbor::Writer& out) {
     out.open_array(6);
-    out.put_unsigned(kept_version);
-    out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(kept.until.value, 0)));
-    out.put_bool(kept.counted);
-    cluster::put_opening(out, kept.opening);
-    out.open_array(kept.shares.size());
-    for (const StoredShare& share : kept.shares)
+    out.put_unsigned(file_version);
+    out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(stored.until.value, 0)));
+    out.put_bool(stored.counted);
+    cluster::put_opening(out, stored.opening);
+    out.open_array(stored.shares.size());
+    for (const StoredShare& share : stored.shares)
       put_share(out, share);
-    out.put_text(kept.sole_host);
+    out.put_text(stored.sole_host);
   });
-  return write_file(path_of(folder, kept.opening.job), content, FileMode::secret);
+  return write_file(path_of(directory, stored.opening.job), content, FileMode::secret);
 }
 
-Outcome<StoredAllocation> load_pod(const std::string& folder, const JobId& job) {
-  const std::string path = path_of(folder, job);
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(path, kept_size_max));
+Outcome<StoredAllocation> load_allocation(const std::string& directory, const JobId& job) {
+  const std::string path = path_of(directory, job);
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(path, file_size_max));
   const auto parse = [&]() -> Result<StoredAllocation> {
     cbor::Reader in(content);
     StoredAllocation out;
     DAYMARK_TRY(const std::size_t items, in.enter_array(6));
     DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
-    if (version == 0 || version > kept_version || items != 3 + version) return fail(errc::pod_form);
+    if (version == 0 || version > file_version || items != 3 + version) return fail(errc::pod_form);
     DAYMARK_TRY(const std::uint64_t until, in.read_unsigned_up_to(cbor::millis_max));
     out.until = {static_cast<std::int64_t>(until)};
     DAYMARK_TRY(out.counted, in.read_bool());
@@ -155,45 +156,46 @@ Outcome<StoredAllocation> load_pod(const std::string& folder, const JobId& job) 
   return about(parse(), path);
 }
 
-void remove_pod(const std::string& folder, const JobId& job) {
+void remove_allocation(const std::string& directory, const JobId& job) {
   std::error_code ignored;
-  std::filesystem::remove(path_of(folder, job), ignored);
+  std::filesystem::remove(path_of(directory, job), ignored);
 }
 
-Outcome<void> check_pods_writable(const std::string& folder) {
-  const std::string probe = folder + "/pods/probe";
+Outcome<void> check_pods_writable(const std::string& directory) {
+  const std::string probe = directory + "/pods/probe";
   Outcome<void> written = write_text(probe, "probe\n");
   std::error_code ignored;
   std::filesystem::remove(probe, ignored);
   return written;
 }
 
-Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random) {
-  DAYMARK_CHECK(make_folder(folder + "/pods"));
+Outcome<tlog::LogStore> open_pod_log(const std::string& directory, Random& random) {
+  DAYMARK_CHECK(make_folder(directory + "/pods"));
   std::error_code none;
-  if (std::filesystem::exists(folder + "/" + key_name + ".key", none)) {
-    DAYMARK_TRY(tlog::NoteSigner signer, read_signer(folder));
-    Outcome<tlog::LogStore> log = tlog::LogStore::open(log_of(folder), signer);
+  if (std::filesystem::exists(directory + "/" + key_name + ".key", none)) {
+    DAYMARK_TRY(tlog::NoteSigner signer, read_signer(directory));
+    Outcome<tlog::LogStore> log = tlog::LogStore::open(log_of(directory), signer);
     // If the first start was interrupted between creating the key and the log, no allocation was
     // ever opened, and it is safe to create the log now.
     const bool begun = log || log.error().error.code != errc::log_missing ||
-                       !std::filesystem::is_empty(folder + "/pods", none);
-    return begun ? std::move(log) : tlog::LogStore::create(log_of(folder), std::move(signer));
+                       !std::filesystem::is_empty(directory + "/pods", none);
+    return begun ? std::move(log) : tlog::LogStore::create(log_of(directory), std::move(signer));
   }
   const crypto::KeyPair key = crypto::generate_keys(key_name, random);
-  DAYMARK_CHECK(crypto::write_keys(key, folder));
-  return tlog::LogStore::create(log_of(folder), signer_of(key));
+  DAYMARK_CHECK(crypto::write_keys(key, directory));
+  return tlog::LogStore::create(log_of(directory), signer_of(key));
 }
 
-Outcome<Record> export_pods(const std::string& folder, bool names) {
+Outcome<Record> export_pods(const std::string& directory, bool names) {
   std::error_code none;
-  if (!std::filesystem::exists(log_of(folder), none)) return refuse(errc::log_missing, folder);
-  DAYMARK_TRY(tlog::NoteSigner signer, read_signer(folder));
-  std::string pattern = folder + "/copy-XXXXXX";
+  if (!std::filesystem::exists(log_of(directory), none))
+    return refuse(errc::log_missing, directory);
+  DAYMARK_TRY(tlog::NoteSigner signer, read_signer(directory));
+  std::string pattern = directory + "/copy-XXXXXX";
   if (::mkdtemp(pattern.data()) == nullptr) return refuse(errc::file_not_written, pattern);
   const Scratch scratch(pattern);
   const std::string copy = scratch.path() + "/log";
-  DAYMARK_CHECK(tlog::copy_log(log_of(folder), copy));
+  DAYMARK_CHECK(tlog::copy_log(log_of(directory), copy));
   DAYMARK_TRY(tlog::LogStore log, tlog::LogStore::open(copy, std::move(signer)));
   Record out;
   out.vkey = log.vkey();
@@ -202,7 +204,7 @@ Outcome<Record> export_pods(const std::string& folder, bool names) {
     DAYMARK_TRY(std::vector<Byte> entry, log.entry({i}));
     out.entries.push_back(std::move(entry));
   }
-  DAYMARK_TRY(out.openings, read_openings(folder, names));
+  DAYMARK_TRY(out.openings, read_openings(directory, names));
   return out;
 }
 

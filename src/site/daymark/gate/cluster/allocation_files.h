@@ -31,21 +31,38 @@ struct StoredAllocation {
 };
 
 /// The file is durable when this returns. Errors: errc::file_not_written.
-[[nodiscard]] Outcome<void> save_pod(const std::string& folder, const StoredAllocation& kept);
+[[nodiscard]] Outcome<void> save_allocation(const std::string& directory,
+                                            const StoredAllocation& stored);
 /// Errors: those of read_file, errc::pod_form, errc::cbor_*.
-[[nodiscard]] Outcome<StoredAllocation> load_pod(const std::string& folder, const JobId& job);
+[[nodiscard]] Outcome<StoredAllocation> load_allocation(const std::string& directory,
+                                                        const JobId& job);
 /// If the file can't be removed, it stays until the service restarts.
-void remove_pod(const std::string& folder, const JobId& job);
+void remove_allocation(const std::string& directory, const JobId& job);
 /// Checks that an allocation could be saved now. Errors: errc::file_not_written.
-[[nodiscard]] Outcome<void> check_pods_writable(const std::string& folder);
+[[nodiscard]] Outcome<void> check_pods_writable(const std::string& directory);
 
 /// Opens the log, and creates both the log and its key if neither exists. Errors:
 /// errc::folder_locked, errc::log_missing if only the log is missing, those of LogStore and of key
 /// files.
-[[nodiscard]] Outcome<tlog::LogStore> open_pod_log(const std::string& folder, Random& random);
+[[nodiscard]] Outcome<tlog::LogStore> open_pod_log(const std::string& directory, Random& random);
 
 /// Exports the log for verification. The service may be running. Job names are included only if
 /// `names` is true. Errors: errc::log_missing, those of copy_log, LogStore and load_allocation.
-[[nodiscard]] Outcome<Record> export_pods(const std::string& folder, bool names);
+[[nodiscard]] Outcome<Record> export_pods(const std::string& directory, bool names);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<void> save_pod(const std::string& directory,
+                                            const StoredAllocation& stored) {
+  return save_allocation(directory, stored);
+}
+
+[[nodiscard]] inline Outcome<StoredAllocation> load_pod(const std::string& directory,
+                                                        const JobId& job) {
+  return load_allocation(directory, job);
+}
+
+inline void remove_pod(const std::string& directory, const JobId& job) {
+  remove_allocation(directory, job);
+}
 
 }  // namespace daymark::cluster

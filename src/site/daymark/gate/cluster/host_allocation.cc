@@ -9,7 +9,7 @@ namespace daymark::cluster {
 namespace {
 
 /// The GPU's cluster limit, or 0 if it has no licence.
-std::uint32_t bound_of(const governor::Status& status) {
+std::uint32_t cluster_limit_of(const governor::Status& status) {
   const bool is_free = governor::is_free(status.standing);
   const governor::HeldLicence& licence =
       is_free && status.queued.id != 0 ? status.queued : status.current;
@@ -17,7 +17,7 @@ std::uint32_t bound_of(const governor::Status& status) {
 }
 
 /// The smaller of two limits, where 0 means no limit.
-std::uint32_t least(std::uint32_t a, std::uint32_t b) {
+std::uint32_t stricter_limit(std::uint32_t a, std::uint32_t b) {
   if (a == 0 || b == 0) return std::max(a, b);
   return std::min(a, b);
 }
@@ -39,7 +39,7 @@ Outcome<std::optional<ChipSignature>> signature_of(governor::Client& chip, const
   return std::optional(ChipSignature{identity.chip, permit->bytes});
 }
 
-Outcome<std::uint32_t> sign_with(const QuotaClient& pods, const SignedAllocation& wanted,
+Outcome<std::uint32_t> sign_with(const QuotaClient& service, const SignedAllocation& wanted,
                                  Millis life, std::span<governor::Client* const> chips) {
   std::vector<ChipSignature> out;
   out.reserve(chips.size());
@@ -47,16 +47,16 @@ Outcome<std::uint32_t> sign_with(const QuotaClient& pods, const SignedAllocation
     DAYMARK_TRY(std::optional<ChipSignature> signature, signature_of(*chip, wanted.place, life));
     if (signature) out.push_back(*std::move(signature));
   }
-  return pods.sign(wanted.place.job, out);
+  return service.sign(wanted.place.job, out);
 }
 
 /// A GPU that has signed for another job doesn't count, so the next one is tried instead.
-Outcome<std::uint32_t> sign_until(const QuotaClient& pods, const SignedAllocation& wanted,
+Outcome<std::uint32_t> sign_until(const QuotaClient& service, const SignedAllocation& wanted,
                                   Millis life, std::span<governor::Client* const> chips) {
   std::uint32_t out = 0;
   while (out < wanted.signers && !chips.empty()) {
     const auto some = chips.first(std::min<std::size_t>(wanted.signers - out, chips.size()));
-    DAYMARK_TRY(const std::uint32_t own, sign_with(pods, wanted, life, some));
+    DAYMARK_TRY(const std::uint32_t own, sign_with(service, wanted, life, some));
     out += own;
     chips = chips.subspan(some.size());
   }
@@ -77,7 +77,7 @@ Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips) {
     const bool is_free = governor::is_free(status.standing);
     limits = limits || !is_free;
     std::uint32_t& bound = is_free ? noted : limited;
-    bound = least(bound, bound_of(status));
+    bound = stricter_limit(bound, cluster_limit_of(status));
     if (is_free || out.licensed.size() == host_chips_max) continue;
     DAYMARK_TRY(const governor::Identity identity, chip->identify());
     out.licensed.push_back(identity.chip);
@@ -86,23 +86,23 @@ Outcome<ChipSurvey> survey(std::span<governor::Client* const> chips) {
   return out;
 }
 
-Outcome<SignedAllocation> open_with_chips(const QuotaClient& pods, AllocationRequest wish,
+Outcome<SignedAllocation> open_with_chips(const QuotaClient& service, AllocationRequest request,
                                           std::uint32_t here,
                                           std::span<governor::Client* const> chips) {
   DAYMARK_TRY(const ChipSurvey found, survey(chips));
-  wish.bound = found.bound;
+  request.bound = found.bound;
   SignedAllocation out;
-  DAYMARK_TRY(out.place, pods.open(wish));
+  DAYMARK_TRY(out.place, service.open(request));
   out.signers = here;
-  const Outcome<std::uint32_t> signers = sign_until(pods, out, wish.life, found.free);
+  const Outcome<std::uint32_t> signers = sign_until(service, out, request.life, found.free);
   if (!signers) {
     // If this request fails too, the allocation expires by itself.
-    if (out.place.is_new) (void)pods.close(wish.job, signers.error().error.code);
+    if (out.place.is_new) (void)service.close(request.job, signers.error().error.code);
     return std::unexpected(signers.error());
   }
   // GPUs that only sign for approved programs still back the allocation.
   if (*signers < here && !found.licensed.empty()) {
-    (void)pods.back({wish.job, {}, here, found.licensed});
+    (void)service.back({request.job, {}, here, found.licensed});
   }
   out.signers = *signers;
   return out;

@@ -33,8 +33,9 @@ struct SignedAllocation {
 /// its own program. A GPU is skipped if it has a job, has signed for another allocation, or only
 /// signs for approved programs. If a GPU refuses, an allocation that this call opened is closed
 /// again. Errors: those of QuotaClient::open and QuotaClient::sign, errc::gov_*.
-[[nodiscard]] Outcome<SignedAllocation> open_with_chips(const QuotaClient& pods,
-                                                        AllocationRequest wish, std::uint32_t here,
+[[nodiscard]] Outcome<SignedAllocation> open_with_chips(const QuotaClient& service,
+                                                        AllocationRequest request,
+                                                        std::uint32_t here,
                                                         std::span<governor::Client* const> chips);
 
 }  // namespace daymark::cluster

@@ -20,22 +20,22 @@ namespace daymark::cluster {
 namespace {
 
 /// A quota service that is called directly, without a socket.
-class LocalPods {
+class LocalQuotaService {
  public:
-  LocalPods() { EXPECT_TRUE(opened_) << describe(opened_.error()); }
+  LocalQuotaService() { EXPECT_TRUE(opened_) << describe(opened_.error()); }
 
   [[nodiscard]] QuotaClient client(AccessRight right = AccessRight::change,
                                    const QuotaCaller& caller = {}) {
     return QuotaClient([this, right, caller](ByteView request) -> Outcome<std::vector<Byte>> {
-      return desk_.answer(request, right, caller);
+      return handler_.answer(request, right, caller);
     });
   }
 
   [[nodiscard]] std::vector<Byte> ask(ByteView request) {
-    return desk_.answer(request, AccessRight::change);
+    return handler_.answer(request, AccessRight::change);
   }
 
-  [[nodiscard]] Verification judgement() {
+  [[nodiscard]] Verification verification() {
     const Record record = export_pods(folder_.path(), true).value();
     return cluster::judge(cluster::parse_record(cluster::write_record(record)).value(),
                           {.cluster = 384})
@@ -49,12 +49,12 @@ class LocalPods {
   SystemClock clock_;
   crypto::SeededRandom random_{5};
   Outcome<QuotaService> opened_ = QuotaService::open(folder_.path(), clock_, random_);
-  RequestHandler desk_{*opened_};
+  RequestHandler handler_{*opened_};
 };
 
 using Chips = std::span<governor::Client* const>;
 
-std::string_view fate(const Outcome<SignedAllocation>& place) {
+std::string_view result_of_request(const Outcome<SignedAllocation>& place) {
   return place ? "ok" : entry_of(place.error().error.code).name;
 }
 
@@ -69,14 +69,14 @@ class CloudMatrixTest : public ::testing::Test {
   static Chips node(std::size_t number) { return Chips(machine->clients()).subspan(number * 8, 8); }
 
   static std::unique_ptr<testing::Supernode> machine;
-  LocalPods site;
+  LocalQuotaService site;
   QuotaClient pods = site.client();
 };
 
 std::unique_ptr<testing::Supernode> CloudMatrixTest::machine;
 
 TEST(RequestHandler, GivesNoSumWhileItCannotStorePods) {
-  LocalPods site;
+  LocalQuotaService site;
   const QuotaClient pods = site.client();
   std::filesystem::remove(site.pods_directory());
   EXPECT_FALSE(pods.open({"a", 1, hours(1), {8}}));
@@ -89,15 +89,15 @@ TEST(RequestHandler, GivesNoSumWhileItCannotStorePods) {
 TEST_F(CloudMatrixTest, WholeMachineIsOnePodAndTheNextChipIsRefused) {
   for (std::size_t i = 0; i < 48; ++i) {
     const auto place = open_with_chips(pods, {.job = "llm", .chips = 384}, 8, node(i));
-    ASSERT_EQ(fate(place), "ok");
+    ASSERT_EQ(result_of_request(place), "ok");
     EXPECT_EQ(place->signers, 8U);
     EXPECT_EQ(place->place.sum, 384U);
   }
   const Chips last = Chips(machine->clients()).subspan(384);
   const auto refused = open_with_chips(pods, {.job = "one more"}, 1, last);
-  EXPECT_EQ(fate(refused), "pod_sum");
+  EXPECT_EQ(result_of_request(refused), "pod_sum");
   EXPECT_EQ(refused.error().detail, "384 + 1 > 384");
-  const Verification out = site.judgement();
+  const Verification out = site.verification();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.most, 384U);
   ASSERT_EQ(out.pods.size(), 1U);
@@ -106,11 +106,14 @@ TEST_F(CloudMatrixTest, WholeMachineIsOnePodAndTheNextChipIsRefused) {
 
 TEST_F(CloudMatrixTest, TwoJobsShareIt) {
   const Chips all = machine->clients();
-  ASSERT_EQ(fate(open_with_chips(pods, {.job = "a", .chips = 200}, 200, all)), "ok");
-  EXPECT_EQ(fate(open_with_chips(pods, {.job = "b", .chips = 185}, 185, all.subspan(200))),
-            "pod_sum");
-  ASSERT_EQ(fate(open_with_chips(pods, {.job = "b", .chips = 184}, 184, all.subspan(200))), "ok");
-  const Verification out = site.judgement();
+  ASSERT_EQ(result_of_request(open_with_chips(pods, {.job = "a", .chips = 200}, 200, all)), "ok");
+  EXPECT_EQ(
+      result_of_request(open_with_chips(pods, {.job = "b", .chips = 185}, 185, all.subspan(200))),
+      "pod_sum");
+  ASSERT_EQ(
+      result_of_request(open_with_chips(pods, {.job = "b", .chips = 184}, 184, all.subspan(200))),
+      "ok");
+  const Verification out = site.verification();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.pods.at(1).signers, 184U);
   EXPECT_EQ(out.open_chips, 384U);
@@ -118,10 +121,11 @@ TEST_F(CloudMatrixTest, TwoJobsShareIt) {
 
 TEST_F(CloudMatrixTest, AHostStoresNoMoreSignaturesThanItCanHaveChips) {
   const QuotaClient host = site.client(AccessRight::change, {"host", false, 8});
-  EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok");
-  EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok")
+  EXPECT_EQ(result_of_request(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok");
+  EXPECT_EQ(result_of_request(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(0))), "ok")
       << "the same again";
-  EXPECT_EQ(fate(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(1))), "pod_full");
+  EXPECT_EQ(result_of_request(open_with_chips(host, {.job = "a", .chips = 16}, 8, node(1))),
+            "pod_full");
 }
 
 TEST_F(CloudMatrixTest, ChipsRefuseWhatTheirHostExaggerates) {
@@ -134,18 +138,18 @@ TEST_F(CloudMatrixTest, ChipsRefuseWhatTheirHostExaggerates) {
   const auto permit = machine->clients().front()->permit(request);
   ASSERT_FALSE(permit);
   EXPECT_EQ(entry_of(permit.error().error.code).name, "gov_cluster");
-  EXPECT_EQ(site.judgement().findings.front().code, errc::pod_exceeded);
+  EXPECT_EQ(site.verification().findings.front().code, errc::pod_exceeded);
 }
 
 TEST_F(CloudMatrixTest, ChipIsInOnePod) {
-  ASSERT_EQ(fate(open_with_chips(pods, {.job = "a", .chips = 5}, 5, node(0))), "ok");
+  ASSERT_EQ(result_of_request(open_with_chips(pods, {.job = "a", .chips = 5}, 5, node(0))), "ok");
   const auto second = open_with_chips(pods, {.job = "b", .chips = 5}, 5, node(0));
-  ASSERT_EQ(fate(second), "ok");
+  ASSERT_EQ(result_of_request(second), "ok");
   EXPECT_EQ(second->signers, 3U) << "the node has no more";
   const auto again = open_with_chips(pods, {.job = "b", .chips = 5}, 5, node(0));
-  ASSERT_EQ(fate(again), "ok");
+  ASSERT_EQ(result_of_request(again), "ok");
   EXPECT_EQ(again->signers, 3U);
-  EXPECT_TRUE(site.judgement().findings.empty());
+  EXPECT_TRUE(site.verification().findings.empty());
 }
 
 TEST_F(CloudMatrixTest, BusyChipsDoNotSign) {
@@ -154,7 +158,7 @@ TEST_F(CloudMatrixTest, BusyChipsDoNotSign) {
   other.job.bytes.fill(9);
   ASSERT_TRUE(chip.permit(other));
   const auto place = open_with_chips(pods, {.job = "a", .chips = 8}, 8, node(0));
-  ASSERT_EQ(fate(place), "ok");
+  ASSERT_EQ(result_of_request(place), "ok");
   EXPECT_EQ(place->signers, 7U);
   EXPECT_TRUE(chip.end_permit(other.job));
 }
@@ -175,15 +179,16 @@ TEST_F(CloudMatrixTest, MoreJobsThanOneListHoldsAreListed) {
 
 TEST_F(CloudMatrixTest, QuestionBeforeAJobCountsTheOthers) {
   ASSERT_TRUE(pods.open({.job = "a", .chips = 380, .bound = {384}}));
-  EXPECT_TRUE(ask_with_pods({.job = "b", .chips = 4}, {}, pods));
-  const auto refused = ask_with_pods({.job = "b", .chips = 5}, {}, pods);
+  EXPECT_TRUE(check_against_quota({.job = "b", .chips = 4}, {}, pods));
+  const auto refused = check_against_quota({.job = "b", .chips = 5}, {}, pods);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().error.code, errc::pod_sum);
-  EXPECT_TRUE(ask_with_pods({.job = "a", .chips = 384}, {}, pods)) << "its own chips are no others";
-  EXPECT_TRUE(ask_with_pods({.job = "b", .chips = 384, .is_queued = true}, {}, pods));
-  EXPECT_FALSE(ask_with_pods({.job = "b", .chips = 385, .is_queued = true}, {}, pods));
-  const QuotaClient nobody(pod_socket("/nowhere/socket"));
-  EXPECT_EQ(ask_with_pods({.job = "b"}, {}, nobody).error().error.code, errc::pod_silent);
+  EXPECT_TRUE(check_against_quota({.job = "a", .chips = 384}, {}, pods))
+      << "its own chips are no others";
+  EXPECT_TRUE(check_against_quota({.job = "b", .chips = 384, .is_queued = true}, {}, pods));
+  EXPECT_FALSE(check_against_quota({.job = "b", .chips = 385, .is_queued = true}, {}, pods));
+  const QuotaClient nobody(socket_channel("/nowhere/socket"));
+  EXPECT_EQ(check_against_quota({.job = "b"}, {}, nobody).error().error.code, errc::pod_silent);
 }
 
 TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
@@ -201,14 +206,14 @@ TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
 TEST_F(CloudMatrixTest, SilentRegisterStopsNoRunningJob) {
   SystemClock clock;
   const std::vector<governor::Client*> chips(node(0).begin(), node(0).end());
-  const QuotaClient nobody(pod_socket("/nowhere/socket"));
+  const QuotaClient nobody(socket_channel("/nowhere/socket"));
   RankChecker judge("node0#nccl", &nobody, chips, clock);
   EXPECT_TRUE(judge.take("slurm:1", {8, 384}));
   EXPECT_EQ(judge.take("slurm:1", {8, 385}).error().error.code, errc::pod_sum);
 }
 
 TEST(RequestHandler, MalformedQuestionsAreAnswered) {
-  LocalPods site;
+  LocalQuotaService site;
   for (const std::vector<Byte>& bytes :
        {std::vector<Byte>{}, {0x83, 1, 9, 0}, {0x83, 2, 1, 0}, {0x83, 1, 1, 0}, {0xFF}}) {
     const std::vector<Byte> answer = site.ask(bytes);

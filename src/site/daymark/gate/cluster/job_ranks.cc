@@ -9,10 +9,10 @@ namespace daymark::cluster {
 std::uint32_t JobRanks::total() const {
   std::map<std::string_view, std::uint32_t> here;
   std::uint64_t largest = 0;
-  for (const auto& [counter, heard] : hosts_) {
+  for (const auto& [counter, report] : hosts_) {
     std::uint32_t& most = here[std::string_view(counter).substr(0, counter.find('#'))];
-    most = std::max(most, heard.ranks.here);
-    largest = std::max<std::uint64_t>(largest, heard.ranks.largest);
+    most = std::max(most, report.ranks.here);
+    largest = std::max<std::uint64_t>(largest, report.ranks.largest);
   }
   std::uint64_t sum = 0;
   for (const auto& [host, ranks] : here)

@@ -35,12 +35,12 @@ class JobRanks {
   void forget(TickMillis then);
 
  private:
-  struct Heard {
+  struct Report {
     HostRanks ranks;
     TickMillis when;
   };
 
-  std::map<std::string, Heard> hosts_;
+  std::map<std::string, Report> hosts_;
 };
 
 }  // namespace daymark::cluster

@@ -38,7 +38,7 @@ OutageClock clock_of(std::span<governor::Client* const> chips, UnixMillis host_t
 
 }  // namespace
 
-bool is_pod_verdict(Errc code) {
+bool is_quota_decision(Errc code) {
   constexpr std::array verdicts{errc::pod_sum,        errc::pod_ranks, errc::pod_wish,
                                 errc::pod_other_size, errc::pod_full,  errc::pod_quota};
   return std::ranges::find(verdicts, code) != verdicts.end();

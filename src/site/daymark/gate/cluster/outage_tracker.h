@@ -13,7 +13,7 @@ namespace daymark::cluster {
 
 /// True if the error is the service's decision about the job. Any other error, such as a revoked
 /// credential or a full disk, is a failure of the service and not a refusal.
-[[nodiscard]] bool is_pod_verdict(Errc code);
+[[nodiscard]] bool is_quota_decision(Errc code);
 
 /// A failing service has not refused the job, so the host decides using its own GPUs. It does this
 /// only for the notice period, because otherwise stopping the service would remove the limit. All
@@ -39,5 +39,10 @@ class OutageTracker {
   std::string file_;
   Clock* clock_;
 };
+
+// Names from version 0.2.
+[[nodiscard]] inline bool is_pod_verdict(Errc code) {
+  return is_quota_decision(code);
+}
 
 }  // namespace daymark::cluster

@@ -15,9 +15,17 @@ namespace daymark::cluster {
 /// reserved. Errors: errc::pod_sum; those of ask_chips; errc::pod_silent if a licence restricts the
 /// GPUs and the service has been failing for longer than `outage` tolerates. If `outage` is null,
 /// no failure is tolerated.
-[[nodiscard]] Outcome<void> ask_with_pods(const gate::JobRequest& question,
-                                          std::span<const gate::LocalGovernor> chips,
-                                          const QuotaClient& pods,
-                                          const OutageTracker* outage = nullptr);
+[[nodiscard]] Outcome<void> check_against_quota(const gate::JobRequest& request,
+                                                std::span<const gate::LocalGovernor> chips,
+                                                const QuotaClient& service,
+                                                const OutageTracker* outage = nullptr);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<void> ask_with_pods(const gate::JobRequest& request,
+                                                 std::span<const gate::LocalGovernor> chips,
+                                                 const QuotaClient& service,
+                                                 const OutageTracker* outage = nullptr) {
+  return check_against_quota(request, chips, service, outage);
+}
 
 }  // namespace daymark::cluster

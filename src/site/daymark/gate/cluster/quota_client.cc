@@ -26,7 +26,7 @@ auto result_of(ByteView answer, Read read)
 }
 
 /// True if the service could not be reached, as opposed to refusing the request.
-bool is_silence(Errc code) {
+bool is_unreachable(Errc code) {
   constexpr std::array silent{errc::net_unreachable, errc::net_timeout, errc::net_closed};
   return std::ranges::find(silent, code) != silent.end();
 }
@@ -43,13 +43,13 @@ Result<std::vector<AllocationSummary>> read_list(cbor::Reader& in) {
 
 }  // namespace
 
-QuotaChannel pod_socket(const std::string& path) {
+QuotaChannel socket_channel(const std::string& path) {
   return [client = std::make_shared<net::FrameClient>(path)](ByteView request) {
     return client->call(request, pod_patience);
   };
 }
 
-QuotaChannel pod_url(const std::string& url, const net::HttpAccess& access) {
+QuotaChannel http_channel(const std::string& url, const net::HttpAccess& access) {
   return [to = net::join_url(url, "pods"), access](ByteView request) -> Outcome<std::vector<Byte>> {
     const net::HttpLimits limits{.connect_timeout = pod_patience, .answer_timeout = pod_patience};
     DAYMARK_TRY(net::HttpResponse answer,
@@ -60,35 +60,35 @@ QuotaChannel pod_url(const std::string& url, const net::HttpAccess& access) {
   };
 }
 
-Outcome<std::vector<Byte>> QuotaClient::ask(
+Outcome<std::vector<Byte>> QuotaClient::call(
     QuotaOp op, const std::function<void(cbor::Writer&)>& arguments) const {
   Outcome<std::vector<Byte>> answer = channel_(pod_request(op, arguments));
-  if (answer || !is_silence(answer.error().error.code)) return answer;
+  if (answer || !is_unreachable(answer.error().error.code)) return answer;
   const Failure& why = answer.error();
   return refuse(errc::pod_silent, why.subject, std::string(sentence(why.error.code)));
 }
 
-Outcome<void> QuotaClient::tell(QuotaOp op,
-                                const std::function<void(cbor::Writer&)>& arguments) const {
-  DAYMARK_TRY(const std::vector<Byte> answer, ask(op, arguments));
+Outcome<void> QuotaClient::call_for_status(
+    QuotaOp op, const std::function<void(cbor::Writer&)>& arguments) const {
+  DAYMARK_TRY(const std::vector<Byte> answer, call(op, arguments));
   cbor::Reader in(answer);
   return open_pod_answer(in);
 }
 
-Outcome<Allocation> QuotaClient::open(const AllocationRequest& wish) const {
+Outcome<Allocation> QuotaClient::open(const AllocationRequest& request) const {
   DAYMARK_TRY(const std::vector<Byte> answer,
-              ask(QuotaOp::open, [&](cbor::Writer& out) { put_wish(out, wish); }));
+              call(QuotaOp::open, [&](cbor::Writer& out) { put_wish(out, request); }));
   return result_of(answer, read_place);
 }
 
 Outcome<Allocation> QuotaClient::renew(const std::string& job, Millis life) const {
   DAYMARK_TRY(const std::vector<Byte> answer,
-              ask(QuotaOp::renew, [&](cbor::Writer& out) { put_renewal(out, {job, life}); }));
+              call(QuotaOp::renew, [&](cbor::Writer& out) { put_renewal(out, {job, life}); }));
   return result_of(answer, read_place);
 }
 
 Outcome<void> QuotaClient::close(const std::string& job, Errc why) const {
-  return tell(QuotaOp::close, [&](cbor::Writer& out) {
+  return call_for_status(QuotaOp::close, [&](cbor::Writer& out) {
     out.open_array(2);
     out.put_text(job);
     out.put_unsigned(std::to_underlying(why));
@@ -102,7 +102,7 @@ Outcome<std::uint32_t> QuotaClient::sign(const JobId& job,
     const auto some = signatures.first(std::min(signatures.size(), pod_signatures_max));
     const AllocationDetails part{job, {}, {}, {some.begin(), some.end()}};
     DAYMARK_TRY(const std::vector<Byte> answer,
-                ask(QuotaOp::sign, [&](cbor::Writer& to) { cluster::put_opening(to, part); }));
+                call(QuotaOp::sign, [&](cbor::Writer& to) { cluster::put_opening(to, part); }));
     DAYMARK_TRY(const std::uint64_t own,
                 result_of(answer, [](cbor::Reader& in) { return in.read_unsigned(); }));
     out += static_cast<std::uint32_t>(own);
@@ -113,7 +113,7 @@ Outcome<std::uint32_t> QuotaClient::sign(const JobId& job,
 
 Outcome<ClusterUsage> QuotaClient::sum(const std::string& job) const {
   DAYMARK_TRY(const std::vector<Byte> answer,
-              ask(QuotaOp::sum, [&](cbor::Writer& out) { out.put_text(job); }));
+              call(QuotaOp::sum, [&](cbor::Writer& out) { out.put_text(job); }));
   return result_of(answer, read_sum);
 }
 
@@ -122,21 +122,21 @@ Outcome<std::vector<AllocationSummary>> QuotaClient::list() const {
   while (true) {
     const std::string after = out.empty() ? "" : out.back().job;
     DAYMARK_TRY(const std::vector<Byte> answer,
-                ask(QuotaOp::list, [&](cbor::Writer& request) { request.put_text(after); }));
+                call(QuotaOp::list, [&](cbor::Writer& to) { to.put_text(after); }));
     DAYMARK_TRY(std::vector<AllocationSummary> page, result_of(answer, read_list));
-    const bool leads_on = !page.empty() && page.front().job > after;
-    if (!leads_on) return out;
+    const bool advances = !page.empty() && page.front().job > after;
+    if (!advances) return out;
     out.insert(out.end(), std::make_move_iterator(page.begin()),
                std::make_move_iterator(page.end()));
   }
 }
 
 Outcome<void> QuotaClient::count(const RankCount& count) const {
-  return tell(QuotaOp::count, [&](cbor::Writer& out) { put_count(out, count); });
+  return call_for_status(QuotaOp::count, [&](cbor::Writer& out) { put_count(out, count); });
 }
 
 Outcome<void> QuotaClient::back(const BackingReport& backing) const {
-  return tell(QuotaOp::back, [&](cbor::Writer& out) { put_backing(out, backing); });
+  return call_for_status(QuotaOp::back, [&](cbor::Writer& out) { put_backing(out, backing); });
 }
 
 }  // namespace daymark::cluster

@@ -17,9 +17,9 @@ using QuotaChannel = std::function<Outcome<std::vector<Byte>>(ByteView request)>
 inline constexpr Millis pod_patience = seconds(5);
 
 /// A channel to the service on this machine, through its Unix socket. Not thread-safe.
-[[nodiscard]] QuotaChannel pod_socket(const std::string& path);
+[[nodiscard]] QuotaChannel socket_channel(const std::string& path);
 /// A channel to a remote service. `access` contains the credential that it issued to this host.
-[[nodiscard]] QuotaChannel pod_url(const std::string& url, const net::HttpAccess& access);
+[[nodiscard]] QuotaChannel http_channel(const std::string& url, const net::HttpAccess& access);
 
 /// Thread-safe if its channel is. Errors of every method: the service's refusal, errc::pod_silent
 /// if it does not respond, errc::pod_form.
@@ -27,7 +27,7 @@ class QuotaClient {
  public:
   explicit QuotaClient(QuotaChannel channel) : channel_(std::move(channel)) {}
 
-  [[nodiscard]] Outcome<Allocation> open(const AllocationRequest& wish) const;
+  [[nodiscard]] Outcome<Allocation> open(const AllocationRequest& request) const;
   [[nodiscard]] Outcome<Allocation> renew(const std::string& job, Millis life) const;
   [[nodiscard]] Outcome<void> close(const std::string& job, Errc why = {}) const;
   /// Sends the signatures, in several requests if necessary. Returns how many of these GPUs now
@@ -42,12 +42,21 @@ class QuotaClient {
   [[nodiscard]] Outcome<void> back(const BackingReport& backing) const;
 
  private:
-  [[nodiscard]] Outcome<std::vector<Byte>> ask(
+  [[nodiscard]] Outcome<std::vector<Byte>> call(
       QuotaOp op, const std::function<void(cbor::Writer&)>& arguments) const;
-  [[nodiscard]] Outcome<void> tell(QuotaOp op,
-                                   const std::function<void(cbor::Writer&)>& arguments) const;
+  [[nodiscard]] Outcome<void> call_for_status(
+      QuotaOp op, const std::function<void(cbor::Writer&)>& arguments) const;
 
   QuotaChannel channel_;
 };
+
+// Names from version 0.2.
+[[nodiscard]] inline QuotaChannel pod_socket(const std::string& path) {
+  return socket_channel(path);
+}
+
+[[nodiscard]] inline QuotaChannel pod_url(const std::string& url, const net::HttpAccess& access) {
+  return http_channel(url, access);
+}
 
 }  // namespace daymark::cluster

@@ -9,25 +9,25 @@ namespace daymark::cluster {
 namespace {
 
 constexpr std::uint64_t message_version = 1;
-constexpr std::size_t words_max = 1024;
+constexpr std::size_t error_text_max = 1024;
 
 /// The *Parts structs mirror the request types, with string views in place of strings.
-struct WishParts {
+struct RequestParts {
   std::string_view job;
   Millis life;
   ClusterLimit bound;
   std::uint32_t chips = 0;
 };
 
-constexpr auto wish_layout =
-    cbor::layout<WishParts>(cbor::items(5, field::pod_job),
-                            DAYMARK_MEMBER(WishParts, job, field::pod_job, cluster::job_name_max),
-                            DAYMARK_MEMBER(WishParts, chips, field::pod_job),
-                            DAYMARK_MEMBER(WishParts, life, field::pod_job),
-                            DAYMARK_MEMBER(WishParts, bound.chips, field::pod_job),
-                            DAYMARK_MEMBER(WishParts, bound.observed, field::pod_job));
+constexpr auto request_layout = cbor::layout<RequestParts>(
+    cbor::items(5, field::pod_job),
+    DAYMARK_MEMBER(RequestParts, job, field::pod_job, cluster::job_name_max),
+    DAYMARK_MEMBER(RequestParts, chips, field::pod_job),
+    DAYMARK_MEMBER(RequestParts, life, field::pod_job),
+    DAYMARK_MEMBER(RequestParts, bound.chips, field::pod_job),
+    DAYMARK_MEMBER(RequestParts, bound.observed, field::pod_job));
 
-constexpr auto place_layout = cbor::layout<Allocation>(
+constexpr auto allocation_layout = cbor::layout<Allocation>(
     cbor::items(5, field::pod_job), DAYMARK_MEMBER(Allocation, job, field::pod_job),
     DAYMARK_MEMBER(Allocation, chips, field::pod_job),
     DAYMARK_MEMBER(Allocation, sum, field::pod_job),
@@ -81,23 +81,24 @@ Result<void> read_version(cbor::Reader& in) {
 
 }  // namespace
 
-void put_wish(cbor::Writer& out, const AllocationRequest& wish) {
-  cbor::put_layout(out, wish_layout, WishParts{wish.job, wish.life, wish.bound, wish.chips});
+void put_wish(cbor::Writer& out, const AllocationRequest& request) {
+  cbor::put_layout(out, request_layout,
+                   RequestParts{request.job, request.life, request.bound, request.chips});
 }
 
 Result<AllocationRequest> read_wish(cbor::Reader& in) {
-  WishParts out;
-  DAYMARK_CHECK(cbor::read_layout(in, wish_layout, out));
+  RequestParts out;
+  DAYMARK_CHECK(cbor::read_layout(in, request_layout, out));
   return AllocationRequest{std::string(out.job), out.chips, out.life, out.bound};
 }
 
 void put_place(cbor::Writer& out, const Allocation& place) {
-  cbor::put_layout(out, place_layout, place);
+  cbor::put_layout(out, allocation_layout, place);
 }
 
 Result<Allocation> read_place(cbor::Reader& in) {
   Allocation out;
-  DAYMARK_CHECK(cbor::read_layout(in, place_layout, out));
+  DAYMARK_CHECK(cbor::read_layout(in, allocation_layout, out));
   return out;
 }
 
@@ -159,10 +160,10 @@ Result<AllocationSummary> read_view(cbor::Reader& in) {
                            out.opened,           out.until, out.counted};
 }
 
-void put_renewal(cbor::Writer& out, const RenewRequest& wish) {
+void put_renewal(cbor::Writer& out, const RenewRequest& request) {
   out.open_array(2);
-  out.put_text(wish.job);
-  out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(wish.life.value, 0)));
+  out.put_text(request.job);
+  out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(request.life.value, 0)));
 }
 
 Result<RenewRequest> read_renewal(cbor::Reader& in) {
@@ -202,8 +203,8 @@ std::vector<Byte> pod_refusal(const Failure& why) {
     out.open_array(4);
     out.put_unsigned(message_version);
     out.put_unsigned(std::to_underlying(why.error.code));
-    out.put_text(std::string_view(why.subject).substr(0, words_max));
-    out.put_text(std::string_view(why.detail).substr(0, words_max));
+    out.put_text(std::string_view(why.subject).substr(0, error_text_max));
+    out.put_text(std::string_view(why.detail).substr(0, error_text_max));
   });
 }
 
@@ -213,8 +214,8 @@ Outcome<void> open_pod_answer(cbor::Reader& in) {
   DAYMARK_TRY(const std::uint64_t code, in.read_unsigned_up_to(0xFFFF));
   if (code == 0 && items == 3) return {};
   if (code == 0 || items != 4) return refuse(errc::pod_form, "register");
-  DAYMARK_TRY(const std::string_view subject, in.read_text(words_max));
-  DAYMARK_TRY(const std::string_view detail, in.read_text(words_max));
+  DAYMARK_TRY(const std::string_view subject, in.read_text(error_text_max));
+  DAYMARK_TRY(const std::string_view detail, in.read_text(error_text_max));
   return refuse(static_cast<Errc>(code), std::string(subject), std::string(detail));
 }
 

@@ -39,7 +39,7 @@ inline constexpr std::size_t pod_list_max = 128;
 inline constexpr std::uint32_t host_chips_max = 64;
 
 // Writers and readers for the arguments and results. Errors: errc::pod_form, errc::cbor_*.
-void put_wish(cbor::Writer& out, const AllocationRequest& wish);
+void put_wish(cbor::Writer& out, const AllocationRequest& request);
 [[nodiscard]] Result<AllocationRequest> read_wish(cbor::Reader& in);
 void put_place(cbor::Writer& out, const Allocation& place);
 [[nodiscard]] Result<Allocation> read_place(cbor::Reader& in);
@@ -57,7 +57,7 @@ struct RenewRequest {
   Millis life;
 };
 
-void put_renewal(cbor::Writer& out, const RenewRequest& wish);
+void put_renewal(cbor::Writer& out, const RenewRequest& request);
 [[nodiscard]] Result<RenewRequest> read_renewal(cbor::Reader& in);
 
 [[nodiscard]] std::vector<Byte> pod_request(QuotaOp op,

@@ -24,16 +24,18 @@ namespace {
 
 using authority::Role;
 
-constexpr Millis attend_every = seconds(2);
+constexpr Millis tick_interval = seconds(2);
 /// Hundreds of hosts may share one credential, and their jobs start at the same time.
 constexpr authority::RateLimit host_rate{5'000, 20'000};
 constexpr std::size_t request_max = 64UL << 10;
 
 /// Authenticates and serves the HTTP requests of other hosts.
-class PodGate {
+class HostEndpoint {
  public:
-  PodGate(const std::string& folder, RequestHandler& desk, Clock& clock)
-      : desk_(desk), grants_(authority::GrantFolder(folder)), door_(&grants_, host_rate, clock) {}
+  HostEndpoint(const std::string& directory, RequestHandler& handler, Clock& clock)
+      : handler_(handler),
+        grants_(authority::GrantFolder(directory)),
+        door_(&grants_, host_rate, clock) {}
 
   net::HttpResponse answer(const net::HttpRequest& request) {
     if (request.path != "/pods" || request.method != "POST") {
@@ -48,24 +50,24 @@ class PodGate {
     const std::uint32_t one_host = caller->purpose ? host_chips_max : 1;
     const QuotaCaller who{caller->grant, caller->role == Role::fleet_operator,
                           caller->chip ? one_host : 0};
-    const std::vector<Byte> said = desk_.answer(
+    const std::vector<Byte> response = handler_.answer(
         bytes_of(request.body), changes ? AccessRight::change : AccessRight::read, who);
     net::HttpResponse out;
     out.content_type = "application/cbor";
-    out.body = text_of(said);
+    out.body = text_of(response);
     return out;
   }
 
  private:
-  RequestHandler& desk_;
+  RequestHandler& handler_;
   authority::WatchedGrants grants_;
   authority::Door door_;
 };
 
 /// The file is written first, so that we never grant a credential that nobody has.
-Outcome<std::string> host_credential(const std::string& folder, Clock& clock, Random& random) {
-  std::string file = folder + "/hosts.credential";
-  const authority::GrantFolder grants(folder);
+Outcome<std::string> host_credential(const std::string& directory, Clock& clock, Random& random) {
+  std::string file = directory + "/hosts.credential";
+  const authority::GrantFolder grants(directory);
   DAYMARK_TRY(const authority::Grants known, grants.read());
   if (!known.empty()) return file;
   const std::string credential = authority::make_credential(random);
@@ -85,14 +87,15 @@ net::HttpServerOptions listening(const QuotaServerOptions& options) {
   return out;
 }
 
-Outcome<net::HttpServer> listen_for_hosts(const QuotaServerOptions& options, PodGate& gate) {
-  return net::HttpServer::listen(listening(options), [&gate](const net::HttpRequest& request) {
-    return gate.answer(request);
+Outcome<net::HttpServer> listen_for_hosts(const QuotaServerOptions& options,
+                                          HostEndpoint& endpoint) {
+  return net::HttpServer::listen(listening(options), [&endpoint](const net::HttpRequest& request) {
+    return endpoint.answer(request);
   });
 }
 
-void attend(RequestHandler& desk) {
-  const Outcome<void> done = desk.attend();
+void tick(RequestHandler& handler) {
+  const Outcome<void> done = handler.tick();
   if (!done) write_log(LogLevel::warning, "pods", describe(done.error()));
 }
 
@@ -103,27 +106,27 @@ Outcome<void> serve_pods(const QuotaServerOptions& options, Clock& clock,
   const bool exposed = options.allow_public && options.tls.empty() && !options.insecure_cleartext;
   if (exposed) return refuse(errc::net_cleartext, options.address);
   crypto::SystemRandom random;
-  DAYMARK_TRY(QuotaService pods, QuotaService::open(options.folder, clock, random));
-  RequestHandler desk(pods);
-  PodGate gate(options.folder, desk, clock);
+  DAYMARK_TRY(QuotaService service, QuotaService::open(options.folder, clock, random));
+  RequestHandler handler(service);
+  HostEndpoint endpoint(options.folder, handler, clock);
   net::FrameServerOptions local;
   local.path = options.socket;
   local.clients_max = 1024;
-  local.idle_period = attend_every;
-  local.on_idle = [&desk] { attend(desk); };
+  local.idle_period = tick_interval;
+  local.on_idle = [&handler] { tick(handler); };
   DAYMARK_TRY(net::FrameServer server,
-              net::FrameServer::listen(std::move(local), [&desk](ByteView request) {
-                return desk.answer(request, AccessRight::change);
+              net::FrameServer::listen(std::move(local), [&handler](ByteView request) {
+                return handler.answer(request, AccessRight::change);
               }));
-  QuotaServerAddresses said{options.socket, {}, {}};
+  QuotaServerAddresses addresses{options.socket, {}, {}};
   std::optional<net::HttpServer> hosts;
   if (options.port != 0) {
-    DAYMARK_TRY(said.credential, host_credential(options.folder, clock, random));
-    DAYMARK_TRY(hosts, listen_for_hosts(options, gate));
-    said.url = hosts->url();
+    DAYMARK_TRY(addresses.credential, host_credential(options.folder, clock, random));
+    DAYMARK_TRY(hosts, listen_for_hosts(options, endpoint));
+    addresses.url = hosts->url();
   }
   const net::StopSignals signals([&] { server.stop(); });
-  ready(said);
+  ready(addresses);
   std::jthread serving;
   if (hosts) serving = std::jthread([&hosts] { hosts->run(); });
   server.run();

@@ -88,15 +88,15 @@ class QuotaService {
   /// Creates the directory if necessary. Allocations that expired while the service was down stay
   /// open for ten more minutes, so that their hosts can renew them. Errors: errc::folder_locked,
   /// those of LogStore, read_key_pair and read_file.
-  [[nodiscard]] static Outcome<QuotaService> open(const std::string& folder, Clock& clock,
+  [[nodiscard]] static Outcome<QuotaService> open(const std::string& directory, Clock& clock,
                                                   Random& random);
-  [[nodiscard]] static Outcome<QuotaService> open(const std::string& folder, Clock& clock,
+  [[nodiscard]] static Outcome<QuotaService> open(const std::string& directory, Clock& clock,
                                                   Random& random, const CredentialLimits& limits);
 
   /// Opens the job's allocation. If it is already open, the caller joins it and gets the same
   /// allocation. Errors: errc::pod_wish, errc::pod_other_size, errc::pod_sum, errc::pod_quota,
   /// errc::file_not_written.
-  [[nodiscard]] Outcome<Allocation> open_pod(const AllocationRequest& wish,
+  [[nodiscard]] Outcome<Allocation> allocate(const AllocationRequest& request,
                                              const QuotaCaller& caller = {});
 
   /// A host renews its own share, and a trusted caller renews all shares. Errors:
@@ -136,10 +136,18 @@ class QuotaService {
 
   /// Closes expired allocations and signs a checkpoint of the log. Call it every few seconds.
   /// Errors: errc::file_not_written.
-  [[nodiscard]] Outcome<void> attend();
+  [[nodiscard]] Outcome<void> tick();
+
+  // Names from version 0.2.
+  [[nodiscard]] Outcome<Allocation> open_pod(const AllocationRequest& request,
+                                             const QuotaCaller& caller = {}) {
+    return allocate(request, caller);
+  }
+
+  [[nodiscard]] Outcome<void> attend() { return tick(); }
 
  private:
-  struct Held {
+  struct OpenAllocation {
     AllocationDetails opening;
     std::uint32_t chips = 0;
     std::uint32_t sum = 0;
@@ -156,9 +164,9 @@ class QuotaService {
     [[nodiscard]] std::uint32_t asked() const;
   };
 
-  QuotaService(std::string folder, tlog::LogStore log, Clock& clock, Random& random,
+  QuotaService(std::string directory, tlog::LogStore log, Clock& clock, Random& random,
                const CredentialLimits& limits)
-      : folder_(std::move(folder)),
+      : directory_(std::move(directory)),
         log_(std::move(log)),
         clock_(clock),
         random_(random),
@@ -166,50 +174,55 @@ class QuotaService {
 
   [[nodiscard]] Outcome<void> replay();
   [[nodiscard]] Outcome<void> load(const Entry& entry);
-  [[nodiscard]] Outcome<Held*> find(const std::string& job);
-  [[nodiscard]] Held make(const std::string& job);
+  [[nodiscard]] Outcome<OpenAllocation*> find(const std::string& job);
+  [[nodiscard]] OpenAllocation new_allocation(const std::string& job);
   /// Returns the allocation in which the caller has, or may take, the named share. Creates it if
   /// the job has none.
-  [[nodiscard]] Outcome<Held*> enter(const std::string& job, const std::string& share,
-                                     const QuotaCaller& caller);
-  [[nodiscard]] Outcome<void> charge_count(const Held& held, const RankCount& count,
+  [[nodiscard]] Outcome<OpenAllocation*> find_or_create(const std::string& job,
+                                                        const std::string& share,
+                                                        const QuotaCaller& caller);
+  [[nodiscard]] Outcome<void> charge_count(const OpenAllocation& allocation, const RankCount& count,
                                            const QuotaCaller& caller);
   void retire(const std::string& sole_host, const JobId& job);
-  [[nodiscard]] Outcome<void> join(Held& held, const AllocationRequest& wish,
+  [[nodiscard]] Outcome<void> join(OpenAllocation& allocation, const AllocationRequest& request,
                                    const QuotaCaller& caller);
-  [[nodiscard]] Outcome<std::vector<AllocationShare*>> shares_of(Held& held,
+  [[nodiscard]] Outcome<std::vector<AllocationShare*>> shares_of(OpenAllocation& allocation,
                                                                  const QuotaCaller& caller);
-  [[nodiscard]] std::uint32_t firm(const Held& held) const;
-  [[nodiscard]] std::uint64_t firm_others(const JobId& job) const;
-  [[nodiscard]] Outcome<void> cut_down_others(const JobId& job);
-  void add_backers(Held& held, AllocationShare& share, std::span<const crypto::PublicKey> chips,
-                   const QuotaCaller& caller, std::uint32_t most);
+  [[nodiscard]] std::uint32_t firm_gpus(const OpenAllocation& allocation) const;
+  [[nodiscard]] std::uint64_t firm_gpus_of_others(const JobId& job) const;
+  [[nodiscard]] Outcome<void> shrink_others(const JobId& job);
+  void add_backers(OpenAllocation& allocation, AllocationShare& share,
+                   std::span<const crypto::PublicKey> chips, const QuotaCaller& caller,
+                   std::uint32_t most);
   /// Recomputes the allocation's expiry and size from its remaining shares.
-  [[nodiscard]] Outcome<void> settle(Held& held);
-  [[nodiscard]] Outcome<void> save(const Held& held) const;
+  [[nodiscard]] Outcome<void> update_from_shares(OpenAllocation& allocation);
+  [[nodiscard]] Outcome<void> save(const OpenAllocation& allocation) const;
   /// Grows the allocation to `chips` if the limit allows the new total. Its file is written before
   /// the log entry.
-  [[nodiscard]] Outcome<void> grow(Held& held, std::uint32_t chips, const ClusterLimit& bound);
+  [[nodiscard]] Outcome<void> grow(OpenAllocation& allocation, std::uint32_t chips,
+                                   const ClusterLimit& bound);
   /// Appends the log entry, and then updates the table.
-  [[nodiscard]] Outcome<void> set(Held& held, std::uint32_t chips, Errc reason);
+  [[nodiscard]] Outcome<void> resize(OpenAllocation& allocation, std::uint32_t chips, Errc reason);
   [[nodiscard]] Outcome<void> expire();
-  [[nodiscard]] Outcome<void> follow(Held& held, const ClusterLimit& bound);
-  [[nodiscard]] Outcome<void> follow_own(Held& held, const RankCount& count,
-                                         const QuotaCaller& caller);
-  [[nodiscard]] bool is_taken(const Held& held, const crypto::PublicKey& chip) const;
-  void extend(Held& held, Millis life);
-  void hear(const ClusterLimit& bound);
-  [[nodiscard]] ClusterLimit heard();
+  [[nodiscard]] Outcome<void> fit_to_ranks(OpenAllocation& allocation, const ClusterLimit& bound);
+  [[nodiscard]] Outcome<void> fit_to_backed_ranks(OpenAllocation& allocation,
+                                                  const RankCount& count,
+                                                  const QuotaCaller& caller);
+  [[nodiscard]] bool is_taken(const OpenAllocation& allocation,
+                              const crypto::PublicKey& chip) const;
+  void extend(OpenAllocation& allocation, Millis life);
+  void note_limit(const ClusterLimit& bound);
+  [[nodiscard]] ClusterLimit reported_limit();
 
-  std::string folder_;
+  std::string directory_;
   tlog::LogStore log_;
   Clock& clock_;
   Random& random_;
   CredentialQuota quota_;
-  AllocationTable book_;
-  std::map<std::string, Held, std::less<>> pods_;  ///< Keyed by job name.
-  std::uint32_t said_ = 0;                         ///< The largest limit that a host has reported.
-  TickMillis said_at_;
+  AllocationTable table_;
+  std::map<std::string, OpenAllocation, std::less<>> allocations_;  ///< Keyed by job name.
+  std::uint32_t reported_limit_ = 0;  ///< The largest limit that a host has reported.
+  TickMillis limit_reported_at_;
 };
 
 }  // namespace daymark::cluster

@@ -7,6 +7,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/cluster/log_verifier.h"
@@ -21,28 +22,9 @@ namespace {
 
 constexpr ClusterLimit licence{384};
 
-class SteppedTestClock final : public Clock {
- public:
-  UnixMillis now() override { return now_; }
-
-  TickMillis tick() override { return tick_; }
-
-  void pass(Millis span) {
-    now_ = now_ + span;
-    tick_ = tick_ + span;
-  }
-
-  /// Somebody sets the machine's clock.
-  void set(Millis step) { now_ = now_ + step; }
-
- private:
-  UnixMillis now_{1'796'083'200'000};
-  TickMillis tick_{5};
-};
-
-class PodRegisterTest : public ::testing::Test {
+class QuotaServiceTest : public ::testing::Test {
  protected:
-  PodRegisterTest() { restart(); }
+  QuotaServiceTest() { restart(); }
 
   void restart() {
     pods.reset();
@@ -53,7 +35,7 @@ class PodRegisterTest : public ::testing::Test {
 
   [[nodiscard]] std::string_view open(const std::string& job, std::uint32_t chips,
                                       const ClusterLimit& bound = licence) {
-    const auto place = pods->open_pod({job, chips, hours(1), bound});
+    const auto place = pods->allocate({job, chips, hours(1), bound});
     return place ? "ok" : entry_of(place.error().error.code).name;
   }
 
@@ -66,7 +48,7 @@ class PodRegisterTest : public ::testing::Test {
 
   [[nodiscard]] std::uint32_t sum() { return pods->sum("").others; }
 
-  [[nodiscard]] Verification judgement() {
+  [[nodiscard]] Verification verification() {
     const auto record = export_pods(folder.path(), true);
     EXPECT_TRUE(record) << describe(record.error());
     const auto out = cluster::judge(*record, {.cluster = 384});
@@ -75,13 +57,13 @@ class PodRegisterTest : public ::testing::Test {
   }
 
   tlog::testing::TemporaryFolder folder;
-  SteppedTestClock clock;
+  ManualClock clock{UnixMillis{1'796'083'200'000}};
   crypto::SeededRandom random{3};
   CredentialLimits limits;
   std::unique_ptr<QuotaService> pods;
 };
 
-TEST_F(PodRegisterTest, FortyEightJobsOfEightAreAll) {
+TEST_F(QuotaServiceTest, FortyEightJobsOfEightAreAll) {
   for (int job = 0; job < 48; ++job)
     ASSERT_EQ(open("job " + std::to_string(job), 8), "ok");
   EXPECT_EQ(open("one more", 1), "pod_sum");
@@ -89,15 +71,15 @@ TEST_F(PodRegisterTest, FortyEightJobsOfEightAreAll) {
   ASSERT_TRUE(pods->close("job 7"));
   EXPECT_EQ(open("one more", 9), "pod_sum");
   EXPECT_EQ(open("one more", 8), "ok");
-  const Verification out = judgement();
+  const Verification out = verification();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.most, 384U);
   EXPECT_EQ(out.pods.size(), 49U);
 }
 
-TEST_F(PodRegisterTest, HostsOfOneJobShareItsPod) {
-  const auto first = pods->open_pod({"a", 16, hours(1), licence});
-  const auto second = pods->open_pod({"a", 16, hours(1), licence});
+TEST_F(QuotaServiceTest, HostsOfOneJobShareItsPod) {
+  const auto first = pods->allocate({"a", 16, hours(1), licence});
+  const auto second = pods->allocate({"a", 16, hours(1), licence});
   ASSERT_TRUE(first && second);
   EXPECT_EQ(first->job, second->job);
   EXPECT_TRUE(first->is_new);
@@ -107,7 +89,7 @@ TEST_F(PodRegisterTest, HostsOfOneJobShareItsPod) {
   EXPECT_EQ(open("a", 16, {8}), "pod_sum") << "this host's chips allow fewer";
 }
 
-TEST_F(PodRegisterTest, WhatWasAcknowledgedOutlivesTheProcess) {
+TEST_F(QuotaServiceTest, WhatWasAcknowledgedOutlivesTheProcess) {
   ASSERT_EQ(open("a", 380), "ok");
   const JobId job = pods->list().front().id;
   restart();
@@ -120,10 +102,10 @@ TEST_F(PodRegisterTest, WhatWasAcknowledgedOutlivesTheProcess) {
   EXPECT_EQ(open("b", 384), "ok");
 }
 
-TEST_F(PodRegisterTest, OpensAPodFileOfTheFirstVersion) {
+TEST_F(QuotaServiceTest, OpensAPodFileOfTheFirstVersion) {
   ASSERT_EQ(open("a", 380), "ok");
   const JobId job = pods->list().front().id;
-  const StoredAllocation kept = load_pod(folder.path(), job).value();
+  const StoredAllocation kept = load_allocation(folder.path(), job).value();
   const std::vector<Byte> first = cbor::encode([&](cbor::Writer& out) {
     out.open_array(4);
     out.put_unsigned(1);
@@ -137,36 +119,36 @@ TEST_F(PodRegisterTest, OpensAPodFileOfTheFirstVersion) {
   EXPECT_TRUE(pods->close("a", {}, {"host", false, 64})) << "its opener is not known";
 }
 
-TEST_F(PodRegisterTest, PodsEndWhereNobodyRenewsThem) {
+TEST_F(QuotaServiceTest, PodsEndWhereNobodyRenewsThem) {
   ASSERT_EQ(open("a", 384), "ok");
-  clock.pass(minutes(50));
+  clock.advance(minutes(50));
   ASSERT_TRUE(pods->renew("a", hours(1)));
-  clock.pass(minutes(50));
+  clock.advance(minutes(50));
   EXPECT_EQ(open("b", 1), "pod_sum");
-  clock.pass(minutes(11));
+  clock.advance(minutes(11));
   EXPECT_EQ(open("b", 1), "ok");
   EXPECT_EQ(pods->renew("a", hours(1)).error().error.code, errc::pod_unknown);
-  EXPECT_TRUE(judgement().findings.empty());
+  EXPECT_TRUE(verification().findings.empty());
 }
 
-TEST_F(PodRegisterTest, ClockThatIsSetEndsNoPod) {
+TEST_F(QuotaServiceTest, ClockThatIsSetEndsNoPod) {
   ASSERT_EQ(open("a", 384), "ok");
-  clock.set(days(2));
+  clock.set_skew(days(2));
   EXPECT_EQ(open("b", 1), "pod_sum");
 }
 
-TEST_F(PodRegisterTest, HostsCanRenewWhatEndedWhileNobodyServed) {
+TEST_F(QuotaServiceTest, HostsCanRenewWhatEndedWhileNobodyServed) {
   ASSERT_EQ(open("a", 384), "ok");
   pods.reset();
-  clock.pass(days(1));
+  clock.advance(days(1));
   restart();
   EXPECT_EQ(open("b", 1), "pod_sum");
   EXPECT_TRUE(pods->renew("a", hours(1)));
-  clock.pass(minutes(11));
+  clock.advance(minutes(11));
   EXPECT_EQ(open("b", 1), "pod_sum");
 }
 
-TEST_F(PodRegisterTest, ShrunkenLicenceTakesNoNewJobs) {
+TEST_F(QuotaServiceTest, ShrunkenLicenceTakesNoNewJobs) {
   ASSERT_EQ(open("a", 200), "ok");
   EXPECT_EQ(open("b", 1, {192}), "pod_sum");
   EXPECT_TRUE(pods->renew("a", hours(1))) << "what runs goes on";
@@ -174,7 +156,7 @@ TEST_F(PodRegisterTest, ShrunkenLicenceTakesNoNewJobs) {
   EXPECT_EQ(open("b", 192, {192}), "ok");
 }
 
-TEST_F(PodRegisterTest, ObservingChipsAreRefusedNothing) {
+TEST_F(QuotaServiceTest, ObservingChipsAreRefusedNothing) {
   ASSERT_EQ(open("a", 384, {384, true}), "ok");
   ASSERT_EQ(open("b", 100, {384, true}), "ok");
   const auto record = export_pods(folder.path(), false);
@@ -184,27 +166,27 @@ TEST_F(PodRegisterTest, ObservingChipsAreRefusedNothing) {
   EXPECT_TRUE(out->pods.front().name.empty());
 }
 
-TEST_F(PodRegisterTest, AskerWithoutChipsGoesByWhatHostsSaid) {
+TEST_F(QuotaServiceTest, AskerWithoutChipsGoesByWhatHostsSaid) {
   EXPECT_EQ(open("a", 500, {}), "ok") << "nobody said anything yet";
   ASSERT_TRUE(pods->close("a"));
   ASSERT_EQ(open("b", 8), "ok");
   EXPECT_EQ(open("c", 380, {}), "pod_sum");
   EXPECT_EQ(pods->sum("b").bound, licence);
   EXPECT_EQ(pods->sum("b").others, 0U);
-  clock.pass(minutes(61));
+  clock.advance(minutes(61));
   EXPECT_EQ(open("c", 380, {}), "ok") << "an old word refuses nobody";
 }
 
-TEST_F(PodRegisterTest, WishesHaveLimits) {
+TEST_F(QuotaServiceTest, WishesHaveLimits) {
   EXPECT_EQ(open("", 1), "pod_wish");
   EXPECT_EQ(open("a\n", 1), "pod_wish");
   EXPECT_EQ(open("a", 0), "pod_wish");
-  EXPECT_EQ(pods->open_pod({"a", 1, seconds(1), licence}).error().error.code, errc::pod_wish);
+  EXPECT_EQ(pods->allocate({"a", 1, seconds(1), licence}).error().error.code, errc::pod_wish);
   EXPECT_EQ(pods->close("a").error().error.code, errc::pod_unknown);
   EXPECT_TRUE(std::filesystem::is_empty(folder.path() + "/pods"));
 }
 
-TEST_F(PodRegisterTest, ManySmallCommunicatorsAddUp) {
+TEST_F(QuotaServiceTest, ManySmallCommunicatorsAddUp) {
   for (int host = 0; host < 48; ++host)
     ASSERT_EQ(count("llm", "node" + std::to_string(host), {8, 8}), "ok");
   EXPECT_EQ(sum(), 384U);
@@ -213,10 +195,10 @@ TEST_F(PodRegisterTest, ManySmallCommunicatorsAddUp) {
   EXPECT_EQ(count("llm", "node0", {4, 8}), "ok");
   EXPECT_EQ(sum(), 380U);
   EXPECT_EQ(open("other", 5), "pod_sum");
-  EXPECT_TRUE(judgement().findings.empty());
+  EXPECT_TRUE(verification().findings.empty());
 }
 
-TEST_F(PodRegisterTest, GatesOfOneHostCountTheSameChips) {
+TEST_F(QuotaServiceTest, GatesOfOneHostCountTheSameChips) {
   ASSERT_EQ(count("a", "node0#gate", {8, 8}), "ok");
   ASSERT_EQ(count("a", "node0#nccl", {4, 4}), "ok");
   EXPECT_EQ(sum(), 8U);
@@ -224,7 +206,7 @@ TEST_F(PodRegisterTest, GatesOfOneHostCountTheSameChips) {
   EXPECT_EQ(sum(), 12U);
 }
 
-TEST_F(PodRegisterTest, LargeCommunicatorCountsWithItsFirstRank) {
+TEST_F(QuotaServiceTest, LargeCommunicatorCountsWithItsFirstRank) {
   EXPECT_EQ(count("llm", "node0", {1, 385}), "pod_sum");
   EXPECT_TRUE(pods->list().empty());
   EXPECT_EQ(count("llm", "node0", {1, 384}), "ok");
@@ -235,7 +217,7 @@ TEST_F(PodRegisterTest, LargeCommunicatorCountsWithItsFirstRank) {
   EXPECT_EQ(sum(), 0U);
 }
 
-TEST_F(PodRegisterTest, RanksStayWithinThePodOfTheirJob) {
+TEST_F(QuotaServiceTest, RanksStayWithinThePodOfTheirJob) {
   ASSERT_EQ(open("a", 16), "ok");
   EXPECT_EQ(count("a", "node0", {8, 16}), "ok");
   EXPECT_EQ(count("a", "node1", {8, 16}), "ok");
@@ -244,20 +226,20 @@ TEST_F(PodRegisterTest, RanksStayWithinThePodOfTheirJob) {
   EXPECT_EQ(count("a", "node2", {1, 16}, {384, true}), "ok");
 }
 
-TEST_F(PodRegisterTest, RanksOfADeadHostAreForgotten) {
+TEST_F(QuotaServiceTest, RanksOfADeadHostAreForgotten) {
   ASSERT_EQ(count("a", "node0", {8, 8}), "ok");
-  clock.pass(minutes(2));
+  clock.advance(minutes(2));
   ASSERT_EQ(count("a", "node1", {8, 8}), "ok");
   EXPECT_EQ(sum(), 16U);
-  clock.pass(minutes(2));
+  clock.advance(minutes(2));
   ASSERT_EQ(count("a", "node1", {8, 8}), "ok");
   EXPECT_EQ(sum(), 8U);
-  clock.pass(minutes(4));
-  ASSERT_TRUE(pods->attend());
+  clock.advance(minutes(4));
+  ASSERT_TRUE(pods->tick());
   EXPECT_EQ(sum(), 0U);
 }
 
-TEST_F(PodRegisterTest, SchedulerTakesOverWhatRanksOpened) {
+TEST_F(QuotaServiceTest, SchedulerTakesOverWhatRanksOpened) {
   ASSERT_EQ(count("a", "node0", {8, 8}), "ok");
   EXPECT_EQ(open("a", 16), "ok");
   EXPECT_EQ(sum(), 16U);
@@ -266,13 +248,13 @@ TEST_F(PodRegisterTest, SchedulerTakesOverWhatRanksOpened) {
   EXPECT_EQ(sum(), 16U);
 }
 
-TEST_F(PodRegisterTest, TwoDoNotServeOneFolder) {
+TEST_F(QuotaServiceTest, TwoDoNotServeOneFolder) {
   const auto second = QuotaService::open(folder.path(), clock, random);
   ASSERT_FALSE(second);
   EXPECT_EQ(entry_of(second.error().error.code).name, "folder_locked");
 }
 
-TEST_F(PodRegisterTest, LostLogIsNotBegunAnew) {
+TEST_F(QuotaServiceTest, LostLogIsNotBegunAnew) {
   ASSERT_EQ(open("a", 8), "ok");
   pods.reset();
   std::filesystem::remove_all(folder.path() + "/log");
@@ -281,44 +263,44 @@ TEST_F(PodRegisterTest, LostLogIsNotBegunAnew) {
   EXPECT_EQ(entry_of(again.error().error.code).name, "log_missing");
 }
 
-TEST_F(PodRegisterTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
+TEST_F(QuotaServiceTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
   const QuotaCaller host{"host", false, 0};
-  ASSERT_TRUE(pods->open_pod({"observed", 500, days(30), {0, true}}, host));
+  ASSERT_TRUE(pods->allocate({"observed", 500, days(30), {0, true}}, host));
   EXPECT_EQ(sum(), 0U);
-  ASSERT_TRUE(pods->open_pod({"greedy", 384, days(30), licence}, host));
+  ASSERT_TRUE(pods->allocate({"greedy", 384, days(30), licence}, host));
   ASSERT_TRUE(pods->back({"greedy", "", 1, {crypto::PublicKey{{1}}}}, host));
   EXPECT_EQ(open("honest", 8), "pod_sum") << "the job's other hosts may still come";
-  clock.pass(minutes(11));
+  clock.advance(minutes(11));
   restart();
   EXPECT_EQ(sum(), 1U);
   EXPECT_EQ(open("honest", 383), "ok");
   EXPECT_EQ(open("one more", 1), "pod_sum");
 }
 
-TEST_F(PodRegisterTest, AStrangerNeitherEndsAPodNorTakesItsName) {
+TEST_F(QuotaServiceTest, AStrangerNeitherEndsAPodNorTakesItsName) {
   const QuotaCaller host{"host", false, 0};
   const QuotaCaller stranger{"stranger", false, 0};
-  ASSERT_TRUE(pods->open_pod({"job", 1, hours(1), licence}, stranger));
-  ASSERT_TRUE(pods->open_pod({"job", 16, hours(1), licence}, host));
+  ASSERT_TRUE(pods->allocate({"job", 1, hours(1), licence}, stranger));
+  ASSERT_TRUE(pods->allocate({"job", 16, hours(1), licence}, host));
   ASSERT_TRUE(pods->renew("job", minutes(1), stranger));
   ASSERT_TRUE(pods->close("job", {}, stranger));
   EXPECT_EQ(pods->close("job", {}, stranger).error().error.code, errc::pod_foreign);
-  clock.pass(minutes(5));
+  clock.advance(minutes(5));
   EXPECT_EQ(sum(), 16U);
   ASSERT_TRUE(pods->close("job", {}, host));
   EXPECT_EQ(sum(), 0U);
 }
 
 /// Two hosts with their own credentials and small quotas.
-class PodQuotaTest : public PodRegisterTest {
+class CredentialQuotaTest : public QuotaServiceTest {
  protected:
-  PodQuotaTest() {
+  CredentialQuotaTest() {
     limits = {{1, 6}, 3, 2};
     restart();
   }
 
   [[nodiscard]] std::string_view open_as(const QuotaCaller& caller, const std::string& job) {
-    const auto place = pods->open_pod({job, 1, hours(1), licence}, caller);
+    const auto place = pods->allocate({job, 1, hours(1), licence}, caller);
     return place ? "ok" : entry_of(place.error().error.code).name;
   }
 
@@ -345,20 +327,20 @@ class PodQuotaTest : public PodRegisterTest {
   const QuotaCaller quiet{"quiet", false, 64};
 };
 
-TEST_F(PodQuotaTest, AHostThatFloodsTheLogIsSlowedAndNobodyElse) {
+TEST_F(CredentialQuotaTest, AHostThatFloodsTheLogIsSlowedAndNobodyElse) {
   for (int job = 0; job < 6; ++job)
     run_job(busy, "job");
   EXPECT_EQ(open_as(busy, "job"), "pod_quota");
-  EXPECT_TRUE(is_pod_verdict(errc::pod_quota))
+  EXPECT_TRUE(is_quota_decision(errc::pod_quota))
       << "a flood must not count as an outage, which lifts the limit";
   EXPECT_EQ(open_as(quiet, "other"), "ok");
   for (int job = 0; job < 7; ++job)
     run_job({"shared", false, 0}, "job");
-  clock.pass(seconds(1));
+  clock.advance(seconds(1));
   EXPECT_EQ(open_as(busy, "job"), "ok");
 }
 
-TEST_F(PodQuotaTest, ARunningJobOutlastsTheQuotaOfItsHost) {
+TEST_F(CredentialQuotaTest, ARunningJobOutlastsTheQuotaOfItsHost) {
   for (std::uint32_t ranks = 8; ranks > 2; --ranks)
     ASSERT_EQ(count_as(busy, "node", ranks), "ok");
   EXPECT_EQ(count_as(busy, "node", 2), "pod_quota");
@@ -369,7 +351,7 @@ TEST_F(PodQuotaTest, ARunningJobOutlastsTheQuotaOfItsHost) {
   EXPECT_EQ(pods->list().size(), 1U);
 }
 
-TEST_F(PodQuotaTest, AHostHasFewSharesAtOnce) {
+TEST_F(CredentialQuotaTest, AHostHasFewSharesAtOnce) {
   ASSERT_EQ(open_as(busy, "a"), "ok");
   ASSERT_EQ(count_as(busy, "node0", 1), "ok");
   ASSERT_EQ(count_as(busy, "node1", 1), "ok");
@@ -381,7 +363,7 @@ TEST_F(PodQuotaTest, AHostHasFewSharesAtOnce) {
   EXPECT_EQ(open_as(busy, "b"), "ok");
 }
 
-TEST_F(PodQuotaTest, AHostExpiresOnlyItsOwnClosedPods) {
+TEST_F(CredentialQuotaTest, AHostExpiresOnlyItsOwnClosedPods) {
   run_job(quiet, "quiet");
   ASSERT_EQ(open_as(busy, "both"), "ok");
   run_job(quiet, "both");
@@ -392,7 +374,7 @@ TEST_F(PodQuotaTest, AHostExpiresOnlyItsOwnClosedPods) {
   restart();
   run_job(busy, "4");
   EXPECT_EQ(names_kept(), (std::set<std::string>{"quiet", "both", "3", "4"}));
-  const Verification out = judgement();
+  const Verification out = verification();
   EXPECT_TRUE(out.findings.empty());
   EXPECT_EQ(out.pods.size(), 6U) << "the log still holds every pod";
 }

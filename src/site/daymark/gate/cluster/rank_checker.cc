@@ -13,51 +13,51 @@ namespace daymark::cluster {
 namespace {
 
 /// The limit is cached, because hundreds of ranks can arrive at once.
-constexpr Millis bound_life = seconds(5);
-constexpr Millis silence_life = seconds(10);
+constexpr Millis limit_cache_time = seconds(5);
+constexpr Millis retry_delay = seconds(10);
 constexpr Millis repeat_every = minutes(1);
 
-bool is_younger(const std::optional<TickMillis>& when, Millis age, TickMillis now) {
+bool is_recent(const std::optional<TickMillis>& when, Millis age, TickMillis now) {
   return when && now - *when < age;
 }
 
 /// Kubernetes and container engines give each host's part of a job its own name. The size of a
 /// communicator that spans those parts is therefore not the size of any one of them.
-bool is_part(const std::string& job) {
+bool is_part_of_job(const std::string& job) {
   return job.starts_with("pod:") || job.starts_with("container:");
 }
 
 }  // namespace
 
-ClusterLimit RankChecker::bound() {
-  if (is_younger(asked_at_, bound_life, clock_.tick())) return bound_;
+ClusterLimit RankChecker::current_limit() {
+  if (is_recent(queried_at_, limit_cache_time, clock_.tick())) return limit_;
   const Outcome<ChipSurvey> found = survey(chips_);
   if (found) {
-    bound_ = found->bound;
+    limit_ = found->bound;
     licensed_ = found->licensed;
   }
-  asked_at_ = clock_.tick();
-  return bound_;
+  queried_at_ = clock_.tick();
+  return limit_;
 }
 
-Outcome<void> RankChecker::judge(const std::string& job, const HostRanks& ranks) {
-  const ClusterLimit allowed = bound();
+Outcome<void> RankChecker::check(const std::string& job, const HostRanks& ranks) {
+  const ClusterLimit allowed = current_limit();
   const std::uint32_t together = std::max(ranks.here, ranks.largest);
   if (!allowed.observed && !cluster::check_sum(together, allowed)) {
     return refuse(errc::pod_sum, job, fmt::format("{} > {}", together, allowed.chips));
   }
-  if (pods_ == nullptr) return {};
-  if (!is_younger(silent_at_, silence_life, clock_.tick())) {
-    const HostRanks counted{ranks.here, is_part(job) ? ranks.here : ranks.largest};
-    Outcome<void> done = pods_->count({job, host_, counted, allowed});
+  if (service_ == nullptr) return {};
+  if (!is_recent(failed_at_, retry_delay, clock_.tick())) {
+    const HostRanks counted{ranks.here, is_part_of_job(job) ? ranks.here : ranks.largest};
+    Outcome<void> done = service_->count({job, host_, counted, allowed});
     if (done && !chips_.empty() && ranks.here > 0) {
-      (void)pods_->back({job, host_, ranks.here, licensed_});
+      (void)service_->back({job, host_, ranks.here, licensed_});
     }
-    if (done || is_pod_verdict(done.error().error.code)) {
+    if (done || is_quota_decision(done.error().error.code)) {
       if (outage_) outage_->end();
       return done;
     }
-    silent_at_ = clock_.tick();
+    failed_at_ = clock_.tick();
     write_log(LogLevel::warning, "pods", describe(done.error()));
     if (outage_) tolerated_ = outage_->tolerate(done.error(), chips_);
   }
@@ -66,7 +66,7 @@ Outcome<void> RankChecker::judge(const std::string& job, const HostRanks& ranks)
 }
 
 Outcome<void> RankChecker::take(const std::string& job, HostRanks ranks) {
-  DAYMARK_CHECK(judge(job, ranks));
+  DAYMARK_CHECK(check(job, ranks));
   if (ranks == HostRanks{}) {
     jobs_.erase(job);
   } else {
@@ -76,10 +76,10 @@ Outcome<void> RankChecker::take(const std::string& job, HostRanks ranks) {
 }
 
 void RankChecker::repeat() {
-  if (clock_.tick() - said_at_ < repeat_every) return;
-  said_at_ = clock_.tick();
+  if (clock_.tick() - resent_at_ < repeat_every) return;
+  resent_at_ = clock_.tick();
   for (const auto& [job, ranks] : jobs_)
-    (void)judge(job, ranks);
+    (void)check(job, ranks);
 }
 
 }  // namespace daymark::cluster

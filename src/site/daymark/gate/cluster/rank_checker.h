@@ -18,10 +18,10 @@ class RankChecker {
  public:
   /// `host` has the form that JobRanks::set expects. `service` may be null, and `chips` may be
   /// empty.
-  RankChecker(std::string host, const QuotaClient* pods, std::vector<governor::Client*> chips,
+  RankChecker(std::string host, const QuotaClient* service, std::vector<governor::Client*> chips,
               Clock& clock, std::optional<OutageTracker> outage = {})
       : host_(std::move(host)),
-        pods_(pods),
+        service_(service),
         chips_(std::move(chips)),
         clock_(clock),
         outage_(std::move(outage)) {}
@@ -36,21 +36,21 @@ class RankChecker {
   void repeat();
 
  private:
-  [[nodiscard]] ClusterLimit bound();
-  [[nodiscard]] Outcome<void> judge(const std::string& job, const HostRanks& ranks);
+  [[nodiscard]] ClusterLimit current_limit();
+  [[nodiscard]] Outcome<void> check(const std::string& job, const HostRanks& ranks);
 
   std::string host_;
-  const QuotaClient* pods_;
+  const QuotaClient* service_;
   std::vector<governor::Client*> chips_;
   Clock& clock_;
   std::optional<OutageTracker> outage_;
   Outcome<void> tolerated_;  ///< The result of `outage_` for the last failure.
-  ClusterLimit bound_;
+  ClusterLimit limit_;
   std::vector<crypto::PublicKey> licensed_;
-  std::optional<TickMillis> asked_at_;   ///< When the GPUs were last queried.
-  std::optional<TickMillis> silent_at_;  ///< When the service last failed.
+  std::optional<TickMillis> queried_at_;  ///< When the GPUs were last queried.
+  std::optional<TickMillis> failed_at_;   ///< When the service last failed.
   std::map<std::string, HostRanks> jobs_;
-  TickMillis said_at_;
+  TickMillis resent_at_;
 };
 
 }  // namespace daymark::cluster

@@ -29,19 +29,19 @@ namespace daymark::cluster {
 namespace {
 
 constexpr std::size_t message_max = 512;
-constexpr unsigned everybody = 0666;
+constexpr unsigned socket_mode = 0666;
 
 /// A connected process that has a communicator.
 struct RankProcess {
   net::Descriptor socket;
   std::string job;  ///< The job according to its cgroup. May be empty.
-  RankMessage said;
+  RankMessage message;
   bool gone = false;
 };
 
 /// Locks `path`.lock, so that no other process replaces the socket. The kernel releases the lock
 /// when we exit.
-Outcome<net::Descriptor> lock_door(const std::string& path) {
+Outcome<net::Descriptor> lock_socket_path(const std::string& path) {
   const std::string lock = path + ".lock";
   net::Descriptor out(::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
   if (!out.is_open()) return refuse(errc::net_not_listening, lock, net::os_error_text());
@@ -61,7 +61,7 @@ Outcome<net::Descriptor> listen_at(const std::string& path) {
   const bool listening =
       out.is_open() &&
       ::bind(out.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-      ::chmod(path.c_str(), everybody) == 0 && ::listen(out.get(), 512) == 0;
+      ::chmod(path.c_str(), socket_mode) == 0 && ::listen(out.get(), 512) == 0;
   if (!listening) return refuse(errc::net_not_listening, path, net::os_error_text());
   return out;
 }
@@ -74,7 +74,7 @@ int peer_of(const net::Descriptor& socket) {
 }
 
 /// Consumes a number and the space after it.
-std::optional<std::uint32_t> cut_number(std::string_view& text) {
+std::optional<std::uint32_t> consume_number(std::string_view& text) {
   std::uint32_t out = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
   const auto length = static_cast<std::size_t>(end - text.data());
@@ -86,9 +86,9 @@ std::optional<std::uint32_t> cut_number(std::string_view& text) {
 }  // namespace
 
 Result<RankMessage> parse_rank_message(std::string_view text) {
-  const std::optional<std::uint32_t> version = cut_number(text);
-  const std::optional<std::uint32_t> ranks = cut_number(text);
-  const std::optional<std::uint32_t> here = cut_number(text);
+  const std::optional<std::uint32_t> version = consume_number(text);
+  const std::optional<std::uint32_t> ranks = consume_number(text);
+  const std::optional<std::uint32_t> here = consume_number(text);
   const bool good = version == 1U && ranks && here && *ranks <= cluster::chips_max && *here > 0 &&
                     *here <= *ranks && cluster::is_job_name(text);
   if (!good) return fail(errc::pod_form);
@@ -100,9 +100,9 @@ struct RankListener::Core {
   RankHandler take;
   net::Descriptor lock;
   net::Descriptor listener;
-  net::Descriptor ending;
+  net::Descriptor stop_event;
   std::list<RankProcess> processes;
-  std::map<std::string, HostRanks> told;  ///< The last accepted count of each job.
+  std::map<std::string, HostRanks> accepted;  ///< The last accepted count of each job.
   SystemClock clock;
   TickMillis settle_at{};
   TickMillis repeat_at{};
@@ -118,18 +118,18 @@ struct RankListener::Core {
     if (listener.is_open()) ::unlink(options.path.c_str());
   }
 
-  void turn();
+  void poll_once();
   void accept();
-  void hear(RankProcess& process);
-  [[nodiscard]] std::string judge(RankProcess& process, std::string_view text);
+  void receive(RankProcess& process);
+  [[nodiscard]] std::string handle(RankProcess& process, std::string_view text);
   [[nodiscard]] HostRanks ranks_of(const std::string& job) const;
   void settle();
-  void tell(const std::string& job, bool again);
+  void report_job(const std::string& job, bool again);
 };
 
-void RankListener::Core::turn() {
+void RankListener::Core::poll_once() {
   const bool room = processes.size() < options.processes_max;
-  std::vector<pollfd> watched{{ending.get(), POLLIN, 0},
+  std::vector<pollfd> watched{{stop_event.get(), POLLIN, 0},
                               {listener.get(), static_cast<short>(room ? POLLIN : 0), 0}};
   for (const RankProcess& process : processes)
     watched.push_back({process.socket.get(), POLLIN, 0});
@@ -139,7 +139,7 @@ void RankListener::Core::turn() {
   if (stopping) return;
   std::size_t i = 2;
   for (RankProcess& process : processes) {
-    if (watched[i++].revents != 0) hear(process);
+    if (watched[i++].revents != 0) receive(process);
   }
   std::erase_if(processes, [](const RankProcess& process) { return process.gone; });
   if (watched[1].revents != 0) accept();
@@ -153,40 +153,40 @@ void RankListener::Core::accept() {
   processes.push_back({std::move(socket), std::move(job), {}, false});
 }
 
-void RankListener::Core::hear(RankProcess& process) {
+void RankListener::Core::receive(RankProcess& process) {
   std::array<char, message_max> text{};
   const ssize_t got = ::recv(process.socket.get(), text.data(), text.size(), 0);
   if (got < 0 && (errno == EAGAIN || errno == EINTR)) return;
   process.gone = got <= 0;
   if (process.gone) return;
-  const std::string answer = judge(process, {text.data(), static_cast<std::size_t>(got)});
+  const std::string answer = handle(process, {text.data(), static_cast<std::size_t>(got)});
   process.gone = ::send(process.socket.get(), answer.data(), answer.size(), MSG_NOSIGNAL) < 0;
 }
 
-std::string RankListener::Core::judge(RankProcess& process, std::string_view text) {
-  Result<RankMessage> said = parse_rank_message(text);
-  if (!said) return "no " + std::string(sentence(said.error().code));
-  if (!process.job.empty()) said->job = process.job;
-  std::swap(process.said, *said);
-  const std::string& job = process.said.job;
+std::string RankListener::Core::handle(RankProcess& process, std::string_view text) {
+  Result<RankMessage> message = parse_rank_message(text);
+  if (!message) return "no " + std::string(sentence(message.error().code));
+  if (!process.job.empty()) message->job = process.job;
+  std::swap(process.message, *message);
+  const std::string& job = process.message.job;
   const HostRanks ranks = ranks_of(job);
-  const auto before = told.find(job);
-  if (before != told.end() && before->second == ranks) return "ok";
+  const auto before = accepted.find(job);
+  if (before != accepted.end() && before->second == ranks) return "ok";
   const Outcome<void> taken = take(job, ranks);
   if (taken) {
-    told[job] = ranks;
+    accepted[job] = ranks;
     return "ok";
   }
-  std::swap(process.said, *said);
+  std::swap(process.message, *message);
   return fmt::format("no {} {}", describe(taken.error()), gate::level_note(gate::GateKind::nccl));
 }
 
 HostRanks RankListener::Core::ranks_of(const std::string& job) const {
   HostRanks out;
   for (const RankProcess& process : processes) {
-    if (process.gone || process.said.job != job) continue;
-    out.here += process.said.ranks.here;
-    out.largest = std::max(out.largest, process.said.ranks.largest);
+    if (process.gone || process.message.job != job) continue;
+    out.here += process.message.ranks.here;
+    out.largest = std::max(out.largest, process.message.ranks.largest);
   }
   return out;
 }
@@ -197,22 +197,22 @@ void RankListener::Core::settle() {
   settle_at = now + options.settle;
   if (again) repeat_at = now + options.repeat;
   std::vector<std::string> jobs;
-  jobs.reserve(told.size());
-  for (const auto& [job, ranks] : told)
+  jobs.reserve(accepted.size());
+  for (const auto& [job, ranks] : accepted)
     jobs.push_back(job);
   for (const std::string& job : jobs)
-    tell(job, again);
+    report_job(job, again);
 }
 
-void RankListener::Core::tell(const std::string& job, bool again) {
+void RankListener::Core::report_job(const std::string& job, bool again) {
   const HostRanks ranks = ranks_of(job);
-  if (ranks == told[job] && !again) return;
+  if (ranks == accepted[job] && !again) return;
   // A count that is not accepted is sent again next time.
   if (!take(job, ranks)) return;
   if (ranks == HostRanks{}) {
-    told.erase(job);
+    accepted.erase(job);
   } else {
-    told[job] = ranks;
+    accepted[job] = ranks;
   }
 }
 
@@ -224,12 +224,12 @@ RankListener::~RankListener() = default;
 
 Outcome<RankListener> RankListener::listen(RankListenerOptions options, RankHandler take) {
   auto core = std::make_unique<Core>();
-  DAYMARK_TRY(core->lock, lock_door(options.path));
+  DAYMARK_TRY(core->lock, lock_socket_path(options.path));
   DAYMARK_TRY(core->listener, listen_at(options.path));
   core->options = std::move(options);
   core->take = std::move(take);
-  core->ending.reset(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
-  if (core->ending.is_open()) return RankListener(std::move(core));
+  core->stop_event.reset(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
+  if (core->stop_event.is_open()) return RankListener(std::move(core));
   return refuse(errc::net_io, core->options.path, net::os_error_text());
 }
 
@@ -237,12 +237,12 @@ void RankListener::run() {
   core_->settle_at = core_->clock.tick() + core_->options.settle;
   core_->repeat_at = core_->clock.tick() + core_->options.repeat;
   while (!core_->stopping)
-    core_->turn();
+    core_->poll_once();
 }
 
 void RankListener::stop() {
   const std::uint64_t one = 1;
-  [[maybe_unused]] const ssize_t put = ::write(core_->ending.get(), &one, sizeof one);
+  [[maybe_unused]] const ssize_t put = ::write(core_->stop_event.get(), &one, sizeof one);
 }
 
 }  // namespace daymark::cluster

@@ -39,26 +39,26 @@ class TestRank {
   net::Descriptor socket_;
 };
 
-class RankDoorTest : public ::testing::Test {
+class RankListenerTest : public ::testing::Test {
  protected:
-  RankDoorTest() {
+  RankListenerTest() {
     auto opened = RankListener::listen(
         {path, minutes(1), Millis{20}},
         [this](const std::string& job, const HostRanks& ranks) { return take(job, ranks); });
     EXPECT_TRUE(opened);
-    door = std::make_unique<RankListener>(*std::move(opened));
-    serving = std::jthread([this] { door->run(); });
+    listener = std::make_unique<RankListener>(*std::move(opened));
+    serving = std::jthread([this] { listener->run(); });
   }
 
-  ~RankDoorTest() override {
-    door->stop();
+  ~RankListenerTest() override {
+    listener->stop();
     serving.join();
   }
 
-  RankDoorTest(const RankDoorTest&) = delete;
-  RankDoorTest& operator=(const RankDoorTest&) = delete;
-  RankDoorTest(RankDoorTest&&) = delete;
-  RankDoorTest& operator=(RankDoorTest&&) = delete;
+  RankListenerTest(const RankListenerTest&) = delete;
+  RankListenerTest& operator=(const RankListenerTest&) = delete;
+  RankListenerTest(RankListenerTest&&) = delete;
+  RankListenerTest& operator=(RankListenerTest&&) = delete;
 
   Outcome<void> take(const std::string& job, const HostRanks& ranks) {
     const std::lock_guard lock(mutex);
@@ -84,11 +84,11 @@ class RankDoorTest : public ::testing::Test {
   std::mutex mutex;
   std::map<std::string, HostRanks> told;
   int questions = 0;
-  std::unique_ptr<RankListener> door;
+  std::unique_ptr<RankListener> listener;
   std::jthread serving;
 };
 
-TEST_F(RankDoorTest, ProcessesOfAJobAddUpUntilTheyAreGone) {
+TEST_F(RankListenerTest, ProcessesOfAJobAddUpUntilTheyAreGone) {
   auto first = std::make_unique<TestRank>(path);
   EXPECT_EQ(first->say("1 4 1 a"), "ok");
   TestRank second(path);
@@ -99,7 +99,7 @@ TEST_F(RankDoorTest, ProcessesOfAJobAddUpUntilTheyAreGone) {
   EXPECT_TRUE(becomes("a", {2, 2}));
 }
 
-TEST_F(RankDoorTest, RefusedRankDoesNotCount) {
+TEST_F(RankListenerTest, RefusedRankDoesNotCount) {
   TestRank first(path);
   EXPECT_EQ(first.say("1 8 8 a"), "ok");
   TestRank second(path);
@@ -110,7 +110,7 @@ TEST_F(RankDoorTest, RefusedRankDoesNotCount) {
   EXPECT_EQ(second.say("1 1 1 b"), "ok") << "it may do something else";
 }
 
-TEST_F(RankDoorTest, NonsenseIsAnsweredAndHarmsNobody) {
+TEST_F(RankListenerTest, NonsenseIsAnsweredAndHarmsNobody) {
   TestRank rank(path);
   for (const char* bad : {"x", "1 2 3 a", "2 8 1 a", "1 8 0 a", "1 8 1 ", "1 8 1 a\nb", "1 8 1",
                           "1 99999999999 1 a", "1 -8 1 a"})

@@ -14,26 +14,29 @@ enum class AccessRight : std::uint8_t { read, change };
 /// Thread-safe. The service must outlive the handler, and nothing else may use it.
 class RequestHandler {
  public:
-  explicit RequestHandler(QuotaService& pods) : pods_(pods) {}
+  explicit RequestHandler(QuotaService& service) : service_(service) {}
 
   /// Returns the encoded response, which may be a refusal.
   [[nodiscard]] std::vector<Byte> answer(ByteView request, AccessRight right,
                                          const QuotaCaller& caller = {});
 
   /// Calls QuotaService::tick and returns its errors.
-  [[nodiscard]] Outcome<void> attend();
+  [[nodiscard]] Outcome<void> tick();
+
+  // Names from version 0.2.
+  [[nodiscard]] Outcome<void> attend() { return tick(); }
 
  private:
-  [[nodiscard]] Outcome<std::vector<Byte>> act(ByteView request, AccessRight right,
-                                               const QuotaCaller& caller);
-  [[nodiscard]] Outcome<std::vector<Byte>> look(QuotaOp op, cbor::Reader& in);
-  [[nodiscard]] Outcome<std::vector<Byte>> change(QuotaOp op, cbor::Reader& in,
-                                                  const QuotaCaller& caller);
+  [[nodiscard]] Outcome<std::vector<Byte>> dispatch(ByteView request, AccessRight right,
+                                                    const QuotaCaller& caller);
+  [[nodiscard]] Outcome<std::vector<Byte>> serve_read(QuotaOp op, cbor::Reader& in);
+  [[nodiscard]] Outcome<std::vector<Byte>> serve_change(QuotaOp op, cbor::Reader& in,
+                                                        const QuotaCaller& caller);
   [[nodiscard]] Outcome<void> close(cbor::Reader& in, const QuotaCaller& caller);
   [[nodiscard]] Outcome<std::vector<Byte>> sign(cbor::Reader& in, const QuotaCaller& caller);
 
   std::mutex mutex_;
-  QuotaService& pods_;
+  QuotaService& service_;
   bool write_failed_ = false;
 };
 

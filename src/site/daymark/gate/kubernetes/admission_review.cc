@@ -6,6 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/json_source_internal.h"
+#include "daymark/base/text.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/gpu_demand_internal.h"
 #include "daymark/gate/levels.h"
@@ -24,43 +25,39 @@ constexpr int review_depth = 64;
 struct Review {
   std::string uid;
   std::string space;  ///< namespace
-  std::string words;  ///< Such as "Job default/train".
+  std::string label;  ///< Such as "Job default/train".
   GpuDemand need;
-  bool asks_more = false;
+  bool needs_check = false;
   bool dry_run = false;
 };
 
 /// Names appear in messages and logs, so they are truncated and kept to one line.
-std::string name_member(const json& object, const char* name) {
+std::string name_field(const json& object, const char* name) {
   constexpr std::size_t longest = 253;  // The Kubernetes limit, from RFC 1123.
-  const json& value = part_of(object, name);
-  std::string out = value.is_string() ? value.get<std::string>() : std::string();
-  if (out.size() > longest) out.resize(longest);
-  std::ranges::replace_if(out, [](char c) { return c < ' ' || c == '\x7f'; }, '?');
-  return out;
+  const std::string text = text_field(object, name);
+  return sanitise(utf8_prefix(text, longest));
 }
 
 /// Pods that a controller creates only get their names after admission.
 std::string object_name(const json& request) {
-  const json& meta = part_of(part_of(request, "object"), "metadata");
+  const json& meta = field_of(field_of(request, "object"), "metadata");
   for (const std::string& name :
-       {name_member(request, "name"), name_member(meta, "name"), name_member(meta, "generateName")})
+       {name_field(request, "name"), name_field(meta, "name"), name_field(meta, "generateName")})
     if (!name.empty()) return name;
   return "?";
 }
 
 bool is_suspended(const json& object) {
-  return part_of(part_of(object, "spec"), "suspend") == true;
+  return field_of(field_of(object, "spec"), "suspend") == true;
 }
 
 /// The API path of the object being scaled, or empty if a component is not a valid Kubernetes name.
 std::string scaled_path(const json& request) {
-  const json& resource = part_of(request, "resource");
+  const json& resource = field_of(request, "resource");
   std::string out = "/apis";
-  for (const std::string& part :
-       {name_member(resource, "group"), name_member(resource, "version"), std::string("namespaces"),
-        name_member(request, "namespace"), name_member(resource, "resource"),
-        name_member(request, "name")}) {
+  for (const std::string& part : {name_field(resource, "group"), name_field(resource, "version"),
+                                  std::string("namespaces"), name_field(request, "namespace"),
+                                  name_field(resource, "resource"), name_field(request, "name")}) {
     const bool is_name =
         !part.empty() &&
         part.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string::npos;
@@ -74,31 +71,31 @@ std::string scaled_path(const json& request) {
 Outcome<void> read_scale(const json& request, const ReviewRules& rules, Review& out) {
   const std::string path = scaled_path(request);
   if (!rules.fetch || path.empty()) return {};
-  const json& now = part_of(part_of(request, "object"), "spec");
-  const json& before = part_of(part_of(request, "oldObject"), "spec");
-  const std::uint64_t pods = count_member(now, "replicas", 1);
-  if (pods <= count_member(before, "replicas", 1)) return {};
+  const json& now = field_of(field_of(request, "object"), "spec");
+  const json& before = field_of(field_of(request, "oldObject"), "spec");
+  const std::uint64_t pods = count_field(now, "replicas", 1);
+  if (pods <= count_field(before, "replicas", 1)) return {};
   DAYMARK_TRY(const std::string text, rules.fetch(path));
   DAYMARK_TRY(const json object, about(internal::parse_json(text, review_depth), path));
-  const json& pod = part_of(part_of(part_of(object, "spec"), "template"), "spec");
-  DAYMARK_TRY(out.need, about(need_of_pods(pod, pods, rules.names), out.words));
-  out.asks_more = out.need.parts > 0;
+  const json& pod = field_of(field_of(field_of(object, "spec"), "template"), "spec");
+  DAYMARK_TRY(out.need, about(need_of_pods(pod, pods, rules.names), out.label));
+  out.needs_check = out.need.parts > 0;
   return {};
 }
 
 Outcome<void> read_need(const json& request, const ReviewRules& rules, Review& out) {
-  if (part_of(request, "subResource") == "scale") return read_scale(request, rules, out);
-  const json& now = part_of(request, "object");
-  const json& before = part_of(request, "oldObject");
-  DAYMARK_TRY(out.need, about(need_of_object(now, rules.names), out.words));
-  const std::string operation = name_member(request, "operation");
+  if (field_of(request, "subResource") == "scale") return read_scale(request, rules, out);
+  const json& now = field_of(request, "object");
+  const json& before = field_of(request, "oldObject");
+  DAYMARK_TRY(out.need, about(need_of_object(now, rules.names), out.label));
+  const std::string operation = name_field(request, "operation");
   if (operation != "UPDATE") {
-    out.asks_more = operation == "CREATE" && out.need.parts > 0;
+    out.needs_check = operation == "CREATE" && out.need.parts > 0;
     return {};
   }
-  DAYMARK_TRY(const GpuDemand had, about(need_of_object(before, rules.names), out.words));
+  DAYMARK_TRY(const GpuDemand had, about(need_of_object(before, rules.names), out.label));
   const bool resumes = is_suspended(before) && !is_suspended(now);
-  out.asks_more = out.need.parts > (resumes ? 0 : had.parts);
+  out.needs_check = out.need.parts > (resumes ? 0 : had.parts);
   return {};
 }
 
@@ -109,29 +106,29 @@ Outcome<Review> read_review(std::string_view body, const ReviewRules& rules) {
     const Outcome<json> why = internal::read_json(body, subject);
     return refuse(errc::json_malformed, subject, why ? "" : why.error().detail);
   }
-  const std::string version = name_member(*document, "apiVersion");
-  if (name_member(*document, "kind") != subject) return refuse(errc::admission_review, "kind");
+  const std::string version = name_field(*document, "apiVersion");
+  if (name_field(*document, "kind") != subject) return refuse(errc::admission_review, "kind");
   if (version != review_version) {
     return refuse(errc::admission_review, "apiVersion",
                   version + "; set admissionReviewVersions: [v1]");
   }
-  const json& request = part_of(*document, "request");
+  const json& request = field_of(*document, "request");
   Review out;
-  out.uid = name_member(request, "uid");
+  out.uid = name_field(request, "uid");
   if (out.uid.empty()) return refuse(errc::admission_review, "request.uid", "the field is missing");
-  out.space = name_member(request, "namespace");
-  const bool is_scale = part_of(request, "subResource") == "scale";
-  const std::string kind = is_scale ? name_member(part_of(request, "resource"), "resource")
-                                    : name_member(part_of(request, "kind"), "kind");
-  out.words = fmt::format("{} {}/{}", kind, out.space, object_name(request));
-  out.dry_run = part_of(request, "dryRun") == true;
+  out.space = name_field(request, "namespace");
+  const bool is_scale = field_of(request, "subResource") == "scale";
+  const std::string kind = is_scale ? name_field(field_of(request, "resource"), "resource")
+                                    : name_field(field_of(request, "kind"), "kind");
+  out.label = fmt::format("{} {}/{}", kind, out.space, object_name(request));
+  out.dry_run = field_of(request, "dryRun") == true;
   DAYMARK_CHECK(read_need(request, rules, out));
   return out;
 }
 
-gate::JobRequest question_of(const Review& review) {
-  const std::size_t name = std::min(review.words.find(' ') + 1, review.words.size());
-  return {.job = "kubernetes:" + review.words.substr(name),
+gate::JobRequest job_request_of(const Review& review) {
+  const std::size_t name = std::min(review.label.find(' ') + 1, review.label.size());
+  return {.job = "kubernetes:" + review.label.substr(name),
           .chips = review.need.chips(),
           .chips_here = 0};
 }
@@ -142,21 +139,21 @@ struct Verdict {
   std::string warning = {};
 };
 
-Verdict judge_review(const Review& review, const ReviewRules& rules) {
+Verdict decide_review(const Review& review, const ReviewRules& rules) {
   const bool exempt = review.space == system_namespace ||
                       std::ranges::find(rules.exempt, review.space) != rules.exempt.end();
-  if (!review.asks_more || exempt) return {};
-  const gate::JobRequest question = question_of(review);
-  if (const Outcome<void> asked = rules.ask(question); !asked) {
-    return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.words,
+  if (!review.needs_check || exempt) return {};
+  const gate::JobRequest request = job_request_of(review);
+  if (const Outcome<void> asked = rules.ask(request); !asked) {
+    return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.label,
                                    review.need.words(), describe(asked.error(), rules.language),
                                    gate::level_note(gate::GateKind::kubernetes))};
   }
-  const Outcome<void> later = rules.foresee ? rules.foresee(question) : Outcome<void>();
+  const Outcome<void> later = rules.foresee ? rules.foresee(request) : Outcome<void>();
   if (later) return {};
   return {.warning =
               fmt::format("daymark is in observe-only mode; otherwise it would refuse {}: {}",
-                          review.words, sentence(later.error().error.code, rules.language))};
+                          review.label, sentence(later.error().error.code, rules.language))};
 }
 
 json answer_of(const Review& review, const Verdict& verdict) {
@@ -173,7 +170,7 @@ json answer_of(const Review& review, const Verdict& verdict) {
 
 Outcome<ReviewResponse> answer_review(std::string_view body, const ReviewRules& rules) {
   DAYMARK_TRY(const Review review, read_review(body, rules));
-  const Verdict verdict = judge_review(review, rules);
+  const Verdict verdict = decide_review(review, rules);
   const json document{{"apiVersion", review_version},
                       {"kind", "AdmissionReview"},
                       {"response", answer_of(review, verdict)}};

@@ -27,9 +27,9 @@ struct Licence {
 
   [[nodiscard]] ReviewRules rules() {
     ReviewRules out;
-    out.ask = [this](const gate::JobRequest& question) -> Outcome<void> {
-      asked.push_back(question);
-      return question.chips > 8 ? refuse(errc::gov_cluster, "gpu0") : Outcome<void>();
+    out.ask = [this](const gate::JobRequest& request) -> Outcome<void> {
+      asked.push_back(request);
+      return request.chips > 8 ? refuse(errc::gov_cluster, "gpu0") : Outcome<void>();
     };
     return out;
   }
@@ -201,15 +201,15 @@ governor::Status observing(std::uint32_t cluster_max) {
 }
 
 TEST(Foresight, TellsWhatTheNextLicenceRefuses) {
-  const gate::JobRequest question{.chips = 9, .chips_here = 0};
-  const Result<void> later = foresee(observing(8), question);
+  const gate::JobRequest request{.chips = 9, .chips_here = 0};
+  const Result<void> later = foresee(observing(8), request);
   ASSERT_FALSE(later);
   EXPECT_EQ(later.error().code, errc::gov_cluster);
-  EXPECT_TRUE(foresee(observing(9), question));
-  EXPECT_TRUE(foresee(observing(0), question)) << "no licence, nothing to foresee";
+  EXPECT_TRUE(foresee(observing(9), request));
+  EXPECT_TRUE(foresee(observing(0), request)) << "no licence, nothing to foresee";
   governor::Status limited = observing(8);
   limited.standing = governor::Standing::licensed;
-  EXPECT_TRUE(foresee(limited, question)) << "that chip refuses by itself";
+  EXPECT_TRUE(foresee(limited, request)) << "that chip refuses by itself";
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 #include "daymark/net/http_client.h"
 
 namespace daymark::kubernetes {
@@ -22,8 +23,8 @@ Outcome<net::HttpAccess> account_of(const ApiAccess& access) {
   net::HttpAccess out;
   out.trust.ca_file = access.ca_file;
   if (access.token_file.empty()) return out;
-  DAYMARK_TRY(out.bearer, read_text(access.token_file, token_size_max));
-  out.bearer.erase(out.bearer.find_last_not_of(" \r\n\t") + 1);
+  DAYMARK_TRY(const std::string token, read_text(access.token_file, token_size_max));
+  out.bearer = trim_right(token, " \r\n\t");
   return out;
 }
 

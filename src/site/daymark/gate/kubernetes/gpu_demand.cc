@@ -11,10 +11,10 @@ namespace {
 using nlohmann::json;
 
 /// A cap that is larger than any cluster, and small enough to prevent overflow.
-constexpr std::uint64_t most_of_anything = std::uint64_t{1} << 50U;
+constexpr std::uint64_t count_max = std::uint64_t{1} << 50U;
 
 std::uint64_t times_capped(std::uint64_t a, std::uint64_t b) {
-  return a != 0 && b > most_of_anything / a ? most_of_anything : a * b;
+  return a != 0 && b > count_max / a ? count_max : a * b;
 }
 
 using Units = std::map<std::string, std::uint64_t, std::less<>>;
@@ -24,12 +24,13 @@ using Units = std::map<std::string, std::uint64_t, std::less<>>;
 Result<Units> units_of(const json& container, const AcceleratorNames& names) {
   Units out;
   for (const char* const list : {"limits", "requests"}) {
-    const json& asked = part_of(part_of(container, "resources"), list);
-    if (!asked.is_object()) continue;
-    for (const auto& [name, said] : asked.items()) {
+    const json& requested = field_of(field_of(container, "resources"), list);
+    if (!requested.is_object()) continue;
+    for (const auto& [name, quantity] : requested.items()) {
       if (names.parts_of(name) == 0) continue;
-      DAYMARK_TRY(const std::uint64_t units,
-                  parse_quantity(said.is_string() ? said.get<std::string>() : said.dump()));
+      DAYMARK_TRY(
+          const std::uint64_t units,
+          parse_quantity(quantity.is_string() ? quantity.get<std::string>() : quantity.dump()));
       out[name] = std::max(out[name], units);
     }
   }
@@ -37,61 +38,66 @@ Result<Units> units_of(const json& container, const AcceleratorNames& names) {
 }
 
 /// The units of one resource that a pod uses over its lifetime.
-struct Course {
-  std::uint64_t staying = 0;  ///< Used by sidecars.
-  std::uint64_t peak = 0;     ///< The peak while init containers run.
-  std::uint64_t running = 0;  ///< Used by regular containers.
+struct ResourceUse {
+  std::uint64_t sidecars = 0;  ///< Used by sidecars.
+  std::uint64_t peak = 0;      ///< The peak while init containers run.
+  std::uint64_t running = 0;   ///< Used by regular containers.
 
-  [[nodiscard]] std::uint64_t most() const { return std::max(peak, staying + running); }
+  [[nodiscard]] std::uint64_t most() const { return std::max(peak, sidecars + running); }
 };
 
-using Courses = std::map<std::string, Course, std::less<>>;
+using ResourceUses = std::map<std::string, ResourceUse, std::less<>>;
 
-Result<void> start(const json& container, const AcceleratorNames& names, Courses& out) {
-  const bool stays = part_of(container, "restartPolicy") == "Always";
-  DAYMARK_TRY(const Units asked, units_of(container, names));
-  for (const auto& [name, units] : asked) {
-    Course& course = out[name];
-    course.peak = std::max(course.peak, course.staying + units);
-    course.staying += stays ? units : 0;
+Result<void> add_init_container(const json& container, const AcceleratorNames& names,
+                                ResourceUses& out) {
+  const bool is_sidecar = field_of(container, "restartPolicy") == "Always";
+  DAYMARK_TRY(const Units requested, units_of(container, names));
+  for (const auto& [name, units] : requested) {
+    ResourceUse& use = out[name];
+    use.peak = std::max(use.peak, use.sidecars + units);
+    use.sidecars += is_sidecar ? units : 0;
   }
   return ok();
 }
 
 /// The number of pods from a template that run at once.
 std::uint64_t pods_of(const json& spec) {
-  if (spec.contains("replicas")) return count_member(spec, "replicas", 1);
-  return std::min(count_member(spec, "parallelism", 1),
-                  count_member(spec, "completions", most_of_anything));
+  if (spec.contains("replicas")) return count_field(spec, "replicas", 1);
+  return std::min(count_field(spec, "parallelism", 1), count_field(spec, "completions", count_max));
 }
 
 }  // namespace
 
-const json& part_of(const json& object, const char* name) {
+const json& field_of(const json& object, const char* name) {
   static const json none;
   const auto found = object.is_object() ? object.find(name) : object.end();
   return found == object.end() ? none : *found;
 }
 
-std::uint64_t count_member(const json& object, const char* name, std::uint64_t otherwise) {
-  const json& value = part_of(object, name);
+std::string text_field(const json& object, const char* name) {
+  const json& value = field_of(object, name);
+  return value.is_string() ? value.get<std::string>() : std::string();
+}
+
+std::uint64_t count_field(const json& object, const char* name, std::uint64_t otherwise) {
+  const json& value = field_of(object, name);
   if (!value.is_number_integer()) return otherwise;
   const bool is_negative = !value.is_number_unsigned() && value.get<std::int64_t>() < 0;
-  return is_negative ? 0 : std::min(value.get<std::uint64_t>(), most_of_anything);
+  return is_negative ? 0 : std::min(value.get<std::uint64_t>(), count_max);
 }
 
 Result<GpuDemand> need_of_pod(const json& spec, const AcceleratorNames& names) {
-  Courses courses;
-  for (const json& container : part_of(spec, "initContainers"))
-    DAYMARK_CHECK(start(container, names, courses));
-  for (const json& container : part_of(spec, "containers")) {
-    DAYMARK_TRY(const Units asked, units_of(container, names));
-    for (const auto& [name, units] : asked)
-      courses[name].running += units;
+  ResourceUses uses;
+  for (const json& container : field_of(spec, "initContainers"))
+    DAYMARK_CHECK(add_init_container(container, names, uses));
+  for (const json& container : field_of(spec, "containers")) {
+    DAYMARK_TRY(const Units requested, units_of(container, names));
+    for (const auto& [name, units] : requested)
+      uses[name].running += units;
   }
   GpuDemand out{.pods = 1};
-  for (const auto& [name, course] : courses)
-    out.parts += times_capped(course.most(), names.parts_of(name));
+  for (const auto& [name, use] : uses)
+    out.parts += times_capped(use.most(), names.parts_of(name));
   return out;
 }
 
@@ -102,9 +108,9 @@ Result<GpuDemand> need_of_pods(const json& spec, std::uint64_t pods,
 }
 
 Result<GpuDemand> need_of_object(const json& object, const AcceleratorNames& names) {
-  const json& spec = part_of(object, "spec");
-  if (spec.contains("jobTemplate")) return need_of_object(part_of(spec, "jobTemplate"), names);
-  const json& pod = part_of(part_of(spec, "template"), "spec");
+  const json& spec = field_of(object, "spec");
+  if (spec.contains("jobTemplate")) return need_of_object(field_of(spec, "jobTemplate"), names);
+  const json& pod = field_of(field_of(spec, "template"), "spec");
   return pod.is_null() ? need_of_pod(spec, names) : need_of_pods(pod, pods_of(spec), names);
 }
 

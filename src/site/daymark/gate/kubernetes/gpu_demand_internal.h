@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include <nlohmann/json.hpp>
 
@@ -26,10 +27,13 @@ namespace daymark::kubernetes {
                                                const AcceleratorNames& names);
 
 /// The field as a non-negative integer, or `otherwise` if it is not an integer.
-[[nodiscard]] std::uint64_t count_member(const nlohmann::json& object, const char* name,
-                                         std::uint64_t otherwise);
+[[nodiscard]] std::uint64_t count_field(const nlohmann::json& object, const char* name,
+                                        std::uint64_t otherwise);
+
+/// The field as a string, or an empty string if it is not one.
+[[nodiscard]] std::string text_field(const nlohmann::json& object, const char* name);
 
 /// The field, or null if it is missing or `object` is not an object.
-[[nodiscard]] const nlohmann::json& part_of(const nlohmann::json& object, const char* name);
+[[nodiscard]] const nlohmann::json& field_of(const nlohmann::json& object, const char* name);
 
 }  // namespace daymark::kubernetes

@@ -28,61 +28,56 @@ constexpr int workload_depth = 64;
 constexpr int retry_seconds = 300;
 
 /// True if `conditions` contains this type with the status True.
-bool holds(const json& status, std::string_view type) {
-  const json& conditions = part_of(status, "conditions");
+bool has_condition(const json& status, std::string_view type) {
+  const json& conditions = field_of(status, "conditions");
   return std::ranges::any_of(conditions, [&](const json& condition) {
-    return part_of(condition, "type") == type && part_of(condition, "status") == "True";
+    return field_of(condition, "type") == type && field_of(condition, "status") == "True";
   });
 }
 
 const json* check_named(const json& status, std::string_view name) {
-  for (const json& check : part_of(status, "admissionChecks"))
-    if (part_of(check, "name") == name) return &check;
+  for (const json& check : field_of(status, "admissionChecks"))
+    if (field_of(check, "name") == name) return &check;
   return nullptr;
 }
 
 bool waits_for(const json& status, std::string_view check) {
   const json* const ours = check_named(status, check);
-  const bool undecided = ours != nullptr && part_of(*ours, "state") == "Pending";
-  const bool over =
-      holds(status, "Admitted") || holds(status, "Finished") || holds(status, "Evicted");
-  return undecided && holds(status, "QuotaReserved") && !over;
+  const bool undecided = ours != nullptr && field_of(*ours, "state") == "Pending";
+  const bool over = has_condition(status, "Admitted") || has_condition(status, "Finished") ||
+                    has_condition(status, "Evicted");
+  return undecided && has_condition(status, "QuotaReserved") && !over;
 }
 
 /// The number of pods that Kueue admits from a pod set. With partial admission, this can be fewer
 /// than were requested.
 std::uint64_t admitted_pods(const json& status, const json& set) {
-  const std::uint64_t asked = count_member(set, "count", 1);
-  for (const json& assigned : part_of(part_of(status, "admission"), "podSetAssignments")) {
-    if (part_of(assigned, "name") == part_of(set, "name"))
-      return count_member(assigned, "count", asked);
+  const std::uint64_t asked = count_field(set, "count", 1);
+  for (const json& assigned : field_of(field_of(status, "admission"), "podSetAssignments")) {
+    if (field_of(assigned, "name") == field_of(set, "name"))
+      return count_field(assigned, "count", asked);
   }
   return asked;
 }
 
 Result<GpuDemand> need_of_workload(const json& workload, const AcceleratorNames& names) {
   GpuDemand out;
-  for (const json& set : part_of(part_of(workload, "spec"), "podSets")) {
-    const std::uint64_t pods = admitted_pods(part_of(workload, "status"), set);
+  for (const json& set : field_of(field_of(workload, "spec"), "podSets")) {
+    const std::uint64_t pods = admitted_pods(field_of(workload, "status"), set);
     DAYMARK_TRY(const GpuDemand need,
-                need_of_pods(part_of(part_of(set, "template"), "spec"), pods, names));
+                need_of_pods(field_of(field_of(set, "template"), "spec"), pods, names));
     out.parts += need.parts;
     out.pods += need.pods;
   }
   return out;
 }
 
-std::string text_of_member(const json& object, const char* name) {
-  const json& value = part_of(object, name);
-  return value.is_string() ? value.get<std::string>() : std::string();
-}
-
 CheckState state_after(Errc refusal) {
-  constexpr auto for_good = std::to_array<Errc>(
+  constexpr auto permanent = std::to_array<Errc>(
       {errc::gov_cluster, errc::gov_job_class, errc::gov_program, errc::gov_level});
-  if (std::ranges::find(for_good, refusal) != for_good.end()) return CheckState::rejected;
-  constexpr auto unasked = std::to_array<Errc>({errc::gov_response, errc::gov_message});
-  const bool asked = std::ranges::find(unasked, refusal) == unasked.end() &&
+  if (std::ranges::find(permanent, refusal) != permanent.end()) return CheckState::rejected;
+  constexpr auto no_decision = std::to_array<Errc>({errc::gov_response, errc::gov_message});
+  const bool asked = std::ranges::find(no_decision, refusal) == no_decision.end() &&
                      entry_of(refusal).name.starts_with("gov_");
   return asked || refusal == errc::pod_sum ? CheckState::retry : CheckState::pending;
 }
@@ -118,27 +113,27 @@ Result<std::optional<WaitingWorkload>> parse_workload(std::string_view text, std
 
 Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::string_view check,
                                                      const AcceleratorNames& names) {
-  const json& metadata = part_of(workload, "metadata");
+  const json& metadata = field_of(workload, "metadata");
   WaitingWorkload out;
   DAYMARK_TRY(out.name, internal::text_member(metadata, "name"));
   DAYMARK_TRY(out.space, internal::text_member(metadata, "namespace"));
   DAYMARK_TRY(out.version, internal::text_member(metadata, "resourceVersion"));
-  const json& status = part_of(workload, "status");
+  const json& status = field_of(workload, "status");
   if (!waits_for(status, check)) return std::nullopt;
   DAYMARK_TRY(out.need, need_of_workload(workload, names));
-  out.uid = text_of_member(metadata, "uid");
-  out.message = text_of_member(*check_named(status, check), "message");
+  out.uid = text_field(metadata, "uid");
+  out.message = text_field(*check_named(status, check), "message");
   return out;
 }
 
 CheckVerdict judge_workload(const WaitingWorkload& workload, const gate::JobCheck& ask,
                             Language language) {
   if (workload.need.parts == 0) return {CheckState::ready, "The workload requests no GPUs."};
-  const gate::JobRequest question{.job = "kubernetes:" + workload.space + "/" + workload.name,
-                                  .chips = workload.need.chips(),
-                                  .chips_here = 0};
+  const gate::JobRequest request{.job = "kubernetes:" + workload.space + "/" + workload.name,
+                                 .chips = workload.need.chips(),
+                                 .chips_here = 0};
   const std::string asked = workload.need.words();
-  const Outcome<void> answer = ask(question);
+  const Outcome<void> answer = ask(request);
   if (answer) return {CheckState::ready, "The governors permit " + asked + "."};
   return {state_after(answer.error().error.code),
           fmt::format("{}: {} {}", asked, describe(answer.error(), language),
@@ -166,15 +161,15 @@ Outcome<std::optional<std::string>> activate_check(std::string_view text, std::s
                                                    UnixMillis now) {
   constexpr const char* subject = "AdmissionCheck";
   DAYMARK_TRY(const json check, about(internal::parse_json(text, workload_depth), subject));
-  const json& metadata = part_of(check, "metadata");
+  const json& metadata = field_of(check, "metadata");
   DAYMARK_TRY(const std::string name, about(internal::text_member(metadata, "name"), subject));
-  const std::string controller = text_of_member(part_of(check, "spec"), "controllerName");
+  const std::string controller = text_field(field_of(check, "spec"), "controllerName");
   if (controller != kueue_controller_name) {
     return refuse(
         errc::admission_check, name,
         fmt::format("its controllerName is {}, not {}", controller, kueue_controller_name));
   }
-  if (holds(part_of(check, "status"), "Active")) return std::nullopt;
+  if (has_condition(field_of(check, "status"), "Active")) return std::nullopt;
   OrderedJson out = object_of(api, subject, {{"name", name}});
   out["status"]["conditions"] =
       OrderedJson::array({{{"type", "Active"},
@@ -182,7 +177,7 @@ Outcome<std::optional<std::string>> activate_check(std::string_view text, std::s
                            {"reason", "Active"},
                            {"message", "Daymark checks each workload against the GPUs' licences."},
                            {"lastTransitionTime", moment(now)},
-                           {"observedGeneration", count_member(metadata, "generation", 1)}}});
+                           {"observedGeneration", count_field(metadata, "generation", 1)}}});
   return dumped(out);
 }
 

@@ -25,26 +25,22 @@ constexpr int page_size = 100;
 constexpr std::size_t event_size_max = std::size_t{32} << 20U;
 constexpr unsigned gone = 410;
 
-std::string string_member(const json& object, const char* name) {
-  const json& value = part_of(object, name);
-  return value.is_string() ? value.get<std::string>() : std::string();
-}
-
 std::string version_of(const json& object) {
-  return string_member(part_of(object, "metadata"), "resourceVersion");
+  return text_field(field_of(object, "metadata"), "resourceVersion");
 }
 
 /// Describes an error response, including the message if the body is a Kubernetes Status.
-std::string said_by(const net::HttpResponse& answer) {
+std::string describe_response(const net::HttpResponse& answer) {
   const Result<json> status = internal::parse_json(answer.body);
-  const std::string message = status ? string_member(*status, "message") : std::string();
+  const std::string message = status ? text_field(*status, "message") : std::string();
   return fmt::format("{} {}", answer.status, message.empty() ? "(no message)" : message);
 }
 
 /// Parses the body of a successful response.
 Outcome<json> document_of(const ApiClient::Answer& answer, const std::string& path) {
   if (!answer) return std::unexpected(answer.error());
-  if (answer->status / 100 != 2) return refuse(errc::admission_api, path, said_by(*answer));
+  if (answer->status / 100 != 2)
+    return refuse(errc::admission_api, path, describe_response(*answer));
   return about(internal::parse_json(answer->body, answer_depth), path);
 }
 
@@ -88,8 +84,8 @@ std::string KueueController::path_of(std::string_view rest) const {
 Outcome<void> KueueController::pass() {
   if (api_.empty()) DAYMARK_CHECK(find_version());
   DAYMARK_CHECK(keep_active());
-  if (place_.empty()) DAYMARK_CHECK(list());
-  DAYMARK_CHECK(look_again());
+  if (resume_version_.empty()) DAYMARK_CHECK(list());
+  DAYMARK_CHECK(retry_undecided());
   return watch();
 }
 
@@ -100,8 +96,8 @@ Outcome<void> KueueController::find_version() {
     return refuse(errc::admission_kueue, "kueue.x-k8s.io", "Kueue is not installed");
   DAYMARK_TRY(const json group, document_of(answer, path));
   for (const char* const known : {"v1beta2", "v1beta1"}) {
-    for (const json& served : part_of(group, "versions"))
-      if (api_.empty() && part_of(served, "version") == known) api_ = known;
+    for (const json& served : field_of(group, "versions"))
+      if (api_.empty() && field_of(served, "version") == known) api_ = known;
   }
   if (api_.empty()) {
     return refuse(errc::admission_kueue, "kueue.x-k8s.io",
@@ -129,22 +125,22 @@ Outcome<void> KueueController::keep_active() {
 
 Outcome<void> KueueController::list() {
   std::string more;
-  std::string place;
+  std::string version;
   undecided_.clear();
   do {
     const std::string path = path_of(
         fmt::format("workloads?limit={}{}{}", page_size, more.empty() ? "" : "&continue=", more));
     DAYMARK_TRY(const json page, document_of(cluster_.get(path), path));
-    for (const json& workload : part_of(page, "items"))
+    for (const json& workload : field_of(page, "items"))
       DAYMARK_CHECK(decide(workload));
-    place = version_of(page);
-    more = string_member(part_of(page, "metadata"), "continue");
+    version = version_of(page);
+    more = text_field(field_of(page, "metadata"), "continue");
   } while (!more.empty());
-  place_ = std::move(place);
+  resume_version_ = std::move(version);
   return {};
 }
 
-Outcome<void> KueueController::look_again() {
+Outcome<void> KueueController::retry_undecided() {
   for (const std::string& path : std::exchange(undecided_, {})) {
     const ApiClient::Answer answer = cluster_.get(path);
     if (answer && answer->status == 404) continue;
@@ -159,41 +155,42 @@ Outcome<void> KueueController::look_again() {
 Outcome<void> KueueController::watch() {
   const std::string path = path_of(
       fmt::format("workloads?watch=1&allowWatchBookmarks=true&resourceVersion={}&timeoutSeconds={}",
-                  place_, undecided_.empty() ? 60 : 10));
+                  resume_version_, undecided_.empty() ? 60 : 10));
   Lines lines;
-  Outcome<void> heard;
+  Outcome<void> handled;
   const bool was_decided = undecided_.empty();
   const ApiClient::Answer answer = cluster_.watch(path, [&](std::string_view piece) {
     lines.feed(piece);
-    while (heard && !place_.empty()) {
+    while (handled && !resume_version_.empty()) {
       const std::optional<std::string> line = lines.next();
       if (!line) break;
-      heard = hear(*line);
+      handled = handle_event(*line);
     }
-    const bool goes_on = heard && !place_.empty() && lines.size() < event_size_max;
+    const bool continues = handled && !resume_version_.empty() && lines.size() < event_size_max;
     // End the watch early if a workload became undecided, so that it is retried soon.
-    return goes_on && was_decided == undecided_.empty();
+    return continues && was_decided == undecided_.empty();
   });
-  if (!heard) return heard;
+  if (!handled) return handled;
   if (!answer) return std::unexpected(answer.error());
-  if (answer->status == gone) place_.clear();
-  const bool is_well = answer->status == 200 || answer->status == gone;
-  return is_well ? Outcome<void>() : refuse(errc::admission_api, "workloads", said_by(*answer));
+  if (answer->status == gone) resume_version_.clear();
+  const bool is_expected = answer->status == 200 || answer->status == gone;
+  return is_expected ? Outcome<void>()
+                     : refuse(errc::admission_api, "workloads", describe_response(*answer));
 }
 
-Outcome<void> KueueController::hear(std::string_view line) {
+Outcome<void> KueueController::handle_event(std::string_view line) {
   DAYMARK_TRY(const json event, about(internal::parse_json(line, answer_depth), "watch"));
-  const std::string type = string_member(event, "type");
-  const json& object = part_of(event, "object");
+  const std::string type = text_field(event, "type");
+  const json& object = field_of(event, "object");
   if (type == "ERROR") {
-    const bool is_old = count_member(object, "code", 0) == gone;
-    place_.clear();
+    const bool is_old = count_field(object, "code", 0) == gone;
+    resume_version_.clear();
     return is_old ? Outcome<void>()
-                  : refuse(errc::admission_api, "watch", string_member(object, "message"));
+                  : refuse(errc::admission_api, "watch", text_field(object, "message"));
   }
   if (type == "ADDED" || type == "MODIFIED") DAYMARK_CHECK(decide(object));
   const std::string version = version_of(object);
-  if (!version.empty()) place_ = version;
+  if (!version.empty()) resume_version_ = version;
   return {};
 }
 
@@ -213,10 +210,11 @@ Outcome<void> KueueController::decide(const json& object) {
         path_of(fmt::format("namespaces/{}/workloads/{}", waiting->space, waiting->name)));
     if (verdict.message == waiting->message) return {};
   }
-  return tell(*waiting, verdict);
+  return write_verdict(*waiting, verdict);
 }
 
-Outcome<void> KueueController::tell(const WaitingWorkload& workload, const CheckVerdict& verdict) {
+Outcome<void> KueueController::write_verdict(const WaitingWorkload& workload,
+                                             const CheckVerdict& verdict) {
   const std::string path =
       path_of(fmt::format("namespaces/{}/workloads/{}/status?fieldManager=daymark&force=true",
                           workload.space, workload.name));
@@ -225,7 +223,7 @@ Outcome<void> KueueController::tell(const WaitingWorkload& workload, const Check
   // The workload was deleted or has changed. The watch will deliver that event.
   if (answer && (answer->status == 404 || answer->status == 409)) return {};
   if (answer && (answer->status == 400 || answer->status == 422)) {
-    write_log(LogLevel::warning, "kueue", path + ": " + said_by(*answer));
+    write_log(LogLevel::warning, "kueue", path + ": " + describe_response(*answer));
     return {};
   }
   DAYMARK_CHECK(document_of(answer, path));
@@ -239,13 +237,13 @@ Outcome<void> KueueController::tell(const WaitingWorkload& workload, const Check
 void run_kueue(KueueController& controller, const std::stop_token& stop) {
   constexpr std::chrono::seconds longest{30};
   std::chrono::seconds pause{1};
-  std::string told;
+  std::string logged;
   while (!stop.stop_requested()) {
     const Outcome<void> passed = controller.pass();
-    const std::string trouble = passed || stop.stop_requested() ? "" : describe(passed.error());
-    if (std::exchange(told, trouble) != trouble && !trouble.empty())
-      write_log(LogLevel::warning, "kueue", trouble);
-    if (trouble.empty()) {
+    const std::string problem = passed || stop.stop_requested() ? "" : describe(passed.error());
+    if (std::exchange(logged, problem) != problem && !problem.empty())
+      write_log(LogLevel::warning, "kueue", problem);
+    if (problem.empty()) {
       pause = std::chrono::seconds(1);
     } else if (wait_or_stop(stop, pause)) {
       return;

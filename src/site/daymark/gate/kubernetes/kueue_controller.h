@@ -39,18 +39,19 @@ class KueueController {
   [[nodiscard]] Outcome<void> find_version();
   [[nodiscard]] Outcome<void> keep_active();
   [[nodiscard]] Outcome<void> list();
-  [[nodiscard]] Outcome<void> look_again();
+  [[nodiscard]] Outcome<void> retry_undecided();
   [[nodiscard]] Outcome<void> watch();
-  [[nodiscard]] Outcome<void> hear(std::string_view line);
+  [[nodiscard]] Outcome<void> handle_event(std::string_view line);
   [[nodiscard]] Outcome<void> decide(const nlohmann::json& object);
-  [[nodiscard]] Outcome<void> tell(const WaitingWorkload& workload, const CheckVerdict& verdict);
+  [[nodiscard]] Outcome<void> write_verdict(const WaitingWorkload& workload,
+                                            const CheckVerdict& verdict);
   [[nodiscard]] std::string path_of(std::string_view rest) const;
 
   KueueOptions options_;
   ApiClient cluster_;
   Clock& clock_;
   std::string api_;                  ///< Such as "v1beta2", or empty until it is discovered.
-  std::string place_;                ///< Where the watch resumes. If empty, we must list first.
+  std::string resume_version_;       ///< Where the watch resumes. If empty, we must list first.
   std::set<std::string> undecided_;  ///< The API paths of workloads that are still pending.
 };
 

@@ -78,9 +78,9 @@ class KueueControllerTest : public ::testing::Test {
  protected:
   KueueController controller() {
     KueueOptions options;
-    options.ask = [this](const gate::JobRequest& question) -> Outcome<void> {
+    options.ask = [this](const gate::JobRequest& request) -> Outcome<void> {
       if (!reachable) return refuse(errc::net_unreachable, "gpu0");
-      return question.chips > 8 ? refuse(errc::gov_cluster, "gpu0") : Outcome<void>();
+      return request.chips > 8 ? refuse(errc::gov_cluster, "gpu0") : Outcome<void>();
     };
     return {std::move(options), cluster.calls(), clock};
   }
@@ -156,7 +156,7 @@ TEST_F(KueueControllerTest, ExemptNamespacesAreReady) {
   cluster.list({free});
   KueueOptions options;
   options.exempt = {"free"};
-  options.ask = [](const gate::JobRequest& /*question*/) {
+  options.ask = [](const gate::JobRequest& /*request*/) {
     return refuse(errc::gov_cluster, "gpu0");
   };
   ASSERT_TRUE(KueueController(std::move(options), cluster.calls(), clock).pass());

@@ -57,7 +57,7 @@ TEST(Kueue, PodsThatWereNotAdmittedDoNotCount) {
 TEST(Kueue, StateFollowsFromTheRefusal) {
   const WaitingWorkload workload = read(workload_of("train", 4, 4)).value();
   const auto state = [&](Errc why) {
-    const auto ask = [why](const gate::JobRequest& /*question*/) { return refuse(why, "gpu0"); };
+    const auto ask = [why](const gate::JobRequest& /*request*/) { return refuse(why, "gpu0"); };
     const CheckVerdict verdict = judge_workload(workload, ask, Language::english);
     EXPECT_NE(verdict.message.find("gate kubernetes"), std::string::npos);
     return verdict.state;
@@ -68,12 +68,12 @@ TEST(Kueue, StateFollowsFromTheRefusal) {
   EXPECT_EQ(state(errc::pod_sum), CheckState::retry);
   EXPECT_EQ(state(errc::net_unreachable), CheckState::pending);
   EXPECT_EQ(state(errc::gov_response), CheckState::pending);
-  const auto yes = [](const gate::JobRequest& /*question*/) { return Outcome<void>(); };
+  const auto yes = [](const gate::JobRequest& /*request*/) { return Outcome<void>(); };
   EXPECT_EQ(judge_workload(workload, yes, Language::english).state, CheckState::ready);
 }
 
 TEST(Kueue, WorkWithoutAcceleratorsAsksNobody) {
-  const auto never = [](const gate::JobRequest& /*question*/) -> Outcome<void> {
+  const auto never = [](const gate::JobRequest& /*request*/) -> Outcome<void> {
     ADD_FAILURE();
     return {};
   };

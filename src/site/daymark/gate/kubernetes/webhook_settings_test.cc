@@ -35,7 +35,7 @@ TEST(WebhookSettings, WhatIsNotUnderstoodIsNamed) {
                            R"({"resources": {"*/*": 1}})", R"({"resources": {"": 1}})",
                            R"({"exempt_namespaces": "ci"})", R"({"exempt_namespaces": [1]})"})
     EXPECT_EQ(trouble(text).error.code, errc::admission_settings) << text;
-  EXPECT_NE(trouble(R"({"resource": {}})").detail.find("\"resource\" is not a known setting"),
+  EXPECT_NE(trouble(R"({"resource": {}})").detail.find("\"resource\" is not a known field"),
             std::string::npos);
 }
 

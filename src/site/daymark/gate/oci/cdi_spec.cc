@@ -12,7 +12,7 @@ namespace {
 
 using nlohmann::ordered_json;
 
-constexpr std::string_view device_folder = "/dev/";
+constexpr std::string_view device_directory = "/dev/";
 constexpr int hook_seconds_max = 10;
 
 /// The shared files that programs open together with a GPU's own file. This excludes files that
@@ -38,7 +38,7 @@ bool is_companion(const AcceleratorFile& shared, const AcceleratorFile& own) {
 
 ordered_json node_of(const AcceleratorFile& file) {
   if (!file.path.empty()) return {{"path", file.path}};
-  return {{"path", std::string(device_folder) + cdi_name(file)},
+  return {{"path", std::string(device_directory) + cdi_name(file)},
           {"type", "c"},
           {"major", file.id.major},
           {"minor", file.id.minor}};
@@ -67,7 +67,7 @@ ordered_json device_with(std::string_view name, std::span<const AcceleratorFile>
 std::string cdi_name(const AcceleratorFile& file) {
   if (file.path.empty()) return fmt::format("{}-{}", file.id.major, file.id.minor);
   std::string out = file.path;
-  out.erase(0, out.starts_with(device_folder) ? device_folder.size() : 1);
+  out.erase(0, out.starts_with(device_directory) ? device_directory.size() : 1);
   std::ranges::replace(out, '/', '-');
   return out;
 }

@@ -8,22 +8,22 @@ namespace daymark::oci {
 namespace {
 
 /// runc applies an allow rule of type 'a' to all devices, whatever numbers it gives.
-bool concerns(const DeviceRule& rule, DeviceId device) {
+bool rule_matches(const DeviceRule& rule, DeviceId device) {
   if (rule.type == 'a' && rule.allow) return true;
   return rule.type != 'b' && rule.opens && rule.major.value_or(device.major) == device.major &&
          rule.minor.value_or(device.minor) == device.minor;
 }
 
-bool lies_below(const std::string& file, const std::string& folder) {
-  return folder == "/" || (file.starts_with(folder) && file.size() > folder.size() &&
-                           (folder.ends_with('/') || file[folder.size()] == '/'));
+bool is_below(const std::string& file, const std::string& directory) {
+  return directory == "/" || (file.starts_with(directory) && file.size() > directory.size() &&
+                              (directory.ends_with('/') || file[directory.size()] == '/'));
 }
 
 /// Decides which device files a container can reach.
 class Contents {
  public:
   Contents(const OciConfig& config, const DeviceAt& device_at)
-      : config_(config), is_unruled_(config.rules.empty()) {
+      : config_(config), has_no_rules_(config.rules.empty()) {
     for (const std::string& path : config.binds) {
       if (const std::optional<DeviceId> device = device_at(path)) bound_.insert(*device);
     }
@@ -31,14 +31,16 @@ class Contents {
 
   [[nodiscard]] bool has(const AcceleratorFile& file) const {
     if (may_open(config_.rules, file.id) || bound_.contains(file.id)) return true;
-    const auto covers = [&](const std::string& folder) { return lies_below(file.path, folder); };
-    return is_unruled_ && (std::ranges::find(config_.nodes, file.id) != config_.nodes.end() ||
-                           std::ranges::any_of(config_.binds, covers));
+    const auto covers = [&](const std::string& directory) {
+      return is_below(file.path, directory);
+    };
+    return has_no_rules_ && (std::ranges::find(config_.nodes, file.id) != config_.nodes.end() ||
+                             std::ranges::any_of(config_.binds, covers));
   }
 
  private:
   const OciConfig& config_;
-  bool is_unruled_;
+  bool has_no_rules_;
   std::set<DeviceId> bound_;
 };
 
@@ -60,7 +62,7 @@ std::size_t named_devices(std::string_view list, std::size_t all) {
 bool may_open(std::span<const DeviceRule> rules, DeviceId device) {
   bool out = false;
   for (const DeviceRule& rule : rules) {
-    if (concerns(rule, device)) out = rule.allow;
+    if (rule_matches(rule, device)) out = rule.allow;
   }
   return out;
 }

@@ -19,11 +19,11 @@ bool is_among(const AcceleratorNumber& number, DeviceId device) {
 
 /// Sorted by path. Symbolic links, such as those in /dev/char, are skipped, because their targets
 /// are found anyway.
-std::vector<AcceleratorFile> files_in(const std::string& folder) {
+std::vector<AcceleratorFile> files_in(const std::string& directory) {
   std::vector<AcceleratorFile> out;
   for (const char* const part : {"", "/dri", "/vfio", "/vfio/devices", "/nvidia-caps"}) {
     std::error_code failed;
-    for (fs::directory_iterator entry(folder + part, failed), end; !failed && entry != end;
+    for (fs::directory_iterator entry(directory + part, failed), end; !failed && entry != end;
          entry.increment(failed)) {
       std::error_code none;
       if (entry->is_symlink(none) || !entry->is_character_file(none)) continue;
@@ -48,9 +48,9 @@ bool is_shared_file(std::string_view path) {
 }
 
 std::vector<AcceleratorFile> find_accelerator_files(std::span<const AcceleratorNumber> numbers,
-                                                    const std::string& folder) {
+                                                    const std::string& directory) {
   std::vector<AcceleratorFile> out;
-  for (AcceleratorFile& file : files_in(folder)) {
+  for (AcceleratorFile& file : files_in(directory)) {
     bool is_one = false;
     bool is_named = false;
     for (const AcceleratorNumber& number : numbers) {

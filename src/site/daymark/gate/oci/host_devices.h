@@ -26,7 +26,7 @@ struct AcceleratorNumber {
 /// Returns the files with one of these numbers in the directory and in its driver subdirectories. A
 /// number that the operator listed but that has no file is returned with an empty path.
 [[nodiscard]] std::vector<AcceleratorFile> find_accelerator_files(
-    std::span<const AcceleratorNumber> numbers, const std::string& folder = "/dev");
+    std::span<const AcceleratorNumber> numbers, const std::string& directory = "/dev");
 
 /// The device number of a character device. Symbolic links are followed.
 [[nodiscard]] std::optional<DeviceId> device_at(const std::string& path);

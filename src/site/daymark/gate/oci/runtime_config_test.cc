@@ -100,7 +100,7 @@ TEST(OciConfig, WrongEntriesAreNamedWithTheirPlace) {
     ASSERT_FALSE(config) << rule;
     EXPECT_EQ(config.error().error.code, errc::json_malformed);
     EXPECT_EQ(config.error().subject, "config.json");
-    EXPECT_THAT(config.error().detail, HasSubstr("linux.resources.devices, entry 2: "));
+    EXPECT_THAT(config.error().detail, HasSubstr("\"linux.resources.devices[1]"));
   }
   EXPECT_FALSE(parse(R"({"linux":{"resources":{"devices":{}}}})"));
   EXPECT_FALSE(parse(R"({"mounts":["/data"]})"));

@@ -39,26 +39,26 @@ Outcome<void> write_once(const std::string& file, const std::string& text) {
 
 }  // namespace
 
-bool is_enforcing(const Directory& folder) {
+bool is_enforcing(const Directory& directory) {
   std::error_code none;
-  return std::filesystem::exists(folder.terms(), none);
+  return std::filesystem::exists(directory.terms(), none);
 }
 
-Outcome<void> enforce(const Directory& folder, std::size_t chips) {
-  DAYMARK_CHECK(write_once(folder.rules(), fmt::format(rules_format, ample, chips)));
-  return write_once(folder.terms(), fmt::format(terms_format, ample, chips));
+Outcome<void> enforce(const Directory& directory, std::size_t chips) {
+  DAYMARK_CHECK(write_once(directory.rules(), fmt::format(rules_format, ample, chips)));
+  return write_once(directory.terms(), fmt::format(terms_format, ample, chips));
 }
 
-Outcome<void> upgrade_rules(const Directory& folder) {
-  const Outcome<std::string> text = read_text(folder.rules());
+Outcome<void> upgrade_rules(const Directory& directory) {
+  const Outcome<std::string> text = read_text(directory.rules());
   static const std::regex earlier(R"(\{\n  "validity": \{"least": "1d", "most": "7d"\},\n)"
                                   R"(  "allowance_teraops": \{"least": 1, "most": \d+\},\n)"
                                   R"(  "cluster": \{"least": 1, "most": \d+\}\n\}\n)");
   constexpr std::size_t size_max = 256;
   if (!text || text->size() > size_max || !std::regex_match(*text, earlier)) return {};
   constexpr std::string_view ending = "\n}\n";
-  return write_text(folder.rules(), text->substr(0, text->size() - ending.size()) +
-                                        ",\n  \"denials\": \"with_finding\"\n}\n");
+  return write_text(directory.rules(), text->substr(0, text->size() - ending.size()) +
+                                           ",\n  \"denials\": \"with_finding\"\n}\n");
 }
 
 UnixMillis limited_from(const Context& context) {

@@ -85,14 +85,15 @@ Outcome<std::vector<GovernedChip>> detect(const device::VendorLibraries& librari
 
 }  // namespace
 
-Outcome<std::vector<GovernedChip>> choose_chips(const std::string& wish,
+Outcome<std::vector<GovernedChip>> choose_chips(const std::string& choice,
                                                 const device::VendorLibraries& libraries) {
-  if (wish == "detect") {
+  if (choice == "detect") {
     DAYMARK_TRY(std::vector<GovernedChip> found, detect(libraries));
     return found.empty() ? simulated_chips(recorded_chips) : std::move(found);
   }
-  if (wish.starts_with(simulated)) return count_of(std::string_view(wish).substr(simulated.size()));
-  if (wish.starts_with(replay)) return chips_in(wish.substr(replay.size()));
+  if (choice.starts_with(simulated))
+    return count_of(std::string_view(choice).substr(simulated.size()));
+  if (choice.starts_with(replay)) return chips_in(choice.substr(replay.size()));
   return refuse(errc::usage_wrong, {}, std::string(chips_usage));
 }
 

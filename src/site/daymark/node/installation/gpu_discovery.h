@@ -22,7 +22,7 @@ inline constexpr std::string_view chips_usage =
 /// Errors: errc::usage_wrong, those of usage::account_file, errc::device_library_refused if a
 /// vendor's driver is installed but does not work.
 [[nodiscard]] Outcome<std::vector<GovernedChip>> choose_chips(
-    const std::string& wish, const device::VendorLibraries& libraries = {});
+    const std::string& choice, const device::VendorLibraries& libraries = {});
 
 /// Returns the GPUs that were added to the machine since `chips` were chosen, with unused names.
 /// Returns none for a simulated installation. Errors: those of choose_chips.

@@ -35,8 +35,8 @@ TEST(Chips, AreAsManyAsAsked) {
 }
 
 TEST(Chips, AreThoseOfARecording) {
-  const tlog::testing::TemporaryFolder folder;
-  const std::string file = folder.path() + "/t.csv";
+  const tlog::testing::TemporaryFolder directory;
+  const std::string file = directory.path() + "/t.csv";
   ASSERT_TRUE(write_text(
       file, "t_s,gpu,power_w,gpu_util_pct\n0,2,100,0\n0,5,100,0\n1,2,100,0\n1,5,100,0\n"));
   const auto chips = choose_chips("replay:" + file);
@@ -60,8 +60,8 @@ class NewChipsTest : public ::testing::Test {
     ::setenv("DAYMARK_FAKE_NVML", file.c_str(), 1);  // NOLINT(concurrency-mt-unsafe)
   }
 
-  tlog::testing::TemporaryFolder folder;
-  std::string file = folder.path() + "/gpus";
+  tlog::testing::TemporaryFolder directory;
+  std::string file = directory.path() + "/gpus";
   device::VendorLibraries libraries{
       {DAYMARK_FAKES "/libnvidia-ml.so.1"}, {no_library}, {no_library}};
 };

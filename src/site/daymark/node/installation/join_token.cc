@@ -4,6 +4,7 @@
 
 #include "daymark/base/base64.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/node/installation/errors.h"
@@ -16,13 +17,6 @@ constexpr std::string_view token_prefix = "daymark-join-";
 constexpr std::string_view credential_prefix = "daymark-credential-";
 constexpr std::size_t token_size_max = 4096;
 constexpr std::size_t url_size_max = 512;
-
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view space = " \t\r\n";
-  const std::size_t from = text.find_first_not_of(space);
-  if (from == std::string_view::npos) return {};
-  return text.substr(from, text.find_last_not_of(space) + 1 - from);
-}
 
 Result<JoinToken> read_token(ByteView encoded) {
   cbor::Reader reader(encoded);
@@ -57,7 +51,7 @@ std::string print_token(const JoinToken& token) {
 }
 
 Result<JoinToken> parse_token(std::string_view text) {
-  text = trimmed(text);
+  text = trim(text);
   const bool begins = text.starts_with(token_prefix) && text.size() <= token_size_max;
   if (!begins) return fail(errc::installation_token);
   text.remove_prefix(token_prefix.size());

@@ -8,6 +8,7 @@
 #include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/state_files.h"
 #include "daymark/order/named.h"
 
 namespace daymark::installation {
@@ -29,10 +30,10 @@ Outcome<std::vector<Byte>> check_server(const JoinToken& token) {
 /// Exchanges the token for an agent credential. A lost response does no harm, because the saved
 /// credential already works. A credential that the authority does not know may have been revoked,
 /// so it is replaced once the token is accepted.
-Outcome<void> enter(const Directory& folder, const JoinToken& token, NodeRole duty,
-                    Random& random) {
-  DAYMARK_CHECK(make_folder(folder.client()));
-  const std::string file = folder.credential("agent");
+Outcome<void> redeem_token(const Directory& directory, const JoinToken& token, NodeRole role,
+                           Random& random) {
+  DAYMARK_CHECK(make_folder(directory.client()));
+  const std::string file = directory.credential("agent");
   const std::string next = file + ".new";
   const auto works = [&](const std::string& path) {
     const Outcome<std::string> credential = authority::read_credential(path);
@@ -40,11 +41,11 @@ Outcome<void> enter(const Directory& folder, const JoinToken& token, NodeRole du
   };
   if (!works(next)) {
     if (works(file)) return {};
-    const std::string fresh = authority::make_credential(random);
-    DAYMARK_CHECK(write_text(next, fresh + "\n", FileMode::secret));
-    DAYMARK_TRY(const Digest hash, authority::credential_hash(fresh));
+    const std::string secret = authority::make_credential(random);
+    DAYMARK_CHECK(write_text(next, secret + "\n", FileMode::secret));
+    DAYMARK_TRY(const Digest hash, authority::credential_hash(secret));
     const authority::AuthorityClient client = client_with(token, token.credential);
-    Outcome<void> joined = duty == NodeRole::host ? client.join_as_host(hash) : client.join(hash);
+    Outcome<void> joined = role == NodeRole::host ? client.join_as_host(hash) : client.join(hash);
     if (!joined && joined.error().error.code == errc::authority_refused) {
       return refuse(errc::installation_token, token.authority, joined.error().detail);
     }
@@ -56,47 +57,47 @@ Outcome<void> enter(const Directory& folder, const JoinToken& token, NodeRole du
 }
 
 /// Saves the maker's public key, which the governors use to verify vouchers.
-Outcome<void> write_maker(const Directory& folder, const order::Charter& charter) {
+Outcome<void> write_maker(const Directory& directory, const order::Charter& charter) {
   const order::Party* const maker = order::maker_of(charter);
   if (maker == nullptr) return refuse(errc::installation_charter, "maker");
-  return write_text(folder.public_key(key::maker),
+  return write_text(directory.public_key(key::maker),
                     crypto::print_public_keys({key::maker, maker->key, maker->seal}));
 }
 
-Outcome<void> make_duty_key(const Directory& folder, NodeRole duty, Random& random) {
-  if (duty == NodeRole::host) return {};
-  const char* const use = duty == NodeRole::witness ? key::witness : key::beacon;
-  DAYMARK_CHECK(make_helper_key(use, folder.keys(), random));
+Outcome<void> make_role_key(const Directory& directory, NodeRole role, Random& random) {
+  if (role == NodeRole::host) return {};
+  const char* const use = role == NodeRole::witness ? key::witness : key::beacon;
+  DAYMARK_CHECK(make_helper_key(use, directory.keys(), random));
   return {};
 }
 
 }  // namespace
 
-Outcome<void> rejoin_fleet(const Directory& folder, const JoinToken& token, Random& random) {
+Outcome<void> rejoin_fleet(const Directory& directory, const JoinToken& token, Random& random) {
   // A service that passes --join at every start must also start while the authority is down.
   if (!client_with(token, {}).charter()) return {};
-  DAYMARK_TRY(const std::string text, read_text(folder.settings()));
-  DAYMARK_TRY(const Settings settings, about(parse_settings(text), folder.settings()));
-  return enter(folder, token, settings.joined ? settings.joined->duty : NodeRole::host, random);
+  DAYMARK_TRY(const Settings settings, read_settings(directory));
+  return redeem_token(directory, token, settings.joined ? settings.joined->duty : NodeRole::host,
+                      random);
 }
 
-Outcome<void> join_fleet(const Directory& folder, Settings settings, const JoinToken& token,
+Outcome<void> join_fleet(const Directory& directory, Settings settings, const JoinToken& token,
                          Random& random) {
-  const Directory fresh(folder.root() + "/unfinished");
+  const Directory staging(directory.root() + "/unfinished");
   std::error_code none;
-  std::filesystem::remove_all(fresh.root(), none);
+  std::filesystem::remove_all(staging.root(), none);
   DAYMARK_TRY(const std::vector<Byte> encoded, check_server(token));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), token.authority));
-  DAYMARK_CHECK(make_folder(fresh.keys()));
-  std::filesystem::permissions(fresh.keys(), std::filesystem::perms::owner_all, none);
-  DAYMARK_CHECK(write_maker(fresh, charter));
-  DAYMARK_CHECK(make_duty_key(fresh, settings.joined->duty, random));
-  DAYMARK_CHECK(write_file(fresh.charter(), encoded));
+  DAYMARK_CHECK(make_folder(staging.keys()));
+  std::filesystem::permissions(staging.keys(), std::filesystem::perms::owner_all, none);
+  DAYMARK_CHECK(write_maker(staging, charter));
+  DAYMARK_CHECK(make_role_key(staging, settings.joined->duty, random));
+  DAYMARK_CHECK(write_file(staging.charter(), encoded));
   settings.joined->authority = token.authority;
   settings.joined->tls_pin = token.tls_pin;
-  DAYMARK_CHECK(write_text(fresh.settings(), print_settings(settings)));
-  DAYMARK_CHECK(enter(folder, token, settings.joined->duty, random));
-  return keep_law(folder, fresh);
+  DAYMARK_CHECK(write_text(staging.settings(), print_settings(settings)));
+  DAYMARK_CHECK(redeem_token(directory, token, settings.joined->duty, random));
+  return commit_staged_setup(directory, staging);
 }
 
 }  // namespace daymark::installation

@@ -17,12 +17,12 @@ namespace daymark::installation {
 /// after any error, because the token is used only once. Errors: errc::installation_charter if the
 /// server's charter is not the one in the token, errc::installation_token if the token was used or
 /// has expired, those of AuthorityClient.
-[[nodiscard]] Outcome<void> join_fleet(const Directory& folder, Settings settings,
+[[nodiscard]] Outcome<void> join_fleet(const Directory& directory, Settings settings,
                                        const JoinToken& token, Random& random);
 
 /// Gets a new credential for a machine that has already joined, if its own was revoked. Errors:
 /// errc::installation_token, errc::file_not_written.
-[[nodiscard]] Outcome<void> rejoin_fleet(const Directory& folder, const JoinToken& token,
+[[nodiscard]] Outcome<void> rejoin_fleet(const Directory& directory, const JoinToken& token,
                                          Random& random);
 
 }  // namespace daymark::installation

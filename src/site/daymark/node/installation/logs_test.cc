@@ -18,20 +18,20 @@ std::string content_of(const std::string& path) {
 
 TEST(Logs, ALargeLogIsRotatedWhileItsWriterRuns) {
   const tlog::testing::TemporaryFolder root;
-  const Directory folder(root.path());
-  ASSERT_TRUE(make_folder(folder.logs()));
-  std::ofstream(folder.log("quiet")) << "short";
-  std::ofstream writer(folder.log("host"), std::ios::app);
+  const Directory directory(root.path());
+  ASSERT_TRUE(make_folder(directory.logs()));
+  std::ofstream(directory.log("quiet")) << "short";
+  std::ofstream writer(directory.log("host"), std::ios::app);
   for (const std::string text : {"the first part", "the second part"}) {
     writer << text << std::flush;
-    rotate_logs(folder, 10);
-    EXPECT_EQ(content_of(folder.log("host") + ".1"), text);
+    rotate_logs(directory, 10);
+    EXPECT_EQ(content_of(directory.log("host") + ".1"), text);
   }
   writer << "rest" << std::flush;
-  rotate_logs(folder, 10);
-  EXPECT_EQ(content_of(folder.log("host")), "rest");
-  EXPECT_EQ(content_of(folder.log("host") + ".1"), "the second part");
-  EXPECT_EQ(content_of(folder.log("quiet")), "short");
+  rotate_logs(directory, 10);
+  EXPECT_EQ(content_of(directory.log("host")), "rest");
+  EXPECT_EQ(content_of(directory.log("host") + ".1"), "the second part");
+  EXPECT_EQ(content_of(directory.log("quiet")), "short");
 }
 
 }  // namespace

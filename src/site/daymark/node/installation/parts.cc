@@ -15,7 +15,7 @@ using Arguments = std::vector<std::string>;
 using supervisor::Part;
 
 /// Prepends the program and its clock option to the service's own arguments.
-Part part(const Directory& folder, const PartOptions& options, const std::string& name,
+Part part(const Directory& directory, const PartOptions& options, const std::string& name,
           StopOrder rank, const Arguments& own) {
   Arguments all{options.program};
   if (!options.clock_file.empty()) {
@@ -23,7 +23,7 @@ Part part(const Directory& folder, const PartOptions& options, const std::string
     all.push_back(options.clock_file);
   }
   all.insert(all.end(), own.begin(), own.end());
-  return {name, {std::move(all), folder.log(name)}, static_cast<unsigned>(rank)};
+  return {name, {std::move(all), directory.log(name)}, static_cast<unsigned>(rank)};
 }
 
 bool is_public(const Settings& settings) {
@@ -37,28 +37,29 @@ Arguments serving(const Settings& settings, Arguments own) {
   return own;
 }
 
-Arguments cosigner(const Directory& folder, const Settings& settings, const PartOptions& options,
+Arguments cosigner(const Directory& directory, const Settings& settings, const PartOptions& options,
                    const char* name, unsigned offset) {
-  return serving(settings, {"witness", "serve", "--key", folder.secret_key(name), "--dir",
-                            folder.part(name), "--log", options.log_vkey, "--address",
+  return serving(settings, {"witness", "serve", "--key", directory.secret_key(name), "--dir",
+                            directory.part(name), "--log", options.log_vkey, "--address",
                             settings.address, "--port", std::to_string(settings.port + offset)});
 }
 
-Arguments beacon(const Directory& folder, const Settings& settings, unsigned offset) {
-  return serving(settings, {"beacon", "serve", "--key", folder.secret_key(key::beacon), "--place",
-                            fmt::format("{:.7f},{:.7f}", settings.latitude, settings.longitude),
-                            "--listen", settings.endpoint(offset), "--metrics",
-                            folder.part(key::beacon) + "/metrics.prom"});
+Arguments beacon(const Directory& directory, const Settings& settings, unsigned offset) {
+  return serving(
+      settings,
+      {"beacon", "serve", "--key", directory.secret_key(key::beacon), "--place",
+       fmt::format("{:.7f},{:.7f}", settings.latitude, settings.longitude), "--listen",
+       settings.endpoint(offset), "--metrics", directory.part(key::beacon) + "/metrics.prom"});
 }
 
-Arguments authority(const Directory& folder, const Settings& settings) {
+Arguments authority(const Directory& directory, const Settings& settings) {
   Arguments out =
-      serving(settings, {"authority", "serve", "--dir", folder.part(key::authority), "--charter",
-                         folder.charter(), "--log-key", folder.secret_key(key::log), "--address",
-                         settings.address, "--port", std::to_string(settings.port)});
+      serving(settings, {"authority", "serve", "--dir", directory.part(key::authority), "--charter",
+                         directory.charter(), "--log-key", directory.secret_key(key::log),
+                         "--address", settings.address, "--port", std::to_string(settings.port)});
   if (settings.tls_pin.empty()) return out;
   out.insert(out.end(),
-             {"--tls-cert", folder.certificate(), "--tls-key", folder.certificate_key()});
+             {"--tls-cert", directory.certificate(), "--tls-key", directory.certificate_key()});
   return out;
 }
 
@@ -70,50 +71,51 @@ void add_pin(const Settings& settings, Arguments& out) {
 
 }  // namespace
 
-Part helper_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
+Part helper_part(const Directory& directory, const Settings& settings, const PartOptions& options) {
   const bool witness = settings.joined->duty == NodeRole::witness;
   const char* const name = witness ? key::witness : key::beacon;
-  return part(folder, options, name, StopOrder::witness,
-              witness ? cosigner(folder, settings, options, name, 0) : beacon(folder, settings, 0));
+  return part(
+      directory, options, name, StopOrder::witness,
+      witness ? cosigner(directory, settings, options, name, 0) : beacon(directory, settings, 0));
 }
 
-std::vector<Part> fleet_parts(const Directory& folder, const Settings& settings,
+std::vector<Part> fleet_parts(const Directory& directory, const Settings& settings,
                               const PartOptions& options) {
   std::vector<Part> out;
-  out.push_back(part(folder, options, key::witness, StopOrder::witness,
-                     cosigner(folder, settings, options, key::witness, port::witness)));
+  out.push_back(part(directory, options, key::witness, StopOrder::witness,
+                     cosigner(directory, settings, options, key::witness, port::witness)));
   for (const auto& [name, offset] :
        {std::pair{key::mirror_a, port::mirror_a}, std::pair{key::mirror_b, port::mirror_b}}) {
-    Arguments mirror = cosigner(folder, settings, options, name, offset);
+    Arguments mirror = cosigner(directory, settings, options, name, offset);
     mirror.insert(mirror.end(), {"--mirror", "--log-url", settings.url()});
     add_pin(settings, mirror);
-    out.push_back(part(folder, options, name, StopOrder::witness, mirror));
+    out.push_back(part(directory, options, name, StopOrder::witness, mirror));
   }
-  out.push_back(part(folder, options, key::beacon, StopOrder::witness,
-                     beacon(folder, settings, port::beacon)));
-  Arguments issuing = authority(folder, settings);
-  if (options.licenses) issuing.insert(issuing.end(), {"--issue", folder.terms()});
-  out.push_back(part(folder, options, key::authority, StopOrder::authority, issuing));
+  out.push_back(part(directory, options, key::beacon, StopOrder::witness,
+                     beacon(directory, settings, port::beacon)));
+  Arguments issuing = authority(directory, settings);
+  if (options.licenses) issuing.insert(issuing.end(), {"--issue", directory.terms()});
+  out.push_back(part(directory, options, key::authority, StopOrder::authority, issuing));
   return out;
 }
 
-Part signer_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
+Part signer_part(const Directory& directory, const Settings& settings, const PartOptions& options) {
   Arguments own{"signer",       "run",
-                "--key",        folder.secret_key(key::authority),
-                "--rules",      folder.rules(),
+                "--key",        directory.secret_key(key::authority),
+                "--rules",      directory.rules(),
                 "--authority",  settings.url(),
-                "--credential", folder.credential("operator")};
+                "--credential", directory.credential("operator")};
   add_pin(settings, own);
-  return part(folder, options, "signer", StopOrder::signer, own);
+  return part(directory, options, "signer", StopOrder::signer, own);
 }
 
-Part host_part(const Directory& folder, const Settings& settings, const PartOptions& options) {
-  Arguments own{"host", "run", "--dir", folder.root()};
+Part host_part(const Directory& directory, const Settings& settings, const PartOptions& options) {
+  Arguments own{"host", "run", "--dir", directory.root()};
   // Poll often in a simulation, so that changes show up at once.
   const bool tries = std::ranges::all_of(settings.chips, &GovernedChip::is_simulated);
   if (tries || !options.clock_file.empty()) own.insert(own.end(), {"--poll", "1s"});
   own.insert(own.end(), options.host.begin(), options.host.end());
-  return part(folder, options, "host", StopOrder::host, own);
+  return part(directory, options, "host", StopOrder::host, own);
 }
 
 }  // namespace daymark::installation

@@ -25,17 +25,17 @@ struct PartOptions {
 enum class StopOrder : unsigned char { witness, authority, host, signer };
 
 /// The witness or beacon of a machine that joined a fleet in that role.
-[[nodiscard]] supervisor::Part helper_part(const Directory& folder, const Settings& settings,
+[[nodiscard]] supervisor::Part helper_part(const Directory& directory, const Settings& settings,
                                            const PartOptions& options);
 /// The witness, the mirrors, the beacon and the authority.
-[[nodiscard]] std::vector<supervisor::Part> fleet_parts(const Directory& folder,
+[[nodiscard]] std::vector<supervisor::Part> fleet_parts(const Directory& directory,
                                                         const Settings& settings,
                                                         const PartOptions& options);
 /// The service that signs licences with the authority's key.
-[[nodiscard]] supervisor::Part signer_part(const Directory& folder, const Settings& settings,
+[[nodiscard]] supervisor::Part signer_part(const Directory& directory, const Settings& settings,
                                            const PartOptions& options);
 /// The service that governs and meters all GPUs in this machine.
-[[nodiscard]] supervisor::Part host_part(const Directory& folder, const Settings& settings,
+[[nodiscard]] supervisor::Part host_part(const Directory& directory, const Settings& settings,
                                          const PartOptions& options);
 
 }  // namespace daymark::installation

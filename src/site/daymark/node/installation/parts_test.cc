@@ -9,7 +9,7 @@ namespace {
 
 using supervisor::Part;
 
-const Directory folder("/home");
+const Directory directory("/home");
 const PartOptions options{"/bin/daymark", "", "log+key"};
 
 bool has(const Part& part, const std::vector<std::string>& wanted) {
@@ -17,7 +17,7 @@ bool has(const Part& part, const std::vector<std::string>& wanted) {
 }
 
 TEST(Parts, GiveEachServerItsOwnPort) {
-  const std::vector<Part> parts = fleet_parts(folder, Settings{}, options);
+  const std::vector<Part> parts = fleet_parts(directory, Settings{}, options);
   std::vector<std::string> names;
   for (const Part& part : parts)
     names.push_back(part.name);
@@ -30,21 +30,21 @@ TEST(Parts, GiveEachServerItsOwnPort) {
 }
 
 TEST(Parts, EndTheHostBeforeTheAuthority) {
-  const std::vector<Part> servers = fleet_parts(folder, Settings{}, options);
+  const std::vector<Part> servers = fleet_parts(directory, Settings{}, options);
   for (const Part& part : servers)
-    EXPECT_GT(host_part(folder, {}, options).rank, part.rank);
+    EXPECT_GT(host_part(directory, {}, options).rank, part.rank);
 }
 
 TEST(Parts, PassOnWhatWasAskedOfTheHost) {
   PartOptions asked = options;
   asked.host = {"--figures", "127.0.0.1:9400"};
-  EXPECT_TRUE(has(host_part(folder, {}, asked), asked.host));
+  EXPECT_TRUE(has(host_part(directory, {}, asked), asked.host));
 }
 
 TEST(Parts, FollowASteppedClock) {
   PartOptions stepped = options;
   stepped.clock_file = "/clock";
-  EXPECT_TRUE(has(host_part(folder, {}, stepped),
+  EXPECT_TRUE(has(host_part(directory, {}, stepped),
                   {"/bin/daymark", "--clock-file", "/clock", "host", "run", "--dir", "/home"}));
 }
 

@@ -4,9 +4,11 @@
 #include <array>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
-#include "daymark/base/errors.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/file.h"
+#include "daymark/base/json_node.h"
+#include "daymark/node/installation/state_files.h"
 
 namespace daymark::installation {
 
@@ -14,49 +16,63 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<std::string_view, 3> duty_names{"host", "witness", "beacon"};
+constexpr std::array<std::string_view, 3> role_names{"host", "witness", "beacon"};
 
-Result<double> number_of(const nlohmann::json& object, const char* name) {
-  DAYMARK_TRY(const auto* value, internal::member(object, name));
-  return value->is_number() ? Result<double>(value->get<double>()) : fail(errc::json_malformed);
-}
-
-Result<std::uint16_t> small_number(const nlohmann::json& object, const char* name) {
-  DAYMARK_TRY(const auto* value, internal::member(object, name));
-  const bool fits = value->is_number_unsigned() && value->get<std::uint64_t>() <= 65'535;
-  return fits ? Result<std::uint16_t>(value->get<std::uint16_t>()) : fail(errc::json_malformed);
-}
-
-Result<GovernedChip> chip_of(const nlohmann::json& object) {
+Outcome<GovernedChip> governed_chip_in(const JsonNode& object) {
   GovernedChip out;
-  DAYMARK_TRY(out.name, internal::text_member(object, "name"));
-  DAYMARK_TRY(out.model, internal::text_member(object, "model"));
-  DAYMARK_TRY(out.serial, internal::text_member(object, "serial"));
-  DAYMARK_TRY(out.recording, internal::text_member(object, "recording"));
-  DAYMARK_TRY(out.gpu, small_number(object, "gpu"));
+  DAYMARK_TRY(out.name, required_text(object, "name"));
+  DAYMARK_TRY(out.model, required_text(object, "model"));
+  DAYMARK_TRY(out.serial, required_text(object, "serial"));
+  DAYMARK_TRY(out.recording, required_text(object, "recording"));
+  DAYMARK_TRY(const JsonNode gpu, object.at("gpu"));
+  DAYMARK_TRY(out.gpu, gpu.number<std::uint16_t>());
   return out;
 }
 
-Result<JoinedFleet> fleet_of(const nlohmann::json& object) {
-  DAYMARK_TRY(const std::string name, internal::text_member(object, "duty"));
-  const std::optional<NodeRole> duty = duty_named(name);
-  if (!duty) return fail(errc::json_malformed);
-  JoinedFleet out{*duty, {}, {}};
-  DAYMARK_TRY(out.authority, internal::text_member(object, "authority"));
-  DAYMARK_TRY(out.tls_pin, internal::text_member(object, "tls_pin"));
+Outcome<JoinedFleet> joined_fleet_in(const JsonNode& object) {
+  DAYMARK_TRY(const JsonNode role, object.at("duty"));
+  DAYMARK_TRY(const std::size_t index, role.word(role_names));
+  JoinedFleet out{static_cast<NodeRole>(index), {}, {}};
+  DAYMARK_TRY(out.authority, required_text(object, "authority"));
+  DAYMARK_TRY(out.tls_pin, required_text(object, "tls_pin"));
+  return out;
+}
+
+Outcome<Settings> settings_in(std::string_view text, const std::string& file) {
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {file}));
+  const JsonNode root = document.root();
+  Settings out;
+  DAYMARK_TRY(out.address, required_text(root, "address"));
+  DAYMARK_TRY(const JsonNode port, root.at("port"));
+  DAYMARK_TRY(out.port, port.number<std::uint16_t>());
+  DAYMARK_TRY(const JsonNode latitude, root.at("latitude"));
+  DAYMARK_TRY(out.latitude, latitude.real());
+  DAYMARK_TRY(const JsonNode longitude, root.at("longitude"));
+  DAYMARK_TRY(out.longitude, longitude.real());
+  DAYMARK_TRY(const JsonNode chips, root.at("chips"));
+  DAYMARK_TRY(const std::vector<JsonNode> items, chips.items());
+  for (const JsonNode& item : items) {
+    DAYMARK_TRY(out.chips.emplace_back(), governed_chip_in(item));
+  }
+  if (const auto pin = root.find("tls_pin")) {
+    DAYMARK_TRY(out.tls_pin, pin->text());
+  }
+  if (const auto joined = root.find("joined")) {
+    DAYMARK_TRY(out.joined, joined_fleet_in(*joined));
+  }
   return out;
 }
 
 }  // namespace
 
-std::string_view name_of(NodeRole duty) {
-  return duty_names.at(static_cast<std::size_t>(duty));
+std::string_view name_of(NodeRole role) {
+  return role_names.at(static_cast<std::size_t>(role));
 }
 
 std::optional<NodeRole> duty_named(std::string_view name) {
-  const auto* const found = std::ranges::find(duty_names, name);
-  if (found == duty_names.end()) return std::nullopt;
-  return static_cast<NodeRole>(found - duty_names.begin());
+  const auto* const found = std::ranges::find(role_names, name);
+  if (found == role_names.end()) return std::nullopt;
+  return static_cast<NodeRole>(found - role_names.begin());
 }
 
 std::string Settings::endpoint(unsigned offset) const {
@@ -92,25 +108,14 @@ std::string print_settings(const Settings& settings) {
 }
 
 Result<Settings> parse_settings(std::string_view json) {
-  DAYMARK_TRY(const nlohmann::json document, internal::parse_json(json));
-  Settings out;
-  DAYMARK_TRY(out.address, internal::text_member(document, "address"));
-  DAYMARK_TRY(out.port, small_number(document, "port"));
-  DAYMARK_TRY(out.latitude, number_of(document, "latitude"));
-  DAYMARK_TRY(out.longitude, number_of(document, "longitude"));
-  DAYMARK_TRY(const auto* chips, internal::member(document, "chips"));
-  if (!chips->is_array()) return fail(errc::json_malformed);
-  for (const nlohmann::json& item : *chips) {
-    DAYMARK_TRY(GovernedChip chip, chip_of(item));
-    out.chips.push_back(std::move(chip));
-  }
-  if (document.contains("tls_pin")) {
-    DAYMARK_TRY(out.tls_pin, internal::text_member(document, "tls_pin"));
-  }
-  if (document.contains("joined")) {
-    DAYMARK_TRY(out.joined, fleet_of(document["joined"]));
-  }
-  return out;
+  Outcome<Settings> settings = settings_in(json, {});
+  if (!settings) return std::unexpected(settings.error().error);
+  return *std::move(settings);
+}
+
+Outcome<Settings> read_settings(const Directory& directory) {
+  DAYMARK_TRY(const std::string text, read_text(directory.settings(), state_file_size_max));
+  return settings_in(text, directory.settings());
 }
 
 }  // namespace daymark::installation

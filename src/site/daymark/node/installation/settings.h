@@ -29,7 +29,7 @@ struct GovernedChip {
 /// The role in which a machine joined a fleet.
 enum class NodeRole : unsigned char { host, witness, beacon };
 
-[[nodiscard]] std::string_view name_of(NodeRole duty);
+[[nodiscard]] std::string_view name_of(NodeRole role);
 [[nodiscard]] std::optional<NodeRole> duty_named(std::string_view name);
 
 /// The fleet that this machine has joined.

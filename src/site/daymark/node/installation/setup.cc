@@ -30,11 +30,11 @@ class KeyMaker {
  public:
   /// `parties` is the directory with the parties' public keys. If it is empty, their keys are
   /// generated.
-  KeyMaker(std::string folder, std::string parties, Random& random)
-      : folder_(std::move(folder)), parties_(std::move(parties)), random_(random) {}
+  KeyMaker(std::string directory, std::string parties, Random& random)
+      : directory_(std::move(directory)), parties_(std::move(parties)), random_(random) {}
 
   Outcome<order::PartySpec> party(order::Role role, const std::string& name) {
-    if (!parties_.empty()) return foreign_party(role, name);
+    if (!parties_.empty()) return external_party(role, name);
     order::PartySpec out;
     out.role = role;
     DAYMARK_TRY(out.key, make_party(name));
@@ -44,30 +44,30 @@ class KeyMaker {
 
   /// A witness or mirror at `url`, or the log if `url` is empty.
   Outcome<order::WitnessSpec> helper(const char* name, Byte type, std::string url) {
-    DAYMARK_TRY(const crypto::KeyPair keys, make_helper_key(name, folder_, random_));
+    DAYMARK_TRY(const crypto::KeyPair keys, make_helper_key(name, directory_, random_));
     return order::WitnessSpec{keys.name, tlog::format_vkey({keys.name, keys.sign}, type),
                               std::move(url)};
   }
 
   [[nodiscard]] bool holds_parties() const { return parties_.empty(); }
 
-  Outcome<crypto::KeyPair> beacon() { return make_helper_key(key::beacon, folder_, random_); }
+  Outcome<crypto::KeyPair> beacon() { return make_helper_key(key::beacon, directory_, random_); }
 
  private:
   Outcome<crypto::PublicKeys> make_party(const std::string& name) {
     const crypto::KeyPair keys = crypto::generate_keys(name, random_);
-    DAYMARK_CHECK(crypto::write_keys(keys, folder_));
+    DAYMARK_CHECK(crypto::write_keys(keys, directory_));
     return crypto::public_keys(keys);
   }
 
   /// Copies a party's public key. The party is named after its role, whatever name the file has.
-  [[nodiscard]] Outcome<order::PartySpec> foreign_party(order::Role role,
-                                                        const std::string& name) const {
+  [[nodiscard]] Outcome<order::PartySpec> external_party(order::Role role,
+                                                         const std::string& name) const {
     order::PartySpec out;
     out.role = role;
     DAYMARK_TRY(out.key, crypto::read_public_keys(parties_ + "/" + name + ".pub"));
     out.key.name = name;
-    DAYMARK_CHECK(write_text(folder_ + "/" + name + ".pub", crypto::print_public_keys(out.key)));
+    DAYMARK_CHECK(write_text(directory_ + "/" + name + ".pub", crypto::print_public_keys(out.key)));
     const std::string spare = parties_ + "/" + name + "-spare.pub";
     std::error_code none;
     if (!fs::exists(spare, none)) return out;
@@ -75,7 +75,7 @@ class KeyMaker {
     return out;
   }
 
-  std::string folder_;
+  std::string directory_;
   std::string parties_;
   Random& random_;
 };
@@ -124,14 +124,14 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
 }
 
 /// On a non-loopback address the authority uses TLS, with a certificate that its clients pin.
-Outcome<void> make_identity(const Directory& folder, Settings& settings) {
+Outcome<void> make_identity(const Directory& directory, Settings& settings) {
   DAYMARK_TRY(const net::Url url, about(net::parse_url(settings.url()), "--listen"));
   if (net::is_loopback(url)) return {};
   // Certificates use the system clock, even in a simulation.
   DAYMARK_TRY(const net::MadeCertificate made,
               net::make_certificate(url.host, SystemClock().now()));
-  DAYMARK_CHECK(write_text(folder.certificate(), made.certificate));
-  DAYMARK_CHECK(write_new_file(folder.certificate_key(), bytes_of(made.key), FileMode::secret));
+  DAYMARK_CHECK(write_text(directory.certificate(), made.certificate));
+  DAYMARK_CHECK(write_new_file(directory.certificate_key(), bytes_of(made.key), FileMode::secret));
   DAYMARK_TRY(const Digest pin, net::certificate_pin(made.certificate));
   settings.tls_pin = to_hex(pin);
   return {};
@@ -139,19 +139,19 @@ Outcome<void> make_identity(const Directory& folder, Settings& settings) {
 
 }  // namespace
 
-bool holds_parties(const Directory& folder) {
+bool holds_parties(const Directory& directory) {
   const std::array needed{key::owner, key::maker, key::authority};
   return std::ranges::all_of(needed, [&](const char* party) {
     std::error_code none;
-    return std::filesystem::exists(folder.secret_key(party), none);
+    return std::filesystem::exists(directory.secret_key(party), none);
   });
 }
 
-Outcome<void> keep_law(const Directory& folder, const Directory& fresh) {
+Outcome<void> commit_staged_setup(const Directory& directory, const Directory& staging) {
   std::error_code failed;
-  fs::rename(fresh.law(), folder.law(), failed);
-  if (failed) return refuse(errc::file_not_written, folder.law(), failed.message());
-  fs::remove(fresh.root(), failed);
+  fs::rename(staging.law(), directory.law(), failed);
+  if (failed) return refuse(errc::file_not_written, directory.law(), failed.message());
+  fs::remove(staging.root(), failed);
   return {};
 }
 
@@ -166,13 +166,13 @@ std::string unique_name(const char* use, Random& random) {
   return std::string(use) + "-" + to_hex(random.draw<4>());
 }
 
-Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& folder,
+Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& directory,
                                          Random& random) {
   crypto::KeyPair keys = crypto::generate_keys(unique_name(use, random), random);
-  DAYMARK_CHECK(crypto::write_keys(keys, folder));
+  DAYMARK_CHECK(crypto::write_keys(keys, directory));
   for (const char* const kind : {".key", ".pub"}) {
-    const std::string from = folder + "/" + keys.name + kind;
-    const std::string to = folder + "/" + use + kind;
+    const std::string from = directory + "/" + keys.name + kind;
+    const std::string to = directory + "/" + use + kind;
     std::error_code failed;
     fs::rename(from, to, failed);
     if (failed) return refuse(errc::file_not_written, to, failed.message());
@@ -180,19 +180,19 @@ Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& fol
   return keys;
 }
 
-Outcome<void> found(const Directory& folder, Settings settings, UnixMillis now, Random& random,
-                    const std::string& parties) {
-  const Directory fresh(folder.root() + "/unfinished");
+Outcome<void> create_installation(const Directory& directory, Settings settings, UnixMillis now,
+                                  Random& random, const std::string& parties) {
+  const Directory staging(directory.root() + "/unfinished");
   std::error_code failed;
-  fs::remove_all(fresh.root(), failed);
-  DAYMARK_CHECK(make_folder(fresh.keys()));
-  fs::permissions(fresh.keys(), fs::perms::owner_all, failed);
-  DAYMARK_CHECK(make_identity(fresh, settings));
-  KeyMaker keys(fresh.keys(), parties, random);
+  fs::remove_all(staging.root(), failed);
+  DAYMARK_CHECK(make_folder(staging.keys()));
+  fs::permissions(staging.keys(), fs::perms::owner_all, failed);
+  DAYMARK_CHECK(make_identity(staging, settings));
+  KeyMaker keys(staging.keys(), parties, random);
   DAYMARK_TRY(const std::vector<Byte> charter, make_charter(keys, settings, now, random));
-  DAYMARK_CHECK(write_file(fresh.charter(), charter));
-  DAYMARK_CHECK(write_text(fresh.settings(), print_settings(settings)));
-  return keep_law(folder, fresh);
+  DAYMARK_CHECK(write_file(staging.charter(), charter));
+  DAYMARK_CHECK(write_text(staging.settings(), print_settings(settings)));
+  return commit_staged_setup(directory, staging);
 }
 
 }  // namespace daymark::installation

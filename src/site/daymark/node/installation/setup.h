@@ -30,19 +30,21 @@ inline constexpr const char* beacon = "beacon";
 [[nodiscard]] order::PlaceE7 place_of(const Settings& settings);
 
 /// True if this machine has all the secret keys that are needed to enrol a GPU.
-[[nodiscard]] bool holds_parties(const Directory& folder);
+[[nodiscard]] bool holds_parties(const Directory& directory);
 
 /// Returns a key name that is unique across fleets, such as "witness-5c1f0a2b".
 [[nodiscard]] std::string unique_name(const char* use, Random& random);
 
 /// Generates a uniquely named key for a witness, mirror, beacon or log, and saves it as USE.key and
 /// USE.pub in the directory. Errors: those of write_keys.
-[[nodiscard]] Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& folder,
+[[nodiscard]] Outcome<crypto::KeyPair> make_helper_key(const char* use,
+                                                       const std::string& directory,
                                                        Random& random);
 
-/// Atomically moves law/ into place from the staging directory `fresh`. Errors:
+/// Atomically moves law/ into place from the staging directory. Errors:
 /// errc::file_not_written if it already exists.
-[[nodiscard]] Outcome<void> keep_law(const Directory& folder, const Directory& fresh);
+[[nodiscard]] Outcome<void> commit_staged_setup(const Directory& directory,
+                                                const Directory& staging);
 
 /// The port of each service, as an offset from the authority's port.
 namespace port {
@@ -57,7 +59,19 @@ inline constexpr unsigned beacon = 4;
 /// If `parties` is set, it is a directory with the public keys of the owner, maker, regulator and
 /// authority, and optionally their spare keys. No party's secret key is then stored on this
 /// machine. Errors: errc::file_not_written, those of charter_new and read_public_keys.
-[[nodiscard]] Outcome<void> found(const Directory& folder, Settings settings, UnixMillis now,
-                                  Random& random, const std::string& parties = {});
+[[nodiscard]] Outcome<void> create_installation(const Directory& directory, Settings settings,
+                                                UnixMillis now, Random& random,
+                                                const std::string& parties = {});
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<void> found(const Directory& directory, Settings settings,
+                                         UnixMillis now, Random& random,
+                                         const std::string& parties = {}) {
+  return create_installation(directory, std::move(settings), now, random, parties);
+}
+
+[[nodiscard]] inline Outcome<void> keep_law(const Directory& directory, const Directory& staging) {
+  return commit_staged_setup(directory, staging);
+}
 
 }  // namespace daymark::installation

@@ -16,21 +16,21 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct Founding : ::testing::Test {
-  Founding() { settings.chips.push_back({"gpu0", "H100", "1", "", 0}); }
+struct InstallationSetup : ::testing::Test {
+  InstallationSetup() { settings.chips.push_back({"gpu0", "H100", "1", "", 0}); }
 
-  Outcome<void> make() { return found(folder, settings, now, random); }
+  Outcome<void> make() { return create_installation(directory, settings, now, random); }
 
   tlog::testing::TemporaryFolder temporary;
-  Directory folder{temporary.path() + "/home"};
+  Directory directory{temporary.path() + "/home"};
   Settings settings;
   UnixMillis now = SystemClock().now();
   crypto::SystemRandom random;
 };
 
-TEST_F(Founding, MakesATrialThatObservesAndSaysWhatItBreaks) {
+TEST_F(InstallationSetup, MakesATrialThatObservesAndSaysWhatItBreaks) {
   ASSERT_TRUE(make());
-  const auto bytes = read_file(folder.charter());
+  const auto bytes = read_file(directory.charter());
   ASSERT_TRUE(bytes);
   const auto charter = order::parse_charter(*bytes);
   ASSERT_TRUE(charter);
@@ -40,27 +40,27 @@ TEST_F(Founding, MakesATrialThatObservesAndSaysWhatItBreaks) {
   EXPECT_FALSE(order::judge_charter(*charter).findings.empty()) << "one person holds every key";
 }
 
-TEST_F(Founding, KeepsSecretsToTheUser) {
+TEST_F(InstallationSetup, KeepsSecretsToTheUser) {
   ASSERT_TRUE(make());
   for (const char* name : {key::owner, key::maker, key::log, key::witness, key::beacon})
-    EXPECT_TRUE(crypto::read_key_pair(folder.secret_key(name))) << name;
-  EXPECT_EQ(fs::status(folder.keys()).permissions() & fs::perms::all, fs::perms::owner_all);
+    EXPECT_TRUE(crypto::read_key_pair(directory.secret_key(name))) << name;
+  EXPECT_EQ(fs::status(directory.keys()).permissions() & fs::perms::all, fs::perms::owner_all);
 }
 
-TEST_F(Founding, BeginsAnewAfterACrash) {
+TEST_F(InstallationSetup, BeginsAnewAfterACrash) {
   // This is what remains if setup is killed half-way.
-  ASSERT_TRUE(make_folder(folder.root() + "/unfinished/law/keys"));
-  ASSERT_TRUE(write_text(folder.root() + "/unfinished/law/keys/owner.key", "half"));
+  ASSERT_TRUE(make_folder(directory.root() + "/unfinished/law/keys"));
+  ASSERT_TRUE(write_text(directory.root() + "/unfinished/law/keys/owner.key", "half"));
   ASSERT_TRUE(make());
-  EXPECT_TRUE(crypto::read_key_pair(folder.secret_key(key::owner)));
-  EXPECT_FALSE(fs::exists(folder.root() + "/unfinished"));
+  EXPECT_TRUE(crypto::read_key_pair(directory.secret_key(key::owner)));
+  EXPECT_FALSE(fs::exists(directory.root() + "/unfinished"));
 }
 
-TEST_F(Founding, ReplacesNoLaw) {
+TEST_F(InstallationSetup, ReplacesNoLaw) {
   ASSERT_TRUE(make());
-  const auto before = read_file(folder.charter());
+  const auto before = read_file(directory.charter());
   EXPECT_FALSE(make());
-  EXPECT_EQ(read_file(folder.charter()).value(), before.value());
+  EXPECT_EQ(read_file(directory.charter()).value(), before.value());
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/log.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/node/installation/credentials.h"
 #include "daymark/node/installation/errors.h"
@@ -24,34 +25,30 @@ namespace daymark::installation {
 
 namespace {
 
-constexpr Millis look_again{10};
-constexpr Millis longest_start = seconds(30);
+constexpr Millis poll_interval{10};
+constexpr Millis start_timeout = seconds(30);
 
 std::string last_line(const std::string& file) {
-  const Outcome<std::string> text = read_text(file);
-  if (!text || text->empty()) return {};
-  const std::size_t end = text->find_last_not_of('\n');
-  if (end == std::string::npos) return {};
-  const std::size_t before = text->rfind('\n', end);
-  const std::size_t begin = before == std::string::npos ? 0 : before + 1;
-  return text->substr(begin, end + 1 - begin);
+  const std::string text = read_text(file).value_or("");
+  const std::string_view lines = trim_right(text, "\n");
+  return std::string(lines.substr(lines.rfind('\n') + 1));
 }
 
 /// The steps of one start, in the order in which they are called.
 class Start {
  public:
-  Start(const Directory& folder, const Settings& settings, PartOptions options,
+  Start(const Directory& directory, const Settings& settings, PartOptions options,
         const StartPeers& peers)
-      : folder_(folder), settings_(settings), options_(std::move(options)), peers_(peers) {}
+      : directory_(directory), settings_(settings), options_(std::move(options)), peers_(peers) {}
 
   Outcome<void> prepare() {
-    for (const std::string& one :
-         {folder_.client(), folder_.logs(), folder_.part("chips"), folder_.part(key::beacon)})
+    for (const std::string& one : {directory_.client(), directory_.logs(), directory_.part("chips"),
+                                   directory_.part(key::beacon)})
       DAYMARK_CHECK(make_folder(one));
     using authority::Role;
     if (!settings_.joined) {
       for (const Role role : {Role::fleet_operator, Role::agent})
-        DAYMARK_CHECK(grant_once(folder_, role, peers_.clock->now(), *peers_.random));
+        DAYMARK_CHECK(grant_once(directory_, role, peers_.clock->now(), *peers_.random));
     }
     DAYMARK_TRY(options_.log_vkey, log_vkey());
     net::HttpAccess access;
@@ -64,9 +61,9 @@ class Start {
   Outcome<void> start_servers() {
     if (settings_.joined) {
       if (settings_.joined->duty != NodeRole::host)
-        DAYMARK_CHECK(add(helper_part(folder_, settings_, options_)));
+        DAYMARK_CHECK(add(helper_part(directory_, settings_, options_)));
     } else {
-      for (supervisor::Part& part : fleet_parts(folder_, settings_, options_))
+      for (supervisor::Part& part : fleet_parts(directory_, settings_, options_))
         DAYMARK_CHECK(add(std::move(part)));
     }
     if (!settings_.joined) {
@@ -77,9 +74,9 @@ class Start {
 
   Outcome<void> start_host() {
     if (settings_.chips.empty()) return {};
-    DAYMARK_CHECK(add(host_part(folder_, settings_, options_)));
+    DAYMARK_CHECK(add(host_part(directory_, settings_, options_)));
     // All governors start responding at the same time, so it is enough to wait for the first.
-    governor::Client first(agent::socket_transport(folder_.socket(settings_.chips[0].name)));
+    governor::Client first(agent::socket_transport(directory_.socket(settings_.chips[0].name)));
     return wait_for("host", [&] { return first.identify().has_value(); });
   }
 
@@ -115,24 +112,24 @@ class Start {
 
   Outcome<void> start_signer() {
     std::error_code none;
-    const bool signs = std::filesystem::exists(folder_.secret_key(key::authority), none);
+    const bool signs = std::filesystem::exists(directory_.secret_key(key::authority), none);
     if (!options_.licenses || !signs) return {};
-    return add(signer_part(folder_, settings_, options_));
+    return add(signer_part(directory_, settings_, options_));
   }
 
   Outcome<Context> finish() {
     // Third parties trust the first charter, because amendments are proved from it.
-    DAYMARK_TRY(const std::vector<Byte> first, read_file(folder_.charter()));
+    DAYMARK_TRY(const std::vector<Byte> first, read_file(directory_.charter()));
     const Outcome<std::vector<Byte>> in_force = authority_->charter();
     DAYMARK_TRY(const order::Charter charter,
                 about(order::parse_charter(in_force ? *in_force : first), "charter"));
     context_.authority = settings_.authority();
     context_.tls_pin = settings_.authority_pin();
     context_.credential = client_credential();
-    context_.charter = folder_.charter();
+    context_.charter = directory_.charter();
     context_.fingerprint = to_hex(crypto::sha256(first));
     context_.trial = charter.trial;
-    DAYMARK_CHECK(write_text(folder_.context(), print_context(context_)));
+    DAYMARK_CHECK(write_text(directory_.context(), print_context(context_)));
     return context_;
   }
 
@@ -141,17 +138,17 @@ class Start {
   [[nodiscard]] std::string client_credential() const {
     using authority::Role;
     const Role role = settings_.joined ? Role::agent : Role::fleet_operator;
-    return folder_.credential(authority::name_of(role));
+    return directory_.credential(authority::name_of(role));
   }
 
   /// The verifier key of the charter's first log.
   [[nodiscard]] Outcome<std::string> log_vkey() const {
     DAYMARK_TRY(const std::vector<Byte> encoded,
-                read_file(folder_.charter(), order::charter_size_max));
+                read_file(directory_.charter(), order::charter_size_max));
     DAYMARK_TRY(const order::Charter charter,
-                about(order::parse_charter(encoded), folder_.charter()));
+                about(order::parse_charter(encoded), directory_.charter()));
     DAYMARK_TRY(const tlog::Policy policy,
-                about(tlog::Policy::parse(charter.log_policy), folder_.charter()));
+                about(tlog::Policy::parse(charter.log_policy), directory_.charter()));
     const tlog::VerifierKey& log = policy.logs().front();
     return tlog::format_vkey(log.name, tlog::type_ed25519, log.key);
   }
@@ -159,7 +156,7 @@ class Start {
   Outcome<void> introduce(authority::HelperKind kind, unsigned offset) {
     const bool beacon = kind == authority::HelperKind::beacon;
     DAYMARK_TRY(const crypto::KeyPair key,
-                crypto::read_key_pair(folder_.secret_key(beacon ? key::beacon : key::witness)));
+                crypto::read_key_pair(directory_.secret_key(beacon ? key::beacon : key::witness)));
     const authority::Helper helper{kind,
                                    key.name,
                                    crypto::ed25519_public(key.sign),
@@ -178,29 +175,29 @@ class Start {
     while (!ready()) {
       peers_.parts->look(tick());
       for (const std::string& name : peers_.parts->down())
-        return refuse(errc::installation_part, name, last_line(folder_.log(name)));
-      if (tick() - began > longest_start) return refuse(errc::installation_slow, part);
-      if (peers_.pause(look_again)) return refuse(errc::interrupted, part);
+        return refuse(errc::installation_part, name, last_line(directory_.log(name)));
+      if (tick() - began > start_timeout) return refuse(errc::installation_slow, part);
+      if (peers_.pause(poll_interval)) return refuse(errc::interrupted, part);
     }
     return {};
   }
 
   /// Enrols the GPU, unless it is already enrolled or needs signatures from parties elsewhere.
   Outcome<ContextChip> enrol_once(const GovernedChip& chip) const {
-    governor::Client client(agent::socket_transport(folder_.socket(chip.name)));
+    governor::Client client(agent::socket_transport(directory_.socket(chip.name)));
     DAYMARK_TRY(const governor::OwnedStatus status, client.status());
     DAYMARK_TRY(const governor::Identity identity, client.identify());
     ContextChip out{chip.name, to_hex(crypto::chip_id(identity.chip).view()),
-                    folder_.socket(chip.name)};
+                    directory_.socket(chip.name)};
     if (status.status.standing != governor::Standing::unprovisioned) return out;
-    out.pending = settings_.joined || !holds_parties(folder_);
+    out.pending = settings_.joined || !holds_parties(directory_);
     if (out.pending) return out;
     DAYMARK_TRY(const crypto::KeyPair maker_key,
-                crypto::read_key_pair(folder_.secret_key(key::maker)));
+                crypto::read_key_pair(directory_.secret_key(key::maker)));
     DAYMARK_TRY(const crypto::KeyPair owner_key,
-                crypto::read_key_pair(folder_.secret_key(key::owner)));
+                crypto::read_key_pair(directory_.secret_key(key::owner)));
     DAYMARK_TRY(const crypto::KeyPair authority_key,
-                crypto::read_key_pair(folder_.secret_key(key::authority)));
+                crypto::read_key_pair(directory_.secret_key(key::authority)));
     crypto::SecretSigner vouching(maker_key.sign);
     crypto::SecretSigner consenting(owner_key.sign);
     crypto::SecretSigner counting(authority_key.sign);
@@ -210,7 +207,7 @@ class Start {
     return out;
   }
 
-  const Directory& folder_;
+  const Directory& directory_;
   const Settings& settings_;
   PartOptions options_;
   const StartPeers& peers_;
@@ -221,9 +218,9 @@ class Start {
 
 }  // namespace
 
-Outcome<Context> start(const Directory& folder, const Settings& settings, PartOptions options,
+Outcome<Context> start(const Directory& directory, const Settings& settings, PartOptions options,
                        const StartPeers& peers) {
-  Start run(folder, settings, std::move(options), peers);
+  Start run(directory, settings, std::move(options), peers);
   DAYMARK_CHECK(run.prepare());
   DAYMARK_CHECK(run.start_servers());
   DAYMARK_CHECK(run.introduce_helper());

@@ -22,7 +22,7 @@ struct StartPeers {
 /// client/context.json is up to date. After an error some services may still be running, and the
 /// supervisor must stop them. Errors: errc::installation_part with the last line of the service's
 /// log, errc::installation_slow, errc::interrupted, those of enrol_chip.
-[[nodiscard]] Outcome<Context> start(const Directory& folder, const Settings& settings,
+[[nodiscard]] Outcome<Context> start(const Directory& directory, const Settings& settings,
                                      PartOptions options, const StartPeers& peers);
 
 }  // namespace daymark::installation
