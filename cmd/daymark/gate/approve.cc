@@ -35,7 +35,7 @@ struct Approved {
   Digest digest{};
 };
 
-/// The files of code that the user named, and those that the linker names.
+/// The libraries that the user named, and those that the dynamic linker reports.
 Outcome<std::vector<std::string>> library_files(const ApproveOptions& options,
                                                 const std::vector<gate::OpenedProgram>& programs) {
   std::vector<std::string> out;
@@ -57,7 +57,7 @@ Outcome<std::vector<std::string>> library_files(const ApproveOptions& options,
   return out;
 }
 
-/// One file under two names is one program.
+/// A file with two names gets only one entry.
 void add_entry(std::vector<Approved>& entries, std::string name, const Digest& digest) {
   if (std::ranges::find(entries, digest, &Approved::digest) != entries.end()) return;
   entries.push_back({std::move(name), digest});
@@ -116,7 +116,7 @@ Outcome<Exit> approve(const ApproveOptions& options, const Session& session) {
   }
   std::vector<Byte> space;
   DAYMARK_TRY(const order::PolicyContent policy, make_list(entries, space));
-  // The libraries first: a list that names them must find them.
+  // Write the library file first, so that the list never refers to a missing file.
   const std::string beside = gate::library_list_beside(options.out);
   if (!libraries.empty()) DAYMARK_CHECK(write_text(beside, text));
   DAYMARK_CHECK(write_file(options.out, policy.programs));

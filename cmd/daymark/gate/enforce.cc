@@ -25,7 +25,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// Governors answer within milliseconds; whoever waits longer holds up all jobs.
+/// Governors answer within milliseconds, and waiting for one delays all jobs.
 constexpr Millis governor_patience = seconds(2);
 
 struct EnforceOptions {
@@ -38,11 +38,11 @@ struct EnforceOptions {
   bool show = false;
 };
 
-/// Where systemd and Kubernetes put services, sessions, containers and pods.
+/// The slices in which systemd and Kubernetes put services, sessions, containers and pods.
 constexpr std::array usual_slices{"system.slice", "user.slice", "machine.slice", "kubepods.slice",
                                   "kubepods"};
 
-/// Folders of the slices that are named, or of the usual ones that are here.
+/// The directories of the slices that the user named, or else of the default slices that exist.
 Outcome<std::vector<std::string>> slices_of(const EnforceOptions& options) {
   std::vector<std::string> out;
   for (const std::string& name : options.slices) {
@@ -55,7 +55,7 @@ Outcome<std::vector<std::string>> slices_of(const EnforceOptions& options) {
   return out;
 }
 
-/// The installation may have none; a file that somebody names is there.
+/// The installation's file is optional, but a file that the user names must exist.
 Outcome<permits::PermitSettings> settings_of(const EnforceOptions& options,
                                              const installation::Directory& folder) {
   if (options.settings.empty()) return permits::read_gate_settings(folder.gate_settings());
@@ -63,7 +63,7 @@ Outcome<permits::PermitSettings> settings_of(const EnforceOptions& options,
   return permits::parse_gate_settings(text, options.settings);
 }
 
-/// Those that are named, or all accelerators.
+/// The devices that the user named, or else all GPUs.
 Outcome<std::vector<kernel::DeviceNumber>> guarded_devices(const EnforceOptions& options) {
   if (options.devices.empty()) return kernel::accelerator_devices();
   std::vector<kernel::DeviceNumber> out;
@@ -99,7 +99,8 @@ void tell_journal(const permits::PermitLogEntry& note) {
   write_log(is_worse ? LogLevel::warning : LogLevel::info, "gate", permits::to_words(note));
 }
 
-/// What took the gate off, or a driver that was loaded since, has it for seconds.
+/// Reattaches a detached gate, and guards the devices of a driver that was loaded since the last
+/// call.
 Outcome<void> hold_gate(kernel::KernelGate& gate, const EnforceOptions& options) {
   if (options.devices.empty()) DAYMARK_CHECK(gate.guard(kernel::accelerator_devices()));
   DAYMARK_TRY(const std::size_t again, gate.hold());
@@ -111,7 +112,7 @@ Outcome<void> hold_gate(kernel::KernelGate& gate, const EnforceOptions& options)
 }
 
 Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
-  // At boot, before the service that makes an installation ran, there may be none.
+  // At boot the installation may not exist yet, because the service that creates it starts later.
   const auto chips = home_chips();
   DAYMARK_TRY(const kernel::GateSettings how,
               kernel_settings(
@@ -130,7 +131,7 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   DAYMARK_TRY(how.slices, slices_of(options));
   how.root = egress::find_group_root();
   how.places.notes = options.notes;
-  // Before any thread begins, which would take the signals as they come.
+  // Block the signals before any thread starts, or that thread would receive them.
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   permits::EnforcingPeers peers;

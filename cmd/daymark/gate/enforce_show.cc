@@ -23,14 +23,14 @@ using nlohmann::ordered_json;
 using permits::EndingStage;
 using permits::JobRecord;
 
-/// "/system.slice/ssh.service"; the number of a group that is gone.
+/// A path such as "/system.slice/ssh.service", or the ID if the cgroup has been removed.
 std::string path_of(kernel::GroupId group) {
   const Outcome<std::string> folder = kernel::folder_of_group(group);
   if (!folder) return std::to_string(group.value);
   return folder->substr(egress::find_group_root().size());
 }
 
-/// For people, who don't count milliseconds.
+/// The permit's expiry, rounded down to a second.
 std::string end_of(const JobRecord& job) {
   return to_rfc3339({job.until.value - job.until.value % 1000});
 }

@@ -1,4 +1,4 @@
-// daymark gate enforce --show, --off: the gate as it is now, and its end.
+// daymark gate enforce --show and --off: print the state of the kernel gate, or remove it.
 #pragma once
 
 #include <string>
@@ -8,14 +8,14 @@
 
 namespace daymark::cli {
 
-// `slices` are control groups by name; empty: all of the machine.
+// `slices` are cgroup names. If it is empty, all cgroups on the machine are searched.
 
-/// Exit::negative where there is no gate. Errors: errc::bpf_refused, errc::enforce_group.
+/// Returns Exit::negative if no gate is loaded. Errors: errc::bpf_refused, errc::enforce_group.
 [[nodiscard]] Outcome<Exit> show_gate(const std::vector<std::string>& slices,
                                       const Session& session);
 
-/// Lets go on what stood still for want of a permit. Errors: errc::permits_running where a process
-/// keeps the gate; errc::bpf_refused, errc::enforce_group.
+/// Also thaws the jobs that the gate froze. Errors: errc::permits_running if `gate enforce` is
+/// running; errc::bpf_refused, errc::enforce_group.
 [[nodiscard]] Outcome<Exit> remove_gate(const std::vector<std::string>& slices,
                                         const Session& session);
 

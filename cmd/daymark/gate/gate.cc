@@ -1,4 +1,4 @@
-// daymark gate: programs under the chip's permits, and what else asks before work starts.
+// daymark gate: commands that check for a permit before work starts.
 #include "common/commands.h"
 #include "gate/ask.h"
 #include "gate/subcommands.h"

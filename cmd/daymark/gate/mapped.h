@@ -1,4 +1,4 @@
-// gate run --mapped: the code that a job maps, held against the lists of approved programs.
+// gate run --mapped: compares the code that a job maps with the lists of approved programs.
 #pragma once
 
 #include <functional>
@@ -18,19 +18,18 @@ struct GateMappedOptions {
 
 void add_gate_mapped(CLI::App& command, GateMappedOptions& options);
 
-/// What a watch is made of, but for the chip.
 struct MappedSetting {
   std::vector<std::string> lists;
   std::string cache;
   std::function<void(const gate::CodeNote&)> note;
 };
 
-/// None where it wasn't asked for. Errors: errc::usage_wrong where it is to refuse and no list is
-/// named; those of gate::MappedWatch::make.
+/// Returns null without --mapped. Errors: errc::usage_wrong for "refuse" without a list, and those
+/// of gate::MappedWatch::make.
 [[nodiscard]] Outcome<std::unique_ptr<gate::MappedWatch>> mapped_watch(
     const GateMappedOptions& options, const MappedSetting& setting, governor::Client& governor);
 
-/// A line of the gate's log.
+/// A line for the --log file.
 [[nodiscard]] nlohmann::ordered_json to_json(const gate::CodeNote& note);
 [[nodiscard]] std::string to_text(const gate::CodeNote& note, Language language);
 

@@ -38,7 +38,7 @@ struct RunOptions {
   GateModelOptions model;
 };
 
-/// One JSON line per event, synced by the system at its leisure: it is a log, not evidence.
+/// The file is not synced, because it is a log and not evidence.
 void append_line(const std::string& file, const nlohmann::ordered_json& line) {
   if (file.empty()) return;
   constexpr auto replace = nlohmann::ordered_json::error_handler_t::replace;
@@ -58,8 +58,8 @@ gate::GateKind gate_kind(const RunOptions& options) {
   return options.model.folder.empty() ? gate::GateKind::program : gate::GateKind::model;
 }
 
-/// The chips that may take the work: the one that is named, those of the job, else each of the
-/// installation's.
+/// The governor sockets to try: the one that the user named, those of the enclosing job's GPUs, or
+/// else all in the installation.
 Outcome<std::vector<std::string>> sockets_for(const GovernorAccess& access,
                                               const std::optional<permits::JobRecord>& job) {
   std::vector<std::string> out;
@@ -96,13 +96,13 @@ Outcome<void> keep_answering(std::vector<std::string>& sockets, std::uint32_t wo
   return {};
 }
 
-/// One run of the command: what it tells, and where.
+/// Runs the command and reports its events.
 class GatedRun {
  public:
   GatedRun(const RunOptions& options, const Session& session)
       : options_(options), session_(session), clock_(session.clock()) {}
 
-  /// Runs the work on the first chip that has no other.
+  /// Runs the command on the first GPU that has no other job.
   Outcome<int> run_on(const std::vector<std::string>& sockets, gate::ServedModel* model) {
     std::atomic<bool> stop{false};
     const net::StopSignals signals([&] { stop = true; });
@@ -154,7 +154,7 @@ class GatedRun {
 
 Exit print_refusal(const Failure& why, const RunOptions& options, const Session& session) {
   const ErrorEntry& entry = entry_of(why.error.code);
-  // What the chip or a list refuses; what is missing or broken is gone round by nothing.
+  // Only a refusal by the governor or a list gets the note on bypassing. Other failures do not.
   const bool by_law = entry.name.starts_with("gov_") || why.error.code == errc::gate_model_unlisted;
   session.print({{"verdict", "refused"},
                  {"reason", error_json(why.error.code, session.language())},

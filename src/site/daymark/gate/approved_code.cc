@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t programs_file_max = 65'536;
 
-/// The roots that the chip asks for; one of zeros asks for none.
+/// The list roots that the governor requires. A root of all zeros means that no list is required.
 std::vector<Digest> roots_asked(const governor::Status* status) {
   if (status == nullptr) return {};
   std::vector<Digest> out{status->current.program_root, status->policy_root,

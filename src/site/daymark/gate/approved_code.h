@@ -1,4 +1,4 @@
-// Which code lists of approved programs approve: what stands in them, and the libraries beside.
+// The set of approved code: the entries of lists of approved programs, and their libraries.
 #pragma once
 
 #include <set>
@@ -13,12 +13,12 @@ namespace daymark::gate {
 
 class ApprovedCode {
  public:
-  /// Approves nothing.
+  /// Creates a set that approves nothing.
   ApprovedCode() = default;
 
-  /// Reads the lists, and the libraries beside those that approve some. With `status` only
-  /// lists count that licence or policy ask for, where they ask for any: whoever starts a job may
-  /// name a list of his own. Errors: those of reading and parsing, errc::gate_libraries_other; the
+  /// Reads the lists and their library files. If `status` shows that the licence or a policy
+  /// requires particular lists, all other lists are ignored, because the user who starts a job
+  /// could supply any list. Errors: read and parse errors, and errc::gate_libraries_other. The
   /// subject is the file.
   [[nodiscard]] static Outcome<ApprovedCode> read(std::span<const std::string> files,
                                                   const governor::Status* status);

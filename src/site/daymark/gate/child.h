@@ -1,4 +1,4 @@
-// A program under the gate: started, paused, resumed and ended with all that it started.
+// The processes that `gate run` controls: one program and everything that it starts.
 #pragma once
 
 #include <optional>
@@ -11,12 +11,11 @@
 
 namespace daymark::gate {
 
-/// One child in a process group of its own. Its destructor ends the whole group.
+/// A program in its own process group. The destructor kills the whole group.
 class Child {
  public:
-  /// Starts `program` with these arguments (the first is its name for itself), and returns once it
-  /// runs.
-  /// Errors: errc::gate_not_started.
+  /// Starts `program`, and returns once it is running. `arguments` includes argv[0]. Errors:
+  /// errc::gate_not_started.
   [[nodiscard]] static Outcome<Child> start(const OpenedProgram& program,
                                             const std::vector<std::string>& arguments);
 
@@ -27,19 +26,19 @@ class Child {
   Child& operator=(const Child&) = delete;
   ~Child();
 
-  /// Its process group, which is also the id of the first process; -1 once that has ended.
+  /// The process group ID, which is also the first process's ID, or -1 after it has exited.
   [[nodiscard]] pid_t group() const { return pid_; }
 
-  /// The exit status once it has ended: its own, or 128 + the signal that ended it.
+  /// The exit status once the program has exited, or 128 plus the signal that killed it.
   [[nodiscard]] std::optional<int> ended();
 
   /// The checkpoint signal (SIGUSR1): save your work, you may be paused.
   void ask_checkpoint() const;
   void pause() const;
   void resume() const;
-  /// Asks it to end; resumes it first, since a paused program can't act on it.
+  /// Sends SIGTERM, and resumes the job so that it can handle the signal.
   void ask_end() const;
-  /// Ends it whether it wants to or not (SIGKILL).
+  /// Sends SIGKILL.
   void end_now() const;
 
  private:

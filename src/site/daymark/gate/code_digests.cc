@@ -29,7 +29,7 @@ std::optional<FileMark> mark_of(int file) {
                   status.st_ctim.tv_sec * second + status.st_ctim.tv_nsec};
 }
 
-/// " 64768 1234 …": five numbers; none where there is anything else.
+/// Parses exactly five numbers, each preceded by a space.
 std::optional<FileMark> parse_mark(std::string_view text) {
   std::array<std::int64_t, 5> numbers{};
   for (std::int64_t& number : numbers) {
@@ -47,7 +47,7 @@ std::optional<FileMark> parse_mark(std::string_view text) {
 
 CodeDigests::CodeDigests(std::string cache) : cache_(std::move(cache)) {
   if (cache_.empty()) return;
-  // Whoever could write it would decide what counts as hashed.
+  // Anyone who could write to the cache could forge digests.
   const auto content = read_secret(cache_, cache_max);
   if (content) read(text_of(*content));
 }
@@ -72,7 +72,7 @@ Outcome<Digest> CodeDigests::digest_of(int file, const std::string& path,
   const auto known = digests_.find(*before);
   if (known != digests_.end()) return known->second;
   DAYMARK_TRY(const Digest digest, crypto::sha256_of_file(file, path, &stop));
-  // One that changed while it was read is read again at the next look.
+  // A file that changed while it was being read is not cached.
   if (mark_of(file) == before) {
     digests_[*before] = digest;
     is_changed_ = true;

@@ -1,4 +1,4 @@
-// Digests of files that many processes map: each is read once, as long as it stays as it was.
+// A cache of file digests, so that a file that many processes map is hashed only once.
 #pragma once
 
 #include <atomic>
@@ -13,7 +13,8 @@
 
 namespace daymark::gate {
 
-/// What a file is known by. The kernel sets `changed` with each change, and nobody can set it back.
+/// Identifies one version of a file. The kernel updates `changed_ns` on every change, and a user
+/// cannot set it back.
 struct FileMark {
   std::uint64_t device = 0;
   std::uint64_t inode = 0;
@@ -27,19 +28,19 @@ struct FileMark {
 /// Not thread-safe.
 class CodeDigests {
  public:
-  /// `cache`: a file that keeps digests for later jobs, or empty. One that is missing, damaged, or
-  /// open to other users counts as empty.
+  /// `cache` is an optional file that stores digests for later jobs. It is ignored if it is
+  /// missing, damaged or accessible to other users.
   explicit CodeDigests(std::string cache = {});
 
-  /// Of an open file; `path` names it in errors. Errors: errc::file_not_read, also where `stop` is
-  /// set meanwhile.
+  /// Returns the digest of an open file. `path` is used only in errors. Errors:
+  /// errc::file_not_read, which is also returned if `stop` is set during the read.
   [[nodiscard]] Outcome<Digest> digest_of(int file, const std::string& path,
                                           const std::atomic<bool>& stop);
 
-  /// How many files it knows.
+  /// The number of cached digests.
   [[nodiscard]] std::size_t size() const { return digests_.size(); }
 
-  /// Writes the cache, if digests came in since. Errors: errc::file_not_written.
+  /// Writes the cache file if there are new digests. Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> save();
 
  private:

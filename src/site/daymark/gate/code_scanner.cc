@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t maps_max = 64UL << 20;
 
-/// Only a regular file: opening a device may do something. Looked at before it is opened.
+/// Checks that the file is regular before opening it, because opening a device can have effects.
 net::Descriptor open_regular(const std::string& path) {
   const net::Descriptor place(::open(path.c_str(), O_PATH | O_CLOEXEC));
   struct stat status{};
@@ -27,8 +27,8 @@ net::Descriptor open_regular(const std::string& path) {
       ::open(fmt::format("/proc/self/fd/{}", place.get()).c_str(), O_RDONLY | O_CLOEXEC));
 }
 
-/// Whether a file is the one that the kernel lists as `code`. Some file systems list other numbers
-/// than they answer when asked, so the file is mapped here and looked up in our own list.
+/// Whether `file` is the file behind the mapping. On some file systems, stat and the maps file
+/// report different numbers, so we map the file and look it up in our own maps file.
 bool is_listed_as(const net::Descriptor& file, const MappedCode& code) {
   constexpr std::size_t page = 4096;
   void* const here = ::mmap(nullptr, page, PROT_READ, MAP_PRIVATE, file.get(), 0);
@@ -36,7 +36,7 @@ bool is_listed_as(const net::Descriptor& file, const MappedCode& code) {
   const auto maps = read_text("/proc/self/maps", maps_max);
   ::munmap(here, page);
   if (!maps) return false;
-  // "7f12…-7f13… r--p 00000000 fd:01 1234   /usr/lib/…"
+  // A line looks like "7f12…-7f13… r--p 00000000 fd:01 1234   /usr/lib/…".
   const std::string begin = fmt::format("{:x}-", reinterpret_cast<std::uintptr_t>(here));
   const std::string file_name = fmt::format(" {} {} ", code.device, code.inode);
   const std::size_t at = maps->find(begin);
@@ -45,8 +45,8 @@ bool is_listed_as(const net::Descriptor& file, const MappedCode& code) {
   return line.find(file_name) != std::string::npos;
 }
 
-/// The file behind a mapping. Root gets it from the kernel, whatever became of its name; others by
-/// its name, as long as that leads to the same file.
+/// Opens the file behind a mapping. Root can use map_files, even if the file was renamed or
+/// deleted. Other users open it by path, provided that the path still leads to the same file.
 net::Descriptor open_code(pid_t process, const MappedCode& code) {
   net::Descriptor file = open_regular(fmt::format("/proc/{}/map_files/{}", process, code.range()));
   if (file.is_open() || code.is_deleted) return file;
@@ -80,7 +80,7 @@ std::optional<std::vector<SeenCode>> CodeScanner::look(const std::atomic<bool>& 
 void CodeScanner::look_at(pid_t process, const std::atomic<bool>& stop) {
   const auto maps = read_text(fmt::format("/proc/{}/maps", process), maps_max);
   if (!maps) {
-    // A process that has just ended shows nothing; one that still runs hides it.
+    // Either the process has just exited, or it is running and we may not read its mappings.
     const std::string program = program_of(process);
     const bool runs = std::filesystem::exists(fmt::format("/proc/{}/stat", process));
     if (runs) memory_.push_back({CodeKind::unread, program, {}, process});
@@ -110,7 +110,8 @@ void CodeScanner::add_file(pid_t process, const MappedCode& code, const std::ato
     seen.kind = CodeKind::file;
     seen.digest = *digest;
   } else if (const auto earlier = before_.find(name); earlier != before_.end()) {
-    // Its name went, as with an upgrade; as long as it is mapped, its number means the same file.
+    // The file was deleted, for example by an upgrade. Its inode cannot be reused while it is
+    // mapped.
     seen = earlier->second;
   }
   now_.emplace(name, std::move(seen));

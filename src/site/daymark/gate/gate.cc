@@ -18,37 +18,37 @@ namespace daymark::gate {
 
 namespace {
 
-/// Real time: what the operating system sleeps, whatever the domain clock says.
+/// Sleeps in real time, even if the gate's clock is simulated.
 void sleep_real(Millis span) {
   std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
 }
 
-/// Where the program stands in one of the lists.
+/// An inclusion proof from one list.
 struct Listing {
   Digest root{};
-  std::size_t number = 0;  ///< of the list, as it was named
+  std::size_t number = 0;  ///< The order in which the user gave the lists.
   ApprovedPrograms::Place place;
 };
 
-/// What a job shows to the chip: its program, then the model that it serves.
+/// Something that the GPU must approve: the program, or the model that it serves.
 struct Shown {
   std::string name;
   Digest digest{};
-  std::vector<Listing> listings;  ///< one of each root
+  std::vector<Listing> listings;  ///< At most one per list root.
 };
 
-/// Governors of the first release take no more proofs, and say so by this.
+/// Governors of the first release accept only this many proofs, and reject more with this error.
 constexpr std::size_t first_proofs_max = 2;
 constexpr Errc too_many_proofs = errc::cbor_length;
 
-/// How much a list matters now: a governor names the roots that it asks for.
+/// Ranks the lists that the governor requires first.
 std::size_t rank_of(const Digest& root, const governor::Status& status) {
   const std::array asked{status.current.program_root, status.policy_root,
                          status.queued.program_root};
   return static_cast<std::size_t>(std::ranges::find(asked, root) - asked.begin());
 }
 
-/// One command under the gate.
+/// One run of a command under the gate.
 class Run {
  public:
   Run(const GateOptions& options, const GatePeers& peers)
@@ -56,7 +56,7 @@ class Run {
         peers_(peers),
         job_(options.job.value_or(JobId{peers.random->draw<JobId::size>()})) {}
 
-  /// Opens and places the program and asks for the first permit.
+  /// Opens the program, looks it up in the lists and requests the first permit.
   Outcome<void> admit() {
     DAYMARK_TRY(program_, open_program(options_.command.front()));
     shown_.push_back(
@@ -104,15 +104,15 @@ class Run {
     std::vector<Listing>& listings = one.listings;
     const bool known =
         std::ranges::find(listings, programs.root(), &Listing::root) != listings.end();
-    // What is unlisted is asked about all the same, without a proof: the refusal is the chip's.
+    // An unlisted program is still requested, without a proof, so that the governor decides.
     const auto place = programs.place_of(one.digest, one.name);
     if (known || !place) return;
     if (listings.empty()) one.name = place->name;
-    // A request has one name, and a proof holds for the name in its list.
+    // A request carries one name, and a proof is valid only for the name in its list.
     if (place->name == one.name) listings.push_back({programs.root(), listings.size(), *place});
   }
 
-  /// The chip judges the program, then the model: its permit names what it was asked for last.
+  /// Requests the program first and the model last, because the permit names the last request.
   Outcome<void> ask() {
     DAYMARK_TRY(governor::Permit permit, ask_for(shown_.front()));
     if (shown_.size() > 1) {
@@ -125,7 +125,7 @@ class Run {
   Outcome<governor::Permit> ask_for_model() {
     Outcome<governor::Permit> asked = ask_for(shown_.back());
     if (asked) return asked;
-    // The program alone has a permit now.
+    // At this point the program has a permit without the model.
     if (!holds_) give_back();
     const bool unlisted = asked.error().error.code == errc::gov_program;
     return unlisted ? refuse(errc::gate_model_unlisted, shown_.back().name) : std::move(asked);
@@ -151,7 +151,7 @@ class Run {
     request.job = job_;
     request.program_name = one.name;
     request.program = one.digest;
-    // The licence and a policy may name the same list: one proof serves both.
+    // If the licence and a policy name the same list, one proof serves both.
     for (const Listing& listing : one.listings | std::views::take(proofs_most)) {
       const ApprovedPrograms::Place& place = listing.place;
       request.proofs[request.proof_count++] = {place.index, place.size, place.path};
@@ -169,7 +169,7 @@ class Run {
     holds_ = true;
   }
 
-  /// The chip may be gone by now; its permit ends by itself.
+  /// Errors are ignored: if the governor is unreachable, the permit expires by itself.
   void give_back() {
     (void)peers_.governor->end_permit(job_);
     holds_ = false;
@@ -225,8 +225,8 @@ class Run {
     }
   }
 
-  /// A permit that ran out is no answer to why: asked afresh, the chip grants or says its reason.
-  /// Nor is a list that took the place of the one that was shown.
+  /// If renewal fails because the permit expired or the list changed, requests a new permit. The
+  /// governor then either grants it or gives the real reason.
   Outcome<void> renew_or_ask() {
     Outcome<void> renewed = renew();
     if (renewed) return renewed;
@@ -236,7 +236,7 @@ class Run {
     return std::ranges::find(asked_afresh, why) != asked_afresh.end() ? ask_again() : renewed;
   }
 
-  /// Reads the lists anew: who approves a program later must not have to stop it for that.
+  /// Reads the lists again, so that a program can be approved without being restarted.
   Outcome<void> ask_again() {
     const std::vector<Shown> known = shown_;
     for (Shown& one : shown_)
@@ -246,7 +246,7 @@ class Run {
   }
 
   Outcome<void> renew() {
-    // A permit renews what it names, and the program must stay approved as well.
+    // Renewal would check only the model, but the program must stay approved too.
     if (shown_.size() > 1) return ask();
     DAYMARK_TRY(const auto permit, peers_.governor->renew_permit(job_));
     take(permit.content);
@@ -254,7 +254,7 @@ class Run {
   }
 
   int leave(int status) {
-    // What a watch saw last is still to be told.
+    // Lets each watch report its last findings.
     for (JobWatch* const watch : peers_.watches)
       (void)watch->look();
     give_back();

@@ -1,8 +1,8 @@
-// The gate: work starts when the chip permits it, and stands still when the permit ends.
+// `gate run`: starts a program when the GPU permits it, and freezes it when the permit ends.
 //
-// It is cooperative (level L1): docs/design/threat-model.md lists the ways round it. What it adds
-// is that honest operators are stopped at the right moment, with the chip's own reason, and lose
-// nothing: a program is asked to save its work, paused, and resumed when the chip permits again.
+// This gate is cooperative (level L1), and docs/design/threat-model.md lists how it can be
+// bypassed. It lets honest operators stop at the right moment without losing work: the program is
+// asked to save its work, frozen, and resumed when the GPU permits it again.
 #pragma once
 
 #include <atomic>
@@ -19,38 +19,38 @@
 
 namespace daymark::gate {
 
-/// A signed model, as a list of approved programs has it.
+/// A signed model's entry in a list of approved programs.
 struct ModelEntry {
   std::string name;
-  Digest statement{};  ///< SHA-256 of what was signed (evidence/models/model_signing.h)
+  Digest statement{};  ///< SHA-256 of the signed statement (evidence/models/model_signing.h).
 };
 
 struct GateOptions {
-  std::vector<std::string> command;  ///< program and arguments, not empty
-  std::string programs_file;         ///< approved programs; empty where none are demanded
-  /// Further lists: the licence's, a policy's, and those that wait to take their place.
+  std::vector<std::string> command;  ///< The program and its arguments. Must not be empty.
+  std::string programs_file;         ///< The list of approved programs, if one is required.
+  /// Further lists: those of the licence and the policy, and any that will replace them.
   std::vector<std::string> more_programs_files;
   std::uint32_t world_size = 1;
   std::uint8_t job_class = 0;
-  Millis duration = hours(24);  ///< asked for; the chip grants what it may
-  Millis drain = Millis{300};   ///< real time between the checkpoint signal and the pause
-  Millis poll = Millis{100};    ///< real time between two looks
-  Millis ending = seconds(30);  ///< real time between the request to end and the end by force
-  /// What the program serves: the chip must approve both, and its permit names the model.
+  Millis duration = hours(24);  ///< The requested permit lifetime. The GPU may grant less.
+  Millis drain = Millis{300};   ///< Real time from SIGUSR1 until the job is frozen.
+  Millis poll = Millis{100};    ///< Real time between checks.
+  Millis ending = seconds(30);  ///< Real time from SIGTERM until SIGKILL.
+  /// The model that the program serves. The GPU must approve both, and the permit names the model.
   std::optional<ModelEntry> model = {};  // NOLINT(readability-redundant-member-init)
-  /// To run under; none: a new one. Its chip may have a permit of that job, which this one
-  /// replaces.
+  /// The job ID to use. The default is a new one. If the GPU already has a permit for this job, the
+  /// new permit replaces it.
   std::optional<JobId> job = {};  // NOLINT(readability-redundant-member-init)
 };
 
 enum class GateEvent { started, renewed, paused, resumed, ended };
 
-/// What happened, for a log: the event, the chip's time, and the chip's reason where it said no.
+/// A log entry of `gate run`. `reason` is set if the job was refused.
 struct GateNote {
   GateEvent event = GateEvent::started;
   UnixMillis time;
   Errc reason{};
-  /// The file that a watch objected to, and what it found; else empty.
+  /// The file that a JobWatch objected to, and what it found. Otherwise both are empty.
   std::string subject = {};  // NOLINT(readability-redundant-member-init)
   std::string detail = {};   // NOLINT(readability-redundant-member-init)
 };
@@ -59,15 +59,14 @@ struct GatePeers {
   governor::Client* governor = nullptr;
   Clock* clock = nullptr;
   Random* random = nullptr;
-  std::function<void(const GateNote&)> note;  ///< may be empty
+  std::function<void(const GateNote&)> note;  ///< Optional.
   std::vector<JobWatch*> watches = {};        // NOLINT(readability-redundant-member-init)
 };
 
-/// Runs the command under permits until it ends and returns its exit status. Once `stop` is set the
-/// program is asked to end, and ended by force where it does not: nobody renews its permit any
-/// more. What a watch objects to has the work stand still as the end of a permit does.
-/// Errors: errc::gate_*, and the chip's own refusal (errc::gov_*) where the first permit is
-/// refused: then nothing was started.
+/// Runs the command, renews its permit until it exits, and returns its exit status. The job is
+/// frozen when its permit expires or a JobWatch objects. Once `stop` is set, the permit is no
+/// longer renewed and the program receives SIGTERM, then SIGKILL. Errors: errc::gate_*, or the
+/// governor's errc::gov_* if the first permit is refused, in which case nothing was started.
 [[nodiscard]] Outcome<int> run_gate(const GateOptions& options, const GatePeers& peers,
                                     const std::atomic<bool>& stop);
 

@@ -1,4 +1,4 @@
-// Programs to put under the gate, in a folder of their own. Tests only.
+// Programs for the gate's tests to run.
 #pragma once
 
 #include <filesystem>
@@ -10,8 +10,8 @@
 
 namespace daymark::gate::testing {
 
-/// A folder that is gone with the test. Its program "trainer" is a shell of its own, so that a test
-/// says in its arguments what the program does.
+/// A temporary directory with a program called "trainer". It is a copy of the shell, so a test can
+/// pass it a script.
 class Workshop {
  public:
   Workshop();
@@ -25,15 +25,15 @@ class Workshop {
 
   [[nodiscard]] std::string trainer() const { return path("trainer"); }
 
-  /// The command line of a trainer that runs `script`; $D is the folder.
+  /// The command line that makes the trainer run `script`, with $D set to the directory.
   [[nodiscard]] std::vector<std::string> command(const std::string& script) const;
 
-  /// The text of a file, empty where there is none.
+  /// The contents of a file, or an empty string if it does not exist.
   [[nodiscard]] std::string read(const std::string& name) const;
   void write(const std::string& name, const std::string& text) const;
 
   [[nodiscard]] bool has(const std::string& name) const;
-  /// Waits in real time, ten seconds at most, and says whether it came.
+  /// Waits up to ten seconds for a file to appear.
   [[nodiscard]] bool wait_for(const std::string& name) const;
 
  private:
@@ -42,10 +42,10 @@ class Workshop {
 
 [[nodiscard]] Digest digest_of_file(const std::string& path);
 
-/// The list that a policy order with these programs carries.
+/// Encodes the programs as a policy order does.
 [[nodiscard]] std::vector<Byte> encoded_list(const std::vector<order::Program>& programs);
 
-/// Whether a process of this id runs; one that waits for its parent to look does not.
+/// Whether the process exists and is not a zombie.
 [[nodiscard]] bool is_running(long pid);
 
 }  // namespace daymark::gate::testing

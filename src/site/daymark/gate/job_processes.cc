@@ -84,7 +84,7 @@ const std::vector<ProcessLine>& JobProcesses::look() {
   const auto belongs = [&](const ProcessLine& one) {
     return one.group == group_ || members.contains(one.parent) || was_known(one);
   };
-  // Children are found once their parents are.
+  // Each pass finds the children of the processes found so far.
   while (true) {
     const auto strangers = std::ranges::partition(rest, belongs);
     const auto count = static_cast<std::size_t>(strangers.begin() - rest.begin());

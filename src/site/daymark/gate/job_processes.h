@@ -1,4 +1,4 @@
-// The processes of a job: its group, and whatever they started. Linux only.
+// Tracks the processes of a job: its process group and all their descendants. Linux only.
 #pragma once
 
 #include <cstdint>
@@ -15,24 +15,24 @@ struct ProcessLine {
   pid_t id = 0;
   pid_t parent = 0;
   pid_t group = 0;
-  std::uint64_t started = 0;  ///< in ticks since the boot: tells two processes of one id apart
-  bool is_ended = false;      ///< its parent has not looked yet
+  std::uint64_t started = 0;  ///< Clock ticks since boot, to detect a reused ID.
+  bool is_ended = false;      ///< The process is a zombie.
 
   friend bool operator==(const ProcessLine&, const ProcessLine&) = default;
 };
 
-/// /proc/PID/stat. None where it has another form.
+/// Parses /proc/PID/stat. Returns nothing if it is malformed.
 [[nodiscard]] std::optional<ProcessLine> parse_process_line(std::string_view stat);
 
-/// A process that leaves the group is known by its parent, and from then on by itself. One that
-/// leaves and whose parent ends before the next look is lost. Not thread-safe.
+/// A process that leaves the group is found through its parent, and is remembered from then on. It
+/// is missed if its parent exits before the next scan. Not thread-safe.
 class JobProcesses {
  public:
-  /// `folder` is /proc, or one of a test's making.
+  /// `folder` is /proc, or a mock of it.
   explicit JobProcesses(pid_t group, std::string folder = "/proc")
       : group_(group), folder_(std::move(folder)) {}
 
-  /// Those that run now.
+  /// Scans for the job's running processes.
   [[nodiscard]] const std::vector<ProcessLine>& look();
 
  private:

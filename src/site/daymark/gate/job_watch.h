@@ -1,4 +1,4 @@
-// Whoever looks at a job while it runs, beside the chip, and may say that it must stand still.
+// An additional check on a running job, which can make the gate freeze it.
 #pragma once
 
 #include <sys/types.h>
@@ -7,7 +7,7 @@
 
 namespace daymark::gate {
 
-/// The gate calls it from one thread. It outlives the job.
+/// The gate calls a watch from one thread. The watch must outlive the job.
 class JobWatch {
  public:
   JobWatch() = default;
@@ -17,11 +17,11 @@ class JobWatch {
   JobWatch& operator=(JobWatch&&) = delete;
   virtual ~JobWatch() = default;
 
-  /// The job has begun; `group` is its process group, and the id of its first process.
+  /// Called when the job has started. `group` is its process group and the ID of its first process.
   virtual void begin(pid_t group) = 0;
 
-  /// Asked several times a second. What speaks against the job now: its permit is given back, and
-  /// it stands still until nothing does. The subject is the file that it is about.
+  /// Called several times a second. If it returns an error, the job is frozen and gives up its
+  /// permit until the error clears. The error's subject is the file concerned.
   [[nodiscard]] virtual Outcome<void> look() = 0;
 };
 

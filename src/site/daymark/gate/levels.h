@@ -1,6 +1,6 @@
-// How much each gate is worth: what it holds, what gets round it, and what is seen then. Refusals
-// say it, `daymark gate levels` and docs/reference/gates.md show all of it, `daymark redteam gates`
-// tries it.
+// What each gate enforces, how it can be bypassed, and how a bypass shows. Refusals quote these
+// texts, `daymark gate levels` and docs/reference/gates.md list them, and `daymark redteam gates`
+// tests them.
 #pragma once
 
 #include <cstdint>
@@ -14,26 +14,26 @@ enum class GateKind : std::uint8_t {
   program,     ///< `gate run`
   devices,     ///< `gate enforce`
   slurm,       ///< job_submit.lua and the SPANK plugin
-  container,   ///< the hook of container engines
-  kubernetes,  ///< the webhook and the admission check
-  pod,         ///< the sum over the chips of all jobs
-  nccl,        ///< the tuner plugin
+  container,   ///< The OCI hook for container engines
+  kubernetes,  ///< The webhook and the admission check
+  pod,         ///< The cluster quota service
+  nccl,        ///< The tuner plugin
   model,       ///< `gate run --model`
   data,        ///< `seal release`
 };
 
 struct GateLevel {
   GateKind kind{};
-  std::string_view name;   ///< "devices"
-  std::string_view holds;  ///< one sentence each
-  std::string_view round;  ///< what gets round it
-  std::string_view seen;   ///< what shows that
+  std::string_view name;   ///< For example "devices".
+  std::string_view holds;  ///< What the gate enforces, in one sentence.
+  std::string_view round;  ///< How it can be bypassed.
+  std::string_view seen;   ///< Where a bypass shows.
 };
 
 [[nodiscard]] std::span<const GateLevel> gate_levels();
 [[nodiscard]] const GateLevel& level_of(GateKind kind);
 
-/// For the end of a refusal: "(L1, gate slurm; gone round by …; seen: …)".
+/// The suffix of a refusal: "(L1, gate slurm; can be bypassed by …; detectable through …)".
 [[nodiscard]] std::string level_note(GateKind kind);
 
 }  // namespace daymark::gate

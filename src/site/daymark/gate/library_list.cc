@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t hex_digits = 2 * sizeof(Digest);
 
-/// As sha256sum writes a name with a line end or a backslash: a backslash leads the line, too.
+/// Escapes a path as sha256sum does. The line of an escaped path must start with a backslash.
 std::string escaped(std::string_view path) {
   std::string out;
   out.reserve(path.size());
@@ -35,7 +35,7 @@ std::string escaped(std::string_view path) {
   return out;
 }
 
-/// "HEX  name", or "HEX *name" as for binary files.
+/// Accepts "HEX  name", and "HEX *name" for binary mode.
 std::optional<Digest> digest_in(std::string_view line) {
   if (line.starts_with('\\')) line.remove_prefix(1);
   if (line.size() < hex_digits + 3 || line[hex_digits] != ' ') return std::nullopt;

@@ -1,6 +1,6 @@
-// The libraries that a list of approved programs approves. They stand in a file beside it, one line
-// each as sha256sum prints it, and the list has the digest of that file: lists are short, and a
-// program may load hundreds.
+// The library file that accompanies a list of approved programs. It has one line per library in
+// sha256sum format, and the list contains the file's digest. This indirection is needed because a
+// list is short, while a program may load hundreds of libraries.
 #pragma once
 
 #include <set>
@@ -13,13 +13,13 @@
 
 namespace daymark::gate {
 
-/// Largest such file.
+/// The maximum size of a library file.
 inline constexpr std::size_t library_list_max = 64UL << 20;
 
-/// By this name a list of programs has it; no program is called so.
+/// The name of the library file's entry in a list of approved programs.
 inline constexpr std::string_view libraries_name = "(libraries)";
 
-/// Where it lies: "programs.cbor.libraries".
+/// The path of a list's library file, such as "programs.cbor.libraries".
 [[nodiscard]] std::string library_list_beside(const std::string& programs_file);
 
 struct Library {
@@ -29,13 +29,13 @@ struct Library {
   friend auto operator<=>(const Library&, const Library&) = default;
 };
 
-/// Reads the files. Errors: errc::file_not_opened, errc::file_not_read.
+/// Hashes the files. Errors: errc::file_not_opened, errc::file_not_read.
 [[nodiscard]] Outcome<std::vector<Library>> hash_libraries(const std::vector<std::string>& paths);
 
-/// Sorted by path, none twice; `sha256sum --check` reads it.
+/// Sorts by path and removes duplicates. `sha256sum --check` accepts the result.
 [[nodiscard]] std::string write_library_list(std::vector<Library> libraries);
 
-/// Errors: errc::gate_libraries_malformed, whose offset is the number of the line, from 0.
+/// Errors: errc::gate_libraries_malformed, whose offset is the zero-based line number.
 [[nodiscard]] Result<std::set<Digest>> parse_library_list(std::string_view text);
 
 }  // namespace daymark::gate

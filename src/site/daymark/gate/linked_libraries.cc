@@ -23,7 +23,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The linker that loaded this program: it stands in our own headers.
+/// The dynamic linker that loaded this program, according to its ELF headers.
 std::string own_linker() {
   std::string out;
   const auto take = [](dl_phdr_info* info, std::size_t /*size*/, void* to) {
@@ -34,7 +34,7 @@ std::string own_linker() {
       const auto* const path = reinterpret_cast<const char*>(info->dlpi_addr + header.p_vaddr);
       *static_cast<std::string*>(to) = path;
     }
-    return 1;  // the first is the program itself
+    return 1;  // The first object is the program itself.
   };
   ::dl_iterate_phdr(take, &out);
   return out;
@@ -55,7 +55,7 @@ std::string read_all_of(const net::Descriptor& from) {
   }
 }
 
-/// LD_PRELOAD and the like are the asker's, not the program's.
+/// Omits LD_PRELOAD and similar variables, which belong to the caller and not to the program.
 std::vector<std::string> linker_environment() {
   const char* const folders = std::getenv("LD_LIBRARY_PATH");  // NOLINT(concurrency-mt-unsafe)
   if (folders == nullptr) return {};
@@ -96,8 +96,8 @@ LinkerAnswer ask_linker(const std::string& linker, const std::string& how,
   return answer;
 }
 
-/// "	libc.so.6 => /lib/libc.so.6 (0x…)", "	/lib64/ld-linux-x86-64.so.2 (0x…)"; empty for
-/// others.
+/// Extracts the path from "libc.so.6 => /lib/libc.so.6 (0x…)" or "/lib64/ld-linux-x86-64.so.2
+/// (0x…)". Returns an empty string for other lines.
 std::string path_in(std::string line) {
   constexpr std::string_view arrow = " => ";
   const std::size_t at = line.find(arrow);
@@ -120,7 +120,7 @@ bool is_code(const fs::path& path) {
 
 Outcome<std::vector<std::string>> linked_libraries(const std::string& program) {
   const std::string linker = own_linker();
-  // 1: it is static, or nothing for this linker; as ldd asks first.
+  // Status 1 means that the program is static or not for this linker. ldd makes the same check.
   constexpr int is_static = 1;
   if (ask_linker(linker, "--verify", program).status == is_static) return {};
   const LinkerAnswer answer = ask_linker(linker, "--list", program);

@@ -1,5 +1,4 @@
-// Which files of code belong to a program: what the dynamic linker would load, and what lies in a
-// folder. For making lists; nothing of the program runs.
+// Finds the code files that belong to a program, for `gate approve`. The program is not run.
 #pragma once
 
 #include <string>
@@ -9,13 +8,14 @@
 
 namespace daymark::gate {
 
-/// What this machine's dynamic linker would load with the program, itself included, by
-/// LD_LIBRARY_PATH as it is now; nothing for a static program. What a program loads later by itself
-/// (dlopen) is not among it. Errors: errc::gate_libraries_unknown with what the linker said.
+/// The libraries that this machine's dynamic linker would load for the program with the current
+/// LD_LIBRARY_PATH, including the linker itself. The result is empty for a static program, and
+/// omits libraries loaded with dlopen. Errors: errc::gate_libraries_unknown with the linker's
+/// message.
 [[nodiscard]] Outcome<std::vector<std::string>> linked_libraries(const std::string& program);
 
-/// The file itself, or every ELF file in a folder and below, sorted; links in it are not followed.
-/// Errors: errc::file_not_opened.
+/// Returns `path` if it is a file, or else all ELF files in and below that directory, sorted.
+/// Symbolic links in the directory are not followed. Errors: errc::file_not_opened.
 [[nodiscard]] Outcome<std::vector<std::string>> code_files_in(const std::string& path);
 
 }  // namespace daymark::gate

@@ -9,7 +9,7 @@ namespace daymark::gate {
 
 namespace {
 
-/// Takes the text before the next space or line end away, and the spaces behind it.
+/// Removes and returns the first word, and skips the spaces after it.
 std::string_view take_word(std::string_view& line) {
   const std::string_view word = line.substr(0, line.find(' '));
   line.remove_prefix(word.size());
@@ -24,7 +24,7 @@ std::optional<std::uint64_t> number_in(std::string_view text, int base) {
   return out;
 }
 
-/// The kernel writes a line end within a name as \012.
+/// The kernel writes a newline in a path as \012.
 std::string unescaped(std::string_view path) {
   constexpr std::string_view line_end = "\\012";
   std::string out(path);
@@ -42,7 +42,7 @@ std::optional<MappedCode> parse_mapping(std::string_view line) {
   constexpr std::string_view deleted = " (deleted)";
   const std::string_view range = take_word(line);
   const std::string_view rights = take_word(line);
-  take_word(line);  // where in the file it begins
+  take_word(line);  // The file offset.
   MappedCode out;
   out.device = take_word(line);
   const auto inode = number_in(take_word(line), 10);

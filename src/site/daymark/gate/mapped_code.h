@@ -1,5 +1,4 @@
-// The code that a process maps, as the kernel lists it in /proc/PID/maps. A parser: it opens
-// nothing.
+// Parses the executable mappings in /proc/PID/maps. It opens no files.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +12,10 @@ namespace daymark::gate {
 struct MappedCode {
   std::uint64_t begin = 0;
   std::uint64_t end = 0;
-  std::string device;       ///< of the file's system, as the kernel shows it: "fd:01"
-  std::uint64_t inode = 0;  ///< 0: memory without a file
-  std::string path;         ///< as the process sees it; of memory a label, or empty
-  bool is_deleted = false;  ///< the file has no name any more
+  std::string device;       ///< The file system's device, such as "fd:01".
+  std::uint64_t inode = 0;  ///< 0 for anonymous memory.
+  std::string path;         ///< As the process sees it. Anonymous memory has a label or nothing.
+  bool is_deleted = false;  ///< The file has been unlinked.
 
   [[nodiscard]] std::uint64_t size() const { return end - begin; }
 
@@ -24,8 +23,7 @@ struct MappedCode {
   [[nodiscard]] std::string range() const;
 };
 
-/// All executable mappings but the kernel's own ([vdso], [vsyscall]). Lines of another form are
-/// passed over.
+/// Returns all executable mappings except [vdso] and [vsyscall]. Malformed lines are skipped.
 [[nodiscard]] std::vector<MappedCode> parse_mapped_code(std::string_view maps);
 
 }  // namespace daymark::gate

@@ -11,9 +11,9 @@ namespace daymark::gate {
 
 namespace {
 
-/// The first looks follow each other sooner: what a job maps, it mostly maps at its beginning.
+/// The first scans are more frequent, because a job maps most of its code when it starts.
 constexpr Millis first_look{20};
-/// A machine with many processes is looked at less often: a look takes a fiftieth of the time.
+/// Scans take at most a fiftieth of the time, so they are rarer on a host with many processes.
 constexpr std::int64_t share = 50;
 constexpr Millis longest_pause = seconds(5);
 
@@ -27,7 +27,7 @@ SeenCode in_any_process(SeenCode code) {
   return code;
 }
 
-/// What a list could approve, and none does.
+/// The first unapproved file. Generated code is not refused, because no list could approve it.
 std::vector<CodeNote>::const_iterator first_refused(const std::vector<CodeNote>& found) {
   return std::ranges::find_if(
       found, [](const CodeNote& one) { return one.code.kind != CodeKind::memory; });
@@ -48,7 +48,7 @@ MappedWatch::~MappedWatch() {
   }
   changed_.notify_all();
   if (thread_.joinable()) thread_.join();
-  // A cache that can't be written costs the next job time, nothing else.
+  // If the cache cannot be written, the next job only has to hash the files again.
   (void)digests_.save();
 }
 
@@ -64,7 +64,7 @@ void MappedWatch::scan(pid_t group) {
     const auto begun = std::chrono::steady_clock::now();
     auto seen = scanner.look(stop_);
     const auto took = std::chrono::steady_clock::now() - begun;
-    // Reading new files is no reason to look later.
+    // Time spent hashing new files does not lengthen the pause.
     const bool has_read = digests_.size() != known;
     const Millis rest{share * std::chrono::floor<std::chrono::milliseconds>(took).count()};
     const Millis wait = has_read ? pause : std::max(pause, std::min(rest, longest_pause));
@@ -116,8 +116,8 @@ Outcome<void> MappedWatch::judge(const std::vector<SeenCode>& seen) {
   };
   const bool waits = rules_.refuses && first_refused(found) != found.end();
   if (waits || std::ranges::any_of(found, is_new)) {
-    // A list may have come since, or the chip may ask for another one. What can't be read now is
-    // read at the next look.
+    // A list may have changed, or the governor may require another one. If reading fails, the next
+    // scan tries again.
     if (read_lists()) found = unapproved(seen);
   }
   tell(found);

@@ -1,8 +1,8 @@
-// Holds the code that a job maps against lists of approved programs, while the job runs.
+// Compares the code that a running job maps with the lists of approved programs.
 //
-// It sees files: the program, libraries, what is loaded later. It does not see what was loaded and
-// let go between two looks, what an interpreter reads, and what a program writes into memory and
-// runs there: of that it notes that there is some.
+// It checks files: the program, its libraries and anything loaded later. It misses code that is
+// loaded and unloaded between two scans, and scripts that an interpreter reads. Code that a program
+// generates in memory is reported but cannot be checked.
 #pragma once
 
 #include <atomic>
@@ -25,26 +25,26 @@
 namespace daymark::gate {
 
 struct MappedRules {
-  bool refuses = false;            ///< else it only notes
-  std::vector<std::string> lists;  ///< of approved programs
-  std::string cache;               ///< of digests (code_digests.h), or empty
-  Millis every = seconds(1);       ///< real time between two looks
+  bool refuses = false;            ///< Freezes the job. Otherwise unapproved code is only reported.
+  std::vector<std::string> lists;  ///< Files with lists of approved programs.
+  std::string cache;               ///< An optional digest cache file (code_digests.h).
+  Millis every = seconds(1);       ///< Real time between checks.
 };
 
-/// What no list approves, told once.
+/// Reports unapproved code. Each item is reported once.
 struct CodeNote {
   SeenCode code;
   Errc reason{};  ///< errc::gate_code_unlisted, _unread or _memory
 };
 
 struct MappedPeers {
-  /// Says which lists the chip asks for; without one all count. Outlives the watch, and is the
-  /// gate's own.
+  /// The gate's own client, which must outlive the watch. It reports which lists the GPU requires.
+  /// If it is null, all lists count.
   governor::Client* governor = nullptr;
-  std::function<void(const CodeNote&)> note;  ///< may be empty
+  std::function<void(const CodeNote&)> note;  ///< Optional.
 };
 
-/// Looks and hashes on a thread of its own, so that gigabytes of libraries hold up nothing.
+/// Scans and hashes on its own thread, so that gigabytes of libraries do not delay the gate.
 class MappedWatch final : public JobWatch {
  public:
   /// Reads the lists. Errors: those of ApprovedCode::read and of the governor.
@@ -57,7 +57,8 @@ class MappedWatch final : public JobWatch {
   ~MappedWatch() override;
 
   void begin(pid_t group) override;
-  /// Errors: errc::gate_code_unlisted with the digest, errc::gate_code_unread, where it refuses.
+  /// Errors, only if the rules refuse: errc::gate_code_unlisted with the digest, and
+  /// errc::gate_code_unread.
   [[nodiscard]] Outcome<void> look() override;
 
  private:
@@ -73,13 +74,14 @@ class MappedWatch final : public JobWatch {
   MappedRules rules_;
   MappedPeers peers_;
   ApprovedCode approved_;
-  std::set<SeenCode> noted_;  ///< whichever process it was
+  std::set<SeenCode> noted_;  ///< Already reported, with the process ID cleared.
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::optional<std::vector<SeenCode>> seen_;  ///< guarded by mutex_; none since the last look
+  /// The latest scan that look() has not consumed. Guarded by mutex_.
+  std::optional<std::vector<SeenCode>> seen_;
   Outcome<void> objection_;
   std::atomic<bool> stop_ = false;
-  CodeDigests digests_;  ///< the thread's, while it runs
+  CodeDigests digests_;  ///< Used only by the thread while it runs.
   std::thread thread_;
 };
 

@@ -16,7 +16,7 @@ namespace daymark::gate {
 
 namespace {
 
-/// The folders of PATH joined with the command; the command alone where it names a folder.
+/// The paths to try: the command itself if it contains a slash, or else one for each PATH entry.
 std::vector<std::string> candidates(const std::string& command) {
   if (command.find('/') != std::string::npos) return {command};
   const char* path = std::getenv("PATH");  // NOLINT(concurrency-mt-unsafe): before any thread

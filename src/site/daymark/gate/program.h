@@ -1,5 +1,4 @@
-// A program as the gate sees it: the very file that will run, its digest, and its place in the list
-// of approved programs.
+// Opens and hashes a program, and proves that it is in a list of approved programs.
 #pragma once
 
 #include <string>
@@ -12,19 +11,19 @@
 
 namespace daymark::gate {
 
-/// An opened program. What is hashed is what runs: it is started from this descriptor, so that
-/// swapping the file in between changes nothing.
+/// The program is executed from this descriptor, so replacing the file after it was hashed has no
+/// effect.
 struct OpenedProgram {
   std::string path;
   net::Descriptor file;
   Digest digest{};
 };
 
-/// Looks a command up as a shell would (PATH), opens and hashes it.
-/// Errors: errc::gate_program_not_found.
+/// Looks a command up in PATH as a shell does, then opens and hashes it. Errors:
+/// errc::gate_program_not_found.
 [[nodiscard]] Outcome<OpenedProgram> open_program(const std::string& command);
 
-/// The list of approved programs, as a policy order carries it.
+/// A list of approved programs, in the encoding of a policy order.
 class ApprovedPrograms {
  public:
   /// Errors: errc::gate_list_malformed, errc::order_content, errc::cbor_*.
@@ -32,7 +31,7 @@ class ApprovedPrograms {
 
   [[nodiscard]] Digest root() const { return root_; }
 
-  /// Name of the entry with this digest and its proof; `path` holds the hashes that it views.
+  /// An entry's name and inclusion proof. `path` contains the proof's hashes, concatenated.
   struct Place {
     std::string name;
     LeafIndex index;
@@ -40,8 +39,8 @@ class ApprovedPrograms {
     std::vector<Byte> path;
   };
 
-  /// Errors: errc::gate_program_unlisted, errc::gate_program_changed where `name` is listed with
-  /// another digest.
+  /// Finds the entry with this digest. Errors: errc::gate_program_unlisted, or
+  /// errc::gate_program_changed if `name` is listed with another digest.
   [[nodiscard]] Result<Place> place_of(const Digest& digest, std::string_view name) const;
 
  private:

@@ -13,7 +13,7 @@ Outcome<void> hold_read_only(const std::string& path) {
   mount_attr read_only{};
   read_only.attr_set = MOUNT_ATTR_RDONLY;
   const char* const place = path.c_str();
-  // What others mount later is seen here, and nothing of ours there.
+  // MS_SLAVE lets later mounts propagate into this namespace, but not out of it.
   const bool held =
       ::unshare(CLONE_NEWNS) == 0 &&
       ::mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0 &&

@@ -1,4 +1,4 @@
-// A folder that this process, and what it starts from then on, can only read. Linux, as root.
+// Makes a directory read-only for this process and its future children. Needs root on Linux.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace daymark::gate {
 
-/// Gives the calling thread a view of the file system of its own, which ends with the last process
-/// in it. Others may change the folder all the same, and root in the view may undo it.
+/// Moves the calling thread into a new mount namespace, which lasts until its last process exits.
+/// Processes outside it can still change the directory, and root inside it can undo the mount.
 /// Errors: errc::gate_model_writable.
 [[nodiscard]] Outcome<void> hold_read_only(const std::string& path);
 

@@ -13,7 +13,7 @@ namespace daymark::gate {
 
 namespace {
 
-/// At most 48 bytes, which is what an entry has room for; no character is cut in two.
+/// A list entry has room for 48 bytes.
 std::string short_name(const std::string& name) {
   constexpr std::size_t most = 48;
   std::size_t size = std::min(name.size(), most);
@@ -48,7 +48,7 @@ Outcome<std::unique_ptr<ServedModel>> ServedModel::admit(evidence::ModelPlace pl
   const evidence::ModelPlace& at = out->place_;
   DAYMARK_TRY(const std::string bundle, read_text(at.bundle, evidence::model_bundle_max));
   const auto verified = evidence::verify_model_bundle(bundle, trust);
-  // What the files look like before they are read: what changes meanwhile is read again.
+  // Record the metadata before hashing, so that a file that changes meanwhile is hashed again.
   if (verified) DAYMARK_CHECK(out->remember(*verified, trust));
   out->verdict_ = evidence::verify_model(at, trust, hashing);
   const evidence::ModelVerdict& verdict = out->verdict_;
@@ -105,7 +105,7 @@ Outcome<void> ServedModel::compare() {
   return changed.empty() ? Outcome<void>{} : read_again(changed);
 }
 
-/// Times also change where nothing else did: a copy that shares the file, another owner.
+/// File times can change while the contents stay the same, as with a new hard link or owner.
 Outcome<void> ServedModel::read_again(const std::vector<evidence::ModelFile>& files) {
   DAYMARK_TRY(const auto digests, evidence::hash_model(place_.folder, files, {}));
   for (std::size_t i = 0; i < files.size(); ++i) {

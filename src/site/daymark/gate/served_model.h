@@ -1,5 +1,4 @@
-// A signed model that a server is started with: verified whole before, looked after while it is
-// served.
+// Verifies a signed model before a server starts, and watches it for changes while it is served.
 #pragma once
 
 #include <chrono>
@@ -14,21 +13,20 @@
 
 namespace daymark::gate {
 
-/// How lists of approved programs have a signed model: by its name, cut to 48 bytes, and the
-/// digest of all that was signed.
+/// The list entry for a signed model: its name, cut to 48 bytes, and the digest of its statement.
 [[nodiscard]] ModelEntry model_entry(const std::string& name, const Digest& statement);
 
-/// The entry for a bundle whose signature holds; its files are not needed. Errors: those of
-/// verify_model_bundle; errc::sigstore_identity_unasked where nobody said whom the certificate must
-/// name.
+/// Verifies a bundle's signature and returns its entry. The model's files are not needed. Errors:
+/// those of verify_model_bundle; errc::sigstore_identity_unasked if `trust` does not say which
+/// identity the certificate must name.
 [[nodiscard]] Result<ModelEntry> entry_of_bundle(std::string_view bundle,
                                                  const evidence::ModelTrust& trust);
 
 class ServedModel final : public JobWatch {
  public:
-  /// Verifies bundle and files as verify_model does, and looks at them again every so often, in
-  /// real time. Errors: the reason of the verdict; the subject is the file that broke it, or the
-  /// bundle.
+  /// Verifies the bundle and the files as verify_model does. look() then rechecks them at the
+  /// real-time interval `every`. Errors: the verdict's reason, with the offending file or the
+  /// bundle as the subject.
   [[nodiscard]] static Outcome<std::unique_ptr<ServedModel>> admit(
       evidence::ModelPlace place, const evidence::ModelTrust& trust,
       const evidence::HashOptions& hashing, Millis every = seconds(2));
@@ -39,8 +37,8 @@ class ServedModel final : public JobWatch {
 
   void begin(pid_t group) override;
 
-  /// Looks at names, sizes and times of the files, and reads what changed.
-  /// Errors: errc::model_changed, errc::model_missing, errc::model_unlisted.
+  /// Compares the names, sizes and times of the files, and hashes those that changed. Errors:
+  /// errc::model_changed, errc::model_missing, errc::model_unlisted.
   [[nodiscard]] Outcome<void> look() override;
 
  private:
@@ -56,9 +54,9 @@ class ServedModel final : public JobWatch {
   evidence::ModelVerdict verdict_{};
   ModelEntry entry_;
   std::vector<std::string> ignored_;
-  std::map<std::string, Digest> signed_;               ///< by the file's name
-  std::map<std::string, evidence::ModelFile> known_;   ///< as it was when it was read
-  std::chrono::steady_clock::time_point looked_at_{};  ///< in real time
+  std::map<std::string, Digest> signed_;               ///< By file name.
+  std::map<std::string, evidence::ModelFile> known_;   ///< Metadata when last hashed.
+  std::chrono::steady_clock::time_point looked_at_{};  ///< The last check.
   Outcome<void> objection_;
 };
 

@@ -13,7 +13,7 @@ namespace daymark::permits {
 
 namespace {
 
-/// A chip's ledger takes so many beside a minute's use (node/refusals.h).
+/// The number of entries that a GPU's ledger accepts per minute besides usage (node/refusals.h).
 constexpr std::size_t told_a_span = 16;
 
 UnixMillis span_of(UnixMillis time, bool refused) {
@@ -76,7 +76,7 @@ void AttemptCounter::add(const kernel::Attempt& attempt, UnixMillis now) {
 std::vector<CountedAttempt> AttemptCounter::take(UnixMillis now, bool all) {
   std::vector<CountedAttempt> out;
   for (auto at = counted_.begin(); at != counted_.end();) {
-    // A clock that was set back makes none wait for ever.
+    // Comparing for inequality also ends an interval if the clock is set back.
     const bool is_over = all || at->first.begin != span_of(now, at->first.refused);
     if (is_over) out.push_back(std::move(at->second));
     at = is_over ? counted_.erase(at) : std::next(at);

@@ -1,6 +1,6 @@
-// Attempts to open an accelerator without a permit, as the ledger and the log take them: those of
-// one process at one device within a minute together. Where the gate was open, and nobody was
-// refused, those of a program within an hour.
+// Counts attempts to open a GPU without a permit, for the ledger and the log. Denied attempts are
+// grouped by process, device and minute. Attempts that an open gate allowed are grouped by program,
+// device and hour.
 #pragma once
 
 #include <functional>
@@ -15,17 +15,17 @@ namespace daymark::permits {
 
 struct CountedAttempt {
   kernel::DeviceNumber device;
-  bool refused = true;  ///< false: let through, since the gate was open to all
+  bool refused = true;  ///< False if the gate was open to all and allowed the attempt.
   usage::RefusedAttempt what;
 };
 
-/// Names that others know, empty where they are gone.
+/// Resolves cgroup and user IDs. The name of a cgroup that no longer exists is empty.
 struct AttemptNames {
   std::function<std::string(kernel::GroupId)> group;
   std::function<std::string(std::uint32_t)> user;
 };
 
-/// Those of this machine: a user without a name has its number.
+/// Resolves IDs on this machine. A user without a name is shown by number.
 [[nodiscard]] AttemptNames machine_names();
 
 /// Not thread-safe.
@@ -33,16 +33,17 @@ class AttemptCounter {
  public:
   explicit AttemptCounter(AttemptNames names) : names_(std::move(names)) {}
 
-  /// Of one span it tells a few apart; all others make one, without process and user.
+  /// Keeps up to 16 groups per interval. Further attempts are counted together, without a process
+  /// or user.
   void add(const kernel::Attempt& attempt, UnixMillis now);
 
-  /// Takes those whose span is over; with `all`, the others too.
+  /// Removes and returns the groups whose interval has ended, or all groups if `all` is set.
   [[nodiscard]] std::vector<CountedAttempt> take(UnixMillis now, bool all = false);
 
  private:
   struct Key {
     bool refused = true;
-    UnixMillis begin;  ///< of the minute, or hour
+    UnixMillis begin;  ///< The start of the minute or hour.
     kernel::DeviceNumber device = {};
     std::uint32_t process = 0;
     std::uint32_t user = 0;

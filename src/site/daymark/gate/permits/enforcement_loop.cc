@@ -11,15 +11,15 @@ namespace daymark::permits {
 
 namespace {
 
-/// What changes is noticed at once; this is for what nobody tells.
+/// Changes to cgroups wake the loop at once. This interval covers everything else.
 constexpr Millis tend_every{250};
-/// While a container begins: its permit is to stand before its program does. Many that begin at
-/// once take a fifth of a processor and no more.
+/// The interval while a container is starting, so that its permit is ready before its program runs.
+/// When many start at once, the loop rests enough to use at most a fifth of a CPU.
 constexpr Millis tend_soon{2};
 constexpr std::int64_t rest_share = 4;
 constexpr Millis settle_every{100};
 constexpr Millis hold_every = seconds(10);
-/// Labels that wait while nobody counts. Further ones are in the log alone.
+/// The most labels that are queued while the node service is down. Further ones are only logged.
 constexpr std::size_t labels_waiting_max = 1000;
 
 PermitLogEntry note_of(const CountedAttempt& attempt) {
@@ -54,7 +54,7 @@ class Enforcing {
     for (const JobRecord& job : before.jobs)
       labelled_.insert_or_assign(job.name, true);
     keeper_.resume(std::move(before.jobs));
-    // How the chips stand, before the first job is asked for.
+    // Query the governors before the first permit is requested.
     keeper_.tend();
     keeper_.see(groups_.look());
     while (!stop.stop_requested()) {
@@ -97,8 +97,7 @@ class Enforcing {
     take({.event = PermitEvent::trouble, .detail = now, .reason = done.error().error.code});
   }
 
-  /// Chips name the job of their permit in what they count; what the id means is left for the
-  /// service.
+  /// Usage records contain only a job's ID, so the node service needs the label that explains it.
   void label(const std::string& job, const std::string& chip) {
     if (std::exchange(labelled_[job], true)) return;
     wait_for_service(chip, folder_.label_of(job));
@@ -109,7 +108,7 @@ class Enforcing {
     if (waiting.size() < labels_waiting_max) waiting.push_back(std::move(label));
   }
 
-  /// What is not about permits.
+  /// Periodic work other than permits: attempts, labels, the state file and reattaching the gate.
   void settle(bool is_last) {
     const TickMillis now = peers_.clock->tick();
     if (!is_last && now < settle_next_) return;
@@ -146,7 +145,7 @@ class Enforcing {
     }
   }
 
-  /// Written where something changed.
+  /// Writes the state file if the state has changed.
   void keep() {
     GateState state{keeper_.is_open(), {}, keeper_.kept()};
     std::string text = print_gate_state(state);
@@ -165,8 +164,8 @@ class Enforcing {
   JobCgroupScanner groups_;
   AttemptCounter attempts_;
   PermitManager keeper_;
-  std::map<std::string, std::vector<usage::JobLabel>> labels_;  ///< that wait, by chip
-  std::map<std::string, bool> labelled_;                        ///< jobs
+  std::map<std::string, std::vector<usage::JobLabel>> labels_;  ///< Queued, by GPU.
+  std::map<std::string, bool> labelled_;                        ///< By job name.
   std::string kept_;
   std::string trouble_;
   TickMillis hold_next_;
@@ -188,7 +187,7 @@ Outcome<void> keep_permits(const EnforcingOptions& options, EnforcingPeers peers
                            const std::stop_token& stop) {
   DAYMARK_TRY(StateDirectory folder, StateDirectory::open(options.folder, *peers.random));
   DAYMARK_TRY(JobPrograms programs, JobPrograms::open(options.settings.programs));
-  // A machine that crashed may leave half a file. Governors know whose permits run.
+  // A crash can leave the file incomplete. In that case the governors still know the permits.
   GateState before = read_gate_state(options.folder).value_or(GateState{});
   Enforcing(options, peers, std::move(folder), std::move(programs)).run(std::move(before), stop);
   return {};

@@ -1,8 +1,9 @@
-// The loop of `daymark gate enforce`: watches for jobs, keeps their permits, and hands on who was
-// refused.
+// The main loop of `daymark gate enforce`. It watches for jobs, maintains their permits and reports
+// denied attempts.
 //
-// When it ends, however it ends, the gate stays as it is: open to all where chips only observe,
-// else closed as soon as the last permit has run out. The next one takes up where it was.
+// However the loop exits, the kernel gate stays in place. It stays open if the GPUs are in
+// observe-only mode, and otherwise closes as the permits expire. The next run resumes from the
+// saved state.
 #pragma once
 
 #include <functional>
@@ -18,8 +19,8 @@ namespace daymark::permits {
 struct EnforcingOptions {
   installation::Directory folder{""};
   PermitSettings settings;
-  std::string root;                 ///< where control groups are mounted
-  std::vector<std::string> slices;  ///< folders below it that hold jobs
+  std::string root;                 ///< The cgroup mount.
+  std::vector<std::string> slices;  ///< The cgroup directories that contain jobs.
   std::vector<oci::AcceleratorNumber> guarded;
   RequestSources places;
 };
@@ -30,20 +31,19 @@ struct EnforcingPeers {
   std::vector<GovernorConnection> chips;
   Clock* clock = nullptr;
   Random* random = nullptr;
-  /// Puts the gate back where something took it off; called every few seconds.
+  /// Reattaches the gate if something detached it. Called every few seconds.
   std::function<Outcome<void>()> hold;
-  /// Besides the log; may be empty.
+  /// Optional. Receives each entry that is written to the log.
   std::function<void(const PermitLogEntry&)> tell;
-  /// As that of KeeperPeers.
+  /// See PermitManagerPeers::count.
   std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)> count = {};
 };
 
-/// Serves until it is to stop. Errors: those of GateFolder::open and
-/// JobPrograms::open.
+/// Runs until a stop is requested. Errors: those of StateDirectory::open and JobPrograms::open.
 [[nodiscard]] Outcome<void> keep_permits(const EnforcingOptions& options, EnforcingPeers peers,
                                          const std::stop_token& stop);
 
-/// Which of these chips a device file belongs to, as far as its name tells; else the first.
+/// The index of the GPU that a device belongs to, according to its file name, or else 0.
 [[nodiscard]] std::size_t chip_of(kernel::DeviceNumber device, std::size_t chips);
 
 }  // namespace daymark::permits

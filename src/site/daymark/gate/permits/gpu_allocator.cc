@@ -14,7 +14,7 @@ namespace daymark::permits {
 
 namespace {
 
-/// One exchange, without checking the signature: that takes longer than all the rest.
+/// Skips the signature check, which would take longer than the whole exchange.
 Outcome<governor::Permit> exchange_permit(const governor::Transport& transport,
                                           const std::function<void(cbor::Writer&)>& request) {
   DAYMARK_TRY(const std::vector<Byte> response, transport(cbor::encode(request)));
@@ -50,7 +50,7 @@ void add_permit(const std::string& chip, const governor::Permit& permit, GpuGran
   if (permit.finding != Errc{}) to.finding = permit.finding;
 }
 
-/// Whether another chip may say yes where this one said no.
+/// Whether another GPU might grant what this one refused.
 bool is_about_the_chip(Errc code) {
   return code == errc::gov_other_job || code == errc::gov_suspended || code == errc::gov_lapsed ||
          code == errc::gov_denied || code == errc::gov_allowance;
@@ -72,10 +72,10 @@ GpuAllocator::GpuAllocator(std::vector<GovernorConnection> doors) {
     chips_.push_back({std::move(door), std::nullopt, {}});
 }
 
-/// The chips that are named, or those that the job has and then all that are free.
+/// The GPUs that the job names, or else those that it holds followed by all free ones.
 Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRequest& question) {
   const GpuRequest& need = question.need;
-  // The driver numbers the accelerators that are there.
+  // The driver numbers only the GPUs that are present.
   std::vector<Chip*> present;
   for (Chip& chip : chips_)
     if (!chip.door.is_absent || !chip.door.is_absent()) present.push_back(&chip);
@@ -92,7 +92,8 @@ Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRe
     out.push_back(&chip);
   }
   if (!need.named.empty()) return out;
-  // A chip without limits permits any size, so it does not answer for a job that spans hosts.
+  // A GPU without limits permits any size, so it must not be the only one to approve a multi-host
+  // job.
   const auto is_limited = [](const Chip* chip) {
     return chip->seen && !governor::is_free(chip->seen->standing);
   };
@@ -107,8 +108,8 @@ Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRe
   return out;
 }
 
-/// Renews what runs on the chip, this job's permit or that of the one it shares with; else asks. A
-/// governor that was restarted knows of no permit, and one that ran out it does not renew.
+/// Renews the GPU's current permit, which may belong to a job that this one shares the GPU with.
+/// Requests a new permit if there is none, as after an expiry or a restart of the governor.
 Outcome<governor::Permit> GpuAllocator::permit_on(const Chip& chip, const GrantRequest& question) {
   const JobId holder = chip.holder == JobId{} && chip.seen ? chip.seen->job : chip.holder;
   const bool is_own = holder == question.job;
@@ -144,7 +145,7 @@ Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& question) {
   return out;
 }
 
-/// Gives back what the job holds beyond these.
+/// Releases the job's GPUs except those in `kept`.
 void GpuAllocator::release(const JobId& job, const std::vector<std::string>& kept) {
   for (Chip& chip : chips_) {
     const bool is_kept = std::ranges::find(kept, chip.door.name) != kept.end();
@@ -154,7 +155,7 @@ void GpuAllocator::release(const JobId& job, const std::vector<std::string>& kep
 
 void GpuAllocator::give_back(Chip& chip) {
   governor::Client client(chip.door.transport);
-  // A governor that does not hear it lets the permit run out.
+  // If the governor does not receive this, the permit expires by itself.
   (void)client.end_permit(chip.holder);
   chip.holder = {};
   if (chip.seen) chip.seen->job = {};
@@ -169,7 +170,7 @@ void GpuAllocator::look() {
   for (Chip& chip : chips_) {
     governor::Client client(chip.door.transport);
     const Outcome<governor::OwnedStatus> status = client.status();
-    // One process answers for all chips.
+    // One process serves all GPUs, so the others would time out too.
     if (!status && status.error().error.code == errc::net_timeout) return;
     if (!status) continue;
     const governor::Status& now = status->status;

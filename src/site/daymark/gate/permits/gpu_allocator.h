@@ -1,5 +1,5 @@
-// The chips of this machine, each with one running permit: which job holds which, asked of their
-// governors.
+// Assigns this machine's GPUs to jobs by requesting permits from their governors. A GPU has one
+// permit at a time.
 #pragma once
 
 #include <optional>
@@ -11,29 +11,29 @@
 
 namespace daymark::permits {
 
-/// A governor of this machine. Its signatures are not checked: who may write to its socket may open
-/// the gate as well.
+/// A connection to a local governor. Its signatures are not checked, because anyone who can write
+/// to its socket can also open the gate.
 struct GovernorConnection {
   std::string name;
   governor::Transport transport;
-  /// Whether the chip only observed when its agent last wrote; for a governor that does not answer.
+  /// Whether the GPU was in observe-only mode when its agent last saved its state. This is used
+  /// while the governor does not answer.
   bool observed_last = false;
-  /// Whether its accelerator is not in the machine; may be empty.
+  /// Optional. Returns true if the GPU has been removed from the machine.
   std::function<bool()> is_absent = nullptr;
 };
 
 struct GpuGrant {
   std::vector<std::string> chips;
-  Millis life;     ///< of the shortest of their permits, from now on
-  Errc finding{};  ///< what would refuse it, where the chips only observe
+  Millis life;     ///< The remaining lifetime of the shortest permit.
+  Errc finding{};  ///< In observe-only mode, the reason why the job would have been refused.
 };
 
-/// What is asked for a job.
 struct GrantRequest {
   JobId job;
   GpuRequest need;
   Millis life;
-  bool is_other = false;  ///< not the need that the job's permits were given for
+  bool is_other = false;  ///< The request has changed since the job's permits were issued.
 };
 
 /// Not thread-safe.
@@ -41,35 +41,35 @@ class GpuAllocator {
  public:
   explicit GpuAllocator(std::vector<GovernorConnection> doors);
 
-  /// Gets, or renews, a permit of as many chips as the job needs, or changes nothing. A job of a
-  /// single chip may share it with the job that holds it: it adds none to those that work together.
-  /// Errors: the governors' refusals (errc::gov_*), those of the way to them; errc::admission_chips
-  /// where the job asks for chips that are not here.
+  /// Obtains or renews permits on as many GPUs as the job needs, or else changes nothing. A
+  /// single-GPU job may share a GPU with its holder, because that does not enlarge any cluster.
+  /// Errors: the governors' refusals (errc::gov_*), connection errors, and errc::admission_chips if
+  /// the job requests GPUs that this machine does not have.
   [[nodiscard]] Outcome<GpuGrant> get(const GrantRequest& question);
 
   void end(const JobId& job);
 
-  /// Asks the governors how they stand, and whose permits run.
+  /// Queries each governor for its state and its current job.
   void look();
 
-  /// Whether no chip limits anybody.
+  /// Whether no GPU enforces limits.
   [[nodiscard]] bool all_observe() const;
 
-  /// Grows whenever a job that was refused may be permitted.
+  /// A counter that increases whenever a refused job might now be permitted.
   [[nodiscard]] std::uint64_t changes() const { return changes_; }
 
  private:
-  /// What its last status said.
+  /// The governor's latest status.
   struct Seen {
     governor::Standing standing{};
     std::uint64_t licence = 0;
-    JobId job;  ///< also one that this desk does not know: of `gate run`
+    JobId job;  ///< May be a job that this allocator does not know, such as one from `gate run`.
   };
 
   struct Chip {
     GovernorConnection door;
     std::optional<Seen> seen;
-    JobId holder;  ///< zeros: free, as far as this desk knows
+    JobId holder;  ///< All zeros if this allocator has not assigned the GPU.
 
     [[nodiscard]] bool is_held_by(const JobId& job) const;
     [[nodiscard]] bool is_free() const;

@@ -18,12 +18,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A pod has few containers, and each many processes with one /dev.
+/// A pod has few containers, and all processes of a container share one /dev.
 constexpr std::size_t processes_asked = 256;
 
 constexpr std::size_t starting_max = 1024;
 
-/// Device and inode of the folder that a process has for its root.
+/// The device and inode of a process's root directory.
 using RootFolder = std::pair<std::uint64_t, std::uint64_t>;
 
 std::optional<RootFolder> root_at(const std::string& path) {
@@ -96,11 +96,12 @@ GpuRequest GpuRequestFinder::of(const FoundJob& job) {
 GpuRequest GpuRequestFinder::chips_of(const FoundJob& job) {
   if (job.chips > 0) return any_chips(job.chips);
   if (const node::JobNote* const note = notes_.job_named(job.name)) return need_of_note(*note);
-  // Without a note its scheduler tells nobody: one is the least that it can use.
+  // Without a job note the size of a Slurm job is unknown, so we assume one GPU.
   return job.name.starts_with("slurm:") ? any_chips(1) : of_containers(job);
 }
 
-/// One that still has the machine's own root is being set up: its runtime knows what it will have.
+/// A process that still has the host's root is being set up, so we read its runtime's
+/// configuration.
 void GpuRequestFinder::add_files_of(int process, ContainerFiles& out) {
   const std::string root = fmt::format("{}/{}/root", places_.processes, process);
   const std::optional<RootFolder> folder = root_at(root);

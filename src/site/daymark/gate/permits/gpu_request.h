@@ -1,5 +1,5 @@
-// How many accelerators a job is to have, and which: by its scheduler's note, by the settings, or
-// by the device files that its own /dev has.
+// Determines how many GPUs a job needs, and which. The sources are the scheduler's job note, the
+// settings, and the device files in the job's own /dev.
 #pragma once
 
 #include <map>
@@ -17,36 +17,37 @@
 namespace daymark::permits {
 
 struct GpuRequest {
-  /// Numbers of accelerators, as their device files have them; empty: any that are free.
+  /// GPU numbers, as in their device files. If it is empty, any free GPUs will do.
   std::vector<unsigned> named = {};  // NOLINT(readability-redundant-member-init)
-  std::uint32_t chips = 0;           ///< on this host; 0: the job has no use for any
-  std::uint32_t world = 0;           ///< that work together, on all hosts
-  /// Where licences ask for one.
+  std::uint32_t chips = 0;           ///< GPUs on this host, or 0 if the job uses none.
+  std::uint32_t world = 0;           ///< GPUs that work together across all hosts.
+  /// The approved program, if the licence requires one.
   std::shared_ptr<const ProgramProofs> program = {};  // NOLINT(readability-redundant-member-init)
-  /// Whether it may still turn out otherwise: a container that begins has no /dev of its own yet,
-  /// and a script runs for a while before its approved program.
+  /// The request is provisional. A container that is starting has no /dev of its own yet, and a
+  /// script can run for a while before it starts its approved program.
   bool is_open = false;
-  /// A pod that watches over accelerators: it gets its permit without a chip.
+  /// A system pod, such as a GPU monitor, which is permitted without taking a GPU.
   bool is_keeper = false;
 
   friend bool operator==(const GpuRequest&, const GpuRequest&) = default;
 };
 
-/// "/dev/nvidia3" is 3, "/dev/dri/renderD129" 1; none for files that name no single one.
+/// Returns 3 for "/dev/nvidia3" and 1 for "/dev/dri/renderD129", or nothing for a device file that
+/// all GPUs share.
 [[nodiscard]] std::optional<unsigned> accelerator_number(const std::string& path);
 
 struct RequestSources {
   std::string notes = node::default_notes_folder;
   std::string processes = "/proc";
-  /// Where Kubernetes has a folder NAMESPACE_NAME_UID for each pod, made by root.
+  /// The directory in which Kubernetes, as root, creates NAMESPACE_NAME_UID for each pod.
   std::string pods = "/var/log/pods";
 };
 
-/// What the containers of a job have.
+/// What has been found in the containers of a job.
 struct ContainerFiles {
-  std::set<std::string> accelerators = {};  ///< device files
+  std::set<std::string> accelerators = {};  ///< Device files.
   std::set<std::pair<std::uint64_t, std::uint64_t>> roots = {};
-  bool is_open = false;  ///< as in Need
+  bool is_open = false;  ///< The result is provisional.
 };
 
 struct RequestRules {
@@ -54,7 +55,7 @@ struct RequestRules {
   std::vector<std::string> keepers = {};             // NOLINT(*-redundant-member-init)
 };
 
-/// "kube-system/nvidia-device-plugin-x7k2p"; empty where nothing tells.
+/// Returns a name such as "kube-system/nvidia-device-plugin-x7k2p", or an empty string.
 [[nodiscard]] std::string pod_named(const std::string& uid, const std::string& folder);
 
 /// Not thread-safe.
@@ -78,7 +79,8 @@ class GpuRequestFinder {
   RequestSources places_;
   node::JobNotes notes_;
   RequestRules rules_;
-  /// Those that begin, by process: a runtime's configuration is read once.
+  /// The device files of starting containers by process ID, so that each runtime configuration is
+  /// read once.
   std::map<int, std::vector<std::string>> starting_;
   JobPrograms programs_;
 };

@@ -18,7 +18,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The kernel's gate looks up a permit at so many levels and no more.
+/// The kernel gate searches this many cgroup levels for a permit.
 constexpr unsigned depth_max = 8;
 constexpr std::size_t names_max = 65'536;
 
@@ -26,14 +26,14 @@ bool matches(const std::string& pattern, const std::string& name) {
   return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
 }
 
-/// A group's id is the inode of its folder; 0 where it is gone.
+/// A cgroup's ID is the inode of its directory. It is 0 if the cgroup has been removed.
 JobCgroup group_at(const std::string& folder) {
   struct stat about{};
   if (::stat(folder.c_str(), &about) != 0) return {folder, {}, 0};
   return {folder, {about.st_ino}, about.st_nlink};
 }
 
-/// What starts containers stands beside them under their name, and must go on.
+/// A container's monitor process has a cgroup with the container's name, but must keep running.
 bool is_monitor(std::string_view name) {
   return name.contains("conmon");
 }
@@ -74,13 +74,13 @@ FoundJob JobCgroupScanner::job_at(const std::string& folder, std::optional<unsig
 }
 
 void JobCgroupScanner::watch(const std::string& folder) const {
-  // Where the kernel has no room for more watches, the next look finds what came.
+  // If the kernel's inotify limit is reached, new cgroups are found by the next scan.
   ::inotify_add_watch(changes_.get(), folder.c_str(), IN_CREATE | IN_DELETE | IN_ONLYDIR);
 }
 
 void JobCgroupScanner::walk(const std::string& folder, unsigned depth, std::optional<unsigned> user,
                             Jobs& out) {
-  // Before it is read: a group that is made in between is seen one way or the other.
+  // Watch before listing, so that a cgroup created in between is not missed.
   watch(folder);
   if (!user) user = node::delegate_of(folder);
   std::error_code problem;

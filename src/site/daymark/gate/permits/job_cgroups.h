@@ -1,8 +1,9 @@
-// The jobs of a machine, by the control groups below its slices. Linux only.
+// Finds the jobs on this machine by scanning the cgroups below its slices. Linux only.
 //
-// Schedulers and container engines name their groups after what runs there (node/job_names.h). A
-// job's groups are the topmost that bear its name: what is below them belongs to it. A name counts
-// as a keeper's only where its group and all above it are root's alone (PROTOCOL §12.7).
+// Schedulers and container engines name cgroups after their jobs (node/job_names.h). A job consists
+// of the topmost cgroups with its name and everything below them. A cgroup is accepted as a system
+// service only if nobody but root controls it and its ancestors, because anyone else could choose
+// the name.
 #pragma once
 
 #include <optional>
@@ -19,18 +20,18 @@ namespace daymark::permits {
 struct JobCgroup {
   std::string folder;
   kernel::GroupId id;
-  std::uint64_t parts = 0;  ///< another number when groups right below it came or went
+  std::uint64_t parts = 0;  ///< The link count, which changes as child cgroups come and go.
   friend bool operator==(const JobCgroup&, const JobCgroup&) = default;
 };
 
 struct FoundJob {
-  /// "slurm:12", "pod:UID", "container:ID", or "service:train.service" for those that the settings
-  /// name.
+  /// "slurm:12", "pod:UID", "container:ID", or "service:train.service" for a service in the
+  /// settings.
   std::string name;
-  std::vector<JobCgroup> groups;  ///< sorted by folder
-  /// Of a service by the settings; 0 where the job itself tells.
+  std::vector<JobCgroup> groups;  ///< Sorted by directory.
+  /// A service's GPU count from the settings, or 0 if it must be read from the job.
   std::uint32_t chips = 0;
-  bool is_keeper = false;  ///< gets its permit without a chip
+  bool is_keeper = false;  ///< A system service, which is permitted without taking a GPU.
 
   friend bool operator==(const FoundJob&, const FoundJob&) = default;
 };
@@ -38,20 +39,20 @@ struct FoundJob {
 /// Not thread-safe.
 class JobCgroupScanner {
  public:
-  /// `root` is where groups are mounted, `slices` are folders below it that may be missing.
+  /// `root` is the cgroup mount. `slices` are directories below it, which need not exist.
   JobCgroupScanner(std::string root, std::vector<std::string> slices,
                    const PermitSettings& settings);
 
-  /// What is there now, by name. From then on `wait` notices every change of it.
+  /// Returns the current jobs, sorted by name. wait() detects any change after this call.
   [[nodiscard]] std::vector<FoundJob> look();
 
-  /// Whether groups came or went within `longest`; returns as soon as one did.
+  /// Waits up to `longest` for a cgroup to be created or removed, and returns whether one was.
   [[nodiscard]] bool wait(Millis longest) const;
 
  private:
   using Jobs = std::unordered_map<std::string, FoundJob>;
 
-  /// `user`: to whom the folder or one above it is delegated.
+  /// `user` is the user to whom the directory or one of its ancestors is delegated.
   void walk(const std::string& folder, unsigned depth, std::optional<unsigned> user, Jobs& out);
   void watch(const std::string& folder) const;
   [[nodiscard]] FoundJob job_at(const std::string& folder, std::optional<unsigned> user);
@@ -61,7 +62,8 @@ class JobCgroupScanner {
   std::vector<std::string> slices_;
   std::vector<ServiceRule> services_;
   std::vector<std::string> keepers_;
-  std::unordered_map<std::string, FoundJob> names_;  ///< by folder: expressions take time
+  /// Caches the slow name matching, by directory.
+  std::unordered_map<std::string, FoundJob> names_;
   net::Descriptor changes_;
 };
 

@@ -40,7 +40,8 @@ void for_group_and_below(const std::string& group, Each each) {
   }
 }
 
-/// Does it to all groups, and tells the first that failed. A group that is gone has no work left.
+/// Applies `act` to all of the job's cgroups and returns the first error. A cgroup that has been
+/// removed is no error.
 Outcome<void> do_to_all(const FoundJob& job,
                         const std::function<Outcome<void>(const std::string&)>& act) {
   Outcome<void> out;
@@ -52,7 +53,7 @@ Outcome<void> do_to_all(const FoundJob& job,
   return out;
 }
 
-/// What needs longer to halt or end does so by itself.
+/// Ignores timeouts, because the kernel completes a freeze or a kill by itself.
 Outcome<void> without_waiting(Outcome<void> done) {
   if (done) return done;
   const Errc code = done.error().error.code;

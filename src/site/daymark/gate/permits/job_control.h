@@ -1,4 +1,4 @@
-// The processes of a job: asked to save, halted, let go on and ended, by their control groups.
+// Signals, freezes, thaws and kills jobs through their cgroups.
 #pragma once
 
 #include <string>
@@ -8,17 +8,17 @@
 
 namespace daymark::permits {
 
-/// Ids of the processes in a group and all below it.
+/// The IDs of the processes in a cgroup and below it.
 [[nodiscard]] std::vector<int> processes_in(const std::string& group);
 
-/// Whether the process catches SIGUSR1, by /proc/PID/status: it ends one that does not.
+/// Whether the contents of /proc/PID/status show a handler for SIGUSR1.
 [[nodiscard]] bool catches_save_signal(const std::string& status);
 
-/// The groups that hold a job's work. Slurm's own step process stands beside the user's: halted, it
-/// could not take the job's end from its scheduler any more, which would drain the node.
+/// The cgroups that contain a job's own processes. Slurm's step daemon is left out: if it were
+/// frozen, Slurm could not end the job and would drain the node.
 [[nodiscard]] std::vector<std::string> work_groups(const FoundJob& job);
 
-/// What a gate can do to a job. Not thread-safe.
+/// The operations of the stop sequence. Not thread-safe.
 class JobControl {
  public:
   JobControl() = default;
@@ -28,15 +28,16 @@ class JobControl {
   JobControl& operator=(JobControl&&) = delete;
   virtual ~JobControl() = default;
 
-  /// Sends SIGUSR1 to those processes that catch it, and returns how many did.
+  /// Sends SIGUSR1 to the processes that handle it, and returns their number.
   virtual std::size_t ask_to_save(const FoundJob& job) = 0;
-  /// Does not wait until all stand still. Errors of all: those of gate/kernel/cgroups.h.
+  /// These do not wait for the operation to complete. Errors: errc::enforce_group,
+  /// errc::enforce_own_group.
   [[nodiscard]] virtual Outcome<void> freeze(const FoundJob& job) = 0;
   [[nodiscard]] virtual Outcome<void> thaw(const FoundJob& job) = 0;
   [[nodiscard]] virtual Outcome<void> kill(const FoundJob& job) = 0;
 };
 
-/// That of this machine.
+/// Controls the jobs on this machine.
 class CgroupJobControl final : public JobControl {
  public:
   std::size_t ask_to_save(const FoundJob& job) override;

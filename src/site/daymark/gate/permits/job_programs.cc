@@ -74,7 +74,7 @@ std::shared_ptr<const ProgramProofs> JobPrograms::run_by(int process) {
   return known != known_.end() ? known->second : known_[*digest] = find(*digest);
 }
 
-/// A request has one name, and a proof holds for the name in its list.
+/// A request carries one name, and a proof is valid only for the name in its list.
 std::shared_ptr<const ProgramProofs> JobPrograms::find(const Digest& digest) const {
   auto out = std::make_shared<ProgramProofs>();
   out->digest = digest;

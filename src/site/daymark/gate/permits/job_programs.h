@@ -1,7 +1,7 @@
-// The approved program that a job runs, for licences that ask for one: found among its processes,
-// shown to the chip with its proof.
+// Finds an approved program among a job's processes, for licences that require one, and builds its
+// inclusion proofs.
 //
-// One that is on the lists is enough. What else runs in the job is not looked at.
+// One listed program is enough. The job's other processes are not checked.
 #pragma once
 
 #include <atomic>
@@ -17,26 +17,26 @@
 namespace daymark::permits {
 
 struct ProgramProofs {
-  std::string name;  ///< as the lists have it
+  std::string name;  ///< The program's name in the lists.
   Digest digest{};
-  std::vector<gate::ApprovedPrograms::Place> places;  ///< in each list that has it
+  std::vector<gate::ApprovedPrograms::Place> places;  ///< One proof per list that contains it.
 
-  /// Views this.
+  /// The request points into this object afterwards.
   void put_into(governor::PermitRequest& request) const;
 };
 
 /// Not thread-safe.
 class JobPrograms {
  public:
-  /// `lists` are files, as `daymark gate approve` makes them; without any no job is looked at.
-  /// Errors: those of reading and parsing them.
+  /// `lists` are files from `daymark gate approve`. If there are none, jobs are not inspected.
+  /// Errors: read and parse errors.
   [[nodiscard]] static Outcome<JobPrograms> open(std::vector<std::string> lists,
                                                  std::string processes = "/proc");
 
   [[nodiscard]] bool are_asked() const { return !files_.empty(); }
 
-  /// The same object for the same program, as long as the lists stay; nothing where none of the
-  /// job's is listed. Reads the lists anew, and goes on with the old ones where that fails.
+  /// Returns null if the job runs no listed program. A program yields the same object until the
+  /// lists change. Each call reads the lists again, and keeps the old ones if that fails.
   [[nodiscard]] std::shared_ptr<const ProgramProofs> of(const FoundJob& job);
 
  private:
@@ -54,7 +54,7 @@ class JobPrograms {
   std::string processes_;
   Lists lists_;
   gate::CodeDigests digests_;
-  std::map<Digest, std::shared_ptr<const ProgramProofs>> known_;  ///< none: unlisted
+  std::map<Digest, std::shared_ptr<const ProgramProofs>> known_;  ///< Null if unlisted.
 };
 
 }  // namespace daymark::permits

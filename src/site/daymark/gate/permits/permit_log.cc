@@ -15,7 +15,7 @@ namespace {
 
 struct EventWords {
   std::string_view name;
-  std::string_view words;  ///< behind the job
+  std::string_view words;  ///< The text that follows the job's name.
 };
 
 constexpr std::array<EventWords, 12> events{{

@@ -1,5 +1,4 @@
-// What the device gate did and saw, for its log: a JSON object a line, and a sentence for the
-// journal.
+// The log entries of `gate enforce`, as JSON lines and as sentences for the journal.
 #pragma once
 
 #include <string>
@@ -12,18 +11,18 @@
 namespace daymark::permits {
 
 enum class PermitEvent : unsigned char {
-  open,       ///< all chips only observe: nobody is refused
-  closed,     ///< a chip limits: permits alone open
-  permitted,  ///< a job, or again after its permit had ended
-  refused,    ///< a job; it is asked for again
-  ended,      ///< a job's permit, which nobody renewed
-  asked,      ///< its processes, to save their work
+  open,       ///< All GPUs are in observe-only mode, so nothing is denied.
+  closed,     ///< A GPU enforces limits, so jobs need a permit.
+  permitted,  ///< A job received a permit, for the first time or after one expired.
+  refused,    ///< A job was refused a permit. The request will be retried.
+  ended,      ///< A job's permit expired.
+  asked,      ///< A job's processes were asked to save their work.
   frozen,
   thawed,
   killed,
-  gone,     ///< a job that had a permit
-  attempt,  ///< somebody without a permit was refused, or would have been
-  trouble,  ///< something did not work; the gate goes on
+  gone,     ///< A job that had a permit has exited.
+  attempt,  ///< A process without a permit was denied, or would have been.
+  trouble,  ///< An operation failed. The gate keeps running.
 };
 
 [[nodiscard]] std::string_view name_of(PermitEvent event);
@@ -32,16 +31,16 @@ struct PermitLogEntry {
   PermitEvent event = PermitEvent::trouble;
   std::string job = {};                 // NOLINT(readability-redundant-member-init)
   std::vector<std::string> chips = {};  // NOLINT(readability-redundant-member-init)
-  Millis life{};                        ///< of a permit
-  std::size_t processes = 0;            ///< that were asked
+  Millis life{};                        ///< The permit's lifetime.
+  std::size_t processes = 0;            ///< How many processes were signalled.
   std::string detail = {};              // NOLINT(readability-redundant-member-init)
   Errc reason{};
 };
 
-/// With its end of line.
+/// Includes the final newline.
 [[nodiscard]] std::string to_json_line(const PermitLogEntry& note, UnixMillis time);
 
-/// "slurm:12 is permitted on gpu0, gpu1 for 1 h"
+/// For example "slurm:12 is permitted on gpu0, gpu1 for 1 h".
 [[nodiscard]] std::string to_words(const PermitLogEntry& note);
 
 }  // namespace daymark::permits

@@ -10,14 +10,14 @@ namespace daymark::permits {
 namespace {
 
 constexpr Millis chips_every = seconds(1);
-/// A container shows its devices within tenths of a second; a slow one within this.
+/// A container's devices usually appear within a second. This allows for slow ones.
 constexpr Millis settling = seconds(10);
 constexpr Millis need_every = seconds(10);
 constexpr Millis open_need_every = seconds(1);
-/// Between two questions after a refusal, where no chip changed. Governors note each refusal.
+/// The delay after a refusal if no GPU has changed. Governors count every refusal.
 constexpr Millis shortest_retry = seconds(1);
 constexpr Millis longest_retry = seconds(30);
-/// Permits become short towards an announced end.
+/// Permits get shorter as an announced suspension or expiry approaches.
 constexpr Millis shortest_renewal{500};
 
 Millis half_of(Millis span) {
@@ -81,7 +81,7 @@ void PermitManager::see(const std::vector<FoundJob>& jobs) {
     if (!is_here) end(at->second);
     at = is_here ? std::next(at) : charges_.erase(at);
   }
-  // Who waits for a chip that is free now comes before those that have just begun.
+  // Jobs that are waiting for a GPU take precedence over new jobs.
   for (auto& [name, charge] : charges_)
     tend(charge);
   for (const FoundJob& job : jobs) {
@@ -113,7 +113,7 @@ void PermitManager::begin(const FoundJob& job) {
   tend(charges_.emplace(job.name, std::move(charge)).first->second);
 }
 
-/// Groups of a job came or went, or those right below them.
+/// Handles the creation or removal of the job's cgroups or their direct children.
 void PermitManager::change(Charge& charge, const FoundJob& job) {
   const FoundJob before = std::exchange(charge.job, job);
   for (const JobCgroup& group : before.groups) {
@@ -171,7 +171,7 @@ void PermitManager::tend(Charge& charge) {
   if (is_open_) go_on(charge);
 }
 
-/// A container shows what it has once it runs; one of a pod may come later.
+/// A container's devices are known only once it runs, and a pod can start more containers later.
 void PermitManager::tend_need(Charge& charge) {
   const bool is_new = !charge.looked;
   const bool is_settling = charge.need.is_open && now_ < charge.settled;
@@ -181,7 +181,7 @@ void PermitManager::tend_need(Charge& charge) {
   charge.looked = now_;
   const GpuRequest need = peers_.need(charge.job);
   charge.need.is_open = need.is_open;
-  // Work of which a part has ended keeps what it got.
+  // A job keeps its GPUs when some of its processes exit.
   const bool is_less =
       !need.is_keeper && (need.chips < charge.need.chips || (!need.program && charge.need.program));
   if (need == charge.need || is_less) return;
@@ -193,7 +193,7 @@ void PermitManager::tend_need(Charge& charge) {
 void PermitManager::ask(Charge& charge, bool is_other) {
   Outcome<GpuGrant> grant = peers_.chips->get({charge.id, charge.need, settings_.permit, is_other});
   const Outcome<void> counted = grant ? count(charge, grant->chips) : Outcome<void>();
-  // What runs goes on.
+  // The cluster quota does not stop a job that already has a permit.
   if (!counted && !charge.has_permit) {
     peers_.chips->end(charge.id);
     grant = std::unexpected(counted.error());
@@ -205,7 +205,7 @@ void PermitManager::ask(Charge& charge, bool is_other) {
   }
 }
 
-/// A chip that jobs share counts with one of them.
+/// A GPU that several jobs share is counted for only one of them.
 Outcome<void> PermitManager::count(const Charge& charge, const std::vector<std::string>& chips) {
   if (!peers_.count) return {};
   std::vector<std::string> others;

@@ -1,5 +1,5 @@
-// Keeps the permits of jobs in the device gate: asks for them when a job begins, renews them, and
-// deals with work whose permit ended. No disk; time and governors come in.
+// Maintains the permits in the kernel gate. It requests a permit when a job starts, renews it, and
+// stops the job when the permit expires (gate/job_freezer.h). It does not access the disk.
 #pragma once
 
 #include <functional>
@@ -22,14 +22,14 @@ enum class EndingStage : std::uint8_t { none, asked, frozen, killed };
 /// The stage that work has to be at, so long after its permit ended.
 [[nodiscard]] EndingStage stage_after(Millis since, const EndingRules& rules);
 
-/// A job as the next process finds it.
+/// The state of a job that is saved across restarts.
 struct JobRecord {
   std::string name;
   JobId id;
   std::vector<std::string> chips = {};  // NOLINT(readability-redundant-member-init)
-  UnixMillis until{};                   ///< end of its permit; 0: it never had one
+  UnixMillis until{};                   ///< When its permit expires, or 0 if it never had one.
   EndingStage stage = EndingStage::none;
-  Errc reason{};  ///< why it has none
+  Errc reason{};  ///< Why it has no permit.
 };
 
 struct PermitManagerPeers {
@@ -38,31 +38,33 @@ struct PermitManagerPeers {
   JobControl* work = nullptr;
   Clock* clock = nullptr;
   std::function<GpuRequest(const FoundJob&)> need;
-  /// The same for a name whenever it is asked, also after a restart: that is how a job keeps its
+  /// Must always return the same ID for a name, even after a restart, so that a job keeps its
   /// permits.
   std::function<JobId(const std::string& name)> id_of;
   std::function<void(const PermitLogEntry&)> note;
-  /// Counts a job's chips beside those of all hosts; none: it is gone. May be empty. An error
-  /// refuses a job that has no permit yet.
+  /// Optional. Reports a job's GPUs to the cluster quota service. Zero GPUs means that the job has
+  /// exited. An error refuses a job that does not have a permit yet.
   std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)> count = {};
 };
 
-/// Not thread-safe. What does not work is noted, and tried again.
+/// Failures are logged and retried. Not thread-safe.
 class PermitManager {
  public:
   PermitManager(PermitSettings settings, PermitManagerPeers peers)
       : settings_(std::move(settings)), peers_(std::move(peers)) {}
 
-  /// What an earlier process kept: before the first `see`.
+  /// Restores the state that a previous process saved. Call it before the first update_jobs().
   void resume(std::vector<JobRecord> kept);
 
-  /// The jobs that are there now. New ones get their permits before this returns.
+  /// Sets the current jobs, which must be sorted by name. Permits for new jobs are requested before
+  /// this returns.
   void see(const std::vector<FoundJob>& jobs);
 
-  /// All that is due.
+  /// Does all work that is due.
   void tend();
 
-  /// Whether a job has just begun and does not show yet what it needs: tend again at once.
+  /// Whether a job has just started and its GPU request is not known yet. If so, call tick() again
+  /// soon.
   [[nodiscard]] bool is_awaited() const;
 
   [[nodiscard]] bool is_open() const { return is_open_; }
@@ -75,13 +77,13 @@ class PermitManager {
     JobId id;
     GpuRequest need;
     std::vector<std::string> chips;
-    TickMillis until;                  ///< of the permit that runs
-    TickMillis over;                   ///< since when work that had one is without
-    UnixMillis until_wall;             ///< the same on people's clocks; 0 before the first
-    TickMillis next;                   ///< when it is asked for again
-    TickMillis settled;                ///< from when on its need is looked at rarely
-    std::optional<TickMillis> looked;  ///< at its need
-    std::uint64_t changes = 0;         ///< of the chips, when it was refused
+    TickMillis until;                  ///< When the current permit expires.
+    TickMillis over;                   ///< When the stop sequence began.
+    UnixMillis until_wall;             ///< The expiry in wall-clock time, or 0.
+    TickMillis next;                   ///< When to request or renew the permit.
+    TickMillis settled;                ///< After this, the GPU request is polled less often.
+    std::optional<TickMillis> looked;  ///< When the GPU request was last read.
+    std::uint64_t changes = 0;         ///< GpuAllocator::changes() at the last refusal.
     bool had_permit = false;
     bool has_permit = false;
     EndingStage stage = EndingStage::none;
@@ -106,12 +108,12 @@ class PermitManager {
 
   PermitSettings settings_;
   PermitManagerPeers peers_;
-  std::map<std::string, Charge> charges_;  ///< by name
+  std::map<std::string, Charge> charges_;  ///< By job name.
   std::map<std::string, JobRecord> resumed_;
   TickMillis now_;
-  std::optional<TickMillis> looked_;  ///< at the chips
+  std::optional<TickMillis> looked_;  ///< When the governors were last queried.
   bool is_open_ = false;
-  bool is_told_ = false;  ///< whether the gate knows
+  bool is_told_ = false;  ///< Whether the kernel gate has received is_open_.
 };
 
 }  // namespace daymark::permits

@@ -1,5 +1,5 @@
-// A machine with chips under real governors, a gate and work that note what is done to them. Tests
-// only; link daymark_governor_testing.
+// GPUs with real governors, and mocks of the kernel gate and of job control. Link
+// daymark_governor_testing.
 #pragma once
 
 #include <map>
@@ -23,7 +23,7 @@ class MachineClock final : public Clock {
   Millis passed{};
 };
 
-/// A permit ends by itself, as in the kernel.
+/// Permits expire by themselves, as they do in the kernel.
 class StandInGate final : public kernel::DeviceGate {
  public:
   explicit StandInGate(MachineClock& clock) : clock_(clock) {}
@@ -75,7 +75,7 @@ class NotedWork final : public JobControl {
   }
 };
 
-/// Chips with governors, each in a world of its own.
+/// GPUs with governors, each in its own test world.
 class Chips {
  public:
   Chips(std::size_t count, MachineClock& clock) : clock_(clock) {
@@ -94,7 +94,7 @@ class Chips {
       device->license(terms);
   }
 
-  /// Powered time, with beacons in reach.
+  /// Advances time with the GPUs powered and the beacons reachable.
   void live(Millis span) {
     clock_.passed = clock_.passed + span;
     for (const auto& device : devices_)

@@ -21,7 +21,7 @@ using nlohmann::json;
 
 constexpr std::size_t settings_max = std::size_t{1} << 20U;
 constexpr std::uint32_t service_chips_max = 1024;
-/// Below it a permit would be over before anybody renews it.
+/// A shorter permit would expire before it could be renewed.
 constexpr Millis shortest_permit = seconds(2);
 
 /// Puts a member's value into the settings; says what it must be where it is something else.
@@ -106,7 +106,7 @@ std::vector<std::string> all_keepers(const PermitSettings& settings) {
   std::vector<std::string> out{
       "daymark.service", "daymark-*.service", "nvidia-persistenced.service", "nvidia-dcgm.service",
       "nvidia-fabricmanager.service",
-      // They look for accelerators to hand them out. What they start has groups of its own.
+      // These probe GPUs in order to assign them. The jobs that they start have their own cgroups.
       "slurmd.service", "containerd.service", "docker.service", "crio.service", "kube-system/*",
       "gpu-operator/*"};
   out.insert(out.end(), settings.always.begin(), settings.always.end());

@@ -1,4 +1,4 @@
-// What the device gate does with the jobs of a machine: gate.json in the installation's folder.
+// The settings of `gate enforce`, from gate.json in the installation's directory.
 //
 //   {
 //     "permit": "1h",
@@ -8,7 +8,7 @@
 //     "always": ["dcgm-exporter.service"]
 //   }
 //
-// Every member may be missing.
+// All fields are optional.
 #pragma once
 
 #include <cstdint>
@@ -21,9 +21,9 @@
 
 namespace daymark::permits {
 
-/// Control groups that are jobs though no scheduler made them.
+/// Treats matching cgroups as jobs, although no scheduler created them.
 struct ServiceRule {
-  std::string pattern;  ///< of the group's name, as a shell matches names of files
+  std::string pattern;  ///< A shell pattern for the cgroup's name.
   std::uint32_t chips = 1;
 };
 
@@ -36,27 +36,28 @@ struct EndingRules {
 };
 
 struct PermitSettings {
-  /// How long a permit is asked for. It is renewed at half of it, and so long the gate stays as it
-  /// is when nobody renews.
+  /// The requested permit lifetime. Permits are renewed halfway through, and they stay valid for
+  /// the rest of it if renewal stops.
   Millis permit = hours(1);
   EndingRules ending;
   std::vector<ServiceRule> services = {};  // NOLINT(readability-redundant-member-init)
-  /// Lists of approved programs, where licences or policies ask for them.
+  /// Lists of approved programs, for licences or policies that require them.
   std::vector<std::string> programs = {};  // NOLINT(readability-redundant-member-init)
-  /// Patterns of groups, and of pods as NAMESPACE/NAME, that get a permit without a chip: what
-  /// watches over accelerators.
+  /// Patterns for system services, such as GPU monitors, which are permitted without taking a GPU.
+  /// They match cgroup names, and pods as NAMESPACE/NAME.
   std::vector<std::string> always = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Those that the settings name, Daymark's own service, what vendors install to keep
-/// accelerators running, and schedulers.
+/// The patterns of all system services: those in `always`, Daymark's own services, the vendors' GPU
+/// daemons, and schedulers.
 [[nodiscard]] std::vector<std::string> all_keepers(const PermitSettings& settings);
 
-/// Errors: errc::permits_settings with the member and what it must be; errc::json_malformed.
+/// Errors: errc::permits_settings, which names the field and the expected value;
+/// errc::json_malformed.
 [[nodiscard]] Outcome<PermitSettings> parse_gate_settings(const std::string& text,
                                                           const std::string& file);
 
-/// Those of a file; the usual ones where it is missing. Errors: as above, and of reading.
+/// Returns the defaults if the file does not exist. Errors: as above, and read errors.
 [[nodiscard]] Outcome<PermitSettings> read_gate_settings(const std::string& file);
 
 }  // namespace daymark::permits

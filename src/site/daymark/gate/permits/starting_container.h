@@ -1,5 +1,5 @@
-// What a container will have, while its runtime still sets it up: by the bundle that the runtime
-// was started with (OCI). Its program may open an accelerator as the first thing that it does.
+// Predicts a container's devices from its OCI bundle while the runtime is still setting it up. This
+// is needed because the container's program may open a GPU as soon as it starts.
 #pragma once
 
 #include <optional>
@@ -10,16 +10,16 @@
 
 namespace daymark::permits {
 
-/// The bundle that a runtime with this command line works on; relative to its folder where it is
-/// not absolute. Empty: that folder itself.
+/// The bundle path in a runtime's command line. A relative or empty path refers to the runtime's
+/// working directory.
 [[nodiscard]] std::string bundle_in(const std::vector<std::string>& arguments);
 
-/// The configuration of the container that `process` is to become: its parent is the runtime.
-/// `processes` is /proc. Nothing where no runtime is at work.
+/// The configuration of the container that `process` is about to become, or nothing if its parent
+/// is not a runtime. `processes` is /proc.
 [[nodiscard]] std::optional<oci::OciConfig> starting_container(int process,
                                                                const std::string& processes);
 
-/// Device files of this machine's accelerators that the container gets, as far as it names them.
+/// The GPU device files of this machine that the configuration gives to the container.
 [[nodiscard]] std::vector<std::string> accelerator_files_of(
     const oci::OciConfig& config, std::span<const oci::AcceleratorFile> machine);
 

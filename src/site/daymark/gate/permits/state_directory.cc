@@ -115,7 +115,7 @@ Outcome<GateState> read_gate_state(const installation::Directory& folder) {
   return about(parse_gate_state(text), path);
 }
 
-/// Where the name of a service's job ends without the number of a user (node::user_job_name).
+/// The length of a service job's name without its "@UID" suffix (node::user_job_name).
 static std::size_t unit_end(const std::string& name) {
   const std::size_t last = name.find_last_not_of("0123456789");
   return name[last] == '@' ? last : name.size();

@@ -1,8 +1,9 @@
-// What `gate enforce` keeps in an installation, all of it for the owner of the installation alone:
+// The files of `gate enforce` in an installation. Only the installation's owner can read them.
 //
-//   FOLDER/gate/lock, secret    one keeper at a time; what ids of jobs are made with
-//   FOLDER/gate/state.json      who has a permit, as of the newest change
-//   FOLDER/log/gate.log         what happened, a JSON object a line; gate.log.1 is the one before
+//   DIR/gate/lock         allows one `gate enforce` at a time
+//   DIR/gate/secret       the key from which job IDs are derived
+//   DIR/gate/state.json   the jobs and their permits
+//   DIR/log/gate.log      events as JSON lines; gate.log.1 is the previous log
 #pragma once
 
 #include <optional>
@@ -27,16 +28,18 @@ struct GateState {
 /// Errors: errc::json_malformed.
 [[nodiscard]] Result<GateState> parse_gate_state(const std::string& text);
 
-/// What the gate kept last; nothing where it never ran. Errors: as above, and of reading.
+/// Reads the saved state, which is empty if the gate has never run. Errors: errc::json_malformed
+/// and read errors.
 [[nodiscard]] Outcome<GateState> read_gate_state(const installation::Directory& folder);
 
-/// The job of a process, by the content of its /proc/PID/cgroup: a program that asks for a permit
-/// of its own asks under that job's id.
+/// Finds the job of a process from the contents of its /proc/PID/cgroup. A program that requests
+/// its own permit uses that job's ID.
 [[nodiscard]] std::optional<JobRecord> job_around(const GateState& state,
                                                   const std::string& groups);
 
-/// Writes files as whoever owns a folder, while it lives: root must not leave what the
-/// installation's own service can't read, nor follow links that others laid. Per thread.
+/// While this object exists, the calling thread accesses files as the owner of the directory. Root
+/// must not create files that the installation's service cannot read, or follow symbolic links that
+/// another user planted.
 class AsOwner {
  public:
   explicit AsOwner(const std::string& folder);
@@ -54,19 +57,19 @@ class AsOwner {
 /// Not thread-safe.
 class StateDirectory {
  public:
-  /// Errors: errc::permits_running where another process keeps the gate; errc::file_not_written.
+  /// Errors: errc::permits_running if another process holds the lock; errc::file_not_written.
   [[nodiscard]] static Outcome<StateDirectory> open(const installation::Directory& folder,
                                                     Random& random);
 
-  /// One salt for a name, today and after a restart, which tells nothing about those of others.
+  /// The label's salt is the same after a restart, and reveals nothing about other jobs' salts.
   [[nodiscard]] usage::JobLabel label_of(const std::string& job) const;
 
   [[nodiscard]] Outcome<void> keep(const GateState& state) const;
 
-  /// Appends to the log. A log that can't be written stops no gate.
+  /// Appends to the log. Write errors are ignored, so that they do not stop the gate.
   void log(const PermitLogEntry& note, UnixMillis time) const;
 
-  /// For the service that counts: see node/refusals.h.
+  /// Spools labels for the node service to record. See node/refusals.h.
   [[nodiscard]] Outcome<bool> leave(const std::string& chip,
                                     const std::vector<usage::JobLabel>& labels) const;
 

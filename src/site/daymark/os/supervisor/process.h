@@ -1,4 +1,4 @@
-// A program that runs beside this one, in a process group of its own, with its output in a file.
+// Starts a supervised program in its own process group, with its output in a log file.
 #pragma once
 
 #include <memory>
@@ -11,11 +11,11 @@
 namespace daymark::supervisor {
 
 struct Command {
-  std::vector<std::string> arguments;  ///< the first is the program, by its path
-  std::string log_file;                ///< what it prints is added here
+  std::vector<std::string> arguments;  ///< The first argument is the program's path.
+  std::string log_file;                ///< Standard output and standard error are appended here.
 };
 
-/// One running program: start_process's, or a test's own.
+/// A running program as the supervisor sees it. Tests substitute a mock.
 class Process {
  public:
   virtual ~Process() = default;
@@ -24,20 +24,20 @@ class Process {
   Process(Process&&) = delete;
   Process& operator=(Process&&) = delete;
 
-  /// The exit status once it has ended: its own, or 128 + the signal that ended it.
+  /// The exit status once the program has exited, or 128 plus the signal that killed it.
   [[nodiscard]] virtual std::optional<int> ended() = 0;
-  /// SIGTERM.
+  /// Sends SIGTERM.
   virtual void ask_end() = 0;
-  /// SIGKILL.
+  /// Sends SIGKILL.
   virtual void end_now() = 0;
 
  protected:
   Process() = default;
 };
 
-/// The process gets SIGTERM when the thread that called this ends: none is left behind by a
-/// supervisor that was killed. The Process's destructor ends it at once. Errors:
-/// errc::supervisor_not_started, errc::file_not_opened for the log.
+/// The process receives SIGTERM when the calling thread exits, so a supervisor that is killed
+/// leaves nothing running. Destroying the result kills the process. Errors:
+/// errc::supervisor_not_started; errc::file_not_opened for the log file.
 [[nodiscard]] Outcome<std::unique_ptr<Process>> start_process(const Command& command);
 
 }  // namespace daymark::supervisor

@@ -1,10 +1,10 @@
-// Keeps the parts of one installation running: what dies is started again, and at the end each part
-// outlives those that need it.
+// Keeps the services of an installation running. It restarts a service that exits, and at shutdown
+// it stops each service after those that depend on it.
 //
-//   Supervisor parts(start_process, tell);
-//   DAYMARK_CHECK(parts.add({"authority", command, 1}, tick));
-//   while (!stopped) parts.look(tick);
-//   parts.end(sleep);
+//   Supervisor services(start_process, log);
+//   DAYMARK_CHECK(services.add({"authority", command, 1}, tick));
+//   while (!stopped) services.look(tick);
+//   services.end(timeout, sleep);
 #pragma once
 
 #include <functional>
@@ -21,12 +21,12 @@ namespace daymark::supervisor {
 struct Part {
   std::string name;
   Command command;
-  /// The parts of the highest rank end first; those of one rank end together.
+  /// Higher ranks are stopped first. Services of equal rank are stopped together.
   unsigned rank = 0;
 };
 
-/// How long a part that died stays down: 1 s, then twice as long each time, up to 30 s. One that
-/// ran for a minute begins anew.
+/// The delay before a restart. It starts at 1 s and doubles up to 30 s, and it is reset once a
+/// service has run for a minute.
 [[nodiscard]] Millis restart_wait(Millis last_wait, Millis ran);
 
 /// Not thread-safe.
@@ -35,30 +35,30 @@ class Supervisor {
   using Start = std::function<Outcome<std::unique_ptr<Process>>(const Command& command)>;
   using Tell = std::function<void(const std::string& line)>;
 
-  /// `tell` hears of each part that died and of each that can't be started again.
+  /// `tell` receives a log line for each service that exits or cannot be restarted.
   Supervisor(Start start, Tell tell) : start_(std::move(start)), tell_(std::move(tell)) {}
 
-  /// Starts the part. Errors: those of `start`; then it is none of the parts.
+  /// Starts the service. If `start` fails, this returns its error and does not add the service.
   [[nodiscard]] Outcome<void> add(Part part, TickMillis now);
 
-  /// Starts again what died and has waited long enough.
+  /// Detects services that have exited, and restarts those whose delay has passed.
   void look(TickMillis now);
 
-  /// Ends every part, rank by rank; what does not end within `patience` is killed. `pause` lets
-  /// that time pass.
+  /// Stops all services, rank by rank, and kills those still running after the timeout `patience`.
+  /// It calls `pause` to sleep.
   void end(Millis patience, const std::function<void(Millis)>& pause);
 
   [[nodiscard]] std::size_t count() const { return parts_.size(); }
 
-  /// Names of the parts that are down now.
+  /// The names of the services that are waiting to be restarted.
   [[nodiscard]] std::vector<std::string> down() const;
 
  private:
   struct Running {
     Part part;
-    std::unique_ptr<Process> process;  ///< none while it is down
-    TickMillis since;                  ///< of its start, or of its death
-    Millis wait{};                     ///< after its last death
+    std::unique_ptr<Process> process;  ///< Null while the service is down.
+    TickMillis since;                  ///< When it last started or exited.
+    Millis wait{};                     ///< The current restart delay.
   };
 
   void note_death(Running& one, int status, TickMillis now);
