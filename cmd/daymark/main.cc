@@ -21,7 +21,7 @@ using daymark::cli::Registrar;
 using daymark::cli::Session;
 
 struct Family {
-  /// The command that `add` adds and that needs no other family. May be empty.
+  /// The command that `add` adds, if it can be set up without the others; otherwise empty.
   std::string_view name;
   Registrar add;
 };
@@ -71,7 +71,7 @@ constexpr auto families = std::to_array<Family>({
 
 using Words = std::vector<std::string>;
 
-/// Behind the options that every command takes.
+/// The index of the first argument after the global options.
 std::size_t place_of_command(const Words& words) {
   std::size_t at = 0;
   while (at < words.size() && words[at].starts_with('-'))
@@ -79,7 +79,7 @@ std::size_t place_of_command(const Words& words) {
   return std::min(at, words.size());
 }
 
-/// CLI11 exits with 104 to 109 on wrong use; every one of them is our 2.
+/// CLI11 has exit statuses 104 to 109 for usage errors. All of them become 2.
 Exit explain(const CLI::App& app, const CLI::ParseError& error, const Words& words,
              const Session& session) {
   if (error.get_exit_code() == 0) {
@@ -92,7 +92,7 @@ Exit explain(const CLI::App& app, const CLI::ParseError& error, const Words& wor
   return session.report(daymark::Failure(daymark::errc::usage_wrong, "", text));
 }
 
-/// `verify FILE` is the command that judges a file of its kind.
+/// Rewrites `verify FILE` to the command that verifies that kind of file.
 Words resolve_verify(const CLI::App& app, Words words) {
   const std::size_t at = place_of_command(words);
   if (at + 1 >= words.size() || words[at] != "verify") return words;
@@ -107,8 +107,8 @@ Words resolve_verify(const CLI::App& app, Words words) {
   return words;
 }
 
-/// Setting up all commands takes longer than most of them run, and schedulers hold work up while
-/// they ask a gate. So only the family that is named is set up, if there is one.
+/// Setting up all commands takes longer than most of them run, and schedulers wait for the gate's
+/// answer. So only the named command is set up, if there is one.
 void add_commands(CLI::App& app, Session& session, const Words& words) {
   const std::size_t at = place_of_command(words);
   const std::string_view named = at < words.size() ? std::string_view(words[at]) : "";

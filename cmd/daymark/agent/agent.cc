@@ -1,4 +1,4 @@
-// daymark agent run: the host beside a chip.
+// daymark agent run: relays messages between one GPU's governor and the fleet.
 #include "daymark/agent/agent.h"
 
 #include <chrono>
@@ -32,13 +32,13 @@ namespace {
 struct AgentRunOptions {
   agent::AgentOptions agent;
   agent::ReplayMeterOptions meter;
-  std::string live_meter;  ///< vendor of the accelerator that is metered
+  std::string live_meter;  ///< The vendor whose driver meters the GPU.
   std::string nvml = device::nvml_name;
   std::string socket;
   AuthorityAccess authority;
-  AuthorityAccess standby;  ///< another one of the fleet; may be empty
+  AuthorityAccess standby;  ///< A second authority of the fleet; may be empty.
   std::vector<std::string> beacons;
-  agent::ChipLabel label;  ///< asks for the chip's enrolment where it has a model
+  agent::ChipLabel label;  ///< If it has a model, the agent requests enrolment.
   std::string state_file;
   std::string metrics_file;
   std::string outbox;
@@ -58,8 +58,7 @@ Outcome<agent::AgentOptions> agent_options(const AgentRunOptions& options) {
   return out;
 }
 
-/// Tells the first agent of a governor from those beside it: by a lock beside the socket, which
-/// ends with its process.
+/// Detects whether another agent serves the same governor, with a file lock next to the socket.
 class AgentPlace {
  public:
   explicit AgentPlace(const std::string& socket)
@@ -73,7 +72,7 @@ class AgentPlace {
   bool first_;
 };
 
-/// The accelerator's, a recording's, or none.
+/// Meters the GPU, replays a recording, or meters nothing.
 Outcome<agent::MeterReading> meter_of(const AgentRunOptions& options, Clock& clock) {
   if (!options.meter.telemetry_file.empty()) return agent::replay_meter(options.meter, clock);
   if (options.live_meter.empty()) return agent::MeterReading{};
@@ -90,7 +89,7 @@ Outcome<agent::MeterReading> meter_of(const AgentRunOptions& options, Clock& clo
   return agent::reading_of(std::make_shared<agent::RunningMeter>(std::move(meter)), 0);
 }
 
-/// Among the files that the agent keeps anyway.
+/// The beacon addresses are stored next to the agent's other files.
 std::string beacons_file_of(const AgentRunOptions& options) {
   if (!options.outbox.empty()) return options.outbox + "/beacons";
   return (options.state_file.empty() ? options.socket : options.state_file) + ".beacons";
@@ -98,7 +97,7 @@ std::string beacons_file_of(const AgentRunOptions& options) {
 
 Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) {
   DAYMARK_TRY(agent::AgentOptions how, agent_options(options));
-  // Before any thread begins, which would take the signals as they come.
+  // This must precede all threads, which would otherwise receive the signals themselves.
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
   const std::unique_ptr<Clock> clock = session.clock();
@@ -143,7 +142,7 @@ Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) 
   return Exit::success;
 }
 
-/// The option that asks for a driver.
+/// Returns the option --meter.
 CLI::Option* add_meter_options(CLI::App& command, AgentRunOptions& options) {
   CLI::Option* replay = command.add_option("--replay-meter", options.meter.telemetry_file,
                                            "Replay this telemetry file instead of metering a GPU");

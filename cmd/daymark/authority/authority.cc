@@ -1,4 +1,4 @@
-// daymark authority serve|pin|backup|check|move: the server of a fleet, and its store.
+// daymark authority serve|pin|backup|check|move: runs a fleet's server and manages its store.
 #include "authority/store.h"
 #include "authority/subcommands.h"
 #include "common/arguments.h"

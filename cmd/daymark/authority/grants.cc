@@ -20,19 +20,19 @@ namespace daymark::cli {
 
 namespace {
 
-/// Where the grants are.
+/// Where the credentials are stored.
 struct GrantPlace {
   std::string folder;
   std::string store;
 };
 
-/// Grants, and what they are read through.
+/// The credential store and, for PostgreSQL, its connection.
 struct OpenGrants {
   std::unique_ptr<authority::postgres::Session> session;
   std::unique_ptr<authority::GrantSource> source;
 };
 
-/// Of a folder and a database, the one that holds the fleet, as `authority serve` finds it.
+/// Opens the directory or the database, whichever contains the fleet, as `authority serve` does.
 Outcome<OpenGrants> open_grants(const GrantPlace& place) {
   DAYMARK_TRY(const std::string store, store_to_use(place.folder, place.store));
   DAYMARK_TRY(const auto database, authority::database_in_use(place.folder, store));
@@ -75,7 +75,7 @@ Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
   return out;
 }
 
-/// The file first: a credential that nobody holds must not be granted.
+/// The file is written first, so that no credential is granted that nobody has.
 Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   DAYMARK_TRY(const authority::GrantScope scope, scope_of(options));
   DAYMARK_TRY(const OpenGrants grants, open_grants(options.place));

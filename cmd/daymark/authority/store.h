@@ -1,4 +1,4 @@
-// The options that say where an authority keeps its fleet: --dir, --store.
+// The options --dir and --store, which select where an authority stores its fleet.
 #pragma once
 
 #include <string>
@@ -9,8 +9,9 @@ namespace daymark::cli {
 
 void add_store_options(CLI::App& command, std::string& folder, std::string& store);
 
-/// `store`, or the environment's where no option is given: who names a folder alone never means the
-/// database of another fleet. Errors: errc::usage_wrong where there is nothing to use.
+/// Returns `store`, or $DAYMARK_STORE if neither option is given. With only --dir the variable is
+/// ignored, because it may name another fleet's database. Errors: errc::usage_wrong if nothing is
+/// specified.
 [[nodiscard]] Outcome<std::string> store_to_use(const std::string& folder,
                                                 const std::string& store);
 

@@ -1,9 +1,9 @@
-// daymark beacon serve|relay: landmarks, and real delays in front of them for rehearsals.
+// daymark beacon serve|relay: runs a beacon, or a relay that adds delay for simulations.
 #include <algorithm>
 #include <cmath>
 
-#include "common/arguments.h"
 #include "beacon/mesh.h"
+#include "common/arguments.h"
 #include "common/commands.h"
 #include <fmt/format.h>
 
@@ -29,7 +29,7 @@ struct ServeOptions {
   MeshArguments mesh;
 };
 
-/// Degrees as the charter states them.
+/// Converts degrees to the charter's unit of 10^-7 degrees.
 std::int32_t to_e7(double degrees) {
   return static_cast<std::int32_t>(std::lround(degrees * 1e7));
 }
@@ -51,7 +51,8 @@ Outcome<Exit> serve(ServeOptions options, const Session& session) {
   options.beacon.settings.batch_interval = Millis{options.batch_ms};
   options.beacon.busy = Millis{options.busy_ms};
   beacon::BeaconLimits& limits = options.beacon.settings.limits;
-  // A chip or address is remembered for about a second, and a tenth of the sessions come in one.
+  // The rate limiter remembers a chip or address for about a second, during which about a tenth of
+  // the sessions start.
   limits.rate_keys = std::max(limits.rate_keys, limits.sessions);
   options.beacon.settings.place = {to_e7(place.latitude()), to_e7(place.longitude())};
   DAYMARK_CHECK(take_faults(options, options.beacon.settings.simulated_fault));

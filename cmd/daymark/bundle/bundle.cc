@@ -1,4 +1,4 @@
-// daymark bundle make, daymark verify bundle|tpm: proof that a stranger can check offline.
+// daymark bundle make, daymark verify bundle|tpm: evidence that a third party can verify offline.
 #include "audit/egress.h"
 #include "bundle/collect.h"
 #include "chip/attest.h"

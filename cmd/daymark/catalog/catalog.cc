@@ -1,5 +1,5 @@
-// daymark catalog list|show|check|compare|rules: chips and supernodes, whether their totals follow
-// from parts, and what export rules say of them.
+// daymark catalog list|show|check|compare|rules: specifications of chips and systems, and the
+// export rules that apply to them.
 #include "catalog/rules.h"
 #include "catalog/subcommands.h"
 #include "common/answer_printer.h"
@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "daymark/catalog/check.h"
+#include "daymark/catalog/phrases_internal.h"
 #include "daymark/catalog/summary.h"
 
 namespace daymark::cli {
@@ -24,18 +25,18 @@ Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session
   DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   const Phrasebook say = catalog::catalog_phrases(session.language());
-  std::string text = fmt::format("{:<8}{:<16}{}\n", say("KIND"), "ID", say("NAME"));
+  std::string text = fmt::format("{:<8}{:<16}{}\n", say(catalog::phrase::kind_heading), "ID",
+                                 say(catalog::phrase::name_heading));
   const auto add = [&](const char* kind, const std::string& id, const std::string& name) {
     items.push_back({{"kind", kind}, {"id", id}, {"name", name}});
-    text += fmt::format("{:<8}{:<15} {}\n", say(kind), id, say.find(name));
+    text += fmt::format("{:<8}{:<15} {}\n", say.find(kind), id, say.find(name));
   };
   for (const catalog::Chip& chip : loaded.chips())
     add("chip", chip.id, catalog::full_name(chip));
   for (const catalog::System& system : loaded.systems())
     add("system", system.id, system.name);
   const std::string summary =
-      say("The catalogue contains published specifications (chips: {}, systems: {}).",
-          loaded.chips().size(), loaded.systems().size());
+      say(catalog::phrase::catalogue_summary, loaded.chips().size(), loaded.systems().size());
   print_summarized(summary, {{"items", items}}, text, session);
   return Exit::success;
 }

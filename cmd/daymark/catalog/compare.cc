@@ -26,7 +26,8 @@ std::string amount_of(const catalog::Figure& figure) {
   return figure ? report::plot_number(*figure) : "not known";
 }
 
-/// A bar a system: how many times the last one's figure it has. The name holds the figures.
+/// Adds one bar per system, as a multiple of the last system's value. The group's label shows the
+/// values.
 template <class Of>
 void add_bars(const catalog::Comparison& comparison, const catalog::ComparedFigure& row,
               const std::string& title, const Of& figure, report::BarChart& chart) {

@@ -1,5 +1,6 @@
 #include "catalog/rules.h"
 
+#include "catalog/phrases.h"
 #include "common/answer_printer.h"
 #include "common/data_files.h"
 #include "stocktake/words.h"
@@ -19,7 +20,7 @@ struct RulesOptions {
   std::vector<std::string> chips;
 };
 
-/// The day of --on, or every day on which the rules changed.
+/// The date given with --on, or every date on which the rules changed.
 Outcome<std::vector<std::string>> days_asked(const std::string& on,
                                              const std::vector<catalog::ExportRule>& rules) {
   if (on.empty()) return catalog::days_of_change(rules);
@@ -48,10 +49,8 @@ Outcome<Exit> tell_rules(const RulesOptions& options, const Session& session) {
   document["last_change"] = last_change;
   const Language language = session.language();
   const Phrasebook say = audit_phrases(session);
-  const std::string notices = say("The table of rules is current up to {}, the date of its last "
-                                  "change. It does not include later changes.",
-                                  last_change) +
-                              "\n" + say(rules_notice);
+  const std::string notices =
+      say(catalog_phrase::rules_date, last_change) + "\n" + say(catalog_phrase::rules_notice);
   print_summarized(catalog::summary_of(items, language), document,
                    catalog::to_text(items, language) + "\n" + notices + "\n", session);
   return Exit::success;

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "catalog/phrases.h"
 #include "common/session.h"
 
 #include "daymark/catalog/rules.h"
@@ -13,14 +14,13 @@ namespace daymark::cli {
 
 void add_catalog_rules(CLI::App& family, Session& session);
 
-/// Adds --rules FILE, by default the table that the program ships; `file` must outlive the command.
+/// Adds --rules FILE, which defaults to the built-in table. `file` must outlive the command.
 void add_rules_option(CLI::App& command, std::string& file);
 
 /// The day of --on as YYYY-MM-DD. Errors: errc::usage_wrong.
 [[nodiscard]] Outcome<std::string> day_argument(const std::string& text);
 
-/// What every answer about rules says of itself.
-inline constexpr const char* rules_notice =
-    "Arithmetic with published specifications and thresholds, not legal advice.";
+/// The disclaimer in every result about export rules.
+inline const std::string rules_notice(catalog_phrase::rules_notice.in(Language::english));
 
 }  // namespace daymark::cli

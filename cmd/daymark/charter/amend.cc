@@ -20,7 +20,7 @@ struct AmendOptions {
   std::string out;
   std::string from;
   AuthorityAccess authority;
-  std::vector<std::vector<std::string>> values;  ///< for each kind of change
+  std::vector<std::vector<std::string>> values;  ///< One list per kind of change.
 };
 
 Outcome<std::vector<Byte>> current_charter(const AmendOptions& options) {
@@ -55,7 +55,7 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
                   "The amendment would change nothing. Specify at least one change, for example "
                   "--end-date 2030-01-01.");
   }
-  // An amendment binds when the notice of the charter before is over.
+  // An amendment takes effect after the notice period of the current charter.
   const UnixMillis binds = session.clock()->now() + current.bounds.notice;
   const CharterReport report(next, binds);
   nlohmann::ordered_json document = report_json(report, session.language());

@@ -27,9 +27,9 @@ Outcome<Exit> make_charter(const std::string& spec, const std::string& out,
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), spec));
   const UnixMillis now = session.clock()->now();
   const CharterReport report(charter, now);
-  // An unfair charter is never written: whoever wants one must write it by hand.
+  // An unfair charter is never written.
   if (report.refused()) return print_report(report, session);
-  // Every chip that came under it would be lost to it.
+  // Past the charter's end date, every chip that enrolled would be released at once.
   if (charter.silence.sunset <= now) {
     return refuse(errc::charter_sunset, spec, to_rfc3339(charter.silence.sunset));
   }

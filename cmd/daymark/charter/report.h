@@ -1,4 +1,4 @@
-// What the checker says of a charter, on the command line, and charters as files.
+// Prints the result of checking a charter's fairness.
 #pragma once
 
 #include <optional>
@@ -11,34 +11,34 @@
 
 namespace daymark::cli {
 
-/// One charter and what was found.
+/// A charter and the result of checking it.
 struct CharterReport {
   order::Charter charter;
-  std::optional<UnixMillis> from;  ///< when it begins to hold
+  std::optional<UnixMillis> from;  ///< When the charter takes effect.
   order::CharterJudgement judgement;
 
   CharterReport(const order::Charter& judged, std::optional<UnixMillis> since)
       : charter(judged), from(since), judgement(order::judge_charter(judged, since)) {}
 
-  /// A trial is refused for nothing.
+  /// A trial charter is never refused.
   [[nodiscard]] bool refused() const { return !judgement.findings.empty() && !charter.trial; }
 };
 
 /// {"fair", "findings", "edition", "trial", "advice", "powers"}: docs/spec/charter.md.
 [[nodiscard]] nlohmann::ordered_json report_json(const CharterReport& report, Language language);
 
-/// The findings, a line each, and what else is to be known of a charter that is no trial and has
-/// none; then the table of powers and the advice.
+/// One line per finding, or a line that says the charter is fair, followed by the table of powers
+/// and the advice.
 [[nodiscard]] std::string report_text(const CharterReport& report, Language language);
 
-/// A line for each finding, and what a trial is; empty for a fair charter.
+/// One line per finding, and a warning for a trial charter. Empty for a fair charter.
 [[nodiscard]] std::string findings_text(const CharterReport& report, Language language);
 
 /// Writes a charter. A file that stands there already is kept as FILE.1, FILE.2 …, whose name is
 /// returned; else that is empty. Errors: errc::file_not_written and those of read_file.
 [[nodiscard]] Outcome<std::string> save_charter(const std::string& file, ByteView encoded);
 
-/// "old.charter is kept as old.charter.1", or nothing.
+/// Reports the backup that save_charter made, if any.
 [[nodiscard]] std::string kept_text(const std::string& file, const std::string& kept);
 
 }  // namespace daymark::cli

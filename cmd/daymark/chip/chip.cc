@@ -1,4 +1,4 @@
-// daymark chip enroll|emergency|list|show|attest: chips in custody.
+// daymark chip enroll|emergency|list|show|attest: enrols and inspects the fleet's GPUs.
 #include "chip/attest.h"
 #include "chip/subcommands.h"
 #include "chip/table.h"
@@ -33,8 +33,8 @@ struct EnrollOptions {
   std::string tpm_document;
 };
 
-/// The maker's record of the chip's TPM, before anything is ordered: what can't be shown to be one
-/// is not enrolled as one.
+/// Writes the maker's record of the host's TPM. This comes first, so that nothing is enrolled if
+/// the TPM can't be verified.
 Outcome<void> keep_tpm_document(const EnrollOptions& options, const Session& session) {
   if (options.tpm_document.empty()) return {};
   Signers signers;
@@ -79,7 +79,8 @@ struct EmergencyOptions {
   std::string text;
 };
 
-/// What a grant of the second edition names, so that no clock decides whether it is new.
+/// Under a second-edition charter a grant names the emergency time granted so far, so that replays
+/// are detected without a clock.
 Outcome<std::optional<Millis>> granted_before(governor::Client& chip,
                                               const order::Charter& charter) {
   if (charter.edition == order::Edition::first) return std::optional<Millis>{};

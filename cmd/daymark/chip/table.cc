@@ -15,7 +15,7 @@ namespace daymark::cli {
 
 namespace {
 
-constexpr std::size_t shown_digits = 12;  // of an id: enough to name the chip by
+constexpr std::size_t shown_digits = 12;  // Enough of a chip ID to identify it.
 
 std::string text_in(const nlohmann::json& object, const char* name) {
   const auto found = object.is_object() ? object.find(name) : object.end();

@@ -1,4 +1,4 @@
-// Chips as lines for people.
+// Prints GPUs as a table.
 #pragma once
 
 #include <string>
@@ -10,22 +10,22 @@
 
 namespace daymark::cli {
 
-/// What is shown of one chip.
+/// One row of the table.
 struct ChipLine {
   std::string name;
   std::string chip;
   std::string state;
-  std::string rule;  ///< why, in words
-  std::string next;  ///< what is due
+  std::string rule;  ///< The reason for the state.
+  std::string next;  ///< The next scheduled event.
 };
 
 [[nodiscard]] std::string print_table(const std::vector<ChipLine>& lines, Language language);
 
-/// As its governor says it.
+/// The row for a GPU, as its governor reports it.
 [[nodiscard]] ChipLine line_of(const std::string& name, const agent::AgentState& state,
                                Language language);
 
-/// All that an authority knows of its chips: a table at a terminal, else its answer.
+/// Prints the authority's list of GPUs: a table on a terminal, otherwise JSON.
 [[nodiscard]] Outcome<Exit> print_chips(const authority::AuthorityClient& client,
                                         const Session& session);
 

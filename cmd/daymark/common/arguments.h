@@ -1,4 +1,4 @@
-// Command-line values that several commands take, parsed with the error that names the option.
+// Parses values that several commands accept. Errors name the option.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@ namespace daymark::cli {
 
 /// An RFC 3339 time. Errors: errc::usage_wrong naming the option.
 [[nodiscard]] Outcome<UnixMillis> time_argument(const std::string& option, const std::string& text);
-/// "90s", "6h", "2d".
+/// A duration such as "90s", "6h" or "2d".
 [[nodiscard]] Outcome<Millis> duration_argument(const std::string& option, const std::string& text);
 [[nodiscard]] Outcome<ChipId> chip_argument(const std::string& text);
 

@@ -53,7 +53,7 @@ Outcome<net::HttpAccess> http_access_of(const AuthorityAccess& access) {
 
 namespace {
 
-/// Where no authority is named: that of the installation of `daymark up`.
+/// A client for the authority that `daymark up` started.
 Outcome<authority::AuthorityClient> home_client(AuthorityAccess access) {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {

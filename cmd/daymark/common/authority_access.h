@@ -9,7 +9,7 @@
 
 namespace daymark::cli {
 
-/// Where an authority is, by what it is known, and who asks.
+/// The authority's URL, how to verify its certificate, and the credential to present.
 struct AuthorityAccess {
   std::string url;
   std::string credential_file;
@@ -17,21 +17,23 @@ struct AuthorityAccess {
   bool insecure_cleartext = false;
 };
 
-/// Adds --authority, which is returned, --credential, --tls-ca, --tls-pin and --insecure-cleartext.
+/// Adds --authority, --credential, --tls-ca, --tls-pin and --insecure-cleartext. Returns
+/// --authority.
 CLI::Option* add_authority_options(
     CLI::App& command, AuthorityAccess& access,
     const std::string& meaning = "URL of the authority (default: the local installation's)");
 
-/// For one more authority: adds --NAME, which is returned, --NAME-credential, --NAME-tls-ca and
-/// --NAME-tls-pin.
+/// Adds --NAME, --NAME-credential, --NAME-tls-ca and --NAME-tls-pin for a second server. Returns
+/// --NAME.
 CLI::Option* add_other_authority(CLI::App& command, AuthorityAccess& access,
                                  const std::string& name, const std::string& meaning);
 
-/// The credential and what is trusted. Errors: those of read_credential.
+/// Reads the credential file. Errors: those of read_credential.
 [[nodiscard]] Outcome<net::HttpAccess> http_access_of(const AuthorityAccess& access);
 
-/// A client that shows the credential, if one is named; without a URL, of the installation of
-/// `daymark up`. Errors: those of read_credential, errc::usage_wrong where there is none.
+/// A client that presents the credential, if one is given. Without a URL it connects to the local
+/// installation's authority. Errors: those of read_credential; errc::usage_wrong if there is no
+/// installation.
 [[nodiscard]] Outcome<authority::AuthorityClient> client_of(const AuthorityAccess& access);
 
 }  // namespace daymark::cli

@@ -30,8 +30,7 @@ const std::vector<Group>& groups() {
 
 class HelpFormatter : public CLI::Formatter {
  public:
-  /// The program's own help has the commands before the options, which a newcomer does not need
-  /// yet.
+  /// The top-level help lists the commands before the options.
   std::string make_help(const CLI::App* app, std::string name,
                         CLI::AppFormatMode mode) const override {
     if (app->get_parent() != nullptr) return Formatter::make_help(app, name, mode);
@@ -47,7 +46,8 @@ class HelpFormatter : public CLI::Formatter {
   }
 };
 
-/// Letters to add, leave out, change or swap with the next until `a` is `b` (Damerau, Levenshtein).
+/// The Damerau-Levenshtein distance: the number of insertions, deletions, substitutions and swaps
+/// of adjacent letters that turn `a` into `b`.
 std::size_t slips(const std::string& a, const std::string& b) {
   std::vector<std::size_t> before(b.size() + 1);
   std::vector<std::size_t> last(b.size() + 1);

@@ -17,13 +17,13 @@ namespace {
 
 constexpr std::size_t looked_at = std::size_t{1} << 20U;
 
-/// Told by the first bytes of a text.
+/// A kind that is recognised by the first bytes of a text file.
 struct Beginning {
   std::string_view text;
   FileKind kind;
 };
 
-/// Told by a member of a JSON object.
+/// A kind that is recognised by a field of a JSON object.
 struct Member {
   const char* name;
   FileKind kind;
@@ -52,7 +52,7 @@ const std::vector<Member>& members() {
   return all;
 }
 
-/// Whole ones: a damaged key is no key of another kind.
+/// The key must parse completely, so that a damaged key is not reported as the wrong kind.
 const FileKind* kind_of_key(std::string_view text) {
   static const FileKind open{"a public key", "the secret one is the file that ends in .key", {}};
   static const FileKind secret{"a secret key", "the public one is the file that ends in .pub", {}};
@@ -84,7 +84,7 @@ const FileKind* kind_of_binary(ByteView content) {
 
 const FileKind* kind_of_file(const std::string& path) {
   std::error_code none;
-  // A pipe would wait for its writer.
+  // Reading a pipe would block.
   if (!std::filesystem::is_regular_file(path, none)) return nullptr;
   std::ifstream file(path, std::ios::binary);
   std::string text(looked_at, '\0');

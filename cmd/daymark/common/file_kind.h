@@ -1,5 +1,5 @@
-// What a file that somebody named is, told by how it begins: for answers that help, and for
-// `daymark verify FILE`. Proves nothing.
+// Guesses the kind of a file from its first bytes, for error hints and for `daymark verify FILE`.
+// It verifies nothing.
 #pragma once
 
 #include <string>
@@ -12,13 +12,13 @@ namespace daymark::cli {
 
 struct FileKind {
   std::string_view name;    ///< "a public key"
-  std::string_view advice;  ///< what it is for; may be empty
-  /// The command that judges such a file, without the program; none where there is no such.
+  std::string_view advice;  ///< How to use such a file; may be empty.
+  /// The words of the command that verifies such a file; empty if there is none.
   std::vector<std::string> judge;
   bool json = false;
 };
 
-/// Null where the file is none that Daymark makes or judges, or can't be read.
+/// Returns null if the file is of no known kind or can't be read.
 [[nodiscard]] const FileKind* kind_of_file(const std::string& path);
 
 /// The part of kind_of_file that knows the files of commands which the demo's build leaves out.

@@ -21,7 +21,7 @@ const FileKind* kind_of_stocktake(ByteView content) {
   static const FileKind answer{"an answer to a stocktake", "see daymark stocktake judge", {}};
   static const FileKind list{"an auditor's list", "use it with daymark stocktake judge --list", {}};
   if (stocktake::is_record_file(content)) return &record;
-  // Damaged ones are no other kind for the commands that take them.
+  // These must parse completely, so that a damaged file is not reported as the wrong kind.
   if (stocktake::parse_challenge(content)) return &challenge;
   if (stocktake::parse_answer(content)) return &answer;
   return stocktake::parse_expected(content) ? &list : nullptr;

@@ -9,17 +9,17 @@
 
 namespace daymark::cli {
 
-/// A socket, or a chip of the installation of `daymark up`.
+/// Selects a governor by its socket, or by a GPU of the local installation.
 struct GovernorAccess {
   std::string socket;
-  std::string chip;  ///< name, id, or the beginning of an id
+  std::string chip;  ///< Name, chip ID or chip ID prefix.
 };
 
-/// Adds --governor, which is returned, and --chip.
+/// Adds --governor and --chip. Returns --governor.
 CLI::Option* add_governor_options(CLI::App& command, GovernorAccess& access);
 
-/// The socket. Where neither is named, that of the installation's only chip. Errors:
-/// errc::usage_wrong with the chips there are.
+/// Returns the governor's socket. Without either option, the installation must have exactly one
+/// GPU. Errors: errc::usage_wrong, listing the GPUs to choose from.
 [[nodiscard]] Outcome<std::string> socket_of(const GovernorAccess& access);
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// What an order does, for those who sign it (PROTOCOL §12.2).
+// Prints the changes that an amendment makes, for those who sign it (PROTOCOL §12.2).
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ namespace daymark::cli {
 [[nodiscard]] nlohmann::ordered_json changes_json(
     const std::vector<order::CharterDifference>& changes);
 
-/// What an amendment to `next` changes; nothing where `next` is no charter.
+/// The changes from `current` to `next`; empty if `next` is not a valid charter.
 [[nodiscard]] std::vector<order::CharterDifference> changes_of(const order::Charter& current,
                                                                ByteView next);
 

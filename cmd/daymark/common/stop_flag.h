@@ -1,4 +1,4 @@
-// A stop that wakes a sleeper, for commands that run until they are told to end.
+// An interruptible sleep, for commands that run until they are stopped.
 #pragma once
 
 #include <chrono>
@@ -13,10 +13,10 @@ class StopFlag {
  public:
   void set() { source_.request_stop(); }
 
-  /// For work that can be ended in between.
+  /// For work that can be cancelled.
   [[nodiscard]] std::stop_token token() const { return source_.get_token(); }
 
-  /// Sleeps for real time, whatever the domain clock says; true once stopped.
+  /// Sleeps in real time, even under a simulated clock. Returns true once stopped.
   bool sleep(std::chrono::milliseconds span) {
     std::unique_lock lock(mutex_);
     const std::stop_token stop = token();

@@ -1,4 +1,4 @@
-// daymark conformance: foreign test vectors in the upstream's own form.
+// daymark conformance: runs third-party test vectors in their upstream format.
 #include "daymark/base/conformance.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// daymark completion, daymark man: what an installation puts beside the program.
+// daymark completion, daymark man: generate the shell completion and the man pages.
 #include <algorithm>
 
 #include "common/command_tree.h"

@@ -9,7 +9,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// Text that roff takes as it is.
+/// Escapes text for roff.
 std::string plain(const std::string& text) {
   std::string out;
   bool line_begins = true;

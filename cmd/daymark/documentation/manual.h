@@ -7,11 +7,11 @@
 
 namespace daymark::cli {
 
-/// The page of `command`, whose words are "charter new", in roff (man(7)); of the program itself
-/// where there are none.
+/// The man page of `command`, in roff (man(7)). `words` is its full name, such as "charter new", or
+/// empty for the program itself.
 [[nodiscard]] std::string man_page(const CLI::App& command, const std::string& words);
 
-/// A script for bash that completes commands and options; zsh takes it after `bashcompinit`.
+/// A bash script that completes commands and options. It works in zsh after `bashcompinit`.
 [[nodiscard]] std::string bash_completion(const CLI::App& app);
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// daymark evidence verify: what devices say of themselves, judged offline.
+// daymark evidence verify|explain: verifies and decodes attestation evidence offline.
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "evidence/governor.h"
@@ -122,8 +122,8 @@ Outcome<void> read_question(const EvidenceOptions& options, evidence::Question& 
 
 using Verdicts = std::vector<evidence::EvidenceVerdict>;
 
-/// Prints verdicts as they come, so that ten thousand files take no more memory than one. Only an
-/// attestation result, which is one document over all, is kept until the end.
+/// Prints each verdict at once, so that memory use does not grow with the number of files. Only
+/// with --ear, which prints one document for all files, are verdicts kept until the end.
 class VerdictPrinter {
  public:
   VerdictPrinter(const EvidenceOptions& options, const Session& session, UnixMillis now)
@@ -202,7 +202,7 @@ Outcome<Verdicts> judge(const evidence::Verifier& verifier, const std::string& f
       "--nonce must be 32 bytes (64 hexadecimal digits) for an NVIDIA attestation report.");
 }
 
-/// A file that can't be judged, among others that can.
+/// The verdict for a file that can't be evaluated while others can.
 Verdicts unjudged(const std::string& file, Error reason, UnixMillis as_of) {
   evidence::EvidenceVerdict out;
   out.file = file;
@@ -224,7 +224,7 @@ Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& ses
   VerdictPrinter printer(options, session, now);
   for (const std::string& file : options.files) {
     auto verdicts = judge(verifier, file, options.kind, asked.question);
-    // Wrong use strikes at the first file; later ones must not spoil what was printed.
+    // Usage errors show up at the first file. A later error must not cut off the output.
     const bool alone = options.files.size() == 1 || !printer.started();
     if (!verdicts && alone) return std::unexpected(verdicts.error());
     printer.take(verdicts ? *std::move(verdicts)

@@ -12,23 +12,23 @@
 namespace daymark::cli {
 
 struct GovernorFiles {
-  std::string chip;                           ///< id, hexadecimal
-  std::string submodule_key;                  ///< who signed tokens among the submodules
+  std::string chip;                           ///< Chip ID in hexadecimal.
+  std::string submodule_key;                  ///< Key file of the signer of tokens in submodules.
   std::string age;                            ///< "10m"
   std::vector<std::string> submodule_nonces;  ///< NAME=HEX
 };
 
-/// A challenge as somebody typed it. Errors: errc::usage_wrong.
+/// Parses a hexadecimal nonce. Errors: errc::usage_wrong.
 [[nodiscard]] Outcome<evidence::Challenge> challenge_argument(const std::string& option,
                                                               const std::string& text);
 
 void add_governor_options(CLI::App& command, GovernorFiles& files);
 
-/// Puts what the options say into the question. Errors: errc::usage_wrong, those of reading a key.
+/// Copies the options into `question`. Errors: errc::usage_wrong, those of reading a key.
 [[nodiscard]] Outcome<void> read_governor_options(const GovernorFiles& files,
                                                   evidence::GovernorQuestion& question);
 
-/// What the evidence of a submodule has to answer.
+/// Adds `evidence nonce`, which derives the nonces of submodules.
 void add_evidence_nonce(CLI::App& family, Session& session);
 
 }  // namespace daymark::cli

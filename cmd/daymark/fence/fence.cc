@@ -1,4 +1,5 @@
-// daymark fence: fences that chips can check by themselves, and where beacons for them must stand.
+// daymark fence compile|plan: turns a zone into limits on round-trip times, and plans beacon
+// locations.
 #include "daymark/locate/fence.h"
 
 #include <filesystem>

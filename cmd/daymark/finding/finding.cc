@@ -1,4 +1,4 @@
-// daymark finding draft|answer|sign|submit|show: what a denial may cite.
+// daymark finding draft|answer|sign|submit|show: findings, the only grounds for denying a licence.
 #include "daymark/order/finding.h"
 
 #include "common/arguments.h"
@@ -107,7 +107,7 @@ Outcome<Exit> answer_finding(const FindingOptions& options, const Session& sessi
   return Exit::success;
 }
 
-/// The decided finding in a file, or the one that is decided now from the notice in it.
+/// Reads a decided finding, or decides the notice that the file contains.
 Outcome<order::FindingFile> decided_in(const FindingOptions& options, const order::Charter& charter,
                                        Clock& clock) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.file, order::finding_file_size_max));
@@ -173,7 +173,7 @@ Outcome<Exit> submit_finding(const FindingOptions& options, const Session& sessi
   return Exit::success;
 }
 
-/// A file as it is, or one on record with the proof of it.
+/// Shows a finding from a file, or a logged one after verifying its proof.
 Outcome<Exit> show_finding(const FindingOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> encoded, options.charter.read());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));

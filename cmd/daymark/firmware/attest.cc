@@ -24,7 +24,7 @@ struct BuiltImage {
   std::string out;
 };
 
-/// Whoever attests what somebody else built takes the sense out of two attestations.
+/// Each party must build the image itself. Otherwise two attestations prove no more than one.
 Outcome<bool> is_reproduced(const BuiltImage& options, const std::vector<Byte>& image,
                             const Session& session) {
   if (options.built) return true;

@@ -1,4 +1,4 @@
-// daymark firmware identify, daymark firmware install: which image a chip runs, and the next one.
+// daymark firmware identify|install: shows which image a chip runs, or installs a new one.
 #include "firmware/chip.h"
 
 #include "common/commands.h"

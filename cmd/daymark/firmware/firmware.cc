@@ -1,5 +1,5 @@
-// daymark firmware build, daymark firmware verify: an image from source, and whether an image is
-// that of a source.
+// daymark firmware build|verify: builds an image from source, or compares an image with such a
+// build.
 #include <algorithm>
 
 #include "common/commands.h"

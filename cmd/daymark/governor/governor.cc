@@ -1,4 +1,4 @@
-// daymark governor run, reseal: the enforcement core of one chip, and its key's seal.
+// daymark governor run|reseal: runs one GPU's governor, and manages its TPM-sealed key.
 #include <chrono>
 #include <utility>
 
@@ -41,7 +41,7 @@ struct GovernorRunOptions {
   std::string firmware;
 };
 
-/// The same core as the firmware of a simulated machine.
+/// Runs the governor as firmware in an emulated machine.
 Outcome<Exit> run_firmware(const GovernorRunOptions& options) {
   agent::FirmwareOptions firmware;
   firmware.machine.folder = options.governor.folder;

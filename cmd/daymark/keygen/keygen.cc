@@ -19,7 +19,7 @@ struct KeygenOptions {
   std::string token;
 };
 
-/// A party whose signing key is on a token: its public keys, and the key that opens.
+/// Writes the public keys and the decryption key of a party whose signing key is in an HSM.
 Outcome<Exit> keygen_on_token(const KeygenOptions& options, const Session& session) {
   if (!token::is_token_uri(options.token)) {
     return refuse(
@@ -28,7 +28,7 @@ Outcome<Exit> keygen_on_token(const KeygenOptions& options, const Session& sessi
   }
   Signers signers;
   DAYMARK_TRY(const auto signer, signers.open(options.token));
-  // A key that can't sign is noticed here rather than when an order waits for it.
+  // Sign once, so that an unusable key is noticed now and not when an order needs it.
   DAYMARK_CHECK(signer->sign(bytes_of("daymark keygen v1")));
   crypto::SystemRandom random;
   const crypto::ExchangeSecretKey open{random.draw<32>()};

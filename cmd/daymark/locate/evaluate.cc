@@ -23,7 +23,7 @@ struct EvaluateOptions {
   locate::EvaluateRequest request;
 };
 
-/// Says on stderr how far the work is, five times.
+/// Reports progress on stderr five times.
 locate::Progress progress_of(const Session& session) {
   return [&session](std::size_t done, std::size_t all) {
     if (done * 5 / all != (done - 1) * 5 / all)

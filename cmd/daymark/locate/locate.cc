@@ -1,4 +1,4 @@
-// daymark locate: where the delays prove a node to be.
+// daymark locate: checks what round-trip times prove about a node's location.
 #include "daymark/locate/locate.h"
 
 #include "common/arguments.h"

@@ -1,4 +1,4 @@
-// daymark locate mesh: whether beacons can be where the charter says that they are.
+// daymark locate mesh: checks the beacons' declared locations against their mutual round trips.
 #include "locate/subcommands.h"
 #include <fmt/format.h>
 

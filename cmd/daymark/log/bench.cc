@@ -1,4 +1,4 @@
-// daymark log bench: durable appends beside their limit, and from an entry to its proof.
+// daymark log bench: measures append throughput and the latency from entry to proof.
 #include <algorithm>
 #include <cmath>
 
@@ -23,7 +23,7 @@ struct BenchCommand {
   tlog::LatencyOptions latency;
 };
 
-/// Nearest rank. `sorted` must not be empty.
+/// The percentile by the nearest-rank method. `sorted` must not be empty.
 double at_share(const std::vector<double>& sorted, double share) {
   const double rank = std::ceil(share * static_cast<double>(sorted.size()));
   return sorted[static_cast<std::size_t>(std::max(rank, 1.0)) - 1];

@@ -1,4 +1,4 @@
-// daymark log proof|verify|monitor|bench: offline proofs that an entry is public, and who watches a
+// daymark log proof|verify|monitor|bench: fetches and verifies inclusion proofs, and monitors a
 // log.
 #include "common/arguments.h"
 #include "common/authority_access.h"

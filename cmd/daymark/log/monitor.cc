@@ -1,4 +1,4 @@
-// daymark log monitor: follows a log and raises alarms.
+// daymark log monitor: follows a log and raises alerts.
 #include "common/arguments.h"
 #include "common/stop_flag.h"
 #include "log/subcommands.h"
@@ -176,7 +176,7 @@ class Watch {
   std::optional<monitor::LogGroup> logs_;
 };
 
-/// One round and one answer. What was found counts even where not everything could be asked.
+/// Checks once. Alerts are reported even if some sources could not be reached.
 Outcome<Exit> watch_once(Watch& watch, const Session& session) {
   const Outcome<void> done = watch.round();
   const std::vector<monitor::Alarm> alarms = watch.take_alarms();
@@ -198,7 +198,7 @@ Outcome<Exit> watch_once(Watch& watch, const Session& session) {
   return exit_of(alarms.empty());
 }
 
-/// Until it is stopped; one line of JSON or a few of text for each alarm, as it comes.
+/// Checks until it is stopped, and prints each alert at once: as one line of JSON, or as text.
 Outcome<Exit> watch_on(Watch& watch, Millis every, const Session& session) {
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });

@@ -40,7 +40,7 @@ Outcome<Exit> make_root(const MakerOptions& options, const Session& session) {
   return Exit::success;
 }
 
-/// Of the identity that a running chip proves to hold.
+/// Certifies the identity that a running chip has proved.
 Outcome<Exit> certify(const MakerOptions& options, const Session& session) {
   DAYMARK_TRY(const evidence::Maker maker, read_maker(options));
   DAYMARK_TRY(const std::string root, read_text(options.root, root_text_max));

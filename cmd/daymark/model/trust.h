@@ -1,4 +1,4 @@
-// What commands that verify signed models share: whom to trust, and how to hash.
+// The options shared by commands that verify signed models: whom to trust, and how to hash.
 #pragma once
 
 #include <optional>
@@ -24,13 +24,14 @@ struct ModelTrustOptions {
   std::vector<std::string> ignored;
 };
 
-/// --key, --ca, --trust-root and what narrows them.
+/// Adds --key, --ca, --trust-root and the options that restrict them.
 void add_model_trust(CLI::App& command, ModelTrustOptions& options);
 
 /// --ignore, which model_signing calls --ignore-paths.
 void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const char* words);
 
-/// Errors: errc::usage_wrong where nobody is named, or two; those of reading the files.
+/// Errors: errc::usage_wrong if no signer is specified, or both --key and --ca; those of reading
+/// the files.
 [[nodiscard]] Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
                                                         const Session& session);
 
@@ -39,7 +40,8 @@ struct ModelHashOptions {
   unsigned threads = 0;
 };
 
-/// Hashing with a bar on stderr, where that is a terminal. Stays where it is while it is used.
+/// Hashing options with a progress bar, which is shown if stderr is a terminal. The object must not
+/// be moved while it is in use.
 class ModelHashing {
  public:
   explicit ModelHashing(const ModelHashOptions& options);

@@ -8,7 +8,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// All that a licence permits.
+/// The terms of a licence.
 nlohmann::ordered_json terms_json(const order::Leaf& leaf) {
   return {{"not_before", to_rfc3339(leaf.not_before)},
           {"allowance_teraops", std::to_string(leaf.allowance.value)},

@@ -1,4 +1,4 @@
-// The leaves of a batch for whoever drafts or signs it.
+// Prints the leaves of a licence batch.
 #pragma once
 
 #include "common/session.h"
@@ -7,15 +7,15 @@
 
 namespace daymark::cli {
 
-/// Leaves as they pass by: one line each, or the items of one JSON array.
+/// Prints leaves as they arrive: one line each, or as the items of one JSON array.
 class LeafPrinter {
  public:
-  /// `file`: of the batch's order.
+  /// `file` is the batch's order file.
   LeafPrinter(const std::string& file, const Session& session);
 
   [[nodiscard]] Outcome<void> print(const order::Leaf& leaf);
 
-  /// Ends the list; `last_line` is for people.
+  /// Ends the list. `last_line` is printed only in text output.
   void finish(const std::string& last_line) const;
 
  private:

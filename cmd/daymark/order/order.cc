@@ -1,14 +1,14 @@
-// daymark order draft|batch|sign|submit|show: the way of an order to the log.
+// daymark order draft|batch|leaves|sign|submit|show|appeal: takes an order from draft to log.
 #include "common/arguments.h"
 #include "common/authority_access.h"
-#include "order/batch_view.h"
 #include "common/commands.h"
-#include "order/denials.h"
-#include "order/drafting.h"
 #include "common/home.h"
-#include "order/leaf_printer.h"
 #include "common/order_summary.h"
 #include "common/signers.h"
+#include "order/batch_view.h"
+#include "order/denials.h"
+#include "order/drafting.h"
+#include "order/leaf_printer.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/leaf_list.h"
@@ -76,7 +76,7 @@ Outcome<Exit> batch(const BatchOptions& options, const Session& session) {
   return draft_batch(options.authority, terms, options.out, session);
 }
 
-/// Terms of the command line: everything that is not named is free.
+/// Builds licence terms from the options. Other terms are unrestricted.
 Outcome<std::string> plain_terms(const DraftOptions& options) {
   if (options.lasting.empty()) {
     return refuse(
@@ -90,7 +90,7 @@ Outcome<std::string> plain_terms(const DraftOptions& options) {
   return terms.dump();
 }
 
-/// Licences are drafted by the authority, which knows who asked for one.
+/// Licences are drafted by the authority, because it knows which GPUs requested one.
 Outcome<Exit> draft(const DraftOptions& options, const Session& session) {
   if (options.kind != "license") {
     if (options.terms.empty()) return draft_order(options, session);
@@ -112,15 +112,15 @@ struct SignOptions {
   bool without_leaves = false;
 };
 
-/// Root and number of the leaves of a licence order; none for other kinds.
+/// The root and leaf count of a licence order; nothing for other kinds.
 Outcome<std::optional<order::BatchContent>> batch_of(const order::OrderFile& file) {
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
   if (parsed.kind != order::OrderKind::license) return std::optional<order::BatchContent>{};
   return std::optional(order::BatchContent{parsed.batch_root, parsed.count});
 }
 
-/// Quorum members sign a batch only after seeing all leaves (PROTOCOL §3.2); what is denied, and
-/// by which finding, is returned for their eyes.
+/// A party must check all leaves before it signs a batch (PROTOCOL §3.2). Returns a summary of the
+/// denials for the signer to read.
 Outcome<std::string> see_leaves(const order::OrderFile& file, const order::Charter& charter,
                                 const SignOptions& options) {
   DAYMARK_TRY(const auto content, batch_of(file));
@@ -222,7 +222,7 @@ bool is_hash(const std::string& text) {
   return text.size() == 64 && from_hex(text).has_value();
 }
 
-/// The life of an order that the authority holds, one line an event.
+/// The history of a submitted order, one line per event.
 std::string life_text(const nlohmann::json& order) {
   std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
   if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));

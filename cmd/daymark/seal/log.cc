@@ -60,7 +60,7 @@ std::string text_of_log(const ReleaseLog& log) {
 
 Outcome<Exit> show_releases(const std::string& named, const Session& session) {
   std::error_code none;
-  // The key that somebody has at hand means the log beside it.
+  // Given a key file, show the log next to it.
   const std::string beside = release_log_of(named);
   const std::string& file = std::filesystem::exists(beside, none) ? beside : named;
   DAYMARK_TRY(const std::vector<Byte> content, read_file(file, sealing::log_size_max));

@@ -1,4 +1,4 @@
-// daymark seal: a data owner's files, for governors that meet a policy.
+// daymark seal: encrypts data for GPUs that meet a policy.
 #include "common/commands.h"
 #include "seal/data.h"
 #include "seal/subcommands.h"
@@ -26,7 +26,7 @@ void add_seal(CLI::App& app, Session& session) {
   add_seal_release(*command, session);
   add_seal_log(*command, session);
   add_seal_serve(*command, session);
-  // A word too many behind a subcommand would else be taken for the data.
+  // Otherwise an extra argument after a subcommand would be taken as the data to seal.
   for (CLI::App* const other : command->get_subcommands({}))
     other->excludes(data);
   command->callback([options, command, &session] {

@@ -1,10 +1,10 @@
-// daymark signer run: signs the licences that keep written rules, and nothing else.
+// daymark signer run: signs the licence batches that comply with a rules file.
 #include "common/authority_access.h"
-#include "order/batch_view.h"
 #include "common/commands.h"
-#include "order/denials.h"
 #include "common/signers.h"
 #include "common/stop_flag.h"
+#include "order/batch_view.h"
+#include "order/denials.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

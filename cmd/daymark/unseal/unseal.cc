@@ -15,11 +15,11 @@ namespace daymark::cli {
 
 namespace {
 
-/// All that either of the two steps takes.
+/// The options of both steps: requesting the key and decrypting.
 struct UnsealWords {
   bool request = false;
-  std::string grant;      ///< file
-  AuthorityAccess owner;  ///< in place of both
+  std::string grant;      ///< Path of the grant file.
+  AuthorityAccess owner;  ///< Replaces --request and --grant.
   UnsealRequestOptions ask;
   UnsealOptions open;
 };
@@ -30,7 +30,7 @@ Outcome<Exit> open_data(const UnsealOptions& options, const Session& session) {
 
 Outcome<Exit> open_by_file(UnsealWords& words, const Session& session) {
   DAYMARK_TRY(words.open.grant, read_sealing_file(words.grant, sealing::grant_size_max));
-  // Here, where the file has a name that tells what it is instead.
+  // This is checked here, where the error can name the file and say what it is instead.
   if (!sealing::is_grant_file(words.open.grant)) return refuse(errc::sealing_form, words.grant);
   return open_data(words.open, session);
 }
@@ -58,7 +58,7 @@ Outcome<Exit> unseal(UnsealWords& words, const Session& session) {
                   "Give either --out PATH to write the data to disk, or -- PROGRAM to pass it to a "
                   "program, but not both.");
   }
-  // Before anything is released for it.
+  // Check this before the owner releases a key.
   std::error_code none;
   if (std::filesystem::exists(words.open.out, none))
     return refuse(errc::file_exists, words.open.out);

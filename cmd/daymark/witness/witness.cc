@@ -1,4 +1,4 @@
-// daymark witness serve: cosigns what continues the history it knows; as a mirror it keeps it too.
+// daymark witness serve: cosigns a log if it only grows. As a mirror it also stores the entries.
 #include "common/arguments.h"
 #include "common/commands.h"
 #include <fmt/format.h>
@@ -15,8 +15,8 @@ struct WitnessOptions {
   std::string key_file;
   std::string mirror_key_file;
   std::vector<std::string> log_vkeys;
-  std::vector<std::string> log_urls;  ///< none, or one for each key
-  net::TlsTrust trust;                ///< for https there
+  std::vector<std::string> log_urls;  ///< Empty, or one for each key.
+  net::TlsTrust trust;                ///< For HTTPS log URLs.
   witness::WitnessOptions witness;
 };
 

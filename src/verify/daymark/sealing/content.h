@@ -1,10 +1,10 @@
-// What lies within sealed data: one file, or a folder with all that is in it.
+// The content of sealed data: one file, or a directory with everything in it.
 //
 //   content = CBOR sequence: 1* entry
-//   entry   = [kind, name], and behind a file its bytes in pieces, of which the last is empty
+//   entry   = [kind, name]; for a file, its bytes follow in pieces, and the last piece is empty
 //
-// The first entry has no name: it is the file or folder itself. Folders stand before what is in
-// them. Names, sizes and the number of files are encrypted; the sum of the sizes shows.
+// The first entry has no name, because it is the file or directory itself. A directory comes before
+// its contents. Names, sizes and the number of files are encrypted, but the total size is visible.
 #pragma once
 
 #include <functional>
@@ -22,24 +22,24 @@ enum class EntryKind : std::uint8_t { folder = 0, file = 1, program = 2 };
 
 struct ContentCount {
   std::uint64_t files = 0;
-  std::uint64_t bytes = 0;  ///< of the files
+  std::uint64_t bytes = 0;  ///< Total size of the files.
 };
 
-/// Reads the file or folder `path` and puts it into `take`. A link to a file counts as that file.
-/// Errors: errc::sealing_special for a link to a folder, a device, a socket or a pipe;
-/// errc::file_not_read; those of `take`.
+/// Reads the file or directory `path` and writes its encoding to `take`. A symbolic link to a file
+/// counts as that file. Errors: errc::sealing_special for a link to a directory, a device, a socket
+/// or a pipe; errc::file_not_read; those of `take`.
 [[nodiscard]] Outcome<ContentCount> pack(const std::string& path, const Sink& take);
 
-/// Writes the content to `target`, which must not be there. Nobody else may write there meanwhile.
-/// After an error parts of it remain. `before_piece` may end the work by an error of its own.
+/// Options for unpack. `target` must not exist, and nothing else may write there meanwhile. After
+/// an error, part of the output remains. `before_piece` can cancel the work by returning an error.
 struct Unpacking {
   FileCalls& calls;
   std::string target;
   std::function<Outcome<void>()> before_piece;
 };
 
-/// Errors: errc::sealing_name for a name that leads out of the target, is there twice or lies in
-/// no folder; errc::sealing_form; errc::file_not_written; those of `from`.
+/// Errors: errc::sealing_name for a name that escapes the target, occurs twice or has no parent
+/// directory; errc::sealing_form; errc::file_not_written; those of `from`.
 [[nodiscard]] Outcome<ContentCount> unpack(StreamOpener& from, const Unpacking& how);
 
 }  // namespace daymark::sealing

@@ -1,4 +1,4 @@
-// How the files of sealing begin.
+// The common beginning of this module's file formats.
 #pragma once
 
 #include <string_view>
@@ -16,7 +16,7 @@ struct FileForm {
   std::size_t items;
 };
 
-/// Looks at the first bytes alone.
+/// Checks only the first bytes.
 [[nodiscard]] bool begins_as(ByteView file, const FileForm& form);
 
 /// Errors: errc::sealing_form.

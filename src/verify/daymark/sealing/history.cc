@@ -21,7 +21,7 @@ using bundle::PartKind;
 
 constexpr const char* clause = "policy.charter";
 
-/// All of a bundle that was verified: what is read here was read before.
+/// Reads a bundle that has already been verified, so its parts are known to parse.
 class HistoryReader {
  public:
   explicit HistoryReader(const HistoryQuestion& question) : question_(question) {}
@@ -68,7 +68,7 @@ class HistoryReader {
     return next.empty() ? ok() : take_charter(next);
   }
 
-  /// A transfer leads from the trusted charter to another one, too, but that is the buyer's.
+  /// A transfer also leads from the trusted charter to another, but that one is the buyer's.
   [[nodiscard]] bool follows_by_amendments(Digest charter) const {
     for (std::size_t i = 0; i < amended_.size() && charter != question_.charter; ++i) {
       const auto before = amended_.find(charter);
@@ -86,7 +86,7 @@ class HistoryReader {
     return ok();
   }
 
-  /// Only the beacons of the charter in force say where the chip is.
+  /// Only measurements by beacons in the current charter count.
   Result<void> take_ranging(ByteView content, const order::Charter& charter) {
     constexpr double degree = 1e-7;
     DAYMARK_TRY(const ranging::Receipt receipt, ranging::parse_receipt(content));
@@ -105,7 +105,7 @@ class HistoryReader {
 
   const HistoryQuestion& question_;
   bundle::Charters charters_;
-  std::map<Digest, Digest> amended_;  ///< for each amended charter, the one before it
+  std::map<Digest, Digest> amended_;  ///< Maps an amended charter to its predecessor.
   ChipHistory out_;
 };
 

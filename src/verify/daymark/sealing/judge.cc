@@ -16,7 +16,7 @@ namespace daymark::sealing {
 
 namespace {
 
-/// Two clocks that are right agree better than this.
+/// Two correct clocks differ by less than this.
 constexpr Millis clocks_differ_most = minutes(1);
 
 template <class Value>
@@ -24,7 +24,7 @@ bool lists(const std::vector<Value>& list, const Value& value) {
   return std::ranges::find(list, value) != list.end();
 }
 
-/// What an attestation says; who signed it is not looked at.
+/// Reads an attestation without verifying its signature.
 Result<governor::Attestation> claims_in(ByteView attestation) {
   DAYMARK_TRY(const cbor::Sign1 message, cbor::parse_sign1(attestation));
   return governor::parse_attestation(message.payload);
@@ -56,7 +56,7 @@ Outcome<void> judge_claims(const governor::Attestation& claims, const ReleasePol
   return {};
 }
 
-/// One request and one question.
+/// Evaluates one request.
 class RequestJudge {
  public:
   explicit RequestJudge(const JudgeQuestion& question)
@@ -83,7 +83,7 @@ class RequestJudge {
     return {};
   }
 
-  /// By the key that it states: whose that is, clauses ask.
+  /// Verifies the attestation with the key that it states. Later clauses check whose key that is.
   Outcome<void> judge_attestation() {
     DAYMARK_TRY(const governor::Attestation stated,
                 about(claims_in(request_.attestation), "attestation"));
@@ -126,7 +126,7 @@ class RequestJudge {
     return question_.zone ? judge_place(history) : Outcome<void>{};
   }
 
-  /// The chip says that a licence holds; the public log says until when.
+  /// The chip reports that its licence is valid, and the public log shows until when.
   Outcome<void> judge_licence(const internal::ChipHistory& history) {
     if (!policy_.licence) return {};
     if (question_.now >= history.licensed_until) {

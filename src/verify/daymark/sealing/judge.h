@@ -1,7 +1,7 @@
-// Whether a request meets a policy. Offline; the same bytes give the same answer.
+// Evaluates a request against a policy. This works offline and is deterministic.
 //
 //   const JudgeQuestion question{policy, header.id, clock.now(), zone};
-//   const auto met = judge_request(file, question);   // a failure names the clause
+//   const auto met = judge_request(file, question);   // A failure names the clause.
 #pragma once
 
 #include <optional>
@@ -20,28 +20,29 @@ struct JudgeQuestion {
   const ReleasePolicy& policy;
   Digest sealed{};  ///< FoundHeader::id
   UnixMillis now;
-  /// zone_of the policy's clause, where it has one that round trips show.
+  /// The result of zone_of, if the policy has a zone that round trips must prove.
   std::optional<geo::Zone> zone;
-  /// What the owner gave to this host, if anything.
+  /// The nonce that the owner gave to this host, if any.
   std::vector<Byte> challenge;
 };
 
-/// A request that meets its policy: the only thing that a key is released to. Only judge_request
-/// makes one.
+/// A request that meets its policy. A key is released only to such an object, and only
+/// judge_request creates one.
 class MetRequest {
  public:
   [[nodiscard]] const crypto::PublicKey& chip() const { return chip_; }
 
-  /// To which the data key is sealed.
+  /// The key that the data key is encrypted to.
   [[nodiscard]] const crypto::ExchangePublicKey& key() const { return key_; }
 
-  /// When a release that begins now has to end.
+  /// When a release that begins now must end.
   [[nodiscard]] UnixMillis ends() const { return ends_; }
 
-  /// Of the governor's attestation: L2 where a TPM that the maker enrolled vouches for it.
+  /// The level of the governor's attestation. It is L2 if a TPM that the maker enrolled vouches for
+  /// it.
   [[nodiscard]] Level level() const { return level_; }
 
-  /// One person may hold every key of the fleet.
+  /// True under a trial charter, where one person may hold every key of the fleet.
   [[nodiscard]] bool under_trial() const { return trial_; }
 
  private:
@@ -56,18 +57,19 @@ class MetRequest {
   bool trial_ = false;
 };
 
-/// Clause after clause; the first that is not met is the answer, and the failure's subject.
+/// Checks the clauses in order. The first that is not met becomes the subject of the failure.
 /// Errors: errc::release_*, errc::sealing_form, errc::sealing_other; those of
 /// governor::verify_attestation, bundle::verify_bundle, evidence::judge_tpm_attested and
 /// locate::judge.
 [[nodiscard]] Outcome<MetRequest> judge_request(ByteView file, const JudgeQuestion& question);
 
-/// The chip that a request names, for the record of a refusal; nothing is verified. Zeros where
-/// none can be read.
+/// The chip that a request names, unverified, for the record of a refusal. Returns zeros if the
+/// request can't be read.
 [[nodiscard]] crypto::PublicKey claimed_chip(ByteView file);
 
-/// The clauses that a chip's attestation answers by itself: chips, standings, firmware, fence, and
-/// that the chip knows the time. Asked again when the data are opened. Errors: errc::release_*.
+/// Checks the clauses that an attestation alone can answer: chips, standings, firmware and
+/// geofence, and that the chip knows the time. They are checked again when the data is opened.
+/// Errors: errc::release_*.
 [[nodiscard]] Outcome<void> judge_claims(const governor::Attestation& claims,
                                          const ReleasePolicy& policy);
 

@@ -1,4 +1,5 @@
-// The host's side of a release: whether a grant opens the data now, by the chip that it is for.
+// The host's side of a release: checks with the chip that a grant is valid now, and recovers the
+// data key.
 #pragma once
 
 #include "daymark/base/failure.h"
@@ -8,21 +9,21 @@
 
 namespace daymark::sealing {
 
-/// A grant that opens.
+/// A valid grant with its decrypted data key.
 struct OpenedGrant {
   DataKey key{};
   UnixMillis ends;
-  Millis life;  ///< until then, from the attestation on
+  Millis life;  ///< The time from the attestation until `ends`.
   ReleasePolicy policy;
 };
 
-/// What the grant is held against.
+/// What a grant is checked against.
 struct OpeningQuestion {
   const FoundHeader& sealed;
-  /// That the chip signed a moment ago: its own clock counts, and it still has to stand as the
-  /// policy asks.
+  /// A fresh attestation. The chip's own clock decides whether the grant has expired, and the chip
+  /// must still meet the policy.
   const governor::Attestation& claims;
-  const crypto::ExchangeSecretKey& secret;  ///< of the request
+  const crypto::ExchangeSecretKey& secret;  ///< The request's secret key.
 };
 
 /// Errors: errc::grant_chip, errc::grant_over, errc::seal_not_opened; those of verify_grant,

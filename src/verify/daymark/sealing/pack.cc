@@ -29,7 +29,7 @@ class OpenedFile {
     if (file_ >= 0) calls_.close(file_);
   }
 
-  /// 0 at its end.
+  /// Returns 0 at the end of the file.
   Outcome<std::size_t> read(std::span<Byte> into) {
     while (file_ >= 0) {
       const ssize_t got = calls_.read(file_, into);
@@ -49,7 +49,7 @@ class Packer {
  public:
   explicit Packer(const Sink& take) : take_(take), piece_(chunk_content) {}
 
-  /// `name`: within the sealed data.
+  /// `name` is the path inside the sealed data.
   Outcome<void> add(const fs::path& path, const std::string& name) {
     std::error_code failed;
     const fs::file_status itself = fs::symlink_status(path, failed);

@@ -20,10 +20,10 @@ using governor::Standing;
 constexpr std::size_t listed_most = 10'000;
 constexpr Millis request_age_default = minutes(10);
 constexpr Millis lasts_most = days(366);
-/// By their numbers.
+/// Indexed by their numeric value.
 constexpr std::array<std::string_view, governor::standing_max + 1> standing_names{
     "unprovisioned", "observing", "licensed", "grace", "lapsed", "suspended", "released"};
-/// Those to which anything may be released; empty in place of the others.
+/// The states in which a key may be released; the other entries are empty.
 constexpr std::array<std::string_view, governor::standing_max + 1> released_to{
     "", "observing", "licensed", "grace", "", "", ""};
 constexpr std::array<std::string_view, 3> level_names{"L0", "L1", "L2"};
@@ -52,7 +52,7 @@ Outcome<void> read_hashes(const JsonNode& node, std::vector<Value>& out) {
   return {};
 }
 
-/// Codes of countries, as the borders write them.
+/// Country codes, in the spelling of the borders file.
 Outcome<std::vector<std::string>> codes_of(const JsonNode& node) {
   DAYMARK_TRY(std::vector<std::string> out, words_of(node));
   const auto capital = [](char c) {
@@ -125,7 +125,7 @@ Outcome<std::vector<Standing>> read_standings(const JsonNode& root) {
                      : std::move(out);
 }
 
-/// A span of the policy above nothing; `otherwise` where it is not written.
+/// Reads a positive duration, or returns `otherwise` if the field is absent.
 Outcome<Millis> read_span(const JsonNode& root, const char* name, Millis otherwise) {
   if (!root.has(name) && otherwise > Millis{0}) return otherwise;
   DAYMARK_TRY(const JsonNode node, root.at(name));
@@ -169,7 +169,7 @@ Outcome<void> read_clauses(const JsonNode& root, ReleasePolicy& out) {
   return {};
 }
 
-/// Whether requests can show what the policy asks for.
+/// Checks that a request can prove what the policy asks for.
 Outcome<void> check_shown(const ReleasePolicy& policy) {
   if (policy.charter) return {};
   if (policy.chips.empty()) return refuse(errc::release_anybody, "policy");

@@ -1,10 +1,11 @@
-// To whom a data owner's key may go, as the owner writes it: JSON, of which each member is a clause
-// that a refusal names.
+// A release policy, which defines who may receive a data owner's key. It is written in JSON. Each
+// field is a clause, and a refusal names the clause that was not met.
 //
 //   {"charter": "3ba5…", "zone": {"not_countries": ["ZA"]}, "licence": true, "lasts": "8h"}
 //
-// docs/spec/sealed-data.md lists all members. What is not written is not asked, but for standings,
-// the age of a request and that some charter or list of chips is named.
+// docs/spec/sealed-data.md lists all fields. An omitted clause is not checked, except that the
+// chip's state and the request's age have defaults. A policy must name a charter or a list of
+// chips.
 #pragma once
 
 #include <optional>
@@ -22,43 +23,45 @@
 
 namespace daymark::sealing {
 
-/// Where the chip has to be shown.
+/// Where the chip must be proven to be.
 struct ZoneClause {
-  bool fence = false;  ///< by the governor itself: inside the fence of its licence
+  /// The governor itself must report that it is inside its licence's geofence.
+  bool fence = false;
   std::vector<std::string> countries;
   std::vector<std::string> not_countries;
   std::string near;  ///< "LAT,LON", with `within_km`
   double within_km = 0;
   std::string polygon;  ///< GeoJSON
-  /// Round trips up to this old count as if the chip had not moved since; what it may have moved
-  /// since older ones widens them (PROTOCOL §9.4).
+  /// The chip is assumed not to have moved since measurements up to this age. Older ones are
+  /// widened by the distance that it could have travelled (PROTOCOL §9.4).
   Millis still;
 
-  /// Whether round trips to beacons have to show it.
+  /// True if round trips to beacons must prove the location.
   [[nodiscard]] bool is_ranged() const { return !fence; }
 };
 
 struct ReleasePolicy {
-  std::optional<Digest> charter;  ///< fingerprint of the fleet's first one
-  std::vector<ChipId> chips;      ///< empty: any
+  std::optional<Digest> charter;  ///< Fingerprint of the fleet's first charter.
+  std::vector<ChipId> chips;      ///< Empty means any chip.
   std::optional<ZoneClause> zone;
-  std::vector<Digest> firmware;  ///< of the governor's program; empty: any
-  std::vector<Digest> programs;  ///< that may read the data; empty: any
+  std::vector<Digest> firmware;  ///< Digests of the governor's program; empty means any.
+  std::vector<Digest> programs;  ///< Programs that may read the data; empty means any.
   Level level = Level::declared;
   std::vector<governor::Standing> standings;
-  bool licence = false;  ///< one that holds, and that the release does not outlast
-  Millis request_age;    ///< by the chip's own clock
-  Millis lasts;          ///< a release, from when it is made
+  bool licence = false;  ///< Requires a valid licence, and ends the release with it.
+  Millis request_age;    ///< Maximum age of a request, by the chip's own clock.
+  Millis lasts;          ///< How long a release lasts.
 };
 
-/// As a policy writes it.
+/// The name that a policy uses for this state.
 [[nodiscard]] std::string_view name_of(governor::Standing standing);
 
-/// Errors, with the member: errc::json_malformed and those of its value; errc::release_anybody,
-/// errc::release_unshown where a clause can't be shown with what the others ask for.
+/// Errors, with the field as the subject: errc::json_malformed and those of its value;
+/// errc::release_anybody; errc::release_unshown if a clause needs evidence that the other clauses
+/// do not ask for.
 [[nodiscard]] Outcome<ReleasePolicy> parse_policy(std::string_view text);
 
-/// The area of a clause that round trips have to show. Errors: errc::country_*, errc::polygon_*,
+/// The area of a zone that round trips must prove. Errors: errc::country_*, errc::polygon_*,
 /// errc::place_malformed, errc::distance_malformed.
 [[nodiscard]] Outcome<geo::Zone> zone_of(const ZoneClause& clause, const geo::Borders& borders);
 

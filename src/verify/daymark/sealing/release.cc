@@ -11,7 +11,7 @@ namespace {
 constexpr internal::FileForm grant_form{"daymark-grant-v1", 5};
 constexpr std::string_view release_purpose = "daymark release v1";
 constexpr std::size_t release_items = 9;
-/// 9999-12-31T23:59:59.999Z: what RFC 3339 can still write.
+/// 9999-12-31T23:59:59.999Z, the latest time that RFC 3339 can express.
 constexpr std::uint64_t release_time_most = 253'402'300'799'999;
 constexpr std::uint64_t errc_most = 0xFFFF;
 constexpr std::size_t record_size_max = 1024;

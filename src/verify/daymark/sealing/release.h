@@ -1,13 +1,13 @@
-// What became of a request, signed by the owner of the data; and a grant, which is such a record of
-// a release with the key that it hands over.
+// A record is the data owner's signed decision on a request. A grant is the record of a release
+// together with the encrypted data key.
 //
-//   record  = COSE_Sign1 by the owner, "daymark release v1": [1, number, record before, time,
+//   record  = COSE_Sign1 by the owner, "daymark release v1": [1, number, previous record, time,
 //             sealed data, policy, request, chip, outcome]
 //   outcome = [key of the request, end, box] / [error, clause]
 //   grant   = ["daymark-grant-v1", record, policy, box, sealed key]
 //
-// Records are chained, so that a log of them (release_log.h) shows what was released and that
-// nothing is missing before the newest. docs/spec/sealed-data.md.
+// Records are chained by hash, so a log of them (release_log.h) shows what was released and that no
+// record before the newest is missing. See docs/spec/sealed-data.md.
 #pragma once
 
 #include <optional>
@@ -24,24 +24,24 @@ namespace daymark::sealing {
 inline constexpr std::size_t grant_size_max = policy_size_max + 2048;
 inline constexpr std::size_t clause_size_max = 64;
 
-/// To whom the data key went, and until when.
+/// Who received the data key, and until when.
 struct Released {
   crypto::ExchangePublicKey key;
-  UnixMillis ends;  ///< by the chip's time
+  UnixMillis ends;  ///< By the chip's clock.
   Digest box{};     ///< digest_of_box
 };
 
 struct Release {
-  std::uint64_t number = 0;  ///< from 1 on
-  Digest before{};           ///< SHA-256 of the record before; zeros for the first
-  UnixMillis time;           ///< by the owner's clock
+  std::uint64_t number = 0;  ///< Starts at 1.
+  Digest before{};           ///< SHA-256 of the previous record; zeros for the first.
+  UnixMillis time;           ///< By the owner's clock.
   Digest sealed{};           ///< FoundHeader::id
-  Digest policy{};           ///< SHA-256 of its text
-  Digest request{};          ///< SHA-256 of its file
-  crypto::PublicKey chip;    ///< that the request names
+  Digest policy{};           ///< SHA-256 of the policy's text.
+  Digest request{};          ///< SHA-256 of the request file.
+  crypto::PublicKey chip;    ///< The chip that the request names.
   std::optional<Released> released;
-  Errc refusal{};      ///< where nothing was released
-  std::string clause;  ///< of the policy, that was not met
+  Errc refusal{};      ///< The reason, if nothing was released.
+  std::string clause;  ///< The policy clause that was not met.
 };
 
 [[nodiscard]] std::vector<Byte> sign_release(const Release& release, const crypto::SecretKey& key);
@@ -51,18 +51,18 @@ struct Release {
 struct Grant {
   std::vector<Byte> record;
   std::string policy;
-  crypto::Sealed sealed;  ///< the data key, to one reader
+  crypto::Sealed sealed;  ///< The data key, encrypted to the request's key.
 };
 
 [[nodiscard]] Digest digest_of_box(const crypto::Sealed& sealed);
 
 [[nodiscard]] std::vector<Byte> print_grant(const Grant& grant);
-/// Form alone. Errors: errc::sealing_form, errc::cbor_*.
+/// Checks only the format. Errors: errc::sealing_form, errc::cbor_*.
 [[nodiscard]] Result<Grant> parse_grant(ByteView file);
 [[nodiscard]] bool is_grant_file(ByteView file);
 
-/// A grant by whoever sealed the data, for these data, with its own policy and key. Errors:
-/// errc::sealing_other, errc::grant_signer, those of verify_release.
+/// Checks that the grant is for this data, is signed by its owner, and contains the policy and key
+/// that its record names. Errors: errc::sealing_other, errc::grant_signer, those of verify_release.
 [[nodiscard]] Outcome<Release> verify_grant(const Grant& grant, const FoundHeader& sealed);
 
 }  // namespace daymark::sealing

@@ -16,7 +16,7 @@ namespace {
 constexpr internal::FileForm log_form{"daymark-releases-v1", 2};
 constexpr std::size_t entry_items = 3;
 
-/// The next entry, signed and in its place.
+/// Reads the next entry and verifies its signature and its position in the chain.
 Result<LogEntry> read_log_entry(cbor::Reader& in, const ReleaseLog& log) {
   DAYMARK_CHECK(in.enter_array_of(entry_items));
   DAYMARK_TRY(const ByteView record, in.read_bytes(1, policy_size_max));
@@ -39,7 +39,7 @@ std::string name_of_entry(std::size_t number) {
   return fmt::format("entry {}", number);
 }
 
-/// A clause as a record holds it: members of policies are short.
+/// Shortens a clause name to fit in a record. The names of valid fields always fit.
 std::string clause_of(const Failure& refusal) {
   return refusal.subject.substr(0, std::min(refusal.subject.size(), clause_size_max));
 }
@@ -50,7 +50,7 @@ Outcome<MetRequest> judge_once(ByteView request, const ReleaseDesk& desk) {
   return met;
 }
 
-/// What the next record says whatever becomes of the request.
+/// The fields of the next record that do not depend on the decision.
 Release next_release(ByteView request, const ReleaseDesk& desk) {
   const std::vector<LogEntry>& before = desk.log.entries;
   Release out;
@@ -73,7 +73,7 @@ bool has_room_for_refusals(const ReleaseLog& log) {
   return size < refusals_size_max;
 }
 
-/// What judging one entry anew gives, as a record would hold it.
+/// Evaluates one entry again and returns the result as a record would state it.
 Errc judged_anew(const LogEntry& entry, const ReleaseLog& log, const ZoneOf& zone_of) {
   const auto policy = parse_policy(entry.policy);
   if (!policy) return policy.error().error.code;
@@ -162,7 +162,7 @@ Outcome<void> judge_log(const ReleaseLog& log, const ZoneOf& zone_of) {
   for (std::size_t i = 0; i < log.entries.size(); ++i) {
     const LogEntry& entry = log.entries[i];
     const Errc stated = entry.release.refusal;
-    // Released once before, or a challenge that nobody else knows.
+    // These two refusals depend on an earlier release or on a challenge that only the owner knows.
     if (stated == errc::release_again || stated == errc::release_challenge) continue;
     if (entry.request.empty()) continue;
     const Errc judged = judged_anew(entry, log, zone_of);

@@ -73,7 +73,7 @@ Outcome<void> StreamSealer::push(bool last, const Sink& sink) {
 
 Outcome<void> StreamSealer::put(ByteView content, const Sink& sink) {
   while (!content.empty()) {
-    // The last chunk is written by `finish`, be it full or not.
+    // The last chunk is written by `finish`, even if it is full.
     if (content_.size() == chunk_content) DAYMARK_CHECK(push(false, sink));
     const std::size_t size = std::min(content.size(), chunk_content - content_.size());
     content_.insert(content_.end(), content.begin(), content.begin() + static_cast<long>(size));
@@ -95,7 +95,7 @@ StreamOpener::StreamOpener(const DataKey& key, const StreamStart& start, Source 
       source_(std::move(source)),
       chunk_(chunk_size),
       content_(chunk_content) {
-  // Any bytes are a start; a wrong one opens no chunk.
+  // libsodium accepts any bytes as the start. A wrong one makes the first chunk fail.
   static_cast<void>(
       crypto_secretstream_xchacha20poly1305_init_pull(&state_->stream, start.data(), key.data()));
 }

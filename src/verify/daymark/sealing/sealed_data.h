@@ -1,11 +1,11 @@
-// Sealed data: a file or a folder under one key, which its owner keeps.
+// Sealed data: a file or directory encrypted under one key, which its owner keeps.
 //
 //   file   = header || chunks
 //   header = ["daymark-sealed-v1", owner's key, policy, start of the stream]
 //
-// Chunks are libsodium's crypto_secretstream_xchacha20poly1305: 65,536 bytes of content and 17 more
-// each, the last one shorter. The SHA-256 of the header names the data in requests, releases and
-// keys, so that nobody changes the policy unseen. docs/spec/sealed-data.md.
+// Chunks use libsodium's crypto_secretstream_xchacha20poly1305. Each has 65,536 bytes of content
+// and 17 bytes of overhead, and the last is shorter. Requests, releases and keys identify the data
+// by the SHA-256 of the header, so a changed policy is detected. See docs/spec/sealed-data.md.
 #pragma once
 
 #include <functional>
@@ -29,15 +29,15 @@ using DataKey = ByteArray<32>;
 using StreamStart = ByteArray<24>;
 
 struct SealedHeader {
-  crypto::PublicKey owner;  ///< who signs releases
+  crypto::PublicKey owner;  ///< The key that signs releases.
   std::string policy;       ///< JSON, as the owner wrote it (policy.h)
   StreamStart start{};
 };
 
-/// A header as it was read, with its place in the file.
+/// A parsed header with its digest and its size in the file.
 struct FoundHeader {
   SealedHeader header;
-  Digest id{};  ///< names the sealed data
+  Digest id{};  ///< Identifies the sealed data.
   std::size_t size = 0;
 };
 
@@ -47,9 +47,9 @@ struct FoundHeader {
 [[nodiscard]] Result<FoundHeader> parse_header(ByteView beginning);
 [[nodiscard]] bool is_sealed_file(ByteView file);
 
-/// Takes the next bytes, in order.
+/// Consumes the next bytes of a stream.
 using Sink = std::function<Outcome<void>(ByteView bytes)>;
-/// Fills `into` with the next bytes; fewer than asked for only where none follow.
+/// Fills `into` with the next bytes. It returns fewer only at the end of the stream.
 using Source = std::function<Outcome<std::size_t>(std::span<Byte> into)>;
 
 /// Encrypts a stream of any length, chunk by chunk. Not thread-safe.
@@ -62,10 +62,10 @@ class StreamSealer {
   StreamSealer& operator=(StreamSealer&&) = delete;
   ~StreamSealer();
 
-  /// Belongs into the header, which stands before the first chunk.
+  /// This must be stored in the header, before the first chunk.
   [[nodiscard]] const StreamStart& start() const { return start_; }
 
-  /// Errors, also of finish: those of `sink`.
+  /// Errors, here and in finish: those of `sink`.
   [[nodiscard]] Outcome<void> put(ByteView content, const Sink& sink);
   /// Writes the last chunk. A stream without it is refused.
   [[nodiscard]] Outcome<void> finish(const Sink& sink);
@@ -80,8 +80,8 @@ class StreamSealer {
   std::vector<Byte> chunk_;
 };
 
-/// Decrypts a stream. What it gives was in the sealed data at this place, and nothing else was
-/// before it; whether the stream is whole is known at its end alone. Not thread-safe.
+/// Decrypts a stream. Each piece is authenticated together with its position, but truncation is
+/// detected only at the end. Not thread-safe.
 class StreamOpener {
  public:
   StreamOpener(const DataKey& key, const StreamStart& start, Source source);
@@ -91,8 +91,8 @@ class StreamOpener {
   StreamOpener& operator=(StreamOpener&&) = delete;
   ~StreamOpener();
 
-  /// The next content, valid until the next call; empty once the stream has ended, whole. Errors:
-  /// errc::sealed_broken with the place, those of the source.
+  /// Returns the next piece, which is valid until the next call, or an empty one at the end of a
+  /// complete stream. Errors: errc::sealed_broken with the position, those of the source.
   [[nodiscard]] Outcome<ByteView> next();
 
  private:

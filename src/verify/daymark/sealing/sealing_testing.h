@@ -1,5 +1,5 @@
-// A governed host in memory that asks for data, and their owner. Tests only; link
-// daymark_governor_testing.
+// An in-memory host with a governor that requests sealed data, and the data's owner. For tests
+// only; link daymark_governor_testing.
 #pragma once
 
 #include <array>
@@ -14,8 +14,8 @@
 
 namespace daymark::sealing::testing {
 
-/// An enrolled, licensed chip whose records the host has. Its beacons stand in Frankfurt, Paris and
-/// Amsterdam, and it answers as one in Frankfurt would.
+/// An enrolled, licensed chip and its records. The beacons are in Frankfurt, Paris and Amsterdam,
+/// and the chip's round trips place it in Frankfurt.
 class GovernedHost {
  public:
   explicit GovernedHost(std::uint64_t chip = 1);
@@ -28,7 +28,7 @@ class GovernedHost {
   struct Asking {
     std::vector<Byte> challenge = {};  // NOLINT(readability-redundant-member-init)
     bool history = true;
-    /// Measured a moment ago; nothing for a beacon that did not answer.
+    /// Recent measurements; 0 for a beacon that did not answer.
     std::array<double, 3> round_trips_ms{1, 4, 3};
     Millis ranged_ago{};
   };
@@ -37,10 +37,10 @@ class GovernedHost {
 
   [[nodiscard]] Asked ask(const Digest& sealed) { return ask(sealed, {}); }
 
-  /// The chip about itself, now.
+  /// A fresh attestation.
   [[nodiscard]] governor::Signed<governor::Attestation> attest(ByteView nonce);
 
-  /// Sells the chip to another fleet, and waits until that binds.
+  /// Transfers the chip to another fleet, and waits until that takes effect.
   void transfer();
 
   [[nodiscard]] std::string fingerprint() const;
@@ -66,18 +66,18 @@ class GovernedHost {
 struct DataOwner {
   explicit DataOwner(const std::string& policy);
 
-  /// Judges and notes a request, as `seal release` does.
+  /// Evaluates and logs a request, as `seal release` does.
   [[nodiscard]] Outcome<ReleaseAnswer> answer(ByteView request, UnixMillis now,
                                               std::vector<Byte> challenge = {});
 
   OwnerKey key;
   FoundHeader header;
-  std::vector<Byte> sealed;  ///< the whole file: of the text "data"
+  std::vector<Byte> sealed;  ///< The sealed file, whose content is the text "data".
   std::vector<Byte> log;
   crypto::SeededRandom random{5};
 };
 
-/// For judge_log: with the borders that are shipped.
+/// A ZoneOf that uses the borders in data/.
 [[nodiscard]] Outcome<std::optional<geo::Zone>> shipped_zone(const ReleasePolicy& policy);
 
 }  // namespace daymark::sealing::testing

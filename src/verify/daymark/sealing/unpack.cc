@@ -14,10 +14,10 @@ namespace daymark::sealing {
 
 namespace {
 
-/// No item is longer: a piece with its head, or an entry.
+/// The largest item: a piece with its CBOR head, or an entry.
 constexpr std::size_t item_most = chunk_content + 16;
 
-/// The items of a stream, whose chunks end anywhere.
+/// Splits a stream into CBOR items. Chunk boundaries can fall inside an item.
 class Items {
  public:
   explicit Items(StreamOpener& from) : from_(from) {}
@@ -63,7 +63,7 @@ Result<Entry> read_entry(ByteView item) {
   return Entry{static_cast<EntryKind>(kind), std::string(text_of(name))};
 }
 
-/// "a/b": nothing that a system reads as another place.
+/// Accepts only relative paths such as "a/b" that can't resolve to another location.
 bool stays_below(std::string_view name) {
   if (name.contains('\0')) return false;
   while (true) {
@@ -126,7 +126,7 @@ class Unpacker {
     }
   }
 
-  /// A name that stands twice, or below one that is no folder, is the data's fault.
+  /// A duplicate name, or a name below a file, is an error in the data and not of the disk.
   static std::unexpected<Failure> failed(const Entry& entry, const std::string& path) {
     const int why = errno;
     const bool is_name = why == EEXIST || why == ENOENT || why == ENOTDIR;
