@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "common/localised.h"
+#include "common/phrases.h"
 
 #include "daymark/agent/last_state.h"
 #include "daymark/base/errors.h"
@@ -54,14 +55,10 @@ Outcome<installation::ContextChip> home_chip(const installation::Context& home,
   std::string names;
   for (const installation::ContextChip& chip : found.empty() ? home.chips : found)
     names += (names.empty() ? "" : ", ") + chip.name;
-  const report::Translated unknown{"This machine has no GPU called {}. Its GPUs are: {}.",
-                                   "本机没有名为 {} 的加速卡。现有加速卡：{}。",
-                                   "本機沒有名為 {} 的加速卡。現有加速卡：{}。"};
-  const report::Translated ambiguous{"{} matches more than one GPU: {}.",
-                                     "{} 匹配到多张加速卡：{}。", "{} 符合多張加速卡：{}。"};
-  if (names.empty()) names = localised(language, {"none", "无", "無"});
+  if (names.empty()) names = common_phrase::none.format(language);
   return refuse(errc::usage_wrong, {},
-                localised(language, found.empty() ? unknown : ambiguous, text, names));
+                (found.empty() ? common_phrase::unknown_gpu : common_phrase::ambiguous_gpu)
+                    .format(language, text, names));
 }
 
 Outcome<std::string> chip_id_of(const std::string& text) {

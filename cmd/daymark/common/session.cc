@@ -6,6 +6,7 @@
 
 #include "common/file_kind.h"
 #include "common/localised.h"
+#include "common/phrases.h"
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -16,18 +17,16 @@ namespace daymark::cli {
 namespace {
 
 /// Explains why the clock file has no effect, or returns an empty text if it is valid.
-report::Translated doubt_about_clock(const std::string& path) {
+Translated doubt_about_clock(const std::string& path) {
   std::error_code none;
   if (!std::filesystem::exists(path, none)) {
-    return {". The file does not exist yet, so the offset is 0", "。该文件尚不存在，偏移量为 0",
-            "。該檔案尚不存在，偏移量為 0"};
+    return common_phrase::clock_file_missing;
   }
   std::ifstream file(path);
   std::int64_t millis = 0;
   std::string more;
   if (file >> millis && !(file >> more)) return {};
-  return {". The file does not contain a whole number of milliseconds, so the offset is 0",
-          "。文件内容不是整数毫秒，偏移量为 0", "。檔案內容不是整數毫秒，偏移量為 0"};
+  return common_phrase::clock_file_invalid;
 }
 
 }  // namespace
@@ -54,10 +53,8 @@ bool Session::at_terminal() const {
 
 std::unique_ptr<Clock> Session::clock() const {
   if (clock_file_.empty()) return std::make_unique<SystemClock>();
-  log(localised(language(),
-                {"simulation: the clock is stepped by {}{}", "模拟：时钟偏移量取自 {}{}",
-                 "模擬：時鐘偏移量取自 {}{}"},
-                clock_file_, localised(language(), doubt_about_clock(clock_file_))));
+  log(common_phrase::simulated_clock.format(language(), clock_file_,
+                                            doubt_about_clock(clock_file_)));
   return std::make_unique<ControlledClock>(clock_file_);
 }
 

@@ -14,10 +14,7 @@ namespace daymark::order {
 namespace {
 
 using internal::deed_of;
-using internal::Phrase;
-using internal::say;
 using internal::sets_text;
-using internal::text_of;
 
 /// A page in the making.
 class Page {
@@ -37,17 +34,17 @@ class Page {
 
  private:
   template <class... Parts>
-  void line(Phrase phrase, const Parts&... parts) {
-    out_ += say(language_, phrase, parts...) + '\n';
+  void line(const Phrase& phrase, const Parts&... parts) {
+    out_ += phrase.format(language_, parts...) + '\n';
   }
 
   template <class... Parts>
-  void item(Phrase phrase, const Parts&... parts) {
+  void item(const Phrase& phrase, const Parts&... parts) {
     out_ += "  ";
     line(phrase, parts...);
   }
 
-  void title(Phrase phrase) {
+  void title(const Phrase& phrase) {
     out_ += '\n';
     line(phrase);
   }
@@ -57,39 +54,40 @@ class Page {
   }
 
   void write_title() {
-    line(Phrase::charter_title, charter_.name, charter_.revision);
-    line(Phrase::fleet_line, to_hex(charter_.fleet.view()));
-    line(Phrase::fingerprint_line, to_hex(charter_.hash));
-    line(Phrase::edition_line, static_cast<unsigned>(charter_.edition));
-    if (charter_.trial) line(Phrase::trial_line);
+    line(phrase::charter_title, charter_.name, charter_.revision);
+    line(phrase::fleet_line, to_hex(charter_.fleet.view()));
+    line(phrase::fingerprint_line, to_hex(charter_.hash));
+    line(phrase::edition_line, static_cast<unsigned>(charter_.edition));
+    if (charter_.trial) line(phrase::trial_line);
   }
 
   [[nodiscard]] std::string reads_of(const Party& party) const {
-    if (party.reads == all_kinds) return say(language_, Phrase::reads_all);
+    if (party.reads == all_kinds) return phrase::reads_all.format(language_);
     std::string kinds;
     for (std::size_t kind = 1; kind <= order_kind_count; ++kind) {
       if ((party.reads >> kind & 1U) == 0) continue;
       kinds +=
           fmt::format("{}{}", kinds.empty() ? "" : ", ", name_of(static_cast<OrderKind>(kind)));
     }
-    return kinds.empty() ? say(language_, Phrase::reads_none)
-                         : say(language_, Phrase::reads_some, kinds);
+    return kinds.empty() ? phrase::reads_none.format(language_)
+                         : phrase::reads_some.format(language_, kinds);
   }
 
   void write_parties() {
-    title(Phrase::parties_title);
-    constexpr auto first = static_cast<std::size_t>(Phrase::role_owner) - 1;
+    title(phrase::parties_title);
+    constexpr std::array roles{phrase::role_owner, phrase::role_maker, phrase::role_regulator,
+                               phrase::role_authority, phrase::role_auditor};
     for (const Party& party : charter_.party_list()) {
-      const auto role = static_cast<Phrase>(first + static_cast<std::size_t>(party.role));
+      const Phrase& role = roles.at(static_cast<std::size_t>(party.role) - 1);
       const bool spare = party.spare != party.key;
-      out_ += fmt::format("  {}: {}; {}; {}\n", party.name, text_of(role, language_),
-                          text_of(spare ? Phrase::with_spare : Phrase::without_spare, language_),
+      out_ += fmt::format("  {}: {}; {}; {}\n", party.name, role.in(language_),
+                          (spare ? phrase::with_spare : phrase::without_spare).in(language_),
                           reads_of(party));
     }
   }
 
   void write_powers() {
-    title(Phrase::powers_title);
+    title(phrase::powers_title);
     const Bounds& b = charter_.bounds;
     for (std::size_t number = 1; number <= order_kind_count; ++number) {
       const auto kind = static_cast<OrderKind>(number);
@@ -97,17 +95,17 @@ class Page {
                           sets_text(charter_, kind, language_));
       if (charter_.quorums.at(number).empty()) continue;
       if (is_relief(kind)) {
-        note(charter_.binds_unlogged(kind) ? Phrase::relief_note : Phrase::logged_relief_note);
+        note(charter_.binds_unlogged(kind) ? phrase::relief_note : phrase::logged_relief_note);
       }
-      if (is_restriction(kind)) note(Phrase::restriction_note, words(b.notice));
+      if (is_restriction(kind)) note(phrase::restriction_note, words(b.notice));
       if (kind != OrderKind::suspend) continue;
-      note(Phrase::suspension_note, words(b.suspension_longest), words(b.suspension_budget),
+      note(phrase::suspension_note, words(b.suspension_longest), words(b.suspension_budget),
            words(b.appeal));
     }
   }
 
   template <class... Parts>
-  void note(Phrase phrase, const Parts&... parts) {
+  void note(const Phrase& phrase, const Parts&... parts) {
     out_ += "    ";
     line(phrase, parts...);
   }
@@ -115,13 +113,13 @@ class Page {
   /// What takes something from an honest chip, each said once with all who could do it. The whole
   /// table is that of the checker.
   void write_alone() {
-    title(Phrase::alone_title);
+    title(phrase::alone_title);
     Said said;
     for (const Power& power : charter_powers(charter_)) {
       gather(power.who, power.silent, said);
       gather(power.who, power.wrong, said);
     }
-    if (said.empty()) item(Phrase::alone_none, words(charter_.bounds.notice));
+    if (said.empty()) item(phrase::alone_none, words(charter_.bounds.notice));
     for (const auto& [what, who] : said)
       out_ += fmt::format("  {}: {}\n", who, what);
   }
@@ -143,23 +141,23 @@ class Page {
   }
 
   void write_silence() {
-    title(Phrase::silence_title);
+    title(phrase::silence_title);
     const Bounds& b = charter_.bounds;
-    item(Phrase::validity_note, words(b.licence_longest), words(b.renewal), words(b.grace));
+    item(phrase::validity_note, words(b.licence_longest), words(b.renewal), words(b.grace));
     // PROTOCOL §4.4.
-    item(Phrase::lapse_note, words(b.licence_longest - b.renewal + b.grace),
+    item(phrase::lapse_note, words(b.licence_longest - b.renewal + b.grace),
          words(b.licence_longest + b.grace));
     const Silence& silence = charter_.silence;
     switch (silence.action) {
-      case OnSilence::observe: item(Phrase::silence_observe); break;
-      case OnSilence::lapse: item(Phrase::silence_lapse, words(silence.lapsed_longest)); break;
+      case OnSilence::observe: item(phrase::silence_observe); break;
+      case OnSilence::lapse: item(phrase::silence_lapse, words(silence.lapsed_longest)); break;
       case OnSilence::extended_grace:
-        item(Phrase::silence_grace, words(silence.lapsed_longest));
+        item(phrase::silence_grace, words(silence.lapsed_longest));
         break;
     }
-    item(Phrase::sunset_note, to_rfc3339(silence.sunset));
+    item(phrase::sunset_note, to_rfc3339(silence.sunset));
     if (charter_.emergency_chip_hours > 0) {
-      item(Phrase::emergency_note, charter_.emergency_chip_hours);
+      item(phrase::emergency_note, charter_.emergency_chip_hours);
     }
   }
 
@@ -167,7 +165,7 @@ class Page {
   [[nodiscard]] std::string member_sets(const tlog::Policy& policy) const {
     std::string out;
     for (const tlog::MemberSet set : minimal_sets(policy, policy.member_count())) {
-      if (!out.empty()) out += text_of(Phrase::joined_by_or, language_);
+      if (!out.empty()) out += phrase::joined_by_or.in(language_);
       std::string names;
       for (std::size_t i = 0; i < policy.member_count(); ++i) {
         if ((set >> i & 1U) == 0) continue;
@@ -175,34 +173,34 @@ class Page {
       }
       out += names;
     }
-    return out.empty() ? std::string(text_of(Phrase::nobody, language_)) : out;
+    return out.empty() ? std::string(phrase::nobody.in(language_)) : out;
   }
 
   void write_log() {
-    title(Phrase::log_title);
+    title(phrase::log_title);
     if (const auto log = tlog::Policy::parse(charter_.log_policy)) {
       std::set<std::string_view> names;
       for (const tlog::VerifierKey& key : log->logs()) {
-        if (names.insert(key.name).second) item(Phrase::logs_note, key.name);
+        if (names.insert(key.name).second) item(phrase::logs_note, key.name);
       }
-      item(Phrase::witnesses_note, member_sets(*log));
+      item(phrase::witnesses_note, member_sets(*log));
     }
     if (const auto mirrors = tlog::Policy::parse(charter_.mirror_policy)) {
-      item(Phrase::mirrors_note, member_sets(*mirrors));
+      item(phrase::mirrors_note, member_sets(*mirrors));
     }
   }
 
   void write_beacons() {
-    title(Phrase::beacons_title);
+    title(phrase::beacons_title);
     constexpr double e7 = 1e7;
     std::set<std::string_view> operators;
     for (const BeaconEntry& beacon : charter_.beacon_list()) {
       operators.insert(beacon.operator_name);
-      item(Phrase::beacon_note, beacon.name, beacon.operator_name, beacon.place.latitude / e7,
+      item(phrase::beacon_note, beacon.name, beacon.operator_name, beacon.place.latitude / e7,
            beacon.place.longitude / e7);
     }
-    item(Phrase::faults_note, charter_.faults, operators.size());
-    item(Phrase::ages_note, words(charter_.bounds.time_age), words(charter_.bounds.fence_age));
+    item(phrase::faults_note, charter_.faults, operators.size());
+    item(phrase::ages_note, words(charter_.bounds.time_age), words(charter_.bounds.fence_age));
   }
 
   const Charter& charter_;

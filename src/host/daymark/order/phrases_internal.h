@@ -1,37 +1,28 @@
-// The fixed phrases of explain.h and describe.h in three languages.
+// The translations in phrases.def as constants, and helpers that build on them.
 #pragma once
 
 #include <string>
 
-#include <fmt/format.h>
-
-#include "daymark/base/error_table.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/units.h"
 #include "daymark/order/charter.h"
 
-namespace daymark::order::internal {
-
-enum class Phrase {
-#define DAYMARK_PHRASE(name, english, simplified, traditional) name,
+namespace daymark::order::phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
 #include "daymark/order/phrases.def"
 #undef DAYMARK_PHRASE
-};
+}  // namespace daymark::order::phrase
 
-[[nodiscard]] std::string_view text_of(Phrase phrase, Language language);
+namespace daymark::order::internal {
 
-/// The phrase with its gaps filled.
-template <class... Parts>
-[[nodiscard]] std::string say(Language language, Phrase phrase, const Parts&... parts) {
-  return fmt::vformat(text_of(phrase, language), fmt::make_format_args(parts...));
-}
-
-/// "3 d 2 h", "3 天 2 小时": at most two units.
+/// Formats a duration with at most two units, such as "3 d 2 h".
 [[nodiscard]] std::string span_words(Millis span, Language language);
 
 /// What an order of this kind does.
 [[nodiscard]] std::string_view deed_of(OrderKind kind, Language language);
 
-/// "owner + regulator-a; or maker + owner": at most 12 sets, then how many more there are.
+/// Lists the groups that can sign an order, such as "owner + regulator-a; or maker + owner". After
+/// 12 groups it gives the number of the remaining ones.
 [[nodiscard]] std::string sets_text(const Charter& charter, OrderKind kind, Language language);
 
 }  // namespace daymark::order::internal

@@ -12,37 +12,34 @@ namespace daymark::order {
 
 namespace {
 
-using internal::Phrase;
-using internal::say;
-
 struct PlightWords {
   std::string_view name;
   Phrase phrase;
 };
 
 /// In the order of Plight.
-constexpr std::array<PlightWords, 11> plight_words = {{{"unlicensed", Phrase::plight_unlicensed},
-                                                       {"unlogged", Phrase::plight_unlogged},
-                                                       {"untimed", Phrase::plight_untimed},
-                                                       {"sunset", Phrase::plight_sunset},
-                                                       {"restricted", Phrase::plight_restricted},
-                                                       {"released", Phrase::plight_released},
-                                                       {"false_time", Phrase::plight_false_time},
-                                                       {"unmirrored", Phrase::plight_unmirrored},
-                                                       {"unamended", Phrase::plight_unamended},
-                                                       {"narrowed", Phrase::plight_narrowed},
-                                                       {"resumed", Phrase::plight_resumed}}};
+constexpr std::array<PlightWords, 11> plight_words = {{{"unlicensed", phrase::plight_unlicensed},
+                                                       {"unlogged", phrase::plight_unlogged},
+                                                       {"untimed", phrase::plight_untimed},
+                                                       {"sunset", phrase::plight_sunset},
+                                                       {"restricted", phrase::plight_restricted},
+                                                       {"released", phrase::plight_released},
+                                                       {"false_time", phrase::plight_false_time},
+                                                       {"unmirrored", phrase::plight_unmirrored},
+                                                       {"unamended", phrase::plight_unamended},
+                                                       {"narrowed", phrase::plight_narrowed},
+                                                       {"resumed", phrase::plight_resumed}}};
 
 constexpr std::array<std::pair<std::string_view, Phrase>, 9> deed_words = {
-    {{"owner", Phrase::role_owner},
-     {"maker", Phrase::role_maker},
-     {"regulator", Phrase::role_regulator},
-     {"authority", Phrase::role_authority},
-     {"auditor", Phrase::role_auditor},
-     {"log", Phrase::helper_log},
-     {"witness", Phrase::helper_witness},
-     {"mirror", Phrase::helper_mirror},
-     {"beacon", Phrase::helper_beacon}}};
+    {{"owner", phrase::role_owner},
+     {"maker", phrase::role_maker},
+     {"regulator", phrase::role_regulator},
+     {"authority", phrase::role_authority},
+     {"auditor", phrase::role_auditor},
+     {"log", phrase::helper_log},
+     {"witness", phrase::helper_witness},
+     {"mirror", phrase::helper_mirror},
+     {"beacon", phrase::helper_beacon}}};
 
 const PlightWords& words_of(Plight plight) {
   return plight_words.at(static_cast<std::size_t>(plight));
@@ -56,7 +53,7 @@ std::string title_of(const Power& power, Language language) {
         std::ranges::find(deed_words, deed, [](auto& row) { return row.first; });
     if (known == deed_words.end()) continue;
     deeds += deeds.empty() ? "" : ", ";
-    deeds += internal::text_of(known->second, language);
+    deeds += known->second.in(language);
   }
   return deeds.empty() || deeds == power.who ? power.who : fmt::format("{} ({})", power.who, deeds);
 }
@@ -67,7 +64,7 @@ std::string cell_of(const std::vector<Effect>& effects, Language language) {
     out += out.empty() ? "" : "; ";
     out += effect_words(effect, language);
   }
-  return out.empty() ? std::string(internal::text_of(Phrase::nothing, language)) : out;
+  return out.empty() ? std::string(phrase::nothing.in(language)) : out;
 }
 
 }  // namespace
@@ -79,20 +76,20 @@ std::string_view name_of(Plight plight) {
 std::string effect_words(const Effect& effect, Language language) {
   const std::string after = internal::span_words(effect.after.value_or(Millis{}), language);
   const std::string out =
-      say(language, words_of(effect.plight).phrase, after, name_of(effect.kind));
-  return effect.stands_alone ? say(language, Phrase::stands_alone, out) : out;
+      words_of(effect.plight).phrase.format(language, after, name_of(effect.kind));
+  return effect.stands_alone ? phrase::stands_alone.format(language, out) : out;
 }
 
 std::string print_powers(const std::vector<Power>& powers, Language language) {
-  const auto head = [&](Phrase phrase) { return std::string(internal::text_of(phrase, language)); };
+  const auto head = [&](const Phrase& phrase) { return std::string(phrase.in(language)); };
   TextTable table({}, {.indent = 2});
   table.add_row(
-      {head(Phrase::column_who), head(Phrase::column_silent), head(Phrase::column_wrong)});
+      {head(phrase::column_who), head(phrase::column_silent), head(phrase::column_wrong)});
   for (const Power& power : powers) {
     table.add_row({title_of(power, language), cell_of(power.silent, language),
                    cell_of(power.wrong, language)});
   }
-  return head(Phrase::table_title) + "\n" + table.str();
+  return head(phrase::table_title) + "\n" + table.str();
 }
 
 }  // namespace daymark::order

@@ -4,6 +4,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/history.h"
+#include "daymark/bundle/phrases_internal.h"
 #include "daymark/bundle/verify.h"
 
 namespace daymark::bundle {
@@ -32,20 +33,11 @@ Json statement_json(const Statement& statement, const BundleVerdict& verdict) {
 
 /// The first sentence of the output. For a rejected bundle it is the reason.
 std::string summary_of(const BundleVerdict& verdict, Language language) {
-  constexpr std::array<std::string_view, 3> proved{
-      "The public log proves the orders for GPU {}, and its host reports that it obeyed no "
-      "others{}.",
-      "公开日志证明了发给加速卡 {} 的指令；据主机自报，该加速卡未执行其他指令{}。",
-      "公開日誌證明了發給加速卡 {} 的指令；據主機自報，該加速卡未執行其他指令{}。"};
-  constexpr std::array<std::string_view, 3> reported{
-      "The history of GPU {} is only reported, not proved{}.",
-      "加速卡 {} 的历史仅为单方声明，未经证明{}。", "加速卡 {} 的歷史僅為單方聲明，未經證明{}。"};
   const evidence::Basis history = history_of(verdict);
   if (history.shown() == 0) return std::string(sentence(verdict.reason, language));
   const bool is_public = publication_of(verdict).strength() == evidence::Strength::proved;
-  return fmt::format(
-      fmt::runtime((is_public ? proved : reported).at(static_cast<std::size_t>(language))),
-      verdict.chip, describe_source(history, language));
+  return (is_public ? phrase::history_proved : phrase::history_reported)
+      .format(language, verdict.chip, describe_source(history, language));
 }
 
 }  // namespace

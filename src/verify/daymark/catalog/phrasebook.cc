@@ -1,6 +1,5 @@
 #include "daymark/catalog/phrasebook.h"
 
-#include <algorithm>
 #include <vector>
 
 #include <fmt/args.h>
@@ -31,22 +30,16 @@ std::vector<std::string_view> parts_matching(std::string_view pattern, std::stri
 
 }  // namespace
 
-std::string_view Phrasebook::find(std::string_view english) const {
-  const auto found = std::ranges::find(phrases_, english, &Phrase::english);
-  if (is_english() || found == phrases_.end()) return english;
-  return language_ == Language::simplified_chinese ? found->simplified : found->traditional;
-}
-
 // NOLINTNEXTLINE(misc-no-recursion): limited by `depth`
 std::string Phrasebook::translate(std::string_view text, int depth) const {
   if (is_english() || depth == 0 || find(text) != text) return std::string(find(text));
   for (const Phrase& phrase : phrases_) {
-    const std::vector<std::string_view> parts = parts_matching(phrase.english, text);
+    const std::vector<std::string_view> parts = parts_matching(phrase.in(Language::english), text);
     if (parts.empty()) continue;
     fmt::dynamic_format_arg_store<fmt::format_context> values;
     for (const std::string_view part : parts)
       values.push_back(translate(part, depth - 1));
-    return fmt::vformat(find(phrase.english), values);
+    return fmt::vformat(phrase.in(language_), values);
   }
   return std::string(text);
 }

@@ -1,24 +1,15 @@
-// Translates English messages by looking them up in a table.
+// A table of phrases in one language, for text that is known only at run time.
 #pragma once
 
 #include <span>
 #include <string>
 #include <string_view>
 
-#include <fmt/format.h>
-
-#include "daymark/base/error_table.h"
+#include "daymark/base/phrase.h"
 
 namespace daymark::catalog {
 
-/// A format string in three languages. The English one is the key.
-struct Phrase {
-  std::string_view english;
-  std::string_view simplified;
-  std::string_view traditional;
-};
-
-/// A text that is not in the table stays English, so that nothing is lost.
+/// Text that is not in the table stays in English.
 class Phrasebook {
  public:
   Phrasebook(std::span<const Phrase> phrases, Language language)
@@ -27,12 +18,13 @@ class Phrasebook {
   [[nodiscard]] bool is_english() const { return language_ == Language::english; }
 
   /// The translation of exactly this text.
-  [[nodiscard]] std::string_view find(std::string_view english) const;
+  [[nodiscard]] std::string_view find(std::string_view english) const {
+    return translation_of(english, phrases_, language_);
+  }
 
-  /// Formats `values` with the translation of `english`.
   template <class... Values>
-  [[nodiscard]] std::string operator()(std::string_view english, const Values&... values) const {
-    return fmt::format(fmt::runtime(find(english)), values...);
+  [[nodiscard]] std::string operator()(const Phrase& phrase, const Values&... values) const {
+    return phrase.format(language_, values...);
   }
 
   /// Translates a text that is already formatted, such as the detail of an error. It uses the first
@@ -49,10 +41,6 @@ class Phrasebook {
 
 /// Chinese reports omit the English sources and notes. This line names the command that prints
 /// them.
-[[nodiscard]] inline std::string notes_hint(const Phrasebook& say, std::string_view command) {
-  if (say.is_english()) return {};
-  return say("Sources and notes, which may contain caveats, are in English: {}\n",
-             "daymark catalog " + std::string(command));
-}
+[[nodiscard]] std::string notes_hint(const Phrasebook& say, std::string_view command);
 
 }  // namespace daymark::catalog

@@ -8,6 +8,7 @@
 
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/phrasebook.h"
+#include "daymark/catalog/phrases_internal.h"
 
 namespace daymark::catalog {
 
@@ -19,43 +20,42 @@ using Phrases = std::vector<std::string>;
 std::string listed(Phrases phrases, const Phrasebook& say) {
   const std::string last = std::move(phrases.back());
   phrases.pop_back();
-  return phrases.empty() ? last : say("{} and {}", fmt::join(phrases, say.find(", ")), last);
+  return phrases.empty() ? last
+                         : say(phrase::a_and_b, fmt::join(phrases, say(phrase::comma)), last);
 }
 
 /// Leaves out a figure that is not known.
 std::string entry_clause(const NamedEntry& entry, const Phrasebook& say) {
   Phrases has;
-  const auto add_known = [&](const Figure& figure, std::string_view words) {
+  const auto add_known = [&](const Figure& figure, const Phrase& words) {
     if (figure) has.push_back(say(words, short_number(*figure)));
   };
   if (const Chip* const chip = entry.chip) {
-    add_known(chip->bf16_tflops, "{} TFLOPS of dense BF16 compute");
-    add_known(chip->mem_gb, "{} GB of memory");
-    add_known(chip->mem_gb_per_s, "{} GB/s of memory bandwidth");
+    add_known(chip->bf16_tflops, phrase::tflops_dense_bf16_compute);
+    add_known(chip->mem_gb, phrase::gb_memory);
+    add_known(chip->mem_gb_per_s, phrase::gb_memory_bandwidth);
   } else {
-    add_known(entry.system->chips, "{} chips");
-    add_known(entry.system->bf16_pflops, "{} PFLOPS of dense BF16 compute");
-    add_known(entry.system->mem_tb, "{} TB of memory");
+    add_known(entry.system->chips, phrase::chip_count);
+    add_known(entry.system->bf16_pflops, phrase::pflops_dense_bf16_compute);
+    add_known(entry.system->mem_tb, phrase::tb_memory);
   }
   const bool is_chip = entry.chip != nullptr;
   const Provenance& from = is_chip ? entry.chip->from : entry.system->from;
-  return say("the {} has {}{}", say.find(is_chip ? full_name(*entry.chip) : entry.system->name),
-             has.empty() ? say("no known compute or memory specification") : listed(has, say),
-             from.confidence == "low" ? say(" (from weak sources)") : "");
+  return say(phrase::entry_has, say.find(is_chip ? full_name(*entry.chip) : entry.system->name),
+             has.empty() ? say(phrase::no_known_specification) : listed(has, say),
+             from.confidence == "low" ? say(phrase::from_weak_sources) : "");
 }
 
 std::string check_clause(const SystemCheck& check, const Phrasebook& say) {
   const auto agreeing = static_cast<std::size_t>(
       std::ranges::count(check.totals, Agreement::consistent, &TotalCheck::agreement));
   const std::size_t wrong = deviations(check);
-  if (agreeing + wrong == 0)
-    return say("no published total of the {} can be checked", say.find(check.system->name));
+  if (agreeing + wrong == 0) return say(phrase::no_total_checkable, say.find(check.system->name));
   if (wrong == 0) {
-    return say("every published total of the {} that can be checked agrees within {:g}%",
-               say.find(check.system->name), tolerance * 100);
+    return say(phrase::all_totals_agree, say.find(check.system->name), tolerance * 100);
   }
-  return say("the {} deviates in {} of the {} published totals that can be checked",
-             say.find(check.system->name), wrong, agreeing + wrong);
+  return say(phrase::deviates_in_published_totals, say.find(check.system->name), wrong,
+             agreeing + wrong);
 }
 
 std::string comparison_clause(const Comparison& comparison, std::size_t index,
@@ -65,16 +65,15 @@ std::string comparison_clause(const Comparison& comparison, std::size_t index,
     const Figure ratio = times(row.values[index].figure(), row.values.back().figure());
     if (!ratio || row.name == "chips" || row.name.starts_with("scaleup")) continue;
     const std::string what = row.name == "power_kw" ? "power draw" : row.what;
-    has.push_back(say("{} times the {}{}", short_number(*ratio), say.find(what),
+    has.push_back(say(phrase::times_as_much, short_number(*ratio), say.find(what),
                       row.name.starts_with("dense") ? " compute" : ""));
   }
   const std::string_view name = say.find(comparison.systems[index]->name);
   const std::string_view reference = say.find(comparison.systems.back()->name);
   if (has.empty()) {
-    return say("the {} has no compute, memory or power specification to compare with the {}", name,
-               reference);
+    return say(phrase::nothing_to_compare, name, reference);
   }
-  return say("the {} has {} of the {}", name, listed(has, say), reference);
+  return say(phrase::has_of_reference, name, listed(has, say), reference);
 }
 
 /// "the US rules for China in force on 2025-09-01"
@@ -83,28 +82,27 @@ std::string rules_phrase(const RuleVerdict& verdict, const Phrasebook& say) {
   const std::string first = verdict.findings.empty() ? "" : title(verdict.findings.front());
   const bool is_shared =
       std::cmp_equal(std::ranges::count(verdict.findings, first, title), verdict.findings.size());
-  return say("the {} in force on {}",
-             say.find(first.empty() || !is_shared ? "listed export rules" : first), verdict.day);
+  return say(
+      phrase::in_force_on,
+      first.empty() || !is_shared ? say(phrase::listed_export_rules) : std::string(say.find(first)),
+      verdict.day);
 }
 
 std::string standing_clause(const std::string& subject, const Chip& chip,
                             const RuleVerdict& verdict, const Phrasebook& say) {
-  if (verdict.needs_licence() == Holds::no)
-    return say("{} is below the thresholds for an export licence", subject);
+  if (verdict.needs_licence() == Holds::no) return say(phrase::below_thresholds, subject);
   if (verdict.needs_licence() == Holds::unknown) {
-    return say("it is undecided whether {} needs an export licence, because {}", subject,
-               say(verdict.findings.empty() ? "no rule is listed for that day"
-                                            : "one of its specifications is not known"));
+    return say(
+        phrase::licence_undecided, subject,
+        say(verdict.findings.empty() ? phrase::no_rule_listed : phrase::specification_unknown));
   }
-  std::string needs = say("{} is in a class that needs an export licence", subject);
-  if (verdict.standing == Standing::case_by_case)
-    return needs + say(", which can be reviewed case by case");
+  std::string needs = say(phrase::needs_licence, subject);
+  if (verdict.standing == Standing::case_by_case) return needs + say(phrase::reviewed_case_by_case);
   const auto is_closed = [](const RuleFinding& finding) {
     return !finding.applies && finding.rule->effect == RuleEffect::case_by_case;
   };
   if (std::ranges::none_of(verdict.findings, is_closed)) return needs;
-  return say("{} wherever those rules reach it, and case-by-case review does not apply to {} chips",
-             needs, chip.vendor);
+  return say(phrase::no_case_by_case_review, needs, chip.vendor);
 }
 
 std::string limits_phrase(const std::vector<LimitCheck>& limits) {
@@ -123,7 +121,7 @@ std::string summary_of(std::span<const NamedEntry> entries, Language language) {
   Phrases clauses;
   for (const NamedEntry& entry : entries)
     clauses.push_back(entry_clause(entry, say));
-  return say("By published specifications, {}.", fmt::join(clauses, say.find("; ")));
+  return say(phrase::by_published_specifications, fmt::join(clauses, say(phrase::semicolon)));
 }
 
 std::string summary_of(std::span<const SystemCheck> checks, Language language) {
@@ -131,7 +129,7 @@ std::string summary_of(std::span<const SystemCheck> checks, Language language) {
   Phrases clauses;
   for (const SystemCheck& check : checks)
     clauses.push_back(check_clause(check, say));
-  return say("When totals are recomputed from the parts, {}.", fmt::join(clauses, say.find("; ")));
+  return say(phrase::totals_recomputed, fmt::join(clauses, say(phrase::semicolon)));
 }
 
 std::string summary_of(const Comparison& comparison, Language language) {
@@ -139,18 +137,18 @@ std::string summary_of(const Comparison& comparison, Language language) {
   Phrases clauses;
   for (std::size_t i = 0; i + 1 < comparison.systems.size(); ++i)
     clauses.push_back(comparison_clause(comparison, i, say));
-  return say("By published specifications, {}.", fmt::join(clauses, say.find("; ")));
+  return say(phrase::by_published_specifications, fmt::join(clauses, say(phrase::semicolon)));
 }
 
 std::string summary_of(std::span<const ChipStandings> chips, Language language) {
   const Phrasebook say = catalog_phrases(language);
   Phrases clauses;
   for (const ChipStandings& one : chips) {
-    clauses.push_back(standing_clause(say("the {}", say.find(full_name(*one.chip))), *one.chip,
-                                      one.verdicts.back(), say));
+    clauses.push_back(standing_clause(say(phrase::definite, say.find(full_name(*one.chip))),
+                                      *one.chip, one.verdicts.back(), say));
   }
-  return say("By published specifications and {}, {}.",
-             rules_phrase(chips.front().verdicts.back(), say), fmt::join(clauses, say.find("; ")));
+  return say(phrase::by_specifications_and_rules, rules_phrase(chips.front().verdicts.back(), say),
+             fmt::join(clauses, say(phrase::semicolon)));
 }
 
 std::string summary_of(const LicenceRequest& request, const LicenceVerdict& verdict) {
