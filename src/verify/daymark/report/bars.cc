@@ -15,7 +15,7 @@ constexpr double bar_height = 16;
 constexpr double bar_step = 19;
 constexpr double group_gap = 14;
 constexpr double name_height = 18;
-constexpr double value_room = 110;  ///< beside the longest bar
+constexpr double value_room = 110;  ///< Space for the value beside the longest bar.
 
 class BarPainter {
  public:
@@ -57,7 +57,7 @@ class BarPainter {
     return name_height + bar_step * static_cast<double>(group.values.size()) + group_gap;
   }
 
-  /// Where a value lies; bars begin at that of 0.
+  /// The x position of a value. Bars start at the position of 0.
   [[nodiscard]] double x_of(double value) const {
     const double range = greatest_ - least_;
     const double share = range > 0 ? (value - least_) / range : 0;

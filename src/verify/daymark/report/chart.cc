@@ -37,7 +37,7 @@ struct Range {
   }
 };
 
-/// Colours that stay apart for readers with red-green blindness.
+/// Readers with red-green colour blindness can tell these colours apart.
 std::string_view colour_of(std::string_view state) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 7> colours{{
       {"observing", "#9db4c0"},
@@ -66,7 +66,7 @@ std::string head(double height, std::string_view label) {
       width, height, escape(label));
 }
 
-/// Day lines with their dates, every `step` days so that labels don't collide.
+/// Draws dated grid lines, skipping days where the labels would overlap.
 std::string day_axis(const Range& range, double top, double bottom) {
   constexpr std::int64_t day = 86'400'000;
   const std::int64_t span = std::max<std::int64_t>((range.to - range.from).value / day, 1);
@@ -82,8 +82,8 @@ std::string day_axis(const Range& range, double top, double bottom) {
   return out;
 }
 
-/// Numbered marks; their texts stand in the list below the chart, so that they are never cut. A
-/// mark before or after what the chart shows stands in that list alone.
+/// Draws numbered marks. Their labels are listed below the chart, so that they are never truncated.
+/// A mark outside the chart's time range appears only in that list.
 std::string mark_lines(std::span<const Mark> marks, const Range& range, double top, double bottom) {
   std::string out;
   double last_x = -100;
@@ -117,7 +117,7 @@ std::string lane_svg(const Lane& lane, const Range& range, double y) {
   return out;
 }
 
-/// The states that occur, as a legend.
+/// Draws a legend of the states that occur.
 std::string legend(std::span<const Lane> lanes, double y) {
   std::vector<std::string> states;
   for (const Lane& lane : lanes) {
@@ -159,21 +159,6 @@ double highest_of(std::span<const Series> series) {
 }
 
 }  // namespace
-
-std::string escape(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      case '\'': out += "&#39;"; break;
-      default: out += static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t' ? ' ' : c;
-    }
-  }
-  return out;
-}
 
 std::string timeline_svg(std::span<const Lane> lanes, std::span<const Mark> marks) {
   if (lanes.empty()) return {};

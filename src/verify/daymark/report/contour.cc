@@ -9,7 +9,7 @@ namespace daymark::report {
 
 namespace {
 
-/// An edge of the padded grid: its lower crossing and whether it runs down or right.
+/// Identifies an edge of the padded grid by its first point and its direction, down or right.
 using EdgeKey = std::uint64_t;
 
 /// Walks the squares of the grid, padded by one ring of positive samples.

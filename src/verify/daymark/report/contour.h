@@ -1,4 +1,4 @@
-// Outlines of the area where a function is at most zero, from samples on a grid.
+// Traces the outline of the area in which a sampled function is at most zero.
 #pragma once
 
 #include <cstddef>
@@ -8,18 +8,18 @@
 
 namespace daymark::report {
 
-/// Samples at the crossings of a square grid, row by row.
+/// Samples on a square grid, row by row.
 struct SampleGrid {
-  Pixel corner;     // of the first sample
-  double step = 1;  // between neighbours
+  Pixel corner;     // The position of the first sample.
+  double step = 1;  // The distance between neighbouring samples.
   std::size_t columns = 0;
   std::size_t rows = 0;
-  std::vector<double> values;  // columns x rows
+  std::vector<double> values;  // There are columns × rows of them.
 };
 
-/// Closed rings around the area of values at most zero, by marching squares with linear
-/// interpolation. The outside of the grid counts as positive, so every ring closes. Areas smaller
-/// than a step may be missed: a picture, never a ground.
+/// Returns closed rings around the values that are at most zero, using marching squares with linear
+/// interpolation. Everything outside the grid counts as positive, so every ring closes. Areas
+/// smaller than one step may be missed, so use the result only for drawing.
 [[nodiscard]] std::vector<std::vector<Pixel>> outline(const SampleGrid& grid);
 
 }  // namespace daymark::report

@@ -1,4 +1,4 @@
-// The report of a story as one page without any outside reference.
+// Renders a story as a self-contained HTML page.
 #pragma once
 
 #include <string>
@@ -8,9 +8,8 @@
 
 namespace daymark::report {
 
-/// A self-contained HTML page: charts and map inline, a switch between English, 简体 and 繁體 that
-/// needs no network, and a marker wherever root on the host could have forged what is shown.
-/// The same story gives the same bytes.
+/// The page has inline charts, an inline map and a language switch that works offline. It marks
+/// each result that root on the host could have forged. The output is deterministic.
 [[nodiscard]] std::string render_html(const Story& story, Language first = Language::english);
 
 }  // namespace daymark::report

@@ -61,7 +61,7 @@ bool is_blank(char c) {
   return c == ' ' || c == '\n';
 }
 
-/// Text without markup: every ampersand begins one of the entities.
+/// True if the text has no markup and each ampersand starts a known entity.
 bool is_plain(std::string_view text) {
   for (std::size_t at = 0; at < text.size(); ++at) {
     const auto c = static_cast<unsigned char>(text[at]);
@@ -75,8 +75,8 @@ bool is_plain(std::string_view text) {
   return true;
 }
 
-/// Values are CSS: a function in one is a reference to an element of the same picture. Escapes
-/// could spell another.
+/// Attribute values are CSS, so a function in one may only refer to an element of the same image.
+/// CSS escapes are rejected because they could spell another function.
 bool leads_inside(std::string_view value) {
   for (std::size_t at = value.find('('); at != std::string_view::npos;
        at = value.find('(', at + 1)) {
@@ -95,7 +95,7 @@ bool is_inert_attribute(std::string_view name, std::string_view value) {
   return name == "y" || std::ranges::find(inert_attributes, name) != inert_attributes.end();
 }
 
-/// Walks over the markup once.
+/// Scans the markup in one pass.
 class Scanner {
  public:
   explicit Scanner(std::string_view text) : rest_(text) {}

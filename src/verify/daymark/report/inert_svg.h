@@ -1,14 +1,14 @@
-// Pictures of others that a page may hold as they are.
+// Checks that an untrusted SVG image is safe to insert into a page.
 #pragma once
 
 #include <string_view>
 
 namespace daymark::report {
 
-/// Whether `text` is one SVG picture of the elements and attributes that this module writes, well
-/// formed, and so without script, style sheet, link, event handler, or anything fetched from
-/// elsewhere. Stricter than XML: no comment, CDATA section, processing instruction or doctype, and
-/// attributes in double quotes.
+/// True if `text` is one well-formed SVG image that uses only the elements and attributes that this
+/// module writes. It then has no script, style sheet, link, event handler or external resource. The
+/// check is stricter than XML: it rejects comments, CDATA sections, processing instructions,
+/// doctypes and attributes that are not in double quotes.
 [[nodiscard]] bool is_inert_svg(std::string_view text);
 
 }  // namespace daymark::report

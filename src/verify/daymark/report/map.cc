@@ -40,7 +40,7 @@ constexpr std::string_view allowed_style =
 constexpr std::string_view decisive_style = R"(fill="none" stroke="#33618f" stroke-width="1.5")";
 constexpr std::string_view disc_style = R"(fill="none" stroke="#8aa6b8" stroke-width=".8")";
 
-/// A box that a label takes.
+/// The bounding box of a label.
 struct Box {
   double left;
   double top;
@@ -99,7 +99,7 @@ class MapPainter {
     return out;
   }
 
-  /// The same for an area that the borders don't list.
+  /// The rings of an area that is not in the borders file.
   [[nodiscard]] std::vector<std::vector<Pixel>> rings_of(const geo::Country& area) const {
     std::vector<std::vector<Pixel>> out;
     for (std::vector<geo::LatLon> ring : area.rings()) {
@@ -186,7 +186,8 @@ class MapPainter {
     }
   }
 
-  /// Discs whose edge may cross the map; the others hold for all of it.
+  /// The discs whose edge may cross the map. Each of the others gives the same result everywhere on
+  /// it.
   [[nodiscard]] std::vector<geo::Disc> crossing() const {
     const double corner = view_.metres_per_pixel * std::hypot(map_width, map_bottom - map_top) / 2;
     std::vector<geo::Disc> out;
@@ -249,7 +250,7 @@ class MapPainter {
       if (labels < most_labels && paint_label(at, label)) ++labels;
   }
 
-  /// Writes beside a place, where there is room; false if there is none.
+  /// Writes a label beside a point. Returns false if there is no room.
   bool paint_label(Pixel at, std::string_view label) {
     const double length = 6.6 * static_cast<double>(label.size()) + 4;
     for (const Pixel offset :
@@ -300,7 +301,7 @@ class MapPainter {
     svg_.area(ring, R"(fill="#e9c46a" stroke="#5f4b12" stroke-width="1.3")");
   }
 
-  /// A bar of a round number of kilometres.
+  /// Draws a scale bar of a round number of kilometres.
   void paint_scale() {
     const double most_km = view_.metres_per_pixel * 180 / 1000;
     const double power = std::pow(10, std::floor(std::log10(most_km)));

@@ -1,4 +1,5 @@
-// The picture of a location verdict: discs, allowed places, zone and borders as one SVG.
+// Draws a location verdict as an SVG map, with distance bounds, the feasible region, the zone and
+// borders.
 #pragma once
 
 #include <optional>
@@ -20,25 +21,25 @@ struct MapLandmark {
   bool decisive = false;
 };
 
-/// What a map shows. The allowed places are computed from the discs and `faults`.
+/// The content of a map. The feasible region is computed from the discs and `faults`.
 struct MapScene {
-  std::string title;     // "chip-7: inside"
-  std::string subtitle;  // the reason
+  std::string title;     // For example, "chip-7: inside".
+  std::string subtitle;  // The reason for the verdict.
   geo::Verdict verdict = geo::Verdict::undecided;
   std::vector<MapLandmark> landmarks;
   std::uint32_t faults = 0;
   std::optional<geo::Zone> zone;
   std::optional<geo::LatLon> estimate;
-  std::optional<geo::LatLon> declared;  // the place that somebody claims
-  std::vector<geo::LatLon> sites;       // further ones
+  std::optional<geo::LatLon> declared;  // The claimed location.
+  std::vector<geo::LatLon> sites;       // Further claimed locations.
 };
 
-/// The scene of a verdict about `zone`; `declared` is drawn if given.
+/// Builds the map content for a verdict about `zone`. `declared` is drawn if it is given.
 [[nodiscard]] MapScene scene_of(const locate::PlaceVerdict& verdict, const geo::Zone& zone,
                                 std::optional<geo::LatLon> declared = std::nullopt,
                                 Language language = Language::english);
 
-/// A self-contained SVG of 960 x 720 pixels. Same scene, same bytes. Costs about 0.2 s.
+/// Returns a self-contained SVG of 960 x 720 pixels. It is deterministic and takes about 0.2 s.
 [[nodiscard]] std::string map_svg(const MapScene& scene, const geo::Borders& borders,
                                   Language language = Language::english);
 

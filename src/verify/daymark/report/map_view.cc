@@ -15,7 +15,7 @@ constexpr double most_half_height_m = 7000e3;
 constexpr double reach_factor = 1.6;
 constexpr double half_earth_m = 19.8e6;
 
-/// A circle that the view should hold.
+/// A circle that the view should contain.
 struct Want {
   geo::LatLon centre;
   double radius_m;
@@ -29,7 +29,7 @@ std::vector<geo::Disc> discs_of(const MapScene& scene) {
   return out;
 }
 
-/// Middle and spread of the decisive landmarks; nothing if there are none.
+/// The centre and spread of the decisive landmarks, if there are any.
 std::optional<Want> decisive_of(const MapScene& scene) {
   geo::UnitVector sum{0, 0, 0};
   for (const MapLandmark& landmark : scene.landmarks) {
@@ -46,7 +46,8 @@ std::optional<Want> decisive_of(const MapScene& scene) {
   return out;
 }
 
-/// The allowed places; else the decisive landmarks, the smallest disc or the zone's circle.
+/// Chooses the feasible region, or else the decisive landmarks, the smallest disc or the zone's
+/// circle.
 Want subject_of(const MapScene& scene, const geo::Circle* circle) {
   const auto region = geo::Region::of(discs_of(scene), scene.faults);
   const auto shape = region ? region->measure({400}) : std::nullopt;
@@ -59,7 +60,7 @@ Want subject_of(const MapScene& scene, const geo::Circle* circle) {
   return circle != nullptr ? Want{circle->centre(), circle->radius_m()} : Want{{}, 1e7};
 }
 
-/// How much of the nearest landmarks to show: three of them, if that doesn't dwarf the subject.
+/// The radius that shows the three nearest landmarks, unless it would make the subject too small.
 double landmarks_m(const MapScene& scene, const Want& subject) {
   std::vector<double> away;
   away.reserve(scene.landmarks.size());

@@ -1,4 +1,4 @@
-// Which part of the Earth a map shows, and how.
+// Chooses the area and scale of a map.
 #pragma once
 
 #include "daymark/report/map.h"
@@ -11,17 +11,16 @@ inline constexpr double map_height = 720;
 inline constexpr double map_top = 70;
 inline constexpr double map_bottom = 650;
 
-/// The view of a scene.
 struct MapView {
   geo::LatLon middle;
   double metres_per_pixel = 1;
   Projection projection;
 
-  /// Whether a pixel lies on the map, `margin` pixels from its edge.
+  /// True if the pixel is on the map, allowing for `margin` pixels at its edge.
   [[nodiscard]] static bool shows(Pixel pixel, double margin);
 };
 
-/// A view that holds the allowed places, the zone's circle and the nearest landmarks.
+/// Returns a view that contains the feasible region, the zone's circle and the nearest landmarks.
 [[nodiscard]] MapView view_of(const MapScene& scene);
 
 }  // namespace daymark::report

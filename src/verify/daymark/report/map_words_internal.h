@@ -1,4 +1,4 @@
-// The words on a map in three languages.
+// The labels of a map in three languages.
 #pragma once
 
 #include <string_view>

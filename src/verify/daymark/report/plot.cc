@@ -19,7 +19,7 @@ constexpr double least_area_height = 240;
 constexpr double text_line = 18;
 constexpr std::size_t most_x_ticks = 8;
 constexpr std::size_t most_y_ticks = 6;
-constexpr double nearest_dots = 10;  ///< the closed form's line shows between them
+constexpr double nearest_dots = 10;  ///< This leaves the calculated line visible between the dots.
 constexpr double nearest_corners = 0.3;
 constexpr double dot_radius = 3;
 
@@ -39,7 +39,7 @@ std::vector<double> places_of(const Plot& plot) {
   return out;
 }
 
-/// What the simulation found for a line has its colour.
+/// A simulated line takes the colour of the line with the same name.
 std::size_t colour_place(const Plot& plot, std::size_t line) {
   const auto same = std::ranges::find(plot.lines, plot.lines[line].name, &PlotLine::name);
   return static_cast<std::size_t>(same - plot.lines.begin());
@@ -54,7 +54,7 @@ std::vector<std::string> legend_of(const Plot& plot) {
   return out;
 }
 
-/// Colour and form of a line; the forms come round at another pace than the colours.
+/// The colour and dash pattern of a line. The two repeat with different periods.
 std::string stroke_of(std::size_t line) {
   constexpr std::array<std::string_view, 5> forms{"", "8 3", "2 3", "9 3 2 3", "5 2"};
   const std::string_view form = forms.at(line % forms.size());
@@ -125,7 +125,7 @@ class PlotPainter {
              R"(text-anchor="middle" fill="#334155")");
   }
 
-  /// Their places are written above them, where there is room.
+  /// Each mark's value is written above it if there is room.
   void draw_marks(SvgWriter& svg) const {
     std::vector<double> marks = plot_.marks;
     std::ranges::sort(marks);
@@ -142,7 +142,7 @@ class PlotPainter {
     }
   }
 
-  /// The runs of points that the axes have places for.
+  /// Splits a line into runs of points that the axes can show.
   [[nodiscard]] std::vector<std::vector<Pixel>> runs_of(const PlotLine& line) const {
     const double nearest = line.is_simulated ? nearest_dots : nearest_corners;
     std::vector<std::vector<Pixel>> out(1);
@@ -190,7 +190,7 @@ class PlotPainter {
     }
   }
 
-  static constexpr double right = plot_width - 36;  ///< the last label stands half beyond it
+  static constexpr double right = plot_width - 36;  ///< Half of the last label extends beyond this.
 
   const Plot& plot_;
   PlotScale x_;

@@ -1,4 +1,4 @@
-// Plots of numbers as SVG: lines over a measured axis, and bars.
+// Line plots and bar charts as SVG.
 #pragma once
 
 #include <string>
@@ -13,13 +13,13 @@ struct PlotPoint {
 
 struct PlotLine {
   std::string name;
-  std::vector<PlotPoint> points;  ///< in the order of the pen; one that is no number is a gap
-  bool is_simulated = false;      ///< drawn as dots, not all where they would touch
+  std::vector<PlotPoint> points;  ///< In drawing order. NaN leaves a gap.
+  bool is_simulated = false;      ///< Drawn as dots, omitting those that would overlap.
 };
 
 struct PlotAxis {
-  std::string title;            ///< with its unit: "hours since issuing stopped"
-  bool is_logarithmic = false;  ///< points at 0 or below are left out
+  std::string title;            ///< Includes the unit, as in "hours since issuing stopped".
+  bool is_logarithmic = false;  ///< If true, values of 0 or less are omitted.
 };
 
 struct Plot {
@@ -27,17 +27,17 @@ struct Plot {
   PlotAxis x;
   PlotAxis y;
   std::vector<PlotLine> lines;
-  std::vector<double> marks = {};  ///< places on the x axis with a dashed line and the number
+  std::vector<double> marks = {};  ///< Positions on the x axis that get a labelled, dashed line.
 };
 
-/// A self-contained SVG of 760 x 420 pixels, higher where the legend needs it: axes with round
-/// numbers, lines that differ in colour and in form. A simulated line has the colour of the line
-/// of the same name. Every text is escaped; the same plot gives the same bytes.
+/// Returns a self-contained SVG of 760 x 420 pixels, or taller if the legend needs it. Lines differ
+/// in colour and dash pattern, and a simulated line takes the colour of the line with the same
+/// name. All text is escaped, and the output is deterministic.
 [[nodiscard]] std::string plot_svg(const Plot& plot);
 
 struct BarGroup {
   std::string name;
-  std::vector<double> values;  ///< one a series; not a number: unknown, and said so
+  std::vector<double> values;  ///< One for each series. NaN is labelled as unknown.
 };
 
 struct BarChart {
@@ -50,7 +50,8 @@ struct BarChart {
 /// A self-contained SVG, 760 pixels wide, with the value beside each bar. All bars share one scale.
 [[nodiscard]] std::string bars_svg(const BarChart& chart);
 
-/// Four significant digits, thousands apart, powers of ten from a million on: "16 380", "2.5·10⁶".
+/// Formats four significant digits with a space between thousands, or with a power of ten from one
+/// million: "16 380", "2.5·10⁶".
 [[nodiscard]] std::string plot_number(double value);
 
 }  // namespace daymark::report

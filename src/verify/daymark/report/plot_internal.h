@@ -1,4 +1,4 @@
-// What plots and bar charts share: axes with round numbers, the room that text takes, legends.
+// Axes, text measurement and legends, shared by line plots and bar charts.
 #pragma once
 
 #include <cstddef>
@@ -21,16 +21,16 @@ struct PlotTick {
   std::string label;
 };
 
-/// One axis: a range that ends on round numbers, at most `most_ticks` + 1 of them labelled.
+/// An axis that starts and ends on round numbers, with at most `most_ticks` + 1 labels.
 class PlotScale {
  public:
-  /// Values that holds() refuses don't count.
+  /// Values for which holds() is false are ignored.
   PlotScale(bool is_logarithmic, std::span<const double> values, std::size_t most_ticks);
 
-  /// Whether the axis has a place for `value`: not for infinity, nor for 0 on a logarithmic one.
+  /// True if the axis can show `value`. It cannot show infinity, or 0 if it is logarithmic.
   [[nodiscard]] bool holds(double value) const;
 
-  /// From 0 at the axis's beginning to 1 at its end.
+  /// The position of `value`, from 0 at the start of the axis to 1 at its end.
   [[nodiscard]] double share(double value) const;
 
   [[nodiscard]] const std::vector<PlotTick>& ticks() const { return ticks_; }
@@ -45,34 +45,33 @@ class PlotScale {
   std::vector<PlotTick> ticks_;
 };
 
-/// About how many pixels a text takes; rather too many, since fonts differ.
+/// Estimates the width in pixels. It errs on the wide side, because fonts differ.
 [[nodiscard]] double text_width(std::string_view text, double font_size);
 
-/// The text, cut with an ellipsis where it is wider than `width`.
+/// Truncates the text with an ellipsis if it is wider than `width`.
 [[nodiscard]] std::string shortened(std::string_view text, double font_size, double width);
 
-/// The text in at most two lines, broken between words.
+/// Wraps the text between words, into at most two lines.
 [[nodiscard]] std::vector<std::string> in_two_lines(std::string_view text, double font_size,
                                                     double width);
 
 /// Writes the title and returns the y below it.
 double draw_title(SvgWriter& svg, std::string_view title);
 
-/// How many lines of 18 pixels a title takes.
+/// The height of a title, which takes 18 pixels for each line.
 [[nodiscard]] double title_height(std::string_view title);
 
-/// Colours that stay apart for readers with red-green blindness, and on paper.
+/// These colours can be told apart in print and by readers with red-green colour blindness.
 [[nodiscard]] std::string_view plot_colour(std::size_t series);
 
-/// Names in columns, each with room for a sample of 30 pixels before it.
+/// Lays out names in columns, with 30 pixels for a line sample before each.
 class PlotLegend {
  public:
   explicit PlotLegend(std::vector<std::string> names);
 
   [[nodiscard]] double height() const;
 
-  /// Where the sample of an entry begins, on the middle of its line, for a legend that begins at
-  /// `top`.
+  /// The left end of an entry's line sample, for a legend that starts at `top`.
   [[nodiscard]] Pixel sample(std::size_t entry, double top) const;
 
   void draw_names(SvgWriter& svg, double top) const;

@@ -31,7 +31,7 @@ struct RoundNumber {
   }
 };
 
-/// The smallest round number that is at least `value`, which is positive; slack for binary dust.
+/// The smallest round number that is at least the positive `value`, allowing for rounding errors.
 RoundNumber round_up(double value) {
   RoundNumber out{0, static_cast<int>(std::floor(std::log10(value))) - 1};
   while (out.value() < value * (1 - 1e-9))
@@ -54,7 +54,7 @@ std::string superscript(int power) {
   return out;
 }
 
-/// "16384" as "16 384"; four digits stay together.
+/// Turns "16384" into "16 384". Numbers of four digits are left alone.
 std::string with_spaces(std::string text) {
   const std::size_t begin = text.starts_with('-') ? 1 : 0;
   const std::size_t end = std::min(text.find('.'), text.size());
@@ -124,7 +124,7 @@ double PlotScale::share(double value) const {
 }
 
 void PlotScale::divide_evenly(std::size_t most_ticks) {
-  // Zero belongs to the picture unless all values lie far from it.
+  // Include zero unless all values are far from it.
   const bool is_one = from_ == to_;
   if (from_ > 0 && (is_one || from_ <= to_ / 2)) from_ = 0;
   if (to_ < 0 && (is_one || to_ >= from_ / 2)) to_ = 0;
@@ -157,7 +157,8 @@ void PlotScale::divide_by_decades(std::size_t most_ticks) {
   to_ = end.value();
   const int numbers = (end.power - begin.power) * 3 + end.digit - begin.digit;
   const int most = static_cast<int>(most_ticks);
-  // Where not all round numbers have room: every power of ten, or every second one, and so on.
+  // If there is no room for all round numbers, label every power of ten, or every second one, and
+  // so on.
   const int stride = numbers <= most ? 1 : 3 * ((numbers / 3 + most - 1) / most);
   const bool is_wide = begin.power < -3 || end.power > 5;
   for (RoundNumber at = begin; at.value() <= to_ * (1 + 1e-9); at.step(1)) {

@@ -19,7 +19,7 @@ bool begins_character(char c) {
   return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
 }
 
-/// In sizes of the font, after DejaVu Sans, the widest of the common ones.
+/// In ems, based on DejaVu Sans, the widest of the common fonts.
 double width_of(char c) {
   if (std::string_view("ijl'|I .,:;!").contains(c)) return 0.34;
   if (std::string_view("frt()[]-/\"").contains(c)) return 0.43;
@@ -30,7 +30,7 @@ double width_of(char c) {
   return is_wide ? 0.73 : 0.64;
 }
 
-/// Where the longest beginning of `text` ends that has room.
+/// The length of the longest prefix of `text` that fits in `width`.
 std::size_t end_within(std::string_view text, double font_size, double width) {
   double used = 0;
   for (std::size_t at = 0; at < text.size(); ++at) {

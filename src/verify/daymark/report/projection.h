@@ -1,5 +1,4 @@
-// The map projection of the pictures: azimuthal equidistant about the middle of the view. Host
-// only; for drawing, never for verdicts.
+// The azimuthal equidistant projection used for maps. It is for drawing only, never for verdicts.
 #pragma once
 
 #include <optional>
@@ -10,21 +9,21 @@
 
 namespace daymark::report {
 
-/// Directions and distances from the middle are true (on a sphere).
+/// Preserves directions and distances from the centre, assuming a spherical Earth.
 class Projection {
  public:
-  /// `middle` lands on `at`; one pixel is `metres_per_pixel` metres there. Lines farther than
-  /// `reach_m` from the middle are drawn at that distance.
+  /// `middle` is drawn at `at`, with the given scale. Points farther than `reach_m` from it are
+  /// drawn at that distance.
   Projection(geo::LatLon middle, Pixel at, double metres_per_pixel, double reach_m);
 
-  /// The pixel, at most reach_m from the middle.
+  /// The result is at most reach_m from the centre.
   [[nodiscard]] Pixel project(geo::LatLon place) const;
 
-  /// The place under a pixel; nothing beyond the antipode.
+  /// The location at a pixel. It is empty beyond the antipode.
   [[nodiscard]] std::optional<geo::LatLon> place_at(Pixel pixel) const;
 
-  /// A ring or line; points that hardly move the pen are left out, and what
-  /// lies beyond the reach runs round the view instead of across it.
+  /// Projects a ring or line, omitting points that are very close to the previous one. Parts beyond
+  /// reach_m go around the view instead of across it.
   [[nodiscard]] std::vector<Pixel> project(const std::vector<geo::LatLon>& places) const;
 
  private:

@@ -11,7 +11,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-/// Thrown and caught inside this file only: the JSON library reports by exceptions as well.
+/// Thrown and caught only in this file, where the JSON library also throws.
 struct Malformed {
   std::string member;
 };
@@ -111,7 +111,7 @@ Series series(const Json& value) {
   return {.name = text(value, "name"), .points = list<Point>(value, "points", point)};
 }
 
-/// The one text that goes into the page as it is.
+/// This is the only text that goes into the page unescaped.
 std::string picture(const Json& value, const char* name) {
   std::string svg = text(value, name);
   if (!svg.empty() && !is_inert_svg(svg)) throw Malformed{name};

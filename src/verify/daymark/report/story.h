@@ -1,6 +1,6 @@
-// The story of one rehearsal: what was done, when, and what every part answered.
+// The record of one simulation run: what was done, when, and how each component responded.
 //
-// A script collects it as JSON (docs/spec/reports.md); report/html.h turns it into one page.
+// A script writes it as JSON (docs/spec/reports.md), and report/html.h renders it as a page.
 #pragma once
 
 #include <array>
@@ -14,10 +14,10 @@
 
 namespace daymark::report {
 
-/// One text in English, simplified and traditional Chinese, in this order.
+/// One text in English, simplified Chinese and traditional Chinese, in this order.
 using Translated = std::array<std::string, 3>;
 
-/// What a part answered, with its grounds (principle 3).
+/// A component's response, with the reasons for it.
 struct Verdict {
   std::string verdict;
   std::string reason_name;
@@ -25,11 +25,11 @@ struct Verdict {
   std::string level;
   std::string as_of;
   std::vector<std::string> grounds;
-  /// "Host root could forge this" holds for it.
+  /// True if root on the host could have forged this result.
   bool forgeable = false;
 };
 
-/// How a step is coloured: its meaning, never a judgement of somebody.
+/// The colour of a step. It shows the kind of event and does not assign blame.
 enum class Tone { note, granted, refused, restriction, finding };
 
 struct Step {
@@ -48,7 +48,7 @@ struct Act {
   Translated summary = {};
 };
 
-/// One stretch of a lane of the timeline in one state of the governor.
+/// A period in a timeline lane during which the governor stays in one state.
 struct Span {
   UnixMillis from;
   UnixMillis to;
@@ -84,13 +84,13 @@ struct Story {
   std::vector<Mark> marks;
   std::vector<Series> throughput;
   std::string throughput_unit;
-  std::string map_svg;  ///< goes into the page as it is
+  std::string map_svg;  ///< Inserted into the page without escaping.
   std::vector<Translated> limits;
   std::vector<std::string> closing_commands;
 };
 
-/// A story has at least one act, and its map is an inert picture (inert_svg.h).
-/// Errors: errc::json_malformed with the member that is missing or wrong.
+/// The story must have at least one act, and its map must pass is_inert_svg(). Errors:
+/// errc::json_malformed, naming the field that is missing or wrong.
 [[nodiscard]] Outcome<Story> parse_story(std::string_view json, const std::string& subject);
 
 }  // namespace daymark::report

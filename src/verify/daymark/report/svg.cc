@@ -1,5 +1,6 @@
 #include "daymark/report/svg.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -9,7 +10,7 @@ namespace daymark::report {
 
 namespace {
 
-/// One decimal, without a trailing ".0".
+/// Appends `value` with one decimal place, omitting a trailing ".0".
 void put_number(std::string& out, double value) {
   const std::string text = fmt::format("{:.1f}", value);
   const bool whole = text.ends_with(".0");
@@ -94,7 +95,7 @@ std::string SvgWriter::finish() {
   return std::exchange(out_, {});
 }
 
-std::string xml_text(std::string_view text) {
+std::string escape(std::string_view text) {
   std::string out;
   for (const char c : text) {
     switch (c) {
@@ -103,9 +104,15 @@ std::string xml_text(std::string_view text) {
       case '>': out += "&gt;"; break;
       case '"': out += "&quot;"; break;
       case '\'': out += "&#39;"; break;
-      default: out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+      default: out += static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t' ? ' ' : c;
     }
   }
+  return out;
+}
+
+std::string xml_text(std::string_view text) {
+  std::string out = escape(text);
+  std::ranges::replace_if(out, [](char c) { return c == '\n' || c == '\t'; }, ' ');
   return out;
 }
 

@@ -1,4 +1,4 @@
-// A small writer of SVG: shapes in screen coordinates, text escaped, numbers short.
+// A small SVG writer that uses screen coordinates.
 #pragma once
 
 #include <span>
@@ -8,38 +8,38 @@
 
 namespace daymark::report {
 
-/// A place on the picture in pixels, y downward.
+/// A position in the image, in pixels. The y axis points down.
 struct Pixel {
   double x = 0;
   double y = 0;
 };
 
-/// Builds one self-contained SVG document. Attributes come in as text of the caller's own; only
-/// what text() and title() write is escaped.
+/// Builds one self-contained SVG document. Only the label and the content passed to text() are
+/// escaped, so attributes must not contain untrusted text.
 class SvgWriter {
  public:
   SvgWriter(double width, double height, std::string_view label);
 
-  /// `<g ATTRIBUTES>`; each open_group needs a close_group.
+  /// Writes `<g ATTRIBUTES>`. Each call needs a matching close_group().
   void open_group(std::string_view attributes);
   void close_group();
 
-  /// A rectangle that later groups use as `clip-path="url(#id)"`.
+  /// Defines a rectangle that later groups can use as `clip-path="url(#id)"`.
   void clip_box(std::string_view id, Pixel corner, Pixel size);
 
   void rectangle(Pixel corner, Pixel size, std::string_view attributes);
   void circle(Pixel centre, double radius, std::string_view attributes);
   void line(Pixel from, Pixel to, std::string_view attributes);
 
-  /// Lines through the points, each list one stroke; nothing for lists of fewer than two points.
+  /// Draws one polyline for each list. Lists with fewer than two points are skipped.
   void strokes(std::span<const std::vector<Pixel>> lines, std::string_view attributes);
 
-  /// The area that an odd number of the rings surround.
+  /// Fills the rings, using the even-odd rule.
   void area(std::span<const std::vector<Pixel>> rings, std::string_view attributes);
 
   void text(Pixel at, std::string_view content, std::string_view attributes);
 
-  /// The whole document; the writer is empty afterwards.
+  /// Returns the document and leaves the writer empty.
   [[nodiscard]] std::string finish();
 
  private:
@@ -49,7 +49,11 @@ class SvgWriter {
   std::string out_;
 };
 
-/// `&`, `<`, `>` and both quotes as entities; bytes that XML forbids as spaces.
+/// Escapes text for HTML or XML, including attribute values. Control characters that XML forbids
+/// become spaces; newlines and tabs are kept.
+[[nodiscard]] std::string escape(std::string_view text);
+
+/// Like escape(), but also replaces newlines and tabs with spaces.
 [[nodiscard]] std::string xml_text(std::string_view text);
 
 }  // namespace daymark::report

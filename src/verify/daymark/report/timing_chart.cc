@@ -12,7 +12,7 @@ namespace daymark::report {
 namespace {
 
 constexpr Pixel canvas{760, 360};
-constexpr Pixel origin{60, 300};  ///< of the axes
+constexpr Pixel origin{60, 300};  ///< Where the axes meet.
 constexpr Pixel extent{660, 250};
 constexpr double millis_per_hour = 3'600'000;
 
@@ -20,7 +20,7 @@ double in_hours(Millis span) {
   return static_cast<double>(span.value) / millis_per_hour;
 }
 
-/// Hours to the right up to a little beyond the last stop, share upward.
+/// Plots the share against hours, up to a little after the last stop.
 class Axes {
  public:
   explicit Axes(const order::LapseTimes& times) : most_(in_hours(times.last) * 1.1) {}

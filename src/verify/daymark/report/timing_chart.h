@@ -1,4 +1,4 @@
-// The picture of lapse arithmetic: the share of a fleet that still runs after issuing stops.
+// Charts the share of a fleet that still runs after licences are no longer issued.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace daymark::report {
 
-/// A self-contained SVG of 760 x 360 pixels: hours to the right, share of running chips upward,
-/// first, median and last stop marked.
+/// Returns a self-contained SVG of 760 x 360 pixels that plots the share of running GPUs against
+/// hours. It marks when the first, median and last GPU stops.
 [[nodiscard]] std::string timing_chart(const order::LapseTimes& times);
 
 }  // namespace daymark::report

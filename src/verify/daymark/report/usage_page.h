@@ -1,4 +1,4 @@
-// What chips were used for, as one page without any outside reference.
+// Renders GPU usage as a self-contained HTML page.
 #pragma once
 
 #include <string>
@@ -10,12 +10,12 @@ namespace daymark::report {
 
 struct UsagePage {
   usage::Statement table;
-  usage::Statement plot;  ///< of the same records, by month and chip
+  usage::Statement plot;  ///< The same records as `table`, grouped by month and GPU.
 };
 
-/// A self-contained HTML page that follows the reader's choice of light or dark: hours by month and
-/// by chip as bars, the table, and what the chips' signatures cover. People's names are escaped.
-/// The same statements give the same bytes.
+/// The page has bar charts of hours by month and by GPU, the table, and which records the GPUs'
+/// signatures cover. It follows the reader's light or dark theme. Names are escaped, and the output
+/// is deterministic.
 [[nodiscard]] std::string render_usage_page(const UsagePage& page,
                                             Language language = Language::english);
 

@@ -8,47 +8,17 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
-#include "daymark/report/svg.h"
+#include "daymark/report/page.h"
 
 namespace daymark::supernode {
 
 namespace {
 
 using governor::Standing;
-using report::xml_text;
-
-constexpr std::string_view page_style = R"(<style>
-:root{color-scheme:light dark;--ink:#22303c;--soft:#5c6770;--line:#dde3e8;--paper:#fbfcfd;
---card:#fff;--idle:#eef2f5}
-@media (prefers-color-scheme:dark){:root{--ink:#e3e9ed;--soft:#a3b0b9;--line:#3a4650;
---paper:#161c21;--card:#1f272e;--idle:#2b353d}}
-*{box-sizing:border-box}body{margin:0;background:var(--paper);color:var(--ink);
-font:16px/1.55 system-ui,"Noto Sans CJK SC",sans-serif}
-main{max-width:1080px;margin:0 auto;padding:24px 16px 60px}h1{font-size:28px;margin:8px 0}
-h2{font-size:21px;margin:36px 0 10px}.lead,footer{color:var(--soft);max-width:75ch}
-ol{list-style:none;margin:0;padding:0}li{margin:0 0 22px}
-li>p{margin:0 0 8px;max-width:90ch}time{color:var(--soft);font-size:14px;display:block}
-.no>p{border-left:4px solid #b3261e;padding-left:10px}
-figure{margin:0;background:var(--card);border:1px solid var(--line);border-radius:10px;
-padding:12px}
-.all{display:grid;grid-template-columns:repeat(auto-fill,minmax(76px,1fr));gap:8px}
-.node{display:grid;grid-template-columns:repeat(4,1fr);gap:2px}
-.node b{grid-column:1/-1;font:11px/1.3 system-ui,sans-serif;color:var(--soft)}
-i{font:600 12px/20px ui-monospace,monospace;text-align:center;border-radius:3px;color:#fff;
-height:20px;print-color-adjust:exact;-webkit-print-color-adjust:exact}
-.idle{background:var(--idle);color:var(--soft)}.j1{background:#2f6f9f}.j2{background:#7a4fa3}
-.j3{background:#1b7a70}.soon{background:#806300;outline:1px dashed var(--ink)}
-.grace{background:#b45309}.lapsed{background:#b3261e}
-.held{background:repeating-linear-gradient(45deg,#4b545e 0 4px,#6a7480 4px 8px)}
-figcaption{color:var(--soft);font-size:14px;margin-top:10px;display:flex;flex-wrap:wrap;
-gap:4px 18px}
-figcaption i{display:inline-block;width:22px;margin-right:6px}
-pre{background:var(--card);border:1px solid var(--line);border-radius:10px;padding:12px;
-white-space:pre-wrap;overflow-wrap:anywhere;font-size:14px}
-</style>)";
+using report::escape;
 
 /// The CSS class, letter and description of a cell.
-struct Look {
+struct CellStyle {
   std::string_view style;
   char letter = 0;
   std::string words;
@@ -61,12 +31,6 @@ class PageWriter {
 
   [[nodiscard]] std::string write() const {
     std::string out = fmt::format(
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">{}<meta "
-        "name=\"viewport\" "
-        "content=\"width=device-width,initial-scale=1\"><title>A governed supernode</title>{}"
-        "</head>\n<body><main>\n",
-        page_generator, page_style);
-    out += fmt::format(
         "<h1>A governed supernode</h1>\n"
         "<p class=\"lead\">This is a simulation of {} GPUs in {} nodes{}, licensed as one cluster. "
         "Each step shows the actual responses of Daymark's components: the governors, the "
@@ -77,7 +41,10 @@ class PageWriter {
         account_.nodes == cloud_matrix_nodes ? ", as in Huawei's CloudMatrix384" : "");
     for (const Step& step : account_.steps)
       out += step_html(step);
-    return out + "</ol>\n" + ending() + "</main></body></html>\n";
+    const report::Page page{.style = report::PageStyle::supernode,
+                            .title = "A governed supernode",
+                            .head_html = page_generator};
+    return page.render(out + "</ol>\n" + ending());
   }
 
  private:
@@ -85,12 +52,12 @@ class PageWriter {
     std::string out =
         fmt::format("<li{}><p><time>{}</time>{}{}</p>\n", step.kept ? "" : " class=\"no\"",
                     to_rfc3339(step.time), step.kept ? "" : "<strong>Unexpected result.</strong> ",
-                    xml_text(step.text));
+                    escape(step.text));
     if (step.moment) out += grid(account_.moments.at(*step.moment));
     return out + "</li>\n";
   }
 
-  [[nodiscard]] Look look_of(const ChipStatus& cell) const {
+  [[nodiscard]] CellStyle style_of(const ChipStatus& cell) const {
     switch (cell.standing) {
       case Standing::suspended: return {"held", 'S', "suspended"};
       case Standing::lapsed: return {"lapsed", 'X', "stopped: grace period expired"};
@@ -108,11 +75,11 @@ class PageWriter {
 
   [[nodiscard]] std::string cell_html(const Moment& moment, std::size_t chip) const {
     const ChipStatus& cell = moment.cells.at(chip);
-    const Look look = look_of(cell);
+    const CellStyle look = style_of(cell);
     const std::string why =
         cell.reason == Errc{} ? "" : fmt::format(" ({})", entry_of(cell.reason).name);
     return fmt::format(R"(<i class="{}" title="{}: {}{}">{}</i>)", look.style,
-                       chip_name(chip, account_.nodes), xml_text(look.words), why, look.letter);
+                       chip_name(chip, account_.nodes), escape(look.words), why, look.letter);
   }
 
   [[nodiscard]] std::string grid(const Moment& moment) const {
@@ -130,9 +97,9 @@ class PageWriter {
 
   /// Lists each kind of cell with its count, in order of first appearance.
   [[nodiscard]] std::string legend(const Moment& moment) const {
-    std::vector<std::pair<Look, std::size_t>> seen;
+    std::vector<std::pair<CellStyle, std::size_t>> seen;
     for (const ChipStatus& cell : moment.cells) {
-      Look look = look_of(cell);
+      CellStyle look = style_of(cell);
       const auto known = std::ranges::find_if(
           seen, [&](const auto& one) { return one.first.words == look.words; });
       if (known != seen.end()) {
@@ -144,7 +111,7 @@ class PageWriter {
     std::string out = "<figcaption>";
     for (const auto& [look, count] : seen) {
       out += fmt::format(R"(<span><i class="{}">{}</i>{} {}</span>)", look.style, look.letter,
-                         count, xml_text(look.words));
+                         count, escape(look.words));
     }
     return out + "</figcaption>";
   }
@@ -164,7 +131,7 @@ class PageWriter {
         "<footer>This is level L1 evidence: the governors are ordinary processes, so root on their "
         "host could have forged their statements. The cluster quota service counts only the jobs "
         "that register with it.</footer>\n",
-        xml_text(proof_path_), to_hex(account_.charter));
+        escape(proof_path_), to_hex(account_.charter));
   }
 
   const ScenarioResult& account_;

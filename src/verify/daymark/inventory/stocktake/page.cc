@@ -7,60 +7,21 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/page_style_internal.h"
+#include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
 #include "daymark/inventory/stocktake/working_paper.h"
-#include "daymark/report/chart.h"
+#include "daymark/report/page.h"
 
 namespace daymark::stocktake {
 
 namespace {
 
 using report::escape;
-using report::Translated;
-
-constexpr std::array<std::string_view, 3> page_tags{"en", "zh-Hans", "zh-Hant"};
-
-const Translated page_title{"Stocktake", "盘点", "盤點"};
-const Translated nothing_text{"Nothing needs attention.", "没有需要关注的内容。",
-                              "沒有需要關注的內容。"};
-const Translated attention_title{"Needs attention", "需要关注", "需要關注"};
-const Translated hosts_title{"The hosts' answers", "各主机的应答", "各主機的應答"};
-const Translated limits_title{"What this can't show", "以上不能证明的内容", "以上不能證明的內容"};
-const Translated levels_title{"Levels", "等级", "等級"};
-const Translated asked_title{"Challenges", "盘点请求", "盤點請求"};
-const Translated serials_column{"Serials", "序列号", "序號"};
-const Translated model_column{"Model", "型号", "型號"};
-const Translated hall_column{"Site", "机房", "機房"};
-const Translated host_column{"Host", "主机", "主機"};
-const Translated level_column{"Level", "等级", "等級"};
-const Translated why_column{"Why", "原因", "原因"};
-const Translated count_column{"Count", "数量", "數量"};
-const Translated host_level_column{"Level of the host", "主机等级", "主機等級"};
-const Translated km_column{"From the site", "距机房", "距機房"};
-const Translated time_column{"Seen by a beacon", "信标记录时间", "信標記錄時間"};
-const Translated file_column{"File", "文件", "檔案"};
-const Translated title_column{"Stocktake", "盘点", "盤點"};
-const Translated window_column{"Window", "时间窗口", "時間窗口"};
-const Translated expected_column{"On the list", "清单数量", "清單數量"};
-const Translated digest_column{"Challenge", "盘点请求", "盤點請求"};
-const Translated listed_as_text{"listed as {}", "清单所列：{}", "清單所列：{}"};
-const Translated as_of_text{"Certificates were verified as of {}.", "证书的有效性按 {} 核验。",
-                            "憑證的有效性按 {} 核驗。"};
 
 /// What each evidence level depends on, from L0 to L3. A stocktake never reaches L4.
-const std::array<Translated, 4> level_words{
-    {{"L0: reported without proof", "L0：单方声明", "L0：單方聲明"},
-     {"L1: signed by a key that the auditor does not know and that anyone who controls the host "
-      "can use",
-      "L1：由审计方未知的密钥签名，控制主机者均可使用",
-      "L1：由稽核方未知的金鑰簽章，控制主機者均可使用"},
-     {"L2: signed by a TPM that the auditor knows; the GPU itself signed nothing",
-      "L2：由审计方已知的 TPM 签名；加速卡本身未签名",
-      "L2：由稽核方已知的 TPM 簽章；加速卡本身未簽章"},
-     {"L3: signed by the GPU itself, with a key that its maker certified",
-      "L3：由加速卡本身以制造商认证的密钥签名", "L3：由加速卡本身以製造商認證的金鑰簽章"}}};
+constexpr std::array level_words{phrase::l0_reported_without_proof, phrase::l1_signed_by_key,
+                                 phrase::l2_signed_by_tpm, phrase::l3_signed_by_gpu};
 
 std::string level_name(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
@@ -81,35 +42,30 @@ class PageWriter {
       : judgement_(judgement), paper_(paper), language_(language) {}
 
   [[nodiscard]] std::string write() const {
-    const std::string name = escape(judgement_.title);
-    const std::string title = say(page_title) + (name.empty() ? "" : std::string(colon()) + name);
-    return fmt::format(
-               "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\"><meta "
-               "name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{}</title>"
-               "{}</head>\n<body><main>\n<h1>{}</h1>\n{}<p class=\"lead\"><b>{}</b></p>\n",
-               page_tags.at(static_cast<std::size_t>(language_)), title, internal::page_style,
-               title, internal::parties_html(judgement_, paper_, language_),
-               escape(summary_of(judgement_, language_))) +
-           alarm() + internal::totals_html(judgement_, language_) + counts() + attention() +
-           internal::sample_html(judgement_, paper_.sample, language_) + limits() +
-           internal::signatures_html(paper_, language_) + proved() + hosts() + levels() + asked() +
-           "</main></body></html>\n";
+    const std::string& name = judgement_.title;
+    const report::Page page{.style = report::PageStyle::stocktake,
+                            .title = say(phrase::page_title) + (name.empty() ? "" : colon() + name),
+                            .language = language_};
+    return page.render(
+        fmt::format("<h1>{}</h1>\n{}<p class=\"lead\"><b>{}</b></p>\n", escape(page.title),
+                    internal::parties_html(judgement_, paper_, language_),
+                    escape(summary_of(judgement_, language_))) +
+        simulation_warning() + internal::totals_html(judgement_, language_) + counts() +
+        attention() + internal::sample_html(judgement_, paper_.sample, language_) + limits() +
+        internal::signatures_html(paper_, language_) + proved() + hosts() + levels() +
+        challenges());
   }
 
  private:
-  [[nodiscard]] const std::string& say(const Translated& text) const {
-    return text.at(static_cast<std::size_t>(language_));
+  [[nodiscard]] std::string say(const Phrase& text) const { return text.format(language_); }
+
+  [[nodiscard]] std::string colon() const { return say(phrase::colon_text); }
+
+  [[nodiscard]] std::string heading(const Phrase& text) const {
+    return report::heading_html(say(text));
   }
 
-  [[nodiscard]] std::string_view colon() const {
-    return language_ == Language::english ? ": " : "：";
-  }
-
-  [[nodiscard]] std::string heading(const Translated& text) const {
-    return "<h2>" + say(text) + "</h2>\n";
-  }
-
-  [[nodiscard]] std::string alarm() const {
+  [[nodiscard]] std::string simulation_warning() const {
     if (!judgement_.rehearsal) return {};
     return "<p class=\"alarm\">" + rehearsal_words(judgement_, language_) + "</p>\n";
   }
@@ -137,8 +93,8 @@ class PageWriter {
                       name_of(standing), counted_title(standing), meaning_of(standing, language_));
       out += accelerators(standing);
     }
-    if (is_complete(judgement_)) out = "<p class=\"lead\">" + say(nothing_text) + "</p>\n";
-    return heading(attention_title) + out + refused_answers();
+    if (is_complete(judgement_)) out = "<p class=\"lead\">" + say(phrase::nothing_text) + "</p>\n";
+    return heading(phrase::attention_text) + out + refused_answers();
   }
 
   [[nodiscard]] std::string refused_answers() const {
@@ -160,7 +116,7 @@ class PageWriter {
 
   [[nodiscard]] std::string proved() const {
     if (count_of(judgement_, GpuStatus::present) == 0) return {};
-    return "<h2>" + counted_title(GpuStatus::present) + "</h2>\n" +
+    return report::heading_html(counted_title(GpuStatus::present)) +
            accelerators(GpuStatus::present);
   }
 
@@ -169,16 +125,12 @@ class PageWriter {
                                           const std::string& listed) const {
     if (listed.empty() || normal_serial(listed) == normal_serial(stated)) return escape(stated);
     return escape(stated) + (stated.empty() ? "" : "<br>") +
-           fmt::format(fmt::runtime(say(listed_as_text)), escape(listed));
+           phrase::listed_as_text.format(language_, escape(listed));
   }
 
-  [[nodiscard]] std::string table(const std::vector<const Translated*>& columns,
+  [[nodiscard]] std::string table(std::initializer_list<Phrase> columns,
                                   const std::string& rows) const {
-    std::string head;
-    for (const Translated* const column : columns)
-      head += "<th>" + say(*column) + "</th>";
-    return "<div class=\"table\"><table><thead><tr>" + head + "</tr></thead>\n<tbody>" + rows +
-           "</tbody></table></div>\n";
+    return report::table_html(report::columns_html(columns, language_), rows);
   }
 
   /// One row for each group of GPUs with the same host and result. Proved GPUs need no reason
@@ -202,10 +154,12 @@ class PageWriter {
       if (has_reason) rows += why_cell(one.reason, one.words);
       rows += "</tr>\n";
     }
-    std::vector<const Translated*> columns{&count_column, &serials_column, &model_column,
-                                           &hall_column,  &host_column,    &level_column};
-    if (has_reason) columns.push_back(&why_column);
-    return table(columns, rows);
+    std::string head =
+        report::columns_html({phrase::count_column, phrase::serials_column, phrase::model_column,
+                              phrase::site_column, phrase::host_column, phrase::level_column},
+                             language_);
+    if (has_reason) head += report::columns_html({phrase::why_column}, language_);
+    return report::table_html(head, rows);
   }
 
   [[nodiscard]] std::string why_cell(const Error& reason, const std::string& words) const {
@@ -223,31 +177,29 @@ class PageWriter {
           one.km_most ? fmt::format("≤ {:.0f} km", *one.km_most) : "",
           one.time ? to_rfc3339(*one.time) : "", escape(one.file));
       // Show a reason only for rejected or repeated answers, or a problem with the TPM certificate.
-      const bool is_told = one.refused || one.reason.code == errc::stocktake_again;
-      const Error told = is_told ? one.reason : Error{one.tpm_certificate, no_field, 0};
-      rows += (told.code == Errc{} ? "<td></td>" : why_cell(told, {})) + "</tr>\n";
+      const bool has_reason = one.refused || one.reason.code == errc::stocktake_again;
+      const Error reason = has_reason ? one.reason : Error{one.tpm_certificate, no_field, 0};
+      rows += (reason.code == Errc{} ? "<td></td>" : why_cell(reason, {})) + "</tr>\n";
     }
-    return heading(hosts_title) +
-           table({&hall_column, &host_column, &count_column, &host_level_column, &km_column,
-                  &time_column, &file_column, &why_column},
+    return heading(phrase::hosts_title) +
+           table({phrase::site_column, phrase::host_column, phrase::count_column,
+                  phrase::host_level_column, phrase::km_column, phrase::time_column,
+                  phrase::file_column, phrase::why_column},
                  rows);
   }
 
   [[nodiscard]] std::string limits() const {
-    std::string out = heading(limits_title) + "<ul>";
-    for (const std::string& limit : limits_of(judgement_, language_))
-      out += "<li>" + escape(limit) + "</li>\n";
-    return out + "</ul>\n";
+    return heading(phrase::text_limits_title) + report::list_html(limits_of(judgement_, language_));
   }
 
   [[nodiscard]] std::string levels() const {
-    std::string out = heading(levels_title) + "<ul>";
-    for (const Translated& level : level_words)
-      out += "<li>" + say(level) + "</li>\n";
-    return out + "</ul>\n";
+    std::vector<std::string> items;
+    for (const Phrase& level : level_words)
+      items.push_back(say(level));
+    return heading(phrase::levels_title) + report::list_html(items);
   }
 
-  [[nodiscard]] std::string asked() const {
+  [[nodiscard]] std::string challenges() const {
     std::string rows;
     for (const ChallengeSummary& one : judgement_.challenges) {
       rows += fmt::format(
@@ -256,10 +208,11 @@ class PageWriter {
           escape(one.title), to_rfc3339(one.from), to_rfc3339(one.until), one.expected,
           to_hex(one.digest));
     }
-    const std::string as_of =
-        fmt::format(fmt::runtime(say(as_of_text)), to_rfc3339(judgement_.as_of));
-    return heading(asked_title) +
-           table({&title_column, &window_column, &expected_column, &digest_column}, rows) +
+    const std::string as_of = phrase::as_of_text.format(language_, to_rfc3339(judgement_.as_of));
+    return heading(phrase::challenges_title) +
+           table({phrase::page_title, phrase::window_column, phrase::expected_column,
+                  phrase::digest_column},
+                 rows) +
            "<p class=\"lead\">" + as_of + "</p>\n";
   }
 
