@@ -3,65 +3,70 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
+#include "daymark/base/text.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/members_internal.h"
+#include "daymark/dossier/fields_internal.h"
 
 namespace daymark::dossier {
 
 namespace {
 
-using internal::FilePlace;
-using internal::Json;
-using internal::Members;
+using internal::date_field;
+using internal::Presence;
+using internal::text_field;
+using internal::translated_field;
 
 constexpr std::string_view answers_format = "daymark answers v1";
 constexpr std::size_t attachments_max = 64;
-constexpr std::array<std::string_view, 5> answers_members{"format", "form", "by", "date",
-                                                          "answers"};
-constexpr std::array<std::string_view, 3> answer_members{"question", "text", "files"};
+constexpr std::array<std::string_view, 5> answers_fields{"format", "form", "by", "date", "answers"};
+constexpr std::array<std::string_view, 3> answer_fields{"question", "text", "files"};
 
 /// True for an answer that is still empty, as `--blank` wrote it.
-bool is_blank(const Json& value) {
-  if (value.is_object() && value.contains("text")) return is_blank(value.at("text"));
-  return value.is_string() && value.get_ref<const std::string&>().empty();
+bool is_blank(const JsonNode& node) {
+  return node.find("text").value_or(node).is("");
 }
 
-Outcome<std::vector<std::string>> read_attachments(const Json& value, const Members& members) {
+Outcome<std::vector<std::string>> read_attachments(const JsonNode& node) {
   std::vector<std::string> out;
-  if (!value.contains("files") || value.at("files") == Json::array()) return out;
-  DAYMARK_TRY(const Json* const files, members.list("files", attachments_max));
-  for (const Json& file : *files) {
-    const bool good = file.is_string() && !file.get_ref<const std::string&>().empty();
-    if (!good)
-      return members.refused("\"files\" must list files in the evidence directory: [\"…\"]");
-    out.push_back(file.get<std::string>());
+  const std::optional<JsonNode> field = node.find("files");
+  if (!field) return out;
+  DAYMARK_TRY(const std::vector<JsonNode> files, field->items(attachments_max));
+  for (const JsonNode& file : files) {
+    out.push_back(file.text().value_or(""));
+    if (out.back().empty())
+      return field->invalid("must list files in the evidence directory: [\"…\"]");
   }
   return out;
 }
 
-Outcome<WrittenAnswer> read_answer(const std::string& clause, const Json& value,
-                                   const FilePlace& place) {
+Outcome<WrittenAnswer> read_answer(const std::string& clause, const JsonNode& value,
+                                   const JsonFile& file) {
+  constexpr std::size_t clause_shown_max = 64;
+  // A plain string is short for {"text": …}.
+  const nlohmann::json object =
+      value.has("text") ? value.value() : nlohmann::json{{"text", value.value()}};
+  const JsonNode node =
+      JsonNode(object, file)
+          .labelled(fmt::format("answer to {}", utf8_prefix(clause, clause_shown_max)));
+  DAYMARK_CHECK(node.has_only(answer_fields));
   WrittenAnswer out;
   out.clause = clause;
-  // A plain string is short for {"text": …}.
-  const Json object = value.is_object() && value.contains("text") ? value : Json{{"text", value}};
-  const Members members(object, place, fmt::format("answer to {}", clause.substr(0, 64)));
-  DAYMARK_CHECK(members.allow(answer_members));
-  DAYMARK_TRY(out.text, members.words("text"));
-  DAYMARK_TRY(out.files, read_attachments(object, members));
+  DAYMARK_TRY(out.text, translated_field(node, "text"));
+  DAYMARK_TRY(out.files, read_attachments(node));
   return out;
 }
 
-Outcome<std::vector<WrittenAnswer>> read_all_answers(const Members& members, const Json& document,
-                                                     const FilePlace& place) {
-  if (!members.has("answers") || !document.at("answers").is_object()) {
-    return members.refused("\"answers\" must be an object: {\"clause\": \"…\"}");
-  }
+Outcome<std::vector<WrittenAnswer>> read_all_answers(const JsonNode& node, const JsonFile& file) {
+  const std::optional<JsonNode> field = node.find("answers");
+  if (!field || !field->is_object())
+    return node.error(R"("answers" must be an object: {"clause": "…"})");
+  DAYMARK_TRY(const std::vector<JsonNode::Field> answers, field->fields());
   std::vector<WrittenAnswer> out;
-  for (const auto& [clause, value] : document.at("answers").items()) {
+  for (const auto& [clause, value] : answers) {
     if (is_blank(value)) continue;
-    DAYMARK_TRY(WrittenAnswer answer, read_answer(clause, value, place));
+    DAYMARK_TRY(WrittenAnswer answer, read_answer(clause, value, file));
     out.push_back(std::move(answer));
   }
   return out;
@@ -75,20 +80,17 @@ bool is_answers_file(std::string_view text) {
 }
 
 Outcome<Answers> parse_answers(std::string_view text, const std::string& subject) {
-  const FilePlace place{errc::dossier_answers, subject};
-  DAYMARK_TRY(const Json document, internal::read_object(text, place));
-  const Members members(document, place, "");
-  DAYMARK_CHECK(members.allow(answers_members));
-  DAYMARK_TRY(const std::string format, members.text("format"));
-  if (format != answers_format) {
-    return members.refused(fmt::format("\"format\" must be \"{}\"", answers_format));
-  }
+  const JsonFile file{subject, errc::dossier_answers};
+  DAYMARK_TRY(const JsonDocument document, internal::parse_document(text, file));
+  const JsonNode node = document.root();
+  DAYMARK_CHECK(node.has_only(answers_fields));
+  DAYMARK_CHECK(internal::check_format(node, answers_format));
   Answers out;
-  DAYMARK_TRY(out.form, members.text("form", false));
-  DAYMARK_TRY(out.answers, read_all_answers(members, document, place));
+  DAYMARK_TRY(out.form, text_field(node, "form", Presence::optional));
+  DAYMARK_TRY(out.answers, read_all_answers(node, file));
   if (out.answers.empty()) return out;
-  DAYMARK_TRY(out.by, members.text("by"));
-  DAYMARK_TRY(out.date, members.date("date"));
+  DAYMARK_TRY(out.by, text_field(node, "by"));
+  DAYMARK_TRY(out.date, date_field(node));
   return out;
 }
 
@@ -97,7 +99,7 @@ std::string blank_answers(const Form& form, Language language) {
   Ordered answers = Ordered::object();
   for (const Clause& clause : form.clauses) {
     if (std::ranges::find(clause.proof, Proof::statement) == clause.proof.end()) continue;
-    answers[clause.id] = {{"question", clause.text.at(static_cast<std::size_t>(language))},
+    answers[clause.id] = {{"question", in_language(clause.text, language)},
                           {"text", ""},
                           {"files", Ordered::array()}};
   }

@@ -10,7 +10,7 @@
 #include "daymark/bundle/contents.h"
 #include "daymark/bundle/format.h"
 #include "daymark/dossier/bundle_facts_internal.h"
-#include "daymark/dossier/scene_internal.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/governor/documents.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/signer_sets.h"
@@ -27,7 +27,7 @@ using order::OrderKind;
 
 /// Only the newest measurements are kept, because they say most about where a GPU is now.
 constexpr std::size_t timings_max = 32;
-constexpr std::size_t quorums_said_max = 6;
+constexpr std::size_t quorums_shown_max = 6;
 
 std::string day_of(UnixMillis time) {
   return to_rfc3339(time).substr(0, 10);
@@ -37,8 +37,8 @@ std::string signers_in_words(const order::Charter& charter, OrderKind kind) {
   std::vector<std::string> quorums;
   for (const tlog::MemberSet signers : order::minimal_signers(charter, kind))
     quorums.push_back(order::names_of(charter, signers));
-  const bool many = quorums.size() > quorums_said_max;
-  if (many) quorums.resize(quorums_said_max);
+  const bool many = quorums.size() > quorums_shown_max;
+  if (many) quorums.resize(quorums_shown_max);
   return fmt::format("{}{}", fmt::join(quorums, ", "), many ? ", …" : "");
 }
 
@@ -50,7 +50,7 @@ class FactReader {
     for (const Part& part : parts)
       DAYMARK_CHECK(take(part));
     out_.orders = orders_.text();
-    DAYMARK_CHECK(read_law());
+    DAYMARK_CHECK(read_charter());
     read_timings();
     return std::move(out_);
   }
@@ -121,7 +121,7 @@ class FactReader {
     return {};
   }
 
-  Outcome<void> read_law() {
+  Outcome<void> read_charter() {
     const order::Charter* const charter = charters_.find(held_);
     if (charter == nullptr) return refuse(errc::order_charter, "attestation");
     out_.charter_name = charter->name;

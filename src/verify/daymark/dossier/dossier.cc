@@ -48,7 +48,7 @@ class AnswerReader {
     internal::support(
         written, subject_,
         Basis::reported(evidence::Source::third_party, Level::declared, time_of(answers)));
-    internal::confine(written, subject_, options_);
+    internal::restrict_to_dossier(written, subject_, options_);
     for (const std::string& file : answer.files)
       attach(exhibit, file, written);
     exhibit.findings.push_back(std::move(written));
@@ -83,7 +83,7 @@ bool answers_clause(const Finding& finding, Proof proof, const std::string& clau
 }
 
 /// Contradicting evidence comes first, then the strongest proof.
-bool stands_before(const Ground& a, const Ground& b) {
+bool sorts_before(const Ground& a, const Ground& b) {
   const auto rank = [](const Ground& ground) {
     return ground.finding.bearing == Bearing::denies ? -1
                                                      : static_cast<int>(ground.finding.bearing);
@@ -109,9 +109,10 @@ std::shared_ptr<const Basis> sum_of(const ByAccelerator& each) {
 }
 
 /// Evaluates one clause. Each GPU gets its best evidence, and the weakest GPU decides the state.
-class ClauseJudge {
+class ClauseEvaluator {
  public:
-  ClauseJudge(const Clause& clause, const std::vector<Exhibit>& exhibits, const Serials& subject)
+  ClauseEvaluator(const Clause& clause, const std::vector<Exhibit>& exhibits,
+                  const Serials& subject)
       : clause_(clause), exhibits_(exhibits), subject_(subject) {}
 
   void add_to(Dossier& out) && {
@@ -136,7 +137,7 @@ class ClauseJudge {
       each.emplace_hint(each.end(), serial, Basis::not_shown());
     for (std::size_t i = 0; i < exhibits_.size(); ++i)
       take(i, each, out);
-    std::ranges::stable_sort(out.grounds, stands_before);
+    std::ranges::stable_sort(out.grounds, sorts_before);
     out.basis = sum_of(each);
     out.state = state_of(out.basis->strength());
     out.level = out.basis->level();
@@ -194,7 +195,7 @@ Outcome<Dossier> make_dossier(Form form, const Folder& folder, const ExamineOpti
     if (content) answers.read(exhibit, *content);
   }
   for (const Clause& clause : form.clauses)
-    ClauseJudge(clause, out.exhibits, subject).add_to(out);
+    ClauseEvaluator(clause, out.exhibits, subject).add_to(out);
   out.serials.assign(subject.begin(), subject.end());
   std::erase(out.serials, internal::unnamed_accelerator);
   out.named = options.serials;

@@ -4,8 +4,10 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text_width.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/dossier.h"
+#include "daymark/dossier/phrases_internal.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/basis.h"
 
@@ -61,7 +63,7 @@ class Printer {
 
  private:
   [[nodiscard]] const std::string& say(const report::Translated& text) const {
-    return text.at(static_cast<std::size_t>(language_));
+    return in_language(text, language_);
   }
 
   [[nodiscard]] OrderedJson reason(Errc code) const {
@@ -179,7 +181,7 @@ std::string to_json(const Dossier& dossier, Language language) {
 
 std::string to_text(const Dossier& dossier, Language language) {
   const auto say = [&](const report::Translated& text) -> const std::string& {
-    return text.at(static_cast<std::size_t>(language));
+    return in_language(text, language);
   };
   std::string out = say(summary_of(dossier)) + "\n";
   for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
@@ -187,17 +189,15 @@ std::string to_text(const Dossier& dossier, Language language) {
                        say(dossier.form.clauses[i].text), say(conclusion_of(dossier, i)));
     for (const Line& line : dossier.lines[i]) {
       const std::string extent = say(extent_of(line, dossier));
-      out += fmt::format("    {:<20} {}{}\n", say(title_of(line.state)),
+      out += fmt::format("    {} {}{}\n", pad_right(say(title_of(line.state)), 20),
                          say(kind_of(line.proof).title), extent.empty() ? "" : " (" + extent + ")");
       out += doubts_in_words(line, dossier, language);
     }
   }
   out += "\n";
   for (const KnownVulnerability& one : vulnerabilities_of(dossier)) {
-    const report::Translated form{"{}: {} {}, fixed in {}\n", "{}：{} {}，修复版本 {}\n",
-                                  "{}：{} {}，修正版本 {}\n"};
-    out += fmt::format(fmt::runtime(say(form)), fmt::join(one.ids, ", "), one.component,
-                       one.version, one.fixed_in);
+    out += phrase::fixed_in.format(language, fmt::join(one.ids, ", "), one.component, one.version,
+                                   one.fixed_in);
   }
   for (const Exhibit& exhibit : dossier.exhibits) {
     for (const Errc remark : unasked_remarks(dossier, exhibit))

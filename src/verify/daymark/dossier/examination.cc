@@ -5,8 +5,8 @@
 #include "daymark/base/errors.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/dossier/answers.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/scene_internal.h"
 #include "daymark/dossier/stocktakes_internal.h"
 
 namespace daymark::dossier {
@@ -14,10 +14,10 @@ namespace daymark::dossier {
 namespace {
 
 using evidence::NamedContent;
-using internal::Scene;
+using internal::Context;
 
 /// Small files that stay in memory, because they are needed to verify others.
-constexpr std::array<FileKind, 9> companions{
+constexpr std::array<FileKind, 9> supporting_kinds{
     FileKind::references,    FileKind::certificates,        FileKind::revocation,
     FileKind::tpm_statement, FileKind::tpm_signature,       FileKind::tpm_values,
     FileKind::boot_log,      FileKind::stocktake_challenge, FileKind::stocktake_list};
@@ -27,18 +27,18 @@ class Examination {
   Examination(const Folder& folder, const ExamineOptions& options,
               const evidence::Verifier& verifier)
       : folder_(folder),
-        scene_{
+        context_{
             options, verifier, {}, {}, {}, options.trust.chips, {}, internal::Equipment(options)} {}
 
   internal::Examined run() {
     for (const std::string& name : folder_.files)
-      out_.push_back(look_at(name));
-    read_companions();
+      out_.push_back(identify(name));
+    read_supporting_files();
     // These files name the GPUs and their hosts. Bundles also determine which GPUs are trusted.
     examine_all(FileKind::bundle, internal::examine_bundle);
     examine_all(FileKind::host_description, internal::examine_host_description);
     examine_all(FileKind::stocktake_record, internal::examine_stocktake_record);
-    internal::Stocktakes stocktakes(scene_);
+    internal::Stocktakes stocktakes(context_);
     each(FileKind::stocktake_answer,
          [&](const NamedContent& file, Exhibit& out) { stocktakes.take(file, out); });
     std::move(stocktakes).finish(out_);
@@ -49,18 +49,18 @@ class Examination {
     examine_all(FileKind::tpm_statement, internal::examine_tpm);
     examine_all(FileKind::token, internal::examine_token);
     examine_all(FileKind::governor, internal::examine_governor);
-    examine_all(FileKind::outflow, internal::examine_outflow);
+    examine_all(FileKind::outflow, internal::examine_egress);
     examine_all(FileKind::model_signature, internal::examine_model);
-    internal::Serials subject = scene_.equipment.subject();
+    internal::Serials subject = context_.equipment.subject();
     for (Exhibit& exhibit : out_) {
       for (Finding& finding : exhibit.findings)
-        internal::confine(finding, subject, scene_.options);
+        internal::restrict_to_dossier(finding, subject, context_.options);
     }
     return {std::move(out_), std::move(subject)};
   }
 
  private:
-  Exhibit look_at(const std::string& name) {
+  Exhibit identify(const std::string& name) {
     Exhibit out;
     out.name = name;
     auto content = folder_.read(name);
@@ -72,20 +72,20 @@ class Examination {
     out.size = content->size();
     out.kind = recognise(*content);
     if (out.kind == FileKind::secret_key) out.problem = errc::dossier_secret;
-    if (std::ranges::find(companions, out.kind) != companions.end()) {
-      scene_.parts[out.kind].emplace_back(name, *std::move(content));
+    if (std::ranges::find(supporting_kinds, out.kind) != supporting_kinds.end()) {
+      context_.parts[out.kind].emplace_back(name, *std::move(content));
     }
     return out;
   }
 
-  void read_companions() {
-    for (const internal::Companion& one : scene_.all(FileKind::references)) {
-      auto rim = scene_.verifier.references().verify(one.content);
+  void read_supporting_files() {
+    for (const internal::SupportingFile& one : context_.all(FileKind::references)) {
+      auto rim = context_.verifier.references().verify(one.content);
       if (!rim) exhibit(one.name).problem = rim.error().code;
-      scene_.references.push_back({one.name, std::move(rim)});
+      context_.references.push_back({one.name, std::move(rim)});
     }
-    for (const internal::Companion& one : scene_.all(FileKind::revocation)) {
-      const auto added = scene_.answers.add(one.content);
+    for (const internal::SupportingFile& one : context_.all(FileKind::revocation)) {
+      const auto added = context_.answers.add(one.content);
       if (!added) exhibit(one.name).problem = added.error().code;
     }
   }
@@ -96,7 +96,7 @@ class Examination {
 
   template <class Examiner>
   void examine_all(FileKind kind, Examiner examiner) {
-    each(kind, [&](const NamedContent& file, Exhibit& out) { examiner(file, scene_, out); });
+    each(kind, [&](const NamedContent& file, Exhibit& out) { examiner(file, context_, out); });
   }
 
   template <class Work>
@@ -114,7 +114,7 @@ class Examination {
   }
 
   const Folder& folder_;
-  Scene scene_;
+  Context context_;
   std::vector<Exhibit> out_;
 };
 

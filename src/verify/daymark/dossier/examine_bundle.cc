@@ -8,8 +8,9 @@
 #include "daymark/base/hex.h"
 #include "daymark/bundle/history.h"
 #include "daymark/dossier/bundle_facts_internal.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/scene_internal.h"
+#include "daymark/dossier/phrases_internal.h"
 #include "daymark/locate/verdict.h"
 
 namespace daymark::dossier::internal {
@@ -39,7 +40,7 @@ class BundleExaminer {
     return bundle::publication_of(verdict_).dated(bundle::history_of(verdict_).time());
   }
 
-  void say(Proof proof, Errc reason, const std::string& words, const Basis& basis) {
+  void add_finding(Proof proof, Errc reason, const std::string& words, const Basis& basis) {
     Finding finding = finding_of(proof, Bearing::open, reason, facts_.level);
     if (basis.shown() > 0 && !is_trusted()) {
       finding.reason = verdict_.trial ? errc::dossier_trial : errc::dossier_stranger;
@@ -50,14 +51,15 @@ class BundleExaminer {
     out_.findings.push_back(std::move(finding));
   }
 
-  void say_licence() {
+  void add_licence() {
     if (facts_.unfair.empty() || verdict_.trial)
-      return say(Proof::licence, errc::dossier_quorum, facts_.quorum, logged());
+      return add_finding(Proof::licence, errc::dossier_quorum, facts_.quorum, logged());
     const order::CharterFinding& rule = facts_.unfair.front();
-    say(Proof::licence, rule.rule, rule.detail, Basis::contradicted(Source::log, logged().time()));
+    add_finding(Proof::licence, rule.rule, rule.detail,
+                Basis::contradicted(Source::log, logged().time()));
   }
 
-  void say_place(const std::optional<DeclaredPlace>& place) {
+  void add_place(const std::optional<DeclaredPlace>& place) {
     if (facts_.timings.empty()) {
       if (!facts_.has_placeless_beacon) return;
       out_.findings.push_back(finding_of(Proof::place, Bearing::open, errc::dossier_beacon_place));
@@ -81,7 +83,7 @@ class BundleExaminer {
     } else if (judged->verdict == geo::Verdict::outside) {
       basis = Basis::contradicted(Source::third_party, facts_.timed);
     }
-    say(Proof::place, judged->reason, place->text + ": " + facts_.nearest(), basis);
+    add_finding(Proof::place, judged->reason, place->text + ": " + facts_.nearest(), basis);
   }
 
  private:
@@ -91,27 +93,14 @@ class BundleExaminer {
 };
 
 report::Translated powers_in_words(const BundleFacts& facts) {
-  const report::Translated forms{
-      "A bundle states that under the charter “{0}”, each of these groups can order a suspension: "
-      "{1}. Each of these "
-      "can set a "
-      "geofence: {2}. These beacons measure the distance: {3}.",
-      "据证据包所载章程“{0}”，以下任一组合可下令暂停：{1}。可设定地理围栏者：{2}。测量距离的信标：{"
-      "3}。",
-      "據證據包所載章程「{0}」，以下任一組合可下令暫停：{1}。可設定地理圍欄者：{2}"
-      "。測量距離的信標：{3}。"};
-  report::Translated out;
-  for (std::size_t i = 0; i < out.size(); ++i) {
-    out.at(i) = fmt::format(fmt::runtime(forms.at(i)), facts.charter_name, facts.quorum,
-                            facts.fence_quorum, facts.beacons.empty() ? "–" : facts.beacons);
-  }
-  return out;
+  return phrase::charter_powers.format_all(facts.charter_name, facts.quorum, facts.fence_quorum,
+                                           facts.beacons.empty() ? "–" : facts.beacons);
 }
 
-bundle::BundleVerdict verdict_of(const NamedContent& file, const Scene& scene, Exhibit& out) {
+bundle::BundleVerdict verdict_of(const NamedContent& file, const Context& context, Exhibit& out) {
   out.command = "daymark verify bundle " + shell_word(file.name);
   bundle::BundleVerdict verdict = bundle::verify_bundle(file.content, std::nullopt);
-  const auto& charters = scene.options.trust.charters;
+  const auto& charters = context.options.trust.charters;
   if (std::ranges::find(charters, verdict.charter) == charters.end()) return verdict;
   out.command += " --trust " + to_hex(verdict.charter);
   return bundle::verify_bundle(file.content, verdict.charter);
@@ -119,8 +108,8 @@ bundle::BundleVerdict verdict_of(const NamedContent& file, const Scene& scene, E
 
 }  // namespace
 
-void examine_bundle(const NamedContent& file, Scene& scene, Exhibit& out) {
-  const bundle::BundleVerdict verdict = verdict_of(file, scene, out);
+void examine_bundle(const NamedContent& file, Context& context, Exhibit& out) {
+  const bundle::BundleVerdict verdict = verdict_of(file, context, out);
   auto facts = verdict.result == bundle::BundleResult::refused
                    ? Outcome<BundleFacts>(refuse(verdict.reason, file.name))
                    : facts_of_bundle(file.content, verdict);
@@ -135,15 +124,15 @@ void examine_bundle(const NamedContent& file, Scene& scene, Exhibit& out) {
     out.findings.push_back(finding_of(Proof::genuine, Bearing::open, errc::dossier_unbound));
   }
   BundleExaminer examiner(verdict, *facts, out);
-  examiner.say(Proof::commands, errc::dossier_public_orders, facts->orders,
-               bundle::history_of(verdict));
-  examiner.say(Proof::custody, errc::dossier_held, facts->holders, examiner.logged());
-  examiner.say_licence();
-  examiner.say_place(scene.options.place);
+  examiner.add_finding(Proof::commands, errc::dossier_public_orders, facts->orders,
+                       bundle::history_of(verdict));
+  examiner.add_finding(Proof::custody, errc::dossier_held, facts->holders, examiner.logged());
+  examiner.add_licence();
+  examiner.add_place(context.options.place);
   out.powers = powers_in_words(*facts);
-  scene.equipment.add({facts->serial});
-  scene.serials[facts->chip] = facts->serial;
-  if (examiner.is_trusted()) scene.chips.push_back(facts->chip);
+  context.equipment.add({facts->serial});
+  context.serials[facts->chip] = facts->serial;
+  if (examiner.is_trusted()) context.chips.push_back(facts->chip);
 }
 
 }  // namespace daymark::dossier::internal

@@ -5,8 +5,9 @@
 
 #include "daymark/base/json_internal.h"
 #include "daymark/base/time.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/scene_internal.h"
+#include "daymark/dossier/phrases_internal.h"
 #include "daymark/evidence/evidence_text_internal.h"
 
 namespace daymark::dossier::internal {
@@ -75,27 +76,21 @@ std::string open_functions(const AuditJson& audit) {
 report::Translated audit_in_words(const AuditJson& audit) {
   const std::size_t warnings = list_in(audit, "warnings").size();
   const std::size_t vulnerable = vulnerable_versions(audit);
-  report::Translated out{
-      fmt::format("Warnings: {}. Versions with known vulnerabilities: {}.", warnings, vulnerable),
-      fmt::format("警告：{} 项。存在已知漏洞的版本：{} 个。", warnings, vulnerable),
-      fmt::format("警告：{} 項。存在已知漏洞的版本：{} 個。", warnings, vulnerable)};
   const std::string open = open_functions(audit);
-  if (open.empty()) return out;
-  out[0] += " Management functions that are open: " + open + ".";
-  out[1] += "处于开放状态的管理功能：" + open + "。";
-  out[2] += "處於開放狀態的管理功能：" + open + "。";
-  return out;
+  const Translated open_text =
+      open.empty() ? Translated{} : phrase::open_functions.format_all(open);
+  return phrase::audit_counts.format_all(warnings, vulnerable, open_text);
 }
 
 }  // namespace
 
-void examine_host_audit(const evidence::NamedContent& file, Scene& scene, Exhibit& out) {
+void examine_host_audit(const evidence::NamedContent& file, Context& context, Exhibit& out) {
   const auto audit = daymark::internal::parse_json(evidence::plain_text(file.content));
   if (!audit) return;
   Finding finding = finding_of(Proof::host, Bearing::declares, errc::dossier_host_word);
   finding.words = audit_in_words(*audit);
   const Serials serials = serials_in(*audit);
-  if (!serials.empty()) scene.equipment.add_host("", serials);
+  if (!serials.empty()) context.equipment.add_host("", serials);
   const UnixMillis time = from_rfc3339(text_in(*audit, "time")).value_or(UnixMillis{});
   support(finding, serials.empty() ? Serials{unnamed_accelerator} : serials,
           evidence::Basis::reported(evidence::Source::host, Level::declared, time));

@@ -44,14 +44,15 @@ bool is_open_on_revocation(const Verdicts& verdicts) {
 
 class ReportExaminer {
  public:
-  ReportExaminer(const NamedContent& file, const Scene& scene) : file_(file), scene_(scene) {
-    question_.as_of = scene.options.as_of;
-    question_.references = scene.references;
-    if (!scene.answers.empty()) question_.answers = &scene.answers;
+  ReportExaminer(const NamedContent& file, const Context& context)
+      : file_(file), context_(context) {
+    question_.as_of = context.options.as_of;
+    question_.references = context.references;
+    if (!context.answers.empty()) question_.answers = &context.answers;
   }
 
   Outcome<Verdicts> judge() {
-    DAYMARK_TRY(Verdicts out, scene_.verifier.verify(file_, question_));
+    DAYMARK_TRY(Verdicts out, context_.verifier.verify(file_, question_));
     if (lacks_chain(out)) {
       DAYMARK_TRY(out, judge_with_chains(std::move(out)));
     }
@@ -61,7 +62,7 @@ class ReportExaminer {
         open_ = verdict.genuine.reason.code;
     }
     question_.answers = nullptr;
-    return scene_.verifier.verify(file_, question_);
+    return context_.verifier.verify(file_, question_);
   }
 
   static void name_references(const EvidenceVerdict& verdict, Exhibit& out) {
@@ -71,26 +72,26 @@ class ReportExaminer {
     }
   }
 
-  void say_command(const Verdicts& verdicts, Exhibit& out) const {
+  void add_command(const Verdicts& verdicts, Exhibit& out) const {
     out.command = "daymark evidence verify " + shell_word(file_.name);
     if (chain_ != nullptr) name_file(out, "--chain", chain_->name);
     for (const EvidenceVerdict& verdict : verdicts)
       name_references(verdict, out);
-    const Companions& answers = scene_.all(FileKind::revocation);
+    const SupportingFiles& answers = context_.all(FileKind::revocation);
     if (question_.answers != nullptr && answers.size() <= answers_named_most) {
-      for (const Companion& answer : answers)
+      for (const SupportingFile& answer : answers)
         name_file(out, "--ocsp", answer.name);
     }
-    out.command += " --as-of " + to_rfc3339(scene_.options.as_of);
+    out.command += " --as-of " + to_rfc3339(context_.options.as_of);
   }
 
   /// Why the OCSP responses are inconclusive; 0 if they are conclusive or there are none.
   [[nodiscard]] Errc open_revocation() const { return open_; }
 
  private:
-  Outcome<Verdicts> with_chain(const Companion& chain) {
+  Outcome<Verdicts> with_chain(const SupportingFile& chain) {
     question_.chain = std::string(text_of(chain.content));
-    return scene_.verifier.verify(file_, question_);
+    return context_.verifier.verify(file_, question_);
   }
 
   bool fits(const Verdicts& verdicts) const {
@@ -99,14 +100,15 @@ class ReportExaminer {
 
   /// Tries the chain beside the report, then the others. If none matches, returns the first result.
   Outcome<Verdicts> judge_with_chains(Verdicts without) {
-    const Companion* const meant = scene_.beside(file_.name, FileKind::certificates);
+    const SupportingFile* const meant = context_.beside(file_.name, FileKind::certificates);
     chain_ = meant;
     if (meant != nullptr) {
       DAYMARK_TRY(without, with_chain(*meant));
       if (fits(without)) return without;
     }
-    const Companions& chains = scene_.all(FileKind::certificates);
-    for (const Companion& chain : std::span(chains).first(std::min(chains.size(), chains_tried))) {
+    const SupportingFiles& chains = context_.all(FileKind::certificates);
+    for (const SupportingFile& chain :
+         std::span(chains).first(std::min(chains.size(), chains_tried))) {
       DAYMARK_TRY(Verdicts out, with_chain(chain));
       if (!fits(out)) continue;
       chain_ = &chain;
@@ -117,29 +119,29 @@ class ReportExaminer {
   }
 
   const NamedContent& file_;
-  const Scene& scene_;
+  const Context& context_;
   Question question_;
-  const Companion* chain_ = nullptr;
+  const SupportingFile* chain_ = nullptr;
   Errc open_{};
 };
 
 }  // namespace
 
-void examine_reports(const NamedContent& file, const Scene& scene, Exhibit& out) {
-  ReportExaminer examiner(file, scene);
+void examine_reports(const NamedContent& file, const Context& context, Exhibit& out) {
+  ReportExaminer examiner(file, context);
   const auto verdicts = examiner.judge();
   if (!verdicts) {
     out.problem = verdicts.error().error.code;
     return;
   }
-  Tally tally;
+  FindingMerger merger;
   for (const EvidenceVerdict& verdict : *verdicts)
-    tally_device(verdict, tally);
+    add_device_findings(verdict, merger);
   if (const Errc open = examiner.open_revocation(); open != Errc{}) {
-    tally.add(finding_of(Proof::genuine, Bearing::open, open), "");
+    merger.add(finding_of(Proof::genuine, Bearing::open, open), "");
   }
-  out.findings = std::move(tally).finish();
-  examiner.say_command(*verdicts, out);
+  out.findings = std::move(merger).finish();
+  examiner.add_command(*verdicts, out);
 }
 
 }  // namespace daymark::dossier::internal

@@ -18,18 +18,18 @@ using evidence::Question;
 
 /// Verifies a file without a key and, if that is undecided, with each trusted key. A key that does
 /// not match is no contradiction, because another key may have signed the file.
-class KeyTrial {
+class KeySearch {
  public:
   using Use = bool (*)(const TrustedKey& key, Question& question);
 
-  KeyTrial(const NamedContent& file, const Scene& scene, Question question)
-      : file_(file), scene_(scene), question_(std::move(question)) {}
+  KeySearch(const NamedContent& file, const Context& context, Question question)
+      : file_(file), context_(context), question_(std::move(question)) {}
 
   /// Errors: those of the verifier.
   Outcome<EvidenceVerdict> judge(Use use) {
     DAYMARK_TRY(EvidenceVerdict by_itself, judge_once());
     if (by_itself.verdict != evidence::Verdict::undecided) return by_itself;
-    for (const TrustedKey& key : scene_.options.trust.keys) {
+    for (const TrustedKey& key : context_.options.trust.keys) {
       if (!use(key, question_)) continue;
       auto out = judge_once();
       if (!out || out->verdict != evidence::Verdict::genuine) continue;
@@ -44,12 +44,12 @@ class KeyTrial {
 
  private:
   Outcome<EvidenceVerdict> judge_once() {
-    DAYMARK_TRY(auto verdicts, scene_.verifier.verify(file_, question_));
+    DAYMARK_TRY(auto verdicts, context_.verifier.verify(file_, question_));
     return std::move(verdicts.front());
   }
 
   const NamedContent& file_;
-  const Scene& scene_;
+  const Context& context_;
   Question question_;
   const TrustedKey* key_ = nullptr;
 };
@@ -65,9 +65,9 @@ bool use_verifying_key(const TrustedKey& key, Question& question) {
   return read.has_value();
 }
 
-Question question_at(const Scene& scene) {
+Question question_at(const Context& context) {
   Question out;
-  out.as_of = scene.options.as_of;
+  out.as_of = context.options.as_of;
   return out;
 }
 
@@ -77,9 +77,10 @@ Bearing bearing_of_signed(evidence::Verdict verdict) {
 }
 
 /// Adds the signature, PCR values and event log that are beside a raw statement.
-void add_tpm_parts(const std::string& name, const Scene& scene, Question& question, Exhibit& out) {
+void add_tpm_parts(const std::string& name, const Context& context, Question& question,
+                   Exhibit& out) {
   const auto take = [&](FileKind kind, std::string_view option, auto& target) {
-    const Companion* const part = scene.beside(name, kind);
+    const SupportingFile* const part = context.beside(name, kind);
     if (part == nullptr) return;
     target = part->content;
     name_file(out, option, part->name);
@@ -89,7 +90,7 @@ void add_tpm_parts(const std::string& name, const Scene& scene, Question& questi
   take(FileKind::boot_log, "--event-log", question.tpm_parts.log);
 }
 
-void finish(const Outcome<EvidenceVerdict>& verdict, Proof proof, const KeyTrial& trial,
+void finish(const Outcome<EvidenceVerdict>& verdict, Proof proof, const KeySearch& trial,
             const Serials& serials, Exhibit& out) {
   if (!verdict) {
     out.problem = verdict.error().error.code;
@@ -135,24 +136,24 @@ Serials add_described(const evidence::HostDescription& host, Equipment& equipmen
 
 }  // namespace
 
-void examine_tpm(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_tpm(const NamedContent& file, const Context& context, Exhibit& out) {
   out.command = "daymark evidence verify " + shell_word(file.name);
-  Question question = question_at(scene);
-  add_tpm_parts(file.name, scene, question, out);
-  KeyTrial trial(file, scene, std::move(question));
+  Question question = question_at(context);
+  add_tpm_parts(file.name, context, question, out);
+  KeySearch trial(file, context, std::move(question));
   const auto verdict = trial.judge(use_tpm_key);
-  finish(verdict, Proof::host, trial, scene.equipment.in_host(""), out);
+  finish(verdict, Proof::host, trial, context.equipment.in_host(""), out);
 }
 
-void examine_host_description(const NamedContent& file, Scene& scene, Exhibit& out) {
+void examine_host_description(const NamedContent& file, Context& context, Exhibit& out) {
   out.command = "daymark evidence verify " + shell_word(file.name);
-  Question question = question_at(scene);
-  if (const Companion* const quote = scene.beside(file.name, FileKind::tpm_statement)) {
+  Question question = question_at(context);
+  if (const SupportingFile* const quote = context.beside(file.name, FileKind::tpm_statement)) {
     question.tpm_parts.quote = quote->content;
     name_file(out, "--quote", quote->name);
-    add_tpm_parts(quote->name, scene, question, out);
+    add_tpm_parts(quote->name, context, question, out);
   }
-  KeyTrial trial(file, scene, std::move(question));
+  KeySearch trial(file, context, std::move(question));
   const auto verdict = trial.judge(use_tpm_key);
   if (!verdict) {
     out.problem = verdict.error().error.code;
@@ -163,7 +164,7 @@ void examine_host_description(const NamedContent& file, Scene& scene, Exhibit& o
   Finding finding = finding_of(Proof::genuine, refused ? Bearing::denies : Bearing::declares,
                                verdict->reason.code, verdict->level);
   if (const auto host = evidence::parse_host_description(file.content)) {
-    const Serials serials = add_described(*host, scene.equipment, out);
+    const Serials serials = add_described(*host, context.equipment, out);
     finding.words = in_every_language(described(*host));
     finding.by = host->host;
     const auto basis = evidence::Basis::reported(evidence::Source::host, verdict->level, {});
@@ -173,9 +174,9 @@ void examine_host_description(const NamedContent& file, Scene& scene, Exhibit& o
   if (trial.key() != nullptr) name_file(out, "--ak", trial.key()->file);
 }
 
-void examine_token(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_token(const NamedContent& file, const Context& context, Exhibit& out) {
   out.command = "daymark evidence verify " + shell_word(file.name);
-  KeyTrial trial(file, scene, question_at(scene));
+  KeySearch trial(file, context, question_at(context));
   const auto verdict = trial.judge(use_verifying_key);
   // A CoRIM contains reference values, not evidence.
   if (verdict && verdict->kind == "corim") return;
@@ -183,14 +184,14 @@ void examine_token(const NamedContent& file, const Scene& scene, Exhibit& out) {
   finish(verdict, Proof::genuine, trial, {unnamed_accelerator}, out);
 }
 
-void examine_governor(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_governor(const NamedContent& file, const Context& context, Exhibit& out) {
   out.command = "daymark evidence verify " + shell_word(file.name);
-  Question question = question_at(scene);
-  question.references = scene.references;
-  Outcome<std::vector<EvidenceVerdict>> verdicts = scene.verifier.verify(file, question);
-  for (const ChipId& chip : scene.chips) {
+  Question question = question_at(context);
+  question.references = context.references;
+  Outcome<std::vector<EvidenceVerdict>> verdicts = context.verifier.verify(file, question);
+  for (const ChipId& chip : context.chips) {
     question.governor.chip = chip;
-    auto known = scene.verifier.verify(file, question);
+    auto known = context.verifier.verify(file, question);
     if (!known || known->front().genuine.finding != evidence::Finding::held) continue;
     verdicts = std::move(known);
     out.command += " --chip " + to_hex(chip.view());
@@ -202,11 +203,11 @@ void examine_governor(const NamedContent& file, const Scene& scene, Exhibit& out
   }
   const EvidenceVerdict& whole = verdicts->front();
   if (whole.genuine.finding == evidence::Finding::failed) out.problem = whole.reason.code;
-  Tally tally;
+  FindingMerger merger;
   for (const EvidenceVerdict& part : whole.submodules) {
-    if (part.kind == "nvidia-spdm") tally_device(part, tally);
+    if (part.kind == "nvidia-spdm") add_device_findings(part, merger);
   }
-  out.findings = std::move(tally).finish();
+  out.findings = std::move(merger).finish();
 }
 
 }  // namespace daymark::dossier::internal

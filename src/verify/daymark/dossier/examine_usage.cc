@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/scene_internal.h"
 #include "daymark/usage/disclosure.h"
 #include "daymark/usage/statement_columns.h"
 
@@ -49,7 +49,7 @@ std::string all_ids_of(const usage::UsageProof& proof) {
 
 }  // namespace
 
-void examine_usage(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_usage(const NamedContent& file, const Context& context, Exhibit& out) {
   out.command = "daymark usage check " + shell_word(file.name);
   const auto proof = usage::verify_usage_proof(file.content);
   if (!proof) {
@@ -62,12 +62,12 @@ void examine_usage(const NamedContent& file, const Scene& scene, Exhibit& out) {
   });
   const bool trusted =
       !proof->chips.empty() &&
-      std::ranges::all_of(proof->chips, [&](const auto& chip) { return scene.trusts(chip.id); });
+      std::ranges::all_of(proof->chips, [&](const auto& chip) { return context.trusts(chip.id); });
   Serials serials;
   UnixMillis signed_at = proof->chips.front().as_of;
   for (const usage::ProvenRecords& chip : proof->chips) {
-    const auto known = scene.serials.find(chip.id);
-    serials.insert(known == scene.serials.end() ? unnamed_accelerator : known->second);
+    const auto known = context.serials.find(chip.id);
+    serials.insert(known == context.serials.end() ? unnamed_accelerator : known->second);
     signed_at = std::min(signed_at, chip.as_of);
   }
   Finding finding =

@@ -53,8 +53,9 @@ TEST(DossierForm, NamesClauseMemberAndRuleOfEachMistake) {
       {R"("2026-11-30")", R"("30.11.2026")", R"(source 1: "date" must be a date)"},
       {R"("date": "2026-12-01")", R"("date": "2026-13-01")", R"("date" must be a date)"},
       {"daymark form v1", "daymark form v2", R"("format" must be "daymark form v1")"},
-      {R"("name": "mine",)", R"("name": "mine", "name": "yours",)", "a field appears twice"},
-      {"\"2026-12-01\",\n", "\"2026-12-01\"\n", "the JSON is invalid at line 2"},
+      {R"("name": "mine",)", R"("name": "mine", "name": "yours",)",
+       R"(the field "name" appears twice)"},
+      {"\"2026-12-01\",\n", "\"2026-12-01\"\n", "line 2, column "},
       {"Letter", "\xD0\xC5", "line 3 is not UTF-8"}};
   for (const auto& [piece, other, words] : mistakes) {
     const auto form = parse_form(with(piece, other), "mine.json");
@@ -92,6 +93,11 @@ TEST(DossierAnswers, BlankOnesReadAsNone) {
   ASSERT_TRUE(answers) << describe(answers.error());
   EXPECT_TRUE(answers->answers.empty());
   EXPECT_EQ(answers->form, "mine");
+}
+
+TEST(DossierForm, AcceptsDirectionMarksButNoControlCharacters) {
+  EXPECT_TRUE(parse_form(with("Letter", R"(Let\u200eter\n)"), "mine.json"));
+  EXPECT_FALSE(parse_form(with("Letter", R"(Let\u001bter)"), "mine.json"));
 }
 
 TEST(DossierAnswers, NeedNameAndDateOnceSomethingIsAnswered) {

@@ -5,17 +5,13 @@
 #include <string_view>
 
 #include "daymark/dossier/summary.h"
+#include "daymark/report/page.h"
 
 namespace daymark::dossier::internal {
 
-extern const std::string_view page_style;
-extern const std::string_view page_script;
-
-/// All three languages side by side; the style sheet shows one. Equal texts stand once.
-[[nodiscard]] std::string say(const report::Translated& text);
-
-/// "<h2>…</h2>"
-[[nodiscard]] std::string heading(const report::Translated& text);
+[[nodiscard]] inline std::string heading(const Translated& title) {
+  return report::heading_html(report::translated_html(title));
+}
 
 /// A state badge, with a symbol that also works without colour. `text` is HTML.
 [[nodiscard]] std::string mark_html(State state, const std::string& text);
@@ -30,7 +26,7 @@ extern const std::string_view page_script;
 [[nodiscard]] std::string annexes_html(const Dossier& dossier, const std::string& remake);
 
 /// An overview of all clauses and their states.
-[[nodiscard]] std::string glance_html(const Dossier& dossier);
+[[nodiscard]] std::string overview_html(const Dossier& dossier);
 
 /// One check of a clause, with its evidence.
 [[nodiscard]] std::string line_html(const Line& line, const Dossier& dossier);

@@ -5,25 +5,18 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/dossier/page_internal.h"
+#include "daymark/dossier/phrases_internal.h"
 #include "daymark/evidence/basis.h"
-#include "daymark/report/chart.h"
 
 namespace daymark::dossier::internal {
 
 namespace {
 
 using report::escape;
-using report::Translated;
+using report::translated_html;
 
 /// The most files shown for one check. Annex B lists them all.
 constexpr std::size_t grounds_shown_max = 8;
-
-const Translated by_text{"Reported by", "声明者", "聲明者"};
-const Translated as_of_word{"as of", "截至", "截至"};
-const Translated with_text{"Attachments", "附件", "附件"};
-const Translated more_text{"More files show the same. The list of files includes them all.",
-                           "还有更多文件；文件清单列出了全部。",
-                           "還有更多檔案；檔案清單列出了全部。"};
 
 std::string file_html(const Exhibit& exhibit) {
   return fmt::format("<p><code>{}</code> <code class=\"soft\">SHA-256&nbsp;{}</code></p>",
@@ -34,7 +27,8 @@ std::string attachments_html(const Finding& finding, const Dossier& dossier) {
   std::string out;
   for (const std::string& name : finding.files) {
     const auto found = std::ranges::find(dossier.exhibits, name, &Exhibit::name);
-    if (found != dossier.exhibits.end()) out += say(with_text) + file_html(*found);
+    if (found != dossier.exhibits.end())
+      out += translated_html(phrase::attachments_label) + file_html(*found);
   }
   return out;
 }
@@ -48,21 +42,21 @@ bool is_written(const Finding& finding) {
 std::string circumstances_html(const Finding& finding) {
   std::string out;
   const auto add = [&](const std::string& part) { out += (out.empty() ? "" : " · ") + part; };
-  if (!is_written(finding) && !finding.words[0].empty()) add(say(finding.words));
-  if (!finding.by.empty()) add(say(by_text) + ": " + escape(finding.by));
+  if (!is_written(finding) && !finding.words[0].empty()) add(translated_html(finding.words));
+  if (!finding.by.empty()) add(translated_html(phrase::reported_by) + ": " + escape(finding.by));
   if (!is_written(finding) && finding.as_of.value != 0)
-    add(say(as_of_word) + " " + evidence::minute_in_words(finding.as_of));
+    add(translated_html(phrase::as_of) + " " + evidence::minute_in_words(finding.as_of));
   return out.empty() ? out : "<p class=\"soft wrap\">" + out + "</p>";
 }
 
 std::string ground_html(const Ground& ground, const Dossier& dossier) {
   const Finding& finding = ground.finding;
   const Exhibit& exhibit = dossier.exhibits[ground.exhibit];
-  std::string out =
-      fmt::format("<div class=\"ground\"><p class=\"wrap\">{}</p>",
-                  say(is_written(finding) ? finding.words : sentences_of(finding.reason)));
+  std::string out = fmt::format(
+      "<div class=\"ground\"><p class=\"wrap\">{}</p>",
+      translated_html(is_written(finding) ? finding.words : sentences_of(finding.reason)));
   if (is_written(finding) && finding.bearing == Bearing::open)
-    out += "<p>" + say(sentences_of(finding.reason)) + "</p>";
+    out += "<p>" + translated_html(sentences_of(finding.reason)) + "</p>";
   out += circumstances_html(finding) + file_html(exhibit) + attachments_html(finding, dossier);
   return out + "</div>";
 }
@@ -74,20 +68,22 @@ std::string line_html(const Line& line, const Dossier& dossier) {
   // The class "keep" prevents a page break between the heading and its first piece of evidence.
   std::string out = fmt::format(
       "<div class=\"line {}\"><div class=\"keep\"><div class=\"head\"><h3>{}</h3>{}</div>",
-      name_of(line.state), say(kind.title), state_html(line, dossier));
+      name_of(line.state), translated_html(kind.title), state_html(line, dossier));
   if (line.state == State::proved) {
-    out += fmt::format("<p>{} <span class=\"soft\">{}</span></p>", say(sentences_of(kind.shows)),
-                       say(sentences_of(kind.lacks)));
+    out += fmt::format("<p>{} <span class=\"soft\">{}</span></p>",
+                       translated_html(sentences_of(kind.shows)),
+                       translated_html(sentences_of(kind.lacks)));
   }
   if (line.state == State::declared)
-    out += "<p class=\"soft\">" + say(sentences_of(kind.lacks)) + "</p>";
-  if (line.state == State::untestable) out += "<p>" + say(sentences_of(kind.shows)) + "</p>";
+    out += "<p class=\"soft\">" + translated_html(sentences_of(kind.lacks)) + "</p>";
+  if (line.state == State::untestable)
+    out += "<p>" + translated_html(sentences_of(kind.shows)) + "</p>";
   const std::size_t shown = std::min(line.grounds.size(), grounds_shown_max);
   if (shown > 0) out += ground_html(line.grounds.front(), dossier);
   out += "</div>";
   for (std::size_t i = 1; i < shown; ++i)
     out += ground_html(line.grounds[i], dossier);
-  if (line.grounds.size() > shown) out += "<p>" + say(more_text) + "</p>";
+  if (line.grounds.size() > shown) out += "<p>" + translated_html(phrase::more_text) + "</p>";
   return out + "</div>\n";
 }
 

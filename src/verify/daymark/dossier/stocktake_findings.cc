@@ -130,7 +130,7 @@ class DeviceFindings {
 
 }  // namespace
 
-void add_judgement(const StocktakeResult& judgement, Equipment& equipment, Exhibit& out) {
+void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment, Exhibit& out) {
   const std::vector<std::string> names = names_in(judgement);
   Finding count = finding_of_count(judgement);
   DeviceFindings devices;

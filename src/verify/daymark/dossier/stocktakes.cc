@@ -23,30 +23,31 @@ bool is_tpm_authority(const TrustedKey& key) {
 }
 
 /// Certificates must have been valid when the answers were made.
-stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge, const Scene& scene) {
+stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge,
+                                        const Context& context) {
   stocktake::CompareOptions out;
-  out.as_of = std::min(scene.options.as_of, challenge.until);
-  for (const TrustedKey& key : scene.options.trust.keys) {
+  out.as_of = std::min(context.options.as_of, challenge.until);
+  for (const TrustedKey& key : context.options.trust.keys) {
     if (evidence::TpmKey::parse(key.content)) out.tpm_keys.push_back(key.content);
     if (is_tpm_authority(key)) out.tpm_authorities.append(text_of(key.content)).append("\n");
   }
-  out.reports = scene.options.reports;
-  out.references = scene.references;
-  if (!scene.answers.empty()) out.revocation = &scene.answers;
+  out.reports = context.options.reports;
+  out.references = context.references;
+  if (!context.answers.empty()) out.revocation = &context.answers;
   return out;
 }
 
-void name_tpm_keys(const Scene& scene, Exhibit& out) {
-  for (const TrustedKey& key : scene.options.trust.keys) {
+void name_tpm_keys(const Context& context, Exhibit& out) {
+  for (const TrustedKey& key : context.options.trust.keys) {
     if (evidence::TpmKey::parse(key.content)) name_file(out, "--tpm-key", key.file);
     if (is_tpm_authority(key)) name_file(out, "--tpm-authorities", key.file);
   }
 }
 
 /// Finds the list from which the challenge was made.
-const Companion* list_of(const stocktake::Challenge& challenge, const Scene& scene,
-                         stocktake::ExpectedList& out) {
-  for (const Companion& part : scene.all(FileKind::stocktake_list)) {
+const SupportingFile* list_of(const stocktake::Challenge& challenge, const Context& context,
+                              stocktake::ExpectedList& out) {
+  for (const SupportingFile& part : context.all(FileKind::stocktake_list)) {
     auto list = stocktake::parse_expected(part.content);
     if (!list || !stocktake::check_list(challenge, *list)) continue;
     out = *std::move(list);
@@ -56,7 +57,7 @@ const Companion* list_of(const stocktake::Challenge& challenge, const Scene& sce
 }
 
 /// Errors: those of the parsers and of Judge::add.
-Result<StocktakeResult> judge_record(const stocktake::Record& record, const Scene& scene) {
+Result<StocktakeResult> judge_record(const stocktake::Record& record, const Context& context) {
   std::optional<StocktakeResult> before;
   if (!record.head.before.empty()) {
     DAYMARK_TRY(before, stocktake::parse_judgement(record.head.before));
@@ -70,7 +71,7 @@ Result<StocktakeResult> judge_record(const stocktake::Record& record, const Scen
     if (judge) {
       DAYMARK_CHECK(judge->add(challenge, digest, list));
     } else {
-      stocktake::CompareOptions options = judge_options(challenge, scene);
+      stocktake::CompareOptions options = judge_options(challenge, context);
       options.before = before ? &*before : nullptr;
       judge.emplace(challenge, digest, list, options);
     }
@@ -83,18 +84,18 @@ Result<StocktakeResult> judge_record(const stocktake::Record& record, const Scen
 
 }  // namespace
 
-Stocktakes::Stocktakes(Scene& scene) : scene_(scene) {
-  for (const Companion& part : scene.all(FileKind::stocktake_challenge)) {
+Stocktakes::Stocktakes(Context& context) : context_(context) {
+  for (const SupportingFile& part : context.all(FileKind::stocktake_challenge)) {
     const auto challenge = stocktake::parse_challenge(part.content);
     if (!challenge) continue;
     const Digest digest = stocktake::digest_of_challenge(part.content);
     Stocktake& one = by_challenge_[digest];
     one.challenge = part.name;
     stocktake::ExpectedList expected;
-    const Companion* const list = list_of(*challenge, scene, expected);
+    const SupportingFile* const list = list_of(*challenge, context, expected);
     if (list == nullptr) continue;
     one.list = list->name;
-    one.judge.emplace(*challenge, digest, expected, judge_options(*challenge, scene));
+    one.judge.emplace(*challenge, digest, expected, judge_options(*challenge, context));
   }
 }
 
@@ -117,13 +118,13 @@ void Stocktakes::finish_one(Stocktake& stocktake, Exhibit& out) const {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::open, why));
     return;
   }
-  add_judgement((*std::move(stocktake.judge)).finish(), scene_.equipment, out);
+  add_stocktake_findings((*std::move(stocktake.judge)).finish(), context_.equipment, out);
   out.command = "daymark stocktake judge " + shell_word(out.name);
   if (stocktake.answers.size() > answers_named_max) stocktake.answers = {"."};
   for (const std::string& answer : stocktake.answers)
     out.command += " " + shell_word(answer);
   name_file(out, "--list", stocktake.list);
-  name_tpm_keys(scene_, out);
+  name_tpm_keys(context_, out);
 }
 
 void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
@@ -133,7 +134,7 @@ void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
   }
 }
 
-void examine_stocktake_record(const NamedContent& file, Scene& scene, Exhibit& out) {
+void examine_stocktake_record(const NamedContent& file, Context& context, Exhibit& out) {
   out.command = "daymark stocktake judge " + shell_word(file.name);
   const auto record = stocktake::parse_record(file.content);
   if (record && record->head.rehearsal) {
@@ -141,10 +142,10 @@ void examine_stocktake_record(const NamedContent& file, Scene& scene, Exhibit& o
     return;
   }
   const Result<StocktakeResult> judgement =
-      record ? judge_record(*record, scene) : Result<StocktakeResult>(fail(record.error()));
+      record ? judge_record(*record, context) : Result<StocktakeResult>(fail(record.error()));
   if (judgement) {
-    add_judgement(*judgement, scene.equipment, out);
-    name_tpm_keys(scene, out);
+    add_stocktake_findings(*judgement, context.equipment, out);
+    name_tpm_keys(context, out);
   } else {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, judgement.error().code));
   }

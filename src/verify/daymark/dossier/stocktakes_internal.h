@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/dossier/scene_internal.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/inventory/stocktake/compare.h"
 
 namespace daymark::dossier::internal {
@@ -16,7 +16,7 @@ namespace daymark::dossier::internal {
 class Stocktakes {
  public:
   /// The context must already contain the challenges and lists.
-  explicit Stocktakes(Scene& scene);
+  explicit Stocktakes(Context& context);
 
   void take(const evidence::NamedContent& answer, Exhibit& out);
 
@@ -33,13 +33,14 @@ class Stocktakes {
 
   void finish_one(Stocktake& stocktake, Exhibit& out) const;
 
-  Scene& scene_;
+  Context& context_;
   std::map<Digest, Stocktake> by_challenge_;
 };
 
-void examine_stocktake_record(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
+void examine_stocktake_record(const evidence::NamedContent& file, Context& context, Exhibit& out);
 
 /// Adds the findings for the checks `stocktake`, `genuine` and `firmware`.
-void add_judgement(const stocktake::StocktakeResult& judgement, Equipment& equipment, Exhibit& out);
+void add_stocktake_findings(const stocktake::StocktakeResult& judgement, Equipment& equipment,
+                            Exhibit& out);
 
 }  // namespace daymark::dossier::internal

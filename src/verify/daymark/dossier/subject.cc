@@ -1,6 +1,6 @@
 #include <algorithm>
-#include <cctype>
 
+#include "daymark/base/text.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/subject_internal.h"
 #include "daymark/inventory/stocktake/challenge.h"
@@ -16,10 +16,7 @@ using evidence::Strength;
 std::string short_host_name(const std::string& host) {
   // An IP address has no domain to remove.
   const bool is_address = host.find_first_not_of("0123456789.") == std::string::npos;
-  std::string out = is_address ? host : host.substr(0, host.find('.'));
-  std::ranges::transform(out, out.begin(),
-                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return out;
+  return ascii_lower(is_address ? host : host.substr(0, host.find('.')));
 }
 
 }  // namespace
@@ -80,7 +77,7 @@ void support(Finding& finding, const Serials& serials, const Basis& basis) {
     finding.supports.push_back({serial, shared});
 }
 
-void confine(Finding& finding, const Serials& subject, const ExamineOptions& options) {
+void restrict_to_dossier(Finding& finding, const Serials& subject, const ExamineOptions& options) {
   const bool claims = finding.bearing == Bearing::proves || finding.bearing == Bearing::declares;
   if (finding.supports.empty() && !claims) return;
   Errc why = errc::dossier_other_chips;

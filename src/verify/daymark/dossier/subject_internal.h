@@ -52,7 +52,7 @@ void support(Finding& finding, const Serials& serials, const evidence::Basis& ba
 
 /// Removes the evidence that is about other GPUs, too old, or later than the dossier's date. If
 /// none is left, the finding's reason says why.
-void confine(Finding& finding, const Serials& subject, const ExamineOptions& options);
+void restrict_to_dossier(Finding& finding, const Serials& subject, const ExamineOptions& options);
 
 /// The result of examine(), with the subject.
 struct Examined {

@@ -111,7 +111,7 @@ TEST(DossierSubject, FirmwareFollowsTheReportsOfAStocktake) {
     judgement.accelerators.at(0).firmware = {finding, {reason, no_field, 0}};
     internal::Equipment equipment({});
     Exhibit exhibit;
-    internal::add_judgement(judgement, equipment, exhibit);
+    internal::add_stocktake_findings(judgement, equipment, exhibit);
     return std::ranges::find(exhibit.findings, Proof::firmware, &Finding::proof)
         ->supports.at(0)
         .basis->strength();

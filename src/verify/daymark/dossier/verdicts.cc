@@ -39,18 +39,18 @@ std::string words_of(const EvidenceVerdict& verdict) {
   return out;
 }
 
-void tally_device(const EvidenceVerdict& verdict, Tally& tally) {
+void add_device_findings(const EvidenceVerdict& verdict, FindingMerger& merger) {
   const std::string what = words_of(verdict);
   const Errc reason =
       verdict.genuine.reason.code == Errc{} ? verdict.reason.code : verdict.genuine.reason.code;
   // The report was malformed, so its signature was never checked.
   const bool unread = verdict.genuine.finding == evidence::Finding::not_judged;
   const Bearing genuine = unread ? Bearing::denies : bearing_of(verdict.genuine.finding);
-  tally.add(finding_of_report(Proof::genuine, genuine, reason, verdict.level), what);
+  merger.add(finding_of_report(Proof::genuine, genuine, reason, verdict.level), what);
   if (genuine != Bearing::proves) return;
   const bool asked = verdict.known.finding != evidence::Finding::not_judged;
   const Errc known = asked ? verdict.known.reason.code : errc::dossier_no_references;
-  tally.add(
+  merger.add(
       finding_of_report(Proof::firmware, bearing_of_known(verdict.known), known, verdict.level),
       what);
 }

@@ -1,13 +1,13 @@
 // Converts evidence verdicts to findings.
 #pragma once
 
-#include "daymark/dossier/scene_internal.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/evidence/verdict.h"
 
 namespace daymark::dossier::internal {
 
 /// Adds the findings of a GPU's report for the checks `genuine` and `firmware`.
-void tally_device(const evidence::EvidenceVerdict& verdict, Tally& tally);
+void add_device_findings(const evidence::EvidenceVerdict& verdict, FindingMerger& merger);
 
 /// Converts the result of a comparison with reference values.
 [[nodiscard]] Bearing bearing_of_known(const evidence::Answer& known);

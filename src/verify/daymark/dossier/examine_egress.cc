@@ -5,8 +5,8 @@
 
 #include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/scene_internal.h"
 #include "daymark/egress/record.h"
 #include "daymark/egress/record_print.h"
 
@@ -16,7 +16,7 @@ namespace {
 
 using evidence::NamedContent;
 
-constexpr std::size_t flows_said_max = 5;
+constexpr std::size_t flows_shown_max = 5;
 /// One minute is allowed, because a 24-hour recording ends with its last sample.
 constexpr Millis recorded_least = hours(24) - minutes(1);
 
@@ -28,8 +28,8 @@ Millis time_recorded(const egress::Record& record) {
 }
 
 /// Returns the trusted key that equals `key`, or null.
-const TrustedKey* holder_of(const crypto::PublicKey& key, const Scene& scene) {
-  const auto& keys = scene.options.trust.keys;
+const TrustedKey* holder_of(const crypto::PublicKey& key, const Context& context) {
+  const auto& keys = context.options.trust.keys;
   const auto found = std::ranges::find_if(keys, [&](const TrustedKey& one) {
     const auto known = crypto::parse_public_keys(text_of(one.content));
     return known && known->sign == key;
@@ -50,9 +50,9 @@ std::string outflow_in_words(const egress::Record& record) {
       "{}: {} / {}, {} – {}", record.host, egress::bytes_in_words(egress::total_of(record).bytes),
       to_words(time_recorded(record)), to_rfc3339(record.periods.front().from),
       to_rfc3339(record.periods.back().until));
-  for (std::size_t i = 0; i < std::min(record.flows.size(), flows_said_max); ++i)
+  for (std::size_t i = 0; i < std::min(record.flows.size(), flows_shown_max); ++i)
     out += "; " + flow_in_words(record.flows[i]);
-  return out + (record.flows.size() > flows_said_max ? "; …" : "");
+  return out + (record.flows.size() > flows_shown_max ? "; …" : "");
 }
 
 /// Appends what the recorder reports that it could not see.
@@ -67,21 +67,21 @@ report::Translated with_limits(const std::string& text, const egress::Record& re
 
 }  // namespace
 
-void examine_outflow(const NamedContent& file, const Scene& scene, Exhibit& out) {
+void examine_egress(const NamedContent& file, const Context& context, Exhibit& out) {
   out.command = "daymark verify egress " + shell_word(file.name);
   const auto record = egress::verify_record(file.content);
   if (!record) {
     out.findings.push_back(finding_of(Proof::egress, Bearing::denies, record.error().code));
     return;
   }
-  const TrustedKey* const key = holder_of(record->key, scene);
+  const TrustedKey* const key = holder_of(record->key, context);
   const bool whole = egress::gaps_of(record->record).empty();
   const egress::Record& said = record->record;
   Finding finding = finding_of(Proof::egress, Bearing::open, errc::dossier_outflow_short);
   if (time_recorded(said) >= recorded_least) {
     finding = reported_by_host(key != nullptr, Proof::egress,
                                whole ? errc::dossier_outflow : errc::dossier_outflow_gaps,
-                               scene.equipment.in_host(said.host), said.periods.back().until);
+                               context.equipment.in_host(said.host), said.periods.back().until);
   }
   finding.words = with_limits(outflow_in_words(said), said);
   finding.as_of = said.periods.back().until;

@@ -11,9 +11,9 @@
 namespace daymark::dossier::internal {
 
 /// A file that is needed to verify others, such as a chain, a signature or reference values.
-class Companion {
+class SupportingFile {
  public:
-  Companion(std::string file, std::vector<Byte> bytes);
+  SupportingFile(std::string file, std::vector<Byte> bytes);
 
   std::string name;
   std::vector<Byte> content;
@@ -21,40 +21,40 @@ class Companion {
   std::string stem;  ///< The name without its directory and extension.
 };
 
-using Companions = std::vector<Companion>;
+using SupportingFiles = std::vector<SupportingFile>;
 
-struct Scene {
+struct Context {
   const ExamineOptions& options;
   const evidence::Verifier& verifier;
-  std::map<FileKind, Companions> parts;
+  std::map<FileKind, SupportingFiles> parts;
   std::vector<evidence::ReferenceFile> references;
   evidence::StapledAnswers answers;
   std::vector<ChipId> chips;              ///< Trusted directly, or through a trusted charter.
   std::map<ChipId, std::string> serials;  ///< For the GPUs that have a bundle.
   Equipment equipment;
 
-  [[nodiscard]] const Companions& all(FileKind kind) const;
+  [[nodiscard]] const SupportingFiles& all(FileKind kind) const;
 
   /// Finds the file of this kind in the same directory as `name` that has the same stem, or that is
   /// the only one there. A wrong guess is harmless, because verification then fails.
-  [[nodiscard]] const Companion* beside(const std::string& name, FileKind kind) const;
+  [[nodiscard]] const SupportingFile* beside(const std::string& name, FileKind kind) const;
 
   [[nodiscard]] bool trusts(const ChipId& chip) const;
 };
 
 // Each function fills in the findings, the command and the files that it needs, or the problem.
-void examine_reports(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_tpm(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_token(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_governor(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_usage(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_outflow(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
-void examine_model(const evidence::NamedContent& file, const Scene& scene, Exhibit& out);
+void examine_reports(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_tpm(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_token(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_governor(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_usage(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_egress(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_model(const evidence::NamedContent& file, const Context& context, Exhibit& out);
 
 // These also add the GPUs that the file names to the context.
-void examine_bundle(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
-void examine_host_description(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
-void examine_host_audit(const evidence::NamedContent& file, Scene& scene, Exhibit& out);
+void examine_bundle(const evidence::NamedContent& file, Context& context, Exhibit& out);
+void examine_host_description(const evidence::NamedContent& file, Context& context, Exhibit& out);
+void examine_host_audit(const evidence::NamedContent& file, Context& context, Exhibit& out);
 
 /// Counts equal strings and prints them as "8 × GH100 A01 GSP BROM, 2 × …".
 class WordCount {
@@ -72,7 +72,7 @@ class WordCount {
                                        const Serials& serials, UnixMillis time);
 
 /// Merges the equal findings of many devices.
-class Tally {
+class FindingMerger {
  public:
   /// `what` describes the device. The finding's own `words` are ignored.
   void add(const Finding& finding, const std::string& what);

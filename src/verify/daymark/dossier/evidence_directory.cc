@@ -1,4 +1,4 @@
-#include "dossier/folder.h"
+#include "daymark/dossier/evidence_directory.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -10,7 +10,7 @@
 #include "daymark/crypto/ports.h"
 #include "daymark/dossier/errors.h"
 
-namespace daymark::cli {
+namespace daymark::dossier {
 
 namespace {
 
@@ -18,21 +18,21 @@ namespace fs = std::filesystem;
 
 constexpr const char* sums_name = "SHA256SUMS";
 
-constexpr const char* folder_ending = ".files";
+constexpr const char* copy_extension = ".files";
 
-bool is_passed_over(const fs::path& path) {
+bool is_skipped(const fs::path& path) {
   std::error_code none;
-  const bool is_copy = path.extension() == folder_ending && fs::exists(path / sums_name, none);
+  const bool is_copy = path.extension() == copy_extension && fs::exists(path / sums_name, none);
   return is_copy || path.filename().string().starts_with('.');
 }
 
-bool travels(const dossier::Exhibit& exhibit) {
-  using enum dossier::FileKind;
+bool is_copied(const Exhibit& exhibit) {
+  using enum FileKind;
   const bool is_key = exhibit.kind == secret_key || exhibit.kind == public_key;
   return !is_key && exhibit.kind != other && exhibit.size > 0;
 }
 
-/// Writes files and remembers their sums.
+/// Writes files and collects their checksums.
 class EvidenceWriter {
  public:
   explicit EvidenceWriter(fs::path folder) : folder_(std::move(folder)) {}
@@ -52,38 +52,38 @@ class EvidenceWriter {
   std::string sums_;
 };
 
-Outcome<void> copy_evidence(const dossier::Dossier& dossier, const TravellingFiles& files,
+Outcome<void> copy_evidence(const Dossier& dossier, const DossierPaths& paths,
                             EvidenceWriter& writer) {
-  for (const dossier::Exhibit& exhibit : dossier.exhibits) {
-    if (!travels(exhibit)) continue;
-    const std::string path = (fs::path(files.from) / exhibit.name).string();
-    DAYMARK_TRY(const std::vector<Byte> content, read_file(path, dossier::file_size_max));
+  for (const Exhibit& exhibit : dossier.exhibits) {
+    if (!is_copied(exhibit)) continue;
+    const std::string path = (fs::path(paths.evidence) / exhibit.name).string();
+    DAYMARK_TRY(const std::vector<Byte> content, read_file(path, file_size_max));
     if (crypto::sha256(content) != exhibit.sha256) return refuse(errc::file_not_read, path);
     DAYMARK_CHECK(writer.add(exhibit.name, content));
   }
-  for (const dossier::TrustedKey& key : dossier.trust.keys)
+  for (const TrustedKey& key : dossier.trust.keys)
     DAYMARK_CHECK(writer.add(key.file, key.content));
   if (!dossier.named.empty()) {
     std::string list = "serial,model\n";
     for (const auto& [serial, model] : dossier.named)
       list += csv_cell(serial) + "," + csv_cell(model) + "\n";
-    DAYMARK_CHECK(writer.add(travelling_serials, bytes_of(list)));
+    DAYMARK_CHECK(writer.add(serials_file, bytes_of(list)));
   }
-  if (files.form.empty()) return {};
-  DAYMARK_TRY(const std::vector<Byte> form, read_file(files.form, dossier::form_size_max));
-  return writer.add(fs::path(files.form).filename().string(), form);
+  if (paths.form.empty()) return {};
+  DAYMARK_TRY(const std::vector<Byte> form, read_file(paths.form, form_size_max));
+  return writer.add(fs::path(paths.form).filename().string(), form);
 }
 
 }  // namespace
 
-Outcome<dossier::Folder> folder_at(const std::string& path) {
-  dossier::Folder out;
+Outcome<Folder> open_evidence(const std::string& path) {
+  Folder out;
   std::error_code error;
   fs::recursive_directory_iterator files(path, error);
   if (error) return refuse(errc::file_not_opened, path, error.message());
   std::error_code none;
   for (const fs::recursive_directory_iterator end; !error && files != end; files.increment(error)) {
-    if (is_passed_over(files->path())) {
+    if (is_skipped(files->path())) {
       files.disable_recursion_pending();
     } else if (files->is_regular_file(none)) {
       out.files.push_back(files->path().lexically_relative(path).string());
@@ -92,32 +92,32 @@ Outcome<dossier::Folder> folder_at(const std::string& path) {
   if (error) return refuse(errc::file_not_opened, path, error.message());
   std::ranges::sort(out.files);
   out.read = [path](const std::string& name) {
-    return read_file((fs::path(path) / name).string(), dossier::file_size_max);
+    return read_file((fs::path(path) / name).string(), file_size_max);
   };
   return out;
 }
 
-Outcome<std::string> write_evidence(const dossier::Dossier& dossier, const TravellingFiles& files) {
-  const fs::path folder = fs::path(files.page).replace_extension(folder_ending);
-  const fs::path fresh = folder.string() + ".new";
+Outcome<std::string> write_evidence(const Dossier& dossier, const DossierPaths& paths) {
+  const fs::path folder = fs::path(paths.page).replace_extension(copy_extension);
+  const fs::path staging = folder.string() + ".new";
   std::error_code error;
   if (fs::exists(folder, error) && !fs::exists(folder / sums_name, error)) {
     return refuse(errc::dossier_foreign_folder, folder.string());
   }
-  fs::remove_all(fresh, error);
-  EvidenceWriter writer(fresh);
-  Outcome<void> done = copy_evidence(dossier, files, writer);
+  fs::remove_all(staging, error);
+  EvidenceWriter writer(staging);
+  Outcome<void> done = copy_evidence(dossier, paths, writer);
   if (done) done = writer.finish();
   if (done) {
     fs::remove_all(folder, error);
-    fs::rename(fresh, folder, error);
+    fs::rename(staging, folder, error);
     if (error) done = refuse(errc::file_not_written, folder.string(), error.message());
   }
   if (!done) {
-    fs::remove_all(fresh, error);
+    fs::remove_all(staging, error);
     return std::unexpected(done.error());
   }
   return folder.string();
 }
 
-}  // namespace daymark::cli
+}  // namespace daymark::dossier

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/scene_internal.h"
 
 namespace daymark::dossier::internal {
 
@@ -14,24 +14,24 @@ constexpr std::size_t counted_words_max = 6;
 
 }  // namespace
 
-Companion::Companion(std::string file, std::vector<Byte> bytes)
+SupportingFile::SupportingFile(std::string file, std::vector<Byte> bytes)
     : name(std::move(file)), content(std::move(bytes)) {
   const std::filesystem::path path(name);
   folder = path.parent_path().string();
   stem = path.stem().string();
 }
 
-const Companions& Scene::all(FileKind kind) const {
-  static const Companions none;
+const SupportingFiles& Context::all(FileKind kind) const {
+  static const SupportingFiles none;
   const auto found = parts.find(kind);
   return found == parts.end() ? none : found->second;
 }
 
-const Companion* Scene::beside(const std::string& name, FileKind kind) const {
-  const Companion looked_for(name, {});
-  const Companion* only = nullptr;
+const SupportingFile* Context::beside(const std::string& name, FileKind kind) const {
+  const SupportingFile looked_for(name, {});
+  const SupportingFile* only = nullptr;
   std::size_t count = 0;
-  for (const Companion& part : all(kind)) {
+  for (const SupportingFile& part : all(kind)) {
     if (part.folder != looked_for.folder) continue;
     if (part.stem == looked_for.stem) return &part;
     only = &part;
@@ -40,7 +40,7 @@ const Companion* Scene::beside(const std::string& name, FileKind kind) const {
   return count == 1 ? only : nullptr;
 }
 
-bool Scene::trusts(const ChipId& chip) const {
+bool Context::trusts(const ChipId& chip) const {
   return std::ranges::find(chips, chip) != chips.end();
 }
 
@@ -65,7 +65,7 @@ std::string WordCount::text() const {
   return out;
 }
 
-void Tally::add(const Finding& finding, const std::string& what) {
+void FindingMerger::add(const Finding& finding, const std::string& what) {
   const auto same = [&](const Group& group) {
     return group.finding.proof == finding.proof && group.finding.bearing == finding.bearing &&
            group.finding.reason == finding.reason && group.finding.level == finding.level;
@@ -75,7 +75,7 @@ void Tally::add(const Finding& finding, const std::string& what) {
   found->words.add(what);
 }
 
-std::vector<Finding> Tally::finish() && {
+std::vector<Finding> FindingMerger::finish() && {
   std::vector<Finding> out;
   for (Group& group : groups_) {
     group.finding.words = in_every_language(group.words.text());

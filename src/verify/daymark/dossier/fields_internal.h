@@ -1,0 +1,32 @@
+// Reads the fields that forms and answers files have in common.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "daymark/base/json_node.h"
+#include "daymark/base/phrase.h"
+
+namespace daymark::dossier::internal {
+
+/// Parses JSON in UTF-8 or UTF-16. All errors, even those of syntax, have the code of `file`.
+[[nodiscard]] Outcome<JsonDocument> parse_document(std::string_view text, const JsonFile& file);
+
+/// Checks that the field "format" is `format`.
+[[nodiscard]] Outcome<void> check_format(const JsonNode& object, std::string_view format);
+
+enum class Presence : bool { optional, required };
+
+/// Reads text that is not empty and has no control characters except newlines. An optional field
+/// that is missing gives an empty string.
+[[nodiscard]] Outcome<std::string> text_field(const JsonNode& object, std::string_view name,
+                                              Presence presence = Presence::required);
+
+/// Reads one text for all languages, or an object with the fields en, zh-Hans and zh-Hant.
+[[nodiscard]] Outcome<Translated> translated_field(const JsonNode& object, std::string_view name,
+                                                   Presence presence = Presence::required);
+
+/// Reads the field "date", such as "2026-01-15".
+[[nodiscard]] Outcome<std::string> date_field(const JsonNode& object);
+
+}  // namespace daymark::dossier::internal

@@ -1,0 +1,148 @@
+#include "daymark/dossier/inputs.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/text.h"
+#include "daymark/base/time.h"
+#include "daymark/dossier/errors.h"
+#include "daymark/dossier/evidence_directory.h"
+#include "daymark/geo/borders.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/inventory_list.h"
+#include "daymark/report/page.h"
+#include "daymark/workbook/table_file.h"
+
+namespace daymark::dossier {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+Outcome<Form> form_at(const std::string& path) {
+  DAYMARK_TRY(const std::string text, read_text(path, form_size_max));
+  return parse_form(text, path);
+}
+
+Outcome<DeclaredPlace> country_named(const std::string& code, const std::string& borders_file) {
+  DAYMARK_TRY(const geo::Borders borders, geo::load_borders(borders_file));
+  const auto country = borders.country(code);
+  if (!country) return refuse(errc::dossier_place, "--location", code);
+  return DeclaredPlace{geo::Zone::in(*country), code};
+}
+
+Outcome<TrustedKey> read_trusted_key(const std::string& path, const std::string& evidence) {
+  constexpr std::size_t key_most = 64UL << 10;
+  auto content = read_file(path, key_most);
+  if (!content) return refuse(errc::dossier_trust, "--trust", path);
+  std::error_code none;
+  const fs::path inside = fs::absolute(path).lexically_relative(fs::absolute(evidence));
+  if (!inside.empty() && *inside.begin() != ".." && fs::exists(evidence / inside, none)) {
+    return TrustedKey{inside.string(), *std::move(content)};
+  }
+  const std::string name = fs::path(path).filename().string();
+  if (fs::exists(fs::path(evidence) / name, none)) {
+    return refuse(
+        errc::usage_wrong, "--trust",
+        fmt::format("The evidence directory already contains a file named {}. Rename one of them.",
+                    name));
+  }
+  return TrustedKey{name, *std::move(content)};
+}
+
+}  // namespace
+
+bool is_built_in_form(const std::string& name) {
+  return !name.contains('/') && !name.ends_with(".json");
+}
+
+Outcome<Form> load_form(const std::string& name, const std::string& directory) {
+  if (!is_built_in_form(name)) return form_at(name);
+  const std::string path = directory + "/" + name + ".json";
+  std::error_code none;
+  if (!fs::exists(path, none)) return refuse(errc::dossier_form_unknown, name);
+  return form_at(path);
+}
+
+Outcome<std::vector<Form>> load_forms(const std::string& directory) {
+  std::vector<std::string> files;
+  std::error_code error;
+  for (const fs::directory_entry& entry : fs::directory_iterator(directory, error))
+    if (entry.path().extension() == ".json") files.push_back(entry.path().string());
+  std::ranges::sort(files);
+  std::vector<Form> out;
+  for (const std::string& file : files) {
+    DAYMARK_TRY(out.emplace_back(), form_at(file));
+  }
+  return out;
+}
+
+Outcome<DeclaredPlace> parse_location(std::string text, const std::string& borders_file) {
+  std::erase(text, ' ');
+  const std::size_t comma = text.rfind(',');
+  if (comma == std::string::npos) return country_named(ascii_upper(text), borders_file);
+  const auto centre = geo::LatLon::parse(text.substr(0, comma));
+  const char* const number = text.c_str() + comma + 1;
+  char* end = nullptr;
+  const double km = std::strtod(number, &end);
+  const bool is_number = end != number && *end == '\0';
+  const auto zone = centre && is_number ? geo::Zone::within(*centre, {km * 1000})
+                                        : Result<geo::Zone>(fail(errc::dossier_place));
+  if (!zone) return refuse(errc::dossier_place, "--location", text);
+  return DeclaredPlace{*zone, text};
+}
+
+Outcome<void> add_trust(const std::string& text, const std::string& evidence, Trust& out) {
+  if (const auto charter = from_hex_fixed<sizeof(Digest)>(text)) {
+    out.charters.push_back(*charter);
+  } else if (const auto chip = from_hex_fixed<ChipId::size>(text)) {
+    out.chips.push_back({*chip});
+  } else {
+    DAYMARK_TRY(TrustedKey key, read_trusted_key(text, evidence));
+    out.keys.push_back(std::move(key));
+  }
+  return {};
+}
+
+Outcome<std::map<std::string, std::string>> read_serials(const std::string& path) {
+  DAYMARK_TRY(const std::string text, workbook::read_table(path, default_file_limit, ""));
+  DAYMARK_TRY(const stocktake::InventoryList list, stocktake::parse_shipping_list(text, path));
+  if (list.servers > 0) return refuse(errc::dossier_servers, path);
+  if (!list.without.empty()) {
+    return refuse(errc::shipping_serial, path,
+                  fmt::format("line {} names no serial", list.without.front()));
+  }
+  std::map<std::string, std::string> out;
+  for (const stocktake::ExpectedAccelerator& one : list.accelerators)
+    out.emplace(one.serial, one.model);
+  return out;
+}
+
+std::string remake_command(const Dossier& made, const std::string& form, const std::string& max_age,
+                           Language language) {
+  const std::string name = is_built_in_form(form) ? form : fs::path(form).filename().string();
+  std::string out = fmt::format("daymark dossier --form {} --from . --as-of {}", shell_word(name),
+                                to_rfc3339(made.as_of));
+  for (const Digest& charter : made.trust.charters)
+    out += " --trust " + to_hex(charter);
+  for (const ChipId& chip : made.trust.chips)
+    out += " --trust " + to_hex(chip.view());
+  for (const TrustedKey& key : made.trust.keys)
+    out += " --trust " + shell_word(key.file);
+  if (!made.place.empty()) out += " --location " + shell_word(made.place);
+  const std::string serials = made.named.empty() ? "" : serials_file;
+  for (const auto& [option, value] :
+       {std::pair("--serials", serials), std::pair("--max-age", max_age),
+        std::pair("--submitter", made.submitter), std::pair("--recipient", made.recipient)}) {
+    if (value.empty()) continue;
+    // shell_word would take a leading hyphen for the name of a file.
+    out += " " +
+           (option + (value.starts_with('-') ? shell_word("=" + value) : " " + shell_word(value)));
+  }
+  return out + fmt::format(" --lang {} --out ../again.html", report::language_tag(language));
+}
+
+}  // namespace daymark::dossier

@@ -1,0 +1,42 @@
+// Reads what the user gives to `daymark dossier`: the form, trusted signers, location and serials.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "daymark/dossier/dossier.h"
+
+namespace daymark::dossier {
+
+/// True for a name such as "h20-buyers", and false for a path.
+[[nodiscard]] bool is_built_in_form(const std::string& name);
+
+/// Loads a form by path or, from `directory`, by name. Errors: errc::dossier_form_unknown, and
+/// those of read_text() and parse_form().
+[[nodiscard]] Outcome<Form> load_form(const std::string& name, const std::string& directory);
+
+/// Loads all forms in `directory`, sorted by file name.
+[[nodiscard]] Outcome<std::vector<Form>> load_forms(const std::string& directory);
+
+/// Parses a country code such as "SG", or LAT,LON,KM. `borders_file` is read only for a country.
+/// Errors: errc::dossier_place, and those of geo::load_borders().
+[[nodiscard]] Outcome<DeclaredPlace> parse_location(std::string text,
+                                                    const std::string& borders_file);
+
+/// Adds a charter's fingerprint, a chip ID or the path of a public key. A key gets the name that it
+/// has in the directory `evidence`, or will have in the copy of it. Errors: errc::dossier_trust;
+/// errc::usage_wrong if another file already has that name.
+[[nodiscard]] Outcome<void> add_trust(const std::string& text, const std::string& evidence,
+                                      Trust& out);
+
+/// Reads an inventory list as a map from serial to model. Errors: errc::dossier_servers for a list
+/// of servers, errc::shipping_serial for a row without a serial, and those of the list reader.
+[[nodiscard]] Outcome<std::map<std::string, std::string>> read_serials(const std::string& path);
+
+/// The command that recreates the page when it is run in the copy of the evidence. `form` and
+/// `max_age` are the options as they were typed; `max_age` may be empty.
+[[nodiscard]] std::string remake_command(const Dossier& made, const std::string& form,
+                                         const std::string& max_age, Language language);
+
+}  // namespace daymark::dossier

@@ -1,0 +1,120 @@
+#include "daymark/dossier/inputs.h"
+
+#include <filesystem>
+
+#include <gtest/gtest.h>
+
+#include "daymark/crypto/ports.h"
+#include "daymark/dossier/dossier_testing.h"
+#include "daymark/dossier/errors.h"
+#include "daymark/dossier/evidence_directory.h"
+
+namespace daymark::dossier {
+namespace {
+
+class DossierFiles : public ::testing::Test {
+ protected:
+  void SetUp() override { ASSERT_NE(::mkdtemp(root_.data()), nullptr); }
+
+  void TearDown() override { std::filesystem::remove_all(root_); }
+
+  [[nodiscard]] std::string path(const std::string& name) const { return root_ + "/" + name; }
+
+  std::string put(const std::string& name, std::string_view text) {
+    std::filesystem::create_directories(std::filesystem::path(path(name)).parent_path());
+    EXPECT_TRUE(write_text(path(name), text));
+    return path(name);
+  }
+
+  /// Records a file in the directory "in" as evidence, without the cost of examining it.
+  void add_exhibit(Dossier& dossier, const std::string& name, FileKind kind) {
+    put("in/" + name, name);
+    Exhibit& exhibit = dossier.exhibits.emplace_back();
+    exhibit.name = name;
+    exhibit.kind = kind;
+    exhibit.size = name.size();
+    exhibit.sha256 = crypto::sha256(bytes_of(name));
+  }
+
+ private:
+  std::string root_ = ::testing::TempDir() + "dossier-XXXXXX";
+};
+
+TEST(DossierInputs, LoadsFormsByNameAndByPath) {
+  const std::string forms = testing::source_dir + "/data/dossier";
+  EXPECT_EQ(load_form("cac-h20", forms).value().name, "cac-h20");
+  EXPECT_EQ(load_form(forms + "/cac-h20.json", "/nowhere").value().name, "cac-h20");
+  EXPECT_EQ(load_form("other", forms).error().error.code, errc::dossier_form_unknown);
+  const std::vector<Form> all = load_forms(forms).value();
+  EXPECT_EQ(all.size(), 4U);
+  EXPECT_TRUE(std::ranges::is_sorted(all, {}, &Form::name));
+}
+
+TEST(DossierInputs, ParsesACircleOrACountry) {
+  const std::string borders = testing::source_dir + "/data/borders/countries.txt";
+  EXPECT_EQ(parse_location("1.35, 103.82, 500", "/nowhere").value().text, "1.35,103.82,500");
+  EXPECT_EQ(parse_location("de", borders).value().text, "DE");
+  for (const char* wrong : {"1.35,103.82", "1.35,103.82,5km", "91,0,5"})
+    EXPECT_EQ(parse_location(wrong, borders).error().error.code, errc::dossier_place) << wrong;
+}
+
+TEST(DossierInputs, TheRemakeCommandQuotesItsValues) {
+  Dossier made;
+  made.as_of = testing::december_options().as_of;
+  made.named = {{"A1", "H20"}};
+  made.submitter = "Site Ltd";
+  made.recipient = "-x";
+  EXPECT_EQ(remake_command(made, "forms/mine.json", "30d", Language::simplified_chinese),
+            "daymark dossier --form mine.json --from . --as-of 2026-12-25T00:00:00Z "
+            "--serials dossier-serials.csv --max-age 30d --submitter 'Site Ltd' --recipient=-x "
+            "--lang zh-Hans --out ../again.html");
+}
+
+TEST_F(DossierFiles, TrustedKeysAreNamedAsInTheEvidence) {
+  Trust trust;
+  for (const std::string& text :
+       {std::string(64, 'a'), std::string(32, 'b'), put("in/keys/a.pub", "a"), put("b.pub", "b")})
+    ASSERT_TRUE(add_trust(text, path("in"), trust)) << text;
+  EXPECT_EQ(trust.charters.size(), 1U);
+  EXPECT_EQ(trust.chips.size(), 1U);
+  EXPECT_EQ(trust.keys.at(0).file, "keys/a.pub");
+  EXPECT_EQ(trust.keys.at(1).file, "b.pub");
+  put("in/b.pub", "another file");
+  EXPECT_EQ(add_trust(path("b.pub"), path("in"), trust).error().error.code, errc::usage_wrong);
+  EXPECT_EQ(add_trust(path("none"), path("in"), trust).error().error.code, errc::dossier_trust);
+}
+
+TEST_F(DossierFiles, EveryRowOfTheSerialsNeedsASerial) {
+  const std::map<std::string, std::string> expected{{"1650522000001", "H20"}};
+  EXPECT_EQ(read_serials(put("a.csv", "serial,model\n1650522000001,H20\n")).value(), expected);
+  EXPECT_EQ(read_serials(put("b.csv", "serial,model\n1650522000001,H20\n,H20\n")).error().detail,
+            "line 3 names no serial");
+}
+
+TEST_F(DossierFiles, HiddenFilesAndEarlierCopiesAreNotEvidence) {
+  for (const char* name : {"b", "a/c", ".hidden", ".git/x", "old.files/SHA256SUMS", "own.files/d"})
+    put(name, "x");
+  EXPECT_EQ(open_evidence(path("")).value().files,
+            (std::vector<std::string>{"a/c", "b", "own.files/d"}));
+  EXPECT_EQ(open_evidence(path("none")).error().error.code, errc::file_not_opened);
+}
+
+TEST_F(DossierFiles, TheCopyOmitsSecretKeysAndSurvivesAFailedRun) {
+  Dossier dossier;
+  add_exhibit(dossier, "gpu.bundle", FileKind::bundle);
+  add_exhibit(dossier, "owner.key", FileKind::secret_key);
+  const DossierPaths paths{path("in"), path("page.html"), ""};
+  ASSERT_EQ(write_evidence(dossier, paths).value(), path("page.files"));
+  EXPECT_EQ(read_text(path("page.files/SHA256SUMS")).value(),
+            to_hex(dossier.exhibits[0].sha256) + "  gpu.bundle\n");
+  EXPECT_FALSE(std::filesystem::exists(path("page.files/owner.key")));
+
+  put("in/gpu.bundle", "changed");
+  EXPECT_EQ(write_evidence(dossier, paths).error().error.code, errc::file_not_read);
+  EXPECT_EQ(read_text(path("page.files/gpu.bundle")).value(), "gpu.bundle");
+  std::filesystem::remove(path("page.files/SHA256SUMS"));
+  EXPECT_EQ(write_evidence(dossier, paths).error().error.code, errc::dossier_foreign_folder);
+}
+
+}  // namespace
+}  // namespace daymark::dossier
