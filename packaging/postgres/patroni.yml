@@ -32,6 +32,9 @@ bootstrap:
     # `strict`, a primary that has lost its standbys continues alone, and a failover could roll back a signed log head.
     synchronous_mode: true
     synchronous_mode_strict: true
+    # The synchronous standby has every acknowledged commit, however far it lags in other WAL. With the default limit of 1 MiB,
+    # Patroni would promote no host after a crash during heavy writing.
+    maximum_lag_on_failover: 1099511627776
     # A primary that crashed is replaced immediately, because it would not restart if its disk is full.
     primary_start_timeout: 0
     postgresql:

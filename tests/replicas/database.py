@@ -15,6 +15,7 @@ PROGRAMS = Path("/usr/lib/postgresql/15/bin")
 NEEDED = (PROGRAMS / "postgres", Path("/usr/bin/patroni"), Path("/usr/bin/etcd"), Path("/usr/sbin/nft"))
 PASSWORD = "rehearsal"
 PRIMARY, SYNCHRONOUS, ASYNCHRONOUS = "primary", "synchronous standby", "other standby"
+SWITCH_WAL = "select pg_logical_emit_message(false, '', ''), pg_switch_wal()"
 
 
 class Database:
@@ -53,6 +54,15 @@ class Database:
         self._processes.stop(f"patroni{host}", signal.SIGKILL)
         wait_for("PostgreSQL to die", lambda: not _kill_all_in(self._disk(host) / "data"), pause_s=0.01)
 
+    def hold_back_wal(self, host: int) -> None:
+        """Makes the standbys lag by WAL that holds no commit, for long enough that Patroni records the primary's position."""
+        for pid in self._sql(host, "postgres", "select pid from pg_stat_replication").split():
+            os.kill(int(pid), signal.SIGSTOP)
+        position = int(self._sql(host, "postgres", *[SWITCH_WAL] * 2, "select pg_current_wal_lsn() - '0/0'").split()[-1])
+        status = Server(address(host), 2379)
+        wait_for("Patroni to record the position", lambda: json.loads(
+            status.ask("/v2/keys/service/daymark/status").json()["node"]["value"])["optime"] >= position)
+
     def fill_disk(self, host: int) -> None:
         with (self._disk(host) / "ballast").open("ab", buffering=0) as ballast:
             try:
@@ -71,7 +81,7 @@ class Database:
         def step() -> bool:
             self.fill_disk(host)  # a checkpoint may have made room
             with contextlib.suppress(Failure):
-                self._sql(host, "postgres", *["select pg_logical_emit_message(false, '', ''), pg_switch_wal()"] * 32)
+                self._sql(host, "postgres", *[SWITCH_WAL] * 32)
             return panics() > before
 
         before = panics()

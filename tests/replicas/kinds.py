@@ -54,6 +54,13 @@ def kill_primary(target: Target) -> Iterator[None]:
 
 
 @contextmanager
+def kill_primary_ahead(target: Target) -> Iterator[None]:
+    target.cluster.database.hold_back_wal(target.primary)
+    with kill_primary(target):
+        yield
+
+
+@contextmanager
 def partition(target: Target) -> Iterator[None]:
     network.cut_off(target.leader.number)
     yield
@@ -122,6 +129,7 @@ ANY = (SYNCHRONOUS, ASYNCHRONOUS, PRIMARY)
 KINDS = (
     Kind("leader", "kill -9 of the leader", kill_leader, ANY, (LEADER,), lasts_s=0),
     Kind("primary", "kill -9 of the primary and its Patroni", kill_primary, ANY, (PRIMARY,), lasts_s=0),
+    Kind("lag", "kill -9 of a primary that is ahead of its standbys", kill_primary_ahead, ANY, (PRIMARY,), lasts_s=0),
     Kind("partition", "the leader cut off, with a standby", partition, (SYNCHRONOUS, ASYNCHRONOUS), (LEADER,)),
     Kind("partition-primary", "the leader cut off, with the primary", partition, (PRIMARY,), (LEADER, PRIMARY)),
     Kind("freeze", "the leader frozen beyond its lease", freeze_leader, ANY, (LEADER,)),
