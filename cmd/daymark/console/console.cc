@@ -2,7 +2,6 @@
 #include "console/console.h"
 
 #include <array>
-#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 
@@ -10,9 +9,8 @@
 #include "common/data_files.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "console/phrases.h"
 #include <fmt/format.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "daymark/base/errors.h"
@@ -20,8 +18,9 @@
 #include "daymark/base/hex.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/crypto/random.h"
-#include "daymark/node/installation/credentials.h"
 #include "daymark/node/installation/errors.h"
+#include "daymark/node/installation/invitations.h"
+#include "daymark/os/process.h"
 
 namespace daymark::cli {
 
@@ -37,43 +36,23 @@ std::string environment_text(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-/// The page trades the link's credential for one of its own: a browser's history opens nothing.
-/// A machine that joined a fleet has none to give.
-Outcome<std::string> console_link(const installation::Directory& folder,
-                                  const installation::Context& context, UnixMillis now) {
-  std::string link = fmt::format("{}/#/fleet?trust={}", context.authority, context.fingerprint);
-  std::error_code none;
-  if (!std::filesystem::exists(folder.part("authority"), none)) return link;
+Outcome<std::string> new_console_link(const installation::Directory& directory,
+                                      const installation::Context& context, UnixMillis now) {
   crypto::SystemRandom random;
-  DAYMARK_TRY(const std::string token,
-              installation::grant_anew(folder, authority::Role::admin, now, random));
-  return link + "&token=" + token;
+  return installation::console_link(directory, context, now, random);
 }
 
-/// In a session of its own and with no signal blocked, so that it outlives a Ctrl-C here.
-Outcome<void> start_browser(std::string file, Language language) {
+/// The browser gets its own session, so that it survives a Ctrl-C in this terminal.
+Outcome<void> start_browser(const std::string& file, Language language) {
   std::string browser = environment_text("BROWSER");
   if (browser.empty()) browser = "xdg-open";
-  std::string shell = "/bin/sh";
-  std::string option = "-c";
-  std::string script = R"(exec </dev/null >/dev/null 2>&1; command -v "$0" && { "$0" "$1" & })";
-  const std::array<char*, 6> arguments{shell.data(),   option.data(), script.data(),
-                                       browser.data(), file.data(),   nullptr};
-  sigset_t none;
-  sigemptyset(&none);
-  posix_spawnattr_t how;
-  ::posix_spawnattr_init(&how);
-  ::posix_spawnattr_setsigmask(&how, &none);
-  ::posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
-  pid_t child = 0;
-  int status = ::posix_spawn(&child, shell.c_str(), nullptr, &how, arguments.data(), environ);
-  ::posix_spawnattr_destroy(&how);
-  if (status == 0) ::waitpid(child, &status, 0);
-  if (status == 0) return {};
-  return refuse(errc::file_not_opened, browser,
-                localised(language, {"run `daymark console --link` and open that link in a browser",
-                                     "请运行 `daymark console --link`，再用浏览器打开该链接",
-                                     "請執行 `daymark console --link`，再用瀏覽器開啟該連結"}));
+  const char* const script =
+      R"(exec </dev/null >/dev/null 2>&1; command -v "$0" && { "$0" "$1" & })";
+  const os::ProcessOptions options{.arguments = {"/bin/sh", "-c", script, browser, file},
+                                   .group = os::ProcessGroup::own_session};
+  Outcome<os::Process> shell = os::Process::start(options, errc::file_not_opened);
+  if (shell && shell->wait() == 0) return {};
+  return refuse(errc::file_not_opened, browser, console_phrase::use_link.format(language));
 }
 
 Outcome<Exit> save_console(const std::string& file, const Session& session) {
@@ -88,40 +67,27 @@ Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session)
   const Language language = session.language();
   if (std::error_code none; !std::filesystem::exists(console_file(), none)) {
     return refuse(errc::file_not_opened, "console.html",
-                  localised(language, {"build the web console with script/console",
-                                       "请运行 script/console 构建网页控制台",
-                                       "請執行 script/console 建置網頁主控台"}));
+                  console_phrase::not_built.format(language));
   }
   if (!options.save.empty()) return save_console(options.save, session);
-  const installation::Directory folder(home_folder());
+  const installation::Directory directory(home_folder());
   DAYMARK_TRY(const auto context, home_context());
   if (!context) {
-    return refuse(errc::installation_none, folder.root(),
-                  localised(language, {"run `daymark up` first", "请先运行 `daymark up`",
-                                       "請先執行 `daymark up`"}));
+    return refuse(errc::installation_none, directory.root(),
+                  console_phrase::no_installation.format(language));
   }
   const UnixMillis now = session.clock()->now();
   if (options.link) {
-    DAYMARK_TRY(const std::string link, console_link(folder, *context, now));
+    DAYMARK_TRY(const std::string link, new_console_link(directory, *context, now));
     session.print({{"link", link}}, link);
     return Exit::success;
   }
   if (!has_browser()) {
-    return refuse(
-        errc::usage_wrong, {},
-        localised(language,
-                  {"This session has no desktop to open a browser on. Run `daymark console --link` "
-                   "to print a link instead.",
-                   "当前会话没有桌面，无法打开浏览器。请改用 `daymark console --link` 输出链接。",
-                   "目前的工作階段沒有桌面，無法開啟瀏覽器。請改用 `daymark console --link` "
-                   "輸出連結。"}));
+    return refuse(errc::usage_wrong, {}, console_phrase::no_desktop.format(language));
   }
-  DAYMARK_CHECK(open_console(folder, *context, now, language));
-  session.print(
-      {{"console", context->authority + "/"}},
-      localised(language,
-                {"Opened {}/ in your browser.", "已在浏览器中打开 {}/。", "已在瀏覽器中開啟 {}/。"},
-                context->authority));
+  DAYMARK_CHECK(open_console(directory, *context, now, language));
+  session.print({{"console", context->authority + "/"}},
+                console_phrase::opened.format(language, context->authority));
   return Exit::success;
 }
 
@@ -140,11 +106,11 @@ bool has_browser() {
 }
 
 /// The link is passed in a private file, because every user can read a program's arguments.
-Outcome<void> open_console(const installation::Directory& folder,
+Outcome<void> open_console(const installation::Directory& directory,
                            const installation::Context& context, UnixMillis now,
                            Language language) {
-  DAYMARK_TRY(const std::string link, console_link(folder, context, now));
-  const std::string file = folder.client() + "/open-console.html";
+  DAYMARK_TRY(const std::string link, new_console_link(directory, context, now));
+  const std::string file = directory.client() + "/open-console.html";
   const std::string page = fmt::format(R"(<meta http-equiv="refresh" content="0;url={}">)", link);
   DAYMARK_CHECK(write_text(file, page, FileMode::secret));
   return start_browser(file, language);

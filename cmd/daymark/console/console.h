@@ -20,7 +20,7 @@ namespace daymark::cli {
 
 /// Opens the console in the user's browser, already signed in. Errors: those of rotate_credential
 /// and write_text, errc::file_not_opened if no browser starts.
-[[nodiscard]] Outcome<void> open_console(const installation::Directory& folder,
+[[nodiscard]] Outcome<void> open_console(const installation::Directory& directory,
                                          const installation::Context& context, UnixMillis now,
                                          Language language);
 

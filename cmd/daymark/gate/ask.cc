@@ -1,23 +1,21 @@
-// daymark gate ask, gate levels.
+// daymark gate ask checks whether a job would be permitted. daymark gate levels shows what each
+// gate enforces.
 #include "gate/ask.h"
 
 #include <algorithm>
 
 #include "common/home.h"
-#include "pod/setting.h"
 #include <fmt/format.h>
 
-#include "daymark/base/errors.h"
-#include "daymark/gate/cluster/quota_check.h"
+#include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/levels.h"
-#include "daymark/node/installation/directory.h"
 
 namespace daymark::cli {
 
 namespace {
 
 struct AskOptions {
-  gate::JobRequest question;
+  gate::JobRequest request;
   std::string gate;  ///< The gate whose limitations are added to a refusal.
 };
 
@@ -29,26 +27,26 @@ std::vector<std::string> gate_names() {
   return out;
 }
 
-std::string worth_of(std::string_view gate_name) {
+std::string level_note_of(std::string_view gate_name) {
   const auto found = std::ranges::find(gate::gate_levels(), gate_name, &gate::GateLevel::name);
   return found == gate::gate_levels().end() ? "" : gate::level_note(found->kind);
 }
 
-Outcome<Exit> answer_question(const AskOptions& options, const Session& session) {
-  DAYMARK_TRY(const gate::JobCheck ask, home_ask(session));
-  const Outcome<void> asked = ask(options.question);
-  if (asked) {
+Outcome<Exit> check_job_request(const AskOptions& options, const Session& session) {
+  DAYMARK_TRY(const gate::JobCheck check, cluster::local_job_check(home_folder(), session.clock()));
+  const Outcome<void> checked = check(options.request);
+  if (checked) {
     session.print({{"verdict", "permitted"}, {"level", "L1"}}, "permitted");
     return Exit::success;
   }
-  const Failure& why = asked.error();
+  const Failure& why = checked.error();
   nlohmann::ordered_json answer{{"verdict", "refused"},
                                 {"reason", error_json(why.error.code, session.language())},
                                 {"level", "L1"}};
   std::string text = describe(why, session.language());
   if (!options.gate.empty()) {
-    answer["note"] = worth_of(options.gate);
-    text.append(" ").append(worth_of(options.gate));
+    answer["note"] = level_note_of(options.gate);
+    text.append(" ").append(level_note_of(options.gate));
   }
   session.print(answer, text);
   return Exit::negative;
@@ -74,61 +72,34 @@ Outcome<Exit> show_levels(const Session& session) {
 }  // namespace
 
 Outcome<std::vector<gate::LocalGovernor>> home_chips() {
-  DAYMARK_TRY(const auto home, home_context());
-  if (!home) {
-    return refuse(errc::usage_wrong, "gate",
-                  "Run `daymark up` first. There is no installation in " + home_folder());
-  }
-  const installation::Directory folder(home_folder());
-  std::vector<gate::LocalGovernor> out;
-  out.reserve(home->chips.size());
-  for (const installation::ContextChip& chip : home->chips)
-    out.push_back({chip.name, chip.governor, folder.state(chip.name)});
-  return out;
-}
-
-Outcome<gate::JobCheck> home_ask(const Session& session) {
-  DAYMARK_TRY(std::optional<PodSetting> pods, read_pod_setting());
-  Outcome<std::vector<gate::LocalGovernor>> chips = home_chips();
-  // A head node governs no chips.
-  const bool has_none = !chips && chips.error().error.code == errc::usage_wrong;
-  if (pods && has_none) chips = std::vector<gate::LocalGovernor>();
-  if (!chips) return std::unexpected(chips.error());
-  return [chips = *std::move(chips), pods = std::move(pods),
-          clock = std::shared_ptr<Clock>(session.clock())](
-             const gate::JobRequest& question) -> Outcome<void> {
-    if (!pods) return gate::ask_chips(question, chips);
-    DAYMARK_TRY(const cluster::QuotaClient client, pod_client_of(*pods));
-    const cluster::OutageTracker outage = home_outage(*clock);
-    return cluster::ask_with_pods(question, chips, client, &outage);
-  };
+  return cluster::local_governors(home_folder());
 }
 
 void add_gate_ask(CLI::App& family, Session& session) {
   auto options = std::make_shared<AskOptions>();
-  gate::JobRequest* const question = &options->question;
+  gate::JobRequest* const request = &options->request;
   CLI::App* command =
       family.add_subcommand("ask", "Check whether this machine's GPUs would permit a job");
   command
-      ->add_option("--chips", question->chips, "Number of GPUs that the job uses across all hosts")
+      ->add_option("--chips", request->chips, "Number of GPUs that the job uses across all hosts")
       ->capture_default_str();
   command
-      ->add_option("--here", question->chips_here,
+      ->add_option("--here", request->chips_here,
                    "Number of the job's GPUs on this host. Use 0 for a job that will start later")
       ->capture_default_str();
   command
-      ->add_option("--class", question->job_class, "Job class that the job declares, from 0 to 31")
+      ->add_option("--class", request->job_class, "Job class that the job declares, from 0 to 31")
       ->check(CLI::Range(0, 31));
-  command->add_option("--job", question->job, "The scheduler's name for the job");
+  command->add_option("--job", request->job, "The scheduler's name for the job");
   command->add_flag(
-      "--may-share", question->may_share,
+      "--may-share", request->may_share,
       "Also count GPUs that are running another job, because the caller knows which are free");
-  command->add_flag("--queued", question->is_queued,
+  command->add_flag("--queued", request->is_queued,
                     "Treat the job as queued, and don't add running jobs to its GPU count");
   command->add_option("--gate", options->gate, "Add a note on this gate's limits to a refusal")
       ->check(CLI::IsMember(gate_names()));
   command->footer("Example: daymark gate ask --chips 16 --here 8");
-  session.on_run(*command, [options, &session] { return answer_question(*options, session); });
+  session.on_run(*command, [options, &session] { return check_job_request(*options, session); });
   CLI::App* levels =
       family.add_subcommand("levels", "Show what each gate enforces and how it can be bypassed");
   levels->footer("Example: daymark gate levels");

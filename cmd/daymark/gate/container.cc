@@ -1,35 +1,31 @@
-// daymark gate hook, gate cdi: containers with accelerators begin with a permit.
-#include <algorithm>
+// daymark gate hook and daymark gate cdi: check containers that use GPUs before they start.
 #include <filesystem>
 
 #include "common/home.h"
-#include "gate/ask.h"
 #include "gate/subcommands.h"
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/levels.h"
 #include "daymark/gate/oci/cdi_spec.h"
+#include "daymark/gate/oci/container_check.h"
 #include "daymark/gate/oci/host_devices.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::cli {
 
 namespace {
 
-struct HookOptions {
-  std::vector<std::string> devices;
-  std::vector<std::string> exceptions;
-  bool strict = false;
-};
+using oci::HookOptions;
 
-/// The accelerators of this machine, and what the site names besides. A name that leads nowhere is
-/// an error, or told to `teller` and passed over.
+/// The device files of this machine's GPUs and of the --device options. An invalid option is an
+/// error or, if `logger` is given, is logged and skipped.
 Outcome<std::vector<oci::AcceleratorFile>> machine_files(const std::vector<std::string>& named,
-                                                         const Session* teller) {
+                                                         const Session* logger) {
   std::vector<oci::AcceleratorNumber> numbers;
   const auto add = [&](kernel::DeviceNumber device, bool is_named) {
     const bool is_any = device.minor == kernel::any_minor;
@@ -39,35 +35,14 @@ Outcome<std::vector<oci::AcceleratorFile>> machine_files(const std::vector<std::
     add(device, false);
   for (const std::string& name : named) {
     const Outcome<kernel::DeviceNumber> device = kernel::parse_device(name);
-    if (!device && teller == nullptr) return std::unexpected(device.error());
+    if (!device && logger == nullptr) return std::unexpected(device.error());
     if (device) {
       add(*device, true);
     } else {
-      teller->log(describe(device.error(), teller->language()));
+      logger->log(describe(device.error(), logger->language()));
     }
   }
   return oci::find_accelerator_files(numbers);
-}
-
-bool is_excepted(const oci::OciConfig& container, const HookOptions& options) {
-  return std::ranges::any_of(container.annotations, [&](const auto& note) {
-    return std::ranges::find(options.exceptions, note.first + "=" + note.second) !=
-           options.exceptions.end();
-  });
-}
-
-/// Of the container whose state comes on standard input.
-Outcome<std::uint32_t> count_accelerators(const HookOptions& options, const Session& session) {
-  constexpr std::size_t state_max = std::size_t{1} << 20U;
-  DAYMARK_TRY(const std::string said, read_text("-", state_max));
-  DAYMARK_TRY(const oci::OciState state, oci::parse_oci_state(said));
-  const std::string file = state.bundle + "/config.json";
-  DAYMARK_TRY(const std::string text, read_text(file));
-  DAYMARK_TRY(const oci::OciConfig container, oci::parse_oci_config(text, file));
-  if (is_excepted(container, options)) return 0;
-  DAYMARK_TRY(const auto files,
-              machine_files(options.devices, options.strict ? nullptr : &session));
-  return oci::accelerators_in(container, files, oci::device_at);
 }
 
 std::string accelerators(std::size_t count) {
@@ -89,50 +64,26 @@ Exit refuse_container(const Failure& why, std::uint32_t count, const Session& se
   return Exit::negative;
 }
 
-/// A container that can't be checked starts anyway, unless --strict is set. Otherwise a broken hook
-/// would stop every container on the machine.
-Exit leave_unjudged(const Failure& why, std::uint32_t count, const HookOptions& options,
-                    const Session& session) {
-  if (options.strict) return refuse_container(why, count, session);
-  session.print({{"verdict", "unjudged"},
-                 {"accelerators", count},
-                 {"reason", error_json(why.error.code, session.language())},
-                 {"level", "L0"}},
-                "started without a permit: " + describe(why, session.language()));
-  return Exit::success;
-}
-
-/// Errors: errc::admission_ungoverned where nobody can be asked; the chips' refusals.
-Outcome<void> ask_home(std::uint32_t count, const Session& session) {
-  const auto chips = home_chips();
-  const std::size_t governed = chips ? chips->size() : 0;
-  const Outcome<gate::JobCheck> ask = home_ask(session);
-  if (!ask) {
-    const bool is_none = ask.error().error.code == errc::usage_wrong;
-    return refuse(errc::admission_ungoverned, home_folder(),
-                  is_none ? std::string() : describe(ask.error(), Language::english));
-  }
-  // Exporters and debuggers share a chip with its job, whose permit is the job's own affair.
-  const auto here = static_cast<std::uint32_t>(std::min<std::size_t>(count, governed));
-  const Outcome<void> asked = (*ask)({.chips = count, .chips_here = here, .may_share = true});
-  const bool is_empty = !asked && asked.error().error.code == errc::admission_chips;
-  return is_empty ? refuse(errc::admission_ungoverned, home_folder()) : asked;
-}
-
-Exit judge_container(const HookOptions& options, const Session& session) {
-  const Outcome<std::uint32_t> count = count_accelerators(options, session);
-  if (!count) return leave_unjudged(count.error(), 0, options, session);
-  if (*count == 0) {
+Exit print_container_decision(const oci::ContainerDecision& decision, const Session& session) {
+  if (decision.verdict == oci::ContainerVerdict::no_gpus) {
     session.print({{"verdict", "free"}, {"accelerators", 0}},
                   "no permit needed: the container has no GPU");
     return Exit::success;
   }
-  const Outcome<void> asked = ask_home(*count, session);
-  if (!asked && asked.error().error.code == errc::admission_ungoverned)
-    return leave_unjudged(asked.error(), *count, options, session);
-  if (!asked) return refuse_container(asked.error(), *count, session);
-  session.print({{"verdict", "permitted"}, {"accelerators", *count}, {"level", "L1"}},
-                "permitted: " + accelerators(*count));
+  if (!decision.reason) {
+    session.print({{"verdict", "permitted"}, {"accelerators", decision.gpus}, {"level", "L1"}},
+                  "permitted: " + accelerators(decision.gpus));
+    return Exit::success;
+  }
+  const Failure& why = *decision.reason;
+  if (decision.verdict == oci::ContainerVerdict::refused) {
+    return refuse_container(why, decision.gpus, session);
+  }
+  session.print({{"verdict", "unjudged"},
+                 {"accelerators", decision.gpus},
+                 {"reason", error_json(why.error.code, session.language())},
+                 {"level", "L0"}},
+                "started without a permit: " + describe(why, session.language()));
   return Exit::success;
 }
 
@@ -142,12 +93,19 @@ Outcome<Exit> run_hook(const HookOptions& options, const Session& session) {
                   "This command is meant to be run by a container runtime, with the container's "
                   "state on standard input.");
   }
-  try {
-    return judge_container(options, session);
-  } catch (const std::exception& unexpected) {
-    return leave_unjudged(Failure(errc::internal, "gate hook", unexpected.what()), 0, options,
-                          session);
-  }
+  constexpr std::size_t state_size_max = std::size_t{1} << 20U;
+  oci::HookHost host;
+  host.home = home_folder();
+  host.read_state = [] { return read_text("-", state_size_max); };
+  host.gpu_files = [&] {
+    return machine_files(options.devices, options.strict ? nullptr : &session);
+  };
+  host.governed_gpus = [&] {
+    const auto governors = cluster::local_governors(host.home);
+    return governors ? governors->size() : 0;
+  };
+  host.open_check = [&] { return cluster::local_job_check(host.home, session.clock()); };
+  return print_container_decision(oci::check_container(options, host), session);
 }
 
 struct CdiOptions {
@@ -156,7 +114,7 @@ struct CdiOptions {
 };
 
 /// The specifications that NVIDIA's tool has written.
-std::vector<std::string> foreign_specifications() {
+std::vector<std::string> nvidia_specifications() {
   std::vector<std::string> out;
   for (const char* const file : {"/etc/cdi/nvidia.yaml", "/etc/cdi/nvidia.json",
                                  "/var/run/cdi/nvidia.yaml", "/var/run/cdi/nvidia.json"}) {
@@ -166,28 +124,16 @@ std::vector<std::string> foreign_specifications() {
   return out;
 }
 
-oci::CdiHook hook_of(const HookOptions& options) {
-  std::error_code failed;
-  oci::CdiHook out{std::filesystem::read_symlink("/proc/self/exe", failed).string(),
-                   {"daymark", "gate", "hook"},
-                   {"DAYMARK_HOME=" + home_folder()}};
-  for (const std::string& device : options.devices)
-    out.arguments.insert(out.arguments.end(), {"--device", device});
-  for (const std::string& exception : options.exceptions)
-    out.arguments.insert(out.arguments.end(), {"--except", exception});
-  if (options.strict) out.arguments.emplace_back("--strict");
-  return out;
-}
-
 Outcome<Exit> write_cdi(const CdiOptions& options, const Session& session) {
-  DAYMARK_CHECK(home_chips());
+  DAYMARK_CHECK(cluster::local_governors(home_folder()));
   DAYMARK_TRY(const auto files, machine_files(options.hook.devices, nullptr));
-  DAYMARK_CHECK(write_text(options.out, oci::print_cdi(files, hook_of(options.hook))));
+  const oci::CdiHook hook = oci::cdi_hook_for(options.hook, os::own_executable(), home_folder());
+  DAYMARK_CHECK(write_text(options.out, oci::print_cdi(files, hook)));
   std::vector<std::string> devices;
   for (const oci::AcceleratorFile& file : files) {
     if (!file.shared) devices.push_back(fmt::format("{}={}", oci::cdi_kind, oci::cdi_name(file)));
   }
-  const std::vector<std::string> beside = foreign_specifications();
+  const std::vector<std::string> beside = nvidia_specifications();
   std::string text = options.out + ": " + accelerators(devices.size());
   if (devices.empty())
     text += ", because no GPU device file was found. Specify the devices with --device.";

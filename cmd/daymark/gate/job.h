@@ -1,4 +1,4 @@
-// The job of the device gate that this process belongs to.
+// Finds the device gate's job that this process belongs to.
 #pragma once
 
 #include <optional>
@@ -7,7 +7,7 @@
 
 namespace daymark::cli {
 
-/// Empty where no device gate runs, or where this process is in none of its jobs.
+/// Returns nothing if no device gate is running, or if this process is in none of its jobs.
 [[nodiscard]] std::optional<permits::JobRecord> own_job();
 
 }  // namespace daymark::cli

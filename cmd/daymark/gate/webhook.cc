@@ -1,25 +1,20 @@
-// daymark gate webhook, gate kueue: what a Kubernetes cluster may take in.
+// daymark gate webhook and daymark gate kueue: decide which workloads Kubernetes may admit.
 #include "daymark/gate/kubernetes/webhook.h"
 
 #include <cstdlib>
-#include <filesystem>
 
-#include "gate/ask.h"
+#include "common/home.h"
 #include "gate/subcommands.h"
 #include <fmt/format.h>
 
-#include "daymark/base/base64.h"
-#include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/cluster/local_host.h"
+#include "daymark/gate/kubernetes/deployment.h"
 #include "daymark/gate/kubernetes/kueue_controller.h"
 #include "daymark/gate/kubernetes/observe_only_check.h"
 #include "daymark/gate/kubernetes/webhook_settings.h"
-#include "daymark/net/endpoint.h"
-#include "daymark/net/http_client.h"
 #include "daymark/net/signals.h"
-#include "daymark/net/tls_identity.h"
 
 namespace daymark::cli {
 
@@ -29,14 +24,14 @@ struct WebhookOptions {
   std::string listen = "127.0.0.1:8443";
   net::TlsIdentity tls;
   std::string settings;
-  std::vector<std::string> made;  ///< The directory and DNS name given to --self-signed.
-  kubernetes::ApiAccess cluster;
+  std::vector<std::string> self_signed;  ///< DIR and NAME
+  kubernetes::ApiAccess api;
 };
 
 struct KueueCommand {
   std::string check = "daymark";
   std::string settings;
-  kubernetes::ApiAccess cluster;
+  kubernetes::ApiAccess api;
 };
 
 Outcome<kubernetes::WebhookSettings> settings_in(const std::string& file) {
@@ -46,84 +41,34 @@ Outcome<kubernetes::WebhookSettings> settings_in(const std::string& file) {
   return kubernetes::parse_webhook_settings(text, file);
 }
 
-/// Warnings need chips of this machine; refusals may come from elsewhere.
-gate::JobCheck home_foresight() {
-  Outcome<std::vector<gate::LocalGovernor>> chips = home_chips();
+/// Warnings need this machine's own GPUs, so a head node gives none.
+gate::JobCheck observe_only_check() {
+  Outcome<std::vector<gate::LocalGovernor>> chips = cluster::local_governors(home_folder());
   if (!chips) return {};
-  return [chips = *std::move(chips)](const gate::JobRequest& question) {
-    return kubernetes::foresee_chips(question, chips);
+  return [chips = *std::move(chips)](const gate::JobRequest& request) {
+    return kubernetes::foresee_chips(request, chips);
   };
 }
 
-/// As every pod finds the API server, where nothing else was said.
-Outcome<kubernetes::ApiAccess> cluster_of(kubernetes::ApiAccess access) {
-  const std::string folder = kubernetes::service_account_folder;
-  if (!access.url.empty()) return access;
-  // NOLINTBEGIN(concurrency-mt-unsafe): nobody sets them
-  const char* const host = std::getenv("KUBERNETES_SERVICE_HOST");
-  const char* const port = std::getenv("KUBERNETES_SERVICE_PORT");
-  // NOLINTEND(concurrency-mt-unsafe)
-  if (host == nullptr || port == nullptr) {
-    return refuse(errc::admission_cluster, "KUBERNETES_SERVICE_HOST",
-                  "outside a Kubernetes pod, specify --api-server, --token-file and --ca-file");
-  }
-  const bool ipv6 = std::string_view(host).find(':') != std::string_view::npos;
-  access.url = fmt::format("https://{}{}{}:{}", ipv6 ? "[" : "", host, ipv6 ? "]" : "", port);
-  if (access.token_file.empty()) access.token_file = folder + "/token";
-  if (access.ca_file.empty()) access.ca_file = folder + "/ca.crt";
-  return access;
+Outcome<kubernetes::ApiAccess> api_access_of(const kubernetes::ApiAccess& given) {
+  return kubernetes::with_in_cluster_defaults(given, ::secure_getenv);
 }
 
-/// Outside a cluster there is nobody to fetch from, unless somebody named it.
-decltype(kubernetes::ReviewRules::fetch) cluster_fetch(const kubernetes::ApiAccess& named) {
-  Outcome<kubernetes::ApiAccess> access = cluster_of(named);
-  if (!access) return {};
-  access->patience = seconds(3);  // Who asks waits for five.
-  return [calls = kubernetes::cluster_calls(*access, {}),
-          url = access->url](const std::string& path) -> Outcome<std::string> {
-    DAYMARK_TRY(net::HttpResponse answer, calls.get(path));
-    return net::body_of(std::move(answer), url + path);
-  };
-}
-
-Outcome<Exit> make_identity(const WebhookOptions& options, const Session& session) {
-  const std::string& folder = options.made.front();
-  const std::string certificate = folder + "/tls.crt";
-  const std::string key = folder + "/tls.key";
-  // Check first, so that we create either both files or neither.
-  if (std::error_code none; std::filesystem::exists(certificate, none))
-    return refuse(errc::file_exists, certificate);
-  DAYMARK_TRY(const net::MadeCertificate made,
-              net::make_certificate(options.made.back(), session.clock()->now()));
-  DAYMARK_CHECK(make_folder(folder));
-  DAYMARK_CHECK(write_new_file(key, bytes_of(made.key), FileMode::secret));
-  DAYMARK_CHECK(write_new_file(certificate, bytes_of(made.certificate)));
-  const std::string bundle = to_base64(bytes_of(made.certificate));
-  session.print({{"certificate", certificate}, {"key", key}, {"ca_bundle", bundle}},
-                fmt::format("wrote {} and {} for {}\ncaBundle: {}", certificate, key,
-                            options.made.back(), bundle));
+Outcome<Exit> create_self_signed(const WebhookOptions& options, const Session& session) {
+  const std::string& name = options.self_signed.back();
+  DAYMARK_TRY(const kubernetes::WebhookCertificate made,
+              kubernetes::create_webhook_certificate(options.self_signed.front(), name,
+                                                     session.clock()->now()));
+  const std::string& certificate = made.files.certificate_file;
+  const std::string& key = made.files.key_file;
+  session.print(
+      {{"certificate", certificate}, {"key", key}, {"ca_bundle", made.ca_bundle}},
+      fmt::format("wrote {} and {} for {}\ncaBundle: {}", certificate, key, name, made.ca_bundle));
   return Exit::success;
 }
 
-Outcome<net::HttpServerOptions> listening_at(const WebhookOptions& options) {
-  DAYMARK_TRY(const net::Endpoint endpoint, about(net::parse_endpoint(options.listen), "--listen"));
-  net::HttpServerOptions out;
-  out.address = options.listen.substr(0, options.listen.rfind(':'));
-  if (endpoint.ipv6) out.address = out.address.substr(1, out.address.size() - 2);
-  out.port = endpoint.port;
-  out.allow_public = true;  // The user chose the address explicitly.
-  out.tls = options.tls;
-  out.body_max = kubernetes::review_size_max;
-  out.threads = 4;
-  // The API server keeps idle connections for 90 s (util/net/http.go in apimachinery). If we closed
-  // them first, a review could be lost.
-  out.request_timeout = seconds(100);
-  out.connections_max = 2048;
-  return out;
-}
-
 Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& session) {
-  if (!options.made.empty()) return make_identity(options, session);
+  if (!options.self_signed.empty()) return create_self_signed(options, session);
   if (options.tls.certificate_file.empty() || options.tls.key_file.empty()) {
     return refuse(errc::usage_wrong, "gate webhook",
                   "The Kubernetes API server requires TLS. Specify --tls-certificate and "
@@ -133,11 +78,12 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   kubernetes::ReviewRules rules;
   rules.names = kubernetes::AcceleratorNames(std::move(settings.names));
   rules.exempt = std::move(settings.exempt);
-  DAYMARK_TRY(rules.ask, home_ask(session));
-  rules.foresee = home_foresight();
-  rules.fetch = cluster_fetch(options.cluster);
+  DAYMARK_TRY(rules.ask, cluster::local_job_check(home_folder(), session.clock()));
+  rules.foresee = observe_only_check();
+  if (const auto api = api_access_of(options.api)) rules.fetch = kubernetes::object_fetcher(*api);
   rules.language = session.language();
-  DAYMARK_TRY(const net::HttpServerOptions how, listening_at(options));
+  DAYMARK_TRY(const net::HttpServerOptions how,
+              kubernetes::webhook_server_options(options.listen, options.tls));
   DAYMARK_TRY(net::HttpServer server,
               net::HttpServer::listen(how, kubernetes::webhook_handler(std::move(rules))));
   const net::StopSignals signals([&] { server.stop(); });
@@ -146,21 +92,21 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   return Exit::success;
 }
 
-Outcome<Exit> answer_kueue(const KueueCommand& options, const Session& session) {
-  DAYMARK_TRY(const kubernetes::ApiAccess cluster, cluster_of(options.cluster));
+Outcome<Exit> run_kueue_check(const KueueCommand& options, const Session& session) {
+  DAYMARK_TRY(const kubernetes::ApiAccess api, api_access_of(options.api));
   DAYMARK_TRY(kubernetes::WebhookSettings settings, settings_in(options.settings));
   kubernetes::KueueOptions how;
   how.check = options.check;
   how.names = kubernetes::AcceleratorNames(std::move(settings.names));
   how.exempt = std::move(settings.exempt);
   how.language = session.language();
-  DAYMARK_TRY(how.ask, home_ask(session));
+  DAYMARK_TRY(how.ask, cluster::local_job_check(home_folder(), session.clock()));
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   const std::unique_ptr<Clock> clock = session.clock();
   kubernetes::KueueController controller(
-      std::move(how), kubernetes::cluster_calls(cluster, ending.get_token()), *clock);
-  session.log("handling the admission check " + options.check + " at " + cluster.url);
+      std::move(how), kubernetes::cluster_calls(api, ending.get_token()), *clock);
+  session.log("handling the admission check " + options.check + " at " + api.url);
   kubernetes::run_kueue(controller, ending.get_token());
   return Exit::success;
 }
@@ -170,13 +116,12 @@ void add_settings_option(CLI::App& command, std::string& file) {
                      "JSON file that lists additional GPU resource names and exempt namespaces");
 }
 
-void add_cluster_options(CLI::App& command, kubernetes::ApiAccess& cluster) {
+void add_cluster_options(CLI::App& command, kubernetes::ApiAccess& api) {
   command.add_option(
-      "--api-server", cluster.url,
+      "--api-server", api.url,
       "URL of the Kubernetes API server, as https://HOST:PORT (default: the in-cluster address)");
-  command.add_option("--token-file", cluster.token_file,
-                     "File that contains a service account token");
-  command.add_option("--ca-file", cluster.ca_file, "CA certificate of the API server");
+  command.add_option("--token-file", api.token_file, "File that contains a service account token");
+  command.add_option("--ca-file", api.ca_file, "CA certificate of the API server");
 }
 
 void add_gate_kueue(CLI::App& family, Session& session) {
@@ -186,9 +131,9 @@ void add_gate_kueue(CLI::App& family, Session& session) {
   command->add_option("--check", options->check, "Name of the AdmissionCheck")
       ->capture_default_str();
   add_settings_option(*command, options->settings);
-  add_cluster_options(*command, options->cluster);
+  add_cluster_options(*command, options->api);
   command->footer("Example: daymark gate kueue");
-  session.on_run(*command, [options, &session] { return answer_kueue(*options, session); });
+  session.on_run(*command, [options, &session] { return run_kueue_check(*options, session); });
 }
 
 }  // namespace
@@ -204,10 +149,10 @@ void add_gate_webhook(CLI::App& family, Session& session) {
   command->add_option("--tls-key", options->tls.key_file,
                       "Private key for the certificate (PEM, mode 0600)");
   add_settings_option(*command, options->settings);
-  add_cluster_options(*command, options->cluster);
+  add_cluster_options(*command, options->api);
   command
       ->add_option(
-          "--self-signed", options->made,
+          "--self-signed", options->self_signed,
           "Create a self-signed tls.crt and tls.key in DIR for the DNS name NAME, then exit")
       ->type_size(2)
       ->expected(1)

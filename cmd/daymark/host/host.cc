@@ -9,68 +9,31 @@
 #include "common/home.h"
 #include "host/stocktake.h"
 #include "host/subcommands.h"
-#include "up/settings.h"
 
-#include "daymark/authority/grant_folder.h"
-#include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
-#include "daymark/device/errors.h"
-#include "daymark/device/vendors.h"
 #include "daymark/net/signals.h"
-#include "daymark/node/exporter_driver.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/state_files.h"
 #include "daymark/node/job_notes.h"
 #include "daymark/node/service.h"
+#include "daymark/node/service_setup.h"
 
 namespace daymark::cli {
 
 namespace {
 
 struct HostRunOptions {
-  std::string folder;
+  std::string directory;
   std::string exporter;  ///< The URL of its metrics page.
   std::string poll = "60s";
   std::string period = "1s";
-  std::string figures;
+  std::string metrics;
   std::string notes = node::default_notes_folder;
   bool allow_public = false;
   HostStocktakeOptions stocktake;
 };
 
-Outcome<authority::AuthorityClient> authority_of(const installation::Directory& folder,
-                                                 const installation::Settings& settings) {
-  net::HttpAccess access;
-  access.trust.pin = settings.authority_pin();
-  DAYMARK_TRY(access.bearer, authority::read_credential(folder.credential("agent")));
-  return authority::AuthorityClient(settings.authority(), std::move(access));
-}
-
-/// All vendors that are here. Errors: that of a driver that does not work, where no other does.
-Outcome<agent::Drivers> vendor_drivers(Clock& clock) {
-  agent::Drivers out;
-  Failure why(errc::device_library_missing, device::nvml_name);
-  for (device::Vendor& vendor : device::open_vendors(clock)) {
-    if (vendor.driver) {
-      out.push_back(*std::move(vendor.driver));
-    } else if (vendor.driver.error().error.code != errc::device_library_missing) {
-      why = std::move(vendor.driver).error();
-    }
-  }
-  return out.empty() ? Outcome<agent::Drivers>(std::unexpected(std::move(why))) : std::move(out);
-}
-
-/// The vendors' libraries, or the exporter that reads them already.
-std::function<Outcome<agent::Drivers>()> drivers_of(const HostRunOptions& options, Clock& clock) {
-  if (options.exporter.empty()) return [&clock] { return vendor_drivers(clock); };
-  return [url = options.exporter, &clock]() -> Outcome<agent::Drivers> {
-    agent::Drivers out;
-    DAYMARK_TRY(out.emplace_back(), node::open_exporter(node::fetch_page_of(url), clock));
-    return out;
-  };
-}
-
-/// The shipped recording is of H100s.
+/// Simulated GPUs have the peak of an H100, because the bundled recording comes from H100s.
 Outcome<usage::AccountOptions> account_of(const installation::GovernedChip& chip) {
   if (!chip.is_simulated()) return account_options_of(chip.model);
   usage::AccountOptions out;
@@ -79,45 +42,41 @@ Outcome<usage::AccountOptions> account_of(const installation::GovernedChip& chip
 }
 
 Outcome<node::ServiceOptions> service_options(const HostRunOptions& options,
-                                              const installation::Directory& folder,
+                                              const installation::Directory& directory,
                                               const installation::Settings& settings) {
-  node::ServiceOptions out;
-  out.folder = folder.root();
-  out.chips = settings.chips;
-  DAYMARK_TRY(const crypto::PublicKeys maker,
-              crypto::read_public_keys(folder.public_key(installation::key::maker)));
-  out.maker = maker.sign;
+  DAYMARK_TRY(node::ServiceOptions out, node::service_options_for(directory, settings));
   out.account = account_of;
   out.recording = data_path("telemetry/h100_nanogpt_baseline.csv");
   out.notes = options.notes;
-  out.applies = settings.joined || !installation::holds_parties(folder);
+
   DAYMARK_TRY(out.poll, duration_argument("--poll", options.poll));
   DAYMARK_TRY(out.sample_period, duration_argument("--every", options.period));
-  out.figures = options.figures;
+  out.figures = options.metrics;
   out.allow_public = options.allow_public;
   return out;
 }
 
 Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
-  const installation::Directory folder(home_folder(options.folder));
+  const installation::Directory directory(home_folder(options.directory));
   std::error_code none;
-  if (!std::filesystem::exists(folder.settings(), none)) {
-    return refuse(errc::installation_none, folder.root(),
+  if (!std::filesystem::exists(directory.settings(), none)) {
+    return refuse(errc::installation_none, directory.root(),
                   "run `daymark up`, which creates an installation and also runs this service");
   }
   // This must come before any thread starts, or that thread could receive the signals.
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
-  DAYMARK_TRY(const installation::Settings settings, read_settings(folder));
+  DAYMARK_TRY(const installation::Settings settings, installation::read_settings(directory));
   const std::unique_ptr<Clock> clock = session.clock();
   crypto::SystemRandom random;
-  DAYMARK_TRY(const authority::AuthorityClient authority, authority_of(folder, settings));
-  DAYMARK_TRY(node::ServiceOptions how, service_options(options, folder, settings));
-  how.open_drivers = drivers_of(options, *clock);
+  DAYMARK_TRY(const authority::AuthorityClient authority,
+              node::agent_client_for(directory, settings));
+  DAYMARK_TRY(node::ServiceOptions how, service_options(options, directory, settings));
+  how.open_drivers = [&] { return node::open_drivers(options.exporter, *clock); };
   DAYMARK_TRY(node::Service service,
               node::Service::open(std::move(how),
                                   {clock.get(), &random, &authority, authority.credential_hash()}));
-  options.stocktake.log = folder.log("stocktake");
+  options.stocktake.log = directory.log("stocktake");
   const std::jthread stocktakes = answer_stocktakes(options.stocktake, session);
   service.run(ending.get_token());
   return Exit::success;
@@ -131,7 +90,7 @@ void add_host(CLI::App& app, Session& session) {
   auto options = std::make_shared<HostRunOptions>();
   CLI::App* command = family->add_subcommand(
       "run", "Govern and meter all GPUs on this machine in one service, as `daymark up` does");
-  command->add_option("--dir", options->folder, home_help);
+  command->add_option("--dir", options->directory, home_help);
   command->add_option("--from-exporter", options->exporter,
                       "Read telemetry from the DCGM exporter at this URL "
                       "(http://HOST:PORT/metrics) instead of the driver");
@@ -141,7 +100,7 @@ void add_host(CLI::App& app, Session& session) {
       ->add_option("--poll", options->poll,
                    "Interval between queries to the authority while nothing changes")
       ->capture_default_str();
-  command->add_option("--metrics,--figures", options->figures,
+  command->add_option("--metrics,--figures", options->metrics,
                       "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");
   command->add_flag("--allow-public", options->allow_public,
                     "Allow other machines to read the metrics");

@@ -24,7 +24,7 @@ struct ShownChip {
   std::optional<std::vector<int>> processes;
 };
 
-Outcome<ShownChip> ask_about(device::Driver& driver, unsigned chip) {
+Outcome<ShownChip> query_driver(device::Driver& driver, unsigned chip) {
   ShownChip out;
   DAYMARK_TRY(out.identity, driver.identify(chip));
   out.inventory = driver.inventory(chip).value_or(device::Inventory{});
@@ -60,31 +60,31 @@ Json shown_json(const ShownChip& chip) {
 }
 
 /// Joins the values that are present into one line.
-class Words {
+class DetailLine {
  public:
   void add(std::string_view before, const std::string& value) {
-    if (!value.empty()) words_.push_back(fmt::format("{}{}", before, value));
+    if (!value.empty()) items_.push_back(fmt::format("{}{}", before, value));
   }
 
   template <class Number>
   void add(const std::optional<Number>& value, std::string_view unit) {
-    if (value) words_.push_back(fmt::format("{:.6g} {}", static_cast<double>(*value), unit));
+    if (value) items_.push_back(fmt::format("{:.6g} {}", static_cast<double>(*value), unit));
   }
 
   void add(std::string_view what, std::optional<bool> is_on) {
-    if (is_on) words_.push_back(fmt::format("{} {}", what, *is_on ? "on" : "off"));
+    if (is_on) items_.push_back(fmt::format("{} {}", what, *is_on ? "on" : "off"));
   }
 
   [[nodiscard]] std::string line() const {
-    return words_.empty() ? "" : fmt::format("      {}\n", fmt::join(words_, ", "));
+    return items_.empty() ? "" : fmt::format("      {}\n", fmt::join(items_, ", "));
   }
 
  private:
-  std::vector<std::string> words_;
+  std::vector<std::string> items_;
 };
 
 std::string board_line(const std::string& driver, const device::Inventory& inventory) {
-  Words out;
+  DetailLine out;
   out.add("driver ", driver);
   out.add("board ", inventory.board_serial);
   out.add("part ", inventory.board_part);
@@ -97,7 +97,7 @@ std::string link_line(const device::Inventory& inventory) {
   std::map<std::string, unsigned> ends;
   for (const device::Link& link : inventory.links)
     ++ends[fmt::format("{} to a {}", link.kind, link.peer.empty() ? "GPU" : link.peer)];
-  Words out;
+  DetailLine out;
   for (const auto& [end, count] : ends)
     out.add(fmt::format("{} x ", count), end);
   if (inventory.domain) {
@@ -109,7 +109,7 @@ std::string link_line(const device::Inventory& inventory) {
 }
 
 std::string load_line(const ShownChip& chip) {
-  Words out;
+  DetailLine out;
   out.add(chip.sample.watts, "W");
   out.add(chip.sample.clock_mhz, "MHz");
   if (chip.sample.busy) out.add(std::optional(*chip.sample.busy * 100), "% busy");
@@ -122,7 +122,7 @@ std::string load_line(const ShownChip& chip) {
 }
 
 std::string protection_line(const device::Inventory& inventory) {
-  Words out;
+  DetailLine out;
   out.add("confidential computing", inventory.protection.confidential);
   out.add("protected PCIe", inventory.protection.protected_pcie);
   out.add("MIG", inventory.partitioned);
@@ -153,7 +153,7 @@ Json problem_json(const Failure& failure, const Session& session) {
 void add_chips(device::Driver& driver, const Session& session, HostReport& out) {
   Json& chips = out.vendors.back()["chips"];
   for (unsigned i = 0; i < driver.chips(); ++i) {
-    const Outcome<ShownChip> chip = ask_about(driver, i);
+    const Outcome<ShownChip> chip = query_driver(driver, i);
     out.text +=
         fmt::format("  {:>2}  {}", i,
                     chip ? shown_text(*chip) : describe(chip.error(), session.language()) + "\n");

@@ -4,46 +4,39 @@
 
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "gate/ask.h"
-#include "pod/chips.h"
-#include "pod/setting.h"
+#include "common/home.h"
 #include "pod/subcommands.h"
 #include <fmt/format.h>
 
+#include "daymark/base/text_table.h"
 #include "daymark/cluster/errors.h"
-#include "daymark/gate/cluster/host_allocation.h"
+#include "daymark/gate/cluster/local_host.h"
+#include "daymark/gate/cluster/quota_settings.h"
 #include "daymark/gate/levels.h"
 
 namespace daymark::cli {
 
 namespace {
 
-struct PodOptions {
-  cluster::AllocationRequest wish;
+struct AllocationOptions {
+  cluster::AllocationRequest request;
   std::optional<std::uint32_t> here;
   std::string life = "24h";
 };
 
-nlohmann::ordered_json place_json(const std::string& job, const cluster::Allocation& place) {
+nlohmann::ordered_json allocation_json(const std::string& job,
+                                       const cluster::Allocation& allocation) {
   return {{"verdict", "open"},
           {"job", job},
-          {"pod", to_hex(place.job.view())},
-          {"chips", place.chips},
-          {"together", place.sum},
-          {"until", to_rfc3339(place.until)},
+          {"pod", to_hex(allocation.job.view())},
+          {"chips", allocation.chips},
+          {"together", allocation.sum},
+          {"until", to_rfc3339(allocation.until)},
           {"level", "L1"}};
 }
 
-/// What the chips and the sum say is a verdict; that nobody could be asked is none.
-bool is_verdict(Errc code) {
-  constexpr std::array register_says{errc::pod_sum, errc::pod_other_size, errc::pod_full,
-                                     errc::pod_quota};
-  return entry_of(code).name.starts_with("gov_") ||
-         std::ranges::find(register_says, code) != register_says.end();
-}
-
-Outcome<Exit> refuse_pod(const Failure& why, const Session& session) {
-  if (!is_verdict(why.error.code)) return std::unexpected(why);
+Outcome<Exit> print_allocation_refusal(const Failure& why, const Session& session) {
+  if (!cluster::is_allocation_refusal(why.error.code)) return std::unexpected(why);
   session.print({{"verdict", "refused"},
                  {"reason", error_json(why.error.code, session.language())},
                  {"detail", why.detail},
@@ -60,61 +53,49 @@ Outcome<void> check_job(const std::string& job) {
                 "example slurm:12.");
 }
 
-/// PROTOCOL §12.5: a quota service that does not respond has not refused the job.
-Outcome<Exit> open_without_register(const gate::JobRequest& question, const Failure& silence,
-                                    const Session& session) {
-  DAYMARK_TRY(const std::optional<PodSetting> named, read_pod_setting());
-  if (!named) return std::unexpected(silence);
-  DAYMARK_TRY(const gate::JobCheck ask, home_ask(session));
-  if (const Outcome<void> asked = ask(question); !asked) return refuse_pod(asked.error(), session);
+Exit print_without_allocation(const cluster::AllocationRequest& request, const Session& session) {
   session.print(
-      {{"verdict", "permitted"}, {"job", question.job}, {"chips", question.chips}, {"level", "L1"}},
+      {{"verdict", "permitted"}, {"job", request.job}, {"chips", request.chips}, {"level", "L1"}},
       fmt::format(
           "{} may start without an allocation, because the cluster quota service is not "
           "responding. For the length of the notice period, this host checks only its own GPUs.",
-          question.job));
+          request.job));
   return Exit::success;
 }
 
-Outcome<Exit> open_pod(PodOptions options, const Session& session) {
-  DAYMARK_CHECK(check_job(options.wish.job));
-  DAYMARK_TRY(options.wish.life, duration_argument("--for", options.life));
-  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
-  DAYMARK_TRY(const HostChips chips, HostChips::open());
-  const auto there = static_cast<std::uint32_t>(chips.list().size());
-  const std::uint32_t here = options.here.value_or(std::min(there, options.wish.chips));
-  const auto opened = cluster::open_with_chips(pods, options.wish, here, chips.list());
-  if (!opened && opened.error().error.code == errc::pod_silent) {
-    const gate::JobRequest question{.job = options.wish.job,
-                                    .chips = options.wish.chips,
-                                    .chips_here = here,
-                                    .may_share = true};
-    return open_without_register(question, opened.error(), session);
-  }
-  if (!opened) return refuse_pod(opened.error(), session);
-  home_outage(*session.clock()).end();
-  const cluster::Allocation& place = opened->place;
-  auto json = place_json(options.wish.job, place);
+Outcome<Exit> open_allocation(AllocationOptions options, const Session& session) {
+  DAYMARK_CHECK(check_job(options.request.job));
+  DAYMARK_TRY(options.request.life, duration_argument("--for", options.life));
+  const auto result =
+      cluster::request_allocation(home_folder(), options.request, options.here, session.clock());
+  if (!result) return print_allocation_refusal(result.error(), session);
+  const std::optional<cluster::SignedAllocation>& opened = *result;
+  if (!opened) return print_without_allocation(options.request, session);
+  const cluster::Allocation& allocation = opened->place;
+  auto json = allocation_json(options.request.job, allocation);
   json["signed_by"] = opened->signers;
   session.print(json, fmt::format("{} has an allocation of {} GPUs until {}; {} GPUs are now in "
                                   "use in total, and {} on this machine signed for the allocation",
-                                  options.wish.job, place.chips, to_rfc3339(place.until), place.sum,
-                                  opened->signers));
+                                  options.request.job, allocation.chips,
+                                  to_rfc3339(allocation.until), allocation.sum, opened->signers));
   return Exit::success;
 }
 
-Outcome<Exit> renew_pod(const std::string& job, const std::string& life, const Session& session) {
+Outcome<Exit> renew_allocation(const std::string& job, const std::string& life,
+                               const Session& session) {
   DAYMARK_TRY(const Millis span, duration_argument("--for", life));
-  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
-  DAYMARK_TRY(const cluster::Allocation place, pods.renew(job, span));
-  session.print(place_json(job, place),
-                fmt::format("{} keeps its allocation until {}", job, to_rfc3339(place.until)));
+  DAYMARK_TRY(const cluster::QuotaClient service,
+              cluster::configured_or_local_client(home_folder()));
+  DAYMARK_TRY(const cluster::Allocation allocation, service.renew(job, span));
+  session.print(allocation_json(job, allocation),
+                fmt::format("{} keeps its allocation until {}", job, to_rfc3339(allocation.until)));
   return Exit::success;
 }
 
-Outcome<Exit> close_pod(const std::string& job, const Session& session) {
-  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
-  const Outcome<void> closed = pods.close(job);
+Outcome<Exit> close_allocation(const std::string& job, const Session& session) {
+  DAYMARK_TRY(const cluster::QuotaClient service,
+              cluster::configured_or_local_client(home_folder()));
+  const Outcome<void> closed = service.close(job);
   // Every host of a job may close it, even after another host with the same credential has.
   const bool is_closed = closed || closed.error().error.code == errc::pod_unknown;
   if (!is_closed) return std::unexpected(closed.error());
@@ -123,52 +104,54 @@ Outcome<Exit> close_pod(const std::string& job, const Session& session) {
   return Exit::success;
 }
 
-nlohmann::ordered_json view_json(const cluster::AllocationSummary& pod) {
-  return {{"job", pod.job},
-          {"pod", to_hex(pod.id.view())},
-          {"chips", pod.chips},
-          {"signed_by", pod.signers},
-          {"opened", to_rfc3339(pod.opened)},
-          {"until", to_rfc3339(pod.until)},
-          {"opened_by", pod.counted ? "its ranks" : "request"}};
+nlohmann::ordered_json summary_json(const cluster::AllocationSummary& allocation) {
+  return {{"job", allocation.job},
+          {"pod", to_hex(allocation.id.view())},
+          {"chips", allocation.chips},
+          {"signed_by", allocation.signers},
+          {"opened", to_rfc3339(allocation.opened)},
+          {"until", to_rfc3339(allocation.until)},
+          {"opened_by", allocation.counted ? "its ranks" : "request"}};
 }
 
-Outcome<Exit> list_pods(const std::string& only, const Session& session) {
-  DAYMARK_TRY(const cluster::QuotaClient pods, home_pods());
-  DAYMARK_TRY(std::vector<cluster::AllocationSummary> list, pods.list());
+Outcome<Exit> list_allocations(const std::string& only, const Session& session) {
+  DAYMARK_TRY(const cluster::QuotaClient service,
+              cluster::configured_or_local_client(home_folder()));
+  DAYMARK_TRY(std::vector<cluster::AllocationSummary> list, service.list());
   if (!only.empty()) {
-    std::erase_if(list, [&](const cluster::AllocationSummary& pod) { return pod.job != only; });
+    std::erase_if(
+        list, [&](const cluster::AllocationSummary& allocation) { return allocation.job != only; });
     if (list.empty()) return refuse(errc::pod_unknown, only);
   }
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
-  std::string text;
+  TextTable table({{Align::right, 8}, {}, {}});
   std::uint64_t sum = 0;
-  for (const cluster::AllocationSummary& pod : list) {
-    items.push_back(view_json(pod));
-    sum += pod.chips;
-    text += fmt::format("{:>8}  {}  until {}{}\n", pod.chips, pod.job, to_rfc3339(pod.until),
-                        pod.counted ? ", counted from its ranks" : "");
+  for (const cluster::AllocationSummary& allocation : list) {
+    items.push_back(summary_json(allocation));
+    sum += allocation.chips;
+    table.add_row({std::to_string(allocation.chips), allocation.job,
+                   "until " + to_rfc3339(allocation.until) +
+                       (allocation.counted ? ", counted from its ranks" : "")});
   }
   if (!only.empty()) {
-    text.pop_back();
-    session.print(items.front(), text);
+    session.print(items.front(), table.str());
     return Exit::success;
   }
-  session.print({{"chips", sum}, {"pods", std::move(items)}},
-                fmt::format("{}{:>8}  GPUs in use", text, sum));
+  table.add_row({std::to_string(sum), "GPUs in use"});
+  session.print({{"chips", sum}, {"pods", std::move(items)}}, table.str());
   return Exit::success;
 }
 
 void add_open(CLI::App& family, Session& session) {
-  auto options = std::make_shared<PodOptions>();
+  auto options = std::make_shared<AllocationOptions>();
   CLI::App* command = family.add_subcommand(
       "open", "Request an allocation of GPUs for a job, counted together with all other jobs");
   command
-      ->add_option("--job", options->wish.job,
+      ->add_option("--job", options->request.job,
                    "The scheduler's name for the job, for example slurm:12")
       ->required();
   command
-      ->add_option("--chips", options->wish.chips,
+      ->add_option("--chips", options->request.chips,
                    "Number of GPUs that the job uses across all hosts")
       ->required()
       ->check(CLI::Range(1U, cluster::chips_max));
@@ -181,7 +164,7 @@ void add_open(CLI::App& family, Session& session) {
       "Example: daymark pod open --job slurm:12 --chips 16 --here 8\nEvery host of a job can run "
       "the same command, and they share one allocation.\n"
       "Exits with status 0 if the job may start, or 1 if it was refused.");
-  session.on_run(*command, [options, &session] { return open_pod(*options, session); });
+  session.on_run(*command, [options, &session] { return open_allocation(*options, session); });
 }
 
 void add_renew_and_close(CLI::App& family, Session& session) {
@@ -192,24 +175,24 @@ void add_renew_and_close(CLI::App& family, Session& session) {
   renew->add_option("--for", *life, "New duration of the allocation, counted from now")
       ->capture_default_str();
   renew->footer("Example: daymark pod renew --job slurm:12 --for 2d");
-  session.on_run(*renew, [job, life, &session] { return renew_pod(*job, *life, session); });
+  session.on_run(*renew, [job, life, &session] { return renew_allocation(*job, *life, session); });
   CLI::App* close =
       family.add_subcommand("close", "Release a job's allocation, or this host's share of it");
   close->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
   close->footer("Example: daymark pod close --job slurm:12");
-  session.on_run(*close, [job, &session] { return close_pod(*job, session); });
+  session.on_run(*close, [job, &session] { return close_allocation(*job, session); });
 }
 
 void add_lists(CLI::App& family, Session& session) {
   CLI::App* list =
       family.add_subcommand("list", "List the allocations and the total number of GPUs in use");
   list->footer("Example: daymark pod list");
-  session.on_run(*list, [&session] { return list_pods("", session); });
+  session.on_run(*list, [&session] { return list_allocations("", session); });
   auto job = std::make_shared<std::string>();
   CLI::App* show = family.add_subcommand("show", "Show one job's allocation");
   show->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
   show->footer("Example: daymark pod show --job slurm:12");
-  session.on_run(*show, [job, &session] { return list_pods(*job, session); });
+  session.on_run(*show, [job, &session] { return list_allocations(*job, session); });
 }
 
 }  // namespace

@@ -1,27 +1,28 @@
-// daymark pod log, verify pods: the register's log for strangers, and their judgement of it.
-#include "pod/setting.h"
+// daymark pod log and daymark verify pods: export the quota service's log, and verify it.
+#include "common/home.h"
 #include "pod/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
-#include "daymark/cluster/errors.h"
 #include "daymark/cluster/log_verifier.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/gate/cluster/allocation_files.h"
+#include "daymark/gate/cluster/quota_settings.h"
 
 namespace daymark::cli {
 
 namespace {
 
 struct PodLogOptions {
-  std::string folder;
+  std::string directory;
   std::string out;
   bool names = false;
 };
 
 Outcome<Exit> write_log_record(PodLogOptions options, const Session& session) {
-  if (options.folder.empty()) options.folder = home_pod_folder();
-  DAYMARK_TRY(const cluster::Record record, cluster::export_pods(options.folder, options.names));
+  if (options.directory.empty())
+    options.directory = cluster::default_service_directory(home_folder());
+  DAYMARK_TRY(const cluster::Record record, cluster::export_pods(options.directory, options.names));
   const std::vector<Byte> bytes = cluster::write_record(record);
   DAYMARK_CHECK(write_file(options.out, bytes));
   session.print(
@@ -31,7 +32,7 @@ Outcome<Exit> write_log_record(PodLogOptions options, const Session& session) {
   return Exit::success;
 }
 
-struct JudgePodsOptions {
+struct VerifyPodsOptions {
   std::string file;
   std::string before;
   std::string signer;
@@ -39,13 +40,13 @@ struct JudgePodsOptions {
 };
 
 /// What the reader knows from other sources than the record.
-struct KnownPods {
+struct TrustedPodInputs {
   std::optional<crypto::PublicKey> signer;
   std::optional<cluster::Record> before;
 };
 
-Outcome<KnownPods> read_known(const JudgePodsOptions& options) {
-  KnownPods out;
+Outcome<TrustedPodInputs> read_known(const VerifyPodsOptions& options) {
+  TrustedPodInputs out;
   if (!options.signer.empty()) {
     DAYMARK_TRY(const crypto::PublicKeys keys, crypto::read_public_keys(options.signer));
     out.signer = keys.sign;
@@ -57,38 +58,36 @@ Outcome<KnownPods> read_known(const JudgePodsOptions& options) {
   return out;
 }
 
-Result<cluster::Verification> judge_record(ByteView file, std::uint32_t cluster,
-                                           const KnownPods& known) {
+Result<cluster::Verification> verify_pod_record(ByteView file, std::uint32_t cluster,
+                                                const TrustedPodInputs& known) {
   DAYMARK_TRY(const cluster::Record record, cluster::parse_record(file));
-  DAYMARK_TRY(cluster::Verification out,
-              cluster::judge(record, {cluster, known.before ? &*known.before : nullptr}));
-  const bool is_other = known.signer && out.signer != *known.signer;
-  return is_other ? fail(errc::pod_signer) : Result<cluster::Verification>(std::move(out));
+  return cluster::judge(record, {cluster, known.before ? &*known.before : nullptr,
+                                 known.signer ? &*known.signer : nullptr});
 }
 
-Outcome<Exit> verify_pods(const JudgePodsOptions& options, const Session& session) {
+Outcome<Exit> verify_pods(const VerifyPodsOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> file, read_file(options.file, cluster::record_size_max));
-  DAYMARK_TRY(const KnownPods known, read_known(options));
-  const Result<cluster::Verification> judged = judge_record(file, options.cluster, known);
-  if (!judged) {
+  DAYMARK_TRY(const TrustedPodInputs known, read_known(options));
+  const Result<cluster::Verification> verified = verify_pod_record(file, options.cluster, known);
+  if (!verified) {
     session.print(
-        {{"result", "refused"}, {"reason", error_json(judged.error().code, session.language())}},
-        "refused: " + describe(Failure(judged.error(), options.file), session.language()));
+        {{"result", "refused"}, {"reason", error_json(verified.error().code, session.language())}},
+        "refused: " + describe(Failure(verified.error(), options.file), session.language()));
     return Exit::negative;
   }
-  const bool holds = judged->findings.empty();
+  const bool is_valid = verified->findings.empty();
   const bool is_known = known.signer.has_value();
-  const char* const result = !holds ? "refused" : is_known ? "verified" : "consistent";
+  const char* const result = !is_valid ? "refused" : is_known ? "verified" : "consistent";
   nlohmann::ordered_json json{{"result", result}};
-  json.update(nlohmann::ordered_json::parse(cluster::to_json(*judged, session.language())));
-  std::string text = cluster::to_text(*judged, session.language()) + result;
-  if (holds && !is_known) {
+  json.update(nlohmann::ordered_json::parse(cluster::to_json(*verified, session.language())));
+  std::string text = cluster::to_text(*verified, session.language()) + result;
+  if (is_valid && !is_known) {
     text +=
         ": the totals are correct, but the file can't prove which quota service signed it. Pass "
         "the public key that you trust with --signer.";
   }
   session.print(json, text);
-  if (!holds) return Exit::negative;
+  if (!is_valid) return Exit::negative;
   return is_known ? Exit::success : Exit::not_done;
 }
 
@@ -98,7 +97,7 @@ void add_pod_log(CLI::App& family, Session& session) {
   auto options = std::make_shared<PodLogOptions>();
   CLI::App* command = family.add_subcommand(
       "log", "Export the cluster quota service's log to a file that anyone can verify");
-  command->add_option("--dir", options->folder,
+  command->add_option("--dir", options->directory,
                       "The quota service's directory, as given to `daymark pod serve`. The service "
                       "can keep running");
   command->add_option("--out", options->out, "Record file to write")->required();
@@ -108,7 +107,7 @@ void add_pod_log(CLI::App& family, Session& session) {
 }
 
 void add_verify_pods(CLI::App& family, Session& session) {
-  auto options = std::make_shared<JudgePodsOptions>();
+  auto options = std::make_shared<VerifyPodsOptions>();
   CLI::App* command = family.add_subcommand(
       "pods", "Verify that no more GPUs worked together than the licence allows");
   command->add_option("file", options->file, "Record file from `daymark pod log`")->required();

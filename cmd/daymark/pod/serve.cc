@@ -1,12 +1,14 @@
-// daymark pod serve, pod use: the register of a site's pods, and which one this machine asks.
+// daymark pod serve and daymark pod use: run the cluster quota service, and select one for this
+// machine.
 #include <filesystem>
 
-#include "pod/setting.h"
+#include "common/home.h"
 #include "pod/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/gate/cluster/quota_server.h"
+#include "daymark/gate/cluster/quota_settings.h"
 
 namespace daymark::cli {
 
@@ -14,11 +16,12 @@ namespace {
 
 std::string absolute(const std::string& path) {
   std::error_code none;
-  return path.empty() ? path : std::filesystem::absolute(path, none).lexically_normal().string();
+  return std::filesystem::absolute(path, none).lexically_normal().string();
 }
 
-Outcome<Exit> serve_register(cluster::QuotaServerOptions options, const Session& session) {
-  options.folder = options.folder.empty() ? home_pod_folder() : absolute(options.folder);
+Outcome<Exit> serve_quota(cluster::QuotaServerOptions options, const Session& session) {
+  options.folder = options.folder.empty() ? cluster::default_service_directory(home_folder())
+                                          : absolute(options.folder);
   if (options.socket.empty()) options.socket = options.folder + "/socket";
   const std::unique_ptr<Clock> clock = session.clock();
   DAYMARK_CHECK(
@@ -37,7 +40,7 @@ Outcome<Exit> serve_register(cluster::QuotaServerOptions options, const Session&
   return Exit::success;
 }
 
-void add_register(CLI::App& family, Session& session) {
+void add_quota_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<cluster::QuotaServerOptions>();
   CLI::App* command =
       family.add_subcommand("serve", "Run the cluster quota service on a site's head node");
@@ -70,53 +73,49 @@ void add_register(CLI::App& family, Session& session) {
       "Example: daymark pod serve\n"
       "Then run `daymark pod use SOCKET-OR-URL` on each host, so that its gates query the "
       "service.");
-  session.on_run(*command, [options, &session] { return serve_register(*options, session); });
+  session.on_run(*command, [options, &session] { return serve_quota(*options, session); });
 }
 
-/// The service is queried first, so that a wrong address is noticed now and not by the next job.
-Outcome<Exit> use_register(PodSetting setting, const Session& session) {
-  if (setting.at == "none") {
-    DAYMARK_CHECK(write_pod_setting({}));
+Outcome<Exit> use_quota_service(cluster::QuotaSettings settings, const Session& session) {
+  if (settings.address == "none") {
+    DAYMARK_CHECK(cluster::clear_quota_settings(home_folder()));
     session.print({{"register", nullptr}},
                   "the gates on this machine now use no cluster quota service");
     return Exit::success;
   }
-  const bool is_path = !setting.at.starts_with("http://") && !setting.at.starts_with("https://");
-  if (is_path) setting.at = absolute(setting.at);
-  setting.credential_file = absolute(setting.credential_file);
-  setting.trust.ca_file = absolute(setting.trust.ca_file);
-  DAYMARK_TRY(const cluster::QuotaClient pods, pod_client_of(setting));
-  DAYMARK_TRY([[maybe_unused]] const auto list, pods.list());
-  DAYMARK_CHECK(write_pod_setting(setting));
-  session.print({{"register", setting.at}},
-                "the gates on this machine now use the cluster quota service at " + setting.at);
+  DAYMARK_TRY(settings, cluster::select_quota_service(home_folder(), settings));
+  session.print(
+      {{"register", settings.address}},
+      "the gates on this machine now use the cluster quota service at " + settings.address);
   return Exit::success;
 }
 
-void add_use_register(CLI::App& family, Session& session) {
-  auto setting = std::make_shared<PodSetting>();
+void add_quota_use(CLI::App& family, Session& session) {
+  auto settings = std::make_shared<cluster::QuotaSettings>();
   CLI::App* command =
       family.add_subcommand("use", "Set the cluster quota service that this machine's gates query");
-  command->add_option("register", setting->at, "Socket path or URL of the quota service, or 'none'")
+  command
+      ->add_option("register", settings->address,
+                   "Socket path or URL of the quota service, or 'none'")
       ->required();
-  command->add_option("--credential", setting->credential_file,
+  command->add_option("--credential", settings->credential_file,
                       "Credential file that the quota service created for hosts (mode 0600)");
-  command->add_option("--tls-ca", setting->trust.ca_file,
+  command->add_option("--tls-ca", settings->trust.ca_file,
                       "File of CA certificates to trust for HTTPS");
   command->add_option(
-      "--tls-pin", setting->trust.pin,
+      "--tls-pin", settings->trust.pin,
       "SHA-256 of the server's public key for HTTPS, as printed by `daymark authority pin`");
-  command->add_flag("--insecure-cleartext", setting->insecure_cleartext,
+  command->add_flag("--insecure-cleartext", settings->insecure_cleartext,
                     "Allow sending the credential to another machine without TLS");
   command->footer("Example: daymark pod use https://head:7443 --credential node7.credential");
-  session.on_run(*command, [setting, &session] { return use_register(*setting, session); });
+  session.on_run(*command, [settings, &session] { return use_quota_service(*settings, session); });
 }
 
 }  // namespace
 
 void add_pod_serve(CLI::App& family, Session& session) {
-  add_register(family, session);
-  add_use_register(family, session);
+  add_quota_serve(family, session);
+  add_quota_use(family, session);
 }
 
 }  // namespace daymark::cli

@@ -1,41 +1,30 @@
-// The jobs of this machine in the site's register of pods, for gates that let work begin.
+// Connects `daymark gate enforce` to the cluster quota service.
 #pragma once
 
 #include <functional>
 #include <memory>
-#include <optional>
-#include <string>
 
-#include "pod/chips.h"
+#include "common/home.h"
 
-#include "daymark/gate/cluster/rank_checker.h"
+#include "daymark/gate/cluster/local_host.h"
 
 namespace daymark::cli {
 
-/// What this machine calls itself.
-[[nodiscard]] std::string machine_name();
+struct SiteCount {
+  [[nodiscard]] static Outcome<std::unique_ptr<SiteCount>> open(Clock& clock) {
+    DAYMARK_TRY(auto opened, cluster::JobCounter::open(home_folder(), "gate", clock));
+    return std::make_unique<SiteCount>(SiteCount{std::move(opened)});
+  }
 
-/// Not thread-safe.
-class SiteCount {
- public:
-  using Count = std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)>;
+  [[nodiscard]] std::function<Outcome<void>(const std::string&, const cluster::HostRanks&)> count()
+      const {
+    if (!counter->has_quota_service()) return {};
+    return std::bind_front(&cluster::JobCounter::count, counter.get());
+  }
 
-  /// `clock` outlives it. Errors: those of gate_pods and HostChips::open.
-  [[nodiscard]] static Outcome<std::unique_ptr<SiteCount>> open(Clock& clock);
+  void repeat() const { counter->repeat(); }
 
-  /// Counts a job's chips beside those of all hosts; empty where `daymark pod use` named no
-  /// register. Must not outlive this.
-  [[nodiscard]] Count count();
-
-  /// To be called every few seconds.
-  void repeat();
-
- private:
-  SiteCount(std::optional<cluster::QuotaClient> pods, HostChips chips, Clock& clock);
-
-  std::optional<cluster::QuotaClient> pods_;
-  HostChips chips_;
-  cluster::RankChecker judge_;
+  std::unique_ptr<cluster::JobCounter> counter;
 };
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// Notices the end of an outage of the pod register while no job asks it.
+// Notices that the cluster quota service has recovered, even while no job queries it.
 #pragma once
 
 #include <string>
@@ -8,9 +8,7 @@
 
 namespace daymark::cli {
 
-/// While the installation in `home` records an outage, the thread asks the register every few
-/// seconds and ends the outage once it answers. Otherwise an idle host would take the next outage
-/// for the same one, and refuse jobs without notice. `clock` outlives the thread.
+/// The thread calls cluster::end_outage_if_recovered every few seconds. `clock` must outlive it.
 [[nodiscard]] std::jthread watch_register_outage(const std::string& home, Clock& clock);
 
 }  // namespace daymark::cli

@@ -7,6 +7,7 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "status/phrases.h"
 #include "status/text.h"
 #include <fmt/format.h>
 
@@ -15,6 +16,7 @@
 #include "daymark/agent/words.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/net/errors.h"
+#include "daymark/node/gpu_status.h"
 
 namespace daymark::cli {
 
@@ -30,13 +32,9 @@ struct StatusOptions {
   bool check = false;
 };
 
-Outcome<agent::AgentState> ask(const std::string& socket) {
+Outcome<agent::AgentState> query_governor(const std::string& socket) {
   governor::Client client(agent::socket_transport(socket));
-  agent::AgentState out;
-  DAYMARK_TRY(const governor::Identity identity, client.identify());
-  out.chip = crypto::chip_id(identity.chip);
-  DAYMARK_TRY(out.status, client.status());
-  out.time = out.status.status.clock.latest;
+  DAYMARK_TRY(agent::AgentState out, node::query_gpu(client));
   out.absent = is_absent_at(socket);
   return out;
 }
@@ -53,11 +51,7 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
   Json document;
   document["level"] = "L1";
   if (tpm.enrolment.empty()) {
-    return ShownLevel{
-        std::move(document),
-        localised(language, {"  level: L1, so root on the host could forge this status\n",
-                             "  等级：L1，主机的 root 用户可以伪造此状态\n",
-                             "  等級：L1，主機的 root 使用者可以偽造此狀態\n"})};
+    return ShownLevel{std::move(document), status_phrase::level_l1.format(language)};
   }
   DAYMARK_TRY(const evidence::TpmVerdict verdict,
               ask_tpm_verdict(socket, tpm, session.clock()->now()));
@@ -65,19 +59,13 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
   document["level"] = bound ? "L2" : "L0";
   document["evidence"] = Json::parse(evidence::to_json(verdict));
   if (!bound) {
-    return ShownLevel{
-        std::move(document),
-        localised(language, {"  level: L0, {}\n", "  等级：L0，{}\n", "  等級：L0，{}\n"},
-                  sentence(verdict.reason.code, language))};
+    return ShownLevel{std::move(document), status_phrase::level_l0.format(
+                                               language, sentence(verdict.reason.code, language))};
   }
-  std::string text = localised(
-      language,
-      {"  level: L2, bound to {}\n", "  等级：L2，已绑定到 {}\n", "  等級：L2，已綁定到 {}\n"},
-      evidence::name_of_tpm(*verdict.certificate));
+  std::string text =
+      status_phrase::level_l2.format(language, evidence::name_of_tpm(*verdict.certificate));
   if (verdict.boot_changed) {
-    text += localised(language,
-                      {"  The host's boot measurements have changed since enrolment.\n",
-                       "  主机的启动度量值与登记时不同。\n", "  主機的開機度量值與登記時不同。\n"});
+    text += status_phrase::boot_changed.format(language);
   }
   return ShownLevel{std::move(document), std::move(text)};
 }
@@ -95,12 +83,10 @@ ChipLine home_line(const installation::ContextChip& chip, const Outcome<agent::A
   ChipLine line = line_of(chip.name, *state, language);
   if (state->status.status.standing == governor::Standing::unprovisioned) {
     line.state = state_label("pending", language);
-    line.rule = localised(language, {"The parties must approve this GPU with `daymark admit`.",
-                                     "须由签署方运行 `daymark admit` 批准此加速卡。",
-                                     "須由簽署方執行 `daymark admit` 核准此加速卡。"});
+    line.rule = status_phrase::needs_approval.format(language);
   }
   if (state->absent) {
-    line.state += localised(language, {" (absent)", "（不在位）", "（不在位）"});
+    line.state += status_phrase::absent_suffix.format(language);
     line.rule = absent_gpu_text(language);
   }
   return line;
@@ -110,15 +96,8 @@ ChipLine home_line(const installation::ContextChip& chip, const Outcome<agent::A
 Outcome<installation::Context> required_home(Language language) {
   DAYMARK_TRY(auto home, home_context());
   if (home) return *std::move(home);
-  return refuse(
-      errc::usage_wrong, {},
-      localised(
-          language,
-          {"There is no Daymark installation in {}. Start one with `daymark up`, or give a "
-           "governor's socket with --governor.",
-           "{} 中没有 Daymark 安装。请运行 `daymark up`，或用 --governor 指定治理器的套接字。",
-           "{} 中沒有 Daymark 安裝。請執行 `daymark up`，或用 --governor 指定治理器的通訊端。"},
-          home_folder()));
+  return refuse(errc::usage_wrong, {},
+                status_phrase::no_installation.format(language, home_folder()));
 }
 
 /// The socket that --governor gives, or else that of the named GPU in the local installation.
@@ -130,11 +109,7 @@ Outcome<std::string> chosen_socket(const StatusOptions& options, Language langua
 }
 
 std::string not_running_text(Language language) {
-  return localised(language,
-                   {"Daymark is not running in {}. Start it with `daymark up`.",
-                    "{} 中的 Daymark 未在运行。请用 `daymark up` 启动。",
-                    "{} 中的 Daymark 未在執行。請用 `daymark up` 啟動。"},
-                   home_folder());
+  return status_phrase::not_running.format(language, home_folder());
 }
 
 /// Shows every GPU of the local installation.
@@ -144,20 +119,20 @@ Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
   std::vector<ChipLine> lines;
   std::size_t unreachable = 0;
   Json chips = Json::array();
-  bool well = true;
+  bool is_healthy = true;
   for (const installation::ContextChip& chip : home.chips) {
-    const Outcome<agent::AgentState> state = ask(chip.governor);
+    const Outcome<agent::AgentState> state = query_governor(chip.governor);
     Json document{{"name", chip.name}, {"chip", chip.id}, {"state", "unreachable"}};
     if (!state && state.error().error.code == errc::net_unreachable) ++unreachable;
     if (state) document.update(Json::parse(agent::agent_state_json(*state)));
     chips.push_back(std::move(document));
     lines.push_back(home_line(chip, state, language));
-    well = well && state && (state->absent || agent::may_work(state->status.status.standing));
+    is_healthy = is_healthy && state && node::passes_health_check(*state);
   }
   const bool is_down = !lines.empty() && unreachable == lines.size();
   session.print({{"authority", home.authority}, {"chips", chips}},
                 is_down ? not_running_text(language) : print_table(lines, language));
-  return exit_of(well || !options.check);
+  return exit_of(is_healthy || !options.check);
 }
 
 Outcome<Exit> show_fleet(const StatusOptions& options, const Session& session) {
@@ -169,7 +144,7 @@ Outcome<Exit> show_status(const StatusOptions& options, const Session& session) 
   if (!options.authority.url.empty()) return show_fleet(options, session);
   if (options.socket.empty() && options.chip.empty()) return show_home(options, session);
   DAYMARK_TRY(const std::string socket, chosen_socket(options, session.language()));
-  DAYMARK_TRY(const agent::AgentState state, ask(socket));
+  DAYMARK_TRY(const agent::AgentState state, query_governor(socket));
   DAYMARK_TRY(const ShownLevel level, level_of(socket, options.tpm, session));
   Json out = Json::parse(agent::agent_state_json(state));
   out.update(level.document);
@@ -190,23 +165,16 @@ Outcome<Json> order_facts(const StatusOptions& options, bool asks_home, const Di
 /// One line with the signers of an order and the reason that they gave.
 std::string signers_line(const Digest& hash, const Json& facts, Language language) {
   if (!facts.contains("signers")) {
-    return localised(language,
-                     {"  order {}: add --authority to see who signed it and why\n",
-                      "  指令 {}：加上 --authority 可查看签署方和理由\n",
-                      "  指令 {}：加上 --authority 可查看簽署方和理由\n"},
-                     to_hex(hash));
+    return status_phrase::order_without_signers.format(language, to_hex(hash));
   }
   // dump() escapes any control characters in the authority's reply.
   std::string signers;
   for (const Json& name : facts["signers"])
     signers += (signers.empty() ? "" : ", ") + name.dump();
   std::erase(signers, '"');
-  std::string out = localised(
-      language, {"  order {}: signed by {}", "  指令 {}：由 {} 签署", "  指令 {}：由 {} 簽署"},
-      to_hex(hash), signers);
+  std::string out = status_phrase::order_signed_by.format(language, to_hex(hash), signers);
   if (const Json reason = facts.value("reason", Json()); reason.is_string()) {
-    out +=
-        localised(language, {", with the reason {}", "，理由为 {}", "，理由為 {}"}, reason.dump());
+    out += status_phrase::with_reason.format(language, reason.dump());
   }
   return out + "\n";
 }
@@ -215,34 +183,27 @@ Outcome<Exit> why(const StatusOptions& options, const Session& session) {
   const Language language = session.language();
   const bool asks_home = options.socket.empty() && options.authority.url.empty();
   DAYMARK_TRY(const std::string socket, chosen_socket(options, language));
-  DAYMARK_TRY(const agent::AgentState state, ask(socket));
+  DAYMARK_TRY(const agent::AgentState state, query_governor(socket));
   const governor::Status& status = state.status.status;
   const bool meant = options.socket.empty() || to_hex(state.chip.view()).starts_with(options.chip);
   if (!meant) {
     return refuse(errc::usage_wrong, {},
-                  localised(language,
-                            {"The governor at {} belongs to GPU {}, not to {}.",
-                             "{} 上的治理器属于加速卡 {}，而不是 {}。",
-                             "{} 上的治理器屬於加速卡 {}，而不是 {}。"},
-                            socket, to_hex(state.chip.view()), options.chip));
+                  status_phrase::wrong_governor.format(language, socket, to_hex(state.chip.view()),
+                                                       options.chip));
   }
   Json out = Json::parse(agent::agent_state_json(state));
   DAYMARK_TRY(const ShownLevel level, level_of(socket, options.tpm, session));
   out.update(level.document);
   std::string text = gpu_status_text(state, language) + level.text;
   out["orders"] = Json::array();
-  std::vector<Digest> hashes;
-  if (status.suspending != Digest{}) hashes.push_back(status.suspending);
-  for (std::size_t i = 0; i < status.pending_count; ++i)
-    hashes.push_back(status.pending[i].order);
-  for (const Digest& hash : hashes) {
+  for (const Digest& hash : node::restricting_orders(status)) {
     DAYMARK_TRY(const Json facts, order_facts(options, asks_home, hash));
     out["orders"].push_back(facts);
     text += signers_line(hash, facts, language);
   }
   out["lifted_by"] = remedies_of(status, Language::english);
   for (const std::string& way : remedies_of(status, language))
-    text += localised(language, {"  remedy: {}\n", "  解除方法：{}\n", "  解除方法：{}\n"}, way);
+    text += status_phrase::remedy_line.format(language, way);
   session.print(out, text);
   return Exit::success;
 }

@@ -14,12 +14,12 @@
 namespace daymark::cli {
 
 struct UpReport {
-  const installation::Directory& folder;
+  const installation::Directory& directory;
   const installation::Settings& settings;
   const installation::Context& context;
   UnixMillis limited_from;  ///< 0 if the GPUs have no licence yet.
   UnixMillis now;
-  bool is_unfair = false;  ///< The charter is not a trial, but fails `charter check`.
+  bool fails_charter_check = false;  ///< The charter is not a trial, but fails `charter check`.
   Language language = Language::english;
 };
 

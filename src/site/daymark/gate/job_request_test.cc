@@ -48,7 +48,7 @@ TEST(JobRequest, RunningJobMattersWhereTheWorkIsToStartNow) {
   EXPECT_TRUE(judge(status, {.may_share = true}));
 }
 
-TEST(JobRequest, SilentChipIsJudgedByWhatItsAgentWroteLast) {
+TEST(JobRequest, UnreachableGovernorFallsBackToTheStateFile) {
   const std::string file = std::filesystem::temp_directory_path() /
                            ("daymark-question-" + std::to_string(::getpid()) + ".json");
   const std::array governors{LocalGovernor{"gpu0", file + ".no-socket", file}};

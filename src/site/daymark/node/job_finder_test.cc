@@ -49,7 +49,7 @@ class JobFinderTest : public ::testing::Test {
       {directory.path(), directory.path()}, usage::JobLabelFile::open(labels).value(), random};
 };
 
-TEST_F(JobFinderTest, AsksTheGroupsOfWhoHoldsAChip) {
+TEST_F(JobFinderTest, UsesTheCgroupsOfTheGpusProcesses) {
   EXPECT_EQ(found(0), "");
   run(10, "0::/slurm/job_5/step_0");
   run(11, "0::/user.slice");
@@ -62,7 +62,7 @@ TEST_F(JobFinderTest, AsksTheGroupsOfWhoHoldsAChip) {
   EXPECT_EQ(found(0), "");
 }
 
-TEST_F(JobFinderTest, BelievesTheSchedulerFirst) {
+TEST_F(JobFinderTest, PrefersTheSchedulersRecord) {
   run(10, "0::/slurm/job_5/step_0");
   driver.held_by = {10};
   std::ofstream(directory.path() + "/slurm-9") << "SLURM_JOB_ID=9\nSLURM_JOB_GPUS=1\n";

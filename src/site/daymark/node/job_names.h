@@ -22,7 +22,7 @@ namespace daymark::node {
 [[nodiscard]] std::string user_job_name(const std::string& job, std::optional<unsigned> user);
 
 /// Like job_in_groups, but adds the user ID if a user named the cgroup. `root` is the cgroup v2
-/// mount point, or empty for the default.
+/// mount point, or empty to look it up.
 [[nodiscard]] std::string job_of_process_groups(std::string_view groups, std::string root = {});
 
 }  // namespace daymark::node

@@ -1,6 +1,11 @@
 #include "daymark/node/job_names.h"
 
+#include <filesystem>
+
 #include <gtest/gtest.h>
+#include <unistd.h>
+
+#include "daymark/tlog/log_testing.h"
 
 namespace daymark::node {
 namespace {
@@ -30,6 +35,16 @@ TEST(JobNames, AreThoseOfContainers) {
   EXPECT_EQ(job_in_groups("3:cpu:/docker/" + id + "\n"), "container:0123456789ab");
   EXPECT_EQ(job_in_groups("0::/machine.slice/libpod-" + id + ".scope/container"),
             "container:0123456789ab");
+}
+
+TEST(JobNames, IncludeTheUserIfUsersCanNameTheCgroup) {
+  namespace fs = std::filesystem;
+  const tlog::testing::TemporaryFolder mount;
+  const std::string groups = "1:name=systemd:/\n0::/shared/slurm/job_12\n";
+  fs::create_directories(mount.path() + "/shared/slurm/job_12");
+  EXPECT_EQ(job_of_process_groups(groups, mount.path()), "slurm:12");
+  fs::permissions(mount.path() + "/shared", fs::perms::all);
+  EXPECT_EQ(job_of_process_groups(groups, mount.path()), "slurm:12@" + std::to_string(::geteuid()));
 }
 
 TEST(JobNames, AreMissingElsewhere) {

@@ -42,7 +42,7 @@ TEST_F(JobNotesTest, TellAJobByItsNameAndHowManyChipsItHasOnAllHosts) {
   EXPECT_EQ(notes.job_named("slurm:1"), nullptr);
 }
 
-TEST_F(JobNotesTest, PassOverWhatIsNone) {
+TEST_F(JobNotesTest, SkipMalformedFiles) {
   write("slurm-13", "SLURM_JOB_GPUS=0\n");
   write("other", "SLURM_JOB_ID=1\nSLURM_JOB_GPUS=0\n");
   write("slurm-14", std::string(70'000, 'x'));

@@ -60,7 +60,7 @@ class RefusalsTest : public ::testing::Test {
       {left, labels, refusal_peak});
 };
 
-TEST_F(RefusalsTest, BecomeRecordsBeforeWhatTheMeterSays) {
+TEST_F(RefusalsTest, BecomeRecordsBeforeTheMetersReading) {
   ASSERT_TRUE(leave_labels(left, {refused_by("a"), refused_by("b"), {{2}, "slurm:7", "", "", ""}}));
   EXPECT_TRUE(read().empty()) << "they wait for the meter";
   EXPECT_FALSE(std::filesystem::exists(left));

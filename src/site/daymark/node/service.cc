@@ -6,8 +6,6 @@
 #include <mutex>
 #include <thread>
 
-#include <unistd.h>
-
 #include "daymark/agent/agent_metrics.h"
 #include "daymark/agent/errors.h"
 #include "daymark/agent/meter.h"
@@ -19,20 +17,16 @@
 #include "daymark/net/endpoint.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/unix_socket.h"
-#include "daymark/node/figures.h"
 #include "daymark/node/job_finder.h"
+#include "daymark/node/metrics.h"
 #include "daymark/node/refusals.h"
+#include "daymark/node/service_setup.h"
 
 namespace daymark::node {
 
 namespace {
 
 using installation::GovernedChip;
-
-std::string host_name() {
-  std::array<char, 256> out{};
-  return ::gethostname(out.data(), out.size() - 1) == 0 ? out.data() : "";
-}
 
 std::vector<Byte> refusal(Errc code) {
   ByteArray<64> space{};

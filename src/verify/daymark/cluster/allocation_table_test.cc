@@ -32,7 +32,7 @@ TEST(AllocationTable, JobsOfEightFillTheLicenceLikeOneOfAll) {
   EXPECT_TRUE(check_sum(table.sum_with(numbered(48), 8), licence));
 }
 
-TEST(AllocationTable, BoundThatNobodySaidRefusesNothing) {
+TEST(AllocationTable, UnreportedLimitRefusesNothing) {
   EXPECT_TRUE(check_sum(1'000'000, {}));
   EXPECT_FALSE(check_sum(2, {1, true}));
 }

@@ -47,7 +47,7 @@ TEST(LogEntry, NameIsHiddenBehindItsSalt) {
   EXPECT_NE(hide_name(Digest{1}, "a"), hide_name(Digest{1}, "b"));
 }
 
-TEST(LogEntry, NamesOfJobsSteerNoTerminal) {
+TEST(LogEntry, JobNamesHaveNoControlCharacters) {
   for (const char* good : {"slurm:12", "team/模型 7", "=1+1"})
     EXPECT_TRUE(is_job_name(good)) << good;
   for (const std::string& bad : {std::string(), std::string("a\nb"), std::string("\x1b[2J"),

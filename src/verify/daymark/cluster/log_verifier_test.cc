@@ -82,7 +82,7 @@ class LogVerifierTest : public ::testing::Test {
   tlog::NoteSigner signer{"pods.example", crypto::SecretKey{{9}}};
 };
 
-TEST_F(LogVerifierTest, TwoJobsThatSplitTheLicenceHold) {
+TEST_F(LogVerifierTest, TwoJobsWithinTheLimitAreValid) {
   add({1, 192, 192});
   add({2, 192, 384});
   add({1, 0, 192});
@@ -112,7 +112,7 @@ TEST_F(LogVerifierTest, OneChipTooManyIsFound) {
   EXPECT_EQ(found(), Names{"pod_exceeded"});
 }
 
-TEST_F(LogVerifierTest, HostThatSaysALargerBoundConvincesNobodyWhoKnowsTheLicence) {
+TEST_F(LogVerifierTest, KnownLimitOverridesTheHostsReport) {
   add({1, 500, 500, {1000}});
   EXPECT_EQ(found(), Names{});
   EXPECT_EQ(found({.cluster = 384}), Names{"pod_exceeded"});
@@ -160,7 +160,7 @@ TEST_F(LogVerifierTest, ChipMayServeTheNextJob) {
   EXPECT_EQ(found(), Names{});
 }
 
-TEST_F(LogVerifierTest, AlteredLogIsNoRecord) {
+TEST_F(LogVerifierTest, AlteredLogIsRefused) {
   add({1, 8, 8});
   add({2, 8, 16});
   sign_head();
@@ -175,7 +175,16 @@ TEST_F(LogVerifierTest, AlteredLogIsNoRecord) {
   EXPECT_FALSE(parse_record(bytes_of("no record")));
 }
 
-TEST_F(LogVerifierTest, LogThatWasBegunAnewIsNotTheEarlierOne) {
+TEST_F(LogVerifierTest, LogMustBeSignedByTheExpectedKey) {
+  add({1, 8, 8});
+  sign_head();
+  crypto::PublicKey expected = judge(record).value().signer;
+  EXPECT_EQ(found({.signer = &expected}), Names{});
+  expected.bytes[0] ^= 1U;
+  EXPECT_EQ(found({.signer = &expected}), Names{"pod_signer"});
+}
+
+TEST_F(LogVerifierTest, RestartedLogDoesNotExtendTheEarlierOne) {
   add({1, 8, 8});
   sign_head();
   const Record before = record;

@@ -36,19 +36,19 @@ class LocalQuotaService {
   }
 
   [[nodiscard]] Verification verification() {
-    const Record record = export_pods(folder_.path(), true).value();
+    const Record record = export_pods(directory_.path(), true).value();
     return cluster::judge(cluster::parse_record(cluster::write_record(record)).value(),
                           {.cluster = 384})
         .value();
   }
 
-  [[nodiscard]] std::string pods_directory() const { return folder_.path() + "/pods"; }
+  [[nodiscard]] std::string pods_directory() const { return directory_.path() + "/pods"; }
 
  private:
-  tlog::testing::TemporaryFolder folder_;
+  tlog::testing::TemporaryFolder directory_;
   SystemClock clock_;
   crypto::SeededRandom random_{5};
-  Outcome<QuotaService> opened_ = QuotaService::open(folder_.path(), clock_, random_);
+  Outcome<QuotaService> opened_ = QuotaService::open(directory_.path(), clock_, random_);
   RequestHandler handler_{*opened_};
 };
 
@@ -75,7 +75,7 @@ class CloudMatrixTest : public ::testing::Test {
 
 std::unique_ptr<testing::Supernode> CloudMatrixTest::machine;
 
-TEST(RequestHandler, GivesNoSumWhileItCannotStorePods) {
+TEST(RequestHandler, GivesNoTotalWhileItCannotStoreAllocations) {
   LocalQuotaService site;
   const QuotaClient pods = site.client();
   std::filesystem::remove(site.pods_directory());
@@ -86,7 +86,7 @@ TEST(RequestHandler, GivesNoSumWhileItCannotStorePods) {
   EXPECT_TRUE(std::filesystem::is_empty(site.pods_directory()));
 }
 
-TEST_F(CloudMatrixTest, WholeMachineIsOnePodAndTheNextChipIsRefused) {
+TEST_F(CloudMatrixTest, WholeMachineIsOneAllocationAndTheNextGpuIsRefused) {
   for (std::size_t i = 0; i < 48; ++i) {
     const auto place = open_with_chips(pods, {.job = "llm", .chips = 384}, 8, node(i));
     ASSERT_EQ(result_of_request(place), "ok");
@@ -141,7 +141,7 @@ TEST_F(CloudMatrixTest, ChipsRefuseWhatTheirHostExaggerates) {
   EXPECT_EQ(site.verification().findings.front().code, errc::pod_exceeded);
 }
 
-TEST_F(CloudMatrixTest, ChipIsInOnePod) {
+TEST_F(CloudMatrixTest, GpuBelongsToOneAllocation) {
   ASSERT_EQ(result_of_request(open_with_chips(pods, {.job = "a", .chips = 5}, 5, node(0))), "ok");
   const auto second = open_with_chips(pods, {.job = "b", .chips = 5}, 5, node(0));
   ASSERT_EQ(result_of_request(second), "ok");
@@ -171,13 +171,13 @@ TEST_F(CloudMatrixTest, ReaderChangesNothing) {
   EXPECT_TRUE(reader.sum("a"));
 }
 
-TEST_F(CloudMatrixTest, MoreJobsThanOneListHoldsAreListed) {
+TEST_F(CloudMatrixTest, ListSpansSeveralPages) {
   for (std::size_t i = 0; i < pod_list_max + 10; ++i)
     ASSERT_TRUE(pods.open({.job = "job " + std::to_string(i), .bound = {384}}));
   EXPECT_EQ(pods.list()->size(), pod_list_max + 10);
 }
 
-TEST_F(CloudMatrixTest, QuestionBeforeAJobCountsTheOthers) {
+TEST_F(CloudMatrixTest, JobCheckCountsOtherJobs) {
   ASSERT_TRUE(pods.open({.job = "a", .chips = 380, .bound = {384}}));
   EXPECT_TRUE(check_against_quota({.job = "b", .chips = 4}, {}, pods));
   const auto refused = check_against_quota({.job = "b", .chips = 5}, {}, pods);
@@ -191,7 +191,7 @@ TEST_F(CloudMatrixTest, QuestionBeforeAJobCountsTheOthers) {
   EXPECT_EQ(check_against_quota({.job = "b"}, {}, nobody).error().error.code, errc::pod_silent);
 }
 
-TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
+TEST_F(CloudMatrixTest, RanksAreCheckedAgainstServiceAndGpus) {
   SystemClock clock;
   const std::vector<governor::Client*> chips(node(0).begin(), node(0).end());
   RankChecker judge("node0#nccl", &pods, chips, clock);
@@ -203,7 +203,7 @@ TEST_F(CloudMatrixTest, RanksAreHeldToRegisterAndChips) {
   EXPECT_EQ(judge.take("pod:b", {1, 385}).error().error.code, errc::pod_sum);
 }
 
-TEST_F(CloudMatrixTest, SilentRegisterStopsNoRunningJob) {
+TEST_F(CloudMatrixTest, OutageStopsNoRunningJob) {
   SystemClock clock;
   const std::vector<governor::Client*> chips(node(0).begin(), node(0).end());
   const QuotaClient nobody(socket_channel("/nowhere/socket"));
@@ -212,7 +212,7 @@ TEST_F(CloudMatrixTest, SilentRegisterStopsNoRunningJob) {
   EXPECT_EQ(judge.take("slurm:1", {8, 385}).error().error.code, errc::pod_sum);
 }
 
-TEST(RequestHandler, MalformedQuestionsAreAnswered) {
+TEST(RequestHandler, MalformedRequestsGetAResponse) {
   LocalQuotaService site;
   for (const std::vector<Byte>& bytes :
        {std::vector<Byte>{}, {0x83, 1, 9, 0}, {0x83, 2, 1, 0}, {0x83, 1, 1, 0}, {0xFF}}) {

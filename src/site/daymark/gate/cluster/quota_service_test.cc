@@ -28,7 +28,7 @@ class QuotaServiceTest : public ::testing::Test {
 
   void restart() {
     pods.reset();
-    auto opened = QuotaService::open(folder.path(), clock, random, limits);
+    auto opened = QuotaService::open(directory.path(), clock, random, limits);
     ASSERT_TRUE(opened) << describe(opened.error());
     pods = std::make_unique<QuotaService>(*std::move(opened));
   }
@@ -49,21 +49,21 @@ class QuotaServiceTest : public ::testing::Test {
   [[nodiscard]] std::uint32_t sum() { return pods->sum("").others; }
 
   [[nodiscard]] Verification verification() {
-    const auto record = export_pods(folder.path(), true);
+    const auto record = export_pods(directory.path(), true);
     EXPECT_TRUE(record) << describe(record.error());
     const auto out = cluster::judge(*record, {.cluster = 384});
     EXPECT_TRUE(out) << entry_of(out.error().code).name;
     return *out;
   }
 
-  tlog::testing::TemporaryFolder folder;
+  tlog::testing::TemporaryFolder directory;
   ManualClock clock{UnixMillis{1'796'083'200'000}};
   crypto::SeededRandom random{3};
   CredentialLimits limits;
   std::unique_ptr<QuotaService> pods;
 };
 
-TEST_F(QuotaServiceTest, FortyEightJobsOfEightAreAll) {
+TEST_F(QuotaServiceTest, FortyEightJobsOfEightFillTheLimit) {
   for (int job = 0; job < 48; ++job)
     ASSERT_EQ(open("job " + std::to_string(job), 8), "ok");
   EXPECT_EQ(open("one more", 1), "pod_sum");
@@ -77,7 +77,7 @@ TEST_F(QuotaServiceTest, FortyEightJobsOfEightAreAll) {
   EXPECT_EQ(out.pods.size(), 49U);
 }
 
-TEST_F(QuotaServiceTest, HostsOfOneJobShareItsPod) {
+TEST_F(QuotaServiceTest, HostsOfOneJobShareItsAllocation) {
   const auto first = pods->allocate({"a", 16, hours(1), licence});
   const auto second = pods->allocate({"a", 16, hours(1), licence});
   ASSERT_TRUE(first && second);
@@ -89,7 +89,7 @@ TEST_F(QuotaServiceTest, HostsOfOneJobShareItsPod) {
   EXPECT_EQ(open("a", 16, {8}), "pod_sum") << "this host's chips allow fewer";
 }
 
-TEST_F(QuotaServiceTest, WhatWasAcknowledgedOutlivesTheProcess) {
+TEST_F(QuotaServiceTest, AcknowledgedChangesSurviveARestart) {
   ASSERT_EQ(open("a", 380), "ok");
   const JobId job = pods->list().front().id;
   restart();
@@ -102,10 +102,10 @@ TEST_F(QuotaServiceTest, WhatWasAcknowledgedOutlivesTheProcess) {
   EXPECT_EQ(open("b", 384), "ok");
 }
 
-TEST_F(QuotaServiceTest, OpensAPodFileOfTheFirstVersion) {
+TEST_F(QuotaServiceTest, ReadsAVersionOneAllocationFile) {
   ASSERT_EQ(open("a", 380), "ok");
   const JobId job = pods->list().front().id;
-  const StoredAllocation kept = load_allocation(folder.path(), job).value();
+  const StoredAllocation kept = load_allocation(directory.path(), job).value();
   const std::vector<Byte> first = cbor::encode([&](cbor::Writer& out) {
     out.open_array(4);
     out.put_unsigned(1);
@@ -113,13 +113,13 @@ TEST_F(QuotaServiceTest, OpensAPodFileOfTheFirstVersion) {
     out.put_bool(false);
     cluster::put_opening(out, kept.opening);
   });
-  ASSERT_TRUE(write_file(folder.path() + "/pods/" + to_hex(job.view()), first));
+  ASSERT_TRUE(write_file(directory.path() + "/pods/" + to_hex(job.view()), first));
   restart();
   EXPECT_EQ(open("b", 5), "pod_sum");
   EXPECT_TRUE(pods->close("a", {}, {"host", false, 64})) << "its opener is not known";
 }
 
-TEST_F(QuotaServiceTest, PodsEndWhereNobodyRenewsThem) {
+TEST_F(QuotaServiceTest, AllocationsExpireUnlessRenewed) {
   ASSERT_EQ(open("a", 384), "ok");
   clock.advance(minutes(50));
   ASSERT_TRUE(pods->renew("a", hours(1)));
@@ -131,13 +131,13 @@ TEST_F(QuotaServiceTest, PodsEndWhereNobodyRenewsThem) {
   EXPECT_TRUE(verification().findings.empty());
 }
 
-TEST_F(QuotaServiceTest, ClockThatIsSetEndsNoPod) {
+TEST_F(QuotaServiceTest, SettingTheClockExpiresNothing) {
   ASSERT_EQ(open("a", 384), "ok");
   clock.set_skew(days(2));
   EXPECT_EQ(open("b", 1), "pod_sum");
 }
 
-TEST_F(QuotaServiceTest, HostsCanRenewWhatEndedWhileNobodyServed) {
+TEST_F(QuotaServiceTest, HostsCanRenewWhatExpiredDuringDowntime) {
   ASSERT_EQ(open("a", 384), "ok");
   pods.reset();
   clock.advance(days(1));
@@ -156,17 +156,17 @@ TEST_F(QuotaServiceTest, ShrunkenLicenceTakesNoNewJobs) {
   EXPECT_EQ(open("b", 192, {192}), "ok");
 }
 
-TEST_F(QuotaServiceTest, ObservingChipsAreRefusedNothing) {
+TEST_F(QuotaServiceTest, ObserveOnlyModeRefusesNothing) {
   ASSERT_EQ(open("a", 384, {384, true}), "ok");
   ASSERT_EQ(open("b", 100, {384, true}), "ok");
-  const auto record = export_pods(folder.path(), false);
+  const auto record = export_pods(directory.path(), false);
   const auto out = cluster::judge(*record);
   EXPECT_EQ(out->noted, 1U);
   EXPECT_TRUE(out->findings.empty());
   EXPECT_TRUE(out->pods.front().name.empty());
 }
 
-TEST_F(QuotaServiceTest, AskerWithoutChipsGoesByWhatHostsSaid) {
+TEST_F(QuotaServiceTest, CallerWithoutGpusUsesTheReportedLimit) {
   EXPECT_EQ(open("a", 500, {}), "ok") << "nobody said anything yet";
   ASSERT_TRUE(pods->close("a"));
   ASSERT_EQ(open("b", 8), "ok");
@@ -177,13 +177,13 @@ TEST_F(QuotaServiceTest, AskerWithoutChipsGoesByWhatHostsSaid) {
   EXPECT_EQ(open("c", 380, {}), "ok") << "an old word refuses nobody";
 }
 
-TEST_F(QuotaServiceTest, WishesHaveLimits) {
+TEST_F(QuotaServiceTest, InvalidRequestsAreRefused) {
   EXPECT_EQ(open("", 1), "pod_wish");
   EXPECT_EQ(open("a\n", 1), "pod_wish");
   EXPECT_EQ(open("a", 0), "pod_wish");
   EXPECT_EQ(pods->allocate({"a", 1, seconds(1), licence}).error().error.code, errc::pod_wish);
   EXPECT_EQ(pods->close("a").error().error.code, errc::pod_unknown);
-  EXPECT_TRUE(std::filesystem::is_empty(folder.path() + "/pods"));
+  EXPECT_TRUE(std::filesystem::is_empty(directory.path() + "/pods"));
 }
 
 TEST_F(QuotaServiceTest, ManySmallCommunicatorsAddUp) {
@@ -217,7 +217,7 @@ TEST_F(QuotaServiceTest, LargeCommunicatorCountsWithItsFirstRank) {
   EXPECT_EQ(sum(), 0U);
 }
 
-TEST_F(QuotaServiceTest, RanksStayWithinThePodOfTheirJob) {
+TEST_F(QuotaServiceTest, RanksStayWithinTheirJobsAllocation) {
   ASSERT_EQ(open("a", 16), "ok");
   EXPECT_EQ(count("a", "node0", {8, 16}), "ok");
   EXPECT_EQ(count("a", "node1", {8, 16}), "ok");
@@ -248,22 +248,22 @@ TEST_F(QuotaServiceTest, SchedulerTakesOverWhatRanksOpened) {
   EXPECT_EQ(sum(), 16U);
 }
 
-TEST_F(QuotaServiceTest, TwoDoNotServeOneFolder) {
-  const auto second = QuotaService::open(folder.path(), clock, random);
+TEST_F(QuotaServiceTest, DirectoryIsLocked) {
+  const auto second = QuotaService::open(directory.path(), clock, random);
   ASSERT_FALSE(second);
   EXPECT_EQ(entry_of(second.error().error.code).name, "folder_locked");
 }
 
-TEST_F(QuotaServiceTest, LostLogIsNotBegunAnew) {
+TEST_F(QuotaServiceTest, LostLogIsNotRecreated) {
   ASSERT_EQ(open("a", 8), "ok");
   pods.reset();
-  std::filesystem::remove_all(folder.path() + "/log");
-  const auto again = QuotaService::open(folder.path(), clock, random);
+  std::filesystem::remove_all(directory.path() + "/log");
+  const auto again = QuotaService::open(directory.path(), clock, random);
   ASSERT_FALSE(again);
   EXPECT_EQ(entry_of(again.error().error.code).name, "log_missing");
 }
 
-TEST_F(QuotaServiceTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
+TEST_F(QuotaServiceTest, AHostBlocksOthersOnlyWithItsOwnGpus) {
   const QuotaCaller host{"host", false, 0};
   ASSERT_TRUE(pods->allocate({"observed", 500, days(30), {0, true}}, host));
   EXPECT_EQ(sum(), 0U);
@@ -277,7 +277,7 @@ TEST_F(QuotaServiceTest, AHostHoldsOnlyItsOwnChipsAgainstOthers) {
   EXPECT_EQ(open("one more", 1), "pod_sum");
 }
 
-TEST_F(QuotaServiceTest, AStrangerNeitherEndsAPodNorTakesItsName) {
+TEST_F(QuotaServiceTest, AThirdPartyCannotCloseAnAllocationOrTakeItsName) {
   const QuotaCaller host{"host", false, 0};
   const QuotaCaller stranger{"stranger", false, 0};
   ASSERT_TRUE(pods->allocate({"job", 1, hours(1), licence}, stranger));
@@ -317,7 +317,7 @@ class CredentialQuotaTest : public QuotaServiceTest {
 
   [[nodiscard]] std::set<std::string> names_kept() {
     std::set<std::string> out;
-    for (const auto record = export_pods(folder.path(), true);
+    for (const auto record = export_pods(directory.path(), true);
          const AllocationDetails& one : record->openings)
       out.insert(one.name);
     return out;
@@ -363,7 +363,7 @@ TEST_F(CredentialQuotaTest, AHostHasFewSharesAtOnce) {
   EXPECT_EQ(open_as(busy, "b"), "ok");
 }
 
-TEST_F(CredentialQuotaTest, AHostExpiresOnlyItsOwnClosedPods) {
+TEST_F(CredentialQuotaTest, AHostExpiresOnlyItsOwnClosedAllocations) {
   run_job(quiet, "quiet");
   ASSERT_EQ(open_as(busy, "both"), "ok");
   run_job(quiet, "both");

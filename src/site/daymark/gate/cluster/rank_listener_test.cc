@@ -79,8 +79,8 @@ class RankListenerTest : public ::testing::Test {
     return of(job) == ranks;
   }
 
-  tlog::testing::TemporaryFolder folder;
-  std::string path = folder.path() + "/ranks";
+  tlog::testing::TemporaryFolder directory;
+  std::string path = directory.path() + "/ranks";
   std::mutex mutex;
   std::map<std::string, HostRanks> told;
   int questions = 0;
@@ -110,7 +110,7 @@ TEST_F(RankListenerTest, RefusedRankDoesNotCount) {
   EXPECT_EQ(second.say("1 1 1 b"), "ok") << "it may do something else";
 }
 
-TEST_F(RankListenerTest, NonsenseIsAnsweredAndHarmsNobody) {
+TEST_F(RankListenerTest, MalformedMessageIsRefusedAndHarmless) {
   TestRank rank(path);
   for (const char* bad : {"x", "1 2 3 a", "2 8 1 a", "1 8 0 a", "1 8 1 ", "1 8 1 a\nb", "1 8 1",
                           "1 99999999999 1 a", "1 -8 1 a"})

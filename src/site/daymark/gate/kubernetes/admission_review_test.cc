@@ -79,7 +79,7 @@ TEST(Review, WorkWithinItIsAllowed) {
   }
 }
 
-TEST(Review, DeletionsAndUpdatesThatAskForNoMoreAskNobody) {
+TEST(Review, DeletionsAndUpdatesThatRequestNoMoreAreNotChecked) {
   Licence licence;
   for (const char* name : {"1.20/delete-pod-small.json", "1.20/update-pod-small.json"})
     EXPECT_EQ(answer_to(recorded(name), licence.rules())["allowed"], true);
@@ -92,7 +92,7 @@ TEST(Review, DeletionsAndUpdatesThatAskForNoMoreAskNobody) {
   EXPECT_TRUE(licence.asked.empty());
 }
 
-TEST(Review, WhatGrowsOrIsResumedIsAskedFor) {
+TEST(Review, GrowingOrResumedObjectsAreChecked) {
   Licence licence;
   json grows = json::parse(recorded("1.20/create-job-train.json"));
   grows["request"]["operation"] = "UPDATE";
@@ -105,7 +105,7 @@ TEST(Review, WhatGrowsOrIsResumedIsAskedFor) {
   EXPECT_EQ(answer_to(grows.dump(), licence.rules())["allowed"], false);
 }
 
-TEST(Review, ScalingIsJudgedByTheObjectThatIsScaled) {
+TEST(Review, ScalingUsesTheScaledObjectsTemplate) {
   Licence licence;
   ReviewRules rules = licence.rules();
   const std::string body = recorded("1.34/update-scale-serve.json");  // From 2 to 5 pods.
@@ -129,7 +129,7 @@ TEST(Review, ScalingIsJudgedByTheObjectThatIsScaled) {
             std::vector<std::string>{"/apis/apps/v1/namespaces/default/deployments/serve"});
 }
 
-TEST(Review, ExemptNamespacesAskNobody) {
+TEST(Review, ExemptNamespacesAreNotChecked) {
   Licence licence;
   ReviewRules rules = licence.rules();
   rules.exempt = {"ci"};
@@ -144,7 +144,7 @@ TEST(Review, ExemptNamespacesAskNobody) {
             false);
 }
 
-TEST(Review, DryRunIsAnsweredTheSameAndNotNoted) {
+TEST(Review, DryRunGetsTheSameResponseButIsNotLogged) {
   Licence licence;
   const std::string real = recorded("1.20/create-pod-big.json");
   const std::string dry = changed("1.20/create-pod-big.json", {{"request", {{"dryRun", true}}}});
@@ -166,13 +166,14 @@ TEST(Review, ObservingChipsWarn) {
 TEST(Review, ControlCharactersReachNoLog) {
   Licence licence;
   const std::string body =
-      changed("1.20/create-pod-big.json", {{"request", {{"name", "a\nb\x1b[2J"}}}});
+      changed("1.20/create-pod-big.json", {{"request", {{"name", "a\nb\x1b[2J\xc2\x9b!"}}}});
   const Outcome<ReviewResponse> answer = answer_review(body, licence.rules());
   ASSERT_TRUE(answer);
   EXPECT_TRUE(std::ranges::none_of(answer->note, [](char c) { return c >= 0 && c < ' '; }));
+  EXPECT_TRUE(answer->note.contains("/a?b?[2J?!")) << answer->note;
 }
 
-TEST(Review, OtherBodiesAreToldWhatIsWrong) {
+TEST(Review, MalformedBodiesGetAnExplanation) {
   Licence licence;
   const auto trouble = [&](const std::string& body) {
     const Outcome<ReviewResponse> answer = answer_review(body, licence.rules());
@@ -200,7 +201,7 @@ governor::Status observing(std::uint32_t cluster_max) {
   return out;
 }
 
-TEST(Foresight, TellsWhatTheNextLicenceRefuses) {
+TEST(ObserveOnlyCheck, PredictsWhatTheNextLicenceRefuses) {
   const gate::JobRequest request{.chips = 9, .chips_here = 0};
   const Result<void> later = foresee(observing(8), request);
   ASSERT_FALSE(later);

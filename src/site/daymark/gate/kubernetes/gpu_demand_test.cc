@@ -37,7 +37,7 @@ std::uint32_t chips_of_object(const json& spec) {
   return need->chips();
 }
 
-TEST(KubernetesNeed, ContainersAddUpAndInitContainersTakeTurns) {
+TEST(GpuDemandOf, ContainersAddUpAndInitContainersTakeTurns) {
   EXPECT_EQ(chips_of(pod_of({container_of(2), container_of(3)})), 5U);
   EXPECT_EQ(chips_of(pod_of({container_of(2)}, {container_of(4), container_of(3)})), 4U);
   EXPECT_EQ(chips_of(pod_of({container_of(2)}, {sidecar_of(1), container_of(3)})), 4U);
@@ -45,20 +45,20 @@ TEST(KubernetesNeed, ContainersAddUpAndInitContainersTakeTurns) {
   EXPECT_EQ(chips_of(pod_of({{{"name", "plain"}}})), 0U);
 }
 
-TEST(KubernetesNeed, NamesAddUpEachWithItsOwnPeak) {
+TEST(GpuDemandOf, NamesAddUpEachWithItsOwnPeak) {
   const json spec =
       pod_of({container_of(2), container_of(1, "amd.com/gpu")}, {container_of(3, "amd.com/gpu")});
   EXPECT_EQ(chips_of(spec), 5U);
 }
 
-TEST(KubernetesNeed, SharesFillWholeChips) {
+TEST(GpuDemandOf, SharesFillWholeChips) {
   EXPECT_EQ(chips_of(pod_of({container_of(7, "nvidia.com/mig-1g.10gb")})), 1U);
   EXPECT_EQ(chips_of(pod_of({container_of(8, "nvidia.com/mig-1g.10gb")})), 2U);
   const json template_of_one{{"spec", pod_of({container_of(1, "nvidia.com/mig-1g.10gb")})}};
   EXPECT_EQ(chips_of_object({{"replicas", 14}, {"template", template_of_one}}), 2U);
 }
 
-TEST(KubernetesNeed, PodsOfControllersCountAsFarAsTheyRunAtOnce) {
+TEST(GpuDemandOf, PodsOfControllersCountAsFarAsTheyRunAtOnce) {
   const json one{{"spec", pod_of({container_of(4)})}};
   EXPECT_EQ(chips_of_object(one["spec"]), 4U);
   EXPECT_EQ(chips_of_object({{"template", one}}), 4U);
@@ -71,12 +71,12 @@ TEST(KubernetesNeed, PodsOfControllersCountAsFarAsTheyRunAtOnce) {
   EXPECT_EQ(chips_of_object({{"schedule", "@daily"}, {"jobTemplate", job}}), 8U);
 }
 
-TEST(KubernetesNeed, RequestsAloneCountAsWell) {
+TEST(GpuDemandOf, RequestsAloneCountAsWell) {
   const json asked{{"resources", {{"requests", {{"nvidia.com/gpu", 2}}}}}};
   EXPECT_EQ(chips_of(pod_of({asked})), 2U);
 }
 
-TEST(KubernetesNeed, OddObjectsNeedNothingAndWrongQuantitiesAreTold) {
+TEST(GpuDemandOf, OddObjectsNeedNothingAndWrongQuantitiesAreErrors) {
   for (const json& odd : {json(), json(3), json::array({1}), json{{"containers", "x"}},
                           json{{"containers", {1, nullptr}}}})
     EXPECT_EQ(chips_of(odd), 0U) << odd.dump();
@@ -86,7 +86,7 @@ TEST(KubernetesNeed, OddObjectsNeedNothingAndWrongQuantitiesAreTold) {
   EXPECT_EQ(need.error().code, errc::admission_quantity);
 }
 
-TEST(KubernetesNeed, EnormousNumbersStayNumbers) {
+TEST(GpuDemandOf, HugeNumbersDoNotOverflow) {
   const json one{{"spec", pod_of({container_of(2'000'000'000)})}};
   EXPECT_GE(chips_of_object({{"replicas", 2'000'000'000}, {"template", one}}), 1'000'000'000U);
 }
@@ -113,7 +113,7 @@ int peak_by_steps(const std::vector<Started>& starting, const std::vector<int>& 
   return peak;
 }
 
-RC_GTEST_PROP(KubernetesNeed, IsThePeakOfThePodsLife, ()) {
+RC_GTEST_PROP(GpuDemandOf, IsThePeakOfThePodsLife, ()) {
   const auto gpus = rc::gen::inRange(0, 9);
   const auto starting = *rc::gen::container<std::vector<Started>>(
       rc::gen::construct<Started>(gpus, rc::gen::arbitrary<bool>()));

@@ -105,7 +105,7 @@ TEST_F(KueueControllerTest, DecidesWhatIsListedAndWhatComes) {
   EXPECT_EQ(cluster.watched, (std::vector<std::string>{"100", "150"}));
 }
 
-TEST_F(KueueControllerTest, ListsAgainWhereItsPlaceIsGone) {
+TEST_F(KueueControllerTest, ListsAgainWhenItsResourceVersionExpires) {
   cluster.watches = {"{\"type\":\"ERROR\",\"object\":{\"kind\":\"Status\",\"code\":410}}\n"};
   KueueController one = controller();
   ASSERT_TRUE(one.pass());
@@ -114,7 +114,7 @@ TEST_F(KueueControllerTest, ListsAgainWhereItsPlaceIsGone) {
   EXPECT_EQ(cluster.state_of("missed"), "Ready");
 }
 
-TEST_F(KueueControllerTest, UndecidedIsAskedForAgain) {
+TEST_F(KueueControllerTest, UndecidedWorkloadIsRetried) {
   const json workload = workload_of("train", 1, 1);
   cluster.list({workload});
   cluster.put(ScriptedCluster::base + "namespaces/default/workloads/train", workload);
@@ -127,7 +127,7 @@ TEST_F(KueueControllerTest, UndecidedIsAskedForAgain) {
   EXPECT_EQ(cluster.state_of("train"), "Ready");
 }
 
-TEST_F(KueueControllerTest, ConflictIsNoTroubleAndRefusalIs) {
+TEST_F(KueueControllerTest, ConflictIsIgnoredButRefusalIsAnError) {
   cluster.list({workload_of("train", 1, 1)});
   cluster.answers.at(ScriptedCluster::base + "admissionchecks/daymark") = net::json_response(
       200, R"({"metadata": {"name": "daymark"}, "spec": {"controllerName": "daymark/gate"},
@@ -140,7 +140,7 @@ TEST_F(KueueControllerTest, ConflictIsNoTroubleAndRefusalIs) {
   EXPECT_EQ(passed.error().error.code, errc::admission_api);
 }
 
-TEST_F(KueueControllerTest, OneBadWorkloadHoldsUpNoOther) {
+TEST_F(KueueControllerTest, MalformedWorkloadDoesNotBlockOthers) {
   json bad = workload_of("bad", 1, 1);
   bad["spec"]["podSets"][0]["template"]["spec"]["containers"][0]["resources"]["requests"]
      ["nvidia.com/gpu"] = "x";

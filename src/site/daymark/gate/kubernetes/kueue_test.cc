@@ -26,7 +26,7 @@ TEST(Kueue, WorkloadWithQuotaWaitsForItsUndecidedCheck) {
   EXPECT_EQ(waiting->need.pods, 4U);
 }
 
-TEST(Kueue, OthersNeedNoWord) {
+TEST(Kueue, OtherWorkloadsNeedNoDecision) {
   json none = workload_of("train", 4, 4);
   none["status"]["admissionChecks"][0]["name"] = "other";
   EXPECT_FALSE(read(none));
@@ -72,7 +72,7 @@ TEST(Kueue, StateFollowsFromTheRefusal) {
   EXPECT_EQ(judge_workload(workload, yes, Language::english).state, CheckState::ready);
 }
 
-TEST(Kueue, WorkWithoutAcceleratorsAsksNobody) {
+TEST(Kueue, WorkloadWithoutGpusIsNotChecked) {
   const auto never = [](const gate::JobRequest& /*request*/) -> Outcome<void> {
     ADD_FAILURE();
     return {};
@@ -80,7 +80,7 @@ TEST(Kueue, WorkWithoutAcceleratorsAsksNobody) {
   EXPECT_EQ(judge_workload({}, never, Language::english).state, CheckState::ready);
 }
 
-TEST(Kueue, AppliedObjectHoldsOneCheckAndTheJudgedVersion) {
+TEST(Kueue, AppliedObjectHasOneCheckAndTheCheckedVersion) {
   const WaitingWorkload workload = read(workload_of("train", 4, 4)).value();
   const UnixMillis now{1'798'106'400'123};
   const json applied =

@@ -50,14 +50,14 @@ TEST(AcceleratorNames, KnownNamesArePartsOfChips) {
   EXPECT_EQ(8 * names.parts_of("amd.com/cpx_nps4"), chip_parts);
 }
 
-TEST(AcceleratorNames, OtherResourcesAreNone) {
+TEST(AcceleratorNames, OtherResourcesAreNotGpus) {
   const AcceleratorNames names;
   for (const char* other : {"cpu", "memory", "hugepages-2Mi", "nvidia.com/gpumem", "rdma/hca", "",
                             "huawei.com/Ascend910B3-memory", "NVIDIA.com/gpu", "example.com/npu"})
     EXPECT_EQ(names.parts_of(other), 0U) << other;
 }
 
-TEST(AcceleratorNames, SettingsGoBefore) {
+TEST(AcceleratorNames, SettingsTakePrecedence) {
   const AcceleratorNames names(
       {{"example.com/npu*", 2 * chip_parts}, {"nvidia.com/gpu.shared", 0}});
   EXPECT_EQ(names.parts_of("example.com/npu-large"), 2 * chip_parts);

@@ -59,7 +59,7 @@ TEST(ContainerCdi, HookComesWithEveryDevice) {
     "name": "permit", "containerEdits": {"env": ["DAYMARK_PERMIT=asked"]}}])"));
 }
 
-TEST(ContainerCdi, NumberWithoutAFileIsMade) {
+TEST(ContainerCdi, NumberWithoutAFileGetsADeviceNode) {
   const json document = json::parse(print_cdi(std::vector<AcceleratorFile>{{{10, 229}}}, asking));
   EXPECT_EQ(document.at("devices").at(0), json::parse(R"({"name": "10-229", "containerEdits":
     {"deviceNodes": [{"path": "/dev/10-229", "type": "c", "major": 10, "minor": 229}]}})"));

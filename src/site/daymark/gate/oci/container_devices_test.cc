@@ -28,7 +28,7 @@ DeviceRule gpu_rule(std::optional<std::uint32_t> minor) {
   return {.allow = true, .type = 'c', .major = 195, .minor = minor};
 }
 
-TEST(ContainerDevices, RulesTellHowMany) {
+TEST(ContainerDevices, RulesDetermineTheCount) {
   EXPECT_EQ(count({.rules = {deny_all}}), 0U);
   EXPECT_EQ(count({.rules = {deny_all, gpu_rule(1)}}), 1U);
   EXPECT_EQ(count({.rules = {deny_all, gpu_rule(0), gpu_rule(1), gpu_rule(255)}}), 2U);
@@ -38,7 +38,7 @@ TEST(ContainerDevices, RulesTellHowMany) {
   EXPECT_EQ(count({.rules = {allow_all, deny_all}}), 0U);
 }
 
-TEST(ContainerDevices, MakingANodeOrABlockDeviceIsNoUse) {
+TEST(ContainerDevices, MknodAndBlockDevicesDoNotCount) {
   const DeviceRule mknod_alone{.allow = true, .type = 'c', .opens = false};
   const DeviceRule block{.allow = true, .type = 'b'};
   EXPECT_EQ(count({.rules = {deny_all, mknod_alone, block}}), 0U);

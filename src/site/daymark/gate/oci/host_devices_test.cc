@@ -14,7 +14,7 @@ using testing::IsEmpty;
 constexpr DeviceId null_device{1, 3};
 constexpr DeviceId full_device{1, 7};
 
-TEST(ContainerMachine, NumbersLeadToFiles) {
+TEST(HostDevices, NumbersLeadToFiles) {
   const std::vector<AcceleratorNumber> numbers{{.id = null_device}, {.id = full_device}};
   const auto found = find_accelerator_files(numbers);
   EXPECT_THAT(found, ElementsAre(Field(&AcceleratorFile::path, "/dev/full"),
@@ -22,7 +22,7 @@ TEST(ContainerMachine, NumbersLeadToFiles) {
   EXPECT_TRUE(found.front().shared);
 }
 
-TEST(ContainerMachine, EveryMinorNumberIsFound) {
+TEST(HostDevices, EveryMinorNumberIsFound) {
   const std::vector<AcceleratorNumber> numbers{{.id = {1, 0}, .any_minor = true, .named = true}};
   const auto found = find_accelerator_files(numbers);
   EXPECT_GT(found.size(), 2U);
@@ -32,7 +32,7 @@ TEST(ContainerMachine, EveryMinorNumberIsFound) {
   }
 }
 
-TEST(ContainerMachine, OnlyWhatAPersonNamedStandsWithoutAFile) {
+TEST(HostDevices, OnlyListedNumbersCountWithoutAFile) {
   constexpr DeviceId nowhere{4000, 7};
   EXPECT_THAT(find_accelerator_files(std::vector<AcceleratorNumber>{{.id = nowhere}}), IsEmpty());
   const std::vector<AcceleratorNumber> named{{.id = nowhere, .named = true}};
@@ -41,7 +41,7 @@ TEST(ContainerMachine, OnlyWhatAPersonNamedStandsWithoutAFile) {
               ElementsAre(Field(&AcceleratorFile::id, nowhere)));
 }
 
-TEST(ContainerMachine, NamesTellWhatOneAcceleratorHasForItself) {
+TEST(HostDevices, FileNamesDistinguishSharedFiles) {
   for (const char* const path : {"/dev/nvidia0", "/dev/nvidia15", "/dev/davinci7", "/dev/vfio/12",
                                  "/dev/dri/renderD128", "/dev/vfio/devices/vfio3"})
     EXPECT_FALSE(is_shared_file(path)) << path;
@@ -51,7 +51,7 @@ TEST(ContainerMachine, NamesTellWhatOneAcceleratorHasForItself) {
     EXPECT_TRUE(is_shared_file(path)) << path;
 }
 
-TEST(ContainerMachine, OnlyCharacterDevicesHaveNumbers) {
+TEST(HostDevices, OnlyCharacterDevicesHaveNumbers) {
   EXPECT_EQ(device_at("/dev/null"), null_device);
   EXPECT_EQ(device_at("/dev/fd"), std::nullopt);
   EXPECT_EQ(device_at("/dev/nowhere"), std::nullopt);

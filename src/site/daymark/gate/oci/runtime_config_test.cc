@@ -67,7 +67,7 @@ TEST(OciConfig, ReadsWhatAContainerMayUse) {
   EXPECT_EQ(config->nvidia_devices, "");
 }
 
-TEST(OciConfig, MissingMembersSayNothing) {
+TEST(OciConfig, MissingFieldsAreAllowed) {
   for (const char* const bare : {"{}", R"({"linux":null})", R"({"linux":{"resources":{}}})",
                                  R"({"linux":{"resources":{"devices":null}},"mounts":[]})"}) {
     const auto config = parse(bare);
@@ -92,7 +92,7 @@ TEST(OciConfig, NvidiasHookReadsTheEnvironment) {
   EXPECT_EQ(none->nvidia_devices, "");
 }
 
-TEST(OciConfig, WrongEntriesAreNamedWithTheirPlace) {
+TEST(OciConfig, WrongEntriesAreReportedWithTheirPath) {
   for (const char* const rule :
        {"7", R"({"allow":"yes"})", R"({"allow":true,"type":"x"})", R"({"major":"195"})",
         R"({"major":1.5})", R"({"minor":4294967296})"}) {
@@ -106,7 +106,7 @@ TEST(OciConfig, WrongEntriesAreNamedWithTheirPlace) {
   EXPECT_FALSE(parse(R"({"mounts":["/data"]})"));
 }
 
-TEST(OciConfig, TwiceNamedAndDeeplyNestedMembersAreRefused) {
+TEST(OciConfig, DuplicateAndDeeplyNestedFieldsAreRefused) {
   const auto twice = parse(R"({"linux":{},"linux":{"resources":{}}})");
   ASSERT_FALSE(twice);
   EXPECT_THAT(twice.error().detail, HasSubstr("\"linux\""));

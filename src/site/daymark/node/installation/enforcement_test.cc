@@ -37,13 +37,13 @@ TEST_F(Enforcement, WritesTermsThatItsOwnSignerSigns) {
   EXPECT_TRUE(order::keeps_rules(leaf, *rules));
 }
 
-TEST_F(Enforcement, LeavesTermsThatSomebodyWrote) {
+TEST_F(Enforcement, KeepsExistingTerms) {
   ASSERT_TRUE(write_text(directory.terms(), "mine"));
   ASSERT_TRUE(enforce(directory, 8));
   EXPECT_EQ(read_text(directory.terms()).value(), "mine");
 }
 
-TEST_F(Enforcement, KnowsNoDateWhereAGovernorIsSilent) {
+TEST_F(Enforcement, HasNoDateIfAGovernorIsUnreachable) {
   const Context context{"", "", "", "", false, {{"gpu0", "", directory.socket("gpu0")}}};
   EXPECT_EQ(limited_from(context), UnixMillis{});
 }

@@ -31,7 +31,7 @@ TEST(JoinToken, ReadsBackWhatWasPrinted) {
   }
 }
 
-TEST(JoinToken, RefusesEveryCutAndWhatIsNone) {
+TEST(JoinToken, RefusesTruncatedAndMalformedTokens) {
   const std::string text = print_token(example_token());
   for (std::size_t size = 0; size < text.size(); ++size) {
     const auto read = parse_token(std::string_view(text).substr(0, size));

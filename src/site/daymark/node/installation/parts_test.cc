@@ -29,7 +29,7 @@ TEST(Parts, GiveEachServerItsOwnPort) {
   EXPECT_TRUE(has(parts[4], {"--port", "7100"}));
 }
 
-TEST(Parts, EndTheHostBeforeTheAuthority) {
+TEST(Parts, StopTheHostBeforeTheAuthority) {
   const std::vector<Part> servers = fleet_parts(directory, Settings{}, options);
   for (const Part& part : servers)
     EXPECT_GT(host_part(directory, {}, options).rank, part.rank);

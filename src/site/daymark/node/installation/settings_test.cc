@@ -24,7 +24,7 @@ TEST(Settings, ReadBackWhatWasPrinted) {
   EXPECT_EQ(print_settings(*read), printed);
 }
 
-TEST(Settings, RefuseAMissingMemberAndAWrongType) {
+TEST(Settings, RefuseAMissingFieldAndAWrongType) {
   std::string text = print_settings(example_settings());
   for (const auto& [from, to] : {std::pair{"\"port\": 7200", "\"port\": 70000"},
                                  {"\"serial\": \"17\"", "\"serial\": 17"},

@@ -28,7 +28,7 @@ struct InstallationSetup : ::testing::Test {
   crypto::SystemRandom random;
 };
 
-TEST_F(InstallationSetup, MakesATrialThatObservesAndSaysWhatItBreaks) {
+TEST_F(InstallationSetup, CreatesAnObserveOnlyTrialCharter) {
   ASSERT_TRUE(make());
   const auto bytes = read_file(directory.charter());
   ASSERT_TRUE(bytes);
@@ -47,7 +47,7 @@ TEST_F(InstallationSetup, KeepsSecretsToTheUser) {
   EXPECT_EQ(fs::status(directory.keys()).permissions() & fs::perms::all, fs::perms::owner_all);
 }
 
-TEST_F(InstallationSetup, BeginsAnewAfterACrash) {
+TEST_F(InstallationSetup, StartsAgainAfterACrash) {
   // This is what remains if setup is killed half-way.
   ASSERT_TRUE(make_folder(directory.root() + "/unfinished/law/keys"));
   ASSERT_TRUE(write_text(directory.root() + "/unfinished/law/keys/owner.key", "half"));
@@ -56,7 +56,7 @@ TEST_F(InstallationSetup, BeginsAnewAfterACrash) {
   EXPECT_FALSE(fs::exists(directory.root() + "/unfinished"));
 }
 
-TEST_F(InstallationSetup, ReplacesNoLaw) {
+TEST_F(InstallationSetup, NeverReplacesACharter) {
   ASSERT_TRUE(make());
   const auto before = read_file(directory.charter());
   EXPECT_FALSE(make());

@@ -25,7 +25,7 @@ namespace daymark::installation {
 
 namespace {
 
-constexpr Millis poll_interval{10};
+constexpr Millis ready_poll_interval{10};
 constexpr Millis start_timeout = seconds(30);
 
 std::string last_line(const std::string& file) {
@@ -177,7 +177,7 @@ class Start {
       for (const std::string& name : peers_.parts->down())
         return refuse(errc::installation_part, name, last_line(directory_.log(name)));
       if (tick() - began > start_timeout) return refuse(errc::installation_slow, part);
-      if (peers_.pause(poll_interval)) return refuse(errc::interrupted, part);
+      if (peers_.pause(ready_poll_interval)) return refuse(errc::interrupted, part);
     }
     return {};
   }

@@ -20,12 +20,4 @@ struct ChipMetrics {
 [[nodiscard]] std::string accelerator_metrics(std::span<const ChipMetrics> chips,
                                               const std::string& host);
 
-// Names from version 0.2.
-using ChipFigures = ChipMetrics;
-
-[[nodiscard]] inline std::string accelerator_figures(std::span<const ChipMetrics> chips,
-                                                     const std::string& host) {
-  return accelerator_metrics(chips, host);
-}
-
 }  // namespace daymark::node

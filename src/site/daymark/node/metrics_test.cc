@@ -1,4 +1,4 @@
-#include "daymark/node/figures.h"
+#include "daymark/node/metrics.h"
 
 #include <gtest/gtest.h>
 
@@ -34,7 +34,7 @@ TEST_F(MetricsTest, HaveTheNamesAndUnitsOfDcgmsExporter) {
   EXPECT_FALSE(page.contains("DCGM_FI_DEV_SM_CLOCK")) << "absent, not zero";
 }
 
-TEST_F(MetricsTest, TellAChipThatDoesNotAnswer) {
+TEST_F(MetricsTest, ReportAGpuThatDoesNotRespond) {
   const std::string page = accelerator_metrics(chips, "node7");
   EXPECT_TRUE(page.contains("\ndaymark_accelerator_answers{name=\"gpu0\"} 1\n"));
   EXPECT_TRUE(page.contains("\ndaymark_accelerator_answers{name=\"gpu1\"} 0\n"));

@@ -1,4 +1,4 @@
-#include "daymark/node/figures.h"
+#include "daymark/node/metrics.h"
 
 #include <array>
 

@@ -1,0 +1,79 @@
+#include "daymark/gate/kubernetes/deployment.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "daymark/base/base64.h"
+#include "daymark/base/encode.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/gate/admission_errors.h"
+#include "daymark/gate/kubernetes/webhook.h"
+#include "daymark/net/endpoint.h"
+#include "daymark/net/http_client.h"
+#include "daymark/net/tls_identity.h"
+
+namespace daymark::kubernetes {
+
+Outcome<ApiAccess> with_in_cluster_defaults(ApiAccess access, const Environment& environment) {
+  if (!access.url.empty()) return access;
+  const char* const host = environment("KUBERNETES_SERVICE_HOST");
+  const char* const port = environment("KUBERNETES_SERVICE_PORT");
+  if (host == nullptr || port == nullptr) {
+    return refuse(errc::admission_cluster, "KUBERNETES_SERVICE_HOST",
+                  "outside a Kubernetes pod, specify --api-server, --token-file and --ca-file");
+  }
+  const bool ipv6 = std::string_view(host).contains(':');
+  access.url = fmt::format("https://{}{}{}:{}", ipv6 ? "[" : "", host, ipv6 ? "]" : "", port);
+  const std::string account = service_account_folder;
+  if (access.token_file.empty()) access.token_file = account + "/token";
+  if (access.ca_file.empty()) access.ca_file = account + "/ca.crt";
+  return access;
+}
+
+std::function<Outcome<std::string>(const std::string& path)> object_fetcher(ApiAccess access) {
+  access.patience = seconds(3);  // The API server waits five seconds for our review.
+  return [client = cluster_calls(access, {}),
+          url = access.url](const std::string& path) -> Outcome<std::string> {
+    DAYMARK_TRY(net::HttpResponse response, client.get(path));
+    return net::body_of(std::move(response), url + path);
+  };
+}
+
+Outcome<WebhookCertificate> create_webhook_certificate(const std::string& directory,
+                                                       const std::string& dns_name,
+                                                       UnixMillis now) {
+  WebhookCertificate out;
+  out.files.certificate_file = directory + "/tls.crt";
+  out.files.key_file = directory + "/tls.key";
+  if (std::error_code none; std::filesystem::exists(out.files.certificate_file, none)) {
+    return refuse(errc::file_exists, out.files.certificate_file);
+  }
+  DAYMARK_TRY(const net::MadeCertificate made, net::make_certificate(dns_name, now));
+  DAYMARK_CHECK(make_folder(directory));
+  DAYMARK_CHECK(write_new_file(out.files.key_file, bytes_of(made.key), FileMode::secret));
+  DAYMARK_CHECK(write_new_file(out.files.certificate_file, bytes_of(made.certificate)));
+  out.ca_bundle = to_base64(bytes_of(made.certificate));
+  return out;
+}
+
+Outcome<net::HttpServerOptions> webhook_server_options(const std::string& listen,
+                                                       const net::TlsIdentity& tls) {
+  DAYMARK_TRY(const net::Endpoint endpoint, about(net::parse_endpoint(listen), "--listen"));
+  net::HttpServerOptions out;
+  out.address = listen.substr(0, listen.rfind(':'));
+  if (endpoint.ipv6) out.address = out.address.substr(1, out.address.size() - 2);
+  out.port = endpoint.port;
+  out.allow_public = true;  // The user chose the address explicitly.
+  out.tls = tls;
+  out.body_max = review_size_max;
+  out.threads = 4;
+  // The API server keeps idle connections for 90 s (util/net/http.go in apimachinery). If we closed
+  // them first, a review could be lost.
+  out.request_timeout = seconds(100);
+  out.connections_max = 2048;
+  return out;
+}
+
+}  // namespace daymark::kubernetes

@@ -1,0 +1,38 @@
+#include "daymark/node/installation/invitations.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "daymark/authority/authority.h"
+#include "daymark/authority/grant_folder.h"
+#include "daymark/net/url.h"
+#include "daymark/node/installation/credentials.h"
+#include "daymark/node/installation/setup.h"
+
+namespace daymark::installation {
+
+Outcome<Invitation> invite(const Directory& directory, const InvitationRequest& request,
+                           UnixMillis now, Random& random) {
+  JoinToken token{request.settings.url(), request.settings.tls_pin, crypto::sha256(request.charter),
+                  authority::make_credential(random)};
+  DAYMARK_TRY(const Digest hash, authority::credential_hash(token.credential));
+  const authority::GrantScope scope{authority::Role::newcomer, std::nullopt,
+                                    authority::purpose_named(request.role)};
+  DAYMARK_CHECK(authority::GrantFolder(directory.part(key::authority)).grant({scope, hash, now}));
+  const auto url = net::parse_url(token.authority);
+  const bool is_local = url && net::is_loopback(*url);
+  return Invitation{std::move(token), now + authority::joining_time, !is_local};
+}
+
+Outcome<std::string> console_link(const Directory& directory, const Context& context,
+                                  UnixMillis now, Random& random) {
+  std::string link = fmt::format("{}/#/fleet?trust={}", context.authority, context.fingerprint);
+  std::error_code none;
+  if (!std::filesystem::exists(directory.part(key::authority), none)) return link;
+  DAYMARK_TRY(const std::string token,
+              rotate_credential(directory, authority::Role::admin, now, random));
+  return link + "&token=" + token;
+}
+
+}  // namespace daymark::installation

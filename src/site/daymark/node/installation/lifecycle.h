@@ -1,0 +1,43 @@
+// Keeps an installation running (`daymark up`), and stops it from another process (`daymark down`).
+#pragma once
+
+#include <functional>
+
+#include "daymark/base/random.h"
+#include "daymark/base/time.h"
+#include "daymark/node/installation/context.h"
+#include "daymark/node/installation/parts.h"
+
+namespace daymark::installation {
+
+/// The state of an installation whose services have all started.
+struct Started {
+  Context context;
+  UnixMillis limited_from;           ///< When the licences take effect, or 0 if there are none yet.
+  bool fails_charter_check = false;  ///< Never true for a trial charter.
+};
+
+struct RunHooks {
+  Clock* clock = nullptr;  ///< The protocol's clock, which a simulation may step.
+  Random* random = nullptr;
+  /// Sleeps in real time. Returns true once the installation should stop.
+  std::function<bool(Millis)> pause;
+  /// An error stops the installation.
+  std::function<Outcome<void>(const Started&)> on_started;
+  /// Called every few seconds. An error is only logged.
+  std::function<Outcome<void>(const Context&)> maintain;
+};
+
+/// Starts the services, restarts any that exit and rotates their logs, and stops them all when
+/// `pause` returns true. The caller must hold the directory's FolderLock. Errors: those of `start`
+/// and `on_started`.
+[[nodiscard]] Outcome<void> run_until_stopped(const Directory& directory, const Settings& settings,
+                                              PartOptions options, const RunHooks& hooks);
+
+/// Sends SIGTERM to the process that runs the installation, and waits until it releases the lock.
+/// Returns false if it was not running. Errors: errc::file_not_read if the PID file names no
+/// process that we can signal, errc::installation_slow after 40 seconds.
+[[nodiscard]] Outcome<bool> stop_installation(const Directory& directory,
+                                              const std::function<void(Millis)>& sleep);
+
+}  // namespace daymark::installation

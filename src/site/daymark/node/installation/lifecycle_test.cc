@@ -1,0 +1,77 @@
+#include "daymark/node/installation/lifecycle.h"
+
+#include <csignal>
+#include <thread>
+
+#include <gtest/gtest.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/crypto/random.h"
+#include "daymark/node/installation/errors.h"
+#include "daymark/node/installation/first_start.h"
+#include "daymark/os/process.h"
+#include "daymark/tlog/log_testing.h"
+
+namespace daymark::installation {
+namespace {
+
+struct Lifecycle : ::testing::Test {
+  /// Sets up a process and a lock as `daymark up` would have.
+  [[nodiscard]] os::Process start_mock_installation() {
+    lock = tlog::FolderLock::take(directory.root()).value();
+    os::Process out =
+        os::Process::start({.arguments = {"/bin/sleep", "60"}}, errc::internal).value();
+    EXPECT_TRUE(write_text(directory.process(), std::to_string(out.pid()) + "\n"));
+    return out;
+  }
+
+  tlog::testing::TemporaryFolder temporary;
+  Directory directory{temporary.path()};
+  std::optional<tlog::FolderLock> lock;
+};
+
+TEST_F(Lifecycle, StopSignalsTheProcessAndWaitsForItsLock) {
+  EXPECT_FALSE(stop_installation(directory, {}).value()) << "nothing is running";
+  os::Process running = start_mock_installation();
+  int sleeps = 0;
+  const auto stopped = stop_installation(directory, [&](Millis /*span*/) {
+    if (++sleeps == 3) lock.reset();
+  });
+  EXPECT_TRUE(stopped.value());
+  EXPECT_EQ(sleeps, 3);
+  EXPECT_EQ(running.wait(), 128 + SIGTERM);
+}
+
+TEST_F(Lifecycle, StopTimesOutAndRefusesADamagedPidFile) {
+  const os::Process running = start_mock_installation();
+  Millis slept;
+  const auto slow = stop_installation(directory, [&](Millis span) { slept = slept + span; });
+  EXPECT_EQ(slow.error().error.code, errc::installation_slow);
+  EXPECT_EQ(slept, seconds(40));
+  ASSERT_TRUE(write_text(directory.process(), "none\n"));
+  EXPECT_EQ(stop_installation(directory, {}).error().error.code, errc::file_not_read);
+}
+
+TEST_F(Lifecycle, ServiceThatExitsFailsTheStart) {
+  SystemClock clock;
+  crypto::SeededRandom random{1};
+  SetupOptions setup;
+  setup.chips = "simulated:1";
+  const Settings settings = open_or_create(directory, setup, clock.now(), random).value();
+  RunHooks hooks;
+  hooks.clock = &clock;
+  hooks.random = &random;
+  hooks.pause = [](Millis span) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
+    return false;
+  };
+  PartOptions options;
+  options.program = "/bin/false";
+  const auto ran = run_until_stopped(directory, settings, options, hooks);
+  ASSERT_FALSE(ran);
+  EXPECT_EQ(ran.error().error.code, errc::installation_part);
+}
+
+}  // namespace
+}  // namespace daymark::installation
