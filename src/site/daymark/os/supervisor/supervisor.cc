@@ -13,7 +13,7 @@ namespace {
 constexpr Millis shortest_wait = seconds(1);
 constexpr Millis longest_wait = seconds(30);
 constexpr Millis steady_after = minutes(1);
-constexpr Millis end_step{20};
+constexpr Millis stop_poll_interval{20};
 
 }  // namespace
 
@@ -24,69 +24,69 @@ Millis restart_wait(Millis last_wait, Millis ran) {
 
 Outcome<void> Supervisor::add(Part part, TickMillis now) {
   DAYMARK_TRY(auto process, start_(part.command));
-  parts_.push_back({std::move(part), std::move(process), now});
+  services_.push_back({std::move(part), std::move(process), now});
   return {};
 }
 
 void Supervisor::look(TickMillis now) {
-  for (Running& one : parts_) {
-    if (!one.process) {
-      if (now - one.since >= one.wait) start_again(one, now);
+  for (Service& service : services_) {
+    if (!service.process) {
+      if (now - service.since >= service.wait) restart(service, now);
       continue;
     }
-    const std::optional<int> status = one.process->ended();
-    if (status) note_death(one, *status, now);
+    const std::optional<int> status = service.process->ended();
+    if (status) record_exit(service, *status, now);
   }
 }
 
-void Supervisor::note_death(Running& one, int status, TickMillis now) {
-  one.wait = restart_wait(one.wait, now - one.since);
-  one.since = now;
-  one.process.reset();
-  tell_(one.part.name + " exited with status " + std::to_string(status) + " and will restart in " +
-        to_words(one.wait) + "; see " + one.part.command.log_file);
+void Supervisor::record_exit(Service& service, int status, TickMillis now) {
+  service.wait = restart_wait(service.wait, now - service.since);
+  service.since = now;
+  service.process.reset();
+  log_(service.part.name + " exited with status " + std::to_string(status) +
+       " and will restart in " + to_words(service.wait) + "; see " + service.part.command.log_file);
 }
 
-void Supervisor::start_again(Running& one, TickMillis now) {
-  auto process = start_(one.part.command);
+void Supervisor::restart(Service& service, TickMillis now) {
+  auto process = start_(service.part.command);
   if (!process) {
-    one.wait = restart_wait(one.wait, {});
-    tell_(one.part.name + ": " + describe(process.error()));
+    service.wait = restart_wait(service.wait, {});
+    log_(service.part.name + ": " + describe(process.error()));
   } else {
-    one.process = *std::move(process);
+    service.process = *std::move(process);
   }
-  one.since = now;
+  service.since = now;
 }
 
 std::vector<std::string> Supervisor::down() const {
   std::vector<std::string> out;
-  for (const Running& one : parts_) {
-    if (!one.process) out.push_back(one.part.name);
+  for (const Service& service : services_) {
+    if (!service.process) out.push_back(service.part.name);
   }
   return out;
 }
 
-void Supervisor::end(Millis patience, const std::function<void(Millis)>& pause) {
+void Supervisor::end(Millis timeout, const std::function<void(Millis)>& sleep) {
   std::set<unsigned, std::greater<>> ranks;
-  for (const Running& one : parts_)
-    ranks.insert(one.part.rank);
+  for (const Service& service : services_)
+    ranks.insert(service.part.rank);
   for (const unsigned rank : ranks)
-    end_rank(rank, patience, pause);
-  parts_.clear();
+    stop_rank(rank, timeout, sleep);
+  services_.clear();
 }
 
-void Supervisor::end_rank(unsigned rank, Millis patience,
-                          const std::function<void(Millis)>& pause) {
+void Supervisor::stop_rank(unsigned rank, Millis timeout,
+                           const std::function<void(Millis)>& sleep) {
   std::vector<Process*> left;
-  for (const Running& one : parts_) {
-    if (one.part.rank == rank && one.process) left.push_back(one.process.get());
+  for (const Service& service : services_) {
+    if (service.part.rank == rank && service.process) left.push_back(service.process.get());
   }
   for (Process* process : left)
     process->ask_end();
-  for (Millis waited{}; waited < patience; waited = waited + end_step) {
+  for (Millis waited{}; waited < timeout; waited = waited + stop_poll_interval) {
     std::erase_if(left, [](Process* process) { return process->ended().has_value(); });
     if (left.empty()) return;
-    pause(end_step);
+    sleep(stop_poll_interval);
   }
   for (Process* process : left)
     process->end_now();

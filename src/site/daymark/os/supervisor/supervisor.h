@@ -35,8 +35,8 @@ class Supervisor {
   using Start = std::function<Outcome<std::unique_ptr<Process>>(const Command& command)>;
   using Tell = std::function<void(const std::string& line)>;
 
-  /// `tell` receives a log line for each service that exits or cannot be restarted.
-  Supervisor(Start start, Tell tell) : start_(std::move(start)), tell_(std::move(tell)) {}
+  /// `log` receives a log line for each service that exits or cannot be restarted.
+  Supervisor(Start start, Tell log) : start_(std::move(start)), log_(std::move(log)) {}
 
   /// Starts the service. If `start` fails, this returns its error and does not add the service.
   [[nodiscard]] Outcome<void> add(Part part, TickMillis now);
@@ -44,30 +44,30 @@ class Supervisor {
   /// Detects services that have exited, and restarts those whose delay has passed.
   void look(TickMillis now);
 
-  /// Stops all services, rank by rank, and kills those still running after the timeout `patience`.
-  /// It calls `pause` to sleep.
-  void end(Millis patience, const std::function<void(Millis)>& pause);
+  /// Stops all services, rank by rank, and kills those still running after `timeout`.
+  /// It calls `sleep` to sleep.
+  void end(Millis timeout, const std::function<void(Millis)>& sleep);
 
-  [[nodiscard]] std::size_t count() const { return parts_.size(); }
+  [[nodiscard]] std::size_t count() const { return services_.size(); }
 
   /// The names of the services that are waiting to be restarted.
   [[nodiscard]] std::vector<std::string> down() const;
 
  private:
-  struct Running {
+  struct Service {
     Part part;
     std::unique_ptr<Process> process;  ///< Null while the service is down.
     TickMillis since;                  ///< When it last started or exited.
     Millis wait{};                     ///< The current restart delay.
   };
 
-  void note_death(Running& one, int status, TickMillis now);
-  void start_again(Running& one, TickMillis now);
-  void end_rank(unsigned rank, Millis patience, const std::function<void(Millis)>& pause);
+  void record_exit(Service& service, int status, TickMillis now);
+  void restart(Service& service, TickMillis now);
+  void stop_rank(unsigned rank, Millis timeout, const std::function<void(Millis)>& sleep);
 
   Start start_;
-  Tell tell_;
-  std::vector<Running> parts_;
+  Tell log_;
+  std::vector<Service> services_;
 };
 
 }  // namespace daymark::supervisor

@@ -9,12 +9,12 @@
 namespace daymark::supervisor {
 namespace {
 
-/// What the programs of a test do, and what was done to them, in order.
+/// Controls the mock programs, and records what the supervisor does to them.
 struct Stage {
-  std::map<std::string, std::optional<int>> ended;  ///< by the program's path
+  std::map<std::string, std::optional<int>> ended;  ///< By program path.
   std::vector<std::string> told;
-  bool stubborn = false;  ///< whether programs ignore SIGTERM
-  bool refuses = false;   ///< whether none can be started
+  bool stubborn = false;  ///< Programs ignore SIGTERM.
+  bool refuses = false;   ///< Programs fail to start.
 
   Outcome<std::unique_ptr<Process>> start(const Command& command);
 
@@ -83,7 +83,7 @@ TEST(Supervisor, StartsWhatDiedAgainAfterItsWait) {
   EXPECT_EQ(stage.told.back(), "start a");
 }
 
-TEST(Supervisor, GoesOnTryingWhereAPartCantBeStarted) {
+TEST(Supervisor, RetriesAServiceThatCannotBeStarted) {
   Stage stage;
   Supervisor parts = stage.supervisor();
   ASSERT_TRUE(parts.add(part("a", 0), at(0)));
