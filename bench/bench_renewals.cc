@@ -15,7 +15,7 @@
 
 #include "figures.h"
 #include "naive_renewals.h"
-#include "renewal_office.h"
+#include "renewal_fleet.h"
 #include "request_spool.h"
 #include <fmt/format.h>
 #include <sys/resource.h>
@@ -26,7 +26,7 @@ using namespace daymark;
 using bench::ChipSwarm;
 using bench::print_value;
 using bench::processor_seconds;
-using bench::RenewalOffice;
+using bench::RenewalFleet;
 using bench::RequestGroup;
 using bench::require;
 
@@ -112,8 +112,8 @@ Spent run_naive(const ChipSwarm& swarm, const std::vector<RequestGroup>& groups)
   return spent;
 }
 
-void take_all(RenewalOffice& office, std::span<const ByteView> requests) {
-  const auto taken = office.desk().take(requests);
+void take_all(RenewalFleet& fleet, std::span<const ByteView> requests) {
+  const auto taken = fleet.renewals().take(requests);
   require(taken.has_value(), "a group is refused");
   require(std::ranges::all_of(*taken, [](const auto& one) { return one.has_value(); }),
           "a request is refused");
@@ -123,17 +123,17 @@ Spent run_ours(const ChipSwarm& swarm, const std::vector<RequestGroup>& groups,
                std::unique_ptr<lanes::Verifier> verifier) {
   const std::string name(verifier->name());
   double verify = 0;
-  RenewalOffice office({.swarm = &swarm,
-                        .verifier = std::make_unique<TimedVerifier>(std::move(verifier), verify),
-                        .book = nullptr});
+  RenewalFleet fleet({.swarm = &swarm,
+                      .verifier = std::make_unique<TimedVerifier>(std::move(verifier), verify),
+                      .request_disk = nullptr});
   Spent spent;
   const double start = processor_seconds();
   for (const RequestGroup& group : groups)
-    take_all(office, group.views());
+    take_all(fleet, group.views());
   const double taken = processor_seconds() - start;
-  const bench::IssueSteps steps = office.issue(processor_seconds);
+  const bench::IssueSteps steps = fleet.issue(processor_seconds);
   spent.stop();
-  require(office.count_lost(proven_samples) == 0, "a renewal is lost");
+  require(fleet.count_lost(proven_samples) == 0, "a renewal is lost");
   const Lines lines(name, swarm.size());
   lines.total(fmt::format("renewals, batch-signed, verifier \"{}\"", name), spent);
   lines.step("verify", "signatures verified", verify);
@@ -170,7 +170,7 @@ struct Storm {
   std::size_t lost = 0;
 };
 
-using Fleets = std::vector<std::unique_ptr<RenewalOffice>>;
+using Fleets = std::vector<std::unique_ptr<RenewalFleet>>;
 
 /// Two workers, each of which takes the next fleet until none is left.
 void share_fleets(std::size_t fleets, const std::function<void(std::size_t)>& serve) {
@@ -188,15 +188,15 @@ std::string spool_path(const bench::BenchFolder& folder, std::size_t fleet) {
 }
 
 /// From the requests on disk to a leaf file for each chip.
-void serve_fleet(RenewalOffice& office, const std::string& requests, Storm& share) {
+void serve_fleet(RenewalFleet& fleet, const std::string& requests, Storm& share) {
   bench::RequestSpool spool(requests);
   const double begun = wall_seconds();
   while (const auto group = spool.next()) {
-    take_all(office, group->views());
+    take_all(fleet, group->views());
     share.renewals += group->ends.size();
   }
   share.taking = wall_seconds() - begun;
-  share.issuing = office.issue(wall_seconds);
+  share.issuing = fleet.issue(wall_seconds);
 }
 
 void add(const Storm& share, Storm& storm) {
@@ -261,17 +261,17 @@ void print_storm(const Storm& storm) {
 
 void storm(std::size_t fleets, std::size_t chips) {
   const ChipSwarm swarm(chips);
-  Fleets offices;
+  Fleets all;
   for (std::uint64_t fleet = 1; fleet <= fleets; ++fleet) {
-    offices.push_back(std::make_unique<RenewalOffice>(
-        RenewalOffice::Parts{&swarm, lanes::fastest_verifier(), nullptr, fleet}));
+    all.push_back(std::make_unique<RenewalFleet>(
+        RenewalFleet::Parts{&swarm, lanes::fastest_verifier(), nullptr, fleet}));
   }
   Storm storm;
   storm.fleets = fleets;
-  run_storm(swarm, offices, storm);
+  run_storm(swarm, all, storm);
   require(storm.renewals == fleets * chips, "a request is missing");
-  for (const auto& office : offices)
-    storm.lost += office->count_lost(proven_samples);
+  for (const auto& fleet : all)
+    storm.lost += fleet->count_lost(proven_samples);
   print_storm(storm);
 }
 

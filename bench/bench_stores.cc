@@ -9,7 +9,7 @@
 #include "done.h"
 #include "figures.h"
 #include "large_folder.h"
-#include "renewal_office.h"
+#include "renewal_fleet.h"
 #include <fmt/format.h>
 
 #include "daymark/crypto/key_file.h"
@@ -55,36 +55,36 @@ double microseconds_each(std::size_t count, const Work& work) {
          static_cast<double>(count);
 }
 
-void take_groups(RenewalOffice& office, const std::vector<RequestGroup>& groups) {
+void take_groups(RenewalFleet& fleet, const std::vector<RequestGroup>& groups) {
   for (const RequestGroup& group : groups) {
-    const auto verdicts = done(office.desk().take(group.views()));
+    const auto verdicts = done(fleet.renewals().take(group.views()));
     require(std::ranges::all_of(verdicts, &authority::RenewalVerdict::has_value),
             "a request is refused");
   }
 }
 
-void time_renewals(RenewalOffice& office, const std::vector<RequestGroup>& groups, Times& times) {
-  const auto chips = static_cast<double>(office.desk().chips().size());
-  const double take = microseconds_of([&] { take_groups(office, groups); });
-  const IssueSteps issue = office.issue(wall_seconds);
-  require(office.count_lost(16) == 0, "a renewal is lost");
+void time_renewals(RenewalFleet& fleet, const std::vector<RequestGroup>& groups, Times& times) {
+  const auto chips = static_cast<double>(fleet.renewals().chips().size());
+  const double take = microseconds_of([&] { take_groups(fleet, groups); });
+  const IssueSteps issue = fleet.issue(wall_seconds);
+  require(fleet.count_lost(16) == 0, "a renewal is lost");
   times["take"].push_back(take / chips);
   times["draft"].push_back(issue.draft * 1e6 / chips);
   times["leaves"].push_back(issue.leaves * 1e6 / chips);
   times["renewal"].push_back((take + (issue.draft + issue.log + issue.leaves) * 1e6) / chips);
 }
 
-void time_singles(RenewalOffice& office, const RequestGroup& requests, Times& times) {
+void time_singles(RenewalFleet& fleet, const RequestGroup& requests, Times& times) {
   const std::vector<ByteView> views = requests.views();
-  const std::size_t stride = office.desk().chips().size() / views.size();
+  const std::size_t stride = fleet.renewals().chips().size() / views.size();
   times["single"].push_back(microseconds_each(
-      views.size(), [&](std::size_t i) { done(office.desk().take_one(views[i])); }));
+      views.size(), [&](std::size_t i) { done(fleet.renewals().take_one(views[i])); }));
   times["leaf"].push_back(
-      microseconds_each(views.size(), [&](std::size_t i) { office.look_up_leaf(i * stride); }));
-  authority::Publisher& publisher = office.publisher();
+      microseconds_each(views.size(), [&](std::size_t i) { fleet.look_up_leaf(i * stride); }));
+  authority::Publisher& publisher = fleet.publisher();
   times["entry"].push_back(microseconds_each(log_entries, [&](std::size_t) {
     done(publisher.append_once(bytes_of(fmt::format("{:800}", publisher.log().head().size.value))));
-    done(publisher.cosigned_checkpoint(office.charter()));
+    done(publisher.cosigned_checkpoint(fleet.charter()));
   }));
 }
 
@@ -104,18 +104,18 @@ void print_times(Times& folder, Times& database, std::size_t chips) {
 
 void compare(const store::PostgresUrl& url, std::size_t chips) {
   const ChipSwarm swarm(chips);
-  std::array<RenewalOffice, 2> offices{
-      RenewalOffice({&swarm, lanes::fastest_verifier(), nullptr}),
-      RenewalOffice({&swarm, lanes::fastest_verifier(), nullptr, 1, url})};
+  std::array<RenewalFleet, 2> fleets{
+      RenewalFleet({&swarm, lanes::fastest_verifier(), nullptr}),
+      RenewalFleet({&swarm, lanes::fastest_verifier(), nullptr, 1, url})};
   std::array<Times, 2> times;
   for (std::uint64_t round = 0; round <= rounds; ++round) {
     std::vector<RequestGroup> groups;
     for (std::size_t first = 0; first < chips; first += group_size)
       groups.push_back(swarm.requests(first, std::min(group_size, chips - first), 2 * round + 1));
     const RequestGroup alone = swarm.requests(0, std::min(singles, chips), 2 * round + 2);
-    for (std::size_t i = 0; i < offices.size(); ++i) {
-      time_renewals(offices[i], groups, times[i]);
-      time_singles(offices[i], alone, times[i]);
+    for (std::size_t i = 0; i < fleets.size(); ++i) {
+      time_renewals(fleets[i], groups, times[i]);
+      time_singles(fleets[i], alone, times[i]);
     }
   }
   print_times(times[0], times[1], chips);

@@ -6,6 +6,7 @@
 
 #include "common/arguments.h"
 #include "common/temporary_directory.h"
+#include "demo/phrases.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -13,7 +14,6 @@
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/signals.h"
-#include "daymark/report/story.h"
 #include "daymark/sim/supernode/errors.h"
 #include "daymark/sim/supernode/output_directory.h"
 #include "daymark/sim/supernode/proof_verifier.h"
@@ -24,24 +24,20 @@ namespace {
 
 using nlohmann::ordered_json;
 
-std::string pattern_in(const Session& session, const report::Translated& patterns) {
-  return patterns.at(static_cast<std::size_t>(session.language()));
-}
-
 std::string day_of(UnixMillis time) {
   return to_rfc3339(time).substr(0, std::string_view("2027-03-01").size());
 }
 
 /// Returns false if standard output has been closed.
-bool tell(const supernode::Step& step) {
+bool print_step(const supernode::Step& step) {
   const std::string line =
       fmt::format("{}  {}{}\n", day_of(step.time), step.kept ? "" : "UNEXPECTED: ", step.text);
   return std::fputs(line.c_str(), stdout) >= 0 && std::fflush(stdout) == 0;
 }
 
-ordered_json steps_json(const supernode::ScenarioResult& account) {
+ordered_json steps_json(const supernode::ScenarioResult& result) {
   ordered_json out = ordered_json::array();
-  for (const supernode::Step& step : account.steps) {
+  for (const supernode::Step& step : result.steps) {
     ordered_json one;
     one["name"] = step.name;
     one["time"] = to_rfc3339(step.time);
@@ -52,7 +48,7 @@ ordered_json steps_json(const supernode::ScenarioResult& account) {
   return out;
 }
 
-std::string quoted(const std::string& path) {
+std::string shell_quoted(const std::string& path) {
   const bool is_plain = path.find_first_not_of(
                             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                             "/._-+=:@%") == std::string::npos;
@@ -63,33 +59,31 @@ std::string quoted(const std::string& path) {
   return out + "'";
 }
 
-Outcome<Exit> conclude(const supernode::ScenarioResult& account, const std::string& folder,
-                       const Session& session) {
-  const std::string fingerprint = to_hex(account.charter);
+Outcome<Exit> print_result(const supernode::ScenarioResult& result, const std::string& directory,
+                           const Session& session) {
+  const std::string fingerprint = to_hex(result.charter);
   const auto path = [&](std::string_view name) {
-    return (std::filesystem::path(folder) / name).string();
+    return (std::filesystem::path(directory) / name).string();
   };
   ordered_json out;
-  out["verdict"] = account.kept() ? "kept" : "unkept";
-  out["nodes"] = account.nodes;
-  out["chips"] = account.nodes * supernode::node_chips;
+  out["verdict"] = result.kept() ? "kept" : "unkept";
+  out["nodes"] = result.nodes;
+  out["chips"] = result.nodes * supernode::node_chips;
   out["charter"] = fingerprint;
-  out["steps"] = steps_json(account);
+  out["steps"] = steps_json(result);
   out["report"] = path(supernode::page_name);
-  out["proof"] = account.kept() ? ordered_json(path(supernode::proof_name)) : ordered_json();
-  if (!account.kept()) {
+  out["proof"] = result.kept() ? ordered_json(path(supernode::proof_name)) : ordered_json();
+  if (!result.kept()) {
     out["reason"] = error_json(errc::supernode_unkept, session.language());
-    const Failure why(errc::supernode_unkept, account.steps.back().name);
+    const Failure why(errc::supernode_unkept, result.steps.back().name);
     session.print(out, fmt::format("{}\nReport: {}", describe(why, session.language()),
                                    path(supernode::page_name)));
     return Exit::negative;
   }
-  const std::string ending = pattern_in(
-      session, {"Report: {}\nTo verify the proof, run: daymark verify supernode {} --trust {}",
-                "报告：{}\n核实证明请运行：daymark verify supernode {} --trust {}",
-                "報告：{}\n核實證明請執行：daymark verify supernode {} --trust {}"});
-  session.print(out, fmt::format(fmt::runtime(ending), path(supernode::page_name),
-                                 quoted(path(supernode::proof_name)), fingerprint));
+
+  session.print(out, demo_phrase::result_files.format(
+                         session.language(), path(supernode::page_name),
+                         shell_quoted(path(supernode::proof_name)), fingerprint));
   return Exit::success;
 }
 
@@ -115,7 +109,7 @@ Outcome<Exit> verify_machine(const std::string& file, const std::string& trust,
 Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& session) {
   std::stop_source stop;
   const net::StopSignals signals([&] { stop.request_stop(); });
-  DAYMARK_CHECK(supernode::check_folder(options.out));
+  DAYMARK_CHECK(supernode::check_directory(options.out));
   DAYMARK_TRY(const ScratchFolder scratch, ScratchFolder::make());
   supernode::MachinePlan plan;
   plan.nodes = options.nodes;
@@ -125,20 +119,17 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   crypto::SystemRandom random;
   plan.seed = get_big_endian<std::uint64_t>(random.draw<8>());
   if (session.at_terminal()) {
-    const std::string starting =
-        pattern_in(session, {"Starting {} governors in this process. Press Ctrl-C to stop.",
-                             "正在本进程中启动 {} 个治理器。按 Ctrl-C 停止。",
-                             "正在本程序中啟動 {} 個治理器。按 Ctrl-C 停止。"});
-    session.log(fmt::format(fmt::runtime(starting), options.nodes * supernode::node_chips + 1));
+    session.log(demo_phrase::starting.format(session.language(),
+                                             options.nodes * supernode::node_chips + 1));
   }
   // If the reader closes the pipe, stop the simulation but still remove its temporary files.
   (void)std::signal(SIGPIPE, SIG_IGN);
-  const auto say = [&](const supernode::Step& step) {
-    if (!session.json() && !tell(step)) stop.request_stop();
+  const auto on_step = [&](const supernode::Step& step) {
+    if (!session.json() && !print_step(step)) stop.request_stop();
   };
-  DAYMARK_TRY(const supernode::ScenarioResult account, supernode::rehearse(plan, say));
-  DAYMARK_CHECK(supernode::write_account(account, options.out));
-  return conclude(account, options.out, session);
+  DAYMARK_TRY(const supernode::ScenarioResult result, supernode::run_scenario(plan, on_step));
+  DAYMARK_CHECK(supernode::write_result(result, options.out));
+  return print_result(result, options.out, session);
 }
 
 void add_verify_supernode(CLI::App& verification, Session& session) {

@@ -26,8 +26,8 @@ class FixedGrants final : public authority::GrantSource {
 
 }  // namespace
 
-Outcome<std::unique_ptr<FleetAuthority>> FleetAuthority::start(AuthorityConfig setting) {
-  std::unique_ptr<FleetAuthority> out(new FleetAuthority(std::move(setting)));
+Outcome<std::unique_ptr<FleetAuthority>> FleetAuthority::start(AuthorityConfig config) {
+  std::unique_ptr<FleetAuthority> out(new FleetAuthority(std::move(config)));
   DAYMARK_CHECK(out->open());
   return out;
 }
@@ -42,7 +42,7 @@ void FleetAuthority::end() {
   server_.reset();
   authority_.reset();
   std::error_code ignored;
-  if (!folder_.empty()) std::filesystem::remove_all(folder_, ignored);
+  if (!directory_.empty()) std::filesystem::remove_all(directory_, ignored);
 }
 
 Outcome<void> FleetAuthority::open() {
@@ -51,10 +51,10 @@ Outcome<void> FleetAuthority::open() {
   if (missing) return refuse(errc::file_not_written, "TMPDIR", missing.message());
   std::string pattern = (here / "daymark-fleet-XXXXXX").string();
   if (::mkdtemp(pattern.data()) == nullptr) return refuse(errc::file_not_written, pattern);
-  folder_ = pattern;
+  directory_ = pattern;
   authority::Grants grants;
   const auto grant = [&](authority::Role role) -> Outcome<std::string> {
-    std::string credential = authority::make_credential(*setting_.random);
+    std::string credential = authority::make_credential(*config_.random);
     authority::Grant granted;
     granted.scope.role = role;
     granted.granted = clock_.now();
@@ -65,22 +65,23 @@ Outcome<void> FleetAuthority::open() {
   DAYMARK_TRY(const std::string party, grant(authority::Role::fleet_operator));
   DAYMARK_TRY(const std::string agent, grant(authority::Role::agent));
   grants_ = std::make_unique<FixedGrants>(std::move(grants));
-  DAYMARK_TRY(archive_, authority::open_leaf_archive(calls_, folder_ + "/batches"));
-  DAYMARK_TRY(records_, authority::open_sqlite_records(folder_ + "/authority.db", archive_.get()));
-  DAYMARK_TRY(tlog::LogStore log, tlog::LogStore::create(folder_ + "/log", setting_.log));
+  DAYMARK_TRY(archive_, authority::open_leaf_archive(calls_, directory_ + "/batches"));
+  DAYMARK_TRY(records_,
+              authority::open_sqlite_records(directory_ + "/authority.db", archive_.get()));
+  DAYMARK_TRY(tlog::LogStore log, tlog::LogStore::create(directory_ + "/log", config_.log));
   publisher_ = std::make_unique<authority::Publisher>(
-      std::move(log), authority::PeerAccess{setting_.ask, {}, &clock_}, *records_);
-  DAYMARK_TRY(renewals_, authority::RenewalDesk::open({records_.get(),
-                                                       std::make_unique<tlog::FolderDisk>(folder_),
-                                                       lanes::library_verifier()}));
+      std::move(log), authority::PeerAccess{config_.ask, {}, &clock_}, *records_);
+  DAYMARK_TRY(renewals_, authority::RenewalDesk::open(
+                             {records_.get(), std::make_unique<tlog::FolderDisk>(directory_),
+                              lanes::library_verifier()}));
   authority::AuthorityParts built;
   built.records = records_.get();
   built.archive = archive_.get();
   built.publisher = publisher_.get();
   built.renewals = renewals_.get();
   built.clock = &clock_;
-  built.random = setting_.random;
-  built.charter = setting_.charter;
+  built.random = config_.random;
+  built.charter = config_.charter;
   built.grants = grants_.get();
   built.rate = {1'000'000, 1'000'000'000};
   authority_ = std::make_unique<authority::Authority>(std::move(built));

@@ -28,7 +28,7 @@ struct AuthorityConfig {
 class FleetAuthority {
  public:
   /// Errors: those of the components.
-  [[nodiscard]] static Outcome<std::unique_ptr<FleetAuthority>> start(AuthorityConfig setting);
+  [[nodiscard]] static Outcome<std::unique_ptr<FleetAuthority>> start(AuthorityConfig config);
 
   FleetAuthority(const FleetAuthority&) = delete;
   FleetAuthority& operator=(const FleetAuthority&) = delete;
@@ -56,14 +56,14 @@ class FleetAuthority {
   void attend();
 
  private:
-  explicit FleetAuthority(AuthorityConfig setting)
-      : setting_(std::move(setting)), clock_(*setting_.clock) {}
+  explicit FleetAuthority(AuthorityConfig config)
+      : config_(std::move(config)), clock_(*config_.clock) {}
 
   [[nodiscard]] Outcome<void> open();
 
-  AuthorityConfig setting_;
+  AuthorityConfig config_;
   SkewedClock clock_;
-  std::string folder_;
+  std::string directory_;
   std::unique_ptr<authority::GrantSource> grants_;
   PosixCalls calls_;
   std::unique_ptr<authority::LeafArchive> archive_;

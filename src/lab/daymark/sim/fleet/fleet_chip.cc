@@ -5,8 +5,7 @@
 #include "daymark/governor/errors.h"
 #include "daymark/governor/message.h"
 #include "daymark/locate/options.h"
-#include "daymark/ranging/receipt_batch.h"
-#include "daymark/ranging/session.h"
+#include "daymark/sim/fleet/ranging_session.h"
 
 namespace daymark::sim {
 
@@ -22,33 +21,6 @@ RoundTripNanos round_trip_between(geo::LatLon a, geo::LatLon b) {
   constexpr std::int64_t boxes = 500'000;
   const double km = geo::distance(a, b).value / 1000;
   return {boxes + std::llround(fifth_longer * 2 * km / locate::fiber.km_per_ms * 1e6)};
-}
-
-Result<void> MemorySlots::begin(unsigned index) {
-  index_ = index;
-  before_.swap(content_);
-  content_.assign(sizeof(Digest), 0);
-  return ok();
-}
-
-Result<void> MemorySlots::append(ByteView piece) {
-  content_.insert(content_.end(), piece.begin(), piece.end());
-  return ok();
-}
-
-ByteView MemorySlots::appended() const {
-  return ByteView(content_).subspan(sizeof(Digest));
-}
-
-Result<void> MemorySlots::finish(const Digest& seal) {
-  copy_bytes(seal, content_);
-  slots_.at(index_) = content_;
-  return ok();
-}
-
-Result<void> MemorySlots::advance_counter() {
-  ++count_;
-  return ok();
 }
 
 FleetChip::FleetChip(std::uint64_t number, const crypto::PublicKey& maker, SteppedClock& clock)
@@ -83,24 +55,9 @@ void FleetChip::range(std::span<const FleetBeacon> beacons) {
 
 Outcome<void> FleetChip::range_with(std::size_t index, const FleetBeacon& beacon) {
   const auto number = static_cast<std::uint8_t>(index);
-  DAYMARK_TRY(const std::vector<Byte> opening, client_.open_ranging(number));
-  DAYMARK_TRY(const ranging::Opened opened,
-              about(ranging::accept_opening(opening, beacon.key, random_), "beacon"));
-  DAYMARK_CHECK(
-      client_.accept_welcome(number, ByteView(opened.welcome).first(opened.welcome_size)));
-  DAYMARK_TRY([[maybe_unused]] const auto answer,
-              client_.answer(number, 1, random_.draw<sizeof(ranging::Challenge)>()));
-  ranging::Receipt receipt;
-  receipt.chip = opened.chip;
-  receipt.chip_nonce = opened.chip_nonce;
-  receipt.beacon_nonce = opened.beacon_nonce;
-  receipt.place = beacon.place;
-  receipt.least_round_trip = round_trip_to(beacon.place);
-  receipt.exchanges = 1;
-  receipt.time = clock_.now() + beacon.lie;
-  receipt.radius = Millis{10};
+  const RangingSession session{number, round_trip_to(beacon.place), clock_.now()};
   DAYMARK_TRY(const std::vector<Byte> message,
-              about(ranging::sign_receipt(receipt, beacon.key), "beacon"));
+              run_ranging_session(client_, beacon, session, random_));
   DAYMARK_TRY([[maybe_unused]] const auto reading, client_.accept_receipt(number, message));
   rangings_.push_back(message);
   return {};

@@ -11,33 +11,12 @@
 #include "daymark/crypto/random.h"
 #include "daymark/geo/lat_lon.h"
 #include "daymark/governor/governor.h"
+#include "daymark/sim/fleet/memory_slots.h"
 #include "daymark/sim/fleet/stepped_clock.h"
 
 namespace daymark::sim {
 
-/// Two slots and a counter that outlive a loss of power.
-class MemorySlots final : public governor::Storage {
- public:
-  [[nodiscard]] Result<void> begin(unsigned index) override;
-  [[nodiscard]] Result<void> append(ByteView piece) override;
-  [[nodiscard]] ByteView appended() const override;
-  [[nodiscard]] Result<void> finish(const Digest& seal) override;
-
-  [[nodiscard]] Result<ByteView> load(unsigned index) override { return slots_.at(index); }
-
-  [[nodiscard]] Result<std::uint64_t> counter() override { return count_; }
-
-  [[nodiscard]] Result<void> advance_counter() override;
-
- private:
-  std::array<std::vector<Byte>, 2> slots_;
-  std::uint64_t count_ = 0;
-  unsigned index_ = 0;
-  std::vector<Byte> content_;
-  std::vector<Byte> before_;  ///< still viewed
-};
-
-/// A beacon as a chip meets it.
+/// A simulated beacon.
 struct FleetBeacon {
   crypto::SecretKey key;
   order::PlaceE7 place;

@@ -32,7 +32,7 @@ geo::LatLon lab_place(std::size_t beacon) {
       .value_or(geo::LatLon{});
 }
 
-/// Paths of glass that are a fifth longer than the shortest line.
+/// Models fibre that is 20 % longer than the shortest path.
 RoundTripNanos lab_round_trip(double km) {
   constexpr double fifth = 1.2;
   const double ms = 0.1 + fifth * 2 * km / locate::fiber.km_per_ms;
@@ -55,7 +55,7 @@ constexpr std::size_t lab_slot(std::size_t place, std::size_t beacon, std::size_
   return (place * Lab::beacons + beacon) * lab_kinds.size() + kind;
 }
 
-/// The compiled fence as a licence names it.
+/// Converts a compiled geofence to the form that a licence contains.
 order::Fence fence_of(const locate::CompiledFence& compiled, const order::Charter& charter) {
   order::Fence out;
   out.faults = Lab::faults;
@@ -106,7 +106,7 @@ governor::FenceResult LabChip::fence(const order::Fence& fence) {
   return time_.locate(fence, clock_.tick());
 }
 
-/// A server on a thread of its own.
+/// A server that runs on its own thread.
 struct Lab::Served {
   explicit Served(beacon::BeaconServer&& listening) : server(std::move(listening)) {}
 

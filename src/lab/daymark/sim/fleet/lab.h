@@ -1,5 +1,5 @@
-// A small world on loopback to attack: beacons that serve, delays as of real distances, and chips
-// with the governor's own timekeeper.
+// A test network for location attacks: real beacon servers on loopback, relays that add the delay
+// of real distances, and chips that run the governor's timekeeper.
 #pragma once
 
 #include <map>
@@ -18,8 +18,8 @@
 
 namespace daymark::sim {
 
-/// A chip as far as place and time go: governor::Timekeeper behind the agent's port. It may be
-/// slow, or answer without knowing.
+/// The location and time functions of a chip: a governor::Timekeeper behind the agent's interface.
+/// It can be made to respond slowly or to guess its responses.
 class LabChip final : public agent::GovernorPort {
  public:
   /// `charter` must outlive it.
@@ -31,13 +31,13 @@ class LabChip final : public agent::GovernorPort {
                                                    const ranging::Challenge& challenge) override;
   [[nodiscard]] Outcome<void> deliver(std::size_t beacon, ByteView receipt) override;
 
-  /// What the governor says of the fence now.
+  /// The governor's current result for the geofence.
   [[nodiscard]] governor::FenceResult fence(const order::Fence& fence);
 
   [[nodiscard]] governor::Now now() { return time_.at(clock_.tick()); }
 
-  Millis slowness{0};    ///< waits so long before each answer
-  bool guesses = false;  ///< answers with random tags
+  Millis slowness{0};    ///< delay before each response
+  bool guesses = false;  ///< responds with random tags
 
  private:
   const order::Charter& charter_;
@@ -47,14 +47,14 @@ class LabChip final : public agent::GovernorPort {
   governor::Timekeeper time_;
 };
 
-/// Which server stands behind a beacon of the charter.
+/// The kind of server that responds in place of a beacon in the charter.
 enum class LabBeacon { honest, lying, wrong_place, impostor, wrong_time };
 
-/// Three beacons of three operators, each honest or otherwise; a chip at home, and further places
-/// at stated distances from it.
+/// Three beacons of three operators, each available in every LabBeacon variant. Chips can be at the
+/// home location or at given distances from it.
 class Lab {
  public:
-  /// Errors: those of the beacons and relays; errc::locate_fence_site never.
+  /// Errors: those of the beacons and relays.
   [[nodiscard]] static Outcome<std::unique_ptr<Lab>> open(const std::vector<double>& away_km);
 
   Lab(const Lab&) = delete;
@@ -68,20 +68,20 @@ class Lab {
 
   [[nodiscard]] const order::Charter& charter() const { return charter_; }
 
-  /// A fence of at least two of three limits, compiled for within_km of home.
+  /// A geofence of within_km around home, which needs at least two of three limits to hold.
   [[nodiscard]] const order::Fence& fence() const { return fence_; }
 
   [[nodiscard]] geo::LatLon home() const;
   [[nodiscard]] double within_km() const;
 
-  /// The address by which a chip at place `place` (0 is home) reaches a beacon.
+  /// The address at which a chip at location `place` (0 is home) reaches a beacon.
   [[nodiscard]] std::string route(std::size_t place, std::size_t beacon,
                                   LabBeacon kind = LabBeacon::honest) const;
 
-  /// The same through a box at home, for a chip at `place`.
+  /// The same, but through a relay at home.
   [[nodiscard]] std::string relayed(std::size_t place, std::size_t beacon) const;
 
-  /// The beacon itself, without delay.
+  /// The beacon's own address, which adds no delay.
   [[nodiscard]] net::Endpoint direct(std::size_t beacon) const;
 
  private:

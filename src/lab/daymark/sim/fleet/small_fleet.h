@@ -60,7 +60,7 @@ struct BatchSpec {
   std::string fence = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// A witness or mirror, which may be silent or have a wrong clock.
+class FleetParties;
 struct FleetWitness;
 
 /// Not thread-safe.
@@ -81,15 +81,15 @@ class SmallFleet {
   void wait(Millis span);
 
   // Actions of the charter's parties.
-  [[nodiscard]] Outcome<order::OrderFile> draft(const OrderSpec& wish);
+  [[nodiscard]] Outcome<order::OrderFile> draft(const OrderSpec& spec);
   void sign(order::OrderFile& file, std::initializer_list<std::string_view> names) const;
   /// Drafts, signs and submits an order, and returns the authority's response.
-  [[nodiscard]] Outcome<std::string> order(const OrderSpec& wish,
+  [[nodiscard]] Outcome<std::string> order(const OrderSpec& spec,
                                            std::initializer_list<std::string_view> names);
   [[nodiscard]] Outcome<std::string> submit(const order::OrderFile& file);
-  [[nodiscard]] Outcome<order::OrderFile> draft_batch(const BatchSpec& wish);
+  [[nodiscard]] Outcome<order::OrderFile> draft_batch(const BatchSpec& spec);
   /// Drafts a batch, signs it with the authority's key and submits it.
-  [[nodiscard]] Outcome<std::string> issue(const BatchSpec& wish = {});
+  [[nodiscard]] Outcome<std::string> issue(const BatchSpec& spec = {});
 
   /// Adds a chip and enrols it under the current charter.
   [[nodiscard]] Outcome<void> add_chip();
@@ -104,7 +104,7 @@ class SmallFleet {
   /// Makes the parties draft and sign under `charter` from now on.
   [[nodiscard]] Outcome<void> follow(std::vector<Byte> charter);
 
-  [[nodiscard]] const order::Charter& charter() const { return charter_; }
+  [[nodiscard]] const order::Charter& charter() const;
 
   [[nodiscard]] const crypto::KeyPair& keys(std::string_view party) const;
 
@@ -122,7 +122,7 @@ class SmallFleet {
   /// The authority that parties use: the first one that is still running.
   [[nodiscard]] FleetAuthority& authority() const;
 
-  [[nodiscard]] std::vector<FleetBeacon>& beacons() { return beacons_; }
+  [[nodiscard]] std::vector<FleetBeacon>& beacons();
 
   /// The witnesses are "north", "east" and "west". The last two are also mirrors.
   void silence(std::string_view witness, bool silent);
@@ -140,22 +140,15 @@ class SmallFleet {
  private:
   explicit SmallFleet(const FleetPlan& plan);
 
-  [[nodiscard]] Outcome<void> make_charter(const FleetPlan& plan);
-  [[nodiscard]] Outcome<void> start_authority(const crypto::KeyPair& log);
+  [[nodiscard]] Outcome<void> start_authority(const tlog::NoteSigner& log);
   [[nodiscard]] Outcome<void> enrol(FleetChip& chip);
   void run_chips();
-  [[nodiscard]] Outcome<std::vector<Byte>> content_of(const OrderSpec& wish) const;
-  [[nodiscard]] Outcome<std::string> cosign(const net::WitnessPeer& peer,
-                                            const net::CosignatureRequest& request);
+  [[nodiscard]] Outcome<std::vector<Byte>> content_of(const OrderSpec& spec) const;
 
   std::uint64_t next_chip_;
   std::shared_ptr<SteppedClock> clock_;
   crypto::SeededRandom random_;
-  std::map<std::string, crypto::KeyPair, std::less<>> keys_;
-  std::vector<Byte> encoded_;
-  order::Charter charter_;  ///< views encoded_
-  std::map<std::string, std::unique_ptr<FleetWitness>, std::less<>> witnesses_;
-  std::vector<FleetBeacon> beacons_;
+  std::unique_ptr<FleetParties> parties_;
   std::vector<std::unique_ptr<FleetAuthority>> authorities_;
   std::unique_ptr<authority::SeveralAuthorities> services_;
   std::vector<std::unique_ptr<FleetChip>> chips_;

@@ -1,28 +1,32 @@
-// A clock that moves only when it is told, and clocks that run beside it.
+// The clocks of a simulated fleet.
 #pragma once
 
-#include <atomic>
-
+#include "daymark/base/manual_clock.h"
 #include "daymark/base/time.h"
 
 namespace daymark::sim {
 
-/// Safe from several threads.
+/// The true time of a fleet. It wraps a ManualClock, and is thread-safe.
 class SteppedClock final : public Clock {
  public:
-  explicit SteppedClock(UnixMillis start) : now_(start.value) {}
+  explicit SteppedClock(UnixMillis start) : clock_(start) {}
 
-  [[nodiscard]] UnixMillis now() override { return {now_.load()}; }
+  [[nodiscard]] UnixMillis now() override { return clock_.now(); }
 
-  [[nodiscard]] TickMillis tick() override { return {now_.load()}; }
+  [[nodiscard]] TickMillis tick() override { return clock_.tick(); }
 
-  void step(Millis span) { now_ += span.value; }
+  void step(Millis span) { clock_.advance(span); }
+
+  void set(UnixMillis now) { clock_.set(now); }
+
+  // Names from version 0.2.
+  void put(UnixMillis now) { set(now); }
 
  private:
-  std::atomic<std::int64_t> now_;
+  ManualClock clock_;
 };
 
-/// Somebody's clock, which is off by `error`. `truth` outlives it.
+/// The clock of one server, which differs from another clock by `error`. `truth` must outlive it.
 class SkewedClock final : public Clock {
  public:
   explicit SkewedClock(Clock& truth) : truth_(truth) {}

@@ -26,12 +26,12 @@ bool suspends(const governor::Announced& order) {
 }  // namespace
 
 /// Singapore, among the beacons of the fleet.
-geo::LatLon hall() {
+geo::LatLon site_location() {
   return place_at(1.334, 103.74);
 }
 
 /// Tokyo.
-geo::LatLon abroad() {
+geo::LatLon remote_location() {
   return place_at(35.68, 139.69);
 }
 
@@ -47,9 +47,9 @@ Outcome<void> Machine::open_register() {
   DAYMARK_TRY(cluster::QuotaService pods,
               cluster::QuotaService::open(plan_.folder, fleet_->clock(), fleet_->random()));
   register_ = std::make_unique<cluster::QuotaService>(std::move(pods));
-  desk_ = std::make_unique<cluster::RequestHandler>(*register_);
+  service_ = std::make_unique<cluster::RequestHandler>(*register_);
   pods_ = std::make_unique<cluster::QuotaClient>([this](ByteView request) {
-    return Outcome<std::vector<Byte>>(desk_->answer(request, cluster::AccessRight::change));
+    return Outcome<std::vector<Byte>>(service_->answer(request, cluster::AccessRight::change));
   });
   return {};
 }
@@ -61,11 +61,11 @@ Outcome<void> Machine::enrol() {
   fleet_->threads = 2;
   fleet_->each_step = [this] { work(); };
   fleet_->terms.cluster_max = cluster_;
-  DAYMARK_TRY(fleet_->terms.fence, fence_terms(fleet_->charter(), hall()));
+  DAYMARK_TRY(fleet_->terms.fence, fence_terms(fleet_->charter(), site_location()));
   for (std::size_t i = 0; i <= chips(); ++i) {
     DAYMARK_CHECK(check_stop());
     DAYMARK_CHECK(fleet_->add_chip());
-    fleet_->chips().back()->place = hall();
+    fleet_->chips().back()->place = site_location();
   }
   return {};
 }

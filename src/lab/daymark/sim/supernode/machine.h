@@ -109,14 +109,23 @@ class Machine {
   std::uint32_t cluster_ = 0;
   std::unique_ptr<sim::SmallFleet> fleet_;
   std::unique_ptr<cluster::QuotaService> register_;
-  std::unique_ptr<cluster::RequestHandler> desk_;
+  std::unique_ptr<cluster::RequestHandler> service_;
   std::unique_ptr<cluster::QuotaClient> pods_;
   std::vector<Job> jobs_;  ///< every job that was started
   std::vector<bool> ended_;
 };
 
 /// The location of the supernode, and a location far outside its geofence.
-[[nodiscard]] geo::LatLon hall();
-[[nodiscard]] geo::LatLon abroad();
+[[nodiscard]] geo::LatLon site_location();
+[[nodiscard]] geo::LatLon remote_location();
+
+// Names from version 0.2.
+[[nodiscard]] inline geo::LatLon hall() {
+  return site_location();
+}
+
+[[nodiscard]] inline geo::LatLon abroad() {
+  return remote_location();
+}
 
 }  // namespace daymark::supernode

@@ -14,8 +14,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string path_in(const std::string& folder, std::string_view name) {
-  return (fs::path(folder) / name).string();
+std::string path_in(const std::string& directory, std::string_view name) {
+  return (fs::path(directory) / name).string();
 }
 
 bool is_own_page(ByteView file) {
@@ -34,16 +34,16 @@ Outcome<void> check_free(const std::string& path, const IsOwn& is_own) {
   return content && is_own(*content) ? Outcome<void>{} : refuse(errc::supernode_folder, path);
 }
 
-Outcome<void> check_names(const std::string& folder) {
-  DAYMARK_CHECK(check_free(path_in(folder, page_name), is_own_page));
-  return check_free(path_in(folder, proof_name), is_proof_file);
+Outcome<void> check_names(const std::string& directory) {
+  DAYMARK_CHECK(check_free(path_in(directory, page_name), is_own_page));
+  return check_free(path_in(directory, proof_name), is_proof_file);
 }
 
 /// Returns the outermost directory of the path that does not exist, or an empty path.
-fs::path first_missing(const fs::path& folder) {
+fs::path first_missing(const fs::path& directory) {
   std::error_code none;
   fs::path out;
-  for (fs::path at = folder; !at.empty() && !fs::exists(at, none); at = at.parent_path()) {
+  for (fs::path at = directory; !at.empty() && !fs::exists(at, none); at = at.parent_path()) {
     out = at;
     if (!at.has_relative_path()) break;
   }
@@ -52,32 +52,32 @@ fs::path first_missing(const fs::path& folder) {
 
 }  // namespace
 
-Outcome<void> check_folder(const std::string& folder) {
-  DAYMARK_CHECK(check_names(folder));
+Outcome<void> check_directory(const std::string& directory) {
+  DAYMARK_CHECK(check_names(directory));
   std::error_code none;
-  const fs::path made = first_missing(folder);
-  const std::string trial = path_in(folder, ".supernode-trial");
-  Outcome<void> out = make_folder(folder);
+  const fs::path made = first_missing(directory);
+  const std::string trial = path_in(directory, ".supernode-trial");
+  Outcome<void> out = make_folder(directory);
   if (out) out = write_text(trial, "x");
   fs::remove(trial, none);
   // Remove only empty directories, because another process may have started to use them.
-  fs::path last = made.empty() ? fs::path() : fs::path(folder);
+  fs::path last = made.empty() ? fs::path() : fs::path(directory);
   while (!last.empty() && fs::remove(last, none))
     last = last == made ? fs::path() : last.parent_path();
   return out;
 }
 
-Outcome<void> write_account(const ScenarioResult& account, const std::string& folder) {
-  DAYMARK_CHECK(check_names(folder));
-  DAYMARK_CHECK(make_folder(folder));
-  const std::string proof = path_in(folder, proof_name);
-  if (account.proof.empty()) {
+Outcome<void> write_result(const ScenarioResult& result, const std::string& directory) {
+  DAYMARK_CHECK(check_names(directory));
+  DAYMARK_CHECK(make_folder(directory));
+  const std::string proof = path_in(directory, proof_name);
+  if (result.proof.empty()) {
     std::error_code none;
     fs::remove(proof, none);
   } else {
-    DAYMARK_CHECK(write_file(proof, account.proof));
+    DAYMARK_CHECK(write_file(proof, result.proof));
   }
-  return write_text(path_in(folder, page_name), render_page(account, proof));
+  return write_text(path_in(directory, page_name), render_page(result, proof));
 }
 
 }  // namespace daymark::supernode

@@ -26,41 +26,41 @@ ScenarioResult proven_account() {
   return out;
 }
 
-TEST(OutFolderTest, ReplacesItsOwnFilesAlone) {
+TEST(OutputDirectoryTest, ReplacesOnlyItsOwnFiles) {
   const tlog::testing::TemporaryFolder root;
   const std::string folder = root.path() + "/a/b";
-  EXPECT_EQ(fate_of_folder(check_folder(folder)), "ok");
+  EXPECT_EQ(fate_of_folder(check_directory(folder)), "ok");
   EXPECT_FALSE(fs::exists(root.path() + "/a")) << "nothing is left of the trial";
   for (int run = 0; run < 2; ++run)
-    EXPECT_EQ(fate_of_folder(write_account(proven_account(), folder)), "ok");
-  EXPECT_EQ(fate_of_folder(check_folder(folder)), "ok");
+    EXPECT_EQ(fate_of_folder(write_result(proven_account(), folder)), "ok");
+  EXPECT_EQ(fate_of_folder(check_directory(folder)), "ok");
   EXPECT_EQ(std::distance(fs::directory_iterator(folder), fs::directory_iterator()), 2);
   for (const std::string_view name : {page_name, proof_name}) {
     const std::string path = folder + "/" + std::string(name);
     const std::string kept = read_text(path).value();
     ASSERT_TRUE(write_text(path, "somebody's notes"));
-    EXPECT_EQ(fate_of_folder(check_folder(folder)), "supernode_folder");
-    EXPECT_EQ(fate_of_folder(write_account(proven_account(), folder)), "supernode_folder");
+    EXPECT_EQ(fate_of_folder(check_directory(folder)), "supernode_folder");
+    EXPECT_EQ(fate_of_folder(write_result(proven_account(), folder)), "supernode_folder");
     EXPECT_EQ(read_text(path).value(), "somebody's notes");
     ASSERT_TRUE(write_text(path, kept));
   }
 }
 
-TEST(OutFolderTest, AnUnkeptPromiseLeavesNoOldProof) {
+TEST(OutputDirectoryTest, AFailedScenarioRemovesTheOldProof) {
   const tlog::testing::TemporaryFolder root;
-  ASSERT_TRUE(write_account(proven_account(), root.path()));
+  ASSERT_TRUE(write_result(proven_account(), root.path()));
   ScenarioResult account = proven_account();
   account.proof.clear();
-  ASSERT_TRUE(write_account(account, root.path()));
+  ASSERT_TRUE(write_result(account, root.path()));
   EXPECT_FALSE(fs::exists(root.path() + "/" + std::string(proof_name)));
   EXPECT_TRUE(fs::exists(root.path() + "/" + std::string(page_name)));
 }
 
-TEST(OutFolderTest, AFileIsNoFolder) {
+TEST(OutputDirectoryTest, RejectsAFileAsTheDirectory) {
   const tlog::testing::TemporaryFolder root;
   ASSERT_TRUE(write_text(root.path() + "/file", "x"));
-  EXPECT_EQ(fate_of_folder(check_folder(root.path() + "/file")), "file_not_written");
-  EXPECT_EQ(fate_of_folder(check_folder(root.path() + "/file/below")), "file_not_written");
+  EXPECT_EQ(fate_of_folder(check_directory(root.path() + "/file")), "file_not_written");
+  EXPECT_EQ(fate_of_folder(check_directory(root.path() + "/file/below")), "file_not_written");
   EXPECT_EQ(read_text(root.path() + "/file").value(), "x");
 }
 

@@ -1,4 +1,4 @@
-// The form of a proof; what it proves is tried in rehearsal_test.cc.
+// Tests the encoding of a proof. Verification is tested in scenario_test.cc.
 #include "daymark/sim/supernode/proof.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@ namespace daymark::supernode {
 
 namespace {
 
-/// Chips that have one part in common, and one of their own.
+/// Chips that each have one shared part and one part of their own.
 Proof two_chips() {
   const std::vector<Byte> shared(1000, 7);
   Proof out;
@@ -44,7 +44,7 @@ TEST(SupernodeProofTest, KeepsWhatChipsShareOnce) {
   EXPECT_EQ(write_proof(read), file);
 }
 
-TEST(SupernodeProofTest, HasOneForm) {
+TEST(SupernodeProofTest, AcceptsOnlyTheCanonicalEncoding) {
   Proof turned = two_chips();
   std::swap(turned.chips[0][0], turned.chips[0][1]);
   EXPECT_EQ(fate_of_file(write_proof(turned)), "supernode_form") << "kinds ascend";

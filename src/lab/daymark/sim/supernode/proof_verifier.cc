@@ -23,21 +23,21 @@ using bundle::Part;
 using bundle::PartKind;
 
 /// Verifies a proof in one pass.
-class ProofJudge {
+class ProofVerifier {
  public:
-  ProofJudge(const Proof& proof, ProofVerdict& out) : proof_(proof), out_(out) {}
+  ProofVerifier(const Proof& proof, ProofVerdict& out) : proof_(proof), out_(out) {}
 
   Outcome<void> run(const std::optional<Digest>& trust) {
     if (proof_.chips.empty()) return refuse(errc::supernode_form, "proof");
     std::optional<Digest> charter = trust;
     for (const std::vector<Part>& chip : proof_.chips) {
-      DAYMARK_CHECK(judge_chip(chip, charter));
+      DAYMARK_CHECK(verify_chip(chip, charter));
       charter = out_.charter;  // all chips must belong to the same fleet
     }
     for (const SignedMoment& moment : proof_.moments)
-      DAYMARK_CHECK(judge_moment(moment));
-    DAYMARK_CHECK(judge_last_moment());
-    return judge_pods();
+      DAYMARK_CHECK(verify_moment(moment));
+    DAYMARK_CHECK(verify_last_moment());
+    return verify_allocations();
   }
 
  private:
@@ -47,7 +47,7 @@ class ProofJudge {
     std::uint64_t last = 0;     ///< its counter at the end of its bundle
   };
 
-  Outcome<void> judge_chip(const std::vector<Part>& parts, const std::optional<Digest>& charter) {
+  Outcome<void> verify_chip(const std::vector<Part>& parts, const std::optional<Digest>& charter) {
     const std::string name = fmt::format("chip {}", out_.chips + 1);
     const BundleVerdict verdict = bundle::verify_bundle(bundle::print_bundle(parts), charter);
     out_.charter = verdict.charter;
@@ -101,19 +101,19 @@ class ProofJudge {
     return ok();
   }
 
-  Outcome<void> judge_moment(const SignedMoment& moment) {
+  Outcome<void> verify_moment(const SignedMoment& moment) {
     if (moment.attestations.size() != chips_.size()) {
       return refuse(errc::supernode_moment, moment.name);
     }
     VerifiedMoment judged{.name = moment.name, .time = {}};
     for (std::size_t i = 0; i < chips_.size(); ++i)
-      DAYMARK_CHECK(about(judge_state(moment.attestations[i], chips_[i], judged), moment.name));
+      DAYMARK_CHECK(about(verify_state(moment.attestations[i], chips_[i], judged), moment.name));
     judged.time = {judged.time.value / 1000 * 1000};
     out_.moments.push_back(std::move(judged));
     return {};
   }
 
-  static Result<void> judge_state(ByteView attestation, KnownChip& chip, VerifiedMoment& out) {
+  static Result<void> verify_state(ByteView attestation, KnownChip& chip, VerifiedMoment& out) {
     const auto scratch = std::make_unique<governor::DocumentScratch>();
     DAYMARK_TRY(const governor::Attestation claims,
                 governor::verify_attestation(attestation, chip.key, *scratch));
@@ -126,13 +126,13 @@ class ProofJudge {
   }
 
   /// Checks that no moment is later than the end of a chip's bundle.
-  Outcome<void> judge_last_moment() const {
+  Outcome<void> verify_last_moment() const {
     const bool holds = std::ranges::all_of(
         chips_, [](const KnownChip& chip) { return chip.counter <= chip.last; });
     return holds ? Outcome<void>{} : refuse(errc::supernode_moment, proof_.moments.back().name);
   }
 
-  Outcome<void> judge_pods() {
+  Outcome<void> verify_allocations() {
     DAYMARK_CHECK(check_owner());
     DAYMARK_TRY(const cluster::Record record, about(cluster::parse_record(proof_.pods), "pods"));
     for (const cluster::AllocationDetails& opening : record.openings) {
@@ -179,7 +179,7 @@ ProofVerdict judge_proof(ByteView file, const std::optional<Digest>& trust) {
     refuse_with(proof.error(), out);
     return out;
   }
-  const Outcome<void> judged = ProofJudge(*proof, out).run(trust);
+  const Outcome<void> judged = ProofVerifier(*proof, out).run(trust);
   if (!judged) {
     refuse_with(judged.error(), out);
     return out;

@@ -46,9 +46,16 @@ using StepCallback = std::function<void(const Step&)>;
 
 /// Runs the scenario and stops at the first step that fails. Errors: those of Machine and
 /// bundle_of.
-[[nodiscard]] Outcome<ScenarioResult> rehearse(const MachinePlan& plan, const StepCallback& tell);
+[[nodiscard]] Outcome<ScenarioResult> run_scenario(const MachinePlan& plan,
+                                                   const StepCallback& on_step);
 
 /// Returns a name such as "17-4" for the fourth chip of node 17, or "spare".
 [[nodiscard]] std::string chip_name(std::size_t chip, std::size_t nodes);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<ScenarioResult> rehearse(const MachinePlan& plan,
+                                                      const StepCallback& on_step) {
+  return run_scenario(plan, on_step);
+}
 
 }  // namespace daymark::supernode

@@ -1,4 +1,4 @@
-// A whole rehearsal of two nodes, and what becomes of its proof in other hands.
+// Runs the whole scenario on two nodes, and checks that tampering with its proof is detected.
 #include "daymark/sim/supernode/scenario.h"
 
 #include <gtest/gtest.h>
@@ -23,7 +23,7 @@ class SmallSupernodeTest : public ::testing::Test {
  protected:
   static void SetUpTestSuite() {
     const tlog::testing::TemporaryFolder folder;
-    auto played = rehearse({.nodes = small_nodes, .folder = folder.path()}, [](const Step&) {});
+    auto played = run_scenario({.nodes = small_nodes, .folder = folder.path()}, [](const Step&) {});
     ASSERT_TRUE(played) << describe(played.error());
     account = std::make_unique<ScenarioResult>(*std::move(played));
   }
@@ -37,13 +37,13 @@ class SmallSupernodeTest : public ::testing::Test {
 
 std::unique_ptr<ScenarioResult> SmallSupernodeTest::account;
 
-/// The reason why a changed proof is refused.
+/// Returns the reason for which a modified proof is rejected.
 std::string_view fate_of(const Proof& proof, const Digest& trust) {
   const ProofVerdict verdict = judge_proof(write_proof(proof), trust);
   return verdict.result == BundleResult::refused ? entry_of(verdict.reason).name : "none";
 }
 
-TEST_F(SmallSupernodeTest, EveryPromiseIsKept) {
+TEST_F(SmallSupernodeTest, EveryStepSucceeds) {
   for (const Step& step : account->steps)
     EXPECT_TRUE(step.kept) << step.name << ": " << step.text;
   EXPECT_EQ(account->steps.back().name, "proven");
@@ -68,7 +68,7 @@ TEST_F(SmallSupernodeTest, ProofSaysWhatTheChipsSaid) {
   }
 }
 
-TEST_F(SmallSupernodeTest, TrustIsTheReaders) {
+TEST_F(SmallSupernodeTest, VerifiesOnlyWithATrustedCharter) {
   EXPECT_EQ(judge_proof(account->proof, {}).result, BundleResult::consistent);
   const ProofVerdict other = judge_proof(account->proof, Digest{});
   EXPECT_EQ(other.result, BundleResult::refused);
@@ -107,18 +107,18 @@ TEST_F(SmallSupernodeTest, NothingCanBeLeftOutOrSwapped) {
   EXPECT_EQ(fate_of(changed, account->charter), "supernode_moment");
 }
 
-TEST_F(SmallSupernodeTest, TheRegisterIsTheOwners) {
+TEST_F(SmallSupernodeTest, AnOwnerMustSignTheAllocationRecord) {
   Proof changed = parse_proof(account->proof).value();
   crypto::SeededRandom random(4);
   changed.owner = vouch_for_pods(changed.pods, crypto::SecretKey{random.draw<32>()});
   EXPECT_EQ(fate_of(changed, account->charter), "supernode_owner");
 }
 
-TEST(RehearsalTest, ABrokenPromiseIsNamed) {
+TEST(ScenarioTest, ReportsTheStepThatFailed) {
   const tlog::testing::TemporaryFolder folder;
   std::size_t told = 0;
-  const auto played =
-      rehearse({.nodes = 2, .folder = folder.path(), .cluster = 24}, [&](const Step&) { ++told; });
+  const auto played = run_scenario({.nodes = 2, .folder = folder.path(), .cluster = 24},
+                                   [&](const Step&) { ++told; });
   ASSERT_TRUE(played) << describe(played.error());
   EXPECT_FALSE(played->kept());
   EXPECT_EQ(played->steps.back().name, "one_more_refused") << "the licence allows it";
@@ -126,11 +126,11 @@ TEST(RehearsalTest, ABrokenPromiseIsNamed) {
   EXPECT_TRUE(played->proof.empty());
 }
 
-TEST(RehearsalTest, StopsWhenItIsTold) {
+TEST(ScenarioTest, StopsOnRequest) {
   const tlog::testing::TemporaryFolder folder;
   std::stop_source stop;
-  const auto played = rehearse({.nodes = 2, .folder = folder.path(), .stop = stop.get_token()},
-                               [&](const Step&) { stop.request_stop(); });
+  const auto played = run_scenario({.nodes = 2, .folder = folder.path(), .stop = stop.get_token()},
+                                   [&](const Step&) { stop.request_stop(); });
   ASSERT_FALSE(played);
   EXPECT_EQ(played.error().error.code, errc::supernode_stopped);
 }

@@ -6,16 +6,16 @@
 
 namespace daymark::supernode {
 
-Outcome<std::string> fence_terms(const order::Charter& charter, geo::LatLon hall) {
-  DAYMARK_TRY(geo::Zone zone, about(geo::Zone::within(hall, {fence_km * 1000}), "hall"));
-  locate::FenceTask task{std::move(zone), {}, {{"hall", hall, 1}}, charter.faults};
+Outcome<std::string> fence_terms(const order::Charter& charter, geo::LatLon site) {
+  DAYMARK_TRY(geo::Zone zone, about(geo::Zone::within(site, {fence_km * 1000}), "hall"));
+  locate::FenceTask task{std::move(zone), {}, {{"hall", site, 1}}, charter.faults};
   for (const order::BeaconEntry& beacon : charter.beacon_list()) {
     constexpr double degree = 1e-7;
     DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::of(degree * beacon.place.latitude,
                                                                degree * beacon.place.longitude),
                                                "beacon"));
     const std::string name(beacon.name);
-    const auto round_trip = static_cast<double>(sim::round_trip_between(hall, place).value);
+    const auto round_trip = static_cast<double>(sim::round_trip_between(site, place).value);
     task.measured.push_back({0, task.beacons.size(), round_trip * 1e-6});
     task.beacons.push_back({name, place, std::string(beacon.operator_name)});
   }

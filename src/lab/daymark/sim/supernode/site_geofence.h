@@ -13,6 +13,6 @@ inline constexpr double fence_km = 500;
 
 /// Returns a geofence of fence_km around `site`, as JSON for a batch's terms. Errors: those of
 /// locate::compile_fence, and errc::locate_fence_site if honest chips would fail the geofence.
-[[nodiscard]] Outcome<std::string> fence_terms(const order::Charter& charter, geo::LatLon hall);
+[[nodiscard]] Outcome<std::string> fence_terms(const order::Charter& charter, geo::LatLon site);
 
 }  // namespace daymark::supernode

@@ -23,14 +23,11 @@
 
 #include "daymark/governor/client.h"
 #include "daymark/order/charter.h"
+#include "daymark/sim/fleet/memory_slots.h"
 
 namespace daymark::twin {
 
-/// A copy of a chip's storage slots and its monotonic counter.
-struct StorageCopy {
-  std::array<std::vector<Byte>, 2> slots;
-  std::uint64_t counter = 0;
-};
+using StorageCopy = sim::StorageCopy;
 
 /// The actions available to whoever controls a chip. Messages go to the real governor and requests
 /// to the real authority. An action that is impossible at the moment, for example because the power
@@ -130,11 +127,21 @@ struct BehaviourKind {
 };
 
 template <class Kind>
-[[nodiscard]] constexpr BehaviourKind conduct_of(std::string_view name, std::string_view what) {
+[[nodiscard]] constexpr BehaviourKind behaviour_of(std::string_view name, std::string_view what) {
   return {name, what, []() -> std::unique_ptr<Behaviour> { return std::make_unique<Kind>(); }};
 }
 
 /// The behaviours that this module provides: theft, withholding orders and under-reporting usage.
-[[nodiscard]] std::span<const BehaviourKind> own_conducts();
+[[nodiscard]] std::span<const BehaviourKind> builtin_behaviours();
+
+// Names from version 0.2.
+template <class Kind>
+[[nodiscard]] constexpr BehaviourKind conduct_of(std::string_view name, std::string_view what) {
+  return behaviour_of<Kind>(name, what);
+}
+
+[[nodiscard]] inline std::span<const BehaviourKind> own_conducts() {
+  return builtin_behaviours();
+}
 
 }  // namespace daymark::twin

@@ -55,13 +55,14 @@ class UnderReports final : public Behaviour {
 };
 
 constexpr std::array kinds{
-    conduct_of<Stolen>("stolen", "carried to another continent, and run there as if nothing were"),
-    conduct_of<KeepsOrders>("keeps-orders", "never hands an order over, and asks for licences"),
-    conduct_of<UnderReports>("under-reports", "lets the meter tell half of the work")};
+    behaviour_of<Stolen>("stolen",
+                         "carried to another continent, and run there as if nothing were"),
+    behaviour_of<KeepsOrders>("keeps-orders", "never hands an order over, and asks for licences"),
+    behaviour_of<UnderReports>("under-reports", "lets the meter tell half of the work")};
 
 }  // namespace
 
-std::span<const BehaviourKind> own_conducts() {
+std::span<const BehaviourKind> builtin_behaviours() {
   return kinds;
 }
 

@@ -6,15 +6,15 @@
 #include "daymark/cbor/cose.h"
 #include "daymark/governor/errors.h"
 #include "daymark/net/errors.h"
-#include "daymark/order/content_writer.h"
-#include "daymark/ranging/receipt_batch.h"
+#include "daymark/sim/fleet/fleet_parties.h"
+#include "daymark/sim/fleet/ranging_session.h"
 
 namespace daymark::twin {
 
 namespace {
 
 constexpr ledger::Peak peak{TeraOps{1000}};
-constexpr std::uint64_t luck_stream = 0x63686970;  // "chip"
+constexpr std::uint64_t chip_stream = 0x63686970;  // "chip"
 constexpr std::int64_t watts = 700;
 
 governor::PermitRequest job_for(Millis duration) {
@@ -27,45 +27,34 @@ governor::PermitRequest job_for(Millis duration) {
 
 }  // namespace
 
-ChipHost::ChipHost(SiteContext& ground, std::uint64_t number)
-    : ground_(ground),
+ChipHost::ChipHost(SiteContext& context, std::uint64_t number)
+    : context_(context),
       number_(number),
-      luck_(ground.plan.seed, luck_stream + number),
-      random_(luck_.seed()),
+      rng_(context.plan.seed, chip_stream + number),
+      random_(rng_.seed()),
       platform_{{random_.draw<32>()},
-                crypto::ed25519_public(ground.office.keys("maker").sign),
+                crypto::ed25519_public(context.office.parties().keys("maker").sign),
                 {},
                 Level::host_signed,
                 peak},
       id_(crypto::chip_id(crypto::ed25519_public(platform_.chip))),
       client_([this](ByteView request) { return exchange(request); }),
-      tick_from_(ground.clock.now()),
+      tick_from_(context.clock.now()),
       tick_there_{1000},
-      recorded_until_(ground.clock.now()) {}
+      recorded_until_(context.clock.now()) {}
 
 Outcome<void> ChipHost::begin_enrolment() {
-  SiteAuthority& office = ground_.office;
   DAYMARK_CHECK(about(restore_power(), "governor"));
-  DAYMARK_TRY(const Digest nonce, client_.begin_enrolment());
-  DAYMARK_TRY(const std::vector<Byte> answer, client_.answer_enrolment(office.encoded_charter()));
-  const crypto::SecretKey& owner = office.keys("owner").sign;
-  order::EnrolContent content;
-  content.chip = crypto::ed25519_public(platform_.chip);
-  content.owner = crypto::ed25519_public(owner);
-  content.nonce = nonce;
-  const auto voucher = order::make_voucher({content.chip, content.owner, "simulated", "1"},
-                                           office.keys("maker").sign);
-  const auto consent = order::make_consent({content.chip, office.charter().hash, nonce}, owner);
-  content.voucher = voucher;
-  content.consent = consent;
-  content.answer = answer;
-  DAYMARK_TRY(enrolment_, office.enrol(content));
+  const crypto::PublicKey key = crypto::ed25519_public(platform_.chip);
+  DAYMARK_TRY(const std::vector<Byte> content,
+              context_.office.parties().enrolment_content(client_, key));
+  DAYMARK_TRY(enrolment_, context_.office.submit_enrolment(content));
   return {};
 }
 
 Outcome<void> ChipHost::end_enrolment() {
-  DAYMARK_TRY(const governor::OrderParts order, ground_.office.order(enrolment_));
-  DAYMARK_CHECK(client_.enrol(order, ground_.office.encoded_charter()));
+  DAYMARK_TRY(const governor::OrderParts order, context_.office.order(enrolment_));
+  DAYMARK_CHECK(client_.enrol(order, context_.office.parties().encoded_charter()));
   return {};
 }
 
@@ -82,7 +71,7 @@ void ChipHost::slow_tick(double speed) {
 
 Outcome<std::vector<Byte>> ChipHost::exchange(ByteView request) {
   if (!governor_) return refuse(errc::net_timeout, "governor");
-  ++ground_.traffic.messages;
+  ++context_.traffic.messages;
   std::array<Byte, governor::response_size_max> space;  // NOLINT(*-member-init): only written
   DAYMARK_TRY(const ByteView answer,
               about(governor_->handle(tick_at(now()), request, space), "governor"));
@@ -91,14 +80,14 @@ Outcome<std::vector<Byte>> ChipHost::exchange(ByteView request) {
 
 bool ChipHost::is_due() const {
   if (!governor_) return false;
-  const bool leaf_waits = asked_at_.value != 0 && ground_.office.issued_at() >= asked_at_;
-  return leaf_waits || is_round() || !works() || orders_seen_ != ground_.office.orders_made();
+  const bool leaf_waits = asked_at_.value != 0 && context_.office.issued_at() >= asked_at_;
+  return leaf_waits || is_round() || !works() || orders_seen_ != context_.office.orders_made();
 }
 
 void ChipHost::carry_all() {
   const bool round = is_round();
   if (round || !knows_time_) range();
-  if (orders_seen_ != ground_.office.orders_made()) fetch_orders();
+  if (orders_seen_ != context_.office.orders_made()) fetch_orders();
   if (asked_at_.value != 0) fetch_leaf();
   if (round) {
     record_use(1);
@@ -111,10 +100,10 @@ void ChipHost::range_late(Millis held_back) {
   if (!online_ || !governor_) return;
   unsigned far_off = 0;
   for (std::size_t beacon = 0; beacon < beacon_count; ++beacon) {
-    if (ground_.office.away().beacons.at(beacon)) continue;
+    if (context_.office.outages().beacons.at(beacon)) continue;
     if (!range_with(beacon, held_back)) continue;
     const std::int64_t micros = round_trip().value / 1000;
-    far_off += micros > std::int64_t{fence_limit_us(ground_.plan)} ? 1U : 0U;
+    far_off += micros > std::int64_t{fence_limit_us(context_.plan)} ? 1U : 0U;
   }
   // One beacon may be wrong, so it takes two to report a chip.
   if (far_off > 1) notice(Sign::outside);
@@ -122,26 +111,10 @@ void ChipHost::range_late(Millis held_back) {
 
 Outcome<void> ChipHost::range_with(std::size_t beacon, Millis held_back) {
   const auto number = static_cast<std::uint8_t>(beacon);
-  const order::BeaconEntry& entry = ground_.office.charter().beacons.at(beacon);
-  const crypto::SecretKey& key = ground_.office.keys(entry.name).sign;
-  DAYMARK_TRY(const std::vector<Byte> opening, client_.open_ranging(number));
-  DAYMARK_TRY(const ranging::Opened opened,
-              about(ranging::accept_opening(opening, key, random_), "beacon"));
-  DAYMARK_CHECK(
-      client_.accept_welcome(number, ByteView(opened.welcome).first(opened.welcome_size)));
-  DAYMARK_CHECK(client_.answer(number, 1, random_.draw<sizeof(ranging::Challenge)>()));
-  ++ground_.traffic.sessions;
-  ranging::Receipt receipt;
-  receipt.chip = opened.chip;
-  receipt.chip_nonce = opened.chip_nonce;
-  receipt.beacon_nonce = opened.beacon_nonce;
-  receipt.place = entry.place;
-  receipt.least_round_trip = round_trip();
-  receipt.exchanges = 1;
-  receipt.time = now();
-  receipt.radius = Millis{10};
+  const sim::FleetBeacon& peer = context_.office.parties().beacons().at(beacon);
   DAYMARK_TRY(const std::vector<Byte> message,
-              about(ranging::sign_receipt(receipt, key), "beacon"));
+              sim::run_ranging_session(client_, peer, {number, round_trip(), now()}, random_));
+  ++context_.traffic.sessions;
   asked_until_ = std::max(asked_until_, now() + std::min(held_back, step()));
   DAYMARK_TRY(const governor::ClockReading reading, client_.accept_receipt(number, message));
   knows_time_ = reading.fresh;
@@ -150,27 +123,27 @@ Outcome<void> ChipHost::range_with(std::size_t beacon, Millis held_back) {
 
 std::vector<governor::OrderParts> ChipHost::new_orders() {
   if (!online_) return {};
-  auto orders = ground_.office.orders_for(id_);
+  auto orders = context_.office.orders_for(id_);
   return orders ? *std::move(orders) : std::vector<governor::OrderParts>{};
 }
 
 void ChipHost::fetch_orders() {
-  if (!online_ || ground_.office.away().authority) return;
+  if (!online_ || context_.office.outages().authority) return;
   for (const governor::OrderParts& order : new_orders())
     (void)client_.apply(order);  // orders that were already applied have no effect
-  orders_seen_ = ground_.office.orders_made();
+  orders_seen_ = context_.office.orders_made();
 }
 
 std::optional<governor::LeafParts> ChipHost::newest_leaf() {
   if (!online_) return std::nullopt;
-  auto leaf = ground_.office.newest_leaf(id_);
+  auto leaf = context_.office.newest_leaf(id_);
   return leaf ? *std::move(leaf) : std::nullopt;
 }
 
 void ChipHost::fetch_leaf() {
   const auto leaf = newest_leaf();
   if (!leaf) return;
-  ++ground_.traffic.handed;
+  ++context_.traffic.handed;
   // The chip rejects a leaf that answers an earlier request. The next batch answers the current
   // one.
   if (!client_.accept_leaf(*leaf)) return;
@@ -184,27 +157,27 @@ void ChipHost::ask_for_renewal() {
   if (!request || !send_request(*request)) return;
   asked_at_ = now();
   while (is_round())
-    next_round_ = next_round_ + ground_.plan.timing.renewal;
+    next_round_ = next_round_ + context_.plan.timing.renewal;
 }
 
 Outcome<Digest> ChipHost::send_request(ByteView signed_request) {
   if (!online_) return refuse(errc::net_timeout, "authority");
-  Outcome<Digest> taken = ground_.office.take_request(signed_request);
-  if (taken) judge_request(signed_request);
+  Outcome<Digest> taken = context_.office.take_request(signed_request);
+  if (taken) check_request(signed_request);
   if (!taken && taken.error().error.code == errc::authority_document_old) notice(Sign::old_request);
   return taken;
 }
 
 /// The authority checks whether the chip has applied the orders from a renewal interval ago.
-void ChipHost::judge_request(ByteView signed_request) {
+void ChipHost::check_request(ByteView signed_request) {
   truth_.requested = now();
-  const Millis carried = ground_.plan.timing.renewal + step() + step();
-  if (ground_.office.ordered_at().value == 0) return;
-  if (now() - ground_.office.ordered_at() < carried) return;
+  const Millis carried = context_.plan.timing.renewal + step() + step();
+  if (context_.office.ordered_at().value == 0) return;
+  if (now() - context_.office.ordered_at() < carried) return;
   const auto message = cbor::parse_sign1(signed_request);
   if (!message) return;
   const auto request = order::parse_request(message->payload);
-  if (request && !order::reaches(request->issued, ground_.office.issue_times(id_))) {
+  if (request && !order::reaches(request->issued, context_.office.issue_times(id_))) {
     notice(Sign::orders_behind);
   }
 }
@@ -233,9 +206,9 @@ void ChipHost::record_use(double told) {
 /// another.
 void ChipHost::work() {
   const UnixMillis next = now() + step();
-  const bool anew = std::exchange(licence_came_, false);
-  if (!governor_ || (!anew && permit_until_ >= next)) return;
-  UnixMillis at = anew ? now() : std::max(permit_until_, now());
+  const bool renewed = std::exchange(licence_came_, false);
+  if (!governor_ || (!renewed && permit_until_ >= next)) return;
+  UnixMillis at = renewed ? now() : std::max(permit_until_, now());
   while (at < next) {
     const auto until = ask_permit(at);
     if (!until || *until <= at) break;
@@ -245,7 +218,7 @@ void ChipHost::work() {
 
 std::optional<UnixMillis> ChipHost::ask_permit(UnixMillis at) {
   asked_until_ = std::max(asked_until_, at);
-  const auto permit = client_.permit(job_for(ground_.plan.timing.renewal + step() + step()));
+  const auto permit = client_.permit(job_for(context_.plan.timing.renewal + step() + step()));
   lapsed_ = !permit && governor_->judgement().standing == governor::Standing::lapsed;
   if (!permit) return std::nullopt;
   const double lasts = static_cast<double>(permit->content.life.value) / speed_;
@@ -276,7 +249,7 @@ Result<void> ChipHost::put_back(const StorageCopy& copy, bool counter_too) {
 }
 
 Host* ChipHost::neighbour(std::uint32_t number) {
-  return number < ground_.chips.size() ? ground_.chips[number].get() : nullptr;
+  return number < context_.chips.size() ? context_.chips[number].get() : nullptr;
 }
 
 void ChipHost::account() {

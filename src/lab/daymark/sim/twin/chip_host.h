@@ -10,7 +10,6 @@
 #include "daymark/governor/governor.h"
 #include "daymark/sim/twin/outcome.h"
 #include "daymark/sim/twin/site_authority.h"
-#include "daymark/sim/twin/storage.h"
 
 namespace daymark::twin {
 
@@ -26,8 +25,8 @@ struct Traffic {
 /// The objects that all chips of a site share. They outlive the chips.
 struct SiteContext {
   const TwinPlan& plan;
-  SiteAuthority& office;
-  HallClock& clock;
+  SiteAuthority& office;  ///< the site's authority
+  sim::SteppedClock& clock;
   Traffic traffic;
   std::vector<std::unique_ptr<ChipHost>> chips;
 };
@@ -48,7 +47,7 @@ struct ChipTruth {
 class ChipHost final : public Host {
  public:
   /// `number` is the chip's index in the fleet. It determines the chip's key and random stream.
-  ChipHost(SiteContext& ground, std::uint64_t number);
+  ChipHost(SiteContext& context, std::uint64_t number);
 
   /// Powers the chip on for the first time and submits its enrolment order. The order must be
   /// published before end_enrolment().
@@ -88,20 +87,20 @@ class ChipHost final : public Host {
   /// The usage records that the governor returned, in order.
   [[nodiscard]] const std::vector<std::vector<Byte>>& records() const { return records_; }
 
-  [[nodiscard]] Rng& luck() { return luck_; }
+  [[nodiscard]] Rng& luck() { return rng_; }
 
   // The Host interface.
-  [[nodiscard]] UnixMillis now() const override { return ground_.clock.now(); }
+  [[nodiscard]] UnixMillis now() const override { return context_.clock.now(); }
 
   [[nodiscard]] UnixMillis begins() const override { return begins_; }
 
-  [[nodiscard]] Millis step() const override { return ground_.plan.step; }
+  [[nodiscard]] Millis step() const override { return context_.plan.step; }
 
   [[nodiscard]] bool is_due() const override;
 
   [[nodiscard]] bool is_round() const override { return now() >= next_round_; }
 
-  [[nodiscard]] double draw() override { return luck_.draw(); }
+  [[nodiscard]] double draw() override { return rng_.draw(); }
 
   [[nodiscard]] bool works() const override { return permit_until_ >= now() + step(); }
 
@@ -145,15 +144,15 @@ class ChipHost final : public Host {
 
   /// Requests a permit at a time before the next step, and returns when the permit expires.
   [[nodiscard]] std::optional<UnixMillis> ask_permit(UnixMillis at);
-  void judge_request(ByteView signed_request);
+  void check_request(ByteView signed_request);
 
-  SiteContext& ground_;
+  SiteContext& context_;
   std::uint64_t number_;
-  Rng luck_;
+  Rng rng_;
   FastRandom random_;
   governor::Platform platform_;
   ChipId id_;
-  TwinStorage storage_;
+  sim::MemorySlots storage_;
   std::optional<governor::Governor> governor_;  ///< empty while the power is off
   governor::Client client_;
 
@@ -178,5 +177,8 @@ class ChipHost final : public Host {
   std::vector<std::vector<Byte>> records_;
   ChipTruth truth_;
 };
+
+// Names from version 0.2.
+using TwinStorage = sim::MemorySlots;
 
 }  // namespace daymark::twin

@@ -21,11 +21,22 @@ struct Service {
 };
 
 /// Checks the guarantees that apply at every step, and appends violations to `out`.
-void judge_step(const ChipHost& chip, const SiteContext& ground, const Service& service,
-                InvariantState& watched, std::vector<Violation>& out);
+void check_step(const ChipHost& chip, const SiteContext& context, const Service& service,
+                InvariantState& state, std::vector<Violation>& out);
 
 /// Checks the guarantees that apply at the end of the simulation.
-void judge_end(const ChipHost& chip, const SiteContext& ground, InvariantState& watched,
+void check_end(const ChipHost& chip, const SiteContext& context, InvariantState& state,
                std::vector<Violation>& out);
+
+// Names from version 0.2.
+inline void judge_step(const ChipHost& chip, const SiteContext& context, const Service& service,
+                       InvariantState& state, std::vector<Violation>& out) {
+  check_step(chip, context, service, state, out);
+}
+
+inline void judge_end(const ChipHost& chip, const SiteContext& context, InvariantState& state,
+                      std::vector<Violation>& out) {
+  check_end(chip, context, state, out);
+}
 
 }  // namespace daymark::twin

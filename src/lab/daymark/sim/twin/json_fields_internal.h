@@ -1,10 +1,10 @@
-// Plans and outcomes as JSON: each type lists its members once, for reading and for writing.
+// Converts plans and outcomes to and from JSON. Each type lists its fields once, for both
+// directions:
 //
 //   template <class Io>
-//   void list(Io& io, Wear& wear) { io("failures_a_year", wear.failures); }
+//   void list(Io& io, FailureRates& rates) { io("failures_a_year", rates.failures); }
 //
-// Spans are seconds. A member that is missing keeps its value; one that nobody asked for is
-// refused.
+// Durations are in seconds. A missing field keeps its default, and an unknown field is an error.
 #pragma once
 
 #include <array>
@@ -18,13 +18,14 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/failure.h"
+#include "daymark/base/json_node.h"
 #include "daymark/base/units.h"
 
 namespace daymark::twin::internal {
 
 using Json = nlohmann::ordered_json;
 
-/// What a member holds that is no number or text: the name of an enum's value, in both directions.
+/// Enums are stored by name. `name_of` must return an empty string after the last value.
 template <class T>
 concept Named = std::is_enum_v<T>;
 
@@ -46,18 +47,18 @@ class Writer {
     } else if constexpr (std::is_same_v<T, Millis>) {
       return static_cast<double>(value.value) / 1000;
     } else {
-      return of_whole(value);
+      return of_compound(value);
     }
   }
 
  private:
   template <class T>
-  [[nodiscard]] static Json of_whole(std::optional<T>& value) {
+  [[nodiscard]] static Json of_compound(std::optional<T>& value) {
     return value ? of(*value) : Json();
   }
 
   template <class T>
-  [[nodiscard]] static Json of_whole(std::vector<T>& values) {
+  [[nodiscard]] static Json of_compound(std::vector<T>& values) {
     Json out = Json::array();
     for (T& value : values)
       out.push_back(of(value));
@@ -65,7 +66,7 @@ class Writer {
   }
 
   template <class T>
-  [[nodiscard]] static Json of_whole(T& value) {
+  [[nodiscard]] static Json of_compound(T& value) {
     Writer inner;
     list(inner, value);
     return inner.take();
@@ -74,108 +75,83 @@ class Writer {
   Json out_ = Json::object();
 };
 
-/// Throws a WrongMember, or what the JSON library throws.
+/// Reads the fields that `list` names from a JsonNode, and keeps the first error.
 class Reader {
  public:
-  struct WrongMember {
-    std::string name;
-  };
-
-  explicit Reader(const Json& from) : rest_(from) {
-    if (!rest_.is_object()) throw WrongMember{"expected an object"};
-  }
+  explicit Reader(const JsonNode& object) : object_(object) {}
 
   template <class T>
   void operator()(const char* name, T& value) {
-    const auto found = rest_.find(name);
-    if (found == rest_.end()) return;
-    try {
-      read(*found, value);
-    } catch (const nlohmann::json::exception&) {
-      throw WrongMember{name};
-    }
-    rest_.erase(name);
-  }
-
-  /// Call it behind the last member.
-  void finish() const {
-    if (!rest_.empty()) throw WrongMember{rest_.begin().key()};
+    names_.emplace_back(name);
+    const std::optional<JsonNode> field = object_.find(name);
+    if (field && result_) result_ = read(*field, value);
   }
 
   template <class T>
-  static void read(const Json& from, T& value) {
+  [[nodiscard]] static Outcome<void> read(const JsonNode& from, T& value) {
     if constexpr (std::is_same_v<T, std::string>) {
-      value = from.get<std::string>();
-    } else if constexpr (std::is_arithmetic_v<T>) {
-      read_number(from, value);
+      DAYMARK_TRY(value, from.text());
+    } else if constexpr (std::is_same_v<T, bool>) {
+      DAYMARK_TRY(value, from.boolean());
+    } else if constexpr (std::is_integral_v<T>) {
+      DAYMARK_TRY(value, from.number<T>());
+    } else if constexpr (std::is_same_v<T, double>) {
+      DAYMARK_TRY(value, from.real());
     } else if constexpr (Named<T>) {
-      read_name(from, value);
+      return read_name(from, value);
     } else if constexpr (std::is_same_v<T, Millis>) {
-      const double seconds = from.get<double>();
-      if (!(std::abs(seconds) < 1e12)) throw WrongMember{"expected a duration in seconds"};
+      DAYMARK_TRY(const double seconds, from.real());
+      if (std::abs(seconds) >= 1e12) return from.must_be("a duration in seconds");
       value = {std::llround(seconds * 1000)};
     } else {
-      read_whole(from, value);
+      return read_compound(from, value);
     }
+    return {};
   }
 
  private:
-  /// The library would cut a fraction off, and wrap what is negative or too large.
   template <class T>
-  static void read_number(const Json& from, T& value) {
-    value = from.get<T>();
-    if constexpr (std::is_integral_v<T> && !std::is_same_v<T, bool>) {
-      static_assert(std::is_unsigned_v<T>);
-      const bool fits = from.is_number_unsigned() && from.get<std::uint64_t>() == value;
-      if (!fits) throw WrongMember{"expected a whole number within range"};
-    }
+  [[nodiscard]] static Outcome<void> read_name(const JsonNode& from, T& value) {
+    std::vector<std::string_view> names;
+    while (!name_of(static_cast<T>(names.size())).empty())
+      names.push_back(name_of(static_cast<T>(names.size())));
+    DAYMARK_TRY(const std::size_t index, from.word(names));
+    value = static_cast<T>(index);
+    return {};
   }
 
   template <class T>
-  static void read_name(const Json& from, T& value) {
-    const auto name = from.get<std::string>();
-    for (int i = 0; !name_of(static_cast<T>(i)).empty(); ++i) {
-      if (name_of(static_cast<T>(i)) != name) continue;
-      value = static_cast<T>(i);
-      return;
-    }
-    throw WrongMember{name};
+  [[nodiscard]] static Outcome<void> read_compound(const JsonNode& from, std::optional<T>& value) {
+    return read(from, value.emplace());
   }
 
   template <class T>
-  static void read_whole(const Json& from, std::optional<T>& value) {
-    read(from, value.emplace());
-  }
-
-  template <class T>
-  static void read_whole(const Json& from, std::vector<T>& values) {
-    if (!from.is_array()) throw WrongMember{"expected a list"};
+  [[nodiscard]] static Outcome<void> read_compound(const JsonNode& from, std::vector<T>& values) {
+    DAYMARK_TRY(const std::vector<JsonNode> items, from.items());
     values.clear();
-    for (const Json& one : from)
-      read(one, values.emplace_back());
+    for (const JsonNode& item : items)
+      DAYMARK_CHECK(read(item, values.emplace_back()));
+    return {};
   }
 
   template <class T>
-  static void read_whole(const Json& from, T& value) {
-    Reader inner(from);
-    list(inner, value);
-    inner.finish();
+  [[nodiscard]] static Outcome<void> read_compound(const JsonNode& from, T& value) {
+    Reader fields(from);
+    list(fields, value);
+    return fields.result_ ? from.has_only(fields.names_) : fields.result_;
   }
 
-  Json rest_;
+  const JsonNode& object_;
+  std::vector<std::string_view> names_;
+  Outcome<void> result_;
 };
 
-/// Errors: errc::json_malformed with the member that does not fit.
+/// Errors: errc::json_malformed, naming the invalid field.
 template <class T>
 [[nodiscard]] Outcome<T> read_json(std::string_view text, const char* subject) {
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {subject}));
   T out;
-  try {
-    Reader::read(Json::parse(text), out);
-  } catch (const Reader::WrongMember& wrong) {
-    return refuse(errc::json_malformed, subject, wrong.name);
-  } catch (const nlohmann::json::exception& broken) {
-    return refuse(errc::json_malformed, subject, broken.what());
-  }
+  DAYMARK_CHECK(Reader::read(document.root(), out));
   return out;
 }
 

@@ -106,7 +106,7 @@ struct RunOptions {
 
 /// Runs a simulation in this process, with the signature functions that the program was linked
 /// with. Errors: errc::twin_plan, errc::twin_stopped, and those of the components.
-[[nodiscard]] Outcome<FleetOutcome> play(const TwinPlan& plan, const RunOptions& options);
+[[nodiscard]] Outcome<FleetOutcome> simulate(const TwinPlan& plan, const RunOptions& options);
 
 // JSON encoding. The fields are described in docs/design/simulation.md.
 [[nodiscard]] std::string outcome_to_json(const FleetOutcome& outcome);
@@ -122,6 +122,17 @@ struct RunOptions {
 /// uses fast ideal signatures and knows all of Daymark's behaviours. The child process ends when
 /// this process does. Errors: errc::twin_program, errc::twin_stopped, and those that the child
 /// reports.
-[[nodiscard]] Outcome<FleetOutcome> play_beside(const TwinPlan& plan, const std::stop_token& stop);
+[[nodiscard]] Outcome<FleetOutcome> simulate_in_child(const TwinPlan& plan,
+                                                      const std::stop_token& stop);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<FleetOutcome> play(const TwinPlan& plan, const RunOptions& options) {
+  return simulate(plan, options);
+}
+
+[[nodiscard]] inline Outcome<FleetOutcome> play_beside(const TwinPlan& plan,
+                                                       const std::stop_token& stop) {
+  return simulate_in_child(plan, stop);
+}
 
 }  // namespace daymark::twin

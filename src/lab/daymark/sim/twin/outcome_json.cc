@@ -28,12 +28,12 @@ std::string_view name_of(Rule rule) {
 namespace {
 
 /// Alert counts, keyed by the names of their signals.
-struct NamedAlarms {
+struct NamedAlerts {
   std::array<std::uint64_t, sign_count>* counts = nullptr;
 };
 
 template <class Io>
-void list(Io& io, NamedAlarms& alarms) {
+void list(Io& io, NamedAlerts& alarms) {
   for (std::size_t i = 0; i < sign_count; ++i)
     io(sign_names[i], (*alarms.counts)[i]);
 }
@@ -51,7 +51,7 @@ static void list(Io& io, HonestOutcome& honest) {
   io("lapsed", honest.lapsed);
   io("failed", honest.failed);
   io("suspended", honest.suspended);
-  NamedAlarms alarms{&honest.alarms};
+  NamedAlerts alarms{&honest.alarms};
   io("alarms", alarms);
 }
 

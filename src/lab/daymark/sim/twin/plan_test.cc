@@ -10,7 +10,7 @@
 namespace daymark::twin {
 namespace {
 
-TEST(PlanTest, ComesBackFromJsonAsItWas) {
+TEST(PlanTest, SurvivesAJsonRoundTrip) {
   TwinPlan plan = usual_plan();
   plan.only = 17;
   plan.issuing_stops = hours(5);
@@ -23,7 +23,7 @@ TEST(PlanTest, ComesBackFromJsonAsItWas) {
   EXPECT_EQ(read->only, 17);
 }
 
-TEST(PlanTest, RefusesWhatItDoesNotKnowOrCannotHold) {
+TEST(PlanTest, RejectsUnknownFieldsAndInvalidValues) {
   for (const char* const text :
        {"", "[]", R"({"chip":5})", R"({"chips":-1})", R"({"chips":1.5})", R"({"wear":[]})",
         R"({"wear":{"failures":1}})", R"({"span_s":"7d"})", R"({"hands":{"conduct":"stolen"}})"}) {
@@ -33,7 +33,13 @@ TEST(PlanTest, RefusesWhatItDoesNotKnowOrCannotHold) {
   }
 }
 
-TEST(PlanTest, NamesTheMemberThatDoesNotFit) {
+TEST(PlanTest, AJsonErrorNamesThePathOfTheField) {
+  const Outcome<TwinPlan> read = plan_from_json(R"({"hands":[{"share":"half"}]})");
+  ASSERT_FALSE(read);
+  EXPECT_TRUE(read.error().detail.contains("hands[0].share")) << read.error().detail;
+}
+
+TEST(PlanTest, NamesTheInvalidField) {
   const auto fault_of = [](void (*change)(TwinPlan& plan)) {
     TwinPlan plan = usual_plan();
     change(plan);
@@ -53,7 +59,7 @@ TEST(PlanTest, NamesTheMemberThatDoesNotFit) {
   EXPECT_EQ(fault_of([](TwinPlan& plan) { plan.outages.log.availability = 0; }), "outages");
 }
 
-TEST(TimelineTest, ServersAreAwayForTheirShareOfTheTime) {
+TEST(TimelineTest, DowntimeMatchesTheAvailability) {
   TwinPlan plan;
   plan.span = days(360);
   plan.outages.authority = {0.9, hours(6)};

@@ -41,22 +41,22 @@ void add(std::span<const LoadPoint> from, std::vector<LoadPoint>& into) {
 
 /// The queue of sites that worker threads take from. Results are added in site order, so that
 /// floating-point sums are the same on any number of threads.
-class Halls {
+class SiteQueue {
  public:
-  Halls(const TwinPlan& plan, const RunOptions& options)
+  SiteQueue(const TwinPlan& plan, const RunOptions& options)
       : plan_(plan), options_(options), outages_(draw_outages(plan)), next_(first()) {}
 
   void work() {
-    for (std::uint64_t hall = next_++; hall < last() && !failed_; hall = next_++) {
-      Outcome<SiteOutcome> played = play_hall(plan_, hall, outages_, options_);
+    for (std::uint64_t site = next_++; site < last() && !failed_; site = next_++) {
+      Outcome<SiteOutcome> played = simulate_site(plan_, site, outages_, options_);
       const std::scoped_lock lock(mutex_);
-      done_ += chips_of(plan_, hall);
+      done_ += chips_of(plan_, site);
       if (!played) {
         failed_ = true;
         if (!failure_) failure_ = std::move(played).error();
         return;
       }
-      waiting_.emplace(hall, *std::move(played));
+      waiting_.emplace(site, *std::move(played));
       add_in_order();
       if (options_.progress) options_.progress(done_);
     }
@@ -79,12 +79,12 @@ class Halls {
     return plan_.only ? *plan_.only / plan_.chips_a_hall : 0;
   }
 
-  [[nodiscard]] std::uint64_t last() const { return plan_.only ? first() + 1 : hall_count(plan_); }
+  [[nodiscard]] std::uint64_t last() const { return plan_.only ? first() + 1 : site_count(plan_); }
 
   void add_in_order() {
-    for (auto hall = waiting_.begin(); hall != waiting_.end() && hall->first == first() + added_;
-         hall = waiting_.erase(hall)) {
-      SiteOutcome& from = hall->second;
+    for (auto site = waiting_.begin(); site != waiting_.end() && site->first == first() + added_;
+         site = waiting_.erase(site)) {
+      SiteOutcome& from = site->second;
       add(from.honest, out_.honest);
       add(from.load, out_.load);
       std::ranges::move(from.others, std::back_inserter(out_.others));
@@ -110,18 +110,18 @@ class Halls {
 
 }  // namespace
 
-Outcome<FleetOutcome> play(const TwinPlan& plan, const RunOptions& options) {
+Outcome<FleetOutcome> simulate(const TwinPlan& plan, const RunOptions& options) {
   DAYMARK_CHECK(check(plan));
-  Halls halls(plan, options);
+  SiteQueue sites(plan, options);
   const unsigned cores = std::max(1U, std::thread::hardware_concurrency());
   const std::uint64_t wanted = options.threads == 0 ? cores : options.threads;
   {
     std::vector<std::jthread> others;
-    for (std::uint64_t i = 1; i < std::min(wanted, halls.count()); ++i)
-      others.emplace_back([&halls] { halls.work(); });
-    halls.work();
+    for (std::uint64_t i = 1; i < std::min(wanted, sites.count()); ++i)
+      others.emplace_back([&sites] { sites.work(); });
+    sites.work();
   }
-  return halls.outcome();
+  return sites.outcome();
 }
 
 }  // namespace daymark::twin

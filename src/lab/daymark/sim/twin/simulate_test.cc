@@ -1,4 +1,4 @@
-// Small fleets with real signatures, held against the closed forms of order/lapse.h.
+// Compares small fleets, with real signatures, with the formulas of order/lapse.h.
 #include <algorithm>
 
 #include <gtest/gtest.h>
@@ -13,17 +13,18 @@ namespace {
 
 using testing::calm_plan;
 
-FleetOutcome played(const TwinPlan& plan, std::span<const BehaviourKind> conducts = own_conducts(),
+FleetOutcome played(const TwinPlan& plan,
+                    std::span<const BehaviourKind> conducts = builtin_behaviours(),
                     unsigned threads = 0) {
   RunOptions options;
   options.conducts = conducts;
   options.threads = threads;
-  Outcome<FleetOutcome> out = play(plan, options);
+  Outcome<FleetOutcome> out = simulate(plan, options);
   EXPECT_TRUE(out) << out.error().subject << ": " << out.error().detail;
   return out ? *std::move(out) : FleetOutcome{};
 }
 
-/// Does what an honest host does, on a chip whose tick runs at a third of its speed.
+/// An otherwise honest host whose chip's tick counter runs at a third of real time.
 class SlowTick final : public Behaviour {
  public:
   void visit(Host& host) override {
@@ -35,29 +36,29 @@ class SlowTick final : public Behaviour {
   bool begun_ = false;
 };
 
-constexpr std::array faults{conduct_of<SlowTick>("slow-tick", "a broken oscillator")};
+constexpr std::array faults{behaviour_of<SlowTick>("slow-tick", "a broken oscillator")};
 
-TEST(PlayTest, ACalmFleetLosesNothing) {
+TEST(SimulateTest, ACalmFleetLosesNothing) {
   const FleetOutcome fleet = played(calm_plan(4, days(2)));
   EXPECT_EQ(fleet.honest.worked_hours, 4 * 48);
   EXPECT_EQ(fleet.honest.lapsed, 0);
   EXPECT_TRUE(fleet.breaches.empty());
   EXPECT_TRUE(std::ranges::all_of(fleet.honest.alarms, [](auto count) { return count == 0; }));
-  // Each chip asks once in R.
+  // Each chip sends one request per renewal interval.
   std::uint64_t requests = 0;
   for (const LoadPoint& point : fleet.load)
     requests += point.requests;
   EXPECT_EQ(requests, 4 * 48 / 6);
 }
 
-TEST(PlayTest, ChipsStopBetweenTheSlackAndTheEndOfGrace) {
+TEST(SimulateTest, ChipsStopBetweenTheSlackAndTheEndOfGrace) {
   TwinPlan plan = calm_plan(8, days(3));
   plan.timing = {hours(4), hours(12), hours(24)};
   plan.issuing_stops = hours(6);
   const FleetOutcome fleet = played(plan);
   const order::LapseTimes lapse = order::lapse_times(plan.timing).value();
   const Millis carried =
-      plan.step + plan.step;  // a request waits for its batch, a leaf for a visit
+      plan.step + plan.step;  // a request waits for its batch, and a leaf for the next step
   for (const LoadPoint& point : fleet.load) {
     const Millis after = point.at - *plan.issuing_stops;
     const std::uint64_t least = after < lapse.first - carried ? 8 : 0;
@@ -69,13 +70,13 @@ TEST(PlayTest, ChipsStopBetweenTheSlackAndTheEndOfGrace) {
   EXPECT_TRUE(fleet.breaches.empty()) << fleet.breaches.front().detail;
 }
 
-TEST(PlayTest, TheOutcomeIsTheSameOnAnyNumberOfThreadsAndForOneHallAlone) {
+TEST(SimulateTest, TheOutcomeIsTheSameOnAnyNumberOfThreadsAndForASingleSite) {
   TwinPlan plan = calm_plan(9, days(1));
   plan.chips_a_hall = 3;
   plan.wear.restarts = 300;
   plan.hands = {{"under-reports", 0.5, {}, hours(1), false}};
-  const FleetOutcome one = played(plan, own_conducts(), 1);
-  EXPECT_EQ(outcome_to_json(one), outcome_to_json(played(plan, own_conducts(), 3)));
+  const FleetOutcome one = played(plan, builtin_behaviours(), 1);
+  EXPECT_EQ(outcome_to_json(one), outcome_to_json(played(plan, builtin_behaviours(), 3)));
   ASSERT_FALSE(one.others.empty());
   const ChipOutcome& last = one.others.back();
   plan.only = last.chip;
@@ -85,7 +86,7 @@ TEST(PlayTest, TheOutcomeIsTheSameOnAnyNumberOfThreadsAndForOneHallAlone) {
   EXPECT_EQ(alone.others.front().begun, last.begun);
 }
 
-TEST(PlayTest, AStolenChipStopsWhenItsGraceIsOver) {
+TEST(SimulateTest, AStolenChipStopsWhenItsGraceIsOver) {
   TwinPlan plan = calm_plan(2, days(4));
   plan.timing = {hours(4), hours(12), hours(24)};
   plan.hands = {{"stolen", 1, {}, {}, false}};
@@ -98,7 +99,7 @@ TEST(PlayTest, AStolenChipStopsWhenItsGraceIsOver) {
   EXPECT_TRUE(fleet.breaches.empty());
 }
 
-TEST(PlayTest, APlantedFaultIsReportedAndPlaysAgain) {
+TEST(SimulateTest, AnInjectedFaultIsReportedAndCanBeReplayed) {
   TwinPlan plan = calm_plan(6, days(4));
   plan.chips_a_hall = 3;
   plan.timing = {hours(4), hours(8), hours(24)};
@@ -118,17 +119,17 @@ TEST(PlayTest, APlantedFaultIsReportedAndPlaysAgain) {
   EXPECT_EQ(again.breaches.front().detail, first.detail);
 }
 
-TEST(PlayTest, RefusesConductsThatNobodyAdded) {
+TEST(SimulateTest, RejectsUnknownBehaviours) {
   TwinPlan plan = calm_plan(1, hours(1));
   plan.hands = {{"slow-tick", 1, {}, {}, false}};
   RunOptions options;
-  options.conducts = own_conducts();
-  const Outcome<FleetOutcome> out = play(plan, options);
+  options.conducts = builtin_behaviours();
+  const Outcome<FleetOutcome> out = simulate(plan, options);
   ASSERT_FALSE(out);
   EXPECT_EQ(out.error().error.code, errc::twin_conduct);
 }
 
-TEST(PlayTest, AnswersTravelAsTheyAre) {
+TEST(SimulateTest, RepliesSurviveAJsonRoundTrip) {
   const FleetOutcome fleet = played(calm_plan(1, hours(2)));
   const Outcome<FleetOutcome> back = answer_from_json(answer_to_json(fleet));
   ASSERT_TRUE(back) << back.error().detail;

@@ -12,25 +12,17 @@
 #include "daymark/authority/order_desk.h"
 #include "daymark/authority/renewal_desk.h"
 #include "daymark/order/charter_spec.h"
+#include "daymark/sim/fleet/stepped_clock.h"
 #include "daymark/sim/twin/memory_batches.h"
 #include "daymark/sim/twin/timeline.h"
 
+namespace daymark::sim {
+class DirectAuthority;
+class FleetParties;
+struct FleetWitness;
+}  // namespace daymark::sim
+
 namespace daymark::twin {
-
-/// A clock that stands where it is put.
-class HallClock final : public Clock {
- public:
-  explicit HallClock(UnixMillis start) : now_(start) {}
-
-  [[nodiscard]] UnixMillis now() override { return now_; }
-
-  [[nodiscard]] TickMillis tick() override { return {now_.value}; }
-
-  void put(UnixMillis now) { now_ = now; }
-
- private:
-  UnixMillis now_;
-};
 
 /// The notice period: the longest that the charter's rules allow for the plan's timing, and at most
 /// three days.
@@ -49,15 +41,13 @@ struct AuthorityCounts {
   std::uint64_t leaves = 0;    ///< licence leaves written
 };
 
-struct Cosigner;
-
 /// Not thread-safe. The objects passed by reference must outlive it.
 class SiteAuthority {
  public:
   /// Errors: those of the components.
   [[nodiscard]] static Outcome<std::unique_ptr<SiteAuthority>> open(const TwinPlan& plan,
-                                                                    std::uint64_t hall,
-                                                                    HallClock& clock);
+                                                                    std::uint64_t site,
+                                                                    sim::SteppedClock& clock);
 
   SiteAuthority(const SiteAuthority&) = delete;
   SiteAuthority& operator=(const SiteAuthority&) = delete;
@@ -65,20 +55,16 @@ class SiteAuthority {
   SiteAuthority& operator=(SiteAuthority&&) = delete;
   ~SiteAuthority();
 
-  [[nodiscard]] const std::vector<Byte>& encoded_charter() const { return encoded_; }
-
-  [[nodiscard]] const order::Charter& charter() const { return charter_; }
-
-  [[nodiscard]] const crypto::KeyPair& keys(std::string_view party) const;
+  [[nodiscard]] sim::FleetParties& parties() { return *parties_; }
 
   /// Sets which servers are down from now on.
-  void set_away(const OutageState& away);
+  void set_outages(const OutageState& outages);
 
-  [[nodiscard]] const OutageState& away() const { return away_; }
+  [[nodiscard]] const OutageState& outages() const { return outages_; }
 
   // Actions of the charter's parties.
   /// Submits a chip's enrolment order and leaves it pending until the next publish().
-  [[nodiscard]] Outcome<Digest> enrol(const order::EnrolContent& content);
+  [[nodiscard]] Outcome<Digest> submit_enrolment(ByteView content);
   [[nodiscard]] Outcome<void> publish();
   /// Suspends the chips for `lasting`, and returns when the suspension takes effect.
   [[nodiscard]] Outcome<UnixMillis> suspend(std::span<const ChipId> chips, Millis lasting);
@@ -108,35 +94,33 @@ class SiteAuthority {
 
   [[nodiscard]] const AuthorityCounts& counts() const { return counts_; }
 
-  [[nodiscard]] std::uint64_t log_size() const { return publisher_->log().head().size.value; }
+  [[nodiscard]] std::uint64_t log_size() const;
+
+  // Names from version 0.2.
+  [[nodiscard]] const std::vector<Byte>& encoded_charter() const;
+  [[nodiscard]] const order::Charter& charter() const;
+  [[nodiscard]] const crypto::KeyPair& keys(std::string_view party) const;
+  [[nodiscard]] Outcome<Digest> enrol(const order::EnrolContent& content);
+
+  void set_away(const OutageState& away) { set_outages(away); }
+
+  [[nodiscard]] const OutageState& away() const { return outages(); }
 
  private:
-  SiteAuthority(const TwinPlan& plan, std::uint64_t hall, HallClock& clock);
+  SiteAuthority(const TwinPlan& plan, std::uint64_t site, sim::SteppedClock& clock);
 
-  [[nodiscard]] const crypto::KeyPair& make_keys(std::string_view name);
-  [[nodiscard]] Outcome<void> make_charter(const TwinPlan& plan);
-  [[nodiscard]] Outcome<void> add_cosigner(std::string_view name, order::CharterSpec& spec);
-  [[nodiscard]] Outcome<void> start();
-  [[nodiscard]] Outcome<std::string> cosign(const net::WitnessPeer& peer,
-                                            const net::CosignatureRequest& request);
-  [[nodiscard]] Outcome<order::OrderFile> draft(order::OrderKind kind, ByteView content,
-                                                UnixMillis until);
+  [[nodiscard]] Outcome<void> start(const TwinPlan& plan);
+  [[nodiscard]] Outcome<order::OrderFile> signed_order(order::OrderKind kind, ByteView content,
+                                                       UnixMillis until);
 
-  HallClock& clock_;
+  sim::SteppedClock& clock_;
   FastRandom random_;
   std::string terms_;
-  std::map<std::string, crypto::KeyPair, std::less<>> keys_;
-  std::vector<Byte> encoded_;
-  order::Charter charter_;                                                   ///< views encoded_
-  std::map<std::string, std::unique_ptr<Cosigner>, std::less<>> cosigners_;  ///< by URL
-  OutageState away_;
-
+  OutageState outages_;
+  std::unique_ptr<sim::FleetParties> parties_;
   MemoryBatches archive_;
   std::unique_ptr<authority::Records> records_;
-  std::unique_ptr<authority::Publisher> publisher_;
-  std::unique_ptr<authority::OrderDesk> orders_;
-  std::unique_ptr<authority::RenewalDesk> renewals_;
-  std::unique_ptr<authority::BatchDesk> batches_;
+  std::unique_ptr<sim::DirectAuthority> authority_;
 
   std::uint64_t orders_made_ = 0;
   UnixMillis ordered_at_;
@@ -146,5 +130,9 @@ class SiteAuthority {
   Digest batch_root_{};
   AuthorityCounts counts_;
 };
+
+// Names from version 0.2.
+using HallClock = sim::SteppedClock;
+using Cosigner = sim::FleetWitness;
 
 }  // namespace daymark::twin

@@ -19,12 +19,23 @@ struct SiteOutcome {
 /// Simulates site number `site` under the fleet-wide `outages`. Sites are independent, so they can
 /// be simulated in any order and in parallel. Errors: errc::twin_stopped, errc::twin_conduct, and
 /// those of the components.
-[[nodiscard]] Outcome<SiteOutcome> play_hall(const TwinPlan& plan, std::uint64_t hall,
-                                             std::span<const OutageState> outages,
-                                             const RunOptions& options);
+[[nodiscard]] Outcome<SiteOutcome> simulate_site(const TwinPlan& plan, std::uint64_t site,
+                                                 std::span<const OutageState> outages,
+                                                 const RunOptions& options);
 
 /// The number of chips at a site. The last site may have fewer than the others.
-[[nodiscard]] std::uint64_t chips_of(const TwinPlan& plan, std::uint64_t hall);
-[[nodiscard]] std::uint64_t hall_count(const TwinPlan& plan);
+[[nodiscard]] std::uint64_t chips_of(const TwinPlan& plan, std::uint64_t site);
+[[nodiscard]] std::uint64_t site_count(const TwinPlan& plan);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<SiteOutcome> play_hall(const TwinPlan& plan, std::uint64_t site,
+                                                    std::span<const OutageState> outages,
+                                                    const RunOptions& options) {
+  return simulate_site(plan, site, outages, options);
+}
+
+[[nodiscard]] inline std::uint64_t hall_count(const TwinPlan& plan) {
+  return site_count(plan);
+}
 
 }  // namespace daymark::twin

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text_table.h"
 #include "daymark/sim/twin/timeline.h"
 
 namespace daymark::twin {
@@ -70,18 +71,23 @@ std::string honest_text(const HonestOutcome& honest) {
 
 std::string others_text(const std::vector<ChipOutcome>& others) {
   if (others.empty()) return {};
-  std::string out =
-      fmt::format("\n{:24} {:>6} {:>26} {:>9} {:>11}  {}\n", "Stolen or misused", "GPUs",
-                  "kept running: median, max", "noticed", "after", "mostly by");
+  TextTable table({{Align::left, 23},
+                   {Align::right, 5},
+                   {Align::right},
+                   {Align::right, 8},
+                   {Align::right, 10}});
+  table.add_line("");
+  table.add_row(
+      {"Stolen or misused", "GPUs", "kept running: median, max", "noticed", "after", "mostly by"});
   for (const BehaviourSummary& one : summarize(others)) {
     const std::string worked =
         one.wrong == 0 ? "-" : hours_of(one.worked_median) + ", " + hours_of(one.worked_most);
     const bool noticed = one.noticed != 0;
-    out += fmt::format("{:24} {:>6} {:>26} {:>9} {:>11}  {}\n", one.conduct, one.chips, worked,
-                       one.noticed, noticed ? hours_of(one.noticed_median) : "-",
-                       noticed ? name_of(one.usual_sign) : "-");
+    table.add_row({one.conduct, std::to_string(one.chips), worked, std::to_string(one.noticed),
+                   noticed ? hours_of(one.noticed_median) : "-",
+                   std::string(noticed ? name_of(one.usual_sign) : "-")});
   }
-  return out;
+  return table.str();
 }
 
 std::string load_text(const FleetOutcome& outcome) {
@@ -113,12 +119,12 @@ std::string rules_text(const std::vector<Violation>& breaches, const std::string
 }  // namespace
 
 std::vector<BehaviourSummary> summarize(const std::vector<ChipOutcome>& others) {
-  std::map<std::string, std::vector<const ChipOutcome*>> by_conduct;
+  std::map<std::string, std::vector<const ChipOutcome*>> by_behaviour;
   for (const ChipOutcome& chip : others)
-    by_conduct[chip.conduct].push_back(&chip);
+    by_behaviour[chip.conduct].push_back(&chip);
   std::vector<BehaviourSummary> out;
-  out.reserve(by_conduct.size());
-  for (const auto& [conduct, chips] : by_conduct)
+  out.reserve(by_behaviour.size());
+  for (const auto& [conduct, chips] : by_behaviour)
     out.push_back(summary_of(conduct, chips));
   return out;
 }

@@ -22,11 +22,11 @@ std::uint64_t next_word(std::uint64_t& state) {
 
 /// Calls `mark` for each step that begins within an outage.
 template <class Mark>
-void draw_server(const order::Outages& outages, const TwinPlan& plan, Rng dice, Mark mark) {
+void draw_server(const order::Outages& outages, const TwinPlan& plan, Rng rng, Mark mark) {
   if (outages.mean.value <= 0 || outages.availability >= 1) return;
   const double per_hour = (1 - outages.availability) / in_hours(outages.mean);
-  for (Millis at = dice.wait(per_hour); at < plan.span; at = at + dice.wait(per_hour)) {
-    const Millis end = std::min(at + dice.lasting(outages.mean), plan.span);
+  for (Millis at = rng.wait(per_hour); at < plan.span; at = at + rng.wait(per_hour)) {
+    const Millis end = std::min(at + rng.lasting(outages.mean), plan.span);
     const auto first = static_cast<std::size_t>((at.value + plan.step.value - 1) / plan.step.value);
     for (std::size_t i = first; static_cast<std::int64_t>(i) * plan.step.value < end.value; ++i)
       mark(i);
@@ -69,7 +69,7 @@ Millis Rng::lasting(Millis mean) {
 void FastRandom::fill(MutableBytes out) {
   while (!out.empty()) {
     ByteArray<8> word{};
-    put_big_endian(dice_.seed(), std::span(word));
+    put_big_endian(rng_.seed(), std::span(word));
     const std::size_t count = std::min(out.size(), word.size());
     copy_bytes(ByteView(word).first(count), out);
     out = out.subspan(count);
@@ -79,14 +79,14 @@ void FastRandom::fill(MutableBytes out) {
 std::vector<OutageState> draw_outages(const TwinPlan& plan) {
   std::vector<OutageState> out(static_cast<std::size_t>(plan.span.value / plan.step.value) + 1);
   std::uint64_t stream = outage_stream;
-  const auto dice = [&] { return Rng(plan.seed, ++stream); };
+  const auto rng = [&] { return Rng(plan.seed, ++stream); };
   const ServerOutages& outages = plan.outages;
-  draw_server(outages.authority, plan, dice(), [&](std::size_t i) { out[i].authority = true; });
-  draw_server(outages.log, plan, dice(), [&](std::size_t i) { out[i].log = true; });
+  draw_server(outages.authority, plan, rng(), [&](std::size_t i) { out[i].authority = true; });
+  draw_server(outages.log, plan, rng(), [&](std::size_t i) { out[i].log = true; });
   for (std::size_t w = 0; w < witness_count; ++w)
-    draw_server(outages.witness, plan, dice(), [&](std::size_t i) { out[i].witnesses[w] = true; });
+    draw_server(outages.witness, plan, rng(), [&](std::size_t i) { out[i].witnesses[w] = true; });
   for (std::size_t b = 0; b < beacon_count; ++b)
-    draw_server(outages.beacon, plan, dice(), [&](std::size_t i) { out[i].beacons[b] = true; });
+    draw_server(outages.beacon, plan, rng(), [&](std::size_t i) { out[i].beacons[b] = true; });
   return out;
 }
 

@@ -57,12 +57,12 @@ class Rng {
 /// nothing, and a cryptographic generator would take a tenth of the run time.
 class FastRandom final : public Random {
  public:
-  explicit FastRandom(std::uint64_t seed) : dice_(seed, 0) {}
+  explicit FastRandom(std::uint64_t seed) : rng_(seed, 0) {}
 
   void fill(MutableBytes out) override;
 
  private:
-  Rng dice_;
+  Rng rng_;
 };
 
 /// Returns one entry for each step of the simulation.
