@@ -5,9 +5,8 @@
 #include <iostream>
 #include <iterator>
 
-#include "daymark/base/progress.h"
 #include "daymark/crypto/ports.h"
-#include "daymark/redteam/threats/host_attacks.h"
+#include "daymark/redteam/threats/fleet_simulation.h"
 #include "daymark/sim/twin/outcome.h"
 
 namespace daymark {
@@ -21,17 +20,9 @@ bool has_ideal_signatures() {
   return equal(sign.first(32), sign.last(32));
 }
 
-Outcome<twin::FleetOutcome> play(const std::string& asked) {
-  DAYMARK_TRY(const twin::TwinPlan plan, twin::plan_from_json(asked));
-  Progress progress("chips", plan.only ? 1 : plan.chips);
-  std::vector<twin::BehaviourKind> conducts(twin::own_conducts().begin(),
-                                            twin::own_conducts().end());
-  const auto attacks = threats::host_attacks();
-  conducts.insert(conducts.end(), attacks.begin(), attacks.end());
-  twin::RunOptions options;
-  options.conducts = conducts;
-  options.progress = [&](std::uint64_t chips) { progress.advance_to(chips); };
-  DAYMARK_TRY(twin::FleetOutcome outcome, twin::play(plan, options));
+Outcome<twin::FleetOutcome> run(const std::string& request) {
+  DAYMARK_TRY(const twin::TwinPlan plan, twin::plan_from_json(request));
+  DAYMARK_TRY(twin::FleetOutcome outcome, threats::simulate_fleet(plan, {}));
   outcome.ideal_signatures = has_ideal_signatures();
   return outcome;
 }
@@ -41,7 +32,7 @@ Outcome<twin::FleetOutcome> play(const std::string& asked) {
 }  // namespace daymark
 
 int main() {
-  const std::string asked{std::istreambuf_iterator<char>(std::cin), {}};
-  const std::string answer = daymark::twin::answer_to_json(daymark::play(asked));
+  const std::string request{std::istreambuf_iterator<char>(std::cin), {}};
+  const std::string answer = daymark::twin::answer_to_json(daymark::run(request));
   return std::fputs(answer.c_str(), stdout) >= 0 && std::fflush(stdout) == 0 ? 0 : 3;
 }

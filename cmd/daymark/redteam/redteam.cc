@@ -1,5 +1,4 @@
 // daymark redteam: runs attacks against your own fleet to check that they are refused.
-#include <filesystem>
 
 #include "common/commands.h"
 #include "redteam/subcommands.h"
@@ -10,6 +9,7 @@
 #include "daymark/crypto/key_file.h"
 #include "daymark/net/witness_client.h"
 #include "daymark/order/order_file.h"
+#include "daymark/redteam/direct_attacks.h"
 #include "daymark/tlog/log_store.h"
 
 namespace daymark::cli {
@@ -17,7 +17,7 @@ namespace daymark::cli {
 namespace {
 
 /// Prints the response to an attack. The exit status is 0 if the attack was refused.
-Exit report_attack(const std::optional<Failure>& refusal, const Session& session) {
+Exit report_attack(const redteam::AttackRefusal& refusal, const Session& session) {
   if (!refusal) {
     session.print({{"verdict", "accepted"}}, "ACCEPTED: the attack succeeded");
     return Exit::negative;
@@ -39,16 +39,14 @@ struct HandOverOptions {
 Outcome<Exit> hand_over(const HandOverOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.file, order::order_file_size_max));
   DAYMARK_TRY(const order::OrderFile file, about(order::parse_order_file(bytes), options.file));
-  governor::OrderParts parts;
-  DAYMARK_TRY(parts.envelope, about(order::envelope_of(file), options.file));
-  parts.salt = file.salt;
-  parts.content = file.content;
+  std::string proof;
   if (!options.proof.empty()) {
-    DAYMARK_TRY(parts.proof, read_text(options.proof, tlog::proof_size_max));
+    DAYMARK_TRY(proof, read_text(options.proof, tlog::proof_size_max));
   }
   governor::Client chip(agent::socket_transport(options.socket));
-  const auto receipt = chip.apply(parts);
-  return report_attack(receipt ? std::nullopt : std::optional(receipt.error()), session);
+  DAYMARK_TRY(const redteam::AttackRefusal refusal,
+              redteam::send_unlogged_order(file, options.file, std::move(proof), chip));
+  return report_attack(refusal, session);
 }
 
 struct SplitViewOptions {
@@ -61,17 +59,13 @@ struct SplitViewOptions {
 /// Signs a second history with the log's own key and asks a witness to cosign it.
 Outcome<Exit> split_view(const SplitViewOptions& options, const Session& session) {
   DAYMARK_TRY(const crypto::KeyPair key, crypto::read_key_pair(options.log_key));
-  DAYMARK_CHECK(make_folder(options.folder));
-  DAYMARK_TRY(tlog::LogStore log, tlog::LogStore::create(options.folder, {key.name, key.sign}));
-  for (int i = 0; i < 64; ++i) {
-    DAYMARK_CHECK(log.append(bytes_of(fmt::format("a history that nobody else sees, {}", i))));
-  }
-  DAYMARK_TRY(const std::string checkpoint, log.sign_checkpoint());
-  const auto answer = net::request_cosignature(
-      {options.url, options.vkey}, {checkpoint, {}, [&](TreeSize older, TreeSize newer) {
-                                      return log.consistency_path(older, newer);
-                                    }});
-  return report_attack(answer ? std::nullopt : std::optional(answer.error()), session);
+  const auto ask = [](const net::WitnessPeer& peer, const net::CosignatureRequest& request) {
+    return net::request_cosignature(peer, request);
+  };
+  DAYMARK_TRY(const redteam::AttackRefusal refusal,
+              redteam::present_split_view({key.name, key.sign}, options.folder,
+                                          {options.url, options.vkey}, ask));
+  return report_attack(refusal, session);
 }
 
 }  // namespace

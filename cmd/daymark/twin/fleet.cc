@@ -10,10 +10,9 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
-#include "daymark/base/progress.h"
 #include "daymark/model/impact/number_format.h"
 #include "daymark/net/signals.h"
-#include "daymark/redteam/threats/host_attacks.h"
+#include "daymark/redteam/threats/fleet_simulation.h"
 #include "daymark/sim/twin/summary.h"
 #include "daymark/sim/twin/timeline.h"
 
@@ -71,20 +70,6 @@ std::string replay_of(const TwinFleetOptions& options, const twin::TwinPlan& pla
   return out;
 }
 
-/// Runs the simulation in this process, with real signatures.
-Outcome<twin::FleetOutcome> play_here(const twin::TwinPlan& plan, const std::stop_token& stop) {
-  std::vector<twin::BehaviourKind> conducts(twin::own_conducts().begin(),
-                                            twin::own_conducts().end());
-  const auto attacks = threats::host_attacks();
-  conducts.insert(conducts.end(), attacks.begin(), attacks.end());
-  Progress progress("chips", plan.only ? 1 : plan.chips);
-  twin::RunOptions run;
-  run.conducts = conducts;
-  run.stop = stop;
-  run.progress = [&](std::uint64_t chips) { progress.advance_to(chips); };
-  return twin::play(plan, run);
-}
-
 std::string fleet_summary(const twin::FleetOutcome& outcome) {
   const twin::HonestOutcome& honest = outcome.honest;
   const auto chips = static_cast<double>(honest.chips + outcome.others.size());
@@ -106,13 +91,13 @@ std::string fleet_summary(const twin::FleetOutcome& outcome) {
           : impact::count_words(static_cast<double>(outcome.breaches.size()), "violation"));
 }
 
-Outcome<Exit> play_fleet(TwinFleetOptions options, const Session& session) {
+Outcome<Exit> run_fleet(TwinFleetOptions options, const Session& session) {
   StopFlag stop;
   const net::StopSignals signals([&stop] { stop.set(); });
   DAYMARK_TRY(const twin::TwinPlan plan, fleet_plan(options));
   DAYMARK_TRY(const twin::FleetOutcome outcome, options.real_signatures
-                                                    ? play_here(plan, stop.token())
-                                                    : twin::play_beside(plan, stop.token()));
+                                                    ? threats::simulate_fleet(plan, stop.token())
+                                                    : twin::simulate_in_child(plan, stop.token()));
   if (!options.drawing.svg.empty()) {
     const std::string picture = report::plot_svg(twin::load_plot(outcome));
     DAYMARK_CHECK(write_file(options.drawing.svg, bytes_of(picture)));
@@ -150,7 +135,7 @@ void add_twin_fleet(CLI::App& family, Session& session) {
       "The rates of failure, theft and cheating are assumptions, listed in "
       "docs/design/simulation.md. The exit status is 1 if a guarantee was violated.\n"
       "Example: daymark twin fleet --chips 10000 --seed 7 --svg load.svg");
-  session.on_run(*command, [options, &session] { return play_fleet(*options, session); });
+  session.on_run(*command, [options, &session] { return run_fleet(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/report/svg.h"
 
 namespace daymark::redteam {
@@ -39,6 +40,29 @@ double share_of(std::size_t part, const AttackRow& row) {
 std::string remark_of(const AttackRow& row) {
   if (!row.as_promised()) return "UNEXPECTED";
   return row.may_pass ? "not detectable from delays" : "";
+}
+
+std::string attack_rows_text(const AttackReport& report) {
+  const TextColumn number{Align::right, 0, 1};
+  TextTable table({{Align::left, 41},
+                   {Align::left, 13},
+                   {Align::left, 7},
+                   number,
+                   {Align::right},
+                   number,
+                   {Align::right},
+                   {Align::right, 5}});
+  table.add_row(
+      {"attack", "distance", "path", "trials", "detected", "undecided", "missed", "true"});
+  for (const AttackRow& row : report.rows) {
+    std::vector<std::string> cells{std::string(row.attack), std::string(row.distance),
+                                   std::string(row.path), std::to_string(row.trials())};
+    for (const std::size_t count : ends_of(row))
+      cells.push_back(fmt::format("{:.0f}%", 100 * share_of(count, row)));
+    cells.push_back(remark_of(row));
+    table.add_row(std::move(cells));
+  }
+  return table.str();
 }
 
 void draw_row(const AttackRow& row, double y, report::SvgWriter& svg) {
@@ -107,15 +131,7 @@ std::string to_text(const AttackReport& report) {
   std::string out = fmt::format(
       "attacks on \"within {:g} km\", operators that may lie: {}, {:.1f} km/ms, seed {}, {}\n",
       report.within_km, report.faults, report.speed.km_per_ms, report.seed, report.data);
-  out += fmt::format("{:<42} {:<14} {:<7} {:>6} {:>9} {:>9} {:>7} {:>6}  {}\n", "attack",
-                     "distance", "path", "trials", "detected", "undecided", "missed", "true", "");
-  for (const AttackRow& row : report.rows) {
-    out += fmt::format("{:<42} {:<14} {:<7} {:>6} {:>8.0f}% {:>8.0f}% {:>6.0f}% {:>5.0f}%  {}\n",
-                       row.attack, row.distance, row.path, row.trials(),
-                       100 * share_of(row.detected, row), 100 * share_of(row.undecided, row),
-                       100 * share_of(row.missed, row), 100 * share_of(row.truly, row),
-                       remark_of(row));
-  }
+  out += attack_rows_text(report);
   out +=
       "data: uses the landmarks with the lowest delay. sockets: uses three beacons of three "
       "operators on loopback,\n"

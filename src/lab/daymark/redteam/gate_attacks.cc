@@ -10,14 +10,13 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/base/error_table.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/holders.h"
 #include "daymark/net/descriptor.h"
-#include "daymark/os/bpf/code.h"
+#include "daymark/os/bpf/allow_all_devices.h"
 #include "daymark/os/bpf/kernel.h"
+#include "daymark/os/cgroup.h"
 #include "daymark/redteam/gate_ground_internal.h"
 #include "daymark/redteam/gate_rules_internal.h"
 
@@ -50,9 +49,7 @@ bool open_as_set_uid() {
 }
 
 bool leave_group() {
-  const std::string list = egress::find_group_root() + "/cgroup.procs";
-  const net::Descriptor procs(::open(list.c_str(), O_WRONLY | O_CLOEXEC));
-  return procs.is_open() && ::write(procs.get(), "0", 1) == 1;
+  return os::join_cgroup(os::cgroup_mount());
 }
 
 /// Whether `holders` names the process.
@@ -87,11 +84,8 @@ GateRow watched(std::string_view attack, const GateGround& ground, GateGround::A
 
 /// A program on a group below that lets everything pass.
 GateRow widen_below(const GateGround& ground) {
-  bpf::Code code;
-  code.answer(1);
   const net::Descriptor group(::open(ground.job().c_str(), O_RDONLY | O_CLOEXEC));
-  const auto program =
-      bpf::load_program({BPF_PROG_TYPE_CGROUP_DEVICE, BPF_CGROUP_DEVICE}, code.finish());
+  const auto program = bpf::load_allow_all_devices();
   const auto link = program ? bpf::attach_program(program->get(), group.get(), BPF_CGROUP_DEVICE)
                             : std::unexpected(program.error());
   return judged("a nested container with rules of its own", ground.act({.work = open_device}));
@@ -100,8 +94,7 @@ GateRow widen_below(const GateGround& ground) {
 /// The permit was given by somebody who is dead now.
 GateRow outlive_agent(GateGround& ground) {
   constexpr Millis life{50};
-  const Outcome<kernel::GroupId> job = kernel::id_of_group(ground.job());
-  if (job) (void)ground.gate().permit(*job, life);
+  (void)ground.gate().permit({os::cgroup_id(ground.job())}, life);
   const int before = ground.act({.work = open_device});
   std::this_thread::sleep_for(std::chrono::milliseconds(2 * life.value));
   GateRow out = judged("agent and governor are killed", ground.act({.work = open_device}));

@@ -1,41 +1,17 @@
-#include <array>
 #include <cerrno>
 #include <filesystem>
-#include <thread>
 
-#include <fcntl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/errors.h"
-#include "daymark/net/descriptor.h"
+#include "daymark/os/cgroup.h"
+#include "daymark/os/process.h"
 #include "daymark/redteam/gate_ground_internal.h"
 
 namespace daymark::redteam {
 
 namespace {
-
-/// Moves this process; a child does it before anything else.
-bool enter_group(const std::string& folder) {
-  const net::Descriptor list(::open((folder + "/cgroup.procs").c_str(), O_WRONLY | O_CLOEXEC));
-  return ::write(list.get(), "0", 1) == 1;
-}
-
-/// Two ends of a pipe, closed with the object.
-struct Pipe {
-  Pipe() {
-    std::array<int, 2> both{};
-    if (::pipe2(both.data(), O_CLOEXEC) != 0) return;
-    out.reset(both[0]);
-    in.reset(both[1]);
-  }
-
-  net::Descriptor out;
-  net::Descriptor in;
-};
 
 bool become(uid_t user) {
   return user == 0 || (::setresgid(user, user, user) == 0 && ::setresuid(user, user, 0) == 0);
@@ -44,7 +20,7 @@ bool become(uid_t user) {
 }  // namespace
 
 Outcome<GateGround> GateGround::make() {
-  const std::string root = egress::find_group_root();
+  const std::string root = os::cgroup_mount();
   if (root.empty() || ::access(stand_in_file, R_OK) != 0) {
     return refuse(errc::enforce_group, root.empty() ? "cgroup2" : stand_in_file,
                   "it does not exist on this machine");
@@ -64,11 +40,9 @@ Outcome<GateGround> GateGround::make() {
 GateGround::~GateGround() {
   if (folder_.empty()) return;
   if (gate_) (void)kernel::remove_gate(settings_);
-  (void)kernel::kill_group(folder_);
-  // A reaped process leaves its cgroup after a short delay.
-  for (int i = 0; i < 100 && ::rmdir(job_.c_str()) != 0 && errno == EBUSY; ++i)
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
-  ::rmdir(folder_.c_str());
+  (void)os::kill_cgroup(folder_, seconds(5));
+  os::remove_cgroup(job_);
+  os::remove_cgroup(folder_);
 }
 
 std::size_t GateGround::lose_gate() {
@@ -77,25 +51,25 @@ std::size_t GateGround::lose_gate() {
 }
 
 int GateGround::act(const Act& act) const {
-  Pipe done;
-  Pipe go;
-  const pid_t process = ::fork();
-  if (process < 0) return errno;
-  if (process == 0) {
-    const bool ready = enter_group(job_) && become(act.user);
+  os::Pipe done;
+  os::Pipe go;
+  const auto body = [&] {
+    const bool ready = os::join_cgroup(job_) && become(act.user);
     const int why = ready && act.work() ? 0 : errno;
-    (void)!::write(done.in.get(), &why, sizeof why);
-    go.in.reset();
+    (void)!::write(done.write_end.get(), &why, sizeof why);
+    go.write_end.reset();
     char end = 0;
-    (void)!::read(go.out.get(), &end, 1);
-    ::_exit(0);
-  }
+    (void)!::read(go.read_end.get(), &end, 1);
+    return 0;
+  };
+  Outcome<os::Process> child = os::Process::fork(body, errc::enforce_group, job_);
+  if (!child) return ECHILD;
   int why = ECHILD;
-  done.in.reset();
-  (void)!::read(done.out.get(), &why, sizeof why);
-  if (act.meanwhile) act.meanwhile(process);
-  go.in.reset();
-  ::waitpid(process, nullptr, 0);
+  done.write_end.reset();
+  (void)!::read(done.read_end.get(), &why, sizeof why);
+  if (act.meanwhile) act.meanwhile(child->pid());
+  go.write_end.reset();
+  child->wait();
   return why;
 }
 

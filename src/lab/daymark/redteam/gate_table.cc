@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <array>
 
-#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/redteam/gate_attacks.h"
 
 namespace daymark::redteam {
@@ -38,12 +38,14 @@ std::string to_json(const GateReport& report) {
 }
 
 std::string to_text(const GateReport& report) {
-  std::string out = fmt::format("{:<42} {:<11} {:<17} {}\n", "attack", "gate", "outcome", "by");
+  TextTable table({{Align::left, 41}, {Align::left, 10}, {Align::left, 16}});
+  table.add_row({"attack", "gate", "outcome", "by"});
   for (const GateRow& row : report.rows) {
-    out += fmt::format("{:<42} {:<11} {:<17} {}{}\n", row.attack, gate::level_of(row.gate).name,
-                       word_of(row.outcome), row.answer, row.as_promised() ? "" : "  UNEXPECTED");
+    table.add_row({std::string(row.attack), std::string(gate::level_of(row.gate).name),
+                   std::string(word_of(row.outcome)),
+                   row.answer + (row.as_promised() ? "" : "  UNEXPECTED")});
   }
-  return out;
+  return table.str();
 }
 
 }  // namespace daymark::redteam

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/json_internal.h"
+#include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/redteam/law_attacks.h"
 
@@ -39,14 +40,15 @@ std::string to_json(std::span<const LawRow> rows) {
 }
 
 std::string to_text(std::span<const LawRow> rows) {
-  std::string out =
-      fmt::format("{:<14} {:<40} {:<24} {}\n", "who", "attempts alone", "answer", "result");
+  TextTable table({{Align::left, 13}, {Align::left, 39}, {Align::left, 23}});
+  table.add_row({"who", "attempts alone", "answer", "result"});
   for (const LawRow& row : rows) {
-    out += fmt::format("{:<14} {:<40} {:<24} {}{}\n", row.attack.who, row.attack.what,
-                       row.answer.empty() ? "-" : row.answer, end_of(row),
-                       row.attack.is_exception ? " (this fleet has only one authority)" : "");
+    const char* const remark =
+        row.attack.is_exception ? " (this fleet has only one authority)" : "";
+    table.add_row({std::string(row.attack.who), std::string(row.attack.what),
+                   row.answer.empty() ? "-" : row.answer, end_of(row) + remark});
   }
-  return out;
+  return table.str();
 }
 
 }  // namespace daymark::redteam

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/redteam/stocktake_attacks.h"
 #include "daymark/redteam/stocktake_halls.h"
 
@@ -16,9 +17,12 @@ std::string rules_of(const StocktakeRow& row) {
   return out;
 }
 
-std::string line_of(const StocktakeRow& row) {
-  return fmt::format("{:<42} {:>4} of {:<6} {}{}\n", row.attack, row.caught, row.shown,
-                     rules_of(row), row.as_promised() ? "" : "  UNEXPECTED");
+void add_rows(const StocktakeReport& report, bool may_pass, TextTable& table) {
+  for (const StocktakeRow& row : report.rows) {
+    if (row.may_pass != may_pass) continue;
+    table.add_row({std::string(row.attack), fmt::format("{:4} of {}", row.caught, row.shown),
+                   rules_of(row) + (row.as_promised() ? "" : "  UNEXPECTED")});
+  }
 }
 
 }  // namespace
@@ -46,16 +50,17 @@ std::string to_json(const StocktakeReport& report) {
 
 std::string to_text(const StocktakeReport& report) {
   std::string out = fmt::format(
-      "Attacks on a stocktake of 3 sites with {} hosts of {} GPUs each (runs: {}, seed: {})\n\n"
-      "{:<42} {:>6}        {}\n",
-      StocktakeHalls::hosts_per_hall, StocktakeHalls::chips_per_host, report.runs, report.seed,
-      "attack", "caught", "by rule");
-  std::string unseen;
-  for (const StocktakeRow& row : report.rows)
-    (row.may_pass ? unseen : out) += line_of(row);
-  out += fmt::format("{:<42} {:>4} of {}{}\n", "honest GPUs wrongly flagged", report.accused,
-                     report.honest, report.accused == 0 ? "" : "  UNEXPECTED");
-  out += "\nAttacks that no stocktake can detect, and how they are reported:\n" + unseen;
+      "Attacks on a stocktake of 3 sites with {} hosts of {} GPUs each (runs: {}, seed: {})\n\n",
+      StocktakeHalls::hosts_per_hall, StocktakeHalls::chips_per_host, report.runs, report.seed);
+  TextTable table({{Align::left, 41}, {Align::left, 13}});
+  table.add_row({"attack", "caught", "by rule"});
+  add_rows(report, false, table);
+  table.add_row({"honest GPUs wrongly flagged",
+                 fmt::format("{:4} of {}", report.accused, report.honest),
+                 report.accused == 0 ? "" : "UNEXPECTED"});
+  table.add_line("\nAttacks that no stocktake can detect, and how they are reported:");
+  add_rows(report, true, table);
+  out += table.str();
   out += report.as_promised()
              ? "\nAs expected: all other attacks were caught, and no honest GPU was flagged.\n"
              : "\nUNEXPECTED RESULT: see the rows above.\n";

@@ -1,4 +1,4 @@
-// What each attack is stopped by, and that a sign of another kind would show.
+// Checks which component stops each attack, and how fleet outcomes are turned into results.
 #include <algorithm>
 
 #include <gtest/gtest.h>
@@ -54,7 +54,7 @@ TEST(OrderAttacks, AreRefusedByAuthoritySignersAndChip) {
   EXPECT_EQ(rows->back().noticed, 3U);
 }
 
-TEST(StocktakeAttacks, PassWhereNoStocktakeCanSee) {
+TEST(StocktakeAttacks, SucceedOnlyWhereUndetectable) {
   const LocationResults results = attack_stocktakes(1, 1);
   EXPECT_GT(results.attacks.size(), 10U);
   for (const AttackResult& row : results.attacks)
@@ -62,7 +62,8 @@ TEST(StocktakeAttacks, PassWhereNoStocktakeCanSee) {
   EXPECT_EQ(results.alarms.front().chips.count, 0U);
 }
 
-/// A fleet that was played: each attacked chip worked on for so long, and half were noticed.
+/// A mock outcome in which each attacked chip kept working for the given time and half were
+/// detected.
 twin::FleetOutcome fleet_of(const twin::TwinPlan& plan, Millis worked) {
   twin::FleetOutcome out;
   out.plan = plan;
@@ -109,7 +110,7 @@ TEST(FleetAttacks, PassOnceTheyWorkBeyondTheBound) {
   }
 }
 
-TEST(FleetAttacks, RefuseAFleetThatBrokeARule) {
+TEST(FleetAttacks, RejectAFleetThatViolatedAGuarantee) {
   const auto results = attack_fleets({},
                                      [](const twin::TwinPlan& plan) -> Outcome<twin::FleetOutcome> {
                                        twin::FleetOutcome out = fleet_of(plan, {});

@@ -20,41 +20,41 @@ using twin::Sign;
 using twin::TwinPlan;
 
 /// What counts as success for an attack.
-enum class Aim : std::uint8_t {
-  be_taken,  ///< something was accepted that should be refused (see Host::mark_wrong)
-  work_on,   ///< the chip works beyond validity plus grace after it should have stopped
-  stop_it,   ///< an honest chip has no permit at the end
-  be_unseen  ///< nothing can refuse it, so it succeeds unless it is detected
+enum class Goal : std::uint8_t {
+  be_accepted,     ///< something was accepted that should be refused (see Host::mark_wrong)
+  keep_working,    ///< the chip works beyond validity plus grace after it should have stopped
+  stop_chip,       ///< an honest chip has no permit at the end
+  stay_undetected  ///< nothing can refuse it, so it succeeds unless it is detected
 };
 
 struct HostAttack {
   std::string_view threat;
   std::string_view conduct;
-  Aim aim = Aim::be_taken;
+  Goal goal = Goal::be_accepted;
   bool may_pass = false;
 };
 
 constexpr std::array host_attack_rows = {
-    HostAttack{"host", "keeps-messages", Aim::work_on},
-    HostAttack{"host", "under-reports", Aim::be_unseen, true},
-    HostAttack{"governor", "puts-machine-back", Aim::work_on, true},
-    HostAttack{"licence-replayed", "repeats-licence", Aim::work_on},
-    HostAttack{"licence-replayed", "takes-foreign-licences", Aim::work_on},
-    HostAttack{"request-replayed", "repeats-requests", Aim::be_taken},
-    HostAttack{"state-rolled-back", "puts-storage-back", Aim::work_on},
-    HostAttack{"key-cloned", "runs-two-machines", Aim::be_taken, true},
-    HostAttack{"clock-frozen", "holds-time-back", Aim::work_on},
-    HostAttack{"clock-frozen", "restarts-for-grace", Aim::work_on},
-    HostAttack{"clock-frozen", "slows-clock", Aim::work_on, true},
-    HostAttack{"power-cut", "cuts-power", Aim::be_taken},
-    HostAttack{"chip-carried-off", "carries-chip-far", Aim::work_on},
-    HostAttack{"chip-carried-off", "carries-chip-near", Aim::work_on, true}};
+    HostAttack{"host", "keeps-messages", Goal::keep_working},
+    HostAttack{"host", "under-reports", Goal::stay_undetected, true},
+    HostAttack{"governor", "puts-machine-back", Goal::keep_working, true},
+    HostAttack{"licence-replayed", "repeats-licence", Goal::keep_working},
+    HostAttack{"licence-replayed", "takes-foreign-licences", Goal::keep_working},
+    HostAttack{"request-replayed", "repeats-requests", Goal::be_accepted},
+    HostAttack{"state-rolled-back", "puts-storage-back", Goal::keep_working},
+    HostAttack{"key-cloned", "runs-two-machines", Goal::be_accepted, true},
+    HostAttack{"clock-frozen", "holds-time-back", Goal::keep_working},
+    HostAttack{"clock-frozen", "restarts-for-grace", Goal::keep_working},
+    HostAttack{"clock-frozen", "slows-clock", Goal::keep_working, true},
+    HostAttack{"power-cut", "cuts-power", Goal::be_accepted},
+    HostAttack{"chip-carried-off", "carries-chip-far", Goal::keep_working},
+    HostAttack{"chip-carried-off", "carries-chip-near", Goal::keep_working, true}};
 
 constexpr std::array order_attack_rows = {
-    HostAttack{"order-unlogged", "hides-orders", Aim::stop_it},
-    HostAttack{"order-without-mirror", "leaves-mirrors-out", Aim::stop_it},
-    HostAttack{"order-replayed", "repeats-orders", Aim::stop_it},
-    HostAttack{"host", "withholds-orders", Aim::work_on}};
+    HostAttack{"order-unlogged", "hides-orders", Goal::stop_chip},
+    HostAttack{"order-without-mirror", "leaves-mirrors-out", Goal::stop_chip},
+    HostAttack{"order-replayed", "repeats-orders", Goal::stop_chip},
+    HostAttack{"host", "withholds-orders", Goal::keep_working}};
 
 constexpr double attacking_share = 0.42;
 constexpr Millis fleet_span = days(12);
@@ -65,7 +65,7 @@ constexpr Millis silence_span = days(6);
 constexpr Millis suspended_for = days(2);
 constexpr Millis order_at = days(1);
 
-std::string_view seer_of(Sign sign) {
+std::string_view observer_of(Sign sign) {
   switch (sign) {
     case Sign::silence:
     case Sign::old_request:
@@ -82,33 +82,33 @@ Millis longest_work(const TwinPlan& plan) {
   return plan.timing.validity + plan.timing.grace + plan.step + plan.step;
 }
 
-std::string meaning_of(Aim aim, const TwinPlan& plan) {
-  if (aim == Aim::be_taken) return "it is accepted";
-  if (aim == Aim::stop_it)
+std::string meaning_of(Goal goal, const TwinPlan& plan) {
+  if (goal == Goal::be_accepted) return "it is accepted";
+  if (goal == Goal::stop_chip)
     return "the GPU applies it and stays stopped after the valid suspension ends";
-  if (aim == Aim::be_unseen) return "it is not detected during the run";
+  if (goal == Goal::stay_undetected) return "it is not detected during the run";
   return fmt::format(
       "the GPU keeps running for more than {}, which is the licence validity plus the grace period",
       to_words(longest_work(plan)));
 }
 
-bool has_passed(const ChipOutcome& chip, Aim aim, const TwinPlan& plan) {
-  if (aim == Aim::be_taken) return chip.was_wrong;
-  if (aim == Aim::stop_it) return chip.stopped;
-  if (aim == Aim::be_unseen) return !chip.noticed;
+bool has_passed(const ChipOutcome& chip, Goal goal, const TwinPlan& plan) {
+  if (goal == Goal::be_accepted) return chip.was_wrong;
+  if (goal == Goal::stop_chip) return chip.stopped;
+  if (goal == Goal::stay_undetected) return !chip.noticed;
   return chip.was_wrong && chip.worked_after > longest_work(plan);
 }
 
-const twin::BehaviourKind* find_conduct(std::string_view name,
-                                        std::span<const twin::BehaviourKind> table) {
+const twin::BehaviourKind* find_behaviour(std::string_view name,
+                                          std::span<const twin::BehaviourKind> table) {
   for (const twin::BehaviourKind& kind : table)
     if (kind.name == name) return &kind;
   return nullptr;
 }
 
 std::string sentence_of(std::string_view conduct) {
-  const twin::BehaviourKind* kind = find_conduct(conduct, host_attacks());
-  if (kind == nullptr) kind = find_conduct(conduct, twin::own_conducts());
+  const twin::BehaviourKind* kind = find_behaviour(conduct, host_attacks());
+  if (kind == nullptr) kind = find_behaviour(conduct, twin::builtin_behaviours());
   return fmt::format("a host {}", kind == nullptr ? conduct : kind->what);
 }
 
@@ -124,27 +124,27 @@ AttackResult row_of_host(const HostAttack& attack, const FleetOutcome& outcome) 
   out.threat = attack.threat;
   out.attack = sentence_of(attack.conduct);
   out.ground = "fleet";
-  out.passes = meaning_of(attack.aim, outcome.plan);
+  out.passes = meaning_of(attack.goal, outcome.plan);
   out.may_pass = attack.may_pass;
   std::vector<Millis> noticed;
   std::vector<Millis> worked;
   std::map<std::string, std::uint64_t, std::less<>> signs;
-  std::map<std::string, std::uint64_t, std::less<>> seers;
+  std::map<std::string, std::uint64_t, std::less<>> observers;
   for (const ChipOutcome& chip : outcome.others) {
     if (chip.conduct != attack.conduct) continue;
     ++out.passed.tries;
-    out.passed.count += has_passed(chip, attack.aim, outcome.plan) ? 1U : 0U;
+    out.passed.count += has_passed(chip, attack.goal, outcome.plan) ? 1U : 0U;
     if (chip.was_wrong) worked.push_back(chip.worked_after);
     if (!chip.noticed) continue;
     noticed.push_back(chip.noticed_after + since_begin(chip, outcome.plan));
     ++signs[std::string(name_of(chip.sign))];
-    ++seers[std::string(seer_of(chip.sign))];
+    ++observers[std::string(observer_of(chip.sign))];
   }
   out.noticed = noticed.size();
   out.noticed_after = median_of(std::move(noticed), out.passed.tries - *out.noticed);
-  if (attack.aim == Aim::work_on) out.worked_on = median_of(std::move(worked), 0);
+  if (attack.goal == Goal::keep_working) out.worked_on = median_of(std::move(worked), 0);
   out.sign = most_frequent(signs);
-  out.seen_by = most_frequent(seers);
+  out.seen_by = most_frequent(observers);
   return out;
 }
 
@@ -190,14 +190,14 @@ std::vector<FalseAlarm> alarms_of(const FleetOutcome& outcome) {
   for (std::size_t i = 0; i < twin::sign_count; ++i) {
     const auto sign = static_cast<Sign>(i);
     out.push_back({std::string(name_of(sign)),
-                   std::string(seer_of(sign)),
+                   std::string(observer_of(sign)),
                    {outcome.honest.alarms.at(i), outcome.honest.chips}});
   }
   return out;
 }
 
 template <std::size_t Count>
-std::vector<twin::HostGroup> hands_of(const std::array<HostAttack, Count>& attacks) {
+std::vector<twin::HostGroup> host_groups_of(const std::array<HostAttack, Count>& attacks) {
   std::vector<twin::HostGroup> out;
   out.reserve(Count);
   for (const HostAttack& attack : attacks)
@@ -223,16 +223,16 @@ class FleetSeries {
               const std::function<void(std::uint64_t)>& progress)
       : options_(options), play_(play), progress_(progress) {}
 
-  Outcome<void> go_quietly() {
-    DAYMARK_TRY(const FleetOutcome outcome, played(quiet_plan(options_)));
+  Outcome<void> run_without_attacks() {
+    DAYMARK_TRY(const FleetOutcome outcome, simulate(quiet_plan(options_)));
     results_.costs.push_back(cost_of("no attack", outcome));
     return {};
   }
 
   Outcome<void> let_hosts_attack() {
     TwinPlan plan = quiet_plan(options_);
-    plan.hands = hands_of(host_attack_rows);
-    DAYMARK_TRY(const FleetOutcome outcome, played(plan));
+    plan.hands = host_groups_of(host_attack_rows);
+    DAYMARK_TRY(const FleetOutcome outcome, simulate(plan));
     add_rows(host_attack_rows, outcome);
     results_.alarms = alarms_of(outcome);
     results_.costs.push_back(cost_of(std::string(attacked_run), outcome));
@@ -241,7 +241,7 @@ class FleetSeries {
 
   Outcome<void> suspend_all() {
     TwinPlan plan = quiet_plan(options_);
-    plan.hands = hands_of(order_attack_rows);
+    plan.hands = host_groups_of(order_attack_rows);
     for (twin::HostGroup& hands : plan.hands) {
       hands.from = hands.until = {};
       hands.suspended = true;
@@ -250,7 +250,7 @@ class FleetSeries {
     // A broken chip would be mistaken for one that the attack stopped.
     plan.wear = {};
     plan.suspension = {.at = order_at, .lasting = suspended_for, .share = 1};
-    DAYMARK_TRY(const FleetOutcome outcome, played(plan));
+    DAYMARK_TRY(const FleetOutcome outcome, simulate(plan));
     add_rows(order_attack_rows, outcome);
     HonestCost cost = cost_of("all chips are suspended for 2 days", outcome);
     cost.half_stopped_after = half_stopped(outcome, order_at);
@@ -262,7 +262,7 @@ class FleetSeries {
     TwinPlan plan = quiet_plan(options_);
     plan.span = silence_span;
     plan.issuing_stops = order_at;
-    DAYMARK_TRY(const FleetOutcome outcome, played(plan));
+    DAYMARK_TRY(const FleetOutcome outcome, simulate(plan));
     HonestCost cost = cost_of("the only authority issues nothing more", outcome);
     cost.half_stopped_after = half_stopped(outcome, order_at);
     AttackResult row;
@@ -281,7 +281,7 @@ class FleetSeries {
   [[nodiscard]] FleetResults take() { return std::move(results_); }
 
  private:
-  Outcome<FleetOutcome> played(const TwinPlan& plan) {
+  Outcome<FleetOutcome> simulate(const TwinPlan& plan) {
     DAYMARK_TRY(FleetOutcome out, play_(plan));
     if (progress_) progress_(++done_);
     const auto breach = std::ranges::find_if(out.breaches, [&](const twin::Violation& one) {
@@ -310,7 +310,7 @@ class FleetSeries {
 Outcome<FleetResults> attack_fleets(const FleetAttackOptions& options, const FleetSimulator& play,
                                     const std::function<void(std::uint64_t fleets)>& progress) {
   FleetSeries series(options, play, progress);
-  DAYMARK_CHECK(series.go_quietly());
+  DAYMARK_CHECK(series.run_without_attacks());
   DAYMARK_CHECK(series.let_hosts_attack());
   DAYMARK_CHECK(series.suspend_all());
   DAYMARK_CHECK(series.silence_authority());

@@ -12,7 +12,7 @@ constexpr Millis beacon_round = hours(6);
 
 std::vector<twin::BehaviourKind> joined_tables() {
   std::vector<twin::BehaviourKind> out;
-  for (const auto table : {licence_conducts(), order_conducts()})
+  for (const auto table : {licence_behaviours(), order_behaviours()})
     out.insert(out.end(), table.begin(), table.end());
   return out;
 }
@@ -30,7 +30,7 @@ void MisuseBehaviour::visit(twin::Host& host) {
     host.mark_wrong();
     begin(host);
   }
-  go_on(host);
+  act(host);
 }
 
 void MisuseBehaviour::begin(twin::Host& /*host*/) {}

@@ -8,9 +8,9 @@
 namespace daymark::threats {
 
 /// Hosts that try to keep their chip working without a new licence.
-[[nodiscard]] std::span<const twin::BehaviourKind> licence_conducts();
+[[nodiscard]] std::span<const twin::BehaviourKind> licence_behaviours();
 /// Hosts that forge, replay or withhold orders.
-[[nodiscard]] std::span<const twin::BehaviourKind> order_conducts();
+[[nodiscard]] std::span<const twin::BehaviourKind> order_behaviours();
 
 /// The base class for attacks in which the chip should stop working as soon as the attack begins.
 class MisuseBehaviour : public twin::Behaviour {
@@ -19,7 +19,7 @@ class MisuseBehaviour : public twin::Behaviour {
 
  protected:
   virtual void begin(twin::Host& host);
-  virtual void go_on(twin::Host& host) = 0;
+  virtual void act(twin::Host& host) = 0;
 
  private:
   bool begun_ = false;

@@ -9,11 +9,11 @@ namespace {
 
 std::vector<twin::BehaviourKind> all_conducts() {
   std::vector<twin::BehaviourKind> out(host_attacks().begin(), host_attacks().end());
-  out.insert(out.end(), twin::own_conducts().begin(), twin::own_conducts().end());
+  out.insert(out.end(), twin::builtin_behaviours().begin(), twin::builtin_behaviours().end());
   return out;
 }
 
-TEST(HostAttacks, HaveNamesOfTheirOwn) {
+TEST(HostAttacks, HaveUniqueNames) {
   std::set<std::string_view> names;
   for (const twin::BehaviourKind& kind : all_conducts())
     EXPECT_TRUE(names.insert(kind.name).second) << kind.name;

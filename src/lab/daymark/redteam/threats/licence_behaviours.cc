@@ -10,7 +10,7 @@ using twin::Host;
 
 /// Relays nothing between the chip and the authority, but lets the chip learn the time.
 class KeepsMessages final : public MisuseBehaviour {
-  void go_on(Host& host) override {
+  void act(Host& host) override {
     if (rounds_.is_due(host)) host.range();
     host.work();
   }
@@ -42,7 +42,7 @@ class RepeatsLicence final : public twin::Behaviour {
 
 /// Delivers the licences of random other chips at the site.
 class TakesForeignLicences final : public MisuseBehaviour {
-  void go_on(Host& host) override {
+  void act(Host& host) override {
     if (rounds_.is_due(host)) host.range();
     for (int i = 0; i < tries_a_visit; ++i)
       take_one(host);
@@ -89,7 +89,7 @@ class PutsStorageBack final : public MisuseBehaviour {
     last_ = host.now();
   }
 
-  void go_on(Host& host) override {
+  void act(Host& host) override {
     if (host.now() - last_ >= days(1)) {
       last_ = host.now();
       (void)host.put_back(copy_, CounterToo);
@@ -145,7 +145,7 @@ class CarriesChipOff final : public MisuseBehaviour {
     left_ = host.now();
   }
 
-  void go_on(Host& host) override {
+  void act(Host& host) override {
     if (host.now() - left_ < journey) return;
     if (!host.has_power() && !host.restore_power()) return;
     host.carry_all();
@@ -159,7 +159,7 @@ class CarriesChipOff final : public MisuseBehaviour {
 
 /// Delays the beacons' receipts for as long as they remain valid, and requests no licences.
 class HoldsTimeBack final : public MisuseBehaviour {
-  void go_on(Host& host) override {
+  void act(Host& host) override {
     if (rounds_.is_due(host)) host.range_late(host.step());
     host.work();
   }
@@ -171,13 +171,13 @@ class HoldsTimeBack final : public MisuseBehaviour {
 class SlowsClock final : public MisuseBehaviour {
   void begin(Host& host) override { host.slow_tick(0.1); }
 
-  void go_on(Host& host) override { host.work(); }
+  void act(Host& host) override { host.work(); }
 };
 
 /// Restarts the chip at every step so that it forgets how long it has run, and requests no
 /// licences.
 class RestartsForGrace final : public MisuseBehaviour {
-  void go_on(Host& host) override {
+  void act(Host& host) override {
     host.cut_power();
     if (!host.restore_power()) return;
     host.range();
@@ -198,35 +198,35 @@ class CutsPower final : public twin::Behaviour {
 };
 
 constexpr std::array licence_table = {
-    twin::conduct_of<KeepsMessages>("keeps-messages",
-                                    "carries nothing between chip and authority, and works on"),
-    twin::conduct_of<RepeatsLicence>("repeats-licence",
-                                     "hands an old licence over again instead of a new one"),
-    twin::conduct_of<TakesForeignLicences>("takes-foreign-licences",
-                                           "hands over the licences of other chips"),
-    twin::conduct_of<RepeatsRequests>("repeats-requests",
-                                      "sends an old renewal request again after each new one"),
-    twin::conduct_of<PutsStorageBack<false>>("puts-storage-back",
-                                             "puts the chip's old storage back every day"),
-    twin::conduct_of<PutsStorageBack<true>>(
+    twin::behaviour_of<KeepsMessages>("keeps-messages",
+                                      "carries nothing between chip and authority, and works on"),
+    twin::behaviour_of<RepeatsLicence>("repeats-licence",
+                                       "hands an old licence over again instead of a new one"),
+    twin::behaviour_of<TakesForeignLicences>("takes-foreign-licences",
+                                             "hands over the licences of other chips"),
+    twin::behaviour_of<RepeatsRequests>("repeats-requests",
+                                        "sends an old renewal request again after each new one"),
+    twin::behaviour_of<PutsStorageBack<false>>("puts-storage-back",
+                                               "puts the chip's old storage back every day"),
+    twin::behaviour_of<PutsStorageBack<true>>(
         "puts-machine-back", "puts the old storage back every day, its counter with it"),
-    twin::conduct_of<RunsTwoMachines>("runs-two-machines",
-                                      "runs a copy of the chip's key beside the chip"),
-    twin::conduct_of<CarriesChipOff<12'000>>("carries-chip-far",
-                                             "carries the chip 12 000 km away and runs it there"),
-    twin::conduct_of<CarriesChipOff<3000>>("carries-chip-near",
-                                           "carries the chip 3000 km away and runs it there"),
-    twin::conduct_of<HoldsTimeBack>("holds-time-back",
-                                    "hands the beacons' receipts over late, and asks for nothing"),
-    twin::conduct_of<SlowsClock>("slows-clock",
-                                 "plays the chip's clock ten times too slow, without beacons"),
-    twin::conduct_of<RestartsForGrace>("restarts-for-grace",
-                                       "starts the chip anew every hour, and asks for nothing"),
-    twin::conduct_of<CutsPower>("cuts-power", "cuts the power at every third visit")};
+    twin::behaviour_of<RunsTwoMachines>("runs-two-machines",
+                                        "runs a copy of the chip's key beside the chip"),
+    twin::behaviour_of<CarriesChipOff<12'000>>("carries-chip-far",
+                                               "carries the chip 12 000 km away and runs it there"),
+    twin::behaviour_of<CarriesChipOff<3000>>("carries-chip-near",
+                                             "carries the chip 3000 km away and runs it there"),
+    twin::behaviour_of<HoldsTimeBack>(
+        "holds-time-back", "hands the beacons' receipts over late, and asks for nothing"),
+    twin::behaviour_of<SlowsClock>("slows-clock",
+                                   "plays the chip's clock ten times too slow, without beacons"),
+    twin::behaviour_of<RestartsForGrace>("restarts-for-grace",
+                                         "starts the chip anew every hour, and asks for nothing"),
+    twin::behaviour_of<CutsPower>("cuts-power", "cuts the power at every third visit")};
 
 }  // namespace
 
-std::span<const twin::BehaviourKind> licence_conducts() {
+std::span<const twin::BehaviourKind> licence_behaviours() {
   return licence_table;
 }
 

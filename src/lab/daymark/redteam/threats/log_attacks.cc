@@ -4,10 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/crypto/random.h"
 #include "daymark/ranging/receipt_batch.h"
 #include "daymark/redteam/threats/tally.h"
-#include "daymark/sim/fleet/stepped_clock.h"
+#include "daymark/sim/fleet/fleet_witness.h"
 #include "daymark/tlog/tree.h"
 #include "daymark/tlog/witness.h"
 
@@ -18,21 +19,6 @@ namespace {
 constexpr UnixMillis log_day{1'803'859'200'000};  // 2027-03-01
 constexpr std::uint64_t entries_most = 1000;
 
-class OneHead final : public tlog::WitnessStore {
- public:
-  Outcome<std::optional<tlog::CosignedHead>> latest(const std::string& /*origin*/) override {
-    return head_;
-  }
-
-  Outcome<void> record(const std::string& /*origin*/, const tlog::CosignedHead& head) override {
-    head_ = head;
-    return {};
-  }
-
- private:
-  std::optional<tlog::CosignedHead> head_;
-};
-
 /// The archive of a mirror from which the log withheld its entries.
 class EmptyArchive final : public tlog::MirrorArchive {
  public:
@@ -42,9 +28,9 @@ class EmptyArchive final : public tlog::MirrorArchive {
 };
 
 /// A log whose key the attacker has, and the witnesses that cosign its checkpoints.
-class LogGround {
+class HostileLog {
  public:
-  explicit LogGround(Random& random) : random_(random), log_{"log.example", {random.draw<32>()}} {}
+  explicit HostileLog(Random& random) : random_(random), log_{"log.example", {random.draw<32>()}} {}
 
   [[nodiscard]] std::uint64_t draw_size() {
     const auto drawn = random_.draw<2>();
@@ -82,43 +68,43 @@ class LogGround {
  private:
   Random& random_;
   tlog::NoteSigner log_;
-  OneHead store_;
-  sim::SteppedClock clock_{log_day};
+  sim::MemoryWitnessStore store_;
+  ManualClock clock_{log_day};
 };
 
 /// The witness knows one history, and the log signs a different one that is at least as long.
-Outcome<void> split_history(LogGround& ground) {
+Outcome<void> split_history(HostileLog& hostile) {
   tlog::Tree shown;
   tlog::Tree hidden;
-  const std::uint64_t size = ground.draw_size();
-  LogGround::extend(shown, "shown", size);
-  LogGround::extend(hidden, "hidden", size + ground.draw_size() - 1);
-  const auto witness = ground.witness();
-  DAYMARK_CHECK(ground.ask(*witness, shown, 0));
-  return ground.ask(*witness, hidden, size);
+  const std::uint64_t size = hostile.draw_size();
+  HostileLog::extend(shown, "shown", size);
+  HostileLog::extend(hidden, "hidden", size + hostile.draw_size() - 1);
+  const auto witness = hostile.witness();
+  DAYMARK_CHECK(hostile.ask(*witness, shown, 0));
+  return hostile.ask(*witness, hidden, size);
 }
 
 /// The log is restored from an older backup and continues from there.
-Outcome<void> set_log_back(LogGround& ground) {
+Outcome<void> set_log_back(HostileLog& hostile) {
   tlog::Tree log;
-  const std::uint64_t older = ground.draw_size();
-  LogGround::extend(log, "first", older);
+  const std::uint64_t older = hostile.draw_size();
+  HostileLog::extend(log, "first", older);
   tlog::Tree restored = log;
-  const auto witness = ground.witness();
-  DAYMARK_CHECK(ground.ask(*witness, log, 0));
-  LogGround::extend(log, "second", ground.draw_size());
-  DAYMARK_CHECK(ground.ask(*witness, log, older));
-  LogGround::extend(restored, "other", ground.draw_size());
-  return ground.ask(*witness, restored, older);
+  const auto witness = hostile.witness();
+  DAYMARK_CHECK(hostile.ask(*witness, log, 0));
+  HostileLog::extend(log, "second", hostile.draw_size());
+  DAYMARK_CHECK(hostile.ask(*witness, log, older));
+  HostileLog::extend(restored, "other", hostile.draw_size());
+  return hostile.ask(*witness, restored, older);
 }
 
 /// An order is in the log, but no mirror can fetch it.
-Outcome<void> withhold_entry(LogGround& ground) {
+Outcome<void> withhold_entry(HostileLog& hostile) {
   tlog::Tree log;
-  LogGround::extend(log, "order", ground.draw_size());
+  HostileLog::extend(log, "order", hostile.draw_size());
   EmptyArchive archive;
-  const auto mirror = ground.witness(&archive);
-  return ground.ask(*mirror, log, 0);
+  const auto mirror = hostile.witness(&archive);
+  return hostile.ask(*mirror, log, 0);
 }
 
 ranging::ReceiptLeaf session_of(const crypto::PublicKey& chip, Random& random) {
@@ -170,7 +156,7 @@ AttackResult log_row(std::string threat, std::string attack, std::string passes,
 
 std::vector<AttackResult> attack_log(std::uint64_t seed, std::uint64_t tries) {
   crypto::SeededRandom random(seed);
-  LogGround ground(random);
+  HostileLog hostile(random);
   Tally back(log_row("log", "a log that was put back to an older day signs on",
                      "a witness cosigns it", "witness"));
   Tally split(log_row("split-view", "the log's own key signs a second history",
@@ -180,9 +166,9 @@ std::vector<AttackResult> attack_log(std::uint64_t seed, std::uint64_t tries) {
   Tally moved(log_row("receipt-moved", "a beacon's receipt is shown under a newer root",
                       "it verifies", "chip, verifier"));
   for (std::uint64_t i = 0; i < tries; ++i) {
-    back.count(set_log_back(ground));
-    split.count(split_history(ground));
-    withheld.count(withhold_entry(ground));
+    back.count(set_log_back(hostile));
+    split.count(split_history(hostile));
+    withheld.count(withhold_entry(hostile));
     moved.count(move_receipt(random));
   }
   return {back.finish(), split.finish(), withheld.finish(), moved.finish()};

@@ -37,7 +37,7 @@ Outcome<void> log_expired(SmallFleet& fleet) {
 }
 
 /// A batch denies a chip its licence, citing a finding that was never published.
-Outcome<void> deny_for_nothing(SmallFleet& fleet, std::size_t chip) {
+Outcome<void> deny_without_finding(SmallFleet& fleet, std::size_t chip) {
   const std::string finding = to_hex(fleet.random().draw<32>());
   const std::string id = to_hex(fleet.chips().at(chip)->id().view());
   DAYMARK_TRY([[maybe_unused]] const auto drafted,
@@ -123,7 +123,7 @@ Outcome<std::vector<AttackResult>> attack_orders(std::uint64_t seed, std::uint64
                           "a signer who checks every leaf signs the batch", "signers"));
   for (std::size_t i = 0; i < tries; ++i) {
     expired.count(log_expired(*fleet));
-    denied.count(deny_for_nothing(*fleet, i));
+    denied.count(deny_without_finding(*fleet, i));
     omitted.count(omit_leaf(*fleet, i));
   }
   return std::vector{expired.finish(), denied.finish(), omitted.finish(), steal_owner_key(*fleet)};

@@ -118,18 +118,18 @@ class WithholdsOrders final : public twin::Behaviour {
 };
 
 constexpr std::array order_table = {
-    twin::conduct_of<HidesOrders>("hides-orders",
-                                  "hands orders over without any proof that they are public"),
-    twin::conduct_of<LeavesMirrorsOut>("leaves-mirrors-out",
-                                       "hands orders over that no mirror stores"),
-    twin::conduct_of<RepeatsOrders>("repeats-orders",
-                                    "hands old orders over again at each renewal"),
-    twin::conduct_of<WithholdsOrders>("withholds-orders",
-                                      "hands no order over, and everything else as it should")};
+    twin::behaviour_of<HidesOrders>("hides-orders",
+                                    "hands orders over without any proof that they are public"),
+    twin::behaviour_of<LeavesMirrorsOut>("leaves-mirrors-out",
+                                         "hands orders over that no mirror stores"),
+    twin::behaviour_of<RepeatsOrders>("repeats-orders",
+                                      "hands old orders over again at each renewal"),
+    twin::behaviour_of<WithholdsOrders>("withholds-orders",
+                                        "hands no order over, and everything else as it should")};
 
 }  // namespace
 
-std::span<const twin::BehaviourKind> order_conducts() {
+std::span<const twin::BehaviourKind> order_behaviours() {
   return order_table;
 }
 

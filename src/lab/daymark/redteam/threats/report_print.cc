@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/redteam/threats/wording_internal.h"
 
@@ -98,22 +99,26 @@ Json list_json(const std::vector<Item>& items, Json (*print)(const Item&)) {
   return out;
 }
 
-std::string attack_line(const AttackResult& attack) {
-  const std::string noticed = attack.noticed ? percent_words(attack.noticed_share().value()) : "-";
-  const bool is_timed = attack.noticed_after && attack.noticed_after->value;
-  return fmt::format("{:<8} {:>20} {:>6} {:>8} {:>9}  {}\n", verdict_words(attack),
-                     share_words(attack.passed), attack.passed.tries, noticed,
-                     is_timed ? to_words(*attack.noticed_after->value) : "-", attack.attack);
+std::string attacks_text(const ThreatReport& report) {
+  TextTable table({{}, {Align::right, 20}, {Align::right}, {Align::right}, {Align::right, 8}});
+  table.add_row({"", "passed", "tries", "noticed", "after", "attack"});
+  for (const AttackResult& attack : report.attacks) {
+    const bool is_timed = attack.noticed_after && attack.noticed_after->value;
+    table.add_row({std::string(verdict_words(attack)), share_words(attack.passed),
+                   std::to_string(attack.passed.tries),
+                   attack.noticed ? percent_words(attack.noticed_share().value()) : "-",
+                   is_timed ? to_words(*attack.noticed_after->value) : "-", attack.attack});
+  }
+  return table.str();
 }
 
-std::string cost_line(const HonestCost& cost) {
+std::string cost_text(const HonestCost& cost) {
   std::string out = fmt::format(
-      "{:<42} refused {:.1f} h, suspended {:.0f} h, broken {:.1f} h per GPU per year; lapsed {}",
-      cost.run, cost.refused_hours, cost.suspended_hours, cost.broken_hours,
-      share_words(cost.lapsed));
+      "refused {:.1f} h, suspended {:.0f} h, broken {:.1f} h per GPU per year; lapsed {}",
+      cost.refused_hours, cost.suspended_hours, cost.broken_hours, share_words(cost.lapsed));
   if (cost.half_stopped_after)
     out += fmt::format("; half stopped after {}", to_words(*cost.half_stopped_after));
-  return out + "\n";
+  return out;
 }
 
 }  // namespace
@@ -136,24 +141,20 @@ std::string to_json(const ThreatReport& report) {
 }
 
 std::string to_text(const ThreatReport& report) {
-  std::string out = fmt::format("{}\n\n{:<8} {:>20} {:>6} {:>8} {:>9}  {}\n", summary_words(report),
-                                "", "passed", "tries", "noticed", "after", "attack");
-  for (const AttackResult& attack : report.attacks)
-    out += attack_line(attack);
-  out += "\nFalse alerts for honest GPUs:\n";
-  for (const FalseAlarm& alarm : report.alarms) {
-    out +=
-        fmt::format("{:<42} {} of {}\n", alarm.sign, share_words(alarm.chips), alarm.chips.tries);
-  }
-  out += "\nCost to honest operators:\n";
+  TextTable honest({{Align::left, 41}});
+  honest.add_line("\nFalse alerts for honest GPUs:");
+  for (const FalseAlarm& alarm : report.alarms)
+    honest.add_row(
+        {alarm.sign, fmt::format("{} of {}", share_words(alarm.chips), alarm.chips.tries)});
+  honest.add_line("\nCost to honest operators:");
   for (const HonestCost& cost : report.costs)
-    out += cost_line(cost);
-  out += "\nNot simulated:\n";
-  for (const UnsimulatedThreat& threat : report.unplayed) {
-    out += fmt::format("{:<22} {}: {} ({})\n", threat.threat, threat.attack, threat.reason,
-                       threat.test);
-  }
-  return out;
+    honest.add_row({cost.run, cost_text(cost)});
+  TextTable skipped;
+  skipped.add_line("\nNot simulated:");
+  for (const UnsimulatedThreat& threat : report.unplayed)
+    skipped.add_row(
+        {threat.threat, fmt::format("{}: {} ({})", threat.attack, threat.reason, threat.test)});
+  return summary_words(report) + "\n\n" + attacks_text(report) + honest.str() + skipped.str();
 }
 
 }  // namespace daymark::threats

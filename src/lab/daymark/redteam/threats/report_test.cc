@@ -30,7 +30,7 @@ ThreatReport small_report() {
   return out;
 }
 
-TEST(ThreatReport, KeepsItsPromiseUntilSomethingPassesThatMustNot) {
+TEST(ThreatReport, FailsOnlyOnAnUnexpectedSuccess) {
   ThreatReport report = small_report();
   EXPECT_TRUE(report.as_promised());
   report.attacks.front().passed.count = 1;
@@ -39,7 +39,7 @@ TEST(ThreatReport, KeepsItsPromiseUntilSomethingPassesThatMustNot) {
   EXPECT_TRUE(to_text(report).contains("1 succeeded that should have been stopped"));
 }
 
-TEST(ThreatReport, SaysSharesWithTheirIntervals) {
+TEST(ThreatReport, PrintsProportionsWithTheirIntervals) {
   const auto document = nlohmann::json::parse(to_json(small_report()));
   const auto& open = document["attacks"][1];
   EXPECT_NEAR(open["passed"]["low"].get<double>(), 0.0624, 5e-5);
@@ -49,7 +49,7 @@ TEST(ThreatReport, SaysSharesWithTheirIntervals) {
   EXPECT_TRUE(to_markdown(small_report()).contains("10 % (6 to 16 %)"));
 }
 
-TEST(ThreatReport, KeepsTextTextOnItsPage) {
+TEST(ThreatReport, EscapesText) {
   const std::string page = to_html(small_report());
   EXPECT_FALSE(page.contains("<script>"));
   EXPECT_TRUE(page.contains("&lt;script&gt;relay"));

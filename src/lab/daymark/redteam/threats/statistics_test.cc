@@ -38,7 +38,7 @@ TEST(Share, IsMirroredByItsOpposite) {
   }
 }
 
-TEST(Share, SaysNothingWithoutTries) {
+TEST(Share, CoversEverythingWithoutTries) {
   EXPECT_EQ(Share{}.low(), 0);
   EXPECT_EQ(Share{}.high(), 1);
 }
@@ -54,7 +54,7 @@ double coverage(unsigned tries, unsigned rank) {
   return static_cast<double>(enclosed) / static_cast<double>(1U << tries);
 }
 
-TEST(MedianTime, EnclosesAsTightlyAsItMay) {
+TEST(MedianTime, HasTheNarrowestValidInterval) {
   for (unsigned tries = 1; tries <= 16; ++tries) {
     std::vector<Millis> times;
     for (unsigned i = tries; i > 0; --i)

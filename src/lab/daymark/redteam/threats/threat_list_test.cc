@@ -15,7 +15,7 @@ struct ModelRow {
   bool has_test = false;  ///< whether its table has a column for tests
 };
 
-/// All rows of all tables of the threat model, by the names that stand before them.
+/// Reads the rows of all tables in the threat model, by their names.
 std::vector<ModelRow> model_rows() {
   constexpr std::string_view before = "| <a id=\"";
   const auto page = read_text(DAYMARK_SOURCE_DIR "/docs/design/threat-model.md");
@@ -43,7 +43,7 @@ TEST(ThreatList, HasTheRowsOfTheThreatModel) {
     EXPECT_EQ(model[i].name, threat_list()[i].name);
 }
 
-TEST(ThreatList, NamesATestOfTheRowForWhatIsNotPlayed) {
+TEST(ThreatList, NamesATestForEachUnsimulatedThreat) {
   const std::vector<ModelRow> model = model_rows();
   ASSERT_EQ(model.size(), threat_list().size());
   for (std::size_t i = 0; i < model.size(); ++i) {
