@@ -4,17 +4,19 @@
 #include <cstdlib>
 #include <string>
 
+#include "done.h"
 #include "figures.h"
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/net/descriptor.h"
+#include "daymark/os/cgroup.h"
+#include "daymark/os/process.h"
 
 namespace {
 
@@ -34,11 +36,6 @@ constexpr std::array levels{"",
                             "/scope/job/step/user/task"};
 constexpr std::size_t job_level = 2;
 
-void join(const std::string& group) {
-  const net::Descriptor list(::open((group + "/cgroup.procs").c_str(), O_WRONLY | O_CLOEXEC));
-  require(::write(list.get(), "0", 1) == 1, "the control group takes nobody");
-}
-
 double microseconds_an_open() {
   const double all = bench::processor_microseconds_of([] {
     for (int i = 0; i < opens_a_turn; ++i) {
@@ -54,9 +51,9 @@ void measure(const std::string& slice, std::size_t turns) {
   const auto gate = kernel::KernelGate::open(settings);
   if (!gate) fmt::print(stderr, "{}\n", describe(gate.error()));
   require(gate.has_value(), "the kernel takes no gate here");
-  const auto job = kernel::id_of_group(slice + levels[job_level]);
-  require(job && (*gate)->permit(*job, hours(1)), "there is no permit");
-  join(slice + levels.back());
+  const kernel::GroupId job{os::cgroup_id(slice + levels[job_level])};
+  require((*gate)->permit(job, hours(1)).has_value(), "there is no permit");
+  require(os::join_cgroup(slice + levels.back()), "cannot join the cgroup");
   std::vector<double> without;
   std::vector<double> more;
   for (std::size_t turn = 0; turn < turns; ++turn) {
@@ -74,19 +71,17 @@ void measure(const std::string& slice, std::size_t turns) {
 int main(int argc, char** argv) {
   const std::size_t turns =
       argc > 1 ? std::strtoul(argv[1], nullptr, 10) : 100;  // NOLINT(cert-err34-c)
-  const auto root = kernel::find_group("/");
+  const auto root = os::find_cgroup("/");
   require(root.has_value(), "there are no control groups of version 2");
   const std::string slice = fmt::format("{}/daymark-bench-{}", *root, ::getpid());
   for (const char* level : levels)
     require(::mkdir((slice + level).c_str(), 0755) == 0, "no control group can be made: be root");
-  const pid_t child = ::fork();
-  if (child == 0) {
+  const auto body = [&] {
     measure(slice, std::max<std::size_t>(turns, 1));
-    return 0;
-  }
-  int status = 0;
-  ::waitpid(child, &status, 0);
+    return std::fflush(stdout);
+  };
+  const int status = bench::done(os::Process::fork(body, errc::enforce_group, slice)).wait();
   for (std::size_t level = levels.size(); level > 0; --level)
-    ::rmdir((slice + levels[level - 1]).c_str());
+    os::remove_cgroup(slice + levels[level - 1]);
   return status == 0 ? 0 : 3;
 }

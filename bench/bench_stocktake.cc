@@ -4,17 +4,19 @@
 #include <filesystem>
 
 #include "bare_ecdsa.h"
+#include "done.h"
 #include "figures.h"
 #include <fmt/format.h>
 #include <sys/resource.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/device/simulated_maker.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/compare.h"
 #include "daymark/inventory/stocktake/page.h"
+#include "daymark/os/process.h"
 
 namespace {
 
@@ -85,14 +87,16 @@ void write_answers(const std::string& folder, std::size_t hosts, const Digest& c
     }
   };
   const auto cores = static_cast<std::size_t>(::sysconf(_SC_NPROCESSORS_ONLN));
+  std::vector<os::Process> writers;
   for (std::size_t share = 0; share < cores; ++share) {
-    if (::fork() != 0) continue;
-    write_share(share, cores);
-    std::_Exit(0);
+    const auto body = [&] {
+      write_share(share, cores);
+      return 0;
+    };
+    writers.push_back(bench::done(os::Process::fork(body, errc::file_not_written, folder)));
   }
-  int status = 0;
-  while (::wait(&status) > 0)
-    require(status == 0, "answers are not written");
+  for (os::Process& writer : writers)
+    require(writer.wait() == 0, "answers are not written");
 }
 
 stocktake::StocktakeResult judge_all(const std::string& folder, std::size_t hosts,

@@ -11,11 +11,11 @@
 
 namespace daymark::bench {
 
-/// What was done, or the end of the program with the reason.
+/// Returns the value, or prints the error and exits.
 template <class T>
 T done(Outcome<T> outcome) {
   if (!outcome) std::fprintf(stderr, "bench: %s\n", describe(outcome.error()).c_str());
-  require(outcome.has_value(), "a step of the authority failed");
+  require(outcome.has_value(), "a step of the benchmark failed");
   if constexpr (!std::is_void_v<T>) return *std::move(outcome);
 }
 

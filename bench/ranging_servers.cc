@@ -5,6 +5,7 @@
 #include <ctime>
 #include <fstream>
 
+#include "done.h"
 #include "figures.h"
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -14,9 +15,9 @@
 #include <sched.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/net/udp.h"
 
 namespace daymark::bench {
@@ -54,16 +55,13 @@ void write_configuration(const std::string& folder, std::uint16_t port) {
       port, folder, ::getuid() == 0 ? "root" : ::getenv("USER"));  // NOLINT(concurrency-mt-unsafe)
 }
 
-pid_t start(const std::string& program, const std::string& folder) {
-  const std::string configuration = folder + "/chrony.conf";
-  const pid_t child = ::fork();
-  if (child != 0) return child;
-  const int log = ::open((folder + "/log").c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  ::dup2(log, STDOUT_FILENO);
-  ::dup2(log, STDERR_FILENO);
-  // -x: no control of the clock; -d: in the foreground, so that it can be ended by its own id.
-  ::execl(program.c_str(), program.c_str(), "-x", "-d", "-f", configuration.c_str(), nullptr);
-  ::_exit(127);
+os::Process start(const std::string& program, const std::string& folder) {
+  const net::Descriptor log(
+      ::open((folder + "/log").c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  // -x leaves the system clock alone, and -d keeps chronyd in the foreground.
+  os::ProcessOptions options{.arguments = {program, "-x", "-d", "-f", folder + "/chrony.conf"}};
+  options.output = options.errors = log.get();
+  return done(os::Process::start(options, errc::file_not_opened));
 }
 
 }  // namespace
@@ -122,7 +120,7 @@ ChronyServer::ChronyServer(const std::string& program, const std::string& folder
     : local_(loopback_port(free_port())) {
   write_configuration(folder, local_.port);
   process_ = start(program, folder);
-  pin_to_core(process_, 0);
+  pin_to_core(process_->pid(), 0);
   auto socket = net::UdpSocket::bind({});
   require(socket.has_value(), "no port on loopback");
   std::array<Byte, 256> buffer{};
@@ -135,13 +133,13 @@ ChronyServer::ChronyServer(const std::string& program, const std::string& folder
 }
 
 ChronyServer::~ChronyServer() {
-  ::kill(process_, SIGTERM);
-  ::waitpid(process_, nullptr, 0);
+  process_->signal(SIGTERM);
+  process_->wait();
 }
 
 double ChronyServer::processor_seconds() const {
   clockid_t clock{};
-  require(::clock_getcpuclockid(process_, &clock) == 0, "chronyd has no clock");
+  require(::clock_getcpuclockid(process_->pid(), &clock) == 0, "chronyd has no clock");
   return seconds_of(clock);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <optional>
 #include <string>
 #include <thread>
 
@@ -9,6 +10,7 @@
 
 #include "daymark/base/bytes.h"
 #include "daymark/net/endpoint.h"
+#include "daymark/os/process.h"
 
 namespace daymark::bench {
 
@@ -57,7 +59,7 @@ class ChronyServer {
 
  private:
   net::Endpoint local_;
-  pid_t process_ = -1;
+  std::optional<os::Process> process_;
 };
 
 }  // namespace daymark::bench

@@ -9,14 +9,16 @@
 #include <vector>
 
 #include "bench_beacon.h"
+#include "done.h"
 #include "figures.h"
 #include "ranging_servers.h"
 #include <sys/prctl.h>
-#include <sys/wait.h>
 
 #include "daymark/agent/burst.h"
 #include "daymark/agent/process_testing.h"
+#include "daymark/base/errors.h"
 #include "daymark/net/udp_connected.h"
+#include "daymark/os/process.h"
 
 namespace daymark::bench {
 
@@ -28,36 +30,17 @@ constexpr std::uint32_t exchanges = 10;
 /// How long the beacon looks without sleeping; a session on loopback is over in one.
 constexpr Millis beacon_busy{2};
 
-/// The product's governor in a process of its own, on the second core.
-class GovernorChild {
- public:
-  explicit GovernorChild(const agent::GovernorOptions& options) : process_(::fork()) {
-    require(process_ >= 0, "no process for the governor");
-    if (process_ == 0) serve(options);
-  }
-
-  GovernorChild(const GovernorChild&) = delete;
-  GovernorChild& operator=(const GovernorChild&) = delete;
-
-  ~GovernorChild() {
-    ::kill(process_, SIGTERM);
-    ::waitpid(process_, nullptr, 0);
-  }
-
- private:
-  [[noreturn]] static void serve(const agent::GovernorOptions& options) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    pin_to_core(0, 1);
-    SystemClock clock;
-    crypto::SystemRandom random;
-    auto process = agent::GovernorProcess::open(options, clock, random);
-    require(process.has_value(), "the governor does not start");
-    process->run();
-    ::_exit(0);
-  }
-
-  pid_t process_;
-};
+/// Runs the real governor on the second core. Call it in a child process.
+int serve_governor(const agent::GovernorOptions& options) {
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  pin_to_core(0, 1);
+  SystemClock clock;
+  crypto::SystemRandom random;
+  auto process = agent::GovernorProcess::open(options, clock, random);
+  require(process.has_value(), "the governor does not start");
+  process->run();
+  return 0;
+}
 
 /// The governor's side as an agent sees it, enrolled under a charter with the benchmark's beacon.
 class Chip {
@@ -65,7 +48,8 @@ class Chip {
   Chip() {
     const beacon::BeaconSettings of = BenchBeacon::settings(exchanges);
     agent::testing::pin_first_beacon(world_, crypto::ed25519_public(of.key), of.place);
-    child_.emplace(folder_.options(world_));
+    const auto body = [this] { return serve_governor(folder_.options(world_)); };
+    child_ = done(os::Process::fork(body, errc::file_not_opened, "governor"));
     host_ = agent::testing::transport_to(folder_.options(world_).socket);
     client_.emplace(host_);
     for (int tries = 0; tries < 500 && !client_->identify(); ++tries)
@@ -82,7 +66,7 @@ class Chip {
  private:
   World world_;
   agent::testing::ProcessFolder folder_{"residual"};
-  std::optional<GovernorChild> child_;
+  std::optional<os::Process> child_;
   governor::Transport host_;
   std::optional<governor::Client> client_;
 };
