@@ -5,10 +5,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/names.h"
 #include "daymark/catalog/phrasebook.h"
+#include "daymark/catalog/phrases_internal.h"
 
 namespace daymark::catalog {
 
@@ -119,13 +121,14 @@ ordered_json json_of(const TotalCheck& total) {
 }
 
 std::string amount(const Figure& figure, const std::string& unit, const Phrasebook& say) {
-  if (!figure) return say("not known");
+  if (!figure) return say(phrase::not_known);
   return fmt::format("{:g}{}{}", *figure, unit.empty() ? "" : " ", say.find(unit));
 }
 
 std::string verdict_of(const TotalCheck& total, const Phrasebook& say) {
-  if (total.agreement != Agreement::deviates) return say(word_of(total.agreement));
-  return say("deviates by {:+.1f} %", (total.ratio.value_or(1) - 1) * 100);
+  if (total.agreement != Agreement::deviates)
+    return std::string(say.find(word_of(total.agreement)));
+  return say(phrase::deviates_by, (total.ratio.value_or(1) - 1) * 100);
 }
 
 }  // namespace
@@ -134,18 +137,22 @@ std::string to_text(const SystemCheck& check, Language language) {
   const Phrasebook say = catalog_phrases(language);
   const System& system = *check.system;
   std::string out = fmt::format("{}: {}\n", system.id, say.find(system.name));
+  TextTable table({{Align::left, 42}, {Align::left, 28}, {Align::left, 18}, {Align::left, 24}},
+                  {.indent = 2, .gap = 1});
   for (const TotalCheck& total : check.totals) {
-    out += say("  {:<42} {:<28} = {:<16} published {:<14} {}\n", say.find(total.what),
-               total.from_parts, amount(total.computed, total.unit, say),
-               amount(total.published, total.unit, say), verdict_of(total, say));
+    table.add_row({std::string(say.find(total.what)), total.from_parts,
+                   "= " + amount(total.computed, total.unit, say),
+                   say(phrase::published, amount(total.published, total.unit, say)),
+                   verdict_of(total, say)});
     for (const OtherTotal& other : total.others) {
-      out += say("  {:<42} {:<28} = {:<16} by {} ({})\n", say("  with another value"),
-                 other.from_parts, amount(other.computed, total.unit, say), other.from.source,
-                 other.from.date);
+      table.add_row({say(phrase::with_another_value), other.from_parts,
+                     "= " + amount(other.computed, total.unit, say),
+                     say(phrase::by_source, other.from.source, other.from.date)});
     }
   }
-  out += say("  {} of {} totals deviate by more than {:g} %; source {} ({})\n", deviations(check),
-             check.totals.size(), tolerance * 100, system.from.source, system.from.date);
+  out += table.str();
+  out += say(phrase::deviating_totals, deviations(check), check.totals.size(), tolerance * 100,
+             system.from.source, system.from.date);
   if (say.is_english() && !system.from.note.empty())
     out += fmt::format("  note: {}\n", system.from.note);
   return out + notes_hint(say, "check " + system.id);
@@ -168,15 +175,15 @@ std::string to_json(const SystemCheck& check) {
 Outcome<std::string> show_text(const Catalog& catalog, std::string_view id, Language language) {
   DAYMARK_TRY(const std::vector<Line> lines, lines_of(catalog, id));
   const Phrasebook say = catalog_phrases(language);
-  std::string out;
+  TextTable table({{Align::left, 23}}, {.gap = 1});
   for (const Line& line : lines) {
     const std::string_view key = line.key;
     if (!say.is_english() && (key == "source" || key == "note")) continue;
     const std::string value =
         line.is_figure ? amount(line.figure, line.unit, say) : std::string(say.find(line.text));
-    if (!value.empty()) out += fmt::format("{:<24}{}\n", say.find(key), value);
+    if (!value.empty()) table.add_row({std::string(say.find(key)), value});
   }
-  return out + notes_hint(say, "show " + lines.front().text);
+  return table.str() + notes_hint(say, "show " + lines.front().text);
 }
 
 Outcome<std::string> show_json(const Catalog& catalog, std::string_view id) {

@@ -3,68 +3,70 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/catalog/compare.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/phrasebook.h"
+#include "daymark/catalog/phrases_internal.h"
 
 namespace daymark::catalog {
 
 namespace {
 
-constexpr std::size_t what_width = 40;
-constexpr std::size_t value_width = 22;
-
-/// "300      1.67x": the figure and how many times the reference it is, if one is given.
-std::string cell_of(const Figure& figure, const Figure& reference, const Phrasebook& say) {
-  const Figure share = times(figure, reference);
-  const std::string multiple = share ? fmt::format("{}x", short_number(*share)) : "";
-  return fmt::format("{:<10}{:<{}}", say.find(short_text(figure)), multiple, value_width - 10);
+/// Each system has two columns: its value, and that value as a multiple of the reference's.
+TextTable comparison_table(const Comparison& comparison) {
+  std::vector<TextColumn> columns{{Align::left, 38}};
+  std::vector<std::string> heading{""};
+  for (const System* const system : comparison.systems) {
+    columns.insert(columns.end(), {{Align::left, 8}, {Align::left, 10}});
+    heading.insert(heading.end(), {system->id, ""});
+  }
+  TextTable out(std::move(columns));
+  out.add_row(std::move(heading));
+  return out;
 }
 
-/// `figure` says which of a value's figures the line shows.
+/// `figure` selects which of a value's figures the row shows.
 template <class Of>
-std::string line_of(const std::string& title, const ComparedFigure& row, const Of& figure,
-                    const Phrasebook& say) {
-  std::string out = fmt::format("{:<{}}", title, what_width);
+std::vector<std::string> cells_of(const std::string& title, const ComparedFigure& row,
+                                  const Of& figure, const Phrasebook& say) {
+  std::vector<std::string> out{title};
   const Figure reference = std::invoke(figure, row.values.back());
   for (const ComparedValue& value : row.values) {
-    const bool is_reference = &value == &row.values.back();
-    out += cell_of(std::invoke(figure, value), is_reference ? Figure{} : reference, say);
-  }
-  out.erase(out.find_last_not_of(' ') + 1);
-  return out + "\n";
-}
-
-std::string table_rows(const std::vector<ComparedFigure>& rows, const std::string& before,
-                       const Phrasebook& say) {
-  std::string out;
-  for (const ComparedFigure& row : rows) {
-    const std::string unit = row.unit.empty() ? "" : ", " + row.unit;
-    out += line_of(fmt::format("{}{}{}", before, say.find(row.what), unit), row,
-                   &ComparedValue::figure, say);
-    if (!row.is_disputed()) continue;
-    out += line_of(
-        before + say("  from parts"), row,
-        [](const ComparedValue& value) {
-          return value.check.computed ? value.check.computed : value.published;
-        },
-        say);
+    const Figure shown = std::invoke(figure, value);
+    const Figure multiple = times(shown, &value == &row.values.back() ? Figure{} : reference);
+    out.emplace_back(say.find(short_text(shown)));
+    out.push_back(multiple ? fmt::format("{}x", short_number(*multiple)) : "");
   }
   return out;
 }
 
+void add_rows(const std::vector<ComparedFigure>& rows, const std::string& before,
+              const Phrasebook& say, TextTable& table) {
+  const auto from_parts = [](const ComparedValue& value) {
+    return value.check.computed ? value.check.computed : value.published;
+  };
+  for (const ComparedFigure& row : rows) {
+    const std::string unit = row.unit.empty() ? "" : ", " + row.unit;
+    table.add_row(cells_of(fmt::format("{}{}{}", before, say.find(row.what), unit), row,
+                           &ComparedValue::figure, say));
+    if (!row.is_disputed()) continue;
+    table.add_row(cells_of(before + say(phrase::from_parts), row, from_parts, say));
+  }
+}
+
 std::string ratio_text(const Figure& ratio, const Phrasebook& say) {
-  return ratio ? say("{:.3f} times", *ratio) : say("beside");
+  return ratio ? say(phrase::times, *ratio) : say(phrase::beside);
 }
 
 /// Both numbers of a total, and where the published one may come from.
 std::string dispute_of(const System& system, const ComparedFigure& row, const TotalCheck& check,
                        const Phrasebook& say) {
-  std::string out = say("  {}, {}: {} {} are published, {} the {} of {}\n", system.id,
-                        say.find(row.what), short_text(check.published), row.unit,
-                        ratio_text(check.ratio, say), short_text(check.computed), check.from_parts);
+  std::string out =
+      say(phrase::disputed_total, system.id, say.find(row.what), short_text(check.published),
+          row.unit, ratio_text(check.ratio, say), short_text(check.computed), check.from_parts);
   for (const OtherTotal& other : check.others) {
-    out += say("    {} the {} of {}, by {} ({})\n", ratio_text(other.ratio, say),
+    out += say(phrase::other_source_ratio, ratio_text(other.ratio, say),
                short_number(other.computed), other.from_parts, other.from.source, other.from.date);
   }
   return out;
@@ -79,7 +81,7 @@ std::string disputes_of(const Comparison& comparison, const Phrasebook& say) {
         out += dispute_of(*comparison.systems[i], row, check, say);
     }
   }
-  return out.empty() ? out : say("published totals that differ from the sum of the parts:\n") + out;
+  return out.empty() ? out : say(phrase::disputes_title) + out;
 }
 
 nlohmann::ordered_json others_json(const TotalCheck& check) {
@@ -113,20 +115,19 @@ std::string to_text(const Comparison& comparison, Language language) {
   const Phrasebook say = catalog_phrases(language);
   std::string command = "compare";
   std::string out;
-  std::string heads = fmt::format("{:<{}}", "", what_width);
   for (const System* const system : comparison.systems) {
-    out += say("{}: {}; source {} ({})\n", system->id, say.find(system->name), system->from.source,
+    out += say(phrase::entry_with_source, system->id, say.find(system->name), system->from.source,
                system->from.date);
     command += " " + system->id;
-    heads += fmt::format("{:<{}}", system->id, value_width);
   }
-  heads.erase(heads.find_last_not_of(' ') + 1);
-  out += heads + "\n";
+  TextTable table = comparison_table(comparison);
   if (comparison.single_chips.size() < comparison.systems.size())
-    out += table_rows(comparison.totals, "", say);
-  out += say("per chip\n") + table_rows(comparison.per_chip, "  ", say);
-  out += say("per watt\n") + table_rows(comparison.per_watt, "  ", say);
-  return out + disputes_of(comparison, say) + notes_hint(say, command);
+    add_rows(comparison.totals, "", say, table);
+  table.add_line(say(phrase::per_chip));
+  add_rows(comparison.per_chip, "  ", say, table);
+  table.add_line(say(phrase::per_watt));
+  add_rows(comparison.per_watt, "  ", say, table);
+  return out + table.str() + disputes_of(comparison, say) + notes_hint(say, command);
 }
 
 std::string to_json(const Comparison& comparison) {

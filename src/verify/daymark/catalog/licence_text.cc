@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/licence_request.h"
 #include "daymark/catalog/rule_text_internal.h"
@@ -20,8 +21,8 @@ std::string amount_text(const Figure& figure) {
 std::string limit_text(const LimitCheck& check) {
   const bool is_over = check.asked && *check.asked > check.limit;
   const std::string of = check.arithmetic.empty() ? "" : " = " + check.arithmetic;
-  return fmt::format("  {:<10} {}: {}{} {} {}\n", word_of(check.inside), check.what,
-                     amount_text(check.asked), of, is_over ? ">" : "<=", amount_text(check.limit));
+  return fmt::format("{}: {}{} {} {}", check.what, amount_text(check.asked), of,
+                     is_over ? ">" : "<=", amount_text(check.limit));
 }
 
 nlohmann::ordered_json limit_json(const LimitCheck& check) {
@@ -50,8 +51,10 @@ std::string to_text(const LicenceRequest& request, const LicenceVerdict& verdict
   std::string out = fmt::format("{}: {} x {}{}\n",
                                 needs_licence ? "needs an export licence" : word_of(verdict.inside),
                                 request.chips, request.chip->name, hours);
+  TextTable limits({{Align::left, 10}}, {.indent = 2, .gap = 1});
   for (const LimitCheck& check : verdict.limits)
-    out += limit_text(check);
+    limits.add_row({std::string(word_of(check.inside)), limit_text(check)});
+  out += limits.str();
   if (verdict.limits.empty()) out += "  no licence limit was given\n";
   return out + "export rules on that date:\n" + verdict_text(verdict.rules);
 }

@@ -1,10 +1,10 @@
-#include <algorithm>
-
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/phrasebook.h"
+#include "daymark/catalog/phrases_internal.h"
 #include "daymark/catalog/rule_judge.h"
 #include "daymark/catalog/rule_text_internal.h"
 
@@ -12,7 +12,7 @@ namespace daymark::catalog {
 
 namespace {
 
-constexpr std::size_t day_width = 14;
+constexpr std::size_t day_width = 12;
 
 std::string_view holds_word(Holds holds) {
   if (holds == Holds::unknown) return "unknown";
@@ -22,37 +22,38 @@ std::string_view holds_word(Holds holds) {
 std::string measured_text(const ChipMeasures& measures, ChipMetric metric, const char* unit,
                           const Phrasebook& say) {
   const MeasuredFigure& figure = measures.at(metric);
-  const std::string value = figure.value ? short_text(figure.value) + unit : say("not known");
+  const std::string value = figure.value ? short_text(figure.value) + unit : say(phrase::not_known);
   return figure.arithmetic.empty() ? value : fmt::format("{} = {}", value, figure.arithmetic);
 }
 
 std::string standings_table(std::span<const ChipStandings> chips, const Phrasebook& say) {
-  std::size_t width = 0;
-  for (const ChipStandings& one : chips)
-    width = std::max(width, one.chip->id.size() + 2);
-  std::string out(width, ' ');
-  for (const RuleVerdict& verdict : chips.front().verdicts)
-    out += fmt::format("{:<{}}", verdict.day, day_width);
-  for (const ChipStandings& one : chips) {
-    out.erase(out.find_last_not_of(' ') + 1);
-    out += fmt::format("\n{:<{}}", one.chip->id, width);
-    for (const RuleVerdict& verdict : one.verdicts)
-      out += fmt::format("{:<{}}", say(word_of(verdict.standing)), day_width);
+  std::vector<TextColumn> columns(1);
+  std::vector<std::string> heading{""};
+  for (const RuleVerdict& verdict : chips.front().verdicts) {
+    columns.push_back({Align::left, day_width});
+    heading.push_back(verdict.day);
   }
-  out.erase(out.find_last_not_of(' ') + 1);
-  return out + "\n";
+  TextTable table(std::move(columns));
+  table.add_row(std::move(heading));
+  for (const ChipStandings& one : chips) {
+    std::vector<std::string> row{one.chip->id};
+    for (const RuleVerdict& verdict : one.verdicts)
+      row.emplace_back(say.find(word_of(verdict.standing)));
+    table.add_row(std::move(row));
+  }
+  return table.str();
 }
 
 std::string ground_text(const RuleFinding& finding, const Phrasebook& say) {
   const ExportRule& rule = *finding.rule;
-  return say("    {}{}{}, line {}: {}\n", rule.set, rule.set.empty() ? "" : " ",
-             say.find(rule.clause), rule.line, say.translate(finding.arithmetic));
+  return say(phrase::rule_line, rule.set, rule.set.empty() ? "" : " ", say.find(rule.clause),
+             rule.line, say.translate(finding.arithmetic));
 }
 
 std::string grounds_text(const ChipStandings& one, Language language) {
   const Phrasebook say = catalog_phrases(language);
   const ChipMeasures measures = measure(*one.chip);
-  std::string out = say("\n{}: TPP {}; density {}; memory {}; link {}\n", say.find(one.chip->name),
+  std::string out = say(phrase::chip_measures, say.find(one.chip->name),
                         measured_text(measures, ChipMetric::tpp, "", say),
                         measured_text(measures, ChipMetric::density, "", say),
                         measured_text(measures, ChipMetric::memory, " GB/s", say),
@@ -102,8 +103,9 @@ nlohmann::ordered_json verdict_json(const RuleVerdict& verdict) {
 
 std::string verdict_text(const RuleVerdict& verdict, Language language) {
   const Phrasebook say = catalog_phrases(language);
-  std::string out = fmt::format("  {}  {}\n", verdict.day, say(word_of(verdict.standing)));
-  if (verdict.findings.empty()) out += say("    the table has no rule for this date\n");
+  std::string out =
+      fmt::format("  {}  {}\n", verdict.day, std::string(say.find(word_of(verdict.standing))));
+  if (verdict.findings.empty()) out += say(phrase::no_rule_for_date);
   for (const RuleFinding& finding : verdict.grounds())
     out += ground_text(finding, say);
   return out;
