@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/text.h"
 
 namespace daymark {
 
@@ -32,7 +33,6 @@ constexpr auto make_fields() {
 #define DAYMARK_ERROR(number, name, english, simplified, traditional)
 #define DAYMARK_FIELD(number, name, label) {FieldId{number}, label},
 #include "daymark/base/errors/all.inc"
-#include "daymark/base/text.h"
 #undef DAYMARK_ERROR
 #undef DAYMARK_FIELD
   });
