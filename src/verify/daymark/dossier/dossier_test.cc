@@ -22,7 +22,7 @@ State state_in(const Dossier& dossier, Proof proof) {
   return line_in(dossier, proof).state;
 }
 
-TEST(Dossier, NothingIsProvedByAnEmptyFolder) {
+TEST(Dossier, AnEmptyDirectoryProvesNothing) {
   const Dossier dossier = dossier_of({});
   for (const Line& line : dossier.lines.at(0)) {
     const bool testable = kind_of(line.proof).is_testable();
@@ -46,7 +46,7 @@ TEST(Dossier, AReportThatAnswersNoStocktakeProvesNothing) {
             "--as-of 2025-08-21T12:00:00Z");
 }
 
-TEST(Dossier, NamesOfFilesDecideNothing) {
+TEST(Dossier, FileNamesDoNotMatter) {
   FolderInMemory files;
   files.copy("a.txt", testing::h100 + "rim-vbios.xml")
       .copy("b", testing::h100 + "report.hex")
@@ -57,7 +57,7 @@ TEST(Dossier, NamesOfFilesDecideNothing) {
   EXPECT_EQ(first_reason(dossier, Proof::firmware), errc::dossier_unbound);
 }
 
-TEST(Dossier, WhatIsNotThereIsMissingAndSaysWhy) {
+TEST(Dossier, MissingEvidenceHasAReason) {
   FolderInMemory alone;
   alone.copy("gpu.hex", testing::h100 + "report.hex");
   const Dossier without_chain = dossier_of(alone);
@@ -71,7 +71,7 @@ TEST(Dossier, WhatIsNotThereIsMissingAndSaysWhy) {
             errc::dossier_no_references);
 }
 
-TEST(Dossier, OldReferenceValuesAccuseNobody) {
+TEST(Dossier, OutdatedReferenceValuesAreNoContradiction) {
   ExamineOptions options = testing::recorded_options();
   options.as_of = *from_rfc3339("2026-12-24T00:00:00Z");
   FolderInMemory files;
@@ -96,7 +96,7 @@ TEST(Dossier, AForgedReportIsNamedButContradictsNothing) {
   EXPECT_EQ(line.grounds[1].finding.bearing, Bearing::open);
 }
 
-TEST(Dossier, AStrangersChainAccusesNobody) {
+TEST(Dossier, AnUnrelatedChainIsNoContradiction) {
   FolderInMemory files;
   files.copy("gpu.hex", testing::h100 + "report.hex")
       .copy("other.pem", "data/evidence/nvidia/bad-signature/chain.pem")
@@ -112,7 +112,7 @@ class BundleInDossier : public ::testing::Test {
     options_.as_of = *from_rfc3339("2026-03-20T00:00:00Z");
   }
 
-  /// At most so far from where the beacons of the example timed the chip.
+  /// Declares a circle of `km` around this position as the location.
   void declare(double latitude, double longitude, double km) {
     const auto centre = geo::LatLon::of(latitude, longitude).value();
     options_.place = {geo::Zone::within(centre, {km * 1000}).value(), "somewhere"};
@@ -137,7 +137,7 @@ TEST_F(BundleInDossier, ProvesUnderATrustedCharterAlone) {
   EXPECT_EQ(state_in(trusted, Proof::genuine), State::missing) << "nothing binds the report inside";
 }
 
-TEST_F(BundleInDossier, JudgesAPlaceThatWasNamed) {
+TEST_F(BundleInDossier, ChecksTheDeclaredLocation) {
   EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::missing);
   declare(1.35, 103.82, 5000);
   EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::declared);
@@ -169,9 +169,9 @@ TEST_F(BundleInDossier, OneChangedByteMakesItCountForNothing) {
   EXPECT_EQ(adverse_files(dossier), 1);
 }
 
-class OutflowInDossier : public ::testing::Test {
+class EgressInDossier : public ::testing::Test {
  protected:
-  OutflowInDossier() { options_.as_of = *from_rfc3339("2026-12-24T00:00:00Z"); }
+  EgressInDossier() { options_.as_of = *from_rfc3339("2026-12-24T00:00:00Z"); }
 
   void record_for(Millis length) {
     egress::Record record;
@@ -193,7 +193,7 @@ class OutflowInDossier : public ::testing::Test {
   ExamineOptions options_ = testing::recorded_options();
 };
 
-TEST_F(OutflowInDossier, IsTheHostsWordUnderAnyKey) {
+TEST_F(EgressInDossier, IsOnlyReportedUnderAnyKey) {
   record_for(hours(24));
   const Dossier strange = dossier_of(files_, options_);
   EXPECT_EQ(state_in(strange, Proof::egress), State::declared);
@@ -206,7 +206,7 @@ TEST_F(OutflowInDossier, IsTheHostsWordUnderAnyKey) {
   EXPECT_EQ(adverse_files(dossier_of(files_, options_)), 1);
 }
 
-TEST_F(OutflowInDossier, LessThanADayDoesNotCountAndTheLimitsAreShown) {
+TEST_F(EgressInDossier, LessThanADayDoesNotCountAndTheLimitsAreShown) {
   record_for(seconds(2));
   const Line line = line_in(dossier_of(files_, options_), Proof::egress);
   EXPECT_EQ(line.state, State::missing);
@@ -214,7 +214,7 @@ TEST_F(OutflowInDossier, LessThanADayDoesNotCountAndTheLimitsAreShown) {
   EXPECT_TRUE(line.grounds.at(0).finding.words[0].contains(sentence(errc::egress_unseen_root)));
 }
 
-TEST_F(OutflowInDossier, CountsForTheAcceleratorsOfItsOwnHost) {
+TEST_F(EgressInDossier, CountsForTheAcceleratorsOfItsOwnHost) {
   record_for(hours(24));
   files_.put_host("node8", {"B1"});
   EXPECT_EQ(first_reason(dossier_of(files_, options_), Proof::egress), errc::dossier_other_chips);
@@ -224,7 +224,7 @@ TEST_F(OutflowInDossier, CountsForTheAcceleratorsOfItsOwnHost) {
   EXPECT_EQ(state_in(dossier, Proof::egress), State::missing);
 }
 
-TEST(Dossier, AnAuditIsTheHostsOwnWord) {
+TEST(Dossier, AHostAuditIsOnlyReported) {
   FolderInMemory files;
   files.put("audit", R"({"time": "2026-12-24T05:20:23Z", "verified": false, "host": {},
                         "warnings": ["a", "b"], "levels": [], "management": {"functions": [
@@ -268,7 +268,7 @@ TEST(Dossier, BrokenAnswersAreShownAsSuch) {
   EXPECT_EQ(line_in(dossier, Proof::statement).grounds.size(), 1);
 }
 
-TEST(Dossier, WarnsOfSecretKeysAndPassesOverOtherFiles) {
+TEST(Dossier, WarnsOfSecretKeysAndSkipsOtherFiles) {
   crypto::SeededRandom random(5);
   FolderInMemory files;
   files.put("notes.txt", "07bc4019e91ad39802a93b61e18741ee930e49b153d78ac6e5754462f842a449\n")

@@ -25,7 +25,7 @@ std::string with(const std::string& piece, const std::string& other) {
   return out.replace(place, piece.size(), other);
 }
 
-TEST(DossierForm, ReadsOneOfAUsersOwn) {
+TEST(DossierForm, ReadsACustomForm) {
   const auto form = parse_form(good_form, "mine.json");
   ASSERT_TRUE(form);
   EXPECT_EQ(form->title[1], "我的");
@@ -36,7 +36,7 @@ TEST(DossierForm, ReadsOneOfAUsersOwn) {
   EXPECT_TRUE(parse_form("\xEF\xBB\xBF" + good_form, "mine.json")) << "a byte-order mark";
 }
 
-TEST(DossierForm, NamesClauseMemberAndRuleOfEachMistake) {
+TEST(DossierForm, ErrorsNameTheClauseFieldAndRule) {
   const std::vector<std::array<std::string, 3>> mistakes{
       {R"("genuine"])", R"("genuin"])",
        R"(clause 2 (where): "proof" names the unknown check "genuin")"},
@@ -66,7 +66,7 @@ TEST(DossierForm, NamesClauseMemberAndRuleOfEachMistake) {
   }
 }
 
-TEST(DossierForm, ShippedOnesAreDatedAndInThreeLanguages) {
+TEST(DossierForm, BuiltInFormsAreDatedAndTranslated) {
   std::size_t count = 0;
   const std::string folder = DAYMARK_SOURCE_DIR "/data/dossier";
   for (const auto& file : std::filesystem::directory_iterator(folder)) {
@@ -83,7 +83,7 @@ TEST(DossierForm, ShippedOnesAreDatedAndInThreeLanguages) {
   EXPECT_EQ(count, 4);
 }
 
-TEST(DossierAnswers, BlankOnesReadAsNone) {
+TEST(DossierAnswers, BlankAnswersAreOmitted) {
   const auto form = parse_form(good_form, "mine.json");
   ASSERT_TRUE(form);
   const std::string blank = blank_answers(*form, Language::english);

@@ -14,7 +14,7 @@ std::string page_with(const FolderInMemory& files, Language first = Language::en
   return page_of(dossier_of(files), {first, "daymark dossier --from ."});
 }
 
-TEST(DossierPage, WhatPeopleWroteStaysText) {
+TEST(DossierPage, EscapesTextFromUsers) {
   FolderInMemory files;
   files.put("<img src=x>.json",
             R"({"format": "daymark answers v1", "by": "<script>alert('by')</script>",
@@ -78,7 +78,7 @@ TEST(DossierPage, NeverCallsAChipFreeOfBackDoors) {
     EXPECT_FALSE(page.contains(claim)) << claim;
 }
 
-TEST(DossierPage, BeginsInTheLanguageThatWasAskedFor) {
+TEST(DossierPage, OpensInTheRequestedLanguage) {
   const FolderInMemory files;
   EXPECT_TRUE(page_with(files).contains(R"(<body data-lang="en">)"));
   const std::string chinese = page_with(files, Language::traditional_chinese);

@@ -1,4 +1,4 @@
-// Evidence counts for the accelerators that it is about, and for no others.
+// Evidence counts only for the GPUs that it is about.
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 #include <unistd.h>
@@ -27,7 +27,7 @@ ExamineOptions options_after_stocktake() {
   return out;
 }
 
-/// With the challenge made of its list, as the dossier checks that.
+/// The challenge is made from its list, because the dossier checks that.
 Stocktake stocktake_of(const std::vector<std::string>& serials) {
   Stocktake out(serials);
   out.challenge.expected = stocktake::hash_serials(out.list);
@@ -43,7 +43,7 @@ FolderInMemory files_of(const Stocktake& take) {
   return out;
 }
 
-TEST(DossierSubject, AStrangersReportSaysNothingOfEightOthers) {
+TEST(DossierSubject, AReportOfAnotherGpuDoesNotCount) {
   FolderInMemory files;
   files.put_host("n1", {"1", "2", "3", "4", "5", "6", "7", "8"}).put_h100();
   const Dossier dossier = dossier_of(files);
@@ -161,7 +161,7 @@ TEST(DossierSubject, ARecordIsComparedWithItsEarlierJudgement) {
             State::contradicted);
 }
 
-/// Honest files about three accelerators, and files about others to put in their place.
+/// Valid files about three GPUs, and files about other GPUs to substitute for them.
 struct HonestDossier {
   HonestDossier() {
     Stocktake take = stocktake_of({"A1", "B1"});

@@ -1,4 +1,4 @@
-// Proofs of use in a dossier.
+// Usage proofs in a dossier.
 #include <gtest/gtest.h>
 
 #include "daymark/cbor/encode.h"
@@ -28,7 +28,7 @@ std::vector<Byte> attestation_of(const ledger::Head& head) {
                      chip_secret);
 }
 
-/// An hour in each of two months, of which those at `places` are shown.
+/// One hour in each of two months. The records at `places` are disclosed.
 std::vector<Byte> proof_of(std::vector<std::size_t> places) {
   usage::AttestedRecords chip{{"gpu0", {}, {}}, crypto::ed25519_public(chip_secret), {}};
   ledger::SumTree tree(ledger::Peak{{1000}});
@@ -53,7 +53,7 @@ Line use_in(const std::vector<Byte>& proof, const ExamineOptions& options) {
   return line_in(dossier_of(files, options), Proof::usage);
 }
 
-TEST(DossierOfUse, HoursAreReportedAtMost) {
+TEST(UsageInDossier, HoursAreReportedAtMost) {
   ExamineOptions options = testing::recorded_options();
   const Line strange = use_in(proof_of({0, 1}), options);
   EXPECT_EQ(strange.state, State::declared);
@@ -69,7 +69,7 @@ TEST(DossierOfUse, HoursAreReportedAtMost) {
   EXPECT_EQ(use_in(proof_of({1}), options).grounds[0].finding.reason, errc::dossier_hours_partly);
 }
 
-TEST(DossierOfUse, AChangedRecordIsInvalid) {
+TEST(UsageInDossier, AChangedRecordIsInvalid) {
   std::vector<Byte> proof = proof_of({0, 1});
   proof.back() ^= 1;
   proof[proof.size() / 2] ^= 1;

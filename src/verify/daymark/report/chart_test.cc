@@ -101,7 +101,7 @@ TEST(Charts, PointsLieWhereTheirValuesAre) {
   EXPECT_NEAR(b[0].second, 272, 0.051);
 }
 
-TEST(Charts, MarksStandAtTheirTimesOrNotAtAll) {
+TEST(Charts, MarksAreDrawnAtTheirTimesOrOmitted) {
   const std::vector<Lane> lanes{{"chip-1", {{{start}, {start + 10 * hour}, "licensed"}}}};
   const std::vector<Mark> marks{{{start - hour}, {"before", "", ""}},
                                 {{start + 2 * hour}, {"inside", "", ""}},
@@ -114,7 +114,7 @@ TEST(Charts, MarksStandAtTheirTimesOrNotAtAll) {
   EXPECT_NE(svg.find(">2</text>"), std::string::npos) << "numbered as in the list below";
 }
 
-TEST(Charts, ChartsWithoutASinglePointStandStill) {
+TEST(Charts, ChartsWithoutPointsAreValid) {
   const std::vector<Mark> marks{{{start}, {"x", "x", "x"}}};
   const std::string lanes = timeline_svg(std::vector<Lane>{{"chip-1", {}}}, marks);
   EXPECT_TRUE(is_inert_svg(lanes));

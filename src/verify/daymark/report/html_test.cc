@@ -166,7 +166,7 @@ TEST(Html, TonesGiveTheirClass) {
   }
 }
 
-TEST(Html, LeavesOutWhatIsNotThere) {
+TEST(Html, OmitsEmptySections) {
   Story story = story_of("words");
   EXPECT_EQ(parts_in(render_html(story), "<figure>"), 3U);
   story.map_svg.clear();

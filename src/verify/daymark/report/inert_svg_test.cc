@@ -41,7 +41,7 @@ RC_GTEST_PROP(InertSvg, NoTextBreaksOut, (const std::string& words)) {
   RC_ASSERT(is_inert_svg(written_svg(words)));
 }
 
-TEST(InertSvg, WhatActsOrFetchesIsRefused) {
+TEST(InertSvg, RejectsScriptsAndExternalResources) {
   EXPECT_TRUE(is_inert_svg(svg_around("")));
   for (const char* inner : {
            "<script>alert(1)</script>",

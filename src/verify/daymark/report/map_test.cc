@@ -62,7 +62,7 @@ TEST(Map, IsSelfContained) {
   EXPECT_NE(svg.find("to be ruled out"), std::string::npos);
 }
 
-TEST(Map, SpeaksThreeLanguages) {
+TEST(Map, IsTranslated) {
   const geo::Zone zone = geo::Zone::in(borders().country("GB").value());
   const MapScene one = scene("gcp:europe-west2", zone, 0);
   EXPECT_NE(map_svg(one, borders(), Language::simplified_chinese).find("未定"), std::string::npos);

@@ -90,7 +90,7 @@ TEST(Plot, MarksPlacesWithTheirNumbers) {
   EXPECT_FALSE(has(svg, ">66.1</text>")) << "it would stand on 66";
 }
 
-TEST(Plot, DiffersInFormWhereColoursComeAgain) {
+TEST(Plot, DashPatternsDifferWhenColoursRepeat) {
   Plot plot;
   for (int i = 0; i < 16; ++i) {
     const std::string number = std::to_string(i);
@@ -104,7 +104,7 @@ TEST(Plot, DiffersInFormWhereColoursComeAgain) {
   EXPECT_EQ(strokes.size(), 16U);
 }
 
-TEST(Plot, StaysAPictureWhateverTheWords) {
+TEST(Plot, EscapesAllText) {
   Plot plot = plot_of({{1, 1}, {2, 2}});
   const std::string words = "<script>alert(\"&\\\")</script>\n\x01 中国 " + std::string(500, 'W');
   plot.title = words;

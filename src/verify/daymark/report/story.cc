@@ -1,7 +1,8 @@
 #include "daymark/report/story.h"
 
-#include "daymark/base/errors.h"
-#include "daymark/base/json_internal.h"
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/json_node.h"
 #include "daymark/base/time.h"
 #include "daymark/report/inert_svg.h"
 
@@ -9,146 +10,172 @@ namespace daymark::report {
 
 namespace {
 
-using Json = nlohmann::json;
-
-/// Thrown and caught only in this file, where the JSON library also throws.
-struct Malformed {
-  std::string member;
-};
-
-const Json& member(const Json& object, const char* name) {
-  if (!object.is_object() || !object.contains(name)) throw Malformed{name};
-  return object.at(name);
+/// Reads a required field with `read`.
+template <class T>
+Outcome<T> required(const JsonNode& object, std::string_view name,
+                    Outcome<T> (*read)(const JsonNode&)) {
+  DAYMARK_TRY(const JsonNode field, object.at(name));
+  return read(field);
 }
 
-std::string text(const Json& object, const char* name) {
-  return object.contains(name) ? object.at(name).get<std::string>() : std::string{};
+/// Reads a field with `read`, or returns an empty value if the field is missing.
+template <class T>
+Outcome<T> or_empty(const JsonNode& object, std::string_view name,
+                    Outcome<T> (*read)(const JsonNode&)) {
+  if (!object.has(name)) return T{};
+  return required(object, name, read);
 }
 
-UnixMillis time(const Json& value) {
-  const Result<UnixMillis> parsed = from_rfc3339(value.get<std::string>());
-  if (!parsed) throw Malformed{"time"};
-  return *parsed;
-}
-
-Translated translated(const Json& value) {
-  if (value.is_string())
-    return {value.get<std::string>(), value.get<std::string>(), value.get<std::string>()};
-  return {member(value, "en").get<std::string>(), member(value, "zh-Hans").get<std::string>(),
-          member(value, "zh-Hant").get<std::string>()};
-}
-
-template <class T, class Read>
-std::vector<T> list(const Json& object, const char* name, Read read) {
+/// Reads each item of a list with `read`. A list that is missing is empty.
+template <class T>
+Outcome<std::vector<T>> list_field(const JsonNode& object, std::string_view name,
+                                   Outcome<T> (*read)(const JsonNode&)) {
   std::vector<T> out;
-  if (!object.contains(name)) return out;
-  if (!object.at(name).is_array()) throw Malformed{name};
-  for (const Json& item : object.at(name))
-    out.push_back(read(item));
+  const std::optional<JsonNode> field = object.find(name);
+  if (!field) return out;
+  DAYMARK_TRY(const std::vector<JsonNode> items, field->items());
+  for (const JsonNode& item : items) {
+    DAYMARK_TRY(out.emplace_back(), read(item));
+  }
   return out;
 }
 
-Tone tone(const std::string& name) {
+Outcome<std::string> read_string(const JsonNode& node) {
+  return node.text();
+}
+
+/// Accepts any value. One that is not a string is shown as JSON.
+Outcome<std::string> read_any(const JsonNode& node) {
+  return node.is_text() ? node.text() : node.value().dump();
+}
+
+/// Unlike JsonNode::time(), this accepts fractions of a second.
+Outcome<UnixMillis> read_time(const JsonNode& node) {
+  const Result<UnixMillis> time = from_rfc3339(node.text().value_or(""));
+  if (!time) return node.must_be("a time such as 2026-12-31T23:59:59Z");
+  return *time;
+}
+
+Outcome<Translated> read_translated(const JsonNode& node) {
+  Translated out;
+  if (node.is_text()) {
+    out.fill(*node.text());
+    return out;
+  }
+  DAYMARK_TRY(out[0], required(node, "en", read_string));
+  DAYMARK_TRY(out[1], required(node, "zh-Hans", read_string));
+  DAYMARK_TRY(out[2], required(node, "zh-Hant", read_string));
+  return out;
+}
+
+Outcome<Tone> read_tone(const JsonNode& node) {
+  DAYMARK_TRY(const std::string name, node.text());
   if (name == "granted") return Tone::granted;
   if (name == "refused") return Tone::refused;
   if (name == "restriction") return Tone::restriction;
   return name == "finding" ? Tone::finding : Tone::note;
 }
 
-std::string plain(const Json& value) {
-  return value.is_string() ? value.get<std::string>() : value.dump();
-}
-
-Verdict verdict(const Json& value) {
+Outcome<Verdict> read_verdict(const JsonNode& node) {
+  if (!node.is_object()) return node.must_be("an object");
   Verdict out;
-  out.verdict = text(value, "verdict");
-  if (value.contains("reason") && value.at("reason").is_object()) {
-    out.reason_name = text(value.at("reason"), "name");
-    out.reason_text = text(value.at("reason"), "text");
+  DAYMARK_TRY(out.verdict, or_empty(node, "verdict", read_string));
+  if (const auto reason = node.find("reason")) {
+    DAYMARK_TRY(out.reason_name, or_empty(*reason, "name", read_string));
+    DAYMARK_TRY(out.reason_text, or_empty(*reason, "text", read_string));
   }
-  if (value.contains("level")) out.level = plain(value.at("level"));
-  if (value.contains("as_of")) out.as_of = plain(value.at("as_of"));
-  out.grounds = list<std::string>(value, "grounds", plain);
-  out.forgeable = value.value("forgeable", out.level == "L0" || out.level == "L1");
+  DAYMARK_TRY(out.level, or_empty(node, "level", read_any));
+  DAYMARK_TRY(out.as_of, or_empty(node, "as_of", read_any));
+  DAYMARK_TRY(out.grounds, list_field(node, "grounds", read_any));
+  out.forgeable = out.level == "L0" || out.level == "L1";
+  if (const auto forgeable = node.find("forgeable")) {
+    DAYMARK_TRY(out.forgeable, forgeable->boolean());
+  }
   return out;
 }
 
-Step step(const Json& value) {
-  return {.time = time(member(value, "time")),
-          .text = translated(member(value, "text")),
-          .command = text(value, "command"),
-          .output = text(value, "output"),
-          .tone = tone(text(value, "tone")),
-          .verdicts = list<Verdict>(value, "verdicts", verdict)};
+Outcome<Step> read_step(const JsonNode& node) {
+  Step out;
+  DAYMARK_TRY(out.time, required(node, "time", read_time));
+  DAYMARK_TRY(out.text, required(node, "text", read_translated));
+  DAYMARK_TRY(out.command, or_empty(node, "command", read_string));
+  DAYMARK_TRY(out.output, or_empty(node, "output", read_string));
+  DAYMARK_TRY(out.tone, or_empty(node, "tone", read_tone));
+  DAYMARK_TRY(out.verdicts, list_field(node, "verdicts", read_verdict));
+  return out;
 }
 
-Act act(const Json& value) {
-  return {.title = translated(member(value, "title")),
-          .steps = list<Step>(value, "steps", step),
-          .summary = value.contains("summary") ? translated(value.at("summary")) : Translated{}};
+Outcome<Act> read_act(const JsonNode& node) {
+  Act out;
+  DAYMARK_TRY(out.title, required(node, "title", read_translated));
+  DAYMARK_TRY(out.steps, list_field(node, "steps", read_step));
+  DAYMARK_TRY(out.summary, or_empty(node, "summary", read_translated));
+  return out;
 }
 
-Lane lane(const Json& value) {
-  const auto span = [](const Json& part) {
-    return Span{time(member(part, "from")), time(member(part, "to")), text(part, "state")};
-  };
-  return {.name = text(value, "name"), .spans = list<Span>(value, "spans", span)};
+Outcome<Span> read_span(const JsonNode& node) {
+  Span out;
+  DAYMARK_TRY(out.from, required(node, "from", read_time));
+  DAYMARK_TRY(out.to, required(node, "to", read_time));
+  DAYMARK_TRY(out.state, or_empty(node, "state", read_string));
+  return out;
 }
 
-Mark mark(const Json& value) {
-  return {time(member(value, "time")), translated(member(value, "label"))};
+Outcome<Lane> read_lane(const JsonNode& node) {
+  Lane out;
+  DAYMARK_TRY(out.name, or_empty(node, "name", read_string));
+  DAYMARK_TRY(out.spans, list_field(node, "spans", read_span));
+  return out;
 }
 
-Series series(const Json& value) {
-  constexpr double value_most = 1e18;
-  const auto point = [](const Json& pair) {
-    const Point out{time(pair.at(0)), pair.at(1).get<double>()};
-    // False for NaN.
-    const bool in_range = out.value >= 0 && out.value <= value_most;
-    if (!in_range) throw Malformed{"points"};
-    return out;
-  };
-  return {.name = text(value, "name"), .points = list<Point>(value, "points", point)};
+Outcome<Mark> read_mark(const JsonNode& node) {
+  Mark out;
+  DAYMARK_TRY(out.time, required(node, "time", read_time));
+  DAYMARK_TRY(out.label, required(node, "label", read_translated));
+  return out;
+}
+
+Outcome<Point> read_point(const JsonNode& node) {
+  constexpr double value_max = 1e18;
+  DAYMARK_TRY(const std::vector<JsonNode> pair, node.items(2, JsonNode::unlimited));
+  Point out;
+  DAYMARK_TRY(out.time, read_time(pair[0]));
+  DAYMARK_TRY(out.value, pair[1].real(0, value_max));
+  return out;
+}
+
+Outcome<Series> read_series(const JsonNode& node) {
+  Series out;
+  DAYMARK_TRY(out.name, or_empty(node, "name", read_string));
+  DAYMARK_TRY(out.points, list_field(node, "points", read_point));
+  return out;
 }
 
 /// This is the only text that goes into the page unescaped.
-std::string picture(const Json& value, const char* name) {
-  std::string svg = text(value, name);
-  if (!svg.empty() && !is_inert_svg(svg)) throw Malformed{name};
-  return svg;
-}
-
-std::vector<Act> acts(const Json& value) {
-  std::vector<Act> out = list<Act>(value, "acts", act);
-  if (out.empty()) throw Malformed{"acts"};
-  return out;
-}
-
-Story story(const Json& value) {
-  return {.title = translated(member(value, "title")),
-          .introduction = translated(member(value, "introduction")),
-          .acts = acts(value),
-          .lanes = list<Lane>(value, "lanes", lane),
-          .marks = list<Mark>(value, "marks", mark),
-          .throughput = list<Series>(value, "throughput", series),
-          .throughput_unit = text(value, "throughput_unit"),
-          .map_svg = picture(value, "map_svg"),
-          .limits = list<Translated>(value, "limits", translated),
-          .closing_commands = list<std::string>(value, "closing_commands", plain)};
+Outcome<std::string> read_svg(const JsonNode& node) {
+  DAYMARK_TRY(std::string svg, node.text());
+  if (svg.empty() || is_inert_svg(svg)) return svg;
+  return node.invalid("must be a well-formed SVG image without scripts, styles or links");
 }
 
 }  // namespace
 
 Outcome<Story> parse_story(std::string_view json, const std::string& subject) {
-  const auto document = internal::parse_json(json);
-  if (!document) return refuse(document.error().code, subject);
-  try {
-    return story(*document);
-  } catch (const Malformed& missing) {
-    return refuse(errc::json_malformed, subject, missing.member);
-  } catch (const Json::exception& malformed) {
-    return refuse(errc::json_malformed, subject, malformed.what());
-  }
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(json, {subject}));
+  const JsonNode root = document.root();
+  Story out;
+  DAYMARK_TRY(out.title, required(root, "title", read_translated));
+  DAYMARK_TRY(out.introduction, required(root, "introduction", read_translated));
+  DAYMARK_TRY(out.acts, list_field(root, "acts", read_act));
+  if (out.acts.empty()) return root.error("\"acts\" must list at least one act");
+  DAYMARK_TRY(out.lanes, list_field(root, "lanes", read_lane));
+  DAYMARK_TRY(out.marks, list_field(root, "marks", read_mark));
+  DAYMARK_TRY(out.throughput, list_field(root, "throughput", read_series));
+  DAYMARK_TRY(out.throughput_unit, or_empty(root, "throughput_unit", read_string));
+  DAYMARK_TRY(out.map_svg, or_empty(root, "map_svg", read_svg));
+  DAYMARK_TRY(out.limits, list_field(root, "limits", read_translated));
+  DAYMARK_TRY(out.closing_commands, list_field(root, "closing_commands", read_any));
+  return out;
 }
 
 }  // namespace daymark::report

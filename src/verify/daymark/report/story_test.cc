@@ -42,7 +42,7 @@ void expect_story_refused(std::string_view from, std::string_view to, std::strin
   EXPECT_NE(story.error().detail.find(member), std::string::npos) << story.error().detail;
 }
 
-TEST(Story, ReadsEveryMember) {
+TEST(Story, ReadsEveryField) {
   const auto story = read_story();
   ASSERT_TRUE(story) << describe(story.error());
   EXPECT_EQ(story->title, (Translated{"Two weeks", "Two weeks", "Two weeks"}));
@@ -102,7 +102,7 @@ TEST(Story, AnEmptyStoryIsRefused) {
   expect_story_refused(R"("acts": [)", R"("other": [)", "acts");
 }
 
-TEST(Story, WhatIsWrongIsNamed) {
+TEST(Story, ErrorsNameTheField) {
   expect_story_refused(R"("title": "Two weeks")", R"("titel": "Two weeks")", "title");
   expect_story_refused(R"("zh-Hans": "三枚芯片。", )", "", "zh-Hans");
   expect_story_refused("2026-03-02T00:00:00Z\", \"text", "yesterday\", \"text", "time");
@@ -110,12 +110,13 @@ TEST(Story, WhatIsWrongIsNamed) {
   expect_story_refused("391.5", "-1", "points");
   expect_story_refused("391.5", "1e19", "points");
   expect_story_refused("391.5", "\"391.5\"", "number");
-  expect_story_refused(R"(["2026-03-01T00:00:00Z", 391.5])", "[]", "range");
+  expect_story_refused(R"(["2026-03-01T00:00:00Z", 391.5])", "[]", "throughput[0].points[0]");
   expect_story_refused(R"("limits": ["L1 only."])", R"("limits": {"a": "L1 only."})", "limits");
-  expect_story_refused(R"("command": "daymark)", R"("command": 7, "x": "daymark)", "string");
+  expect_story_refused(R"("command": "daymark)", R"("command": 7, "x": "daymark)",
+                       "acts[0].steps[0].command");
 }
 
-TEST(Story, AMapThatActsIsRefused) {
+TEST(Story, AMapWithAScriptIsRefused) {
   expect_story_refused(R"(<svg width=\"1\"></svg>)",
                        R"(<svg width=\"1\"><script>alert(1)</script></svg>)", "map_svg");
   expect_story_refused(R"(<svg width=\"1\"></svg>)", R"(<svg onload=\"alert(1)\"></svg>)",

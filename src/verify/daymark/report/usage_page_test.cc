@@ -25,7 +25,7 @@ UsagePage page() {
   return out;
 }
 
-TEST(UsagePage, EscapesWhatPeopleNamed) {
+TEST(UsagePage, EscapesNames) {
   const std::string html = render_usage_page(page());
   EXPECT_FALSE(html.contains("<script"));
   EXPECT_TRUE(html.contains("&lt;script&gt;alert(&#39;ada&#39;)"));
