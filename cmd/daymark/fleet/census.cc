@@ -1,13 +1,16 @@
 // daymark fleet census.
+#include <chrono>
+#include <thread>
+
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/data_files.h"
-#include "fleet/folder.h"
-#include "fleet/records.h"
 #include "fleet/subcommands.h"
 
+#include "daymark/authority/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/census/census_print.h"
+#include "daymark/inventory/census/read_custody.h"
 
 namespace daymark::cli {
 
@@ -22,11 +25,11 @@ struct CensusOptions {
   std::string html;
   std::size_t rows = 20;
   bool keep = false;
-  bool places = false;
+  bool locations = false;
 };
 
 /// Up to this number of GPUs, locations are checked by default. That takes a few seconds.
-constexpr std::size_t places_asked = 256;
+constexpr std::size_t small_fleet_max = 256;
 
 Outcome<census::FailureRate> rate_of(const CensusOptions& options) {
   constexpr double whole = 100;
@@ -44,6 +47,19 @@ Outcome<void> write_files(const CensusOptions& options, const census::Census& ce
   return {};
 }
 
+census::AuthorityApi api_of(const authority::AuthorityClient& client) {
+  return {client.url(), [&client](const std::string& path) { return client.get(path); },
+          errc::authority_refused,
+          [](Millis span) { std::this_thread::sleep_for(std::chrono::milliseconds(span.value)); }};
+}
+
+Outcome<void> check_fleet_locations(const authority::AuthorityClient& client,
+                                    census::Custody& custody) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, client.charter());
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), client.url()));
+  return census::check_locations(api_of(client), charter, custody);
+}
+
 Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) {
   census::CensusInput input;
   input.at = session.clock()->now();
@@ -52,22 +68,22 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
   }
   DAYMARK_TRY(input.within, duration_argument("--within", options.within));
   DAYMARK_TRY(input.rate, rate_of(options));
-  DAYMARK_TRY(const std::vector<census::List> lists, read_fleet_lists());
+  DAYMARK_TRY(const std::vector<census::List> lists, fleet_store().read_lists());
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  DAYMARK_TRY(census::Custody custody, read_custody(client));
-  const bool asks_places = options.places || custody.chips.size() <= places_asked;
-  if (asks_places) DAYMARK_CHECK(find_torn_keys(client, custody));
-  DAYMARK_TRY(const auto last, read_last_census(input.at));
+  DAYMARK_TRY(census::Custody custody, census::read_custody(api_of(client)));
+  const bool checks_locations = options.locations || custody.chips.size() <= small_fleet_max;
+  if (checks_locations) DAYMARK_CHECK(check_fleet_locations(client, custody));
+  DAYMARK_TRY(const auto last, fleet_store().read_baseline_before(input.at));
   input.lists = lists;
   input.custody = &custody;
   input.last = last ? &*last : nullptr;
   const census::Census census = census::take_census(input);
   DAYMARK_CHECK(write_files(options, census, session.language()));
   std::string notes;
-  if (!asks_places)
+  if (!checks_locations)
     notes = "Beacon measurements were not checked. Add --locations to check them.\n";
   if (options.keep) {
-    DAYMARK_TRY(const std::string file, write_census(census::kept_of(census)));
+    DAYMARK_TRY(const std::string file, fleet_store().write_baseline(census::baseline_of(census)));
     notes += "Saved as the baseline for the next census: " + file + "\n";
   }
   const bool json = session.json();
@@ -94,7 +110,7 @@ void add_fleet_census(CLI::App& family, Session& session) {
           "--yearly-failures", options->yearly_percent,
           "Expected percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
       ->check(CLI::Range(0.001, 100.0));
-  command->add_flag("--locations,--places", options->places,
+  command->add_flag("--locations,--places", options->locations,
                     "Use beacon measurements to find keys that are in two locations, even in a "
                     "fleet of more than 256 GPUs (checks about 100 GPUs per second)");
   command->add_option("--rows", options->rows, "Maximum number of GPUs to list by name")

@@ -1,29 +1,24 @@
 // daymark fleet import.
 #include <algorithm>
-#include <filesystem>
 
 #include "common/home.h"
-#include "fleet/folder.h"
 #include "fleet/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/inventory/census/board_return.h"
 #include "daymark/inventory/census/inventory_print.h"
 #include "daymark/inventory/census/list_file.h"
-#include "daymark/inventory/census/read_list.h"
+#include "daymark/inventory/census/list_import.h"
 #include "daymark/inventory/census/vocabulary.h"
+#include "daymark/order/charter.h"
 
 namespace daymark::cli {
 
 namespace {
 
-using census::Fact;
 using census::List;
 using Json = nlohmann::ordered_json;
-
-constexpr std::size_t list_size_max = std::size_t{1} << 30U;
 
 struct ImportOptions {
   std::vector<std::string> files;
@@ -41,35 +36,6 @@ struct Imported {
   std::string text;
 };
 
-std::vector<std::string> fact_names() {
-  std::vector<std::string> out;
-  out.reserve(census::fact_count);
-  for (std::size_t i = 0; i < census::fact_count; ++i)
-    out.emplace_back(name_of(static_cast<Fact>(i)));
-  return out;
-}
-
-/// "serial=Kennung". Tables compare names in small letters, with underscores for spaces.
-Outcome<void> name_column(const std::string& text, census::ReadOptions& out) {
-  const std::size_t sign = text.find('=');
-  const std::vector<std::string> facts = fact_names();
-  const auto fact = std::ranges::find(facts, text.substr(0, sign));
-  if (sign == std::string::npos || sign + 1 == text.size() || fact == facts.end()) {
-    return refuse(
-        errc::usage_wrong, "--column",
-        fmt::format(
-            "--column {} is not valid. Use FACT=NAME, such as serial=SN, where FACT is one of {}.",
-            text, fmt::join(facts, ", ")));
-  }
-  std::string name = text.substr(sign + 1);
-  std::ranges::transform(name, name.begin(), [](char c) {
-    if (c == ' ') return '_';
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  out.columns[static_cast<Fact>(fact - facts.begin())] = std::move(name);
-  return {};
-}
-
 /// Reads the given charter, or else the installation's.
 Outcome<std::vector<Byte>> bytes_of_charter(const std::string& asked) {
   if (!asked.empty()) return read_file(asked, order::charter_size_max);
@@ -80,17 +46,6 @@ Outcome<std::vector<Byte>> bytes_of_charter(const std::string& asked) {
                   "return record.");
   }
   return read_file(home->charter, order::charter_size_max);
-}
-
-Outcome<census::ParsedList> read_one_list(const std::string& path, const ImportOptions& options) {
-  const std::string name = std::filesystem::path(path).lexically_normal().string();
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(path, list_size_max));
-  if (!census::is_board_return(content))
-    return census::read_list(text_of(content), name, options.reading);
-  DAYMARK_TRY(const std::vector<Byte> encoded, bytes_of_charter(options.charter));
-  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  DAYMARK_TRY(const auto record, about(census::open_board_return(content, charter), name));
-  return census::ParsedList{.list = census::list_of(record, name), .passed = {}};
 }
 
 Imported describe_list(const census::ParsedList& reading, bool is_known) {
@@ -118,25 +73,14 @@ Imported describe_list(const census::ParsedList& reading, bool is_known) {
   return out;
 }
 
-Outcome<void> forget(const std::vector<std::string>& names, std::vector<List>& lists) {
-  for (const std::string& name : names) {
-    if (std::erase_if(lists, [&](const List& list) { return list.file == name; }) > 0) continue;
-    std::string there;
-    for (const List& list : lists)
-      there.append(" ").append(list.file);
-    const std::string why = there.empty() ? " cannot be removed, because no list has been imported."
-                                          : " is not an imported list. The imported lists are:";
-    return refuse(errc::usage_wrong, "--forget", fmt::format("{}{}{}", name, why, there));
-  }
-  return {};
-}
-
 /// Reads the files into `lists`.
 Outcome<Imported> take_files(const ImportOptions& options, const Session& session,
                              std::vector<List>& lists) {
   Imported out{.document = Json::array(), .text = {}};
+  const auto load_charter = [&] { return bytes_of_charter(options.charter); };
   for (const std::string& path : options.files) {
-    DAYMARK_TRY(census::ParsedList reading, read_one_list(path, options));
+    DAYMARK_TRY(census::ParsedList reading,
+                census::read_list_file(path, options.reading, load_charter));
     reading.list.taken = session.clock()->now();
     const bool is_known = std::ranges::find(lists, reading.list.file, &List::file) != lists.end();
     Imported file = describe_list(reading, is_known);
@@ -156,14 +100,15 @@ std::string_view what_was_done(const ImportOptions& options) {
 
 Outcome<Exit> import_lists(ImportOptions options, const Session& session) {
   for (const std::string& column : options.columns)
-    DAYMARK_CHECK(name_column(column, options.reading));
-  DAYMARK_TRY(std::vector<List> lists, read_fleet_lists());
-  DAYMARK_CHECK(forget(options.forgotten, lists));
+    DAYMARK_CHECK(census::add_column_name(column, options.reading));
+  DAYMARK_TRY(std::vector<List> lists, fleet_store().read_lists());
+  for (const std::string& name : options.forgotten)
+    DAYMARK_CHECK(census::forget_list(name, lists));
   DAYMARK_TRY(Imported files, take_files(options, session, lists));
   const census::Inventory inventory = census::join(lists);
   if (!options.csv.empty())
     DAYMARK_CHECK(write_text(options.csv, census::to_csv(inventory, lists)));
-  if (options.apply) DAYMARK_CHECK(write_fleet_lists(lists));
+  if (options.apply) DAYMARK_CHECK(fleet_store().write_lists(lists));
   Json kept = Json::array();
   for (const List& list : lists)
     kept.push_back(list.file);

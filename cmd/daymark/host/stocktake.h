@@ -1,4 +1,4 @@
-// Stocktakes that `daymark host run` answers beside its service.
+// Answers stocktake challenges in the background of `daymark host run`.
 #pragma once
 
 #include <string>
@@ -9,14 +9,12 @@
 namespace daymark::cli {
 
 struct HostStocktakeOptions {
-  std::string folder;  ///< where challenges appear; empty: none is answered
-  std::string hall;    ///< where this host stands; may be empty
-  std::string log;     ///< of the answers
+  std::string folder;  ///< The directory to watch. If it is empty, nothing is answered.
+  std::string hall;    ///< This host's site. May be empty.
+  std::string log;     ///< The log file of `daymark stocktake answer`.
 };
 
-/// Looks for challenges until the thread is stopped. Each is answered by `daymark stocktake answer`
-/// in a process of its own: a driver that hangs stops nothing here, and libraries of vendors take
-/// one user a process.
+/// Starts a thread that runs inspection::run_answer_service.
 [[nodiscard]] std::jthread answer_stocktakes(const HostStocktakeOptions& options,
                                              const Session& session);
 

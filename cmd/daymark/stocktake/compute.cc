@@ -4,6 +4,7 @@
 
 #include "common/arguments.h"
 #include "common/data_files.h"
+#include "stocktake/phrases.h"
 #include "stocktake/subcommands.h"
 #include "stocktake/words.h"
 #include <fmt/format.h>
@@ -13,8 +14,8 @@
 #include "daymark/crypto/random.h"
 #include "daymark/inventory/compute/check.h"
 #include "daymark/inventory/compute/errors.h"
+#include "daymark/inventory/compute/planning.h"
 #include "daymark/inventory/compute/prover.h"
-#include "daymark/inventory/compute/timing.h"
 
 namespace daymark::cli {
 
@@ -29,82 +30,36 @@ struct ComputeOptions {
   std::string length = "1m";
   std::string took;
   std::uint32_t chips = 1;
-  double outside = 0;  ///< GB/s; 0 for what the module expects
+  double outside = 0;  ///< In GB/s, or 0 for the default.
   bool trial = false;
 };
 
-compute::SpeedAssumptions expectations_of(const ComputeOptions& options) {
-  compute::SpeedAssumptions out;
-  if (options.outside == 0) return out;
-  out.host_reads = options.outside * 1e9;
-  out.host_reads_a_chip = 0;
-  return out;
-}
-
-/// By the catalogue's name, or by that of the driver.
-Outcome<catalog::Chip> chip_named(const ComputeOptions& options, const std::string& model) {
+Outcome<catalog::Chip> load_model(const ComputeOptions& options, const std::string& model) {
   DAYMARK_TRY(const catalog::Catalog known, catalog::load_catalog(options.catalog));
-  const catalog::Chip* chip = known.find_chip(model);
-  if (chip == nullptr) chip = known.find_model(model);
-  if (chip != nullptr) return *chip;
-  std::string names;
-  for (const catalog::Chip& one : known.chips())
-    names += (names.empty() ? "" : ", ") + one.id;
-  return refuse(
-      errc::usage_wrong, "--model",
-      fmt::format("The model {} is not in the catalogue. Choose one of: {}", model, names));
+  return compute::find_model(known, model);
 }
 
-std::string seconds_in_words(double seconds) {
+std::string format_seconds(double seconds) {
   return seconds < 10 ? fmt::format("{:.1f} s", seconds) : fmt::format("{:.0f} s", seconds);
 }
 
-/// What a challenge can tell apart, by the catalogue.
-struct Promise {
-  double expected = 0;      ///< seconds
-  std::uint32_t shown = 0;  ///< chips, by an answer that comes then
-  double one_less = 0;      ///< seconds that one chip fewer needs at least
-};
-
-Promise promise_of(const compute::Task& task, const compute::ChipSpeed& speed,
-                   const compute::SpeedAssumptions& how) {
-  const double expected = compute::seconds_expected(task, speed, how);
-  return {expected, compute::chips_shown(task, speed, expected, how),
-          compute::seconds_least(task, speed, task.chips - 1, how)};
-}
-
-std::string text_of_promise(const compute::Task& task, const Promise& promise,
-                            const Phrasebook& say) {
-  const std::string fewer =
-      task.chips == 1 ? say("The host alone") : say("{} of them", task.chips - 1);
+std::string describe_prediction(const compute::Task& task, const compute::Prediction& prediction,
+                                const Phrasebook& say) {
+  const std::string fewer = task.chips == 1 ? say(stocktake_phrase::host_alone)
+                                            : say(stocktake_phrase::count_of_them, task.chips - 1);
   const std::string out =
-      say("{} x {} should need {}. {} would need at least {}.\n", task.chips, task.model,
-          seconds_in_words(promise.expected), fewer, seconds_in_words(promise.one_less));
-  if (promise.shown == task.chips) {
-    return out + say("An answer in less than {} shows {} of {} GPUs, with {:.0f} % to spare.\n",
-                     seconds_in_words(promise.one_less), task.chips, task.chips,
-                     100 * (promise.one_less / promise.expected - 1));
+      say(stocktake_phrase::expected_durations, task.chips, task.model,
+          format_seconds(prediction.seconds), fewer, format_seconds(prediction.seconds_one_fewer));
+  if (prediction.chips_shown == task.chips) {
+    return out + say(stocktake_phrase::deadline_shows, format_seconds(prediction.seconds_one_fewer),
+                     task.chips, task.chips,
+                     100 * (prediction.seconds_one_fewer / prediction.seconds - 1));
   }
-  return out + say("An answer in the expected time shows only {} of {} GPUs, because the host "
-                   "could do the rest of the work itself.\n",
-                   promise.shown, task.chips);
-}
-
-/// For a processor: some seconds of work.
-compute::Task trial_task(std::uint32_t chips) {
-  compute::Task out;
-  out.model = "trial";
-  out.chips = chips;
-  out.side = 128;
-  out.links = 16;
-  out.rounds = 8;
-  out.work_probes = 256;
-  out.memory_probes = 64;
-  return out;
+  return out + say(stocktake_phrase::answer_in_expected_time, prediction.chips_shown, task.chips);
 }
 
 Outcome<Exit> new_trial(const ComputeOptions& options, const Session& session) {
-  compute::Task task = trial_task(options.chips);
+  compute::Task task = compute::trial_task(options.chips);
   if (!compute::is_for_processors(task)) {
     return refuse(errc::usage_wrong, "--chips",
                   "That is too many GPUs for a trial on a CPU. Use a smaller number.");
@@ -115,9 +70,7 @@ Outcome<Exit> new_trial(const ComputeOptions& options, const Session& session) {
                  {"digest", to_hex(compute::digest_of(task))},
                  {"trial", true},
                  {"chips", task.chips}},
-                audit_phrases(session)("wrote {}: a trial that runs on a CPU and shows no "
-                                       "GPUs\nnext: daymark stocktake compute answer {}\n",
-                                       options.out, options.out));
+                audit_phrases(session)(stocktake_phrase::wrote_trial, options.out, options.out));
   return Exit::success;
 }
 
@@ -134,24 +87,25 @@ Outcome<Exit> new_task(const ComputeOptions& options, const Session& session) {
     return refuse(errc::usage_wrong, "--for",
                   "Expected a duration from 1s to 20m, not " + options.length);
   }
-  DAYMARK_TRY(const catalog::Chip chip, chip_named(options, options.model));
+  DAYMARK_TRY(const catalog::Chip chip, load_model(options, options.model));
   DAYMARK_TRY(const compute::ChipSpeed speed, compute::speed_of(chip));
   compute::Task task =
       compute::plan_task(speed, options.chips, static_cast<double>(length.value) / 1000);
   task.model = chip.id;
   crypto::SystemRandom().fill(task.seed);
   DAYMARK_CHECK(write_new_file(options.out, compute::print_task(task)));
-  const Promise promise = promise_of(task, speed, expectations_of(options));
+  const compute::Prediction prediction =
+      compute::predict(task, speed, compute::assume_host_bandwidth(options.outside));
   session.print({{"challenge", options.out},
                  {"digest", to_hex(compute::digest_of(task))},
                  {"trial", false},
                  {"model", task.model},
                  {"chips", task.chips},
-                 {"seconds_expected", promise.expected},
-                 {"chips_shown", promise.shown},
-                 {"seconds_least_of_one_less", promise.one_less}},
-                audit_phrases(session)("wrote {}", options.out) + "\n" +
-                    text_of_promise(task, promise, audit_phrases(session)));
+                 {"seconds_expected", prediction.seconds},
+                 {"chips_shown", prediction.chips_shown},
+                 {"seconds_least_of_one_less", prediction.seconds_one_fewer}},
+                audit_phrases(session)(stocktake_phrase::wrote, options.out) + "\n" +
+                    describe_prediction(task, prediction, audit_phrases(session)));
   return Exit::success;
 }
 
@@ -167,19 +121,19 @@ Outcome<Exit> answer_task(const ComputeOptions& options, const Session& session)
   const std::string out = options.out.empty() ? options.task + ".answer" : options.out;
   SystemClock clock;
   const TickMillis began = clock.tick();
-  compute::CpuWorker processor(task);
+  compute::CpuWorker worker(task);
   Progress progress("compute", std::uint64_t{task.chips} * task.links + task.rounds);
   const std::vector<Byte> answer = compute::print_answer(compute::answer_task(
-      task, processor, [&progress](std::size_t done) { progress.advance_to(done); }));
+      task, worker, [&progress](std::size_t done) { progress.advance_to(done); }));
   const double seconds = static_cast<double>((clock.tick() - began).value) / 1000;
   DAYMARK_CHECK(write_file(out, answer));
   session.print({{"answer", out}, {"bytes", answer.size()}, {"seconds", seconds}},
-                audit_phrases(session)("wrote {}: {} bytes, computed in {} on this CPU\n", out,
-                                       answer.size(), seconds_in_words(seconds)));
+                audit_phrases(session)(stocktake_phrase::wrote_compute_answer, out, answer.size(),
+                                       format_seconds(seconds)));
   return Exit::success;
 }
 
-/// Seconds until the answer was there, by the auditor's clock; none where nobody says.
+/// Returns the response time from --took in seconds, or nullopt if it was not given.
 Outcome<std::optional<double>> time_taken(const ComputeOptions& options) {
   if (options.took.empty()) return std::nullopt;
   DAYMARK_TRY(const Millis took, duration_argument("--took", options.took));
@@ -190,15 +144,13 @@ Outcome<std::optional<double>> time_taken(const ComputeOptions& options) {
   return static_cast<double>(took.value) / 1000;
 }
 
-/// What an answer that holds says about chips.
-std::string text_of_chips(const compute::Task& task, std::optional<double> took,
-                          std::uint32_t shown, const Phrasebook& say) {
-  if (task.model == "trial") return say("A trial shows no GPUs.\n");
-  if (!took) return say("To see how many GPUs it shows, give the response time with --took.\n");
-  return say(
-      "Answering within {} needs at least {} of {} {}, or equally fast hardware, in any "
-      "location.\n",
-      seconds_in_words(*took), shown, task.chips, task.model);
+/// Describes how many GPUs a valid answer shows.
+std::string describe_gpus_shown(const compute::Task& task, std::optional<double> took,
+                                std::uint32_t shown, const Phrasebook& say) {
+  if (compute::is_trial(task)) return say(stocktake_phrase::trial_shows_no_gpus);
+  if (!took) return say(stocktake_phrase::took_hint);
+  return say(stocktake_phrase::response_time_shows, format_seconds(*took), shown, task.chips,
+             task.model);
 }
 
 Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session) {
@@ -213,10 +165,11 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
       answer ? compute::check_answer(task, *answer, random) : Result<void>(fail(answer.error()));
   const Errc reason = checked ? errc::compute_holds : checked.error().code;
   std::uint32_t shown = 0;
-  if (checked && took && task.model != "trial") {
-    DAYMARK_TRY(const catalog::Chip chip, chip_named(options, task.model));
+  if (checked && took && !compute::is_trial(task)) {
+    DAYMARK_TRY(const catalog::Chip chip, load_model(options, task.model));
     DAYMARK_TRY(const compute::ChipSpeed speed, compute::speed_of(chip));
-    shown = compute::chips_shown(task, speed, *took, expectations_of(options));
+    shown =
+        compute::chips_shown(task, speed, *took, compute::assume_host_bandwidth(options.outside));
   }
   const nlohmann::ordered_json document{
       {"holds", checked.has_value()},
@@ -227,11 +180,12 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
       {"memory_unseen", compute::share_unseen(task.memory_probes)}};
   const Phrasebook say = audit_phrases(session);
   std::string text =
-      fmt::format("{}: {}\n  {}\n", options.answer, say(checked ? "valid" : "rejected"),
+      fmt::format("{}: {}\n  {}\n", options.answer,
+                  say(checked ? stocktake_phrase::valid : stocktake_phrase::rejected),
                   sentence(reason, session.language()));
-  if (checked) text += "  " + text_of_chips(task, took, shown, say);
+  if (checked) text += "  " + describe_gpus_shown(task, took, shown, say);
   session.print(document, text);
-  return exit_of(checked.has_value() && (!took || task.model == "trial" || shown == task.chips));
+  return exit_of(checked.has_value() && (!took || compute::is_trial(task) || shown == task.chips));
 }
 
 void add_new_task(CLI::App& family, Session& session) {

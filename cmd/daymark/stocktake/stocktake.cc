@@ -1,4 +1,4 @@
-// daymark stocktake: are these accelerators here? A challenge, answers from the hosts, a judgement.
+// daymark stocktake: runs an inventory audit with a challenge, the hosts' answers and a result.
 #include "common/commands.h"
 #include "stocktake/subcommands.h"
 

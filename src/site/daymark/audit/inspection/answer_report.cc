@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/audit/inspection/errors.h"
+#include "daymark/audit/inspection/phrases_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/device/errors.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/report/story.h"
 
 namespace daymark::inspection {
 
@@ -20,16 +20,11 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-template <class... Values>
-std::string worded(Language language, const report::Translated& text, const Values&... values) {
-  return fmt::format(fmt::runtime(text.at(static_cast<std::size_t>(language))), values...);
-}
-
 std::string name_of(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
 }
 
-Errc worth_of(Level level) {
+Errc explanation_of(Level level) {
   switch (level) {
     case Level::device_attested: return errc::inspection_signed;
     case Level::tpm_bound: return errc::host_bound;
@@ -43,7 +38,7 @@ std::string cause_of(const Failure& failure, Language language) {
   constexpr std::string_view returned = " returned ";
   std::string detail = failure.detail;
   if (const std::size_t at = detail.find(returned); at != std::string::npos)
-    detail.replace(at, returned.size(), worded(language, {" returned ", " 返回 ", " 返回 "}));
+    detail.replace(at, returned.size(), phrase::driver_returned.format(language));
   return describe(Failure(failure.error, "", detail), language);
 }
 
@@ -92,17 +87,13 @@ std::vector<Group> grouped(const HostAnswer& answer, Language language) {
 }
 
 std::string text_of_group(const Group& group, Language language) {
-  std::string out =
-      fmt::format("\n{}  {}\n", name_of(group.level), sentence(worth_of(group.level), language));
+  std::string out = fmt::format("\n{}  {}\n", name_of(group.level),
+                                sentence(explanation_of(group.level), language));
   for (const Accelerator* const one : group.members) {
     const evidence::ReportedDevice& device = one->described;
-    out += worded(
-        language,
-        {"      {}  serial {}  {}\n", "      {}  序列号 {}  {}\n", "      {}  序號 {}  {}\n"},
-        device.product,
-        device.serial.empty() ? worded(language, {"not stated", "未提供", "未提供"})
-                              : device.serial,
-        device.uuid);
+    out += phrase::gpu_line.format(
+        language, device.product,
+        device.serial.empty() ? phrase::not_stated.format(language) : device.serial, device.uuid);
   }
   for (const std::string& line : group.advice)
     out += fmt::format("    {}\n", line);
@@ -120,16 +111,10 @@ std::string text_of_timing(const stocktake::Challenge& challenge, const BeaconTi
     return fmt::format("  {}: {}\n", timing.beacon, describe(timing.outcome.error(), language));
   }
   const ranging::Receipt& said = timing.outcome->said;
-  return worded(language,
-                {"  {}: {:.3f} ms, so at most {:.0f} km away, at {}{}\n",
-                 "  {}：{:.3f} ms，即距离不超过 {:.0f} km，测量于 {}{}\n",
-                 "  {}：{:.3f} ms，即距離不超過 {:.0f} km，測量於 {}{}\n"},
-                timing.beacon, static_cast<double>(said.least_round_trip.value) / 1e6,
-                km_most(said.least_round_trip), to_rfc3339(said.time),
-                is_within(challenge, said.time)
-                    ? ""
-                    : worded(language, {", which is outside the window", "，不在时间窗口内",
-                                        "，不在時間窗口內"}));
+  return phrase::beacon_line.format(
+      language, timing.beacon, static_cast<double>(said.least_round_trip.value) / 1e6,
+      km_most(said.least_round_trip), to_rfc3339(said.time),
+      is_within(challenge, said.time) ? "" : phrase::outside_window.format(language));
 }
 
 Json json_of_failure(const Failure& failure, Language language) {
@@ -145,7 +130,7 @@ Json json_of_accelerator(const HostAnswer& answer, const Accelerator& one, Langu
           {"uuid", device.uuid},
           {"pci", device.pci},
           {"level", name_of(level)},
-          {"reason", entry_of(worth_of(level)).name},
+          {"reason", entry_of(explanation_of(level)).name},
           {"problem", one.report ? Json(nullptr) : json_of_failure(one.report.error(), language)},
           {"advice", advice_on(answer, one, language)}};
 }
@@ -178,34 +163,24 @@ std::string to_text(const AnswerReport& report, Language language) {
   const AnswerRequest& question = report.question;
   const HostAnswer& answer = report.answer;
   const std::string& title = question.challenge.title;
-  std::string out = worded(
-      language,
-      {"{}: the answer of {}{}{}, for the auditor\n", "{0}：主机 {1}{2} {3}的应答，请交给审计方\n",
-       "{0}：主機 {1}{2} {3}的應答，請交給稽核方\n"},
-      report.file, question.host,
-      question.hall.empty()
-          ? ""
-          : worded(language, {" in {}", "（机房 {}）", "（機房 {}）"}, question.hall),
-      title.empty() ? "" : worded(language, {" to “{}”", "对“{}”", "對「{}」"}, title));
+  std::string out = phrase::answer_for_auditor.format(
+      language, report.file, question.host,
+      question.hall.empty() ? "" : phrase::at_site.format(language, question.hall),
+      title.empty() ? "" : phrase::to_challenge.format(language, title));
   const std::vector<stocktake::Site>& halls = question.challenge.halls;
   if (question.hall.empty() && !halls.empty()) {
-    out += worded(language,
-                  {"The answer does not name this host's site. Give it with --site ({}).\n",
-                   "应答未注明本机所在的机房。请用 --site 指定（{}）。\n",
-                   "應答未註明本機所在的機房。請用 --site 指定（{}）。\n"},
-                  fmt::join(halls | std::views::transform(&stocktake::Site::name), ", "));
+    out += phrase::site_not_named.format(
+        language, fmt::join(halls | std::views::transform(&stocktake::Site::name), ", "));
   }
   if (!question.chassis.empty()) {
-    out += worded(language, {"Chassis serial: {}\n", "机箱序列号：{}\n", "機箱序號：{}\n"},
-                  fmt::join(question.chassis, ", "));
+    out += phrase::chassis_serial.format(language, fmt::join(question.chassis, ", "));
   }
   for (const Group& group : grouped(answer, language))
     out += text_of_group(group, language);
-  if (!answer.survey.left_out.empty())
-    out += worded(language, {"\nNot in the answer\n", "\n未包含在应答中\n", "\n未包含在應答中\n"});
+  if (!answer.survey.left_out.empty()) out += phrase::not_in_answer.format(language);
   for (const Failure& one : answer.survey.left_out)
     out += fmt::format("  {}\n", describe(one, language));
-  if (!answer.timings.empty()) out += worded(language, {"\nBeacons\n", "\n信标\n", "\n信標\n"});
+  if (!answer.timings.empty()) out += phrase::beacons.format(language);
   for (const BeaconTiming& one : answer.timings)
     out += text_of_timing(question.challenge, one, language);
   return out;

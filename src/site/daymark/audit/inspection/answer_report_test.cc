@@ -36,7 +36,7 @@ HostAnswer answer_with(Outcome<stocktake::TpmStatement> tpm) {
 const HostAnswer answer_by_tpm = answer_with(stocktake::TpmStatement{{1}, {1}, {1}, {}});
 const HostAnswer answer_without_tpm = answer_with(refuse(errc::inspection_no_tpm, "/dev/tpmrm0"));
 
-TEST(AnswerReport, TellsPeopleWhatEachAcceleratorIsWorthAndWhy) {
+TEST(AnswerReport, ExplainsEachGpusLevel) {
   const std::string text = to_text({question, answer_by_tpm, "node7.answer"}, Language::english);
   EXPECT_TRUE(text.starts_with("node7.answer: the answer of node7 in Hall A to “Spring”"));
   const std::size_t own = text.find("\nL3  ");
@@ -55,7 +55,7 @@ TEST(AnswerReport, TellsPeopleWhatEachAcceleratorIsWorthAndWhy) {
   EXPECT_TRUE(text.contains("lantau: 192.0.2.1:4460: "));
 }
 
-TEST(AnswerReport, SaysHowToGetMore) {
+TEST(AnswerReport, ExplainsHowToRaiseALevel) {
   const std::string text =
       to_text({question, answer_without_tpm, "node7.answer"}, Language::english);
   EXPECT_TRUE(text.contains("\nL0  "));
@@ -66,7 +66,7 @@ TEST(AnswerReport, SaysHowToGetMore) {
                   .contains("select this host's TPM with --tpm"));
 }
 
-TEST(AnswerReport, AsksForTheHallWhereNoneWasNamed) {
+TEST(AnswerReport, AsksForTheSiteIfNoneWasGiven) {
   AnswerRequest other = question;
   EXPECT_FALSE(to_text({other, answer_without_tpm, ""}, Language::english).contains("--hall"));
   other.hall.clear();

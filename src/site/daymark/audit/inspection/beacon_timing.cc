@@ -74,14 +74,14 @@ Outcome<TimedStatement> time_once(const SignedStatement& statement,
   return TimedStatement{std::move(receipt), port.said};
 }
 
-bool has_no_room(const Outcome<TimedStatement>& outcome) {
+bool is_beacon_busy(const Outcome<TimedStatement>& outcome) {
   if (outcome) return false;
   const Errc code = outcome.error().error.code;
   return code == errc::beacon_rate || code == errc::beacon_busy;
 }
 
 /// Returns a random delay of one to four seconds, so that rejected hosts don't retry together.
-Millis next_rest(Random& random) {
+Millis retry_jitter(Random& random) {
   const Byte drawn = random.draw<1>()[0];
   return seconds(1) + Millis{drawn * 3000 / 255};
 }
@@ -98,8 +98,8 @@ std::vector<BeaconTiming> time_statement(const SignedStatement& statement,
   std::vector<BeaconTiming> out;
   for (const stocktake::ListeningBeacon& beacon : beacons) {
     auto outcome = time_once(statement, beacon, random, patience.session);
-    for (unsigned i = 1; i < patience.attempts && has_no_room(outcome); ++i) {
-      patience.pause(next_rest(random));
+    for (unsigned i = 1; i < patience.attempts && is_beacon_busy(outcome); ++i) {
+      patience.pause(retry_jitter(random));
       outcome = time_once(statement, beacon, random, patience.session);
     }
     out.push_back({beacon.name, beacon.key, std::move(outcome)});

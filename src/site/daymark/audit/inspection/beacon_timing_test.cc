@@ -86,7 +86,7 @@ TEST(BeaconTiming, NamesEachBeaconThatDidNotMeasure) {
 }
 
 /// All hosts of a site answer at the same moment, often from one address.
-TEST(BeaconTiming, ComesBackToABeaconWithoutRoom) {
+TEST(BeaconTiming, RetriesABusyBeacon) {
   beacon::BeaconOptions options;
   options.settings = beacon::testing::settings();
   options.settings.limits.per_address = {1, 3'600'000'000'000};

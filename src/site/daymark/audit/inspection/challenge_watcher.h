@@ -29,44 +29,50 @@ struct AnswerTask {
 class ChallengeWatcher {
  public:
   using Answer = std::function<Outcome<void>(const AnswerTask& task)>;
-  using Tell = std::function<void(const std::string& line)>;
+  using Log = std::function<void(const std::string& line)>;
 
-  /// `tell` receives one log line when a challenge is answered, is waiting, is too late or is
+  /// `log` receives one log line when a challenge is answered, is waiting, is too late or is
   /// invalid, and one for each new reason why answering failed.
-  ChallengeWatcher(std::string folder, std::string host, Tell tell)
-      : folder_(std::move(folder)), host_(std::move(host)), tell_(std::move(tell)) {}
+  ChallengeWatcher(std::string directory, std::string host, Log log)
+      : directory_(std::move(directory)), host_(std::move(host)), log_(std::move(log)) {}
 
   /// Answers new challenges whose window is open, and retries failed ones after 30 seconds.
-  void look(Clock& clock, const Answer& answer);
+  void scan(Clock& clock, const Answer& answer);
+
+  // Names from version 0.2.
+  using Tell = Log;
+
+  void look(Clock& clock, const Answer& answer) { scan(clock, answer); }
 
  private:
   /// The state of one file at the last scan.
-  struct Seen {
+  struct FileState {
     std::int64_t changed = 0;  ///< In nanoseconds since 1970.
     std::int64_t size = 0;
     enum class Stage : unsigned char {
       fresh,
-      doubtful,  ///< It can't be parsed, but may still be being written.
-      open,      ///< It is a challenge without an answer.
-      settled,   ///< It was answered, or is not a challenge.
+      unreadable,  ///< It can't be parsed, but may still be being written.
+      open,        ///< It is a challenge without an answer.
+      finished,    ///< It was answered, or is not a challenge.
     } stage = Stage::fresh;
     Digest digest{};
     UnixMillis from;
     UnixMillis until;
-    TickMillis again;  ///< The earliest retry after a failure.
-    std::string told;
+    TickMillis retry_at;  ///< The earliest retry after a failure.
+    std::string last_message;
   };
 
-  void look_at(const std::string& path, Clock& clock, const Answer& answer);
-  void read(const std::string& path, Seen& seen) const;
-  void try_answer(const std::string& path, Seen& seen, Clock& clock, const Answer& answer) const;
-  void tell(const std::string& path, Seen& seen, const std::string& what) const;
+  void scan_file(const std::string& path, Clock& clock, const Answer& answer);
+  void read(const std::string& path, FileState& state) const;
+  void try_answer(const std::string& path, FileState& state, Clock& clock,
+                  const Answer& answer) const;
+  void log_once(const std::string& path, FileState& state, const std::string& what) const;
 
-  std::string folder_;
+  std::string directory_;
   std::string host_;
-  Tell tell_;
-  std::map<std::string, Seen> seen_;
-  std::string folder_told_;
+  Log log_;
+  std::map<std::string, FileState> files_;
+  std::string last_directory_error_;
 };
 
 }  // namespace daymark::inspection

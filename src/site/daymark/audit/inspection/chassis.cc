@@ -1,16 +1,16 @@
 #include "daymark/audit/inspection/chassis.h"
 
-#include <algorithm>
 #include <fstream>
 
 #include "daymark/base/table_reader.h"
+#include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/challenge.h"
 
 namespace daymark::inspection {
 
 bool is_chassis_serial(const std::string& text) {
   return text.size() <= stocktake::serial_size_max && !stocktake::normal_serial(text).empty() &&
-         std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+         is_printable_ascii(text);
 }
 
 std::vector<std::string> read_chassis_serials(const std::string& directory) {

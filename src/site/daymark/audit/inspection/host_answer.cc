@@ -9,6 +9,7 @@
 
 #include "daymark/audit/inspection/errors.h"
 #include "daymark/base/error_table.h"
+#include "daymark/base/text.h"
 #include "daymark/base/time.h"
 
 namespace daymark::inspection {
@@ -33,11 +34,11 @@ class AnswerKey {
   crypto::SecretKey secret_;
 };
 
-std::vector<Byte> describe_host(const AnswerRequest& question, const Survey& survey,
+std::vector<Byte> describe_host(const AnswerRequest& request, const Survey& survey,
                                 const Digest& number) {
   evidence::HostDescription out;
-  out.host = question.host;
-  out.chassis = question.chassis;
+  out.host = request.host;
+  out.chassis = request.chassis;
   out.driver = survey.driver;
   out.nonce.assign(number.begin(), number.end());
   for (const Accelerator& one : survey.accelerators)
@@ -60,13 +61,6 @@ std::vector<stocktake::BeaconReceipt> receipts_of(const std::vector<BeaconTiming
   for (const BeaconTiming& one : timings)
     if (one.outcome) out.push_back({one.key, one.outcome->receipt});
   return out;
-}
-
-std::string lower_case(std::string text) {
-  std::ranges::transform(text, text.begin(), [](char c) {
-    return 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return text;
 }
 
 }  // namespace
@@ -100,13 +94,13 @@ Outcome<void> check_window(const stocktake::Challenge& challenge, UnixMillis now
                   to_rfc3339(challenge.from), to_rfc3339(challenge.until), to_rfc3339(now)));
 }
 
-Outcome<std::string> choose_hall(const stocktake::Challenge& challenge, const std::string& named) {
+Outcome<std::string> choose_site(const stocktake::Challenge& challenge, const std::string& named) {
   const std::vector<stocktake::Site>& halls = challenge.halls;
   if (halls.empty()) return named;
   if (named.empty()) return halls.size() == 1 ? halls.front().name : std::string();
   const auto same = [&](const stocktake::Site& hall) { return hall.name == named; };
   const auto alike = [&](const stocktake::Site& hall) {
-    return lower_case(hall.name) == lower_case(named);
+    return equals_ignore_case(hall.name, named);
   };
   auto found = std::ranges::find_if(halls, same);
   if (found == halls.end()) found = std::ranges::find_if(halls, alike);
@@ -116,26 +110,26 @@ Outcome<std::string> choose_hall(const stocktake::Challenge& challenge, const st
                 fmt::format("its sites are {}", fmt::join(names, ", ")));
 }
 
-Outcome<HostAnswer> answer_stocktake(const AnswerRequest& question,
-                                     const AnswerEnvironment& means) {
-  const AnswerKey key(means.random);
+Outcome<HostAnswer> answer_stocktake(const AnswerRequest& request,
+                                     const AnswerEnvironment& environment) {
+  const AnswerKey key(environment.random);
   stocktake::HostStatement statement;
-  statement.challenge = question.digest;
+  statement.challenge = request.digest;
   statement.key = crypto::ed25519_public(key.secret());
-  statement.hall = question.hall;
-  const Digest number = stocktake::number_for(question.digest, statement.key);
-  Survey survey = survey_host(means.vendors, number);
+  statement.hall = request.hall;
+  const Digest number = stocktake::number_for(request.digest, statement.key);
+  Survey survey = survey_host(environment.vendors, number);
   if (survey.accelerators.empty()) {
-    return refuse(errc::inspection_empty, question.host,
+    return refuse(errc::inspection_empty, request.host,
                   survey.left_out.empty() ? "" : describe(survey.left_out.front()));
   }
-  statement.description = describe_host(question, survey, number);
+  statement.description = describe_host(request, survey, number);
   statement.reports = reports_of(survey);
-  HostAnswer out{{}, std::move(survey), means.vouch(statement.description), {}};
+  HostAnswer out{{}, std::move(survey), environment.vouch(statement.description), {}};
   if (out.tpm) statement.tpm = *out.tpm;
   const std::vector<Byte> message = stocktake::sign_statement(statement, key.secret());
-  out.timings = time_statement({crypto::sha256(message), key.secret()}, question.challenge.beacons,
-                               means.random, means.patience);
+  out.timings = time_statement({crypto::sha256(message), key.secret()}, request.challenge.beacons,
+                               environment.random, environment.patience);
   out.file = stocktake::print_answer(message, receipts_of(out.timings));
   DAYMARK_CHECK(about(stocktake::parse_answer(out.file), "answer"));
   return out;

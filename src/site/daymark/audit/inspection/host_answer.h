@@ -58,13 +58,19 @@ struct HostAnswer {
 /// Looks up `named` among the challenge's sites, ignoring case. If `named` is empty, it returns the
 /// only site, or an empty string if there are several. If the challenge has no sites, it returns
 /// `named`. Errors: errc::inspection_hall, with the available names.
-[[nodiscard]] Outcome<std::string> choose_hall(const stocktake::Challenge& challenge,
+[[nodiscard]] Outcome<std::string> choose_site(const stocktake::Challenge& challenge,
                                                const std::string& named);
 
 /// The GPUs sign first, then the TPM, and then the beacons measure, which takes a few seconds in
 /// all. A step that fails is recorded in the result. Errors: errc::inspection_empty if no GPU can
 /// be described.
-[[nodiscard]] Outcome<HostAnswer> answer_stocktake(const AnswerRequest& question,
-                                                   const AnswerEnvironment& means);
+[[nodiscard]] Outcome<HostAnswer> answer_stocktake(const AnswerRequest& request,
+                                                   const AnswerEnvironment& environment);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<std::string> choose_hall(const stocktake::Challenge& challenge,
+                                                      const std::string& named) {
+  return choose_site(challenge, named);
+}
 
 }  // namespace daymark::inspection

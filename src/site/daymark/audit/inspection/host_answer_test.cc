@@ -33,7 +33,7 @@ class HostAnswers : public ::testing::Test {
   AnswerRequest question{testing::challenge(), {5}, "node7", "Hall A"};
 };
 
-TEST_F(HostAnswers, HoldWhatAcceleratorsTpmAndBeaconsSigned) {
+TEST_F(HostAnswers, ContainWhatGpusTpmAndBeaconsSigned) {
   const beacon::testing::RunningBeacon beacon;
   question.challenge.beacons = {{"jurong", crypto::ed25519_public(beacon.settings().key),
                                  beacon.settings().place, net::print_endpoint(beacon.local())}};
@@ -73,7 +73,7 @@ TEST_F(HostAnswers, AreNeverTheSame) {
             stocktake::parse_answer(second->file)->statement.key);
 }
 
-TEST_F(HostAnswers, SayOnWhatEachAcceleratorRests) {
+TEST_F(HostAnswers, GiveEachGpusLevel) {
   const auto vendors = vendors_of({{identity_of("a"), true}, {identity_of("b"), false}});
   const auto vouched = answer(vendors, signing_tpm);
   ASSERT_TRUE(vouched);
@@ -95,7 +95,7 @@ TEST_F(HostAnswers, NeedOneAcceleratorThatSaysWhatItIs) {
   EXPECT_TRUE(lost.error().detail.contains("NVML says 15"));
 }
 
-TEST(HostName, IsOneWordThatFilesTake) {
+TEST(HostName, IsValidInFileNames) {
   EXPECT_FALSE(host_name().empty());
   EXPECT_EQ(host_name("Node_7.example"), "Node_7.example");
   EXPECT_EQ(host_name("../a b\n"), "..-a-b-");
@@ -115,21 +115,21 @@ TEST(Window, RefusesAnswersBeforeAndAfterWithTheTimes) {
             "machine's clock reads 1970-01-01T00:17:40.001Z");
 }
 
-TEST(HallChoice, TakesTheChallengesOwnNames) {
+TEST(SiteChoice, TakesTheChallengesOwnNames) {
   stocktake::Challenge challenge = testing::challenge();
-  EXPECT_EQ(choose_hall(challenge, "Hall B").value(), "Hall B");
-  EXPECT_EQ(choose_hall(challenge, "hall b").value(), "Hall B");
-  EXPECT_EQ(choose_hall(challenge, "").value(), "") << "nobody said which";
-  const auto other = choose_hall(challenge, "Hall C");
+  EXPECT_EQ(choose_site(challenge, "Hall B").value(), "Hall B");
+  EXPECT_EQ(choose_site(challenge, "hall b").value(), "Hall B");
+  EXPECT_EQ(choose_site(challenge, "").value(), "") << "nobody said which";
+  const auto other = choose_site(challenge, "Hall C");
   EXPECT_EQ(other.error().error.code, errc::inspection_hall);
   EXPECT_EQ(other.error().detail, "its sites are Hall A, Hall B");
   challenge.halls = {{"HALL B", {}, 1}, {"Hall B", {}, 1}};
-  EXPECT_EQ(choose_hall(challenge, "Hall B").value(), "Hall B") << "the same name comes first";
+  EXPECT_EQ(choose_site(challenge, "Hall B").value(), "Hall B") << "the same name comes first";
   challenge.halls.pop_back();
-  EXPECT_EQ(choose_hall(challenge, "").value(), "HALL B") << "there is no other";
+  EXPECT_EQ(choose_site(challenge, "").value(), "HALL B") << "there is no other";
   challenge.halls.clear();
-  EXPECT_EQ(choose_hall(challenge, "").value(), "");
-  EXPECT_EQ(choose_hall(challenge, "Hall B").value(), "Hall B") << "the list may name it";
+  EXPECT_EQ(choose_site(challenge, "").value(), "");
+  EXPECT_EQ(choose_site(challenge, "Hall B").value(), "Hall B") << "the list may name it";
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ TEST(Survey, AsksEachAcceleratorToSignTheNumber) {
   EXPECT_EQ(survey.accelerators[1].report.error().error.code, errc::device_unsupported);
 }
 
-TEST(Survey, GoesOnAfterOneThatFails) {
+TEST(Survey, ContinuesAfterAFailure) {
   const Survey survey = survey_host(
       vendors_of({{refuse(errc::device_lost, "nvidia chip 0"), false}, {identity_of("b"), true}}),
       {});

@@ -28,7 +28,7 @@ evidence::EvidenceVerdict judged(const stocktake::TpmStatement& given, const std
   return verify_host(evidence, options);
 }
 
-TEST(Voucher, ATpmVouchesForOneDescription) {
+TEST(TpmQuote, ATpmVouchesForOneDescription) {
   const std::string missing = tpm::testing::SoftTpm::missing();
   if (!missing.empty()) GTEST_SKIP() << missing;
   const tpm::testing::SoftTpm soft;
@@ -45,7 +45,7 @@ TEST(Voucher, ATpmVouchesForOneDescription) {
   EXPECT_EQ(judged(*given, given->key, other).reason.code, errc::host_nonce);
 }
 
-TEST(Voucher, SaysWhyThereIsNoTpm) {
+TEST(TpmQuote, SaysWhyThereIsNoTpm) {
   EXPECT_EQ(open_tpm("none").error().error.code, errc::inspection_unasked);
   EXPECT_EQ(open_tpm("libother.so").error().error.code, errc::tpm_tcti);
   EXPECT_EQ(open_tpm("swtpm:path=/nonexistent/socket").error().error.code, errc::tpm_unreachable);

@@ -10,7 +10,7 @@
 #include "daymark/cbor/reader.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/inventory/census/errors.h"
-#include "daymark/inventory/census/vocabulary.h"
+#include "daymark/inventory/stocktake/file_format_internal.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::census {
@@ -25,7 +25,7 @@ constexpr std::int64_t millis_of_second = 1000;
 /// Rejects control characters, because the text is printed on terminals.
 Result<std::string> read_word(cbor::Reader& in, std::size_t least) {
   DAYMARK_TRY(const std::string_view text, in.read_text(return_word_max));
-  const bool is_plain = text.size() >= least && shortened(text, return_word_max) == text;
+  const bool is_plain = text.size() >= least && stocktake::internal::is_plain_text(text);
   if (!is_plain) return fail(errc::census_form, no_field, in.offset());
   return std::string(text);
 }

@@ -24,7 +24,7 @@ std::string cause_words(const Cause& cause) {
 }
 
 /// Returns the normalised serial or UUID under which a baseline stores the GPU.
-std::string kept_name(const Facts& facts) {
+std::string baseline_key(const Facts& facts) {
   const std::string serial = stocktake::normal_serial(facts[Fact::serial]);
   return serial.empty() ? normal_uuid(facts[Fact::uuid]) : serial;
 }
@@ -50,9 +50,9 @@ struct HostCount {
   std::size_t silent = 0;  ///< Those that fell silent since the previous census.
 };
 
-class Counting {
+class CensusBuilder {
  public:
-  explicit Counting(const CensusInput& input) : input_(input), inventory_(join(input.lists)) {}
+  explicit CensusBuilder(const CensusInput& input) : input_(input), inventory_(join(input.lists)) {}
 
   Census run() {
     for (const internal::ChipGroup& group :
@@ -64,7 +64,7 @@ class Counting {
     out_.contradictions = inventory_.contradictions.size();
     if (input_.last != nullptr) out_.since = input_.last->at;
     find_silent_hosts();
-    put_figures();
+    add_counts();
     std::ranges::stable_sort(out_.chips, {}, [](const CountedChip& chip) {
       return std::pair(!chip.is_twice, chip.standing);
     });
@@ -155,7 +155,7 @@ class Counting {
     if (held.attests && !held.heard) {
       chip.standing = CensusStatus::away;
       chip.cause = "attests without a signed timestamp, because no beacon responds to it";
-    } else if (is_told_away(chip)) {
+    } else if (is_listed_as_gone(chip)) {
       chip.standing = CensusStatus::away;
     }
   }
@@ -170,7 +170,7 @@ class Counting {
   }
 
   /// True if a list says that the GPU was returned, sold or lost. It also sets the cause.
-  [[nodiscard]] bool is_told_away(CountedChip& chip) const {
+  [[nodiscard]] bool is_listed_as_gone(CountedChip& chip) const {
     if (accelerator_ == nullptr) return false;
     const Whereabouts where = whereabouts_of(chip.facts[Fact::status]);
     const std::string& successor = chip.facts[Fact::successor];
@@ -187,10 +187,10 @@ class Counting {
 
   void place_unheld(CountedChip& chip) {
     const bool was_missing =
-        input_.last != nullptr && input_.last->missing.contains(kept_name(chip.facts));
+        input_.last != nullptr && input_.last->missing.contains(baseline_key(chip.facts));
     if (accelerator_->is_shown) {
       chip.standing = CensusStatus::shown;
-    } else if (is_told_away(chip)) {
+    } else if (is_listed_as_gone(chip)) {
       chip.standing = CensusStatus::away;
     } else {
       chip.standing = was_missing ? CensusStatus::missing_before : CensusStatus::missing;
@@ -209,7 +209,7 @@ class Counting {
   }
 
   void put(CountedChip chip) {
-    ++standings_.at(static_cast<std::size_t>(chip.standing));
+    ++status_counts_.at(static_cast<std::size_t>(chip.standing));
     const std::string& host = chip.facts[Fact::host];
     if (chip.standing == CensusStatus::attested) ++hosts_[normal_host(host)].there;
     if (chip.standing == CensusStatus::silent) ++hosts_[normal_host(host)].silent;
@@ -225,25 +225,25 @@ class Counting {
   }
 
   [[nodiscard]] std::size_t counted(CensusStatus standing) const {
-    return standings_.at(static_cast<std::size_t>(standing));
+    return status_counts_.at(static_cast<std::size_t>(standing));
   }
 
-  void put_figures() {
+  void add_counts() {
     using enum CensusStatus;
     const std::size_t enrolled = counted(attested) + counted(silent) + counted(silent_before);
     const std::size_t listed = count_listed();
     const std::size_t fenced = counted(attested) - count_attested(Fence::none);
     const std::size_t inside = count_attested(Fence::inside);
-    put_figure({"exported", listed, listed}, listed_risk_);
-    put_figure({"enrolled", enrolled, listed}, held_risk_);
-    put_figure({"attested", counted(attested), enrolled}, held_risk_);
+    add_count({"exported", listed, listed}, listed_risk_);
+    add_count({"enrolled", enrolled, listed}, held_risk_);
+    add_count({"attested", counted(attested), enrolled}, held_risk_);
     // A hardware failure can't move a GPU outside its geofence or into two locations.
-    put_figure({"inside", inside, fenced, {}, count_attested(Fence::outside) == 0}, held_risk_);
-    put_absence("silent", counted(silent), held_risk_);
+    add_count({"inside", inside, fenced, {}, count_attested(Fence::outside) == 0}, held_risk_);
+    add_absence("silent", counted(silent), held_risk_);
     // GPUs on an entirely silent host did not fail independently, so they are reported separately.
     CensusCount& alone = out_.figures.back();
     alone.is_normal = alone.count - silent_together_ <= alone.honest->high;
-    put_absence("missing", counted(missing), listed_risk_);
+    add_absence("missing", counted(missing), listed_risk_);
     const std::size_t all = out_.chips.size();
     out_.figures.push_back({"silent_before", counted(silent_before), enrolled});
     out_.figures.push_back({"missing_before", counted(missing_before), listed});
@@ -272,13 +272,13 @@ class Counting {
   }
 
   /// Adds a count together with its expected failures.
-  void put_figure(CensusCount figure, const Risk& risk) {
-    figure.honest = honest_failures(figure.count, risk.share(), out_.rate);
+  void add_count(CensusCount figure, const Risk& risk) {
+    figure.honest = expected_failures(figure.count, risk.share(), out_.rate);
     out_.figures.push_back(figure);
   }
 
-  void put_absence(std::string_view name, std::size_t count, const Risk& risk) {
-    const ExpectedFailures honest = honest_failures(risk.devices, risk.share(), out_.rate);
+  void add_absence(std::string_view name, std::size_t count, const Risk& risk) {
+    const ExpectedFailures honest = expected_failures(risk.devices, risk.share(), out_.rate);
     out_.figures.push_back({name, count, risk.devices, honest, count <= honest.high});
   }
 
@@ -286,7 +286,7 @@ class Counting {
   Inventory inventory_;
   const Accelerator* accelerator_ = nullptr;  ///< The GPU of the current group.
   Census out_;
-  std::array<std::size_t, 7> standings_{};
+  std::array<std::size_t, 7> status_counts_{};
   std::map<std::string, HostCount> hosts_;
   std::size_t silent_together_ = 0;
   Risk held_risk_;
@@ -312,15 +312,15 @@ const CensusCount& Census::figure(std::string_view name) const {
 }
 
 Census take_census(const CensusInput& input) {
-  return Counting(input).run();
+  return CensusBuilder(input).run();
 }
 
-Baseline kept_of(const Census& census) {
+Baseline baseline_of(const Census& census) {
   Baseline out{.at = census.at, .within = census.within, .chips = {}, .missing = {}};
   for (const CountedChip& chip : census.chips) {
     const bool is_missing =
         chip.standing == CensusStatus::missing || chip.standing == CensusStatus::missing_before;
-    if (is_missing) out.missing.insert(kept_name(chip.facts));
+    if (is_missing) out.missing.insert(baseline_key(chip.facts));
     if (!chip.chip.empty()) out.chips[chip.chip] = {chip.heard, chip.fence};
   }
   return out;

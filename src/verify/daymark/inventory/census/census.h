@@ -94,6 +94,11 @@ struct CensusInput {
 [[nodiscard]] Census take_census(const CensusInput& input);
 
 /// Returns the baseline for the next census.
-[[nodiscard]] Baseline kept_of(const Census& census);
+[[nodiscard]] Baseline baseline_of(const Census& census);
+
+// Names from version 0.2.
+[[nodiscard]] inline Baseline kept_of(const Census& census) {
+  return baseline_of(census);
+}
 
 }  // namespace daymark::census

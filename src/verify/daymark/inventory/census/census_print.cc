@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
+#include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/census/count_labels_internal.h"
 #include "daymark/inventory/census/summary_internal.h"
@@ -29,7 +30,7 @@ ordered_json time_json(const std::optional<UnixMillis>& time) {
   return time ? ordered_json(to_rfc3339(*time)) : ordered_json();
 }
 
-ordered_json figure_json(const CensusCount& figure) {
+ordered_json count_json(const CensusCount& figure) {
   ordered_json out{{"count", figure.count}, {"of", figure.of}, {"normal", figure.is_normal}};
   if (figure.honest) {
     out["honest_failures"] = {{"expected", figure.honest->expected},
@@ -52,11 +53,17 @@ ordered_json chip_json(const CountedChip& chip) {
   return out;
 }
 
-std::string figure_line(const CensusCount& figure) {
-  std::string out =
-      fmt::format("{:<34}{:>9}{:>10}", internal::words_of(figure.name)[0], figure.count, figure.of);
-  if (figure.honest) out += fmt::format("   {}", internal::failures_words(*figure.honest));
-  return out + (figure.is_normal ? "\n" : "   <- check\n");
+std::string counts_table(const Census& census) {
+  TextTable table({{Align::left, 34}, {Align::right, 7}, {Align::right, 8}, {.gap = 3}});
+  table.add_row({"", "COUNT", "OF", "EXPECTED FAILURES"});
+  for (const CensusCount& count : census.figures) {
+    if (!internal::is_shown(count)) continue;
+    std::string remark = count.honest ? internal::failures_words(*count.honest) : "";
+    if (!count.is_normal) remark += remark.empty() ? "<- check" : "   <- check";
+    table.add_row({internal::words_of(count.name)[0], std::to_string(count.count),
+                   std::to_string(count.of), remark});
+  }
+  return table.str();
 }
 
 /// Describes a GPU in one line.
@@ -75,7 +82,7 @@ std::string chip_line(const CountedChip& chip) {
 }
 
 /// True if the line about its silent host already covers this GPU.
-bool is_told(const Census& census, const CountedChip& chip) {
+bool is_on_silent_host(const Census& census, const CountedChip& chip) {
   return chip.standing == CensusStatus::silent && !chip.is_twice &&
          std::ranges::find(census.silent_hosts, normal_host(chip.facts[Fact::host]),
                            &SilentHost::name) != census.silent_hosts.end();
@@ -90,11 +97,8 @@ std::string since_words(const Census& census) {
 
 std::string to_text(const Census& census, std::size_t rows_most) {
   std::string out =
-      fmt::format("{}\nAs of {}, {}\n\n{:<34}{:>9}{:>10}   {}\n",
-                  internal::summary_of(census, Language::english), internal::time_words(census.at),
-                  since_words(census), "", "COUNT", "OF", "EXPECTED FAILURES");
-  for (const CensusCount& figure : census.figures)
-    if (internal::is_shown(figure)) out += figure_line(figure);
+      fmt::format("{}\nAs of {}, {}\n\n{}", internal::summary_of(census, Language::english),
+                  internal::time_words(census.at), since_words(census), counts_table(census));
   for (const SilentHost& host : census.silent_hosts) {
     out += fmt::format(
         "{}: all {} GPUs are silent. This points to one common cause, not to separate failures.\n",
@@ -103,7 +107,7 @@ std::string to_text(const Census& census, std::size_t rows_most) {
   std::size_t left = 0;
   std::string rows;
   for (const CountedChip& chip : census.chips) {
-    if (internal::why_look(chip).empty() || is_told(census, chip)) continue;
+    if (internal::why_look(chip).empty() || is_on_silent_host(census, chip)) continue;
     if (++left <= rows_most) rows += chip_line(chip);
   }
   if (!rows.empty()) out += "\n" + rows;
@@ -128,7 +132,7 @@ std::string to_json(const Census& census) {
                    {"summary", internal::summary_of(census, Language::english)},
                    {"basis", to_json(internal::basis_of(census))}};
   for (const CensusCount& figure : census.figures)
-    out["figures"][std::string(figure.name)] = figure_json(figure);
+    out["figures"][std::string(figure.name)] = count_json(figure);
   out["silent_hosts"] = ordered_json::array();
   for (const SilentHost& host : census.silent_hosts)
     out["silent_hosts"].push_back({{"host", host.name}, {"count", host.count}});

@@ -68,7 +68,7 @@ const CountedChip& chip_of(const Census& census, const std::string& serial) {
       census.chips, [&](const CountedChip& chip) { return chip.facts[Fact::serial] == serial; });
 }
 
-TEST(Census, TellsPapersCustodyAndSilenceApart) {
+TEST(Census, DistinguishesListedEnrolledAndSilent) {
   Fleet fleet;
   fleet.list("gpus.csv", "Serial,Model\nG1,H100\nG2,H100\nG3,H100\nG4,H100\n");
   fleet.hold(1, "g-1", 0.1, Fence::inside);
@@ -104,7 +104,7 @@ TEST(Census, TheFirstLineCountsOnlyRecentEvidenceFromBeforeItsTime) {
   EXPECT_TRUE(first.ends_with("are counted in the table: 1.")) << first;
 }
 
-TEST(Census, AccusesNobodyOfWhatFailsByItself) {
+TEST(Census, OrdinaryFailuresAreNormal) {
   // 400 chips over a year at 10 %: some 38 fail.
   Fleet fleet;
   for (unsigned i = 0; i < 400; ++i)
@@ -119,12 +119,12 @@ TEST(Census, AccusesNobodyOfWhatFailsByItself) {
   EXPECT_FALSE(fleet.count().figure("silent").is_normal);
 }
 
-TEST(Census, CountsFromTheLastOne) {
+TEST(Census, CountsFromTheBaseline) {
   Fleet fleet;
   for (unsigned i = 0; i < 400; ++i)
     fleet.hold(i, fmt::format("G{}", i + 1), i < 40 ? 60 : 0.5);
   // Thirty days ago these forty were silent already.
-  fleet.last = kept_of(fleet.count(now - days_of(30)));
+  fleet.last = baseline_of(fleet.count(now - days_of(30)));
   fleet.custody.chips[50].heard = now - days_of(20);
   const Census census = fleet.count();
   EXPECT_EQ(census.figure("silent_before").count, 40U);
@@ -195,7 +195,7 @@ TEST(Census, FindsOneSerialUnderTwoKeys) {
   EXPECT_FALSE(fleet.count().is_normal());
 }
 
-TEST(Census, TellsAHostThatIsSilentAsAWhole) {
+TEST(Census, ReportsAnEntirelySilentHost) {
   Fleet fleet;
   fleet.list("gpus.csv", "Serial,Host\nG1,n1\nG2,n1\nG3,n2\nG4,n2\n");
   for (unsigned i = 1; i < 5; ++i)
@@ -240,7 +240,7 @@ TEST(Census, ReadsWhatTheAuthorityAnswers) {
   EXPECT_TRUE(custody.chips[0].attests);
 }
 
-TEST(Census, RefusesWhatNoAuthorityAnswers) {
+TEST(Census, RejectsMalformedResponses) {
   Custody custody;
   for (const std::string& wrong :
        {std::string(), std::string("[]"), std::string("{"), page_of("{}"),
@@ -249,7 +249,7 @@ TEST(Census, RefusesWhatNoAuthorityAnswers) {
   EXPECT_EQ(take_chips(R"({"items":[],"next":null})", "chips", custody).value(), "");
 }
 
-TEST(CensusPrint, KeepsPeoplesWordsAsText) {
+TEST(CensusPrint, EscapesUntrustedText) {
   Fleet fleet;
   fleet.list("a.csv", "Serial,Host,Site\nG1,=cmd(),<script>\n");
   const Census census = fleet.count();

@@ -4,25 +4,24 @@
 
 #include "daymark/base/time.h"
 #include "daymark/inventory/census/count_labels_internal.h"
+#include "daymark/inventory/census/phrases_internal.h"
 
 namespace daymark::census::internal {
 
 const report::Translated& words_of(std::string_view figure) {
   static const std::map<std::string_view, report::Translated> words{
-      {"exported", {"in the inventory lists", "清单所列", "清單所列"}},
-      {"enrolled", {"enrolled", "已登记", "已登記"}},
-      {"attested", {"attested recently", "近期已证明", "近期已證明"}},
-      {"inside", {"inside their geofence", "在地理围栏内", "在地理圍欄內"}},
-      {"outside", {"outside its geofence", "在地理围栏外", "在地理圍欄外"}},
-      {"silent", {"silent", "失联", "失聯"}},
-      {"missing", {"only in the lists", "仅见于清单", "僅見於清單"}},
-      {"silent_before", {"silent, as in the last census", "失联，与上次相同", "失聯，與上次相同"}},
-      {"missing_before",
-       {"only in the lists, as before", "仅见于清单，与上次相同", "僅見於清單，與上次相同"}},
-      {"explained",
-       {"absent, with an order or record", "不在位，有指令或记录说明", "不在位，有指令或紀錄說明"}},
-      {"shown", {"on a host, not enrolled", "主机可见，未登记", "主機可見，未登記"}},
-      {"two_places", {"one key in two locations", "同一密钥见于两处", "同一金鑰見於兩處"}}};
+      {"exported", phrase::in_inventory_lists},
+      {"enrolled", phrase::enrolled},
+      {"attested", phrase::attested_recently},
+      {"inside", phrase::inside_geofence},
+      {"outside", phrase::outside_geofence},
+      {"silent", phrase::silent},
+      {"missing", phrase::only_in_lists},
+      {"silent_before", phrase::silent_before},
+      {"missing_before", phrase::only_in_lists_before},
+      {"explained", phrase::absence_explained},
+      {"shown", phrase::on_host_not_enrolled},
+      {"two_places", phrase::key_in_two_locations}};
   return words.at(figure);
 }
 
@@ -42,12 +41,8 @@ std::string failures_words(const ExpectedFailures& honest) {
 }
 
 std::string rate_words(const FailureRate& rate, Language language) {
-  static const report::Translated words{"Assumed GPU failure rate is {:.1f} % a year",
-                                        "假定加速卡的年故障率为 {:.1f} %",
-                                        "假定加速卡的年故障率為 {:.1f} %"};
   constexpr double percent = 100;
-  std::string out = fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))),
-                                rate.yearly() * percent);
+  std::string out = phrase::failure_rate.format(language, rate.yearly() * percent);
   if (!rate.source.empty()) out += fmt::format(": {} ({})", rate.source, rate.date);
   return out;
 }

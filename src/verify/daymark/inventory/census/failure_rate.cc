@@ -86,7 +86,7 @@ double share_failing(const FailureRate& rate, Millis span) {
   return -std::expm1(-rate.yearly() / days_of_year * days);
 }
 
-ExpectedFailures honest_failures(std::size_t devices, double share, const FailureRate& rate) {
+ExpectedFailures expected_failures(std::size_t devices, double share, const FailureRate& rate) {
   const double doubt = rate.failures > 0 ? deviations_of_tail / std::sqrt(rate.failures) : 0;
   const double least = share * std::max(0.0, 1 - doubt);
   const double most = std::min(1.0, share * (1 + doubt));

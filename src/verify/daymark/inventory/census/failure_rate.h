@@ -42,7 +42,13 @@ struct ExpectedFailures {
 
 /// Assumes that each of `devices` fails independently with probability `share`. The bounds also
 /// allow for the uncertainty of the observed count behind `rate`.
-[[nodiscard]] ExpectedFailures honest_failures(std::size_t devices, double share,
-                                               const FailureRate& rate);
+[[nodiscard]] ExpectedFailures expected_failures(std::size_t devices, double share,
+                                                 const FailureRate& rate);
+
+// Names from version 0.2.
+[[nodiscard]] inline ExpectedFailures honest_failures(std::size_t devices, double share,
+                                                      const FailureRate& rate) {
+  return expected_failures(devices, share, rate);
+}
 
 }  // namespace daymark::census

@@ -36,7 +36,7 @@ TEST(FailureRate, IsThatOfTheSource) {
   EXPECT_NEAR(10'000 * share_failing(rate, hours(24)), 2.9, 0.01);
 }
 
-TEST(FailureRate, GrowsWithTimeAndEndsAtAll) {
+TEST(FailureRate, GrowsWithTimeUpToOne) {
   const FailureRate rate = known_rate(0.1);
   EXPECT_EQ(share_failing(rate, {}), 0);
   EXPECT_EQ(share_failing(rate, Millis{-5}), 0);
@@ -48,7 +48,7 @@ TEST(FailureRate, BoundsHoldTheMiddleOfTheDistribution) {
   const FailureRate rate = known_rate(0.1);
   for (const std::size_t devices : {1U, 8U, 384U, 10'000U}) {
     for (const double share : {0.0001, 0.01, 0.3, 0.97}) {
-      const ExpectedFailures honest = honest_failures(devices, share, rate);
+      const ExpectedFailures honest = expected_failures(devices, share, rate);
       EXPECT_GE(binomial_at_most(honest.high, devices, share), 0.975 - 1e-6);
       EXPECT_GE(binomial_at_most(honest.low, devices, share), 0.025 - 1e-6);
       if (honest.high > 0) {
@@ -62,8 +62,8 @@ TEST(FailureRate, BoundsHoldTheMiddleOfTheDistribution) {
 }
 
 TEST(FailureRate, BoundsAreWiderWhereTheRateIsDoubtful) {
-  const ExpectedFailures known = honest_failures(1'500'000, 0.01, known_rate(0.1056));
-  const ExpectedFailures counted = honest_failures(1'500'000, 0.01, shipped_rate());
+  const ExpectedFailures known = expected_failures(1'500'000, 0.01, known_rate(0.1056));
+  const ExpectedFailures counted = expected_failures(1'500'000, 0.01, shipped_rate());
   EXPECT_LT(counted.low, known.low);
   EXPECT_GT(counted.high, known.high);
   EXPECT_EQ(counted.expected, known.expected);
@@ -71,12 +71,12 @@ TEST(FailureRate, BoundsAreWiderWhereTheRateIsDoubtful) {
 
 TEST(FailureRate, TakesNoneOrAll) {
   const FailureRate rate = known_rate(0.1);
-  EXPECT_EQ(honest_failures(0, 0.5, rate).high, 0U);
-  EXPECT_EQ(honest_failures(100, 0, rate).high, 0U);
-  EXPECT_EQ(honest_failures(100, 1, rate).low, 100U);
+  EXPECT_EQ(expected_failures(0, 0.5, rate).high, 0U);
+  EXPECT_EQ(expected_failures(100, 0, rate).high, 0U);
+  EXPECT_EQ(expected_failures(100, 1, rate).low, 100U);
 }
 
-TEST(FailureRate, RefusesATableWithoutFigures) {
+TEST(FailureRate, RejectsATableWithoutNumbers) {
   const std::string head = "failures,devices,days,source,source_date\n";
   for (const char* const row : {"", "0,10,10,a,2024\n", "x,10,10,a,2024\n", "5,10,,a,2024\n"}) {
     const auto read = read_failure_rate(head + row, "f.csv");

@@ -75,7 +75,7 @@ void refuse_parts(const std::vector<Byte>& file, Parse parse) {
   EXPECT_FALSE(parse(longer));
 }
 
-TEST(CensusFiles, RefuseParts) {
+TEST(CensusFiles, RejectTruncatedFiles) {
   refuse_parts(print_lists(std::vector{some_list()}), parse_lists);
   refuse_parts(print_kept(some_census()), parse_kept);
   EXPECT_EQ(parse_lists(print_kept(some_census())).error().code, errc::census_form);
@@ -118,6 +118,15 @@ TEST(BoardReturn, IsSignedByOwnerOrMaker) {
             errc::census_signer);
 }
 
+TEST(BoardReturn, AllowsDirectionMarksButNoControlCharacters) {
+  Returned it;
+  it.record.reference = "RMA\u200E 4711";
+  EXPECT_TRUE(open_board_return(it.by("owner"), it.world.charter()));
+  it.record.reference = "RMA\u009B 4711";
+  crypto::SecretSigner signer(it.world.party("owner").spare.sign);
+  EXPECT_FALSE(sign_board_return(it.record, signer));
+}
+
 TEST(BoardReturn, IsRefusedWhereItWasChanged) {
   Returned it;
   std::vector<Byte> changed = it.by("owner");
@@ -133,7 +142,7 @@ TEST(BoardReturn, IsRefusedWhereItWasChanged) {
   EXPECT_FALSE(sign_board_return(it.record, signer));
 }
 
-TEST(BoardReturn, StandsAmongTheLists) {
+TEST(BoardReturn, ConvertsToAList) {
   Returned it;
   const List list = list_of(*open_board_return(it.by("maker"), it.world.charter()), "a.returned");
   EXPECT_EQ(list.signer, "maker");

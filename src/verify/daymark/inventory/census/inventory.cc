@@ -38,9 +38,9 @@ bool are_other_makers(std::string_view a, std::string_view b) {
 
 /// Merges entries into GPUs. Entries with a UUID come first, because two GPUs on one board share a
 /// serial number.
-class Joining {
+class InventoryMerger {
  public:
-  explicit Joining(std::span<const List> lists) : lists_(lists) {}
+  explicit InventoryMerger(std::span<const List> lists) : lists_(lists) {}
 
   Inventory run() {
     each_entry([&](const Entry& entry, EntryIndex place) {
@@ -161,7 +161,7 @@ bool internal::differ(Fact fact, std::string_view a, std::string_view b) {
 }
 
 Inventory join(std::span<const List> lists) {
-  return Joining(lists).run();
+  return InventoryMerger(lists).run();
 }
 
 std::string name_of(const EntryIndex& place, std::span<const List> lists) {

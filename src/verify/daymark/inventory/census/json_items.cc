@@ -16,7 +16,7 @@ using nlohmann::json;
 constexpr std::size_t json_nesting_max = 32;
 
 /// An input iterator over characters that counts lines.
-class CountingLines {
+class LineCountingIterator {
  public:
   using iterator_category = std::input_iterator_tag;
   using value_type = char;
@@ -24,23 +24,25 @@ class CountingLines {
   using pointer = const char*;
   using reference = const char&;
 
-  CountingLines(const char* at, std::uint64_t& line) : at_(at), line_(&line) {}
+  LineCountingIterator(const char* at, std::uint64_t& line) : at_(at), line_(&line) {}
 
   reference operator*() const { return *at_; }
 
-  CountingLines& operator++() {
+  LineCountingIterator& operator++() {
     *line_ += *at_ == '\n' ? 1 : 0;
     ++at_;
     return *this;
   }
 
-  CountingLines operator++(int) {
-    const CountingLines before = *this;
+  LineCountingIterator operator++(int) {
+    const LineCountingIterator before = *this;
     ++*this;
     return before;
   }
 
-  friend bool operator==(const CountingLines& a, const CountingLines& b) { return a.at_ == b.at_; }
+  friend bool operator==(const LineCountingIterator& a, const LineCountingIterator& b) {
+    return a.at_ == b.at_;
+  }
 
  private:
   const char* at_;
@@ -48,9 +50,9 @@ class CountingLines {
 };
 
 /// Collects one item at a time.
-class Gathering final : public nlohmann::json_sax<json> {
+class ItemCollector final : public nlohmann::json_sax<json> {
  public:
-  Gathering(const TakeItem& take, const std::uint64_t& line) : take_(take), line_(line) {}
+  ItemCollector(const TakeItem& take, const std::uint64_t& line) : take_(take), line_(line) {}
 
   bool null() override { return count(); }
 
@@ -159,11 +161,11 @@ std::string_view JsonItem::at(std::string_view path) const {
 
 Outcome<void> each_item(std::string_view text, const std::string& subject, const TakeItem& take) {
   std::uint64_t line = 1;
-  Gathering gathering(take, line);
+  ItemCollector gathering(take, line);
   const std::span<const char> bytes(text);
   const bool is_whole =
-      json::sax_parse(CountingLines(std::to_address(bytes.begin()), line),
-                      CountingLines(std::to_address(bytes.end()), line), &gathering);
+      json::sax_parse(LineCountingIterator(std::to_address(bytes.begin()), line),
+                      LineCountingIterator(std::to_address(bytes.end()), line), &gathering);
   if (!gathering.taken()) return gathering.taken();
   return is_whole ? Outcome<void>{}
                   : refuse(errc::json_malformed, subject, fmt::format("line {}", line));

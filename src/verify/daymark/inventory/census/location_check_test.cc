@@ -39,7 +39,7 @@ struct Measured {
   }
 };
 
-TEST(Places, KnowAKeyThatAnswersNearBeaconsFarApart) {
+TEST(LocationCheck, KnowAKeyThatAnswersNearBeaconsFarApart) {
   Measured it;
   EXPECT_FALSE(it.is_torn());
   for (const std::size_t beacon : {0U, 1U, 2U, 3U})
@@ -47,7 +47,7 @@ TEST(Places, KnowAKeyThatAnswersNearBeaconsFarApart) {
   EXPECT_TRUE(it.is_torn());
 }
 
-TEST(Places, LeaveRoomForAnOperatorThatLies) {
+TEST(LocationCheck, LeaveRoomForAnOperatorThatLies) {
   Measured it;
   ASSERT_EQ(it.world.charter().faults, 1U);
   it.by(0, 0.2);
@@ -55,21 +55,21 @@ TEST(Places, LeaveRoomForAnOperatorThatLies) {
   EXPECT_FALSE(it.is_torn());
 }
 
-TEST(Places, TellNothingFromSlowAnswers) {
+TEST(LocationCheck, IgnoreSlowRoundTrips) {
   Measured it;
   for (const std::size_t beacon : {0U, 1U, 2U, 3U})
     it.by(beacon, 300);
   EXPECT_FALSE(it.is_torn());
 }
 
-TEST(Places, LetAChipTravel) {
+TEST(LocationCheck, LetAChipTravel) {
   Measured it;
   for (const std::size_t beacon : {0U, 1U, 2U, 3U})
     it.by(beacon, 0.2, hours(24 * static_cast<std::int64_t>(beacon)));
   EXPECT_FALSE(it.is_torn());
 }
 
-TEST(Places, PassOverWhatNoBeaconSignedForTheChip) {
+TEST(LocationCheck, IgnoreInvalidReceipts) {
   Measured it;
   for (const std::size_t beacon : {0U, 1U, 2U, 3U})
     it.by(beacon, 0.2);

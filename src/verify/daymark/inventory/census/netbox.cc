@@ -78,7 +78,7 @@ Outcome<void> read_parts(NamedTable& table, const ReadOptions& options, ParsedLi
   while (true) {
     DAYMARK_TRY(const bool more, table.next());
     if (!more) return {};
-    const auto cell = [&](PartColumn column) { return said(table.cell(column)); };
+    const auto cell = [&](PartColumn column) { return clean_value(table.cell(column)); };
     take_part({.line = table.line(),
                .host = cell(part_device),
                .name = cell(part_name),
@@ -128,8 +128,8 @@ Outcome<void> read_devices(NamedTable& table, ParsedList& out) {
     DAYMARK_TRY(const bool more, table.next());
     if (!more) return {};
     take_device(table.line(),
-                {said(table.cell(device_name)), said(table.cell(device_site)),
-                 said(table.cell(device_rack)), said(table.cell(device_status))},
+                {clean_value(table.cell(device_name)), clean_value(table.cell(device_site)),
+                 clean_value(table.cell(device_rack)), clean_value(table.cell(device_status))},
                 out);
   }
 }
@@ -137,7 +137,7 @@ Outcome<void> read_devices(NamedTable& table, ParsedList& out) {
 /// Returns the first of these fields that has a value.
 std::string first_of(const JsonItem& item, std::initializer_list<std::string_view> paths) {
   for (const std::string_view path : paths)
-    if (std::string text = said(item.at(path)); !text.empty()) return text;
+    if (std::string text = clean_value(item.at(path)); !text.empty()) return text;
   return {};
 }
 

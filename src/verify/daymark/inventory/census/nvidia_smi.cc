@@ -45,7 +45,7 @@ Entry entry_of(const Element& gpu, const std::vector<Element>& parts, const std:
   out.facts[Fact::status] = "in use";
   for (const Element& part : parts) {
     for (const GpuElement& known : gpu_elements)
-      if (part.is("", known.name)) out.facts[known.fact] = said(part.text().value_or(""));
+      if (part.is("", known.name)) out.facts[known.fact] = clean_value(part.text().value_or(""));
   }
   return out;
 }

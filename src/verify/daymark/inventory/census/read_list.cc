@@ -6,7 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/table_reader.h"
-#include "daymark/cbor/head_internal.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/inventory/census/errors.h"
 #include "daymark/inventory/census/readers_internal.h"
@@ -107,15 +107,12 @@ Outcome<void> read_content(std::string_view content, const ReadOptions& options,
 
 /// Stored values are later printed on terminals and written to text files.
 Outcome<void> make_plain(List& list) {
-  const auto is_text = [](const std::string& text) {
-    return cbor::internal::is_utf8(bytes_of(text));
-  };
   for (Entry& entry : list.entries) {
     auto& texts = entry.facts.texts;
-    if (!std::ranges::all_of(texts, is_text))
+    if (!std::ranges::all_of(texts, is_valid_utf8))
       return refuse(errc::census_list, list.file, fmt::format("line {} is not UTF-8", entry.line));
     for (std::string& text : texts)
-      text = shortened(text, text.size());
+      text = sanitise(text, {.replacement = ' '});
   }
   return {};
 }

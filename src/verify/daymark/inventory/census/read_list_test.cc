@@ -74,7 +74,7 @@ TEST(ReadList, TakesSeveralSerialsOfOneRow) {
             "2 1 //A1//n1////\n2 1 //A2//n1////\n");
 }
 
-TEST(ReadList, PassesOverWhatIsNoAccelerator) {
+TEST(ReadList, SkipsOtherEquipment) {
   const ParsedList mixed =
       read("Serial,Model,Host\nP1,PSU 3000W,n1\nG1,H100,n1\nD1,DIMM 64GB,n1\n");
   EXPECT_EQ(entries_of(mixed), "3 1 /H100/G1//n1////\n");
@@ -244,10 +244,10 @@ TEST(ReadList, TakesWhatPowerShellRedirected) {
   EXPECT_EQ(entries_of(read(wide)), "1 4 AMD////n1///Ready/\n");
 }
 
-TEST(ReadList, KeepsPlainWordsAlone) {
-  EXPECT_EQ(entries_of(read(R"({"kind":"Node","metadata":{"name":"n1\u001b[2J\u009b1m"},)"
+TEST(ReadList, SanitisesValues) {
+  EXPECT_EQ(entries_of(read(R"({"kind":"Node","metadata":{"name":"n1\u001b[2J\u009b1m\u202ex"},)"
                             R"("status":{"capacity":{"amd.com/gpu":"1"}}})")),
-            "1 1 AMD////n1 [2J  1m////\n");
+            "1 1 AMD////n1 [2J 1m x////\n");
   EXPECT_EQ(refusal("n\xFF gpu:8\n").error.code, errc::census_list);
 }
 

@@ -27,7 +27,8 @@ std::vector<std::string> parts_of(std::string_view cell) {
   cell = whole;
   while (!cell.empty()) {
     const std::size_t end = std::min(cell.find_first_of(between), cell.size());
-    if (std::string part = said(cell.substr(0, end)); !part.empty()) out.push_back(std::move(part));
+    if (std::string part = clean_value(cell.substr(0, end)); !part.empty())
+      out.push_back(std::move(part));
     cell.remove_prefix(std::min(end + 1, cell.size()));
   }
   return out;
@@ -50,7 +51,9 @@ class SheetReader {
   }
 
  private:
-  [[nodiscard]] std::string cell(std::size_t column) const { return said(table_.cell(column)); }
+  [[nodiscard]] std::string cell(std::size_t column) const {
+    return clean_value(table_.cell(column));
+  }
 
   /// Returns the facts that apply to all GPUs in the row.
   [[nodiscard]] Entry common() const {

@@ -1,9 +1,7 @@
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "daymark/inventory/census/phrases_internal.h"
 #include "daymark/inventory/census/summary_internal.h"
-#include "daymark/report/story.h"
 
 namespace daymark::census::internal {
 
@@ -40,21 +38,14 @@ Basis basis_of(const Census& census) {
 }
 
 std::string summary_of(const Census& census, Language language) {
-  static const report::Translated topic{"Presence as of {}", "截至 {} 的在位情况",
-                                        "截至 {} 的在位情況"};
-  static const report::Translated later{
-      " Attestations made after that time are not counted here, but are counted in the table: {}.",
-      "此处不计该时间之后的证明，下表则计入：{} 份。",
-      "此處不計該時間之後的證明，下表則計入：{} 份。"};
-  const auto place = static_cast<std::size_t>(language);
   const std::string what =
-      fmt::format(fmt::runtime(topic.at(place)), evidence::minute_in_words(census.at));
+      phrase::presence_as_of.format(language, evidence::minute_in_words(census.at));
   const std::string out =
       describe(basis_of(census), what, language) + evidence::full_stop(language);
   const auto after = std::ranges::count_if(census.chips, [&](const CountedChip& chip) {
     return chip.standing == CensusStatus::attested && chip.heard > census.at;
   });
-  return after == 0 ? out : out + fmt::format(fmt::runtime(later.at(place)), after);
+  return after == 0 ? out : out + phrase::later_attestations.format(language, after);
 }
 
 }  // namespace daymark::census::internal

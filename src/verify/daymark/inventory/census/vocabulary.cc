@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/table_reader.h"
+#include "daymark/base/text.h"
 #include "daymark/inventory/census/list.h"
 
 namespace daymark::census {
@@ -73,22 +74,12 @@ constexpr auto status_words = std::to_array<StatusWord>({
     {"online", Whereabouts::in_use},     {"在用", Whereabouts::in_use},
 });
 
-char small(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-std::string in_small(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(), small);
-  return out;
-}
-
 bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
 bool is_letter(char c) {
-  return small(c) >= 'a' && small(c) <= 'z';
+  return ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z';
 }
 
 /// Splits a text into upper-case words. "Ascend 910B" counts as one word.
@@ -97,7 +88,7 @@ std::vector<std::string> type_words(std::string_view text) {
   for (const char c : text) {
     const bool is_in_word = is_letter(c) || is_digit(c);
     if (is_in_word) {
-      out.back() += is_letter(c) ? static_cast<char>(small(c) - 'a' + 'A') : c;
+      out.back() += ascii_upper(c);
     } else if (!out.back().empty() && out.back() != "ASCEND") {
       out.emplace_back();
     }
@@ -112,20 +103,9 @@ bool continues(std::string_view longer, std::string_view shorter) {
          (longer.size() == shorter.size() || is_letter(longer[shorter.size()]));
 }
 
-bool holds_any(std::string_view text, std::span<const std::string_view> words) {
-  const std::string plain = in_small(text);
+bool contains_any(std::string_view text, std::span<const std::string_view> words) {
+  const std::string plain = ascii_lower(text);
   return std::ranges::any_of(words, [&](std::string_view word) { return plain.contains(word); });
-}
-
-/// Control characters would steer a terminal, also those from U+0080 to U+009F.
-std::string plain_line(std::string_view text) {
-  std::string out(text);
-  std::ranges::replace_if(out, [](char c) { return (c >= 0 && c < ' ') || c == '\x7f'; }, ' ');
-  for (std::size_t i = 1; i < out.size(); ++i) {
-    const bool is_steering = out[i - 1] == '\xC2' && static_cast<unsigned char>(out[i]) < 0xA0;
-    if (is_steering) out.replace(i - 1, 2, "  ");
-  }
-  return out;
 }
 
 bool all_digits(std::string_view text) {
@@ -170,7 +150,7 @@ std::optional<Scientific> scientific(std::string_view text) {
 }
 
 /// True if a word starts with `beginning`. "normal" does not match "rma", nor "inactive" "active".
-bool holds_word(std::string_view text, std::string_view beginning) {
+bool has_word_prefix(std::string_view text, std::string_view beginning) {
   for (std::size_t at = text.find(beginning); at != std::string_view::npos;
        at = text.find(beginning, at + 1)) {
     if (at == 0 || !is_letter(text[at - 1])) return true;
@@ -192,7 +172,7 @@ std::string_view name_of(Fact fact) {
   return names.at(static_cast<std::size_t>(fact));
 }
 
-std::string said(std::string_view text) {
+std::string clean_value(std::string_view text) {
   constexpr auto nothing = std::to_array<std::string_view>({"n/a",
                                                             "[n/a]",
                                                             "na",
@@ -217,18 +197,12 @@ std::string said(std::string_view text) {
                                                             "#null!",
                                                             "#num!",
                                                             "#div/0!"});
-  const std::string out(trimmed(plain_line(text)));
-  return std::ranges::find(nothing, in_small(out)) == nothing.end() ? out : std::string();
+  const std::string out(trimmed(sanitise(text, {.replacement = ' '})));
+  return std::ranges::find(nothing, ascii_lower(out)) == nothing.end() ? out : std::string();
 }
 
 std::string shortened(std::string_view text, std::size_t most) {
-  if (text.size() <= most) return plain_line(text);
-  const auto is_inside = [&](std::size_t at) {
-    return (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80;
-  };
-  while (most > 0 && is_inside(most))
-    --most;
-  return plain_line(text.substr(0, most)) + "…";
+  return sanitise(utf8_prefix(text, most), {.replacement = ' '}) + (text.size() > most ? "…" : "");
 }
 
 std::string counted(std::size_t count, std::string_view noun) {
@@ -245,11 +219,11 @@ std::string type_of(std::string_view model) {
 }
 
 bool names_accelerator(std::string_view words) {
-  return !type_of(words).empty() || holds_any(words, accelerator_words);
+  return !type_of(words).empty() || contains_any(words, accelerator_words);
 }
 
 bool names_machine(std::string_view model) {
-  return holds_any(model, machine_words);
+  return contains_any(model, machine_words);
 }
 
 bool are_other_models(std::string_view a, std::string_view b) {
@@ -260,7 +234,7 @@ bool are_other_models(std::string_view a, std::string_view b) {
 }
 
 std::string maker_of(std::string_view vendor) {
-  const std::string plain = in_small(vendor);
+  const std::string plain = ascii_lower(vendor);
   const auto* const found =
       std::ranges::find_if(makers, [&](const auto& maker) { return plain.contains(maker[0]); });
   return found == makers.end() ? std::string() : std::string((*found)[1]);
@@ -269,7 +243,7 @@ std::string maker_of(std::string_view vendor) {
 std::string normal_words(std::string_view text) {
   std::string out;
   for (const char c : text)
-    if (is_letter(c) || is_digit(c) || c < 0) out += small(c);
+    if (is_letter(c) || is_digit(c) || c < 0) out += ascii_lower(c);
   return out;
 }
 
@@ -281,7 +255,7 @@ std::string normal_uuid(std::string_view text) {
 }
 
 std::string normal_host(std::string_view text) {
-  const std::string out = in_small(trimmed(text));
+  const std::string out = ascii_lower(trimmed(text));
   const bool is_address =
       std::ranges::all_of(out, [](char c) { return is_digit(c) || c == '.'; }) || out.contains(':');
   return is_address ? out : out.substr(0, out.find('.'));
@@ -307,9 +281,9 @@ bool is_rounded(std::string_view serial) {
 }
 
 Whereabouts whereabouts_of(std::string_view status) {
-  const std::string plain = in_small(status);
+  const std::string plain = ascii_lower(status);
   const auto* const found = std::ranges::find_if(
-      status_words, [&](const StatusWord& one) { return holds_word(plain, one.word); });
+      status_words, [&](const StatusWord& one) { return has_word_prefix(plain, one.word); });
   return found == status_words.end() ? Whereabouts::unknown : found->means;
 }
 
@@ -321,13 +295,13 @@ std::string host_of_file(std::string_view path) {
   path.remove_prefix(std::min(path.find_last_of('/') + 1, path.size()));
   std::string name(path.substr(0, path.find_last_of('.')));
   for (const std::string_view tool : tools) {
-    const std::size_t at = in_small(name).find(tool);
+    const std::size_t at = ascii_lower(name).find(tool);
     if (at != std::string::npos) name.erase(at, tool.size());
   }
   const std::size_t from = name.find_first_not_of(between);
   if (from == std::string::npos) return {};
   name = name.substr(from, name.find_last_not_of(between) + 1 - from);
-  return std::ranges::find(general, in_small(name)) == general.end() ? name : std::string();
+  return std::ranges::find(general, ascii_lower(name)) == general.end() ? name : std::string();
 }
 
 }  // namespace daymark::census

@@ -10,7 +10,7 @@ namespace daymark::census {
 
 /// Trims a value and replaces its control characters. Returns an empty string for placeholders such
 /// as "N/A", "-", "none", "unknown", "(null)" and "[Not Supported]".
-[[nodiscard]] std::string said(std::string_view text);
+[[nodiscard]] std::string clean_value(std::string_view text);
 
 /// Replaces control characters. A text of more than `most` bytes is cut at a character boundary and
 /// gets an ellipsis.
@@ -68,5 +68,10 @@ enum class Whereabouts : std::uint8_t {
 /// Derives a host from a file name, such as "node07" from "dumps/nvidia-smi_node07.xml". Returns an
 /// empty string if the name only identifies the tool.
 [[nodiscard]] std::string host_of_file(std::string_view path);
+
+// Names from version 0.2.
+[[nodiscard]] inline std::string said(std::string_view text) {
+  return clean_value(text);
+}
 
 }  // namespace daymark::census

@@ -5,7 +5,7 @@
 namespace daymark::census {
 namespace {
 
-TEST(Words, TellTheTypeOfAnAcceleratorHoweverItIsWritten) {
+TEST(Vocabulary, FindsTheGpuTypeInAnySpelling) {
   for (const char* const model :
        {"NVIDIA H100 80GB HBM3", "NVIDIA-H100-80GB-HBM3", "h100", "H100 SXM5 80GB", "nvidia_h100"})
     EXPECT_EQ(type_of(model), "H100") << model;
@@ -16,7 +16,7 @@ TEST(Words, TellTheTypeOfAnAcceleratorHoweverItIsWritten) {
     EXPECT_EQ(type_of(other), "") << other;
 }
 
-TEST(Words, CallTwoModelsOtherOnesOnlyWhereTheyCantBeOne) {
+TEST(Vocabulary, ModelsDifferOnlyIfTheirTypesDo) {
   EXPECT_FALSE(are_other_models("NVIDIA H100 80GB HBM3", "H100-SXM"));
   EXPECT_FALSE(are_other_models("Ascend910", "Ascend 910B4"));
   EXPECT_FALSE(are_other_models("H100", "part 692-2G520"));
@@ -25,7 +25,7 @@ TEST(Words, CallTwoModelsOtherOnesOnlyWhereTheyCantBeOne) {
   EXPECT_TRUE(are_other_models("H20", "H200"));
 }
 
-TEST(Words, TellAnAcceleratorFromOtherParts) {
+TEST(Vocabulary, DistinguishesGpusFromOtherParts) {
   EXPECT_TRUE(names_accelerator("GPU 3"));
   EXPECT_TRUE(names_accelerator("Instinct MI250X"));
   EXPECT_TRUE(names_accelerator("昇腾 加速卡"));
@@ -35,7 +35,7 @@ TEST(Words, TellAnAcceleratorFromOtherParts) {
   EXPECT_FALSE(names_machine("H100 SXM5"));
 }
 
-TEST(Words, ReadAStatusByWholeWords) {
+TEST(Vocabulary, ReadAStatusByWholeWords) {
   EXPECT_EQ(whereabouts_of("Active"), Whereabouts::in_use);
   EXPECT_EQ(whereabouts_of("RMA'd 2026-03"), Whereabouts::repaired);
   EXPECT_EQ(whereabouts_of("returned to vendor"), Whereabouts::repaired);
@@ -45,7 +45,7 @@ TEST(Words, ReadAStatusByWholeWords) {
     EXPECT_EQ(whereabouts_of(plain), Whereabouts::unknown) << plain;
 }
 
-TEST(Words, CompareNamesAsToolsWriteThem) {
+TEST(Vocabulary, CompareNamesAsToolsWriteThem) {
   EXPECT_EQ(normal_uuid("GPU-0F28AA42-45b8-2019-1c8b-35a2ccd7ce89"),
             normal_uuid("0f28aa4245b820191c8b35a2ccd7ce89"));
   EXPECT_EQ(normal_host("Node07.cluster.example"), "node07");
@@ -54,15 +54,15 @@ TEST(Words, CompareNamesAsToolsWriteThem) {
   EXPECT_NE(normal_words("机房一"), normal_words("机房二"));
 }
 
-TEST(Words, KnowWhatStandsForNothing) {
+TEST(Vocabulary, RecognisesPlaceholders) {
   for (const char* const nothing :
        {"N/A", " - ", "none", "(null)", "[N/A]", "To be filled by O.E.M."})
-    EXPECT_EQ(said(nothing), "") << nothing;
-  EXPECT_EQ(said(" 165 \n"), "165");
-  EXPECT_EQ(said("a\nb\x1b[31m"), "a b [31m");
+    EXPECT_EQ(clean_value(nothing), "") << nothing;
+  EXPECT_EQ(clean_value(" 165 \n"), "165");
+  EXPECT_EQ(clean_value("a\nb\x1b[31m"), "a b [31m");
 }
 
-TEST(Words, KnowARoundedNumber) {
+TEST(Vocabulary, KnowARoundedNumber) {
   EXPECT_TRUE(is_rounded("1.65282E+12"));
   EXPECT_TRUE(is_rounded("1,65282E+12"));
   for (const char* const serial :
@@ -70,7 +70,7 @@ TEST(Words, KnowARoundedNumber) {
     EXPECT_FALSE(is_rounded(serial)) << serial;
 }
 
-TEST(Words, TakeBackWhatASpreadsheetMadeOfASerial) {
+TEST(Vocabulary, UndoesNumberFormatting) {
   for (const char* const written : {"1652823054321", "1,652,823,054,321", "1.652.823.054.321",
                                     "1652823054321.0", "1.652823054321E+12", "1'652'823'054'321"})
     EXPECT_EQ(unformatted(written), "1652823054321") << written;
@@ -79,14 +79,14 @@ TEST(Words, TakeBackWhatASpreadsheetMadeOfASerial) {
     EXPECT_EQ(unformatted(other), other);
 }
 
-TEST(Words, FindTheHostThatAFileIsNamedFor) {
+TEST(Vocabulary, FindTheHostThatAFileIsNamedFor) {
   EXPECT_EQ(host_of_file("dumps/node07.xml"), "node07");
   EXPECT_EQ(host_of_file("nvidia-smi_node07.xml"), "node07");
   EXPECT_EQ(host_of_file("gpu-01.xml"), "gpu-01");
   EXPECT_EQ(host_of_file("/tmp/nvidia-smi.xml"), "");
 }
 
-TEST(Words, ShortenWholeCharacters) {
+TEST(Vocabulary, ShortenWholeCharacters) {
   EXPECT_EQ(shortened("abc", 3), "abc");
   EXPECT_EQ(shortened("abcd", 3), "abc…");
   EXPECT_EQ(shortened("机房", 4), "机…");

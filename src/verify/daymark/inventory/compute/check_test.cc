@@ -20,7 +20,7 @@ ComputeAnswer honest(const Task& task) {
   return answer_task(task, worker);
 }
 
-TEST(CheckAnswer, HoldsForTheWorkAsItWasAsked) {
+TEST(CheckAnswer, AcceptsCorrectWork) {
   for (std::uint64_t seed = 1; seed < 6; ++seed)
     EXPECT_EQ(fate(small_task(seed), honest(small_task(seed)), seed), Errc{});
 }
@@ -76,7 +76,7 @@ TEST(CheckAnswer, TheReferenceGivesTheNumbersOfTheDocument) {
   EXPECT_EQ(picks.memory.front(), (MemoryPick{1, {0, 0, 31}}));
 }
 
-TEST(CheckAnswer, HoldsForLongChains) {
+TEST(CheckAnswer, AcceptsLongChains) {
   Task task = small_task();
   task.links = 40;
   EXPECT_EQ(fate(task, honest(task)), Errc{});
@@ -103,7 +103,7 @@ TEST(CheckAnswer, FindsALinkThatWasSkipped) {
 
   class Skips final : public CpuWorker {
    public:
-    using CpuWorker::Processor;
+    using CpuWorker::CpuWorker;
 
     ProductRow multiply(const RowPosition& place, const Row& input) override {
       if (place.link != 1) return CpuWorker::multiply(place, input);

@@ -16,7 +16,7 @@ class FreivaldsTest : public ::testing::Test {
   ProductRow product = processor.multiply({}, input);
 };
 
-TEST_F(FreivaldsTest, TakesWhatTheProductIs) {
+TEST_F(FreivaldsTest, AcceptsTheCorrectProduct) {
   crypto::SeededRandom random(1);
   for (int i = 0; i < 20; ++i)
     EXPECT_TRUE(ProductCheck(task.seed, task.side, random).holds(input, product));
@@ -37,7 +37,7 @@ TEST_F(FreivaldsTest, FindsOneWrongElementWhereverItIs) {
   EXPECT_FALSE(check.holds(other, product));
 }
 
-TEST_F(FreivaldsTest, ErrsOnceInThePrime) {
+TEST_F(FreivaldsTest, ErrorRateIsOneOverThePrime) {
   constexpr std::uint64_t prime = 61;
   constexpr int draws = 6100;
   crypto::SeededRandom random(3);

@@ -13,7 +13,7 @@ TEST(Task, IsReadBackAsItWasWritten) {
   EXPECT_EQ(operations_of(task), 2.0 * 32 * 32 * 32 * 3 * 2);
 }
 
-TEST(Task, RefusesWhatNoMatrixCanBe) {
+TEST(Task, RejectsInvalidDimensions) {
   const auto with = [](auto change) {
     Task task = testing::small_task();
     change(task);

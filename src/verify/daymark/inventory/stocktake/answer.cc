@@ -11,7 +11,7 @@ namespace daymark::stocktake {
 
 namespace {
 
-constexpr internal::FileForm answer_form{"daymark-stocktake-answer-v1", 3};
+constexpr internal::FileFormat answer_form{"daymark-stocktake-answer-v1", 3};
 constexpr std::string_view statement_purpose = "daymark stocktake answer v1";
 constexpr std::string_view number_purpose = "daymark stocktake number v1";
 constexpr std::uint64_t statement_version = 1;
@@ -70,7 +70,7 @@ Result<std::vector<SignedReport>> read_reports(cbor::Reader& in) {
     const std::uint32_t start = in.offset();
     DAYMARK_CHECK(cbor::read_layout(in, report_layout, parts));
     // Both fields are printed on terminals. The chain is only parsed as PEM.
-    if (!internal::is_words(parts.uuid) || !internal::is_words(parts.kind)) {
+    if (!internal::is_plain_text(parts.uuid) || !internal::is_plain_text(parts.kind)) {
       return fail(errc::stocktake_form, field::stocktake_report, start);
     }
     out.push_back({std::string(parts.uuid), std::string(parts.kind), kept(parts.report),
@@ -98,7 +98,7 @@ Result<HostStatement> read_statement(ByteView payload) {
   HostStatement out;
   DAYMARK_TRY(out.challenge, in.read_array_of_bytes<sizeof out.challenge>());
   DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>());
-  DAYMARK_TRY(out.hall, internal::read_words(in, {0, name_size_max}, field::stocktake_hall));
+  DAYMARK_TRY(out.hall, internal::read_plain_text(in, {0, name_size_max}, field::stocktake_hall));
   DAYMARK_TRY(const ByteView description,
               in.read_bytes(1, evidence::host_description_max, field::stocktake_description));
   out.description = kept(description);

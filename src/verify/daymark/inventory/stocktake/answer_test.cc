@@ -85,7 +85,7 @@ std::vector<Byte> file_of(const HostStatement& statement,
   return print_answer(sign_statement(statement, key), {{{}, {6}}});
 }
 
-TEST(StocktakeAnswer, EveryBeginningIsRefused) {
+TEST(StocktakeAnswer, TruncatedFileIsRejected) {
   const std::vector<Byte> file = file_of(whole_statement());
   ASSERT_TRUE(parse_answer(file));
   for (std::size_t size = 0; size < file.size(); ++size)
@@ -96,7 +96,7 @@ TEST(StocktakeAnswer, EveryBeginningIsRefused) {
   EXPECT_FALSE(parse_answer(std::vector<Byte>(answer_size_max + 1)));
 }
 
-TEST(StocktakeAnswer, NoBitOfTheStatementChangesUnseen) {
+TEST(StocktakeAnswer, AnyFlippedBitIsDetected) {
   const std::vector<Byte> signed_statement = sign_statement(whole_statement(), answer_key);
   for (std::size_t bit = 0; bit < signed_statement.size() * 8; ++bit) {
     std::vector<Byte> changed = signed_statement;
@@ -116,7 +116,7 @@ TEST(StocktakeAnswer, IsSignedByTheKeyThatItNames) {
   EXPECT_TRUE(parse_answer(file_of(renamed, other)));
 }
 
-TEST(StocktakeAnswer, ASignatureForAnotherPurposeIsNone) {
+TEST(StocktakeAnswer, SignatureForAnotherPurposeIsRejected) {
   const std::vector<Byte> good = sign_statement(whole_statement(), answer_key);
   const auto payload = cbor::parse_sign1(good)->payload;
   EXPECT_EQ(cbor::sign1(payload, "daymark stocktake answer v1", answer_key), good);
@@ -158,7 +158,7 @@ TEST(StocktakeAnswer, ReceiptsHaveTheirBounds) {
   EXPECT_FALSE(takes(1, ranging::receipt_size_max + 1));
 }
 
-TEST(StocktakeAnswer, ItsNumberIsOfChallengeAndKey) {
+TEST(StocktakeAnswer, NonceDependsOnChallengeAndKey) {
   const crypto::PublicKey key = crypto::ed25519_public(answer_key);
   const Digest number = number_for({1}, key);
   EXPECT_EQ(number, number_for({1}, key));

@@ -32,7 +32,7 @@ GpuResult missing_row(const ExpectedAccelerator& row, bool is_first) {
 }
 
 /// Handles a GPU for which all rows of its serial or server are taken.
-void leave_over(const ExpectedAccelerator& row, GpuResult& out) {
+void mark_surplus(const ExpectedAccelerator& row, GpuResult& out) {
   note_row(row, out);
   const bool has_no_fault = attention_rank(out.standing) >= attention_rank(GpuStatus::declared);
   if (out.chassis.empty() || !has_no_fault) {
@@ -49,22 +49,22 @@ std::vector<const ExpectedAccelerator*> take_rows(Rows rows, std::vector<GpuResu
   std::ranges::stable_sort(takers, std::ranges::greater(),
                            [](const GpuResult* one) { return attention_rank(one->standing); });
   while (takers.size() > rows.size()) {
-    leave_over(rows.front(), *takers.back());
+    mark_surplus(rows.front(), *takers.back());
     takers.pop_back();
   }
-  std::multimap<std::string, GpuResult*> by_hall;
+  std::multimap<std::string, GpuResult*> by_site;
   for (GpuResult* const one : takers)
-    by_hall.emplace(normal_serial(one->hall), one);
+    by_site.emplace(normal_serial(one->hall), one);
   std::vector<const ExpectedAccelerator*> left;
   for (const ExpectedAccelerator& row : rows) {
-    const auto here = by_hall.find(normal_serial(row.hall));
-    if (here == by_hall.end()) {
+    const auto here = by_site.find(normal_serial(row.hall));
+    if (here == by_site.end()) {
       left.push_back(&row);
     } else {
-      note_row(row, *by_hall.extract(here).mapped());
+      note_row(row, *by_site.extract(here).mapped());
     }
   }
-  for (const auto& [hall, one] : by_hall) {
+  for (const auto& [site, one] : by_site) {
     note_row(*left.back(), *one);
     left.pop_back();
   }
@@ -73,15 +73,15 @@ std::vector<const ExpectedAccelerator*> take_rows(Rows rows, std::vector<GpuResu
 
 }  // namespace
 
-void assign_rows(std::span<const Shown> shown, const Listed& listed,
-                 std::vector<GpuResult>& judged) {
+void assign_rows(std::span<const ReportedGpu> shown, const ListIndex& listed,
+                 std::vector<GpuResult>& results) {
   std::map<const ExpectedAccelerator*, std::vector<GpuResult*>> takers;
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Rows rows = listed.rows_for(*shown[i].answer, *shown[i].claim);
     if (rows.empty()) {
-      judged[i].is_extra = judged[i].standing != GpuStatus::unexpected;
+      results[i].is_extra = results[i].standing != GpuStatus::unexpected;
     } else {
-      takers[rows.data()].push_back(&judged[i]);
+      takers[rows.data()].push_back(&results[i]);
     }
   }
   std::vector<GpuResult> missing;
@@ -100,7 +100,7 @@ void assign_rows(std::span<const Shown> shown, const Listed& listed,
         missing.back().words = fmt::format("{} / {}", rows.size() - left.size(), rows.size());
     }
   }
-  std::ranges::move(missing, std::back_inserter(judged));
+  std::ranges::move(missing, std::back_inserter(results));
 }
 
 }  // namespace daymark::stocktake::internal

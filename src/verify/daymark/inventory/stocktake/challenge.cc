@@ -11,10 +11,10 @@ namespace daymark::stocktake {
 
 namespace {
 
-constexpr internal::FileForm challenge_form{"daymark-stocktake-challenge-v1", 8};
-constexpr internal::FileForm list_form{"daymark-stocktake-list-v1", 3};
-constexpr internal::FileForm list_with_skipped_form{list_form.magic, 4};
-constexpr internal::WordSize name_size{1, name_size_max};
+constexpr internal::FileFormat challenge_form{"daymark-stocktake-challenge-v1", 8};
+constexpr internal::FileFormat list_form{"daymark-stocktake-list-v1", 3};
+constexpr internal::FileFormat list_with_skipped_form{list_form.magic, 4};
+constexpr internal::TextSize name_size{1, name_size_max};
 constexpr std::int64_t latitude_most = 900'000'000;
 constexpr std::int64_t longitude_most = 1'800'000'000;
 /// This is 9999-12-31T23:59:59.999Z, the last time that RFC 3339 can represent.
@@ -42,32 +42,32 @@ void put_place(cbor::Writer& out, const order::PlaceE7& place) {
   out.put_integer(place.longitude);
 }
 
-Result<Site> read_hall(cbor::Reader& in) {
+Result<Site> read_site(cbor::Reader& in) {
   constexpr FieldId field = field::stocktake_hall;
   DAYMARK_CHECK(in.enter_array_of(4, field));
   Site out;
-  DAYMARK_TRY(out.name, internal::read_words(in, name_size, field));
+  DAYMARK_TRY(out.name, internal::read_plain_text(in, name_size, field));
   DAYMARK_TRY(out.place, read_place(in, field));
   DAYMARK_TRY(const std::uint64_t radius, in.read_unsigned_up_to(radius_km_max, field));
   out.radius_km = static_cast<std::uint32_t>(radius);
   return out;
 }
 
-void put_hall(cbor::Writer& out, const Site& hall) {
+void put_site(cbor::Writer& out, const Site& site) {
   out.open_array(4);
-  out.put_text(hall.name);
-  put_place(out, hall.place);
-  out.put_unsigned(hall.radius_km);
+  out.put_text(site.name);
+  put_place(out, site.place);
+  out.put_unsigned(site.radius_km);
 }
 
 Result<ListeningBeacon> read_beacon(cbor::Reader& in) {
   constexpr FieldId field = field::stocktake_beacon;
   DAYMARK_CHECK(in.enter_array_of(5, field));
   ListeningBeacon out;
-  DAYMARK_TRY(out.name, internal::read_words(in, name_size, field));
+  DAYMARK_TRY(out.name, internal::read_plain_text(in, name_size, field));
   DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>(field));
   DAYMARK_TRY(out.place, read_place(in, field));
-  DAYMARK_TRY(out.address, internal::read_words(in, name_size, field));
+  DAYMARK_TRY(out.address, internal::read_plain_text(in, name_size, field));
   return out;
 }
 
@@ -79,11 +79,11 @@ void put_beacon(cbor::Writer& out, const ListeningBeacon& beacon) {
   out.put_text(beacon.address);
 }
 
-Result<std::vector<Site>> read_halls(cbor::Reader& in) {
+Result<std::vector<Site>> read_sites(cbor::Reader& in) {
   DAYMARK_TRY(const std::size_t count, in.enter_array(halls_max, field::stocktake_hall));
   std::vector<Site> out;
   for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(Site one, read_hall(in));
+    DAYMARK_TRY(Site one, read_site(in));
     const bool twice = std::ranges::find(out, one.name, &Site::name) != out.end();
     if (twice) return bad_form(in, field::stocktake_hall);
     out.push_back(std::move(one));
@@ -132,11 +132,11 @@ Result<ExpectedAccelerator> read_accelerator(cbor::Reader& in) {
   constexpr FieldId field = field::stocktake_accelerator;
   DAYMARK_CHECK(in.enter_array_of(4, field));
   ExpectedAccelerator out;
-  DAYMARK_TRY(out.serial, internal::read_words(in, {1, serial_size_max}, field));
+  DAYMARK_TRY(out.serial, internal::read_plain_text(in, {1, serial_size_max}, field));
   if (normal_serial(out.serial) != out.serial) return bad_form(in, field);
-  DAYMARK_TRY(out.model, internal::read_words(in, {0, model_size_max}, field));
-  DAYMARK_TRY(out.hall, internal::read_words(in, {0, name_size_max}, field));
-  DAYMARK_TRY(out.note, internal::read_words(in, {0, note_size_max}, field));
+  DAYMARK_TRY(out.model, internal::read_plain_text(in, {0, model_size_max}, field));
+  DAYMARK_TRY(out.hall, internal::read_plain_text(in, {0, name_size_max}, field));
+  DAYMARK_TRY(out.note, internal::read_plain_text(in, {0, note_size_max}, field));
   return out;
 }
 
@@ -159,10 +159,11 @@ Result<Challenge> parse_challenge(ByteView file) {
   cbor::Reader in(file);
   DAYMARK_CHECK(internal::enter_file(in, challenge_form));
   Challenge out;
-  DAYMARK_TRY(out.title, internal::read_words(in, {0, title_size_max}, field::stocktake_title));
+  DAYMARK_TRY(out.title,
+              internal::read_plain_text(in, {0, title_size_max}, field::stocktake_title));
   DAYMARK_TRY(out.number, in.read_array_of_bytes<sizeof out.number>());
   DAYMARK_CHECK(read_window(in, out));
-  DAYMARK_TRY(out.halls, read_halls(in));
+  DAYMARK_TRY(out.halls, read_sites(in));
   DAYMARK_TRY(out.beacons, read_beacons(in));
   DAYMARK_TRY(out.expected, read_hashes(in));
   DAYMARK_CHECK(in.expect_end());
@@ -177,8 +178,8 @@ std::vector<Byte> print_challenge(const Challenge& challenge) {
     out.put_unsigned(static_cast<std::uint64_t>(challenge.from.value));
     out.put_unsigned(static_cast<std::uint64_t>(challenge.until.value));
     out.open_array(challenge.halls.size());
-    for (const Site& hall : challenge.halls)
-      put_hall(out, hall);
+    for (const Site& site : challenge.halls)
+      put_site(out, site);
     out.open_array(challenge.beacons.size());
     for (const ListeningBeacon& beacon : challenge.beacons)
       put_beacon(out, beacon);

@@ -75,7 +75,7 @@ Challenge whole_challenge() {
   return out;
 }
 
-TEST(Challenge, EveryBeginningIsRefused) {
+TEST(Challenge, TruncatedFileIsRejected) {
   const std::vector<Byte> file = print_challenge(whole_challenge());
   ASSERT_TRUE(parse_challenge(file));
   for (std::size_t size = 0; size < file.size(); ++size)
@@ -109,7 +109,7 @@ TEST(Challenge, EachFieldHasItsBounds) {
   }
 }
 
-TEST(Challenge, HoldsNoMoreHallsThanStated) {
+TEST(Challenge, LimitsTheNumberOfSites) {
   Challenge many;
   many.until = {1};
   for (std::size_t i = 0; i < halls_max; ++i)
@@ -137,7 +137,7 @@ RC_GTEST_PROP(ExpectedList, ReadsWhatItWrote, ()) {
   RC_ASSERT(!parse_challenge(file).has_value());
 }
 
-TEST(ExpectedList, HoldsNormalSerialsAlone) {
+TEST(ExpectedList, AcceptsOnlyNormalisedSerials) {
   for (const char* serial : {"", "abc", "0123", "12-3", "12 3", "\x7F"}) {
     const ExpectedList list{{}, {{serial, "", "", ""}}};
     EXPECT_FALSE(parse_expected(print_expected(list))) << serial;
@@ -148,7 +148,7 @@ TEST(ExpectedList, HoldsNormalSerialsAlone) {
     EXPECT_FALSE(parse_expected(ByteView(file).first(size))) << size;
 }
 
-TEST(Serial, IsOneInEverySpelling) {
+TEST(Serial, SpellingsCompareEqual) {
   const std::pair<const char*, const char*> spellings[] = {
       {"1650324012345", "1650324012345"},
       {" 01650324-012345\t", "1650324012345"},

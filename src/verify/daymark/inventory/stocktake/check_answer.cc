@@ -24,13 +24,13 @@ constexpr std::size_t server_devices_most = 16;
 
 /// An answer does not link the certificate to the signing key. That needs a credential activation,
 /// which the auditor has to run before trusting the key.
-Errc judge_endorsement(ByteView der, const Questions& questions) {
+Errc check_endorsement(ByteView der, const CheckContext& context) {
   const auto certificate = evidence::read_ek_certificate(der);
   if (!certificate) return errc::stocktake_ek_missing;
   if (evidence::is_software_tpm(*certificate)) return errc::stocktake_ek_software;
-  if (!questions.tpm_authorities) return errc::stocktake_ek_unchecked;
-  const Result<evidence::EkAuthorities>& makers = *questions.tpm_authorities;
-  const bool issued = makers && makers->check(der, questions.as_of);
+  if (!context.tpm_authorities) return errc::stocktake_ek_unchecked;
+  const Result<evidence::EkAuthorities>& makers = *context.tpm_authorities;
+  const bool issued = makers && makers->check(der, context.as_of);
   return issued ? errc::stocktake_ek_trusted : errc::stocktake_ek_issuer;
 }
 
@@ -39,10 +39,10 @@ std::string first_word(std::string_view text) {
   return std::string(text.substr(0, text.find(' ')));
 }
 
-class AnswerHearing {
+class AnswerChecker {
  public:
-  AnswerHearing(const Questions& questions, StocktakeAnswer answer, Testimony& out)
-      : questions_(questions),
+  AnswerChecker(const CheckContext& context, StocktakeAnswer answer, CheckedAnswer& out)
+      : context_(context),
         answer_(std::move(answer)),
         statement_(answer_.statement),
         number_(number_for(statement_.challenge, statement_.key)),
@@ -54,19 +54,19 @@ class AnswerHearing {
         evidence::parse_host_description(statement_.description);
     if (!described) return refuse_all(described.error());
     take_claims(*described);
-    const auto posed =
-        std::ranges::find(questions_.challenges, statement_.challenge, &PosedChallenge::digest);
-    if (posed == questions_.challenges.end()) {
+    const auto issued =
+        std::ranges::find(context_.challenges, statement_.challenge, &IssuedChallenge::digest);
+    if (issued == context_.challenges.end()) {
       return refuse_all({errc::stocktake_other_challenge, no_field, 0});
     }
-    judge_sighting(see_answer(questions_.challenges, posed->challenge, answer_));
-    out_.time = out_.host.time.value_or(posed->challenge.from);
+    apply_location(check_location(context_.challenges, issued->challenge, answer_));
+    out_.time = out_.host.time.value_or(issued->challenge.from);
     if (out_.host.refused) return;
-    judge_description();
+    check_description();
     for (SignedReport& one : answer_.statement.reports)
-      judge_report(one);
-    name_the_silent();
-    name_the_crowd();
+      check_gpu_report(one);
+    flag_unsigned_gpus();
+    flag_too_many_gpus();
   }
 
  private:
@@ -97,18 +97,18 @@ class AnswerHearing {
     }
   }
 
-  void judge_sighting(const Sighting& sighting) {
+  void apply_location(const LocationCheck& location) {
     out_.place = normal_serial(statement_.hall);
-    if (sighting.is_named) {
-      const order::PlaceE7& place = sighting.hall->place;
+    if (location.is_named) {
+      const order::PlaceE7& place = location.hall->place;
       out_.place += '\n' + std::to_string(place.latitude) + ' ' + std::to_string(place.longitude);
     }
-    const bool is_told = sighting.is_named || statement_.hall.empty();
-    if (sighting.hall != nullptr && is_told) out_.host.hall = sighting.hall->name;
-    out_.host.km_most = sighting.km_most;
-    out_.host.time = sighting.time;
-    out_.far = sighting.far;
-    if (sighting.time_reason.code != Errc{}) refuse_all(sighting.time_reason);
+    const bool is_told = location.is_named || statement_.hall.empty();
+    if (location.hall != nullptr && is_told) out_.host.hall = location.hall->name;
+    out_.host.km_most = location.km_most;
+    out_.host.time = location.time;
+    out_.far = location.far;
+    if (location.time_reason.code != Errc{}) refuse_all(location.time_reason);
   }
 
   /// Finds the auditor's copy of the signing key. Only the attributes of that copy can be trusted.
@@ -116,15 +116,15 @@ class AnswerHearing {
     const auto key = evidence::TpmKey::parse(encoded);
     if (!key) return nullptr;
     const auto found = std::ranges::find_if(
-        questions_.tpms, [&](const KnownTpm& one) { return one.key.same_key(*key); });
-    return found == questions_.tpms.end() ? nullptr : &*found;
+        context_.tpms, [&](const KnownTpm& one) { return one.key.same_key(*key); });
+    return found == context_.tpms.end() ? nullptr : &*found;
   }
 
-  void judge_description() {
+  void check_description() {
     evidence::HostEvidence evidence{statement_.description, {}, {}};
     evidence::TpmQuoteOptions options;
     options.nonce = std::vector<Byte>(number_.begin(), number_.end());
-    options.as_of = questions_.as_of;
+    options.as_of = context_.as_of;
     const KnownTpm* known = nullptr;
     if (statement_.tpm) {
       const TpmStatement& tpm = *statement_.tpm;
@@ -144,7 +144,7 @@ class AnswerHearing {
       return;
     }
     const Errc worth =
-        statement_.tpm ? judge_tpm(*statement_.tpm, known) : errc::stocktake_host_word;
+        statement_.tpm ? check_tpm(*statement_.tpm, known) : errc::stocktake_host_word;
     for (Claim& claim : out_.claims) {
       claim.level = out_.host.level;
       claim.reason.code = worth;
@@ -152,10 +152,10 @@ class AnswerHearing {
   }
 
   /// Determines the evidence level of a host with this TPM. An invalid certificate prevents L2.
-  Errc judge_tpm(const TpmStatement& tpm, const KnownTpm* known) {
+  Errc check_tpm(const TpmStatement& tpm, const KnownTpm* known) {
     HostResult& host = out_.host;
     host.tpm = crypto::sha256(known != nullptr ? known->encoded : tpm.key);
-    host.tpm_certificate = judge_endorsement(tpm.endorsement, questions_);
+    host.tpm_certificate = check_endorsement(tpm.endorsement, context_);
     if (host.tpm_certificate != errc::stocktake_ek_missing) {
       out_.endorsement = crypto::sha256(tpm.endorsement);
     }
@@ -173,8 +173,8 @@ class AnswerHearing {
   Claim& claim_for(const SignedReport& report) {
     const auto found = std::ranges::find(out_.claims, report.uuid, &Claim::uuid);
     const auto place = static_cast<std::size_t>(found - out_.claims.begin());
-    if (place < heard_.size() && !heard_[place]) {
-      heard_[place] = true;
+    if (place < has_report_.size() && !has_report_[place]) {
+      has_report_[place] = true;
       return *found;
     }
     Claim& extra = out_.claims.emplace_back();
@@ -184,10 +184,10 @@ class AnswerHearing {
   }
 
   /// A GPU's own signature counts regardless of the level of the host's description.
-  void judge_report(SignedReport& report) {
-    if (heard_.empty()) heard_.resize(out_.claims.size());
+  void check_gpu_report(SignedReport& report) {
+    if (has_report_.empty()) has_report_.resize(out_.claims.size());
     Claim& claim = claim_for(report);
-    if (report.kind != nvidia_kind || questions_.reports == nullptr) {
+    if (report.kind != nvidia_kind || context_.reports == nullptr) {
       if (claim.holds) claim.reason.code = errc::stocktake_report_kind;
       return;
     }
@@ -206,15 +206,15 @@ class AnswerHearing {
 
   /// Revocation responses about other devices don't affect the result for this report.
   [[nodiscard]] evidence::CheckedReport check(const evidence::NvidiaEvidence& report) const {
-    evidence::VerifyOptions options{.nonce = number_, .as_of = questions_.as_of};
-    options.answers = questions_.revocation;
-    options.references = questions_.references;
-    evidence::CheckedReport out = check_report(*questions_.reports, report, options);
+    evidence::VerifyOptions options{.nonce = number_, .as_of = context_.as_of};
+    options.answers = context_.revocation;
+    options.references = context_.references;
+    evidence::CheckedReport out = check_report(*context_.reports, report, options);
     if (options.answers == nullptr || out.verdict.genuine.finding != evidence::Finding::unknown) {
       return out;
     }
     options.answers = nullptr;
-    return check_report(*questions_.reports, report, options);
+    return check_report(*context_.reports, report, options);
   }
 
   void take_signature(Claim& claim, const evidence::CheckedReport& checked) const {
@@ -232,36 +232,36 @@ class AnswerHearing {
 
   /// If one GPU signs, confidential mode is on, so a GPU beside it that does not sign may be a
   /// dummy.
-  void name_the_silent() {
+  void flag_unsigned_gpus() {
     if (std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
     for (Claim& claim : out_.claims) {
       if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_silent, no_field, 0};
     }
   }
 
-  void name_the_crowd() {
+  void flag_too_many_gpus() {
     if (out_.claims.size() <= server_devices_most) return;
     for (Claim& claim : out_.claims) {
       if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_crowded, no_field, 0};
     }
   }
 
-  const Questions& questions_;
+  const CheckContext& context_;
   StocktakeAnswer answer_;
   const HostStatement& statement_;
   Digest number_;
-  Testimony& out_;
-  std::vector<bool> heard_;  ///< For each described device, whether a report was checked.
+  CheckedAnswer& out_;
+  std::vector<bool> has_report_;  ///< For each described device, whether a report was checked.
 };
 
 }  // namespace
 
-Testimony hear_answer(const Questions& questions, const std::string& file, ByteView content) {
-  Testimony out;
+CheckedAnswer check_answer(const CheckContext& context, const std::string& file, ByteView content) {
+  CheckedAnswer out;
   out.host.file = file;
   Result<StocktakeAnswer> answer = parse_answer(content);
   if (answer) {
-    AnswerHearing(questions, *std::move(answer), out).run();
+    AnswerChecker(context, *std::move(answer), out).run();
   } else {
     out.host.refused = true;
     out.host.reason = answer.error();

@@ -14,7 +14,7 @@
 namespace daymark::stocktake::internal {
 
 /// A challenge that answers may refer to, without its serial hashes.
-struct PosedChallenge {
+struct IssuedChallenge {
   Challenge challenge;
   Digest digest{};
 };
@@ -25,8 +25,8 @@ struct KnownTpm {
 };
 
 /// Everything that is needed to verify an answer. Threads share it, so it must not change.
-struct Questions {
-  std::vector<PosedChallenge> challenges;
+struct CheckContext {
+  std::vector<IssuedChallenge> challenges;
   const evidence::NvidiaVerifier* reports = nullptr;
   UnixMillis as_of;
   std::vector<KnownTpm> tpms;
@@ -53,7 +53,7 @@ struct Claim {
 };
 
 /// The result of verifying one answer.
-struct Testimony {
+struct CheckedAnswer {
   HostResult host;
   /// The self-reported site together with its coordinates, which distinguish sites of the same
   /// name. Empty if the host names no site.
@@ -68,11 +68,11 @@ struct Testimony {
 };
 
 /// This is thread-safe.
-[[nodiscard]] Testimony hear_answer(const Questions& questions, const std::string& file,
-                                    ByteView content);
+[[nodiscard]] CheckedAnswer check_answer(const CheckContext& context, const std::string& file,
+                                         ByteView content);
 
 /// What the beacon receipts show about one answer.
-struct Sighting {
+struct LocationCheck {
   const Site* hall = nullptr;      ///< The site that the answer names, or else the best fit.
   bool is_named = false;           ///< True if the answer names that site.
   std::optional<double> km_most;   ///< The upper bound on the distance from that site.
@@ -81,11 +81,12 @@ struct Sighting {
   Error far{};
 };
 
-/// `challenge` is the one that was answered, and must be among `posed`.
-[[nodiscard]] Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& challenge,
-                                  const StocktakeAnswer& answer);
+/// `challenge` is the one that was answered, and must be among `issued`.
+[[nodiscard]] LocationCheck check_location(std::span<const IssuedChallenge> issued,
+                                           const Challenge& challenge,
+                                           const StocktakeAnswer& answer);
 
 /// True if these are two spellings of the same site.
-[[nodiscard]] bool is_same_hall(const std::string& a, const std::string& b);
+[[nodiscard]] bool is_same_site(const std::string& a, const std::string& b);
 
 }  // namespace daymark::stocktake::internal

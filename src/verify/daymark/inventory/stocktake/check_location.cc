@@ -17,7 +17,7 @@ constexpr double nanos_per_ms = 1e6;
 constexpr double metres_per_km = 1e3;
 
 /// A beacon's statement that the answer was within `km` of `place` at `time`.
-struct Timing {
+struct Measurement {
   geo::LatLon place;
   double km = 0;
   UnixMillis time;
@@ -29,8 +29,9 @@ geo::LatLon place_of(const order::PlaceE7& place) {
 }
 
 /// Invalid receipts are ignored.
-std::vector<Timing> timings_of(const Challenge& challenge, const StocktakeAnswer& answer) {
-  std::vector<Timing> out;
+std::vector<Measurement> measurements_of(const Challenge& challenge,
+                                         const StocktakeAnswer& answer) {
+  std::vector<Measurement> out;
   for (const BeaconReceipt& one : answer.receipts) {
     const auto beacon = std::ranges::find(challenge.beacons, one.beacon, &ListeningBeacon::key);
     if (beacon == challenge.beacons.end()) continue;
@@ -49,25 +50,25 @@ std::vector<Timing> timings_of(const Challenge& challenge, const StocktakeAnswer
 
 /// Returns the upper bound on the distance from the site. This is the distance from the site to a
 /// beacon, plus the distance that light can have travelled from there.
-double km_most_from(const Site& hall, const std::vector<Timing>& timings) {
-  const geo::LatLon centre = place_of(hall.place);
+double km_most_from(const Site& site, const std::vector<Measurement>& measurements) {
+  const geo::LatLon centre = place_of(site.place);
   double out = std::numeric_limits<double>::infinity();
-  for (const Timing& one : timings)
+  for (const Measurement& one : measurements)
     out = std::min(out, geo::distance(centre, one.place).value / metres_per_km + one.km);
   return out;
 }
 
 /// Finds the site that the host names, in any spelling. It may belong to another challenge, because
 /// a host may answer every challenge that it receives. Returns null for an unknown site.
-const Site* hall_named(std::span<const PosedChallenge> posed, const Challenge& challenge,
-                       const std::string& name) {
+const Site* find_site(std::span<const IssuedChallenge> issued, const Challenge& challenge,
+                      const std::string& name) {
   const auto found_in = [&](const Challenge& where) -> const Site* {
     const auto found = std::ranges::find_if(
-        where.halls, [&](const Site& hall) { return is_same_hall(hall.name, name); });
+        where.halls, [&](const Site& site) { return is_same_site(site.name, name); });
     return found == where.halls.end() ? nullptr : &*found;
   };
   const Site* out = name.empty() ? nullptr : found_in(challenge);
-  for (const PosedChallenge& other : posed) {
+  for (const IssuedChallenge& other : issued) {
     if (out == nullptr && !name.empty()) out = found_in(other.challenge);
   }
   return out;
@@ -75,17 +76,19 @@ const Site* hall_named(std::span<const PosedChallenge> posed, const Challenge& c
 
 /// For a host that names no known site, returns the only site or the one that best fits its round
 /// trips.
-const Site* hall_fitting(const Challenge& challenge, const std::vector<Timing>& timings) {
+const Site* best_fitting_site(const Challenge& challenge,
+                              const std::vector<Measurement>& measurements) {
   if (challenge.halls.size() == 1) return &challenge.halls.front();
-  if (timings.empty()) return nullptr;
-  const auto reach = [&](const Site& hall) { return km_most_from(hall, timings); };
+  if (measurements.empty()) return nullptr;
+  const auto reach = [&](const Site& site) { return km_most_from(site, measurements); };
   return &*std::ranges::min_element(challenge.halls, {}, reach);
 }
 
 /// Uses the first beacon that saw the answer, because the answer existed by then.
-void judge_time(const Challenge& challenge, const std::vector<Timing>& timings, Sighting& out) {
-  if (timings.empty()) return;
-  const Timing& first = *std::ranges::min_element(timings, {}, &Timing::time);
+void check_time(const Challenge& challenge, const std::vector<Measurement>& measurements,
+                LocationCheck& out) {
+  if (measurements.empty()) return;
+  const Measurement& first = *std::ranges::min_element(measurements, {}, &Measurement::time);
   out.time = first.time;
   if (first.time + first.radius < challenge.from) out.time_reason.code = errc::stocktake_early;
   if (first.time - first.radius > challenge.until) out.time_reason.code = errc::stocktake_late;
@@ -93,22 +96,23 @@ void judge_time(const Challenge& challenge, const std::vector<Timing>& timings, 
 
 }  // namespace
 
-bool is_same_hall(const std::string& a, const std::string& b) {
+bool is_same_site(const std::string& a, const std::string& b) {
   return normal_serial(a) == normal_serial(b);
 }
 
-Sighting see_answer(std::span<const PosedChallenge> posed, const Challenge& challenge,
-                    const StocktakeAnswer& answer) {
-  Sighting out;
-  const std::vector<Timing> timings = timings_of(challenge, answer);
-  judge_time(challenge, timings, out);
+LocationCheck check_location(std::span<const IssuedChallenge> issued, const Challenge& challenge,
+                             const StocktakeAnswer& answer) {
+  LocationCheck out;
+  const std::vector<Measurement> measurements = measurements_of(challenge, answer);
+  check_time(challenge, measurements, out);
   // Otherwise a late host would do better by avoiding the beacons.
-  if (!challenge.beacons.empty() && timings.empty()) out.far.code = errc::stocktake_untimed;
+  if (!challenge.beacons.empty() && measurements.empty()) out.far.code = errc::stocktake_untimed;
   if (challenge.halls.empty()) return out;
-  out.hall = hall_named(posed, challenge, answer.statement.hall);
+  out.hall = find_site(issued, challenge, answer.statement.hall);
   out.is_named = out.hall != nullptr;
-  if (!out.is_named) out.hall = hall_fitting(challenge, timings);
-  if (out.hall != nullptr && !timings.empty()) out.km_most = km_most_from(*out.hall, timings);
+  if (!out.is_named) out.hall = best_fitting_site(challenge, measurements);
+  if (out.hall != nullptr && !measurements.empty())
+    out.km_most = km_most_from(*out.hall, measurements);
   if (out.km_most && out.hall->radius_km > 0 && *out.km_most > out.hall->radius_km) {
     out.far.code = errc::stocktake_far;
   }

@@ -120,7 +120,7 @@ TEST(Claims, SeveralKeysUnderOneSerialMeetOneRow) {
   EXPECT_EQ(total_of(out, GpuStatus::twice), 1U);
 }
 
-TEST(Claims, TheListsSiteCountsWithoutAHallInTheChallenge) {
+TEST(Claims, ListedSiteIsCheckedWithoutSitesInTheChallenge) {
   for (const auto& [stated, standing] :
        {std::pair("Shenzhen", GpuStatus::moved), std::pair("singapore", GpuStatus::present),
         std::pair("", GpuStatus::present)}) {
@@ -281,18 +281,18 @@ std::vector<std::size_t> numbers_in(const std::string& page, const char* pattern
   return out;
 }
 
-void check_totals(const StocktakeResult& judgement) {
-  const evidence::Basis all = basis_of(judgement);
-  RC_ASSERT(all.asked() == judgement.expected);
-  const std::string page = render_page(judgement);
+void check_totals(const StocktakeResult& result) {
+  const evidence::Basis all = basis_of(result);
+  RC_ASSERT(all.asked() == result.expected);
+  const std::string page = render_page(result);
   const std::string tiles = page.substr(page.find("<div class=\"counts\">"), 1000);
   std::size_t in_tiles = 0;
   for (const std::size_t count : numbers_in(tiles, "<b>([0-9]+)</b>"))
     in_tiles += count;
-  const std::size_t unexpected = count_of(judgement, GpuStatus::unexpected);
-  RC_ASSERT(in_tiles == judgement.expected + unexpected);
+  const std::size_t unexpected = count_of(result, GpuStatus::unexpected);
+  RC_ASSERT(in_tiles == result.expected + unexpected);
   const std::size_t sum = page.find("<tr class=\"sum\">");
-  const std::vector<std::size_t> expected{judgement.expected,
+  const std::vector<std::size_t> expected{result.expected,
                                           all.shown(),
                                           all.asked() - all.shown(),
                                           all.count(Strength::proved),
@@ -302,7 +302,7 @@ void check_totals(const StocktakeResult& judgement) {
             expected);
 }
 
-RC_GTEST_PROP(Claims, LosingAgeingOrSwappingEvidenceNeverStrengthensAJudgement,
+RC_GTEST_PROP(Claims, LosingAgeingOrSwappingEvidenceNeverStrengthensAResult,
               (bool first_signs, bool second_signs)) {
   const auto below = [](std::size_t end) {
     return *rc::gen::resize(100, rc::gen::inRange<std::size_t>(0, end));

@@ -28,25 +28,25 @@ void append_to(std::vector<ExpectedAccelerator>& out, const ExpectedList& expect
 
 bool checks_place(const Challenge& challenge) {
   return !challenge.beacons.empty() && !challenge.halls.empty() &&
-         std::ranges::all_of(challenge.halls, [](const Site& hall) { return hall.radius_km > 0; });
+         std::ranges::all_of(challenge.halls, [](const Site& site) { return site.radius_km > 0; });
 }
 
 }  // namespace
 
 struct InventoryComparison::State {
-  internal::Questions questions;
+  internal::CheckContext context;
   std::optional<evidence::NvidiaVerifier> own_verifier;
   const StocktakeResult* before = nullptr;
   std::vector<ExpectedAccelerator> expected;
   std::vector<WaitingAnswer> waiting;
   std::size_t waiting_bytes = 0;
-  std::vector<internal::Testimony> heard;
+  std::vector<internal::CheckedAnswer> checked_answers;
   StocktakeResult out;
 
-  void pose(const Challenge& challenge, const Digest& digest, const ExpectedList& list) {
+  void add_challenge(const Challenge& challenge, const Digest& digest, const ExpectedList& list) {
     append_to(expected, list);
-    internal::PosedChallenge& posed = questions.challenges.emplace_back(challenge, digest);
-    posed.challenge.expected = {};
+    internal::IssuedChallenge& issued = context.challenges.emplace_back(challenge, digest);
+    issued.challenge.expected = {};
     out.title += (out.title.empty() || challenge.title.empty() ? "" : ", ") + challenge.title;
     out.expected += list.accelerators.size();
     out.skipped_rows += list.skipped_rows;
@@ -56,13 +56,14 @@ struct InventoryComparison::State {
   }
 
   /// Verifies the buffered answers on all cores, preserving their order.
-  void hear_waiting() {
-    const std::size_t first = heard.size();
-    heard.resize(first + waiting.size());
+  void check_waiting() {
+    const std::size_t first = checked_answers.size();
+    checked_answers.resize(first + waiting.size());
     std::atomic<std::size_t> next{0};
     const auto run = [&] {
       for (std::size_t i = next++; i < waiting.size(); i = next++)
-        heard[first + i] = internal::hear_answer(questions, waiting[i].file, waiting[i].content);
+        checked_answers[first + i] =
+            internal::check_answer(context, waiting[i].file, waiting[i].content);
     };
     {
       const std::size_t cores = std::max(1U, std::thread::hardware_concurrency());
@@ -76,21 +77,21 @@ struct InventoryComparison::State {
   }
 };
 
-std::string_view name_of(GpuStatus standing) {
+std::string_view name_of(GpuStatus status) {
   constexpr std::array<std::string_view, 9> names{"present",   "unsigned",   "missing",
                                                   "twice",     "unexpected", "moved",
                                                   "elsewhere", "refused",    "vouched"};
-  return names.at(static_cast<std::size_t>(standing));
+  return names.at(static_cast<std::size_t>(status));
 }
 
-std::size_t count_of(const StocktakeResult& judgement, GpuStatus standing) {
+std::size_t count_of(const StocktakeResult& result, GpuStatus status) {
   return static_cast<std::size_t>(
-      std::ranges::count(judgement.accelerators, standing, &GpuResult::standing));
+      std::ranges::count(result.accelerators, status, &GpuResult::standing));
 }
 
-bool is_complete(const StocktakeResult& judgement) {
-  return count_of(judgement, GpuStatus::present) == judgement.accelerators.size() &&
-         std::ranges::none_of(judgement.hosts, &HostResult::refused);
+bool is_complete(const StocktakeResult& result) {
+  return count_of(result, GpuStatus::present) == result.accelerators.size() &&
+         std::ranges::none_of(result.hosts, &HostResult::refused);
 }
 
 Result<void> check_list(const Challenge& challenge, const ExpectedList& expected) {
@@ -102,29 +103,29 @@ InventoryComparison::InventoryComparison(const Challenge& challenge, const Diges
                                          const CompareOptions& options)
     : state_(std::make_unique<State>()) {
   State& state = *state_;
-  state.questions.as_of = options.as_of;
-  state.questions.reports = options.reports;
+  state.context.as_of = options.as_of;
+  state.context.reports = options.reports;
   if (options.reports == nullptr) {
     // This fails only if the crypto library lacks an algorithm. No report is accepted in that case.
     auto own = evidence::NvidiaVerifier::create();
-    if (own) state.questions.reports = &state.own_verifier.emplace(*std::move(own));
+    if (own) state.context.reports = &state.own_verifier.emplace(*std::move(own));
   }
   for (const std::vector<Byte>& encoded : options.tpm_keys) {
     auto key = evidence::TpmKey::parse(encoded);
-    if (key) state.questions.tpms.push_back({*std::move(key), encoded});
+    if (key) state.context.tpms.push_back({*std::move(key), encoded});
   }
   state.before = options.before;
   if (!options.tpm_authorities.empty()) {
-    state.questions.tpm_authorities = evidence::EkAuthorities::create(options.tpm_authorities);
+    state.context.tpm_authorities = evidence::EkAuthorities::create(options.tpm_authorities);
   }
-  state.questions.references = options.references;
-  state.questions.revocation = options.revocation;
+  state.context.references = options.references;
+  state.context.revocation = options.revocation;
   state.out.sample_seed = crypto::sha256(expected.salt);
   state.out.challenge = digest;
   state.out.as_of = options.as_of;
   state.out.rehearsal = options.rehearsal;
-  state.out.known_tpms = state.questions.tpms.size();
-  state.pose(challenge, digest, expected);
+  state.out.known_tpms = state.context.tpms.size();
+  state.add_challenge(challenge, digest, expected);
 }
 
 InventoryComparison::InventoryComparison(InventoryComparison&&) noexcept = default;
@@ -133,13 +134,13 @@ InventoryComparison::~InventoryComparison() = default;
 
 Result<void> InventoryComparison::add(const Challenge& challenge, const Digest& digest,
                                       const ExpectedList& expected) {
-  for (const internal::PosedChallenge& posed : state_->questions.challenges) {
-    const Challenge& other = posed.challenge;
+  for (const internal::IssuedChallenge& issued : state_->context.challenges) {
+    const Challenge& other = issued.challenge;
     if (challenge.from > other.until || other.from > challenge.until) {
       return fail(errc::stocktake_windows);
     }
   }
-  state_->pose(challenge, digest, expected);
+  state_->add_challenge(challenge, digest, expected);
   return ok();
 }
 
@@ -148,16 +149,16 @@ void InventoryComparison::take(const std::string& file, ByteView content) {
   state.waiting.push_back({file, {content.begin(), content.end()}});
   state.waiting_bytes += content.size();
   const bool is_enough = state.waiting.size() >= waiting_answers_max;
-  if (is_enough || state.waiting_bytes >= waiting_bytes_max) state.hear_waiting();
+  if (is_enough || state.waiting_bytes >= waiting_bytes_max) state.check_waiting();
 }
 
 StocktakeResult InventoryComparison::finish() && {
   State& state = *state_;
-  state.hear_waiting();
-  const internal::Comparison with{
-      internal::Listed(std::move(state.expected), state.questions.challenges),
-      internal::History(state.before)};
-  internal::match_answers(std::move(state.heard), with, state.out);
+  state.check_waiting();
+  const internal::ComparisonInput with{
+      internal::ListIndex(std::move(state.expected), state.context.challenges),
+      internal::PreviousResult(state.before)};
+  internal::compare_with_list(std::move(state.checked_answers), with, state.out);
   return std::move(state.out);
 }
 

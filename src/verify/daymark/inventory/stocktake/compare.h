@@ -50,7 +50,7 @@ enum class GpuStatus : unsigned char {
 };
 
 /// Returns the name that is used in JSON and CSV, such as "present", "unsigned" or "missing".
-[[nodiscard]] std::string_view name_of(GpuStatus standing);
+[[nodiscard]] std::string_view name_of(GpuStatus status);
 
 struct GpuResult {
   std::string serial;  ///< Normalised with normal_serial. Empty if none was stated.
@@ -124,10 +124,10 @@ struct StocktakeResult {
   std::size_t skipped_rows = 0;  ///< The total over all lists.
 };
 
-[[nodiscard]] std::size_t count_of(const StocktakeResult& judgement, GpuStatus standing);
+[[nodiscard]] std::size_t count_of(const StocktakeResult& result, GpuStatus status);
 
 /// True if every expected GPU is present and nothing else was found.
-[[nodiscard]] bool is_complete(const StocktakeResult& judgement);
+[[nodiscard]] bool is_complete(const StocktakeResult& result);
 
 struct CompareOptions {
   /// The time at which certificates must be valid.

@@ -24,9 +24,9 @@ bool may_be_same(const std::string& a, const std::string& b) {
   return a.empty() || b.empty() || a == b;
 }
 
-class StandingJudge {
+class StatusClassifier {
  public:
-  StandingJudge(const Comparison& with, const Shown& shown)
+  StatusClassifier(const ComparisonInput& with, const ReportedGpu& shown)
       : with_(with), shown_(shown), claim_(*shown.claim), host_(shown.answer->host) {
     out_.serial = claim_.serial;
     out_.model = claim_.model;
@@ -58,14 +58,14 @@ class StandingJudge {
       say(GpuStatus::unexpected,
           serial.empty() ? errc::stocktake_no_serial : errc::stocktake_unlisted);
     } else if (!is_another_model() && !is_moved()) {
-      judge_support();
+      classify_by_evidence();
     }
     return std::move(out_);
   }
 
  private:
-  void say(GpuStatus standing, Errc code, std::string words = {}) {
-    out_.standing = standing;
+  void say(GpuStatus status, Errc code, std::string words = {}) {
+    out_.standing = status;
     out_.reason = reason_of(code);
     out_.words = std::move(words);
   }
@@ -99,8 +99,10 @@ class StandingJudge {
     }
     const GpuResult* const before = with_.history.by_serial(claim_.serial);
     if (before != nullptr && is_changed_since(*before)) return true;
-    const auto fits = [&](const ExpectedAccelerator& row) { return Listed::fits(row, host_.hall); };
-    const bool is_compared = !host_.hall.empty() && with_.listed.compares_halls();
+    const auto fits = [&](const ExpectedAccelerator& row) {
+      return ListIndex::fits(row, host_.hall);
+    };
+    const bool is_compared = !host_.hall.empty() && with_.listed.compares_sites();
     if (!is_compared || std::ranges::any_of(rows_, fits)) return false;
     say(GpuStatus::moved, errc::stocktake_other_hall, rows_.front().hall);
     return true;
@@ -116,14 +118,14 @@ class StandingJudge {
     const bool is_same_host = may_be_same(before.host, host_.host) ||
                               with_.history.is_same_host(before.host, *shown_.answer);
     if (is_same_host &&
-        (may_be_same(before.hall, host_.hall) || is_same_hall(before.hall, host_.hall)))
+        (may_be_same(before.hall, host_.hall) || is_same_site(before.hall, host_.hall)))
       return false;
     say(GpuStatus::moved, errc::stocktake_moved, old_place);
     return true;
   }
 
   /// A GPU counts as present only if it signed itself.
-  void judge_support() {
+  void classify_by_evidence() {
     const GpuResult* const before = with_.history.by_serial(claim_.serial);
     const bool fell_silent = before != nullptr && before->device != Digest{};
     if (claim_.is_signed()) return say(GpuStatus::present, errc::stocktake_signed);
@@ -132,8 +134,8 @@ class StandingJudge {
     say(is_vouched ? GpuStatus::vouched : GpuStatus::declared, claim_.reason.code);
   }
 
-  const Comparison& with_;
-  const Shown& shown_;
+  const ComparisonInput& with_;
+  const ReportedGpu& shown_;
   const Claim& claim_;
   const HostResult& host_;
   std::span<const ExpectedAccelerator> rows_;
@@ -141,13 +143,13 @@ class StandingJudge {
 };
 
 /// Handles invalid answers from hosts that also sent a valid one.
-void forgive_second_tries(std::vector<Testimony>& answers) {
+void mark_superseded_answers(std::vector<CheckedAnswer>& answers) {
   std::map<std::pair<std::string_view, std::string_view>, bool> held;
-  for (const Testimony& answer : answers) {
+  for (const CheckedAnswer& answer : answers) {
     for (const Claim& claim : answer.claims)
       held[{claim.serial, claim.uuid}] |= claim.holds;
   }
-  for (Testimony& answer : answers) {
+  for (CheckedAnswer& answer : answers) {
     const bool is_made_good = answer.host.refused && !answer.claims.empty() &&
                               std::ranges::all_of(answer.claims, [&](const Claim& claim) {
                                 return held.at({claim.serial, claim.uuid});
@@ -158,38 +160,40 @@ void forgive_second_tries(std::vector<Testimony>& answers) {
   }
 }
 
-bool has_hall(std::span<const PosedChallenge> challenges, const std::string& name) {
-  const auto is_it = [&](const Site& one) { return is_same_hall(one.name, name); };
-  return std::ranges::any_of(challenges, [&](const PosedChallenge& posed) {
-    return std::ranges::any_of(posed.challenge.halls, is_it);
+bool has_site(std::span<const IssuedChallenge> challenges, const std::string& name) {
+  const auto is_it = [&](const Site& one) { return is_same_site(one.name, name); };
+  return std::ranges::any_of(challenges, [&](const IssuedChallenge& issued) {
+    return std::ranges::any_of(issued.challenge.halls, is_it);
   });
 }
 
 }  // namespace
 
-Listed::Listed(std::vector<ExpectedAccelerator> accelerators,
-               std::span<const PosedChallenge> challenges)
+ListIndex::ListIndex(std::vector<ExpectedAccelerator> accelerators,
+                     std::span<const IssuedChallenge> challenges)
     : rows_(std::move(accelerators)) {
-  std::set<std::string> halls;
+  std::set<std::string> sites;
   for (const ExpectedAccelerator& row : rows_)
-    halls.insert(row.hall);
-  const auto has_halls = [](const PosedChallenge& posed) { return !posed.challenge.halls.empty(); };
-  const auto is_asked = [&](const std::string& hall) { return has_hall(challenges, hall); };
-  compares_halls_ =
-      std::ranges::none_of(challenges, has_halls) || std::ranges::any_of(halls, is_asked);
+    sites.insert(row.hall);
+  const auto has_sites = [](const IssuedChallenge& issued) {
+    return !issued.challenge.halls.empty();
+  };
+  const auto is_asked = [&](const std::string& site) { return has_site(challenges, site); };
+  compares_sites_ =
+      std::ranges::none_of(challenges, has_sites) || std::ranges::any_of(sites, is_asked);
   std::ranges::stable_sort(
       rows_, {}, [](const ExpectedAccelerator& row) { return std::tie(row.serial, row.hall); });
 }
 
-std::span<const ExpectedAccelerator> Listed::rows_of(std::string_view serial) const {
+std::span<const ExpectedAccelerator> ListIndex::rows_of(std::string_view serial) const {
   const auto found = std::ranges::equal_range(
       rows_, serial, {},
       [](const ExpectedAccelerator& row) -> std::string_view { return row.serial; });
   return {found.begin(), found.end()};
 }
 
-std::span<const ExpectedAccelerator> Listed::rows_for(const Testimony& answer,
-                                                      const Claim& claim) const {
+std::span<const ExpectedAccelerator> ListIndex::rows_for(const CheckedAnswer& answer,
+                                                         const Claim& claim) const {
   std::span<const ExpectedAccelerator> out;
   if (chassis_of(claim.serial).empty()) out = rows_of(claim.serial);
   for (const std::string& server : answer.servers)
@@ -197,11 +201,11 @@ std::span<const ExpectedAccelerator> Listed::rows_for(const Testimony& answer,
   return out;
 }
 
-bool Listed::fits(const ExpectedAccelerator& row, const std::string& hall) {
-  return row.hall.empty() || is_same_hall(row.hall, hall);
+bool ListIndex::fits(const ExpectedAccelerator& row, const std::string& site) {
+  return row.hall.empty() || is_same_site(row.hall, site);
 }
 
-History::History(const StocktakeResult* before) {
+PreviousResult::PreviousResult(const StocktakeResult* before) {
   if (before == nullptr) return;
   for (const GpuResult& one : before->accelerators) {
     const bool was_there = one.standing != GpuStatus::missing &&
@@ -213,17 +217,17 @@ History::History(const StocktakeResult* before) {
   }
 }
 
-const GpuResult* History::by_serial(const std::string& serial) const {
+const GpuResult* PreviousResult::by_serial(const std::string& serial) const {
   const auto found = serials_.find(serial);
   return found == serials_.end() ? nullptr : found->second;
 }
 
-const GpuResult* History::by_device(const Digest& device) const {
+const GpuResult* PreviousResult::by_device(const Digest& device) const {
   const auto found = devices_.find(device);
   return found == devices_.end() ? nullptr : found->second;
 }
 
-bool History::is_same_host(const std::string& name, const Testimony& answer) const {
+bool PreviousResult::is_same_host(const std::string& name, const CheckedAnswer& answer) const {
   std::set<std::string_view> serials;
   std::size_t common = 0;
   for (const Claim& claim : answer.claims) {
@@ -233,25 +237,26 @@ bool History::is_same_host(const std::string& name, const Testimony& answer) con
   return common > 0 && 2 * common > std::max(serials.size(), host_sizes_.at(name));
 }
 
-std::size_t attention_rank(GpuStatus standing) {
-  return static_cast<std::size_t>(std::ranges::find(attention_order, standing) -
+std::size_t attention_rank(GpuStatus status) {
+  return static_cast<std::size_t>(std::ranges::find(attention_order, status) -
                                   attention_order.begin());
 }
 
-void match_answers(std::vector<Testimony> answers, const Comparison& with, StocktakeResult& out) {
-  std::vector<Shown> shown = gather_shown(answers, with.listed);
-  find_twice(shown, with.listed, with.history);
+void compare_with_list(std::vector<CheckedAnswer> answers, const ComparisonInput& with,
+                       StocktakeResult& out) {
+  std::vector<ReportedGpu> shown = merge_answers(answers, with.listed);
+  find_duplicates(shown, with.listed, with.history);
   out.accelerators.reserve(shown.size());
-  for (const Shown& one : shown)
-    out.accelerators.push_back(StandingJudge(with, one).judge());
+  for (const ReportedGpu& one : shown)
+    out.accelerators.push_back(StatusClassifier(with, one).judge());
   assign_rows(shown, with.listed, out.accelerators);
   std::ranges::sort(out.accelerators, {}, [](const GpuResult& one) {
     return std::tuple(attention_rank(one.standing), std::string_view(one.hall),
                       std::string_view(one.host), std::string_view(one.serial),
                       std::string_view(one.uuid));
   });
-  forgive_second_tries(answers);
-  for (Testimony& answer : answers)
+  mark_superseded_answers(answers);
+  for (CheckedAnswer& answer : answers)
     out.hosts.push_back(std::move(answer.host));
   std::ranges::stable_sort(out.hosts, {}, [](const HostResult& one) {
     return std::tuple(!one.refused, std::string_view(one.hall), std::string_view(one.host),

@@ -11,51 +11,52 @@
 namespace daymark::stocktake::internal {
 
 /// One GPU in one location, merged from all answers that report it there.
-struct Shown {
-  const Testimony* answer = nullptr;
+struct ReportedGpu {
+  const CheckedAnswer* answer = nullptr;
   const Claim* claim = nullptr;
   /// The index of its host. A host that answered twice has one index.
   std::size_t machine = 0;
-  Errc twice{};                  ///< The duplicate rule that it violates, or 0.
-  const Shown* other = nullptr;  ///< The entry that it conflicts with.
+  Errc twice{};                        ///< The duplicate rule that it violates, or 0.
+  const ReportedGpu* other = nullptr;  ///< The entry that it conflicts with.
 };
 
 /// The rows of the auditor's lists, indexed by serial.
-class Listed {
+class ListIndex {
  public:
-  Listed(std::vector<ExpectedAccelerator> accelerators, std::span<const PosedChallenge> challenges);
+  ListIndex(std::vector<ExpectedAccelerator> accelerators,
+            std::span<const IssuedChallenge> challenges);
 
   [[nodiscard]] std::span<const ExpectedAccelerator> rows_of(std::string_view serial) const;
 
   /// Returns the rows of the GPU's serial, or else the rows that list its host as a server.
-  [[nodiscard]] std::span<const ExpectedAccelerator> rows_for(const Testimony& answer,
+  [[nodiscard]] std::span<const ExpectedAccelerator> rows_for(const CheckedAnswer& answer,
                                                               const Claim& claim) const;
 
   [[nodiscard]] std::span<const ExpectedAccelerator> rows() const { return rows_; }
 
   /// False if the challenges have sites but the list uses none of their names. The hosts then have
   /// to answer with site names that can't be compared with the list.
-  [[nodiscard]] bool compares_halls() const { return compares_halls_; }
+  [[nodiscard]] bool compares_sites() const { return compares_sites_; }
 
   /// True if the row names this site or no site.
-  [[nodiscard]] static bool fits(const ExpectedAccelerator& row, const std::string& hall);
+  [[nodiscard]] static bool fits(const ExpectedAccelerator& row, const std::string& site);
 
  private:
   std::vector<ExpectedAccelerator> rows_;  ///< Sorted by serial, then by site.
-  bool compares_halls_ = true;
+  bool compares_sites_ = true;
 };
 
 /// The GPUs that were found in the previous stocktake.
-class History {
+class PreviousResult {
  public:
-  explicit History(const StocktakeResult* before);
+  explicit PreviousResult(const StocktakeResult* before);
 
   /// Returns null if the GPU was not found then.
   [[nodiscard]] const GpuResult* by_serial(const std::string& serial) const;
   [[nodiscard]] const GpuResult* by_device(const Digest& device) const;
 
   /// True if `answer` comes from the host that was called `name`, because most serials match.
-  [[nodiscard]] bool is_same_host(const std::string& name, const Testimony& answer) const;
+  [[nodiscard]] bool is_same_host(const std::string& name, const CheckedAnswer& answer) const;
 
  private:
   std::map<std::string_view, const GpuResult*> serials_;
@@ -65,30 +66,32 @@ class History {
 
 /// Returns each GPU once for each host that reports it. A rejected answer contributes only the
 /// listed GPUs that no other answer reports.
-[[nodiscard]] std::vector<Shown> gather_shown(std::span<const Testimony> answers,
-                                              const Listed& listed);
+[[nodiscard]] std::vector<ReportedGpu> merge_answers(std::span<const CheckedAnswer> answers,
+                                                     const ListIndex& listed);
 
 /// Finds a key, serial, chassis or TPM that is in two locations. If one location is better
 /// supported than all others (by a beacon, the previous result, a signature or the list), the GPU
 /// there keeps its status.
-void find_twice(std::vector<Shown>& shown, const Listed& listed, const History& history);
+void find_duplicates(std::vector<ReportedGpu>& shown, const ListIndex& listed,
+                     const PreviousResult& history);
 
 /// What the answers are compared with.
-struct Comparison {
-  Listed listed;
-  History history;
+struct ComparisonInput {
+  ListIndex listed;
+  PreviousResult history;
 };
 
 /// Assigns each row of the list to the best supported GPU that was reported for it, and appends the
-/// remaining rows as missing. `judged` has one entry for each element of `shown`, in the same
+/// remaining rows as missing. `results` has one entry for each element of `shown`, in the same
 /// order.
-void assign_rows(std::span<const Shown> shown, const Listed& listed,
-                 std::vector<GpuResult>& judged);
+void assign_rows(std::span<const ReportedGpu> shown, const ListIndex& listed,
+                 std::vector<GpuResult>& results);
 
 /// Returns the position of a status in attention_order.
-[[nodiscard]] std::size_t attention_rank(GpuStatus standing);
+[[nodiscard]] std::size_t attention_rank(GpuStatus status);
 
 /// Fills `out.accelerators` and `out.hosts`.
-void match_answers(std::vector<Testimony> answers, const Comparison& with, StocktakeResult& out);
+void compare_with_list(std::vector<CheckedAnswer> answers, const ComparisonInput& with,
+                       StocktakeResult& out);
 
 }  // namespace daymark::stocktake::internal

@@ -46,8 +46,8 @@ Claim refused_claim(std::string serial) {
   return out;
 }
 
-Testimony host_of(std::string name, std::vector<Claim> claims, std::string hall = {}) {
-  Testimony out;
+CheckedAnswer host_of(std::string name, std::vector<Claim> claims, std::string hall = {}) {
+  CheckedAnswer out;
   out.host.host = std::move(name);
   out.host.hall = hall;
   out.host.accelerators = claims.size();
@@ -66,11 +66,11 @@ ExpectedList list_of(const std::vector<std::string>& serials) {
   return out;
 }
 
-StocktakeResult matched(std::vector<Testimony> answers, const std::vector<std::string>& serials,
+StocktakeResult matched(std::vector<CheckedAnswer> answers, const std::vector<std::string>& serials,
                         const StocktakeResult* before = nullptr) {
   StocktakeResult out;
-  match_answers(std::move(answers), {Listed(list_of(serials).accelerators, {}), History(before)},
-                out);
+  compare_with_list(std::move(answers),
+                    {ListIndex(list_of(serials).accelerators, {}), PreviousResult(before)}, out);
   return out;
 }
 
@@ -81,9 +81,9 @@ std::string line_of_words(const std::string& serial, const std::string& host, Gp
   return serial + " " + host + " " + std::string(name_of(standing));
 }
 
-Lines lines_of_judgement(const StocktakeResult& judgement) {
+Lines lines_of_judgement(const StocktakeResult& result) {
   Lines out;
-  for (const GpuResult& one : judgement.accelerators)
+  for (const GpuResult& one : result.accelerators)
     out.insert(line_of_words(one.serial, one.host, one.standing));
   return out;
 }
@@ -91,9 +91,9 @@ Lines lines_of_judgement(const StocktakeResult& judgement) {
 /// A second implementation of the rules, which compares every pair.
 class NaiveMatcher {
  public:
-  NaiveMatcher(const std::vector<Testimony>& answers, const std::vector<std::string>& serials)
+  NaiveMatcher(const std::vector<CheckedAnswer>& answers, const std::vector<std::string>& serials)
       : serials_(serials) {
-    for (const Testimony& answer : answers)
+    for (const CheckedAnswer& answer : answers)
       take(answer);
   }
 
@@ -108,7 +108,7 @@ class NaiveMatcher {
     for (std::size_t i = 0; i < lines_.size(); ++i)
       out.insert(line_of_words(
           lines_[i].claim.serial, lines_[i].host,
-          standing_of(lines_[i], lines_[i].is_twice || by_serial[i] || crowds_board(lines_[i]))));
+          status_of(lines_[i], lines_[i].is_twice || by_serial[i] || crowds_board(lines_[i]))));
     add_missing_lines(out);
     return out;
   }
@@ -123,7 +123,7 @@ class NaiveMatcher {
   };
 
   /// Keeps one entry for each key of a serial, or else the best entry for the serial.
-  void take(const Testimony& answer) {
+  void take(const CheckedAnswer& answer) {
     std::set<std::string> done;
     for (const Claim& first : answer.claims) {
       if (!done.insert(first.serial).second) continue;
@@ -169,7 +169,7 @@ class NaiveMatcher {
     return hosts.size() == 1 || best_hosts == std::set<std::string>{one.host};
   }
 
-  [[nodiscard]] GpuStatus standing_of(const Line& one, bool is_twice) const {
+  [[nodiscard]] GpuStatus status_of(const Line& one, bool is_twice) const {
     if (!one.claim.holds) return GpuStatus::refused;
     if (is_twice) return GpuStatus::twice;
     if (std::ranges::count(serials_, one.claim.serial) == 0) return GpuStatus::unexpected;
@@ -198,8 +198,8 @@ Claim drawn_claim() {
   return kind == 1 ? unsigned_claim(serial) : signed_claim(serial, *rc::gen::inRange(0U, 9U));
 }
 
-RC_GTEST_PROP(JudgeMatch, AgreesWithTheNaiveMatcher, ()) {
-  std::vector<Testimony> answers;
+RC_GTEST_PROP(CompareList, AgreesWithTheNaiveMatcher, ()) {
+  std::vector<CheckedAnswer> answers;
   for (int i = *rc::gen::inRange(1, 5); i > 0; --i) {
     std::vector<Claim> claims(static_cast<std::size_t>(*rc::gen::inRange(1, 5)));
     std::ranges::generate(claims, drawn_claim);
@@ -229,18 +229,18 @@ class Fleet {
     return serial;
   }
 
-  [[nodiscard]] Testimony& some_host() {
+  [[nodiscard]] CheckedAnswer& some_host() {
     return answers[*rc::gen::inRange<std::size_t>(0, answers.size())];
   }
 
-  void cheat(Testimony& host, Claim claim, GpuStatus found) {
+  void cheat(CheckedAnswer& host, Claim claim, GpuStatus found) {
     claim.uuid = "cheat" + std::to_string(planted.size());
     planted.emplace_back(claim.serial, found);
     host.claims.push_back(std::move(claim));
   }
 
   /// The GPU whose key signs for the sold one. Nobody can tell which of the two is present.
-  void show_again(const Claim& shown, Testimony& host) {
+  void show_again(const Claim& shown, CheckedAnswer& host) {
     involved.insert(shown.serial);
     Claim again = shown;
     again.serial = sell();
@@ -252,14 +252,14 @@ class Fleet {
     const std::size_t count = answers.size();
     for (std::size_t i = 0; i < count; ++i) {
       if (*rc::gen::inRange(0, 3) != 0) continue;
-      Testimony first = answers[i];
+      CheckedAnswer first = answers[i];
       first.host.host += ".example";
       if (first.claims.size() > 2) first.claims.pop_back();
       answers.push_back(std::move(first));
     }
   }
 
-  std::vector<Testimony> answers;
+  std::vector<CheckedAnswer> answers;
   std::vector<std::string> listed;
   std::vector<std::pair<std::string, GpuStatus>> planted;
   std::set<std::string> honest;
@@ -316,13 +316,13 @@ const std::vector<Cheat>& cheats() {
   return all;
 }
 
-bool has_line(const StocktakeResult& judgement, const std::string& serial, GpuStatus standing) {
-  return std::ranges::any_of(judgement.accelerators, [&](const GpuResult& one) {
+bool has_line(const StocktakeResult& result, const std::string& serial, GpuStatus standing) {
+  return std::ranges::any_of(result.accelerators, [&](const GpuResult& one) {
     return one.serial == serial && one.standing == standing;
   });
 }
 
-RC_GTEST_PROP(JudgeMatch, FindsEveryCheatAndAccusesNoHonestOne, ()) {
+RC_GTEST_PROP(CompareList, FindsEveryCheatAndAccusesNoHonestOne, ()) {
   Fleet fleet;
   for (int i = *rc::gen::inRange(0, 8); i > 0; --i)
     (*rc::gen::elementOf(cheats()))(fleet);
@@ -339,7 +339,7 @@ RC_GTEST_PROP(JudgeMatch, FindsEveryCheatAndAccusesNoHonestOne, ()) {
   RC_ASSERT(is_complete(out) == fleet.planted.empty());
 }
 
-RC_GTEST_PROP(JudgeMatch, OrderOfAnswersChangesNothing, ()) {
+RC_GTEST_PROP(CompareList, OrderOfAnswersChangesNothing, ()) {
   Fleet fleet;
   for (int i = *rc::gen::inRange(0, 8); i > 0; --i)
     (*rc::gen::elementOf(cheats()))(fleet);
@@ -349,7 +349,7 @@ RC_GTEST_PROP(JudgeMatch, OrderOfAnswersChangesNothing, ()) {
   RC_ASSERT(lines_of_judgement(matched(fleet.answers, fleet.listed)) == lines);
 }
 
-RC_GTEST_PROP(JudgeMatch, MovedLabelsAreFoundByTheJudgementBefore, ()) {
+RC_GTEST_PROP(CompareList, PreviousResultRevealsSwappedLabels, ()) {
   Fleet fleet;
   const StocktakeResult before = matched(fleet.answers, fleet.listed);
   // The labels of two GPUs are swapped.
@@ -362,7 +362,7 @@ RC_GTEST_PROP(JudgeMatch, MovedLabelsAreFoundByTheJudgementBefore, ()) {
   RC_ASSERT(has_line(out, last.serial, GpuStatus::moved));
 }
 
-TEST(JudgeMatch, ModelsAndChipsContradictOnlyWhereBothAreKnown) {
+TEST(CompareList, ModelsAndChipsContradictOnlyWhereBothAreKnown) {
   EXPECT_TRUE(is_other_chip("NVIDIA H100 80GB HBM3", "GB202"));
   EXPECT_TRUE(is_other_chip("b200", "GH100"));
   EXPECT_TRUE(is_other_chip("HGX-B200-SXM", "GB202"));
@@ -375,7 +375,7 @@ TEST(JudgeMatch, ModelsAndChipsContradictOnlyWhereBothAreKnown) {
   EXPECT_FALSE(is_other_chip("H100", "")) << "nothing signed";
 }
 
-TEST(JudgeMatch, AStatedModelDiffersOnlyFromAListedOneThatIsKnown) {
+TEST(CompareList, AStatedModelDiffersOnlyFromAListedOneThatIsKnown) {
   EXPECT_TRUE(is_other_model("NVIDIA H200 141GB", "NVIDIA H20"));
   EXPECT_TRUE(is_other_model("h20", "NVIDIA H200"));
   EXPECT_TRUE(is_other_model("B200", "GeForce GT 710"));

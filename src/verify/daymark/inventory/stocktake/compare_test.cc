@@ -44,7 +44,7 @@ TEST(InventoryComparison, LabelsAreReadAsPeopleWriteThem) {
   EXPECT_TRUE(is_complete(take.judge()));
 }
 
-TEST(InventoryComparison, WhatNobodyShowsIsMissing) {
+TEST(InventoryComparison, UnreportedGpuIsMissing) {
   Stocktake take({"A1", "A2"});
   take.list.accelerators[1].model = "H100";
   take.answer({"node1", {}, devices_of({"A1"})});
@@ -55,7 +55,7 @@ TEST(InventoryComparison, WhatNobodyShowsIsMissing) {
   EXPECT_FALSE(is_complete(out));
 }
 
-TEST(InventoryComparison, WhatTheListDoesNotHaveIsUnexpected) {
+TEST(InventoryComparison, UnlistedGpuIsUnexpected) {
   Stocktake take({"A1"});
   take.answer({"node1", {}, {{"A1"}, {"A2"}, {"", true, "x", "GPU-x"}}});
   const StocktakeResult out = take.judge();
@@ -64,7 +64,7 @@ TEST(InventoryComparison, WhatTheListDoesNotHaveIsUnexpected) {
   EXPECT_FALSE(is_complete(out));
 }
 
-TEST(InventoryComparison, AHostsWordAloneIsNoSignature) {
+TEST(InventoryComparison, SelfReportedGpuIsNotPresent) {
   Stocktake take({"A1", "A2"});
   take.answer({"node1", {}, devices_of({"A1", "A2"}, false)});
   const StocktakeResult out = take.judge();
@@ -169,7 +169,7 @@ TEST(InventoryComparison, OtherDevicesDontSignForAccelerators) {
 }
 
 /// Two sites, each with a beacon.
-Stocktake two_halls(const std::vector<std::string>& serials) {
+Stocktake two_sites(const std::vector<std::string>& serials) {
   static const TestBeacon south = testing::beacon_at(1, shaoguan);
   static const TestBeacon north = testing::beacon_at(2, beijing);
   Stocktake out(serials);
@@ -188,8 +188,8 @@ TestTiming near(const std::string& hall, UnixMillis time = noon) {
   return {&beacon_of(hall), time, 0.2};
 }
 
-TEST(InventoryComparison, OneAcceleratorInTwoHallsIsFound) {
-  Stocktake take = two_halls({"A1", "B1"});
+TEST(InventoryComparison, OneGpuAtTwoSitesIsFound) {
+  Stocktake take = two_sites({"A1", "B1"});
   take.answer({"s1", "south", {{"A1"}}, nullptr, {near("south")}});
   take.answer({"n1", "north", {{"B1", true, "A1"}}, nullptr, {near("north")}});
   const StocktakeResult out = take.judge();
@@ -218,8 +218,8 @@ TEST(InventoryComparison, OneAcceleratorUnderTwoChallengesIsFound) {
 /// One host answers the challenges of two sites for its two GPUs, using the given site names.
 StocktakeResult judge_both(const std::string& north_name, const std::string& south_name,
                            bool is_timed) {
-  Stocktake north = two_halls({"A1", "A2"});
-  Stocktake south = two_halls({"B1"});
+  Stocktake north = two_sites({"A1", "A2"});
+  Stocktake south = two_sites({"B1"});
   north.challenge.halls = {{"north", beijing, 100}};
   south.challenge.halls = {{"south", shaoguan, 100}};
   if (!is_timed) {
@@ -239,7 +239,7 @@ StocktakeResult judge_both(const std::string& north_name, const std::string& sou
   return std::move(judge).finish();
 }
 
-TEST(InventoryComparison, AHostMayAnswerTheChallengesOfTwoHalls) {
+TEST(InventoryComparison, AHostMayAnswerTheChallengesOfTwoSites) {
   EXPECT_TRUE(is_complete(judge_both("", "", false)));
   EXPECT_TRUE(is_complete(judge_both("north", "north", false)));
   EXPECT_TRUE(is_complete(judge_both("north", "south", false))) << "each has one hall alone";
@@ -248,7 +248,7 @@ TEST(InventoryComparison, AHostMayAnswerTheChallengesOfTwoHalls) {
   EXPECT_EQ(told(relayed, "B1"), "present stocktake_signed");
 }
 
-TEST(InventoryComparison, ChallengesOfOtherDaysAreNotJudgedTogether) {
+TEST(InventoryComparison, ChallengesNeedOverlappingWindows) {
   Stocktake first({"A1"});
   Stocktake second({"A1"});
   second.challenge.from = noon + hours(1);
@@ -285,8 +285,8 @@ TEST(InventoryComparison, OneOfAHostsAcceleratorsInAnotherHostIsFound) {
   EXPECT_EQ(count_of(out, GpuStatus::present), 4U);
 }
 
-TEST(InventoryComparison, TheHostNearItsHallKeepsItsAccelerator) {
-  Stocktake take = two_halls({"A1", "B1"});
+TEST(InventoryComparison, TheHostNearItsSiteKeepsItsGpu) {
+  Stocktake take = two_sites({"A1", "B1"});
   take.answer({"s1", "south", {{"A1"}}, nullptr, {near("south")}});
   take.answer({"n1", "north", {{"B1", true, "A1"}}, nullptr, {{&beacon_of("north"), noon, 9}}});
   const StocktakeResult out = take.judge();
@@ -363,7 +363,7 @@ TEST(InventoryComparison, OneTpmForTwoHostsIsFound) {
 }
 
 TEST(InventoryComparison, AnAnswerFromAnotherCityIsNotHere) {
-  Stocktake take = two_halls({"A1", "A2", "A3"});
+  Stocktake take = two_sites({"A1", "A2", "A3"});
   // 1 ms corresponds to 150 km, and the site's radius is 100 km.
   take.answer(
       {"near", "south", {{"A1"}}, nullptr, {near("south"), {&beacon_of("north"), noon, 30}}});
@@ -381,7 +381,7 @@ TEST(InventoryComparison, AnAnswerFromAnotherCityIsNotHere) {
 }
 
 TEST(InventoryComparison, TheWayToTheBeaconCounts) {
-  Stocktake take = two_halls({"A1"});
+  Stocktake take = two_sites({"A1"});
   take.answer({"n1", "south", {{"A1"}}, nullptr, {near("north")}});
   const StocktakeResult out = take.judge();
   EXPECT_EQ(find(out, "A1").standing, GpuStatus::elsewhere);
@@ -392,8 +392,8 @@ TEST(InventoryComparison, TheWayToTheBeaconCounts) {
   EXPECT_NEAR(*out.hosts.front().km_most, km + 30, 0.1);
 }
 
-TEST(InventoryComparison, AHostThatNamesNoHallIsFoundByItsBeacons) {
-  Stocktake take = two_halls({"A1"});
+TEST(InventoryComparison, BeaconsLocateAHostThatNamesNoSite) {
+  Stocktake take = two_sites({"A1"});
   take.answer({"n1", "", {{"A1"}}, nullptr, {near("north")}});
   const StocktakeResult out = take.judge();
   EXPECT_EQ(told(out, "A1"), "present stocktake_signed");
@@ -401,7 +401,7 @@ TEST(InventoryComparison, AHostThatNamesNoHallIsFoundByItsBeacons) {
 }
 
 TEST(InventoryComparison, ReceiptsOfOtherSessionsShowNothing) {
-  Stocktake take = two_halls({"A1"});
+  Stocktake take = two_sites({"A1"});
   take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north")}});
   take.answer({"n1", "north", {{"A1"}}}, "without.answer");
   const auto with = parse_answer(take.files[0].second);
@@ -424,7 +424,7 @@ TEST(InventoryComparison, ReceiptsOfOtherSessionsShowNothing) {
 
 TEST(InventoryComparison, AnswersOutsideTheWindowAreRefused) {
   const auto at = [](UnixMillis time) {
-    Stocktake take = two_halls({"A1"});
+    Stocktake take = two_sites({"A1"});
     take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north", time)}});
     return told(take.judge(), "A1");
   };
@@ -435,12 +435,12 @@ TEST(InventoryComparison, AnswersOutsideTheWindowAreRefused) {
   EXPECT_EQ(at(noon + minutes(5) + Millis{21}), "refused stocktake_late");
 }
 
-TEST(InventoryComparison, WhatMovedSinceTheJudgementBeforeIsNamed) {
-  Stocktake before = two_halls({"A1", "A2", "A3", "A4", "A5", "A6"});
+TEST(InventoryComparison, MovesSinceThePreviousResultAreReported) {
+  Stocktake before = two_sites({"A1", "A2", "A3", "A4", "A5", "A6"});
   before.answer(
       {"s1", "south", devices_of({"A1", "A2", "A3", "A4", "A5"}), nullptr, {near("south")}});
   const StocktakeResult old = before.judge();
-  Stocktake take = two_halls({"A1", "A2", "A3", "A4", "A5", "A6"});
+  Stocktake take = two_sites({"A1", "A2", "A3", "A4", "A5", "A6"});
   take.options.before = &old;
   take.answer({"s1",
                "south",
@@ -457,7 +457,7 @@ TEST(InventoryComparison, WhatMovedSinceTheJudgementBeforeIsNamed) {
   EXPECT_EQ(told(out, "A6"), "moved stocktake_relabelled: A5");
 }
 
-TEST(InventoryComparison, WhatWasDoubtfulBeforeAccusesNobody) {
+TEST(InventoryComparison, DoubtfulPreviousEntriesAreIgnored) {
   Stocktake take({"A1"});
   take.answer({"node2", {}, {{"A1"}}});
   StocktakeResult old = take.judge();
@@ -470,8 +470,8 @@ TEST(InventoryComparison, WhatWasDoubtfulBeforeAccusesNobody) {
   }
 }
 
-TEST(InventoryComparison, TheListsHallsAreComparedAsPeopleWriteThem) {
-  Stocktake take = two_halls({"A1", "A2", "A3"});
+TEST(InventoryComparison, SiteNamesMatchInAnySpelling) {
+  Stocktake take = two_sites({"A1", "A2", "A3"});
   take.list.accelerators[0].hall = "North ";
   take.list.accelerators[1].hall = "SOUTH";
   take.list.accelerators[2].hall = "rack 7";
@@ -484,7 +484,7 @@ TEST(InventoryComparison, TheListsHallsAreComparedAsPeopleWriteThem) {
   EXPECT_EQ(told(take.judge(), "A3"), "present stocktake_signed") << "the list uses other names";
 }
 
-TEST(InventoryComparison, WhatIsNoAnswerIsPartOfTheJudgement) {
+TEST(InventoryComparison, MalformedAnswerIsPartOfTheResult) {
   Stocktake take({"A1"});
   take.files = {{"a.answer", {1, 2, 3}}, {"b.answer", {}}};
   take.files.emplace_back("c.answer", std::vector<Byte>(answer_size_max + 1));

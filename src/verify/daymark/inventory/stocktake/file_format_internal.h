@@ -12,32 +12,33 @@
 namespace daymark::stocktake::internal {
 
 /// A file is a CBOR array of `items` elements, the first of which is `magic`.
-struct FileForm {
+struct FileFormat {
   std::string_view magic;
   std::size_t items;
 };
 
 /// Reads only the first bytes of the file.
-[[nodiscard]] bool begins_as(ByteView file, const FileForm& form);
+[[nodiscard]] bool begins_as(ByteView file, const FileFormat& form);
 
 /// Errors: errc::stocktake_form.
-[[nodiscard]] Result<void> enter_file(cbor::Reader& in, const FileForm& form);
-void open_file(cbor::Writer& out, const FileForm& form);
+[[nodiscard]] Result<void> enter_file(cbor::Reader& in, const FileFormat& form);
+void open_file(cbor::Writer& out, const FileFormat& form);
 
-/// True if the text has no control characters, so that it is safe to print on a terminal.
-[[nodiscard]] bool is_words(std::string_view text);
+/// True if the text has no control characters. This is a rule of the stored formats, so it must not
+/// become as strict as is_safe_text.
+[[nodiscard]] bool is_plain_text(std::string_view text);
 
 /// Replaces control characters with spaces and truncates the text to at most `most` bytes, at a
 /// character boundary.
-[[nodiscard]] std::string fit_words(std::string_view text, std::size_t most);
+[[nodiscard]] std::string fit_text(std::string_view text, std::size_t most);
 
 /// The allowed length of a text, in bytes.
-struct WordSize {
+struct TextSize {
   std::size_t least;
   std::size_t most;
 };
 
 /// Errors: errc::stocktake_form, errc::cbor_*.
-[[nodiscard]] Result<std::string> read_words(cbor::Reader& in, WordSize size, FieldId field);
+[[nodiscard]] Result<std::string> read_plain_text(cbor::Reader& in, TextSize size, FieldId field);
 
 }  // namespace daymark::stocktake::internal

@@ -187,7 +187,7 @@ std::optional<CountCell> read_count(const std::string& written) {
   const std::string_view rest = trimmed(cell.substr(static_cast<std::size_t>(end - cell.data())));
   for (const std::string_view times : {"x", "X", "×", "*"}) {
     if (!rest.starts_with(times)) continue;
-    out.model = internal::fit_words(trimmed(rest.substr(times.size())), model_size_max);
+    out.model = internal::fit_text(trimmed(rest.substr(times.size())), model_size_max);
     return out;
   }
   constexpr std::array<std::string_view, 12> units{"",   ".0", ",0", ".00", ",00",  "卡",
@@ -270,7 +270,7 @@ class RowReader {
       const std::string where = name.empty() ? "" : fmt::format(", column {}", name);
       return refuse(serials.error().code, subject_,
                     fmt::format("line {}{}: \"{}\"", line.number, where,
-                                internal::fit_words(cell, 2 * serial_size_max)));
+                                internal::fit_text(cell, 2 * serial_size_max)));
     }
     const std::size_t before = out_.accelerators.size();
     for (const std::string& serial : *serials) {
@@ -289,7 +289,7 @@ class RowReader {
       const std::size_t wrong = cell ? column.place : place;
       return refuse(cell ? errc::shipping_serial : errc::shipping_count, subject_,
                     fmt::format("line {}, column {}: \"{}\"", line.number, header_.names[wrong],
-                                internal::fit_words(line.cells[wrong], 2 * serial_size_max)));
+                                internal::fit_text(line.cells[wrong], 2 * serial_size_max)));
     }
     for (std::size_t i = 0; i < cell->count; ++i) {
       DAYMARK_CHECK(add(row, line, column));
@@ -307,7 +307,7 @@ class RowReader {
   Outcome<void> add(const std::string& serial, const ListLine& line, const SerialColumn& column) {
     if (out_.accelerators.size() >= expected_max) return refuse(errc::shipping_size, subject_);
     const auto words = [&](const std::optional<std::size_t>& place, std::size_t most) {
-      return place ? internal::fit_words(line.cells[*place], most) : std::string();
+      return place ? internal::fit_text(line.cells[*place], most) : std::string();
     };
     out_.accelerators.push_back({serial, words(header_.columns.model, model_size_max),
                                  words(header_.columns.hall, name_size_max),
@@ -327,7 +327,7 @@ class RowReader {
       const std::string& name = header_.names[i];
       out.push_back(name.empty() ? line.cells[i] : fmt::format("{}: {}", name, line.cells[i]));
     }
-    return internal::fit_words(fmt::format("{}", fmt::join(out, "; ")), note_size_max);
+    return internal::fit_text(fmt::format("{}", fmt::join(out, "; ")), note_size_max);
   }
 
   void find_doubled() {

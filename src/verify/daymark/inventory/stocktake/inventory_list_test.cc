@@ -117,7 +117,7 @@ TEST(InventoryList, WhatIsNoSerialIsRefused) {
     EXPECT_EQ(code_of(none), errc::shipping_empty) << none;
 }
 
-TEST(InventoryList, ColumnsThatDoNotTellAreListed) {
+TEST(InventoryList, AmbiguousColumnsAreListed) {
   const std::string_view unclear = "Delivery\nKennung,Modell\n1650324012345,H100\n";
   const Failure why = refusal_of(unclear);
   EXPECT_EQ(why.error.code, errc::shipping_column);
@@ -132,7 +132,7 @@ TEST(InventoryList, ColumnsThatDoNotTellAreListed) {
   EXPECT_EQ(refusal_of("序號,x\n1,a\n2,b\n3,c\n").error.code, errc::shipping_rows);
 }
 
-TEST(InventoryList, TablesThatAreNoneAreRefused) {
+TEST(InventoryList, InvalidTablesAreRejected) {
   EXPECT_EQ(refusal_of("").error.code, errc::shipping_empty);
   EXPECT_EQ(refusal_of("serial,model\n").error.code, errc::shipping_empty);
   const Failure wide = refusal_of("serial,model\n1650324012345,H100,80 GB\n");

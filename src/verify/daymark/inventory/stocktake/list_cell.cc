@@ -33,7 +33,7 @@ bool says_none(std::string_view normal) {
 
 /// Removes the quoting that stops spreadsheets from converting a serial to a number: ="0165",
 /// '0165.
-std::string_view without_armour(std::string_view text) {
+std::string_view without_quoting(std::string_view text) {
   text = trimmed(text);
   if (text.starts_with("=\"") && text.ends_with('"') && text.size() > 2)
     return trimmed(text.substr(2, text.size() - 3));
@@ -129,12 +129,12 @@ std::vector<std::string_view> split_whole(std::string_view text) {
 }
 
 Result<std::string> checked(std::string serial) {
-  const bool is_one = serial.size() <= serial_size_max && is_words(serial);
+  const bool is_one = serial.size() <= serial_size_max && is_plain_text(serial);
   return is_one ? Result<std::string>(std::move(serial)) : fail(errc::shipping_serial);
 }
 
 Result<std::string> one_serial(std::string_view text) {
-  text = without_fraction(without_label(without_armour(text)));
+  text = without_fraction(without_label(without_quoting(text)));
   if (is_rounded(text)) return fail(errc::shipping_rounded);
   return checked(normal_serial(text));
 }
@@ -143,7 +143,7 @@ Result<std::string> one_serial(std::string_view text) {
 
 Result<std::vector<std::string>> serials_in(std::string_view cell) {
   constexpr std::array<std::string_view, 7> marks{",", ";", "|", "、", "，", "；", "\n"};
-  const std::string_view text = without_armour(cell);
+  const std::string_view text = without_quoting(cell);
   std::vector<std::string> out;
   if (says_none(normal_serial(text))) return out;
   if (is_rounded(text)) return fail(errc::shipping_rounded);

@@ -2,6 +2,7 @@
 #include <array>
 #include <span>
 
+#include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/list_header_internal.h"
 
 namespace daymark::stocktake::internal {
@@ -34,30 +35,26 @@ constexpr std::array<std::string_view, 7> count_names{"gpus", "accelerators", "n
 constexpr std::array<std::string_view, 16> model_words{
     "model", "型号", "型號", "product", "产品",   "產品",        "part", "pn",
     "sku",   "type", "item", "品名",    "modell", "description", "描述", "モデル"};
-constexpr std::array<std::string_view, 23> hall_words{
+constexpr std::array<std::string_view, 23> site_words{
     "hall",       "机房",   "機房",   "room",     "site",     "站点",     "站點",     "datacenter",
     "datacentre", "center", "centre", "dc",       "facility", "building", "location", "campus",
     "地点",       "地點",   "位置",   "standort", "place",    "city",     "拠点"};
 
 using Words = std::span<const std::string_view>;
 
-enum class Letter { small, capital, digit, foreign, none };
+enum class Letter { lower, upper, digit, non_ascii, none };
 
 Letter letter_of(char c) {
-  if (c >= 'a' && c <= 'z') return Letter::small;
-  if (c >= 'A' && c <= 'Z') return Letter::capital;
+  if (c >= 'a' && c <= 'z') return Letter::lower;
+  if (c >= 'A' && c <= 'Z') return Letter::upper;
   if (c >= '0' && c <= '9') return Letter::digit;
-  return static_cast<unsigned char>(c) >= 0x80 ? Letter::foreign : Letter::none;
+  return static_cast<unsigned char>(c) >= 0x80 ? Letter::non_ascii : Letter::none;
 }
 
 /// "SerialNo" and "GPU1" have two words each.
 bool begins_word(Letter before, Letter next) {
-  const bool is_first_of_word = before == Letter::capital && next == Letter::small;
+  const bool is_first_of_word = before == Letter::upper && next == Letter::lower;
   return before != next && !is_first_of_word;
-}
-
-char small(char c) {
-  return letter_of(c) == Letter::capital ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
 /// Returns the index of the first of `words` that the name contains, or nullopt.
@@ -161,10 +158,10 @@ ColumnName::ColumnName(std::string_view written) {
   Letter before = Letter::none;
   for (const char c : written) {
     const Letter next = letter_of(c);
-    text += small(c);
+    text += ascii_lower(c);
     if (next != Letter::none) {
       if (before == Letter::none || begins_word(before, next)) words.emplace_back();
-      words.back() += small(c);
+      words.back() += ascii_lower(c);
     }
     before = next;
   }
@@ -184,8 +181,9 @@ std::string ColumnName::family() const {
 }
 
 bool ColumnName::has(std::string_view word) const {
-  const bool is_foreign = std::ranges::any_of(
-      word, [](char c) { return letter_of(c) == Letter::foreign || letter_of(c) == Letter::none; });
+  const bool is_foreign = std::ranges::any_of(word, [](char c) {
+    return letter_of(c) == Letter::non_ascii || letter_of(c) == Letter::none;
+  });
   return is_foreign ? text.contains(word) : std::ranges::find(words, word) != words.end();
 }
 
@@ -205,7 +203,7 @@ ListColumns find_columns(const std::vector<std::string>& header,
     out.serials = {*server};
     out.count = static_cast<std::size_t>(count - names.begin());
   }
-  out.hall = surest_column(names, hall_words, out.serials);
+  out.hall = surest_column(names, site_words, out.serials);
   std::vector<std::size_t> taken = out.serials;
   if (out.hall) taken.push_back(*out.hall);
   out.model = model_column(names, taken);

@@ -17,7 +17,7 @@ using Named = std::pair<std::string_view, std::string_view>;
 /// name different sites. Posing as one host gains nothing, because each device counts once.
 class MachineNumbers {
  public:
-  std::size_t number_of(const Testimony& answer) {
+  std::size_t number_of(const CheckedAnswer& answer) {
     std::map<std::size_t, std::size_t> shared;
     for (const Claim& claim : answer.claims) {
       const auto known = devices_.equal_range(claim.uuid);
@@ -38,22 +38,22 @@ class MachineNumbers {
 
  private:
   struct Machine {
-    const Testimony* first = nullptr;
+    const CheckedAnswer* first = nullptr;
     std::size_t size = 0;
   };
 
-  static bool is_placed(const Testimony& answer) {
+  static bool is_placed(const CheckedAnswer& answer) {
     return answer.host.km_most && answer.far.code == Errc{};
   }
 
   /// A host that receives the challenges of two sites may name the only site of each. This is a
   /// contradiction only if beacons found it near both.
-  [[nodiscard]] bool may_be(std::size_t machine, const Testimony& answer) const {
-    const Testimony& first = *machines_[machine].first;
-    const bool is_one_hall =
+  [[nodiscard]] bool may_be(std::size_t machine, const CheckedAnswer& answer) const {
+    const CheckedAnswer& first = *machines_[machine].first;
+    const bool is_one_site =
         first.place.empty() || answer.place.empty() || first.place == answer.place;
     const bool is_one_name = !answer.host.host.empty() && first.host.host == answer.host.host;
-    return is_one_hall || (is_one_name && !(is_placed(first) && is_placed(answer)));
+    return is_one_site || (is_one_name && !(is_placed(first) && is_placed(answer)));
   }
 
   std::multimap<std::string_view, std::size_t> devices_;  ///< Maps a UUID to host indices.
@@ -61,7 +61,7 @@ class MachineNumbers {
 };
 
 /// Returns a value that is greater for better evidence of a GPU.
-auto strength_of(const Shown& shown) {
+auto strength_of(const ReportedGpu& shown) {
   const Claim& claim = *shown.claim;
   const bool is_near = shown.answer->far.code == Errc{};
   return std::tuple(claim.holds, claim.is_signed(), is_near, !claim.serial.empty(), claim.level);
@@ -69,13 +69,13 @@ auto strength_of(const Shown& shown) {
 
 /// Sorts by `key`, with the best evidence first, and lets `keep` select from each group.
 template <class Key, class Keep>
-void thin_out(std::vector<Shown>& all, const Key& key, const Keep& keep) {
-  std::ranges::stable_sort(all, [&](const Shown& a, const Shown& b) {
+void reduce_groups(std::vector<ReportedGpu>& all, const Key& key, const Keep& keep) {
+  std::ranges::stable_sort(all, [&](const ReportedGpu& a, const ReportedGpu& b) {
     const auto first = key(a);
     const auto second = key(b);
     return first != second ? first < second : strength_of(a) > strength_of(b);
   });
-  std::vector<Shown> kept;
+  std::vector<ReportedGpu> kept;
   for (std::size_t begin = 0, end = 0; begin < all.size(); begin = end) {
     while (end < all.size() && key(all[end]) == key(all[begin]))
       ++end;
@@ -84,30 +84,30 @@ void thin_out(std::vector<Shown>& all, const Key& key, const Keep& keep) {
   all = std::move(kept);
 }
 
-void keep_strongest(std::span<const Shown> group, std::vector<Shown>& out) {
+void keep_strongest(std::span<const ReportedGpu> group, std::vector<ReportedGpu>& out) {
   out.push_back(group.front());
 }
 
 /// GPUs on one board share a serial. They count separately if each signs with its own key.
-void keep_each_key(std::span<const Shown> group, std::vector<Shown>& out) {
+void keep_each_key(std::span<const ReportedGpu> group, std::vector<ReportedGpu>& out) {
   std::set<Digest> seen;
-  for (const Shown& one : group) {
+  for (const ReportedGpu& one : group) {
     const bool is_new = one.claim->is_signed() && seen.insert(one.claim->device).second;
     if (is_new || &one == &group.front()) out.push_back(one);
   }
 }
 
 /// Adds the GPUs from rejected answers that are listed and appear in no other answer.
-void add_refused(std::span<const Testimony> answers, const Listed& listed,
-                 std::vector<Shown>& out) {
+void add_refused(std::span<const CheckedAnswer> answers, const ListIndex& listed,
+                 std::vector<ReportedGpu>& out) {
   std::set<Named> seen;
   const auto is_new = [&](const Claim& claim) {
     return seen.insert({claim.serial, claim.uuid}).second;
   };
-  for (const Testimony& answer : answers) {
+  for (const CheckedAnswer& answer : answers) {
     if (!answer.host.refused) std::ranges::for_each(answer.claims, is_new);
   }
-  for (const Testimony& answer : answers) {
+  for (const CheckedAnswer& answer : answers) {
     if (!answer.host.refused) continue;
     for (const Claim& claim : answer.claims) {
       const bool is_asked = !listed.rows_for(answer, claim).empty();
@@ -118,22 +118,25 @@ void add_refused(std::span<const Testimony> answers, const Listed& listed,
 
 }  // namespace
 
-std::vector<Shown> gather_shown(std::span<const Testimony> answers, const Listed& listed) {
-  std::vector<Shown> out;
+std::vector<ReportedGpu> merge_answers(std::span<const CheckedAnswer> answers,
+                                       const ListIndex& listed) {
+  std::vector<ReportedGpu> out;
   MachineNumbers machines;
-  for (const Testimony& answer : answers) {
+  for (const CheckedAnswer& answer : answers) {
     if (answer.host.refused) continue;
     const std::size_t machine = machines.number_of(answer);
     for (const Claim& claim : answer.claims)
       out.push_back({&answer, &claim, machine});
   }
-  thin_out(
+  reduce_groups(
       out,
-      [](const Shown& one) { return std::pair(one.machine, std::string_view(one.claim->uuid)); },
+      [](const ReportedGpu& one) {
+        return std::pair(one.machine, std::string_view(one.claim->uuid));
+      },
       keep_strongest);
-  thin_out(
+  reduce_groups(
       out,
-      [](const Shown& one) {
+      [](const ReportedGpu& one) {
         const Claim& claim = *one.claim;
         const std::string_view uuid = claim.serial.empty() ? std::string_view(claim.uuid) : "";
         return std::tuple(one.machine, std::string_view(claim.serial), uuid);

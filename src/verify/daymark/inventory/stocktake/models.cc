@@ -5,6 +5,8 @@
 #include <set>
 #include <string>
 
+#include "daymark/base/text.h"
+
 namespace daymark::stocktake {
 
 namespace {
@@ -51,10 +53,6 @@ constexpr auto nvidia_models = std::to_array<std::array<std::string_view, 2>>({{
 constexpr std::array<std::string_view, 5> other_makers{"ASCEND", "ATLAS", "HUAWEI", "INSTINCT",
                                                        "AMD"};
 
-char capital_of(char c) {
-  return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-}
-
 bool is_part_of_word(char c) {
   return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
 }
@@ -67,12 +65,6 @@ bool has_word(std::string_view text, std::string_view word) {
     if (begins && (end == text.size() || !is_part_of_word(text[end]))) return true;
   }
   return false;
-}
-
-std::string in_capitals(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(), capital_of);
-  return out;
 }
 
 /// Returns the first word of each entry of nvidia_models that appears in the upper-case `text`.
@@ -89,7 +81,7 @@ std::set<std::string_view> nvidia_models_in(std::string_view text) {
 bool is_other_chip(std::string_view model, std::string_view chip) {
   const auto begins = [&](std::string_view known) { return chip.starts_with(known); };
   if (std::ranges::none_of(chips_known, begins)) return false;
-  const std::string text = in_capitals(model);
+  const std::string text = ascii_upper(model);
   bool is_named = false;
   for (const ModelOfChip& one : chips_of_models) {
     if (!has_word(text, one.model)) continue;
@@ -100,8 +92,8 @@ bool is_other_chip(std::string_view model, std::string_view chip) {
 }
 
 bool is_other_model(std::string_view listed, std::string_view stated) {
-  const std::string wanted = in_capitals(listed);
-  const std::string found = in_capitals(stated);
+  const std::string wanted = ascii_upper(listed);
+  const std::string found = ascii_upper(stated);
   // An answer has "not stated" if the driver names no model. The last name is for engineering
   // samples.
   if (found.empty() || found == "NOT STATED" || found == "NVIDIA GRAPHICS DEVICE") return false;

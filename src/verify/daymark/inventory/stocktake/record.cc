@@ -8,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/inventory/stocktake/answer.h"
@@ -18,7 +19,7 @@ namespace daymark::stocktake {
 
 namespace {
 
-constexpr internal::FileForm record_form{"daymark-stocktake-record-v1", 4};
+constexpr internal::FileFormat record_form{"daymark-stocktake-record-v1", 4};
 constexpr std::size_t how_items = 4;
 constexpr std::size_t answers_most = 1'000'000;
 constexpr std::size_t challenges_most = 1024;
@@ -92,7 +93,7 @@ Result<Record> read_record(ByteView file) {
   DAYMARK_TRY(const std::size_t answers, in.enter_array(answers_most));
   for (std::size_t i = 0; i < answers; ++i) {
     DAYMARK_CHECK(in.enter_array_of(2));
-    DAYMARK_TRY(std::string name, internal::read_words(in, {0, answer_name_max}, no_field));
+    DAYMARK_TRY(std::string name, internal::read_plain_text(in, {0, answer_name_max}, no_field));
     DAYMARK_TRY(const ByteView answer, in.read_bytes(0, record_size_max));
     out.answers.emplace_back(std::move(name), answer);
   }
@@ -114,13 +115,7 @@ bool is_record_file(ByteView file) {
 }
 
 std::string printable_name(std::string_view name) {
-  const std::vector<Byte> item = cbor::encode([&](cbor::Writer& out) { out.put_text(name); });
-  if (cbor::Reader(item).read_text(answer_name_max) && internal::is_words(name)) {
-    return std::string(name);
-  }
-  std::string out(name.substr(0, answer_name_max));
-  std::ranges::replace_if(out, [](char c) { return c < ' ' || c > '~'; }, '?');
-  return out;
+  return sanitise(utf8_prefix(name, answer_name_max));
 }
 
 RecordWriter::RecordWriter(FileCalls& calls, std::string path)

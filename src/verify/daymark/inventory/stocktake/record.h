@@ -50,8 +50,7 @@ struct Record {
 /// True if the file begins like a record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
-/// Returns a file name that is safe to print. If the name has any unprintable character, all bytes
-/// outside printable ASCII are replaced with "?".
+/// Returns a file name that is safe to print and short enough for a record.
 [[nodiscard]] std::string printable_name(std::string_view name);
 
 /// Writes a record one answer at a time, using little memory. The file appears atomically when

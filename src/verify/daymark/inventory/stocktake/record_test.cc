@@ -42,7 +42,7 @@ std::vector<Byte> record_bytes(const RecordHead& head = some_head()) {
   return read_file(files, "a").value_or(std::vector<Byte>{});
 }
 
-TEST(Record, ComesBack) {
+TEST(Record, RoundTrips) {
   const std::vector<Byte> file = record_bytes();
   EXPECT_TRUE(is_record_file(file));
   const auto read = parse_record(file);
@@ -60,7 +60,7 @@ TEST(Record, ComesBack) {
   }
 }
 
-TEST(Record, EveryBeginningIsRefused) {
+TEST(Record, TruncatedFileIsRejected) {
   const std::vector<Byte> file = record_bytes();
   for (std::size_t size = 0; size < file.size(); size += size < 200 ? 1 : 997)
     EXPECT_FALSE(parse_record(ByteView(file).first(size))) << size;
@@ -94,11 +94,12 @@ TEST(Record, AFaultLeavesWhatWasThere) {
   EXPECT_GT(struck, 15U);
 }
 
-TEST(Record, NamesOfFilesReachTerminalsPlain) {
+TEST(Record, FileNamesAreSanitised) {
   EXPECT_EQ(printable_name("hall/node1.answer"), "hall/node1.answer");
   EXPECT_EQ(printable_name("机房.answer"), "机房.answer");
   EXPECT_EQ(printable_name("a\x1B[2J\n"), "a?[2J?");
   EXPECT_EQ(printable_name("\xFFz"), "?z");
+  EXPECT_EQ(printable_name("机房\n\u200Fa"), "机房??a");
 }
 
 }  // namespace

@@ -25,12 +25,12 @@ std::string csv_line(const GpuResult& one, Language language, std::string_view r
 
 }  // namespace
 
-std::string to_csv(const StocktakeResult& judgement, Language language) {
+std::string to_csv(const StocktakeResult& result, Language language) {
   std::string out =
       "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about,"
       "listed_model,listed_hall,chassis,extra\r\n";
-  for (const GpuResult& one : judgement.accelerators)
-    out += csv_line(one, language, judgement.rehearsal ? "rehearsal" : "NVIDIA");
+  for (const GpuResult& one : result.accelerators)
+    out += csv_line(one, language, result.rehearsal ? "rehearsal" : "NVIDIA");
   return out;
 }
 

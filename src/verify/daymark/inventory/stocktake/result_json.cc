@@ -18,7 +18,7 @@ namespace {
 using nlohmann::json;
 using nlohmann::ordered_json;
 
-constexpr std::string_view judgement_format = "daymark stocktake judgement v1";
+constexpr std::string_view result_format = "daymark stocktake judgement v1";
 
 ordered_json reason_json(const Error& reason, Language language) {
   return {{"code", static_cast<unsigned>(reason.code)},
@@ -84,7 +84,7 @@ std::string lines_of(const Items& items, const Print& print) {
   return out + (out.size() == 1 ? "]" : "\n  ]");
 }
 
-std::optional<GpuStatus> standing_named(const std::string& name) {
+std::optional<GpuStatus> status_named(const std::string& name) {
   const auto found = std::ranges::find(attention_order, name, name_of);
   return found == attention_order.end() ? std::nullopt : std::optional(*found);
 }
@@ -94,10 +94,10 @@ Result<GpuResult> read_accelerator_line(const json& item) {
   DAYMARK_TRY(out.serial, daymark::internal::text_member(item, "serial"));
   DAYMARK_TRY(out.hall, daymark::internal::text_member(item, "hall"));
   DAYMARK_TRY(out.host, daymark::internal::text_member(item, "host"));
-  DAYMARK_TRY(const std::string standing, daymark::internal::text_member(item, "standing"));
+  DAYMARK_TRY(const std::string status, daymark::internal::text_member(item, "standing"));
   DAYMARK_TRY(const std::string level, daymark::internal::text_member(item, "level"));
   DAYMARK_TRY(const json* const device, daymark::internal::member(item, "device"));
-  const auto known = standing_named(standing);
+  const auto known = status_named(status);
   const bool is_level = level.size() == 2 && level[0] == 'L' && level[1] >= '0' &&
                         level[1] <= static_cast<char>('0' + level_max);
   if (!known || !is_level) return fail(errc::stocktake_before);
@@ -109,10 +109,10 @@ Result<GpuResult> read_accelerator_line(const json& item) {
   return out;
 }
 
-Result<StocktakeResult> read_judgement(const json& all) {
+Result<StocktakeResult> read_result(const json& all) {
   DAYMARK_TRY(const std::string format, daymark::internal::text_member(all, "format"));
   DAYMARK_TRY(const json* const items, daymark::internal::member(all, "accelerators"));
-  if (format != judgement_format || !items->is_array()) return fail(errc::stocktake_before);
+  if (format != result_format || !items->is_array()) return fail(errc::stocktake_before);
   StocktakeResult out;
   for (const json& item : *items) {
     if (!item.is_object()) return fail(errc::stocktake_before);
@@ -124,37 +124,37 @@ Result<StocktakeResult> read_judgement(const json& all) {
 
 }  // namespace
 
-std::string to_json(const StocktakeResult& judgement, Language language) {
+std::string to_json(const StocktakeResult& result, Language language) {
   ordered_json counts;
-  for (const GpuStatus standing : attention_order)
-    counts[std::string(name_of(standing))] = count_of(judgement, standing);
+  for (const GpuStatus status : attention_order)
+    counts[std::string(name_of(status))] = count_of(result, status);
   ordered_json challenges = ordered_json::array();
-  for (const ChallengeSummary& one : judgement.challenges)
+  for (const ChallengeSummary& one : result.challenges)
     challenges.push_back(challenge_json(one));
-  const ordered_json head{{"format", judgement_format},
-                          {"complete", is_complete(judgement)},
-                          {"rehearsal", judgement.rehearsal},
-                          {"title", judgement.title},
+  const ordered_json head{{"format", result_format},
+                          {"complete", is_complete(result)},
+                          {"rehearsal", result.rehearsal},
+                          {"title", result.title},
                           {"challenges", std::move(challenges)},
-                          {"as_of", to_rfc3339(judgement.as_of)},
-                          {"expected", judgement.expected},
-                          {"known_tpms", judgement.known_tpms},
-                          {"summary", summary_of(judgement, language)},
-                          {"basis", to_json(basis_of(judgement))},
+                          {"as_of", to_rfc3339(result.as_of)},
+                          {"expected", result.expected},
+                          {"known_tpms", result.known_tpms},
+                          {"summary", summary_of(result, language)},
+                          {"basis", to_json(basis_of(result))},
                           {"counts", std::move(counts)},
-                          {"limits", limits_of(judgement, language)}};
+                          {"limits", limits_of(result, language)}};
   std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);
   out.resize(out.rfind('\n'));  // Remove the closing brace.
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };
   const auto print_host = [&](const auto& one) { return host_json(one, language); };
-  return out + ",\n  \"accelerators\": " + lines_of(judgement.accelerators, print_accelerator) +
-         ",\n  \"hosts\": " + lines_of(judgement.hosts, print_host) + "\n}\n";
+  return out + ",\n  \"accelerators\": " + lines_of(result.accelerators, print_accelerator) +
+         ",\n  \"hosts\": " + lines_of(result.hosts, print_host) + "\n}\n";
 }
 
 Result<StocktakeResult> parse_judgement(std::string_view text) {
   const auto all = daymark::internal::parse_json(text);
   const Result<StocktakeResult> out =
-      all && all->is_object() ? read_judgement(*all) : fail(errc::stocktake_before);
+      all && all->is_object() ? read_result(*all) : fail(errc::stocktake_before);
   return out ? out : fail(errc::stocktake_before);
 }
 

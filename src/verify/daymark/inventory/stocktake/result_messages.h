@@ -17,21 +17,20 @@ inline constexpr std::array<GpuStatus, 9> attention_order{
     GpuStatus::declared, GpuStatus::vouched,    GpuStatus::present};
 
 /// Returns a heading such as "Shown twice".
-[[nodiscard]] std::string title_of(GpuStatus standing, Language language);
+[[nodiscard]] std::string title_of(GpuStatus status, Language language);
 
 /// Explains in one or two sentences what the status means and what to do about it.
-[[nodiscard]] std::string meaning_of(GpuStatus standing, Language language);
+[[nodiscard]] std::string meaning_of(GpuStatus status, Language language);
 
 /// Returns a sentence such as "Presence at the site is proved for 510 of 512 accelerators and not
 /// shown for 2 (source: …)."
-[[nodiscard]] std::string summary_of(const StocktakeResult& judgement, Language language);
+[[nodiscard]] std::string summary_of(const StocktakeResult& result, Language language);
 
 /// Returns the warning that this is a simulation, or an empty string if it is not.
-[[nodiscard]] std::string rehearsal_words(const StocktakeResult& judgement, Language language);
+[[nodiscard]] std::string rehearsal_words(const StocktakeResult& result, Language language);
 
 /// Returns sentences that describe what these answers can't show.
-[[nodiscard]] std::vector<std::string> limits_of(const StocktakeResult& judgement,
-                                                 Language language);
+[[nodiscard]] std::vector<std::string> limits_of(const StocktakeResult& result, Language language);
 
 /// GPUs of one host that have the same status for the same reason.
 struct GpuGroup {
@@ -40,13 +39,13 @@ struct GpuGroup {
 };
 
 /// Returns the groups with this status, sorted by site and host. They point into the result.
-[[nodiscard]] std::vector<GpuGroup> groups_of(const StocktakeResult& judgement, GpuStatus standing);
+[[nodiscard]] std::vector<GpuGroup> groups_of(const StocktakeResult& result, GpuStatus status);
 
 /// Joins the reason's sentence and its details: "This serial is stated in two places, …: north".
 [[nodiscard]] std::string reason_words(const Error& reason, const std::string& words,
                                        Language language);
 
 /// Returns "north, node7", or only one of the two if the other is unknown.
-[[nodiscard]] std::string place_words(const std::string& hall, const std::string& host);
+[[nodiscard]] std::string place_words(const std::string& site, const std::string& host);
 
 }  // namespace daymark::stocktake

@@ -9,16 +9,16 @@
 namespace daymark::stocktake {
 
 /// Returns a short summary: the counts, the first entries that need attention, and the limitations.
-[[nodiscard]] std::string to_text(const StocktakeResult& judgement,
+[[nodiscard]] std::string to_text(const StocktakeResult& result,
                                   Language language = Language::english);
 
 /// Returns RFC 4180 CSV with a header and one row per GPU. Text that a spreadsheet would treat as a
 /// formula is prefixed with an apostrophe.
-[[nodiscard]] std::string to_csv(const StocktakeResult& judgement,
+[[nodiscard]] std::string to_csv(const StocktakeResult& result,
                                  Language language = Language::english);
 
 /// Returns one object (docs/spec/inventory.md), with each GPU and each host on its own line.
-[[nodiscard]] std::string to_json(const StocktakeResult& judgement,
+[[nodiscard]] std::string to_json(const StocktakeResult& result,
                                   Language language = Language::english);
 
 /// Parses the output of to_json, but only the fields that a later comparison needs: each GPU's

@@ -75,7 +75,7 @@ TEST(StocktakeResult, TextIsShortWhereMuchIsWrong) {
   EXPECT_TRUE(text.contains("and 4990 more"));
 }
 
-TEST(StocktakeResult, RehearsalsSaySoEverywhere) {
+TEST(StocktakeResult, SimulationIsMarkedInEveryFormat) {
   for (const Language language : languages) {
     StocktakeResult out = complete();
     EXPECT_TRUE(rehearsal_words(out, language).empty());
@@ -101,7 +101,7 @@ TEST(StocktakeResult, CsvHasNoFormulas) {
   EXPECT_EQ(std::ranges::count(csv, '\n'), 3);
 }
 
-TEST(StocktakeResult, JsonComesBack) {
+TEST(StocktakeResult, JsonRoundTrips) {
   StocktakeResult out = troubled();
   out.accelerators[2].host = "node1";
   const auto read = parse_judgement(to_json(out));
@@ -115,7 +115,7 @@ TEST(StocktakeResult, JsonComesBack) {
   }
 }
 
-TEST(StocktakeResult, OtherJsonIsNone) {
+TEST(StocktakeResult, OtherJsonIsRejected) {
   const std::string good = to_json(complete());
   const auto with = [&](std::string_view what, std::string_view by) {
     std::string text = good;
@@ -139,9 +139,9 @@ TEST(StocktakeResult, ThePageNeedsNothingFromOutsideAndEscapes) {
 }
 
 TEST(StocktakeResult, ThePageSaysWhatItCantShow) {
-  const auto limits = [](const StocktakeResult& judgement) {
+  const auto limits = [](const StocktakeResult& result) {
     std::string out;
-    for (const std::string& one : limits_of(judgement, Language::english))
+    for (const std::string& one : limits_of(result, Language::english))
       out += one + "\n";
     return out;
   };
@@ -161,7 +161,7 @@ TEST(StocktakeResult, ThePageSaysWhatItCantShow) {
   }
 }
 
-TEST(StocktakeResult, EveryStandingHasWordsOfItsOwn) {
+TEST(StocktakeResult, EveryStatusHasItsOwnText) {
   for (const Language language : languages) {
     std::set<std::string> titles;
     for (const GpuStatus standing : attention_order) {

@@ -24,12 +24,12 @@ std::size_t sample_size(std::size_t population, const SamplePlan& plan) {
   return size;
 }
 
-Sample draw_sample(const StocktakeResult& judgement, const SamplePlan& plan) {
+Sample draw_sample(const StocktakeResult& result, const SamplePlan& plan) {
   std::vector<std::pair<Digest, const GpuResult*>> lots;
-  for (const GpuResult& one : judgement.accelerators) {
+  for (const GpuResult& one : result.accelerators) {
     if (!is_row(one) || basis_of(one).shown() == 0) continue;
     const std::string name = one.chassis + '\n' + one.serial + '\n' + one.uuid;
-    lots.emplace_back(hash_serial(judgement.sample_seed, name), &one);
+    lots.emplace_back(hash_serial(result.sample_seed, name), &one);
   }
   std::ranges::sort(lots);
   Sample out{lots.size(), {}};

@@ -27,6 +27,6 @@ struct Sample {
 };
 
 /// The same result always gives the same sample. Hosts can't predict it without the list's salt.
-[[nodiscard]] Sample draw_sample(const StocktakeResult& judgement, const SamplePlan& plan);
+[[nodiscard]] Sample draw_sample(const StocktakeResult& result, const SamplePlan& plan);
 
 }  // namespace daymark::stocktake

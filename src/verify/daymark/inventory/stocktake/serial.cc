@@ -1,5 +1,6 @@
 #include <array>
 
+#include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/challenge.h"
 
 namespace daymark::stocktake {
@@ -42,7 +43,7 @@ char cut_plain(std::string_view& text) {
   return first;
 }
 
-bool is_between(char c) {
+bool is_separator(char c) {
   return c == ' ' || (c >= '\t' && c <= '\r') || c == '-';
 }
 
@@ -57,8 +58,8 @@ std::string normal_serial(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const char c = cut_plain(text);
-    if (is_between(c) || (c == '0' && out.empty())) continue;
-    out += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    if (is_separator(c) || (c == '0' && out.empty())) continue;
+    out += ascii_upper(c);
   }
   return out;
 }

@@ -20,7 +20,7 @@ std::vector<std::string> rows_in_papers(std::string_view text) {
   return out;
 }
 
-TEST(Servers, PapersAreReadAsPeopleWriteThem) {
+TEST(Servers, CommonTableLayoutsAreRead) {
   const std::vector<std::string> two(2, "SERVER:S1 H20");
   for (const char* text :
        {"Server S/N,GPU count,Model\ns-1,2,H20\n",

@@ -57,10 +57,10 @@ class Stocktake {
   std::vector<std::pair<std::string, std::vector<Byte>>> files;
 };
 
-inline const GpuResult& find(const StocktakeResult& judgement, const std::string& serial,
+inline const GpuResult& find(const StocktakeResult& result, const std::string& serial,
                              const std::string& host = {}) {
   static const GpuResult none;
-  for (const GpuResult& one : judgement.accelerators) {
+  for (const GpuResult& one : result.accelerators) {
     if (one.serial == serial && (host.empty() || one.host == host)) return one;
   }
   ADD_FAILURE() << serial << " is in no line";
@@ -75,9 +75,9 @@ inline std::string told(const GpuResult& one) {
   return one.words.empty() ? out : out + ": " + one.words;
 }
 
-inline std::string told(const StocktakeResult& judgement, const std::string& serial,
+inline std::string told(const StocktakeResult& result, const std::string& serial,
                         const std::string& host = {}) {
-  return told(find(judgement, serial, host));
+  return told(find(result, serial, host));
 }
 
 inline const evidence::TestMaker& tpm_maker() {

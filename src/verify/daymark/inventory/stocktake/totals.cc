@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/report/story.h"
+#include "daymark/inventory/stocktake/phrases_internal.h"
 
 namespace daymark::stocktake {
 
@@ -14,16 +12,6 @@ using evidence::Basis;
 using evidence::Source;
 
 namespace {
-
-const report::Translated site_limit{
-    "The listed site was not checked for {} GPUs, because their hosts named no site or the "
-    "challenge uses different site names.",
-    "有 {} 张加速卡未核对清单所列机房：其主机未注明机房，或盘点请求使用了其他名称。",
-    "有 {} 張加速卡未核對清單所列機房：其主機未註明機房，或盤點請求使用了其他名稱。"};
-const report::Translated skipped_limit{
-    "Rows of the inventory list that have no serial and are left out of all totals: {}.",
-    "资产清单中没有序列号的行未计入任何合计：{} 行。",
-    "資產清單中沒有序號的列未計入任何合計：{} 列。"};
 
 bool is_site_unchecked(const GpuResult& one) {
   return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
@@ -62,48 +50,44 @@ Basis basis_of(const GpuResult& one) {
   return is_other_model ? contradicted : Basis::not_shown();
 }
 
-Basis basis_of(const StocktakeResult& judgement) {
+Basis basis_of(const StocktakeResult& result) {
   Basis out;
-  for (const GpuResult& one : judgement.accelerators)
+  for (const GpuResult& one : result.accelerators)
     if (is_row(one)) out += basis_of(one);
   return out;
 }
 
-std::size_t total_of(const StocktakeResult& judgement, GpuStatus standing) {
+std::size_t total_of(const StocktakeResult& result, GpuStatus status) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      judgement.accelerators,
-      [&](const GpuResult& one) { return one.standing == standing && !one.is_extra; }));
+      result.accelerators,
+      [&](const GpuResult& one) { return one.standing == status && !one.is_extra; }));
 }
 
-std::string extra_words(const StocktakeResult& judgement, GpuStatus standing, Language language) {
-  constexpr std::array<std::string_view, 3> words{" (and {} more that match no row of the list)",
-                                                  "（另有 {} 项不对应清单中的任何一行）",
-                                                  "（另有 {} 項不對應清單中的任何一列）"};
-  const std::size_t extra = count_of(judgement, standing) - total_of(judgement, standing);
+std::string extra_words(const StocktakeResult& result, GpuStatus status, Language language) {
+  const std::size_t extra = count_of(result, status) - total_of(result, status);
   if (extra == 0) return {};
-  return fmt::format(fmt::runtime(words.at(static_cast<std::size_t>(language))), extra);
+  return phrase::extra_entries.format(language, extra);
 }
 
-std::vector<std::string> caveats_of(const StocktakeResult& judgement, Language language) {
+std::vector<std::string> caveats_of(const StocktakeResult& result, Language language) {
   std::vector<std::string> out;
-  const auto add = [&](const report::Translated& text, auto count) {
-    if (count == 0) return;
-    out.push_back(fmt::format(fmt::runtime(text.at(static_cast<std::size_t>(language))), count));
+  const auto add = [&](const Phrase& text, auto count) {
+    if (count > 0) out.push_back(text.format(language, count));
   };
-  add(skipped_limit, judgement.skipped_rows);
-  add(site_limit, std::ranges::count_if(judgement.accelerators, is_site_unchecked));
+  add(phrase::skipped_limit, result.skipped_rows);
+  add(phrase::site_limit, std::ranges::count_if(result.accelerators, is_site_unchecked));
   return out;
 }
 
-std::vector<SiteTotal> totals_by_site(const StocktakeResult& judgement) {
+std::vector<SiteTotal> totals_by_site(const StocktakeResult& result) {
   std::map<std::pair<std::string, std::string>, SiteTotal> totals;
-  for (const GpuResult& one : judgement.accelerators) {
+  for (const GpuResult& one : result.accelerators) {
     if (one.is_extra) continue;
     const bool is_listed = is_row(one) || !one.chassis.empty();
-    const std::string& hall = is_listed ? one.listed_hall : one.hall;
+    const std::string& site = is_listed ? one.listed_hall : one.hall;
     const std::string& model = is_listed ? one.listed_model : one.model;
-    const auto key = std::pair(normal_serial(hall), model_key(model));
-    SiteTotal& total = totals.try_emplace(key, hall, model).first->second;
+    const auto key = std::pair(normal_serial(site), model_key(model));
+    SiteTotal& total = totals.try_emplace(key, site, model).first->second;
     if (is_row(one)) {
       total.rows += basis_of(one);
     } else {

@@ -16,19 +16,18 @@ namespace daymark::stocktake {
 [[nodiscard]] evidence::Basis basis_of(const GpuResult& one);
 
 /// Returns the combined evidence for all rows of the list.
-[[nodiscard]] evidence::Basis basis_of(const StocktakeResult& judgement);
+[[nodiscard]] evidence::Basis basis_of(const StocktakeResult& result);
 
 /// Like count_of, but without the extra entries.
-[[nodiscard]] std::size_t total_of(const StocktakeResult& judgement, GpuStatus standing);
+[[nodiscard]] std::size_t total_of(const StocktakeResult& result, GpuStatus status);
 
 /// Returns " (and 14 more that match no row of the list)", or an empty string if the status has no
 /// extra entries.
-[[nodiscard]] std::string extra_words(const StocktakeResult& judgement, GpuStatus standing,
+[[nodiscard]] std::string extra_words(const StocktakeResult& result, GpuStatus status,
                                       Language language);
 
 /// Returns warnings about the totals: rows that were skipped and sites that were not checked.
-[[nodiscard]] std::vector<std::string> caveats_of(const StocktakeResult& judgement,
-                                                  Language language);
+[[nodiscard]] std::vector<std::string> caveats_of(const StocktakeResult& result, Language language);
 
 struct SiteTotal {
   /// The values from the list or, for an unexpected GPU, from its host.
@@ -39,6 +38,6 @@ struct SiteTotal {
 };
 
 /// The totals are sorted by site, then by model.
-[[nodiscard]] std::vector<SiteTotal> totals_by_site(const StocktakeResult& judgement);
+[[nodiscard]] std::vector<SiteTotal> totals_by_site(const StocktakeResult& result);
 
 }  // namespace daymark::stocktake

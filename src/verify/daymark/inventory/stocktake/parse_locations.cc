@@ -1,4 +1,4 @@
-#include "stocktake/places.h"
+#include "daymark/inventory/stocktake/parse_locations.h"
 
 #include <algorithm>
 #include <charconv>
@@ -9,15 +9,14 @@
 #include "daymark/base/table_reader.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/geo/lat_lon.h"
-#include "daymark/net/endpoint.h"
 
-namespace daymark::cli {
+namespace daymark::stocktake {
 
 namespace {
 
 struct NamedParts {
   std::string name;
-  std::vector<std::string> parts;  ///< between commas
+  std::vector<std::string> parts;  ///< The comma-separated values.
 };
 
 /// "A = 1, 2" has the name A and two parts.
@@ -36,7 +35,7 @@ std::optional<NamedParts> split_argument(const std::string& text) {
   return out.name.empty() ? std::nullopt : std::optional(std::move(out));
 }
 
-Outcome<order::PlaceE7> place_in(const NamedParts& argument, const std::string& option) {
+Outcome<order::PlaceE7> parse_coordinates(const NamedParts& argument, const std::string& option) {
   const std::string text = argument.parts[0] + "," + argument.parts[1];
   const auto place = geo::LatLon::parse(text);
   if (!place) {
@@ -49,43 +48,35 @@ Outcome<order::PlaceE7> place_in(const NamedParts& argument, const std::string& 
   return order::PlaceE7{e7(place->latitude()), e7(place->longitude())};
 }
 
-std::optional<std::uint32_t> kilometres_in(const std::string& text) {
+std::optional<std::uint32_t> parse_radius(const std::string& text) {
   std::uint32_t out = 0;
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, out);
-  const bool is_whole = error == std::errc{} && stop == end && out <= stocktake::radius_km_max;
+  const bool is_whole = error == std::errc{} && stop == end && out <= radius_km_max;
   return is_whole ? std::optional(out) : std::nullopt;
 }
 
-Outcome<std::string> address_in(const std::string& text) {
-  if (net::parse_endpoint(text)) return text;
-  return refuse(errc::usage_wrong, "--beacon",
-                "Expected an IP address and port such as 192.0.2.1:4460, not " + text);
-}
-
-/// The key, the place and the name come from the charter.
-Outcome<stocktake::ListeningBeacon> chartered_beacon(const NamedParts& argument,
-                                                     const order::Charter& charter) {
+/// Takes the name, key and location from the charter.
+Outcome<ListeningBeacon> beacon_from_charter(const NamedParts& argument,
+                                             const order::Charter& charter) {
   const auto beacons = charter.beacon_list();
   const auto found = std::ranges::find(beacons, argument.name, &order::BeaconEntry::name);
   if (found == beacons.end()) {
     return refuse(errc::usage_wrong, "--beacon",
                   "The charter has no beacon named " + argument.name);
   }
-  DAYMARK_TRY(std::string address, address_in(argument.parts[0]));
-  return stocktake::ListeningBeacon{argument.name, found->key, found->place, std::move(address)};
+  return ListeningBeacon{argument.name, found->key, found->place, argument.parts[0]};
 }
 
-Outcome<stocktake::ListeningBeacon> keyed_beacon(const NamedParts& argument) {
+Outcome<ListeningBeacon> beacon_from_key_file(const NamedParts& argument) {
   DAYMARK_TRY(const crypto::PublicKeys keys, crypto::read_public_keys(argument.name));
-  DAYMARK_TRY(const order::PlaceE7 place, place_in(argument, "--beacon"));
-  DAYMARK_TRY(std::string address, address_in(argument.parts[2]));
-  return stocktake::ListeningBeacon{keys.name, keys.sign, place, std::move(address)};
+  DAYMARK_TRY(const order::PlaceE7 place, parse_coordinates(argument, "--beacon"));
+  return ListeningBeacon{keys.name, keys.sign, place, argument.parts[2]};
 }
 
 }  // namespace
 
-Outcome<stocktake::Site> hall_argument(const std::string& text) {
+Outcome<Site> parse_site(const std::string& text) {
   const std::optional<NamedParts> argument = split_argument(text);
   const std::size_t count = argument ? argument->parts.size() : 0;
   if (count != 2 && count != 3) {
@@ -93,24 +84,24 @@ Outcome<stocktake::Site> hall_argument(const std::string& text) {
         errc::usage_wrong, "--site",
         "Expected NAME=LAT,LON or NAME=LAT,LON,KM, such as north=1.35,103.82, not " + text);
   }
-  DAYMARK_TRY(const order::PlaceE7 place, place_in(*argument, "--site"));
-  const auto radius = count == 3 ? kilometres_in(argument->parts[2]) : hall_radius_km;
+  DAYMARK_TRY(const order::PlaceE7 place, parse_coordinates(*argument, "--site"));
+  const auto radius = count == 3 ? parse_radius(argument->parts[2]) : default_site_radius_km;
   if (!radius) {
     return refuse(errc::usage_wrong, "--site",
                   "Expected a radius in whole km, up to 20038, not " + argument->parts[2]);
   }
-  return stocktake::Site{argument->name, place, *radius};
+  return Site{argument->name, place, *radius};
 }
 
-Outcome<std::vector<stocktake::ListeningBeacon>> beacon_arguments(
-    const std::vector<std::string>& texts, const std::string& charter) {
+Outcome<std::vector<ListeningBeacon>> parse_beacons(const std::vector<std::string>& texts,
+                                                    const std::string& charter) {
   std::vector<Byte> encoded;
   order::Charter known;
   if (!charter.empty()) {
     DAYMARK_TRY(encoded, read_file(charter, order::charter_size_max));
     DAYMARK_TRY(known, about(order::parse_charter(encoded), charter));
   }
-  std::vector<stocktake::ListeningBeacon> out;
+  std::vector<ListeningBeacon> out;
   for (const std::string& text : texts) {
     const std::optional<NamedParts> argument = split_argument(text);
     const std::size_t count = argument ? argument->parts.size() : 0;
@@ -120,11 +111,11 @@ Outcome<std::vector<stocktake::ListeningBeacon>> beacon_arguments(
           errc::usage_wrong, "--beacon",
           "Expected KEY.pub=LAT,LON,HOST:PORT, or NAME=HOST:PORT with --charter, not " + text);
     }
-    DAYMARK_TRY(stocktake::ListeningBeacon one,
-                is_chartered ? chartered_beacon(*argument, known) : keyed_beacon(*argument));
+    DAYMARK_TRY(ListeningBeacon one, is_chartered ? beacon_from_charter(*argument, known)
+                                                  : beacon_from_key_file(*argument));
     out.push_back(std::move(one));
   }
   return out;
 }
 
-}  // namespace daymark::cli
+}  // namespace daymark::stocktake

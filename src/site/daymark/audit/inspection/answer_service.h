@@ -1,0 +1,32 @@
+// Answers stocktake challenges in the background of `daymark host run`.
+//
+// Each challenge is answered by `daymark stocktake answer` in a child process. A driver that hangs
+// then can't block the service, and vendor libraries allow only one user per process.
+#pragma once
+
+#include <stop_token>
+#include <string>
+
+#include "daymark/audit/inspection/challenge_watcher.h"
+
+namespace daymark::inspection {
+
+struct AnswerServiceOptions {
+  std::string program;     ///< The daymark executable.
+  std::string directory;   ///< The directory to watch for challenges.
+  std::string site;        ///< May be empty.
+  std::string log;         ///< The file that receives the output of the child processes.
+  std::string clock_file;  ///< The simulated clock, or empty.
+};
+
+/// Runs one child process, for at most ten minutes or until a stop is requested.
+/// Errors: errc::inspection_unanswered, and those of supervisor::start_process.
+[[nodiscard]] Outcome<void> run_answer_command(const AnswerTask& task,
+                                               const AnswerServiceOptions& options,
+                                               const std::stop_token& stop);
+
+/// Scans the directory every three seconds until a stop is requested.
+void run_answer_service(const AnswerServiceOptions& options, Clock& clock,
+                        const std::stop_token& stop);
+
+}  // namespace daymark::inspection

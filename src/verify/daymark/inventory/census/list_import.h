@@ -1,0 +1,29 @@
+// The steps of `daymark fleet import`. Errors name the options of that command.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "daymark/base/bytes.h"
+#include "daymark/inventory/census/read_list.h"
+
+namespace daymark::census {
+
+/// Parses FACT=NAME, such as "serial=Asset Tag", into `options.columns`. Errors: errc::usage_wrong.
+[[nodiscard]] Outcome<void> add_column_name(const std::string& text, ReadOptions& options);
+
+/// Returns the encoded charter. It is called only for a board return record, to check its signer.
+using CharterLoader = std::function<Outcome<std::vector<Byte>>()>;
+
+/// Reads a list or a board return record. Errors: those of read_file, read_list, `load_charter` and
+/// open_board_return.
+[[nodiscard]] Outcome<ParsedList> read_list_file(const std::string& path,
+                                                 const ReadOptions& options,
+                                                 const CharterLoader& load_charter);
+
+/// Removes the list that was imported from the file `name`. Errors: errc::usage_wrong, with the
+/// names of the imported lists.
+[[nodiscard]] Outcome<void> forget_list(const std::string& name, std::vector<List>& lists);
+
+}  // namespace daymark::census

@@ -1,0 +1,61 @@
+// Imports lists from files and stores them.
+#include "daymark/inventory/census/list_import.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/inventory/census/fleet_store.h"
+#include "daymark/tlog/log_testing.h"
+
+namespace daymark::census {
+namespace {
+
+TEST(ListImport, ReadsAColumnByTheGivenNameWithoutACharter) {
+  const tlog::testing::TemporaryFolder directory;
+  ASSERT_TRUE(write_text(directory.path() + "/a.csv", "Geraete Kennung,Model\n165A,H100\n"));
+  ReadOptions options;
+  ASSERT_TRUE(add_column_name("serial=Geraete Kennung", options));
+  const auto no_charter = []() -> Outcome<std::vector<Byte>> { return refuse(errc::internal, ""); };
+  const auto parsed = read_list_file(directory.path() + "/./a.csv", options, no_charter);
+  ASSERT_TRUE(parsed);
+  EXPECT_EQ(parsed->list.file, directory.path() + "/a.csv");
+  EXPECT_EQ(parsed->list.entries.at(0).facts[Fact::serial], "165A");
+  for (const char* text : {"serial", "serial=", "colour=Farbe"})
+    EXPECT_FALSE(add_column_name(text, options)) << text;
+}
+
+TEST(ListImport, ForgetsOnlyAListThatExists) {
+  std::vector<List> lists(2);
+  lists[0].file = "a.csv";
+  lists[1].file = "b.csv";
+  ASSERT_TRUE(forget_list("a.csv", lists));
+  const auto again = forget_list("a.csv", lists);
+  ASSERT_FALSE(again);
+  EXPECT_EQ(again.error().detail, "a.csv is not an imported list. The imported lists are: b.csv");
+}
+
+TEST(FleetStore, StartsEmptyAndStoresListsPrivately) {
+  const tlog::testing::TemporaryFolder directory;
+  const FleetStore store(directory.path() + "/fleet");
+  EXPECT_TRUE(store.read_lists().value().empty());
+  EXPECT_FALSE(store.read_baseline_before({1000}).value());
+  std::vector<List> lists(1);
+  lists[0].file = "a.csv";
+  ASSERT_TRUE(store.write_lists(lists));
+  EXPECT_EQ(store.read_lists().value(), lists);
+  EXPECT_TRUE(read_secret(directory.path() + "/fleet/lists"));
+}
+
+TEST(FleetStore, ReturnsTheNewestBaselineBeforeATime) {
+  const tlog::testing::TemporaryFolder directory;
+  const FleetStore store(directory.path());
+  for (const std::int64_t time : {2000, 1000, 3000})
+    ASSERT_TRUE(store.write_baseline({{time}, hours(1), {}, {}}));
+  EXPECT_EQ(store.read_baseline_before({3000}).value().value().at.value, 2000);
+  EXPECT_EQ(store.read_baseline_before({9000}).value().value().at.value, 3000);
+  EXPECT_FALSE(store.read_baseline_before({1000}).value());
+}
+
+}  // namespace
+}  // namespace daymark::census

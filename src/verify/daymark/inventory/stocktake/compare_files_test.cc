@@ -1,0 +1,107 @@
+#include "daymark/inventory/stocktake/compare_files.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/stocktake_testing.h"
+#include "daymark/tlog/log_testing.h"
+
+namespace daymark::stocktake {
+namespace {
+
+/// The list has A1 and A2, and node1 has answered for A1.
+class CompareFiles : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    stocktake.challenge.expected = hash_serials(stocktake.list);
+    ASSERT_TRUE(write_file(path("site.challenge"), print_challenge(stocktake.challenge)));
+    ASSERT_TRUE(write_file(path("site.list"), print_expected(stocktake.list)));
+    ASSERT_TRUE(write_text(path("root.pem"), testing::maker().root()));
+    ASSERT_TRUE(make_folder(path("answers")));
+    answer_as("node1");
+    options.files = {path("site.challenge"), path("answers")};
+    options.simulation_root = path("root.pem");
+  }
+
+  [[nodiscard]] std::string path(const std::string& name) const {
+    return directory.path() + "/" + name;
+  }
+
+  void answer_as(const std::string& host, const std::vector<std::string>& serials = {"A1"}) {
+    stocktake.answer({host, "", testing::devices_of(serials)});
+    ASSERT_TRUE(write_file(path("answers/renamed.bin"), stocktake.files.back().second));
+  }
+
+  [[nodiscard]] Outcome<StocktakeResult> compare() const {
+    return compare_files(options, testing::noon + hours(24));
+  }
+
+  tlog::testing::TemporaryFolder directory;
+  testing::Stocktake stocktake{{"A1", "A2"}};
+  CompareFilesOptions options;
+};
+
+TEST_F(CompareFiles, RecognisesAnswersByContentOrExtension) {
+  ASSERT_TRUE(write_text(path("answers/broken.answer"), "not an answer"));
+  ASSERT_TRUE(write_text(path("answers/notes.txt"), "not an answer"));
+  ASSERT_TRUE(write_file(path("answers/unfinished.part"), stocktake.files.back().second));
+  const StocktakeResult result = compare().value();
+  EXPECT_EQ(testing::find(result, "A1").standing, GpuStatus::present);
+  EXPECT_EQ(testing::find(result, "A2").standing, GpuStatus::missing);
+  std::vector<std::string> files;
+  for (const HostResult& host : result.hosts)
+    files.push_back(host.file);
+  EXPECT_THAT(files, ::testing::UnorderedElementsAre("broken.answer", "renamed.bin"));
+}
+
+TEST_F(CompareFiles, ChecksCertificatesAtTheEndOfTheWindowByDefault) {
+  EXPECT_EQ(compare()->as_of, stocktake.challenge.until);
+  EXPECT_EQ(compare_files(options, testing::noon)->as_of, testing::noon);
+  options.as_of = testing::noon + minutes(1);
+  EXPECT_EQ(compare()->as_of, *options.as_of);
+}
+
+TEST_F(CompareFiles, RecordKeepsItsTimeButNotItsRootCertificate) {
+  options.record = path("site.record");
+  ASSERT_TRUE(compare_files(options, testing::noon));
+  options.files = {std::exchange(options.record, "")};
+  const StocktakeResult again = compare().value();
+  EXPECT_EQ(again.as_of, testing::noon);
+  EXPECT_EQ(testing::find(again, "A1").standing, GpuStatus::present);
+  options.simulation_root.clear();
+  EXPECT_EQ(compare().error().error.code, errc::stocktake_rehearsal);
+}
+
+TEST_F(CompareFiles, AcceptsARecordAsThePreviousResult) {
+  answer_as("node1", {"A1", "B1", "B2"});
+  options.record = path("site.record");
+  ASSERT_TRUE(compare());
+  options.before = std::exchange(options.record, "");
+  answer_as("node2", {"A1", "A2", "C1"});
+  EXPECT_EQ(testing::find(compare().value(), "A1").standing, GpuStatus::moved);
+}
+
+TEST_F(CompareFiles, SelectsTheListThatMatchesTheChallenge) {
+  ASSERT_TRUE(write_file(path("other.list"), print_expected(testing::Stocktake({"Z9"}).list)));
+  options.lists = {path("other.list")};
+  EXPECT_EQ(compare().error().error.code, errc::stocktake_other_list);
+  options.lists.push_back(path("site.list"));
+  EXPECT_EQ(compare()->expected, 2U);
+}
+
+TEST_F(CompareFiles, ExplainsWhichFilesAreWrong) {
+  const auto error_for = [&](std::vector<std::string> files) {
+    options.files = std::move(files);
+    const auto result = compare();
+    return result ? "" : result.error().detail;
+  };
+  EXPECT_THAT(error_for({path("site.challenge")}), ::testing::StartsWith("No answer"));
+  EXPECT_THAT(error_for({path("answers")}), ::testing::StartsWith("No challenge"));
+  EXPECT_THAT(error_for({path("site.list")}), ::testing::HasSubstr("--list"));
+}
+
+}  // namespace
+}  // namespace daymark::stocktake

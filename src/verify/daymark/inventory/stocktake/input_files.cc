@@ -1,0 +1,201 @@
+#include "daymark/inventory/stocktake/input_files.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/new_stocktake.h"
+
+namespace daymark::stocktake {
+
+namespace {
+
+namespace fs = std::filesystem;
+using FileBytes = std::vector<Byte>;
+
+constexpr std::string_view answer_extension = ".answer";
+/// This is enough to recognise every kind of stocktake file.
+constexpr std::size_t first_bytes = 64;
+
+/// Reads at most `most` bytes of a file, without allocating more than it reads.
+Outcome<FileBytes> read_beginning(const std::string& path, std::uint64_t most) {
+  std::error_code error;
+  const std::uint64_t size = fs::file_size(path, error);
+  if (error) return refuse(errc::file_not_opened, path, error.message());
+  std::ifstream in(path, std::ios::binary);
+  if (!in) return refuse(errc::file_not_opened, path, std::generic_category().message(errno));
+  FileBytes out(std::min(size, most));
+  in.read(reinterpret_cast<char*>(out.data()), static_cast<std::streamsize>(out.size()));
+  if (in.gcount() != static_cast<std::streamsize>(out.size())) {
+    return refuse(errc::file_not_read, path);
+  }
+  return out;
+}
+
+struct AnswerPath {
+  std::string path;
+  std::string name;  ///< Relative to the given directory, because records go to third parties.
+};
+
+/// The input files, sorted by kind.
+struct SortedFiles {
+  std::vector<std::string> challenges;
+  std::vector<AnswerPath> answers;
+  std::vector<std::string> records;
+};
+
+/// Recognises an answer by its extension, so that a broken one is reported, or by its content,
+/// because mail programs rename files.
+bool is_answer_at(const fs::path& path) {
+  if (path.extension() == answer_extension) return true;
+  const auto first = read_beginning(path.string(), first_bytes);
+  return first && is_answer_file(*first) && path.extension() != ".part";
+}
+
+Outcome<void> sort_directory(const std::string& directory, SortedFiles& out) {
+  std::error_code error;
+  std::vector<AnswerPath> found;
+  for (fs::recursive_directory_iterator at(directory, error), end; !error && at != end;
+       at.increment(error)) {
+    std::error_code ignored;
+    if (!at->is_regular_file(ignored) || !is_answer_at(at->path())) continue;
+    found.push_back({at->path().string(), at->path().lexically_relative(directory).string()});
+  }
+  if (error) return refuse(errc::file_not_read, directory, error.message());
+  std::ranges::sort(found, {}, &AnswerPath::name);
+  std::ranges::move(found, std::back_inserter(out.answers));
+  return {};
+}
+
+Outcome<void> sort_file(const std::string& file, SortedFiles& out) {
+  std::error_code ignored;
+  if (fs::is_directory(file, ignored)) return sort_directory(file, out);
+  DAYMARK_TRY(const FileBytes first, read_beginning(file, first_bytes));
+  if (is_challenge_file(first)) {
+    out.challenges.push_back(file);
+  } else if (is_record_file(first)) {
+    out.records.push_back(file);
+  } else if (is_answer_file(first) || file.ends_with(answer_extension)) {
+    out.answers.push_back({file, fs::path(file).filename().string()});
+  } else {
+    const bool is_list = is_expected_file(first);
+    return refuse(errc::usage_wrong, file,
+                  is_list ? "This is an auditor's list. Give it with --list."
+                          : "This file is not a stocktake challenge, answer or record.");
+  }
+  return {};
+}
+
+Outcome<void> check_sorted(const SortedFiles& sorted) {
+  const std::size_t others = sorted.challenges.size() + sorted.answers.size();
+  const std::string form = "daymark stocktake judge site.challenge *.answer";
+  if (!sorted.records.empty() && (sorted.records.size() > 1 || others > 0)) {
+    return refuse(errc::usage_wrong, sorted.records.front(),
+                  "A record already contains the challenge and answers. Give it as the only file.");
+  }
+  if (!sorted.records.empty()) return {};
+  if (sorted.challenges.empty()) {
+    return refuse(errc::usage_wrong, "stocktake judge", "No challenge was given. Example: " + form);
+  }
+  if (sorted.answers.empty()) {
+    return refuse(errc::usage_wrong, "stocktake judge", "No answer was given. Example: " + form);
+  }
+  return {};
+}
+
+/// Returns the given lists, or else the list beside the challenge.
+Outcome<std::vector<std::string>> lists_for(const std::string& challenge,
+                                            const std::vector<std::string>& named) {
+  if (!named.empty()) return named;
+  std::string beside = list_path_for(challenge);
+  std::error_code ignored;
+  if (fs::exists(beside, ignored)) return std::vector{std::move(beside)};
+  return refuse(errc::file_not_opened, beside,
+                "use --list to give the list that was written with the challenge");
+}
+
+Outcome<LoadedChallenge> parse_with_list(const ChallengeFiles& files, const std::string& subject) {
+  LoadedChallenge out;
+  out.digest = digest_of_challenge(files.challenge);
+  DAYMARK_TRY(out.challenge, about(parse_challenge(files.challenge), subject));
+  DAYMARK_TRY(out.list, about(parse_expected(files.list), subject));
+  DAYMARK_CHECK(about(check_list(out.challenge, out.list), subject));
+  return out;
+}
+
+/// Loads a challenge with the first candidate list that matches it.
+Outcome<void> load_challenge(const std::string& file, const std::vector<std::string>& lists,
+                             StocktakeInput& out) {
+  DAYMARK_TRY(const FileBytes challenge, read_file(file, record_size_max));
+  DAYMARK_TRY(const std::vector<std::string> names, lists_for(file, lists));
+  std::optional<Failure> failed;
+  for (const std::string& name : names) {
+    DAYMARK_TRY(FileBytes list, read_file(name, record_size_max));
+    ChallengeFiles files{challenge, std::move(list)};
+    auto loaded = parse_with_list(files, name);
+    if (loaded) {
+      out.challenges.push_back(*std::move(loaded));
+      out.head.challenges.push_back(std::move(files));
+      return {};
+    }
+    failed = loaded.error();
+  }
+  return std::unexpected(*failed);
+}
+
+Outcome<StocktakeInput> load_record(const std::string& file) {
+  DAYMARK_TRY(FileBytes read, read_beginning(file, record_size_max + 1));
+  const auto content = std::make_shared<const FileBytes>(std::move(read));
+  DAYMARK_TRY(Record parsed, about(parse_record(*content), file));
+  StocktakeInput out;
+  out.head = std::move(parsed.head);
+  for (const ChallengeFiles& files : out.head.challenges) {
+    DAYMARK_TRY(LoadedChallenge loaded, parse_with_list(files, file));
+    out.challenges.push_back(std::move(loaded));
+  }
+  out.answers = parsed.answers.size();
+  out.each_answer = [content, answers = std::move(parsed.answers)](
+                        const StocktakeInput::Visitor& visit) -> Outcome<void> {
+    for (const auto& [name, answer] : answers)
+      DAYMARK_CHECK(visit(name, answer));
+    return {};
+  };
+  return out;
+}
+
+}  // namespace
+
+bool is_stocktake_record(const std::string& file) {
+  const auto first = read_beginning(file, first_bytes);
+  return first && is_record_file(*first);
+}
+
+Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
+                                       const std::vector<std::string>& lists) {
+  SortedFiles sorted;
+  for (const std::string& file : files)
+    DAYMARK_CHECK(sort_file(file, sorted));
+  DAYMARK_CHECK(check_sorted(sorted));
+  if (!sorted.records.empty()) return load_record(sorted.records.front());
+  StocktakeInput out;
+  for (const std::string& challenge : sorted.challenges)
+    DAYMARK_CHECK(load_challenge(challenge, lists, out));
+  out.answers = sorted.answers.size();
+  out.each_answer =
+      [answers = std::move(sorted.answers)](const StocktakeInput::Visitor& visit) -> Outcome<void> {
+    for (const AnswerPath& one : answers) {
+      // An oversized file is rejected as an answer, and does not stop the comparison.
+      DAYMARK_TRY(const FileBytes content, read_beginning(one.path, answer_size_max + 1));
+      DAYMARK_CHECK(visit(printable_name(one.name), content));
+    }
+    return {};
+  };
+  return out;
+}
+
+}  // namespace daymark::stocktake

@@ -1,0 +1,127 @@
+#include "daymark/inventory/stocktake/new_stocktake.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/workbook/errors.h"
+#include "daymark/workbook/table_file.h"
+#include "daymark/workbook/workbook.h"
+
+namespace daymark::stocktake {
+namespace {
+
+/// Returns an empty string unless the file is a workbook with several sheets.
+std::string sheet_hint(const std::string& path) {
+  const auto file = read_file(path);
+  if (!file || !workbook::is_workbook(*file)) return "";
+  const auto names = workbook::sheet_names(*file);
+  if (!names || names->size() < 2) return "";
+  return fmt::format("the sheets are: {} (--sheet)", fmt::join(*names, ", "));
+}
+
+Outcome<InventoryList> parse_inventory_file(const InventoryFile& file) {
+  DAYMARK_TRY(const std::string text,
+              workbook::read_table(file.path, default_file_limit, file.sheet));
+  return parse_shipping_list(text, file.path, file.columns);
+}
+
+/// Parses the challenge as a host will, so that the limits of the format are defined only once.
+Outcome<void> check_new_challenge(ByteView file) {
+  const auto parsed = parse_challenge(file);
+  if (parsed) return {};
+  const std::pair<FieldId, const char*> options[] = {{field::stocktake_title, "--title"},
+                                                     {field::stocktake_hall, "--site"},
+                                                     {field::stocktake_beacon, "--beacon"}};
+  const auto* const found =
+      std::ranges::find(options, parsed.error().field, &std::pair<FieldId, const char*>::first);
+  if (found == std::end(options)) return std::unexpected(Failure(parsed.error(), "--window"));
+  return refuse(errc::usage_wrong, found->second,
+                "The values are too long (256 bytes for a title, 64 for a name), too many, given "
+                "twice, or contain unprintable characters.");
+}
+
+Outcome<void> write_both_or_neither(const NewStocktake& stocktake, const std::string& path) {
+  const std::string list = list_path_for(path);
+  DAYMARK_CHECK(write_new_file(list, stocktake.list_file, FileMode::secret));
+  Outcome<void> written = write_new_file(path, stocktake.challenge_file);
+  std::error_code ignored;
+  if (!written) std::filesystem::remove(list, ignored);
+  return written;
+}
+
+}  // namespace
+
+Outcome<InventoryList> read_inventory_list(const InventoryFile& file) {
+  auto out = parse_inventory_file(file);
+  if (out) return out;
+  Failure& failure = out.error();
+  const bool may_be_wrong_sheet =
+      failure.error.code == errc::workbook_sheet ||
+      (failure.error.code == errc::shipping_column && file.sheet.empty());
+  const std::string hint = may_be_wrong_sheet ? sheet_hint(file.path) : "";
+  if (!hint.empty()) failure.detail += (failure.detail.empty() ? "" : "; ") + hint;
+  return out;
+}
+
+Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList inventory,
+                                       Random& random) {
+  random.fill(challenge.number);
+  const ExpectedList list{random.draw<sizeof(Digest)>(), inventory.accelerators,
+                          static_cast<std::uint32_t>(inventory.without.size())};
+  challenge.expected = hash_serials(list);
+  std::vector<Byte> file = print_challenge(challenge);
+  DAYMARK_CHECK(check_new_challenge(file));
+  return NewStocktake{std::move(challenge), std::move(inventory), std::move(file),
+                      print_expected(list)};
+}
+
+std::string list_path_for(const std::string& challenge_path) {
+  return std::filesystem::path(challenge_path).replace_extension(".list").string();
+}
+
+Outcome<void> write_stocktake(const NewStocktake& stocktake, const std::string& challenge_path,
+                              bool replace) {
+  if (replace) {
+    DAYMARK_CHECK(write_file(list_path_for(challenge_path), stocktake.list_file, FileMode::secret));
+    return write_file(challenge_path, stocktake.challenge_file);
+  }
+  Outcome<void> written = write_both_or_neither(stocktake, challenge_path);
+  if (!written && written.error().error.code == errc::file_exists) {
+    written.error().detail =
+        "hosts may already be answering, so use --replace only if you want to overwrite the "
+        "challenge and list";
+  }
+  return written;
+}
+
+std::vector<std::string> listed_sites(const InventoryList& inventory) {
+  std::set<std::string> out;
+  for (const ExpectedAccelerator& row : inventory.accelerators)
+    if (!row.hall.empty()) out.insert(row.hall);
+  return {out.begin(), out.end()};
+}
+
+std::vector<std::string> sites_not_in_challenge(const NewStocktake& stocktake) {
+  std::vector<std::string> out = listed_sites(stocktake.inventory);
+  for (const Site& site : stocktake.challenge.halls) {
+    const std::string known = normal_serial(site.name);
+    std::erase_if(out, [&](const std::string& name) { return normal_serial(name) == known; });
+  }
+  return out;
+}
+
+bool has_server_models(const InventoryList& inventory) {
+  return std::ranges::any_of(inventory.accelerators, [](const ExpectedAccelerator& row) {
+    const std::string model = normal_serial(row.model);
+    return model.contains("SERVER") || model.contains("服务器") || model.contains("伺服器");
+  });
+}
+
+}  // namespace daymark::stocktake

@@ -1,0 +1,51 @@
+// Creates the challenge and the auditor's list from an inventory list, as `daymark stocktake new`
+// does. Errors name the options of that command.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "daymark/base/failure.h"
+#include "daymark/base/random.h"
+#include "daymark/inventory/stocktake/inventory_list.h"
+
+namespace daymark::stocktake {
+
+struct InventoryFile {
+  std::string path;                  ///< A text table or an .xlsx workbook.
+  std::string sheet;                 ///< Defaults to the first sheet that is not empty.
+  std::vector<std::string> columns;  ///< See parse_shipping_list.
+};
+
+/// If the list may be on another sheet of a workbook, the error's detail names the sheets.
+/// Errors: those of workbook::read_table and parse_shipping_list.
+[[nodiscard]] Outcome<InventoryList> read_inventory_list(const InventoryFile& file);
+
+struct NewStocktake {
+  Challenge challenge;
+  InventoryList inventory;
+  std::vector<Byte> challenge_file;
+  std::vector<Byte> list_file;
+};
+
+/// Completes `challenge` with a nonce and the salted hashes of the inventory, and encodes both
+/// files. Errors: errc::usage_wrong or errc::stocktake_form if hosts would reject the challenge.
+[[nodiscard]] Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList inventory,
+                                                     Random& random);
+
+/// Returns "site.list" for "site.challenge".
+[[nodiscard]] std::string list_path_for(const std::string& challenge_path);
+
+/// Writes the challenge, and beside it the list with mode 0600. Without `replace`, it writes both
+/// files or neither. Errors: errc::file_exists, errc::file_not_written.
+[[nodiscard]] Outcome<void> write_stocktake(const NewStocktake& stocktake,
+                                            const std::string& challenge_path, bool replace);
+
+/// Returns the site names in the inventory, sorted and without duplicates.
+[[nodiscard]] std::vector<std::string> listed_sites(const InventoryList& inventory);
+/// Returns those of listed_sites that the challenge does not have in any spelling.
+[[nodiscard]] std::vector<std::string> sites_not_in_challenge(const NewStocktake& stocktake);
+/// True if a model contains the word "server", which suggests that a GPU count is missing.
+[[nodiscard]] bool has_server_models(const InventoryList& inventory);
+
+}  // namespace daymark::stocktake
