@@ -7,7 +7,6 @@
 #include "common/home.h"
 #include "common/localised.h"
 #include "common/stop_flag.h"
-#include "common/temporary_directory.h"
 #include "console/console.h"
 #include "pod/watch.h"
 #include "up/handover.h"
@@ -28,6 +27,7 @@
 #include "daymark/node/installation/lifecycle.h"
 #include "daymark/os/proc_fs.h"
 #include "daymark/tlog/log_disk.h"
+#include "daymark/base/temporary_directory.h"
 
 namespace daymark::cli {
 

@@ -4,12 +4,14 @@
 #include <thread>
 
 #include <gtest/gtest.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/first_start.h"
+#include "daymark/node/installation/setup.h"
 #include "daymark/os/process.h"
 #include "daymark/tlog/log_testing.h"
 
@@ -56,9 +58,17 @@ TEST_F(Lifecycle, StopTimesOutAndRefusesADamagedPidFile) {
 TEST_F(Lifecycle, ServiceThatExitsFailsTheStart) {
   SystemClock clock;
   crypto::SeededRandom random{1};
-  SetupOptions setup;
-  setup.chips = "simulated:1";
-  const Settings settings = open_or_create(directory, setup, clock.now(), random).value();
+  // The port is reserved, so that the health check can't reach another test's authority.
+  const net::Descriptor reserved(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof address;
+  ASSERT_EQ(::bind(reserved.get(), reinterpret_cast<sockaddr*>(&address), size), 0);
+  ASSERT_EQ(::getsockname(reserved.get(), reinterpret_cast<sockaddr*>(&address), &size), 0);
+  Settings settings;
+  settings.port = ntohs(address.sin_port);
+  ASSERT_TRUE(create_installation(directory, settings, clock.now(), random));
   RunHooks hooks;
   hooks.clock = &clock;
   hooks.random = &random;
