@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/agent/agent_testing.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/governor/errors.h"
 
 namespace daymark::agent {
@@ -114,32 +115,17 @@ TEST_F(AgentTest, ARequestThatTheChipGaveUpIsMadeAnew) {
   EXPECT_EQ(agent.state().licences_accepted, 1U);
 }
 
-/// The host's clock, which may be wrong while the beacons' is right.
-class WrongClock final : public Clock {
- public:
-  explicit WrongClock(Clock& right) : right_(right) {}
-
-  UnixMillis now() override { return right_.now() + error; }
-
-  TickMillis tick() override { return right_.tick(); }
-
-  Millis error;
-
- private:
-  Clock& right_;
-};
-
 TEST_F(AgentTest, AClockThatWasAheadWhenALicenceCameEndsNoRenewals) {
-  WrongClock host_clock(clock);
+  ManualClock host_clock(&world.now);
   AgentPeers own = peers();
   own.clock = &host_clock;
   Agent host({}, own);
-  host_clock.error = days(60);
+  host_clock.set_skew(days(60));
   ASSERT_EQ(cycle_of(host), "");
   authority.newest_leaf = device.make_leaf(authority.requests.front(), {});
   ASSERT_EQ(cycle_of(host), "");
   ASSERT_EQ(host.state().licences_accepted, 1U);
-  host_clock.error = {};
+  host_clock.set_skew({});
   device.wait(hours(6));
   device.range();
   EXPECT_EQ(cycle_of(host), "");

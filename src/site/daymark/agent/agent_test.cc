@@ -6,6 +6,7 @@
 #include "daymark/agent/agent_testing.h"
 #include "daymark/agent/process_testing.h"
 #include "daymark/agent/scripted_peer_testing.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/beacon/udp_chip_testing.h"
 #include "daymark/governor/errors.h"
 #include "daymark/tlog/log_testing.h"
@@ -49,7 +50,7 @@ class AgentRangingTest : public ::testing::Test {
   World world;
   beacon::testing::RunningBeacon beacon;
   testing::FakeAuthority authority;
-  testing::WorldClock clock{world};
+  ManualClock clock{&world.now};
   crypto::SeededRandom random{7};
 };
 

@@ -13,24 +13,12 @@
 
 #include "daymark/agent/agent.h"
 #include "daymark/authority/client.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/net/errors.h"
 
 namespace daymark::agent::testing {
-
-/// The world's time.
-class WorldClock final : public Clock {
- public:
-  explicit WorldClock(order::testing::World& world) : world_(world) {}
-
-  [[nodiscard]] UnixMillis now() override { return world_.now; }
-
-  [[nodiscard]] TickMillis tick() override { return {world_.now.value}; }
-
- private:
-  order::testing::World& world_;
-};
 
 /// Hands out what it was given, in the order in which it was given, and keeps what is posted.
 class FakeAuthority final : public authority::ChipServices {
@@ -159,7 +147,7 @@ class AgentTest : public ::testing::Test {
   order::testing::World world;
   governor::testing::Device device{world};
   FakeAuthority authority;
-  WorldClock clock{world};
+  ManualClock clock{&world.now};
   crypto::SeededRandom random{7};
   Agent agent{{}, peers()};
 };

@@ -5,6 +5,7 @@
 #include "daymark/agent/agent.h"
 #include "daymark/agent/agent_testing.h"
 #include "daymark/base/file.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/cbor/cose.h"
 
 namespace daymark::agent {
@@ -79,7 +80,7 @@ class EgressTest : public ::testing::Test {
   World world;
   Device device{world};
   testing::FakeAuthority authority;
-  testing::WorldClock clock{world};
+  ManualClock clock{&world.now};
   crypto::SeededRandom random{7};
   Agent agent{{}, {&device.client(), &authority, &clock, &random, {}}};
   std::string table;

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/agent/agent_testing.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 
 namespace daymark::agent {
@@ -77,7 +78,7 @@ class LiveMeterTest : public ::testing::Test {
   JobId job;
   int opened = 0;
   order::testing::World world;
-  testing::WorldClock clock{world};
+  ManualClock clock{&world.now};
 };
 
 TEST_F(LiveMeterTest, HandsOutMinutesOfTheRightChip) {

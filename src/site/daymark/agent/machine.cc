@@ -6,16 +6,11 @@
 #include <system_error>
 #include <utility>
 
-#include <fcntl.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
 #include "daymark/agent/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/governor/first_stage.h"
-#include "daymark/net/signals.h"
+#include "daymark/os/process.h"
 
 namespace daymark::agent {
 
@@ -112,14 +107,6 @@ std::vector<std::string> arguments_of(const MachineOptions& options) {
   return out;
 }
 
-/// Runs in the child between fork and exec: async-signal-safe calls only.
-[[noreturn]] void become_machine(const char* folder, char* const* arguments) {
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  net::unblock_stop_signals();
-  if (::chdir(folder) == 0) ::execvp(arguments[0], arguments);
-  ::_exit(127);
-}
-
 }  // namespace
 
 std::vector<Byte> make_flash(const governor::MakerPage& page, ByteView image) {
@@ -141,43 +128,31 @@ Outcome<Machine> Machine::start(const MachineOptions& options) {
   const std::string channel = options.folder + "/channel.sock";
   std::error_code ignored;
   fs::remove(channel, ignored);
-  std::vector<std::string> arguments = arguments_of(options);
-  std::vector<char*> pointers;
-  pointers.reserve(arguments.size() + 1);
-  for (std::string& argument : arguments)
-    pointers.push_back(argument.data());
-  pointers.push_back(nullptr);
-  const pid_t process = ::fork();
-  if (process < 0) return refuse(errc::agent_machine, options.program);
-  if (process == 0) become_machine(options.folder.c_str(), pointers.data());
-  return Machine(process, channel);
+  const os::ProcessOptions qemu{.arguments = arguments_of(options),
+                                .search_path = true,
+                                .directory = options.folder,
+                                .parent_death_signal = SIGKILL};
+  DAYMARK_TRY(os::Process process, os::Process::start(qemu, errc::agent_machine));
+  return Machine(std::move(process), channel);
 }
 
-Machine::Machine(Machine&& other) noexcept
-    : process_(std::exchange(other.process_, -1)), channel_(std::move(other.channel_)) {}
+Machine::Machine(os::Process process, std::string channel)
+    : process_(std::make_unique<os::Process>(std::move(process))), channel_(std::move(channel)) {}
 
-Machine& Machine::operator=(Machine&& other) noexcept {
-  std::swap(process_, other.process_);
-  std::swap(channel_, other.channel_);
-  return *this;
-}
-
-Machine::~Machine() {
-  kill();
-}
+Machine::Machine(Machine&& other) noexcept = default;
+Machine& Machine::operator=(Machine&& other) noexcept = default;
+Machine::~Machine() = default;
 
 bool Machine::is_running() {
-  if (process_ < 0) return false;
-  if (::waitpid(process_, nullptr, WNOHANG) == 0) return true;
-  process_ = -1;
-  return false;
+  return process_ && !process_->poll();
+}
+
+pid_t Machine::process() const {
+  return process_ ? process_->pid() : -1;
 }
 
 void Machine::kill() {
-  if (process_ < 0) return;
-  ::kill(process_, SIGKILL);
-  ::waitpid(process_, nullptr, 0);
-  process_ = -1;
+  process_.reset();
 }
 
 }  // namespace daymark::agent

@@ -9,6 +9,7 @@
 //   FOLDER/channel.sock  frames (base/frame.h), one peer at a time
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,10 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/governor/flash.h"
+
+namespace daymark::os {
+class Process;
+}
 
 namespace daymark::agent {
 
@@ -49,15 +54,15 @@ class Machine {
   [[nodiscard]] bool is_running();
 
   /// The machine's process; negative where it has ended.
-  [[nodiscard]] pid_t process() const { return process_; }
+  [[nodiscard]] pid_t process() const;
 
   /// As a loss of power.
   void kill();
 
  private:
-  Machine(pid_t process, std::string channel) : process_(process), channel_(std::move(channel)) {}
+  Machine(os::Process process, std::string channel);
 
-  pid_t process_ = -1;
+  std::unique_ptr<os::Process> process_;
   std::string channel_;
 };
 

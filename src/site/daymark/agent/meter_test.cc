@@ -4,6 +4,7 @@
 
 #include "daymark/agent/agent_testing.h"
 #include "daymark/base/file.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::agent {
@@ -33,7 +34,7 @@ class MeterTest : public ::testing::Test {
 
   tlog::testing::TemporaryFolder folder;
   order::testing::World world;
-  testing::WorldClock clock{world};
+  ManualClock clock{&world.now};
   ReplayMeterOptions options{.telemetry_file = folder.path() + "/telemetry.csv"};
   governor::Status status;
 };

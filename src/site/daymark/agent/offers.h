@@ -33,8 +33,9 @@ class Offers {
   /// A refusal is asked about again after `patience`, where nothing else speaks for it.
   explicit Offers(Millis patience) : patience_(patience) {}
 
-  /// Whether to hand it over: it is new, the chip took it under another charter, or refused it on
-  /// another ground or long ago. Every refusal counts, so none is provoked.
+  /// True if the item is new, the chip accepted it under another charter, or the chip rejected it
+  /// and either its state has changed or the retry delay has passed. The chip counts rejections, so
+  /// we avoid needless retries.
   [[nodiscard]] bool is_due(const Digest& what, const OrderGround& ground, UnixMillis now) const;
 
   /// Why the chip refused it last; null where it didn't.

@@ -1,5 +1,6 @@
 #include "daymark/device/amd.h"
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/fakes_testing.h"
 
@@ -24,7 +25,7 @@ class Amd : public ::testing::Test {
   }
 
   testing::FakeChips fake{"DAYMARK_FAKE_AMDSMI"};
-  testing::StillClock clock;
+  ManualClock clock{UnixMillis{1000}};
 };
 
 TEST_F(Amd, SaysWhatAChipIs) {
@@ -43,7 +44,7 @@ TEST_F(Amd, SaysWhatAChipIs) {
 
 TEST_F(Amd, SamplesPowerEnergyAndClock) {
   const auto driver = open(first_amd + "joules 5000\n");
-  clock.time = TickMillis{3000};
+  clock.set(UnixMillis{3000});
   const auto sample = driver->sample(0);
   ASSERT_TRUE(sample);
   EXPECT_EQ(sample->at, seconds(2));

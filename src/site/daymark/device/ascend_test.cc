@@ -1,5 +1,6 @@
 #include "daymark/device/ascend.h"
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/fakes_testing.h"
 
@@ -23,7 +24,7 @@ class Ascend : public ::testing::Test {
   }
 
   testing::FakeChips fake{"DAYMARK_FAKE_DCMI"};
-  testing::StillClock clock;
+  ManualClock clock{UnixMillis{1000}};
 };
 
 TEST_F(Ascend, SaysWhatAChipIs) {

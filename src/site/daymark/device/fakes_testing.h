@@ -7,20 +7,9 @@
 #include <gtest/gtest.h>
 
 #include "daymark/base/file.h"
-#include "daymark/base/time.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::device::testing {
-
-/// Time stands until a test moves it.
-class StillClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return {}; }
-
-  [[nodiscard]] TickMillis tick() override { return time; }
-
-  TickMillis time{1000};
-};
 
 /// What the accelerators of one vendor are (fake/machine_internal.h), for as long as it lives.
 class FakeChips {

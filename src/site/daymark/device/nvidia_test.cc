@@ -1,5 +1,6 @@
 #include "daymark/device/nvidia.h"
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/fakes_testing.h"
 #include "daymark/evidence/errors.h"
@@ -32,7 +33,7 @@ class Nvidia : public ::testing::Test {
   }
 
   testing::FakeChips fake{"DAYMARK_FAKE_NVML"};
-  testing::StillClock clock;
+  ManualClock clock{UnixMillis{1000}};
 };
 
 TEST_F(Nvidia, SaysWhatAChipIs) {
@@ -48,7 +49,7 @@ TEST_F(Nvidia, SaysWhatAChipIs) {
 
 TEST_F(Nvidia, SamplesWhatIsThereAndNothingElse) {
   const auto driver = open();
-  clock.time = TickMillis{3000};
+  clock.set(UnixMillis{3000});
   const auto full = driver->sample(0);
   ASSERT_TRUE(full);
   EXPECT_EQ(full->at, seconds(2));
@@ -66,9 +67,9 @@ TEST_F(Nvidia, SamplesWhatIsThereAndNothingElse) {
 TEST_F(Nvidia, MeasuresTensorActivityBetweenTwoSamples) {
   const auto driver = open();
   EXPECT_FALSE(driver->sample(0)->tensor_active);
-  clock.time = TickMillis{1050};
+  clock.set(UnixMillis{1050});
   EXPECT_FALSE(driver->sample(0)->tensor_active) << "too short to measure";
-  clock.time = TickMillis{2000};
+  clock.set(UnixMillis{2000});
   EXPECT_DOUBLE_EQ(driver->sample(0)->tensor_active.value(), 0.4);
 }
 

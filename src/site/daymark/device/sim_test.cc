@@ -5,25 +5,13 @@
 #include <gtest/gtest.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 #include "daymark/usage/account.h"
 #include "daymark/usage/errors.h"
 
 namespace daymark::device {
 namespace {
-
-/// A clock that the test sets; its tick doesn't begin at zero.
-class SetClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return {tick_.value}; }
-
-  [[nodiscard]] TickMillis tick() override { return tick_; }
-
-  void advance(Millis span) { tick_ = tick_ + span; }
-
- private:
-  TickMillis tick_{777'000};
-};
 
 Errc code_of(const auto& outcome) {
   return outcome ? Errc{} : outcome.error().error.code;
@@ -40,7 +28,7 @@ std::unique_ptr<Driver> replayed(AtEnd at_end, Clock& clock) {
 }
 
 TEST(ConstantSim, CountsEnergyByTheGivenClock) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = make_sim({2, 400, 1, 0.5}, clock);
   EXPECT_EQ(driver->chips(), 2U);
   EXPECT_EQ(driver->sample(1)->energy_joules, 0.0);
@@ -54,7 +42,7 @@ TEST(ConstantSim, CountsEnergyByTheGivenClock) {
 }
 
 TEST(ConstantSim, FeedsTheAccountant) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = make_sim({1, 500, 1, 0.5}, clock);
   usage::AccountOptions options;
   options.peak_tera_ops = 1000;
@@ -71,7 +59,7 @@ TEST(ConstantSim, FeedsTheAccountant) {
 }
 
 TEST(Sim, SaysThatItIsNoChip) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = make_sim({}, clock);
   EXPECT_EQ(driver->name(), "sim");
   EXPECT_EQ(driver->identify(0)->vendor, "sim");
@@ -79,7 +67,7 @@ TEST(Sim, SaysThatItIsNoChip) {
 }
 
 TEST(Sim, UnknownChipsAreRefused) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = make_sim({}, clock);
   EXPECT_EQ(code_of(driver->identify(1)), errc::device_number);
   EXPECT_EQ(code_of(driver->sample(1)), errc::device_number);
@@ -87,7 +75,7 @@ TEST(Sim, UnknownChipsAreRefused) {
 }
 
 TEST(ReplaySim, GivesTheLastSampleUntilNow) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = replayed(AtEnd::stop, clock);
   ASSERT_EQ(driver->chips(), 2U);
   EXPECT_EQ(driver->sample(0)->watts, 50.0);  // gpu 2 of the recording
@@ -104,14 +92,14 @@ TEST(ReplaySim, GivesTheLastSampleUntilNow) {
 }
 
 TEST(ReplaySim, StopsAtTheEnd) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = replayed(AtEnd::stop, clock);
   clock.advance(Millis{20'001});
   EXPECT_EQ(code_of(driver->sample(0)), errc::device_replay_end);
 }
 
 TEST(ReplaySim, RepeatsWithoutTheCounter) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver = replayed(AtEnd::repeat, clock);
   clock.advance(Millis{20'001 + 10'500});
   const auto sample = driver->sample(1);
@@ -122,7 +110,7 @@ TEST(ReplaySim, RepeatsWithoutTheCounter) {
 }
 
 TEST(ReplaySim, BadRecordingsAreRefused) {
-  SetClock clock;
+  ManualClock clock;
   const auto code = [&](const std::string& text) {
     std::istringstream input(text);
     const auto driver = replay_sim(input, AtEnd::stop, clock);
@@ -136,7 +124,7 @@ TEST(ReplaySim, BadRecordingsAreRefused) {
 }
 
 TEST(ReplaySim, TheShippedRunPlays) {
-  SetClock clock;
+  ManualClock clock;
   const auto driver =
       replay_sim_file(std::string(DAYMARK_SOURCE_DIR) + "/data/telemetry/h100_nanogpt_baseline.csv",
                       AtEnd::repeat, clock);

@@ -1,5 +1,6 @@
 #include "daymark/device/vendors.h"
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/fakes_testing.h"
 
@@ -12,7 +13,7 @@ TEST(Vendors, StandForThemselves) {
   const testing::FakeChips ascend("DAYMARK_FAKE_DCMI");
   nvidia.say("gpu\nname NVIDIA H20\nwatts 90\n");
   ascend.say("gpu\nwats 90\n");
-  testing::StillClock clock;
+  ManualClock clock{UnixMillis{1000}};
   VendorLibraries libraries;
   libraries.nvidia = {"libdaymark-none.so", fakes + "/libnvidia-ml.so.1"};
   libraries.amd = {"libdaymark-none.so"};

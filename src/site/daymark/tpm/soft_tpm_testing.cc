@@ -8,14 +8,12 @@
 #include <thread>
 #include <vector>
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <tss2/tss2_esys.h>
 #include <tss2/tss2_tctildr.h>
 #include <unistd.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 
 namespace daymark::tpm::testing {
@@ -33,28 +31,18 @@ fs::path temporary_folder() {
   return pattern;
 }
 
-/// A silent child that ends with this process.
-pid_t spawn(const std::vector<std::string>& arguments) {
-  std::vector<char*> words;
-  for (const std::string& argument : arguments)
-    words.push_back(const_cast<char*>(argument.c_str()));  // NOLINT: execv's signature
-  words.push_back(nullptr);
-  const pid_t child = ::fork();
-  if (child < 0) throw std::runtime_error("fork");
-  if (child > 0) return child;
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  const int quiet = ::open("/dev/null", O_RDWR);
-  for (const int stream : {0, 1, 2})
-    ::dup2(quiet, stream);
-  ::execv(words.front(), words.data());
-  ::_exit(127);
+/// Starts a program that prints nothing and is killed when this process exits.
+os::Process spawn(const std::vector<std::string>& arguments) {
+  const os::ProcessOptions options{.arguments = arguments,
+                                   .input = os::null_stream,
+                                   .output = os::null_stream,
+                                   .errors = os::null_stream,
+                                   .parent_death_signal = SIGKILL};
+  return os::Process::start(options, errc::internal).value();
 }
 
 void run_to_end(const std::vector<std::string>& arguments) {
-  int status = 0;
-  if (::waitpid(spawn(arguments), &status, 0) < 0 || status != 0) {
-    throw std::runtime_error(arguments.front());
-  }
+  if (spawn(arguments).wait() != 0) throw std::runtime_error(arguments.front());
 }
 
 void write_or_throw(const fs::path& path, const std::string& text) {
@@ -191,10 +179,10 @@ void SoftTpm::start() {
 }
 
 void SoftTpm::stop() {
-  if (process_ < 0) return;
-  ::kill(process_, SIGTERM);
-  ::waitpid(process_, nullptr, 0);
-  process_ = -1;
+  if (!process_) return;
+  process_->signal(SIGTERM);
+  process_->wait();
+  process_.reset();
   std::error_code ignored;
   fs::remove(socket(), ignored);
   fs::remove(socket() + ".ctrl", ignored);

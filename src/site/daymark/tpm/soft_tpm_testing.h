@@ -2,9 +2,10 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
-#include <sys/types.h>
+#include "daymark/os/process.h"
 
 namespace daymark::tpm::testing {
 
@@ -45,7 +46,7 @@ class SoftTpm {
   void stop();
 
   std::filesystem::path folder_;
-  pid_t process_ = -1;
+  std::optional<os::Process> process_;
 };
 
 }  // namespace daymark::tpm::testing
