@@ -10,23 +10,22 @@
 
 #include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/gate/permits/enforcement_loop.h"
-#include "daymark/gate/permits/errors.h"
+#include "daymark/gate/permits/slices.h"
 #include "daymark/net/signals.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::cli {
 
 namespace {
 
 /// Governors answer within milliseconds, and waiting for one delays all jobs.
-constexpr Millis governor_patience = seconds(2);
+constexpr Millis governor_timeout = seconds(2);
 
 struct EnforceOptions {
   std::vector<std::string> slices;
@@ -38,27 +37,10 @@ struct EnforceOptions {
   bool show = false;
 };
 
-/// The slices in which systemd and Kubernetes put services, sessions, containers and pods.
-constexpr std::array usual_slices{"system.slice", "user.slice", "machine.slice", "kubepods.slice",
-                                  "kubepods"};
-
-/// The directories of the slices that the user named, or else of the default slices that exist.
-Outcome<std::vector<std::string>> slices_of(const EnforceOptions& options) {
-  std::vector<std::string> out;
-  for (const std::string& name : options.slices) {
-    DAYMARK_TRY(out.emplace_back(), kernel::find_group(name));
-  }
-  if (!out.empty()) return out;
-  for (const char* const name : usual_slices)
-    if (Outcome<std::string> found = kernel::find_group(name)) out.push_back(*std::move(found));
-  if (out.empty()) return refuse(errc::permits_slices, egress::find_group_root());
-  return out;
-}
-
 /// The installation's file is optional, but a file that the user names must exist.
 Outcome<permits::PermitSettings> settings_of(const EnforceOptions& options,
-                                             const installation::Directory& folder) {
-  if (options.settings.empty()) return permits::read_gate_settings(folder.gate_settings());
+                                             const installation::Directory& home) {
+  if (options.settings.empty()) return permits::read_gate_settings(home.gate_settings());
   DAYMARK_TRY(const std::string text, read_text(options.settings));
   return permits::parse_gate_settings(text, options.settings);
 }
@@ -73,11 +55,12 @@ Outcome<std::vector<kernel::DeviceNumber>> guarded_devices(const EnforceOptions&
   return out;
 }
 
-std::vector<permits::GovernorConnection> doors_of(const std::vector<gate::LocalGovernor>& chips) {
+std::vector<permits::GovernorConnection> connections_to(
+    const std::vector<gate::LocalGovernor>& chips) {
   std::vector<permits::GovernorConnection> out;
   out.reserve(chips.size());
   for (const gate::LocalGovernor& chip : chips) {
-    out.push_back({chip.name, agent::socket_transport(chip.socket, governor_patience),
+    out.push_back({chip.name, agent::socket_transport(chip.socket, governor_timeout),
                    gate::observed_last(chip.state_file),
                    [file = chip.state_file] { return agent::was_absent(file); }});
   }
@@ -92,7 +75,7 @@ Outcome<kernel::GateSettings> kernel_settings(
   return out;
 }
 
-void tell_journal(const permits::PermitLogEntry& note) {
+void log_to_journal(const permits::PermitLogEntry& note) {
   using enum permits::PermitEvent;
   const bool is_worse = note.event == refused || note.event == ended || note.event == frozen ||
                         note.event == killed || note.event == trouble;
@@ -101,7 +84,7 @@ void tell_journal(const permits::PermitLogEntry& note) {
 
 /// Reattaches a detached gate, and guards the devices of a driver that was loaded since the last
 /// call.
-Outcome<void> hold_gate(kernel::KernelGate& gate, const EnforceOptions& options) {
+Outcome<void> reattach_gate(kernel::KernelGate& gate, const EnforceOptions& options) {
   if (options.devices.empty()) DAYMARK_CHECK(gate.guard(kernel::accelerator_devices()));
   DAYMARK_TRY(const std::size_t again, gate.hold());
   if (again > 0) {
@@ -115,27 +98,27 @@ Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
   // At boot the installation may not exist yet, because the service that creates it starts later.
   const auto chips = home_chips();
   DAYMARK_TRY(const kernel::GateSettings how,
-              kernel_settings(
-                  options, chips ? doors_of(*chips) : std::vector<permits::GovernorConnection>{}));
+              kernel_settings(options, chips ? connections_to(*chips)
+                                             : std::vector<permits::GovernorConnection>{}));
   DAYMARK_CHECK(kernel::pin_gate(how));
   session.print({{"pinned", how.pins + "/program"}}, "pinned: " + how.pins + "/program");
   return Exit::success;
 }
 
 Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session) {
-  const installation::Directory folder(home_folder());
+  const installation::Directory home(home_folder());
   DAYMARK_TRY(const std::vector<gate::LocalGovernor> chips, home_chips());
   permits::EnforcingOptions how;
-  how.folder = folder;
-  DAYMARK_TRY(how.settings, settings_of(options, folder));
-  DAYMARK_TRY(how.slices, slices_of(options));
-  how.root = egress::find_group_root();
+  how.folder = home;
+  DAYMARK_TRY(how.settings, settings_of(options, home));
+  DAYMARK_TRY(how.slices, permits::find_slices(options.slices));
+  how.root = os::cgroup_mount();
   how.places.notes = options.notes;
   // Block the signals before any thread starts, or that thread would receive them.
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   permits::EnforcingPeers peers;
-  peers.chips = doors_of(chips);
+  peers.chips = connections_to(chips);
   DAYMARK_TRY(kernel::GateSettings kernel, kernel_settings(options, peers.chips));
   kernel.groups = how.slices;
   for (const kernel::DeviceNumber device : kernel.devices) {
@@ -150,14 +133,14 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   peers.work = &work;
   peers.clock = clock.get();
   peers.random = &random;
-  peers.tell = tell_journal;
+  peers.tell = log_to_journal;
   DAYMARK_TRY(const std::unique_ptr<SiteCount> site, SiteCount::open(*clock));
   peers.count = site->count();
   peers.hold = [&] {
     site->repeat();
-    return hold_gate(*gate, options);
+    return reattach_gate(*gate, options);
   };
-  DAYMARK_CHECK(permits::keep_permits(how, std::move(peers), ending.get_token()));
+  DAYMARK_CHECK(permits::run_enforcement_loop(how, std::move(peers), ending.get_token()));
   return Exit::success;
 }
 

@@ -6,13 +6,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/gate/permits/errors.h"
+#include "daymark/gate/permits/slices.h"
 #include "daymark/gate/permits/state_directory.h"
+#include "daymark/os/cgroup.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::cli {
@@ -20,14 +20,13 @@ namespace daymark::cli {
 namespace {
 
 using nlohmann::ordered_json;
-using permits::EndingStage;
 using permits::JobRecord;
 
 /// A path such as "/system.slice/ssh.service", or the ID if the cgroup has been removed.
 std::string path_of(kernel::GroupId group) {
-  const Outcome<std::string> folder = kernel::folder_of_group(group);
+  const Outcome<std::string> folder = os::cgroup_directory(group.value);
   if (!folder) return std::to_string(group.value);
-  return folder->substr(egress::find_group_root().size());
+  return folder->substr(os::cgroup_mount().size());
 }
 
 /// The permit's expiry, rounded down to a second.
@@ -36,7 +35,7 @@ std::string end_of(const JobRecord& job) {
 }
 
 std::string_view state_of(const JobRecord& job, UnixMillis now) {
-  if (job.stage == EndingStage::frozen) return "frozen";
+  if (job.stage == gate::StopStage::frozen) return "frozen";
   if (job.until > now) return "permitted";
   return job.until.value == 0 ? "refused" : "ended";
 }
@@ -102,19 +101,14 @@ std::string facts_text(const GateFacts& facts, const Session& session) {
   return out;
 }
 
-/// What stood still for want of a permit.
 void thaw_jobs(const std::vector<std::string>& slices, const installation::Directory& folder) {
   const auto state = permits::read_gate_state(folder);
   if (!state) return;
   const auto settings = permits::read_gate_settings(folder.gate_settings());
-  permits::JobCgroupScanner groups(egress::find_group_root(), slices,
+  permits::JobCgroupScanner groups(os::cgroup_mount(), slices,
                                    settings.value_or(permits::PermitSettings{}));
   permits::CgroupJobControl work;
-  for (const permits::FoundJob& job : groups.look()) {
-    const auto kept = std::ranges::find(state->jobs, job.name, &JobRecord::name);
-    const bool stands = kept != state->jobs.end() && kept->stage == EndingStage::frozen;
-    if (stands) (void)work.thaw(job);
-  }
+  permits::thaw_frozen_jobs(*state, groups.look(), work);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <fstream>
 
+#include "common/arguments.h"
 #include "common/governor_access.h"
 #include "common/home.h"
 #include "gate/job.h"
@@ -18,6 +19,7 @@
 #include "daymark/device/errors.h"
 #include "daymark/gate/errors.h"
 #include "daymark/gate/gate.h"
+#include "daymark/gate/gpu_selection.h"
 #include "daymark/gate/levels.h"
 #include "daymark/governor/errors.h"
 #include "daymark/net/signals.h"
@@ -33,6 +35,7 @@ struct RunOptions {
   GovernorAccess governor;
   std::string log_file;
   std::string cache;
+  std::optional<std::string> drain;
   bool pass_status = false;
   GateMappedOptions mapped;
   GateModelOptions model;
@@ -78,21 +81,19 @@ Outcome<std::vector<std::string>> sockets_for(const GovernorAccess& access,
   return std::vector{std::move(one)};
 }
 
-/// Leaves out the chips that must not answer for this job: those whose accelerator is absent, and
-/// those without limits where the licences of the others are too small for it.
-Outcome<void> keep_answering(std::vector<std::string>& sockets, std::uint32_t world_size) {
+Outcome<governor::Status> status_at(const std::string& socket) {
+  DAYMARK_TRY(governor::OwnedStatus owned,
+              governor::Client(agent::socket_transport(socket)).status());
+  owned.status.denial_reason = {};  // It points into `owned`.
+  return owned.status;
+}
+
+/// Removes the GPUs that are absent or must not decide on this job.
+Outcome<void> keep_eligible(std::vector<std::string>& sockets, std::uint32_t world_size) {
   const std::string first = sockets.front();
   std::erase_if(sockets, is_absent_at);
   if (sockets.empty()) return refuse(errc::device_absent, first.substr(first.rfind('#') + 1));
-  if (sockets.size() == 1 || world_size == 1) return {};
-  std::vector<std::string> limited;
-  for (const std::string& socket : sockets) {
-    const auto status = governor::Client(agent::socket_transport(socket)).status();
-    if (status && governor::is_free(status->status.standing)) continue;
-    if (!status || world_size <= status->status.current.cluster_max) return {};
-    limited.push_back(socket);
-  }
-  if (!limited.empty()) sockets = std::move(limited);
+  sockets = gate::eligible_governors(sockets, world_size, status_at);
   return {};
 }
 
@@ -118,9 +119,9 @@ class GatedRun {
   Outcome<int> run_at(const std::string& socket, gate::ServedModel* model,
                       const std::atomic<bool>& stop) {
     governor::Client client(agent::socket_transport(socket));
-    const auto note = [this](const gate::GateNote& what) { tell(what); };
+    const auto note = [this](const gate::GateNote& what) { report(what); };
     gate::GatePeers peers{&client, clock_.get(), &random_, note};
-    const auto note_code = [this](const gate::CodeNote& what) { tell(what); };
+    const auto note_code = [this](const gate::CodeNote& what) { report(what); };
     const std::string digests = options_.cache.empty() ? "" : options_.cache + "/code.digests";
     DAYMARK_TRY(const auto mapped,
                 mapped_watch(options_.mapped, {options_.programs, digests, note_code}, client));
@@ -129,7 +130,7 @@ class GatedRun {
     return gate::run_gate(options_.gate, peers, stop);
   }
 
-  void tell(const gate::GateNote& what) const {
+  void report(const gate::GateNote& what) const {
     append_line(options_.log_file, note_line(what));
     if (what.subject.empty() || options_.pass_status) return;
     const Failure why(what.reason, what.subject, what.detail);
@@ -138,7 +139,7 @@ class GatedRun {
                              gate::level_note(gate_kind(options_))));
   }
 
-  void tell(const gate::CodeNote& what) const {
+  void report(const gate::CodeNote& what) const {
     nlohmann::ordered_json line = to_json(what);
     line["time"] = to_rfc3339(clock_->now());
     append_line(options_.log_file, line);
@@ -155,21 +156,25 @@ class GatedRun {
 Exit print_refusal(const Failure& why, const RunOptions& options, const Session& session) {
   const ErrorEntry& entry = entry_of(why.error.code);
   // Only a refusal by the governor or a list gets the note on bypassing. Other failures do not.
-  const bool by_law = entry.name.starts_with("gov_") || why.error.code == errc::gate_model_unlisted;
+  const bool by_policy =
+      entry.name.starts_with("gov_") || why.error.code == errc::gate_model_unlisted;
   session.print({{"verdict", "refused"},
                  {"reason", error_json(why.error.code, session.language())},
                  {"level", "L1"}},
                 fmt::format("refused: {} ({}){}", describe(why, session.language()), entry.name,
-                            by_law ? " " + gate::level_note(gate_kind(options)) : ""));
+                            by_policy ? " " + gate::level_note(gate_kind(options)) : ""));
   return Exit::negative;
 }
 
 Outcome<Exit> run(RunOptions options, const Session& session) {
+  if (options.drain) {
+    DAYMARK_TRY(options.gate.drain, duration_argument("--drain", *options.drain));
+  }
   options.gate.more_programs_files = options.programs;
   const std::optional<permits::JobRecord> job = own_job();
   if (job) options.gate.job = job->id;
   DAYMARK_TRY(std::vector<std::string> sockets, sockets_for(options.governor, job));
-  if (const Outcome<void> kept = keep_answering(sockets, options.gate.world_size); !kept) {
+  if (const Outcome<void> kept = keep_eligible(sockets, options.gate.world_size); !kept) {
     return print_refusal(kept.error(), options, session);
   }
   if (!options.cache.empty()) {
@@ -218,6 +223,9 @@ void add_gate_run(CLI::App& family, Session& session) {
       ->add_option("--class", options->gate.job_class,
                    "Job class that the job declares, from 0 to 31")
       ->check(CLI::Range(0, 31));
+  command->add_option("--drain", options->drain,
+                      "How long the program may keep running after its permit ends, before it is "
+                      "frozen. Processes that handle SIGUSR1 receive it first (default: 5m)");
   command->add_option("--log", options->log_file, "Append events to this file as JSON lines");
   command->add_flag("--pass-status", options->pass_status,
                     "Exit silently with the program's own status, or with 1 if it was refused");

@@ -18,7 +18,7 @@ Digest digest_for(std::string_view text) {
   return crypto::sha256(bytes_of(text));
 }
 
-/// Lists in a folder of their own.
+/// Provides lists in a temporary directory.
 class ApprovedCodeTest : public ::testing::Test {
  protected:
   std::string put(const std::string& name, const std::vector<order::Program>& programs) {
@@ -28,7 +28,7 @@ class ApprovedCodeTest : public ::testing::Test {
     return workshop.path(name);
   }
 
-  /// A list that approves "trainer", and the library "libc" beside it.
+  /// Writes a list that approves "trainer" and the library "libc".
   std::string put_with_library() {
     const std::string libraries = write_library_list({{"/lib/libc", digest_for("libc")}});
     const std::string file = put(
@@ -63,7 +63,7 @@ TEST_F(ApprovedCodeTest, LibrariesThatTheListDoesNotNameAreRefused) {
   EXPECT_EQ(ApprovedCode::read(files, nullptr).error().error.code, errc::file_not_opened);
 }
 
-/// Whoever starts a job may name a list of his own; it counts where the chip asks for none.
+/// A user can supply any list, so it counts only if the governor requires no particular one.
 TEST_F(ApprovedCodeTest, OnlyListsThatTheChipAsksForCount) {
   const std::vector files{put("own", {{"mine", digest_for("mine")}}), put_with_library()};
   governor::Status status;

@@ -1,101 +1,93 @@
 #include "daymark/gate/child.h"
 
-#include <array>
-#include <cerrno>
-#include <system_error>
-
-#include <fcntl.h>
-#include <signal.h>
-#include <sys/wait.h>
-#include <unistd.h>
+#include <csignal>
+#include <utility>
 
 #include "daymark/gate/errors.h"
-#include "daymark/net/signals.h"
+#include "daymark/gate/job_freezer.h"
+#include "daymark/gate/job_processes.h"
+#include "daymark/os/process.h"
 
 namespace daymark::gate {
 
-namespace {
-
-/// Runs in the child between fork and exec: async-signal-safe calls only.
-[[noreturn]] void become(int file, char* const* arguments) {
-  ::setpgid(0, 0);
-  net::unblock_stop_signals();
-  ::fexecve(file, arguments, environ);
-  ::_exit(127);
-}
-
-/// Until then a child still shows this process's own code. Its end of the pipe closes with exec, or
-/// when it ends.
-void wait_for_program(const net::Descriptor& pipe) {
-  Byte nothing = 0;
-  while (::read(pipe.get(), &nothing, 1) < 0 && errno == EINTR) {
-  }
-}
-
-}  // namespace
+struct Child::State {
+  os::Process process;
+  JobProcesses descendants;
+  bool is_frozen = false;
+};
 
 Outcome<Child> Child::start(const OpenedProgram& program,
                             const std::vector<std::string>& arguments) {
-  std::vector<std::string> copies = arguments;
-  std::vector<char*> pointers;
-  pointers.reserve(copies.size() + 1);
-  for (std::string& argument : copies)
-    pointers.push_back(argument.data());
-  pointers.push_back(nullptr);
-  std::array<int, 2> ends{-1, -1};
-  const bool is_piped = ::pipe2(ends.data(), O_CLOEXEC) == 0;
-  const net::Descriptor from(ends[0]);
-  net::Descriptor to(ends[1]);
-  const pid_t pid = is_piped ? ::fork() : -1;
-  if (pid < 0) {
-    return refuse(errc::gate_not_started, program.path, std::generic_category().message(errno));
-  }
-  if (pid == 0) become(program.file.get(), pointers.data());
-  // Both sides set the group, so that it exists whoever runs first.
-  ::setpgid(pid, pid);
-  to.reset();
-  wait_for_program(from);
-  return Child(pid);
+  const os::ProcessOptions options{.arguments = arguments,
+                                   .program = program.path,
+                                   .program_file = program.file.get(),
+                                   .group = os::ProcessGroup::own_killed_on_exit};
+  DAYMARK_TRY(os::Process process, os::Process::start(options, errc::gate_not_started));
+  const pid_t group = process.pid();
+  return Child(std::make_unique<State>(State{std::move(process), JobProcesses(group)}));
 }
 
+Child::Child(std::unique_ptr<State> state) : state_(std::move(state)) {}
+
+Child::Child(Child&& other) noexcept = default;
+
 Child::~Child() {
-  if (pid_ < 0) return;
-  signal(SIGKILL);
-  ::waitpid(pid_, nullptr, 0);
+  if (!state_) return;
+  state_->process.kill();
+  (void)ended();
+}
+
+pid_t Child::group() const {
+  return state_ ? state_->process.pid() : -1;
 }
 
 std::optional<int> Child::ended() {
-  int status = 0;
-  if (pid_ < 0 || ::waitpid(pid_, &status, WNOHANG) != pid_) return std::nullopt;
-  // What the program left behind in its group ran on its permit and ends with it.
-  signal(SIGKILL);
-  pid_ = -1;
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+  const std::optional<int> status = state_ ? state_->process.poll() : std::nullopt;
+  if (!status) return std::nullopt;
+  // Descendants outside the group survive it, and nobody else would resume them.
+  if (state_->is_frozen) resume();
+  state_.reset();
+  return status;
 }
 
 void Child::ask_checkpoint() const {
-  signal(SIGUSR1);
+  if (state_) request_checkpoint(process_ids());
 }
 
 void Child::pause() const {
-  signal(SIGSTOP);
+  if (!state_) return;
+  state_->is_frozen = true;
+  signal_all(SIGSTOP);
+  // The second pass catches a child that was forked outside the group during the first.
+  signal_all(SIGSTOP);
 }
 
 void Child::resume() const {
-  signal(SIGCONT);
+  if (!state_) return;
+  state_->is_frozen = false;
+  signal_all(SIGCONT);
 }
 
 void Child::ask_end() const {
-  signal(SIGTERM);
-  signal(SIGCONT);
+  if (state_) state_->process.signal_group(SIGTERM);
+  resume();
 }
 
 void Child::end_now() const {
-  signal(SIGKILL);
+  if (state_) state_->process.signal_group(SIGKILL);
 }
 
-void Child::signal(int number) const {
-  if (pid_ > 0) ::kill(-pid_, number);
+std::vector<pid_t> Child::process_ids() const {
+  std::vector<pid_t> out;
+  for (const ProcessLine& process : state_->descendants.look())
+    out.push_back(process.id);
+  return out;
+}
+
+void Child::signal_all(int number) const {
+  state_->process.signal_group(number);
+  for (const pid_t pid : process_ids())
+    ::kill(pid, number);
 }
 
 }  // namespace daymark::gate

@@ -1,6 +1,7 @@
 // The processes that `gate run` controls: one program and everything that it starts.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,29 +12,30 @@
 
 namespace daymark::gate {
 
-/// A program in its own process group. The destructor kills the whole group.
+/// A program in its own process group. The group is killed when the program exits or this object is
+/// destroyed. ask_checkpoint(), pause() and resume() also reach descendants that have left the
+/// group, as far as JobProcesses can find them. Not thread-safe.
 class Child {
  public:
-  /// Starts `program`, and returns once it is running. `arguments` includes argv[0]. Errors:
-  /// errc::gate_not_started.
+  /// Starts `program`, and returns once it is running. `arguments` includes argv[0].
+  /// Errors: errc::gate_not_started.
   [[nodiscard]] static Outcome<Child> start(const OpenedProgram& program,
                                             const std::vector<std::string>& arguments);
 
-  Child(Child&& other) noexcept : pid_(std::exchange(other.pid_, -1)) {}
-
+  Child(Child&& other) noexcept;
   Child& operator=(Child&&) = delete;
   Child(const Child&) = delete;
   Child& operator=(const Child&) = delete;
   ~Child();
 
   /// The process group ID, which is also the first process's ID, or -1 after it has exited.
-  [[nodiscard]] pid_t group() const { return pid_; }
-
-  /// The exit status once the program has exited, or 128 plus the signal that killed it.
+  [[nodiscard]] pid_t group() const;
+  /// The exit status, or 128 plus the signal that killed the program. It is returned only once.
   [[nodiscard]] std::optional<int> ended();
 
-  /// The checkpoint signal (SIGUSR1): save your work, you may be paused.
+  /// Sends SIGUSR1 to the processes that handle it, so that they can save their work.
   void ask_checkpoint() const;
+  /// Freezes the job with SIGSTOP.
   void pause() const;
   void resume() const;
   /// Sends SIGTERM, and resumes the job so that it can handle the signal.
@@ -42,11 +44,14 @@ class Child {
   void end_now() const;
 
  private:
-  explicit Child(pid_t pid) : pid_(pid) {}
+  struct State;
 
-  void signal(int number) const;
+  explicit Child(std::unique_ptr<State> state);
 
-  pid_t pid_ = -1;
+  [[nodiscard]] std::vector<pid_t> process_ids() const;
+  void signal_all(int number) const;
+
+  std::unique_ptr<State> state_;  ///< Null once the program has exited.
 };
 
 }  // namespace daymark::gate

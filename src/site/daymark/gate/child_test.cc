@@ -29,7 +29,7 @@ class ChildTest : public ::testing::Test {
     return *std::move(child);
   }
 
-  /// Its status; -1 where it has not ended after ten seconds.
+  /// Returns the exit status, or -1 after ten seconds.
   static int status_of(Child& child) {
     for (int i = 0; i < 1000; ++i) {
       if (const auto status = child.ended()) return *status;
@@ -72,11 +72,35 @@ TEST_F(ChildTest, APausedProgramDoesNothing) {
   for (int i = 0; i < 5; ++i)
     pass_time();
   EXPECT_EQ(workshop.read("beats"), before);
-  EXPECT_FALSE(child.ended()) << "standing still is no end";
+  EXPECT_FALSE(child.ended()) << "a frozen program has not exited";
   child.resume();
   for (int i = 0; i < 500 && workshop.read("beats") == before; ++i)
     pass_time();
   EXPECT_NE(workshop.read("beats"), before);
+}
+
+TEST_F(ChildTest, ADescendantInAnotherSessionIsSignalledAndFrozenToo) {
+  // The worker ends by itself once the directory is gone, because the gate does not kill it.
+  workshop.write("worker",
+                 "cd $1; trap 'touch saved' USR1; while echo >>beats; do sleep 0.005; done");
+  Child child = start("setsid /bin/sh $D/worker $D 2>/dev/null & wait");
+  ASSERT_TRUE(workshop.wait_for("beats"));
+  child.ask_checkpoint();
+  EXPECT_TRUE(workshop.wait_for("saved"));
+  EXPECT_FALSE(child.ended()) << "its parent has no handler";
+
+  child.pause();
+  pass_time();
+  const std::string before = workshop.read("beats");
+  for (int i = 0; i < 10; ++i)
+    pass_time();
+  EXPECT_EQ(workshop.read("beats"), before);
+
+  child.end_now();
+  EXPECT_EQ(status_of(child), 128 + SIGKILL);
+  for (int i = 0; i < 500 && workshop.read("beats") == before; ++i)
+    pass_time();
+  EXPECT_NE(workshop.read("beats"), before) << "it is not left frozen";
 }
 
 TEST_F(ChildTest, APausedProgramCanBeAskedToEnd) {
@@ -87,7 +111,7 @@ TEST_F(ChildTest, APausedProgramCanBeAskedToEnd) {
   EXPECT_EQ(status_of(child), 4);
 }
 
-TEST_F(ChildTest, WhoeverWillNotEndIsEnded) {
+TEST_F(ChildTest, AProgramThatIgnoresSigtermCanBeKilled) {
   Child child = start("trap '' TERM; touch $D/ready; while :; do sleep 0.01; done");
   ASSERT_TRUE(workshop.wait_for("ready"));
   child.ask_end();
@@ -123,7 +147,7 @@ TEST_F(ChildTest, TheWholeGroupEndsWithItsOwner) {
 TEST_F(ChildTest, WhatWasHashedIsWhatRuns) {
   const auto program = open_program(workshop.trainer());
   ASSERT_TRUE(program);
-  // Another program takes the name after it was opened and hashed.
+  // Replace the file after it was opened and hashed.
   std::filesystem::copy_file(std::filesystem::canonical("/bin/false"), workshop.path("other"));
   std::filesystem::rename(workshop.path("other"), workshop.trainer());
   auto child = Child::start(*program, workshop.command("exit 9"));

@@ -9,12 +9,11 @@
 #include <sys/stat.h>
 
 #include "daymark/base/file.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::gate {
 
 namespace {
-
-constexpr std::size_t maps_max = 64UL << 20;
 
 /// Checks that the file is regular before opening it, because opening a device can have effects.
 net::Descriptor open_regular(const std::string& path) {
@@ -33,7 +32,7 @@ bool is_listed_as(const net::Descriptor& file, const MappedCode& code) {
   constexpr std::size_t page = 4096;
   void* const here = ::mmap(nullptr, page, PROT_READ, MAP_PRIVATE, file.get(), 0);
   if (here == MAP_FAILED) return false;
-  const auto maps = read_text("/proc/self/maps", maps_max);
+  const auto maps = read_text("/proc/self/maps");
   ::munmap(here, page);
   if (!maps) return false;
   // A line looks like "7f12…-7f13… r--p 00000000 fd:01 1234   /usr/lib/…".
@@ -48,17 +47,12 @@ bool is_listed_as(const net::Descriptor& file, const MappedCode& code) {
 /// Opens the file behind a mapping. Root can use map_files, even if the file was renamed or
 /// deleted. Other users open it by path, provided that the path still leads to the same file.
 net::Descriptor open_code(pid_t process, const MappedCode& code) {
-  net::Descriptor file = open_regular(fmt::format("/proc/{}/map_files/{}", process, code.range()));
+  const os::ProcFs proc;
+  net::Descriptor file = open_regular(proc.path(process, "map_files/" + code.range()));
   if (file.is_open() || code.is_deleted) return file;
-  file = open_regular(fmt::format("/proc/{}/root{}", process, code.path));
+  file = open_regular(proc.path(process, "root" + code.path));
   if (!file.is_open()) file = open_regular(code.path);
   return file.is_open() && is_listed_as(file, code) ? std::move(file) : net::Descriptor();
-}
-
-/// The file that a process runs, for people; empty where it isn't told.
-std::string program_of(pid_t process) {
-  std::error_code ignored;
-  return std::filesystem::read_symlink(fmt::format("/proc/{}/exe", process), ignored).string();
 }
 
 }  // namespace
@@ -78,11 +72,12 @@ std::optional<std::vector<SeenCode>> CodeScanner::look(const std::atomic<bool>& 
 }
 
 void CodeScanner::look_at(pid_t process, const std::atomic<bool>& stop) {
-  const auto maps = read_text(fmt::format("/proc/{}/maps", process), maps_max);
+  const os::ProcFs proc;
+  const auto maps = proc.read(process, "maps");
   if (!maps) {
     // Either the process has just exited, or it is running and we may not read its mappings.
-    const std::string program = program_of(process);
-    const bool runs = std::filesystem::exists(fmt::format("/proc/{}/stat", process));
+    const std::string program = proc.link(process, "exe");
+    const bool runs = std::filesystem::exists(proc.path(process, "stat"));
     if (runs) memory_.push_back({CodeKind::unread, program, {}, process});
     return;
   }
@@ -95,7 +90,7 @@ void CodeScanner::look_at(pid_t process, const std::atomic<bool>& stop) {
     }
   }
   if (has_memory) {
-    memory_.push_back({CodeKind::memory, program_of(process), {}, process});
+    memory_.push_back({CodeKind::memory, proc.link(process, "exe"), {}, process});
   }
 }
 

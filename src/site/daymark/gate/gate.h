@@ -15,6 +15,7 @@
 #include "daymark/base/time.h"
 #include "daymark/gate/job_watch.h"
 #include "daymark/gate/program.h"
+#include "daymark/gate/stop_policy.h"
 #include "daymark/governor/client.h"
 
 namespace daymark::gate {
@@ -32,10 +33,10 @@ struct GateOptions {
   std::vector<std::string> more_programs_files;
   std::uint32_t world_size = 1;
   std::uint8_t job_class = 0;
-  Millis duration = hours(24);  ///< The requested permit lifetime. The GPU may grant less.
-  Millis drain = Millis{300};   ///< Real time from SIGUSR1 until the job is frozen.
-  Millis poll = Millis{100};    ///< Real time between checks.
-  Millis ending = seconds(30);  ///< Real time from SIGTERM until SIGKILL.
+  Millis duration = hours(24);        ///< The requested permit lifetime. The GPU may grant less.
+  Millis drain = StopPolicy{}.drain;  ///< Real time from SIGUSR1 until the job is frozen.
+  Millis poll = Millis{100};          ///< Real time between checks.
+  Millis ending = seconds(30);        ///< Real time from SIGTERM until SIGKILL.
   /// The model that the program serves. The GPU must approve both, and the permit names the model.
   std::optional<ModelEntry> model = {};  // NOLINT(readability-redundant-member-init)
   /// The job ID to use. The default is a new one. If the GPU already has a permit for this job, the
@@ -64,9 +65,10 @@ struct GatePeers {
 };
 
 /// Runs the command, renews its permit until it exits, and returns its exit status. The job is
-/// frozen when its permit expires or a JobWatch objects. Once `stop` is set, the permit is no
-/// longer renewed and the program receives SIGTERM, then SIGKILL. Errors: errc::gate_*, or the
-/// governor's errc::gov_* if the first permit is refused, in which case nothing was started.
+/// frozen after the drain time when its permit expires, and within 300 ms when a JobWatch objects.
+/// Once `stop` is set, the permit is no longer renewed and the program receives SIGTERM, then
+/// SIGKILL. Errors: errc::gate_*, or the governor's errc::gov_* if the first permit is refused, in
+/// which case nothing was started.
 [[nodiscard]] Outcome<int> run_gate(const GateOptions& options, const GatePeers& peers,
                                     const std::atomic<bool>& stop);
 

@@ -6,6 +6,7 @@
 #include "daymark/base/file.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/gate/errors.h"
+#include "daymark/gate/gate_fixture_testing.h"
 #include "daymark/gate/gate_testing.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/governor_testing.h"
@@ -13,115 +14,6 @@
 
 namespace daymark::gate {
 namespace {
-
-using governor::testing::Device;
-using governor::testing::World;
-
-/// The world's clock; with every look at it a step of time passes.
-class StepClock final : public Clock {
- public:
-  explicit StepClock(Device& device) : device_(device) {}
-
-  [[nodiscard]] UnixMillis now() override { return device_.world.now; }
-
-  [[nodiscard]] TickMillis tick() override {
-    device_.wait(step);
-    return device_.tick;
-  }
-
-  Millis step = minutes(10);
-
- private:
-  Device& device_;
-};
-
-/// A gate before a real governor in memory, whose answers can be kept back.
-class GateTest : public ::testing::Test {
- protected:
-  World world;
-  Device device{world};
-  StepClock clock{device};
-  testing::Workshop workshop;
-  crypto::SeededRandom random{5};
-  std::atomic<bool> stop{false};
-  bool silent = false;                ///< the governor doesn't answer
-  std::vector<TickMillis> exchanges;  ///< when it was asked
-  std::vector<GateNote> notes;
-  std::function<void(GateEvent)> on_note;  ///< what the test does about an event
-  GateOptions options;
-
-  void SetUp() override {
-    device.enrol();
-    device.range();
-    options.poll = Millis{3};
-    options.drain = Millis{30};
-    options.programs_file = workshop.path("programs.cbor");
-    approve({{"trainer", testing::digest_of_file(workshop.trainer())}});
-  }
-
-  /// Writes the list and asks for its root in the licence.
-  void approve(const std::vector<order::Program>& programs) {
-    const std::vector<Byte> list = testing::encoded_list(programs);
-    ASSERT_TRUE(write_file(options.programs_file, list));
-    root_ = ApprovedPrograms::parse(list)->root();
-  }
-
-  void license() {
-    governor::testing::Terms terms;
-    terms.program_root = root_;
-    device.license(terms);
-  }
-
-  Outcome<int> run(const std::string& script) {
-    options.command = workshop.command(script);
-    return run_command();
-  }
-
-  Outcome<int> run_command() {
-    governor::Client client([this](ByteView request) { return answer(request); });
-    const GatePeers peers{&client, &clock, &random, [this](const GateNote& note) { take(note); }};
-    return run_gate(options, peers, stop);
-  }
-
-  /// Whether the chip permits another job now, which ends at once.
-  [[nodiscard]] bool run_with_another_job() {
-    governor::Client client([this](ByteView request) { return device.exchange(request); });
-    GateOptions other;
-    other.programs_file = options.programs_file;
-    other.poll = options.poll;
-    other.command = workshop.command("exit 0");
-    crypto::SeededRandom dice{77};
-    const std::atomic<bool> goes_on{false};
-    return run_gate(other, {&client, &clock, &dice, {}}, goes_on).has_value();
-  }
-
-  [[nodiscard]] std::vector<std::string> events() const {
-    std::vector<std::string> out;
-    for (const GateNote& note : notes)
-      out.emplace_back(name_of(note.event));
-    return out;
-  }
-
- private:
-  Outcome<std::vector<Byte>> answer(ByteView request) {
-    exchanges.push_back(device.tick);
-    if (silent) return refuse(errc::net_unreachable, "governor");
-    device.range();
-    return device.exchange(request);
-  }
-
-  void take(const GateNote& note) {
-    notes.push_back(note);
-    if (on_note) on_note(note.event);
-  }
-
-  Digest root_{};
-};
-
-/// Beats until "$D/done" is there; saves when asked to.
-constexpr const char* beating =
-    "trap 'touch $D/saved' USR1; while [ ! -e $D/done ]; do echo >>$D/beats; sleep 0.002; done; "
-    "exit 3";
 
 TEST_F(GateTest, AnApprovedProgramRuns) {
   license();
@@ -135,7 +27,7 @@ TEST_F(GateTest, AnApprovedProgramRuns) {
 TEST_F(GateTest, ThePermitEndsWithTheWork) {
   license();
   ASSERT_TRUE(run("exit 0"));
-  // The chip belongs to nobody any more: another job gets it at once.
+  // The GPU is free again, so another job gets it at once.
   ASSERT_TRUE(run("exit 0"));
 }
 
@@ -164,14 +56,14 @@ TEST_F(GateTest, WithoutAListTheChipRefusesWhereItWantsOne) {
 
 TEST_F(GateTest, AListThatIsNotTheLicencesProvesNothing) {
   license();
-  // Whoever holds the file adds a program of his own.
+  // A user with write access to the list adds a program.
   approve({{"trainer", testing::digest_of_file(workshop.trainer())},
            {"mine", crypto::sha256(bytes_of("mine"))}});
   EXPECT_EQ(governor::testing::verdict(run("touch $D/ran")), "gov_program");
   EXPECT_FALSE(workshop.has("ran"));
 }
 
-/// The licence names one list, a policy in force another, and a second policy waits.
+/// The licence names one list, the current policy another, and a pending policy a third.
 class SeveralLists : public GateTest {
  protected:
   void SetUp() override {
@@ -208,7 +100,7 @@ TEST_F(SeveralLists, EachThatIsAskedForIsShown) {
   EXPECT_EQ(governor::testing::verdict(run("exit 0")), "gov_program");
 }
 
-TEST_F(SeveralLists, WorkGoesOnWhenTheNextListBinds) {
+TEST_F(SeveralLists, AJobContinuesWhenTheNextListTakesEffect) {
   options.more_programs_files = {workshop.path("other.cbor"), workshop.path("policy.cbor"),
                                  workshop.path("next.cbor")};
   options.duration = hours(12);
@@ -226,7 +118,7 @@ TEST_F(SeveralLists, WorkGoesOnWhenTheNextListBinds) {
   EXPECT_EQ(events(), (std::vector<std::string>{"started", "ended"}));
 }
 
-/// Whoever approves a program for the next list need not stop it.
+/// A program can be added to the next list without being restarted.
 TEST_F(SeveralLists, AListThatComesWhileTheProgramRunsIsRead) {
   options.more_programs_files = {workshop.path("policy.cbor"), workshop.path("late.cbor")};
   write_list({{"nobody's", Digest{4}}}, "late.cbor");
@@ -246,7 +138,7 @@ TEST_F(SeveralLists, AListThatComesWhileTheProgramRunsIsRead) {
   EXPECT_EQ(events(), (std::vector<std::string>{"started", "ended"}));
 }
 
-/// A governor of the first release reads two proofs and refuses a message with more.
+/// A governor of the first release rejects a request with more than two proofs.
 TEST_F(SeveralLists, AnOldGovernorGetsTheTwoThatItAsksFor) {
   options.more_programs_files = {workshop.path("other.cbor"), workshop.path("next.cbor"),
                                  workshop.path("policy.cbor")};
@@ -268,7 +160,7 @@ TEST_F(SeveralLists, AnOldGovernorGetsTheTwoThatItAsksFor) {
   EXPECT_EQ(offered, (std::vector<std::size_t>{4, 2}));
 }
 
-/// A server that is started with a signed model, whose digest is an entry like a program's.
+/// A server with a signed model, which is listed like a program.
 class ServedGate : public GateTest {
  protected:
   void SetUp() override {
@@ -320,55 +212,6 @@ TEST_F(ServedGate, ThePermitNamesTheModelAndIsRenewed) {
     EXPECT_EQ(shown[i], i % 2 == 0 ? trainer.digest : model.digest);
 }
 
-/// Objects as long as a test wants it.
-class Objector final : public JobWatch {
- public:
-  void begin(pid_t group) override { job = group; }
-
-  Outcome<void> look() override {
-    return objects ? refuse(errc::gate_code_unlisted, "/lib/other.so", "5c1f") : Outcome<void>{};
-  }
-
-  pid_t job = 0;
-  std::atomic<bool> objects = false;
-};
-
-TEST_F(GateTest, WhatAWatchObjectsToStandsStillWithoutAPermit) {
-  license();
-  Objector watch;
-  governor::Client client([this](ByteView request) {
-    device.range();
-    return device.exchange(request);
-  });
-  const auto take = [&](const GateNote& note) {
-    notes.push_back(note);
-    if (note.event == GateEvent::started) {
-      EXPECT_TRUE(workshop.wait_for("beats"));
-      watch.objects = true;
-    }
-    if (note.event == GateEvent::paused) {
-      const std::string before = workshop.read("beats");
-      std::this_thread::sleep_for(std::chrono::milliseconds(40));
-      EXPECT_EQ(workshop.read("beats"), before) << "it stands still";
-      EXPECT_TRUE(run_with_another_job()) << "the chip is free for others";
-      watch.objects = false;
-    }
-    if (note.event == GateEvent::resumed) workshop.write("done", "");
-  };
-  GatePeers peers{&client, &clock, &random, take};
-  peers.watches = {&watch};
-  options.command = workshop.command(beating);
-  const auto status = run_gate(options, peers, stop);
-  ASSERT_EQ(governor::testing::verdict(status), "ok");
-  EXPECT_EQ(*status, 3) << "nothing was lost";
-  EXPECT_GT(watch.job, 0);
-  EXPECT_TRUE(workshop.has("saved"));
-  EXPECT_EQ(events(), (std::vector<std::string>{"started", "paused", "resumed", "ended"}));
-  EXPECT_EQ(notes[1].reason, errc::gate_code_unlisted);
-  EXPECT_EQ(notes[1].subject, "/lib/other.so");
-  EXPECT_EQ(notes[1].detail, "5c1f");
-}
-
 TEST_F(GateTest, ABrokenListIsNamed) {
   license();
   auto list = read_file(options.programs_file, 65'536);
@@ -418,7 +261,7 @@ TEST_F(GateTest, RenewsAtHalfOfThePermitsLife) {
   }
 }
 
-TEST_F(GateTest, WorkStandsStillWhenThePermitEndsAndGoesOnWithTheNext) {
+TEST_F(GateTest, AJobIsFrozenWhenThePermitEndsAndResumedWithTheNext) {
   license();
   options.duration = hours(4);
   std::string at_pause;
@@ -430,7 +273,7 @@ TEST_F(GateTest, WorkStandsStillWhenThePermitEndsAndGoesOnWithTheNext) {
     if (event == GateEvent::paused) {
       at_pause = workshop.read("beats");
       std::this_thread::sleep_for(std::chrono::milliseconds(40));
-      EXPECT_EQ(workshop.read("beats"), at_pause) << "it stands still";
+      EXPECT_EQ(workshop.read("beats"), at_pause) << "it is frozen";
       silent = false;
     }
     if (event == GateEvent::resumed) workshop.write("done", "");
@@ -453,7 +296,7 @@ TEST_F(GateTest, AShortSilenceInterruptsNothing) {
   on_note = [&](GateEvent event) {
     if (event == GateEvent::started) silent = true;
   };
-  // Three hours of four, counted from the first try to renew.
+  // The governor is unreachable for the first three hours of a four-hour permit.
   const TickMillis start = device.tick;
   options.command = workshop.command("i=0; while [ ! -e $D/done ]; do sleep 0.002; done; exit 0");
   governor::Client client([&](ByteView request) -> Outcome<std::vector<Byte>> {
@@ -513,7 +356,7 @@ TEST_F(GateTest, StopAsksTheProgramToEnd) {
   EXPECT_EQ(*status, 4);
 }
 
-TEST_F(GateTest, StopEndsByForceWhoeverWillNotEnd) {
+TEST_F(GateTest, StopKillsAProgramThatIgnoresSigterm) {
   license();
   options.ending = Millis{50};
   on_note = [&](GateEvent event) {
@@ -526,7 +369,7 @@ TEST_F(GateTest, StopEndsByForceWhoeverWillNotEnd) {
   EXPECT_EQ(*status, 137);
 }
 
-TEST_F(GateTest, StopEndsWorkThatStandsStill) {
+TEST_F(GateTest, StopTerminatesAFrozenJob) {
   license();
   options.duration = hours(4);
   on_note = [&](GateEvent event) {
@@ -534,14 +377,13 @@ TEST_F(GateTest, StopEndsWorkThatStandsStill) {
     silent = true;
     if (event == GateEvent::paused) stop = true;
   };
-  const auto status =
-      run("trap '' USR1; trap 'exit 6' TERM; while :; do echo >>$D/beats; sleep 0.002; done");
+  const auto status = run("trap 'exit 6' TERM; while :; do echo >>$D/beats; sleep 0.002; done");
   ASSERT_TRUE(status);
   EXPECT_EQ(*status, 6);
 }
 
 TEST_F(GateTest, AnObservedChipLetsEverythingRun) {
-  // Enrolled, never licensed: the default installation observes.
+  // The GPU is enrolled but has no licence, so it is in observe-only mode.
   EXPECT_EQ(device.standing(), governor::Standing::observing);
   const auto status = run("exit 0");
   EXPECT_EQ(governor::testing::verdict(status), "ok");

@@ -10,6 +10,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/crypto/ports.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::gate::testing {
 
@@ -63,10 +64,8 @@ std::vector<Byte> encoded_list(const std::vector<order::Program>& programs) {
 }
 
 bool is_running(long pid) {
-  std::ifstream file("/proc/" + std::to_string(pid) + "/stat");
-  const std::string stat{std::istreambuf_iterator<char>(file), {}};
-  const std::size_t end = stat.rfind(')');
-  return end != std::string::npos && stat.size() > end + 2 && stat[end + 2] != 'Z';
+  const auto stat = os::ProcFs().stat(static_cast<pid_t>(pid));
+  return stat && !stat->is_zombie;
 }
 
 }  // namespace daymark::gate::testing

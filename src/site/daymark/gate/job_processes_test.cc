@@ -12,7 +12,7 @@
 namespace daymark::gate {
 namespace {
 
-/// A /proc of our own making.
+/// Provides a mock /proc.
 class Processes : public ::testing::Test {
  protected:
   Processes() {
@@ -48,7 +48,7 @@ class Processes : public ::testing::Test {
 
 TEST_F(Processes, ThoseOfTheGroupAndTheirDescendants) {
   put({100, 1, 100, 5});
-  put({90, 101, 90, 7});  // a child whose id is lower than its parent's
+  put({90, 101, 90, 7});  // A child whose ID is lower than its parent's.
   put({101, 100, 100, 6});
   put({102, 90, 102, 8});
   put({103, 1, 103, 9});
@@ -67,7 +67,7 @@ TEST_F(Processes, WhoeverWasSeenOnceStaysKnown) {
   put({101, 1, 101, 6});
   put({105, 101, 105, 9});
   EXPECT_EQ(ids(job.look()), (std::vector<pid_t>{101, 105}));
-  put({101, 1, 101, 60});  // another process with its id
+  put({101, 1, 101, 60});  // The ID has been reused.
   put({105, 1, 105, 9});
   EXPECT_EQ(ids(job.look()), std::vector<pid_t>{105});
   end(105);

@@ -7,15 +7,11 @@
 #include <fstream>
 #include <sstream>
 
-#include <fcntl.h>
 #include <link.h>
-#include <spawn.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/gate/errors.h"
-#include "daymark/net/descriptor.h"
+#include "daymark/os/process.h"
 
 namespace daymark::gate {
 
@@ -40,60 +36,17 @@ std::string own_linker() {
   return out;
 }
 
-struct LinkerAnswer {
-  int status = -1;
-  std::string text;  ///< both of its outputs
-};
-
-std::string read_all_of(const net::Descriptor& from) {
-  std::string out;
-  std::array<char, 4096> piece{};
-  while (true) {
-    const ssize_t size = ::read(from.get(), piece.data(), piece.size());
-    if (size <= 0) return out;
-    out.append(piece.data(), static_cast<std::size_t>(size));
-  }
-}
-
 /// Omits LD_PRELOAD and similar variables, which belong to the caller and not to the program.
 std::vector<std::string> linker_environment() {
-  const char* const folders = std::getenv("LD_LIBRARY_PATH");  // NOLINT(concurrency-mt-unsafe)
-  if (folders == nullptr) return {};
-  return {"LD_LIBRARY_PATH=" + std::string(folders)};
+  const char* const directories = std::getenv("LD_LIBRARY_PATH");  // NOLINT(concurrency-mt-unsafe)
+  if (directories == nullptr) return {};
+  return {"LD_LIBRARY_PATH=" + std::string(directories)};
 }
 
-std::vector<char*> pointers_to(std::vector<std::string>& texts) {
-  std::vector<char*> out;
-  out.reserve(texts.size() + 1);
-  for (std::string& text : texts)
-    out.push_back(text.data());
-  out.push_back(nullptr);
-  return out;
-}
-
-LinkerAnswer ask_linker(const std::string& linker, const std::string& how,
-                        const std::string& program) {
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return {};
-  const net::Descriptor out(ends[0]);
-  net::Descriptor in(ends[1]);
-  std::vector<std::string> words{linker, how, program};
-  std::vector<std::string> settings = linker_environment();
-  posix_spawn_file_actions_t actions;
-  ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, in.get(), STDOUT_FILENO);
-  ::posix_spawn_file_actions_adddup2(&actions, in.get(), STDERR_FILENO);
-  pid_t process = 0;
-  const int failed = ::posix_spawn(&process, linker.c_str(), &actions, nullptr,
-                                   pointers_to(words).data(), pointers_to(settings).data());
-  ::posix_spawn_file_actions_destroy(&actions);
-  in.reset();
-  if (failed != 0) return {};
-  LinkerAnswer answer{-1, read_all_of(out)};
-  int status = 0;
-  ::waitpid(process, &status, 0);
-  if (WIFEXITED(status)) answer.status = WEXITSTATUS(status);
-  return answer;
+Outcome<os::ProcessOutput> run_linker(const std::string& option, const std::string& program) {
+  return os::run_and_capture(
+      {.arguments = {own_linker(), option, program}, .environment = linker_environment()},
+      errc::gate_libraries_unknown);
 }
 
 /// Extracts the path from "libc.so.6 => /lib/libc.so.6 (0x…)" or "/lib64/ld-linux-x86-64.so.2
@@ -119,11 +72,11 @@ bool is_code(const fs::path& path) {
 }  // namespace
 
 Outcome<std::vector<std::string>> linked_libraries(const std::string& program) {
-  const std::string linker = own_linker();
+  DAYMARK_TRY(const os::ProcessOutput verified, run_linker("--verify", program));
   // Status 1 means that the program is static or not for this linker. ldd makes the same check.
   constexpr int is_static = 1;
-  if (ask_linker(linker, "--verify", program).status == is_static) return {};
-  const LinkerAnswer answer = ask_linker(linker, "--list", program);
+  if (verified.status == is_static) return {};
+  DAYMARK_TRY(const os::ProcessOutput answer, run_linker("--list", program));
   std::vector<std::string> out;
   std::istringstream lines(answer.text);
   for (std::string line; std::getline(lines, line);) {

@@ -24,7 +24,7 @@ std::set<fs::path> real_paths(const std::vector<std::string>& paths) {
   return out;
 }
 
-/// What the linker says is what the kernel then maps; this program loads nothing else at its start.
+/// The linker's list must match this process's mappings, since the test calls no dlopen.
 TEST(LinkedLibraries, AreThoseThatAProgramMaps) {
   const auto listed = linked_libraries(fs::canonical("/proc/self/exe").string());
   ASSERT_TRUE(listed) << describe(listed.error());
@@ -46,7 +46,7 @@ TEST(LinkedLibraries, AFileThatIsNoProgramHasNone) {
   EXPECT_TRUE(listed->empty());
 }
 
-TEST(CodeFiles, AreFoundInFolders) {
+TEST(CodeFiles, AreFoundInDirectories) {
   const testing::Workshop workshop;
   const std::string folder = workshop.path("lib");
   fs::create_directories(folder + "/deep");

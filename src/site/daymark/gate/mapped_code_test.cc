@@ -42,7 +42,7 @@ TEST(MappedCode, IsReadAsTheKernelWritesIt) {
   EXPECT_EQ(code[4].path, "/tmp/two\nlines");
 }
 
-/// A second reader, by words.
+/// An independent parser to compare with.
 std::vector<std::string> executable_ranges(const std::string& text) {
   std::vector<std::string> out;
   std::istringstream lines(text);

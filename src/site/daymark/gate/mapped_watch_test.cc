@@ -1,4 +1,4 @@
-// Jobs whose code is held against lists: real processes, in a folder of their own.
+// These tests compare the code of real processes with approved lists.
 #include "daymark/gate/mapped_watch.h"
 
 #include <chrono>
@@ -27,7 +27,8 @@ namespace fs = std::filesystem;
 class MappedWatchTest : public ::testing::Test {
  protected:
   MappedWatchTest() {
-    // Jobs inherit it: a clock that is set ahead comes as a library that no list approves.
+    // Jobs would inherit a preloaded library, such as one that fakes the time, and no list approves
+    // it.
     ::unsetenv("LD_PRELOAD");  // NOLINT(concurrency-mt-unsafe): before there is a thread
     fs::copy_file(fs::canonical("/bin/sleep"), workshop.path("stranger"));
     rules.lists = {workshop.path("programs")};
@@ -35,7 +36,7 @@ class MappedWatchTest : public ::testing::Test {
     approve({workshop.trainer()});
   }
 
-  /// Programs, with the libraries that they are linked with.
+  /// Approves the programs and their linked libraries.
   void approve(const std::vector<std::string>& programs) const {
     std::vector<order::Program> entries;
     std::vector<Library> libraries;
@@ -63,7 +64,7 @@ class MappedWatchTest : public ::testing::Test {
 
   void take(const CodeNote& note) { notes.push_back(note); }
 
-  /// Looks for ten seconds at most, until what the watch says is `wanted`.
+  /// Polls the watch for up to ten seconds until it reports `wanted`.
   [[nodiscard]] std::string look_until(std::string_view wanted) const {
     std::string said;
     for (int i = 0; i < 1000 && said != wanted; ++i) {
@@ -90,7 +91,7 @@ class MappedWatchTest : public ::testing::Test {
   std::vector<CodeNote> notes;
 };
 
-/// A child of the job, in a group of its own, maps what nobody approved.
+/// A child of the job, in its own process group, maps unapproved code.
 constexpr const char* starts_stranger = "setsid $D/stranger 5 & wait";
 
 TEST_F(MappedWatchTest, WhatNoListApprovesIsNotedOnce) {
@@ -129,7 +130,7 @@ TEST_F(MappedWatchTest, AFileWhoseNameWentIsTheSame) {
   start("$D/stranger 60 & wait");
   std::this_thread::sleep_for(std::chrono::milliseconds(100));
   EXPECT_EQ(look_until("ok"), "ok");
-  // Its name goes to another file, as with an upgrade: what runs is still what was approved.
+  // The file is replaced, as in an upgrade, but the running code is still the approved one.
   fs::rename(workshop.path("stranger"), workshop.path("old"));
   workshop.write("stranger", "new");
   fs::remove(workshop.path("old"));
@@ -163,7 +164,7 @@ TEST_F(MappedWatchTest, DigestsAreKeptForTheNextJob) {
   watch.reset();
   const auto kept = read_secret(rules.cache, 1UL << 20);
   ASSERT_TRUE(kept) << "it is secret";
-  // The cache is believed, as long as it is nobody else's.
+  // The cache is trusted as long as no other user can access it.
   std::string text(text_of(*kept));
   const std::string hex = to_hex(testing::digest_of_file(workshop.path("stranger")));
   ASSERT_NE(text.find(hex), std::string::npos);

@@ -32,7 +32,7 @@ ApprovedPrograms numbered(std::size_t count, std::vector<std::string>& names) {
   return *std::move(list);
 }
 
-/// The leaf that a proof is about: [name, digest] as the list holds it.
+/// The Merkle leaf of a list entry: [name, digest].
 std::vector<Byte> leaf_of(const std::string& name, const Digest& digest) {
   const std::vector<Byte> list = encoded_list({{name, digest}});
   return {list.begin() + 1, list.end()};
@@ -120,7 +120,7 @@ TEST(ApprovedPrograms, WhatIsNoListIsRefused) {
   std::vector<Byte> longer = good;
   longer.push_back(0);
   EXPECT_FALSE(ApprovedPrograms::parse(longer));
-  // The two entries in the other turn.
+  // The same two entries in reverse order.
   std::vector<Byte> swapped{good[0]};
   const std::size_t middle = 1 + (good.size() - 1) / 2;
   swapped.insert(swapped.end(), good.begin() + static_cast<long>(middle), good.end());

@@ -5,6 +5,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_ignored.h"
@@ -15,14 +16,8 @@ namespace {
 
 /// A list entry has room for 48 bytes.
 std::string short_name(const std::string& name) {
-  constexpr std::size_t most = 48;
-  std::size_t size = std::min(name.size(), most);
-  const auto continues = [&](std::size_t at) {
-    return at < name.size() && (static_cast<unsigned char>(name[at]) & 0xC0U) == 0x80U;
-  };
-  while (size > 0 && continues(size))
-    --size;
-  return size == 0 ? "model" : name.substr(0, size);
+  const std::string_view prefix = utf8_prefix(name, 48);
+  return prefix.empty() ? "model" : std::string(prefix);
 }
 
 }  // namespace

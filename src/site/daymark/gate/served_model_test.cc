@@ -96,7 +96,7 @@ TEST_F(ServedModelTest, IsLookedAfterWhileItIsServed) {
 TEST(ModelEntries, HaveRoomForShortNames) {
   EXPECT_EQ(model_entry("", {}).name, "model");
   EXPECT_EQ(model_entry(std::string(48, 'a'), {}).name.size(), 48U);
-  // 16 characters of three bytes fit, and none is cut.
+  // Exactly 16 three-byte characters fit.
   std::string name;
   for (int i = 0; i < 20; ++i)
     name += "模";

@@ -5,18 +5,17 @@
 
 #include <pwd.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
-#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::permits {
 
 namespace {
 
 /// The number of entries that a GPU's ledger accepts per minute besides usage (node/refusals.h).
-constexpr std::size_t told_a_span = 16;
+constexpr std::size_t groups_per_interval = 16;
 
-UnixMillis span_of(UnixMillis time, bool refused) {
+UnixMillis interval_start(UnixMillis time, bool refused) {
   return {time.value - time.value % (refused ? minutes(1) : hours(1)).value};
 }
 
@@ -32,9 +31,9 @@ std::string user_named(std::uint32_t user) {
 }  // namespace
 
 AttemptNames machine_names() {
-  const auto group = [root = egress::find_group_root()](kernel::GroupId id) -> std::string {
-    const Outcome<std::string> folder = kernel::folder_of_group(id);
-    return folder && folder->starts_with(root) ? folder->substr(root.size()) : "";
+  const auto group = [root = os::cgroup_mount()](kernel::GroupId id) -> std::string {
+    const Outcome<std::string> directory = os::cgroup_directory(id.value);
+    return directory && directory->starts_with(root) ? directory->substr(root.size()) : "";
   };
   return {group, user_named};
 }
@@ -46,15 +45,15 @@ std::size_t AttemptCounter::count_like(const Key& key) const {
 }
 
 void AttemptCounter::add(const kernel::Attempt& attempt, UnixMillis now) {
-  const UnixMillis begin = span_of(now - attempt.ago, attempt.refused);
+  const UnixMillis begin = interval_start(now - attempt.ago, attempt.refused);
   Key key{attempt.refused, begin, attempt.device, 0, attempt.user};
   if (attempt.refused) {
     key.process = attempt.process;
   } else {
     key.program = attempt.name;
   }
-  const bool is_told = counted_.contains(key) || count_like(key) < told_a_span;
-  if (!is_told) key = {attempt.refused, begin};
+  const bool has_own_group = counted_.contains(key) || count_like(key) < groups_per_interval;
+  if (!has_own_group) key = {attempt.refused, begin};
   const auto [place, is_first] = counted_.try_emplace(key);
   CountedAttempt& counted = place->second;
   ++counted.what.times;
@@ -63,7 +62,7 @@ void AttemptCounter::add(const kernel::Attempt& attempt, UnixMillis now) {
   counted.refused = attempt.refused;
   counted.what.device = kernel::to_text(attempt.device);
   counted.what.when = begin;
-  if (!is_told) {
+  if (!has_own_group) {
     counted.what.program = "others";
     return;
   }
@@ -77,7 +76,7 @@ std::vector<CountedAttempt> AttemptCounter::take(UnixMillis now, bool all) {
   std::vector<CountedAttempt> out;
   for (auto at = counted_.begin(); at != counted_.end();) {
     // Comparing for inequality also ends an interval if the clock is set back.
-    const bool is_over = all || at->first.begin != span_of(now, at->first.refused);
+    const bool is_over = all || at->first.begin != interval_start(now, at->first.refused);
     if (is_over) out.push_back(std::move(at->second));
     at = is_over ? counted_.erase(at) : std::next(at);
   }

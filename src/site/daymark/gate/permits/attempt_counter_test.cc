@@ -18,14 +18,14 @@ kernel::Attempt attempt_by(std::uint32_t process, Millis ago = {}) {
   return out;
 }
 
-class AttemptTallyTest : public ::testing::Test {
+class AttemptCounterTest : public ::testing::Test {
  protected:
   UnixMillis now = from_rfc3339("2026-12-24T10:03:20Z").value();
   AttemptCounter tally{{[](kernel::GroupId id) { return "/group" + std::to_string(id.value); },
                         [](std::uint32_t user) { return "user" + std::to_string(user); }}};
 };
 
-TEST_F(AttemptTallyTest, TellsThoseOfAProcessWithinAMinuteAsOne) {
+TEST_F(AttemptCounterTest, TellsThoseOfAProcessWithinAMinuteAsOne) {
   for (int i = 0; i < 3; ++i)
     tally.add(attempt_by(42), now);
   tally.add(attempt_by(42, seconds(30)), now);
@@ -43,7 +43,7 @@ TEST_F(AttemptTallyTest, TellsThoseOfAProcessWithinAMinuteAsOne) {
   EXPECT_TRUE(tally.take(now + minutes(2)).empty());
 }
 
-TEST_F(AttemptTallyTest, AFloodIsOneAttemptOfOthers) {
+TEST_F(AttemptCounterTest, AFloodIsOneAttemptOfOthers) {
   for (std::uint32_t i = 1; i <= 1000; ++i)
     tally.add(attempt_by(i), now);
   const auto told = tally.take(now, true);
@@ -58,7 +58,7 @@ TEST_F(AttemptTallyTest, AFloodIsOneAttemptOfOthers) {
   EXPECT_EQ(others, 984U);
 }
 
-TEST_F(AttemptTallyTest, WhereNobodyWasRefusedAProgramIsToldOnceAnHour) {
+TEST_F(AttemptCounterTest, WhereNobodyWasRefusedAProgramIsToldOnceAnHour) {
   for (std::uint32_t process = 1; process <= 100; ++process) {
     kernel::Attempt passed = attempt_by(process);
     passed.refused = false;
@@ -73,7 +73,7 @@ TEST_F(AttemptTallyTest, WhereNobodyWasRefusedAProgramIsToldOnceAnHour) {
   EXPECT_EQ(told[0].what.program, "trainer");
 }
 
-TEST_F(AttemptTallyTest, AClockThatWasSetBackKeepsNothingWaiting) {
+TEST_F(AttemptCounterTest, AClockThatWasSetBackKeepsNothingWaiting) {
   tally.add(attempt_by(42), now);
   EXPECT_EQ(tally.take(now - hours(5)).size(), 1U);
 }

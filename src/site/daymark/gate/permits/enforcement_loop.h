@@ -40,10 +40,16 @@ struct EnforcingPeers {
 };
 
 /// Runs until a stop is requested. Errors: those of StateDirectory::open and JobPrograms::open.
-[[nodiscard]] Outcome<void> keep_permits(const EnforcingOptions& options, EnforcingPeers peers,
-                                         const std::stop_token& stop);
+[[nodiscard]] Outcome<void> run_enforcement_loop(const EnforcingOptions& options,
+                                                 EnforcingPeers peers, const std::stop_token& stop);
 
 /// The index of the GPU that a device belongs to, according to its file name, or else 0.
 [[nodiscard]] std::size_t chip_of(kernel::DeviceNumber device, std::size_t chips);
+
+// Names from version 0.2.
+[[nodiscard]] inline Outcome<void> keep_permits(const EnforcingOptions& options,
+                                                EnforcingPeers peers, const std::stop_token& stop) {
+  return run_enforcement_loop(options, std::move(peers), stop);
+}
 
 }  // namespace daymark::permits

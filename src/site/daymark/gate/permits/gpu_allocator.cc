@@ -16,8 +16,8 @@ namespace {
 
 /// Skips the signature check, which would take longer than the whole exchange.
 Outcome<governor::Permit> exchange_permit(const governor::Transport& transport,
-                                          const std::function<void(cbor::Writer&)>& request) {
-  DAYMARK_TRY(const std::vector<Byte> response, transport(cbor::encode(request)));
+                                          const std::function<void(cbor::Writer&)>& write) {
+  DAYMARK_TRY(const std::vector<Byte> response, transport(cbor::encode(write)));
   cbor::Reader reader(response);
   DAYMARK_CHECK(governor::read_response(reader));
   DAYMARK_TRY(const ByteView message, reader.read_bytes(0, governor::response_size_max));
@@ -26,15 +26,15 @@ Outcome<governor::Permit> exchange_permit(const governor::Transport& transport,
   return permit;
 }
 
-Outcome<governor::Permit> ask_governor(const governor::Transport& transport,
-                                       const GrantRequest& question) {
-  governor::PermitRequest request;
-  request.job = question.job;
-  request.world_size = question.need.world;
-  request.duration = question.life;
-  if (question.need.program) question.need.program->put_into(request);
+Outcome<governor::Permit> request_from_governor(const governor::Transport& transport,
+                                                const GrantRequest& request) {
+  governor::PermitRequest message;
+  message.job = request.job;
+  message.world_size = request.need.world;
+  message.duration = request.life;
+  if (request.need.program) request.need.program->put_into(message);
   return exchange_permit(
-      transport, [&](cbor::Writer& writer) { governor::write_permit_request(request, writer); });
+      transport, [&](cbor::Writer& writer) { governor::write_permit_request(message, writer); });
 }
 
 Outcome<governor::Permit> renew_at_governor(const governor::Transport& transport,
@@ -51,7 +51,7 @@ void add_permit(const std::string& chip, const governor::Permit& permit, GpuGran
 }
 
 /// Whether another GPU might grant what this one refused.
-bool is_about_the_chip(Errc code) {
+bool is_specific_to_gpu(Errc code) {
   return code == errc::gov_other_job || code == errc::gov_suspended || code == errc::gov_lapsed ||
          code == errc::gov_denied || code == errc::gov_allowance;
 }
@@ -59,26 +59,26 @@ bool is_about_the_chip(Errc code) {
 }  // namespace
 
 bool GpuAllocator::Chip::is_held_by(const JobId& job) const {
-  return holder == job || (holder == JobId{} && seen && seen->job == job);
+  return holder == job || (holder == JobId{} && status && status->job == job);
 }
 
 bool GpuAllocator::Chip::is_free() const {
-  return holder == JobId{} && (!seen || seen->job == JobId{});
+  return holder == JobId{} && (!status || status->job == JobId{});
 }
 
-GpuAllocator::GpuAllocator(std::vector<GovernorConnection> doors) {
-  chips_.reserve(doors.size());
-  for (GovernorConnection& door : doors)
-    chips_.push_back({std::move(door), std::nullopt, {}});
+GpuAllocator::GpuAllocator(std::vector<GovernorConnection> governors) {
+  chips_.reserve(governors.size());
+  for (GovernorConnection& governor : governors)
+    chips_.push_back({std::move(governor), std::nullopt, {}});
 }
 
 /// The GPUs that the job names, or else those that it holds followed by all free ones.
-Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRequest& question) {
-  const GpuRequest& need = question.need;
+Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRequest& request) {
+  const GpuRequest& need = request.need;
   // The driver numbers only the GPUs that are present.
   std::vector<Chip*> present;
   for (Chip& chip : chips_)
-    if (!chip.door.is_absent || !chip.door.is_absent()) present.push_back(&chip);
+    if (!chip.governor.is_absent || !chip.governor.is_absent()) present.push_back(&chip);
   const auto is_here = [&](unsigned number) { return number < present.size(); };
   if (need.chips > present.size() || !std::ranges::all_of(need.named, is_here)) {
     return refuse(errc::admission_chips, "", std::to_string(present.size()));
@@ -87,19 +87,19 @@ Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRe
   const bool may_share = need.world == 1;
   for (const unsigned number : need.named) {
     Chip& chip = *present[number];
-    const bool is_taken = !chip.is_held_by(question.job) && !chip.is_free();
-    if (is_taken && !may_share) return refuse(errc::gov_other_job, chip.door.name);
+    const bool is_taken = !chip.is_held_by(request.job) && !chip.is_free();
+    if (is_taken && !may_share) return refuse(errc::gov_other_job, chip.governor.name);
     out.push_back(&chip);
   }
   if (!need.named.empty()) return out;
   // A GPU without limits permits any size, so it must not be the only one to approve a multi-host
   // job.
   const auto is_limited = [](const Chip* chip) {
-    return chip->seen && !governor::is_free(chip->seen->standing);
+    return chip->status && !governor::is_free(chip->status->standing);
   };
   const bool needs_licence = need.world > need.chips && std::ranges::any_of(present, is_limited);
   std::ranges::copy_if(present, std::back_inserter(out),
-                       [&](const Chip* chip) { return chip->is_held_by(question.job); });
+                       [&](const Chip* chip) { return chip->is_held_by(request.job); });
   std::ranges::stable_partition(present, is_limited);
   for (Chip* const chip : present) {
     const bool may_answer = is_limited(chip) || !needs_licence || !out.empty();
@@ -110,55 +110,55 @@ Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRe
 
 /// Renews the GPU's current permit, which may belong to a job that this one shares the GPU with.
 /// Requests a new permit if there is none, as after an expiry or a restart of the governor.
-Outcome<governor::Permit> GpuAllocator::permit_on(const Chip& chip, const GrantRequest& question) {
-  const JobId holder = chip.holder == JobId{} && chip.seen ? chip.seen->job : chip.holder;
-  const bool is_own = holder == question.job;
-  const bool runs = holder != JobId{} && !(is_own && question.is_other);
-  if (!runs) return ask_governor(chip.door.transport, question);
-  Outcome<governor::Permit> renewed = renew_at_governor(chip.door.transport, holder);
+Outcome<governor::Permit> GpuAllocator::permit_on(const Chip& chip, const GrantRequest& request) {
+  const JobId holder = chip.holder == JobId{} && chip.status ? chip.status->job : chip.holder;
+  const bool is_own = holder == request.job;
+  const bool runs = holder != JobId{} && !(is_own && request.is_other);
+  if (!runs) return request_from_governor(chip.governor.transport, request);
+  Outcome<governor::Permit> renewed = renew_at_governor(chip.governor.transport, holder);
   const bool is_over = !renewed && renewed.error().error.code == errc::gov_no_permit;
-  return is_over ? ask_governor(chip.door.transport, question) : renewed;
+  return is_over ? request_from_governor(chip.governor.transport, request) : renewed;
 }
 
-Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& question) {
-  DAYMARK_TRY(const std::vector<Chip*> asked, candidates(question));
+Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& request) {
+  DAYMARK_TRY(const std::vector<Chip*> asked, candidates(request));
   std::vector<std::string> before;
   for (const Chip& chip : chips_)
-    if (chip.holder == question.job) before.push_back(chip.door.name);
+    if (chip.holder == request.job) before.push_back(chip.governor.name);
   GpuGrant out;
   Failure why(errc::gov_other_job, "");
   for (Chip* const chip : asked) {
-    if (out.chips.size() == question.need.chips) break;
-    const Outcome<governor::Permit> permit = permit_on(*chip, question);
+    if (out.chips.size() == request.need.chips) break;
+    const Outcome<governor::Permit> permit = permit_on(*chip, request);
     if (permit) {
-      if (permit->job == question.job) chip->holder = question.job;
-      add_permit(chip->door.name, *permit, out);
+      if (permit->job == request.job) chip->holder = request.job;
+      add_permit(chip->governor.name, *permit, out);
       continue;
     }
     why = permit.error();
-    if (!question.need.named.empty() || !is_about_the_chip(why.error.code)) break;
+    if (!request.need.named.empty() || !is_specific_to_gpu(why.error.code)) break;
   }
-  const bool is_enough = out.chips.size() == question.need.chips;
-  release(question.job, is_enough ? out.chips : before);
+  const bool is_enough = out.chips.size() == request.need.chips;
+  release(request.job, is_enough ? out.chips : before);
   if (!is_enough) return std::unexpected(std::move(why));
-  out.life = std::min(out.life, question.life);
+  out.life = std::min(out.life, request.life);
   return out;
 }
 
 /// Releases the job's GPUs except those in `kept`.
 void GpuAllocator::release(const JobId& job, const std::vector<std::string>& kept) {
   for (Chip& chip : chips_) {
-    const bool is_kept = std::ranges::find(kept, chip.door.name) != kept.end();
+    const bool is_kept = std::ranges::find(kept, chip.governor.name) != kept.end();
     if (chip.holder == job && !is_kept) give_back(chip);
   }
 }
 
 void GpuAllocator::give_back(Chip& chip) {
-  governor::Client client(chip.door.transport);
+  governor::Client client(chip.governor.transport);
   // If the governor does not receive this, the permit expires by itself.
   (void)client.end_permit(chip.holder);
   chip.holder = {};
-  if (chip.seen) chip.seen->job = {};
+  if (chip.status) chip.status->job = {};
   ++changes_;
 }
 
@@ -168,15 +168,15 @@ void GpuAllocator::end(const JobId& job) {
 
 void GpuAllocator::look() {
   for (Chip& chip : chips_) {
-    governor::Client client(chip.door.transport);
-    const Outcome<governor::OwnedStatus> status = client.status();
+    governor::Client client(chip.governor.transport);
+    const Outcome<governor::OwnedStatus> answer = client.status();
     // One process serves all GPUs, so the others would time out too.
-    if (!status && status.error().error.code == errc::net_timeout) return;
-    if (!status) continue;
-    const governor::Status& now = status->status;
-    const bool was_known = chip.seen.has_value();
-    const Seen before = chip.seen.value_or(Seen{});
-    chip.seen = Seen{now.standing, now.current.id, now.job};
+    if (!answer && answer.error().error.code == errc::net_timeout) return;
+    if (!answer) continue;
+    const governor::Status& now = answer->status;
+    const bool was_known = chip.status.has_value();
+    const LastStatus before = chip.status.value_or(LastStatus{});
+    chip.status = LastStatus{now.standing, now.current.id, now.job};
     const bool got_free = before.job != JobId{} && now.job == JobId{};
     const bool is_other = before.standing != now.standing || before.licence != now.current.id;
     if (was_known && (got_free || is_other)) ++changes_;
@@ -185,7 +185,7 @@ void GpuAllocator::look() {
 
 bool GpuAllocator::all_observe() const {
   return std::ranges::all_of(chips_, [](const Chip& chip) {
-    return chip.seen ? governor::is_free(chip.seen->standing) : chip.door.observed_last;
+    return chip.status ? governor::is_free(chip.status->standing) : chip.governor.observed_last;
   });
 }
 

@@ -39,13 +39,13 @@ struct GrantRequest {
 /// Not thread-safe.
 class GpuAllocator {
  public:
-  explicit GpuAllocator(std::vector<GovernorConnection> doors);
+  explicit GpuAllocator(std::vector<GovernorConnection> governors);
 
   /// Obtains or renews permits on as many GPUs as the job needs, or else changes nothing. A
   /// single-GPU job may share a GPU with its holder, because that does not enlarge any cluster.
   /// Errors: the governors' refusals (errc::gov_*), connection errors, and errc::admission_chips if
   /// the job requests GPUs that this machine does not have.
-  [[nodiscard]] Outcome<GpuGrant> get(const GrantRequest& question);
+  [[nodiscard]] Outcome<GpuGrant> get(const GrantRequest& request);
 
   void end(const JobId& job);
 
@@ -60,24 +60,24 @@ class GpuAllocator {
 
  private:
   /// The governor's latest status.
-  struct Seen {
+  struct LastStatus {
     governor::Standing standing{};
     std::uint64_t licence = 0;
     JobId job;  ///< May be a job that this allocator does not know, such as one from `gate run`.
   };
 
   struct Chip {
-    GovernorConnection door;
-    std::optional<Seen> seen;
+    GovernorConnection governor;
+    std::optional<LastStatus> status;
     JobId holder;  ///< All zeros if this allocator has not assigned the GPU.
 
     [[nodiscard]] bool is_held_by(const JobId& job) const;
     [[nodiscard]] bool is_free() const;
   };
 
-  [[nodiscard]] Outcome<std::vector<Chip*>> candidates(const GrantRequest& question);
+  [[nodiscard]] Outcome<std::vector<Chip*>> candidates(const GrantRequest& request);
   [[nodiscard]] static Outcome<governor::Permit> permit_on(const Chip& chip,
-                                                           const GrantRequest& question);
+                                                           const GrantRequest& request);
   void give_back(Chip& chip);
   void release(const JobId& job, const std::vector<std::string>& kept);
 

@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <set>
 
-#include <fmt/format.h>
 #include <fnmatch.h>
 #include <sys/stat.h>
 
-#include "daymark/gate/permits/job_control.h"
 #include "daymark/gate/permits/starting_container.h"
+#include "daymark/os/cgroup.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::permits {
 
@@ -19,20 +19,20 @@ namespace {
 namespace fs = std::filesystem;
 
 /// A pod has few containers, and all processes of a container share one /dev.
-constexpr std::size_t processes_asked = 256;
+constexpr std::size_t inspected_max = 256;
 
 constexpr std::size_t starting_max = 1024;
 
 /// The device and inode of a process's root directory.
-using RootFolder = std::pair<std::uint64_t, std::uint64_t>;
+using RootIdentity = std::pair<std::uint64_t, std::uint64_t>;
 
-std::optional<RootFolder> root_at(const std::string& path) {
+std::optional<RootIdentity> root_at(const std::string& path) {
   struct stat about{};
   if (::stat(path.c_str(), &about) != 0) return std::nullopt;
-  return RootFolder{about.st_dev, about.st_ino};
+  return RootIdentity{about.st_dev, about.st_ino};
 }
 
-GpuRequest need_of_note(const node::JobNote& note) {
+GpuRequest request_from_note(const node::JobNote& note) {
   GpuRequest out;
   out.named = note.gpus;
   out.chips = static_cast<std::uint32_t>(note.gpus.size());
@@ -95,7 +95,7 @@ GpuRequest GpuRequestFinder::of(const FoundJob& job) {
 
 GpuRequest GpuRequestFinder::chips_of(const FoundJob& job) {
   if (job.chips > 0) return any_chips(job.chips);
-  if (const node::JobNote* const note = notes_.job_named(job.name)) return need_of_note(*note);
+  if (const node::JobNote* const note = notes_.job_named(job.name)) return request_from_note(*note);
   // Without a job note the size of a Slurm job is unknown, so we assume one GPU.
   return job.name.starts_with("slurm:") ? any_chips(1) : of_containers(job);
 }
@@ -103,8 +103,8 @@ GpuRequest GpuRequestFinder::chips_of(const FoundJob& job) {
 /// A process that still has the host's root is being set up, so we read its runtime's
 /// configuration.
 void GpuRequestFinder::add_files_of(int process, ContainerFiles& out) {
-  const std::string root = fmt::format("{}/{}/root", places_.processes, process);
-  const std::optional<RootFolder> folder = root_at(root);
+  const std::string root = os::ProcFs(places_.processes).path(process, "root");
+  const std::optional<RootIdentity> folder = root_at(root);
   if (!folder) return;
   if (folder == root_at("/")) {
     out.is_open = true;
@@ -128,10 +128,10 @@ std::vector<std::string> GpuRequestFinder::files_at_start(int process) const {
 
 GpuRequest GpuRequestFinder::of_containers(const FoundJob& job) {
   ContainerFiles files;
-  std::size_t asked = 0;
+  std::size_t inspected = 0;
   for (const JobCgroup& group : job.groups) {
-    for (const int process : processes_in(group.folder))
-      if (++asked <= processes_asked) add_files_of(process, files);
+    for (const int process : os::cgroup_processes(group.folder))
+      if (++inspected <= inspected_max) add_files_of(process, files);
   }
   GpuRequest out;
   for (const std::string& file : files.accelerators)
@@ -139,7 +139,7 @@ GpuRequest GpuRequestFinder::of_containers(const FoundJob& job) {
   std::ranges::sort(out.named);
   const std::size_t least = files.accelerators.empty() ? 0 : 1;
   out.chips = out.world = static_cast<std::uint32_t>(std::max(out.named.size(), least));
-  out.is_open = files.is_open || asked == 0;
+  out.is_open = files.is_open || inspected == 0;
   return out;
 }
 

@@ -23,14 +23,14 @@ GpuRequest need_for(std::vector<unsigned> named, std::uint32_t chips, std::uint3
   return out;
 }
 
-class NeedsTest : public ::testing::Test {
+class GpuRequestFinderTest : public ::testing::Test {
  protected:
   void SetUp() override {
     for (const char* const part : {"/notes", "/proc", "/group/below"})
       fs::create_directories(folder.path() + part);
   }
 
-  /// A process of the job whose own /dev has these files of device 195.
+  /// Adds a process to the job whose /dev has these files with major number 195.
   void run(int process, const std::string& group, const std::vector<std::string>& devices) const {
     const std::string root = folder.path() + "/proc/" + std::to_string(process) + "/root";
     fs::create_directories(root + "/dev");
@@ -59,7 +59,7 @@ class NeedsTest : public ::testing::Test {
       JobPrograms::open({}).value()};
 };
 
-TEST_F(NeedsTest, TheSchedulerTellsThem) {
+TEST_F(GpuRequestFinderTest, TheSchedulerTellsThem) {
   std::ofstream(folder.path() + "/notes/slurm-1")
       << "SLURM_JOB_ID=1\nSLURM_JOB_GPUS=2,3\nDAYMARK_CHIPS=16\n";
   std::ofstream(folder.path() + "/notes/slurm-2") << "SLURM_JOB_ID=2\n";
@@ -69,7 +69,7 @@ TEST_F(NeedsTest, TheSchedulerTellsThem) {
   EXPECT_EQ(of("service:a.service", 4), need_for({}, 4, 4));
 }
 
-TEST_F(NeedsTest, AContainerShowsThemInItsOwnDev) {
+TEST_F(GpuRequestFinderTest, AContainerShowsThemInItsOwnDev) {
   if (::geteuid() != 0) GTEST_SKIP() << "device files need root";
   EXPECT_TRUE(of("pod:x").is_open) << "nothing runs yet";
   start_on_host(10);
@@ -84,13 +84,13 @@ TEST_F(NeedsTest, AContainerShowsThemInItsOwnDev) {
   EXPECT_EQ(of("pod:x").chips, 2U) << "two containers share one";
 }
 
-TEST_F(NeedsTest, AFileThatAllShareIsOne) {
+TEST_F(GpuRequestFinderTest, AFileThatAllShareIsOne) {
   if (::geteuid() != 0) GTEST_SKIP() << "device files need root";
   run(11, "/group", {"nvidiactl"});
   EXPECT_EQ(of("container:x"), need_for({}, 1, 1));
 }
 
-TEST_F(NeedsTest, APodThatWatchesAcceleratorsTakesNone) {
+TEST_F(GpuRequestFinderTest, APodThatWatchesAcceleratorsTakesNone) {
   if (::geteuid() != 0) GTEST_SKIP() << "device files need root";
   for (const char* const pod : {"kube-system_watch-x7_uid-1", "team_watch-x7_uid-2", "x_uid-3"})
     fs::create_directories(folder.path() + "/pods/" + pod);

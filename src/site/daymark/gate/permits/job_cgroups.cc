@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "daymark/node/job_names.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::permits {
 
@@ -27,10 +28,10 @@ bool matches(const std::string& pattern, const std::string& name) {
 }
 
 /// A cgroup's ID is the inode of its directory. It is 0 if the cgroup has been removed.
-JobCgroup group_at(const std::string& folder) {
+JobCgroup group_at(const std::string& directory) {
   struct stat about{};
-  if (::stat(folder.c_str(), &about) != 0) return {folder, {}, 0};
-  return {folder, {about.st_ino}, about.st_nlink};
+  if (::stat(directory.c_str(), &about) != 0) return {directory, {}, 0};
+  return {directory, {about.st_ino}, about.st_nlink};
 }
 
 /// A container's monitor process has a cgroup with the container's name, but must keep running.
@@ -45,50 +46,46 @@ JobCgroupScanner::JobCgroupScanner(std::string root, std::vector<std::string> sl
     : root_(std::move(root)),
       slices_(std::move(slices)),
       services_(settings.services),
-      keepers_(all_keepers(settings)),
+      system_services_(system_service_patterns(settings)),
       changes_(::inotify_init1(IN_CLOEXEC | IN_NONBLOCK)) {}
 
-FoundJob JobCgroupScanner::name_of(const std::string& folder) const {
-  const std::string name = fs::path(folder).filename().string();
-  const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
+FoundJob JobCgroupScanner::name_of(const std::string& directory) const {
+  const std::string name = fs::path(directory).filename().string();
+  const auto matches_name = [&](const std::string& pattern) { return matches(pattern, name); };
   if (is_monitor(name)) return {};
-  const std::string job = node::job_in_groups("0::" + folder.substr(root_.size()));
+  const std::string job = node::job_in_groups("0::" + directory.substr(root_.size()));
   if (!job.empty()) return {job, {}, 0, false};
-  const auto rule = std::ranges::find_if(services_, is_it, &ServiceRule::pattern);
+  const auto rule = std::ranges::find_if(services_, matches_name, &ServiceRule::pattern);
   if (rule == services_.end()) return {};
   return {"service:" + name, {}, rule->chips, false};
 }
 
-FoundJob JobCgroupScanner::job_at(const std::string& folder, std::optional<unsigned> user) {
-  const std::string name = folder.substr(folder.rfind('/') + 1);
-  const auto is_it = [&](const std::string& pattern) { return matches(pattern, name); };
-  if (!user && std::ranges::any_of(keepers_, is_it) && !node::delegate_of(folder)) {
+FoundJob JobCgroupScanner::job_at(const std::string& directory, std::optional<unsigned> user) {
+  const std::string name = directory.substr(directory.rfind('/') + 1);
+  const auto matches_name = [&](const std::string& pattern) { return matches(pattern, name); };
+  if (!user && std::ranges::any_of(system_services_, matches_name) &&
+      !os::cgroup_delegate(directory)) {
     return {"keeper:" + name, {}, 0, true};
   }
   if (names_.size() >= names_max) names_.clear();
-  const auto [known, is_new] = names_.try_emplace(folder);
-  if (is_new) known->second = name_of(folder);
+  const auto [known, is_new] = names_.try_emplace(directory);
+  if (is_new) known->second = name_of(directory);
   FoundJob out = known->second;
   out.name = node::user_job_name(out.name, user);
   return out;
 }
 
-void JobCgroupScanner::watch(const std::string& folder) const {
+void JobCgroupScanner::watch(const std::string& directory) const {
   // If the kernel's inotify limit is reached, new cgroups are found by the next scan.
-  ::inotify_add_watch(changes_.get(), folder.c_str(), IN_CREATE | IN_DELETE | IN_ONLYDIR);
+  ::inotify_add_watch(changes_.get(), directory.c_str(), IN_CREATE | IN_DELETE | IN_ONLYDIR);
 }
 
-void JobCgroupScanner::walk(const std::string& folder, unsigned depth, std::optional<unsigned> user,
-                            Jobs& out) {
+void JobCgroupScanner::walk(const std::string& directory, unsigned depth,
+                            std::optional<unsigned> user, Jobs& out) {
   // Watch before listing, so that a cgroup created in between is not missed.
-  watch(folder);
-  if (!user) user = node::delegate_of(folder);
-  std::error_code problem;
-  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
-       at.increment(problem)) {
-    std::error_code gone;
-    if (!at->is_directory(gone)) continue;
-    const std::string path = at->path().string();
+  watch(directory);
+  if (!user) user = os::cgroup_delegate(directory);
+  for (const std::string& path : os::child_cgroups(directory)) {
     const FoundJob found = job_at(path, user);
     if (found.name.empty()) {
       if (depth < depth_max) walk(path, depth + 1, user, out);
@@ -109,7 +106,7 @@ std::vector<FoundJob> JobCgroupScanner::look() {
     std::optional<unsigned> user;
     for (std::size_t end = slice.find('/', root_.size() + 1); !user && end != std::string::npos;
          end = slice.find('/', end + 1))
-      user = node::delegate_of(slice.substr(0, end));
+      user = os::cgroup_delegate(slice.substr(0, end));
     walk(slice, 1, user, found);
   }
   std::vector<FoundJob> out;
@@ -125,8 +122,8 @@ std::vector<FoundJob> JobCgroupScanner::look() {
 bool JobCgroupScanner::wait(Millis longest) const {
   pollfd changed{changes_.get(), POLLIN, 0};
   if (::poll(&changed, 1, static_cast<int>(longest.value)) <= 0) return false;
-  std::array<char, 65'536> told{};
-  while (::read(changes_.get(), told.data(), told.size()) > 0) {
+  std::array<char, 65'536> events{};
+  while (::read(changes_.get(), events.data(), events.size()) > 0) {
   }
   return true;
 }

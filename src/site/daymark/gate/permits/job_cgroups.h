@@ -53,15 +53,15 @@ class JobCgroupScanner {
   using Jobs = std::unordered_map<std::string, FoundJob>;
 
   /// `user` is the user to whom the directory or one of its ancestors is delegated.
-  void walk(const std::string& folder, unsigned depth, std::optional<unsigned> user, Jobs& out);
-  void watch(const std::string& folder) const;
-  [[nodiscard]] FoundJob job_at(const std::string& folder, std::optional<unsigned> user);
-  [[nodiscard]] FoundJob name_of(const std::string& folder) const;
+  void walk(const std::string& directory, unsigned depth, std::optional<unsigned> user, Jobs& out);
+  void watch(const std::string& directory) const;
+  [[nodiscard]] FoundJob job_at(const std::string& directory, std::optional<unsigned> user);
+  [[nodiscard]] FoundJob name_of(const std::string& directory) const;
 
   std::string root_;
   std::vector<std::string> slices_;
   std::vector<ServiceRule> services_;
-  std::vector<std::string> keepers_;
+  std::vector<std::string> system_services_;
   /// Caches the slow name matching, by directory.
   std::unordered_map<std::string, FoundJob> names_;
   net::Descriptor changes_;

@@ -17,8 +17,8 @@ namespace fs = std::filesystem;
 const std::string container_digits(64, 'a');
 const std::string pod_name = "kubepods-pod0a1b2c3d_0000_0000_0000_0123456789ab.slice";
 
-/// Folders stand for control groups: both are made and watched in the same way.
-class JobGroupsTest : public ::testing::Test {
+/// Ordinary directories serve as mock cgroups, since both are created and watched alike.
+class JobCgroupScannerTest : public ::testing::Test {
  protected:
   void SetUp() override {
     make("/system.slice");
@@ -48,7 +48,7 @@ class JobGroupsTest : public ::testing::Test {
   PermitSettings settings;
 };
 
-TEST_F(JobGroupsTest, AreTheTopmostOfEachJob) {
+TEST_F(JobCgroupScannerTest, AreTheTopmostOfEachJob) {
   make("/system.slice/slurmstepd.scope/job_12/step_0/user/task_0");
   make("/system.slice/slurmstepd.scope/job_13");
   make("/system.slice/slurmstepd.scope/system");
@@ -63,7 +63,7 @@ TEST_F(JobGroupsTest, AreTheTopmostOfEachJob) {
   EXPECT_NE(found[1].groups[0].id.value, 0U);
 }
 
-TEST_F(JobGroupsTest, AServiceIsOneWhereTheSettingsSaySo) {
+TEST_F(JobCgroupScannerTest, AServiceIsOneWhereTheSettingsSaySo) {
   for (const char* const name : {"train-a.service", "web.service", "exporter.service",
                                  "daymark.service", "nvidia-persistenced.service"})
     make(std::string("/system.slice/") + name);
@@ -76,7 +76,7 @@ TEST_F(JobGroupsTest, AServiceIsOneWhereTheSettingsSaySo) {
   EXPECT_EQ(found[3].chips, 4U);
 }
 
-TEST_F(JobGroupsTest, WhatStartsAContainerIsNotPartOfIt) {
+TEST_F(JobCgroupScannerTest, WhatStartsAContainerIsNotPartOfIt) {
   make("/system.slice/libpod-" + container_digits + ".scope");
   make("/system.slice/libpod-conmon-" + container_digits + ".scope");
   const auto found = groups().look();
@@ -84,11 +84,11 @@ TEST_F(JobGroupsTest, WhatStartsAContainerIsNotPartOfIt) {
   EXPECT_EQ(found[0].groups.size(), 1U);
 }
 
-TEST_F(JobGroupsTest, EachChangeIsNoticedAtOnce) {
+TEST_F(JobCgroupScannerTest, EachChangeIsNoticedAtOnce) {
   JobCgroupScanner jobs = groups();
   EXPECT_TRUE(jobs.look().empty());
   EXPECT_FALSE(jobs.wait(Millis{0}));
-  // Made in one go: of the inner folder no watch could tell yet.
+  // Both directories are created at once, before the outer one can be watched.
   make("/system.slice/slurmstepd.scope/job_12");
   ASSERT_TRUE(jobs.wait(seconds(10)));
   auto found = jobs.look();
@@ -105,7 +105,7 @@ TEST_F(JobGroupsTest, EachChangeIsNoticedAtOnce) {
   EXPECT_TRUE(jobs.look().empty());
 }
 
-TEST_F(JobGroupsTest, NamesBelowADelegatedGroupAreTheUsers) {
+TEST_F(JobCgroupScannerTest, NamesBelowADelegatedGroupAreTheUsers) {
   make("/system.slice/user.service/docker.service");
   make("/system.slice/user.service/slurmstepd.scope/job_12");
   make("/system.slice/slurmstepd.scope/job_12");

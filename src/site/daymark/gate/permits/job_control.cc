@@ -1,17 +1,15 @@
 #include "daymark/gate/permits/job_control.h"
 
 #include <algorithm>
-#include <charconv>
 #include <csignal>
 #include <filesystem>
-#include <fstream>
 #include <functional>
+#include <iterator>
 
-#include <fmt/format.h>
-
-#include "daymark/base/file.h"
-#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/gate/job_freezer.h"
 #include "daymark/gate/kernel/errors.h"
+#include "daymark/os/cgroup.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::permits {
 
@@ -19,25 +17,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t status_max = 65'536;
-
-void add_processes_of(const fs::path& group, std::vector<int>& out) {
-  std::ifstream list(group / "cgroup.procs");
-  // 0 stands for a process of another namespace.
-  for (int process = 0; list >> process;)
-    if (process > 0) out.push_back(process);
-}
-
-/// Calls `each` with the folders below `group` as well; those that go in between are passed over.
-template <class Each>
-void for_group_and_below(const std::string& group, Each each) {
-  each(fs::path(group));
-  std::error_code problem;
-  for (fs::recursive_directory_iterator at(group, problem), end; !problem && at != end;
-       at.increment(problem)) {
-    std::error_code gone;
-    if (at->is_directory(gone)) each(at->path());
-  }
+bool is_slurm_user_cgroup(const fs::path& cgroup) {
+  return cgroup.filename() == "user" &&
+         cgroup.parent_path().filename().string().starts_with("step_");
 }
 
 /// Applies `act` to all of the job's cgroups and returns the first error. A cgroup that has been
@@ -63,63 +45,48 @@ Outcome<void> without_waiting(Outcome<void> done) {
 
 }  // namespace
 
-std::vector<int> processes_in(const std::string& group) {
-  std::vector<int> out;
-  for_group_and_below(group, [&](const fs::path& one) { add_processes_of(one, out); });
-  return out;
-}
-
-bool catches_save_signal(const std::string& status) {
-  constexpr std::string_view name = "SigCgt:\t";
-  const std::size_t at = status.find(name);
-  if (at == std::string::npos) return false;
-  const char* const begin = status.data() + at + name.size();
-  std::uint64_t caught = 0;
-  std::from_chars(begin, status.data() + status.size(), caught, 16);
-  return (caught >> (SIGUSR1 - 1) & 1U) != 0;
-}
-
 std::vector<std::string> work_groups(const FoundJob& job) {
   std::vector<std::string> out;
   for (const JobCgroup& group : job.groups) {
     const std::size_t before = out.size();
-    const bool is_slurms = job.name.starts_with("slurm:");
-    for_group_and_below(group.folder, [&](const fs::path& one) {
-      const bool is_users = is_slurms && one.filename() == "user" &&
-                            one.parent_path().filename().string().starts_with("step_");
-      if (is_users) out.push_back(one.string());
-    });
+    if (job.name.starts_with("slurm:")) {
+      std::ranges::copy_if(os::cgroup_tree(group.folder), std::back_inserter(out),
+                           is_slurm_user_cgroup);
+    }
     if (out.size() == before) out.push_back(group.folder);
   }
   return out;
 }
 
 std::size_t CgroupJobControl::ask_to_save(const FoundJob& job) {
-  std::size_t out = 0;
-  for (const std::string& group : work_groups(job)) {
-    for (const int process : processes_in(group)) {
-      const auto status = read_text(fmt::format("/proc/{}/status", process), status_max);
-      const bool asked = status && catches_save_signal(*status) && ::kill(process, SIGUSR1) == 0;
-      out += asked ? 1U : 0U;
-    }
-  }
-  return out;
+  std::size_t signalled = 0;
+  for (const std::string& group : work_groups(job))
+    signalled += gate::request_checkpoint(os::cgroup_processes(group));
+  return signalled;
 }
 
 Outcome<void> CgroupJobControl::freeze(const FoundJob& job) {
   return do_to_all(job, [](const std::string& group) {
-    return without_waiting(kernel::freeze_group(group, Millis{0}));
+    return without_waiting(os::freeze_cgroup(group, Millis{0}));
   });
 }
 
 Outcome<void> CgroupJobControl::thaw(const FoundJob& job) {
-  return do_to_all(job, kernel::thaw_group);
+  return do_to_all(job, os::thaw_cgroup);
 }
 
 Outcome<void> CgroupJobControl::kill(const FoundJob& job) {
   return do_to_all(job, [](const std::string& group) {
-    return without_waiting(kernel::kill_group(group, Millis{0}));
+    return without_waiting(os::kill_cgroup(group, Millis{0}));
   });
+}
+
+std::vector<int> processes_in(const std::string& group) {
+  return os::cgroup_processes(group);
+}
+
+bool catches_save_signal(const std::string& status) {
+  return os::status_has_handler(status, SIGUSR1);
 }
 
 }  // namespace daymark::permits

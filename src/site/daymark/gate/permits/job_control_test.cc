@@ -14,7 +14,7 @@ namespace {
 namespace fs = std::filesystem;
 
 TEST(JobControl, TheSignalToSaveGoesToThoseThatCatchIt) {
-  // Lines of /proc/PID/status: of a shell with a trap for USR1, and of `sleep`.
+  // Lines of /proc/PID/status for a shell that traps USR1, and for `sleep`.
   EXPECT_TRUE(
       catches_save_signal("Name:\tbash\nSigIgn:\t0000000000000000\n"
                           "SigCgt:\t0000000000010202\nCapInh:\t0\n"));

@@ -3,10 +3,11 @@
 #include <algorithm>
 
 #include <fcntl.h>
-#include <fmt/format.h>
 
 #include "daymark/base/file.h"
 #include "daymark/gate/permits/job_control.h"
+#include "daymark/os/cgroup.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::permits {
 
@@ -57,14 +58,14 @@ std::shared_ptr<const ProgramProofs> JobPrograms::of(const FoundJob& job) {
   if (!are_asked()) return nullptr;
   read_again();
   for (const std::string& group : work_groups(job)) {
-    for (const int process : processes_in(group))
+    for (const int process : os::cgroup_processes(group))
       if (auto program = run_by(process)) return program;
   }
   return nullptr;
 }
 
 std::shared_ptr<const ProgramProofs> JobPrograms::run_by(int process) {
-  const std::string path = fmt::format("{}/{}/exe", processes_, process);
+  const std::string path = os::ProcFs(processes_).path(process, "exe");
   const net::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.is_open()) return nullptr;
   const std::atomic<bool> never{false};

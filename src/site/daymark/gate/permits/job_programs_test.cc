@@ -82,17 +82,17 @@ TEST_F(JobProgramsTest, TheChipPermitsItAndNoOther) {
   terms.program_root = gate::ApprovedPrograms::parse(read_file(list).value())->root();
   device.license(terms);
   JobPrograms programs = JobPrograms::open({list}, folder.path() + "/proc").value();
-  GpuAllocator desk({{"gpu0", [&](ByteView request) -> Outcome<std::vector<Byte>> {
-                        return device.exchange(request);
-                      }}});
+  GpuAllocator allocator({{"gpu0", [&](ByteView request) -> Outcome<std::vector<Byte>> {
+                             return device.exchange(request);
+                           }}});
   GrantRequest question{JobId{ByteArray<16>{1}}, {}, hours(1)};
   question.need.chips = question.need.world = 1;
   run(10, "other");
   question.need.program = programs.of(job);
-  EXPECT_EQ(governor::testing::verdict(desk.get(question)), "gov_program");
+  EXPECT_EQ(governor::testing::verdict(allocator.get(question)), "gov_program");
   run(11, "trainer");
   question.need.program = programs.of(job);
-  EXPECT_EQ(governor::testing::verdict(desk.get(question)), "ok");
+  EXPECT_EQ(governor::testing::verdict(allocator.get(question)), "ok");
 }
 
 TEST_F(JobProgramsTest, AListThatIsNoneIsNamed) {

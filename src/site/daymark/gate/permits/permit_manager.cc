@@ -3,17 +3,18 @@
 #include <algorithm>
 #include <ranges>
 
+#include "daymark/gate/job_freezer.h"
 #include "daymark/governor/errors.h"
 
 namespace daymark::permits {
 
 namespace {
 
-constexpr Millis chips_every = seconds(1);
+constexpr Millis governor_poll_interval = seconds(1);
 /// A container's devices usually appear within a second. This allows for slow ones.
-constexpr Millis settling = seconds(10);
-constexpr Millis need_every = seconds(10);
-constexpr Millis open_need_every = seconds(1);
+constexpr Millis startup_period = seconds(10);
+constexpr Millis request_poll_interval = seconds(10);
+constexpr Millis provisional_poll_interval = seconds(1);
 /// The delay after a refusal if no GPU has changed. Governors count every refusal.
 constexpr Millis shortest_retry = seconds(1);
 constexpr Millis longest_retry = seconds(30);
@@ -26,14 +27,7 @@ Millis half_of(Millis span) {
 
 }  // namespace
 
-EndingStage stage_after(Millis since, const EndingRules& rules) {
-  if (since < rules.drain) return EndingStage::asked;
-  const bool is_killed = rules.kill_after && since >= rules.drain + *rules.kill_after;
-  if (is_killed) return EndingStage::killed;
-  return rules.freeze ? EndingStage::frozen : EndingStage::asked;
-}
-
-void PermitManager::tell(const Outcome<void>& done, const std::string& job) {
+void PermitManager::log_failure(const Outcome<void>& done, const std::string& job) {
   if (done) return;
   PermitLogEntry note{PermitEvent::trouble, job};
   note.detail = done.error().subject + " " + done.error().detail;
@@ -41,243 +35,244 @@ void PermitManager::tell(const Outcome<void>& done, const std::string& job) {
   peers_.note(note);
 }
 
-void PermitManager::resume(std::vector<JobRecord> kept) {
-  for (JobRecord& one : kept)
-    resumed_.insert_or_assign(one.name, std::move(one));
+void PermitManager::resume(std::vector<JobRecord> saved) {
+  for (JobRecord& one : saved)
+    restored_.insert_or_assign(one.name, std::move(one));
 }
 
-std::vector<JobRecord> PermitManager::kept() const {
+std::vector<JobRecord> PermitManager::records() const {
   std::vector<JobRecord> out;
-  for (const auto& [name, charge] : charges_) {
-    if (charge.need.chips == 0) continue;
-    out.push_back({name, charge.id, charge.chips, charge.until_wall, charge.stage, charge.reason});
+  for (const auto& [name, state] : jobs_) {
+    if (state.request.chips == 0) continue;
+    out.push_back({name, state.id, state.chips, state.expires_wall, state.stage, state.reason});
   }
   return out;
 }
 
-bool PermitManager::is_awaited() const {
-  return std::ranges::any_of(charges_ | std::views::values, [&](const Charge& charge) {
-    return charge.need.is_open && now_ < charge.settled;
+bool PermitManager::has_starting_job() const {
+  return std::ranges::any_of(jobs_ | std::views::values, [&](const JobState& state) {
+    return state.request.is_open && now_ < state.slow_poll_from;
   });
 }
 
-void PermitManager::look_at_chips() {
-  if (looked_ && now_ - *looked_ < chips_every) return;
-  looked_ = now_;
+void PermitManager::poll_governors() {
+  if (governors_polled_at_ && now_ - *governors_polled_at_ < governor_poll_interval) return;
+  governors_polled_at_ = now_;
   peers_.chips->look();
   const bool is_open = peers_.chips->all_observe();
-  if (is_told_ && is_open == is_open_) return;
+  if (is_mode_applied_ && is_open == is_open_) return;
   const Outcome<void> done = peers_.gate->open_to_all(is_open);
-  tell(done, "");
-  is_told_ = done.has_value();
+  log_failure(done, "");
+  is_mode_applied_ = done.has_value();
   is_open_ = is_open;
-  if (is_told_) peers_.note({is_open ? PermitEvent::open : PermitEvent::closed});
+  if (is_mode_applied_) peers_.note({is_open ? PermitEvent::open : PermitEvent::closed});
 }
 
-void PermitManager::see(const std::vector<FoundJob>& jobs) {
+void PermitManager::update_jobs(const std::vector<FoundJob>& jobs) {
   now_ = peers_.clock->tick();
-  for (auto at = charges_.begin(); at != charges_.end();) {
+  for (auto at = jobs_.begin(); at != jobs_.end();) {
     const bool is_here = std::ranges::binary_search(jobs, at->first, {}, &FoundJob::name);
-    if (!is_here) end(at->second);
-    at = is_here ? std::next(at) : charges_.erase(at);
+    if (!is_here) remove_job(at->second);
+    at = is_here ? std::next(at) : jobs_.erase(at);
   }
   // Jobs that are waiting for a GPU take precedence over new jobs.
-  for (auto& [name, charge] : charges_)
-    tend(charge);
+  for (auto& [name, state] : jobs_)
+    tick_job(state);
   for (const FoundJob& job : jobs) {
-    const auto known = charges_.find(job.name);
-    if (known == charges_.end()) {
-      begin(job);
+    const auto known = jobs_.find(job.name);
+    if (known == jobs_.end()) {
+      add_job(job);
     } else if (known->second.job != job) {
-      change(known->second, job);
+      update_cgroups(known->second, job);
     }
   }
 }
 
-void PermitManager::begin(const FoundJob& job) {
-  Charge charge;
-  charge.job = job;
-  charge.id = peers_.id_of(job.name);
-  charge.settled = now_ + settling;
-  if (const auto found = resumed_.find(job.name); found != resumed_.end()) {
+void PermitManager::add_job(const FoundJob& job) {
+  JobState state;
+  state.job = job;
+  state.id = peers_.id_of(job.name);
+  state.slow_poll_from = now_ + startup_period;
+  if (const auto found = restored_.find(job.name); found != restored_.end()) {
     const JobRecord before = std::move(found->second);
-    resumed_.erase(found);
-    charge.until_wall = before.until;
-    charge.had_permit = before.until.value != 0;
-    charge.until = now_ + (before.until - peers_.clock->now());
-    charge.has_permit = charge.had_permit && charge.until > now_;
-    charge.chips = before.chips;
-    charge.over = now_;
-    charge.stage = before.stage;
+    restored_.erase(found);
+    state.expires_wall = before.until;
+    state.had_permit = before.until.value != 0;
+    state.expires = now_ + (before.until - peers_.clock->now());
+    state.has_permit = state.had_permit && state.expires > now_;
+    state.chips = before.chips;
+    state.stop_began = now_;
+    state.stage = before.stage;
   }
-  tend(charges_.emplace(job.name, std::move(charge)).first->second);
+  tick_job(jobs_.emplace(job.name, std::move(state)).first->second);
 }
 
 /// Handles the creation or removal of the job's cgroups or their direct children.
-void PermitManager::change(Charge& charge, const FoundJob& job) {
-  const FoundJob before = std::exchange(charge.job, job);
+void PermitManager::update_cgroups(JobState& state, const FoundJob& job) {
+  const FoundJob before = std::exchange(state.job, job);
   for (const JobCgroup& group : before.groups) {
-    const bool is_left =
+    const bool remains =
         std::ranges::find(job.groups, group.id, &JobCgroup::id) != job.groups.end();
-    if (!is_left) tell(peers_.gate->permit(group.id, {}), job.name);
+    if (!remains) log_failure(peers_.gate->permit(group.id, {}), job.name);
   }
-  if (charge.has_permit) put_permit(job, charge.until - now_);
-  if (charge.stage == EndingStage::frozen) tell(peers_.work->freeze(job), job.name);
-  charge.settled = now_ + settling;
-  charge.need.is_open = true;
-  tend(charge);
+  if (state.has_permit) put_permit(job, state.expires - now_);
+  if (state.stage == gate::StopStage::frozen) log_failure(peers_.work->freeze(job), job.name);
+  state.slow_poll_from = now_ + startup_period;
+  state.request.is_open = true;
+  tick_job(state);
 }
 
-void PermitManager::end(Charge& charge) {
-  put_permit(charge.job, {});
-  peers_.chips->end(charge.id);
-  if (peers_.count) (void)peers_.count(charge.job.name, {});
-  if (charge.had_permit) peers_.note({PermitEvent::gone, charge.job.name, charge.chips});
+void PermitManager::remove_job(JobState& state) {
+  put_permit(state.job, {});
+  peers_.chips->end(state.id);
+  if (peers_.count) (void)peers_.count(state.job.name, {});
+  if (state.had_permit) peers_.note({PermitEvent::gone, state.job.name, state.chips});
 }
 
 void PermitManager::put_permit(const FoundJob& job, Millis life) {
   for (const JobCgroup& group : job.groups)
-    tell(peers_.gate->permit(group.id, life), job.name);
+    log_failure(peers_.gate->permit(group.id, life), job.name);
 }
 
-void PermitManager::tend() {
+void PermitManager::tick() {
   now_ = peers_.clock->tick();
-  look_at_chips();
-  for (auto& [name, charge] : charges_)
-    tend(charge);
+  poll_governors();
+  for (auto& [name, state] : jobs_)
+    tick_job(state);
 }
 
-void PermitManager::tend(Charge& charge) {
-  if (!charge.job.is_keeper) tend_need(charge);
-  if (charge.job.is_keeper || charge.need.is_keeper) {
-    if (now_ < charge.next) return;
-    put_permit(charge.job, settings_.permit);
-    charge.next = now_ + half_of(settings_.permit);
+void PermitManager::tick_job(JobState& state) {
+  if (!state.job.is_keeper) poll_request(state);
+  if (state.job.is_keeper || state.request.is_keeper) {
+    if (now_ < state.next_request) return;
+    put_permit(state.job, settings_.permit);
+    state.next_request = now_ + half_of(settings_.permit);
     return;
   }
-  if (charge.need.chips == 0) return;
-  const bool may_be_heard = charge.reason != Errc{} && charge.changes != peers_.chips->changes();
-  if (now_ >= charge.next || may_be_heard) ask(charge, false);
-  if (charge.has_permit && now_ >= charge.until) {
-    charge.has_permit = false;
-    charge.over = now_;
+  if (state.request.chips == 0) return;
+  const bool may_succeed_now =
+      state.reason != Errc{} && state.changes_at_refusal != peers_.chips->changes();
+  if (now_ >= state.next_request || may_succeed_now) request_permit(state, false);
+  if (state.has_permit && now_ >= state.expires) {
+    state.has_permit = false;
+    state.stop_began = now_;
     peers_.note({.event = PermitEvent::ended,
-                 .job = charge.job.name,
-                 .chips = charge.chips,
-                 .reason = charge.reason});
+                 .job = state.job.name,
+                 .chips = state.chips,
+                 .reason = state.reason});
   }
-  const bool is_over = charge.had_permit && !charge.has_permit;
-  if (is_over && !is_open_) bring_to_end(charge);
-  if (is_open_) go_on(charge);
+  const bool is_over = state.had_permit && !state.has_permit;
+  if (is_over && !is_open_) stop_job(state);
+  if (is_open_) resume_job(state);
 }
 
 /// A container's devices are known only once it runs, and a pod can start more containers later.
-void PermitManager::tend_need(Charge& charge) {
-  const bool is_new = !charge.looked;
-  const bool is_settling = charge.need.is_open && now_ < charge.settled;
-  const Millis every = charge.need.is_open ? open_need_every : need_every;
-  const bool is_due = !is_new && now_ - *charge.looked >= every;
-  if (!is_new && !is_settling && !is_due) return;
-  charge.looked = now_;
-  const GpuRequest need = peers_.need(charge.job);
-  charge.need.is_open = need.is_open;
+void PermitManager::poll_request(JobState& state) {
+  const bool is_new = !state.polled_at;
+  const bool is_starting = state.request.is_open && now_ < state.slow_poll_from;
+  const Millis every = state.request.is_open ? provisional_poll_interval : request_poll_interval;
+  const bool is_due = !is_new && now_ - *state.polled_at >= every;
+  if (!is_new && !is_starting && !is_due) return;
+  state.polled_at = now_;
+  const GpuRequest need = peers_.need(state.job);
+  state.request.is_open = need.is_open;
   // A job keeps its GPUs when some of its processes exit.
-  const bool is_less =
-      !need.is_keeper && (need.chips < charge.need.chips || (!need.program && charge.need.program));
-  if (need == charge.need || is_less) return;
-  charge.need = need;
-  if (need.is_keeper) peers_.chips->end(charge.id);
-  if (!is_new && need.chips > 0) ask(charge, true);
+  const bool is_less = !need.is_keeper && (need.chips < state.request.chips ||
+                                           (!need.program && state.request.program));
+  if (need == state.request || is_less) return;
+  state.request = need;
+  if (need.is_keeper) peers_.chips->end(state.id);
+  if (!is_new && need.chips > 0) request_permit(state, true);
 }
 
-void PermitManager::ask(Charge& charge, bool is_other) {
-  Outcome<GpuGrant> grant = peers_.chips->get({charge.id, charge.need, settings_.permit, is_other});
-  const Outcome<void> counted = grant ? count(charge, grant->chips) : Outcome<void>();
+void PermitManager::request_permit(JobState& state, bool has_changed) {
+  Outcome<GpuGrant> grant =
+      peers_.chips->get({state.id, state.request, settings_.permit, has_changed});
+  const Outcome<void> counted = grant ? count(state, grant->chips) : Outcome<void>();
   // The cluster quota does not stop a job that already has a permit.
-  if (!counted && !charge.has_permit) {
-    peers_.chips->end(charge.id);
+  if (!counted && !state.has_permit) {
+    peers_.chips->end(state.id);
     grant = std::unexpected(counted.error());
   }
   if (grant && grant->life.value > 0) {
-    take(charge, *grant);
+    accept_grant(state, *grant);
   } else {
-    take_refusal(charge, grant ? Failure(errc::gov_lapsed, "") : grant.error());
+    accept_refusal(state, grant ? Failure(errc::gov_lapsed, "") : grant.error());
   }
 }
 
 /// A GPU that several jobs share is counted for only one of them.
-Outcome<void> PermitManager::count(const Charge& charge, const std::vector<std::string>& chips) {
+Outcome<void> PermitManager::count(const JobState& state, const std::vector<std::string>& chips) {
   if (!peers_.count) return {};
   std::vector<std::string> others;
-  for (const auto& [name, other] : charges_) {
-    if (&other == &charge || !other.has_permit) continue;
+  for (const auto& [name, other] : jobs_) {
+    if (&other == &state || !other.has_permit) continue;
     others.insert(others.end(), other.chips.begin(), other.chips.end());
   }
   const auto own = std::ranges::count_if(chips, [&](const std::string& chip) {
     return std::ranges::find(others, chip) == others.end();
   });
   if (own == 0) return {};
-  return peers_.count(charge.job.name, {static_cast<std::uint32_t>(own), charge.need.world});
+  return peers_.count(state.job.name, {static_cast<std::uint32_t>(own), state.request.world});
 }
 
-void PermitManager::take(Charge& charge, const GpuGrant& grant) {
-  put_permit(charge.job, grant.life);
-  const bool is_news = !charge.has_permit || charge.chips != grant.chips;
-  charge.chips = grant.chips;
-  charge.until = now_ + grant.life;
-  charge.until_wall = peers_.clock->now() + grant.life;
-  charge.next = now_ + std::max(half_of(grant.life), shortest_renewal);
-  charge.has_permit = charge.had_permit = true;
-  charge.reason = {};
-  if (is_news) {
+void PermitManager::accept_grant(JobState& state, const GpuGrant& grant) {
+  put_permit(state.job, grant.life);
+  const bool is_change = !state.has_permit || state.chips != grant.chips;
+  state.chips = grant.chips;
+  state.expires = now_ + grant.life;
+  state.expires_wall = peers_.clock->now() + grant.life;
+  state.next_request = now_ + std::max(half_of(grant.life), shortest_renewal);
+  state.has_permit = state.had_permit = true;
+  state.reason = {};
+  if (is_change) {
     peers_.note({.event = PermitEvent::permitted,
-                 .job = charge.job.name,
+                 .job = state.job.name,
                  .chips = grant.chips,
                  .life = grant.life,
                  .reason = grant.finding});
   }
-  go_on(charge);
+  resume_job(state);
 }
 
-void PermitManager::take_refusal(Charge& charge, const Failure& why) {
+void PermitManager::accept_refusal(JobState& state, const Failure& why) {
   const Errc code = why.error.code;
-  const bool is_news = charge.reason != code && !charge.has_permit;
-  const Millis left = charge.has_permit ? Millis{(charge.until - now_).value / 4} : longest_retry;
-  charge.next = now_ + std::clamp(left, shortest_retry, longest_retry);
-  charge.changes = peers_.chips->changes();
-  charge.reason = code;
-  if (is_news) {
+  const bool is_change = state.reason != code && !state.has_permit;
+  const Millis left = state.has_permit ? Millis{(state.expires - now_).value / 4} : longest_retry;
+  state.next_request = now_ + std::clamp(left, shortest_retry, longest_retry);
+  state.changes_at_refusal = peers_.chips->changes();
+  state.reason = code;
+  if (is_change) {
     peers_.note({.event = PermitEvent::refused,
-                 .job = charge.job.name,
+                 .job = state.job.name,
                  .detail = why.subject,
                  .reason = code});
   }
 }
 
-void PermitManager::bring_to_end(Charge& charge) {
-  const EndingStage due = stage_after(now_ - charge.over, settings_.ending);
-  if (due <= charge.stage) return;
-  charge.stage = due;
-  PermitLogEntry note{.job = charge.job.name};
-  if (due == EndingStage::asked) {
-    if (!settings_.ending.ask) return;
-    note.event = PermitEvent::asked;
-    note.processes = peers_.work->ask_to_save(charge.job);
-  } else if (due == EndingStage::frozen) {
-    note.event = PermitEvent::frozen;
-    tell(peers_.work->freeze(charge.job), charge.job.name);
-  } else {
-    note.event = PermitEvent::killed;
-    tell(peers_.work->kill(charge.job), charge.job.name);
-  }
-  peers_.note(note);
+void PermitManager::stop_job(JobState& state) {
+  const FoundJob& job = state.job;
+  gate::StopActions actions;
+  actions.request_checkpoint = [&] {
+    const std::size_t signalled = peers_.work->ask_to_save(job);
+    peers_.note({.event = PermitEvent::asked, .job = job.name, .processes = signalled});
+  };
+  actions.freeze = [&] {
+    log_failure(peers_.work->freeze(job), job.name);
+    peers_.note({PermitEvent::frozen, job.name});
+  };
+  actions.kill = [&] {
+    log_failure(peers_.work->kill(job), job.name);
+    peers_.note({PermitEvent::killed, job.name});
+  };
+  gate::advance_stop(state.stage, now_ - state.stop_began, settings_.ending, actions);
 }
 
-void PermitManager::go_on(Charge& charge) {
-  const EndingStage before = std::exchange(charge.stage, EndingStage::none);
-  if (before != EndingStage::frozen) return;
-  tell(peers_.work->thaw(charge.job), charge.job.name);
-  peers_.note({PermitEvent::thawed, charge.job.name});
+void PermitManager::resume_job(JobState& state) {
+  gate::cancel_stop(state.stage, [&] {
+    log_failure(peers_.work->thaw(state.job), state.job.name);
+    peers_.note({PermitEvent::thawed, state.job.name});
+  });
 }
 
 }  // namespace daymark::permits

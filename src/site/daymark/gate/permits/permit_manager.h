@@ -16,19 +16,13 @@
 
 namespace daymark::permits {
 
-/// How far the ending of work without a permit has come.
-enum class EndingStage : std::uint8_t { none, asked, frozen, killed };
-
-/// The stage that work has to be at, so long after its permit ended.
-[[nodiscard]] EndingStage stage_after(Millis since, const EndingRules& rules);
-
 /// The state of a job that is saved across restarts.
 struct JobRecord {
   std::string name;
   JobId id;
   std::vector<std::string> chips = {};  // NOLINT(readability-redundant-member-init)
   UnixMillis until{};                   ///< When its permit expires, or 0 if it never had one.
-  EndingStage stage = EndingStage::none;
+  gate::StopStage stage = gate::StopStage::none;
   Errc reason{};  ///< Why it has no permit.
 };
 
@@ -54,66 +48,79 @@ class PermitManager {
       : settings_(std::move(settings)), peers_(std::move(peers)) {}
 
   /// Restores the state that a previous process saved. Call it before the first update_jobs().
-  void resume(std::vector<JobRecord> kept);
+  void resume(std::vector<JobRecord> saved);
 
   /// Sets the current jobs, which must be sorted by name. Permits for new jobs are requested before
   /// this returns.
-  void see(const std::vector<FoundJob>& jobs);
+  void update_jobs(const std::vector<FoundJob>& jobs);
 
   /// Does all work that is due.
-  void tend();
+  void tick();
 
   /// Whether a job has just started and its GPU request is not known yet. If so, call tick() again
   /// soon.
-  [[nodiscard]] bool is_awaited() const;
+  [[nodiscard]] bool has_starting_job() const;
 
   [[nodiscard]] bool is_open() const { return is_open_; }
 
-  [[nodiscard]] std::vector<JobRecord> kept() const;
+  [[nodiscard]] std::vector<JobRecord> records() const;
+
+  // Names from version 0.2.
+  void see(const std::vector<FoundJob>& jobs) { update_jobs(jobs); }
+
+  void tend() { tick(); }
+
+  [[nodiscard]] bool is_awaited() const { return has_starting_job(); }
+
+  [[nodiscard]] std::vector<JobRecord> kept() const { return records(); }
 
  private:
-  struct Charge {
+  struct JobState {
     FoundJob job;
     JobId id;
-    GpuRequest need;
+    GpuRequest request;
     std::vector<std::string> chips;
-    TickMillis until;                  ///< When the current permit expires.
-    TickMillis over;                   ///< When the stop sequence began.
-    UnixMillis until_wall;             ///< The expiry in wall-clock time, or 0.
-    TickMillis next;                   ///< When to request or renew the permit.
-    TickMillis settled;                ///< After this, the GPU request is polled less often.
-    std::optional<TickMillis> looked;  ///< When the GPU request was last read.
-    std::uint64_t changes = 0;         ///< GpuAllocator::changes() at the last refusal.
+    TickMillis expires;                    ///< When the current permit expires.
+    TickMillis stop_began;                 ///< When the stop sequence began.
+    UnixMillis expires_wall;               ///< The expiry in wall-clock time, or 0.
+    TickMillis next_request;               ///< When to request or renew the permit.
+    TickMillis slow_poll_from;             ///< After this, the GPU request is polled less often.
+    std::optional<TickMillis> polled_at;   ///< When the GPU request was last read.
+    std::uint64_t changes_at_refusal = 0;  ///< GpuAllocator::changes() at the last refusal.
     bool had_permit = false;
     bool has_permit = false;
-    EndingStage stage = EndingStage::none;
+    gate::StopStage stage = gate::StopStage::none;
     Errc reason{};
   };
 
-  void look_at_chips();
-  void begin(const FoundJob& job);
-  void change(Charge& charge, const FoundJob& job);
-  void end(Charge& charge);
+  void poll_governors();
+  void add_job(const FoundJob& job);
+  void update_cgroups(JobState& state, const FoundJob& job);
+  void remove_job(JobState& state);
 
-  void tend(Charge& charge);
-  void tend_need(Charge& charge);
-  void ask(Charge& charge, bool is_other);
-  [[nodiscard]] Outcome<void> count(const Charge& charge, const std::vector<std::string>& chips);
-  void take(Charge& charge, const GpuGrant& grant);
-  void take_refusal(Charge& charge, const Failure& why);
-  void bring_to_end(Charge& charge);
-  void go_on(Charge& charge);
+  void tick_job(JobState& state);
+  void poll_request(JobState& state);
+  void request_permit(JobState& state, bool has_changed);
+  [[nodiscard]] Outcome<void> count(const JobState& state, const std::vector<std::string>& chips);
+  void accept_grant(JobState& state, const GpuGrant& grant);
+  void accept_refusal(JobState& state, const Failure& why);
+  void stop_job(JobState& state);
+  void resume_job(JobState& state);
   void put_permit(const FoundJob& job, Millis life);
-  void tell(const Outcome<void>& done, const std::string& job);
+  void log_failure(const Outcome<void>& done, const std::string& job);
 
   PermitSettings settings_;
   PermitManagerPeers peers_;
-  std::map<std::string, Charge> charges_;  ///< By job name.
-  std::map<std::string, JobRecord> resumed_;
+  std::map<std::string, JobState> jobs_;  ///< By job name.
+  std::map<std::string, JobRecord> restored_;
   TickMillis now_;
-  std::optional<TickMillis> looked_;  ///< When the governors were last queried.
+  std::optional<TickMillis> governors_polled_at_;  ///< When the governors were last queried.
   bool is_open_ = false;
-  bool is_told_ = false;  ///< Whether the kernel gate has received is_open_.
+  bool is_mode_applied_ = false;  ///< Whether the kernel gate has received is_open_.
 };
+
+// Names from version 0.2.
+using EndingStage = gate::StopStage;
+using gate::stage_after;
 
 }  // namespace daymark::permits

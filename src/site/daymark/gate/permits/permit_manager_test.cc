@@ -25,12 +25,12 @@ GpuRequest need_of(std::vector<unsigned> named, std::uint32_t chips, std::uint32
   return out;
 }
 
-class KeeperTest : public ::testing::Test {
+class PermitManagerTest : public ::testing::Test {
  protected:
   PermitManagerPeers peers() {
     PermitManagerPeers out;
     out.gate = &gate;
-    out.chips = desk.get();
+    out.chips = allocator.get();
     out.work = &work;
     out.clock = &clock;
     out.need = [this](const FoundJob& job) {
@@ -47,13 +47,13 @@ class KeeperTest : public ::testing::Test {
     return out;
   }
 
-  /// As a process that begins: it knows what `kept` says.
+  /// Simulates a start of `gate enforce` with the saved state `kept`.
   void start(std::size_t count = 2, std::vector<JobRecord> kept = {}) {
     if (!chips) chips = std::make_unique<Chips>(count, clock);
-    desk = std::make_unique<GpuAllocator>(chips->doors());
-    keeper = std::make_unique<PermitManager>(settings, peers());
-    keeper->resume(std::move(kept));
-    keeper->tend();
+    allocator = std::make_unique<GpuAllocator>(chips->connections());
+    manager = std::make_unique<PermitManager>(settings, peers());
+    manager->resume(std::move(kept));
+    manager->tick();
   }
 
   void license(const governor::testing::Terms& terms = {}) {
@@ -63,11 +63,11 @@ class KeeperTest : public ::testing::Test {
     notes.clear();
   }
 
-  /// Time passes, in which the keeper does its work.
+  /// Advances time, and ticks the manager at each step.
   void live(Millis span, Millis step) {
     for (; span.value > 0; span = span - step) {
       chips->live(std::min(span, step));
-      keeper->tend();
+      manager->tick();
     }
   }
 
@@ -76,23 +76,23 @@ class KeeperTest : public ::testing::Test {
   }
 
   PermitSettings settings;
-  MachineClock clock;
-  StandInGate gate{clock};
-  NotedWork work;
+  ManualClock clock{order::testing::world_start};
+  MockDeviceGate gate{clock};
+  MockJobControl work;
   std::map<std::string, GpuRequest> needs;
   std::vector<std::string> notes;
   std::unique_ptr<Chips> chips;
-  std::unique_ptr<GpuAllocator> desk;
-  std::unique_ptr<PermitManager> keeper;
+  std::unique_ptr<GpuAllocator> allocator;
+  std::unique_ptr<PermitManager> manager;
   FoundJob first = job_named("slurm:1", 11);
   FoundJob second = job_named("slurm:2", 12);
   FoundJob third = job_named("slurm:3", 13);
 };
 
-TEST_F(KeeperTest, ChipsThatObserveLeaveTheGateOpen) {
+TEST_F(PermitManagerTest, ChipsThatObserveLeaveTheGateOpen) {
   start();
   EXPECT_TRUE(gate.is_open);
-  keeper->see({first});
+  manager->update_jobs({first});
   EXPECT_EQ(notes, (std::vector<std::string>{"open", "permitted slurm:1"}));
   chips->is_silent = true;
   live(days(2), hours(1));
@@ -100,35 +100,35 @@ TEST_F(KeeperTest, ChipsThatObserveLeaveTheGateOpen) {
   EXPECT_TRUE(work.done.empty());
 }
 
-TEST_F(KeeperTest, AJobOpensFromItsBirthToItsEnd) {
+TEST_F(PermitManagerTest, AJobOpensFromItsBirthToItsEnd) {
   license();
   EXPECT_FALSE(gate.is_open);
   EXPECT_FALSE(opens(first));
-  keeper->see({first});
+  manager->update_jobs({first});
   EXPECT_TRUE(opens(first));
   EXPECT_FALSE(opens(second));
   live(hours(30), minutes(10));
   EXPECT_TRUE(opens(first)) << "renewed";
   EXPECT_EQ(notes, std::vector<std::string>{"permitted slurm:1"}) << "and nothing to tell";
-  keeper->see({});
+  manager->update_jobs({});
   EXPECT_FALSE(opens(first));
   EXPECT_EQ(notes.back(), "gone slurm:1");
   for (std::size_t i = 0; i < 2; ++i)
     EXPECT_EQ(chips->at(i).client().status()->status.job, JobId{}) << "its chip is free";
 }
 
-TEST_F(KeeperTest, AChipHasOneJob) {
+TEST_F(PermitManagerTest, AChipHasOneJob) {
   license();
-  keeper->see({first, second, third});
+  manager->update_jobs({first, second, third});
   EXPECT_TRUE(opens(first));
   EXPECT_TRUE(opens(second));
   EXPECT_FALSE(opens(third));
   EXPECT_EQ(notes.back(), "refused slurm:3 gov_other_job");
-  keeper->see({second, third});
+  manager->update_jobs({second, third});
   EXPECT_TRUE(opens(third)) << "one has ended";
 }
 
-TEST_F(KeeperTest, ASiteThatIsFullTakesNoNewJobAndStopsNone) {
+TEST_F(PermitManagerTest, ASiteThatIsFullTakesNoNewJobAndStopsNone) {
   license();
   bool is_full = false;
   std::map<std::string, std::uint32_t> counted;
@@ -138,11 +138,11 @@ TEST_F(KeeperTest, ASiteThatIsFullTakesNoNewJobAndStopsNone) {
     counted[job] = ranks.here;
     return {};
   };
-  keeper = std::make_unique<PermitManager>(settings, std::move(site));
-  keeper->tend();
-  keeper->see({first});
+  manager = std::make_unique<PermitManager>(settings, std::move(site));
+  manager->tick();
+  manager->update_jobs({first});
   is_full = true;
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   EXPECT_FALSE(opens(second));
   EXPECT_EQ(notes.back(), "refused slurm:2 gov_cluster");
   EXPECT_EQ(chips->at(1).client().status()->status.job, JobId{}) << "its chip is free again";
@@ -152,57 +152,57 @@ TEST_F(KeeperTest, ASiteThatIsFullTakesNoNewJobAndStopsNone) {
   live(minutes(1), seconds(10));
   EXPECT_TRUE(opens(second));
   EXPECT_EQ(counted, (std::map<std::string, std::uint32_t>{{"slurm:1", 1}, {"slurm:2", 1}}));
-  keeper->see({second});
+  manager->update_jobs({second});
   EXPECT_EQ(counted.at("slurm:1"), 0U);
 }
 
-TEST_F(KeeperTest, AJobGetsAllItNeedsOrNothing) {
+TEST_F(PermitManagerTest, AJobGetsAllItNeedsOrNothing) {
   license();
   needs["slurm:2"] = need_of({}, 2, 2);
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   EXPECT_FALSE(opens(second));
-  keeper->see({first, second, third});
+  manager->update_jobs({first, second, third});
   EXPECT_TRUE(opens(third)) << "the chip that was free stayed so";
   needs["slurm:3"] = need_of({}, 3, 3);
-  keeper->see({});
-  keeper->see({third});
+  manager->update_jobs({});
+  manager->update_jobs({third});
   EXPECT_EQ(notes.back(), "refused slurm:3 admission_chips");
 }
 
-TEST_F(KeeperTest, NamedChipsAreTheOnesThatAreAsked) {
+TEST_F(PermitManagerTest, NamedChipsAreTheOnesThatAreAsked) {
   license();
   needs["slurm:1"] = need_of({1}, 1, 1);
   needs["slurm:2"] = need_of({0, 1}, 2, 2);
   needs["slurm:3"] = need_of({1}, 1, 1);
-  keeper->see({first, second, third});
+  manager->update_jobs({first, second, third});
   EXPECT_EQ(chips->at(0).client().status()->status.job, JobId{});
   EXPECT_FALSE(opens(second));
   EXPECT_TRUE(opens(third)) << "one of a single chip may share it";
-  keeper->see({second, third});
+  manager->update_jobs({second, third});
   live(minutes(31), minutes(1));
   EXPECT_TRUE(opens(third)) << "it has the chip for itself";
   needs["slurm:2"] = need_of({7}, 1, 1);
-  keeper->see({});
-  keeper->see({second});
+  manager->update_jobs({});
+  manager->update_jobs({second});
   EXPECT_FALSE(opens(second));
 }
 
-TEST_F(KeeperTest, TheLicenceBoundsWhatWorksTogetherOnAllHosts) {
+TEST_F(PermitManagerTest, TheLicenceBoundsWhatWorksTogetherOnAllHosts) {
   license({.cluster_max = 16});
   needs["slurm:1"] = need_of({0}, 1, 17);
-  keeper->see({first});
+  manager->update_jobs({first});
   EXPECT_FALSE(opens(first));
   EXPECT_EQ(notes, std::vector<std::string>{"refused slurm:1 gov_cluster"});
   EXPECT_TRUE(work.done.empty()) << "it never worked";
   needs["slurm:2"] = need_of({0}, 1, 16);
-  keeper->see({second});
+  manager->update_jobs({second});
   EXPECT_TRUE(opens(second));
 }
 
-TEST_F(KeeperTest, ALicenceThatEndsStopsItsWorkStepByStep) {
+TEST_F(PermitManagerTest, ALicenceThatEndsStopsItsWorkStepByStep) {
   settings.ending.kill_after = hours(1);
   license({.length = days(1)});
-  keeper->see({first});
+  manager->update_jobs({first});
   live(days(1) + hours(23), minutes(10));
   EXPECT_TRUE(opens(first)) << "grace";
   EXPECT_TRUE(work.done.empty());
@@ -212,20 +212,21 @@ TEST_F(KeeperTest, ALicenceThatEndsStopsItsWorkStepByStep) {
   EXPECT_EQ(notes.at(1).substr(0, 13), "ended slurm:1");
 }
 
-TEST_F(KeeperTest, EachStepCanBeLeftOut) {
-  EndingRules rules;
+TEST_F(PermitManagerTest, EachStepCanBeLeftOut) {
+  gate::StopPolicy rules;
   rules.drain = minutes(5);
-  EXPECT_EQ(stage_after({}, rules), EndingStage::asked);
-  EXPECT_EQ(stage_after(minutes(5), rules), EndingStage::frozen);
-  EXPECT_EQ(stage_after(days(9), rules), EndingStage::frozen) << "killed only where that is said";
+  EXPECT_EQ(stage_after({}, rules), gate::StopStage::asked);
+  EXPECT_EQ(stage_after(minutes(5), rules), gate::StopStage::frozen);
+  EXPECT_EQ(stage_after(days(9), rules), gate::StopStage::frozen)
+      << "killed only where that is said";
   rules.freeze = false;
-  EXPECT_EQ(stage_after(days(9), rules), EndingStage::asked);
+  EXPECT_EQ(stage_after(days(9), rules), gate::StopStage::asked);
   rules.kill_after = minutes(1);
-  EXPECT_EQ(stage_after(minutes(6) - Millis{1}, rules), EndingStage::asked);
-  EXPECT_EQ(stage_after(minutes(6), rules), EndingStage::killed);
+  EXPECT_EQ(stage_after(minutes(6) - Millis{1}, rules), gate::StopStage::asked);
+  EXPECT_EQ(stage_after(minutes(6), rules), gate::StopStage::killed);
 }
 
-TEST_F(KeeperTest, ASuspensionHaltsWhenItBindsAndWorkGoesOnAfterIt) {
+TEST_F(PermitManagerTest, ASuspensionFreezesAJobUntilItEnds) {
   license({.length = days(7)});
   for (std::size_t i = 0; i < 2; ++i) {
     governor::testing::Device& device = chips->at(i);
@@ -234,7 +235,7 @@ TEST_F(KeeperTest, ASuspensionHaltsWhenItBindsAndWorkGoesOnAfterIt) {
             device.world.suspend_chip(device.target(), hours(12)), {"owner", "regulator-a"}))),
         "ok");
   }
-  keeper->see({first});
+  manager->update_jobs({first});
   live(hours(71), minutes(30));
   EXPECT_TRUE(opens(first)) << "announced";
   live(hours(2), minutes(1));
@@ -245,9 +246,9 @@ TEST_F(KeeperTest, ASuspensionHaltsWhenItBindsAndWorkGoesOnAfterIt) {
   EXPECT_EQ(work.done.back(), "thaw slurm:1");
 }
 
-TEST_F(KeeperTest, ASilentGovernorIsForgivenForHalfAPermit) {
+TEST_F(PermitManagerTest, ASilentGovernorIsForgivenForHalfAPermit) {
   license();
-  keeper->see({first});
+  manager->update_jobs({first});
   live(minutes(29), minutes(1));
   chips->is_silent = true;
   live(minutes(29), minutes(1));
@@ -267,18 +268,18 @@ TEST_F(KeeperTest, ASilentGovernorIsForgivenForHalfAPermit) {
   EXPECT_EQ(work.done.back(), "thaw slurm:1");
 }
 
-TEST_F(KeeperTest, ARestartOfEitherSideStopsNoJob) {
+TEST_F(PermitManagerTest, ARestartOfEitherSideStopsNoJob) {
   license();
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   live(minutes(10), minutes(1));
-  start(2, keeper->kept());
+  start(2, manager->records());
   notes.clear();
   chips->is_silent = true;
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   live(minutes(10), minutes(1));
   EXPECT_TRUE(opens(first) && opens(second));
   EXPECT_TRUE(work.done.empty());
-  // The governors forget whose permits ran.
+  // The governors lose their permits in a reboot.
   for (std::size_t i = 0; i < 2; ++i)
     ASSERT_TRUE(chips->at(i).reboot());
   chips->is_silent = false;
@@ -288,26 +289,26 @@ TEST_F(KeeperTest, ARestartOfEitherSideStopsNoJob) {
   EXPECT_TRUE(notes.empty()) << notes.front();
 }
 
-TEST_F(KeeperTest, AKeeperThatLostItsFileFindsThePermitsAtTheGovernors) {
+TEST_F(PermitManagerTest, RecoversPermitsFromTheGovernorsWithoutAStateFile) {
   license();
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   start();
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   EXPECT_TRUE(opens(first) && opens(second));
   start();
-  keeper->see({second});
+  manager->update_jobs({second});
   live(minutes(40), minutes(1));
   EXPECT_TRUE(opens(second));
 }
 
-TEST_F(KeeperTest, WorkThatStoodStillBeforeARestartGoesOnAfterIt) {
+TEST_F(PermitManagerTest, AJobFrozenBeforeARestartIsThawedAfterIt) {
   license();
-  keeper->see({first});
+  manager->update_jobs({first});
   chips->is_silent = true;
   live(hours(2), minutes(1));
   ASSERT_EQ(work.done.back(), "freeze slurm:1");
-  start(2, keeper->kept());
-  keeper->see({first});
+  start(2, manager->records());
+  manager->update_jobs({first});
   EXPECT_EQ(work.done.back(), "freeze slurm:1");
   EXPECT_EQ(work.done.size(), 2U) << "not asked again";
   chips->is_silent = false;
@@ -315,38 +316,38 @@ TEST_F(KeeperTest, WorkThatStoodStillBeforeARestartGoesOnAfterIt) {
   EXPECT_EQ(work.done.back(), "thaw slurm:1");
 }
 
-TEST_F(KeeperTest, AContainerIsAskedUntilItShowsWhatItNeeds) {
+TEST_F(PermitManagerTest, AContainerIsAskedUntilItShowsWhatItNeeds) {
   license();
   needs["slurm:1"] = need_of({}, 0, 0, true);
-  keeper->see({first});
-  EXPECT_TRUE(keeper->is_awaited());
+  manager->update_jobs({first});
+  EXPECT_TRUE(manager->has_starting_job());
   EXPECT_TRUE(notes.empty());
   needs["slurm:1"] = need_of({1}, 1, 1);
   live(Millis{10}, Millis{10});
-  EXPECT_FALSE(keeper->is_awaited());
+  EXPECT_FALSE(manager->has_starting_job());
   EXPECT_TRUE(opens(first));
-  // A second one of the same pod.
+  // A second container starts in the same pod.
   needs["slurm:1"] = need_of({0, 1}, 2, 2);
   first.groups.front().parts = 3;
-  keeper->see({first});
+  manager->update_jobs({first});
   EXPECT_NE(chips->at(0).client().status()->status.job, JobId{});
-  // What needs nothing takes no chip.
+  // A job that needs no GPU gets no permit.
   needs["slurm:2"] = {};
-  keeper->see({first, second});
+  manager->update_jobs({first, second});
   EXPECT_FALSE(opens(second));
 }
 
-TEST_F(KeeperTest, WatchersOfAcceleratorsNeedNoChip) {
+TEST_F(PermitManagerTest, SystemServicesTakeNoGpu) {
   license();
   FoundJob watcher = job_named("keeper:daymark.service", 20);
   watcher.is_keeper = true;
-  keeper->see({watcher, first, second});
+  manager->update_jobs({watcher, first, second});
   live(hours(3), minutes(5));
   EXPECT_TRUE(opens(watcher) && opens(first) && opens(second));
-  keeper->see({});
+  manager->update_jobs({});
   EXPECT_FALSE(opens(watcher));
-  // A pod turns out to be one when its name is known.
-  keeper->see({first});
+  // A pod is recognised as a system pod once its name is known.
+  manager->update_jobs({first});
   needs["slurm:1"] = {};
   needs["slurm:1"].is_keeper = true;
   live(hours(3), minutes(5));
@@ -355,20 +356,20 @@ TEST_F(KeeperTest, WatchersOfAcceleratorsNeedNoChip) {
     EXPECT_EQ(chips->at(i).client().status()->status.job, JobId{});
 }
 
-TEST_F(KeeperTest, HundredsOfJobsComeAndGo) {
+TEST_F(PermitManagerTest, HundredsOfJobsComeAndGo) {
   start(8);
   chips->license({});
   start(8);
   std::vector<FoundJob> jobs;
   for (std::uint64_t i = 0; i < 300; ++i)
     jobs.push_back(job_named("slurm:" + std::to_string(i + 1000), i + 1000));
-  keeper->see(jobs);
+  manager->update_jobs(jobs);
   std::size_t turns = 0;
   while (!jobs.empty()) {
     const auto open = std::ranges::count_if(jobs, [&](const FoundJob& job) { return opens(job); });
     ASSERT_EQ(open, std::min<std::ptrdiff_t>(8, std::ssize(jobs)));
     std::erase_if(jobs, [&](const FoundJob& job) { return opens(job); });
-    keeper->see(jobs);
+    manager->update_jobs(jobs);
     live(seconds(1), seconds(1));
     ++turns;
   }

@@ -7,26 +7,17 @@
 #include <string>
 #include <vector>
 
+#include "daymark/base/manual_clock.h"
 #include "daymark/gate/permits/permit_manager.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/net/errors.h"
 
 namespace daymark::permits::testing {
 
-/// Time of the machine; that of its chips passes with it.
-class MachineClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return order::testing::world_start + passed; }
-
-  [[nodiscard]] TickMillis tick() override { return TickMillis{1'000'000} + passed; }
-
-  Millis passed{};
-};
-
 /// Permits expire by themselves, as they do in the kernel.
-class StandInGate final : public kernel::DeviceGate {
+class MockDeviceGate final : public kernel::DeviceGate {
  public:
-  explicit StandInGate(MachineClock& clock) : clock_(clock) {}
+  explicit MockDeviceGate(ManualClock& clock) : clock_(clock) {}
 
   [[nodiscard]] Outcome<void> permit(kernel::GroupId group, Millis life) override {
     ends[group] = clock_.tick() + life;
@@ -50,10 +41,10 @@ class StandInGate final : public kernel::DeviceGate {
   Attempts seen;
 
  private:
-  MachineClock& clock_;
+  ManualClock& clock_;
 };
 
-class NotedWork final : public JobControl {
+class MockJobControl final : public JobControl {
  public:
   std::size_t ask_to_save(const FoundJob& job) override {
     done.push_back("ask " + job.name);
@@ -78,7 +69,7 @@ class NotedWork final : public JobControl {
 /// GPUs with governors, each in its own test world.
 class Chips {
  public:
-  Chips(std::size_t count, MachineClock& clock) : clock_(clock) {
+  Chips(std::size_t count, ManualClock& clock) : clock_(clock) {
     for (std::size_t i = 0; i < count; ++i) {
       worlds_.push_back(std::make_unique<order::testing::World>(i + 1));
       devices_.push_back(std::make_unique<governor::testing::Device>(*worlds_.back()));
@@ -96,12 +87,12 @@ class Chips {
 
   /// Advances time with the GPUs powered and the beacons reachable.
   void live(Millis span) {
-    clock_.passed = clock_.passed + span;
+    clock_.advance(span);
     for (const auto& device : devices_)
       device->live(span);
   }
 
-  [[nodiscard]] std::vector<GovernorConnection> doors() {
+  [[nodiscard]] std::vector<GovernorConnection> connections() {
     std::vector<GovernorConnection> out;
     for (std::size_t i = 0; i < devices_.size(); ++i) {
       const auto exchange = [this, i](ByteView request) -> Outcome<std::vector<Byte>> {
@@ -118,7 +109,7 @@ class Chips {
   std::size_t exchanges = 0;
 
  private:
-  MachineClock& clock_;
+  ManualClock& clock_;
   std::vector<std::unique_ptr<order::testing::World>> worlds_;
   std::vector<std::unique_ptr<governor::testing::Device>> devices_;
 };

@@ -18,6 +18,7 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
+#include "daymark/gate/stop_policy.h"
 
 namespace daymark::permits {
 
@@ -27,19 +28,11 @@ struct ServiceRule {
   std::uint32_t chips = 1;
 };
 
-/// What becomes of work whose permit ended. Each step can be left out.
-struct EndingRules {
-  bool ask = true;                     ///< its processes are sent SIGUSR1, where they catch it
-  Millis drain = minutes(5);           ///< from then on until the next step
-  bool freeze = true;                  ///< halts it until it has a permit again
-  std::optional<Millis> kill_after{};  ///< so long after the drain; none: never
-};
-
 struct PermitSettings {
   /// The requested permit lifetime. Permits are renewed halfway through, and they stay valid for
   /// the rest of it if renewal stops.
   Millis permit = hours(1);
-  EndingRules ending;
+  gate::StopPolicy ending;
   std::vector<ServiceRule> services = {};  // NOLINT(readability-redundant-member-init)
   /// Lists of approved programs, for licences or policies that require them.
   std::vector<std::string> programs = {};  // NOLINT(readability-redundant-member-init)
@@ -50,7 +43,7 @@ struct PermitSettings {
 
 /// The patterns of all system services: those in `always`, Daymark's own services, the vendors' GPU
 /// daemons, and schedulers.
-[[nodiscard]] std::vector<std::string> all_keepers(const PermitSettings& settings);
+[[nodiscard]] std::vector<std::string> system_service_patterns(const PermitSettings& settings);
 
 /// Errors: errc::permits_settings, which names the field and the expected value;
 /// errc::json_malformed.
@@ -59,5 +52,12 @@ struct PermitSettings {
 
 /// Returns the defaults if the file does not exist. Errors: as above, and read errors.
 [[nodiscard]] Outcome<PermitSettings> read_gate_settings(const std::string& file);
+
+// Names from version 0.2.
+using EndingRules = gate::StopPolicy;
+
+[[nodiscard]] inline std::vector<std::string> all_keepers(const PermitSettings& settings) {
+  return system_service_patterns(settings);
+}
 
 }  // namespace daymark::permits

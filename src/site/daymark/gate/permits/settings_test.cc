@@ -8,12 +8,12 @@
 namespace daymark::permits {
 namespace {
 
-std::string said_to(const std::string& json) {
+std::string error_for(const std::string& json) {
   const auto read = parse_gate_settings(json, "gate.json");
   return read ? "" : describe(read.error());
 }
 
-TEST(PermitSettings, AFileMayNameWhatItLikesOf) {
+TEST(PermitSettings, EveryFieldIsOptional) {
   const PermitSettings usual = parse_gate_settings("{}", "gate.json").value();
   EXPECT_EQ(usual.permit, hours(1));
   EXPECT_TRUE(usual.ending.ask && usual.ending.freeze);
@@ -36,16 +36,21 @@ TEST(PermitSettings, AFileMayNameWhatItLikesOf) {
 }
 
 TEST(PermitSettings, AMistakeIsNamedWithWhatItShouldBe) {
-  EXPECT_TRUE(said_to(R"({"frezee":true})")
-                  .contains("frezee is not a known setting; the settings are always, ask, drain"));
-  EXPECT_TRUE(said_to(R"({"freeze":"no"})").contains(R"(freeze must be true or false, not "no")"));
-  EXPECT_TRUE(said_to(R"({"drain":5})").contains("drain must be a duration such as 90s"));
-  EXPECT_TRUE(said_to(R"({"permit":"1s"})").contains("permit must be 2s or longer"));
-  EXPECT_TRUE(said_to(R"({"services":{"a":0}})").contains("services must be an object"));
-  EXPECT_TRUE(said_to(R"({"services":["a"]})").contains("services must be an object"));
-  EXPECT_TRUE(said_to(R"({"always":[1]})").contains("always must be a list"));
-  EXPECT_TRUE(said_to("[]").contains("must contain a JSON object"));
-  EXPECT_TRUE(said_to("{").starts_with("gate.json: "));
+  EXPECT_TRUE(
+      error_for(R"({"frezee":true})")
+          .contains(R"("frezee" is not a known field; the fields are: always, ask, drain)"));
+  EXPECT_TRUE(
+      error_for(R"({"freeze":"no"})").contains(R"("freeze" must be true or false, not "no")"));
+  EXPECT_TRUE(error_for(R"({"drain":5})").contains(R"("drain" must be a duration such as)"));
+  EXPECT_TRUE(error_for(R"({"permit":"1s"})").contains(R"("permit" must be 2s or longer)"));
+  EXPECT_TRUE(error_for(R"({"services":{"a":0}})")
+                  .contains(R"("services.a" must be a whole number from 1 to 1024)"));
+  EXPECT_TRUE(error_for(R"({"services":["a"]})").contains(R"("services" must be an object)"));
+  EXPECT_TRUE(error_for(R"({"always":[1]})").contains(R"("always" must be a list)"));
+  EXPECT_TRUE(error_for(R"({"services":{"":1}})").contains(R"("services" must be an object)"));
+  EXPECT_TRUE(error_for(R"({"programs":[""]})").contains(R"("programs" must be a list)"));
+  EXPECT_TRUE(error_for("[]").contains("must be an object"));
+  EXPECT_TRUE(error_for("{").starts_with("gate.json: "));
 }
 
 }  // namespace

@@ -1,40 +1,18 @@
 #include "daymark/gate/permits/starting_container.h"
 
 #include <algorithm>
-#include <charconv>
-
-#include <fmt/format.h>
 
 #include "daymark/base/file.h"
 #include "daymark/gate/oci/host_devices.h"
 #include "daymark/gate/permits/gpu_request.h"
 #include "daymark/node/job_notes.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::permits {
 
 namespace {
 
-constexpr std::size_t process_text_max = 65'536;
 constexpr std::size_t config_max = std::size_t{4} << 20U;
-
-int parent_of(int process, const std::string& processes) {
-  constexpr std::string_view name = "\nPPid:\t";
-  const auto status = read_text(fmt::format("{}/{}/status", processes, process), process_text_max);
-  const std::size_t at = status ? status->find(name) : std::string::npos;
-  int out = 0;
-  if (at != std::string::npos) {
-    std::from_chars(status->data() + at + name.size(), status->data() + status->size(), out);
-  }
-  return out;
-}
-
-std::vector<std::string> arguments_of(const std::string& process) {
-  std::vector<std::string> out;
-  const auto text = read_text(process + "/cmdline", process_text_max);
-  for (std::size_t begin = 0; text && begin < text->size(); begin += out.back().size() + 1)
-    out.push_back(text->substr(begin, text->find('\0', begin) - begin));
-  return out;
-}
 
 }  // namespace
 
@@ -51,12 +29,13 @@ std::string bundle_in(const std::vector<std::string>& arguments) {
 }
 
 std::optional<oci::OciConfig> starting_container(int process, const std::string& processes) {
-  const int parent = parent_of(process, processes);
+  const os::ProcFs proc(processes);
+  const pid_t parent = proc.parent(process);
   if (parent <= 1) return std::nullopt;
-  const std::string runtime = fmt::format("{}/{}", processes, parent);
-  const std::string bundle = bundle_in(arguments_of(runtime));
-  const std::string folder = bundle.starts_with('/') ? bundle : runtime + "/cwd/" + bundle;
-  const std::string file = folder + "/config.json";
+  const std::string bundle = bundle_in(proc.arguments(parent));
+  const std::string directory =
+      bundle.starts_with('/') ? bundle : proc.path(parent, "cwd/" + bundle);
+  const std::string file = directory + "/config.json";
   const auto text = read_text(file, config_max);
   if (!text) return std::nullopt;
   const auto config = oci::parse_oci_config(*text, file);

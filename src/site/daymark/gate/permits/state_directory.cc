@@ -55,7 +55,7 @@ Result<JobRecord> job_of(const json& object) {
   const bool fits = place != stage_names.end() && chips != object.end() && chips->is_array() &&
                     std::ranges::all_of(*chips, [](const json& chip) { return chip.is_string(); });
   if (!fits) return fail(errc::json_malformed);
-  out.stage = static_cast<EndingStage>(place - stage_names.begin());
+  out.stage = static_cast<gate::StopStage>(place - stage_names.begin());
   out.chips = chips->get<std::vector<std::string>>();
   DAYMARK_TRY(const json* until, internal::member(object, "until_ms"));
   if (!until->is_number_integer()) return fail(errc::json_malformed);

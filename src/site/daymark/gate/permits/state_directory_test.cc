@@ -15,7 +15,7 @@
 namespace daymark::permits {
 namespace {
 
-class GateFolderTest : public ::testing::Test {
+class StateDirectoryTest : public ::testing::Test {
  protected:
   [[nodiscard]] unsigned owner_of(const std::string& path) const {
     struct stat about{};
@@ -28,7 +28,7 @@ class GateFolderTest : public ::testing::Test {
   crypto::SystemRandom random;
 };
 
-TEST_F(GateFolderTest, AJobKeepsItsIdOverARestart) {
+TEST_F(StateDirectoryTest, AJobKeepsItsIdOverARestart) {
   const JobId before = usage::job_id(StateDirectory::open(folder, random)->label_of("slurm:1"));
   const auto again = StateDirectory::open(folder, random);
   EXPECT_EQ(usage::job_id(again->label_of("slurm:1")), before);
@@ -38,7 +38,7 @@ TEST_F(GateFolderTest, AJobKeepsItsIdOverARestart) {
   EXPECT_TRUE(read_secret(folder.gate() + "/secret"));
 }
 
-TEST_F(GateFolderTest, HasOneKeeperAtATime) {
+TEST_F(StateDirectoryTest, CanBeOpenedOnlyOnceAtATime) {
   const auto first = StateDirectory::open(folder, random);
   ASSERT_TRUE(first);
   const auto second = StateDirectory::open(folder, random);
@@ -46,11 +46,11 @@ TEST_F(GateFolderTest, HasOneKeeperAtATime) {
   EXPECT_EQ(second.error().error.code, errc::permits_running);
 }
 
-TEST_F(GateFolderTest, ReadsBackWhatItKept) {
+TEST_F(StateDirectoryTest, ReadsBackWhatItKept) {
   EXPECT_TRUE(read_gate_state(folder)->jobs.empty());
   const auto gate = StateDirectory::open(folder, random);
   JobRecord job{"slurm:1", JobId{ByteArray<16>{7}}, {"gpu0", "gpu3"}, UnixMillis{1234}};
-  job.stage = EndingStage::frozen;
+  job.stage = gate::StopStage::frozen;
   job.reason = errc::gov_suspended;
   ASSERT_TRUE(gate->keep({true, UnixMillis{99}, {job, {"slurm:2", {}}}}));
   const GateState read = read_gate_state(folder).value();
@@ -64,7 +64,7 @@ TEST_F(GateFolderTest, ReadsBackWhatItKept) {
   EXPECT_EQ(read.jobs[0].reason, job.reason);
 }
 
-TEST_F(GateFolderTest, KnowsTheJobAroundAProcess) {
+TEST_F(StateDirectoryTest, KnowsTheJobAroundAProcess) {
   const GateState state{true, {}, {{"service:a.service", {}}, {"slurm:7", {}}, {"slurm:71", {}}}};
   const auto name = [&](const char* groups) {
     const auto job = job_around(state, groups);
@@ -77,14 +77,14 @@ TEST_F(GateFolderTest, KnowsTheJobAroundAProcess) {
   EXPECT_EQ(name("0::/slurm/job_8"), "");
 }
 
-TEST_F(GateFolderTest, HalfAFileIsNone) {
+TEST_F(StateDirectoryTest, HalfAFileIsNone) {
   const std::string whole = print_gate_state({true, {}, {{"slurm:1", {}}}});
   EXPECT_TRUE(parse_gate_state(whole));
   for (std::size_t size = 0; size + 2 < whole.size(); ++size)
     EXPECT_FALSE(parse_gate_state(whole.substr(0, size))) << size;
 }
 
-TEST_F(GateFolderTest, RootLeavesItToTheInstallationsOwner) {
+TEST_F(StateDirectoryTest, RootLeavesItToTheInstallationsOwner) {
   if (::geteuid() != 0) GTEST_SKIP() << "only root writes for others";
   constexpr unsigned nobody = 65'534;
   std::filesystem::create_directories(folder.chip("gpu0"));
@@ -97,7 +97,7 @@ TEST_F(GateFolderTest, RootLeavesItToTheInstallationsOwner) {
   for (const char* const path :
        {"/gate", "/gate/secret", "/log/gate.log", "/chips/gpu0/refused.labels"})
     EXPECT_EQ(owner_of(path), nobody);
-  // Where the owner may not write, no link leads root.
+  // A symbolic link cannot make root write where the owner could not.
   const tlog::testing::TemporaryFolder of_root;
   const auto write = [&] { return write_text(of_root.path() + "/file", "x").has_value(); };
   {

@@ -1,0 +1,36 @@
+#include "daymark/gate/permits/slices.h"
+
+#include <algorithm>
+#include <array>
+
+#include "daymark/gate/permits/errors.h"
+#include "daymark/os/cgroup.h"
+
+namespace daymark::permits {
+
+Outcome<std::vector<std::string>> find_slices(const std::vector<std::string>& names) {
+  // Where systemd and Kubernetes put services, sessions, containers and pods.
+  constexpr std::array defaults{"system.slice", "user.slice", "machine.slice", "kubepods.slice",
+                                "kubepods"};
+  std::vector<std::string> out;
+  for (const std::string& name : names) {
+    DAYMARK_TRY(out.emplace_back(), os::find_cgroup(name));
+  }
+  if (!out.empty()) return out;
+  for (const char* const name : defaults) {
+    if (Outcome<std::string> found = os::find_cgroup(name)) out.push_back(*std::move(found));
+  }
+  if (out.empty()) return refuse(errc::permits_slices, os::cgroup_mount());
+  return out;
+}
+
+void thaw_frozen_jobs(const GateState& state, const std::vector<FoundJob>& jobs,
+                      JobControl& control) {
+  for (const FoundJob& job : jobs) {
+    const auto record = std::ranges::find(state.jobs, job.name, &JobRecord::name);
+    const bool is_frozen = record != state.jobs.end() && record->stage == gate::StopStage::frozen;
+    if (is_frozen) (void)control.thaw(job);
+  }
+}
+
+}  // namespace daymark::permits
