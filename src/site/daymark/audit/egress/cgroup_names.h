@@ -7,9 +7,6 @@
 
 namespace daymark::egress {
 
-/// Returns the mount point of cgroup v2, or an empty string if it is not mounted.
-[[nodiscard]] std::string find_group_root(const std::string& mounts = "/proc/self/mounts");
-
 class CgroupNames {
  public:
   /// `root` is the mount point of cgroup v2.
@@ -28,5 +25,10 @@ class CgroupNames {
   std::unordered_map<std::uint64_t, std::string> names_;
   bool may_search_ = true;
 };
+
+// Names from version 0.2.
+
+/// Returns the mount point of cgroup v2, or an empty string if it is not mounted.
+[[nodiscard]] std::string find_group_root(const std::string& mounts = "/proc/self/mounts");
 
 }  // namespace daymark::egress

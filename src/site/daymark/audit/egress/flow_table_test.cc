@@ -13,7 +13,7 @@ Flow flow(std::uint16_t port, std::uint64_t bytes, std::int64_t time = 0) {
           UnixMillis{time}};
 }
 
-TEST(FlowTable, AddsUpWhatIsOfOneKind) {
+TEST(FlowTable, MergesEqualKeys) {
   FlowTable table;
   table.add(flow(1, 10, 5));
   table.add(flow(2, 100, 6));

@@ -5,8 +5,8 @@
 #include <optional>
 #include <sstream>
 
-#include "daymark/audit/egress/shown_name.h"
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 
 namespace daymark::egress {
 
@@ -21,17 +21,16 @@ constexpr int sent_column = 9;
 /// port_xmit_data counts 4-byte words (Documentation/ABI/stable/sysfs-class-infiniband).
 constexpr std::uint64_t infiniband_word = 4;
 
-std::vector<fs::path> entries_of(const std::string& folder) {
+std::vector<fs::path> entries_of(const std::string& directory) {
   std::vector<fs::path> out;
-  std::error_code problem;
-  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
-       at.increment(problem))
+  std::error_code error;
+  for (fs::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
     out.push_back(at->path());
   return out;
 }
 
 /// Parses a line such as "  eth0: 1 2 …". Returns nothing for the two header lines.
-std::optional<std::pair<std::string, std::uint64_t>> counter_in(const std::string& line) {
+std::optional<std::pair<std::string, std::uint64_t>> parse_counter(const std::string& line) {
   const std::size_t begin = line.find_first_not_of(' ');
   const std::size_t colon = line.find(':');
   if (begin >= colon || colon == std::string::npos) return std::nullopt;
@@ -43,7 +42,7 @@ std::optional<std::pair<std::string, std::uint64_t>> counter_in(const std::strin
   return std::pair(line.substr(begin, colon - begin), sent);
 }
 
-std::uint64_t number_in(const std::string& path) {
+std::uint64_t read_counter(const std::string& path) {
   const auto text = read_text(path, interface_name_max);
   std::uint64_t out = 0;
   if (text) std::from_chars(text->data(), text->data() + text->size(), out);
@@ -57,24 +56,24 @@ InterfaceCounters::InterfaceCounters(std::string root) : root_(std::move(root)),
 void InterfaceCounters::read_devices(Counts& out) const {
   const auto text = read_text(root_ + "/proc/net/dev", counters_size_max);
   if (!text) return;
-  Counts with_hardware;
+  Counts physical;
   std::istringstream lines(*text);
   for (std::string line; std::getline(lines, line);) {
-    const auto counter = counter_in(line);
+    const auto counter = parse_counter(line);
     if (!counter || counter->first == "lo") continue;
     out.insert(*counter);
     std::error_code none;
     const std::string device = root_ + "/sys/class/net/" + counter->first + "/device";
-    if (fs::exists(device, none)) with_hardware.insert(*counter);
+    if (fs::exists(device, none)) physical.insert(*counter);
   }
-  if (!with_hardware.empty()) out = std::move(with_hardware);
+  if (!physical.empty()) out = std::move(physical);
 }
 
 void InterfaceCounters::read_infiniband(Counts& out) const {
   for (const fs::path& device : entries_of(root_ + "/sys/class/infiniband")) {
     for (const fs::path& port : entries_of((device / "ports").string())) {
       const std::string name = device.filename().string() + "/" + port.filename().string();
-      out[name] = number_in((port / "counters/port_xmit_data").string()) * infiniband_word;
+      out[name] = read_counter((port / "counters/port_xmit_data").string()) * infiniband_word;
     }
   }
 }
@@ -93,7 +92,7 @@ std::vector<Interface> InterfaceCounters::take() {
     const std::uint64_t before = last_.contains(name) ? last_.at(name) : 0;
     // The counter restarts at zero if the interface has been recreated.
     const std::uint64_t sent = count >= before ? count - before : count;
-    if (sent > 0) out.push_back({shown_name(name, interface_name_max), sent});
+    if (sent > 0) out.push_back({sanitise(utf8_prefix(name, interface_name_max)), sent});
   }
   last_ = std::move(now);
   return out;

@@ -19,6 +19,7 @@ struct KernelSourceOptions {
 };
 
 /// Errors: errc::egress_group, errc::bpf_refused.
-[[nodiscard]] Outcome<std::unique_ptr<Source>> open_kernel_source(const KernelSourceOptions& watch);
+[[nodiscard]] Outcome<std::unique_ptr<Source>> open_kernel_source(
+    const KernelSourceOptions& options);
 
 }  // namespace daymark::egress

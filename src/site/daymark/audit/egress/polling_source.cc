@@ -21,7 +21,7 @@ bool is_loopback(const Socket& socket) {
   return named || socket.peer == socket.own;
 }
 
-class TableSource final : public Source {
+class PollingSource final : public Source {
  public:
   [[nodiscard]] CountingMethod way() const override { return CountingMethod::tables; }
 
@@ -41,18 +41,18 @@ class TableSource final : public Source {
 
   [[nodiscard]] Outcome<Sample> look() override {
     DAYMARK_TRY(const auto sockets, read_sockets(IPPROTO_TCP));
-    name_new_ones(sockets);
+    find_new_owners(sockets);
     std::set<std::uint16_t> listening;
     for (const Socket& socket : sockets) {
       if (socket.is_listening) listening.insert(socket.own_port);
     }
     Sample out;
-    std::unordered_map<std::uint64_t, Known> still;
+    std::unordered_map<std::uint64_t, Known> remaining;
     for (const Socket& socket : sockets) {
-      Known& known = still[socket.cookie] = known_[socket.cookie];
+      Known& known = remaining[socket.cookie] = known_[socket.cookie];
       if (!socket.is_listening) add(socket, known, listening.contains(socket.own_port), out);
     }
-    known_ = std::move(still);
+    known_ = std::move(remaining);
     return out;
   }
 
@@ -64,7 +64,7 @@ class TableSource final : public Source {
   };
 
   /// Scans the processes only if there is a new socket.
-  void name_new_ones(const std::vector<Socket>& sockets) {
+  void find_new_owners(const std::vector<Socket>& sockets) {
     const bool any = std::ranges::any_of(
         sockets, [&](const Socket& socket) { return !known_[socket.cookie].is_named; });
     if (!any) return;
@@ -79,12 +79,12 @@ class TableSource final : public Source {
   }
 
   static void add(const Socket& socket, Known& known, bool served, Sample& out) {
-    const Sum fresh{socket.sent.bytes - std::min(known.sent.bytes, socket.sent.bytes),
+    const Sum added{socket.sent.bytes - std::min(known.sent.bytes, socket.sent.bytes),
                     socket.sent.packets - std::min(known.sent.packets, socket.sent.packets)};
     known.sent = socket.sent;
-    if (fresh.packets == 0 && fresh.bytes == 0) return;
+    if (added.packets == 0 && added.bytes == 0) return;
     if (is_loopback(socket)) {
-      out.loopback += fresh;
+      out.loopback += added;
       return;
     }
     Flow flow;
@@ -95,7 +95,7 @@ class TableSource final : public Source {
                 served ? socket.own_port : socket.peer_port,
                 IPPROTO_TCP,
                 served};
-    flow.sum = fresh;
+    flow.sum = added;
     out.flows.push_back(std::move(flow));
   }
 
@@ -106,7 +106,7 @@ class TableSource final : public Source {
 }  // namespace
 
 Outcome<std::unique_ptr<Source>> open_table_source() {
-  auto out = std::make_unique<TableSource>();
+  auto out = std::make_unique<PollingSource>();
   DAYMARK_CHECK(out->begin());
   return out;
 }

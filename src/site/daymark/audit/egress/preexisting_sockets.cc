@@ -9,17 +9,17 @@ namespace daymark::egress {
 namespace {
 
 /// Searches are rate-limited, because each one reads the open files of every process.
-constexpr unsigned looks_between_searches = 10;
+constexpr unsigned samples_between_searches = 10;
 constexpr std::size_t sockets_max = 65'536;
 
 }  // namespace
 
 void PreexistingSockets::allow_search() {
-  if (looks_ > 0) --looks_;
+  if (samples_until_search_ > 0) --samples_until_search_;
 }
 
 void PreexistingSockets::search() {
-  looks_ = looks_between_searches;
+  samples_until_search_ = samples_between_searches;
   if (holders_.size() >= sockets_max) holders_.clear();
   listeners_.clear();
   const auto holders = processes_.socket_holders();
@@ -49,14 +49,14 @@ const ProcessLabel* PreexistingSockets::listener(const PreexistingSocket& socket
 
 SocketOwner PreexistingSockets::holder_of(const PreexistingSocket& socket) {
   const bool is_new = known(socket) == nullptr && listener(socket) == nullptr;
-  if (is_new && looks_ == 0) {
+  if (is_new && samples_until_search_ == 0) {
     search();
     holders_.try_emplace(socket.cookie);  // Cache the miss, because IDs are not reused.
   }
   const ProcessLabel* const server = listener(socket);
-  const ProcessLabel* const words = server != nullptr ? server : known(socket);
-  if (words == nullptr) return {};
-  return {words->name, words->program, server != nullptr};
+  const ProcessLabel* const label = server != nullptr ? server : known(socket);
+  if (label == nullptr) return {};
+  return {label->name, label->program, server != nullptr};
 }
 
 }  // namespace daymark::egress

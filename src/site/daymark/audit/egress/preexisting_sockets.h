@@ -43,7 +43,7 @@ class PreexistingSockets {
   const Processes& processes_;
   std::unordered_map<std::uint64_t, ProcessLabel> holders_;    ///< By socket cookie.
   std::unordered_map<std::uint16_t, ProcessLabel> listeners_;  ///< By TCP port.
-  unsigned looks_ = 0;                                         ///< Samples until the next search.
+  unsigned samples_until_search_ = 0;                          ///< Samples until the next search.
 };
 
 }  // namespace daymark::egress

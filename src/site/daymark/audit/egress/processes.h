@@ -19,7 +19,7 @@ struct ProcessLabel {
 class Processes {
  public:
   /// Tests can pass another directory in place of /proc.
-  explicit Processes(std::string folder = "/proc") : folder_(std::move(folder)) {}
+  explicit Processes(std::string directory = "/proc") : directory_(std::move(directory)) {}
 
   /// Returns the file name of the process's executable, or an empty string if that starts with the
   /// process name. Returns nothing if no process has this ID and name any more.
@@ -31,9 +31,7 @@ class Processes {
   [[nodiscard]] std::unordered_map<std::uint64_t, ProcessLabel> socket_holders() const;
 
  private:
-  [[nodiscard]] ProcessLabel words_of(const std::string& process) const;
-
-  std::string folder_;
+  std::string directory_;
 };
 
 }  // namespace daymark::egress

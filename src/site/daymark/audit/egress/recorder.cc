@@ -27,8 +27,8 @@ void Recorder::begin(const Source& source, UnixMillis now) {
   for (const Errc code : source.unseen())
     record_.unseen.push_back(code);
   std::ranges::sort(record_.unseen);
-  const auto again = std::ranges::unique(record_.unseen);
-  record_.unseen.erase(again.begin(), again.end());
+  const auto duplicates = std::ranges::unique(record_.unseen);
+  record_.unseen.erase(duplicates.begin(), duplicates.end());
 }
 
 void Recorder::take(const Sample& look, const std::vector<Interface>& interfaces, UnixMillis now) {

@@ -7,9 +7,9 @@ namespace daymark::egress {
 
 namespace {
 
-class Run {
+class RecordingLoop {
  public:
-  Run(const Recording& how, Recorder& recorder, Clock& clock)
+  RecordingLoop(const Recording& how, Recorder& recorder, Clock& clock)
       : how_(how), recorder_(recorder), clock_(clock) {}
 
   Outcome<void> open() {
@@ -18,7 +18,7 @@ class Run {
     return save();
   }
 
-  Outcome<void> live() {
+  Outcome<void> run() {
     bool stopped = false;
     while (!stopped && clock_.now() < recorder_.planned_end()) {
       stopped = how_.sleep(how_.look_every);
@@ -56,12 +56,12 @@ class Run {
 }  // namespace
 
 Outcome<void> run_recording(const Recording& how, Recorder& recorder, Clock& clock) {
-  Run run(how, recorder, clock);
-  DAYMARK_CHECK(run.open());
-  Outcome<void> lived = run.live();
+  RecordingLoop loop(how, recorder, clock);
+  DAYMARK_CHECK(loop.open());
+  Outcome<void> result = loop.run();
   // Save the traffic recorded so far. The caller gets the original error.
-  if (!lived) (void)how.save(recorder.record());
-  return lived;
+  if (!result) (void)how.save(recorder.record());
+  return result;
 }
 
 }  // namespace daymark::egress

@@ -4,21 +4,13 @@
 #include <gtest/gtest.h>
 
 #include "daymark/base/error_table.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/egress/errors.h"
 
 namespace daymark::egress {
 namespace {
 
 constexpr UnixMillis start{1'796'083'200'000};
-
-class SteppedClock final : public Clock {
- public:
-  [[nodiscard]] UnixMillis now() override { return time; }
-
-  [[nodiscard]] TickMillis tick() override { return {time.value}; }
-
-  UnixMillis time = start;
-};
 
 /// Reports 100 bytes in every sample.
 class SteadySource final : public Source {
@@ -55,8 +47,8 @@ class RecordingTest : public ::testing::Test {
       return {};
     };
     how.sleep = [this](Millis span) {
-      clock.time = clock.time + span;
-      return clock.time == stop_at;
+      clock.advance(span);
+      return clock.now() == stop_at;
     };
   }
 
@@ -71,7 +63,7 @@ class RecordingTest : public ::testing::Test {
     return run_recording(how, recorder, clock);
   }
 
-  SteppedClock clock;
+  ManualClock clock{start};
   Recording how;
   CountingMethod way = CountingMethod::programs;
   UnixMillis stop_at;
@@ -91,7 +83,7 @@ TEST_F(RecordingTest, EndsWhenItsTimeIsOver) {
   EXPECT_TRUE(egress::gaps_of(saved.back()).empty());
 }
 
-TEST_F(RecordingTest, AStopShows) {
+TEST_F(RecordingTest, StoppingEarlyLeavesAGap) {
   stop_at = start + seconds(3);
   ASSERT_TRUE(run(plan(hours(24))));
   const auto gaps = egress::gaps_of(saved.back());
@@ -100,12 +92,12 @@ TEST_F(RecordingTest, AStopShows) {
   EXPECT_EQ(gaps[0].reason, errc::egress_stopped);
 }
 
-TEST_F(RecordingTest, GoesOnAfterACrashWithAGap) {
+TEST_F(RecordingTest, ResumesAfterACrashWithAGap) {
   stop_at = start + seconds(5);
   how.save_every = seconds(2);
   ASSERT_TRUE(run(plan(seconds(18))));
   const Record crashed = saved[2];  // The record saved after four seconds.
-  clock.time = start + seconds(10);
+  clock.set(start + seconds(10));
   ASSERT_TRUE(run(crashed));
   const Record& last = saved.back();
   EXPECT_EQ(last.flows[0].sum.bytes, 400U + 800U);
@@ -117,7 +109,7 @@ TEST_F(RecordingTest, GoesOnAfterACrashWithAGap) {
   EXPECT_EQ(gaps[0].reason, errc::egress_untold);
 }
 
-TEST_F(RecordingTest, CountingThatWasTakenAwayIsPutBack) {
+TEST_F(RecordingTest, DetachedCountersAreReattached) {
   ASSERT_TRUE(run(plan(seconds(25))));
   EXPECT_EQ(opened, 2);
   ASSERT_EQ(saved.back().periods.size(), 2U);
@@ -127,7 +119,7 @@ TEST_F(RecordingTest, CountingThatWasTakenAwayIsPutBack) {
   EXPECT_EQ(gaps[0].reason, errc::egress_removed);
 }
 
-TEST_F(RecordingTest, WhatWasSeenIsKeptWhereTheSourceFails) {
+TEST_F(RecordingTest, RecordIsSavedIfTheSourceFails) {
   const Outcome<void> done = run(plan(seconds(60)));
   ASSERT_FALSE(done);
   EXPECT_EQ(done.error().error.code, errc::egress_tables);
@@ -141,7 +133,7 @@ TEST_F(RecordingTest, PollingMissesWhatHappenedWhileItSlept) {
   EXPECT_TRUE(egress::gaps_of(saved.back()).empty());  // The kernel kept counting.
   looks = 0;
   way = CountingMethod::tables;
-  clock.time = start;
+  clock.set(start);
   ASSERT_TRUE(run(plan(seconds(30))));
   ASSERT_EQ(egress::gaps_of(saved.back()).size(), 3U);
   EXPECT_EQ(egress::gaps_of(saved.back())[0].reason, errc::egress_asleep);

@@ -1,4 +1,4 @@
-// Names that others chose, as a record may hold them.
+// Remains for code that was written for version 0.2. Daymark itself calls base/text.h.
 #pragma once
 
 #include <string>
@@ -6,8 +6,7 @@
 
 namespace daymark::egress {
 
-/// At most `most` bytes of UTF-8; a question mark in place of what would steer a terminal, and of
-/// everything beyond ASCII where the whole is no UTF-8.
+/// Truncates a name to `most` bytes, and replaces control characters and invalid UTF-8 with '?'.
 [[nodiscard]] std::string shown_name(std::string_view name, std::size_t most);
 
 }  // namespace daymark::egress

@@ -20,12 +20,12 @@ namespace daymark::egress {
 namespace {
 
 /// The kernel returns at most 32 KiB per read.
-constexpr std::size_t answer_size_max = 65'536;
+constexpr std::size_t response_size_max = 65'536;
 constexpr std::uint8_t state_listen = 10;  // TCP_LISTEN in include/net/tcp_states.h.
 
 struct Request {
   nlmsghdr head;
-  inet_diag_req_v2 question;
+  inet_diag_req_v2 query;
 };
 
 /// Reads a structure from the start of `bytes`. Returns nothing if they are too short.
@@ -97,48 +97,48 @@ std::optional<Socket> socket_in(ByteView message) {
   return out;
 }
 
-std::unexpected<Failure> no_answer() {
+std::unexpected<Failure> netlink_error() {
   return refuse(errc::egress_tables, "sock_diag", net::os_error_text());
 }
 
 /// Parses one netlink response. Returns true at the end of the dump.
-Outcome<bool> take_messages(ByteView answer, std::vector<Socket>& out) {
-  while (const auto head = structure_at<nlmsghdr>(answer)) {
-    const bool fits = head->nlmsg_len >= sizeof(nlmsghdr) && head->nlmsg_len <= answer.size();
+Outcome<bool> take_messages(ByteView response, std::vector<Socket>& out) {
+  while (const auto head = structure_at<nlmsghdr>(response)) {
+    const bool fits = head->nlmsg_len >= sizeof(nlmsghdr) && head->nlmsg_len <= response.size();
     if (!fits || head->nlmsg_type == NLMSG_DONE) return true;
-    const ByteView content = answer.subspan(sizeof(nlmsghdr), head->nlmsg_len - sizeof(nlmsghdr));
+    const ByteView content = response.subspan(sizeof(nlmsghdr), head->nlmsg_len - sizeof(nlmsghdr));
     if (head->nlmsg_type == NLMSG_ERROR) {
       const auto error = structure_at<nlmsgerr>(content);
       errno = error ? -error->error : EPROTO;
-      return no_answer();
+      return netlink_error();
     }
     if (auto socket = socket_in(content)) out.push_back(*std::move(socket));
-    answer = after(answer, head->nlmsg_len);
+    response = after(response, head->nlmsg_len);
   }
   return false;
 }
 
-Outcome<void> ask(int file, std::uint8_t family, std::uint8_t protocol) {
+Outcome<void> request_dump(int file, std::uint8_t family, std::uint8_t protocol) {
   Request request{};
   std::memset(&request, 0, sizeof request);
   request.head.nlmsg_len = sizeof request;
   request.head.nlmsg_type = SOCK_DIAG_BY_FAMILY;
   request.head.nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP;
-  request.question.sdiag_family = family;
-  request.question.sdiag_protocol = protocol;
-  request.question.idiag_ext = 1U << (INET_DIAG_INFO - 1U);
-  request.question.idiag_states = ~0U;
+  request.query.sdiag_family = family;
+  request.query.sdiag_protocol = protocol;
+  request.query.idiag_ext = 1U << (INET_DIAG_INFO - 1U);
+  request.query.idiag_states = ~0U;
   if (::send(file, &request, sizeof request, 0) == static_cast<ssize_t>(sizeof request)) return {};
-  return no_answer();
+  return netlink_error();
 }
 
 Outcome<void> take_family(int file, std::vector<Socket>& out) {
-  std::vector<Byte> room(answer_size_max);
+  std::vector<Byte> buffer(response_size_max);
   for (bool last = false; !last;) {
-    const ssize_t size = ::recv(file, room.data(), room.size(), 0);
+    const ssize_t size = ::recv(file, buffer.data(), buffer.size(), 0);
     if (size < 0 && errno == EINTR) continue;
-    if (size <= 0) return no_answer();
-    DAYMARK_TRY(last, take_messages(ByteView(room).first(static_cast<std::size_t>(size)), out));
+    if (size <= 0) return netlink_error();
+    DAYMARK_TRY(last, take_messages(ByteView(buffer).first(static_cast<std::size_t>(size)), out));
   }
   return {};
 }
@@ -147,10 +147,10 @@ Outcome<void> take_family(int file, std::vector<Socket>& out) {
 
 Outcome<std::vector<Socket>> read_sockets(std::uint8_t protocol) {
   const net::Descriptor kernel(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG));
-  if (!kernel.is_open()) return no_answer();
+  if (!kernel.is_open()) return netlink_error();
   std::vector<Socket> out;
   for (const int family : {AF_INET, AF_INET6}) {
-    DAYMARK_CHECK(ask(kernel.get(), static_cast<std::uint8_t>(family), protocol));
+    DAYMARK_CHECK(request_dump(kernel.get(), static_cast<std::uint8_t>(family), protocol));
     DAYMARK_CHECK(take_family(kernel.get(), out));
   }
   return out;

@@ -47,29 +47,29 @@ bool begins_with_any(std::string_view name, const Names& names) {
   return std::ranges::any_of(names, [&](std::string_view one) { return name.starts_with(one); });
 }
 
-std::optional<std::uint32_t> number_in(std::string_view digits) {
+std::optional<std::uint32_t> parse_number(std::string_view digits) {
   std::uint32_t out = 0;
-  const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  const bool whole = problem == std::errc() && end == digits.data() + digits.size();
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
+  const bool whole = error == std::errc() && end == digits.data() + digits.size();
   return whole ? std::optional(out) : std::nullopt;
 }
 
 /// Parses "226:128" or "195:*".
-std::optional<DeviceNumber> numbers_in(std::string_view text) {
+std::optional<DeviceNumber> parse_major_minor(std::string_view text) {
   const std::size_t colon = text.find(':');
   if (colon == std::string_view::npos) return std::nullopt;
-  const auto major = number_in(text.substr(0, colon));
+  const auto major = parse_number(text.substr(0, colon));
   const std::string_view rest = text.substr(colon + 1);
-  const auto minor = rest == "*" ? std::optional(any_minor) : number_in(rest);
+  const auto minor = rest == "*" ? std::optional(any_minor) : parse_number(rest);
   if (!major || !minor) return std::nullopt;
   return DeviceNumber{*major, *minor};
 }
 
 std::optional<DeviceNumber> number_of_file(const std::string& path) {
-  struct stat about{};
-  const bool good = ::stat(path.c_str(), &about) == 0 && S_ISCHR(about.st_mode);
+  struct stat info{};
+  const bool good = ::stat(path.c_str(), &info) == 0 && S_ISCHR(info.st_mode);
   if (!good) return std::nullopt;
-  return DeviceNumber{::major(about.st_rdev), ::minor(about.st_rdev)};
+  return DeviceNumber{::major(info.st_rdev), ::minor(info.st_rdev)};
 }
 
 std::string first_word(const std::string& path) {
@@ -80,10 +80,9 @@ std::string first_word(const std::string& path) {
 }
 
 template <class Each>
-void for_entries(const std::string& folder, Each each) {
-  std::error_code problem;
-  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
-       at.increment(problem)) {
+void for_each_entry(const std::string& directory, Each each) {
+  std::error_code error;
+  for (fs::directory_iterator at(directory, error), end; !error && at != end; at.increment(error)) {
     each(at->path());
   }
 }
@@ -93,14 +92,14 @@ void for_entries(const std::string& folder, Each each) {
 std::vector<DeviceNumber> accelerator_majors(std::string_view proc_devices) {
   std::vector<DeviceNumber> out;
   std::istringstream lines{std::string(proc_devices)};
-  bool are_characters = false;
+  bool in_character_section = false;
   for (std::string line; std::getline(lines, line);) {
-    if (line.ends_with("devices:")) are_characters = line.starts_with("Character");
+    if (line.ends_with("devices:")) in_character_section = line.starts_with("Character");
     std::istringstream words(line);
     std::uint32_t major = 0;
     std::string name;
-    const bool counts = are_characters && words >> major >> name && major != 0;
-    if (counts && begins_with_any(name, driver_names)) out.push_back({major, any_minor});
+    const bool is_device = in_character_section && words >> major >> name && major != 0;
+    if (is_device && begins_with_any(name, driver_names)) out.push_back({major, any_minor});
   }
   return out;
 }
@@ -109,22 +108,23 @@ std::vector<DeviceNumber> accelerator_devices(const std::string& root) {
   std::vector<DeviceNumber> out =
       accelerator_majors(read_text(root + "/proc/devices", text_max).value_or(""));
   out.insert(out.end(), fixed_devices.begin(), fixed_devices.end());
-  for_entries(root + "/dev", [&](const fs::path& file) {
+  for_each_entry(root + "/dev", [&](const fs::path& file) {
     if (!begins_with_any(file.filename().string(), file_names)) return;
     if (const auto number = number_of_file(file.string())) out.push_back(*number);
   });
-  for_entries(root + "/sys/class/drm", [&](const fs::path& node) {
+  for_each_entry(root + "/sys/class/drm", [&](const fs::path& node) {
     if (first_word(node.string() + "/device/vendor") != amd_vendor) return;
-    if (const auto number = numbers_in(first_word(node.string() + "/dev"))) out.push_back(*number);
+    if (const auto number = parse_major_minor(first_word(node.string() + "/dev")))
+      out.push_back(*number);
   });
   std::ranges::sort(out);
-  const auto again = std::ranges::unique(out);
-  out.erase(again.begin(), again.end());
+  const auto duplicates = std::ranges::unique(out);
+  out.erase(duplicates.begin(), duplicates.end());
   return out;
 }
 
 Outcome<DeviceNumber> parse_device(const std::string& named) {
-  const auto number = named.starts_with('/') ? number_of_file(named) : numbers_in(named);
+  const auto number = named.starts_with('/') ? number_of_file(named) : parse_major_minor(named);
   if (!number) return refuse(errc::enforce_device, named);
   if (std::ranges::find(common_majors, number->major) != common_majors.end()) {
     return refuse(errc::enforce_common_device, named);

@@ -26,13 +26,13 @@ TEST(AcceleratorDevices, DriversAreKnownByTheirNamesAmongCharacterDevicesAlone) 
   EXPECT_TRUE(accelerator_majors("Character devices:\nnvidia 195\n195\n0 nvidia\n").empty());
 }
 
-TEST(AcceleratorDevices, MachineIsReadWithWhatItsDriversMadeAndWhatNeverChanges) {
+TEST(AcceleratorDevices, DynamicAndFixedNumbersAreFound) {
   std::string root = fs::temp_directory_path() / "daymark-devices-XXXXXX";
   ASSERT_NE(::mkdtemp(root.data()), nullptr);
   const std::string drm = root + "/sys/class/drm";
-  for (const char* folder : {"/proc", "/dev", "/sys/class/drm/renderD128/device",
-                             "/sys/class/drm/renderD129/device", "/sys/class/drm/version"})
-    fs::create_directories(root + folder);
+  for (const char* directory : {"/proc", "/dev", "/sys/class/drm/renderD128/device",
+                                "/sys/class/drm/renderD129/device", "/sys/class/drm/version"})
+    fs::create_directories(root + directory);
   ASSERT_TRUE(write_text(root + "/proc/devices", "Character devices:\n241 kfd\n"));
   ASSERT_TRUE(write_text(drm + "/renderD128/device/vendor", "0x1002\n"));
   ASSERT_TRUE(write_text(drm + "/renderD128/dev", "226:128\n"));
@@ -47,7 +47,7 @@ TEST(AcceleratorDevices, MachineIsReadWithWhatItsDriversMadeAndWhatNeverChanges)
   EXPECT_EQ(accelerator_devices(root), (std::vector<DeviceNumber>{{10, 196}, {195, any_minor}}));
 }
 
-TEST(AcceleratorDevices, PeopleNameFilesOrNumbers) {
+TEST(AcceleratorDevices, AreParsedFromFilesOrNumbers) {
   EXPECT_EQ(parse_device("10:229"), (DeviceNumber{10, 229}));
   EXPECT_EQ(parse_device("195:*"), (DeviceNumber{195, any_minor}));
   EXPECT_EQ(to_text(*parse_device("195:*")), "195:*");

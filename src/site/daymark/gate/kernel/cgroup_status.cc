@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/gate/kernel/cgroups.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::kernel {
 
-CgroupStatus standing_of(const GateSnapshot& gate, const std::string& group) {
+CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group) {
   CgroupStatus out;
-  const std::filesystem::path root = egress::find_group_root();
+  const std::filesystem::path root = os::cgroup_mount();
   std::filesystem::path at = (root.string() + group);
   if (group.ends_with('/')) at = at.parent_path();
   for (; at.string().size() >= root.string().size(); at = at.parent_path()) {

@@ -14,6 +14,12 @@ struct CgroupStatus {
 };
 
 /// `group` is a path as in Holder::group, such as "/user.slice".
-[[nodiscard]] CgroupStatus standing_of(const GateSnapshot& gate, const std::string& group);
+[[nodiscard]] CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group);
+
+// Names from version 0.2.
+
+[[nodiscard]] inline CgroupStatus standing_of(const GateSnapshot& gate, const std::string& group) {
+  return cgroup_status(gate, group);
+}
 
 }  // namespace daymark::kernel

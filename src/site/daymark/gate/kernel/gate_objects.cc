@@ -14,9 +14,8 @@
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
-#include "daymark/gate/kernel/gate_program_internal.h"
 #include "daymark/os/bpf/cgroup_programs.h"
-#include "daymark/os/bpf/kernel.h"
+#include "daymark/os/bpf/elf_object.h"
 #include "daymark/os/bpf/objects.h"
 
 namespace daymark::kernel {
@@ -25,41 +24,29 @@ namespace {
 
 using net::Descriptor;
 
-struct MapPlan {
-  Descriptor GateObjects::* place = nullptr;
-  bpf::MapSpec shape;
+struct GateMap {
+  Descriptor GateObjects::* member = nullptr;
+  const char* name = nullptr;
+  std::uint32_t key_size = 0;
+  std::uint32_t value_size = 0;
+  std::uint32_t entries = 0;
 };
 
-constexpr std::uint32_t number_size = sizeof(std::uint64_t);
-
-constexpr std::array map_plans{
-    MapPlan{&GateObjects::devices,
-            {BPF_MAP_TYPE_HASH, sizeof(DeviceNumber), sizeof(std::uint32_t), devices_max, -1,
-             devices_map_name}},
-    MapPlan{&GateObjects::permits,
-            {BPF_MAP_TYPE_HASH, sizeof(GroupId), number_size, permits_max, -1, permits_map_name}},
-    MapPlan{
-        &GateObjects::numbers,
-        {BPF_MAP_TYPE_ARRAY, sizeof(GateNumber), number_size, gate_numbers, -1, numbers_map_name}},
-    MapPlan{&GateObjects::attempts,
-            {BPF_MAP_TYPE_RINGBUF, 0, 0, attempts_size, -1, attempts_map_name}}};
+constexpr std::array gate_maps{
+    GateMap{&GateObjects::devices, devices_map_name, sizeof(DeviceNumber), 4, devices_max},
+    GateMap{&GateObjects::permits, permits_map_name, sizeof(GroupId), 8, permits_max},
+    GateMap{&GateObjects::numbers, numbers_map_name, sizeof(GateNumber), 8, gate_numbers},
+    GateMap{&GateObjects::attempts, attempts_map_name, 0, 0, attempts_size}};
 
 /// Stores the map in `out` if its name and layout match one of the gate's maps.
-void sort_in(Descriptor map, GateObjects& out) {
-  const auto facts = bpf::facts_of_map(map.get());
-  if (!facts) return;
-  const auto plan = std::ranges::find_if(map_plans, [&](const MapPlan& one) {
-    return facts->name == one.shape.name && facts->key_size == one.shape.key_size &&
-           facts->value_size == one.shape.value_size && facts->entries == one.shape.entries;
+void adopt_map(Descriptor map, GateObjects& out) {
+  const auto info = bpf::map_info(map.get());
+  if (!info) return;
+  const auto found = std::ranges::find_if(gate_maps, [&](const GateMap& one) {
+    return info->name == one.name && info->key_size == one.key_size &&
+           info->value_size == one.value_size && info->entries == one.entries;
   });
-  if (plan != map_plans.end()) out.*(plan->place) = std::move(map);
-}
-
-Outcome<Descriptor> load_gate(const GateObjects& gate) {
-  const GateMaps maps{gate.devices.get(), gate.permits.get(), gate.numbers.get(),
-                      gate.attempts.get()};
-  return bpf::load_program({BPF_PROG_TYPE_CGROUP_DEVICE, BPF_CGROUP_DEVICE, gate_program_name},
-                           gate_program(maps));
+  if (found != gate_maps.end()) out.*(found->member) = std::move(map);
 }
 
 bpf::CgroupHook hook_of(int group) {
@@ -73,66 +60,72 @@ Outcome<std::vector<Descriptor>> gates_on(int group) {
   for (const std::uint32_t id : ids) {
     Outcome<Descriptor> program = bpf::open_program(id);
     if (!program) continue;  // It has just been unloaded.
-    const auto facts = bpf::facts_of_program(program->get());
-    if (facts && facts->name == gate_program_name) out.push_back(*std::move(program));
+    const auto info = bpf::program_info(program->get());
+    if (info && info->name == gate_program_name) out.push_back(*std::move(program));
   }
   return out;
 }
 
 std::uint32_t id_of_program(int program) {
-  const auto facts = bpf::facts_of_program(program);
-  return facts ? facts->id : 0;
+  const auto info = bpf::program_info(program);
+  return info ? info->id : 0;
 }
 
-std::string pin_in(const std::string& pins) {
+std::string pin_path(const std::string& pins) {
   return pins + "/program";
 }
 
 /// A BPF file system is world-writable by default, so any user could have created a pin in it.
-bool only_root_writes(const std::string& folder) {
-  struct stat about{};
-  return ::lstat(folder.c_str(), &about) == 0 && S_ISDIR(about.st_mode) && about.st_uid == 0 &&
-         (about.st_mode & (S_IWGRP | S_IWOTH)) == 0;
+bool only_root_writes(const std::string& directory) {
+  struct stat info{};
+  return ::lstat(directory.c_str(), &info) == 0 && S_ISDIR(info.st_mode) && info.st_uid == 0 &&
+         (info.st_mode & (S_IWGRP | S_IWOTH)) == 0;
 }
 
 }  // namespace
 
 std::optional<GateObjects> objects_of(Descriptor program) {
-  const auto facts = bpf::facts_of_program(program.get());
-  if (!facts || facts->name != gate_program_name) return std::nullopt;
+  const auto info = bpf::program_info(program.get());
+  if (!info || info->name != gate_program_name) return std::nullopt;
   GateObjects out;
-  for (const std::uint32_t id : facts->maps) {
-    if (Outcome<Descriptor> map = bpf::open_map(id)) sort_in(*std::move(map), out);
+  for (const std::uint32_t id : info->maps) {
+    if (Outcome<Descriptor> map = bpf::open_map(id)) adopt_map(*std::move(map), out);
   }
-  for (const MapPlan& plan : map_plans) {
-    if (!(out.*plan.place).is_open()) return std::nullopt;
+  for (const GateMap& map : gate_maps) {
+    if (!(out.*map.member).is_open()) return std::nullopt;
   }
   out.program = std::move(program);
   return out;
 }
 
 Outcome<GateObjects> make_objects() {
+  DAYMARK_TRY(bpf::ElfObject object, bpf::ElfObject::open(device_gate_object()));
+  DAYMARK_CHECK(object.load());
   GateObjects out;
-  for (const MapPlan& plan : map_plans) {
-    DAYMARK_TRY(out.*plan.place, bpf::make_map(plan.shape));
+  DAYMARK_TRY(out.program, object.program(gate_program_name));
+  for (const GateMap& map : gate_maps) {
+    DAYMARK_TRY(out.*map.member, object.map(map.name));
   }
-  DAYMARK_TRY(out.program, load_gate(out));
   return out;
 }
 
-Outcome<void> renew_program(GateObjects& gate) {
-  DAYMARK_TRY(Descriptor fresh, load_gate(gate));
-  DAYMARK_TRY(const bpf::ProgramInfo now, bpf::facts_of_program(gate.program.get()));
-  DAYMARK_TRY(const bpf::ProgramInfo then, bpf::facts_of_program(fresh.get()));
-  if (now.tag != then.tag) gate.program = std::move(fresh);
+Outcome<void> upgrade_program(GateObjects& gate) {
+  DAYMARK_TRY(bpf::ElfObject object, bpf::ElfObject::open(device_gate_object()));
+  for (const GateMap& map : gate_maps)
+    DAYMARK_CHECK(object.reuse_map(map.name, (gate.*map.member).get()));
+  DAYMARK_CHECK(object.load());
+  DAYMARK_TRY(Descriptor program, object.program(gate_program_name));
+  DAYMARK_TRY(const bpf::ProgramInfo running, bpf::program_info(gate.program.get()));
+  DAYMARK_TRY(const bpf::ProgramInfo loaded, bpf::program_info(program.get()));
+  if (running.tag != loaded.tag) gate.program = std::move(program);
   return {};
 }
 
-Descriptor open_folder(const std::string& folder) {
-  return Descriptor(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+Descriptor open_directory(const std::string& directory) {
+  return Descriptor(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
 }
 
-Outcome<std::optional<GateObjects>> gate_on_group(int group) {
+Outcome<std::optional<GateObjects>> attached_gate(int group) {
   DAYMARK_TRY(std::vector<Descriptor> programs, gates_on(group));
   for (Descriptor& program : programs) {
     if (auto out = objects_of(std::move(program))) return out;
@@ -140,26 +133,26 @@ Outcome<std::optional<GateObjects>> gate_on_group(int group) {
   return std::nullopt;
 }
 
-Outcome<bool> put_on_group(int group, const GateObjects& gate) {
+Outcome<bool> attach_gate(int group, const GateObjects& gate) {
   DAYMARK_TRY(std::vector<Descriptor> others, gates_on(group));
-  const bool was_bare = others.empty();
+  const bool had_no_gate = others.empty();
   const std::uint32_t own = id_of_program(gate.program.get());
   const auto is_own = [&](const Descriptor& program) {
     return id_of_program(program.get()) == own;
   };
-  const bool was_there = std::erase_if(others, is_own) > 0;
-  if (was_bare) {
+  const bool is_attached = std::erase_if(others, is_own) > 0;
+  if (had_no_gate) {
     DAYMARK_CHECK(bpf::put_program(hook_of(group), gate.program.get()));
-  } else if (!was_there) {
+  } else if (!is_attached) {
     DAYMARK_CHECK(bpf::replace_program(hook_of(group), others.back().get(), gate.program.get()));
     others.pop_back();
   }
   for (const Descriptor& program : others)
     DAYMARK_CHECK(bpf::take_program(hook_of(group), program.get()));
-  return was_bare;
+  return had_no_gate;
 }
 
-Outcome<bool> take_off_group(int group) {
+Outcome<bool> detach_gates(int group) {
   DAYMARK_TRY(const std::vector<Descriptor> programs, gates_on(group));
   for (const Descriptor& program : programs)
     DAYMARK_CHECK(bpf::take_program(hook_of(group), program.get()));
@@ -168,13 +161,13 @@ Outcome<bool> take_off_group(int group) {
 
 bool has_bpffs(const std::string& pins) {
   const std::string parent = std::filesystem::path(pins).parent_path().string();
-  struct statfs about{};
-  return !pins.empty() && ::statfs(parent.c_str(), &about) == 0 && about.f_type == BPF_FS_MAGIC;
+  struct statfs info{};
+  return !pins.empty() && ::statfs(parent.c_str(), &info) == 0 && info.f_type == BPF_FS_MAGIC;
 }
 
 std::optional<GateObjects> pinned_gate(const std::string& pins) {
   if (!has_bpffs(pins) || !only_root_writes(pins)) return std::nullopt;
-  Outcome<Descriptor> program = bpf::open_pinned(pin_in(pins));
+  Outcome<Descriptor> program = bpf::open_pinned(pin_path(pins));
   return program ? objects_of(*std::move(program)) : std::nullopt;
 }
 
@@ -183,14 +176,14 @@ Outcome<void> pin_objects(const std::string& pins, const GateObjects& gate) {
   const bool made = ::mkdir(pins.c_str(), S_IRWXU) == 0 || errno == EEXIST;
   if (!made) return refuse(errc::enforce_pins, pins, net::os_error_text());
   if (!only_root_writes(pins)) return refuse(errc::enforce_pins, pins);
-  const Outcome<Descriptor> older = bpf::open_pinned(pin_in(pins));
-  if (older && id_of_program(older->get()) == id_of_program(gate.program.get())) return {};
-  return bpf::pin(gate.program.get(), pin_in(pins));
+  const Outcome<Descriptor> pinned = bpf::open_pinned(pin_path(pins));
+  if (pinned && id_of_program(pinned->get()) == id_of_program(gate.program.get())) return {};
+  return bpf::pin(gate.program.get(), pin_path(pins));
 }
 
 void remove_pins(const std::string& pins) {
   if (!has_bpffs(pins) || !only_root_writes(pins)) return;
-  ::unlink(pin_in(pins).c_str());
+  ::unlink(pin_path(pins).c_str());
   ::rmdir(pins.c_str());
 }
 

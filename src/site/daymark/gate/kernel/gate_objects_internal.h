@@ -26,21 +26,21 @@ struct GateObjects {
 
 /// Loads this version's program on the gate's existing maps, and stores it in `gate` if it differs
 /// from the current one. Errors: errc::bpf_refused.
-[[nodiscard]] Outcome<void> renew_program(GateObjects& gate);
+[[nodiscard]] Outcome<void> upgrade_program(GateObjects& gate);
 
 /// Opens a cgroup's directory.
-[[nodiscard]] net::Descriptor open_folder(const std::string& folder);
+[[nodiscard]] net::Descriptor open_directory(const std::string& directory);
 
 /// Returns the gate that is attached directly to the cgroup, if any. `group` is a file descriptor
 /// for its directory. Errors: errc::bpf_refused.
-[[nodiscard]] Outcome<std::optional<GateObjects>> gate_on_group(int group);
+[[nodiscard]] Outcome<std::optional<GateObjects>> attached_gate(int group);
 
 /// Attaches the gate and detaches any other Daymark gate from the cgroup. Returns true if the
 /// cgroup had no gate before. Errors: errc::bpf_refused.
-[[nodiscard]] Outcome<bool> put_on_group(int group, const GateObjects& gate);
+[[nodiscard]] Outcome<bool> attach_gate(int group, const GateObjects& gate);
 
 /// Detaches every Daymark gate. Returns false if there was none. Errors: errc::bpf_refused.
-[[nodiscard]] Outcome<bool> take_off_group(int group);
+[[nodiscard]] Outcome<bool> detach_gates(int group);
 
 /// Returns true if the parent of the directory `pins` is on a BPF file system.
 [[nodiscard]] bool has_bpffs(const std::string& pins);

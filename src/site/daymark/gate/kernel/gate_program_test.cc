@@ -10,6 +10,7 @@
 #include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/group_testing.h"
 #include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/os/bpf/allow_all_devices.h"
 
 namespace daymark::kernel {
 
@@ -40,23 +41,24 @@ class GateProgramTest : public testing::Test {
       {{1, 5}, {1, any_minor}, {10, 229}, {10, any_minor}}};
 
   void SetUp() override {
-    if (::geteuid() != 0) GTEST_SKIP() << "only root guards control groups";
+    if (::geteuid() != 0) GTEST_SKIP() << "this test needs root";
     groups_.push_back(ScratchGroup::at_root("daymark-program-test-"));
-    if (!groups_[0]->is_made()) GTEST_SKIP() << "no control groups of version 2 here";
+    if (!groups_[0]->is_made()) GTEST_SKIP() << "this test needs cgroup v2";
     for (const char* below : {"/a", "/a/b", "/a/b/c", "/d"})
-      groups_.push_back(std::make_unique<ScratchGroup>(groups_[0]->folder() + below));
+      groups_.push_back(std::make_unique<ScratchGroup>(groups_[0]->directory() + below));
+    if (!bpf::load_allow_all_devices()) GTEST_SKIP() << "eBPF is not available";
     auto gate =
-        KernelGate::open({.groups = {groups_[0]->folder()}, .devices = {{10, 229}}, .pins = ""});
-    if (!gate) GTEST_SKIP() << "the kernel takes no programs here: " << gate.error().detail;
+        KernelGate::open({.groups = {groups_[0]->directory()}, .devices = {{10, 229}}, .pins = ""});
+    ASSERT_TRUE(gate) << gate.error().detail;
     gate_ = *std::move(gate);
-    ASSERT_NE(::mkdtemp(folder_.data()), nullptr);
+    ASSERT_NE(::mkdtemp(directory_.data()), nullptr);
     for (const DeviceNumber device : devices)
       ASSERT_EQ(
           ::mknod(file_of(device).c_str(), S_IFCHR | 0666, ::makedev(device.major, device.minor)),
           0);
     for (const auto& group : groups_) {
-      ids_.push_back(*id_of_group(group->folder()));
-      processes_.push_back(std::make_unique<GroupProcess>(group->folder()));
+      ids_.push_back(*id_of_group(group->directory()));
+      processes_.push_back(std::make_unique<GroupProcess>(group->directory()));
     }
   }
 
@@ -64,18 +66,18 @@ class GateProgramTest : public testing::Test {
     processes_.clear();
     while (!groups_.empty())
       groups_.pop_back();  // Remove children before their parents.
-    std::filesystem::remove_all(folder_);
+    std::filesystem::remove_all(directory_);
   }
 
   [[nodiscard]] std::string file_of(DeviceNumber device) const {
-    return folder_ + "/" + std::to_string(device.major) + "-" + std::to_string(device.minor);
+    return directory_ + "/" + std::to_string(device.major) + "-" + std::to_string(device.minor);
   }
 
   /// Returns the IDs of the cgroup with this index and of its ancestors.
   [[nodiscard]] std::vector<GroupId> lineage(std::size_t group) const {
     std::vector<GroupId> out;
     for (std::size_t i = 0; i < groups_.size(); ++i) {
-      if ((groups_[group]->folder() + "/").starts_with(groups_[i]->folder() + "/"))
+      if ((groups_[group]->directory() + "/").starts_with(groups_[i]->directory() + "/"))
         out.push_back(ids_[i]);
     }
     return out;
@@ -124,7 +126,7 @@ class GateProgramTest : public testing::Test {
     RC_ASSERT(attempt.refused == !model.open && attempt.user == 0);
   }
 
-  std::string folder_ = std::filesystem::temp_directory_path() / "daymark-nodes-XXXXXX";
+  std::string directory_ = std::filesystem::temp_directory_path() / "daymark-nodes-XXXXXX";
   std::vector<std::unique_ptr<ScratchGroup>> groups_;
   std::vector<GroupId> ids_;
   std::vector<std::unique_ptr<GroupProcess>> processes_;
@@ -146,34 +148,34 @@ TEST_F(GateProgramTest, AgreesWithAPlainModel) {
 }
 
 TEST_F(GateProgramTest, NodesAreMadeWithoutAPermitAndOpenNothing) {
-  const std::string node = folder_ + "/made";
+  const std::string node = directory_ + "/made";
   GroupProcess& process = *processes_.front();
   EXPECT_EQ(process.ask(GroupProcess::Work::make_node, node, ::makedev(10, 229)), 0);
   EXPECT_EQ(process.ask(GroupProcess::Work::open, node), EPERM);
 }
 
 TEST_F(GateProgramTest, BlockDeviceOfTheSameNumberIsAnother) {
-  const std::string node = folder_ + "/block";
+  const std::string node = directory_ + "/block";
   ASSERT_EQ(::mknod(node.c_str(), S_IFBLK | 0666, ::makedev(10, 229)), 0);
   EXPECT_EQ(processes_.front()->ask(GroupProcess::Work::open, node), ENXIO);
   EXPECT_EQ(processes_.front()->ask(GroupProcess::Work::open, file_of({10, 229})), EPERM);
 }
 
 TEST_F(GateProgramTest, PermitOfAGroupReachesFarBelow) {
-  std::string folder = groups_.back()->folder();
+  std::string directory = groups_.back()->directory();
   const std::size_t first = groups_.size();
   for (int level = 0; level < 28; ++level) {
-    folder += "/x";
-    groups_.push_back(std::make_unique<ScratchGroup>(folder));
+    directory += "/x";
+    groups_.push_back(std::make_unique<ScratchGroup>(directory));
     ASSERT_TRUE(groups_.back()->is_made());
   }
-  processes_.push_back(std::make_unique<GroupProcess>(folder));
+  processes_.push_back(std::make_unique<GroupProcess>(directory));
   const auto opened = [&] {
     return processes_.back()->ask(GroupProcess::Work::open, file_of({10, 229}));
   };
   EXPECT_EQ(opened(), EPERM);
   for (const std::size_t level : {first, groups_.size() - 1}) {
-    const GroupId group = *id_of_group(groups_[level]->folder());
+    const GroupId group = *id_of_group(groups_[level]->directory());
     ASSERT_TRUE(gate_->permit(group, hours(1)));
     EXPECT_EQ(opened(), 0) << level;
     ASSERT_TRUE(gate_->permit(group, {}));

@@ -4,7 +4,6 @@
 
 #include <array>
 #include <cerrno>
-#include <csignal>
 #include <cstring>
 #include <memory>
 #include <string>
@@ -13,24 +12,25 @@
 #include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/net/descriptor.h"
+#include "daymark/os/cgroup.h"
+#include "daymark/os/process.h"
 
 namespace daymark::kernel {
 
 /// A temporary cgroup. The destructor removes it once it is empty.
 class ScratchGroup {
  public:
-  explicit ScratchGroup(std::string folder) : folder_(std::move(folder)) {
-    is_made_ = ::mkdir(folder_.c_str(), 0755) == 0;
+  explicit ScratchGroup(std::string directory) : directory_(std::move(directory)) {
+    is_made_ = ::mkdir(directory_.c_str(), 0755) == 0;
   }
 
   /// Creates a cgroup directly under the cgroup root.
   static std::unique_ptr<ScratchGroup> at_root(const std::string& name) {
-    return std::make_unique<ScratchGroup>(egress::find_group_root() + "/" + name +
+    return std::make_unique<ScratchGroup>(os::cgroup_mount() + "/" + name +
                                           std::to_string(::getpid()));
   }
 
@@ -40,17 +40,15 @@ class ScratchGroup {
   ScratchGroup& operator=(ScratchGroup&&) = delete;
 
   ~ScratchGroup() {
-    // A process leaves its cgroup shortly after it has been reaped.
-    for (int i = 0; is_made_ && i < 100 && ::rmdir(folder_.c_str()) != 0 && errno == EBUSY; ++i)
-      ::usleep(10'000);
+    if (is_made_) os::remove_cgroup(directory_);
   }
 
   [[nodiscard]] bool is_made() const { return is_made_; }
 
-  [[nodiscard]] const std::string& folder() const { return folder_; }
+  [[nodiscard]] const std::string& directory() const { return directory_; }
 
  private:
-  std::string folder_;
+  std::string directory_;
   bool is_made_ = false;
 };
 
@@ -64,27 +62,20 @@ class GroupProcess {
     if (::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) return;
     const net::Descriptor theirs(ends[1]);
     ours_.reset(ends[0]);
-    process_ = ::fork();
-    if (process_ != 0) return;
-    ours_.reset();
-    join(group);
-    if (user != 0 && ::setresuid(user, user, user) != 0) std::_Exit(1);
-    serve(theirs.get());
-    std::_Exit(0);
+    const auto body = [&] {
+      ours_.reset();
+      if (!os::join_cgroup(group) || (user != 0 && ::setresuid(user, user, user) != 0)) return 1;
+      serve(theirs.get());
+      return 0;
+    };
+    if (auto child = os::Process::fork(body, errc::enforce_group, group)) {
+      process_ = *std::move(child);
+    }
   }
 
-  GroupProcess(const GroupProcess&) = delete;
-  GroupProcess& operator=(const GroupProcess&) = delete;
-  GroupProcess(GroupProcess&&) = delete;
-  GroupProcess& operator=(GroupProcess&&) = delete;
+  [[nodiscard]] pid_t id() const { return process_ ? process_->pid() : -1; }
 
-  ~GroupProcess() {
-    if (process_ <= 0) return;
-    ::kill(process_, SIGKILL);
-    ::waitpid(process_, nullptr, 0);
-  }
-
-  [[nodiscard]] pid_t id() const { return process_; }
+  [[nodiscard]] os::Process& process() { return process_.value(); }
 
   /// Performs an operation in the child and returns its errno, or 0 on success. `number` is the
   /// flags for open, or the device number for mknod.
@@ -103,20 +94,15 @@ class GroupProcess {
     std::array<char, 200> file{};
   };
 
-  static void join(const std::string& group) {
-    const net::Descriptor list(::open((group + "/cgroup.procs").c_str(), O_WRONLY | O_CLOEXEC));
-    if (::write(list.get(), "0", 1) != 1) std::_Exit(1);
-  }
-
   static void serve(int peer) {
     Request request;
     while (::recv(peer, &request, sizeof request, 0) == sizeof request) {
-      const int out = obey(request) ? 0 : errno;
+      const int out = perform(request) ? 0 : errno;
       if (::send(peer, &out, sizeof out, 0) < 0) return;
     }
   }
 
-  static bool obey(const Request& request) {
+  static bool perform(const Request& request) {
     if (request.work == Work::make_node)
       return ::mknod(request.file.data(), S_IFCHR | 0666, request.number) == 0;
     const int file = ::open(request.file.data(), static_cast<int>(request.number) | O_CLOEXEC);
@@ -127,7 +113,7 @@ class GroupProcess {
     return request.work == Work::hold || ::close(file) == 0;
   }
 
-  pid_t process_ = -1;
+  std::optional<os::Process> process_;
   net::Descriptor ours_;
 };
 

@@ -20,9 +20,9 @@ constexpr std::array<DeviceNumber, 2> wanted{{{1, 7}, {1, 9}}};
 class HoldersTest : public testing::Test {
  protected:
   void SetUp() override {
-    if (::geteuid() != 0) GTEST_SKIP() << "only root looks at everybody's files";
-    if (!group_->is_made()) GTEST_SKIP() << "no control groups of version 2 here";
-    process_ = std::make_unique<GroupProcess>(group_->folder(), 65534);
+    if (::geteuid() != 0) GTEST_SKIP() << "this test needs root";
+    if (!group_->is_made()) GTEST_SKIP() << "this test needs cgroup v2";
+    process_ = std::make_unique<GroupProcess>(group_->directory(), 65534);
   }
 
   /// Returns the test's process if it has one of the devices open.
@@ -49,7 +49,7 @@ TEST_F(HoldersTest, OpenDeviceIsFoundWithWhoHoldsIt) {
   EXPECT_EQ(found[0].devices, std::vector(wanted.begin(), wanted.end()));
   EXPECT_EQ(found[0].user, 65534U);
   EXPECT_FALSE(found[0].name.empty());
-  EXPECT_TRUE(group_->folder().ends_with(found[0].group)) << found[0].group;
+  EXPECT_TRUE(group_->directory().ends_with(found[0].group)) << found[0].group;
 }
 
 TEST_F(HoldersTest, MappedDeviceIsFoundWhenItsFileIsClosed) {

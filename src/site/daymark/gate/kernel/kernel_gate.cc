@@ -8,14 +8,13 @@
 
 #include <time.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
-#include "daymark/audit/egress/shown_name.h"
-#include "daymark/gate/kernel/cgroups.h"
+#include "daymark/base/text.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
 #include "daymark/os/bpf/kernel.h"
 #include "daymark/os/bpf/ring.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::kernel {
 
@@ -23,27 +22,27 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uint64_t nanos_a_milli = 1'000'000;
+constexpr std::uint64_t nanos_per_milli = 1'000'000;
 constexpr std::uint32_t guarded = 1;
 
 /// Reads the same clock as the eBPF program.
-std::uint64_t nanos_since_start() {
+std::uint64_t nanos_since_boot() {
   timespec now{};
   ::clock_gettime(CLOCK_BOOTTIME, &now);
-  return static_cast<std::uint64_t>(now.tv_sec) * 1000 * nanos_a_milli +
+  return static_cast<std::uint64_t>(now.tv_sec) * 1000 * nanos_per_milli +
          static_cast<std::uint64_t>(now.tv_nsec);
 }
 
 /// Returns the expiry time, saturating at the largest value.
-std::uint64_t end_after(Millis life) {
+std::uint64_t expiry_after(Millis life) {
   constexpr std::uint64_t most = std::numeric_limits<std::uint64_t>::max();
-  const std::uint64_t now = nanos_since_start();
+  const std::uint64_t now = nanos_since_boot();
   const auto millis = static_cast<std::uint64_t>(life.value);
-  return millis > (most - now) / nanos_a_milli ? most : now + millis * nanos_a_milli;
+  return millis > (most - now) / nanos_per_milli ? most : now + millis * nanos_per_milli;
 }
 
 Millis to_millis(std::uint64_t nanos) {
-  return {static_cast<std::int64_t>(nanos / nanos_a_milli)};
+  return {static_cast<std::int64_t>(nanos / nanos_per_milli)};
 }
 
 std::uint64_t read_number(const GateObjects& gate, GateNumber number) {
@@ -81,18 +80,18 @@ Outcome<void> replace_devices(const GateObjects& gate, std::span<const DeviceNum
 
 std::vector<Permit> permits_of(const GateObjects& gate) {
   std::vector<Permit> out;
-  const std::uint64_t now = nanos_since_start();
+  const std::uint64_t now = nanos_since_boot();
   for (const GroupId group : keys_of<GroupId>(gate.permits.get())) {
     std::uint64_t end = 0;
-    const bool holds = bpf::get_value(gate.permits.get(), &group, &end) && end > now;
-    if (holds) out.push_back({group, to_millis(end - now)});
+    const bool is_valid = bpf::get_value(gate.permits.get(), &group, &end) && end > now;
+    if (is_valid) out.push_back({group, to_millis(end - now)});
   }
   std::ranges::sort(out, {}, &Permit::group);
   return out;
 }
 
 /// Expired permits occupy entries in the map until they are removed.
-void forget_ended(const GateObjects& gate) {
+void remove_expired(const GateObjects& gate) {
   const std::vector<Permit> live = permits_of(gate);
   for (const GroupId group : keys_of<GroupId>(gate.permits.get())) {
     if (std::ranges::binary_search(live, group, {}, &Permit::group)) continue;
@@ -101,16 +100,16 @@ void forget_ended(const GateObjects& gate) {
   }
 }
 
-Attempt attempt_of(const KernelAttempt& seen, std::uint64_t now) {
-  const std::string_view name(seen.name.data(), seen.name.size());
-  Attempt out{{seen.group}, {seen.major, seen.minor}, seen.process, seen.user, seen.open == 0};
-  out.ago = to_millis(now > seen.time ? now - seen.time : 0);
-  out.name = egress::shown_name(name.substr(0, name.find('\0')), name.size());
+Attempt attempt_of(const KernelAttempt& raw, std::uint64_t now) {
+  const std::string_view name(raw.name.data(), raw.name.size());
+  Attempt out{{raw.group}, {raw.major, raw.minor}, raw.process, raw.user, raw.was_allowed == 0};
+  out.ago = to_millis(now > raw.time ? now - raw.time : 0);
+  out.name = sanitise(utf8_prefix(name.substr(0, name.find('\0')), name.size() - 1));
   return out;
 }
 
 struct OpenedGroup {
-  std::string folder;
+  std::string directory;
   net::Descriptor group;
 };
 
@@ -118,66 +117,58 @@ Outcome<std::vector<OpenedGroup>> open_groups(const std::vector<std::string>& na
   std::vector<OpenedGroup> out;
   out.reserve(named.size());
   for (const std::string& name : named) {
-    DAYMARK_TRY(std::string folder, find_group(name));
-    net::Descriptor group = open_folder(folder);
-    if (!group.is_open()) return refuse(errc::enforce_group, folder, net::os_error_text());
-    out.push_back({std::move(folder), std::move(group)});
+    DAYMARK_TRY(std::string directory, os::find_cgroup(name));
+    net::Descriptor group = open_directory(directory);
+    if (!group.is_open()) return refuse(errc::enforce_group, directory, net::os_error_text());
+    out.push_back({std::move(directory), std::move(group)});
   }
   return out;
 }
 
 /// Returns the directories of the named cgroups, or of all cgroups if none is named.
-Outcome<std::vector<std::string>> folders_of(const std::vector<std::string>& named) {
+Outcome<std::vector<std::string>> cgroup_directories(const std::vector<std::string>& named) {
   std::vector<std::string> out;
   out.reserve(named.size());
   for (const std::string& name : named) {
-    DAYMARK_TRY(out.emplace_back(), find_group(name));
+    DAYMARK_TRY(out.emplace_back(), os::find_cgroup(name));
   }
-  const std::string root = egress::find_group_root();
-  if (!named.empty() || root.empty()) return out;
-  out.push_back(root);
-  std::error_code problem;
-  for (fs::recursive_directory_iterator at(root, problem), end; !problem && at != end;
-       at.increment(problem)) {
-    std::error_code gone;
-    if (at->is_directory(gone)) out.push_back(at->path().string());
-  }
-  return out;
+  const std::string root = os::cgroup_mount();
+  return named.empty() && !root.empty() ? os::cgroup_tree(root) : out;
 }
 
 /// Skips cgroups that are removed during the visit.
 template <class Visit>
-Outcome<void> visit_groups(const std::vector<std::string>& folders, Visit visit) {
-  for (const std::string& folder : folders) {
-    const net::Descriptor group = open_folder(folder);
+Outcome<void> visit_groups(const std::vector<std::string>& directories, Visit visit) {
+  for (const std::string& directory : directories) {
+    const net::Descriptor group = open_directory(directory);
     if (!group.is_open()) continue;
-    const Outcome<void> done = visit(folder, group.get());
-    std::error_code problem;
-    if (!done && fs::exists(folder, problem)) return done;
+    const Outcome<void> done = visit(directory, group.get());
+    std::error_code ignored;
+    if (!done && fs::exists(directory, ignored)) return done;
   }
   return {};
 }
 
 /// Prefers an attached gate to one that is only pinned, because it has the current permits.
-Outcome<std::optional<GateObjects>> find_older(const std::vector<OpenedGroup>& groups,
-                                               const std::string& pins) {
+Outcome<std::optional<GateObjects>> find_existing(const std::vector<OpenedGroup>& groups,
+                                                  const std::string& pins) {
   for (const OpenedGroup& one : groups) {
-    DAYMARK_TRY(auto out, gate_on_group(one.group.get()));
+    DAYMARK_TRY(auto out, attached_gate(one.group.get()));
     if (out) return out;
   }
   return pinned_gate(pins);
 }
 
 /// Upgrades an existing gate to this version's program, or creates a new gate.
-Outcome<GateObjects> take_over(std::optional<GateObjects> older, const GateSettings& settings) {
-  if (older) {
-    DAYMARK_CHECK(renew_program(*older));
+Outcome<GateObjects> take_over(std::optional<GateObjects> existing, const GateSettings& settings) {
+  if (existing) {
+    DAYMARK_CHECK(upgrade_program(*existing));
   } else {
-    DAYMARK_TRY(older, make_objects());
-    DAYMARK_CHECK(write_number(*older, GateNumber::open, settings.starts_open ? 1 : 0));
+    DAYMARK_TRY(existing, make_objects());
+    DAYMARK_CHECK(write_number(*existing, GateNumber::open_to_all, settings.starts_open ? 1 : 0));
   }
-  DAYMARK_CHECK(replace_devices(*older, settings.devices));
-  return *std::move(older);
+  DAYMARK_CHECK(replace_devices(*existing, settings.devices));
+  return *std::move(existing);
 }
 
 }  // namespace
@@ -194,45 +185,45 @@ KernelGate::~KernelGate() = default;
 
 Outcome<std::unique_ptr<KernelGate>> KernelGate::open(const GateSettings& settings) {
   DAYMARK_TRY(const std::vector<OpenedGroup> groups, open_groups(settings.groups));
-  DAYMARK_TRY(auto older, find_older(groups, settings.pins));
-  DAYMARK_TRY(GateObjects gate, take_over(std::move(older), settings));
+  DAYMARK_TRY(auto existing, find_existing(groups, settings.pins));
+  DAYMARK_TRY(GateObjects gate, take_over(std::move(existing), settings));
   if (has_bpffs(settings.pins)) DAYMARK_CHECK(pin_objects(settings.pins, gate));
-  std::vector<std::string> folders;
-  folders.reserve(groups.size());
+  std::vector<std::string> directories;
+  directories.reserve(groups.size());
   for (const OpenedGroup& one : groups) {
-    DAYMARK_CHECK(put_on_group(one.group.get(), gate));
-    folders.push_back(one.folder);
+    DAYMARK_CHECK(attach_gate(one.group.get(), gate));
+    directories.push_back(one.directory);
   }
-  DAYMARK_TRY(bpf::RingReader ring, bpf::RingReader::open(gate.attempts.get(), attempts_size));
+  DAYMARK_TRY(bpf::RingReader ring, bpf::RingReader::open(gate.attempts.get()));
   return std::unique_ptr<KernelGate>(new KernelGate(
-      std::make_unique<Parts>(std::move(gate), std::move(ring), std::move(folders))));
+      std::make_unique<Parts>(std::move(gate), std::move(ring), std::move(directories))));
 }
 
 Outcome<void> KernelGate::permit(GroupId group, Millis life) {
   const int permits = parts_->gate.permits.get();
   if (life <= Millis{0}) return bpf::remove_value(permits, &group);
-  const std::uint64_t end = end_after(life);
+  const std::uint64_t end = expiry_after(life);
   if (bpf::put_value(permits, &group, &end)) return {};
-  forget_ended(parts_->gate);
+  remove_expired(parts_->gate);
   return bpf::put_value(permits, &group, &end);
 }
 
 Outcome<void> KernelGate::open_to_all(bool open) {
-  return write_number(parts_->gate, GateNumber::open, open ? 1 : 0);
+  return write_number(parts_->gate, GateNumber::open_to_all, open ? 1 : 0);
 }
 
 Outcome<DeviceGate::Attempts> KernelGate::attempts() {
   Attempts out;
-  const std::uint64_t now = nanos_since_start();
+  const std::uint64_t now = nanos_since_boot();
   parts_->ring.take_all([&](std::span<const std::byte> record) {
-    KernelAttempt seen;
-    if (record.size() < sizeof seen) return;
-    std::memcpy(&seen, record.data(), sizeof seen);
-    out.list.push_back(attempt_of(seen, now));
+    KernelAttempt raw;
+    if (record.size() < sizeof raw) return;
+    std::memcpy(&raw, record.data(), sizeof raw);
+    out.list.push_back(attempt_of(raw, now));
   });
   const std::uint64_t lost = read_number(parts_->gate, GateNumber::lost);
-  out.lost = lost - read_number(parts_->gate, GateNumber::told);
-  if (out.lost != 0) DAYMARK_CHECK(write_number(parts_->gate, GateNumber::told, lost));
+  out.lost = lost - read_number(parts_->gate, GateNumber::lost_reported);
+  if (out.lost != 0) DAYMARK_CHECK(write_number(parts_->gate, GateNumber::lost_reported, lost));
   return out;
 }
 
@@ -242,11 +233,11 @@ Outcome<void> KernelGate::guard(std::span<const DeviceNumber> devices) {
 
 Outcome<std::size_t> KernelGate::hold() {
   std::size_t out = 0;
-  for (const std::string& folder : parts_->groups) {
-    const net::Descriptor group = open_folder(folder);
+  for (const std::string& directory : parts_->groups) {
+    const net::Descriptor group = open_directory(directory);
     if (!group.is_open()) continue;
-    DAYMARK_TRY(const bool was_off, put_on_group(group.get(), parts_->gate));
-    out += was_off ? 1U : 0U;
+    DAYMARK_TRY(const bool was_detached, attach_gate(group.get(), parts_->gate));
+    out += was_detached ? 1U : 0U;
   }
   return out;
 }
@@ -258,31 +249,33 @@ Outcome<void> pin_gate(const GateSettings& settings) {
 }
 
 Outcome<std::vector<std::string>> remove_gate(const GateSettings& settings) {
-  DAYMARK_TRY(const std::vector<std::string> folders, folders_of(settings.groups));
+  DAYMARK_TRY(const std::vector<std::string> directories, cgroup_directories(settings.groups));
   remove_pins(settings.pins);
   std::vector<std::string> out;
-  DAYMARK_CHECK(visit_groups(folders, [&](const std::string& folder, int group) -> Outcome<void> {
-    DAYMARK_TRY(const bool was_there, take_off_group(group));
-    if (was_there) out.push_back(folder);
-    return {};
-  }));
+  DAYMARK_CHECK(
+      visit_groups(directories, [&](const std::string& directory, int group) -> Outcome<void> {
+        DAYMARK_TRY(const bool was_there, detach_gates(group));
+        if (was_there) out.push_back(directory);
+        return {};
+      }));
   return out;
 }
 
 Outcome<GateSnapshot> view_gate(const GateSettings& settings) {
-  DAYMARK_TRY(const std::vector<std::string> folders, folders_of(settings.groups));
+  DAYMARK_TRY(const std::vector<std::string> directories, cgroup_directories(settings.groups));
   GateSnapshot out;
   std::optional<GateObjects> gate;
-  DAYMARK_CHECK(visit_groups(folders, [&](const std::string& folder, int group) -> Outcome<void> {
-    DAYMARK_TRY(auto found, gate_on_group(group));
-    if (!found) return {};
-    out.groups.push_back(folder);
-    gate = std::move(found);
-    return {};
-  }));
+  DAYMARK_CHECK(
+      visit_groups(directories, [&](const std::string& directory, int group) -> Outcome<void> {
+        DAYMARK_TRY(auto found, attached_gate(group));
+        if (!found) return {};
+        out.groups.push_back(directory);
+        gate = std::move(found);
+        return {};
+      }));
   if (!gate) gate = pinned_gate(settings.pins);
   if (!gate) return refuse(errc::enforce_no_gate, "gate");
-  out.is_open_to_all = read_number(*gate, GateNumber::open) != 0;
+  out.is_open_to_all = read_number(*gate, GateNumber::open_to_all) != 0;
   out.devices = keys_of<DeviceNumber>(gate->devices.get());
   std::ranges::sort(out.devices);
   out.permits = permits_of(*gate);

@@ -18,7 +18,8 @@ namespace daymark::kernel {
 inline constexpr const char* default_pins = "/sys/fs/bpf/daymark";
 
 struct GateSettings {
-  /// The cgroups to guard, including their descendants, in any form that find_group accepts.
+  /// The cgroups to guard, including their descendants, as paths such as "user.slice" or as
+  /// directories.
   std::vector<std::string> groups = {};  // NOLINT(readability-redundant-member-init)
   /// The devices to guard. They replace those of an existing gate, unless the list is empty.
   std::vector<DeviceNumber> devices = {};  // NOLINT(readability-redundant-member-init)

@@ -5,7 +5,9 @@
 #include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/group_testing.h"
+#include "daymark/os/bpf/allow_all_devices.h"
 #include "daymark/os/bpf/cgroup_programs.h"
+#include "daymark/os/bpf/kernel.h"
 
 namespace daymark::kernel {
 
@@ -14,35 +16,36 @@ namespace {
 using Work = GroupProcess::Work;
 
 constexpr const char* device_file = "/dev/fuse";
-constexpr DeviceNumber stand_in{10, 229};
+constexpr DeviceNumber mock_gpu{10, 229};
 
 class KernelGateTest : public testing::Test {
  protected:
   void SetUp() override {
-    if (::geteuid() != 0) GTEST_SKIP() << "only root guards control groups";
-    if (!group_->is_made()) GTEST_SKIP() << "no control groups of version 2 here";
+    if (::geteuid() != 0) GTEST_SKIP() << "this test needs root";
+    if (!group_->is_made()) GTEST_SKIP() << "this test needs cgroup v2";
     if (::access(device_file, R_OK) != 0) GTEST_SKIP() << "no " << device_file;
+    if (!bpf::load_allow_all_devices()) GTEST_SKIP() << "eBPF is not available";
     auto gate = KernelGate::open(settings_);
-    if (!gate) GTEST_SKIP() << "the kernel takes no programs here: " << gate.error().detail;
+    ASSERT_TRUE(gate) << gate.error().detail;
     gate_ = *std::move(gate);
-    process_ = std::make_unique<GroupProcess>(group_->folder(), 65534);
+    process_ = std::make_unique<GroupProcess>(group_->directory(), 65534);
   }
 
   int opened() { return process_->ask(Work::open, device_file); }
 
   std::size_t programs() const {
-    const net::Descriptor group(::open(group_->folder().c_str(), O_RDONLY | O_CLOEXEC));
+    const net::Descriptor group(::open(group_->directory().c_str(), O_RDONLY | O_CLOEXEC));
     return bpf::programs_on({group.get(), BPF_CGROUP_DEVICE}).value().size();
   }
 
   std::unique_ptr<ScratchGroup> group_ = ScratchGroup::at_root("daymark-gate-test-");
-  GateSettings settings_{.groups = {group_->folder()}, .devices = {stand_in}, .pins = ""};
+  GateSettings settings_{.groups = {group_->directory()}, .devices = {mock_gpu}, .pins = ""};
   std::unique_ptr<KernelGate> gate_;
   std::unique_ptr<GroupProcess> process_;
 };
 
 TEST_F(KernelGateTest, PermitEndsByItself) {
-  const GroupId group = *id_of_group(group_->folder());
+  const GroupId group = *id_of_group(group_->directory());
   ASSERT_TRUE(gate_->permit(group, hours(1)));
   EXPECT_EQ(opened(), 0);
   ASSERT_TRUE(gate_->permit(group, Millis{1}));
@@ -51,7 +54,7 @@ TEST_F(KernelGateTest, PermitEndsByItself) {
 }
 
 TEST_F(KernelGateTest, NextProcessTakesItOverWithPermitsAndState) {
-  const GroupId group = *id_of_group(group_->folder());
+  const GroupId group = *id_of_group(group_->directory());
   ASSERT_TRUE(gate_->permit(group, hours(1)));
   gate_.reset();
   EXPECT_EQ(opened(), 0);
@@ -68,11 +71,49 @@ TEST_F(KernelGateTest, NextProcessTakesItOverWithPermitsAndState) {
   const auto view = view_gate(settings_);
   ASSERT_TRUE(view);
   EXPECT_TRUE(view->is_open_to_all);
-  EXPECT_EQ(view->devices, std::vector{stand_in});
+  EXPECT_EQ(view->devices, std::vector{mock_gpu});
   EXPECT_TRUE(view->permits.empty());
 }
 
-TEST_F(KernelGateTest, AttemptsSayWhoAndWhatAndAreToldOnce) {
+/// Attaches a gate with the map layouts of version 0.2 and a program that denies everything.
+/// Returns its map of permits.
+net::Descriptor attach_released_gate(const std::string& directory) {
+  std::array maps{
+      bpf::make_map({BPF_MAP_TYPE_HASH, 8, 8, 16'384, -1, "gate_permits"}).value(),
+      bpf::make_map({BPF_MAP_TYPE_HASH, 8, 4, 1024, -1, "gate_devices"}).value(),
+      bpf::make_map({BPF_MAP_TYPE_ARRAY, 4, 8, 3, -1, "gate_numbers"}).value(),
+      bpf::make_map({BPF_MAP_TYPE_RINGBUF, 0, 0, 1U << 19U, -1, "gate_attempts"}).value()};
+  std::vector<bpf_insn> code;
+  for (const net::Descriptor& map : maps) {
+    code.push_back({BPF_LD | BPF_DW, BPF_REG_1, BPF_PSEUDO_MAP_FD, 0, map.get()});
+    code.push_back({});
+  }
+  code.push_back({BPF_ALU64 | BPF_MOV, BPF_REG_0, 0, 0, 0});
+  code.push_back({BPF_JMP | BPF_EXIT, 0, 0, 0, 0});
+  const net::Descriptor program =
+      bpf::load_program({BPF_PROG_TYPE_CGROUP_DEVICE, BPF_CGROUP_DEVICE, "daymark_gate"}, code)
+          .value();
+  const net::Descriptor group(::open(directory.c_str(), O_RDONLY | O_CLOEXEC));
+  EXPECT_TRUE(bpf::put_program({group.get(), BPF_CGROUP_DEVICE}, program.get()));
+  return std::move(maps.front());
+}
+
+TEST_F(KernelGateTest, GateOfAnEarlierVersionGetsTheNewProgramAndKeepsItsPermits) {
+  ASSERT_TRUE(remove_gate(settings_));
+  const net::Descriptor permits = attach_released_gate(group_->directory());
+  const GroupId group = *id_of_group(group_->directory());
+  const std::uint64_t never = UINT64_MAX;
+  ASSERT_TRUE(bpf::put_value(permits.get(), &group, &never));
+  EXPECT_EQ(opened(), EPERM);
+
+  gate_ = KernelGate::open(settings_).value();
+  EXPECT_EQ(programs(), 1U);
+  EXPECT_EQ(opened(), 0);
+  ASSERT_TRUE(bpf::remove_value(permits.get(), &group));
+  EXPECT_EQ(opened(), EPERM);
+}
+
+TEST_F(KernelGateTest, AttemptsIdentifyTheProcessAndAreReportedOnce) {
   EXPECT_EQ(opened(), EPERM);
   gate_ = *KernelGate::open(settings_);
   const auto seen = gate_->attempts();
@@ -81,14 +122,14 @@ TEST_F(KernelGateTest, AttemptsSayWhoAndWhatAndAreToldOnce) {
   const Attempt& attempt = seen->list.front();
   EXPECT_EQ(attempt.process, static_cast<std::uint32_t>(process_->id()));
   EXPECT_EQ(attempt.user, 65534U);
-  EXPECT_EQ(attempt.device, stand_in);
-  EXPECT_EQ(attempt.group, *id_of_group(group_->folder()));
+  EXPECT_EQ(attempt.device, mock_gpu);
+  EXPECT_EQ(attempt.group, *id_of_group(group_->directory()));
   EXPECT_FALSE(attempt.name.empty());
   EXPECT_TRUE(attempt.refused);
   EXPECT_TRUE(gate_->attempts()->list.empty());
 }
 
-TEST_F(KernelGateTest, AttemptsThatFindNoRoomAreCountedOnce) {
+TEST_F(KernelGateTest, DroppedAttemptsAreCountedOnce) {
   constexpr std::size_t tries = 10'000;
   for (std::size_t i = 0; i < tries; ++i)
     ASSERT_EQ(opened(), EPERM);
@@ -101,7 +142,7 @@ TEST_F(KernelGateTest, AttemptsThatFindNoRoomAreCountedOnce) {
   EXPECT_EQ(gate_->attempts()->lost, 0U);
 }
 
-TEST_F(KernelGateTest, HoldPutsItBackAndRemovalTakesItAway) {
+TEST_F(KernelGateTest, RemovalDetachesAndHoldReattaches) {
   EXPECT_EQ(gate_->hold(), 0U);
   EXPECT_EQ(remove_gate(settings_), settings_.groups);
   EXPECT_EQ(opened(), 0);
@@ -110,7 +151,7 @@ TEST_F(KernelGateTest, HoldPutsItBackAndRemovalTakesItAway) {
   EXPECT_EQ(opened(), EPERM);
 }
 
-TEST_F(KernelGateTest, PermitsThatRanOutMakeRoomForOthers) {
+TEST_F(KernelGateTest, ExpiredPermitsMakeRoomForOthers) {
   for (std::uint64_t group = 1; group <= 20'000; ++group)
     ASSERT_TRUE(gate_->permit({group << 40U}, Millis{1})) << group;
   const auto view = view_gate(settings_);
@@ -118,7 +159,7 @@ TEST_F(KernelGateTest, PermitsThatRanOutMakeRoomForOthers) {
   EXPECT_LT(view->permits.size(), 20'000U);
 }
 
-TEST_F(KernelGateTest, GroupsAndPinsThatAreNotThereAreNamed) {
+TEST_F(KernelGateTest, MissingCgroupsAndPinsAreErrors) {
   settings_.groups = {"daymark-none"};
   EXPECT_EQ(KernelGate::open(settings_).error().error.code, errc::enforce_group);
   settings_.pins = "/tmp/daymark-none";

@@ -27,7 +27,7 @@ struct MapSpec {
   const char* name = "daymark";  ///< At most 15 letters, digits and underscores.
 };
 
-[[nodiscard]] Outcome<net::Descriptor> make_map(const MapSpec& shape);
+[[nodiscard]] Outcome<net::Descriptor> make_map(const MapSpec& spec);
 
 /// Creates a map that stores one value per socket. Accepted sockets inherit the listener's value.
 [[nodiscard]] Outcome<net::Descriptor> make_socket_storage(std::uint32_t value_size);
@@ -38,7 +38,7 @@ struct ProgramSpec {
   const char* name = "daymark";
 };
 
-[[nodiscard]] Outcome<net::Descriptor> load_program(const ProgramSpec& shape,
+[[nodiscard]] Outcome<net::Descriptor> load_program(const ProgramSpec& spec,
                                                     std::span<const bpf_insn> code);
 
 /// Attaches a program to a cgroup and its descendants, and returns the link. The program is

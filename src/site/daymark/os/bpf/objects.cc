@@ -1,83 +1,53 @@
 #include "daymark/os/bpf/objects.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdio>
-#include <string_view>
+#include <cstring>
+
+#include <unistd.h>
 
 #include "daymark/os/bpf/call_internal.h"
 
 namespace daymark::bpf {
 
-namespace {
-
-/// More than any program of ours has.
-constexpr std::size_t maps_max = 64;
-
-template <class Info>
-Outcome<void> read_facts(int object, Info& out) {
-  bpf_attr attributes = plain_attributes();
-  attributes.info.bpf_fd = static_cast<std::uint32_t>(object);
-  attributes.info.info_len = sizeof out;
-  attributes.info.info = address_of(&out);
-  return done(call_bpf(BPF_OBJ_GET_INFO_BY_FD, attributes), "BPF_OBJ_GET_INFO_BY_FD");
-}
-
-template <std::size_t N>
-std::string name_of(const char (&name)[N]) {  // NOLINT(modernize-avoid-c-arrays)
-  const std::string_view all(name, N);
-  return std::string(all.substr(0, all.find('\0')));
-}
-
-}  // namespace
-
-Outcome<ProgramInfo> facts_of_program(int program) {
-  std::array<std::uint32_t, maps_max> maps{};
+Outcome<ProgramInfo> program_info(int program) {
+  constexpr std::uint32_t maps_max = 64;  // The kernel's limit for one program.
+  ProgramInfo out;
+  out.maps.resize(maps_max);
   bpf_prog_info info{};
   info.nr_map_ids = maps_max;
-  info.map_ids = address_of(maps.data());
-  DAYMARK_CHECK(read_facts(program, info));
-  ProgramInfo out;
+  info.map_ids = reinterpret_cast<std::uintptr_t>(out.maps.data());
+  DAYMARK_CHECK(read_object_info(program, info));
   out.id = info.id;
-  out.name = name_of(info.name);
-  std::memcpy(&out.tag, info.tag, sizeof out.tag);
-  const std::size_t count = std::min<std::size_t>(info.nr_map_ids, maps_max);
-  out.maps.assign(maps.begin(), maps.begin() + static_cast<std::ptrdiff_t>(count));
+  out.name = &info.name[0];
+  std::memcpy(&out.tag, &info.tag[0], sizeof out.tag);
+  out.maps.resize(std::min(info.nr_map_ids, maps_max));
   return out;
 }
 
-Outcome<MapInfo> facts_of_map(int map) {
+Outcome<MapInfo> map_info(int map) {
   bpf_map_info info{};
-  DAYMARK_CHECK(read_facts(map, info));
-  return MapInfo{name_of(info.name), info.key_size, info.value_size, info.max_entries};
+  DAYMARK_CHECK(read_object_info(map, info));
+  return MapInfo{&info.name[0], info.key_size, info.value_size, info.max_entries};
 }
 
 Outcome<net::Descriptor> open_program(std::uint32_t id) {
-  bpf_attr attributes = plain_attributes();
-  attributes.prog_id = id;
-  return opened(call_bpf(BPF_PROG_GET_FD_BY_ID, attributes), "BPF_PROG_GET_FD_BY_ID");
+  return descriptor_or_error(bpf_prog_get_fd_by_id(id), "BPF_PROG_GET_FD_BY_ID");
 }
 
 Outcome<net::Descriptor> open_map(std::uint32_t id) {
-  bpf_attr attributes = plain_attributes();
-  attributes.map_id = id;
-  return opened(call_bpf(BPF_MAP_GET_FD_BY_ID, attributes), "BPF_MAP_GET_FD_BY_ID");
+  return descriptor_or_error(bpf_map_get_fd_by_id(id), "BPF_MAP_GET_FD_BY_ID");
 }
 
 Outcome<void> pin(int object, const std::string& path) {
-  const std::string beside = path + "-new";  // a bpffs takes no dots
-  ::unlink(beside.c_str());
-  bpf_attr attributes = plain_attributes();
-  attributes.pathname = address_of(beside.c_str());
-  attributes.bpf_fd = static_cast<std::uint32_t>(object);
-  DAYMARK_CHECK(done(call_bpf(BPF_OBJ_PIN, attributes), "BPF_OBJ_PIN"));
-  return done(std::rename(beside.c_str(), path.c_str()), "BPF_OBJ_PIN");
+  const std::string temporary = path + "-new";  // A BPF file system does not allow dots in names.
+  ::unlink(temporary.c_str());
+  DAYMARK_CHECK(success_or_error(bpf_obj_pin(object, temporary.c_str()), "BPF_OBJ_PIN"));
+  return success_or_error(std::rename(temporary.c_str(), path.c_str()), "BPF_OBJ_PIN");
 }
 
 Outcome<net::Descriptor> open_pinned(const std::string& path) {
-  bpf_attr attributes = plain_attributes();
-  attributes.pathname = address_of(path.c_str());
-  return opened(call_bpf(BPF_OBJ_GET, attributes), "BPF_OBJ_GET");
+  return descriptor_or_error(bpf_obj_get(path.c_str()), "BPF_OBJ_GET");
 }
 
 }  // namespace daymark::bpf

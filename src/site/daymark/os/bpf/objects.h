@@ -18,7 +18,7 @@ struct ProgramInfo {
   std::vector<std::uint32_t> maps;  ///< The IDs of its maps, in unspecified order.
 };
 
-[[nodiscard]] Outcome<ProgramInfo> facts_of_program(int program);
+[[nodiscard]] Outcome<ProgramInfo> program_info(int program);
 
 struct MapInfo {
   std::string name;
@@ -27,7 +27,7 @@ struct MapInfo {
   std::uint32_t entries = 0;
 };
 
-[[nodiscard]] Outcome<MapInfo> facts_of_map(int map);
+[[nodiscard]] Outcome<MapInfo> map_info(int map);
 
 [[nodiscard]] Outcome<net::Descriptor> open_program(std::uint32_t id);
 [[nodiscard]] Outcome<net::Descriptor> open_map(std::uint32_t id);
@@ -35,5 +35,15 @@ struct MapInfo {
 /// Keeps a program or map loaded until the file is removed. Replaces an existing pin atomically.
 [[nodiscard]] Outcome<void> pin(int object, const std::string& path);
 [[nodiscard]] Outcome<net::Descriptor> open_pinned(const std::string& path);
+
+// Names from version 0.2.
+
+[[nodiscard]] inline Outcome<ProgramInfo> facts_of_program(int program) {
+  return program_info(program);
+}
+
+[[nodiscard]] inline Outcome<MapInfo> facts_of_map(int map) {
+  return map_info(map);
+}
 
 }  // namespace daymark::bpf

@@ -15,27 +15,18 @@ namespace daymark::bpf {
 /// next reader continues from there, even in another process.
 class RingReader {
  public:
-  /// `size` is the map's number of entries, in bytes. Errors: errc::bpf_refused.
-  [[nodiscard]] static Outcome<RingReader> open(int map, std::size_t size);
+  /// `size` is ignored, because libbpf gets it from the kernel. Errors: errc::bpf_refused.
+  [[nodiscard]] static Outcome<RingReader> open(int map, std::size_t size = 0);
 
   /// Calls `take` for each complete record and frees its space.
   void take_all(const std::function<void(std::span<const std::byte>)>& take);
 
  private:
-  /// Memory that is shared with the kernel.
-  struct Unmap {
-    std::size_t size = 0;
-    void operator()(std::byte* memory) const;
-  };
+  struct State;
 
-  using Mapping = std::unique_ptr<std::byte, Unmap>;
+  RingReader() = default;
 
-  RingReader(Mapping read, Mapping written, std::size_t size)
-      : read_(std::move(read)), written_(std::move(written)), size_(size) {}
-
-  Mapping read_;     ///< how far this side is
-  Mapping written_;  ///< how far the kernel is; a page behind it the records, twice in a row
-  std::size_t size_;
+  std::shared_ptr<State> state_;
 };
 
 }  // namespace daymark::bpf

@@ -15,7 +15,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-class HostWordsTest : public ::testing::Test {
+class EgressHostFilesTest : public ::testing::Test {
  protected:
   void SetUp() override {
     const auto* const test = ::testing::UnitTest::GetInstance()->current_test_info();
@@ -38,7 +38,7 @@ class HostWordsTest : public ::testing::Test {
   std::string root;
 };
 
-TEST_F(HostWordsTest, ProcessesAreNamedButNotTheirArguments) {
+TEST_F(EgressHostFilesTest, ProcessesAreNamedButNotTheirArguments) {
   put("/proc/7/comm", "kworker/0:1\n");
   put("/proc/7/cmdline", "python3\0--password=secret");
   put("/proc/7/cgroup", "4:memory:/old\n0::/system.slice/x.service\n");
@@ -63,7 +63,7 @@ TEST_F(HostWordsTest, ProcessesAreNamedButNotTheirArguments) {
   EXPECT_EQ(processes.program_of(8, "curl"), "");
 }
 
-TEST_F(HostWordsTest, InterfacesCountWhatIsNew) {
+TEST_F(EgressHostFilesTest, InterfacesReportBytesSinceTheLastCall) {
   const std::string titles =
       "Inter-|   Receive                                                |  Transmit\n"
       " face |bytes packets errs drop fifo frame compressed multicast|bytes packets errs\n";
@@ -92,7 +92,7 @@ TEST_F(HostWordsTest, InterfacesCountWhatIsNew) {
   EXPECT_EQ(found[1].bytes, 100U);
 }
 
-TEST_F(HostWordsTest, GroupsAreNamedByTheirId) {
+TEST_F(EgressHostFilesTest, GroupsAreNamedByTheirId) {
   fs::create_directories(root + "/system.slice/ssh.service");
   const auto id_of = [&](const std::string& path) {
     struct stat about{};
@@ -111,12 +111,14 @@ TEST_F(HostWordsTest, GroupsAreNamedByTheirId) {
   EXPECT_EQ(find_group_root(root + "/none"), "");
 }
 
-TEST(ShownName, HoldsNothingThatSteersATerminal) {
+TEST(ShownName, ReplacesControlCharacters) {
   EXPECT_EQ(shown_name("kworker/0:1", 15), "kworker/0:1");
   EXPECT_EQ(shown_name("a\x1b[2J\n", 15), "a?[2J?");
   EXPECT_EQ(shown_name("训练", 15), "训练");
-  EXPECT_EQ(shown_name("训练", 5), "训");  // not half a character
-  EXPECT_EQ(shown_name("\xC2\x9B", 5), "??");
+  EXPECT_EQ(shown_name("训练", 5), "训");        // not half a character
+  EXPECT_EQ(shown_name("训\xE7\xBB", 5), "训");  // The kernel has already cut this name.
+  EXPECT_EQ(shown_name("\xC2\x9B", 5), "?");
+  EXPECT_EQ(shown_name("训\xFF", 5), "训?");
   EXPECT_EQ(shown_name("\xFFx", 5), "?x");
 }
 

@@ -1,31 +1,46 @@
-#include "daymark/audit/egress/kernel_programs.h"
+// The egress counters as assembled instructions. One program records the owner of each socket, and
+// the other counts its packets. Daymark itself loads audit/egress/egress_counters.bpf.c; this
+// header remains for code that was written for version 0.2.
+#pragma once
 
 #include <cstddef>
+#include <vector>
 
 #include <netinet/in.h>
 
 #include "daymark/audit/egress/kernel_flow.h"
+#include "daymark/bpf/code.h"
 
 namespace daymark::egress {
 
-namespace {
+/// File descriptors for the programs' maps.
+struct KernelMaps {
+  int owners;  ///< A KernelOwner per socket, inherited by accepted sockets.
+  int flows;   ///< An array with one entry: the active map from KernelFlowKey to KernelFlowSum.
+  int totals;  ///< A KernelFlowSum for each KernelTotal.
+};
+
+/// The socket operation at which the owner is recorded.
+enum class Moment : unsigned char { create, connect, send };
+
+namespace assembler {
 
 using enum bpf::Register;
 using enum bpf::Width;
 using bpf::Cell;
 
-constexpr std::int32_t pass = 1;
+inline constexpr std::int32_t pass = 1;
 
 constexpr std::int16_t at(std::size_t offset) {
   return static_cast<std::int16_t>(offset);
 }
 
 /// Offsets from the top of the stack.
-constexpr std::int16_t key_at = -at(sizeof(KernelFlowKey));
-constexpr std::int16_t sum_at = key_at - at(sizeof(KernelFlowSum));
+inline constexpr std::int16_t key_at = -at(sizeof(KernelFlowKey));
+inline constexpr std::int16_t sum_at = key_at - at(sizeof(KernelFlowSum));
 /// A buffer for the IP header without options, and later for the two ports.
-constexpr std::int16_t header_at = sum_at - 40;
-constexpr std::int16_t index_at = header_at - 8;
+inline constexpr std::int16_t header_at = sum_at - 40;
+inline constexpr std::int16_t index_at = header_at - 8;
 
 constexpr Cell in_key(std::size_t offset) {
   return {frame, static_cast<std::int16_t>(key_at + at(offset))};
@@ -251,9 +266,7 @@ class CountWriter {
   bpf::Code::Label unheld_ = code_.label();
 };
 
-}  // namespace
-
-std::vector<bpf_insn> owner_program(const KernelMaps& maps, Moment moment) {
+inline std::vector<bpf_insn> write_owner_program(const KernelMaps& maps, Moment moment) {
   bpf::Code code;
   const auto done = code.label();
   if (moment == Moment::create) {
@@ -284,8 +297,16 @@ std::vector<bpf_insn> owner_program(const KernelMaps& maps, Moment moment) {
   return code.finish();
 }
 
-std::vector<bpf_insn> count_program(const KernelMaps& maps) {
-  return CountWriter(maps).write();
+}  // namespace assembler
+
+/// Returns the program for BPF_CGROUP_INET_SOCK_CREATE or for the connect and sendmsg hooks.
+[[nodiscard]] inline std::vector<bpf_insn> owner_program(const KernelMaps& maps, Moment moment) {
+  return assembler::write_owner_program(maps, moment);
+}
+
+/// Returns the program for BPF_CGROUP_INET_EGRESS.
+[[nodiscard]] inline std::vector<bpf_insn> count_program(const KernelMaps& maps) {
+  return assembler::CountWriter(maps).write();
 }
 
 }  // namespace daymark::egress
