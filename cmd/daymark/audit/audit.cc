@@ -5,6 +5,7 @@
 #include "common/commands.h"
 #include "common/data_files.h"
 
+#include "daymark/audit/egress/record_file.h"
 #include "daymark/audit/errors.h"
 #include "daymark/audit/host_audit.h"
 #include "daymark/base/file.h"
@@ -51,7 +52,7 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
   DAYMARK_TRY(sources.management, audit::read_management(function_text, functions));
   std::optional<egress::SignedRecord> egress;
   if (!options.egress.empty()) {
-    DAYMARK_TRY(egress, read_egress_record(options.egress));
+    DAYMARK_TRY(egress, egress::read_record_file(options.egress));
     sources.egress = &egress->record;
   }
   sources.now = session.clock()->now();

@@ -1,33 +1,25 @@
 #include "audit/egress.h"
 
-#include <array>
-#include <filesystem>
-
 #include "common/arguments.h"
 #include "common/signers.h"
 #include "common/stop_flag.h"
 #include <fmt/format.h>
-#include <unistd.h>
 
-#include "daymark/audit/egress/cgroup_names.h"
 #include "daymark/audit/egress/kernel_source.h"
 #include "daymark/audit/egress/polling_source.h"
+#include "daymark/audit/egress/record_file.h"
 #include "daymark/audit/egress/recording.h"
-#include "daymark/audit/egress/shown_name.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_print.h"
 #include "daymark/net/signals.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::cli {
 
 namespace {
-
-namespace fs = std::filesystem;
-
-constexpr const char* own_key = "egress";
 
 struct EgressOptions {
   std::string span = "24h";
@@ -40,67 +32,35 @@ struct EgressOptions {
   std::string csv;
 };
 
-std::string host_name() {
-  std::array<char, 256> out{};
-  return ::gethostname(out.data(), out.size() - 1) == 0 ? egress::shown_name(out.data(), 255) : "";
-}
-
-/// Checks the directory now, because otherwise the error would appear only after recording has
-/// started.
-Outcome<std::string> record_folder(const std::string& record) {
-  const fs::path folder = fs::absolute(record).parent_path();
-  std::error_code none;
-  if (!fs::is_directory(folder, none)) {
-    return refuse(errc::file_not_written, record, "there is no directory " + folder.string());
-  }
-  return folder.string();
-}
-
-/// Returns the key file next to the record, and creates it if necessary.
-Outcome<std::string> key_in(const std::string& folder, const Session& session) {
-  std::string file = folder + "/" + own_key + ".key";
-  std::error_code none;
-  if (fs::exists(file, none)) return file;
+/// Returns --key, or else the key next to the record.
+Outcome<std::string> signing_key(const EgressOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::string directory, egress::record_directory(options.out));
+  if (!options.key.empty()) return options.key;
   crypto::SystemRandom random;
-  DAYMARK_CHECK(crypto::write_keys(crypto::generate_keys(own_key, random), folder));
-  session.log(
-      fmt::format("created {0}/{1}.key to sign the record. Keep it secret, and give {1}.pub to "
-                  "anyone who verifies the record.",
-                  folder, own_key));
-  return file;
-}
-
-/// What stands in the file already, so that a gap shows; else a new record.
-Outcome<egress::Record> record_to_go_on(const EgressOptions& options, egress::Record fresh,
-                                        const crypto::PublicKey& key, UnixMillis now) {
-  std::error_code none;
-  if (!fs::exists(options.out, none)) return fresh;
-  DAYMARK_TRY(egress::SignedRecord before, read_egress_record(options.out));
-  if (before.key != key) return refuse(errc::egress_other_key, options.out);
-  if (before.record.group != fresh.group) return refuse(errc::egress_other_scope, options.out);
-  const UnixMillis end = before.record.periods.front().from + before.record.asked;
-  if (end <= now) return refuse(errc::egress_finished, options.out);
-  return std::move(before.record);
+  DAYMARK_TRY(const egress::RecordKey key, egress::ensure_record_key(directory, random));
+  if (key.is_new) {
+    session.log(
+        fmt::format("created {} to sign the record. Keep it secret, and give egress.pub to "
+                    "anyone who verifies the record.",
+                    key.file));
+  }
+  return key.file;
 }
 
 /// Prefers eBPF and falls back to polling, which cannot be limited to one cgroup.
 Outcome<std::unique_ptr<egress::Source>> open_source(const EgressOptions& options,
                                                      const Session& session) {
   if (options.only_tables) return egress::open_table_source();
-  auto counted = egress::open_kernel_source({egress::find_group_root(), options.group});
+  auto counted = egress::open_kernel_source({os::cgroup_mount(), options.group});
   if (counted || !options.group.empty()) return counted;
   session.log(describe(counted.error(), session.language()));
   session.log("polling the machine's TCP sockets once a second instead, which records less detail");
   return egress::open_table_source();
 }
 
-/// Validates the options and returns an empty record for them, without side effects.
-Outcome<egress::Record> plan_of(const EgressOptions& options) {
-  egress::Record out;
-  out.host = host_name();
-  out.group = egress::shown_name(options.group, egress::unit_size_max);
-  DAYMARK_TRY(out.asked, duration_argument("--for", options.span));
-  if (out.asked > Millis{0}) return out;
+Outcome<Millis> recording_duration(const EgressOptions& options) {
+  DAYMARK_TRY(const Millis out, duration_argument("--for", options.span));
+  if (out > Millis{0}) return out;
   return refuse(errc::usage_wrong, "--for",
                 "The duration must be greater than zero, such as 24h, not " + options.span);
 }
@@ -112,13 +72,13 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
   const std::unique_ptr<Clock> clock = session.clock();
   egress::Recording how;
   DAYMARK_TRY(how.save_every, duration_argument("--save-every", options.save_every));
-  DAYMARK_TRY(egress::Record record, plan_of(options));
-  DAYMARK_TRY(std::string key, record_folder(options.out));
-  DAYMARK_TRY(key, options.key.empty() ? key_in(key, session) : options.key);
+  DAYMARK_TRY(const Millis duration, recording_duration(options));
+  DAYMARK_TRY(const std::string key, signing_key(options, session));
   Signers signers;
   DAYMARK_TRY(const auto signer, signers.open(key));
-  DAYMARK_TRY(record,
-              record_to_go_on(options, std::move(record), signer->public_key(), clock->now()));
+  DAYMARK_TRY(egress::Record record,
+              egress::resume_record(options.out, egress::new_record(options.group, duration),
+                                    signer->public_key(), clock->now()));
   egress::Recorder recorder(std::move(record));
   how.open = [&] {
     auto source = open_source(options, session);
@@ -140,15 +100,15 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
 }
 
 Outcome<Exit> show_egress(const EgressOptions& options, const Session& session) {
-  DAYMARK_TRY(const egress::SignedRecord record, read_egress_record(options.show));
+  DAYMARK_TRY(const egress::SignedRecord record, egress::read_record_file(options.show));
   if (!options.csv.empty()) DAYMARK_CHECK(write_text(options.csv, to_csv(record.record)));
   session.print_text(egress::to_json(record, session.language()),
                      egress::to_text(record, session.language()));
   return Exit::success;
 }
 
-Outcome<Exit> judge_egress(const std::string& file, const std::string& signer,
-                           const Session& session) {
+Outcome<Exit> verify_egress(const std::string& file, const std::string& signer,
+                            const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> content, read_file(file, egress::record_size_max));
   Result<egress::SignedRecord> record = egress::verify_record(content);
   if (record && !signer.empty()) {
@@ -174,11 +134,6 @@ Outcome<Exit> judge_egress(const std::string& file, const std::string& signer,
 }
 
 }  // namespace
-
-Outcome<egress::SignedRecord> read_egress_record(const std::string& file) {
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(file, egress::record_size_max));
-  return about(egress::verify_record(content), file);
-}
 
 void add_audit_egress(CLI::App& family, Session& session) {
   auto options = std::make_shared<EgressOptions>();
@@ -235,7 +190,7 @@ void add_verify_egress(CLI::App& family, Session& session) {
   command->add_option("--signer", *signer, "Public key file of the signer that you trust");
   command->footer("Example: daymark verify egress egress.record --signer egress.pub");
   session.on_run(*command,
-                 [file, signer, &session] { return judge_egress(*file, *signer, session); });
+                 [file, signer, &session] { return verify_egress(*file, *signer, session); });
 }
 
 }  // namespace daymark::cli

@@ -10,8 +10,8 @@ namespace daymark::audit {
 
 namespace {
 
-void note(LevelReadiness& level, bool there, std::string present, std::string missing) {
-  if (there) {
+void note(LevelReadiness& level, bool is_met, std::string present, std::string missing) {
+  if (is_met) {
     level.present.push_back(std::move(present));
   } else {
     level.missing.push_back(std::move(missing));
@@ -28,11 +28,11 @@ LevelReadiness declared_level(const HostAudit& audit) {
   note(out, any,
        fmt::format("the driver lists {} GPUs, and the PCI bus has {}", audit.nvml.devices.size(),
                    audit.files.accelerators.size()),
-       "no NVIDIA GPU was found, so there is nothing to declare");
+       "no NVIDIA GPU was found, so is_met is nothing to declare");
   return out;
 }
 
-const std::string& reason_of_silence(const HostAudit& audit) {
+const std::string& no_device_reason(const HostAudit& audit) {
   static const std::string none = "none found";
   if (audit.nvml_problem.empty()) return none;
   return audit.nvml_cause.empty() ? audit.nvml_problem : audit.nvml_cause;
@@ -42,7 +42,7 @@ LevelReadiness signed_level(const HostAudit& audit) {
   LevelReadiness out{Level::host_signed, {}, {}};
   note(out, !audit.nvml.devices.empty(),
        "the driver reports device identities, which the host can sign",
-       fmt::format("the driver reports no device ({})", reason_of_silence(audit)));
+       fmt::format("the driver reports no device ({})", no_device_reason(audit)));
   return out;
 }
 
@@ -109,8 +109,8 @@ void add_version(HostAudit& out, const VulnerabilityList& list, std::string_view
       {std::string(component), version, find_vulnerabilities(list, component, version)});
 }
 
-void warn_if(HostAudit& out, bool holds, std::string sentence) {
-  if (holds) out.warnings.push_back(std::move(sentence));
+void warn_if(HostAudit& out, bool condition, std::string sentence) {
+  if (condition) out.warnings.push_back(std::move(sentence));
 }
 
 void add_warnings(HostAudit& out) {
@@ -136,9 +136,9 @@ void add_warnings(HostAudit& out) {
   warn_if(
       out, has_bank(files, "sha384") && !has_bank(files, "sha256"),
       "the TPM has no SHA-256 PCR bank, which `daymark governor run --tpm` needs to seal its key");
-  const bool counts =
+  const bool counts_differ =
       out.nvml_problem.empty() && out.nvml.devices.size() != files.accelerators.size();
-  warn_if(out, counts, "the driver and the PCI bus report different numbers of GPUs");
+  warn_if(out, counts_differ, "the driver and the PCI bus report different numbers of GPUs");
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Hosts of our own making: files below a folder, a library that answers as NVIDIA's would.
+// Audits mock hosts, which consist of a directory tree and a mock NVML library.
 #include "daymark/audit/host_audit.h"
 
 #include <filesystem>
@@ -40,7 +40,7 @@ class HostAuditTest : public ::testing::Test {
     ASSERT_TRUE(write_text(root + path, content));
   }
 
-  /// A machine with all that L2 asks for.
+  /// Creates a machine that meets all requirements of L2.
   void put_good_host() const {
     put(secure_boot, std::string_view("\6\0\0\0\1", 5));
     put("/sys/kernel/iommu_groups/0/type", "DMA\n");
@@ -141,12 +141,12 @@ TEST_F(HostAuditTest, Switches) {
   EXPECT_TRUE(warns("tpmlog_form"));
 }
 
-TEST_F(HostAuditTest, ARefusalOfTheDriverIsNamed) {
+TEST_F(HostAuditTest, NvmlErrorIsExplained) {
   EXPECT_NE(nvml_cause(9).find("kernel module is not loaded"), std::string::npos);
   EXPECT_NE(nvml_cause(18).find("different versions"), std::string::npos);
   EXPECT_NE(nvml_cause(999).find("code 999"), std::string::npos);
   sources.nvml = DAYMARK_TEST_NVML;
-  // The library of a machine whose description is not there refuses to start, with code 2.
+  // Without its description file, the mock library fails to initialise with code 2.
   ::setenv("DAYMARK_FAKE_NVML", (root + "/none").c_str(), 1);  // NOLINT(concurrency-mt-unsafe)
   const HostAudit audit = audit_host(sources);
   ::unsetenv("DAYMARK_FAKE_NVML");  // NOLINT(concurrency-mt-unsafe)
@@ -162,7 +162,7 @@ TEST_F(HostAuditTest, WhatAnOldKernelDoesNotShowIsUnknown) {
   put("/proc/sys/kernel/osrelease", "5.4.0-200-generic\n");
   const HostAudit audit = audit_host(sources);
   const LevelReadiness& level = audit.levels[2];
-  EXPECT_EQ(audit.files.tpm_version, "2");  // only such a TPM has a resource manager's device
+  EXPECT_EQ(audit.files.tpm_version, "2");  // Only a TPM 2.0 has a resource manager device.
   EXPECT_FALSE(level.reachable());
   EXPECT_TRUE(level.missing.empty()) << ::testing::PrintToString(level.missing);
   ASSERT_EQ(level.unknown.size(), 1U);
@@ -196,7 +196,7 @@ TEST_F(HostAuditTest, Sha1AloneIsNoL2) {
   EXPECT_EQ(audit_host(sources).levels[2].missing.size(), 2U);
 }
 
-TEST_F(HostAuditTest, VersionsAreHeldAgainstTheList) {
+TEST_F(HostAuditTest, VersionsAreComparedWithTheList) {
   const auto matches = [&](std::string_view component, std::string_view version) {
     return find_vulnerabilities(sources.vulnerabilities, component, version).matches.size();
   };
@@ -282,7 +282,7 @@ TEST(Vulnerabilities, ListsOfOtherShapesAreRefused) {
   EXPECT_EQ(with(branch, branch + R"(, "more": "")"), "audit_list");
 }
 
-TEST(Vulnerabilities, BeginSomewhere) {
+TEST(Vulnerabilities, RespectTheFirstAffectedVersion) {
   const auto list = parse_vulnerabilities(
       R"({"as_of":"2026-12-24","entries":[{"component":"vllm","branch":"","from":"0.8.3",
           "before":"0.14.1","ids":["CVE-2026-22778"],"published":"2026-02-02","what":"It leaks.",
@@ -305,10 +305,10 @@ TEST(Vulnerabilities, NameWhatIsWrong) {
     const auto read = read_vulnerabilities(text, "list.json");
     return read ? std::string("ok") : read.error().subject + ": " + read.error().detail;
   };
-  EXPECT_EQ(said("2025-10-10", "10/10/2025"),
-            "list.json: entry 1: published is \"10/10/2025\", not a date such as 2026-01-31");
-  EXPECT_EQ(said("\"branch\"", "\"line\""),
-            "list.json: entry 1: branch is missing or is not a string");
+  EXPECT_EQ(
+      said("2025-10-10", "10/10/2025"),
+      "list.json: entry 1: \"published\" must be a date such as 2026-01-31, not \"10/10/2025\"");
+  EXPECT_EQ(said("\"branch\"", "\"line\""), "list.json: entry 1: \"branch\" is missing");
   EXPECT_TRUE(said("]\n}", "],\n}").starts_with("list.json: line "));
 }
 

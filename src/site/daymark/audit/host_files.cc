@@ -13,10 +13,10 @@ namespace {
 constexpr std::string_view efi_global = "-8be4df61-93ca-11d2-aa0d-00e098032b8c";
 
 std::vector<PciAccelerator> read_accelerators(const RootReader& root) {
-  const std::string folder = "/sys/bus/pci/devices";
+  const std::string directory = "/sys/bus/pci/devices";
   std::vector<PciAccelerator> out;
-  for (const std::string& name : root.names(folder)) {
-    const std::string device = fmt::format("{}/{}", folder, name);
+  for (const std::string& name : root.names(directory)) {
+    const std::string device = fmt::format("{}/{}", directory, name);
     const bool nvidia = root.text(device + "/vendor") == "0x10de";
     if (!nvidia || !root.text(device + "/class").starts_with("0x03")) continue;
     out.push_back({name, root.text(device + "/device"), root.exists(device + "/iommu_group")});
@@ -44,7 +44,7 @@ std::string read_log_state(const RootReader& root) {
 }
 
 /// Returns the selected value, in brackets, from text such as "[none] integrity confidentiality".
-std::string chosen_of(const std::string& text) {
+std::string selected_value(const std::string& text) {
   const std::size_t open = text.find('[');
   const std::size_t close = text.find(']');
   if (open == std::string::npos || close == std::string::npos || close < open) return {};
@@ -64,14 +64,15 @@ std::vector<std::string> read_banks_of(const RootReader& root) {
 /// Linux 5.6 and later have tpm_version_major. On older kernels, the resource manager device or the
 /// ACPI description indicates TPM 2.0, and the capabilities file indicates TPM 1.x.
 std::string read_tpm_version(const RootReader& root) {
-  const std::string folder = "/sys/class/tpm/tpm0";
-  if (!root.exists(folder)) return {};
-  std::string stated = root.text(folder + "/tpm_version_major");
+  const std::string directory = "/sys/class/tpm/tpm0";
+  if (!root.exists(directory)) return {};
+  std::string stated = root.text(directory + "/tpm_version_major");
   if (!stated.empty()) return stated;
-  const bool second = root.exists("/dev/tpmrm0") ||
-                      root.text(folder + "/device/description").starts_with("TPM 2.0");
-  if (second) return "2";
-  return root.text(folder + "/device/caps").find("TCG version: 1.") != std::string::npos ? "1" : "";
+  const bool is_tpm2 = root.exists("/dev/tpmrm0") ||
+                       root.text(directory + "/device/description").starts_with("TPM 2.0");
+  if (is_tpm2) return "2";
+  return root.text(directory + "/device/caps").find("TCG version: 1.") != std::string::npos ? "1"
+                                                                                            : "";
 }
 
 }  // namespace
@@ -90,7 +91,7 @@ HostFiles read_host_files(const std::string& root) {
   out.tpm_banks = read_banks_of(reader);
   out.tpm_device = reader.exists("/dev/tpmrm0");
   out.event_log = read_log_state(reader);
-  out.lockdown = chosen_of(reader.text("/sys/kernel/security/lockdown"));
+  out.lockdown = selected_value(reader.text("/sys/kernel/security/lockdown"));
   out.ptrace_scope = reader.number("/proc/sys/kernel/yama/ptrace_scope");
   out.sysrq = reader.number("/proc/sys/kernel/sysrq");
   out.kexec_disabled = reader.number("/proc/sys/kernel/kexec_load_disabled");

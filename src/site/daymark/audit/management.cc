@@ -15,37 +15,37 @@ namespace daymark::audit {
 
 namespace {
 
-constexpr std::array unit_folders{"/etc/systemd/system", "/run/systemd/system",
-                                  "/usr/lib/systemd/system", "/lib/systemd/system"};
+constexpr std::array unit_directories{"/etc/systemd/system", "/run/systemd/system",
+                                      "/usr/lib/systemd/system", "/lib/systemd/system"};
 
 /// `pattern` must contain exactly one '*'.
-bool fits(const std::string& name, const std::string& pattern) {
+bool matches_pattern(const std::string& name, const std::string& pattern) {
   const std::size_t star = pattern.find('*');
   return name.size() + 1 >= pattern.size() && name.starts_with(pattern.substr(0, star)) &&
          name.ends_with(pattern.substr(star + 1));
 }
 
 /// Appends the entries of a directory that match one component of a path pattern.
-void add_fitting(const RootReader& root, const std::string& folder, const std::string& part,
+void add_matches(const RootReader& root, const std::string& directory, const std::string& part,
                  std::vector<std::string>& out) {
-  const std::string inside = folder + "/";
+  const std::string inside = directory + "/";
   if (!part.contains('*')) {
     if (root.has(inside + part)) out.push_back(inside + part);
     return;
   }
   for (const std::string& name : root.names(inside)) {
-    if (fits(name, part)) out.push_back(inside + name);
+    if (matches_pattern(name, part)) out.push_back(inside + name);
   }
 }
 
 /// Returns the existing paths that match a pattern. Each component may contain one '*'.
-std::vector<std::string> paths_like(const RootReader& root, const std::string& pattern) {
+std::vector<std::string> glob_paths(const RootReader& root, const std::string& pattern) {
   std::vector<std::string> out{""};
   std::istringstream parts(pattern.substr(1));
   for (std::string part; std::getline(parts, part, '/');) {
     std::vector<std::string> next;
-    for (const std::string& folder : out)
-      add_fitting(root, folder, part, next);
+    for (const std::string& directory : out)
+      add_matches(root, directory, part, next);
     out = std::move(next);
   }
   return out;
@@ -59,7 +59,7 @@ std::string kernel_name(const std::string& process) {
 class ManagementSearch {
  public:
   ManagementSearch(const std::string& root, const egress::Record* egress)
-      : root_(root), egress_(egress), processes_(read_process_ids(root_)) {}
+      : root_(root), proc_(root + "/proc"), egress_(egress), processes_(processes_by_name(proc_)) {}
 
   ManagementFinding look_for(const ManagementFunction& function) {
     ManagementFinding out;
@@ -70,7 +70,7 @@ class ManagementSearch {
     for (const PermittingSetting& one : function.settings)
       add_setting(one, out);
     for (const std::string& one : function.doors)
-      add_doors(one, out);
+      add_devices(one, out);
     for (const std::string& one : function.units)
       add_unit(one, out);
     for (const std::string& one : function.processes)
@@ -86,15 +86,15 @@ class ManagementSearch {
   }
 
   void add_files(const std::string& pattern, ManagementFinding& out) const {
-    for (const std::string& path : paths_like(root_, pattern))
+    for (const std::string& path : glob_paths(root_, pattern))
       note(out, ManagementState::present, path + " exists");
   }
 
-  void add_doors(const std::string& pattern, ManagementFinding& out) const {
-    for (const std::string& path : paths_like(root_, pattern)) {
+  void add_devices(const std::string& pattern, ManagementFinding& out) const {
+    for (const std::string& path : glob_paths(root_, pattern)) {
       note(out, ManagementState::permitted,
-           path + (root_.is_for_everybody(path) ? " can be opened by any user"
-                                                : " can be opened, but not by every user"));
+           path + (root_.is_world_accessible(path) ? " can be opened by any user"
+                                                   : " can be opened, but not by every user"));
     }
   }
 
@@ -109,17 +109,18 @@ class ManagementSearch {
 
   /// Returns true if a systemd target wants or requires the unit, so that it starts at boot.
   [[nodiscard]] bool is_wanted(const std::string& unit) const {
-    return std::ranges::any_of(unit_folders, [&](const std::string& folder) {
-      const std::vector<std::string> wants = paths_like(root_, folder + "/*.wants/" + unit);
-      return !wants.empty() || !paths_like(root_, folder + "/*.requires/" + unit).empty();
+    return std::ranges::any_of(unit_directories, [&](const std::string& directory) {
+      const std::vector<std::string> wants = glob_paths(root_, directory + "/*.wants/" + unit);
+      return !wants.empty() || !glob_paths(root_, directory + "/*.requires/" + unit).empty();
     });
   }
 
   void add_unit(const std::string& unit, ManagementFinding& out) const {
-    const bool is_there = std::ranges::any_of(unit_folders, [&](const std::string& folder) {
-      return !paths_like(root_, folder + "/" + unit).empty();
-    });
-    if (!is_there) return;
+    const bool is_installed =
+        std::ranges::any_of(unit_directories, [&](const std::string& directory) {
+          return !glob_paths(root_, directory + "/" + unit).empty();
+        });
+    if (!is_installed) return;
     if (root_.link("/etc/systemd/system/" + unit) == "/dev/null") {
       note(out, ManagementState::present, unit + " is masked and cannot be started");
     } else if (is_wanted(unit)) {
@@ -132,20 +133,17 @@ class ManagementSearch {
 
   void add_process(const std::string& name, ManagementFinding& out) const {
     const auto [begin, end] = processes_.equal_range(kernel_name(name));
-    std::vector<std::string> places;
+    if (begin == end) return;
+    std::set<std::string> listeners;
     bool is_readable = true;
     for (auto at = begin; at != end; ++at) {
-      RunningProcess process = read_process(root_, at->second);
-      places.insert(places.end(), process.listens.begin(), process.listens.end());
-      is_readable = is_readable && process.is_readable;
+      for (const ListeningAddress& listener : listening_addresses(proc_, at->second))
+        listeners.insert(describe_address(listener));
+      is_readable = is_readable && os::numbered_entries(proc_.path(at->second, "fd"));
     }
-    if (begin == end) return;
-    std::ranges::sort(places);
-    const auto again = std::ranges::unique(places);
-    places.erase(again.begin(), again.end());
-    if (!places.empty()) {
+    if (!listeners.empty()) {
       note(out, ManagementState::listening,
-           fmt::format("{} is running and listens on {}", name, fmt::join(places, " and ")));
+           fmt::format("{} is running and listens on {}", name, fmt::join(listeners, " and ")));
     } else {
       note(out, ManagementState::running,
            name + (is_readable ? " is running and accepts no TCP connections"
@@ -173,8 +171,9 @@ class ManagementSearch {
   }
 
   RootReader root_;
+  os::ProcFs proc_;
   const egress::Record* egress_;
-  std::multimap<std::string, std::string> processes_;  ///< Process IDs by name.
+  std::multimap<std::string, pid_t> processes_;  ///< Process IDs by name.
 };
 
 }  // namespace

@@ -2,138 +2,90 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "daymark/audit/errors.h"
-#include "daymark/base/json_source_internal.h"
+#include "daymark/base/json_node.h"
 
 namespace daymark::audit {
 
 namespace {
 
-using nlohmann::json;
-
 constexpr std::size_t functions_max = 1024;
 
-struct TextMember {
-  const char* name;
-  std::string ManagementFunction::* place;
-};
-
-struct ListMember {
-  const char* name;
-  std::vector<std::string> ManagementFunction::* place;
-};
-
-constexpr std::array texts{
-    TextMember{"name", &ManagementFunction::name}, TextMember{"of", &ManagementFunction::vendor},
-    TextMember{"kind", &ManagementFunction::kind}, TextMember{"can", &ManagementFunction::can},
-    TextMember{"shut", &ManagementFunction::shut}};
-constexpr std::array lists{ListMember{"processes", &ManagementFunction::processes},
-                           ListMember{"units", &ManagementFunction::units},
-                           ListMember{"files", &ManagementFunction::files},
-                           ListMember{"doors", &ManagementFunction::doors},
-                           ListMember{"sources", &ManagementFunction::sources}};
-
-/// Parses the list. Every error includes `subject` and the number of the entry.
-class ManagementReader {
- public:
-  explicit ManagementReader(std::string subject) : subject_(std::move(subject)) {}
-
-  Outcome<ManagementList> read(const json& all) {
-    ManagementList out;
-    const auto date = internal::text_member(all, "as_of");
-    constexpr std::size_t date_size = 10;
-    if (!date || date->size() != date_size) return bad("as_of must be a date such as 2026-01-31");
-    out.as_of = *date;
-    const auto entries = all.find("functions");
-    const bool good = entries != all.end() && entries->is_array() && all.size() == 2 &&
-                      entries->size() <= functions_max;
-    if (!good) return bad("the file must have exactly two fields: as_of, and the list functions");
-    for (const json& entry : *entries) {
-      ++number_;
-      DAYMARK_TRY(out.functions.emplace_back(), read_function(entry));
+Outcome<std::vector<PermittingSetting>> read_settings(const JsonNode& list) {
+  DAYMARK_TRY(const std::vector<JsonNode> items, list.items());
+  std::vector<PermittingSetting> out;
+  for (const JsonNode& item : items) {
+    PermittingSetting& setting = out.emplace_back();
+    const std::array fields{std::pair("file", &setting.file), std::pair("name", &setting.name),
+                            std::pair("value", &setting.value)};
+    for (const auto& [name, text] : fields) {
+      DAYMARK_TRY(const JsonNode field, item.at(name));
+      DAYMARK_TRY(*text, field.text());
     }
-    return out;
   }
+  return out;
+}
 
- private:
-  [[nodiscard]] std::unexpected<Failure> bad(const std::string& what) const {
-    return refuse(errc::audit_management, subject_,
-                  number_ == 0 ? what : fmt::format("entry {}: {}", number_, what));
+Outcome<ManagementFunction> read_function(const JsonNode& entry) {
+  ManagementFunction out;
+  const std::array texts{std::pair("name", &out.name), std::pair("of", &out.vendor),
+                         std::pair("kind", &out.kind), std::pair("can", &out.can),
+                         std::pair("shut", &out.shut)};
+  for (const auto& [name, text] : texts) {
+    DAYMARK_TRY(const JsonNode field, entry.at(name));
+    DAYMARK_TRY(*text, field.text());
+    if (text->empty()) return field.invalid("is empty");
   }
-
-  Outcome<ManagementFunction> read_function(const json& entry) {
-    ManagementFunction out;
-    std::size_t known = 0;
-    for (const TextMember& member : texts) {
-      auto text = internal::text_member(entry, member.name);
-      if (!text || text->empty())
-        return bad(fmt::format("{} is missing or is not a string", member.name));
-      out.*member.place = *std::move(text);
-      ++known;
-    }
-    for (const ListMember& member : lists) {
-      if (!entry.contains(member.name)) continue;
-      DAYMARK_TRY(out.*member.place, read_texts(entry[member.name], member.name));
-      ++known;
-    }
-    if (entry.contains("settings")) {
-      DAYMARK_TRY(out.settings, read_settings(entry["settings"]));
-      ++known;
-    }
-    if (known != entry.size()) return bad("it has an unknown field");
-    return checked(std::move(out));
+  const std::array lists{std::pair("processes", &out.processes), std::pair("units", &out.units),
+                         std::pair("files", &out.files), std::pair("doors", &out.doors),
+                         std::pair("sources", &out.sources)};
+  for (const auto& [name, list] : lists) {
+    const auto field = entry.find(name);
+    if (!field) continue;
+    DAYMARK_TRY(*list, field->texts());
   }
-
-  Outcome<ManagementFunction> checked(ManagementFunction entry) const {
-    const bool is_sourced =
-        !entry.sources.empty() && std::ranges::all_of(entry.sources, [](const std::string& one) {
-          return one.starts_with("https://");
-        });
-    if (!is_sourced) return bad("sources must be a list of https:// URLs");
-    const bool shows = !entry.processes.empty() || !entry.units.empty() || !entry.files.empty() ||
-                       !entry.doors.empty() || !entry.settings.empty();
-    if (!shows) {
-      return bad(
-          "it needs at least one of `processes`, `units`, `files`, `doors` and "
-          "`settings`");
-    }
-    return entry;
+  if (const auto settings = entry.find("settings")) {
+    DAYMARK_TRY(out.settings, read_settings(*settings));
   }
+  DAYMARK_CHECK(entry.has_only({"name", "of", "kind", "can", "shut", "processes", "units", "files",
+                                "doors", "settings", "sources"}));
 
-  Outcome<std::vector<std::string>> read_texts(const json& items, const char* name) const {
-    std::vector<std::string> out;
-    for (const json& item : items) {
-      if (!item.is_string()) return bad(fmt::format("{} must be a list of strings", name));
-      out.push_back(item.get<std::string>());
-    }
-    return out;
+  const auto is_https = [](const std::string& url) { return url.starts_with("https://"); };
+  if (out.sources.empty() || !std::ranges::all_of(out.sources, is_https)) {
+    return entry.error("sources must be a list of https:// URLs");
   }
-
-  Outcome<std::vector<PermittingSetting>> read_settings(const json& items) const {
-    std::vector<PermittingSetting> out;
-    for (const json& item : items) {
-      const auto file = internal::text_member(item, "file");
-      const auto name = internal::text_member(item, "name");
-      const auto value = internal::text_member(item, "value");
-      if (!file || !name || !value)
-        return bad("each setting needs the fields file, name and value");
-      out.push_back({*file, *name, *value});
-    }
-    return out;
+  const bool is_detectable = !out.processes.empty() || !out.units.empty() || !out.files.empty() ||
+                             !out.doors.empty() || !out.settings.empty();
+  if (!is_detectable) {
+    return entry.error(
+        "it needs at least one of `processes`, `units`, `files`, `doors` and `settings`");
   }
-
-  std::string subject_;
-  std::size_t number_ = 0;
-};
+  return out;
+}
 
 }  // namespace
 
 Outcome<ManagementList> read_management(std::string_view text, std::string subject) {
-  DAYMARK_TRY(const json all, internal::read_json(text, subject));
-  return ManagementReader(std::move(subject)).read(all);
+  constexpr std::size_t date_size = 10;
+  DAYMARK_TRY(const JsonDocument document,
+              JsonDocument::parse(text, {std::move(subject), errc::audit_management}));
+  const JsonNode root = document.root();
+  ManagementList out;
+  DAYMARK_TRY(const JsonNode date, root.at("as_of"));
+  DAYMARK_TRY(out.as_of, date.text());
+  if (out.as_of.size() != date_size) return date.must_be("a date such as 2026-01-31");
+  DAYMARK_CHECK(root.has_only({"as_of", "functions"}));
+  DAYMARK_TRY(const JsonNode functions, root.at("functions"));
+  DAYMARK_TRY(const std::vector<JsonNode> entries, functions.items(functions_max));
+  for (const JsonNode& entry : entries) {
+    const JsonNode labelled = entry.labelled(fmt::format("entry {}", out.functions.size() + 1));
+    DAYMARK_TRY(out.functions.emplace_back(), read_function(labelled));
+  }
+  return out;
 }
 
 }  // namespace daymark::audit

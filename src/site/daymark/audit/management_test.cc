@@ -1,4 +1,4 @@
-// Management functions of hosts of our own making: files below a folder.
+// Searches mock directory trees for management functions.
 #include "daymark/audit/management.h"
 
 #include <filesystem>
@@ -42,7 +42,7 @@ class ManagementTest : public ::testing::Test {
     return find_management(list.functions, root, egress);
   }
 
-  /// "state: sentence; sentence" of the only function that is found.
+  /// Returns the only finding as "state: sentence; sentence".
   [[nodiscard]] std::string only(const egress::Record* egress = nullptr) const {
     const auto all = found(egress);
     if (all.size() != 1) return std::to_string(all.size()) + " functions";
@@ -64,7 +64,7 @@ TEST_F(ManagementTest, AnEmptyHostShowsNone) {
   EXPECT_TRUE(found().empty());
 }
 
-TEST_F(ManagementTest, AProcessIsAskedWhereItListens) {
+TEST_F(ManagementTest, ListeningAddressesAreReported) {
   put("/proc/7/comm", "nv-hostengine\n");
   EXPECT_EQ(only(),
             "running: nv-hostengine is running; run this audit as root to see whether it listens;");
@@ -73,7 +73,7 @@ TEST_F(ManagementTest, AProcessIsAskedWhereItListens) {
   link("/proc/7/fd/5", "socket:[4711]");
   link("/proc/7/fd/6", "socket:[4712]");
   const std::string head = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when\n";
-  // Its own socket, one that it connected, and another process's.
+  // The table has its listening socket, a connected one, and another process's.
   put("/proc/7/net/tcp",
       head +
           "   0: 0100007F:15B3 00000000:0000 0A 00000000:00000000 00:00000000 00000000 0 0 4711 1\n"
@@ -97,7 +97,7 @@ TEST_F(ManagementTest, NamesOfProcessesAreCutAsTheKernelDoes) {
   EXPECT_TRUE(found().empty());
 }
 
-TEST_F(ManagementTest, AUnitStartsWithTheMachineOrNot) {
+TEST_F(ManagementTest, UnitStateIsReported) {
   put("/lib/systemd/system/rdc.service", "[Service]\n");
   EXPECT_EQ(only(), "present: rdc.service is installed but does not start automatically;");
   EXPECT_EQ(found()[0].shut.size(), 1U);
@@ -109,7 +109,7 @@ TEST_F(ManagementTest, AUnitStartsWithTheMachineOrNot) {
   EXPECT_EQ(only(), "present: rdc.service is masked and cannot be started;");
 }
 
-TEST_F(ManagementTest, DoorsSayForWhomTheyOpen) {
+TEST_F(ManagementTest, DevicePermissionsAreReported) {
   put("/dev/ipmi0", "");
   fs::permissions(root + "/dev/ipmi0", fs::perms::owner_read | fs::perms::owner_write);
   EXPECT_EQ(only(), "permitted: /dev/ipmi0 can be opened, but not by every user;");
@@ -117,7 +117,7 @@ TEST_F(ManagementTest, DoorsSayForWhomTheyOpen) {
   EXPECT_EQ(only(), "permitted: /dev/ipmi0 can be opened by any user;");
 }
 
-TEST_F(ManagementTest, PathsMayHaveAnythingInAPart) {
+TEST_F(ManagementTest, PathsMayContainWildcards) {
   put("/sys/kernel/debug/dri/0/name", "i915\n");
   put("/sys/kernel/debug/dri/1/amdgpu_regs2", "");
   put("/sys/firmware/dmi/entries/142-0/raw", "");
@@ -125,7 +125,7 @@ TEST_F(ManagementTest, PathsMayHaveAnythingInAPart) {
   EXPECT_EQ(found()[0].function.vendor, "AMD");
   put("/sys/firmware/dmi/entries/42-0/raw", "");
   EXPECT_EQ(found().size(), 2U);
-  EXPECT_EQ(found()[0].function.vendor, "AMD");  // what is open comes first
+  EXPECT_EQ(found()[0].function.vendor, "AMD");  // The most exposed comes first.
 }
 
 TEST_F(ManagementTest, SettingsPermitByTheirValue) {
@@ -135,7 +135,7 @@ TEST_F(ManagementTest, SettingsPermitByTheirValue) {
   EXPECT_EQ(only(), "permitted: /proc/driver/nvidia/params contains RmProfilingAdminOnly: 0;");
 }
 
-TEST_F(ManagementTest, WhatAProcessSentIsToldAlsoWhenItIsGone) {
+TEST_F(ManagementTest, TrafficOfAnExitedProcessIsReported) {
   egress::Record record;
   const egress::Address here{{192, 0, 2, 1}, false};
   const egress::Address there{{192, 0, 2, 2}, false};
@@ -156,11 +156,14 @@ TEST_F(ManagementTest, ListsOfOtherShapesAreRefused) {
     return read ? std::string("ok") : read.error().detail;
   };
   EXPECT_EQ(said("NVIDIA", "AMD"), "ok");
-  EXPECT_EQ(said("\"as_of\"", "\"date\""), "as_of must be a date such as 2026-01-31");
-  EXPECT_EQ(said("\"can\"", "\"may\""), "entry 1: can is missing or is not a string");
-  EXPECT_EQ(said("\"units\"", "\"services\""), "entry 1: it has an unknown field");
+  EXPECT_EQ(said("\"as_of\"", "\"date\""), "\"as_of\" is missing");
+  EXPECT_EQ(said("\"can\"", "\"may\""), "entry 1: \"can\" is missing");
+  EXPECT_EQ(said("\"units\"", "\"services\""),
+            "entry 1: \"services\" is not a known field; the fields are: name, of, kind, can, "
+            "shut, processes, units, files, doors, settings, sources");
   EXPECT_EQ(said("https://", "http://"), "entry 1: sources must be a list of https:// URLs");
-  EXPECT_EQ(said("[\"nv-hostengine\"]", "[1]"), "entry 1: processes must be a list of strings");
+  EXPECT_EQ(said("[\"nv-hostengine\"]", "[1]"),
+            "entry 1: \"processes[0]\" must be text in quotes, not 1");
   EXPECT_NE(said("\"functions\": [", "\"functions\": [,"), "ok");
   EXPECT_EQ(
       read_management(R"({"as_of":"2026-01-31","functions":[{"name":"a","of":"b","kind":"c",)"

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 
 namespace daymark::audit {
 
@@ -20,8 +21,7 @@ class RootReader {
   [[nodiscard]] std::string text(const std::string& path) const {
     auto content = read_text(root_ + path, text_size_max);
     if (!content) return {};
-    content->erase(content->find_last_not_of(" \n\t\r") + 1);
-    return *std::move(content);
+    return std::string(trim_right(*content));
   }
 
   [[nodiscard]] std::optional<std::vector<Byte>> bytes(const std::string& path,
@@ -69,15 +69,8 @@ class RootReader {
     return std::filesystem::read_symlink(root_ + path, ignored).string();
   }
 
-  /// Returns true if the directory can be listed.
-  [[nodiscard]] bool is_open_folder(const std::string& path) const {
-    std::error_code problem;
-    const std::filesystem::directory_iterator at(root_ + path, problem);
-    return !problem;
-  }
-
   /// Returns true if the file is world-readable or world-writable.
-  [[nodiscard]] bool is_for_everybody(const std::string& path) const {
+  [[nodiscard]] bool is_world_accessible(const std::string& path) const {
     using std::filesystem::perms;
     std::error_code ignored;
     const perms mode = std::filesystem::status(root_ + path, ignored).permissions();

@@ -11,26 +11,13 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/audit/errors.h"
-#include "daymark/base/json_source_internal.h"
+#include "daymark/base/json_node.h"
 
 namespace daymark::audit {
 
 namespace {
 
-using nlohmann::json;
-
 constexpr std::size_t entries_max = 4096;
-
-/// `number` is the entry's index, from 0. `what` names the field and the expected value.
-std::unexpected<Failure> bad_entry(std::size_t number, const std::string& what) {
-  const Error error{errc::audit_list, field::audit_entry, static_cast<std::uint32_t>(number)};
-  return std::unexpected(Failure(error, "", fmt::format("entry {}: {}", number + 1, what)));
-}
-
-std::unexpected<Failure> bad_list(std::string what) {
-  const Error error{errc::audit_list, field::audit_entry, 0};
-  return std::unexpected(Failure(error, "", std::move(what)));
-}
 
 /// Parses numbers separated by dots. Returns nothing for any other text.
 std::optional<std::vector<std::uint32_t>> numbers_of(std::string_view version) {
@@ -81,96 +68,81 @@ bool is_date(std::string_view text) {
   return text.size() == form.size() && std::ranges::equal(form, text, fits);
 }
 
-/// Describes the first invalid field, or returns "" if all are valid.
-std::string trouble_with(const Vulnerability& entry) {
-  if (!numbers_of(entry.before))
-    return fmt::format("before is \"{}\", not a version number such as 1.2.3", entry.before);
-  if (!entry.from.empty() && !numbers_of(entry.from))
-    return fmt::format("from is \"{}\", not a version number such as 1.2.3", entry.from);
-  if (!is_date(entry.published))
-    return fmt::format("published is \"{}\", not a date such as 2026-01-31", entry.published);
-  if (!entry.source.starts_with("https://"))
-    return fmt::format("source is \"{}\", not an https:// URL", entry.source);
-  return {};
+bool is_plain_version(std::string_view text) {
+  return numbers_of(text).has_value();
 }
 
-Outcome<std::vector<std::string>> read_ids(const json& entry, std::size_t number) {
-  const auto ids = entry.find("ids");
-  std::vector<std::string> out;
-  if (ids != entry.end() && ids->is_array()) {
-    for (const json& id : *ids)
-      out.push_back(id.is_string() ? id.get<std::string>() : std::string());
-  }
-  const bool is_good = !out.empty() && std::ranges::find(out, "") == out.end();
-  if (!is_good) return bad_entry(number, "ids must be a list of names");
+/// Reads a required text field, which `is_valid` must accept. `rule` describes it for the error.
+Outcome<std::string> checked_text(const JsonNode& object, const char* name,
+                                  bool (*is_valid)(std::string_view), std::string_view rule) {
+  DAYMARK_TRY(const JsonNode field, object.at(name));
+  DAYMARK_TRY(std::string out, field.text());
+  if (!is_valid(out)) return field.must_be(rule);
   return out;
 }
 
-Outcome<Vulnerability> read_entry(const json& entry, std::size_t number) {
+constexpr std::string_view version_rule = "a version number such as 1.2.3";
+constexpr std::string_view date_rule = "a date such as 2026-01-31";
+
+Outcome<Vulnerability> read_entry(const JsonNode& entry) {
+  const auto is_any = [](std::string_view) { return true; };
+  const auto is_https = [](std::string_view url) { return url.starts_with("https://"); };
   Vulnerability out;
-  constexpr std::array<const char*, 5> names{"component", "branch", "before", "published",
-                                             "source"};
-  const std::array<std::string*, 5> places{&out.component, &out.branch, &out.before, &out.published,
-                                           &out.source};
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    auto text = daymark::internal::text_member(entry, names.at(i));
-    if (!text)
-      return bad_entry(number, fmt::format("{} is missing or is not a string", names.at(i)));
-    *places.at(i) = *std::move(text);
+  DAYMARK_TRY(out.component, checked_text(entry, "component", is_any, ""));
+  DAYMARK_TRY(out.branch, checked_text(entry, "branch", is_any, ""));
+  DAYMARK_TRY(out.before, checked_text(entry, "before", is_plain_version, version_rule));
+  DAYMARK_TRY(out.published, checked_text(entry, "published", is_date, date_rule));
+  DAYMARK_TRY(out.source, checked_text(entry, "source", is_https, "an https:// URL"));
+  DAYMARK_TRY(const JsonNode ids, entry.at("ids"));
+  DAYMARK_TRY(out.ids, ids.texts());
+  if (out.ids.empty() || std::ranges::find(out.ids, "") != out.ids.end()) {
+    return ids.must_be("a list of names");
   }
-  DAYMARK_TRY(out.ids, read_ids(entry, number));
-  std::size_t known = names.size() + 1;
-  for (const auto& [name, place] : {std::pair("from", &out.from), std::pair("what", &out.what)}) {
-    if (!entry.contains(name)) continue;
-    auto text = daymark::internal::text_member(entry, name);
-    if (!text) return bad_entry(number, fmt::format("{} must be a string", name));
-    *place = *std::move(text);
-    ++known;
+  if (const auto from = entry.find("from"); from && !from->is("")) {
+    DAYMARK_TRY(out.from, checked_text(entry, "from", is_plain_version, version_rule));
   }
-  if (entry.size() != known) {
-    return bad_entry(number,
-                     "only these fields are allowed: component, branch, from, before, ids, "
-                     "published, what and source");
+  if (const auto what = entry.find("what")) {
+    DAYMARK_TRY(out.what, what->text());
   }
-  const std::string trouble = trouble_with(out);
-  return trouble.empty() ? Outcome<Vulnerability>(std::move(out)) : bad_entry(number, trouble);
+  DAYMARK_CHECK(entry.has_only(
+      {"component", "branch", "from", "before", "ids", "published", "what", "source"}));
+  return out;
 }
 
 bool is_of_branch(const Vulnerability& entry, std::string_view version) {
   return entry.branch.empty() || version.starts_with(entry.branch + ".");
 }
 
-Outcome<VulnerabilityList> list_in(const json& all) {
-  VulnerabilityList out;
-  const auto as_of = daymark::internal::text_member(all, "as_of");
-  if (!as_of || !is_date(*as_of)) return bad_list("as_of must be a date such as 2026-01-31");
-  if (all.size() != 2) return bad_list("only the fields as_of and entries are allowed");
-  out.as_of = *as_of;
-  const auto entries = all.find("entries");
-  if (entries == all.end() || !entries->is_array() || entries->size() > entries_max)
-    return bad_list(fmt::format("entries must be a list of at most {} items", entries_max));
-  out.entries.reserve(entries->size());
-  for (const json& entry : *entries) {
-    DAYMARK_TRY(out.entries.emplace_back(), read_entry(entry, out.entries.size()));
+/// If an entry is invalid, `out` contains those before it.
+Outcome<void> read_list(std::string_view text, const std::string& subject, VulnerabilityList& out) {
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {subject, errc::audit_list}));
+  const JsonNode root = document.root();
+  DAYMARK_TRY(out.as_of, checked_text(root, "as_of", is_date, date_rule));
+  DAYMARK_CHECK(root.has_only({"as_of", "entries"}));
+  DAYMARK_TRY(const JsonNode list, root.at("entries"));
+  DAYMARK_TRY(const std::vector<JsonNode> entries, list.items(entries_max));
+  for (const JsonNode& entry : entries) {
+    const JsonNode labelled = entry.labelled(fmt::format("entry {}", out.entries.size() + 1));
+    DAYMARK_TRY(Vulnerability read, read_entry(labelled));
+    out.entries.push_back(std::move(read));
   }
-  return out;
+  return {};
 }
 
 }  // namespace
 
 Result<VulnerabilityList> parse_vulnerabilities(std::string_view text) {
-  DAYMARK_TRY(const json all, daymark::internal::parse_json(text));
-  auto out = list_in(all);
-  if (!out) return fail(out.error().error);
-  return *std::move(out);
+  VulnerabilityList out;
+  const Outcome<void> read = read_list(text, "", out);
+  if (read) return out;
+  if (read.error().error.code != errc::audit_list) return fail(read.error().error);
+  return fail(errc::audit_list, field::audit_entry, static_cast<std::uint32_t>(out.entries.size()));
 }
 
 Outcome<VulnerabilityList> read_vulnerabilities(std::string_view text, const std::string& subject) {
-  DAYMARK_TRY(const json all, daymark::internal::read_json(text, subject));
-  auto out = list_in(all);
-  if (out) return out;
-  // The detail already names the entry.
-  return refuse(out.error().error.code, subject, out.error().detail);
+  VulnerabilityList out;
+  DAYMARK_CHECK(read_list(text, subject, out));
+  return out;
 }
 
 bool is_version_before(std::string_view version, std::string_view other) {

@@ -17,7 +17,7 @@ namespace {
 constexpr std::string_view magic = "daymark-egress-record-v1";
 constexpr std::string_view purpose = "daymark egress record v1";
 
-std::uint64_t add_up(std::uint64_t a, std::uint64_t b) {
+std::uint64_t saturating_add(std::uint64_t a, std::uint64_t b) {
   constexpr std::uint64_t most = std::numeric_limits<std::uint64_t>::max();
   return a > most - b ? most : a + b;
 }
@@ -35,8 +35,8 @@ Result<ByteView> message_in(ByteView file) {
 }  // namespace
 
 Sum& Sum::operator+=(const Sum& more) {
-  bytes = add_up(bytes, more.bytes);
-  packets = add_up(packets, more.packets);
+  bytes = saturating_add(bytes, more.bytes);
+  packets = saturating_add(packets, more.packets);
   return *this;
 }
 

@@ -69,7 +69,7 @@ constexpr auto interface_layout = cbor::layout<InterfaceParts>(
 
 /// Names are printed on terminals, so they must not contain control characters, including U+0080 to
 /// U+009F. This check is part of the record format.
-bool is_shown(std::string_view text) {
+bool has_no_controls(std::string_view text) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     const auto code = static_cast<Byte>(text[i]);
     if (code < 0x20 || code == 0x7F) return false;
@@ -80,8 +80,8 @@ bool is_shown(std::string_view text) {
   return true;
 }
 
-bool is_code_between(Errc code, Errc first, Errc behind_last) {
-  return code >= first && code < behind_last && entry_of(code).code == code;
+bool is_code_between(Errc code, Errc first, Errc end) {
+  return code >= first && code < end && entry_of(code).code == code;
 }
 
 std::unexpected<Error> bad(FieldId field, std::uint32_t offset) {
@@ -100,8 +100,8 @@ class RecordReader {
     SignedRecord out;
     Record& record = out.record;
     DAYMARK_TRY(out.key.bytes, in_.read_array_of_bytes<sizeof out.key.bytes>());
-    DAYMARK_TRY(record.host, read_words(host_size_max));
-    DAYMARK_TRY(record.group, read_words(unit_size_max));
+    DAYMARK_TRY(record.host, read_name(host_size_max));
+    DAYMARK_TRY(record.group, read_name(unit_size_max));
     DAYMARK_TRY(const std::uint64_t asked, in_.read_unsigned_up_to(cbor::millis_max));
     record.asked = {static_cast<std::int64_t>(asked)};
     DAYMARK_CHECK(read_periods(record.periods));
@@ -115,10 +115,10 @@ class RecordReader {
   }
 
  private:
-  Result<std::string> read_words(std::size_t most) {
+  Result<std::string> read_name(std::size_t most) {
     const std::uint32_t start = in_.offset();
     DAYMARK_TRY(const std::string_view text, in_.read_text(most, field::egress_host));
-    if (!is_shown(text)) return bad(field::egress_host, start);
+    if (!has_no_controls(text)) return bad(field::egress_host, start);
     return std::string(text);
   }
 
@@ -146,7 +146,7 @@ class RecordReader {
       const std::uint32_t at = in_.offset();
       InterfaceParts parts;
       DAYMARK_CHECK(cbor::read_layout(in_, interface_layout, parts));
-      if (!is_shown(parts.name)) return bad(field::egress_interface, at);
+      if (!has_no_controls(parts.name)) return bad(field::egress_interface, at);
       out.push_back({std::string(parts.name), parts.bytes});
     }
     return ok();
@@ -175,8 +175,8 @@ class RecordReader {
       FlowParts parts;
       DAYMARK_CHECK(cbor::read_layout(in_, flow_layout, parts));
       const bool good = (parts.address.size() == 4 || parts.address.size() == 16) &&
-                        parts.first <= parts.last && is_shown(parts.process) &&
-                        is_shown(parts.program) && is_shown(parts.unit);
+                        parts.first <= parts.last && has_no_controls(parts.process) &&
+                        has_no_controls(parts.program) && has_no_controls(parts.unit);
       if (!good) return bad(field::egress_flow, at);
       out.push_back(flow_of(parts));
     }

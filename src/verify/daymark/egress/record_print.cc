@@ -8,6 +8,7 @@
 
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/encode.h"
+#include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/egress/errors.h"
 
@@ -19,7 +20,7 @@ using Json = nlohmann::ordered_json;
 
 constexpr std::size_t flows_shown = 25;
 constexpr std::size_t interfaces_shown = 12;
-constexpr std::string_view nobody = "(unknown)";
+constexpr std::string_view unknown_process = "(unknown)";
 
 std::string_view name_of(CountingMethod way) {
   return way == CountingMethod::programs ? "programs" : "tables";
@@ -95,17 +96,19 @@ std::string destination(const FlowKey& key) {
 /// Shows the executable too if its name differs from the process name.
 std::string sender(const FlowKey& key) {
   const bool same = key.program.empty() || key.program.starts_with(key.process);
-  if (key.process.empty()) return std::string(nobody);
+  if (key.process.empty()) return std::string(unknown_process);
   return same ? key.process : fmt::format("{} ({})", key.process, key.program);
 }
 
 std::string flow_lines(const Record& record) {
-  std::string out = fmt::format("  {:>9}  {:<24}  {:<44}  {}\n", "BYTES", "PROCESS", "TO", "UNIT");
+  TextTable table({{Align::right, 9}, {Align::left, 24}, {Align::left, 44}}, {.indent = 2});
+  table.add_row({"BYTES", "PROCESS", "TO", "UNIT"});
   const std::size_t shown = std::min(flows_shown, record.flows.size());
   for (const Flow& flow : std::span(record.flows).first(shown)) {
-    out += fmt::format("  {:>9}  {:<24}  {:<44}  {}\n", bytes_in_words(flow.sum.bytes),
-                       sender(flow.key), destination(flow.key), flow.key.unit);
+    table.add_row(
+        {bytes_in_words(flow.sum.bytes), sender(flow.key), destination(flow.key), flow.key.unit});
   }
+  std::string out = table.str();
   if (record.flows.size() > flows_shown) {
     out += fmt::format("  and {} smaller flows; use --csv or --json to list them\n",
                        record.flows.size() - flows_shown);
@@ -113,7 +116,7 @@ std::string flow_lines(const Record& record) {
   return out;
 }
 
-std::string outside_lines(const Record& record) {
+std::string unlisted_lines(const Record& record) {
   std::string out;
   if (record.small.packets > 0) {
     out += fmt::format(
@@ -202,7 +205,7 @@ std::string to_text(const SignedRecord& record, Language language) {
   out += fmt::format("{} sent; another {} stayed on loopback\n",
                      bytes_in_words(total_of(from).bytes), bytes_in_words(from.loopback.bytes));
   if (!from.flows.empty()) out += flow_lines(from);
-  out += outside_lines(from);
+  out += unlisted_lines(from);
   out += interface_lines(from);
   out += "What this record cannot show\n";
   for (const Errc code : from.unseen)

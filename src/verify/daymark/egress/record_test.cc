@@ -17,7 +17,7 @@ Address v4(Byte last) {
   return {{192, 0, 2, last}, false};
 }
 
-/// A day with a crash in it.
+/// Returns a record of one day, during which the recorder crashed once.
 Record day() {
   Record out;
   out.host = "node7";
@@ -48,7 +48,7 @@ class RecordTest : public ::testing::Test {
     return sign_record(record, signer).value();
   }
 
-  /// Name of the error with which a reader refuses it.
+  /// Returns the name of the error with which the verifier rejects the record.
   [[nodiscard]] std::string_view fate(const Record& record) {
     const auto read = verify_record(signed_as(record));
     return read ? "ok" : entry_of(read.error().code).name;
@@ -87,7 +87,7 @@ TEST_F(RecordTest, EveryChangedByteIsRefused) {
   }
 }
 
-TEST_F(RecordTest, WhatCanNotBeTrueIsRefused) {
+TEST_F(RecordTest, InconsistentRecordsAreRejected) {
   EXPECT_EQ(fate(day()), "ok");
   const auto with = [&](auto change) {
     Record record = day();
@@ -101,7 +101,7 @@ TEST_F(RecordTest, WhatCanNotBeTrueIsRefused) {
   EXPECT_EQ(with([](Record& r) { r.unseen = {errc::egress_over}; }), "egress_record");
   EXPECT_EQ(with([](Record& r) { r.unseen[1] = r.unseen[0]; }), "egress_record");
   EXPECT_EQ(with([](Record& r) { r.flows[0].first = morning + hours(2); }), "egress_record");
-  // It would steer the terminal of whoever reads it.
+  // Control characters would affect the reader's terminal.
   EXPECT_EQ(with([](Record& r) { r.flows[0].key.process = "\x1b[2J"; }), "egress_record");
   EXPECT_EQ(with([](Record& r) { r.flows[0].key.unit = "\xC2\x9B"; }), "egress_record");
   EXPECT_EQ(with([](Record& r) { r.host = "a\nb"; }), "egress_record");
@@ -123,14 +123,14 @@ TEST_F(RecordTest, GapsAreWhatNoPeriodCovers) {
   record.periods[1].until = morning + hours(20);
   record.periods[1].ending = errc::egress_stopped;
   EXPECT_EQ(spans(), (Spans{{2, 3}, {20, 24}}));
-  // Counting went on by another way, at once.
+  // Counting continued immediately with the other method.
   record.periods[0].until = record.periods[1].from;
   EXPECT_EQ(spans(), (Spans{{20, 24}}));
   record.periods[1].until = morning + hours(25);
   EXPECT_TRUE(spans().empty());
 }
 
-TEST_F(RecordTest, SumsStopAtTheirEnd) {
+TEST_F(RecordTest, SumsSaturate) {
   Record record = day();
   EXPECT_EQ(total_of(record), (Sum{12'000'000 + 512 + 40 + 1000 + 60, 9'000 + 4 + 1 + 10 + 1}));
   record.small.bytes = ~std::uint64_t{0};
@@ -152,7 +152,7 @@ TEST_F(RecordTest, PrintsForPeopleAndPrograms) {
   EXPECT_NE(to_text(record, Language::simplified_chinese).find("断电"), std::string::npos);
 }
 
-TEST_F(RecordTest, SpreadsheetsComputeNothing) {
+TEST_F(RecordTest, CsvEscapesFormulas) {
   Record record = day();
   record.flows[0].key.process = "=1+1";
   record.flows[1].key.unit = "/a,\"b\"";

@@ -1,6 +1,7 @@
 #include "daymark/audit/serving/local_servers.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include <fmt/format.h>
 
@@ -10,41 +11,41 @@ namespace daymark::serving {
 
 namespace {
 
-constexpr std::size_t arguments_max = 1UL << 20;
-
-std::string loopback_url(const audit::ListeningPlace& place) {
-  const bool is_v6 = place.address.starts_with('[');
-  const bool is_loopback = place.address.starts_with("127.") || place.address == "[::1]";
-  if (!place.is_every && !is_loopback) return {};
-  const std::string_view every = is_v6 ? "[::1]" : "127.0.0.1";
-  return fmt::format("http://{}:{}", place.is_every ? every : place.address, place.port);
+std::string loopback_url(const audit::ListeningAddress& listener) {
+  const bool is_v6 = listener.address.starts_with('[');
+  const bool is_loopback = listener.address.starts_with("127.") || listener.address == "[::1]";
+  if (!listener.is_wildcard && !is_loopback) return {};
+  const std::string_view loopback = is_v6 ? "[::1]" : "127.0.0.1";
+  return fmt::format("http://{}:{}", listener.is_wildcard ? loopback : listener.address,
+                     listener.port);
 }
 
-void add_places(const audit::RunningProcess& process, LocalServer& out) {
-  for (const audit::ListeningPlace& place : process.places) {
-    const bool is_for_metrics = place.port != 0 && place.port == out.command.metrics_port;
+void add_listeners(const std::vector<audit::ListeningAddress>& listeners, LocalServer& out) {
+  for (const audit::ListeningAddress& listener : listeners) {
+    const bool is_for_metrics = listener.port != 0 && listener.port == out.command.metrics_port;
     out.has_metrics = out.has_metrics || is_for_metrics;
-    if (place.port != out.command.port) continue;
-    out.is_everywhere = out.is_everywhere || place.is_every;
-    if (out.url.empty()) out.url = loopback_url(place);
+    if (listener.port != out.command.port) continue;
+    out.is_everywhere = out.is_everywhere || listener.is_wildcard;
+    if (out.url.empty()) out.url = loopback_url(listener);
   }
 }
 
 }  // namespace
 
 std::vector<LocalServer> find_servers(const std::string& root) {
-  const audit::RootReader reader(root);
-  const std::string own_network = reader.link("/proc/self/ns/net");
+  const os::ProcFs proc(root + "/proc");
+  std::error_code ignored;
+  const std::string own_network =
+      std::filesystem::read_symlink(root + "/proc/self/ns/net", ignored);
   std::vector<LocalServer> out;
-  for (const auto& [name, id] : audit::read_process_ids(reader)) {
-    const auto arguments = reader.bytes(fmt::format("/proc/{}/cmdline", id), arguments_max);
-    if (!arguments) continue;
-    const auto command = parse_server_command(name, text_of(*arguments));
+  for (const auto& [name, pid] : audit::processes_by_name(proc)) {
+    const auto arguments = proc.read(pid, "cmdline");
+    const auto command = arguments ? parse_server_command(name, *arguments) : std::nullopt;
     if (!command) continue;
-    out.push_back({id, *command, false, "", false});
-    add_places(audit::read_process(reader, id), out.back());
+    out.push_back({std::to_string(pid), *command, false, "", false});
+    add_listeners(audit::listening_addresses(proc, pid), out.back());
     // Another network namespace has its own loopback interface.
-    if (reader.link(fmt::format("/proc/{}/ns/net", id)) != own_network) out.back().url.clear();
+    if (proc.link(pid, "ns/net") != own_network) out.back().url.clear();
   }
   return out;
 }

@@ -1,4 +1,4 @@
-// Machines of our own making: files below a folder.
+// Finds servers in a mock /proc.
 #include "daymark/audit/serving/local_servers.h"
 
 #include <algorithm>
@@ -26,7 +26,7 @@ class LocalServersTest : public ::testing::Test {
 
   ~LocalServersTest() override { fs::remove_all(root); }
 
-  /// A process with one listening socket; `place` as in /proc/net/tcp.
+  /// Creates a process with one listening socket. `place` has the format of /proc/net/tcp.
   void run(const std::string& id, const std::string& name, const std::string& words,
            const std::string& place) const {
     const std::string folder = root + "/proc/" + id;
@@ -49,7 +49,7 @@ class LocalServersTest : public ::testing::Test {
   std::string root;
 };
 
-TEST_F(LocalServersTest, AreFoundWithTheirPlaces) {
+TEST_F(LocalServersTest, AreFoundWithTheirAddresses) {
   run("10", "tritonserver", "tritonserver --model-control-mode=explicit", "00000000:1F40");
   run("11", "vllm", "python3 vllm serve llama --port 8001", "0100007F:1F41");
   run("12", "sshd", "sshd", "00000000:0016");
@@ -64,8 +64,8 @@ TEST_F(LocalServersTest, AreFoundWithTheirPlaces) {
   EXPECT_EQ(found[1].url, "http://127.0.0.1:8001");
 }
 
-/// Nobody is asked whom this machine's loopback doesn't lead to.
-TEST_F(LocalServersTest, WhatIsElsewhereHasNoAddressHere) {
+/// A server that is not reachable on this machine's loopback interface must not be queried.
+TEST_F(LocalServersTest, UnreachableServerHasNoUrl) {
   run("10", "tritonserver", "tritonserver", "0A0A0A0A:1F40");
   run("11", "tritonserver", "tritonserver --http-port=9000", "00000000:1F40");
   run("12", "tritonserver", "tritonserver", "00000000:1F40");
@@ -77,7 +77,7 @@ TEST_F(LocalServersTest, WhatIsElsewhereHasNoAddressHere) {
     EXPECT_EQ(one.url, "") << one.process;
 }
 
-TEST_F(LocalServersTest, TheNewerProtocolHasItsOwnLoopback) {
+TEST_F(LocalServersTest, Ipv6UsesItsOwnLoopbackAddress) {
   run("10", "tritonserver", "tritonserver", "00000000000000000000000000000000:1F40");
   run("11", "tritonserver", "tritonserver", "00000000000000000000000001000000:1F40");
   const auto found = find_servers(root);

@@ -111,7 +111,7 @@ bool ServerReport::is_open() const {
   return std::ranges::any_of(findings, &ServingFinding::is_open);
 }
 
-void judge_version(const audit::VulnerabilityList& list, ServerReport& report) {
+void check_version(const audit::VulnerabilityList& list, ServerReport& report) {
   report.known = audit::find_vulnerabilities(list, name_of(report.kind), report.version);
   if (!report.known.matches.empty()) report.add(errc::serving_vulnerable, true);
 }

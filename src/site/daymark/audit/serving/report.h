@@ -51,12 +51,18 @@ struct ServerReport {
 };
 
 /// Adds the known vulnerabilities of the server's version to the report.
-void judge_version(const audit::VulnerabilityList& list, ServerReport& report);
+void check_version(const audit::VulnerabilityList& list, ServerReport& report);
 
 /// Returns one JSON object for all servers.
 [[nodiscard]] std::string to_json(std::span<const ServerReport> reports, const std::string& as_of,
                                   Language language);
 [[nodiscard]] std::string to_text(std::span<const ServerReport> reports, const std::string& as_of,
                                   Language language);
+
+// Names from version 0.2.
+
+inline void judge_version(const audit::VulnerabilityList& list, ServerReport& report) {
+  check_version(list, report);
+}
 
 }  // namespace daymark::serving

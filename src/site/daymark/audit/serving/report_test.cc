@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/audit/serving/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/net/errors.h"
-#include "daymark/audit/serving/errors.h"
 
 namespace daymark::serving {
 namespace {
@@ -21,14 +21,13 @@ std::size_t flaws_of(ServerKind kind, const std::string& version) {
   ServerReport report;
   report.kind = kind;
   report.version = version;
-  judge_version(shipped_list(), report);
+  check_version(shipped_list(), report);
   EXPECT_EQ(report.is_open(), !report.known.matches.empty());
   return report.known.matches.size();
 }
 
-/// By the versions that the servers state, which are not those of the containers: 25.06 is 2.59.0,
-/// 25.07 is 2.59.1.
-TEST(ServingLists, TellVulnerableVersions) {
+/// The list uses server versions, not container versions: 25.06 is 2.59.0, and 25.07 is 2.59.1.
+TEST(ServingLists, FlagVulnerableVersions) {
   EXPECT_EQ(flaws_of(ServerKind::triton, "2.59.0"), 8U);
   EXPECT_EQ(flaws_of(ServerKind::triton, "2.59.1"), 7U);
   EXPECT_EQ(flaws_of(ServerKind::triton, "2.71.0"), 0U);
@@ -41,7 +40,7 @@ TEST(ServingLists, TellVulnerableVersions) {
 TEST(ServingReports, ArePrinted) {
   ServerReport triton{ServerKind::triton, "http://h:8000", "", "2.59.0"};
   triton.models = {{"llama", "1", "READY", "python"}};
-  judge_version(shipped_list(), triton);
+  check_version(shipped_list(), triton);
   ServerReport vllm{ServerKind::vllm, "", "12", ""};
   vllm.problem = Failure(errc::serving_unasked, "vllm");
   const std::vector reports{triton, vllm};

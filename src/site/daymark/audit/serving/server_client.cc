@@ -3,19 +3,19 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/audit/egress/shown_name.h"
 #include "daymark/audit/serving/errors.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/base/text.h"
 #include "daymark/net/url.h"
 
 namespace daymark::serving {
 
 namespace {
 
-constexpr std::size_t shown_place_max = 200;
+constexpr std::size_t location_size_max = 200;
 
 /// Users often paste the URL that they give to model clients, which ends with the API version.
-std::string plain_url(std::string url) {
+std::string base_url(std::string url) {
   if (!url.contains("://")) url.insert(0, "http://");
   for (const std::string_view ending : {"/", "/v1", "/v2", "/"}) {
     if (url.ends_with(ending)) url.resize(url.size() - ending.size());
@@ -25,13 +25,13 @@ std::string plain_url(std::string url) {
 
 }  // namespace
 
-ServerClient open_door(const std::string& url, const net::TlsTrust& trust) {
+ServerClient make_client(const std::string& url, const net::TlsTrust& trust) {
   net::HttpLimits limits;
   limits.answer_timeout = seconds(10);
   net::HttpAccess access;
   access.trust = trust;
   ServerClient out;
-  out.url = plain_url(url);
+  out.url = base_url(url);
   out.get = [=, base = out.url](const std::string& path) {
     return net::http_get(net::join_url(base, path), access, limits);
   };
@@ -45,7 +45,7 @@ Outcome<nlohmann::json> json_in(Outcome<net::HttpResponse> answer, const std::st
   if (!answer) return std::unexpected(std::move(answer).error());
   if (answer->status >= 300 && answer->status < 400) {
     const std::string_view to = net::header_of(answer->headers, "Location");
-    return refuse(errc::serving_redirect, path, egress::shown_name(to, shown_place_max));
+    return refuse(errc::serving_redirect, path, sanitise(utf8_prefix(to, location_size_max)));
   }
   DAYMARK_TRY(const std::string body, net::body_of(*std::move(answer), path));
   auto out = daymark::internal::parse_json(body);

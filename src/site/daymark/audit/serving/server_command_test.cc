@@ -5,7 +5,7 @@
 namespace daymark::serving {
 namespace {
 
-/// Words as /proc/PID/cmdline has them.
+/// Formats arguments like /proc/PID/cmdline.
 std::string command_line(const std::vector<std::string>& words) {
   std::string out;
   for (const std::string& word : words)

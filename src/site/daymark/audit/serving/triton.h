@@ -8,8 +8,15 @@
 namespace daymark::serving {
 
 /// Reports the version, the models with their backends, and the endpoints that need no API key.
-/// `here` is the server's process if it runs on this machine, and null otherwise. The audit stops
+/// `local` is the server's process if it runs on this machine, and null otherwise. The audit stops
 /// at the first timeout and sets `problem`.
-[[nodiscard]] ServerReport look_at_triton(const ServerClient& door, const LocalServer* here);
+[[nodiscard]] ServerReport inspect_triton(const ServerClient& client, const LocalServer* local);
+
+// Names from version 0.2.
+
+[[nodiscard]] inline ServerReport look_at_triton(const ServerClient& client,
+                                                 const LocalServer* local) {
+  return inspect_triton(client, local);
+}
 
 }  // namespace daymark::serving

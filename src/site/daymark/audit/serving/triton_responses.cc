@@ -4,18 +4,18 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/audit/serving/words_internal.h"
+#include "daymark/audit/serving/safe_text_internal.h"
 
 namespace daymark::serving {
 
 std::optional<std::string> triton_version_in(const nlohmann::json& metadata) {
-  const std::string version = words_in(metadata, "version");
+  const std::string version = safe_text_field(metadata, "version");
   if (version.empty()) return std::nullopt;
   // The server's name is configurable, but only Triton has this extension.
   const auto extensions = metadata.find("extensions");
   const bool has_list = extensions != metadata.end() && extensions->is_array();
   const bool is_triton =
-      words_in(metadata, "name") == "triton" ||
+      safe_text_field(metadata, "name") == "triton" ||
       (has_list && std::ranges::find(*extensions, "system_shared_memory") != extensions->end());
   return is_triton ? std::optional(version) : std::nullopt;
 }
@@ -25,16 +25,16 @@ std::optional<std::vector<ListedModel>> models_in(const nlohmann::json& index) {
   std::vector<ListedModel> out;
   for (const nlohmann::json& one : index) {
     if (out.size() == models_max) break;
-    const std::string name = words_in(one, "name");
+    const std::string name = safe_text_field(one, "name");
     if (name.empty()) return std::nullopt;
-    out.push_back({name, words_in(one, "version"), words_in(one, "state"), ""});
+    out.push_back({name, safe_text_field(one, "version"), safe_text_field(one, "state"), ""});
   }
   return out;
 }
 
 std::string backend_in(const nlohmann::json& config) {
-  const std::string backend = words_in(config, "backend");
-  return backend.empty() ? words_in(config, "platform") : backend;
+  const std::string backend = safe_text_field(config, "backend");
+  return backend.empty() ? safe_text_field(config, "platform") : backend;
 }
 
 std::optional<std::vector<std::string>> regions_in(const nlohmann::json& status) {
@@ -42,7 +42,7 @@ std::optional<std::vector<std::string>> regions_in(const nlohmann::json& status)
   std::vector<std::string> out;
   for (const nlohmann::json& one : status) {
     if (out.size() == models_max) break;
-    out.push_back(words_in(one, "name"));
+    out.push_back(safe_text_field(one, "name"));
   }
   return out;
 }

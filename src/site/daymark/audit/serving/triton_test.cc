@@ -2,15 +2,15 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/audit/serving/door_testing.h"
 #include "daymark/audit/serving/errors.h"
+#include "daymark/audit/serving/server_testing.h"
 
 namespace daymark::serving {
 namespace {
 
 using Names = std::vector<std::string>;
 
-/// Answers as docs/protocol of Triton documents them.
+/// The responses follow docs/protocol in Triton's repository.
 class TritonTest : public ::testing::Test {
  protected:
   TritonTest() {
@@ -26,13 +26,13 @@ class TritonTest : public ::testing::Test {
   }
 
   [[nodiscard]] ServerReport look(const LocalServer* here = nullptr) {
-    return look_at_triton(server.door(), here);
+    return inspect_triton(server.client(), here);
   }
 
   testing::FakeServer server;
 };
 
-TEST_F(TritonTest, TellsVersionModelsAndBackends) {
+TEST_F(TritonTest, ReportsVersionModelsAndBackends) {
   const ServerReport report = look();
   EXPECT_FALSE(report.problem);
   EXPECT_EQ(report.version, "2.59.0");
@@ -45,7 +45,7 @@ TEST_F(TritonTest, TellsVersionModelsAndBackends) {
   EXPECT_EQ(server.asked.size(), 6U);
 }
 
-TEST_F(TritonTest, HowItWasStartedSaysWhatItLoads) {
+TEST_F(TritonTest, ModelControlModeIsReported) {
   LocalServer here{"10", {}, true, "http://127.0.0.1:8000", true};
   EXPECT_EQ(testing::names_of(look(&here)),
             (Names{"note serving_python", "note serving_metrics", "open serving_everywhere"}));
@@ -93,16 +93,16 @@ TEST_F(TritonTest, ARedirectIsNotFollowed) {
   EXPECT_EQ(server.asked, Names{"/v2"});
 }
 
-TEST_F(TritonTest, WhoStopsAnsweringIsAskedNothingMore) {
-  server.silent_at = "/v2/models/llama/config";
+TEST_F(TritonTest, TimeoutEndsTheAudit) {
+  server.timeout_path = "/v2/models/llama/config";
   const ServerReport report = look();
   ASSERT_TRUE(report.problem);
   EXPECT_EQ(report.problem->error.code, errc::net_timeout);
   EXPECT_EQ(report.models.size(), 3U) << "what was told is kept";
-  EXPECT_EQ(server.asked.back(), server.silent_at);
+  EXPECT_EQ(server.asked.back(), server.timeout_path);
 }
 
-TEST_F(TritonTest, AnIndexOfAnotherFormIsToldAsSuch) {
+TEST_F(TritonTest, MalformedIndexIsReported) {
   server.put("/v2/repository/index", R"({"models":[]})");
   EXPECT_EQ(look().problem->error.code, errc::serving_answer);
   server.put("/v2/repository/index", R"([{"version":"1"}])");

@@ -8,8 +8,15 @@
 namespace daymark::serving {
 
 /// Reports the version, the models, whether an API key is required, and the endpoints that anyone
-/// can use. `here` is the server's process if it runs on this machine, and null otherwise. The
+/// can use. `local` is the server's process if it runs on this machine, and null otherwise. The
 /// audit stops at the first timeout and sets `problem`.
-[[nodiscard]] ServerReport look_at_vllm(const ServerClient& door, const LocalServer* here);
+[[nodiscard]] ServerReport inspect_vllm(const ServerClient& client, const LocalServer* local);
+
+// Names from version 0.2.
+
+[[nodiscard]] inline ServerReport look_at_vllm(const ServerClient& client,
+                                               const LocalServer* local) {
+  return inspect_vllm(client, local);
+}
 
 }  // namespace daymark::serving

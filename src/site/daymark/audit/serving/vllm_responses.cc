@@ -5,8 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "daymark/audit/serving/safe_text_internal.h"
 #include "daymark/audit/serving/triton_responses.h"
-#include "daymark/audit/serving/words_internal.h"
 
 namespace daymark::serving {
 
@@ -48,7 +48,7 @@ std::vector<std::string> those_in(const nlohmann::json& paths,
 }  // namespace
 
 std::string vllm_version_in(const nlohmann::json& version) {
-  return words_in(version, "version");
+  return safe_text_field(version, "version");
 }
 
 std::optional<std::vector<ListedModel>> served_models_in(const nlohmann::json& list) {
@@ -57,7 +57,7 @@ std::optional<std::vector<ListedModel>> served_models_in(const nlohmann::json& l
   std::vector<ListedModel> out;
   for (const nlohmann::json& one : *data) {
     if (out.size() == models_max) break;
-    const std::string name = words_in(one, "id");
+    const std::string name = safe_text_field(one, "id");
     if (name.empty()) return std::nullopt;
     out.push_back({name, "", "", ""});
   }

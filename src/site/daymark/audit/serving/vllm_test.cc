@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/audit/serving/door_testing.h"
 #include "daymark/audit/serving/errors.h"
+#include "daymark/audit/serving/server_testing.h"
 
 namespace daymark::serving {
 namespace {
@@ -21,7 +21,7 @@ class VllmTest : public ::testing::Test {
   }
 
   [[nodiscard]] ServerReport look(const LocalServer* here = nullptr) {
-    return look_at_vllm(server.door(), here);
+    return inspect_vllm(server.client(), here);
   }
 
   testing::FakeServer server;
@@ -62,12 +62,12 @@ TEST_F(VllmTest, AnotherServerIsNamed) {
   EXPECT_EQ(look().problem->error.code, errc::serving_not_vllm);
   server.put("/version", R"({"version":11})");
   EXPECT_EQ(look().problem->error.code, errc::serving_not_vllm);
-  server.silent_at = "/version";
+  server.timeout_path = "/version";
   EXPECT_EQ(look().problem->error.code, errc::net_timeout);
   EXPECT_EQ(server.asked.size(), 3U) << "nothing else was asked";
 }
 
-TEST_F(VllmTest, ModelsOfAnotherFormAreToldAsSuch) {
+TEST_F(VllmTest, MalformedModelListIsReported) {
   server.put("/v1/models", R"({"data":[{"name":"llama"}]})");
   EXPECT_EQ(look().problem->error.code, errc::serving_answer);
   server.put("/v1/models", "[]");

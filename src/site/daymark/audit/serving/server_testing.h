@@ -13,17 +13,17 @@ namespace daymark::serving::testing {
 
 struct FakeServer {
   std::map<std::string, net::HttpResponse> answers;  ///< By path. Other paths return 404.
-  std::string silent_at;                             ///< Requests for this path time out.
+  std::string timeout_path;                          ///< Requests for this path time out.
   std::vector<std::string> asked;
 
   void put(const std::string& path, std::string json, unsigned status = 200) {
     answers[path] = net::json_response(status, std::move(json));
   }
 
-  [[nodiscard]] ServerClient door() {
+  [[nodiscard]] ServerClient client() {
     const auto answer = [this](const std::string& path) -> Outcome<net::HttpResponse> {
       asked.push_back(path);
-      if (path == silent_at) return refuse(errc::net_timeout, path);
+      if (path == timeout_path) return refuse(errc::net_timeout, path);
       const auto found = answers.find(path);
       return found == answers.end() ? net::text_response(404, "no such path") : found->second;
     };
