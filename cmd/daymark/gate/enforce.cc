@@ -1,18 +1,17 @@
-// daymark gate enforce: accelerators open to permitted jobs alone.
+// daymark gate enforce: runs the kernel gate, which lets only permitted jobs open GPUs.
 #include <algorithm>
-#include <filesystem>
+#include <functional>
 
 #include "common/home.h"
-#include "gate/ask.h"
 #include "gate/enforce_show.h"
 #include "gate/subcommands.h"
-#include "pod/site.h"
 
 #include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
+#include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/gate/permits/enforcement_loop.h"
@@ -96,7 +95,7 @@ Outcome<void> reattach_gate(kernel::KernelGate& gate, const EnforceOptions& opti
 
 Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
   // At boot the installation may not exist yet, because the service that creates it starts later.
-  const auto chips = home_chips();
+  const auto chips = cluster::local_governors(home_folder());
   DAYMARK_TRY(const kernel::GateSettings how,
               kernel_settings(options, chips ? connections_to(*chips)
                                              : std::vector<permits::GovernorConnection>{}));
@@ -107,7 +106,8 @@ Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
 
 Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session) {
   const installation::Directory home(home_folder());
-  DAYMARK_TRY(const std::vector<gate::LocalGovernor> chips, home_chips());
+  DAYMARK_TRY(const std::vector<gate::LocalGovernor> chips,
+              cluster::local_governors(home_folder()));
   permits::EnforcingOptions how;
   how.folder = home;
   DAYMARK_TRY(how.settings, settings_of(options, home));
@@ -119,13 +119,13 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   const net::StopSignals signals([&] { ending.request_stop(); });
   permits::EnforcingPeers peers;
   peers.chips = connections_to(chips);
-  DAYMARK_TRY(kernel::GateSettings kernel, kernel_settings(options, peers.chips));
-  kernel.groups = how.slices;
-  for (const kernel::DeviceNumber device : kernel.devices) {
+  DAYMARK_TRY(kernel::GateSettings setup, kernel_settings(options, peers.chips));
+  setup.groups = how.slices;
+  for (const kernel::DeviceNumber device : setup.devices) {
     const bool is_any = device.minor == kernel::any_minor;
     how.guarded.push_back({{device.major, is_any ? 0 : device.minor}, is_any});
   }
-  DAYMARK_TRY(const std::unique_ptr<kernel::KernelGate> gate, kernel::KernelGate::open(kernel));
+  DAYMARK_TRY(const std::unique_ptr<kernel::KernelGate> gate, kernel::KernelGate::open(setup));
   permits::CgroupJobControl work;
   const std::unique_ptr<Clock> clock = session.clock();
   crypto::SystemRandom random;
@@ -134,10 +134,12 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   peers.clock = clock.get();
   peers.random = &random;
   peers.tell = log_to_journal;
-  DAYMARK_TRY(const std::unique_ptr<SiteCount> site, SiteCount::open(*clock));
-  peers.count = site->count();
+  DAYMARK_TRY(const auto counter, cluster::JobCounter::open(home_folder(), "gate", *clock));
+  if (counter->has_quota_service()) {
+    peers.count = std::bind_front(&cluster::JobCounter::count, counter.get());
+  }
   peers.hold = [&] {
-    site->repeat();
+    counter->repeat();
     return reattach_gate(*gate, options);
   };
   DAYMARK_CHECK(permits::run_enforcement_loop(how, std::move(peers), ending.get_token()));

@@ -1,4 +1,4 @@
-// daymark gate run: a program under the chip's permits, alone or with a signed model.
+// daymark gate run: runs a program, optionally with a signed model, while the GPU permits it.
 #include <algorithm>
 #include <atomic>
 #include <fstream>
