@@ -79,7 +79,7 @@ TEST(RangingClient, BringsTheReceiptToTheGovernor) {
   ASSERT_TRUE(governor.delivered);
   EXPECT_EQ(governor.delivered->exchanges, 4U);
   EXPECT_EQ(governor.openings, 1);
-  EXPECT_EQ(ranging::parse_receipt(*receipt)->time, beacon.clock.time);
+  EXPECT_EQ(ranging::parse_receipt(*receipt)->time, beacon.clock.now());
 }
 
 TEST(RangingClient, LooksWithoutSleepingWhereItIsTold) {
