@@ -1,0 +1,51 @@
+#include "daymark/gate/unseal/key_client.h"
+
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/json_internal.h"
+#include "daymark/net/url.h"
+#include "daymark/sealing/release.h"
+
+namespace daymark::unseal {
+
+namespace {
+
+/// The timeout is long because a request can carry a large bundle.
+constexpr net::HttpLimits owner_limits{.connect_timeout = seconds(10),
+                                       .answer_timeout = minutes(2),
+                                       .answer_max = sealing::grant_size_max};
+constexpr unsigned status_refused = 403;
+
+/// Returns nothing if the response is not a refusal by the policy.
+std::optional<Failure> parse_refusal(const net::HttpResponse& response) {
+  if (response.status != status_refused) return std::nullopt;
+  const auto body = daymark::internal::parse_json(response.body);
+  if (!body) return std::nullopt;
+  const auto clause = daymark::internal::text_member(*body, "clause");
+  const auto detail = daymark::internal::text_member(*body, "detail");
+  if (!clause || !detail || !body->contains("error")) return std::nullopt;
+  const nlohmann::json& error = (*body)["error"];
+  const bool has_code = error.is_object() && error.contains("code") &&
+                        error["code"].is_number_unsigned() && error["code"] <= 0xFFFF;
+  if (!has_code) return std::nullopt;
+  return Failure(Errc{error["code"].get<std::uint16_t>()}, *clause, *detail);
+}
+
+}  // namespace
+
+Outcome<std::vector<Byte>> fetch_grant(ByteView request, const std::string& owner_url,
+                                       const net::HttpAccess& access) {
+  const std::string url = net::join_url(owner_url, "release");
+  DAYMARK_TRY(net::HttpResponse response,
+              net::http_post(url, {text_of(request), "application/cbor"}, access, owner_limits));
+  if (std::optional<Failure> refusal = parse_refusal(response)) return std::unexpected(*refusal);
+  DAYMARK_TRY(const std::string body, net::body_of(std::move(response), url));
+  const ByteView bytes = bytes_of(body);
+  return std::vector<Byte>(bytes.begin(), bytes.end());
+}
+
+}  // namespace daymark::unseal
