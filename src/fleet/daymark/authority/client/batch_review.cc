@@ -1,0 +1,111 @@
+#include "daymark/authority/client/batch_review.h"
+
+#include <optional>
+
+#include <fmt/format.h>
+
+#include "daymark/authority/batch_terms.h"
+#include "daymark/authority/client/findings.h"
+#include "daymark/authority/errors.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/json_internal.h"
+#include "daymark/base/time.h"
+#include "daymark/order/batch.h"
+#include "daymark/order/errors.h"
+
+namespace daymark::client {
+
+namespace {
+
+/// Iterates over the enrolled chips in slot order, fetching a page at a time.
+class EnrolledChips {
+ public:
+  explicit EnrolledChips(const authority::AuthorityClient& server) : server_(server) {}
+
+  /// Returns nothing after the last chip.
+  [[nodiscard]] Outcome<std::optional<ChipId>> next() {
+    while (at_ == page_.items.size()) {
+      if (started_ && page_.next.empty()) return std::optional<ChipId>{};
+      DAYMARK_TRY(page_, server_.list_page(route, page_.next));
+      started_ = true;
+      at_ = 0;
+    }
+    DAYMARK_TRY(const auto item, about(daymark::internal::parse_json(page_.items[at_++]), route));
+    DAYMARK_TRY(const std::string text, about(daymark::internal::text_member(item, "chip"), route));
+    DAYMARK_TRY(const auto bytes, about(from_hex_fixed<16>(text), route));
+    return std::optional(ChipId{bytes});
+  }
+
+ private:
+  static constexpr const char* route = "/chips";
+
+  const authority::AuthorityClient& server_;
+  authority::ListAnswer page_;
+  std::size_t at_ = 0;
+  bool started_ = false;
+};
+
+}  // namespace
+
+Outcome<void> visit_leaves(const authority::AuthorityClient& server,
+                           const order::BatchContent& batch, const VisitLeaf& visit) {
+  order::BatchChecker checker(batch);
+  DAYMARK_CHECK(server.each_leaf(batch.root, [&](ByteView encoded) -> Outcome<void> {
+    DAYMARK_TRY(const order::Leaf parsed, about(order::parse_leaf(encoded), "leaf"));
+    DAYMARK_TRY(const order::Leaf* const leaf, about(checker.add(parsed.chip, encoded), "batch"));
+    return visit(*leaf);
+  }));
+  return about(checker.finish(), "batch");
+}
+
+Outcome<void> check_leaves(const authority::AuthorityClient& server,
+                           const order::BatchContent& batch, const VisitLeaf& visit) {
+  order::BatchChecker checker(batch);
+  EnrolledChips enrolled(server);
+  DAYMARK_CHECK(server.each_leaf(batch.root, [&](ByteView encoded) -> Outcome<void> {
+    DAYMARK_TRY(const auto chip, enrolled.next());
+    if (!chip) return refuse(errc::batch_stranger, "batch");
+    DAYMARK_TRY(const order::Leaf* const leaf, about(checker.add(*chip, encoded), "batch"));
+    return visit(*leaf);
+  }));
+  DAYMARK_TRY(const auto omitted, enrolled.next());
+  if (omitted) return refuse(errc::batch_omits, to_hex(omitted->view()));
+  return about(checker.finish(), "batch");
+}
+
+Outcome<void> DenialCheck::check(const order::Leaf& leaf) {
+  if (leaf.kind != order::LeafKind::denial) return {};
+  if (authority::needs_no_finding(leaf)) {
+    ++without_finding_;
+    return {};
+  }
+  const std::string chip = to_hex(leaf.chip.view());
+  if (leaf.finding == Digest{}) return refuse(errc::authority_finding_unknown, chip);
+  const std::string hash = to_hex(leaf.finding);
+  DAYMARK_TRY(const order::Finding finding, cited_finding(leaf.finding, chip));
+  const bool covers_chip = !finding.notice.chip || *finding.notice.chip == leaf.chip;
+  if (!covers_chip) return refuse(errc::finding_chip, hash, chip);
+  if (!finding.decision.denies) return refuse(errc::finding_dismissed, hash, chip);
+  lines_ +=
+      fmt::format("{} denied: {}; finding {}: {}; appeal until {}\n", chip, leaf.denial_reason,
+                  hash, finding.notice.rule, to_rfc3339(leaf.appeal_until));
+  return {};
+}
+
+std::string DenialCheck::summary() const {
+  if (without_finding_ == 0) return lines_;
+  return lines_ +
+         fmt::format("GPUs denied because they sent no renewal request or were released: {}\n",
+                     without_finding_);
+}
+
+Outcome<order::Finding> DenialCheck::cited_finding(const Digest& hash, const std::string& chip) {
+  if (const auto found = verified_.find(hash); found != verified_.end()) return found->second;
+  const Outcome<LoggedFinding> logged = fetch_finding(server_, hash, charter_);
+  if (logged) return verified_.emplace(hash, logged->finding).first->second;
+  if (logged.error().error.code != errc::authority_not_found)
+    return std::unexpected(logged.error());
+  return refuse(errc::authority_finding_unknown, to_hex(hash), chip);
+}
+
+}  // namespace daymark::client
