@@ -1,7 +1,7 @@
 daymark_library(witness
-  SOURCES archive.cc recent.cc service.cc
+  SOURCES archive.cc latency_bench.cc recent.cc service.cc
 
-  TESTS service_test.cc
+  TESTS latency_bench_test.cc service_test.cc
   DEPENDS daymark::net daymark::tlog
   PRIVATE_DEPENDS fmt::fmt
   TEST_DEPENDS daymark::crypto)

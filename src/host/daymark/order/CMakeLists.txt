@@ -1,11 +1,11 @@
 daymark_library(order
-  SOURCES batch.cc charter_differences.cc charter_fields.cc charter_print.cc charter_revision.cc charter_source.cc charter_spec.cc charter_text.cc
+  SOURCES batch.cc charter_differences.cc charter_fields.cc charter_file.cc charter_print.cc charter_revision.cc charter_source.cc charter_spec.cc charter_text.cc
     check.cc check_log.cc check_order.cc check_second.cc
     content_writer.cc describe.cc describe_json.cc draft.cc explain.cc signed_file.cc finding.cc finding_file.cc
     lapse.cc leaf_file.cc missing_signatures.cc named.cc open_content.cc
     order_file.cc phrases.cc powers.cc powers_text.cc signer_sets.cc voucher.cc signing_rules.cc
 
-  TESTS batch_test.cc charter_revision_test.cc charter_source_test.cc charter_text_test.cc
+  TESTS batch_test.cc charter_file_test.cc charter_revision_test.cc charter_source_test.cc charter_text_test.cc
     check_order_test.cc check_test.cc powers_test.cc
     delivery_size_test.cc
     describe_test.cc explain_test.cc finding_test.cc lapse_test.cc missing_signatures_test.cc order_file_test.cc

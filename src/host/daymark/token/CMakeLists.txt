@@ -1,6 +1,6 @@
 daymark_library(token
-  SOURCES ec_point.cc module.cc token.cc uri.cc
-  TESTS ec_point_test.cc fake_token_test.cc soft_token_test.cc soft_token_testing.cc uri_test.cc
+  SOURCES ec_point.cc key_opener.cc module.cc token.cc uri.cc
+  TESTS ec_point_test.cc fake_token_test.cc key_opener_test.cc soft_token_test.cc soft_token_testing.cc uri_test.cc
   DEPENDS daymark::base daymark::crypto
   PRIVATE_DEPENDS fmt::fmt ${CMAKE_DL_LIBS})
 # The header of the PKCS#11 interface alone; modules are loaded at run time.

@@ -1,0 +1,50 @@
+#include "daymark/order/charter_file.h"
+
+#include <filesystem>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/order/charter_source.h"
+
+namespace daymark::order {
+
+namespace {
+
+std::unexpected<Failure> failure_in_file(const Failure& inner, const std::string& file) {
+  const std::string detail =
+      inner.detail.empty() ? inner.subject : inner.subject + ": " + inner.detail;
+  return std::unexpected(Failure(inner.error, file, detail));
+}
+
+Outcome<std::string> make_numbered_copy(const std::string& file) {
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(file));
+  for (unsigned number = 1;; ++number) {
+    std::string name = file + "." + std::to_string(number);
+    const Outcome<void> written = write_new_file(name, content);
+    if (written) return name;
+    if (written.error().error.code != errc::file_exists) return std::unexpected(written.error());
+  }
+}
+
+}  // namespace
+
+Outcome<std::vector<Byte>> compile_charter_file(const std::string& file, Random& random) {
+  constexpr std::size_t size_max = 65'536;
+  DAYMARK_TRY(const std::string source, read_text(file, size_max));
+  const auto keys = [](const std::string& name) { return crypto::read_public_keys(name); };
+  const Outcome<CharterSpec> spec = parse_charter_source(source, keys);
+  if (!spec) return failure_in_file(spec.error(), file);
+  Outcome<std::vector<Byte>> encoded = charter_new(*spec, random);
+  if (!encoded) return failure_in_file(encoded.error(), file);
+  return encoded;
+}
+
+Outcome<std::string> save_charter(const std::string& file, ByteView encoded) {
+  std::error_code ignored;
+  const bool replaces = std::filesystem::is_regular_file(file, ignored);
+  DAYMARK_TRY(std::string copy, replaces ? make_numbered_copy(file) : Outcome<std::string>());
+  DAYMARK_CHECK(write_file(file, encoded));
+  return copy;
+}
+
+}  // namespace daymark::order

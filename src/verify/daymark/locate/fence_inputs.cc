@@ -1,0 +1,63 @@
+#include "daymark/locate/fence_inputs.h"
+
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include "daymark/geo/polygon.h"
+
+namespace daymark::locate {
+
+namespace {
+
+/// Returns nothing if the specification is empty.
+Outcome<std::optional<geo::Country>> build_area(const AreaSpec& spec, const geo::Borders& borders) {
+  std::vector<geo::Country> parts;
+  std::string name;
+  for (const std::string& code : spec.countries) {
+    DAYMARK_TRY(geo::Country country, about(borders.country(code), code));
+    parts.push_back(std::move(country));
+    name += (name.empty() ? "" : "+") + code;
+  }
+  if (!spec.polygon_file.empty()) {
+    const std::string stem = std::filesystem::path(spec.polygon_file).stem().string();
+    DAYMARK_TRY(geo::Country area, geo::load_polygons(spec.polygon_file, stem));
+    parts.push_back(std::move(area));
+    name += (name.empty() ? "" : "+") + stem;
+  }
+  if (parts.empty()) return std::nullopt;
+  if (parts.size() == 1) return parts.front();
+  DAYMARK_TRY(geo::Country all, about(geo::Country::united(name, parts), name));
+  return all;
+}
+
+}  // namespace
+
+Outcome<geo::Zone> build_zone(const ZoneSpec& spec, const geo::Borders& borders) {
+  DAYMARK_TRY(const auto excluded, build_area(spec.excluded, borders));
+  if (excluded) return geo::Zone::not_in(*excluded);
+  std::vector<geo::Zone> parts;
+  DAYMARK_TRY(const auto included, build_area(spec.included, borders));
+  if (included) parts.push_back(geo::Zone::in(*included));
+  if (!spec.near.empty()) {
+    DAYMARK_TRY(const geo::LatLon centre, about(geo::LatLon::parse(spec.near), spec.near));
+    DAYMARK_TRY(geo::Zone circle,
+                about(geo::Zone::within(centre, {spec.within_km * 1000}), "--within"));
+    parts.push_back(std::move(circle));
+  }
+  return parts.size() == 1 ? parts.front() : geo::Zone::any_of(std::move(parts));
+}
+
+Result<std::vector<FenceBeacon>> fence_beacons(const order::Charter& charter) {
+  constexpr double degrees_per_unit = 1e-7;
+  std::vector<FenceBeacon> out;
+  for (const order::BeaconEntry& beacon : charter.beacon_list()) {
+    DAYMARK_TRY(const geo::LatLon place,
+                geo::LatLon::of(degrees_per_unit * beacon.place.latitude,
+                                degrees_per_unit * beacon.place.longitude));
+    out.push_back({std::string(beacon.name), place, std::string(beacon.operator_name)});
+  }
+  return out;
+}
+
+}  // namespace daymark::locate

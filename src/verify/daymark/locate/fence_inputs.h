@@ -1,0 +1,34 @@
+// Builds the zone and the beacon list of a geofence from what a user specifies.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "daymark/geo/borders.h"
+#include "daymark/locate/fence.h"
+#include "daymark/order/charter.h"
+
+namespace daymark::locate {
+
+/// Countries and polygons, which are merged so that the borders between them do not count.
+struct AreaSpec {
+  std::vector<std::string> countries;  ///< ISO 3166 codes.
+  std::string polygon_file;            ///< GeoJSON; may be empty.
+};
+
+/// The zone is everywhere except `excluded`, if that is given. Otherwise it is the union of
+/// `included` and the circle.
+struct ZoneSpec {
+  AreaSpec included;
+  AreaSpec excluded;
+  std::string near;  ///< The circle's centre as LAT,LON; may be empty.
+  double within_km = 0;
+};
+
+/// Errors: errc::country_*, errc::polygon_*, errc::place_malformed, errc::distance_malformed.
+[[nodiscard]] Outcome<geo::Zone> build_zone(const ZoneSpec& spec, const geo::Borders& borders);
+
+/// The beacons of a charter, in its order. Errors: errc::place_malformed.
+[[nodiscard]] Result<std::vector<FenceBeacon>> fence_beacons(const order::Charter& charter);
+
+}  // namespace daymark::locate
