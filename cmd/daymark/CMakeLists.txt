@@ -27,7 +27,7 @@ target_link_options(daymark PRIVATE LINKER:--gc-sections) # a governor hashes it
 if(DAYMARK_ALL_COMMANDS)
   target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_LIBRARIES})
 else()
-  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::beacon daymark::bundle daymark::catalog daymark::gate
+  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::authority_client daymark::beacon daymark::bundle daymark::catalog daymark::gate
     daymark::node daymark::report daymark::token daymark::witness)
 endif()
 install(TARGETS daymark COMPONENT program)

@@ -72,7 +72,7 @@ constexpr auto families = std::to_array<Family>({
 using Words = std::vector<std::string>;
 
 /// The index of the first argument after the global options.
-std::size_t place_of_command(const Words& words) {
+std::size_t command_index(const Words& words) {
   std::size_t at = 0;
   while (at < words.size() && words[at].starts_with('-'))
     at += words[at] == "--clock-file" || words[at] == "--lang" ? 2U : 1U;
@@ -87,30 +87,30 @@ Exit explain(const CLI::App& app, const CLI::ParseError& error, const Words& wor
     return Exit::success;
   }
   const std::string meant = daymark::cli::meant_command(
-      app, {words.begin() + static_cast<std::ptrdiff_t>(place_of_command(words)), words.end()});
+      app, {words.begin() + static_cast<std::ptrdiff_t>(command_index(words)), words.end()});
   const std::string text = daymark::cli::usage_error_text(app, error, meant, session.language());
   return session.report(daymark::Failure(daymark::errc::usage_wrong, "", text));
 }
 
 /// Rewrites `verify FILE` to the command that verifies that kind of file.
 Words resolve_verify(const CLI::App& app, Words words) {
-  const std::size_t at = place_of_command(words);
+  const std::size_t at = command_index(words);
   if (at + 1 >= words.size() || words[at] != "verify") return words;
   const std::string& file = words[at + 1];
   const auto named = daymark::cli::commands_of(*app.get_subcommand("verify"));
   const auto is_named = [&](const CLI::App* command) { return command->get_name() == file; };
   if (file.starts_with('-') || std::ranges::any_of(named, is_named)) return words;
   const daymark::cli::FileKind* const kind = daymark::cli::kind_of_file(file);
-  if (kind == nullptr || kind->judge.empty()) return words;
+  if (kind == nullptr || kind->verify_command.empty()) return words;
   const auto verify = words.begin() + static_cast<std::ptrdiff_t>(at);
-  words.insert(words.erase(verify), kind->judge.begin(), kind->judge.end());
+  words.insert(words.erase(verify), kind->verify_command.begin(), kind->verify_command.end());
   return words;
 }
 
 /// Setting up all commands takes longer than most of them run, and schedulers wait for the gate's
 /// answer. So only the named command is set up, if there is one.
 void add_commands(CLI::App& app, Session& session, const Words& words) {
-  const std::size_t at = place_of_command(words);
+  const std::size_t at = command_index(words);
   const std::string_view named = at < words.size() ? std::string_view(words[at]) : "";
   const auto* const found = std::ranges::find(families, named, &Family::name);
   if (!named.empty() && found != families.end()) {

@@ -1,8 +1,6 @@
-// daymark admit: signs for chips, witnesses and beacons that wait to join a fleet.
+// daymark admit: admits the GPUs, witnesses and beacons that are waiting to join a fleet.
 #include <algorithm>
 
-#include "charter/amending.h"
-#include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
@@ -10,9 +8,10 @@
 #include "common/signers.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client/join_requests.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
-#include "daymark/order/charter_revision.h"
-#include "daymark/tlog/note_writer.h"
 
 namespace daymark::cli {
 
@@ -20,6 +19,7 @@ namespace {
 
 using authority::Admission;
 using authority::Helper;
+using client::JoinRequests;
 using Json = nlohmann::ordered_json;
 
 struct AdmitOptions {
@@ -30,54 +30,17 @@ struct AdmitOptions {
   AuthorityAccess authority;
 };
 
-/// Who waits, as the authority tells it; every signature is checked before one is added.
-struct Waiting {
-  std::vector<Admission> chips;
-  std::vector<Helper> helpers;  ///< whom the charter does not name yet
-  std::vector<Helper> invited;  ///< by a token that named what they offer
-
-  [[nodiscard]] bool is_invited(const Helper& helper) const {
-    return std::ranges::find(invited, helper) != invited.end();
-  }
-};
-
-std::string id_of(const Admission& admission) {
-  return to_hex(crypto::chip_id(admission.chip).view());
-}
-
-/// A host chooses its chip's model and serial, and must not steer the terminal with them.
-std::string printable(std::string text) {
-  std::ranges::replace_if(text, [](unsigned char c) { return c < ' ' || c == 0x7F; }, '?');
-  return text;
-}
-
-Outcome<Waiting> ask_who_waits(const authority::AuthorityClient& client,
-                               const order::Charter& charter) {
-  Waiting out;
-  DAYMARK_TRY(out.chips, client.admissions());
-  DAYMARK_TRY(out.helpers, client.helpers());
-  std::erase_if(out.helpers, [&](const Helper& helper) { return is_named_by(charter, helper); });
-  DAYMARK_TRY(out.invited, client.invited_helpers());
-  return out;
-}
-
-/// What comes next for a chip, in a word.
-std::string_view lacks(const Admission& admission) {
-  if (admission.voucher.empty()) return "the maker's voucher";
-  return admission.order_file.empty() ? "the owner's consent" : "signatures";
-}
-
-Exit show_waiting(const Waiting& waiting, const Session& session) {
+Exit show_waiting(const JoinRequests& waiting, const Session& session) {
   Json chips = Json::array();
   Json helpers = Json::array();
   std::string text;
   for (const Admission& one : waiting.chips) {
-    chips.push_back({{"chip", id_of(one)},
+    chips.push_back({{"chip", client::chip_id_text(one)},
                      {"model", one.model},
                      {"serial", one.serial},
-                     {"lacks", lacks(one)}});
-    text += fmt::format("GPU      {}  {} {}: needs {}\n", id_of(one), printable(one.model),
-                        printable(one.serial), lacks(one));
+                     {"lacks", client::missing_step(one)}});
+    text += fmt::format("GPU      {}  {} {}: needs {}\n", client::chip_id_text(one),
+                        sanitise(one.model), sanitise(one.serial), client::missing_step(one));
   }
   for (const Helper& one : waiting.helpers) {
     helpers.push_back({{"kind", name_of(one.kind)},
@@ -97,160 +60,65 @@ Exit show_waiting(const Waiting& waiting, const Session& session) {
   return Exit::success;
 }
 
-/// Leaves those that somebody named. Errors: errc::usage_wrong for a name that means nobody.
-Outcome<void> choose(const AdmitOptions& options, Waiting& waiting) {
-  if (options.all) return {};
-  constexpr std::size_t shortest_beginning = 4;
-  Waiting chosen{{}, {}, waiting.invited};
-  for (const std::string& name : options.names) {
-    const std::size_t before = chosen.chips.size() + chosen.helpers.size();
-    std::ranges::copy_if(
-        waiting.chips, std::back_inserter(chosen.chips), [&](const Admission& one) {
-          return one.serial == name ||
-                 (name.size() >= shortest_beginning && id_of(one).starts_with(name));
-        });
-    std::ranges::copy_if(waiting.helpers, std::back_inserter(chosen.helpers),
-                         [&](const Helper& one) { return one.name == name; });
-    const std::size_t found = chosen.chips.size() + chosen.helpers.size() - before;
-    if (found == 0) {
-      return refuse(errc::usage_wrong, name,
-                    "No GPU, witness or beacon with this name is waiting to join. Run `daymark "
-                    "admit` to list the requests.");
-    }
-    if (found > 1 && !options.decline) {
-      return refuse(errc::usage_wrong, name,
-                    "Several requests have this name. Use the chip ID instead.");
-    }
-  }
-  waiting = std::move(chosen);
-  return {};
-}
-
-/// Signs with all keys, in the sequence that each party waits for; not owned.
-class Admitting {
- public:
-  Admitting(const authority::AuthorityClient& client, const order::Charter& charter, Clock& clock)
-      : client_(client), charter_(charter), clock_(clock) {}
-
-  Outcome<void> open(KeyNames keys) {
-    for (const std::string& name : keys) {
-      DAYMARK_TRY(auto signer, signers_.open(name));
-      parties_.push_back(std::move(signer));
-    }
-    return {};
-  }
-
-  /// Whether the chip is enrolled now.
-  Outcome<bool> admit(Admission& admission) {
-    const UnixMillis now{clock_.now().value / 1000 * 1000};
-    bool added = false;
-    for (bool more = true; more;) {
-      more = false;
-      for (const auto& party : parties_) {
-        DAYMARK_TRY(const bool said, authority::add_say(admission, charter_, *party, now, random_));
-        more = more || said;
-      }
-      added = added || more;
-    }
-    if (!added) {
-      return refuse(
-          errc::usage_wrong, id_of(admission),
-          fmt::format("These keys can't add a signature to this request. It still needs {}.",
-                      lacks(admission)));
-    }
-    return client_.post_admission(admission);
-  }
-
- private:
-  const authority::AuthorityClient& client_;
-  const order::Charter& charter_;
-  Clock& clock_;
-  Signers signers_;
-  std::vector<std::unique_ptr<crypto::Signer>> parties_;
-  crypto::SystemRandom random_;
-};
-
-/// The charter that names them as well.
-Outcome<std::vector<Byte>> charter_with(const order::Charter& charter,
-                                        const std::vector<Helper>& helpers) {
-  DAYMARK_TRY(order::CharterSpec spec, order::next_revision(charter));
-  for (const Helper& one : helpers) {
-    if (one.kind == authority::HelperKind::witness) {
-      spec.witnesses.push_back(
-          {one.name, tlog::format_vkey(one.name, tlog::type_cosignature, one.key), one.address});
-    } else {
-      spec.beacons.push_back({one.name, one.name, one.key, one.place});
-    }
-  }
-  crypto::SystemRandom random;
-  return order::charter_new(spec, random);
-}
-
-/// A witness can veto orders, so one that a host has brought is never admitted in passing.
-std::string leave_out_uninvited(Waiting& waiting) {
-  std::string out;
-  std::erase_if(waiting.helpers, [&](const Helper& one) {
-    if (waiting.is_invited(one)) return false;
-    out += fmt::format(
-        "{0} {1} was not invited by its join token. To admit it, run: daymark admit {1}\n",
-        name_of(one.kind), one.name);
-    return true;
-  });
-  return out;
-}
-
-struct Amending {
-  KeyNames keys;
-  Clock& clock;
-  std::string& text;  ///< gets what the amendment changes
-};
-
-/// When the amendment binds.
-Outcome<std::string> admit_helpers(const AdmitOptions& options, const std::vector<Helper>& helpers,
-                                   const order::Charter& charter, const Amending& with) {
-  DAYMARK_TRY(const std::vector<Byte> next, charter_with(charter, helpers));
-  DAYMARK_TRY(std::string binds,
-              submit_amendment(options.authority, charter, next, with.keys, with.clock));
-  with.text += changes_text(changes_of(charter, next));
-  with.text += fmt::format(
+/// Returns the time at which the amendment takes effect, and appends its changes to `text`.
+Outcome<std::string> admit_helpers(const authority::AuthorityClient& client,
+                                   const std::vector<Helper>& helpers,
+                                   const client::Signing& signing, std::string& text) {
+  DAYMARK_TRY(const std::vector<Byte> next,
+              client::charter_with_helpers(signing.charter, helpers, signing.random));
+  DAYMARK_TRY(std::string binds, client::submit_amendment(client, next, signing));
+  text += changes_text(changes_of(signing.charter, next));
+  text += fmt::format(
       "From {} the charter lists {} more as witness or beacon. A majority of all witnesses must "
       "then cosign each order.\n",
       binds, helpers.size());
   return binds;
 }
 
+std::string uninvited_text(const std::vector<Helper>& uninvited) {
+  std::string out;
+  for (const Helper& one : uninvited) {
+    out += fmt::format(
+        "{0} {1} was not invited by its join token. To admit it, run: daymark admit {1}\n",
+        name_of(one.kind), one.name);
+  }
+  return out;
+}
+
 struct AdmittedChips {
   Json chips;
   std::string text;
-  std::optional<Failure> failure;  ///< the last one; earlier ones were logged
+  std::optional<Failure> failure;  ///< The last failure. Earlier ones were logged.
 };
 
-/// One request that fails keeps no other from being signed.
-AdmittedChips admit_chips(Admitting& admitting, std::vector<Admission>& waiting,
-                          const Session& session) {
+/// A request that fails does not prevent the others from being signed.
+AdmittedChips admit_chips(const authority::AuthorityClient& client, std::vector<Admission>& waiting,
+                          const client::Signing& signing, const Session& session) {
   Json chips = Json::array();
   std::string text;
   std::optional<Failure> failure;
   for (Admission& one : waiting) {
-    const Outcome<bool> enrolled = admitting.admit(one);
-    const std::string name =
-        fmt::format("GPU {} ({} {})", id_of(one), printable(one.model), printable(one.serial));
+    const Outcome<bool> enrolled = client::admit_chip(client, one, signing);
+    const std::string name = fmt::format("GPU {} ({} {})", client::chip_id_text(one),
+                                         sanitise(one.model), sanitise(one.serial));
     if (!enrolled) {
       if (failure) session.log(describe(*failure, session.language()));
       failure = enrolled.error();
-      if (failure->subject != id_of(one)) failure->subject = name + ": " + failure->subject;
+      if (failure->subject != client::chip_id_text(one))
+        failure->subject = name + ": " + failure->subject;
       continue;
     }
-    chips.push_back({{"chip", id_of(one)}, {"enrolled", *enrolled}});
-    text +=
-        fmt::format("{}: {}\n", name,
-                    *enrolled ? "enrolled" : fmt::format("signed; it still needs {}", lacks(one)));
+    chips.push_back({{"chip", client::chip_id_text(one)}, {"enrolled", *enrolled}});
+    text += fmt::format("{}: {}\n", name,
+                        *enrolled
+                            ? "enrolled"
+                            : fmt::format("signed; it still needs {}", client::missing_step(one)));
   }
   return {std::move(chips), std::move(text), std::move(failure)};
 }
 
-Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order::Charter& charter,
-                       const Session& session) {
+Outcome<Exit> sign_for(const AdmitOptions& options, JoinRequests waiting,
+                       const order::Charter& charter, const Session& session) {
   const std::vector<std::string> keys = options.keys.empty() ? home_keys() : options.keys;
   if (keys.empty()) {
     return refuse(errc::usage_wrong, "--key",
@@ -258,18 +126,19 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
   }
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   const std::unique_ptr<Clock> clock = session.clock();
-  Admitting admitting(client, charter, *clock);
-  DAYMARK_CHECK(admitting.open(keys));
-  auto [chips, text, failure] = admit_chips(admitting, waiting.chips, session);
+  Signers signers;
+  DAYMARK_TRY(const auto opened, signers.open_all(keys));
+  crypto::SystemRandom random;
+  const client::Signing signing{charter, opened, clock->now(), random};
+  auto [chips, text, failure] = admit_chips(client, waiting.chips, signing, session);
   Json out{{"chips", chips}, {"binds_at", nullptr}};
-  const std::string left_out = options.all ? leave_out_uninvited(waiting) : "";
+  const std::string left_out = options.all ? uninvited_text(client::remove_uninvited(waiting)) : "";
   text += left_out;
   if (!left_out.empty() && !waiting.helpers.empty()) {
     text += "You can do that after the following amendment takes effect.\n";
   }
   if (!waiting.helpers.empty()) {
-    const Outcome<std::string> binds =
-        admit_helpers(options, waiting.helpers, charter, {keys, *clock, text});
+    const Outcome<std::string> binds = admit_helpers(client, waiting.helpers, signing, text);
     if (binds) out["binds_at"] = *binds;
     if (!binds && failure) session.log(describe(*failure, session.language()));
     if (!binds) failure = binds.error();
@@ -283,7 +152,7 @@ Outcome<Exit> sign_for(const AdmitOptions& options, Waiting waiting, const order
   return failure ? Exit::not_done : Exit::success;
 }
 
-Outcome<Exit> decline(const authority::AuthorityClient& client, const Waiting& chosen,
+Outcome<Exit> decline(const authority::AuthorityClient& client, const JoinRequests& chosen,
                       const Session& session) {
   Json declined = Json::array();
   std::string text;
@@ -301,7 +170,7 @@ Outcome<Exit> decline(const authority::AuthorityClient& client, const Waiting& c
     return {};
   };
   for (const Admission& one : chosen.chips)
-    DAYMARK_CHECK(remove("chip", crypto::chip_id(one.chip).view(), id_of(one)));
+    DAYMARK_CHECK(remove("chip", crypto::chip_id(one.chip).view(), client::chip_id_text(one)));
   for (const Helper& one : chosen.helpers)
     DAYMARK_CHECK(remove("helper", one.key.bytes, one.name));
   session.print({{"declined", declined}}, text);
@@ -312,9 +181,13 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::vector<Byte> encoded, client.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), client.url()));
-  DAYMARK_TRY(Waiting waiting, ask_who_waits(client, charter));
+  DAYMARK_TRY(JoinRequests waiting, client::fetch_join_requests(client, charter));
   if (options.names.empty() && !options.all) return show_waiting(waiting, session);
-  DAYMARK_CHECK(choose(options, waiting));
+  if (!options.all) {
+    const auto allowed =
+        options.decline ? client::Matches::any_number : client::Matches::exactly_one;
+    DAYMARK_TRY(waiting, client::select_requests(waiting, options.names, allowed));
+  }
   if (options.decline) return decline(client, waiting, session);
   return sign_for(options, std::move(waiting), charter, session);
 }

@@ -59,9 +59,9 @@ Outcome<agent::AgentOptions> agent_options(const AgentRunOptions& options) {
 }
 
 /// Detects whether another agent serves the same governor, with a file lock next to the socket.
-class AgentPlace {
+class AgentLock {
  public:
-  explicit AgentPlace(const std::string& socket)
+  explicit AgentLock(const std::string& socket)
       : file_(::open((socket + ".agent").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)),
         first_(!file_.is_open() || ::flock(file_.get(), LOCK_EX | LOCK_NB) == 0) {}
 
@@ -131,8 +131,8 @@ Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) 
       agent, governor, main,
       {options.label, options.beacons.empty(), options.state_file, options.metrics_file, "agent",
        beacons_file_of(options), standby ? &*standby : nullptr});
-  const AgentPlace place(options.socket);
-  if (!place.is_first()) {
+  const AgentLock lock(options.socket);
+  if (!lock.is_first()) {
     write_log(LogLevel::info, "agent",
               "another agent already serves this governor; running both is harmless");
   }

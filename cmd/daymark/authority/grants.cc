@@ -1,4 +1,4 @@
-// daymark authority grant|revoke|grants: who may call the server of a fleet.
+// daymark authority grant|revoke|grants: manages the credentials for a fleet's server.
 #include "daymark/authority/postgres/grants.h"
 
 #include <filesystem>

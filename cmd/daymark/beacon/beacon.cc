@@ -58,10 +58,10 @@ Outcome<Exit> serve(ServeOptions options, const Session& session) {
   DAYMARK_CHECK(take_faults(options, options.beacon.settings.simulated_fault));
   const std::unique_ptr<Clock> clock = session.clock();
   crypto::SystemRandom random;
-  std::unique_ptr<MeshWork> mesh;
+  std::unique_ptr<MeshLoop> mesh;
   beacon::Beside beside;
   if (!options.mesh.file.empty()) {
-    DAYMARK_TRY(mesh, MeshWork::make(options.mesh, options.beacon.settings, *clock, session));
+    DAYMARK_TRY(mesh, MeshLoop::make(options.mesh, options.beacon.settings, *clock, session));
     beside = [&mesh](const std::stop_token& stop) { mesh->run(stop); };
   }
   DAYMARK_CHECK(beacon::run_beacon(options.beacon, *clock, random, beside));

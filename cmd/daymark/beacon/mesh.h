@@ -1,4 +1,4 @@
-// The mesh of `daymark beacon serve`: this beacon ranges its peers and publishes their receipts.
+// The options with which `daymark beacon serve` measures its peers and publishes their receipts.
 #pragma once
 
 #include <memory>
@@ -23,24 +23,23 @@ struct MeshArguments {
 
 void add_mesh_options(CLI::App& command, MeshArguments& arguments);
 
-/// Rounds over the peers until it is told to stop.
-class MeshWork {
+/// Measures the peers periodically until it is stopped.
+class MeshLoop {
  public:
-  /// Keys and places are the charter's, this beacon's too. `clock`, `random` and `session` outlive
-  /// it. Errors: errc::mesh_beacon, errc::mesh_place, errc::mesh_peer, errc::usage_wrong, those of
-  /// files and charters.
-  [[nodiscard]] static Outcome<std::unique_ptr<MeshWork>> make(
+  /// `clock` and `session` must outlive the result. Errors: those of agent::mesh_options and of
+  /// reading the charter.
+  [[nodiscard]] static Outcome<std::unique_ptr<MeshLoop>> make(
       const MeshArguments& arguments, const beacon::BeaconSettings& settings, Clock& clock,
       const Session& session);
 
-  /// On a thread beside the server's.
+  /// Runs on its own thread, next to the server's.
   void run(const std::stop_token& stop);
 
  private:
-  explicit MeshWork(const Session& session) : session_(session) {}
+  explicit MeshLoop(const Session& session) : session_(session) {}
 
   const Session& session_;
-  std::vector<Byte> charter_;  ///< the peers' names view it
+  std::vector<Byte> charter_;  ///< The peers' names point into it.
   crypto::SystemRandom random_;
   Millis every_;
   std::unique_ptr<beacon::MeshPublisher> publisher_;

@@ -8,6 +8,7 @@
 #include "stocktake/words.h"
 #include <fmt/format.h>
 
+#include "daymark/base/text_table.h"
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/phrases_internal.h"
 #include "daymark/catalog/summary.h"
@@ -25,11 +26,11 @@ Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session
   DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   const Phrasebook say = catalog::catalog_phrases(session.language());
-  std::string text = fmt::format("{:<8}{:<16}{}\n", say(catalog::phrase::kind_heading), "ID",
-                                 say(catalog::phrase::name_heading));
+  TextTable table({{.min_width = 6}, {.min_width = 15}, {.gap = 1}});
+  table.add_row({say(catalog::phrase::kind_heading), "ID", say(catalog::phrase::name_heading)});
   const auto add = [&](const char* kind, const std::string& id, const std::string& name) {
     items.push_back({{"kind", kind}, {"id", id}, {"name", name}});
-    text += fmt::format("{:<8}{:<15} {}\n", say.find(kind), id, say.find(name));
+    table.add_row({std::string(say.find(kind)), id, std::string(say.find(name))});
   };
   for (const catalog::Chip& chip : loaded.chips())
     add("chip", chip.id, catalog::full_name(chip));
@@ -37,7 +38,7 @@ Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session
     add("system", system.id, system.name);
   const std::string summary =
       say(catalog::phrase::catalogue_summary, loaded.chips().size(), loaded.systems().size());
-  print_summarized(summary, {{"items", items}}, text, session);
+  print_summarized(summary, {{"items", items}}, table.str(), session);
   return Exit::success;
 }
 

@@ -1,4 +1,4 @@
-// daymark catalog rules: what a chip was under the export rules of a day, and why.
+// daymark catalog rules: classifies chips under the export rules of a given date.
 #pragma once
 
 #include <optional>

@@ -9,6 +9,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
+#include "daymark/order/charter_file.h"
 #include "daymark/order/charter_revision.h"
 #include "daymark/order/errors.h"
 
@@ -27,9 +28,7 @@ Outcome<std::vector<Byte>> current_charter(const AmendOptions& options) {
   const bool both = !options.from.empty() && !options.authority.url.empty();
   if (both)
     return refuse(errc::usage_wrong, "--from", "Use either --from or --authority, not both.");
-  if (!options.from.empty()) return read_file(options.from, order::charter_size_max);
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  return client.charter();
+  return load_charter(options.from, options.authority);
 }
 
 Outcome<std::vector<Byte>> amended(const order::Charter& current, const AmendOptions& options) {
@@ -67,7 +66,7 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
   if (next.silence.sunset <= binds) {
     return refuse(errc::charter_sunset, "--end-date", to_rfc3339(next.silence.sunset));
   }
-  DAYMARK_TRY(const std::string kept, save_charter(options.out, encoded));
+  DAYMARK_TRY(const std::string kept, order::save_charter(options.out, encoded));
   document["charter"] = options.out;
   document["fingerprint"] = to_hex(next.hash);
   document["bytes"] = encoded.size();

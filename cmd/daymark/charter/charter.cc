@@ -1,13 +1,14 @@
 // daymark charter new|show|check|amend: who may do what to a fleet.
 #include "charter/report.h"
 #include "charter/subcommands.h"
-#include "common/charter_source.h"
 #include "common/commands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/crypto/random.h"
+#include "daymark/order/charter_file.h"
 #include "daymark/order/charter_text.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/explain.h"
@@ -23,17 +24,18 @@ Exit print_report(const CharterReport& report, const Session& session) {
 
 Outcome<Exit> make_charter(const std::string& spec, const std::string& out,
                            const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, charter_from_spec(spec));
+  crypto::SystemRandom random;
+  DAYMARK_TRY(const std::vector<Byte> encoded, order::compile_charter_file(spec, random));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), spec));
   const UnixMillis now = session.clock()->now();
   const CharterReport report(charter, now);
   // An unfair charter is never written.
   if (report.refused()) return print_report(report, session);
-  // Past the charter's end date, every chip that enrolled would be released at once.
+  // A charter that has already ended would govern none of the chips that enrol under it.
   if (charter.silence.sunset <= now) {
     return refuse(errc::charter_sunset, spec, to_rfc3339(charter.silence.sunset));
   }
-  DAYMARK_TRY(const std::string kept, save_charter(out, encoded));
+  DAYMARK_TRY(const std::string kept, order::save_charter(out, encoded));
   nlohmann::ordered_json document = {
       {"charter", out}, {"fingerprint", to_hex(charter.hash)}, {"bytes", encoded.size()}};
   if (!kept.empty()) document["kept"] = kept;

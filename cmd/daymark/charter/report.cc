@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/order/powers.h"
 
 namespace daymark::cli {
@@ -62,17 +60,6 @@ std::string lines_of_findings(const std::vector<order::CharterFinding>& findings
   return out;
 }
 
-/// A copy of the file under the next free number; its name.
-Outcome<std::string> keep_beside(const std::string& file) {
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(file));
-  for (unsigned number = 1;; ++number) {
-    std::string name = fmt::format("{}.{}", file, number);
-    const Outcome<void> written = write_new_file(name, content);
-    if (written) return name;
-    if (written.error().error.code != errc::file_exists) return std::unexpected(written.error());
-  }
-}
-
 }  // namespace
 
 OrderedJson report_json(const CharterReport& report, Language language) {
@@ -97,14 +84,6 @@ std::string report_text(const CharterReport& report, Language language) {
   if (report.judgement.advice.empty()) return out;
   return out + "\nThe second-edition rules would reject this charter:\n" +
          lines_of_findings(report.judgement.advice, language);
-}
-
-Outcome<std::string> save_charter(const std::string& file, ByteView encoded) {
-  std::error_code none;
-  const bool replaces = std::filesystem::is_regular_file(file, none);
-  DAYMARK_TRY(std::string kept, replaces ? keep_beside(file) : Outcome<std::string>());
-  DAYMARK_CHECK(write_file(file, encoded));
-  return kept;
 }
 
 std::string kept_text(const std::string& file, const std::string& kept) {

@@ -34,10 +34,6 @@ struct CharterReport {
 /// One line per finding, and a warning for a trial charter. Empty for a fair charter.
 [[nodiscard]] std::string findings_text(const CharterReport& report, Language language);
 
-/// Writes a charter. A file that stands there already is kept as FILE.1, FILE.2 …, whose name is
-/// returned; else that is empty. Errors: errc::file_not_written and those of read_file.
-[[nodiscard]] Outcome<std::string> save_charter(const std::string& file, ByteView encoded);
-
 /// Reports the backup that save_charter made, if any.
 [[nodiscard]] std::string kept_text(const std::string& file, const std::string& kept);
 

@@ -22,7 +22,7 @@ struct AttestOptions {
   std::string out;
   bool eat = false;
   std::vector<std::string> submodules;  ///< NAME=FILE
-  std::string tpm;                      ///< name of the submodule for the host's TPM
+  std::string tpm;                      ///< Name of the submodule for the host's TPM.
 };
 
 using Transport = governor::Transport;
@@ -38,8 +38,8 @@ Outcome<void> add_file(const std::string& text, evidence::SubmoduleSet& out) {
   return about(out.add(text.substr(0, equals), content), text);
 }
 
-/// The TPM's statements about an attestation of their own, for the nonce of this submodule: what
-/// the chip then names must be there before.
+/// The TPM signs a separate attestation, for this submodule's nonce, because the evidence must
+/// exist before the final attestation can name it.
 Outcome<void> add_tpm(const Transport& transport, const Digest& nonce, const std::string& name,
                       evidence::SubmoduleSet& out) {
   DAYMARK_TRY(const evidence::TpmAttested attested,
@@ -47,7 +47,7 @@ Outcome<void> add_tpm(const Transport& transport, const Digest& nonce, const std
   return about(out.add(name, evidence::print_tpm_attested(attested)), name);
 }
 
-/// The chip's own EAT, with the evidence that it names.
+/// The chip's attestation token (EAT), bundled with the evidence that it names.
 Outcome<std::vector<Byte>> attest_named(const Transport& transport, const Digest& nonce,
                                         const AttestOptions& options) {
   evidence::SubmoduleSet members;

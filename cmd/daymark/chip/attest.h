@@ -1,4 +1,5 @@
-// daymark chip attest, daymark verify tpm: an attestation bound to a TPM, asked for and judged.
+// daymark chip attest, daymark verify tpm: requests and verifies attestations that are bound to a
+// TPM.
 #pragma once
 
 #include "common/commands.h"
@@ -7,20 +8,20 @@
 
 namespace daymark::cli {
 
-/// What somebody who judges a TPM's statements has to bring.
+/// The files that a verifier of TPM statements trusts.
 struct TpmTrust {
-  std::string enrolment;    ///< file of the maker's record
-  std::string maker;        ///< file of the maker's public key
-  std::string authorities;  ///< PEM file of authorities for endorsement certificates
+  std::string enrolment;    ///< The maker's record of the TPM.
+  std::string maker;        ///< The maker's public key.
+  std::string authorities;  ///< CA certificates for endorsement certificates (PEM).
 };
 
-/// Adds the options; returns the one of the enrolment.
+/// Adds --tpm-document, --maker and --tpm-authorities. Returns --tpm-document.
 CLI::Option* add_tpm_trust(CLI::App& command, TpmTrust& trust);
 
 /// Reads the files. Errors: those of read_file and read_public_keys.
 [[nodiscard]] Outcome<evidence::TpmJudgeOptions> tpm_judge_options(const TpmTrust& trust);
 
-/// Asks the governor at `socket` with a nonce of its own and judges the answer.
+/// Requests an attestation with a fresh nonce from the governor at `socket`, and verifies it.
 [[nodiscard]] Outcome<evidence::TpmVerdict> ask_tpm_verdict(const std::string& socket,
                                                             const TpmTrust& trust,
                                                             UnixMillis as_of);

@@ -53,13 +53,10 @@ Outcome<Exit> enroll(const EnrollOptions& options, const Session& session) {
   Signers signers;
   DAYMARK_TRY(const auto maker, signers.open(options.maker_key));
   DAYMARK_TRY(const auto owner, signers.open(options.owner_key));
-  std::vector<std::unique_ptr<crypto::Signer>> opened;
+  DAYMARK_TRY(const auto parties, signers.open_all(options.signers));
   agent::EnrolmentSigners who{maker.get(), owner.get(), {}};
-  for (const std::string& name : options.signers) {
-    DAYMARK_TRY(auto party, signers.open(name));
+  for (const auto& party : parties)
     who.parties.push_back(party.get());
-    opened.push_back(std::move(party));
-  }
   governor::Client chip(agent::socket_transport(options.socket));
   crypto::SystemRandom random;
   const std::unique_ptr<Clock> clock = session.clock();

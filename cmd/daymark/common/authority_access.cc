@@ -4,6 +4,7 @@
 
 #include "daymark/authority/grant_folder.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
 
 namespace daymark::cli {
 
@@ -74,6 +75,22 @@ Outcome<authority::AuthorityClient> client_of(const AuthorityAccess& access) {
   if (access.url.empty()) return home_client(access);
   DAYMARK_TRY(net::HttpAccess shown, http_access_of(access));
   return authority::AuthorityClient(access.url, std::move(shown));
+}
+
+Outcome<std::vector<Byte>> load_charter(const std::string& file, const AuthorityAccess& access) {
+  if (!file.empty()) return read_file(file, order::charter_size_max);
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
+  return client.charter();
+}
+
+Outcome<std::optional<std::vector<Byte>>> optional_charter(const std::string& file) {
+  if (file.empty()) return std::nullopt;
+  return read_file(file, order::charter_size_max);
+}
+
+Outcome<std::optional<std::vector<Byte>>> home_charter(const AuthorityAccess& access) {
+  DAYMARK_TRY(const auto home, home_context());
+  return optional_charter(access.url.empty() && home ? home->charter : "");
 }
 
 }  // namespace daymark::cli

@@ -36,4 +36,14 @@ CLI::Option* add_other_authority(CLI::App& command, AuthorityAccess& access,
 /// installation.
 [[nodiscard]] Outcome<authority::AuthorityClient> client_of(const AuthorityAccess& access);
 
+/// Reads the charter from `file`, or fetches the current one from the authority if `file` is empty.
+[[nodiscard]] Outcome<std::vector<Byte>> load_charter(const std::string& file,
+                                                      const AuthorityAccess& access);
+
+/// Reads the file of an optional --charter. Returns nothing if `file` is empty.
+[[nodiscard]] Outcome<std::optional<std::vector<Byte>>> optional_charter(const std::string& file);
+
+/// The fleet's first charter, if `access` refers to the local installation and there is one.
+[[nodiscard]] Outcome<std::optional<std::vector<Byte>>> home_charter(const AuthorityAccess& access);
+
 }  // namespace daymark::cli

@@ -48,7 +48,7 @@ class HelpFormatter : public CLI::Formatter {
 
 /// The Damerau-Levenshtein distance: the number of insertions, deletions, substitutions and swaps
 /// of adjacent letters that turn `a` into `b`.
-std::size_t slips(const std::string& a, const std::string& b) {
+std::size_t edit_distance(const std::string& a, const std::string& b) {
   std::vector<std::size_t> before(b.size() + 1);
   std::vector<std::size_t> last(b.size() + 1);
   std::vector<std::size_t> now(b.size() + 1);
@@ -68,11 +68,11 @@ std::size_t slips(const std::string& a, const std::string& b) {
 }
 
 std::string closest(const std::vector<const CLI::App*>& commands, const std::string& word) {
-  constexpr std::size_t slips_most = 2;
+  constexpr std::size_t distance_max = 2;
   std::string out;
-  std::size_t least = std::min(slips_most, word.size() / 2) + 1;
+  std::size_t least = std::min(distance_max, word.size() / 2) + 1;
   for (const CLI::App* const command : commands) {
-    const std::size_t count = slips(word, command->get_name());
+    const std::size_t count = edit_distance(word, command->get_name());
     if (count >= least) continue;
     least = count;
     out = command->get_name();

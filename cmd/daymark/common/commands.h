@@ -1,4 +1,4 @@
-// The commands of the program, one registrar per family. Each adds its subcommands to `app`.
+// Declares one function per top-level command, which adds it and its subcommands to `app`.
 #pragma once
 
 #include "common/session.h"

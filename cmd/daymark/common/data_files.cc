@@ -3,14 +3,16 @@
 #include <filesystem>
 #include <system_error>
 
+#include "daymark/os/proc_fs.h"
+
 namespace daymark::cli {
 
 std::string data_path(const std::string& name) {
   std::error_code error;
-  const std::filesystem::path program = std::filesystem::read_symlink("/proc/self/exe", error);
+  const std::filesystem::path program = os::own_executable();
   const std::filesystem::path installed =
       program.parent_path().parent_path() / "share" / "daymark" / name;
-  if (!error && std::filesystem::exists(installed, error)) return installed.string();
+  if (!program.empty() && std::filesystem::exists(installed, error)) return installed.string();
   return std::string(DAYMARK_DATA_DIR) + "/" + name;
 }
 

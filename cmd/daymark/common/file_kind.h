@@ -14,7 +14,7 @@ struct FileKind {
   std::string_view name;    ///< "a public key"
   std::string_view advice;  ///< How to use such a file; may be empty.
   /// The words of the command that verifies such a file; empty if there is none.
-  std::vector<std::string> judge;
+  std::vector<std::string> verify_command;
   bool json = false;
 };
 

@@ -6,17 +6,6 @@
 
 namespace daymark::cli {
 
-namespace {
-
-std::string names_of(const std::vector<installation::ContextChip>& chips) {
-  std::string out;
-  for (const installation::ContextChip& chip : chips)
-    out += (out.empty() ? "" : ", ") + chip.name;
-  return out;
-}
-
-}  // namespace
-
 CLI::Option* add_governor_options(CLI::App& command, GovernorAccess& access) {
   CLI::Option* socket =
       command.add_option("--governor", access.socket, "Path of the governor's socket");
@@ -37,15 +26,16 @@ Outcome<std::string> socket_of(const GovernorAccess& access) {
         "Specify the governor's socket, or run `daymark up` first. There is no installation in " +
             home_folder());
   }
-  const std::vector<installation::ContextChip> found =
-      access.chip.empty() ? home->chips : installation::chips_named(*home, access.chip);
-  if (found.size() == 1) return found.front().governor;
-  const std::string& there = names_of(found.empty() ? home->chips : found);
-  return refuse(errc::usage_wrong, "--chip",
-                (access.chip.empty() ? "Specify one of these GPUs: "
-                 : found.empty()     ? "No GPU is called " + access.chip + ". Choose one of: "
-                                     : access.chip + " could be any of: ") +
-                    there);
+  if (!access.chip.empty()) {
+    DAYMARK_TRY(const installation::ContextChip chip,
+                home_chip(*home, access.chip, Language::english));
+    return chip.governor;
+  }
+  if (home->chips.size() == 1) return home->chips.front().governor;
+  std::string names;
+  for (const installation::ContextChip& chip : home->chips)
+    names += (names.empty() ? "" : ", ") + chip.name;
+  return refuse(errc::usage_wrong, "--chip", "Specify one of these GPUs: " + names);
 }
 
 }  // namespace daymark::cli

@@ -9,10 +9,10 @@
 
 #include "daymark/agent/last_state.h"
 #include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/state_files.h"
 
 namespace daymark::cli {
 
@@ -84,12 +84,7 @@ bool is_absent_at(const std::string& socket) {
 }
 
 Outcome<std::optional<installation::Context>> home_context() {
-  const std::string file = installation::Directory(home_folder()).context();
-  std::error_code none;
-  if (!std::filesystem::exists(file, none)) return std::optional<installation::Context>{};
-  DAYMARK_TRY(const std::string text, read_text(file, std::size_t{1} << 20U));
-  DAYMARK_TRY(installation::Context context, about(installation::parse_context(text), file));
-  return std::optional(std::move(context));
+  return installation::read_context(installation::Directory(home_folder()));
 }
 
 }  // namespace daymark::cli

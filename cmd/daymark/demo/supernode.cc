@@ -5,7 +5,6 @@
 #include <stop_token>
 
 #include "common/arguments.h"
-#include "common/temporary_directory.h"
 #include "demo/phrases.h"
 #include <fmt/format.h>
 
@@ -17,6 +16,7 @@
 #include "daymark/sim/supernode/errors.h"
 #include "daymark/sim/supernode/output_directory.h"
 #include "daymark/sim/supernode/proof_verifier.h"
+#include "daymark/base/temporary_directory.h"
 
 namespace daymark::cli {
 

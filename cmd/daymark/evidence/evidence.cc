@@ -17,7 +17,7 @@ namespace {
 struct EvidenceOptions {
   std::vector<std::string> files;
   std::string kind;
-  TpmFiles tpm;
+  evidence::TpmFiles tpm;
   GovernorFiles governor;
   std::string chain;
   std::string nonce;
@@ -32,50 +32,21 @@ struct EvidenceOptions {
   bool ear_draft = false;
 };
 
-/// The question with what it points to.
+/// The question, together with the objects that it points to.
 struct Asked {
-  std::vector<evidence::ReferenceFile> references;
-  std::vector<evidence::CorimReference> corims;
-  std::vector<evidence::DeviceReference> device_corims;
+  evidence::ReferenceSet references;
   evidence::StapledAnswers answers;
   evidence::EvidencePolicy policy;
   evidence::Question question;
 };
 
-Outcome<std::optional<evidence::VerifyingKey>> read_key(const std::string& path) {
-  if (path.empty()) return std::nullopt;
-  DAYMARK_TRY(const std::string text, read_text(path, evidence::key_text_max));
-  return about(evidence::VerifyingKey::from_text(text), path);
-}
-
-/// One CoRIM may be about implementations, devices or both.
-void take_corim(const std::string& file, ByteView content,
-                const std::optional<evidence::VerifyingKey>& key, Asked& out) {
-  const auto no_key = fail(errc::verifying_key_missing);
-  if (!key) {
-    out.corims.push_back({file, no_key});
-    out.device_corims.push_back({file, no_key});
-    return;
-  }
-  out.corims.push_back({file, evidence::verify_corim(content, *key)});
-  out.device_corims.push_back({file, evidence::verify_device_corim(content, *key)});
-}
-
 Outcome<void> read_references(const EvidenceOptions& options, const evidence::RimVerifier& verifier,
                               Asked& out) {
-  DAYMARK_TRY(const auto key, read_key(options.rim_key));
-  for (const std::string& file : options.references) {
-    DAYMARK_TRY(auto written, read_file(file, evidence::rim_size_max));
-    const auto content = evidence::unwrapped(std::move(written));
-    if (evidence::is_token_file(content)) {
-      take_corim(file, content, key, out);
-    } else {
-      out.references.push_back({file, verifier.verify(content)});
-    }
-  }
-  out.question.references = out.references;
-  out.question.corims = out.corims;
-  out.question.device_corims = out.device_corims;
+  DAYMARK_TRY(const auto key, evidence::read_verifying_key(options.rim_key));
+  DAYMARK_TRY(out.references, evidence::read_references(options.references, verifier, key));
+  out.question.references = out.references.references;
+  out.question.corims = out.references.corims;
+  out.question.device_corims = out.references.device_corims;
   return {};
 }
 
@@ -104,7 +75,7 @@ Outcome<void> read_policy(const EvidenceOptions& options, Asked& out) {
   return {};
 }
 
-/// `out` has the time already.
+/// `out.as_of` is already set to the current time.
 Outcome<void> read_question(const EvidenceOptions& options, evidence::Question& out) {
   if (!options.as_of.empty()) {
     DAYMARK_TRY(out.as_of, time_argument("--as-of", options.as_of));
@@ -115,8 +86,8 @@ Outcome<void> read_question(const EvidenceOptions& options, evidence::Question& 
   if (!options.chain.empty()) {
     DAYMARK_TRY(out.chain, read_text(options.chain, evidence::evidence_file_max));
   }
-  DAYMARK_TRY(out.key, read_key(options.key));
-  DAYMARK_CHECK(read_tpm_files(options.tpm, out));
+  DAYMARK_TRY(out.key, evidence::read_verifying_key(options.key));
+  DAYMARK_CHECK(evidence::read_tpm_files(options.tpm, out));
   return read_governor_options(options.governor, out.governor);
 }
 
@@ -180,7 +151,7 @@ class VerdictPrinter {
   Verdicts kept_;
 };
 
-/// As somebody named it; --kind tpm stands for all that concerns one.
+/// Converts --kind. The value "tpm" covers every kind of evidence that involves a TPM.
 std::optional<evidence::EvidenceKind> kind_asked(const std::string& name, ByteView content) {
   using enum evidence::EvidenceKind;
   if (name.empty()) return std::nullopt;

@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/evidence/errors.h"
+#include "daymark/evidence/input_files.h"
 
 namespace daymark::cli {
 
@@ -89,10 +89,7 @@ Outcome<void> read_governor_options(const GovernorFiles& files,
   }
   for (const std::string& text : files.submodule_nonces)
     DAYMARK_CHECK(add_challenge(text, question.submodule_challenges));
-  if (files.submodule_key.empty()) return {};
-  DAYMARK_TRY(const std::string text, read_text(files.submodule_key, evidence::key_text_max));
-  DAYMARK_TRY(question.submodule_key,
-              about(evidence::VerifyingKey::from_text(text), files.submodule_key));
+  DAYMARK_TRY(question.submodule_key, evidence::read_verifying_key(files.submodule_key));
   return {};
 }
 

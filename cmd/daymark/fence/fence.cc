@@ -2,14 +2,12 @@
 // locations.
 #include "daymark/locate/fence.h"
 
-#include <filesystem>
-
 #include "common/commands.h"
 #include "common/data_files.h"
 
 #include "daymark/base/file.h"
 #include "daymark/geo/borders.h"
-#include "daymark/geo/polygon.h"
+#include "daymark/locate/fence_inputs.h"
 #include "daymark/order/charter.h"
 #include "daymark/report/map.h"
 #include "daymark/workbook/table_file.h"
@@ -19,12 +17,7 @@ namespace daymark::cli {
 namespace {
 
 struct FenceOptions {
-  std::string near;
-  double within_km = 0;
-  std::vector<std::string> countries;
-  std::string polygon;
-  std::vector<std::string> not_countries;
-  std::string not_polygon;
+  locate::ZoneSpec zone;
   std::string beacons;
   std::string charter;
   std::string sites;
@@ -41,62 +34,12 @@ struct FenceOptions {
   std::string borders;
 };
 
-/// Countries and polygons as one area without borders within it; nothing if none is named.
-Outcome<std::optional<geo::Country>> area_of(const std::vector<std::string>& codes,
-                                             const std::string& polygon,
-                                             const geo::Borders& borders) {
-  std::vector<geo::Country> parts;
-  std::string name;
-  for (const std::string& code : codes) {
-    DAYMARK_TRY(geo::Country country, about(borders.country(code), code));
-    parts.push_back(std::move(country));
-    name += (name.empty() ? "" : "+") + code;
-  }
-  if (!polygon.empty()) {
-    const std::string stem = std::filesystem::path(polygon).stem().string();
-    DAYMARK_TRY(geo::Country area, geo::load_polygons(polygon, stem));
-    parts.push_back(std::move(area));
-    name += (name.empty() ? "" : "+") + stem;
-  }
-  if (parts.empty()) return std::nullopt;
-  if (parts.size() == 1) return parts.front();
-  DAYMARK_TRY(geo::Country all, about(geo::Country::united(name, parts), name));
-  return all;
-}
-
-Outcome<geo::Zone> fence_zone(const FenceOptions& options, const geo::Borders& borders) {
-  DAYMARK_TRY(const auto excluded, area_of(options.not_countries, options.not_polygon, borders));
-  if (excluded) return geo::Zone::not_in(*excluded);
-  std::vector<geo::Zone> parts;
-  DAYMARK_TRY(const auto area, area_of(options.countries, options.polygon, borders));
-  if (area) parts.push_back(geo::Zone::in(*area));
-  if (!options.near.empty()) {
-    DAYMARK_TRY(const geo::LatLon centre, about(geo::LatLon::parse(options.near), options.near));
-    DAYMARK_TRY(geo::Zone circle,
-                about(geo::Zone::within(centre, {options.within_km * 1000}), "--within"));
-    parts.push_back(std::move(circle));
-  }
-  return parts.size() == 1 ? parts.front() : geo::Zone::any_of(std::move(parts));
-}
-
-/// The beacons of a charter in its order.
-Outcome<std::vector<locate::FenceBeacon>> charter_beacons(const std::string& file) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
-  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
-  std::vector<locate::FenceBeacon> out;
-  for (const order::BeaconEntry& beacon : charter.beacon_list()) {
-    constexpr double unit = 1e-7;
-    DAYMARK_TRY(
-        const geo::LatLon place,
-        about(geo::LatLon::of(unit * beacon.place.latitude, unit * beacon.place.longitude), file));
-    out.push_back({std::string(beacon.name), place, std::string(beacon.operator_name)});
-  }
-  return out;
-}
-
 Outcome<void> read_beacons(const FenceOptions& options, locate::FenceTask& task) {
   if (!options.charter.empty()) {
-    DAYMARK_TRY(task.beacons, charter_beacons(options.charter));
+    const std::string& file = options.charter;
+    DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
+    DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
+    DAYMARK_TRY(task.beacons, about(locate::fence_beacons(charter), file));
     return {};
   }
   if (options.beacons.empty()) return {};
@@ -106,7 +49,7 @@ Outcome<void> read_beacons(const FenceOptions& options, locate::FenceTask& task)
 }
 
 Outcome<locate::FenceTask> task_of(const FenceOptions& options, const geo::Borders& borders) {
-  DAYMARK_TRY(geo::Zone zone, fence_zone(options, borders));
+  DAYMARK_TRY(geo::Zone zone, locate::build_zone(options.zone, borders));
   locate::FenceTask out{std::move(zone), {}, {}, options.faults, {}, options.fail_percent / 100};
   out.age_s = options.age_s;
   DAYMARK_TRY(out.speed, about(locate::parse_speed(options.speed), "--speed"));
@@ -134,7 +77,8 @@ std::vector<geo::LatLon> places_of(const locate::FenceTask& task) {
   return out;
 }
 
-/// With the discs of the first alternative; what all but the dispensable ones allow is shaded.
+/// Draws the discs of the first alternative, and shades the area that the required number of them
+/// allow.
 report::MapScene scene_of_fence(const locate::CompiledFence& fence, const locate::FenceTask& task) {
   report::MapScene out;
   out.title = "geofence " + task.zone.describe();
@@ -196,26 +140,26 @@ Outcome<Exit> plan(const FenceOptions& options, const Session& session) {
   return Exit::success;
 }
 
-void add_zone_options(CLI::App& command, FenceOptions& options) {
+void add_zone_options(CLI::App& command, locate::ZoneSpec& zone) {
   CLI::Option* near =
-      command.add_option("--near", options.near, "Centre of a circular zone, as LAT,LON");
+      command.add_option("--near", zone.near, "Centre of a circular zone, as LAT,LON");
   CLI::Option* within =
-      command.add_option("--within", options.within_km, "Radius of the circular zone, in km");
+      command.add_option("--within", zone.within_km, "Radius of the circular zone, in km");
   near->needs(within);
   within->needs(near);
   CLI::Option* country =
       command
-          .add_option("--country", options.countries,
+          .add_option("--country", zone.included.countries,
                       "Countries in the zone, as ISO 3166 codes separated by commas")
           ->delimiter(',');
-  CLI::Option* polygon = command.add_option("--polygon", options.polygon,
+  CLI::Option* polygon = command.add_option("--polygon", zone.included.polygon_file,
                                             "GeoJSON file of polygons to add to the zone");
   for (CLI::Option* excluded :
        {command
-            .add_option("--not-country", options.not_countries,
+            .add_option("--not-country", zone.excluded.countries,
                         "Make the zone everywhere except these countries")
             ->delimiter(','),
-        command.add_option("--not-polygon", options.not_polygon,
+        command.add_option("--not-polygon", zone.excluded.polygon_file,
                            "Make the zone everywhere except the polygons in this GeoJSON file")})
     excluded->excludes(near)->excludes(country)->excludes(polygon);
 }
@@ -224,7 +168,7 @@ void add_common_options(CLI::App& command, const std::shared_ptr<FenceOptions>& 
   options->borders = data_path("borders/countries.txt");
   options->law_nodes = data_path("rtt/cloud/nodes.csv");
   options->law_rtt = data_path("rtt/cloud/rtt.csv");
-  add_zone_options(command, *options);
+  add_zone_options(command, options->zone);
   command.add_option("--charter", options->charter, "Charter file that lists the existing beacons")
       ->excludes(command.add_option(
           "--beacons", options->beacons,
@@ -263,10 +207,10 @@ void add_common_options(CLI::App& command, const std::shared_ptr<FenceOptions>& 
                      "File of country borders (default: the data shipped with Daymark)");
 }
 
-void require_zone(const FenceOptions& options) {
-  const bool named = !options.near.empty() || !options.countries.empty() ||
-                     !options.polygon.empty() || !options.not_countries.empty() ||
-                     !options.not_polygon.empty();
+void require_zone(const locate::ZoneSpec& zone) {
+  const bool named = !zone.near.empty() || !zone.included.countries.empty() ||
+                     !zone.included.polygon_file.empty() || !zone.excluded.countries.empty() ||
+                     !zone.excluded.polygon_file.empty();
   if (!named) throw CLI::RequiredError("one of --near, --country, --polygon, --not-country");
 }
 
@@ -287,7 +231,7 @@ void add_fence(CLI::App& app, Session& session) {
       "often.\n"
       "Example: daymark fence compile --not-country CN --charter fleet.charter --sites s.csv");
   command->callback([compiled, &session] {
-    require_zone(*compiled);
+    require_zone(compiled->zone);
     if (compiled->charter.empty() && compiled->beacons.empty())
       throw CLI::RequiredError("one of --charter, --beacons");
     session.run([&] { return compile(*compiled, session); });
@@ -299,7 +243,7 @@ void add_fence(CLI::App& app, Session& session) {
   command->footer(
       "Example: daymark fence plan --country DE --sites s.csv --beacons b.csv --cost 20000");
   command->callback([planned, &session] {
-    require_zone(*planned);
+    require_zone(planned->zone);
     session.run([&] { return plan(*planned, session); });
   });
 }

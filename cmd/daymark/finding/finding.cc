@@ -7,6 +7,7 @@
 #include "common/signers.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client/findings.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/crypto/random.h"
@@ -17,7 +18,7 @@ namespace daymark::cli {
 namespace {
 
 /// A charter from a file, or the one in force at the authority.
-struct CharterPlace {
+struct CharterOption {
   std::string file;
   AuthorityAccess authority;
 
@@ -28,15 +29,11 @@ struct CharterPlace {
         ->excludes(by_file);
   }
 
-  [[nodiscard]] Outcome<std::vector<Byte>> read() const {
-    if (!file.empty()) return read_file(file, order::charter_size_max);
-    DAYMARK_TRY(const authority::AuthorityClient client, client_of(authority));
-    return client.charter();
-  }
+  [[nodiscard]] Outcome<std::vector<Byte>> read() const { return load_charter(file, authority); }
 };
 
 struct FindingOptions {
-  CharterPlace charter;
+  CharterOption charter;
   std::string file;
   std::string chip;
   std::string code;
@@ -177,29 +174,20 @@ Outcome<Exit> submit_finding(const FindingOptions& options, const Session& sessi
 Outcome<Exit> show_finding(const FindingOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> encoded, options.charter.read());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  std::vector<Byte> bytes;
+  order::FindingFile file;
   std::string logged;
-  const auto hash = from_hex_fixed<32>(options.file);
-  if (hash) {
-    DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.charter.authority));
-    DAYMARK_TRY(authority::FindingParts parts, client.finding(*hash));
-    DAYMARK_TRY(const order::FindingFile held,
-                about(order::parse_finding_file(parts.file), options.file));
-    DAYMARK_TRY(const UnixMillis at,
-                about(order::prove_finding(held, parts.proof, charter), options.file));
-    logged = to_rfc3339(at);
-    bytes = std::move(parts.file);
+  if (const auto hash = from_hex_fixed<32>(options.file)) {
+    DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.charter.authority));
+    DAYMARK_TRY(client::LoggedFinding fetched, client::fetch_finding(server, *hash, charter));
+    logged = to_rfc3339(fetched.logged_at);
+    file = std::move(fetched.file);
   } else {
-    DAYMARK_TRY(bytes, read_file(options.file, order::finding_file_size_max));
+    DAYMARK_TRY(const auto bytes, read_file(options.file, order::finding_file_size_max));
+    DAYMARK_TRY(file, about(order::parse_finding_file(bytes), options.file));
   }
-  DAYMARK_TRY(const order::FindingFile file, about(order::parse_finding_file(bytes), options.file));
   DAYMARK_TRY(const order::VerifiedFinding verified,
               about(order::verify_finding(file, charter), options.file));
   const order::Finding& finding = verified.finding();
-  if (hash && finding.hash != *hash) {
-    return refuse(errc::usage_wrong, options.file,
-                  "The authority returned a finding with a different hash.");
-  }
   session.print({{"finding", to_hex(finding.hash)},
                  {"chip", finding.notice.chip ? to_hex(finding.notice.chip->view()) : ""},
                  {"code", finding.notice.code},

@@ -1,9 +1,9 @@
-// daymark firmware attest: a party says that it built an image from source itself.
+// daymark firmware attest: signs a statement that this party built an image from source.
 #include "common/signers.h"
-#include "firmware/image_build.h"
 #include "firmware/subcommands.h"
 #include <fmt/format.h>
 
+#include "daymark/agent/image_build.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/content_writer.h"
@@ -16,7 +16,7 @@ constexpr std::size_t attested_size_max = std::size_t{1} << 20U;
 
 struct BuiltImage {
   std::string image;
-  ImageSource source;
+  agent::ImageSource source;
   bool built = false;
   std::uint64_t version = 0;
   std::string commit;
@@ -29,7 +29,7 @@ Outcome<bool> is_reproduced(const BuiltImage& options, const std::vector<Byte>& 
                             const Session& session) {
   if (options.built) return true;
   session.log("firmware: building from a copy of the source code; this takes about a minute");
-  DAYMARK_TRY(const std::vector<Byte> built, build_image(options.source));
+  DAYMARK_TRY(const std::vector<Byte> built, agent::build_image(options.source));
   return built == image;
 }
 
@@ -63,7 +63,7 @@ void add_firmware_attest(CLI::App& family, Session& session) {
       "attest", "Rebuild an image and sign a statement that it matches the source");
   command->add_option("image", options->image, "Firmware image file")->required();
   command
-      ->add_option("--source", options->source.folder,
+      ->add_option("--source", options->source.directory,
                    "Directory that contains Daymark's source code")
       ->capture_default_str();
   command->add_option("--arch", options->source.machine, "Processor architecture of the chip")

@@ -1,4 +1,4 @@
-// What a running chip states about its image, for the commands that ask it.
+// Asks a running chip which firmware image it runs.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace daymark::cli {
 
-/// Asks the chip behind the governor's socket for a nonce of ours, and checks both signatures.
+/// Requests the chip's statement for a fresh nonce, and verifies both of its signatures.
 [[nodiscard]] Outcome<governor::ImageClaim> ask_image_claim(const std::string& socket);
 
 /// Adds `firmware identify` and `firmware install`.

@@ -4,10 +4,10 @@
 
 #include "common/commands.h"
 #include "firmware/chip.h"
-#include "firmware/image_build.h"
 #include "firmware/subcommands.h"
 #include <fmt/format.h>
 
+#include "daymark/agent/image_build.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/ports.h"
@@ -19,13 +19,13 @@ namespace {
 constexpr std::size_t image_size_max = std::size_t{1} << 20U;
 
 struct FirmwareOptions {
-  ImageSource source;
+  agent::ImageSource source;
   std::string image;
 };
 
 Outcome<Exit> build(const FirmwareOptions& options, const Session& session) {
   session.log("firmware: building from a copy of the source code; this takes about a minute");
-  DAYMARK_TRY(const auto image, build_image(options.source));
+  DAYMARK_TRY(const auto image, agent::build_image(options.source));
   DAYMARK_CHECK(write_file(options.image, image));
   const std::string digest = to_hex(crypto::sha256(image));
   session.print({{"image", options.image}, {"digest", digest}, {"bytes", image.size()}},
@@ -46,7 +46,7 @@ std::string verdict_of(const std::vector<Byte>& image, const std::vector<Byte>& 
 Outcome<Exit> verify_image(const FirmwareOptions& options, const Session& session) {
   DAYMARK_TRY(const auto image, read_file(options.image, image_size_max));
   session.log("firmware: building from a copy of the source code; this takes about a minute");
-  DAYMARK_TRY(const auto built, build_image(options.source));
+  DAYMARK_TRY(const auto built, agent::build_image(options.source));
   const bool same = image == built;
   const std::string digest = to_hex(crypto::sha256(image));
   const std::string built_digest = to_hex(crypto::sha256(built));
@@ -61,7 +61,7 @@ Outcome<Exit> verify_image(const FirmwareOptions& options, const Session& sessio
 
 void add_source(CLI::App& command, FirmwareOptions& options) {
   command
-      .add_option("--source", options.source.folder,
+      .add_option("--source", options.source.directory,
                   "Directory that contains Daymark's source code")
       ->capture_default_str();
   command.add_option("--arch", options.source.machine, "Processor architecture of the chip")

@@ -2,28 +2,19 @@
 #include <chrono>
 #include <utility>
 
-#include "common/arguments.h"
-#include "common/authority_access.h"
 #include "common/chip_peak.h"
 #include "common/commands.h"
-#include "common/stop_flag.h"
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/file.h>
 
-#include "daymark/agent/agent.h"
-#include "daymark/agent/agent_metrics.h"
 #include "daymark/agent/firmware_process.h"
 #include "daymark/agent/governor_process.h"
-#include "daymark/agent/meter.h"
 #include "daymark/agent/transport.h"
-#include "daymark/authority/several_authorities.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
-#include "daymark/base/log.h"
+#include "daymark/base/hex.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
-#include "daymark/net/descriptor.h"
 #include "daymark/net/signals.h"
 #include "daymark/net/unix_socket.h"
 #include "daymark/tpm/exchange.h"

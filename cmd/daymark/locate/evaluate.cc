@@ -1,4 +1,4 @@
-// daymark locate evaluate: what a matrix of delays proves about its own nodes.
+// daymark locate evaluate: measures how well a set of round-trip times locates its own nodes.
 #include "daymark/locate/evaluate.h"
 
 #include "common/data_files.h"

@@ -1,4 +1,4 @@
-// daymark locate reach: what a delay from one place proves by itself.
+// daymark locate reach: shows what a single round-trip time from one location proves.
 #include "daymark/locate/reach.h"
 
 #include "common/data_files.h"

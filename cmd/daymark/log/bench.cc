@@ -7,9 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/crypto/key_file.h"
-#include "daymark/net/http_client.h"
-#include "daymark/net/witness_client.h"
-#include "daymark/tlog/log_bench.h"
+#include "daymark/witness/latency_bench.h"
 
 namespace daymark::cli {
 
@@ -24,59 +22,14 @@ struct BenchCommand {
 };
 
 /// The percentile by the nearest-rank method. `sorted` must not be empty.
-double at_share(const std::vector<double>& sorted, double share) {
+double percentile(const std::vector<double>& sorted, double share) {
   const double rank = std::ceil(share * static_cast<double>(sorted.size()));
   return sorted[static_cast<std::size_t>(std::max(rank, 1.0)) - 1];
 }
 
 double median_of(std::vector<double> values) {
   std::ranges::sort(values);
-  return at_share(values, 0.5);
-}
-
-/// Witnesses by URL, each asked for its key once.
-Outcome<std::vector<net::WitnessPeer>> peers_at(const std::vector<std::string>& urls) {
-  std::vector<net::WitnessPeer> out;
-  for (const std::string& url : urls) {
-    DAYMARK_TRY(net::HttpResponse answer, net::http_get(url + "/vkey"));
-    DAYMARK_TRY(std::string vkey, net::body_of(std::move(answer), url));
-    while (!vkey.empty() && vkey.back() == '\n')
-      vkey.pop_back();
-    out.push_back({url, vkey});
-  }
-  return out;
-}
-
-Outcome<std::string> cosigned_by(const std::vector<net::WitnessPeer>& peers,
-                                 const tlog::LogStore& log, TreeSize known,
-                                 const std::string& head) {
-  const auto consistency = [&log](TreeSize older, TreeSize newer) {
-    return log.consistency_path(older, newer);
-  };
-  std::string out = head;
-  for (const net::WitnessPeer& peer : peers) {
-    DAYMARK_TRY(const std::string cosigned,
-                net::request_cosignature(peer, {head, known, consistency}));
-    out += net::added_signatures(head, cosigned);
-  }
-  return out;
-}
-
-Outcome<std::vector<double>> proof_times(const BenchCommand& command,
-                                         const tlog::NoteSigner& signer) {
-  DAYMARK_TRY(const auto peers, peers_at(command.witnesses));
-  DAYMARK_TRY(tlog::LogStore log,
-              tlog::LogStore::create(command.appends.folder + "/log-grouped", signer));
-  TreeSize known;
-  const auto cosign = [&](const tlog::LogStore& of,
-                          const std::string& head) -> Outcome<std::string> {
-    DAYMARK_TRY(std::string cosigned, cosigned_by(peers, of, known, head));
-    known = of.signed_size();
-    return cosigned;
-  };
-  DAYMARK_TRY(std::vector<double> times, tlog::bench_latency(log, command.latency, cosign));
-  std::ranges::sort(times);
-  return times;
+  return percentile(values, 0.5);
 }
 
 Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
@@ -94,7 +47,9 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
     limit.push_back(rate.limit);
     ratio.push_back(rate.log / rate.limit);
   }
-  DAYMARK_TRY(const std::vector<double> times, proof_times(command, signer));
+  DAYMARK_TRY(const std::vector<double> times,
+              witness::measure_proof_latency(command.appends.folder + "/log-grouped", signer,
+                                             command.witnesses, command.latency));
   if (times.empty()) {
     return refuse(
         errc::usage_wrong, "--for",
@@ -104,16 +59,16 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
                  {"limit_per_s", median_of(limit)},
                  {"ratio", median_of(ratio)},
                  {"rounds", rates.size()},
-                 {"proof_p50_ms", at_share(times, 0.50)},
-                 {"proof_p99_ms", at_share(times, 0.99)},
+                 {"proof_p50_ms", percentile(times, 0.50)},
+                 {"proof_p99_ms", percentile(times, 0.99)},
                  {"proof_samples", times.size()},
                  {"witnesses", command.witnesses.size()}},
                 fmt::format("{:.0f} durable appends per second with signed heads; the limit is "
                             "{:.0f}, a ratio of {:.2f} (medians of {} rounds)\nlatency from entry "
                             "to proof with {} witnesses: p50 {:.1f} ms, p99 {:.1f} ms ({} samples)",
                             median_of(log), median_of(limit), median_of(ratio), rates.size(),
-                            command.witnesses.size(), at_share(times, 0.50), at_share(times, 0.99),
-                            times.size()));
+                            command.witnesses.size(), percentile(times, 0.50),
+                            percentile(times, 0.99), times.size()));
   return Exit::success;
 }
 

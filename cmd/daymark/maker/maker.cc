@@ -1,5 +1,4 @@
-// daymark maker ca, daymark maker certify: a maker's root, and the certificate of a chip's
-// identity.
+// daymark maker ca|certify: creates a maker's root certificate, and certifies a chip's identity.
 #include "common/commands.h"
 #include "firmware/chip.h"
 #include <fmt/format.h>

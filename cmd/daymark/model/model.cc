@@ -1,4 +1,4 @@
-// daymark model: models signed and verified whole.
+// daymark model sign|verify: signs and verifies all files of an AI model.
 #include "common/commands.h"
 #include "model/trust.h"
 #include <fmt/format.h>

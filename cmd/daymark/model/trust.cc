@@ -3,32 +3,9 @@
 #include "common/arguments.h"
 
 #include "daymark/base/file.h"
+#include "daymark/evidence/input_files.h"
 
 namespace daymark::cli {
-
-namespace {
-
-/// The trust root, with logs and authorities that were given by themselves.
-Outcome<evidence::TrustedRoot> root_of(const ModelTrustOptions& options) {
-  evidence::TrustedRoot out;
-  if (!options.trust_root.empty()) {
-    DAYMARK_TRY(const std::string text, read_text(options.trust_root, evidence::trusted_root_max));
-    DAYMARK_TRY(out, about(evidence::parse_trusted_root(text), options.trust_root));
-  }
-  for (const std::string& file : options.log_keys) {
-    DAYMARK_TRY(const std::string text, read_text(file, evidence::key_text_max));
-    DAYMARK_TRY(const auto key, about(evidence::VerifyingKey::from_text(text), file));
-    evidence::add_log_key(out, key);
-  }
-  if (!options.timestamp_authority.empty()) {
-    const std::string& file = options.timestamp_authority;
-    DAYMARK_TRY(const std::string text, read_text(file, evidence::key_text_max));
-    DAYMARK_CHECK(about(evidence::add_timestamp_authority(out, text), file));
-  }
-  return out;
-}
-
-}  // namespace
 
 void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const char* words) {
   command.add_option("--ignore,--ignore-paths", paths, words)->allow_extra_args(false);
@@ -66,7 +43,8 @@ Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
                   "Specify whom to trust with --key, --ca or --trust-root. You cannot combine "
                   "--key and --ca.");
   }
-  DAYMARK_TRY(out.root, root_of(options));
+  DAYMARK_TRY(out.root, evidence::read_trusted_root(options.trust_root, options.log_keys,
+                                                    options.timestamp_authority));
   out.identity = options.identity;
   out.issuer = options.issuer;
   out.ignored = options.ignored;
@@ -77,9 +55,7 @@ Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
   if (!options.authorities.empty()) {
     DAYMARK_TRY(out.authorities, read_text(options.authorities, evidence::model_authorities_max));
   }
-  if (options.key.empty()) return out;
-  DAYMARK_TRY(const std::string text, read_text(options.key, evidence::key_text_max));
-  DAYMARK_TRY(out.key, about(evidence::VerifyingKey::from_text(text), options.key));
+  DAYMARK_TRY(out.key, evidence::read_verifying_key(options.key));
   return out;
 }
 

@@ -1,4 +1,4 @@
-// From the words of the command line to an unsigned order.
+// Converts the options of `daymark order draft` to an unsigned order.
 #pragma once
 
 #include <string>
@@ -26,21 +26,18 @@ struct DraftOptions {
   std::string new_owner_key;
   std::string out;
   std::string until;
-  std::string image;   ///< file of a governor's image, or
-  std::string digest;  ///< its SHA-256
+  std::string image;   ///< The governor's image file.
+  std::string digest;  ///< Its SHA-256, instead of the file.
   std::uint64_t version = 0;
   std::string commit;
   std::vector<std::string> attestations;
-  // Of licences (order.cc): a file of terms, or these two and `lasting`.
+  // For licences: a terms file, or the two limits below together with `lasting`.
   std::string terms;
   std::uint32_t cluster = 1;
   std::uint64_t allowance = 1'000'000'000'000'000;
 };
 
-/// An order that signers and chips would take. It is issued later than any that the authority
-/// knows: of its kind the latest counts. Positions are those that the authority tells, a record.
-/// Errors: errc::usage_wrong naming the option, those of the client, of draft_order and of
-/// check_order.
+/// Errors: errc::usage_wrong naming the option, those of reading files and of client::draft_order.
 [[nodiscard]] Outcome<order::OrderFile> draft_from(const DraftOptions& options, Clock& clock);
 
 }  // namespace daymark::cli

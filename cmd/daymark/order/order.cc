@@ -5,12 +5,11 @@
 #include "common/home.h"
 #include "common/order_summary.h"
 #include "common/signers.h"
-#include "order/batch_view.h"
-#include "order/denials.h"
 #include "order/drafting.h"
 #include "order/leaf_printer.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client/batch_review.h"
 #include "daymark/authority/leaf_list.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -31,13 +30,6 @@ namespace {
 Outcome<order::OrderFile> read_order(const std::string& path) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(path, order::order_file_size_max));
   return about(order::parse_order_file(bytes), path);
-}
-
-/// A charter from a file, or the one in force at the authority.
-Outcome<std::vector<Byte>> charter_bytes(const std::string& file, const AuthorityAccess& access) {
-  if (!file.empty()) return read_file(file, order::charter_size_max);
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
-  return client.charter();
 }
 
 Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
@@ -63,8 +55,8 @@ Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& term
   DAYMARK_TRY(const authority::DraftedBatch drafted, client.draft_batch(terms));
   DAYMARK_CHECK(write_file(out, drafted.order_file));
   LeafPrinter printer(out, session);
-  DAYMARK_CHECK(look_at_leaves(client, drafted.content,
-                               [&](const order::Leaf& leaf) { return printer.print(leaf); }));
+  DAYMARK_CHECK(client::visit_leaves(client, drafted.content,
+                                     [&](const order::Leaf& leaf) { return printer.print(leaf); }));
   printer.finish(fmt::format(
       "{}: review every leaf (one licence or denial per GPU), then sign with `daymark order sign`",
       out));
@@ -121,15 +113,15 @@ Outcome<std::optional<order::BatchContent>> batch_of(const order::OrderFile& fil
 
 /// A party must check all leaves before it signs a batch (PROTOCOL §3.2). Returns a summary of the
 /// denials for the signer to read.
-Outcome<std::string> see_leaves(const order::OrderFile& file, const order::Charter& charter,
-                                const SignOptions& options) {
+Outcome<std::string> review_leaves(const order::OrderFile& file, const order::Charter& charter,
+                                   const SignOptions& options) {
   DAYMARK_TRY(const auto content, batch_of(file));
   if (!content || options.without_leaves) return std::string();
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  DenialCheck denials(client, charter);
-  DAYMARK_CHECK(
-      check_leaves(client, *content, [&](const order::Leaf& leaf) { return denials.see(leaf); }));
-  return denials.text();
+  client::DenialCheck denials(client, charter);
+  DAYMARK_CHECK(client::check_leaves(client, *content,
+                                     [&](const order::Leaf& leaf) { return denials.check(leaf); }));
+  return denials.summary();
 }
 
 Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
@@ -138,8 +130,8 @@ Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
   if (!content) return refuse(errc::order_kind, options.file);
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   LeafPrinter printer(options.file, session);
-  DAYMARK_CHECK(
-      check_leaves(client, *content, [&](const order::Leaf& leaf) { return printer.print(leaf); }));
+  DAYMARK_CHECK(client::check_leaves(client, *content,
+                                     [&](const order::Leaf& leaf) { return printer.print(leaf); }));
   printer.finish(
       fmt::format("{}: {} leaves, one for each GPU in custody", options.file, content->leaves));
   return Exit::success;
@@ -170,10 +162,10 @@ Outcome<OrderSummary> summary_of(const order::OrderFile& file, const order::Char
 
 Outcome<Exit> sign(const SignOptions& options, const Session& session) {
   DAYMARK_TRY(order::OrderFile file, read_order(options.file));
-  DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   DAYMARK_CHECK(order::check_order(file, charter, session.clock()->now()));
-  DAYMARK_TRY(const std::string denials, see_leaves(file, charter, options));
+  DAYMARK_TRY(const std::string denials, review_leaves(file, charter, options));
   Signers signers;
   for (const std::string& name : options.keys) {
     DAYMARK_TRY(const auto key, signers.open(name));
@@ -223,7 +215,7 @@ bool is_hash(const std::string& text) {
 }
 
 /// The history of a submitted order, one line per event.
-std::string life_text(const nlohmann::json& order) {
+std::string timeline_text(const nlohmann::json& order) {
   std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
   if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
   for (const auto& event : order.value("life", nlohmann::json::array())) {
@@ -235,12 +227,12 @@ std::string life_text(const nlohmann::json& order) {
   return out;
 }
 
-Outcome<Exit> show_life(const SignOptions& options, const Session& session) {
+Outcome<Exit> show_timeline(const SignOptions& options, const Session& session) {
   const std::string path = "/orders/" + options.file;
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string body, client.get(path));
   DAYMARK_TRY(const nlohmann::json order, about(internal::parse_json(body), client.url() + path));
-  session.print_text(body, order.is_object() ? life_text(order) : body);
+  session.print_text(body, order.is_object() ? timeline_text(order) : body);
   return Exit::success;
 }
 
@@ -254,7 +246,7 @@ struct AppealOptions {
 };
 
 Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   Signers signers;
   DAYMARK_TRY(const auto key, signers.open(options.key));
@@ -278,9 +270,9 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
 }
 
 Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
-  if (is_hash(options.file)) return show_life(options, session);
+  if (is_hash(options.file)) return show_timeline(options, session);
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
-  DAYMARK_TRY(const std::vector<Byte> encoded, charter_bytes(options.charter, options.authority));
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   DAYMARK_TRY(const OrderSummary summary,
               summary_of(file, charter, options.file, session.language()));

@@ -1,13 +1,14 @@
-// daymark seal release: answers a host's request by the policy.
+// daymark seal release: answers a host's key request according to the policy.
 #include "common/arguments.h"
-#include "evidence/governor.h"
-#include "seal/desk.h"
-#include "seal/files.h"
+#include "seal/shared.h"
 #include "seal/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/crypto/random.h"
 #include "daymark/sealing/errors.h"
+#include "daymark/sealing/release_service.h"
+#include "daymark/sealing/sealed_file.h"
 
 namespace daymark::cli {
 
@@ -21,17 +22,13 @@ struct ReleaseOptions {
   std::string out;
 };
 
-Outcome<OwnerDesk::Question> question_of(const ReleaseOptions& options, ByteView request,
+Outcome<sealing::KeyRequest> question_of(const ReleaseOptions& options, ByteView request,
                                          UnixMillis now) {
-  OwnerDesk::Question out{request, {}, {}, now};
+  sealing::KeyRequest out{request, {}, {}, now};
   if (!options.policy.empty()) {
     DAYMARK_TRY(out.policy, read_text(options.policy, sealing::policy_size_max));
   }
-  if (options.challenge.empty()) return out;
-  DAYMARK_TRY(const evidence::Challenge challenge,
-              challenge_argument("--challenge", options.challenge));
-  const ByteView bytes = challenge.bytes();
-  out.challenge.assign(bytes.begin(), bytes.end());
+  DAYMARK_TRY(out.challenge, challenge_option(options.challenge));
   return out;
 }
 
@@ -67,15 +64,16 @@ std::string text_of_grant(const nlohmann::ordered_json& json) {
 
 Outcome<Exit> release_data(const ReleaseOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> request,
-              read_sealing_file(options.request, sealing::request_size_max));
+              sealing::read_sealing_file(options.request, sealing::request_size_max));
   if (!sealing::is_request_file(request)) return refuse(errc::sealing_form, options.request);
-  DAYMARK_TRY(OwnerDesk desk, OwnerDesk::open(options.key));
-  DAYMARK_TRY(const OwnerDesk::Question question,
+  DAYMARK_TRY(auto service, sealing::ReleaseService::open(options.key, builtin_zones()));
+  DAYMARK_TRY(const sealing::KeyRequest question,
               question_of(options, request, session.clock()->now()));
-  DAYMARK_TRY(const sealing::ReleaseAnswer answer, desk.answer(question));
-  if (!answer.grant) return print_release_refusal(answer, desk.log_file(), session);
+  crypto::SystemRandom random;
+  DAYMARK_TRY(const sealing::ReleaseAnswer answer, service.answer(question, random));
+  if (!answer.grant) return print_release_refusal(answer, service.log_file(), session);
   const std::string out =
-      options.out.empty() ? with_ending(options.request, ".grant") : options.out;
+      options.out.empty() ? sealing::with_extension(options.request, ".grant") : options.out;
   DAYMARK_CHECK(write_file(out, *answer.grant));
   const std::string ends = to_rfc3339(answer.release.released->ends);
   nlohmann::ordered_json json = json_of(answer.release);
@@ -84,7 +82,7 @@ Outcome<Exit> release_data(const ReleaseOptions& options, const Session& session
   json["ends"] = ends;
   json["level"] = fmt::format("L{}", std::to_underlying(answer.level));
   json["trial"] = answer.under_trial;
-  json["log"] = desk.log_file();
+  json["log"] = service.log_file();
   session.print(json, text_of_grant(json));
   return Exit::success;
 }

@@ -1,5 +1,4 @@
-// daymark unseal --grant: opens data to a file or folder, or for one program until the release
-// ends.
+// daymark unseal --grant: decrypts data to disk, or into memory for one program.
 #pragma once
 
 #include <string>
@@ -14,21 +13,21 @@ namespace daymark::cli {
 
 struct UnsealOptions {
   std::string sealed;
-  std::vector<Byte> grant;  ///< the owner's answer
+  std::vector<Byte> grant;  ///< The content of the grant file.
   GovernorAccess governor;
   std::string out;
-  std::vector<std::string> command;  ///< in place of `out`
-  std::string room = "50%";          ///< of the folder in memory that the command gets
-  std::string notice = "30s";        ///< between asking it to end and ending it
+  std::vector<std::string> command;  ///< Replaces `out`.
+  std::string room = "50%";          ///< Size limit of the directory in memory.
+  std::string notice = "30s";        ///< Time between SIGTERM and SIGKILL.
   bool keep_key = false;
   bool pass_status = false;
 };
 
-/// Everything is there or nothing, and what is there stays.
+/// Writes all of the data or nothing, and never replaces an existing file.
 [[nodiscard]] Outcome<Exit> unseal_to(const UnsealOptions& options, const Session& session);
 
-/// The data lie in memory, where this program and what it starts alone see them, and are gone with
-/// it. Whoever is root on the host can copy them meanwhile.
+/// Only the program and its descendants can see the data, which is gone when they exit. Root on the
+/// host can still copy it.
 [[nodiscard]] Outcome<Exit> unseal_for(const UnsealOptions& options, const Session& session);
 
 }  // namespace daymark::cli

@@ -1,35 +1,33 @@
-// daymark unseal --request: has the host's chip attest a new key, for the owner of the data.
+// daymark unseal --request: writes a request for the key to sealed data.
 #pragma once
 
 #include <string>
 
 #include "common/authority_access.h"
 #include "common/governor_access.h"
-#include "seal/files.h"
 #include "common/session.h"
+
+#include "daymark/gate/unseal/request.h"
 
 namespace daymark::cli {
 
 struct UnsealRequestOptions {
   std::string sealed;
-  std::string out;  ///< default: beside the sealed data, ending in .request
+  std::string out;  ///< Default: next to the sealed data, ending in .request.
   std::string challenge;
   std::string tpm_document;
   GovernorAccess governor;
   AuthorityAccess authority;
 };
 
-/// A request whose secret key waits for the answer.
-struct ReadyRequest {
-  std::vector<Byte> file;
-  crypto::ExchangePublicKey key;
-};
+/// The keys of this user's pending requests.
+[[nodiscard]] unseal::RequestKeys home_request_keys();
 
-/// Errors: those of the governor, of the authority and of make_request_key; then no key is left.
-[[nodiscard]] Outcome<ReadyRequest> make_request(const UnsealRequestOptions& options,
-                                                 const SealedFile& sealed);
+/// Calls unseal::make_request with the governor and the authority that the options select.
+[[nodiscard]] Outcome<unseal::PendingRequest> request_from_options(
+    const UnsealRequestOptions& options, const sealing::FoundHeader& sealed);
 
-/// Writes a request to a file, and says whether the policy in the sealed data is met.
+/// Writes a request file, and reports whether it meets the policy in the sealed data.
 [[nodiscard]] Outcome<Exit> request_release(const UnsealRequestOptions& options,
                                             const Session& session);
 

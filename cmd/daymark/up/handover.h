@@ -1,4 +1,4 @@
-// daymark up handover: a party's keys go from an installation's folder to their owner.
+// daymark up handover: hands a party's role over to a key that is kept elsewhere.
 #pragma once
 
 #include "common/session.h"
@@ -10,9 +10,8 @@ namespace daymark::cli {
 
 void add_handover(CLI::App& up, Session& session);
 
-/// Deletes the keys that the charter in force names no more; says which.
-/// Errors: errc::file_not_written, those of the client.
-[[nodiscard]] Outcome<void> delete_handed_over(const installation::Directory& folder,
+/// Calls installation::finish_handover with the charter of the installation's authority.
+[[nodiscard]] Outcome<void> delete_handed_over(const installation::Directory& directory,
                                                const installation::Context& context,
                                                UnixMillis now);
 
