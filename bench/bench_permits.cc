@@ -16,9 +16,9 @@
 #include "daymark/base/error_table.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/crypto/random.h"
-#include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/permits/enforcement_loop.h"
 #include "daymark/node/service.h"
+#include "daymark/os/cgroup.h"
 
 namespace {
 
@@ -122,7 +122,7 @@ void measure_births(const std::string& folder, const std::string& socket, std::s
   crypto::SystemRandom random;
   NotingGate gate;
   permits::CgroupJobControl work;
-  const auto root = kernel::find_group("/");
+  const auto root = os::find_cgroup("/");
   const std::string slice =
       (root ? *root : folder) + "/daymark-bench-" + std::to_string(::getpid()) + "-slurm";
   require(::mkdir(slice.c_str(), 0755) == 0, "no control group can be made: it needs root");
@@ -137,7 +137,8 @@ void measure_births(const std::string& folder, const std::string& socket, std::s
   peers.clock = &clock;
   peers.random = &random;
   const std::jthread keeping([&](const std::stop_token& stop) {
-    require(permits::keep_permits(how, std::move(peers), stop).has_value(), "nothing is kept");
+    require(permits::run_enforcement_loop(how, std::move(peers), stop).has_value(),
+            "the enforcement loop failed");
   });
   std::this_thread::sleep_for(std::chrono::milliseconds(500));
   std::vector<double> births;
