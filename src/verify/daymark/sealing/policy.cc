@@ -55,11 +55,8 @@ Outcome<void> read_hashes(const JsonNode& node, std::vector<Value>& out) {
 /// Country codes, in the spelling of the borders file.
 Outcome<std::vector<std::string>> codes_of(const JsonNode& node) {
   DAYMARK_TRY(std::vector<std::string> out, words_of(node));
-  const auto capital = [](char c) {
-    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  };
   for (std::string& code : out)
-    std::ranges::transform(code, code.begin(), capital);
+    code = ascii_upper(code);
   return out;
 }
 
