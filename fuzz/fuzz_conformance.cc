@@ -3,8 +3,8 @@
 #include <cstdlib>
 
 #include "daymark/base/bytes.h"
-#include "daymark/cbor/conformance.h"
-#include "daymark/crypto/conformance.h"
+#include "daymark/conformance/cbor.h"
+#include "daymark/conformance/ed25519.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t size) {
   const std::string_view text = daymark::text_of({data, size});

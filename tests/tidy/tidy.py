@@ -160,7 +160,7 @@ def check_order(name, text):
         line = text.count("\n", 0, match.start()) + 1
         if used not in LIBRARIES:
             yield line, f"{match.group(1)} belongs to no library; see cmake/moves.txt for its present path"
-        elif LIBRARIES.index(used) > LIBRARIES.index(own):
+        elif LIBRARIES.index(used) > LIBRARIES.index(own) and not (used == "conformance" and name.endswith("_test.cc")):
             yield line, f"{own} includes {match.group(1)}, which comes later in src/CMakeLists.txt"
 
 

@@ -1,6 +1,4 @@
 // daymark conformance: runs third-party test vectors in their upstream format.
-#include "daymark/base/conformance.h"
-
 #include <algorithm>
 #include <array>
 
@@ -9,11 +7,12 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/progress.h"
-#include "daymark/cbor/conformance.h"
-#include "daymark/crypto/conformance.h"
-#include "daymark/evidence/conformance.h"
-#include "daymark/evidence/tokens/token_conformance.h"
-#include "daymark/tlog/conformance.h"
+#include "daymark/conformance/cbor.h"
+#include "daymark/conformance/count.h"
+#include "daymark/conformance/ed25519.h"
+#include "daymark/conformance/evidence.h"
+#include "daymark/conformance/tlog.h"
+#include "daymark/conformance/tokens.h"
 
 namespace daymark::cli {
 

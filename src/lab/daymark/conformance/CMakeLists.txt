@@ -1,12 +1,10 @@
-# Foreign test vectors for the verifiers, which carry none of it. The headers stand under the include
-# paths that release 810b736 had (src/released).
+# Runs third-party test vectors against the verifiers. The unit tests of earlier libraries may use it.
 daymark_library(conformance
   SOURCES cbor.cc cose.cc eat.cc ed25519.cc fields.cc merkle.cc models.cc nvidia.cc tlog.cc tokens.cc tpm.cc
   TESTS cbor_test.cc ed25519_test.cc tlog_test.cc
   DEPENDS daymark::evidence
   PRIVATE_DEPENDS fmt::fmt nlohmann_json::nlohmann_json OpenSSL::Crypto)
 
-target_include_directories(daymark_conformance PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/src/released>)
 # Programs that were written against a release link the verifiers for it.
 foreach(module IN ITEMS crypto cbor tlog evidence)
   target_link_libraries(daymark_${module} INTERFACE $<INSTALL_INTERFACE:daymark::conformance>)

@@ -1,9 +1,10 @@
+#include "daymark/conformance/cbor.h"
+
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
-#include "daymark/cbor/conformance.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/cbor/show_internal.h"
 

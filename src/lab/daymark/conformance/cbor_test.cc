@@ -1,7 +1,8 @@
+#include "daymark/conformance/cbor.h"
+
 #include <gtest/gtest.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/cbor/conformance.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/naive_testing.h"
 #include "daymark/cbor/show_internal.h"

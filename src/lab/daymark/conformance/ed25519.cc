@@ -1,3 +1,5 @@
+#include "daymark/conformance/ed25519.h"
+
 #include <algorithm>
 #include <array>
 
@@ -6,7 +8,6 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
-#include "daymark/crypto/conformance.h"
 #include "daymark/crypto/ports.h"
 
 namespace daymark::crypto {

@@ -1,9 +1,10 @@
+#include "daymark/conformance/ed25519.h"
+
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/crypto/conformance.h"
 #include "daymark/crypto/vectors_testing.h"
 
 namespace daymark::crypto {

@@ -9,7 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/base/conformance.h"
+#include "daymark/conformance/count.h"
 #include "daymark/evidence/evidence_file.h"
 
 namespace daymark::evidence {

@@ -8,8 +8,8 @@
 
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
+#include "daymark/conformance/tlog.h"
 #include "daymark/crypto/ports.h"
-#include "daymark/tlog/conformance.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::tlog {

@@ -1,3 +1,5 @@
+#include "daymark/conformance/tlog.h"
+
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -6,7 +8,6 @@
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/tlog/conformance.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/monitor.h"
 #include "daymark/tlog/note_writer.h"

@@ -1,10 +1,11 @@
+#include "daymark/conformance/tlog.h"
+
 #include <filesystem>
 
 #include <gtest/gtest.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/tlog/conformance.h"
 #include "daymark/tlog/log_testing.h"
 #include "daymark/tlog/tlog_testing.h"
 

@@ -1,3 +1,5 @@
+#include "daymark/conformance/tokens.h"
+
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -7,7 +9,6 @@
 #include "daymark/base/file.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/conformance/tokens_internal.h"
-#include "daymark/evidence/tokens/token_conformance.h"
 
 namespace daymark::evidence {
 

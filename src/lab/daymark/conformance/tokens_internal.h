@@ -7,8 +7,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/base/conformance.h"
 #include "daymark/base/failure.h"
+#include "daymark/conformance/count.h"
 #include "daymark/evidence/tokens/cose_key.h"
 
 namespace daymark::evidence {

@@ -6,8 +6,8 @@
 
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
+#include "daymark/conformance/evidence.h"
 #include "daymark/conformance/fields_internal.h"
-#include "daymark/evidence/conformance.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
 #include "daymark/evidence/tpm/tpm_hash_internal.h"

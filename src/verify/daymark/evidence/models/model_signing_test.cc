@@ -8,10 +8,10 @@
 #include "daymark/base/encode.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/conformance/tokens.h"
 #include "daymark/crypto/errors.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/evidence/tokens/token_conformance.h"
 #include "daymark/evidence/tokens/token_testing.h"
 
 namespace daymark::evidence {

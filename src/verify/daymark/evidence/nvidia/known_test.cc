@@ -9,7 +9,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/time.h"
-#include "daymark/evidence/conformance.h"
+#include "daymark/conformance/evidence.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/evidence/evidence_testing.h"

@@ -4,9 +4,9 @@
 #include <rapidcheck/gtest.h>
 
 #include "daymark/cbor/errors.h"
+#include "daymark/conformance/tokens.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/base64url_internal.h"
-#include "daymark/evidence/tokens/token_conformance.h"
 #include "daymark/evidence/tokens/token_testing.h"
 
 namespace daymark::evidence {

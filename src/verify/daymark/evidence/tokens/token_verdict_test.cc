@@ -7,11 +7,11 @@
 #include <rapidcheck/gtest.h>
 
 #include "daymark/cbor/errors.h"
+#include "daymark/conformance/tokens.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tokens/corim_testing.h"
 #include "daymark/evidence/tokens/eat_claims.h"
 #include "daymark/evidence/tokens/eat_psa.h"
-#include "daymark/evidence/tokens/token_conformance.h"
 #include "daymark/evidence/tokens/token_testing.h"
 
 namespace daymark::evidence {

@@ -5,8 +5,8 @@
 
 #include "daymark/base/encode.h"
 #include "daymark/base/file.h"
+#include "daymark/conformance/evidence.h"
 #include "daymark/crypto/key_file.h"
-#include "daymark/evidence/conformance.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tokens/ear.h"
 #include "daymark/evidence/tpm/tpm_binding.h"

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "daymark/base/conformance.h"
 #include "daymark/base/failure.h"
+#include "daymark/conformance/count.h"
 
 namespace daymark::tlog {
 

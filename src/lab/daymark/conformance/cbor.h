@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "daymark/base/conformance.h"
 #include "daymark/base/result.h"
+#include "daymark/conformance/count.h"
 
 namespace daymark::cbor {
 
