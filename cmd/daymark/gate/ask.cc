@@ -71,10 +71,6 @@ Outcome<Exit> show_levels(const Session& session) {
 
 }  // namespace
 
-Outcome<std::vector<gate::LocalGovernor>> home_chips() {
-  return cluster::local_governors(home_folder());
-}
-
 void add_gate_ask(CLI::App& family, Session& session) {
   auto options = std::make_shared<AskOptions>();
   gate::JobRequest* const request = &options->request;

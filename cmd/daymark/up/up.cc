@@ -116,9 +116,9 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
   if (options.detach) {
     DAYMARK_TRY(background, installation::Background::begin());
   }
-  std::optional<ScratchFolder> ephemeral;
+  std::optional<TemporaryDirectory> ephemeral;
   if (options.ephemeral) {
-    DAYMARK_TRY(ScratchFolder made, ScratchFolder::make());
+    DAYMARK_TRY(TemporaryDirectory made, TemporaryDirectory::make());
     ephemeral.emplace(std::move(made));
   }
   const installation::Directory directory(ephemeral ? ephemeral->path()
