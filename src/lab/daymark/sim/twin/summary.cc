@@ -72,7 +72,7 @@ std::string honest_text(const HonestOutcome& honest) {
 std::string others_text(const std::vector<ChipOutcome>& others) {
   if (others.empty()) return {};
   TextTable table({{Align::left, 23},
-                   {Align::right, 5},
+                   {Align::right, 6},
                    {Align::right},
                    {Align::right, 8},
                    {Align::right, 10}});
