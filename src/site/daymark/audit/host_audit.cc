@@ -28,7 +28,7 @@ LevelReadiness declared_level(const HostAudit& audit) {
   note(out, any,
        fmt::format("the driver lists {} GPUs, and the PCI bus has {}", audit.nvml.devices.size(),
                    audit.files.accelerators.size()),
-       "no NVIDIA GPU was found, so is_met is nothing to declare");
+       "no NVIDIA GPU was found, so there is nothing to declare");
   return out;
 }
 

@@ -73,6 +73,8 @@ TEST_F(HostAuditTest, AnEmptyHostOffersNothing) {
   ASSERT_EQ(audit.levels.size(), 5U);
   for (const LevelReadiness& level : audit.levels)
     EXPECT_FALSE(level.reachable());
+  EXPECT_EQ(audit.levels[0].missing.at(0),
+            "no NVIDIA GPU was found, so there is nothing to declare");
   EXPECT_TRUE(audit.versions.empty());
   EXPECT_TRUE(warns("Secure Boot state is unknown"));
   EXPECT_TRUE(warns("no IOMMU group"));
