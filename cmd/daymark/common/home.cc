@@ -4,7 +4,6 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "common/localised.h"
 #include "common/phrases.h"
 
 #include "daymark/agent/last_state.h"

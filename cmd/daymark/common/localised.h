@@ -1,24 +1,13 @@
-// Output of up, down, status, why and console in the language of --lang.
+// Translates durations and error details that are produced in English.
 #pragma once
 
 #include <string>
 
-#include <fmt/format.h>
-
 #include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
-#include "daymark/report/story.h"
 
 namespace daymark::cli {
-
-/// The text in `language`, with its fmt placeholders filled in.
-template <class... Values>
-[[nodiscard]] std::string localised(Language language, const report::Translated& text,
-                                    const Values&... values) {
-  return fmt::vformat(text.at(static_cast<std::size_t>(language)),
-                      fmt::make_format_args(values...));
-}
 
 /// "5 h 59 min" or "5 小时 59 分钟". Anything below a second is shown as one second.
 [[nodiscard]] std::string localised_duration(Language language, Millis span);

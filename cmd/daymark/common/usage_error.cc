@@ -3,7 +3,6 @@
 #include <array>
 #include <regex>
 
-#include "common/localised.h"
 #include "common/phrases.h"
 
 namespace daymark::cli {
