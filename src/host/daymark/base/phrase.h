@@ -33,9 +33,8 @@ using Translated = std::array<std::string, 3>;
 [[nodiscard]] constexpr std::uint64_t placeholders_in(const char* text) {
   std::uint64_t used = 0;
   int next = 0;
-  // The compiler evaluates the built-in function much faster than std::string_view::find.
-  while ((text = __builtin_strchr(text, '{')) != nullptr) {
-    ++text;
+  while (*text != '\0') {
+    if (*text++ != '{') continue;
     if (*text == '{') {
       ++text;
       continue;

@@ -24,6 +24,7 @@ TEST(Phrase, FindsAutomaticAndNumberedPlaceholders) {
   EXPECT_EQ(placeholders_in("none, {{ or }}"), 0U);
   EXPECT_EQ(placeholders_in("{} and {:.1f}"), 0b11U);
   EXPECT_EQ(placeholders_in("{2} {0:>4} {2}"), 0b101U);
+  static_assert(placeholders_in("some text before {} and a longer text between {}") == 0b11U);
   EXPECT_EQ(placeholders_in("{10}"), 1U << 10U);
 }
 

@@ -6,7 +6,7 @@
 
 namespace daymark::report {
 
-/// Defined in report_css.cc.in.
+/// CMake generates the definition from report.css.
 extern const std::string_view report_css;
 
 namespace {
