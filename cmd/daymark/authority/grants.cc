@@ -1,18 +1,12 @@
 // daymark authority grant|revoke|grants: manages the credentials for a fleet's server.
-#include "daymark/authority/postgres/grants.h"
-
-#include <filesystem>
 
 #include "authority/store.h"
 #include "authority/subcommands.h"
 #include "common/arguments.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/grant_folder.h"
 #include "daymark/authority/grant_json_internal.h"
-#include "daymark/authority/postgres/state.h"
-#include "daymark/authority/service.h"
-#include "daymark/base/file.h"
+#include "daymark/authority/grant_store.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
 
@@ -21,34 +15,18 @@ namespace daymark::cli {
 namespace {
 
 /// Where the credentials are stored.
-struct GrantPlace {
+struct StoreOptions {
   std::string folder;
   std::string store;
 };
 
-/// The credential store and, for PostgreSQL, its connection.
-struct OpenGrants {
-  std::unique_ptr<authority::postgres::Session> session;
-  std::unique_ptr<authority::GrantSource> source;
-};
-
-/// Opens the directory or the database, whichever contains the fleet, as `authority serve` does.
-Outcome<OpenGrants> open_grants(const GrantPlace& place) {
+Outcome<authority::GrantStore> open_grants(const StoreOptions& place) {
   DAYMARK_TRY(const std::string store, store_to_use(place.folder, place.store));
-  DAYMARK_TRY(const auto database, authority::database_in_use(place.folder, store));
-  OpenGrants out;
-  if (database) {
-    DAYMARK_TRY(out.session, authority::postgres::open_home(*database));
-    out.source = authority::postgres::grants_in(*out.session);
-  } else {
-    DAYMARK_CHECK(authority::check_folder_usable(place.folder));
-    out.source = std::make_unique<authority::WatchedGrants>(authority::GrantFolder(place.folder));
-  }
-  return out;
+  return authority::open_grant_store(place.folder, store);
 }
 
 struct GrantOptions {
-  GrantPlace place;
+  StoreOptions place;
   std::string role;
   std::string chip;
   std::string out;
@@ -75,23 +53,17 @@ Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
   return out;
 }
 
-/// The file is written first, so that no credential is granted that nobody has.
 Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   DAYMARK_TRY(const authority::GrantScope scope, scope_of(options));
-  DAYMARK_TRY(const OpenGrants grants, open_grants(options.place));
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(options.place));
   crypto::SystemRandom random;
-  const std::string credential = authority::make_credential(random);
-  DAYMARK_TRY(const Digest hash, authority::credential_hash(credential));
-  DAYMARK_CHECK(write_new_file(options.out, bytes_of(credential + "\n"), FileMode::secret));
-  const std::string& folder = options.place.folder;
-  if (std::error_code none; !grants.session &&
-                            !std::filesystem::exists(folder + "/authority.db", none) &&
-                            !std::filesystem::exists(folder + "/register.key", none)) {
-    session.log("no authority has served from " + folder +
+  DAYMARK_TRY(const authority::Grant granted,
+              authority::issue_credential(*store.grants, scope, options.out, session.clock()->now(),
+                                          random));
+  if (store.is_unused) {
+    session.log("no authority has served from " + options.place.folder +
                 " yet; the credential will be valid for the authority that is started there");
   }
-  const authority::Grant granted{scope, hash, session.clock()->now()};
-  DAYMARK_CHECK(grants.source->add(granted));
   nlohmann::ordered_json out = authority::listed_grant(granted);
   out["file"] = options.out;
   session.print(
@@ -99,11 +71,11 @@ Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   return Exit::success;
 }
 
-Outcome<Exit> revoke(const GrantPlace& place, const std::string& id, const Session& session) {
-  DAYMARK_TRY(const OpenGrants grants, open_grants(place));
-  DAYMARK_CHECK(grants.source->remove(id));
+Outcome<Exit> revoke(const StoreOptions& place, const std::string& id, const Session& session) {
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(place));
+  DAYMARK_CHECK(store.grants->remove(id));
   std::string text = fmt::format("credential {} is revoked", id);
-  DAYMARK_TRY(const auto left, grants.source->current());
+  DAYMARK_TRY(const auto left, store.grants->current());
   for (const authority::Grant& other : left->list()) {
     if (other.granted_by != id) continue;
     text += fmt::format("\nIt was used to grant {} ({}), which stays valid.", other.id(),
@@ -113,9 +85,9 @@ Outcome<Exit> revoke(const GrantPlace& place, const std::string& id, const Sessi
   return Exit::success;
 }
 
-Outcome<Exit> list_grants(const GrantPlace& place, const Session& session) {
-  DAYMARK_TRY(const OpenGrants opened, open_grants(place));
-  DAYMARK_TRY(const auto grants, opened.source->current());
+Outcome<Exit> list_grants(const StoreOptions& place, const Session& session) {
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(place));
+  DAYMARK_TRY(const auto grants, store.grants->current());
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
   for (const authority::Grant& granted : grants->list()) {
@@ -150,7 +122,7 @@ void add_grant(CLI::App& family, Session& session) {
 
 void add_grants(CLI::App& family, Session& session) {
   add_grant(family, session);
-  auto place = std::make_shared<GrantPlace>();
+  auto place = std::make_shared<StoreOptions>();
   auto id = std::make_shared<std::string>();
   CLI::App* revoke_command = family.add_subcommand("revoke", "Revoke a credential immediately");
   revoke_command->add_option("id", *id, "Credential ID, as listed by `daymark authority grants`")

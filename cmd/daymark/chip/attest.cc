@@ -4,13 +4,12 @@
 #include "common/governor_access.h"
 #include <fmt/format.h>
 
+#include "daymark/agent/attestation.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/encode.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
-#include "daymark/evidence/governor/governor_eat.h"
-#include "daymark/tpm/exchange.h"
 
 namespace daymark::cli {
 
@@ -38,29 +37,13 @@ Outcome<void> add_file(const std::string& text, evidence::SubmoduleSet& out) {
   return about(out.add(text.substr(0, equals), content), text);
 }
 
-/// The TPM signs a separate attestation, for this submodule's nonce, because the evidence must
-/// exist before the final attestation can name it.
-Outcome<void> add_tpm(const Transport& transport, const Digest& nonce, const std::string& name,
-                      evidence::SubmoduleSet& out) {
-  DAYMARK_TRY(const evidence::TpmAttested attested,
-              tpm::ask_attested(transport, evidence::submodule_nonce(nonce, name)));
-  return about(out.add(name, evidence::print_tpm_attested(attested)), name);
-}
-
 /// The chip's attestation token (EAT), bundled with the evidence that it names.
 Outcome<std::vector<Byte>> attest_named(const Transport& transport, const Digest& nonce,
                                         const AttestOptions& options) {
   evidence::SubmoduleSet members;
   for (const std::string& text : options.submodules)
     DAYMARK_CHECK(add_file(text, members));
-  if (!options.tpm.empty()) DAYMARK_CHECK(add_tpm(transport, nonce, options.tpm, members));
-  DAYMARK_TRY(const auto attested, governor::Client(transport).attest(nonce, members.claim()));
-  return members.bundle(attested.bytes);
-}
-
-Outcome<std::vector<Byte>> attest_bound(const Transport& transport, const Digest& nonce) {
-  DAYMARK_TRY(const evidence::TpmAttested attested, tpm::ask_attested(transport, nonce));
-  return evidence::print_tpm_attested(attested);
+  return agent::attest_with_submodules(transport, nonce, std::move(members), options.tpm);
 }
 
 Outcome<Exit> attest(const AttestOptions& options, const Session& session) {
@@ -72,8 +55,8 @@ Outcome<Exit> attest(const AttestOptions& options, const Session& session) {
   const bool named = options.eat || !options.submodules.empty() || !options.tpm.empty();
   DAYMARK_TRY(const std::string socket, socket_of(options.governor));
   const Transport transport = agent::socket_transport(socket);
-  DAYMARK_TRY(const std::vector<Byte> bytes,
-              named ? attest_named(transport, nonce, options) : attest_bound(transport, nonce));
+  DAYMARK_TRY(const std::vector<Byte> bytes, named ? attest_named(transport, nonce, options)
+                                                   : agent::attest_with_tpm(transport, nonce));
   DAYMARK_CHECK(write_file(options.out, bytes));
   session.print({{"file", options.out}, {"bytes", bytes.size()}, {"nonce", to_hex(nonce)}},
                 fmt::format("{}: {} bytes, nonce {}", options.out, bytes.size(), to_hex(nonce)));
@@ -145,14 +128,8 @@ Outcome<evidence::TpmVerdict> ask_tpm_verdict(const std::string& socket, const T
                                               UnixMillis as_of) {
   DAYMARK_TRY(evidence::TpmJudgeOptions how, tpm_judge_options(trust));
   how.as_of = as_of;
-  const governor::Transport transport = agent::socket_transport(socket);
-  DAYMARK_TRY(const governor::Identity identity, governor::Client(transport).identify());
-  how.chip = identity.chip;
   crypto::SystemRandom random;
-  const Digest nonce = random.draw<sizeof(Digest)>();
-  how.nonce.emplace(nonce.begin(), nonce.end());
-  DAYMARK_TRY(const evidence::TpmAttested attested, tpm::ask_attested(transport, nonce));
-  return evidence::judge_tpm_attested(evidence::print_tpm_attested(attested), how);
+  return agent::verify_tpm_binding(agent::socket_transport(socket), std::move(how), random);
 }
 
 void add_chip_attest(CLI::App& family, Session& session) {

@@ -4,11 +4,11 @@
 #include "common/commands.h"
 #include <fmt/format.h>
 
+#include "daymark/agent/attestation.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
-#include "daymark/evidence/pki/maker_certificate.h"
 
 namespace daymark::cli {
 
@@ -31,10 +31,8 @@ Outcome<MakerVerdict> judge_maker(const IdentifyOptions& options, const governor
   if (options.chain.empty()) return MakerVerdict::not_judged;
   DAYMARK_TRY(const std::string chain, read_text(options.chain, chain_text_max));
   DAYMARK_TRY(const std::string root, read_text(options.root, chain_text_max));
-  const auto named = evidence::check_identity_certificate(chain, root, now);
-  const evidence::DeviceIdentity answered{claim.identity, claim.first_stage};
-  return named && *named == answered ? MakerVerdict::of_this_maker
-                                     : MakerVerdict::not_of_this_maker;
+  return agent::is_certified(claim, chain, root, now) ? MakerVerdict::of_this_maker
+                                                      : MakerVerdict::not_of_this_maker;
 }
 
 std::string_view sentence_of(MakerVerdict verdict) {
