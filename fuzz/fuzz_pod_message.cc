@@ -24,7 +24,6 @@ void check_part(ByteView input, Read read, Put put) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace daymark::admission;
   const ByteView input(data, size);
   check_part(input, cluster::read_wish, cluster::put_wish);
   check_part(input, cluster::read_place, cluster::put_place);
