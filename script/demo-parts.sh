@@ -345,7 +345,7 @@ start_workloads() {
   for i in "${chips[@]}"; do
     wait_state "$i" licensed
     daymark --clock-file "$work/clock" gate run --governor "$work/g$i.sock" --programs "$work/programs.cbor" --log "$work/gate$i.jsonl" \
-      -- workload "$work/progress$i" >>"$work/gate$i.log" 2>&1 &
+      --drain 300ms -- workload "$work/progress$i" >>"$work/gate$i.log" 2>&1 &
     gate_of[$i]=$!
   done
   sleep 0.5

@@ -51,7 +51,7 @@ daymark --clock-file "$work/clock" up --detach --json --chips simulated:2 >"$wor
 json 3 '.error.name == "enforce_group"' "${gate[@]}" --slice none.slice
 json 3 '.error.name == "enforce_device"' "${gate[@]}" --slice "$G" --devices nvidia0
 echo '{"frezee": true}' >"$DAYMARK_HOME/gate.json"
-json 3 '(.error.name == "permits_settings") and (.error.text | test("frezee is not a known setting"))' "${gate[@]}" --slice "$G"
+json 3 '(.error.name == "permits_settings") and (.error.text | test("frezee. is not a known field"))' "${gate[@]}" --slice "$G"
 json 3 '.error.name == "file_not_opened"' "${gate[@]}" --slice "$G" --settings "$work/none.json"
 json 1 '.gate == "none"' "${gate[@]}" --show --slice "$G"
 

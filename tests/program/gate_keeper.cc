@@ -19,9 +19,10 @@
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/cgroups.h"
 #include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/os/bpf/allow_all_devices.h"
 #include "daymark/os/bpf/cgroup_programs.h"
-#include "daymark/os/bpf/code.h"
 #include "daymark/os/bpf/kernel.h"
+#include "daymark/os/cgroup.h"
 
 namespace {
 
@@ -57,7 +58,7 @@ Outcome<std::unique_ptr<kernel::KernelGate>> gate_on(const std::string& group) {
 
 Outcome<void> permit(const Words& words) {
   DAYMARK_TRY(const auto gate, gate_on(words.at(0)));
-  DAYMARK_TRY(const std::string folder, kernel::find_group(words.at(2)));
+  DAYMARK_TRY(const std::string folder, os::find_cgroup(words.at(2)));
   DAYMARK_TRY(const kernel::GroupId job, kernel::id_of_group(folder));
   return gate->permit(job, Millis{std::stoll(words.at(1))});
 }
@@ -68,12 +69,10 @@ Outcome<void> open_gate(const Words& words) {
 }
 
 Outcome<void> widen(const Words& words) {
-  DAYMARK_TRY(const std::string folder, kernel::find_group(words.at(0)));
+  DAYMARK_TRY(const std::string folder, os::find_cgroup(words.at(0)));
   const net::Descriptor group(::open(folder.c_str(), O_RDONLY | O_CLOEXEC));
-  bpf::Code code;
-  code.answer(1);
-  DAYMARK_TRY(const net::Descriptor program,
-              bpf::load_program({BPF_PROG_TYPE_CGROUP_DEVICE, BPF_CGROUP_DEVICE}, code.finish()));
+
+  DAYMARK_TRY(const net::Descriptor program, bpf::load_allow_all_devices());
   return bpf::put_program({group.get(), BPF_CGROUP_DEVICE}, program.get());
 }
 

@@ -10,13 +10,13 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/signals.h"
 #include "daymark/sim/supernode/errors.h"
 #include "daymark/sim/supernode/output_directory.h"
 #include "daymark/sim/supernode/proof_verifier.h"
-#include "daymark/base/temporary_directory.h"
 
 namespace daymark::cli {
 
@@ -29,7 +29,7 @@ std::string day_of(UnixMillis time) {
 }
 
 /// Returns false if standard output has been closed.
-bool print_step(const supernode::Step& step) {
+bool print_scenario_step(const supernode::Step& step) {
   const std::string line =
       fmt::format("{}  {}{}\n", day_of(step.time), step.kept ? "" : "UNEXPECTED: ", step.text);
   return std::fputs(line.c_str(), stdout) >= 0 && std::fflush(stdout) == 0;
@@ -110,7 +110,7 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   std::stop_source stop;
   const net::StopSignals signals([&] { stop.request_stop(); });
   DAYMARK_CHECK(supernode::check_directory(options.out));
-  DAYMARK_TRY(const ScratchFolder scratch, ScratchFolder::make());
+  DAYMARK_TRY(const TemporaryDirectory scratch, TemporaryDirectory::make());
   supernode::MachinePlan plan;
   plan.nodes = options.nodes;
   plan.folder = scratch.path() + "/pods";
@@ -125,7 +125,7 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   // If the reader closes the pipe, stop the simulation but still remove its temporary files.
   (void)std::signal(SIGPIPE, SIG_IGN);
   const auto on_step = [&](const supernode::Step& step) {
-    if (!session.json() && !print_step(step)) stop.request_stop();
+    if (!session.json() && !print_scenario_step(step)) stop.request_stop();
   };
   DAYMARK_TRY(const supernode::ScenarioResult result, supernode::run_scenario(plan, on_step));
   DAYMARK_CHECK(supernode::write_result(result, options.out));

@@ -245,8 +245,8 @@ void add_check_answer(CLI::App& family, Session& session) {
 }  // namespace
 
 void add_stocktake_compute(CLI::App& family, Session& session) {
-  CLI::App* command =
-      family.add_subcommand("compute", "Count GPUs that can't sign by timing a computation");
+  CLI::App* command = family.add_subcommand(
+      "compute", "Count GPUs that can't sign by timing a computation (experimental)");
   command->require_subcommand(1);
   add_new_task(*command, session);
   add_answer_task(*command, session);

@@ -95,33 +95,23 @@ static __always_inline int record_owner(struct bpf_sock* socket, int is_connecti
   return allow;
 }
 
-SEC("cgroup/sock_create")
-
-int daymark_create(struct bpf_sock* socket) {
+SEC("cgroup/sock_create") int daymark_create(struct bpf_sock* socket) {
   return record_owner(socket, 0);
 }
 
-SEC("cgroup/connect4")
-
-int daymark_conn4(struct bpf_sock_addr* context) {
+SEC("cgroup/connect4") int daymark_conn4(struct bpf_sock_addr* context) {
   return record_owner(context->sk, 1);
 }
 
-SEC("cgroup/connect6")
-
-int daymark_conn6(struct bpf_sock_addr* context) {
+SEC("cgroup/connect6") int daymark_conn6(struct bpf_sock_addr* context) {
   return record_owner(context->sk, 1);
 }
 
-SEC("cgroup/sendmsg4")
-
-int daymark_send4(struct bpf_sock_addr* context) {
+SEC("cgroup/sendmsg4") int daymark_send4(struct bpf_sock_addr* context) {
   return record_owner(context->sk, 0);
 }
 
-SEC("cgroup/sendmsg6")
-
-int daymark_send6(struct bpf_sock_addr* context) {
+SEC("cgroup/sendmsg6") int daymark_send6(struct bpf_sock_addr* context) {
   return record_owner(context->sk, 0);
 }
 
@@ -216,9 +206,7 @@ static __always_inline int count_flow(struct __sk_buff* packet, struct flow_sum*
   return add_to_flow(&key, sum);
 }
 
-SEC("cgroup_skb/egress")
-
-int daymark_count(struct __sk_buff* packet) {
+SEC("cgroup_skb/egress") int daymark_count(struct __sk_buff* packet) {
   // With segmentation offload, one buffer is sent as several packets.
   const __u32 segments = packet->gso_segs;
   struct flow_sum sum = {.bytes = packet->len, .packets = segments ? segments : 1};

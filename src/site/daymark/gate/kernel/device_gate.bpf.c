@@ -101,9 +101,7 @@ static __always_inline void record_attempt(struct device_number device, __u64 no
   if (lost) __sync_fetch_and_add(lost, 1);
 }
 
-SEC("cgroup/dev")
-
-int daymark_gate(struct bpf_cgroup_dev_ctx* context) {
+SEC("cgroup/dev") int daymark_gate(struct bpf_cgroup_dev_ctx* context) {
   const __u32 device_type = context->access_type & 0xFFFF;
   const __u32 access = context->access_type >> 16;
   // mknod is always allowed, because a container that is given a device cannot start without it.
