@@ -1,9 +1,5 @@
-// daymark twin collective: how long an operation among all accelerators takes.
+// daymark twin collective: estimates the time of a collective operation.
 #include "daymark/model/collective/collective.h"
-
-#include <array>
-#include <charconv>
-#include <cmath>
 
 #include "common/answer_printer.h"
 #include "common/data_files.h"
@@ -12,9 +8,11 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/text_table.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/names.h"
 #include "daymark/model/collective/errors.h"
+#include "daymark/model/collective/sizes.h"
 #include "daymark/model/fabric/errors.h"
 #include "daymark/model/impact/number_format.h"
 #include "daymark/report/plot.h"
@@ -25,10 +23,7 @@ namespace {
 
 using collective::Collective;
 using collective::CollectiveTime;
-
-/// Powers of two from 1 KiB to 16 GiB.
-constexpr int least_of_all_sizes = 10;
-constexpr int most_of_all_sizes = 34;
+using collective::SizedTime;
 
 struct CollectiveOptions {
   std::string catalog;
@@ -41,46 +36,7 @@ struct CollectiveOptions {
   bool all_sizes = false;
 };
 
-struct SizeUnit {
-  std::string_view name;
-  double bytes;
-};
-
-/// One letter means what nccl-tests take it for.
-constexpr std::array<SizeUnit, 14> size_units{{{"", 1},
-                                               {"b", 1},
-                                               {"kb", 1e3},
-                                               {"mb", 1e6},
-                                               {"gb", 1e9},
-                                               {"tb", 1e12},
-                                               {"k", 0x1p10},
-                                               {"m", 0x1p20},
-                                               {"g", 0x1p30},
-                                               {"t", 0x1p40},
-                                               {"kib", 0x1p10},
-                                               {"mib", 0x1p20},
-                                               {"gib", 0x1p30},
-                                               {"tib", 0x1p40}}};
-
-Outcome<double> size_argument(const std::string& text) {
-  double number = 0;
-  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  std::string unit(rest, text.data() + text.size());
-  unit.erase(0, unit.find_first_not_of(' '));
-  const auto* const found =
-      std::ranges::find(size_units, CLI::detail::to_lower(unit), &SizeUnit::name);
-  const double bytes = found == size_units.end() ? 0 : number * found->bytes;
-  const bool is_size = bytes >= 1 && bytes <= 0x1p50;
-  if (error != std::errc{} || !is_size) {
-    return refuse(errc::usage_wrong, "--bytes",
-                  fmt::format("--bytes must be between 1 byte and 1024TiB, such as 1073741824, "
-                              "1GiB or 1e9, but it is '{}'.",
-                              text));
-  }
-  return bytes;
-}
-
-/// Refusals of the modules below, by the option that they are about.
+/// Turns a library error into a usage error that names the option at fault.
 template <class T>
 Outcome<T> by_option(Outcome<T> answer) {
   if (answer) return answer;
@@ -102,7 +58,7 @@ Outcome<fabric::Fabric> chosen_fabric(const catalog::Catalog& catalog,
   return by_option(fabric::fabric_of(catalog, system.id, ranks));
 }
 
-nlohmann::ordered_json time_members(const CollectiveTime& time) {
+nlohmann::ordered_json time_json(const CollectiveTime& time) {
   nlohmann::ordered_json out;
   out["time_s"] = time.time_s;
   out["bound_s"] = time.bound_s;
@@ -113,27 +69,12 @@ nlohmann::ordered_json time_members(const CollectiveTime& time) {
   return out;
 }
 
-/// What nccl-tests would call the bandwidth, had it taken this long.
+/// The bus bandwidth that nccl-tests would report if the operation took `seconds`.
 double busbw_if(const CollectiveTime& time, double seconds) {
   return time.busbw_gb_per_s * time.time_s / seconds;
 }
 
-struct SizedTime {
-  double bytes = 0;
-  CollectiveTime time;
-};
-
-Outcome<std::vector<SizedTime>> times_of_all_sizes(const fabric::Fabric& fabric, Collective what) {
-  std::vector<SizedTime> out;
-  for (int power = least_of_all_sizes; power <= most_of_all_sizes; ++power) {
-    what.bytes = std::ldexp(1.0, power);
-    DAYMARK_TRY(CollectiveTime time, by_option(collective::time_of(fabric, what)));
-    out.push_back({what.bytes, std::move(time)});
-  }
-  return out;
-}
-
-/// `formulas` are of one algorithm; the quickest may change with size.
+/// All `formulas` use one algorithm, whereas `times` may use a different one for each size.
 std::string curve_svg(const std::string& title, const std::vector<SizedTime>& times,
                       const std::vector<SizedTime>& formulas) {
   report::PlotLine expected;
@@ -161,28 +102,30 @@ Outcome<void> draw_curve(const std::string& file, const std::string& title,
                          const fabric::Fabric& fabric, Collective what,
                          const std::vector<SizedTime>& times) {
   what.algorithm = times.back().time.algorithm;
-  DAYMARK_TRY(const std::vector<SizedTime> formulas, times_of_all_sizes(fabric, what));
+  DAYMARK_TRY(const std::vector<SizedTime> formulas, by_option(times_of_all_sizes(fabric, what)));
   return write_text(file, curve_svg(title, times, formulas));
 }
 
 Outcome<Exit> print_all(const std::string& subject, const std::vector<SizedTime>& times,
                         const Session& session) {
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
-  std::string text = fmt::format("{:>12} {:>12} {:>8}  {}\n", "bytes", "us", "GB/s", "by");
+  TextTable table({{Align::right, 12}, {Align::right, 11}, {Align::right, 7}});
+  table.add_row({"bytes", "us", "GB/s", "by"});
   for (const SizedTime& one : times) {
     nlohmann::ordered_json item;
     item["bytes"] = one.bytes;
-    item.update(time_members(one.time));
+    item.update(time_json(one.time));
     items.push_back(std::move(item));
-    text += fmt::format("{:>12.0f} {:>12.1f} {:>8.2f}  {}\n", one.bytes, one.time.time_s * 1e6,
-                        one.time.busbw_gb_per_s, name_of(one.time.algorithm));
+    table.add_row({fmt::format("{:.0f}", one.bytes), fmt::format("{:.1f}", one.time.time_s * 1e6),
+                   fmt::format("{:.2f}", one.time.busbw_gb_per_s),
+                   std::string(name_of(one.time.algorithm))});
   }
   nlohmann::ordered_json document;
   document["items"] = std::move(items);
   const std::string summary = fmt::format("{} takes an estimated {} for 1 KiB and {} for 16 GiB.",
                                           subject, impact::time_words(times.front().time.time_s),
                                           impact::time_words(times.back().time.time_s));
-  print_summarized(summary, document, text + times.back().time.model + "\n", session);
+  print_summarized(summary, document, table.str() + times.back().time.model + "\n", session);
   return Exit::success;
 }
 
@@ -191,7 +134,7 @@ Outcome<Exit> print_one(const std::string& subject, double bytes, const Collecti
   const std::string summary =
       fmt::format("{} takes an estimated {} for {} bytes.", subject,
                   impact::time_words(time.time_s), impact::rounded_words(bytes));
-  print_summarized(summary, time_members(time),
+  print_summarized(summary, time_json(time),
                    fmt::format("{:.4g} ms with the {} algorithm, bus bandwidth {:.4g} GB/s\n"
                                "formula {:.4g} ms, physical limit {:.4g} ms\n"
                                "{}\n",
@@ -201,7 +144,7 @@ Outcome<Exit> print_one(const std::string& subject, double bytes, const Collecti
   return Exit::success;
 }
 
-Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& session) {
+Outcome<Exit> run_twin_collective(const CollectiveOptions& options, const Session& session) {
   if (options.bytes.empty() == !options.all_sizes) {
     return refuse(errc::usage_wrong, "--bytes",
                   "Give either --bytes, such as --bytes 1GiB, or --all-sizes.");
@@ -210,7 +153,7 @@ Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& s
   DAYMARK_TRY(what.operation, collective::operation_named(options.operation));
   DAYMARK_TRY(what.algorithm, collective::algorithm_named(options.algorithm));
   if (!options.all_sizes) {
-    DAYMARK_TRY(what.bytes, size_argument(options.bytes));
+    DAYMARK_TRY(what.bytes, collective::parse_size(options.bytes));
   }
   DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(options.catalog));
   DAYMARK_TRY(const catalog::System* const system,
@@ -222,7 +165,7 @@ Outcome<Exit> tell_collective(const CollectiveOptions& options, const Session& s
       fmt::format("{} across {} GPUs of {}", name_of(what.operation), fabric.chips, fabric.system);
   std::vector<SizedTime> times;
   if (options.all_sizes || !options.svg.empty()) {
-    DAYMARK_TRY(times, times_of_all_sizes(fabric, what));
+    DAYMARK_TRY(times, by_option(times_of_all_sizes(fabric, what)));
   }
   if (!options.svg.empty()) DAYMARK_CHECK(draw_curve(options.svg, title, fabric, what, times));
   if (options.all_sizes) return print_all(subject, times, session);
@@ -262,7 +205,7 @@ void add_twin_collective(CLI::App& family, Session& session) {
   add_svg_option(*command, options->svg);
   command->footer(
       "Example: daymark twin collective --system cm384 --ranks 384 --op all-reduce --bytes 1GiB");
-  session.on_run(*command, [options, &session] { return tell_collective(*options, session); });
+  session.on_run(*command, [options, &session] { return run_twin_collective(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// daymark twin licence: whether a request is inside a licence.
+// daymark twin licence: checks whether a request complies with a licence.
 #include <array>
 
 #include "catalog/rules.h"
@@ -27,7 +27,7 @@ struct LicenceOptions {
   std::string svg;
 };
 
-/// How much of each limit the request takes.
+/// Charts how much of each limit the request uses.
 report::BarChart limits_chart(const catalog::LicenceVerdict& verdict, const std::string& title) {
   report::BarChart chart{title, "share of the licence's limit, %", {}, {}};
   for (const catalog::LimitCheck& check : verdict.limits) {

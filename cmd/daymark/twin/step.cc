@@ -1,16 +1,14 @@
 #include "twin/step.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <map>
 
 #include "common/answer_printer.h"
 #include "common/data_files.h"
-#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/catalog/names.h"
-#include "daymark/model/impact/number_format.h"
+#include "daymark/model/impact/job_summary.h"
 #include "daymark/model/throughput/step_print.h"
 #include "daymark/workbook/table_file.h"
 
@@ -25,31 +23,13 @@ struct ModelServerOptions {
   std::string format = "fp8";
 };
 
-std::string step_summary(const throughput::StepReport& report,
-                         const std::vector<catalog::TrainingRun>& runs) {
-  const auto [least, most] = std::minmax({report.step.closed_form_s(), report.step.time_s()});
-  const std::string from = impact::rounded_words(least);
-  const std::string to = impact::rounded_words(most);
-  const std::string out =
-      fmt::format("A training step of {} tokens for {} takes an estimated {} seconds",
-                  impact::rounded_words(report.work.tokens), job_words(report.training),
-                  from == to ? to : from + " to " + to);
-  const auto run = std::ranges::find(runs, report.training.model.id, &catalog::TrainingRun::id);
-  if (run == runs.end()) return out + ".";
-  const double chips = report.training.fabric.chips;
-  const double seconds = run->chip_hours * 3600 / chips * report.work.tokens / run->tokens;
-  return fmt::format(
-      "{}; at the average pace of the published {} run, it would take {} seconds on {}.", out,
-      run->name, impact::rounded_words(seconds), chips_words(chips, run->chip));
-}
-
 Outcome<Exit> print_step(const TrainingOptions& options, const Session& session) {
   throughput::StepReport report;
   DAYMARK_TRY(report.training, chosen_machine(options.machine));
   DAYMARK_TRY(report.work, chosen_work(options));
   DAYMARK_TRY(report.step, throughput::best_step(report.training, options.layout, report.work));
   DAYMARK_TRY(const auto runs, chosen_runs(options.machine));
-  print_summarized(step_summary(report, runs),
+  print_summarized(impact::step_summary(report, runs),
                    nlohmann::ordered_json::parse(throughput::to_json(report)),
                    throughput::to_text(report), session);
   return Exit::success;
@@ -61,14 +41,8 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
   DAYMARK_TRY(report.work.format, throughput::format_named(options.format));
   DAYMARK_TRY(report.system, chosen_machine(options.machine));
   DAYMARK_TRY(report.serving, throughput::best_serving(report.system, options.layout, report.work));
-  const std::string summary = fmt::format(
-      "Serving {} with {} weights generates an estimated {} tokens per second per GPU. Each GPU "
-      "handles {} of {} tokens each, with {} between output tokens.",
-      job_words(report.system), options.format,
-      impact::rounded_words(report.serving.decode.tokens_per_s),
-      impact::count_words(report.work.requests, "concurrent request"),
-      impact::number_words(report.work.context), impact::time_words(report.serving.token_s));
-  print_summarized(summary, nlohmann::ordered_json::parse(throughput::to_json(report)),
+  print_summarized(impact::serving_summary(report),
+                   nlohmann::ordered_json::parse(throughput::to_json(report)),
                    throughput::to_text(report), session);
   return Exit::success;
 }
@@ -201,19 +175,6 @@ Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& opt
   std::error_code error;
   const bool has_runs = std::filesystem::exists(options.catalog + "/training_runs.csv", error);
   return catalog::load_training_runs(has_runs ? options.catalog : data_path("catalog"));
-}
-
-std::string model_words(const throughput::Model& model) {
-  if (model.id != "own") return model.name;
-  return fmt::format("a model with {} parameters", impact::rounded_words(model.parameters));
-}
-
-std::string chips_words(double count, const catalog::Chip& chip) {
-  return impact::count_words(count, catalog::full_name(chip) + " GPU");
-}
-
-std::string job_words(const throughput::Training& training) {
-  return model_words(training.model) + " on " + chips_words(training.fabric.chips, training.chip);
 }
 
 void add_twin_step(CLI::App& family, Session& session) {

@@ -1,4 +1,5 @@
-// daymark twin step|serve: how long a training step takes, and what a server gives.
+// daymark twin step|serve: training and inference estimates, and the options that the limit
+// commands share with them.
 #pragma once
 
 #include <string>
@@ -13,7 +14,7 @@ namespace daymark::cli {
 
 void add_twin_step(CLI::App& family, Session& session);
 
-/// Which model runs where, as options.
+/// The options that select the system and the model.
 struct MachineOptions {
   std::string catalog;
   std::string models;
@@ -25,7 +26,7 @@ struct MachineOptions {
   double hidden = 0;
 };
 
-/// How a model is trained, as options. Groups that are 0 are chosen.
+/// The options of a training job. Parallel sizes that are 0 are chosen automatically.
 struct TrainingOptions {
   MachineOptions machine;
   throughput::Layout layout{.tensor = 0, .pipeline = 0, .expert = 0};
@@ -39,7 +40,7 @@ void add_model_options(CLI::App& command, MachineOptions& options);
 void add_machine_options(CLI::App& command, MachineOptions& options);
 void add_training_options(CLI::App& command, TrainingOptions& options);
 
-/// 16M, 70B, 16e6.
+/// Accepts numbers such as 16M, 70B and 16e6.
 [[nodiscard]] CLI::Validator large_number();
 
 /// Errors: errc::usage_wrong, errc::throughput_model, and those of files.
@@ -49,14 +50,5 @@ void add_training_options(CLI::App& command, TrainingOptions& options);
 
 /// The published runs of the chosen catalogue, or the shipped ones if it has no such table.
 [[nodiscard]] Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& options);
-
-/// "Llama 3 70B", or "a model with 30 billion parameters" if it has no name.
-[[nodiscard]] std::string model_words(const throughput::Model& model);
-
-/// "512 NVIDIA H100 SXM5 80GB chips"
-[[nodiscard]] std::string chips_words(double count, const catalog::Chip& chip);
-
-/// "Llama 3 70B on 512 NVIDIA H100 SXM5 80GB chips"
-[[nodiscard]] std::string job_words(const throughput::Training& training);
 
 }  // namespace daymark::cli

@@ -9,7 +9,6 @@ void add_cluster_limit(CLI::App& family, Session& session);
 void add_twin_collective(CLI::App& family, Session& session);
 void add_twin_fleet(CLI::App& family, Session& session);
 void add_twin_licence(CLI::App& family, Session& session);
-void add_twin_limits(CLI::App& family, Session& session);
 void add_link_limit(CLI::App& family, Session& session);
 void add_twin_losses(CLI::App& family, Session& session);
 void add_twin_timing(CLI::App& family, Session& session);

@@ -25,7 +25,7 @@ Outcome<void> count_chips(FleetSize& fleet) {
   return {};
 }
 
-void name_fleet(const FleetSize& fleet, impact::Estimate& answer) {
+void note_fleet_file(const FleetSize& fleet, impact::Estimate& answer) {
   if (fleet.file.empty()) return;
   answer.given.push_back({"--fleet", fleet.file});
   answer.notes.push_back(fleet.file + ": " + fleet.words + ".");

@@ -1,5 +1,5 @@
-// What several questions of `daymark twin` ask with: how many chips, how licences are renewed, and
-// how the answer is drawn.
+// Options that several `daymark twin` commands share: the fleet size, the licence timing, the seed
+// and the chart.
 #pragma once
 
 #include <string>
@@ -12,11 +12,11 @@
 
 namespace daymark::cli {
 
-/// A number of chips, or a file that lists them.
+/// A number of GPUs, or a file that lists them.
 struct FleetSize {
   double chips = 10'000;
   std::string file;
-  std::string words = {};  ///< what the file says; set by count_chips()
+  std::string words = {};  ///< A description of the file, set by count_chips().
 };
 
 /// Adds --chips and --fleet; `fleet` must outlive the command.
@@ -25,10 +25,10 @@ void add_fleet_options(CLI::App& command, FleetSize& fleet);
 /// Reads the file, if there is one. Errors: those of impact::read_fleet.
 [[nodiscard]] Outcome<void> count_chips(FleetSize& fleet);
 
-/// Says in the answer which file the chips are from.
-void name_fleet(const FleetSize& fleet, impact::Estimate& answer);
+/// Adds a note about the fleet file, if one was given.
+void note_fleet_file(const FleetSize& fleet, impact::Estimate& answer);
 
-/// Spans as they are typed.
+/// Durations as the user typed them.
 struct TimingTexts {
   std::string renewal = "6h";
   std::string validity = "24h";
@@ -50,22 +50,21 @@ struct DrawingOptions {
 /// `options` must outlive the command.
 void add_drawing_options(CLI::App& command, DrawingOptions& options);
 
-/// What every question about a fleet is asked with.
-struct FleetQuestion {
+/// The options of every command that models a fleet.
+struct FleetArguments {
   FleetSize fleet;
   DrawingOptions drawing;
 };
 
-/// Asks `question` about the fleet with what else was given, and prints the answer. `asked` has
-/// members `chips` and `seed`.
-template <class Asked, class Question>
-[[nodiscard]] Outcome<Exit> tell_of_fleet(const Question& question, Asked asked,
-                                          FleetQuestion common, const Session& session) {
+/// Sets `inputs.chips` and `inputs.seed` from `common`, calls `estimate` and prints the result.
+template <class Inputs, class Estimator>
+[[nodiscard]] Outcome<Exit> print_fleet_estimate(const Estimator& estimate, Inputs inputs,
+                                                 FleetArguments common, const Session& session) {
   DAYMARK_CHECK(count_chips(common.fleet));
-  asked.chips = common.fleet.chips;
-  asked.seed = common.drawing.seed;
-  Outcome<impact::Estimate> answer = question(asked);
-  if (answer) name_fleet(common.fleet, *answer);
+  inputs.chips = common.fleet.chips;
+  inputs.seed = common.drawing.seed;
+  Outcome<impact::Estimate> answer = estimate(inputs);
+  if (answer) note_fleet_file(common.fleet, *answer);
   return print_answer(answer, common.drawing.svg, session);
 }
 

@@ -1,4 +1,4 @@
-// daymark twin: supernodes and fleets as models, to ask what a rule would cost and catch.
+// daymark twin: models of clusters and fleets that estimate what a rule would cost and detect.
 #include "common/commands.h"
 #include "twin/step.h"
 #include "twin/subcommands.h"
@@ -11,7 +11,8 @@ void add_twin(CLI::App& app, Session& session) {
   family->require_subcommand(1);
   add_twin_collective(*family, session);
   add_twin_step(*family, session);
-  add_twin_limits(*family, session);
+  add_link_limit(*family, session);
+  add_cluster_limit(*family, session);
   add_twin_licence(*family, session);
   add_twin_timing(*family, session);
   add_twin_losses(*family, session);

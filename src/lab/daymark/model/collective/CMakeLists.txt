@@ -1,6 +1,6 @@
 daymark_library(model_collective
-  SOURCES fit.cc losses.cc measurements.cc model.cc names.cc traffic.cc
-  TESTS calibration_test.cc time_test.cc
+  SOURCES fit.cc losses.cc measurements.cc model.cc names.cc sizes.cc traffic.cc
+  TESTS calibration_test.cc sizes_test.cc time_test.cc
   DEPENDS daymark::base daymark::model_fabric
   PRIVATE_DEPENDS fmt::fmt)
 # The fitted constants go into the library: programs have them wherever they run.

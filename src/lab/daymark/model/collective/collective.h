@@ -1,7 +1,7 @@
-// How long accelerators take for an operation in which all take part.
+// Estimates the time of a collective operation, such as an all-reduce.
 //
-// Three answers stand side by side: the bound that no algorithm can beat, the closed form of one
-// algorithm, and what a simulation of its flows gives with the measured losses of real networks.
+// There are three results: a lower bound for any algorithm, the formula for one algorithm, and a
+// flow simulation that includes the measured overheads of real networks.
 #pragma once
 
 #include <cstdint>
@@ -18,39 +18,41 @@ enum class Operation : std::uint8_t {
   all_gather,
   reduce_scatter,
   all_to_all,
-  dispatch,  ///< of tokens to experts
-  combine,   ///< of what the experts answer
+  dispatch,  ///< Sends tokens to their experts.
+  combine,   ///< Collects the experts' outputs.
 };
 
 enum class Algorithm : std::uint8_t {
-  automatic,  ///< the quickest of those that the system has
+  automatic,  ///< The fastest algorithm that the system supports.
   ring,
   tree,
-  in_switch,     ///< the switches add up (NVLink SHARP)
-  direct,        ///< each rank sends to each other one
-  hierarchical,  ///< within domains first, then between them
+  in_switch,     ///< The switches do the reduction (NVLink SHARP).
+  direct,        ///< Each rank sends to every other rank.
+  hierarchical,  ///< First within each domain, then between domains.
 };
 
 [[nodiscard]] std::string_view name_of(Operation operation);  ///< "all-reduce"
 [[nodiscard]] std::string_view name_of(Algorithm algorithm);  ///< "in-switch"
-/// By their names, in any letter case, with - or _. Errors: errc::usage_wrong with the list.
+/// Parses a name, ignoring case, hyphens and underscores. Errors: errc::usage_wrong, which lists
+/// the valid names.
 [[nodiscard]] Outcome<Operation> operation_named(std::string_view name);
 [[nodiscard]] Outcome<Algorithm> algorithm_named(std::string_view name);
 
-/// One collective among all accelerators of a fabric.
+/// One collective operation in which all GPUs of a fabric take part.
 struct Collective {
   Operation operation = Operation::all_reduce;
-  double bytes = 0;  ///< as nccl-tests count the size: of each rank's buffer, the larger of the two
+  double bytes = 0;  ///< The larger of a rank's send and receive buffers, as in nccl-tests.
   Algorithm algorithm = Algorithm::automatic;
 };
 
 struct CollectiveTime {
-  double time_s = 0;                      ///< what to expect: never below bound_s
-  double bound_s = 0;                     ///< physical, whichever algorithm
-  double closed_form_s = 0;               ///< of the algorithm, with latencies and without losses
-  double busbw_gb_per_s = 0;              ///< as nccl-tests define it, of time_s
-  Algorithm algorithm = Algorithm::ring;  ///< never automatic
-  std::string model;                      ///< in a few words, where the figures of time_s come from
+  double time_s = 0;   ///< The expected time, never below `bound_s`.
+  double bound_s = 0;  ///< The physical lower bound for any algorithm.
+  /// The algorithm's formula, with latency but no overheads.
+  double closed_form_s = 0;
+  double busbw_gb_per_s = 0;              ///< The bus bandwidth for `time_s`, as in nccl-tests.
+  Algorithm algorithm = Algorithm::ring;  ///< Never `automatic`.
+  std::string model;                      ///< A short description of how `time_s` was calculated.
 };
 
 /// Errors: errc::collective_wish, errc::collective_algorithm.

@@ -13,11 +13,11 @@ namespace {
 constexpr std::size_t unknowns = loss_names.size();
 constexpr int rounds = 60;
 constexpr double difference = 1e-5;
-/// A loss that is e times its usual value weighs as much as an error of 30 %: of the weights that
-/// were tried, curves that are left out are met best with this one.
-constexpr double pull = 0.3;
+/// The regularisation weight: a constant at e times its typical value costs as much as an error of
+/// 30%. Of the weights that were tried, this one predicts left-out curves best.
+constexpr double regularisation = 0.3;
 
-/// Logarithms of the losses over their usual values: none can become negative.
+/// The logarithm of each constant divided by its typical value, so that none can become negative.
 using Point = std::array<double, unknowns>;
 using Square = std::array<Point, unknowns>;
 
@@ -35,7 +35,7 @@ std::vector<double> errors_at(std::span<const Measurement> measurements, const P
   for (const Measurement& one : measurements)
     out.push_back(error_of(one, losses));
   for (const double off : point)
-    out.push_back(pull * off);
+    out.push_back(regularisation * off);
   return out;
 }
 
@@ -64,7 +64,7 @@ Point solve(Square matrix, Point right) {
   return right;
 }
 
-/// The equations of one round of Gauss and Newton.
+/// The normal equations of one Gauss-Newton iteration.
 struct Equations {
   Square matrix{};
   Point right{};
@@ -102,7 +102,7 @@ double error_of(const Measurement& measurement, const Losses& losses) {
 Losses fit(std::span<const Measurement> measurements) {
   Point point{};
   std::vector<double> errors = errors_at(measurements, point);
-  double damping = 1e-2;  // Levenberg and Marquardt: small steps where large ones don't help
+  double damping = 1e-2;  // Levenberg-Marquardt damping shortens steps that do not help.
   for (int round = 0; round < rounds; ++round) {
     Equations equations = equations_at(measurements, point, errors);
     for (std::size_t i = 0; i < unknowns; ++i)

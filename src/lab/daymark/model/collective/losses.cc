@@ -42,7 +42,7 @@ std::string table_of(const Losses& losses) {
 }
 
 const Losses& published_losses() {
-  // A test reads the table, so that no program meets one that can't be read.
+  // A unit test parses the built-in table, so this cannot fail.
   static const Losses losses = losses_of(losses_table(), "losses.csv").value();
   return losses;
 }

@@ -1,4 +1,5 @@
-// What real networks and programs add to a formula, as constants fitted to published measurements.
+// The overheads ("losses") that real networks and libraries add to the formulas. The constants are
+// fitted to published measurements.
 #pragma once
 
 #include <array>
@@ -9,28 +10,30 @@
 
 namespace daymark::collective {
 
-/// Data go by one of two protocols, as in NCCL: small ones with a flag beside each word, so that
-/// nobody waits for a whole buffer; bulk in chunks, of which the pipeline fills up first.
+/// As in NCCL, there are two protocols. Small messages carry a flag with each word, so the receiver
+/// does not wait for a whole buffer. Bulk data is sent in chunks through a pipeline, which must
+/// fill first.
 struct Losses {
-  double launch_us = 0;             ///< small: until the first byte leaves
-  double hop_us = 0;                ///< small: of each hop, beside the network's latency
-  double start_us = 0;              ///< bulk: until the pipeline runs
-  double port_share = 0;            ///< of a slow port's rate, what is left for data
-  double port_limit_gb_per_s = 0;   ///< the faster a port against this, the less of it is used
-  double switch_share = 0;          ///< of that again, where switches add up
-  double chunk_us = 0;              ///< bulk: of each chunk, however small it is
-  double bulk_from_bytes = 0;       ///< where one protocol gives way to the other
-  double network_share = 0;         ///< of a scale-out port's rate, what is left for data
-  double dispatch_doubling_us = 0;  ///< expert dispatch or combine: for each doubling of the ranks
-  double dispatch_ascend_us = 0;    ///< the same: what Huawei's programs take instead of launch_us
+  double launch_us = 0;             ///< Small messages: time until the first byte is sent.
+  double hop_us = 0;                ///< Small messages: time per hop, on top of network latency.
+  double start_us = 0;              ///< Bulk data: time until the pipeline starts.
+  double port_share = 0;            ///< Fraction of a slow port's rate that carries data.
+  double port_limit_gb_per_s = 0;   ///< Efficiency falls as a port's rate rises relative to this.
+  double switch_share = 0;          ///< A further efficiency factor for in-switch reduction.
+  double chunk_us = 0;              ///< Bulk data: fixed time per chunk.
+  double bulk_from_bytes = 0;       ///< The size at which the bulk protocol takes over.
+  double network_share = 0;         ///< Fraction of a scale-out port's rate that carries data.
+  double dispatch_doubling_us = 0;  ///< Dispatch and combine: time per doubling of the ranks.
+  double dispatch_ascend_us = 0;    ///< Dispatch and combine: replaces `launch_us` on Ascend.
 };
 
-/// A constant by its name in data/catalog/losses.csv.
+/// A constant and its name in data/catalog/losses.csv.
 struct LossName {
   std::string_view name;
   std::string_view unit;
   double Losses::* value;
-  double usual;  ///< its order of magnitude: where a fit begins, and stays if no curve speaks
+  /// A typical value. The fit starts here, and keeps it if no measurement depends on it.
+  double usual;
 };
 
 inline constexpr std::array<LossName, 11> loss_names{{
@@ -47,14 +50,14 @@ inline constexpr std::array<LossName, 11> loss_names{{
     {"dispatch_ascend_us", "us", &Losses::dispatch_ascend_us, 100},
 }};
 
-/// Reads a table with the columns loss and value. Errors: errc::csv_malformed,
-/// errc::number_malformed for a value that is not above 0, or a loss that is missing.
+/// Reads a table with the columns `loss` and `value`. Errors: errc::csv_malformed, and
+/// errc::number_malformed if a constant is missing or not positive.
 [[nodiscard]] Outcome<Losses> losses_of(std::string_view csv, const std::string& subject);
 
-/// The whole table, as data/catalog/losses.csv is written.
+/// Returns the constants in the format of data/catalog/losses.csv.
 [[nodiscard]] std::string table_of(const Losses& losses);
 
-/// Those of data/catalog/losses.csv, as it was when the program was built.
+/// Returns the constants that data/catalog/losses.csv contained at build time.
 [[nodiscard]] const Losses& published_losses();
 
 }  // namespace daymark::collective

@@ -16,7 +16,7 @@ namespace daymark::collective {
 
 namespace {
 
-/// In the order of the columns that are asked for.
+/// In the order in which the columns are requested.
 enum MeasurementColumn : std::uint8_t {
   id_column,
   system_column,
@@ -33,8 +33,8 @@ struct KnownSystem {
   std::string_view id;
 };
 
-/// What the table calls systems that the catalogue has under other names. The type of Alibaba's
-/// node is not stated; its figures are shares of the link's rate.
+/// Systems that the table and the catalogue name differently. The type of Alibaba's node is not
+/// published, and its results are fractions of the link rate.
 constexpr std::array<KnownSystem, 4> known_systems{{
     {"gb200 single host", "nvl72"},
     {"2 x hgx-h20 + 16 NDR", "hgx-h20"},
@@ -47,15 +47,16 @@ std::string_view system_id(std::string_view written) {
   return found == known_systems.end() ? written : found->id;
 }
 
-/// A variable chose the algorithm "NVLS" by preference: where the switch doesn't help, NCCL takes
-/// another one.
+/// "NVLS" was only set as a preference, so NCCL used another algorithm where the switch did not
+/// help.
 Algorithm algorithm_by(std::string_view method) {
   if (method == "ring" || method == "nccl") return Algorithm::ring;
   if (method == "NVLSTree") return Algorithm::in_switch;
   return Algorithm::automatic;
 }
 
-/// Reads row by row. Sizes of dispatches follow from two rows: a time, and bytes a second.
+/// Reads the table row by row. The size of a dispatch is derived from two rows: its time and its
+/// throughput.
 class MeasurementTable {
  public:
   MeasurementTable(std::string_view csv, const std::string& subject,
@@ -129,7 +130,7 @@ class MeasurementTable {
       return wrong(quantity_column);
     }
     out_.back().what.bytes = value * 1e9 * out_.back().time_s;
-    // These programs take the network between hosts within one, too: no domain of the catalogue.
+    // These benchmarks use RDMA even within one host, which matches no domain in the catalogue.
     if (table_.cell(system_column).contains("RDMA") && one.fabric.domains() == 1) out_.pop_back();
     return {};
   }

@@ -18,22 +18,22 @@ namespace {
 constexpr double bytes_most = 0x1p50;
 constexpr double infinity = std::numeric_limits<double>::infinity();
 
-/// The small protocol's lines of 128 bytes hold 120 of data (NCCL's LL128).
+/// The protocol for small messages (NCCL's LL128) carries 120 bytes of data in each 128 bytes.
 constexpr double line_share = 120.0 / 128;
 
-/// What a hop to another host counts, in hops within one. Chosen by how well published curves are
-/// met, as `passes` and the two chunks below are.
+/// The cost of a hop between hosts, in hops within a host. Like `passes` and the two chunks below,
+/// it was chosen to match the published curves.
 constexpr double network_hops = 3;
 
-/// What reduces in the switch is fed by programs on the accelerator: NCCL starts 16 up to Hopper,
-/// whose ports have 450 GB/s, and 24 on Blackwell (ncclNvlsInit). One brings no more than
-/// those were measured to bring.
+/// In-switch reduction is fed by programs on the GPU. NCCL starts 16 of them up to Hopper, whose
+/// ports have 450 GB/s, and 24 on Blackwell (ncclNvlsInit). Each is assumed to deliver no more than
+/// was measured on Hopper.
 constexpr double hopper_port = 450;
 constexpr double hopper_programs = 16;
 constexpr double blackwell_programs = 24;
 
-/// Of the data that go through the switch a program has at most two chunks under way, of 128 KiB
-/// each (NCCL_NVLS_CHUNKSIZE): the more accelerators, the longer until their pipeline is full.
+/// Each program has at most two chunks of 128 KiB in flight through the switch
+/// (NCCL_NVLS_CHUNKSIZE). The more GPUs there are, the longer the pipeline takes to fill.
 constexpr double program_bytes = 2 << 17;
 
 constexpr std::array<Algorithm, 5> all_algorithms{Algorithm::ring, Algorithm::tree,
@@ -48,8 +48,8 @@ bool is_ascend(const fabric::Fabric& fabric) {
   return fabric.chip.starts_with("asc-");
 }
 
-/// Those that the operation runs by, or nothing.
-std::string open_algorithms(const fabric::Fabric& fabric, Operation operation) {
+/// Lists the algorithms that can run the operation, if any.
+std::string supported_algorithms(const fabric::Fabric& fabric, Operation operation) {
   std::string out;
   for (const Algorithm algorithm : all_algorithms) {
     if (!traffic_of(shape_of(fabric), {operation, 1, algorithm})) continue;
@@ -58,7 +58,7 @@ std::string open_algorithms(const fabric::Fabric& fabric, Operation operation) {
   return out;
 }
 
-/// Libraries don't exchange all with all to add up, unless they are told to.
+/// Libraries use the direct algorithm only for exchanges, unless it is requested.
 bool is_usual(const Collective& collective) {
   return collective.algorithm != Algorithm::direct || is_exchange(collective.operation);
 }
@@ -73,7 +73,7 @@ double switch_gb_per_s(double port_gb_per_s, const Losses& losses) {
   return losses.switch_share * std::min(port_gb_per_s * port_share(port_gb_per_s, losses), fed);
 }
 
-/// The fabric with the rates that are left for data.
+/// Returns the fabric with its rates reduced to what carries data.
 fabric::Fabric usable(const fabric::Fabric& fabric, Algorithm algorithm, const Losses& losses) {
   fabric::Fabric out = fabric;
   out.scale_up.gb_per_s =
@@ -84,7 +84,7 @@ fabric::Fabric usable(const fabric::Fabric& fabric, Algorithm algorithm, const L
   return out;
 }
 
-/// Networks one above the other, each with its own flows.
+/// The time on the scale-up and scale-out networks, each with its own flows.
 double layers_s(const fabric::Fabric& fabric, const Shape& shape, const Traffic& traffic) {
   const double up_s =
       fabric::step_time(fabric, fabric::Pattern::in_switch, traffic.up_bytes).transfer_s;
@@ -95,7 +95,7 @@ double layers_s(const fabric::Fabric& fabric, const Shape& shape, const Traffic&
   return traffic.is_pipelined ? std::max(up_s, out_s) : up_s + out_s;
 }
 
-/// How long the bytes take by max-min fair flows.
+/// The transfer time with max-min fair sharing.
 double flows_s(const fabric::Fabric& fabric, const Shape& shape, const Collective& collective,
                const Traffic& traffic) {
   const double passes = collective.operation == Operation::all_reduce ? 2 : 1;
@@ -110,10 +110,10 @@ double flows_s(const fabric::Fabric& fabric, const Shape& shape, const Collectiv
   return passes * fabric::step_time(net, fabric::Pattern::all_pairs, part).transfer_s;
 }
 
-/// One way to do it, with the losses of real networks.
-class Way {
+/// Estimates the time of one algorithm, with the overheads of real networks.
+class AlgorithmModel {
  public:
-  Way(const fabric::Fabric& fabric, const Collective& collective, const Losses& losses)
+  AlgorithmModel(const fabric::Fabric& fabric, const Collective& collective, const Losses& losses)
       : fabric_(fabric), collective_(collective), losses_(losses), shape_(shape_of(fabric)) {}
 
   [[nodiscard]] std::optional<double> time_s() const {
@@ -122,7 +122,7 @@ class Way {
     if (is_for_experts(collective_.operation)) return experts_s(*traffic);
     const double bulk = bulk_s(*traffic);
     const double small = std::min(small_s(*traffic), bulk);
-    // Programs change over within a factor of two in size, not at one byte.
+    // Libraries switch protocols over a factor of two in size, so the two times are blended.
     const double weight = 1 / (1 + std::pow(losses_.bulk_from_bytes / collective_.bytes, 3));
     return std::pow(small, 1 - weight) * std::pow(bulk, weight);
   }
@@ -145,18 +145,18 @@ class Way {
            transfer_s(traffic) / line_share;
   }
 
-  /// Switches add up bulk alone; small data go as they would without.
+  /// Switches reduce only bulk data. Small messages use a tree or a ring.
   [[nodiscard]] double small_without_switch_s() const {
     Collective other = collective_;
     other.algorithm =
         collective_.operation == Operation::all_reduce ? Algorithm::tree : Algorithm::ring;
-    return Way(fabric_, other, losses_).small_s(traffic_of(shape_, other).value());
+    return AlgorithmModel(fabric_, other, losses_).small_s(traffic_of(shape_, other).value());
   }
 
   [[nodiscard]] double bulk_s(const Traffic& traffic) const {
     const double transfer = transfer_s(traffic);
     const double turns_us = network_hops * traffic.out_steps * losses_.hop_us;
-    // Many small chunks cost time one by one, few large ones while the chain fills up.
+    // Small chunks add a fixed cost each, while large chunks take longer to fill the pipeline.
     const double each_s = passes() * losses_.chunk_us * s_per_us;
     const double chain = traffic.up_chain + traffic.out_chain;
     const double chunk_s = std::min(std::sqrt(transfer * each_s / chain), longest_chunk_s());
@@ -164,7 +164,8 @@ class Way {
            transfer / chunk_s * each_s + chain * (chunk_s + each_s);
   }
 
-  /// A switch gets each chunk of an all-reduce twice: to add it up, and to tell everybody.
+  /// Each chunk of an all-reduce passes the switch twice: once to be reduced and once to be
+  /// broadcast.
   [[nodiscard]] double passes() const {
     const bool is_twice = collective_.algorithm == Algorithm::in_switch &&
                           collective_.operation == Operation::all_reduce;
@@ -234,7 +235,7 @@ Outcome<CollectiveTime> time_with(const fabric::Fabric& fabric, const Collective
     const Collective wish{collective.operation, collective.bytes, algorithm};
     const bool is_open = collective.algorithm == Algorithm::automatic && is_usual(wish);
     if (!is_open && algorithm != collective.algorithm) continue;
-    const std::optional<double> time_s = Way(fabric, wish, losses).time_s();
+    const std::optional<double> time_s = AlgorithmModel(fabric, wish, losses).time_s();
     if (!time_s || !std::isfinite(*time_s) || (least && *time_s >= *least)) continue;
     least = time_s;
     best = wish;
@@ -243,7 +244,7 @@ Outcome<CollectiveTime> time_with(const fabric::Fabric& fabric, const Collective
   return refuse(errc::collective_algorithm, fabric.system,
                 fmt::format("{} cannot use {}; the available algorithms are {}",
                             name_of(collective.operation), name_of(collective.algorithm),
-                            open_algorithms(fabric, collective.operation)));
+                            supported_algorithms(fabric, collective.operation)));
 }
 
 Outcome<CollectiveTime> time_of(const fabric::Fabric& fabric, const Collective& collective) {

@@ -1,4 +1,4 @@
-// How long a collective takes by flows over a network with the losses of real ones.
+// The flow simulation behind time_of(), with the overhead constants as a parameter.
 #pragma once
 
 #include "daymark/model/collective/collective.h"
@@ -8,15 +8,16 @@ namespace daymark::collective {
 
 inline constexpr double s_per_us = 1e-6;
 
-/// The quickest way, or the one that is asked for. Errors: errc::collective_wish,
+/// Uses the requested algorithm, or else the fastest. Errors: errc::collective_wish,
 /// errc::collective_algorithm.
 [[nodiscard]] Outcome<CollectiveTime> time_with(const fabric::Fabric& fabric,
                                                 const Collective& collective, const Losses& losses);
 
-/// What nccl-tests multiply bytes a second with, so that links of one speed give one figure.
+/// The factor by which nccl-tests converts throughput to bus bandwidth, which can be compared with
+/// the speed of the links.
 [[nodiscard]] double bus_factor(Operation operation, double ranks);
 
-/// Of a port's rate, what is left for data.
+/// Returns the fraction of a port's rate that carries data.
 [[nodiscard]] double port_share(double gb_per_s, const Losses& losses);
 
 }  // namespace daymark::collective

@@ -6,24 +6,25 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/text.h"
 #include "daymark/model/collective/collective.h"
 
 namespace daymark::collective {
 
 namespace {
 
-/// Both in the order of their enumeration.
+/// Both arrays are in the order of their enumerations.
 constexpr std::array<std::string_view, 6> operation_names{
     "all-reduce", "all-gather", "reduce-scatter", "all-to-all", "dispatch", "combine"};
 constexpr std::array<std::string_view, 6> algorithm_names{"automatic", "ring",   "tree",
                                                           "in-switch", "direct", "hierarchical"};
 
-/// What tells names apart: people write all_reduce, AllReduce and all-reduce.
-std::string letters_of(std::string_view name) {
+/// Normalises a name, so that all_reduce, AllReduce and all-reduce are equal.
+std::string normalised(std::string_view name) {
   std::string out;
   for (const char letter : name) {
     if (letter == '-' || letter == '_' || letter == ' ') continue;
-    out += letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+    out += ascii_lower(letter);
   }
   return out;
 }
@@ -31,7 +32,7 @@ std::string letters_of(std::string_view name) {
 template <class T>
 Outcome<T> named(std::span<const std::string_view> names, std::string_view name,
                  std::string_view option) {
-  const auto found = std::ranges::find(names, letters_of(name), letters_of);
+  const auto found = std::ranges::find(names, normalised(name), normalised);
   if (found == names.end()) {
     return refuse(
         errc::usage_wrong, std::string(option),

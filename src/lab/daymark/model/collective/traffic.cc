@@ -7,16 +7,16 @@ namespace daymark::collective {
 
 namespace {
 
-/// NCCL's trees join hosts; within one, accelerators stand in a chain.
-constexpr double host = 8;
+/// GPUs per host. NCCL's trees connect hosts, and the GPUs within a host form a chain.
+constexpr double gpus_per_host = 8;
 
-/// How often a whole buffer passes: a reduction and a gathering make an all-reduce.
+/// How often the whole buffer is sent. An all-reduce is a reduce-scatter and an all-gather.
 double passes_of(Operation operation) {
   return operation == Operation::all_reduce ? 2 : 1;
 }
 
-/// The share of all ranks that are outside the smallest domain: 0 where there is one alone.
-double elsewhere(const Shape& shape) {
+/// The fraction of ranks outside the smallest domain, which is 0 if there is only one domain.
+double remote_fraction(const Shape& shape) {
   return (shape.ranks - shape.least) / shape.ranks;
 }
 
@@ -30,20 +30,20 @@ Traffic ring(const Shape& shape, double passes, double bytes) {
           .out_bytes = shape.domains > 1 ? sent / shape.least : 0};
 }
 
-/// From the leaves of a tree of domains to its root.
+/// The height of a binary tree of domains.
 double tree_height(const Shape& shape) {
   return std::ceil(std::log2(shape.domains));
 }
 
-/// What the busiest domain of two trees sends, each for half of the data: inner domains have a
-/// parent and two children, where there are enough.
+/// What the busiest domain sends with two trees, each of which carries half of the data. If there
+/// are enough domains, an inner domain has a parent and two children.
 double tree_bytes(const Shape& shape, double bytes) {
   if (shape.domains == 1) return 0;
   return (shape.domains == 2 ? 1 : 2) * bytes / shape.least;
 }
 
 Traffic tree(const Shape& shape, double bytes) {
-  const double chain = std::min(shape.domain, host);
+  const double chain = std::min(shape.domain, gpus_per_host);
   const double up = chain - 1 + std::ceil(std::log2(shape.domain / chain));
   return {.up_steps = 2 * up,
           .out_steps = 2 * tree_height(shape),
@@ -53,7 +53,7 @@ Traffic tree(const Shape& shape, double bytes) {
           .out_bytes = tree_bytes(shape, bytes)};
 }
 
-/// The switches add up what all ports send, and send one result to all. Between domains, trees.
+/// The switches reduce the data from all ports and broadcast the result. Trees connect the domains.
 Traffic in_switch(const Shape& shape, double passes, double bytes) {
   Traffic out{.up_steps = passes,
               .out_steps = passes * tree_height(shape),
@@ -63,7 +63,7 @@ Traffic in_switch(const Shape& shape, double passes, double bytes) {
               .out_bytes = tree_bytes(shape, bytes)};
   if (passes == 2) return out;
   out.up_bytes = bytes;
-  out.out_bytes = elsewhere(shape) * bytes / shape.least;
+  out.out_bytes = remote_fraction(shape) * bytes / shape.least;
   return out;
 }
 
@@ -74,11 +74,11 @@ Traffic direct(const Shape& shape, double passes, double bytes) {
           .messages = passes * (shape.ranks - 2),
           .up_chain = 1,
           .up_bytes = passes * (shape.domain - 1) / shape.ranks * bytes,
-          .out_bytes = passes * elsewhere(shape) * bytes};
+          .out_bytes = passes * remote_fraction(shape) * bytes};
 }
 
-/// Experts' tokens leave by the scale-out ports wherever there are several domains: a program that
-/// told neighbours from others would wait for both.
+/// With several domains, all tokens use the scale-out ports. A library that treated neighbours
+/// separately would have to wait for both networks.
 Traffic dispatch(const Shape& shape, double bytes) {
   Traffic out = direct(shape, 1, bytes);
   if (shape.domains == 1) return out;
@@ -87,9 +87,10 @@ Traffic dispatch(const Shape& shape, double bytes) {
   return out;
 }
 
-/// Directly within domains, then between accelerators that have the same place in theirs.
+/// Sends directly within each domain, and then between the GPUs that have the same position in
+/// their domains.
 Traffic hierarchical(const Shape& shape, double passes, double bytes) {
-  const double across = elsewhere(shape) * bytes;
+  const double across = remote_fraction(shape) * bytes;
   return {.up_steps = passes,
           .out_steps = passes,
           .messages = passes * (shape.domain + shape.domains - 2),
@@ -102,7 +103,7 @@ Traffic hierarchical(const Shape& shape, double passes, double bytes) {
 
 Traffic hierarchical_exchange(const Shape& shape, double bytes) {
   Traffic out = hierarchical(shape, 1, bytes);
-  out.out_bytes = elsewhere(shape) * bytes * shape.domain / shape.least;
+  out.out_bytes = remote_fraction(shape) * bytes * shape.domain / shape.least;
   return out;
 }
 
@@ -165,14 +166,14 @@ double bound_s(const Shape& shape, const Collective& collective) {
   const double others = (shape.ranks - 1) / shape.ranks;
   const bool reduces = collective.operation == Operation::all_reduce;
   const double bytes = collective.bytes;
-  // Each rank's data is in the result of the others: all of it leaves, whoever adds. Without a
-  // switch that adds, 2 (n - 1) buffers pass in all.
+  // In a reduction, every result depends on every rank's data, so all of it must leave the rank.
+  // Without in-switch reduction, 2 (n - 1) buffers are sent in total.
   double share = others;
   if (reduces) share = shape.adds_in_switch ? 1 : 2 * others;
   if (shape.domains == 1) return shape.up_delay_s + share * bytes / shape.up_rate;
   const double alone_s = share * bytes / (shape.up_rate + shape.out_rate);
-  // What must leave or enter the smallest domain, by one of its ports.
-  double leaves = elsewhere(shape) * bytes;
+  // The bytes that must leave or enter the smallest domain, per port.
+  double leaves = remote_fraction(shape) * bytes;
   if (reduces) {
     leaves = std::max(bytes / shape.least, 2 * (shape.domains - 1) * bytes / shape.ranks);
   } else if (!is_exchange(collective.operation)) {

@@ -15,10 +15,10 @@ namespace {
 
 constexpr double gbit_per_gbyte = 8;
 
-/// The figures of one system; the first that is missing is remembered by name.
-class Figures {
+/// Looks up the specifications of one system, and remembers the name of the first missing one.
+class Specifications {
  public:
-  Figures(const catalog::Catalog& catalog, const catalog::System& system)
+  Specifications(const catalog::Catalog& catalog, const catalog::System& system)
       : catalog_(catalog), system_(system) {}
 
   double need(const catalog::Figure& figure, std::string_view name) {
@@ -36,19 +36,19 @@ class Figures {
   std::string missing_;
 };
 
-/// Accelerators of one node may be nearer to each other than others of their domain.
+/// GPUs in one node can have a lower latency to each other than to the rest of their domain.
 double scale_up_latency_us(const catalog::Catalog& catalog, const Fabric& fabric, double far_us) {
   const double node = catalog.part(fabric.system, "chips_per_node").value_or(0);
   if (fabric.chips > node) return far_us;
   return catalog.part(fabric.system, "node_latency_us").value_or(far_us);
 }
 
-/// The fabric, or the name of the figure that it lacks.
+/// Returns the fabric, or the name of the missing specification.
 std::expected<Fabric, std::string> assemble(const catalog::Catalog& catalog,
                                             const catalog::System& system, std::uint32_t chips) {
   const catalog::Chip* const chip = catalog.find_chip(system.chip_id);
   if (chip == nullptr) return std::unexpected("chip_id");
-  Figures figures(catalog, system);
+  Specifications figures(catalog, system);
   const double domain = figures.need(system.scaleup_domain, "scaleup_domain");
   if (domain < 1) return std::unexpected("scaleup_domain");
   Fabric out;

@@ -1,4 +1,4 @@
-// The network that joins the accelerators of a system, as far as collective operations feel it.
+// The network between the GPUs of a system, in the detail that matters to collective operations.
 //
 //   DAYMARK_TRY(const fabric::Fabric net, fabric::fabric_of(catalog, "cm384", 384));
 #pragma once
@@ -13,36 +13,36 @@
 
 namespace daymark::fabric {
 
-/// What one accelerator sends at most, in one direction; it receives as much at the same time.
+/// A GPU's full-duplex connection to a network.
 struct Port {
-  double gb_per_s = 0;    ///< 10^9 bytes a second; 0: there is none, or none that matters here
-  double latency_us = 0;  ///< from one accelerator to another, for the first byte
+  double gb_per_s = 0;    ///< One way, in 10^9 bytes per second. 0 if the port is absent or unused.
+  double latency_us = 0;  ///< Time for the first byte to reach another GPU.
 };
 
-/// Accelerators in domains of one scale-up network each; the scale-out network joins the domains.
-/// All domains are full but the last one.
+/// GPUs are grouped into domains, each with its own scale-up network. The scale-out network
+/// connects the domains. Every domain except the last is full.
 struct Fabric {
-  std::string system;        ///< id in the catalogue
-  std::string chip;          ///< id in the catalogue
-  std::uint32_t chips = 0;   ///< that take part
-  std::uint32_t domain = 0;  ///< accelerators of one scale-up network, at most `chips`
+  std::string system;        ///< ID in the catalogue.
+  std::string chip;          ///< ID in the catalogue.
+  std::uint32_t chips = 0;   ///< GPUs that take part.
+  std::uint32_t domain = 0;  ///< GPUs per scale-up network, at most `chips`.
   Port scale_up;
   Port scale_out;
-  bool reduces_in_switch = false;  ///< its switches are known to add up what passes them
+  bool reduces_in_switch = false;  ///< The switches are known to support in-switch reduction.
 
   [[nodiscard]] std::uint32_t domains() const { return (chips + domain - 1) / domain; }
 };
 
-/// As many as the largest announced cluster has.
+/// The size of the largest announced cluster.
 inline constexpr std::uint32_t max_chips = 524'288;
 
-/// `chips` accelerators of a system, in as many domains as they fill; more than one system has are
-/// joined by scale-out. Errors: errc::catalog_unknown, errc::fabric_unknown where a figure that
-/// the model needs is not published, errc::fabric_ranks.
+/// Returns the fabric for `chips` GPUs of a system. If they need more than one system, the
+/// scale-out network connects the systems. Errors: errc::catalog_unknown, errc::fabric_ranks, and
+/// errc::fabric_unknown if a specification that the model needs is not published.
 [[nodiscard]] Outcome<Fabric> fabric_of(const catalog::Catalog& catalog, std::string_view system,
                                         std::uint32_t chips);
 
-/// The ids of all systems that fabric_of knows enough of, in the order of the catalogue.
+/// Returns the IDs of the systems that fabric_of() can model, in catalogue order.
 [[nodiscard]] std::vector<std::string> known_systems(const catalog::Catalog& catalog);
 
 }  // namespace daymark::fabric

@@ -19,7 +19,7 @@ const catalog::Catalog& shipped() {
 struct Published {
   const char* system;
   std::uint32_t domain;
-  double scale_up_gb_per_s;  // one way
+  double scale_up_gb_per_s;  // One way.
   double scale_out_gb_per_s;
   bool reduces_in_switch;
 };

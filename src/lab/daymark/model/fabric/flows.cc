@@ -13,19 +13,19 @@ namespace {
 
 constexpr double forever = std::numeric_limits<double>::infinity();
 constexpr double bytes_per_gb = 1e9;
-/// Of a flow's bytes: what is left by rounding is no traffic.
-constexpr double dust = 1e-12;
+/// A remainder below this fraction of a flow's bytes is a rounding error.
+constexpr double negligible = 1e-12;
 
-/// What one flow kind puts on a link: `weight` times the rate of one flow.
+/// The load that one kind of flow puts on a link, which is `weight` times the rate of one flow.
 struct Load {
   std::uint32_t flow = 0;
   double weight = 0;
 };
 
 /// Shares links among flows, for any subset of the flows.
-class Sharing {
+class FairSharing {
  public:
-  Sharing(std::span<const double> capacities, std::span<const Flow> flows)
+  FairSharing(std::span<const double> capacities, std::span<const Flow> flows)
       : capacities_(capacities), flows_(flows), begins_(capacities.size() + 1) {
     for (const Flow& flow : flows) {
       for (const LinkShare& at : flow.way)
@@ -41,7 +41,7 @@ class Sharing {
     }
   }
 
-  /// Rates of the flows that have bytes left; 0 for the others.
+  /// Returns the rates of the flows that have bytes left, and 0 for the others.
   std::vector<double> rates(std::span<const double> bytes_left) {
     rates_.assign(flows_.size(), 0);
     rising_.assign(flows_.size(), false);
@@ -57,9 +57,9 @@ class Sharing {
 
  private:
   struct Link {
-    std::uint32_t rising = 0;  ///< flows whose rates still grow
-    double weight = 0;         ///< of those
-    double taken = 0;          ///< GB/s, by flows whose rates are fixed
+    std::uint32_t rising = 0;  ///< Flows whose rates are still rising.
+    double weight = 0;         ///< The total weight of those flows.
+    double taken = 0;          ///< GB/s used by flows whose rates are fixed.
   };
 
   void start(std::uint32_t flow) {
@@ -71,7 +71,7 @@ class Sharing {
     }
   }
 
-  /// The rate at which a link will be full. It never falls when others fill up before.
+  /// The flow rate at which a link becomes full. It never falls when other links fill up first.
   [[nodiscard]] double level(std::uint32_t link) const {
     const Link& at = links_[link];
     return (capacities_[link] - at.taken) / at.weight;
@@ -95,7 +95,7 @@ class Sharing {
     return std::span(loads_).subspan(begins_[link], begins_[link + 1] - begins_[link]);
   }
 
-  /// As level(), but without the rounding of many subtractions.
+  /// Like level(), but without the rounding errors of repeated subtraction.
   [[nodiscard]] double exact_level(std::uint32_t link) const {
     double free = capacities_[link];
     double weight = 0;
@@ -120,11 +120,12 @@ class Sharing {
     }
   }
 
-  using Filling = std::pair<double, std::uint32_t>;  ///< rate at which it happens, link
+  /// The rate at which a link fills, and the link.
+  using Filling = std::pair<double, std::uint32_t>;
 
   std::span<const double> capacities_;
   std::span<const Flow> flows_;
-  std::vector<std::size_t> begins_;  ///< of each link in loads_
+  std::vector<std::size_t> begins_;  ///< Where each link's entries start in `loads_`.
   std::vector<Load> loads_;
   std::vector<Link> links_;
   std::vector<double> rates_;
@@ -132,7 +133,8 @@ class Sharing {
   std::priority_queue<Filling, std::vector<Filling>, std::greater<>> full_;
 };
 
-/// Seconds until the next flow ends: 0 if none is left, infinite if none moves.
+/// Returns the seconds until the next flow finishes: 0 if none is left, and infinity if all are
+/// stalled.
 double next_end_s(std::span<const double> bytes_left, std::span<const double> rates) {
   double out = forever;
   bool any = false;
@@ -148,11 +150,11 @@ double next_end_s(std::span<const double> bytes_left, std::span<const double> ra
 
 std::vector<double> fair_rates(std::span<const double> capacities_gb_per_s,
                                std::span<const Flow> flows) {
-  return Sharing(capacities_gb_per_s, flows).rates(std::vector<double>(flows.size(), 1));
+  return FairSharing(capacities_gb_per_s, flows).rates(std::vector<double>(flows.size(), 1));
 }
 
 double transfer_time_s(std::span<const double> capacities_gb_per_s, std::span<const Flow> flows) {
-  Sharing sharing(capacities_gb_per_s, flows);
+  FairSharing sharing(capacities_gb_per_s, flows);
   std::vector<double> left(flows.size());
   for (std::size_t flow = 0; flow < flows.size(); ++flow)
     left[flow] = flows[flow].way.empty() ? 0 : flows[flow].bytes;
@@ -164,7 +166,7 @@ double transfer_time_s(std::span<const double> capacities_gb_per_s, std::span<co
     out += seconds;
     for (std::size_t flow = 0; flow < flows.size(); ++flow) {
       left[flow] -= rates[flow] * bytes_per_gb * seconds;
-      if (left[flow] <= flows[flow].bytes * dust) left[flow] = 0;
+      if (left[flow] <= flows[flow].bytes * negligible) left[flow] = 0;
     }
   }
 }

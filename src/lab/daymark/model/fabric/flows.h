@@ -1,7 +1,8 @@
-// Max-min fair flows: how links share their capacity among what passes them.
+// Shares the capacity of links among flows with max-min fairness.
 //
-// Rates grow together until a link is full; its flows keep their rate, the others grow on. So no
-// flow can gain without one that has no more losing.
+// All rates rise together until a link is full. The flows on that link keep their rate, and the
+// others continue to rise. In the result, no flow can gain except at the expense of an equal or
+// slower flow.
 #pragma once
 
 #include <cstdint>
@@ -10,29 +11,29 @@
 
 namespace daymark::fabric {
 
-/// A flow may be spread over many links: `share` of its rate passes this one.
+/// A flow can be spread over many links. The fraction `share` of its rate uses this link.
 struct LinkShare {
-  std::uint32_t link = 0;  ///< place in the list of capacities
-  double share = 1;        ///< above 0
+  std::uint32_t link = 0;  ///< Index into the list of capacities.
+  double share = 1;        ///< Must be positive.
 };
 
-/// `count` flows of one kind, whose ways are alike.
+/// `count` identical flows with equivalent routes.
 struct Flow {
   double count = 1;
-  double bytes = 0;                 ///< that each of them carries
-  std::vector<LinkShare> way = {};  ///< of each; a flow without a way ends at once
+  double bytes = 0;                 ///< Per flow.
+  std::vector<LinkShare> way = {};  ///< The route. A flow with an empty route finishes at once.
 };
 
-/// The rate of each flow in GB/s, in the order of `flows`; infinite without a way. Capacities are
-/// finite, and 0 for a link that is out of order.
+/// Returns the rate of each flow in GB/s, in the order of `flows`. A flow with an empty route has
+/// an infinite rate. Capacities must be finite; a broken link has capacity 0.
 ///
-/// Flows and links that a symmetry of the network exchanges may stand as one: then `capacities` has
-/// the sum of the links, and `share` the sum of the shares.
+/// Symmetric flows and links can be merged. In that case, pass the sum of the links' capacities and
+/// the sum of the shares.
 [[nodiscard]] std::vector<double> fair_rates(std::span<const double> capacities_gb_per_s,
                                              std::span<const Flow> flows);
 
-/// Until all bytes have arrived, where rates are shared anew whenever flows end. Infinite if a link
-/// without capacity is needed.
+/// Returns the time until all bytes have arrived. The rates are recalculated whenever a flow
+/// finishes. The time is infinite if a flow needs a link that has no capacity.
 [[nodiscard]] double transfer_time_s(std::span<const double> capacities_gb_per_s,
                                      std::span<const Flow> flows);
 

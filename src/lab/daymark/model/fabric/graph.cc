@@ -60,7 +60,7 @@ std::vector<LinkShare> Graph::way(std::uint32_t from, std::uint32_t to) const {
   return out;
 }
 
-/// Domains have whole nodes: the accelerators of one are never in two domains.
+/// A node never spans two domains.
 std::uint32_t Graph::node_of(std::uint32_t chip) const {
   return chip / chips_per_node_;
 }

@@ -12,11 +12,11 @@ namespace {
 
 constexpr double us_per_s = 1e6;
 
-/// Domains of one size. Their accelerators are in like places, so that each link here stands for
-/// the ports of all of them.
+/// Domains of equal size. Their GPUs are symmetric, so each link here represents the ports of all
+/// of them.
 struct Group {
   double domains = 0;
-  double size = 0;  ///< accelerators of one of them
+  double size = 0;  ///< GPUs per domain.
   std::uint32_t up_send = 0;
   std::uint32_t up_receive = 0;
   std::uint32_t out_send = 0;
@@ -34,7 +34,7 @@ class Step {
   }
 
   void add_ring(double bytes) {
-    // Of as many rings as a domain has accelerators, all but one go on within it.
+    // There is one ring per GPU of a domain. At each GPU, all rings but one stay in the domain.
     const double leave = fabric_.domains() == 1 ? 0 : 1;
     for (const Group& group : groups_) {
       const double part = (group.size - leave) / group.size;
@@ -44,10 +44,10 @@ class Step {
     const Group& full = groups_.front();
     const Group& last = groups_.back();
     const bool uneven = groups_.size() > 1;
-    add_passage(full, full, uneven ? full.domains - 1 : full.domains, bytes);
+    add_ring_hop(full, full, uneven ? full.domains - 1 : full.domains, bytes);
     if (!uneven) return;
-    add_passage(full, last, 1, bytes);
-    add_passage(last, full, 1, bytes);
+    add_ring_hop(full, last, 1, bytes);
+    add_ring_hop(last, full, 1, bytes);
   }
 
   void add_pairs_within(double bytes) {
@@ -62,7 +62,7 @@ class Step {
     }
   }
 
-  /// Each domain sends as much to each other one, through all of its accelerators.
+  /// Each domain sends the same amount to every other domain, using all of its GPUs.
   void add_domains(double bytes) {
     for (const Group& from : groups_) {
       for (const Group& to : groups_)
@@ -102,8 +102,8 @@ class Step {
     add(count, bytes, {{from.out_send}, {to.out_receive}}, fabric_.scale_out);
   }
 
-  /// From domains to the next ones of a ring, which have their ports to themselves.
-  void add_passage(const Group& from, const Group& to, double count, double bytes) {
+  /// Adds the flows from domains to their successors in a ring. These flows share no ports.
+  void add_ring_hop(const Group& from, const Group& to, double count, double bytes) {
     const std::uint32_t send = add_link(count * from.size, fabric_.scale_out);
     const std::uint32_t receive = add_link(count * to.size, fabric_.scale_out);
     add(count, bytes, {{send}, {receive}}, fabric_.scale_out);
@@ -115,7 +115,7 @@ class Step {
     latency_us_ = std::max(latency_us_, port.latency_us);
   }
 
-  /// Ordered pairs of different domains.
+  /// The number of ordered pairs of different domains.
   static double pairs(const Group& from, const Group& to) {
     return from.domains * (&from == &to ? to.domains - 1 : to.domains);
   }

@@ -13,7 +13,7 @@ namespace {
 
 constexpr double max_uplinks_per_chip = 1000;
 
-/// parts.csv for one system.
+/// The rows of parts.csv for one system.
 class Parts {
  public:
   Parts(const catalog::Catalog& catalog, std::string_view system)
@@ -31,7 +31,7 @@ class Parts {
     return static_cast<std::uint32_t>(figure(name));
   }
 
-  /// Why these parts are no network, if so: each lane must have a port at its other end.
+  /// Describes any inconsistency in the parts. Every lane must have a port at its other end.
   [[nodiscard]] std::string fault() const;
 
  private:

@@ -20,24 +20,24 @@ double check_ins_of_year(const AlertOptions& options) {
   return hours_of_year / hours_in(options.renewal);
 }
 
-/// N (8760/R) f^k (1-f): a run of k losses begins behind a check-in that came through.
+/// N (8760/R) f^k (1-f), because a run of k losses starts after a successful check-in.
 double false_alarms(const AlertOptions& options, double misses) {
   return options.chips * check_ins_of_year(options) * std::pow(options.loss, misses) *
          (1 - options.loss);
 }
 
-/// Runs of lost check-ins, by how long they became.
+/// Counts the runs of lost check-ins by length.
 struct SimulatedLosses {
-  double years = 0;                            ///< of the whole fleet
-  std::array<double, misses_most + 1> runs{};  ///< [k]: that reached k
+  double years = 0;                            ///< Years simulated for the whole fleet.
+  std::array<double, misses_most + 1> runs{};  ///< Element k counts the runs that reached length k.
 
   [[nodiscard]] double per_year(std::size_t misses) const { return runs.at(misses) / years; }
 };
 
-/// Chip after chip, a year each: from one lost check-in to the next.
+/// Simulates one year for each GPU in turn, skipping from one lost check-in to the next.
 SimulatedLosses simulate_losses(const AlertOptions& options) {
   constexpr int losses = 3'000'000;
-  Rng chance(options.seed);
+  Rng rng(options.seed);
   const double of_chip = check_ins_of_year(options);
   const double kept = std::log1p(-options.loss);
   SimulatedLosses out;
@@ -45,7 +45,7 @@ SimulatedLosses simulate_losses(const AlertOptions& options) {
   double chips = 0;
   double at = 0;
   for (int i = 0; i < losses; ++i) {
-    const double between = std::floor(std::log1p(-chance.share()) / kept);
+    const double between = std::floor(std::log1p(-rng.uniform()) / kept);
     at += between + 1;
     run = between > 0 ? 1 : run + 1;
     if (at > of_chip) {
@@ -60,23 +60,23 @@ SimulatedLosses simulate_losses(const AlertOptions& options) {
   return out;
 }
 
-/// Chips that break within a year, each replaced by one that may break, too.
+/// Simulates a year of hardware failures. A replacement GPU can also fail.
 double simulate_failures(const AlertOptions& options) {
   constexpr double drawn_most = 300'000;
-  Rng chance(options.seed);
+  Rng rng(options.seed);
   const double drawn = std::min(options.chips, drawn_most);
   double broken = 0;
   for (std::size_t chip = 0; chip < static_cast<std::size_t>(drawn); ++chip) {
-    double at = chance.wait(1 / options.yearly_failures);
+    double at = rng.exponential(1 / options.yearly_failures);
     while (at < 1) {
       ++broken;
-      at += chance.wait(1 / options.yearly_failures);
+      at += rng.exponential(1 / options.yearly_failures);
     }
   }
   return broken * options.chips / drawn;
 }
 
-/// The smallest number of misses with at most one false alarm in a year.
+/// The smallest number of misses that gives at most one false alert per year.
 double misses_for_one(const AlertOptions& options) {
   double misses = 1;
   while (false_alarms(options, misses) > 1)
@@ -97,7 +97,8 @@ void add_causes(const AlertOptions& options, const SimulatedLosses& losses, Esti
   const double lost = false_alarms(options, options.misses);
   const double broken = options.chips * options.yearly_failures;
   const auto misses = static_cast<std::size_t>(options.misses);
-  Quantity by_loss{"false_alarms_per_year", "alerts caused by lost messages", "a year", lost, {}};
+  EstimatedValue by_loss{
+      "false_alarms_per_year", "alerts caused by lost messages", "a year", lost, {}};
   if (losses.runs.at(misses) > 0) {
     by_loss.simulated = losses.per_year(misses);
     by_loss.tolerance = tolerance_of(losses.runs.at(misses));

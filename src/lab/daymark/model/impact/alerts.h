@@ -1,4 +1,5 @@
-// Alarms about silent chips, and how many of them are only lost messages or broken chips.
+// Estimates the alerts about unresponsive GPUs, and how many of them are caused by lost messages or
+// hardware failures.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +12,15 @@ namespace daymark::impact {
 
 struct AlertOptions {
   double chips = 10'000;
-  Millis renewal = hours(6);     ///< from one check-in of a chip to the next
-  double loss = 0.01;            ///< share of check-ins that fail, apart from each other
-  double misses = 3;             ///< missed check-ins in a row that raise an alarm
-  double yearly_failures = 0;    ///< share of chips that break in a year
-  double yearly_diversions = 0;  ///< chips that are diverted in a year
+  Millis renewal = hours(6);     ///< Time between two check-ins of a GPU.
+  double loss = 0.01;            ///< Probability that a check-in fails, independently of others.
+  double misses = 3;             ///< Consecutive missed check-ins that trigger an alert.
+  double yearly_failures = 0;    ///< Fraction of GPUs that fail per year.
+  double yearly_diversions = 0;  ///< Number of GPUs diverted per year.
   std::uint64_t seed = 1;
 };
 
-/// Errors: errc::impact_value with the option.
+/// Errors: errc::impact_value, which names the option.
 [[nodiscard]] Outcome<Estimate> alarms_answer(const AlertOptions& options);
 
 }  // namespace daymark::impact

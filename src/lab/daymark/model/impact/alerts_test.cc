@@ -35,7 +35,7 @@ TEST(Alarms, SimulatedMessagesAreLostAsOften) {
   AlertOptions options = hourly();
   options.loss = 0.2;
   options.misses = 5;
-  const Quantity lost = figure(alarms_answer(options), "false_alarms_per_year");
+  const EstimatedValue lost = figure(alarms_answer(options), "false_alarms_per_year");
   ASSERT_TRUE(lost.simulated);
   EXPECT_NEAR(*lost.simulated / lost.value, 1, 0.1);
 }

@@ -18,26 +18,26 @@ namespace {
 constexpr double joules_of_kwh = 3.6e6;
 constexpr double tera = 1e12;
 
-/// Operations for each byte at which memory and arithmetic are both busy all the time.
-double balance_of(const ChipLimits& chip) {
+/// The ridge point of the roofline: the operations per byte that saturate both memory and compute.
+double ridge_point(const ChipLimits& chip) {
   return chip.flop_per_s / *chip.bytes_per_s;
 }
 
-/// Operations a second at most.
+/// The maximum operations per second.
 double roofline(const ChipLimits& chip, double intensity) {
   return std::min(chip.flop_per_s, intensity * *chip.bytes_per_s);
 }
 
-/// Programs are many small parts, some of which wait for memory and others for arithmetic. Their
-/// intensities differ by a factor of e, and average `intensity`. Operations a second.
+/// Returns the operations per second of a program that has many small parts, some limited by memory
+/// and others by compute. Their intensities vary by a factor of e, and their mean is `intensity`.
 double simulate_parts(const ChipLimits& chip, double intensity, std::uint64_t seed) {
   constexpr int parts = 50'000;
-  Rng chance(seed);
+  Rng rng(seed);
   std::vector<double> of_part(parts);
   double sum = 0;
   for (double& one : of_part) {
-    const double turn = 2 * std::numbers::pi * chance.share();
-    const double normal = std::sqrt(2 * chance.wait(1)) * std::cos(turn);
+    const double turn = 2 * std::numbers::pi * rng.uniform();
+    const double normal = std::sqrt(2 * rng.exponential(1)) * std::cos(turn);
     sum += one = std::exp(normal);
   }
   const double scale = intensity * parts / sum;
@@ -57,8 +57,9 @@ Outcome<void> check_used(const ComputeBoundOptions& options) {
 }
 
 struct Bounds {
-  double sure = 0;                  ///< by time, and by memory where the work's intensity is known
-  std::optional<double> by_energy;  ///< an estimate
+  /// The bound from time, and from memory if the intensity is known.
+  double sure = 0;
+  std::optional<double> by_energy;  ///< Only an estimate.
 };
 
 Bounds add_bounds(const ComputeBoundOptions& options, Estimate& out) {
@@ -67,7 +68,7 @@ Bounds add_bounds(const ComputeBoundOptions& options, Estimate& out) {
   Bounds most{chip.flop_per_s * seconds, {}};
   out.figures.push_back({"peak_flop", "at peak performance throughout", "FLOP", most.sure, {}});
   if (chip.bytes_per_s) {
-    const double intensity = options.intensity.value_or(balance_of(chip));
+    const double intensity = options.intensity.value_or(ridge_point(chip));
     const double bound = roofline(chip, intensity) * seconds;
     out.figures.push_back({"roofline_flop",
                            fmt::format("at {} operations per byte", number_words(intensity)),
@@ -92,8 +93,8 @@ void add_counted(const CountedFlop& counted, Estimate& out) {
       {"counted_high_flop", "counted by telemetry, at most", "FLOP", counted.high, {}});
 }
 
-/// Whether the declaration fits; notes say where it does not.
-bool judge(const ComputeBoundOptions& options, const Bounds& most, Estimate& out) {
+/// Returns whether the declaration is plausible. If it is not, a note explains why.
+bool check_declaration(const ComputeBoundOptions& options, const Bounds& most, Estimate& out) {
   if (!options.declared) return true;
   const double declared = *options.declared;
   const CountedFlop counted = options.counted.value_or(CountedFlop{0, most.sure});
@@ -156,7 +157,7 @@ report::Plot used_plot(const ComputeBoundOptions& options) {
                    .y = {"10^12 operations per second", true},
                    .lines = {}};
   if (!options.chip.bytes_per_s) return out;
-  const double balance = balance_of(options.chip);
+  const double balance = ridge_point(options.chip);
   report::PlotLine bound{"roofline", {}};
   report::PlotLine drawn{"simulated programs", {}, true};
   for (int i = -steps; i <= steps; ++i) {
@@ -192,7 +193,7 @@ Outcome<ComputeBound> used_answer(const ComputeBoundOptions& options) {
         "compute-bound phases, so they stay below it.");
   }
   if (options.counted) add_counted(*options.counted, answer);
-  out.fits = judge(options, most, answer);
+  out.fits = check_declaration(options, most, answer);
   answer.summary = used_summary(options, most, out.fits);
   answer.plot = used_plot(options);
   return out;

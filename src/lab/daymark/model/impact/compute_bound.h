@@ -1,5 +1,5 @@
-// How much chips can have computed at most, by their time, their memory and their energy, beside
-// what was declared.
+// Bounds how much GPUs can have computed, from their running time, memory bandwidth and energy, and
+// compares the bound with a declaration.
 #pragma once
 
 #include <cstdint>
@@ -12,17 +12,17 @@
 
 namespace daymark::impact {
 
-/// What one chip can do, by its data sheet.
+/// The data sheet values of one GPU.
 struct ChipLimits {
   std::string name;
   double flop_per_s = 0;
   std::optional<double> bytes_per_s;
   std::optional<double> watts;
-  std::string full_name = {};  ///< for the summary; `name` is used if this is empty
-  std::string precision = {};  ///< of `flop_per_s`, such as "bf16"
+  std::string full_name = {};  ///< Used in the summary. If it is empty, `name` is used.
+  std::string precision = {};  ///< The number format of `flop_per_s`, such as "bf16".
 };
 
-/// Operations by telemetry, which is the host's word.
+/// The operations that telemetry counted, which the host self-reports.
 struct CountedFlop {
   double low = 0;
   double high = 0;
@@ -32,20 +32,20 @@ struct ComputeBoundOptions {
   ChipLimits chip;
   double chips = 0;
   Millis time;
-  double busy = 1;                   ///< share of it in which a program ran
-  std::optional<double> intensity;   ///< operations for each byte of memory, on average
-  std::optional<double> energy_kwh;  ///< of all chips
-  std::optional<double> declared;    ///< operations
+  double busy = 1;                   ///< Fraction of the time in which a program ran.
+  std::optional<double> intensity;   ///< Average operations per byte of memory traffic.
+  std::optional<double> energy_kwh;  ///< Total for all GPUs.
+  std::optional<double> declared;    ///< Declared number of operations.
   std::optional<CountedFlop> counted;
   std::uint64_t seed = 1;
 };
 
 struct ComputeBound {
   Estimate answer;
-  bool fits = true;  ///< whether what was declared is possible, and no less than was counted
+  bool fits = true;  ///< The declaration is possible, and is not less than telemetry counted.
 };
 
-/// Errors: errc::impact_value with the option.
+/// Errors: errc::impact_value, which names the option.
 [[nodiscard]] Outcome<ComputeBound> used_answer(const ComputeBoundOptions& options);
 
 }  // namespace daymark::impact

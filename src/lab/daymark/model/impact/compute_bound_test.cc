@@ -35,7 +35,7 @@ TEST(Used, ProgramsStayBelowTheRoofline) {
   ComputeBoundOptions options = of_a_day();
   for (const double intensity : {0.1, 37.0, 1e5}) {
     options.intensity = intensity;
-    const Quantity bound = figure(answered(options), "roofline_flop");
+    const EstimatedValue bound = figure(answered(options), "roofline_flop");
     EXPECT_LE(*bound.simulated, bound.value * (1 + 1e-9)) << intensity;
     // Far from the balance of memory and arithmetic all parts wait for the same.
     EXPECT_EQ(bound.agrees(), intensity != 37) << intensity;

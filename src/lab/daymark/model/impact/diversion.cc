@@ -14,29 +14,30 @@ namespace daymark::impact {
 
 namespace {
 
-/// Steps that a simulation may take, so that it ends within a second.
+/// Limits a simulation so that it finishes within a second.
 constexpr double steps_most = 1.5e6;
 constexpr double runs_most = 20'000;
 
-/// A simulated share, and how many runs it rests on.
+/// A simulated fraction, and the number of runs that it is based on.
 struct SimulatedShare {
   double share = 0;
   double runs = 0;
 
-  /// The closer the share is to all runs, the better it is known.
+  /// The relative error shrinks as the fraction approaches 1.
   [[nodiscard]] double tolerance() const {
     constexpr double least_missed = 1e-9;
     return tolerance_of(share * runs / (1 - share + least_missed));
   }
 };
 
-/// Puts the smaller of both groups, sample or diverted chips, at places of its own in the fleet,
-/// until one is among the first chips, which stand for the other group.
+/// The sample and the diverted GPUs are interchangeable. The larger group is taken to be the first
+/// GPUs of the fleet, and the smaller group gets distinct random positions until one falls among
+/// them.
 SimulatedShare simulate_samples(const Diversion& fleet, double sample, std::uint64_t seed) {
   const double fewer = std::min(fleet.diverted, sample);
   const double more = std::max(fleet.diverted, sample);
   if (fewer + more > fleet.chips) return {1, runs_most};
-  Rng chance(seed);
+  Rng rng(seed);
   std::vector<bool> taken(static_cast<std::size_t>(fleet.chips));
   std::vector<std::size_t> places;
   const double steps = std::min(fewer, fleet.chips / more);
@@ -45,7 +46,7 @@ SimulatedShare simulate_samples(const Diversion& fleet, double sample, std::uint
   for (int run = 0; run < static_cast<int>(out.runs); ++run) {
     bool is_found = false;
     while (!is_found && static_cast<double>(places.size()) < fewer) {
-      const std::size_t place = chance.below(taken.size());
+      const std::size_t place = rng.below(taken.size());
       if (taken[place]) continue;
       taken[place] = true;
       places.push_back(place);
@@ -60,31 +61,31 @@ SimulatedShare simulate_samples(const Diversion& fleet, double sample, std::uint
   return out;
 }
 
-/// Hours until a diverted chip is noticed: its first check-in comes at a moment of its own.
-double draw_notice(Rng& chance, double noticed, double renewal) {
+/// Draws the hours until a diverted GPU is detected. Its first check-in comes at a random time.
+double draw_notice(Rng& rng, double noticed, double renewal) {
   const double missed =
-      noticed < 1 ? std::floor(std::log1p(-chance.share()) / std::log1p(-noticed)) : 0;
-  return (chance.share() + missed) * renewal;
+      noticed < 1 ? std::floor(std::log1p(-rng.uniform()) / std::log1p(-noticed)) : 0;
+  return (rng.uniform() + missed) * renewal;
 }
 
 struct CheckIns {
-  double noticed = 0;  ///< probability at one of them
-  double renewal = 0;  ///< hours
-  double within = 0;   ///< hours
+  double noticed = 0;  ///< Probability of detection per check-in.
+  double renewal = 0;  ///< In hours.
+  double within = 0;   ///< In hours.
 };
 
 double simulate_mean(const CheckIns& checks, std::uint64_t seed) {
   constexpr int chips = 100'000;
-  Rng chance(seed);
+  Rng rng(seed);
   double sum = 0;
   for (int i = 0; i < chips; ++i)
-    sum += draw_notice(chance, checks.noticed, checks.renewal);
+    sum += draw_notice(rng, checks.noticed, checks.renewal);
   return sum / chips;
 }
 
-/// Of a group that was diverted at once, that one chip is noticed in time.
+/// Simulates the probability that at least one of the GPUs diverted together is detected in time.
 SimulatedShare simulate_first(const CheckIns& checks, double diverted, std::uint64_t seed) {
-  Rng chance(seed);
+  Rng rng(seed);
   const double steps = std::min(diverted, 1 / checks.noticed);
   const auto chips = static_cast<std::size_t>(diverted);
   SimulatedShare out{0, std::min(runs_most, std::floor(steps_most / steps))};
@@ -92,7 +93,7 @@ SimulatedShare simulate_first(const CheckIns& checks, double diverted, std::uint
   for (int run = 0; run < static_cast<int>(out.runs); ++run) {
     bool is_found = false;
     for (std::size_t chip = 0; chip < chips && !is_found; ++chip)
-      is_found = draw_notice(chance, checks.noticed, checks.renewal) < checks.within;
+      is_found = draw_notice(rng, checks.noticed, checks.renewal) < checks.within;
     found += is_found ? 1 : 0;
   }
   out.share = found / out.runs;
@@ -191,7 +192,7 @@ double probability_to_miss(const Diversion& fleet, double sample) {
 }
 
 double sample_for(const Diversion& fleet, double confidence) {
-  // Of equal numbers neither is smaller by the logarithms' last digits.
+  // Rounding errors in the logarithms must not make equal probabilities compare as unequal.
   constexpr double rounding = 1 + 1e-7;
   const double allowed = (1 - confidence) * rounding;
   double enough = fleet.chips - fleet.diverted + 1;

@@ -1,5 +1,5 @@
-// How likely it is to notice that chips were diverted: by looking at a sample of them, or by what
-// their check-ins show.
+// Estimates the probability of detecting diverted GPUs, by inspecting a sample or by challenging
+// GPUs when they check in.
 #pragma once
 
 #include <cstdint>
@@ -14,28 +14,28 @@ namespace daymark::impact {
 struct DiversionOptions {
   double chips = 10'000;
   double diverted = 10;
-  double confidence = 0.95;         ///< wanted probability to find at least one
-  std::optional<double> sample;     ///< chips looked at; if absent, as many as the confidence needs
-  std::optional<double> detection;  ///< that a diverted chip is noticed at a check-in that looks
-  double challenged = 1;            ///< share of check-ins that look
-  Millis renewal = hours(6);        ///< from one check-in of a chip to the next
+  double confidence = 0.95;         ///< Required probability of finding at least one.
+  std::optional<double> sample;     ///< GPUs inspected. By default, enough for `confidence`.
+  std::optional<double> detection;  ///< Probability that a challenge detects a diverted GPU.
+  double challenged = 1;            ///< Fraction of check-ins that include a challenge.
+  Millis renewal = hours(6);        ///< Time between two check-ins of a GPU.
   Millis within = days(30);
   std::uint64_t seed = 1;
 };
 
-/// Errors: errc::impact_value with the option.
+/// Errors: errc::impact_value, which names the option.
 [[nodiscard]] Outcome<Estimate> diversion_answer(const DiversionOptions& options);
 
-/// A fleet with some chips that are not where they should be.
+/// The size of a fleet, and how many of its GPUs were diverted.
 struct Diversion {
   double chips = 0;
   double diverted = 0;
 };
 
-/// Probability that a random sample of so many chips holds none that was diverted.
+/// Returns the probability that a random sample of this size contains no diverted GPU.
 [[nodiscard]] double probability_to_miss(const Diversion& fleet, double sample);
 
-/// The smallest sample that holds a diverted chip with that probability.
+/// Returns the smallest sample size that contains a diverted GPU with the given probability.
 [[nodiscard]] double sample_for(const Diversion& fleet, double confidence);
 
 }  // namespace daymark::impact

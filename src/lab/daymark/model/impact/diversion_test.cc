@@ -51,7 +51,7 @@ TEST(Diversion, CheckInsNoticeAfterTheKnownTime) {
   options.challenged = 0.1;
   options.renewal = days(1);
   const auto answer = diversion_answer(options);
-  const Quantity mean = figure(answer, "notice_mean_h");
+  const EstimatedValue mean = figure(answer, "notice_mean_h");
   EXPECT_NEAR(mean.value, 400, 1e-9);
   // The first check-in is half a day away.
   EXPECT_NEAR(*mean.simulated, 388, 4);

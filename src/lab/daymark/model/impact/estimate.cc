@@ -6,21 +6,23 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
+
 namespace daymark::impact {
 
 namespace {
 
 using nlohmann::ordered_json;
 
-/// "--mean-outage" is mean_outage.
-std::string member_name(std::string_view option) {
+/// Converts "--mean-outage" to "mean_outage".
+std::string field_name(std::string_view option) {
   option.remove_prefix(std::min(option.find_first_not_of('-'), option.size()));
   std::string out(option);
   std::ranges::replace(out, '-', '_');
   return out;
 }
 
-ordered_json figure_json(const Quantity& figure) {
+ordered_json figure_json(const EstimatedValue& figure) {
   ordered_json out;
   out["value"] = figure.value;
   out["simulated"] = figure.simulated ? ordered_json(*figure.simulated) : ordered_json(nullptr);
@@ -40,47 +42,34 @@ std::string with_thousands(std::string digits) {
   return digits;
 }
 
-/// Characters, not bytes: columns are set by them.
-std::size_t width_of(std::string_view text) {
-  const auto begins = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80; };
-  return static_cast<std::size_t>(std::ranges::count_if(text, begins));
-}
-
 std::string amount_of(double value, const std::string& unit) {
   return unit.empty() ? number_words(value) : number_words(value) + " " + unit;
 }
 
-/// A figure a line, the simulated ones in a column of their own.
+/// One row per value, with a separate column for the simulation.
 std::string figure_lines(const Estimate& answer) {
-  std::size_t texts = 0;
-  std::size_t values = std::string_view("formula").size();
-  for (const Quantity& figure : answer.figures) {
-    texts = std::max(texts, width_of(figure.text));
-    values = std::max(values, width_of(amount_of(figure.value, figure.unit)));
-  }
-  std::string out;
-  const auto is_simulated = [](const Quantity& one) { return one.simulated.has_value(); };
+  TextTable table({{}, {Align::right}}, {.indent = 2});
+  const auto is_simulated = [](const EstimatedValue& one) { return one.simulated.has_value(); };
   if (std::ranges::any_of(answer.figures, is_simulated))
-    out += fmt::format("  {:<{}}  {:>{}}  simulated\n", "", texts, "formula", values);
-  for (const Quantity& figure : answer.figures) {
-    out += fmt::format("  {:<{}}  {:>{}}", figure.text, texts, amount_of(figure.value, figure.unit),
-                       values);
-    if (figure.simulated) out += "  " + amount_of(*figure.simulated, figure.unit);
-    out += figure.agrees() ? "\n" : "  differs\n";
+    table.add_row({"", "formula", "simulated"});
+  for (const EstimatedValue& figure : answer.figures) {
+    std::string simulated = figure.simulated ? amount_of(*figure.simulated, figure.unit) : "";
+    if (!figure.agrees()) simulated += "  differs";
+    table.add_row({figure.text, amount_of(figure.value, figure.unit), std::move(simulated)});
   }
-  return out;
+  return table.str();
 }
 
 }  // namespace
 
-bool Quantity::agrees() const {
+bool EstimatedValue::agrees() const {
   if (!simulated) return true;
   const double larger = std::max(std::abs(value), std::abs(*simulated));
   return std::abs(value - *simulated) <= tolerance * larger;
 }
 
 bool Estimate::agrees() const {
-  return std::ranges::all_of(figures, &Quantity::agrees);
+  return std::ranges::all_of(figures, &EstimatedValue::agrees);
 }
 
 std::string number_words(double value) {
@@ -106,9 +95,9 @@ std::string to_json(const Estimate& answer) {
   out["question"] = answer.question;
   out["given"] = ordered_json::object();
   for (const Parameter& given : answer.given)
-    out["given"][member_name(given.name)] = given.value;
+    out["given"][field_name(given.name)] = given.value;
   out["figures"] = ordered_json::object();
-  for (const Quantity& figure : answer.figures)
+  for (const EstimatedValue& figure : answer.figures)
     out["figures"][figure.name] = figure_json(figure);
   out["closed_form"] = answer.closed_form;
   out["simulation"] = answer.simulation;

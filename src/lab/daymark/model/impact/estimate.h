@@ -1,5 +1,5 @@
-// The answer to a question about a rule: each figure by a closed form and by a simulation, which
-// must agree, and a plot.
+// An estimate of the effect of a rule. Values are calculated by a formula and cross-checked by a
+// simulation. An estimate also has a plot.
 #pragma once
 
 #include <optional>
@@ -10,45 +10,46 @@
 
 namespace daymark::impact {
 
-/// What was asked with: "--renewal" "6 h".
+/// An input, such as "--renewal" with the value "6 h".
 struct Parameter {
   std::string name;
   std::string value;
 };
 
-struct Quantity {
-  std::string name;  ///< as the JSON document has it: "median_stop_h"
-  std::string text;  ///< for people: "half of the fleet has stopped after"
+struct EstimatedValue {
+  std::string name;  ///< The JSON field name, such as "median_stop_h".
+  std::string text;  ///< The label in text output.
   std::string unit;
-  double value = 0;                 ///< by the closed form
-  std::optional<double> simulated;  ///< none where there is nothing to draw
-  double tolerance = 0.05;          ///< how far the two may lie apart, as a share of the larger
+  double value = 0;                 ///< The result of the formula.
+  std::optional<double> simulated;  ///< Absent if the value is not simulated.
+  double tolerance = 0.05;          ///< Allowed difference, as a fraction of the larger.
 
   [[nodiscard]] bool agrees() const;
 };
 
 struct Estimate {
-  std::string question;  ///< in one sentence
+  std::string question;  ///< One sentence.
   std::vector<Parameter> given;
-  std::vector<Quantity> figures;
-  std::string closed_form;  ///< as a formula
-  std::string simulation;   ///< in a few words, with its seed
+  std::vector<EstimatedValue> figures;
+  std::string closed_form;  ///< The formula, as text.
+  std::string simulation;   ///< A short description of the simulation, with its seed.
   std::vector<std::string> notes = {};
   report::Plot plot;
-  std::string summary = {};  ///< the answer in one sentence that can be quoted
+  std::string summary = {};  ///< The result as one sentence that can be quoted.
 
   [[nodiscard]] bool agrees() const;
 };
 
-/// Four digits that count: "17.36", "53,333", "3.4e-07".
+/// Formats a number with four significant digits: "17.36", "53,333", "3.4e-07".
 [[nodiscard]] std::string number_words(double value);
 
+/// Returns
 /// {"summary","question","given":{…},"figures":{NAME:{"value","simulated","unit","agrees"}},
-/// "closed_form","simulation","notes","agrees"}. What was given stands under the option's name,
-/// "--mean-outage" as "mean_outage"; a figure that was not simulated has null there.
+/// "closed_form","simulation","notes","agrees"}. Inputs are named after their options, so
+/// "--mean-outage" becomes "mean_outage". "simulated" is null for a value that was not simulated.
 [[nodiscard]] std::string to_json(const Estimate& answer);
-/// The summary, the figures as a table, and how they were found. Figures that don't agree are
-/// marked.
+/// Returns the summary, a table of the values, and the method. Rows in which the formula and the
+/// simulation disagree are marked.
 [[nodiscard]] std::string to_text(const Estimate& answer);
 
 }  // namespace daymark::impact

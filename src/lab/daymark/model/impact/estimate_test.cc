@@ -14,7 +14,7 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-Quantity figure_of(double value, std::optional<double> simulated) {
+EstimatedValue figure_of(double value, std::optional<double> simulated) {
   return {.name = "drain_h",
           .text = "the queue is empty after",
           .unit = "h",
@@ -22,7 +22,7 @@ Quantity figure_of(double value, std::optional<double> simulated) {
           .simulated = simulated};
 }
 
-Estimate answer_of(const Quantity& figure) {
+Estimate answer_of(const EstimatedValue& figure) {
   Estimate out;
   out.question = "How long does it take?";
   out.given = {{"--mean-outage", "12h"}};

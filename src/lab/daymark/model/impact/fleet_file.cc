@@ -8,8 +8,8 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/named_table.h"
-#include "daymark/model/impact/estimate.h"
 #include "daymark/model/impact/errors.h"
+#include "daymark/model/impact/estimate.h"
 #include "daymark/workbook/table_file.h"
 
 namespace daymark::impact {
@@ -20,7 +20,7 @@ constexpr double chips_most = 1e8;
 
 using Names = std::vector<std::string_view>;
 
-/// What can only be a number of accelerators.
+/// Column names that always mean a number of GPUs.
 const Names& count_names() {
   static const Names all{"gpus",
                          "gpu_count",
@@ -59,15 +59,15 @@ const Names& count_names() {
   return all;
 }
 
-/// The number in one of several machines that are alike.
+/// Column names for the number of GPUs in each of several identical machines.
 const Names& count_of_node_names() {
   static const Names all{"gpus_per_node", "gpus_per_machine", "gpus_per_server", "gpus_per_host",
                          "gpus/node",     "gpus/server",      "chips_per_node",  "npus_per_node"};
   return all;
 }
 
-/// A number in one table, a model in another.
-const Names& either_names() {
+/// Column names that mean a count in some tables and a model in others.
+const Names& ambiguous_names() {
   static const Names all{"gpu", "chip", "accelerator", "npu", "card"};
   return all;
 }
@@ -84,10 +84,10 @@ const Names& plain_model_names() {
   return all;
 }
 
-/// What only a list of single accelerators has, or one with their models.
-Names names_of_one() {
+/// Column names that suggest one row per GPU: serial numbers and models.
+Names single_gpu_names() {
   Names out{"serial", "serial_number", "serial_no", "uuid", "gpu_uuid", "序列号", "序列號"};
-  for (const Names& more : {model_names(), plain_model_names(), either_names()})
+  for (const Names& more : {model_names(), plain_model_names(), ambiguous_names()})
     out.insert(out.end(), more.begin(), more.end());
   return out;
 }
@@ -95,13 +95,14 @@ Names names_of_one() {
 constexpr std::size_t main_column = 0;
 constexpr std::size_t nodes_column = 1;
 
-/// `main` is what the table must have. Columns of models follow, the surest first, then `last`.
+/// `main` is the required column. The model columns follow, the most reliable first, and then
+/// `last`.
 std::vector<Column> columns_around(const Names& main, const Names& last) {
   return {{main},
           {{"nodes", "machines", "servers", "hosts", "node_count"}, false},
           {model_names(), false},
           {plain_model_names(), false},
-          {either_names(), false},
+          {ambiguous_names(), false},
           {last, false}};
 }
 
@@ -113,16 +114,16 @@ class FleetTable {
     return table_.open(columns_around(main, {"type", "kind"})).has_value();
   }
 
-  /// There a name is the chip's; beside numbers it is the machine's.
+  /// In such a table, "name" is the GPU's model. In a table of counts it is the machine's name.
   [[nodiscard]] bool has_single_chips() {
-    return table_.open(columns_around(names_of_one(), {"name"})).has_value();
+    return table_.open(columns_around(single_gpu_names(), {"name"})).has_value();
   }
 
   [[nodiscard]] bool has_totals() {
     return table_.open({{{"total"}}, {{"date", "day", "month"}}}).has_value();
   }
 
-  /// Whether the first cell with something in it is a number.
+  /// True if the first non-empty cell is a number.
   [[nodiscard]] bool starts_with_number() {
     while (true) {
       const Outcome<bool> more = table_.next();
@@ -131,12 +132,13 @@ class FleetTable {
     }
   }
 
-  /// Rows with a number of chips, in each of so many machines where the row says how many.
+  /// Reads rows with a GPU count. A count per machine is multiplied by the row's number of
+  /// machines.
   Outcome<FleetFile> read_counts(bool is_for_each_node) {
     while (true) {
       DAYMARK_TRY(const bool more, table_.next());
       if (!more) return finish();
-      const std::string_view kind = kind_beside(table_.cell(main_column));
+      const std::string_view kind = model_in_row(table_.cell(main_column));
       if (kind.empty() && table_.cell(main_column).empty()) continue;
       DAYMARK_TRY(const double chips, count_in(main_column));
       double nodes = 1;
@@ -159,20 +161,20 @@ class FleetTable {
     return finish();
   }
 
-  /// A row for each chip.
+  /// Reads one row per GPU.
   Outcome<FleetFile> read_chips() {
     while (true) {
       DAYMARK_TRY(const bool more, table_.next());
       if (!more) return finish();
-      const std::string_view kind = kind_beside({});
+      const std::string_view kind = model_in_row({});
       if (kind.empty() && table_.cell(main_column).empty()) continue;
       DAYMARK_CHECK(keep(kind, 1));
     }
   }
 
  private:
-  /// What the first column of models says that says something, and is not the number itself.
-  [[nodiscard]] std::string_view kind_beside(std::string_view number) const {
+  /// Returns the first model cell that is neither empty nor the count itself.
+  [[nodiscard]] std::string_view model_in_row(std::string_view number) const {
     constexpr std::size_t first = 2;
     constexpr std::size_t last = 5;
     for (std::size_t column = first; column <= last; ++column) {
@@ -222,13 +224,13 @@ class FleetTable {
 }  // namespace
 
 Outcome<FleetFile> parse_fleet(std::string_view text, const std::string& subject) {
-  // A table is read from its beginning for each form that it may have.
+  // The table is read from the start for each possible format.
   const auto as = [&] { return FleetTable(text, subject); };
   if (FleetTable table = as(); table.has(count_of_node_names())) return table.read_counts(true);
   if (FleetTable table = as(); table.has(count_names())) return table.read_counts(false);
-  if (FleetTable table = as(); table.has(either_names()) && table.starts_with_number()) {
+  if (FleetTable table = as(); table.has(ambiguous_names()) && table.starts_with_number()) {
     FleetTable again = as();
-    if (again.has(either_names())) return again.read_counts(false);
+    if (again.has(ambiguous_names())) return again.read_counts(false);
   }
   if (FleetTable table = as(); table.has_totals()) return table.read_totals();
   if (FleetTable table = as(); table.has_single_chips()) return table.read_chips();

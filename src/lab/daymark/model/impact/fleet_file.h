@@ -1,6 +1,6 @@
-// How many accelerators there are, by a table that somebody keeps: a row for each machine or kind
-// with a number, or a row for each accelerator. Of a table of dates and totals the last row counts.
-// Form and encoding are those of base/named_table.h; workbooks are read, too.
+// Counts the GPUs in an inventory table. The table has either one row per GPU, or one row with a
+// count per machine or model. In a table of dates and totals, the last row is used. Workbooks and
+// the formats and encodings of base/named_table.h are supported.
 #pragma once
 
 #include <string>
@@ -12,24 +12,25 @@
 namespace daymark::impact {
 
 struct ChipKind {
-  std::string name;  ///< as the table has it; empty where it says none
+  std::string name;  ///< The model as the table names it, or empty.
   double chips = 0;
 };
 
 struct FleetFile {
-  double chips = 0;             ///< at least 1, at most 100 million
-  double rows = 0;              ///< that have chips
-  std::vector<ChipKind> kinds;  ///< the most frequent first; the names differ
+  double chips = 0;             ///< From 1 to 100 million.
+  double rows = 0;              ///< Rows that have GPUs.
+  std::vector<ChipKind> kinds;  ///< One entry per model, the most frequent first.
 };
 
-/// Errors: errc::impact_fleet where no column is known or no row has a chip; errc::number_malformed
-/// with line and cell; errc::csv_malformed.
+/// Errors: errc::impact_fleet if no column is recognised or no row has a GPU,
+/// errc::number_malformed with the line and cell, and errc::csv_malformed.
 [[nodiscard]] Outcome<FleetFile> parse_fleet(std::string_view text, const std::string& subject);
 
-/// The same of a file; "-" is standard input. Errors: also those of workbook::read_table.
+/// Like parse_fleet(), but reads a file, or standard input for "-". Errors: also those of
+/// workbook::read_table().
 [[nodiscard]] Outcome<FleetFile> read_fleet(const std::string& path);
 
-/// "6,212 chips in 1,213 rows: G2 4,392, T4 842…"
+/// Describes the number of GPUs and rows, and the most frequent models.
 [[nodiscard]] std::string to_words(const FleetFile& fleet);
 
 }  // namespace daymark::impact

@@ -15,27 +15,27 @@ namespace {
 
 constexpr int outages_drawn = 100'000;
 
-/// Outages of a year that last longer than `least` hours, which are the only ones drawn: shorter
-/// ones stop no chip.
+/// Draws only the outages of a year that last longer than `least` hours, because shorter ones stop
+/// no GPU.
 class LongOutages {
  public:
   LongOutages(const order::Outages& outages, double least, std::uint64_t seed)
-      : mean_(hours_in(outages.mean)), least_(std::max(0.0, least)), chance_(seed) {
+      : mean_(hours_in(outages.mean)), least_(std::max(0.0, least)), rng_(seed) {
     const double all = hours_of_year * (1 - outages.availability) / mean_;
     per_year_ = all * std::exp(-least_ / mean_);
   }
 
   [[nodiscard]] double per_year() const { return per_year_; }
 
-  [[nodiscard]] double draw() { return least_ + chance_.wait(mean_); }
+  [[nodiscard]] double draw() { return least_ + rng_.exponential(mean_); }
 
-  [[nodiscard]] Rng& chance() { return chance_; }
+  [[nodiscard]] Rng& rng() { return rng_; }
 
  private:
   double mean_;
   double least_;
   double per_year_ = 0;
-  Rng chance_;
+  Rng rng_;
 };
 
 struct SimulatedRisk {
@@ -44,7 +44,8 @@ struct SimulatedRisk {
   double any_events = 0;
 };
 
-/// One chip that renews just before each outage would be due, and one that does so at random.
+/// Simulates two GPUs: one whose renewal is due just as each outage starts, and one that renews at
+/// a random offset.
 SimulatedRisk simulate_risk(const order::RenewalTiming& timing, const order::Outages& outages,
                             std::uint64_t seed) {
   const double renewal = hours_in(timing.renewal);
@@ -53,7 +54,7 @@ SimulatedRisk simulate_risk(const order::RenewalTiming& timing, const order::Out
   SimulatedRisk out;
   for (int i = 0; i < outages_drawn; ++i) {
     const double length = drawn.draw();
-    const double since_renewal = drawn.chance().share() * renewal;
+    const double since_renewal = drawn.rng().uniform() * renewal;
     out.first_events += length + renewal > lasts ? 1 : 0;
     out.any_events += length + since_renewal > lasts ? 1 : 0;
   }
@@ -62,7 +63,7 @@ SimulatedRisk simulate_risk(const order::RenewalTiming& timing, const order::Out
   return out;
 }
 
-/// Hours that only as many outages exceed as the risk allows.
+/// Returns the outage length, in hours, that is exceeded with the given yearly risk.
 double simulate_slack(const order::Outages& outages, double risk, std::uint64_t seed) {
   const double allowed = -std::log1p(-risk);
   const double mean = hours_in(outages.mean);
@@ -180,7 +181,7 @@ report::Plot grace_plot(const GraceOptions& options, const order::Outages& outag
 
 double tries_for(double loss, double risk) {
   if (loss <= 0) return 1;
-  // 0.1 to the ninth is 1e-9, whatever the logarithms' last digits say.
+  // Rounding errors must not add an attempt when the result is exact, as in 0.1^9 = 1e-9.
   constexpr double rounding = 1e-9;
   return std::max(1.0, std::ceil(std::log(risk) / std::log(loss) - rounding));
 }

@@ -1,4 +1,4 @@
-// What tests of questions share: a figure of an answer by its name.
+// A test helper that looks up a value in an estimate.
 #pragma once
 
 #include <algorithm>
@@ -10,10 +10,10 @@
 
 namespace daymark::impact {
 
-/// Throws where there is none.
-[[nodiscard]] inline Quantity figure(const Outcome<Estimate>& answer, std::string_view name) {
+/// Throws if the estimate failed or has no such value.
+[[nodiscard]] inline EstimatedValue figure(const Outcome<Estimate>& answer, std::string_view name) {
   if (!answer) throw std::runtime_error(answer.error().subject + ": " + answer.error().detail);
-  const auto found = std::ranges::find(answer->figures, name, &Quantity::name);
+  const auto found = std::ranges::find(answer->figures, name, &EstimatedValue::name);
   if (found == answer->figures.end()) throw std::runtime_error("no figure " + std::string(name));
   return *found;
 }

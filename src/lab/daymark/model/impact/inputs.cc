@@ -13,8 +13,8 @@ namespace daymark::impact {
 
 namespace {
 
-/// Stirling's series, exact to the last digits from its first argument on. std::lgamma is not safe
-/// in several threads.
+/// Uses Stirling's series, which has full precision from `series_from` upwards. std::lgamma is not
+/// thread-safe.
 double log_factorial(double n) {
   constexpr double series_from = 16;
   double below = 0;
@@ -59,7 +59,7 @@ Outcome<void> check_timing(const order::RenewalTiming& timing) {
                   "--renewal must not be longer than --validity, because a GPU has to renew before "
                   "its licence expires.");
   }
-  // None is as good as any.
+  // A grace period of zero is valid.
   return timing.grace == Millis{} ? Outcome<void>() : check_span("--grace", timing.grace);
 }
 

@@ -1,4 +1,4 @@
-// What all questions of this module share: checks of what is asked with, units, tolerances.
+// Input validation, units and tolerances that all estimates share.
 #pragma once
 
 #include <string>
@@ -18,18 +18,18 @@ struct Limits {
   double most = 0;
 };
 
-/// Of a fleet: ten times all accelerators that there are.
+/// The range of fleet sizes. The maximum is ten times the number of GPUs in the world.
 inline constexpr Limits chip_limits{1, 1e8};
 inline constexpr Limits share_limits{0, 1};
 
-/// Errors: errc::impact_value with the option and its limits.
+/// Errors: errc::impact_value, which names the option and its limits.
 [[nodiscard]] Outcome<void> check_value(const std::string& option, double value, Limits limits);
-/// The same of a whole number.
+/// Like check_value(), but also requires a whole number.
 [[nodiscard]] Outcome<void> check_count(const std::string& option, double value, Limits limits);
-/// From a second to a hundred years. Errors: errc::impact_value.
+/// Accepts durations from one second to a hundred years. Errors: errc::impact_value.
 [[nodiscard]] Outcome<void> check_span(const std::string& option, Millis span);
 
-/// What order/lapse.h takes. Errors: errc::impact_value.
+/// Checks the preconditions of order/lapse.h. Errors: errc::impact_value.
 [[nodiscard]] Outcome<void> check_timing(const order::RenewalTiming& timing);
 
 [[nodiscard]] double seconds_in(Millis span);
@@ -41,14 +41,14 @@ inline constexpr Limits share_limits{0, 1};
 [[nodiscard]] Parameter given_number(const std::string& option, double value);
 [[nodiscard]] Parameter given_span(const std::string& option, Millis span);
 
-/// How far a simulated figure may lie from the true one that rests on so many independent events:
-/// four standard errors, at least 5 %.
+/// Returns the relative tolerance for a simulated value that is based on this many independent
+/// events: four standard errors, and at least 5%.
 [[nodiscard]] double tolerance_of(double events);
 
-/// The natural logarithm of how many ways there are to choose so many of so many.
+/// Returns the natural logarithm of the binomial coefficient.
 [[nodiscard]] double log_ways(double of, double chosen);
 
-/// "10,000 chips one by one, seed 1"
+/// Appends the seed to the description of a simulation.
 [[nodiscard]] std::string with_seed(const std::string& what, std::uint64_t seed);
 
 }  // namespace daymark::impact

@@ -17,18 +17,18 @@ constexpr double seconds_of_day = 86'400;
 constexpr double percentile = 0.99;
 constexpr double millis = 1000;
 
-/// One period of a fleet's requests before a server, in service times.
+/// One renewal period of a fleet's requests to a server. Times are in units of the service time.
 struct RequestStream {
-  std::size_t chips = 0;  ///< each asks once in a period, always at the same phase
-  double load = 0;        ///< the server's busy share
+  std::size_t chips = 0;  ///< Each GPU sends one request per period, at a fixed offset.
+  double load = 0;        ///< The server's utilisation.
 };
 
 struct SimulatedQueue {
   QueueWait wait;
-  QueueWait events;  ///< how many independent ones each figure rests on
+  QueueWait events;  ///< The number of independent events behind each value.
 };
 
-/// Requests that queue up behind each other are one event, and long queues weigh more.
+/// Requests in the same busy period count as one event, and long queues have more weight.
 QueueWait count_queues(const std::vector<double>& waits, double p99) {
   QueueWait out;
   double sum = 0;
@@ -49,25 +49,25 @@ QueueWait count_queues(const std::vector<double>& waits, double p99) {
   return out;
 }
 
-/// Moments between 0 and `span`, in order, without sorting them.
-void draw_phases(Rng& chance, double span, std::vector<double>& out) {
+/// Draws ordered random times between 0 and `span`. Exponential gaps make sorting unnecessary.
+void draw_phases(Rng& rng, double span, std::vector<double>& out) {
   double sum = 0;
   for (double& moment : out)
-    moment = sum += chance.wait(1);
-  const double scale = span / (sum + chance.wait(1));
+    moment = sum += rng.exponential(1);
+  const double scale = span / (sum + rng.exponential(1));
   for (double& moment : out)
     moment *= scale;
 }
 
-/// Request by request. The first period fills the queue, the second counts.
+/// Simulates each request. The first period warms up the queue, and the second is measured.
 SimulatedQueue simulate_requests(const RequestStream& stream, std::uint64_t seed) {
   constexpr std::size_t requests_wanted = 150'000;
-  Rng chance(seed);
+  Rng rng(seed);
   const double period = static_cast<double>(stream.chips) / stream.load;
   std::vector<double> phases(stream.chips);
   std::vector<double> waits;
   while (waits.size() < requests_wanted) {
-    draw_phases(chance, period, phases);
+    draw_phases(rng, period, phases);
     double free = 0;
     for (const double phase : phases)
       free = std::max(free, phase) + 1;
@@ -88,7 +88,7 @@ SimulatedQueue simulate_requests(const RequestStream& stream, std::uint64_t seed
   return out;
 }
 
-/// Of larger fleets a part is drawn, which asks as often as the whole.
+/// A large fleet is simulated by a subset that has the same total request rate.
 std::size_t drawn_chips(double chips) {
   constexpr double most = 150'000;
   return static_cast<std::size_t>(std::min(chips, most));
@@ -151,14 +151,15 @@ void add_authority(const LoadOptions& options, Estimate& out) {
   };
 }
 
-/// What the M/D/1 formula says, beside the fleet itself.
+/// Adds the waiting times from the M/D/1 formula and from a simulation of the fleet.
 void add_waits(const LoadOptions& options, Estimate& out) {
   const double load = renewals_per_s(options) / options.capacity_per_s;
   const double service_ms = millis / options.capacity_per_s;
   const QueueWait formula = random_arrivals_wait(load);
   const SimulatedQueue drawn = simulate_requests({drawn_chips(options.chips), load}, options.seed);
   const double tolerance = tolerance_of(drawn.events.mean);
-  // Below one service a hundredth of the requests more or less moves it from nothing to all.
+  // Below one service time the percentile is too sensitive to compare: 1% of the requests can move
+  // it across the whole range.
   const double tail_tolerance = formula.p99 < 1 ? 1 : tolerance_of(drawn.events.p99);
   out.figures.push_back({"wait_mean_ms", "mean wait for a renewal", "ms", formula.mean * service_ms,
                          drawn.wait.mean * service_ms, tolerance});
@@ -203,7 +204,7 @@ QueueWait random_arrivals_wait(double load) {
   // Within the first service time the distribution is (1-load)·exp(load·t).
   out.p99 = std::max(0.0, std::log(percentile / (1 - load)) / load);
   if (out.p99 <= 1) return out;
-  // Further out it falls by exp(-decay·t), where load·(exp(decay)-1) = decay.
+  // Beyond that, the tail falls as exp(-decay·t), where load·(exp(decay)-1) = decay.
   double decay = 2 * (1 - load) / load;
   for (int i = 0; i < 60; ++i) {
     const double grown = load * std::exp(decay);

@@ -1,5 +1,5 @@
-// What a fleet asks of its servers while all is well: renewals of the authority, entries of the
-// log, probes of the beacons.
+// Estimates the load that a fleet causes in normal operation: renewals at the authority, entries in
+// the log and probes at the beacons.
 #pragma once
 
 #include <cstdint>
@@ -12,26 +12,27 @@ namespace daymark::impact {
 
 struct LoadOptions {
   double chips = 10'000;
-  Millis renewal = hours(6);      ///< each chip asks once in this span, at a phase of its own
-  double signers = 3;             ///< signatures that a licence or a batch of them needs
-  Millis issue_every = hours(1);  ///< a batch of licences is signed and logged as one entry
-  double capacity_per_s = 1000;   ///< renewals that the authority serves in a second
-  double landmarks = 8;           ///< that each chip measures itself against at a renewal
-  double probes = 16;             ///< packets to each of them
+  Millis renewal = hours(6);      ///< Each GPU renews once per period, at a random offset.
+  double signers = 3;             ///< Signatures required per licence or batch.
+  Millis issue_every = hours(1);  ///< Time between batches. Each batch is one log entry.
+  double capacity_per_s = 1000;   ///< Renewals that the authority can serve per second.
+  double landmarks = 8;           ///< Beacons that a GPU contacts per renewal.
+  double probes = 16;             ///< Packets sent to each beacon.
   std::uint64_t seed = 1;
 };
 
-/// Errors: errc::impact_value with the option.
+/// Errors: errc::impact_value, which names the option.
 [[nodiscard]] Outcome<Estimate> load_answer(const LoadOptions& options);
 
-/// Waits before one server that needs the same time for each request, in service times.
+/// Waiting times at a single server with a constant service time, in units of that time.
 struct QueueWait {
   double mean = 0;
-  double p99 = 0;  ///< 99 of 100 requests wait no longer
+  double p99 = 0;  ///< The 99th percentile.
 };
 
-/// Requests that come at random (M/D/1); `load` is the server's busy share, below 1. The mean is
-/// exact, the percentile the tail's (Cramér and Lundberg), which is within a tenth of a service.
+/// Returns the waiting times of an M/D/1 queue. `load` is the server's utilisation and must be
+/// below 1. The mean is exact. The percentile uses the Cramér-Lundberg approximation, which is
+/// accurate to a tenth of a service time.
 [[nodiscard]] QueueWait random_arrivals_wait(double load);
 
 }  // namespace daymark::impact

@@ -83,7 +83,7 @@ TEST(Load, AFullServerQueuesLessThanTheFormulaSays) {
   EXPECT_TRUE(half->agrees()) << to_text(*half);
   const auto full = at_load(384, 0.97);
   EXPECT_FALSE(full->agrees());
-  const Quantity wait = figure(full, "wait_mean_ms");
+  const EstimatedValue wait = figure(full, "wait_mean_ms");
   EXPECT_LT(*wait.simulated, wait.value / 1.5);
   EXPECT_NE(to_text(*full).find("a shorter queue"), std::string::npos);
 }

@@ -15,8 +15,8 @@ namespace {
 
 constexpr double hours_of_day = 24;
 
-/// Hours until a chip has had power for `wanted` hours: it has some for the first hours of each
-/// day, and starts at hour `at` of one.
+/// Returns the hours until a GPU has been powered on for `wanted` hours. It is on for the first
+/// part of each day, and starts at hour `at` of the day.
 double until_powered(double wanted, double powered, double at) {
   const double on = powered * hours_of_day;
   double passed = 0;
@@ -30,16 +30,16 @@ double until_powered(double wanted, double powered, double at) {
   return passed;
 }
 
-/// Hours after the end of issuing in which each chip stops, in order.
+/// Returns the sorted times at which the GPUs stop, in hours after issuing ends.
 std::vector<double> simulate_stops(const StopOptions& options) {
   constexpr double drawn_most = 200'000;
-  Rng chance(options.seed);
+  Rng rng(options.seed);
   std::vector<double> stops(static_cast<std::size_t>(std::min(options.chips, drawn_most)));
   const double renewal = hours_in(options.timing.renewal);
   const double validity = hours_in(options.timing.validity);
   for (double& stop : stops) {
-    const double ended = validity - chance.share() * renewal;
-    const double hour = chance.share() * hours_of_day;
+    const double ended = validity - rng.uniform() * renewal;
+    const double hour = rng.uniform() * hours_of_day;
     stop = ended + until_powered(hours_in(options.timing.grace), options.powered, hour);
   }
   std::ranges::sort(stops);
@@ -65,7 +65,7 @@ report::Plot stop_plot(const order::LapseTimes& times, const std::vector<double>
           .marks = {hours_in(times.median)}};
 }
 
-Quantity figure_of(const char* name, const char* text, Millis formula, double drawn) {
+EstimatedValue figure_of(const char* name, const char* text, Millis formula, double drawn) {
   return {name, text, "h", hours_in(formula), drawn};
 }
 

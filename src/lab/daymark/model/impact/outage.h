@@ -1,4 +1,4 @@
-// When a fleet stops once no licences are issued any more.
+// Estimates when a fleet stops after licences are no longer issued.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +12,13 @@ namespace daymark::impact {
 struct StopOptions {
   double chips = 10'000;
   order::RenewalTiming timing{hours(6), hours(24), hours(48)};
-  double powered = 1;  ///< share of time in which a chip has power: grace counts no other
+  /// Fraction of the time that a GPU is powered on. Only that time uses up the grace period.
+  double powered = 1;
   std::uint64_t seed = 1;
 };
 
-/// First, median and last chip. Errors: errc::impact_value with the option.
+/// Estimates when the first, median and last GPUs stop. Errors: errc::impact_value, which names the
+/// option.
 [[nodiscard]] Outcome<Estimate> stop_answer(const StopOptions& options);
 
 }  // namespace daymark::impact

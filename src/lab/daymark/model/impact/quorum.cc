@@ -10,7 +10,7 @@ namespace daymark::impact {
 
 namespace {
 
-/// Probability that exactly `present` signers are there.
+/// The probability that exactly `present` signers are available.
 double probability_of_presence(const Quorum& quorum, unsigned present) {
   const double n = quorum.signers;
   const double k = present;
@@ -30,7 +30,7 @@ double unavailability(const Quorum& quorum) {
 order::Outages quorum_outages(const Quorum& quorum) {
   const double gone = unavailability(quorum);
   if (gone <= 0) return {1, quorum.away};
-  // An outage begins when just enough are there and one of them leaves.
+  // An outage starts when exactly enough signers are available and one of them leaves.
   const double away = static_cast<double>(quorum.away.value);
   const double leaves = (1 - quorum.availability) / quorum.availability / away;
   const double begins = probability_of_presence(quorum, quorum.needed) * quorum.needed * leaves;
@@ -40,9 +40,9 @@ order::Outages quorum_outages(const Quorum& quorum) {
 
 double simulated_unavailability(const Quorum& quorum, std::uint64_t seed) {
   constexpr int draws = 40'000;
-  Rng chance(seed);
+  Rng rng(seed);
   const double gone = 1 - quorum.availability;
-  // So often that an outage is nothing rare.
+  // Absences are sampled often enough to make outages common.
   const double shown =
       std::max(gone, (quorum.signers - quorum.needed + 1.0) / (quorum.signers + 1));
   double sum = 0;
@@ -50,7 +50,7 @@ double simulated_unavailability(const Quorum& quorum, std::uint64_t seed) {
     double weight = 1;
     unsigned present = 0;
     for (unsigned signer = 0; signer < quorum.signers; ++signer) {
-      const bool is_gone = chance.happens(shown);
+      const bool is_gone = rng.happens(shown);
       weight *= is_gone ? gone / shown : quorum.availability / (1 - shown);
       present += is_gone ? 0 : 1;
     }

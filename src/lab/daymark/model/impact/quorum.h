@@ -1,4 +1,4 @@
-// How often too few signers are there to issue licences.
+// Estimates how often too few signers are available to issue licences.
 #pragma once
 
 #include <cstdint>
@@ -8,22 +8,22 @@
 
 namespace daymark::impact {
 
-/// Signers that are away apart from each other, each with the same share of its time.
+/// Signers that have the same availability and are absent independently of each other.
 struct Quorum {
   unsigned needed = 3;
-  unsigned signers = 5;        ///< at most 64
-  double availability = 0.99;  ///< of one signer
-  Millis away = hours(8);      ///< how long one is away on average
+  unsigned signers = 5;        ///< At most 64.
+  double availability = 0.99;  ///< Per signer.
+  Millis away = hours(8);      ///< Mean length of an absence.
 };
 
-/// Issuing as a whole, for order/lapse.h: share of time and mean length of its outages.
+/// Returns the availability and mean outage length of the whole quorum, for order/lapse.h.
 [[nodiscard]] order::Outages quorum_outages(const Quorum& quorum);
 
-/// Share of time in which fewer than the needed signers are there.
+/// Returns the fraction of the time in which too few signers are available.
 [[nodiscard]] double unavailability(const Quorum& quorum);
 
-/// The same from draws of each signer's presence, in which absence is made frequent and weighed
-/// accordingly.
+/// Estimates the same fraction by importance sampling, because outages are too rare to sample
+/// directly.
 [[nodiscard]] double simulated_unavailability(const Quorum& quorum, std::uint64_t seed);
 
 }  // namespace daymark::impact

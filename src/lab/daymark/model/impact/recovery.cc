@@ -12,7 +12,7 @@ namespace daymark::impact {
 
 namespace {
 
-/// All in hours, and in chips an hour.
+/// Times are in hours, and rates in GPUs per hour.
 struct Recovery {
   double chips = 0;
   double renewal = 0;
@@ -21,46 +21,46 @@ struct Recovery {
 
   [[nodiscard]] double rate() const { return chips / renewal; }
 
-  /// Renewals that were missed when issuing works again.
+  /// The renewals that were missed by the end of the outage.
   [[nodiscard]] double missed() const { return chips * std::min(1.0, outage / renewal); }
 
   [[nodiscard]] double drain() const { return missed() / (capacity - rate()); }
 };
 
 struct SimulatedRecovery {
-  double drain = 0;    ///< from the end of the outage until nobody waits
-  double missed = 0;   ///< how many waited at that end
-  double stopped = 0;  ///< chips that lapsed before they were served
+  double drain = 0;    ///< Time from the end of the outage until the queue is empty.
+  double missed = 0;   ///< Length of the queue at the end of the outage.
+  double stopped = 0;  ///< GPUs whose licence lapsed before they were served.
   report::PlotLine queue{"simulated", {}, true};
 };
 
-/// Chips ask in turn and are served in turn, and each asks again one period after it was served:
-/// so the order in which they ask never changes.
+/// Requests are served in order, and each GPU renews again one period after it was served, so the
+/// order of the GPUs never changes.
 class RecoverySimulation {
  public:
-  RecoverySimulation(const Recovery& model, double lasts, std::uint64_t seed)
-      : model_(model), lasts_(lasts), asks_(static_cast<std::size_t>(model.chips)) {
-    Rng chance(seed);
-    for (double& ask : asks_)
-      ask = chance.share() * model.renewal;
-    std::ranges::sort(asks_);
+  RecoverySimulation(const Recovery& model, double lifetime, std::uint64_t seed)
+      : model_(model), lifetime_(lifetime), requests_(static_cast<std::size_t>(model.chips)) {
+    Rng rng(seed);
+    for (double& request : requests_)
+      request = rng.uniform() * model.renewal;
+    std::ranges::sort(requests_);
     out_.missed =
-        static_cast<double>(std::ranges::upper_bound(asks_, model.outage) - asks_.begin());
+        static_cast<double>(std::ranges::upper_bound(requests_, model.outage) - requests_.begin());
   }
 
   SimulatedRecovery run() {
-    const std::size_t chips = asks_.size();
-    // Drained within that many turns, unless it hardly ever is.
+    const std::size_t chips = requests_.size();
+    // The queue empties within this many turns, unless the server has almost no spare capacity.
     constexpr std::size_t turns_max = 20'000'000;
     double free = model_.outage;
     for (std::size_t turn = 0; turn < turns_max; ++turn) {
-      double& ask = asks_[turn % chips];
-      if (ask > free) break;
+      double& request = requests_[turn % chips];
+      if (request > free) break;
       free += 1 / model_.capacity;
-      // Its last licence is of one period before it asked.
-      const double lapse = ask - model_.renewal + lasts_;
+      // The GPU got its last licence one period before this request.
+      const double lapse = request - model_.renewal + lifetime_;
       out_.stopped += turn < chips && free > lapse ? 1 : 0;
-      ask = free + model_.renewal;
+      request = free + model_.renewal;
       if (turn % (chips / dots + 1) == 0) note_queue(turn, free);
     }
     out_.drain = free - model_.outage;
@@ -70,22 +70,24 @@ class RecoverySimulation {
  private:
   static constexpr std::size_t dots = 24;
 
-  /// Who asked until `now` and has not been served yet: asks are in order from the next one on.
+  /// Records how many GPUs are waiting at `now`. The request times are sorted, starting at the next
+  /// turn and wrapping around.
   void note_queue(std::size_t turn, double now) {
-    const auto next = asks_.begin() + static_cast<std::ptrdiff_t>((turn + 1) % asks_.size());
-    const auto before = std::upper_bound(asks_.begin(), next, now) - asks_.begin();
-    const auto after = std::upper_bound(next, asks_.end(), now) - next;
+    const auto next =
+        requests_.begin() + static_cast<std::ptrdiff_t>((turn + 1) % requests_.size());
+    const auto before = std::upper_bound(requests_.begin(), next, now) - requests_.begin();
+    const auto after = std::upper_bound(next, requests_.end(), now) - next;
     out_.queue.points.push_back({now, static_cast<double>(before + after)});
   }
 
   Recovery model_;
-  double lasts_;  ///< a licence with its grace
-  std::vector<double> asks_;
+  double lifetime_;  ///< The validity of a licence plus the grace period.
+  std::vector<double> requests_;
   SimulatedRecovery out_;
 };
 
-/// Of larger fleets a part is drawn, before a server that is smaller by as much.
-Recovery drawn_part(const Recovery& whole) {
+/// A large fleet is simulated by a subset, with the server's capacity scaled down to match.
+Recovery simulated_subset(const Recovery& whole) {
   constexpr double most = 500'000;
   const double share = std::min(1.0, most / whole.chips);
   return {whole.chips * share, whole.renewal, whole.outage, whole.capacity * share};
@@ -111,7 +113,7 @@ Outcome<void> check_recovery(const RecoveryOptions& options) {
   DAYMARK_CHECK(check_span("--outage", options.outage));
   DAYMARK_CHECK(check_timing(options.timing));
   const double rate = options.chips / seconds_in(options.timing.renewal);
-  // At the rate itself the queue would never end.
+  // If the capacity only equalled the request rate, the queue would never empty.
   return check_value("--capacity", options.capacity_per_s, {rate * 1.001, 1e9});
 }
 
@@ -123,7 +125,7 @@ Outcome<Estimate> recovery_answer(const RecoveryOptions& options) {
   const double per_hour = options.capacity_per_s * seconds_in(hours(1));
   const Recovery model{options.chips, hours_in(options.timing.renewal), hours_in(options.outage),
                        per_hour};
-  const Recovery part = drawn_part(model);
+  const Recovery part = simulated_subset(model);
   const double scale = model.chips / part.chips;
   SimulatedRecovery drawn = RecoverySimulation(part, hours_in(times.last), options.seed).run();
   const double stopped = model.chips * order::share_stopped(times, options.outage);

@@ -1,4 +1,5 @@
-// What happens when issuing works again after an outage: all who missed their renewal ask at once.
+// Estimates the backlog after an outage of the authority, when all GPUs that missed a renewal retry
+// at once.
 #pragma once
 
 #include <cstdint>
@@ -13,12 +14,12 @@ struct RecoveryOptions {
   double chips = 10'000;
   order::RenewalTiming timing{hours(6), hours(24), hours(48)};
   Millis outage = hours(12);
-  double capacity_per_s = 1000;  ///< renewals that the authority serves in a second
+  double capacity_per_s = 1000;  ///< Renewals that the authority can serve per second.
   std::uint64_t seed = 1;
 };
 
-/// How long until nobody waits any more, how many waited, and how many chips stopped meanwhile.
-/// Errors: errc::impact_value with the option.
+/// Estimates the size of the backlog, the time to clear it, and how many GPUs stop in the meantime.
+/// Errors: errc::impact_value, which names the option.
 [[nodiscard]] Outcome<Estimate> recovery_answer(const RecoveryOptions& options);
 
 }  // namespace daymark::impact

@@ -30,7 +30,7 @@ TEST(Recovery, AfterALongOutageItIsOverSoonerThanTheFormulaSays) {
   RecoveryOptions options = of_large_fleet(50);
   options.outage = hours(30);
   const auto answer = recovery_answer(options);
-  const Quantity drain = figure(answer, "drain_h");
+  const EstimatedValue drain = figure(answer, "drain_h");
   EXPECT_FALSE(drain.agrees());
   // All wait, and nobody asks twice before the queue is empty.
   EXPECT_NEAR(*drain.simulated, 1.5e6 / 50 / 3600, 0.01);
@@ -40,7 +40,7 @@ TEST(Recovery, AfterALongOutageItIsOverSoonerThanTheFormulaSays) {
 TEST(Recovery, ChipsStopInAnOutageLongerThanTheirSlack) {
   RecoveryOptions options;
   options.outage = hours(69);
-  const Quantity stopped = figure(recovery_answer(options), "stopped_chips");
+  const EstimatedValue stopped = figure(recovery_answer(options), "stopped_chips");
   EXPECT_EQ(stopped.value, 5000);
   EXPECT_TRUE(stopped.agrees()) << *stopped.simulated;
 }
@@ -51,7 +51,7 @@ TEST(Recovery, SomeStopInTheQueueAfterIt) {
   // Hardly more than come anyway.
   options.capacity_per_s = 0.5;
   const auto answer = recovery_answer(options);
-  const Quantity stopped = figure(answer, "stopped_chips");
+  const EstimatedValue stopped = figure(answer, "stopped_chips");
   EXPECT_EQ(stopped.value, 5000);
   EXPECT_EQ(*stopped.simulated, 10'000);
   EXPECT_NE(to_text(*answer).find("Others stop while they wait in the queue"), std::string::npos);

@@ -29,13 +29,14 @@ Outcome<void> check_joined(const JoinedClusters& joined) {
   return {};
 }
 
-/// Clusters in a ring: each works, then hands on pieces of the model, each to its neighbour.
+/// Simulates a ring of clusters. Each one computes, and then passes pieces of the model to its
+/// neighbour.
 class ClusterRing {
  public:
   ClusterRing(const JoinedClusters& joined, double work_s)
       : joined_(joined), work_s_(work_s), ready_at_(joined.clusters, 0) {}
 
-  /// After so many exchanges.
+  /// Returns the time after this many exchanges.
   double time_s(int exchanges) {
     for (int i = 0; i < exchanges; ++i)
       run_once();
@@ -46,7 +47,7 @@ class ClusterRing {
   void run_once() {
     const double piece_s =
         joined_.exchanged_bytes / joined_.clusters * bits_of_byte / joined_.link_bit_per_s;
-    // What is hidden runs beside the last of the work.
+    // The overlapped part of the exchange runs during the end of the computation.
     std::vector<double> at(ready_at_);
     for (double& one : at)
       one += work_s_ * (1 - joined_.overlap);
@@ -54,7 +55,7 @@ class ClusterRing {
       std::vector<double> next(at.size());
       for (std::size_t to = 0; to < at.size(); ++to) {
         const double sent = at[(to + at.size() - 1) % at.size()] + piece_s;
-        // Its own link is free again when its own piece has left.
+        // A cluster's link becomes free when its own piece has been sent.
         next[to] = std::max(sent + joined_.link_delay_s, at[to] + piece_s);
       }
       at = std::move(next);

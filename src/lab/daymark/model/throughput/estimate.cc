@@ -9,7 +9,7 @@ namespace {
 
 constexpr double value_bytes = 2;
 
-/// A port in bytes and seconds.
+/// A port, in bytes per second and seconds.
 struct Link {
   double bytes_per_s = 0;
   double delay_s = 0;
@@ -21,14 +21,15 @@ Link link_of(const fabric::Port& port, double share) {
   return {port.gb_per_s * bytes_of_gb * share, port.latency_us / us_of_s};
 }
 
-/// Each piece of a buffer passes each member but one, once to be added up and once to be read.
+/// Each piece of the buffer travels around the ring twice: once to be reduced and once to be
+/// distributed.
 double ring_s(double members, double bytes, const Link& link) {
   if (members < 2) return 0;
   return 2 * (members - 1) * (link.delay_s + bytes / (members * link.bytes_per_s));
 }
 
-/// Of `copies` accelerators, each `stride`th, in one ring: its links within domains carry the whole
-/// buffer, those between them a part for each accelerator of the domain.
+/// The gradients of `copies` GPUs that are `stride` apart and form one ring. Links within a domain
+/// carry the whole buffer. Between domains, each GPU of the domain carries a part.
 struct Gradients {
   double bytes = 0;
   double copies = 1;
@@ -53,7 +54,7 @@ Outcome<StepEstimate> estimate_of(const Training& training, const Step& step,
   const double layers = static_cast<double>(model.layers) / layout.pipeline;
   const double routed_layers =
       layout.expert > 1 ? static_cast<double>(model.expert_layers) / layout.pipeline : 0;
-  // Of all microbatches at once: their latencies are left to the simulation.
+  // All microbatches are treated as one. Only the simulation accounts for their latencies.
   const double passed = work.tokens / layout.data * model.hidden * value_bytes;
   DAYMARK_TRY(const double peak, peak_of(training.chip, work.format));
 
@@ -62,7 +63,7 @@ Outcome<StepEstimate> estimate_of(const Training& training, const Step& step,
                      (training.fabric.chips * peak * work.mfu);
   result.tensor_s = (4 * layers - 2 * routed_layers) * ring_s(layout.tensor, passed, up);
 
-  // Of what goes to experts, some stays, some goes to others of the domain, and the rest leaves it.
+  // Expert traffic stays on the GPU, goes to other GPUs of the domain, or leaves the domain.
   const double near = std::min<double>(layout.expert, domain) / layout.expert;
   const double sent =
       passed / layout.tensor *

@@ -1,7 +1,8 @@
-// A training step in closed form: operations over their rate, and bytes over links.
+// A formula for the time of a training step: operations divided by compute rate, plus bytes divided
+// by bandwidth.
 //
-// It stands beside what is simulated (step.h), shares no code with it, and shows what matters. All
-// tokens of a copy of the model pass at once, so that latencies hardly count.
+// It is a cross-check for the simulation in step.h, with which it shares no code, and it shows
+// which terms dominate. It treats all tokens of a replica as one batch, so latency hardly matters.
 #pragma once
 
 #include "daymark/model/throughput/step.h"
@@ -9,22 +10,23 @@
 namespace daymark::throughput {
 
 struct StepEstimate {
-  double compute_s = 0;  ///< 6 x parameters x tokens / (accelerators x peak x mfu)
-  double tensor_s = 0;   ///< 2 (t - 1) (a + S / (t B)) for each of 4 all-reduces a layer
-  double expert_s = 0;   ///< 4 exchanges a layer, of S bytes each
-  double data_s = 0;     ///< 2 (n - 1) / n G / B on the slower of both networks
-  double bubble_s = 0;   ///< (stages - 1) / (parts x microbatches) of the first three
+  double compute_s = 0;  ///< 6 x parameters x tokens / (GPUs x peak x mfu)
+  double tensor_s = 0;   ///< 2 (t - 1) (a + S / (t B)) for each of 4 all-reduces per layer
+  double expert_s = 0;   ///< 4 exchanges of S bytes per layer
+  double data_s = 0;     ///< 2 (n - 1) / n G / B on the slower of the two networks
+  double bubble_s = 0;   ///< (stages - 1) / (parts x microbatches) times the first three terms
 
   [[nodiscard]] double time_s() const {
     return compute_s + tensor_s + expert_s + data_s + bubble_s;
   }
 };
 
-/// How much of its link's rate a ring of NCCL reaches with large buffers: 367.5 of 450 GB/s on 2, 4
-/// and 8 H100 (NVIDIA/nccl issue 1455). Links between domains are taken at their full rate.
+/// The fraction of the link rate that an NCCL ring reaches with large buffers: 367.5 of 450 GB/s on
+/// 2, 4 and 8 H100 GPUs (NVIDIA/nccl issue 1455). Links between domains are assumed to reach their
+/// full rate.
 inline constexpr double ring_share = 367.5 / 450;
 
-/// For a layout and microbatches that step_of has found possible. Errors: errc::throughput_unknown.
+/// `step` must come from step_of(), which validates the layout. Errors: errc::throughput_unknown.
 [[nodiscard]] Outcome<StepEstimate> estimate_of(const Training& training, const Step& step,
                                                 const StepWork& work);
 

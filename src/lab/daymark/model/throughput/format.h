@@ -1,4 +1,4 @@
-// Formats of numbers in which accelerators compute, and how fast the catalogue says they do.
+// Number formats, and the peak performance of a chip in each of them.
 #pragma once
 
 #include <cstdint>
@@ -18,10 +18,10 @@ enum class Format : std::uint8_t { bf16, fp8, int8 };
 
 [[nodiscard]] double bytes_of(Format format);
 
-/// Dense operations a second. Errors: errc::throughput_unknown.
+/// Returns dense operations per second. Errors: errc::throughput_unknown.
 [[nodiscard]] Outcome<double> peak_of(const catalog::Chip& chip, Format format);
 
-/// The accelerator of a fabric, with its memory. Errors: errc::catalog_unknown,
+/// Looks up a chip, whose memory specifications must be known. Errors: errc::catalog_unknown,
 /// errc::throughput_unknown.
 [[nodiscard]] Outcome<catalog::Chip> chip_of(const catalog::Catalog& catalog, std::string_view id);
 

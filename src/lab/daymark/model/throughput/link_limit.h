@@ -1,4 +1,4 @@
-// What a limit on the links between accelerators costs a training job.
+// Calculates how much a bandwidth limit between GPUs slows down a training step.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +8,8 @@
 
 namespace daymark::throughput {
 
-/// The most that a port may send, in 10^9 bytes a second one way; 0: no limit. Rules that count
-/// both directions name twice as much.
+/// The most that a port may send, in GB/s one way; 0 means no limit. A rule that counts both
+/// directions states twice this number.
 struct LinkLimit {
   double scale_up_gb_per_s = 0;
   double scale_out_gb_per_s = 0;
@@ -20,29 +20,30 @@ struct LimitedStep {
   StepEstimate estimate;
 };
 
-/// Slowdowns are shares: 0.23 for 23 % more time.
+/// Slowdowns are fractions: 0.23 means 23% more time.
 struct LinkLimitCost {
   LimitedStep free;
-  LimitedStep limited;  ///< in the same layout
+  LimitedStep limited;  ///< Uses the same layout.
 
   [[nodiscard]] double slowdown() const;
   [[nodiscard]] double estimated_slowdown() const;
 };
 
 struct LinkLimitPoint {
-  double gb_per_s = 0;  ///< one way
+  double gb_per_s = 0;  ///< One way.
   double slowdown = 0;
   double estimated_slowdown = 0;
 };
 
-/// `layout` must be whole, as that of a Step. Errors: those of step_of; errc::usage_wrong for a
-/// limit that is no limit here.
+/// All sizes in `layout` must be set, as they are in a Step. Errors: those of step_of(), and
+/// errc::usage_wrong if a limit is negative or above the link's bandwidth.
 [[nodiscard]] Outcome<LinkLimitCost> cost_of(const Training& training, const Layout& layout,
                                              const StepWork& work, const LinkLimit& limit);
 
 enum class LinkKind : std::uint8_t { scale_up, scale_out };
 
-/// The cost of many limits on one kind of links, from their own rate down to a sixteenth of it.
+/// Returns the slowdown for a range of limits on one kind of link, from its full rate down to one
+/// sixteenth of it.
 [[nodiscard]] Outcome<std::vector<LinkLimitPoint>> cost_curve(const Training& training,
                                                               const Layout& layout,
                                                               const StepWork& work, LinkKind kind);

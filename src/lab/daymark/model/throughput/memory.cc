@@ -11,13 +11,13 @@ namespace {
 constexpr double bytes_of_gb = 1e9;
 constexpr double weight_bytes = 2;
 constexpr double gradient_bytes = 2;
-/// The weights once more and two moments of Adam, in FP32.
+/// A master copy of the weights and Adam's two moments, all in FP32.
 constexpr double optimizer_bytes = 12;
-/// Of a token in one layer, for each value of its width. The tensor group does not divide it.
+/// Bytes per token, layer and hidden unit. Tensor parallelism does not split the input.
 constexpr double layer_input_bytes = 2;
 
-/// Layers' worth of activations that the first stage keeps, a microbatch each.
-double layers_under_way(const Model& model, const Layout& layout, const Microbatches& batches) {
+/// How many sets of activations (one layer of one microbatch) the first stage keeps.
+double layers_in_flight(const Model& model, const Layout& layout, const Microbatches& batches) {
   const double stages = layout.pipeline;
   const double filled = std::min(1.0, batches.count / stages);
   const double more = layout.interleave == 1 ? 0 : (stages - 1) / (stages * layout.interleave);
@@ -38,7 +38,7 @@ TrainingMemory memory_of(const Model& model, const Layout& layout, const Microba
   out.optimizer_gb =
       optimizer_bytes * (shared / layout.data + routed / layout.expert_copies()) / bytes_of_gb;
   out.activations_gb =
-      kept * batches.tokens * model.hidden * layers_under_way(model, layout, batches) / bytes_of_gb;
+      kept * batches.tokens * model.hidden * layers_in_flight(model, layout, batches) / bytes_of_gb;
   return out;
 }
 

@@ -1,4 +1,4 @@
-// What an accelerator must keep in its memory while a model is trained.
+// Estimates the GPU memory that training needs.
 #pragma once
 
 #include <string>
@@ -8,12 +8,12 @@
 
 namespace daymark::throughput {
 
-/// Of the accelerator that holds most: one of the first stage. In 10^9 bytes.
+/// Memory use in GB (10^9 bytes) of a GPU in the first stage, which needs the most.
 struct TrainingMemory {
-  double weights_gb = 0;      ///< 2 bytes a parameter
-  double gradients_gb = 0;    ///< 2 bytes a parameter
-  double optimizer_gb = 0;    ///< 12 bytes a parameter, divided among the copies of the model
-  double activations_gb = 0;  ///< of the microbatches that are under way
+  double weights_gb = 0;      ///< 2 bytes per parameter.
+  double gradients_gb = 0;    ///< 2 bytes per parameter.
+  double optimizer_gb = 0;    ///< 12 bytes per parameter, sharded across the model replicas.
+  double activations_gb = 0;  ///< For the microbatches in flight.
 
   [[nodiscard]] double total_gb() const {
     return weights_gb + gradients_gb + optimizer_gb + activations_gb;
@@ -21,11 +21,11 @@ struct TrainingMemory {
 };
 
 struct Microbatches {
-  std::uint32_t count = 1;  ///< that each copy of the model takes in a step
-  double tokens = 0;        ///< of each
-  /// That are kept of a token in one layer, for each value of its width, by a whole tensor group.
+  std::uint32_t count = 1;  ///< Microbatches per step and model replica.
+  double tokens = 0;        ///< Tokens per microbatch.
+  /// Bytes that a whole tensor-parallel group stores per token, layer and hidden unit.
   double activation_bytes = 34;
-  bool recomputes = false;  ///< keeps what enters a layer alone, and computes the rest again
+  bool recomputes = false;  ///< Store only each layer's input, and recompute the rest.
 };
 
 [[nodiscard]] TrainingMemory memory_of(const Model& model, const Layout& layout,

@@ -6,6 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/named_table.h"
+#include "daymark/base/text.h"
 #include "daymark/model/throughput/errors.h"
 #include "daymark/model/throughput/range_internal.h"
 
@@ -49,7 +50,7 @@ std::vector<Column> model_columns() {
 
 constexpr double layers_max = 1000;
 
-/// The number in a cell; `missing` where it is empty.
+/// Returns the number in a cell, or `missing` if the cell is empty.
 Outcome<double> amount_in(const NamedTable& table, std::size_t column, double missing = 0) {
   constexpr double most = 1e18;
   if (table.cell(column).empty()) return missing;
@@ -106,14 +107,6 @@ Outcome<Model> read_model(const NamedTable& table) {
   return out;
 }
 
-std::string in_lower_case(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return out;
-}
-
 std::string ids_of(const std::vector<Model>& models) {
   std::string out;
   for (const Model& one : models)
@@ -157,11 +150,11 @@ Outcome<std::vector<Model>> read_models(std::string_view table, const std::strin
 }
 
 Outcome<Model> find_model(const std::vector<Model>& models, std::string_view name) {
-  const std::string wanted = in_lower_case(name);
+  const std::string wanted = ascii_lower(name);
   const auto same =
-      std::ranges::find(models, wanted, [](const Model& one) { return in_lower_case(one.id); });
+      std::ranges::find(models, wanted, [](const Model& one) { return ascii_lower(one.id); });
   if (same != models.end()) return *same;
-  const auto ends = [&](const Model& one) { return in_lower_case(one.id).ends_with("-" + wanted); };
+  const auto ends = [&](const Model& one) { return ascii_lower(one.id).ends_with("-" + wanted); };
   const auto first = std::ranges::find_if(models, ends);
   if (first == models.end() || std::ranges::count_if(models, ends) > 1)
     return refuse(errc::throughput_model, std::string(name), ids_of(models));

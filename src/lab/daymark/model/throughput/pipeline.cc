@@ -13,14 +13,14 @@ namespace {
 
 constexpr double not_done = -1;
 
-/// One part of the model for one microbatch, forward or backward.
+/// The forward or backward pass of one microbatch through one chunk of the model.
 struct StageWork {
   bool is_forward = true;
   std::uint32_t part = 0;
   std::uint32_t microbatch = 0;
 };
 
-/// Runs the stages' lists of work side by side, each as soon as what it needs has arrived.
+/// Runs the schedules of all stages in parallel. Each pass starts as soon as its input has arrived.
 class PipelineRun {
  public:
   explicit PipelineRun(const Pipeline& pipeline)
@@ -44,7 +44,8 @@ class PipelineRun {
   }
 
  private:
-  /// Work by its number in one direction: `stages` microbatches a part, then the next part.
+  /// Returns the nth pass in one direction. Each chunk processes `stages` microbatches before the
+  /// next chunk starts.
   [[nodiscard]] StageWork work_at(std::uint64_t number, bool is_forward) const {
     const std::uint64_t round = std::uint64_t{line_.stages} * line_.parts;
     if (line_.parts == 1) return {is_forward, 0, static_cast<std::uint32_t>(number)};
@@ -54,7 +55,7 @@ class PipelineRun {
     return {is_forward, is_forward ? part : line_.parts - 1 - part, microbatch};
   }
 
-  /// The stage's forward work before its first backward.
+  /// The number of forward passes that a stage runs before its first backward pass.
   [[nodiscard]] std::uint64_t warm_up(std::uint32_t stage) const {
     const std::uint64_t all = std::uint64_t{line_.microbatches} * line_.parts;
     const std::uint64_t behind = line_.stages - 1 - stage;
@@ -62,7 +63,8 @@ class PipelineRun {
     return std::min(all, 2 * behind + std::uint64_t{line_.parts - 1} * line_.stages);
   }
 
-  /// First forwards alone, then one forward and one backward by turns, then backwards alone.
+  /// A stage first runs only forward passes, then alternates, and finally runs only backward
+  /// passes.
   [[nodiscard]] StageWork work_of(std::uint32_t stage, std::uint64_t place) const {
     const std::uint64_t all = std::uint64_t{line_.microbatches} * line_.parts;
     const std::uint64_t first = warm_up(stage);
@@ -74,7 +76,7 @@ class PipelineRun {
     return work_at(place - all, false);
   }
 
-  /// When what the work needs is there; not_done while it is not made.
+  /// Returns when the input of a pass arrives, or `not_done` if it has not been computed yet.
   [[nodiscard]] double arrival(const StageWork& work, std::size_t level) const {
     const std::size_t row = work.microbatch * depth_;
     if (work.is_forward) {
@@ -101,14 +103,14 @@ class PipelineRun {
   }
 
   const Pipeline line_;
-  const std::size_t depth_;  ///< parts of the model in all
+  const std::size_t depth_;  ///< Total number of model chunks.
   std::vector<double> forward_done_;
   std::vector<double> backward_done_;
   std::vector<double> free_at_;
-  std::vector<std::uint64_t> next_;  ///< place in each stage's list
+  std::vector<std::uint64_t> next_;  ///< Position in each stage's schedule.
 };
 
-/// Of very many microbatches the first are simulated, and the others follow in their rhythm.
+/// With many microbatches, this simulates the first ones and extrapolates from the steady state.
 double simulated_s(const Pipeline& pipeline) {
   constexpr std::uint32_t rounds_to_settle = 4;
   const std::uint32_t settled = rounds_to_settle * pipeline.stages;

@@ -1,9 +1,9 @@
-// Whether what is asked with lies in its range.
+// A range check for input values.
 #pragma once
 
 namespace daymark::throughput {
 
-/// No for what is no number.
+/// Returns false for NaN.
 [[nodiscard]] constexpr bool is_between(double value, double least, double most) {
   return value >= least && value <= most;
 }

@@ -15,7 +15,7 @@ namespace daymark::throughput {
 namespace {
 
 constexpr double gb = 1e9;
-constexpr double wide_bytes = 2;  ///< of a value in BF16
+constexpr double wide_bytes = 2;  ///< Size of a BF16 value.
 
 Outcome<void> check_serving(const Model& model, const ServeWork& work) {
   const auto is_share = [](double value) { return value > 0 && value <= 1; };
@@ -63,11 +63,11 @@ Outcome<Layout> serving_layout(const Training& system, Layout wanted) {
 
 /// What one accelerator does in one pass.
 struct PassWork {
-  double tokens = 0;        ///< that go through the layers
-  double pairs = 0;         ///< of a token with one that it attends to
-  double width = 0;         ///< of attention
-  double cached_bytes = 0;  ///< read from the cache
-  double copies = 0;        ///< of each token, on their way to experts
+  double tokens = 0;        ///< Tokens that pass through the layers.
+  double pairs = 0;         ///< Query-key pairs in attention.
+  double width = 0;         ///< Attention width.
+  double cached_bytes = 0;  ///< Bytes read from the KV cache.
+  double copies = 0;        ///< Token copies sent to experts.
 };
 
 class ServeMeter {
@@ -85,7 +85,7 @@ class ServeMeter {
     return work_.requests * work_.context * model_.cached_values * model_.layers * wide_bytes;
   }
 
-  /// `answered`: tokens that the pass gives.
+  /// `answered` is the number of tokens that the pass produces.
   [[nodiscard]] Outcome<ServePass> pass(const PassWork& one, double answered) const {
     DAYMARK_TRY(const double wide_peak, peak_of(system_.chip, Format::bf16));
     const double rate = *system_.chip.mem_gb_per_s * gb;
@@ -112,7 +112,7 @@ class ServeMeter {
     (read > computed ? out.memory_s : out.compute_s) += std::max(read, computed);
   }
 
-  /// Share of the experts that some token of the whole group goes to.
+  /// The fraction of experts that receive at least one token from the whole group.
   [[nodiscard]] double experts_touched(double tokens) const {
     if (model_.experts == 0) return 0;
     const double chance = static_cast<double>(model_.experts_per_token) / model_.experts;
@@ -134,7 +134,7 @@ class ServeMeter {
     return 2 * model_.layers * one;
   }
 
-  /// Tokens go out as the weights' format has them, and come back in BF16.
+  /// Tokens are dispatched in the format of the weights, and return in BF16.
   [[nodiscard]] Outcome<double> expert_s(double copies) const {
     const double values = copies * model_.hidden;
     DAYMARK_TRY(const double there, exchange_s(layout_.expert, {collective::Operation::dispatch,
@@ -178,7 +178,7 @@ Outcome<Serving> serving_of(const Training& system, Layout wanted, const ServeWo
                                      work.requests * answers));
   out.token_s = out.decode.time_s() / answers;
   const fabric::Fabric experts = network_of(system.fabric, {out.layout.expert, 1});
-  // A token attends to those before it: to half of the prompt on average.
+  // A token attends to the tokens before it, which is half of the prompt on average.
   DAYMARK_TRY(out.prefill,
               meter.pass({.tokens = work.prompt_tokens,
                           .pairs = work.prompt_tokens * work.prompt / 2,

@@ -14,11 +14,12 @@ namespace daymark::throughput {
 
 namespace {
 
-constexpr double operations_forward = 2;  ///< for each parameter and token
-constexpr double operations_in_all = 6;   ///< backwards twice as many
+constexpr double operations_forward = 2;  ///< Per parameter and token.
+constexpr double operations_in_all = 6;   ///< The backward pass takes twice as many.
 constexpr double activation_value_bytes = 2;
 constexpr double gradient_value_bytes = 2;
-/// Twice forwards and twice backwards: after attention and after the layer's other half.
+/// There is an all-reduce after attention and after the MLP, in both the forward and backward
+/// passes.
 constexpr double reductions_of_layer = 4;
 
 Outcome<void> check_work(const StepWork& work) {
@@ -57,10 +58,10 @@ Outcome<Microbatches> batches_of(const Layout& layout, const StepWork& work) {
                       .recomputes = work.recomputes};
 }
 
-/// One step of one layout, taken apart.
-class StepMeter {
+/// Calculates the parts of one step for one layout.
+class StepCalculator {
  public:
-  StepMeter(const Training& training, const StepWork& work, Step& step)
+  StepCalculator(const Training& training, const StepWork& work, Step& step)
       : training_(training), model_(training.model), work_(work), step_(step) {}
 
   Outcome<void> measure() {
@@ -80,8 +81,8 @@ class StepMeter {
     return Exchange{.time_s = times * one.time_s, .closed_form_s = times * one.closed_form_s};
   }
 
-  /// What arithmetic does not hide.
-  [[nodiscard]] Exchange seen(const Exchange& whole) const {
+  /// Returns the part of the communication that does not overlap with computation.
+  [[nodiscard]] Exchange not_overlapped(const Exchange& whole) const {
     const auto rest = [this](double exchange_s) {
       return exchange_s - work_.overlap * std::min(exchange_s, step_.compute_s);
     };
@@ -102,7 +103,7 @@ class StepMeter {
 
   [[nodiscard]] Outcome<Exchange> tensor() const {
     const bool are_experts_apart = step_.layout.expert > 1;
-    // Layers whose other half is the experts', reached by dispatch.
+    // In expert layers, dispatch replaces the all-reduce of the MLP half.
     const double halves = are_experts_apart ? model_.expert_layers / 2.0 : 0;
     const double each = reductions_of_layer * layers_a_stage(model_.layers - halves);
     const collective::Collective what{
@@ -118,13 +119,13 @@ class StepMeter {
     const double copies =
         copies_of_token(network_of(training_.fabric, group), model_.experts_per_token);
     const double bytes = tokens * copies * model_.hidden * activation_value_bytes;
-    // Forwards and backwards.
+    // Once in the forward pass and once in the backward pass.
     const double times = 2 * layers_a_stage(model_.expert_layers) * step_.batches.count;
     DAYMARK_TRY(const Exchange there,
                 exchange(group, {collective::Operation::dispatch, bytes}, times));
     DAYMARK_TRY(const Exchange back,
                 exchange(group, {collective::Operation::combine, bytes}, times));
-    return seen({there.time_s + back.time_s, there.closed_form_s + back.closed_form_s});
+    return not_overlapped({there.time_s + back.time_s, there.closed_form_s + back.closed_form_s});
   }
 
   [[nodiscard]] Outcome<Exchange> gradients() const {
@@ -135,14 +136,14 @@ class StepMeter {
     DAYMARK_TRY(const Exchange common,
                 exchange({layout.data, layout.tensor},
                          {collective::Operation::all_reduce, shared * gradient_value_bytes}, 1));
-    if (routed == 0) return seen(common);
+    if (routed == 0) return not_overlapped(common);
     DAYMARK_TRY(const Exchange own,
                 exchange({layout.expert_copies(), layout.expert},
                          {collective::Operation::all_reduce, routed * gradient_value_bytes}, 1));
-    return seen({common.time_s + own.time_s, common.closed_form_s + own.closed_form_s});
+    return not_overlapped({common.time_s + own.time_s, common.closed_form_s + own.closed_form_s});
   }
 
-  /// To the next stage, by each accelerator for its part of the tokens.
+  /// The time to send activations to the next stage. Each GPU sends its part of the tokens.
   [[nodiscard]] double transfer_s() const {
     if (step_.layout.pipeline == 1) return 0;
     const fabric::Fabric pair = network_of(training_.fabric, {2, step_.layout.stage()});
@@ -174,7 +175,7 @@ class StepMeter {
   Step& step_;
 };
 
-/// 1, 2, 4 … up to `most`; or the one that was asked for.
+/// Returns the requested value, or else the powers of two up to `most`.
 std::vector<std::uint32_t> choices(std::uint32_t wanted, std::uint32_t most) {
   if (wanted != 0) return {wanted};
   std::vector<std::uint32_t> out;
@@ -183,7 +184,7 @@ std::vector<std::uint32_t> choices(std::uint32_t wanted, std::uint32_t most) {
   return out;
 }
 
-/// All numbers of stages that the accelerators can be divided into; or the one that was asked for.
+/// Returns the requested number of stages, or else the possible numbers for this many GPUs.
 std::vector<std::uint32_t> stage_choices(std::uint32_t wanted, std::uint32_t chips) {
   constexpr std::uint32_t most = 64;
   if (wanted != 0) return {wanted};
@@ -231,7 +232,7 @@ Outcome<Step> step_of(const Training& training, const Layout& wanted, const Step
         errc::throughput_memory, training.model.name,
         fmt::format("each GPU needs {} but has {:g} GB", arithmetic_of(out.memory), there));
   }
-  DAYMARK_CHECK(StepMeter(training, work, out).measure());
+  DAYMARK_CHECK(StepCalculator(training, work, out).measure());
   return out;
 }
 
@@ -240,7 +241,7 @@ Outcome<Step> best_step(const Training& training, const Layout& wanted, const St
   for (const Layout& layout : layouts(training, wanted)) {
     const Outcome<Step> step = step_of(training, layout, work);
     if (step && (!best || step->time_s() < best->time_s())) best = step;
-    // The finest division that is possible at all says best why none fits.
+    // If no layout fits, the error for the most finely split valid layout is the most useful.
     const bool says_more = !step && !best && best.error().error.code != errc::throughput_memory;
     if (says_more || (!step && !best && step.error().error.code == errc::throughput_memory))
       best = step;

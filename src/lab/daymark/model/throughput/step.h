@@ -1,7 +1,6 @@
-// How long a training step takes, and what of it is arithmetic, communication and waiting.
+// Estimates the time of a training step, split into computation, communication and waiting.
 //
-//   DAYMARK_TRY(const throughput::Step step, throughput::step_of({net, chip, model}, layout,
-//   work));
+//   DAYMARK_TRY(const Step step, step_of({net, chip, model}, layout, work));
 #pragma once
 
 #include <string>
@@ -23,47 +22,48 @@ struct Training {
 };
 
 struct StepWork {
-  double tokens = 0;       ///< of all copies of the model together
-  double sequence = 8192;  ///< tokens of a microbatch
-  double mfu = 0.5;        ///< share of its peak that an accelerator reaches while it computes
+  double tokens = 0;       ///< Tokens per step, over all model replicas.
+  double sequence = 8192;  ///< Tokens per microbatch.
+  double mfu = 0.5;        ///< Fraction of peak performance that a GPU reaches while computing.
   Format format = Format::bf16;
-  /// Share of what experts and gradients exchange that is hidden, as far as there is arithmetic to
-  /// hide it behind.
+  /// The fraction of expert and gradient communication that overlaps with computation, limited by
+  /// the compute time.
   double overlap = 0;
-  /// That each token leaves in a layer, for each value of its width: Korthikanti et al.,
-  /// arXiv:2205.05198, Table 2, where only attention's own products are computed again.
+  /// Activation bytes stored per token, layer and hidden unit. The default is for selective
+  /// recomputation of attention (Korthikanti et al., arXiv:2205.05198, Table 2).
   double activation_bytes = 34;
-  bool recomputes = false;  ///< layers, to save memory: a third more arithmetic
+  bool recomputes = false;  ///< Recomputing layers saves memory but adds a third more compute.
   collective::Algorithm tensor_algorithm = collective::Algorithm::ring;
 };
 
-/// Time of one kind of communication in a step.
+/// The time that one kind of communication takes in a step.
 struct Exchange {
-  double time_s = 0;         ///< to expect, with the losses of real networks
-  double closed_form_s = 0;  ///< without them
+  double time_s = 0;         ///< The expected time, with the overheads of real networks.
+  double closed_form_s = 0;  ///< The time without overheads.
 };
 
 struct Step {
   Layout layout;
   Microbatches batches;
   TrainingMemory memory;
-  double compute_s = 0;  ///< 6 operations for each parameter and token
-  Exchange tensor;       ///< all-reduces of activations
-  Exchange expert;       ///< tokens to their experts and back
-  Exchange data;         ///< all-reduces of gradients
-  Exchange pipeline;     ///< stages that wait, and hand on; the closed form has the waiting alone
+  double compute_s = 0;  ///< 6 operations per parameter and token.
+  Exchange tensor;       ///< All-reduces of activations.
+  Exchange expert;       ///< Sending tokens to their experts and back.
+  Exchange data;         ///< All-reduces of gradients.
+  Exchange pipeline;     ///< Idle time and transfers between stages. The formula omits transfers.
 
   [[nodiscard]] double time_s() const;
   [[nodiscard]] double closed_form_s() const;
 };
 
-/// Errors: errc::usage_wrong for figures out of range, errc::throughput_memory with the arithmetic,
-/// errc::throughput_unknown, those of layout_over, time_of(Pipeline) and collective::time_of.
+/// Errors: errc::usage_wrong for values out of range, errc::throughput_memory (which shows the
+/// calculation), errc::throughput_unknown, and those of layout_over(), time_of(Pipeline) and
+/// collective::time_of().
 [[nodiscard]] Outcome<Step> step_of(const Training& training, const Layout& wanted,
                                     const StepWork& work);
 
-/// Of the layouts with the given figures, where 0 leaves one open, the one with the shortest step.
-/// Errors: those of step_of; errc::throughput_memory where none fits.
+/// Returns the step of the fastest layout, trying the possible values for each size in `wanted`
+/// that is 0. Errors: those of step_of(), and errc::throughput_memory if no layout fits.
 [[nodiscard]] Outcome<Step> best_step(const Training& training, const Layout& wanted,
                                       const StepWork& work);
 

@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
+
 namespace daymark::throughput {
 
 namespace {
@@ -115,13 +117,16 @@ std::string to_text(const StepReport& report) {
   std::string out = head_text(report.training, step.layout);
   out += fmt::format("{} microbatches of {:.0f} tokens per model replica\n\n", step.batches.count,
                      step.batches.tokens);
-  out += fmt::format("  {:<24}{:>12}{:>14}\n", "", "expected", "no overheads");
-  for (const StepPart& part : parts_of(step)) {
-    out += fmt::format("  {:<24}{:>10.3f} s{:>12.3f} s\n", part.text, part.exchange.time_s,
-                       part.exchange.closed_form_s);
-  }
-  out += fmt::format("  {:<24}{:>10.3f} s{:>12.3f} s\n\n", "total per step", step.time_s(),
-                     step.closed_form_s());
+  TextTable table({{Align::left, 22}, {Align::right, 12}, {Align::right}}, {.indent = 2});
+  const auto add_times = [&table](std::string_view name, const Exchange& times) {
+    table.add_row({std::string(name), fmt::format("{:.3f} s", times.time_s),
+                   fmt::format("{:.3f} s", times.closed_form_s)});
+  };
+  table.add_row({"", "expected", "no overheads"});
+  for (const StepPart& part : parts_of(step))
+    add_times(part.text, part.exchange);
+  add_times("total per step", {step.time_s(), step.closed_form_s()});
+  out += table.str() + "\n";
   out += fmt::format("{:.0f} tokens per second, {:.1f} % of peak performance\n",
                      report.tokens_per_s(), report.mfu() * 100);
   out += fmt::format("Memory: {} of {:g}\n", arithmetic_of(step.memory),

@@ -1,4 +1,4 @@
-// A training step and a server's rates as text and JSON.
+// Formats training and inference estimates as text and JSON.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace daymark::throughput {
 
-/// What a step is reported with.
+/// A training step together with its inputs.
 struct StepReport {
   Training training;
   StepWork work;
@@ -16,7 +16,7 @@ struct StepReport {
 
   [[nodiscard]] double tokens_per_s() const { return work.tokens / step.time_s(); }
 
-  /// Share of the peak that the whole step reaches, 6 operations for each parameter and token.
+  /// The fraction of peak performance over the whole step, at 6 operations per parameter and token.
   [[nodiscard]] double mfu() const;
 };
 

@@ -1,4 +1,4 @@
-// The catalogue and the models that the program uses, for tests.
+// Loads the shipped catalogue and models for tests.
 #pragma once
 
 #include <string>
