@@ -1,11 +1,13 @@
-// daymark usage classify and learn: what chips were used for, and the models that tell it.
+// daymark usage classify and learn: classifies workloads and trains the classifier.
 #include "daymark/usage/workload/classify.h"
 
 #include "common/data_files.h"
 #include "usage/subcommands.h"
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/text_table.h"
 #include "daymark/usage/workload/learn.h"
 
 namespace daymark::cli {
@@ -30,20 +32,22 @@ Outcome<Exit> classify(const ClassifyOptions& options, const Session& session) {
   return Exit::success;
 }
 
-/// How the model answers for each run that it has not seen.
-std::string unseen_in_words(const workload::Model& model) {
-  std::string out = fmt::format("{:<16} {:<10} {:>8}  predictions when left out of training\n",
-                                "run", "class", "windows");
+/// Shows how each run is classified when it is left out of training.
+std::string cross_validation_table(const workload::Model& model) {
+  TextTable table({{}, {}, {Align::right}});
+  table.add_row({"run", "class", "windows", "predictions when left out of training"});
   for (const workload::UnseenRun& run : model.unseen) {
-    out += fmt::format("{:<16} {:<10} {:>8} ", run.name, name_of(run.workload), run.windows);
+    std::vector<std::string> predictions;
     for (std::size_t i = 0; i < run.answers.size(); ++i) {
       const double share = run.answers.at(i);
       if (share > 0)
-        out += fmt::format(" {} {:.1f} %", name_of(workload::Workload{i}), share * 100);
+        predictions.push_back(
+            fmt::format("{} {:.1f} %", name_of(workload::Workload{i}), share * 100));
     }
-    out += '\n';
+    table.add_row({run.name, std::string(name_of(run.workload)), std::to_string(run.windows),
+                   fmt::to_string(fmt::join(predictions, " "))});
   }
-  return out;
+  return table.str();
 }
 
 Outcome<Exit> learn(const LearnOptions& options, const Session& session) {
@@ -52,7 +56,7 @@ Outcome<Exit> learn(const LearnOptions& options, const Session& session) {
   const workload::Model model = workload::learn(runs, today);
   const std::string document = workload::to_json(model);
   if (!options.out.empty()) DAYMARK_CHECK(write_text(options.out, document));
-  session.print_text(document, unseen_in_words(model));
+  session.print_text(document, cross_validation_table(model));
   return Exit::success;
 }
 

@@ -1,4 +1,4 @@
-// daymark usage reconcile: what chips counted, against Slurm's accounting and the machine's power.
+// daymark usage reconcile: compares recorded usage with Slurm accounting and a power log.
 #include <algorithm>
 
 #include "common/arguments.h"
@@ -19,25 +19,8 @@ struct ReconcileOptions {
   std::string power_began;
 };
 
-using Chips = std::vector<usage::ChipRecords>;
-
-/// Jobs in all their length, but of those that the accounting lacks only the ones of the month.
-Outcome<usage::Comparisons> against_slurm(const ReconcileOptions& options, const Chips& chips,
-                                          const usage::JobLabels& labels) {
-  DAYMARK_TRY(const usage::Accounting accounting, usage::read_sacct(options.sacct));
-  usage::StatementOptions by_job{false, false, true, {}};
-  DAYMARK_TRY(usage::Statement all, usage::state_usage(chips, by_job, labels));
-  by_job.month = options.month;
-  DAYMARK_TRY(const usage::Statement asked, usage::state_usage(chips, by_job, labels));
-  std::erase_if(all.lines, [&](const usage::StatementLine& line) {
-    return !accounting.jobs.contains(usage::slurm_job_of(line.job)) &&
-           std::ranges::find(asked.lines, line.job, &usage::StatementLine::job) ==
-               asked.lines.end();
-  });
-  return usage::compare_jobs(all, accounting);
-}
-
-Outcome<usage::Comparisons> against_power(const ReconcileOptions& options, const Chips& chips) {
+Outcome<usage::Comparisons> against_power(const ReconcileOptions& options,
+                                          const std::vector<usage::ChipRecords>& chips) {
   std::optional<UnixMillis> began;
   if (!options.power_began.empty()) {
     DAYMARK_TRY(began, time_argument("--power-began", options.power_began));
@@ -53,16 +36,14 @@ Outcome<Exit> reconcile(const ReconcileOptions& options, const Session& session)
                   "Specify what to compare the usage with: --sacct FILE, --power FILE or both.");
   }
   DAYMARK_CHECK(month_argument(options.month));
-  DAYMARK_TRY(HomeUsage home, home_usage({}));
-  Chips chips;
-  for (usage::AttestedRecords& chip : home.chips)
-    chips.push_back(std::move(chip.chip));
+  DAYMARK_TRY(const usage::CollectedUsage home, home_usage({}));
   usage::Comparisons out;
   if (!options.sacct.empty()) {
-    DAYMARK_TRY(out, against_slurm(options, chips, home.labels));
+    DAYMARK_TRY(const usage::Accounting accounting, usage::read_sacct(options.sacct));
+    DAYMARK_TRY(out, home.compare_with(accounting, options.month));
   }
   if (!options.power.empty()) {
-    DAYMARK_TRY(usage::Comparisons more, against_power(options, chips));
+    DAYMARK_TRY(usage::Comparisons more, against_power(options, home.records()));
     std::ranges::move(more, std::back_inserter(out));
   }
   session.print_text(usage::to_json(out), usage::to_text(out));

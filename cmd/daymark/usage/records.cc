@@ -1,7 +1,5 @@
 #include "usage/records.h"
 
-#include <filesystem>
-
 #include "common/home.h"
 
 #include "daymark/agent/transport.h"
@@ -10,16 +8,13 @@
 #include "daymark/crypto/random.h"
 #include "daymark/governor/client.h"
 #include "daymark/node/installation/directory.h"
-#include "daymark/usage/accounting.h"
-#include "daymark/usage/ledger_checkpoints.h"
-#include "daymark/usage/record_file.h"
 
 namespace daymark::cli {
 
 namespace {
 
-Outcome<usage::AttestedRecords> records_of(const installation::Directory& folder,
-                                           const installation::ContextChip& chip) {
+/// Asks the GPU's governor to sign its ledger. The result has no records yet.
+Outcome<usage::AttestedRecords> attest_ledger(const installation::ContextChip& chip) {
   crypto::SystemRandom random;
   governor::Client client(agent::socket_transport(chip.governor));
   usage::AttestedRecords out;
@@ -29,33 +24,12 @@ Outcome<usage::AttestedRecords> records_of(const installation::Directory& folder
   out.chip.name = chip.name;
   out.chip.ledger = attested.content.ledger;
   out.attestation = std::move(attested.bytes);
-  DAYMARK_TRY(out.chip.records, usage::read_intact_records(folder.records(chip.name)));
-  const std::uint64_t counted = out.chip.ledger.size.value;
-  if (out.chip.records.size() > counted) out.chip.records.resize(counted);
-  return out;
-}
-
-Outcome<usage::JobLabels> labels_of(const installation::Directory& folder,
-                                    const LabelFiles& files) {
-  DAYMARK_TRY(usage::JobLabels out, usage::read_job_labels(folder.root() + "/usage.labels"));
-  if (!files.labels.empty()) {
-    std::error_code none;
-    if (!std::filesystem::exists(files.labels, none)) {
-      return refuse(errc::file_not_opened, files.labels);
-    }
-    DAYMARK_TRY(usage::JobLabels more, usage::read_job_labels(files.labels));
-    out.merge(more);
-  }
-  if (!files.sacct.empty()) {
-    DAYMARK_TRY(const usage::Accounting accounting, usage::read_sacct(files.sacct));
-    usage::complete_labels(accounting, out);
-  }
   return out;
 }
 
 }  // namespace
 
-void add_label_options(CLI::App& command, LabelFiles& files) {
+void add_label_options(CLI::App& command, usage::LabelFiles& files) {
   command.add_option(
       "--labels", files.labels,
       "File of additional job labels, such as a saved copy of an installation's usage.labels");
@@ -64,7 +38,7 @@ void add_label_options(CLI::App& command, LabelFiles& files) {
       "File with the output of `sacct -P`, used to fill in user, account and partition");
 }
 
-Outcome<HomeUsage> home_usage(const LabelFiles& files) {
+Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files) {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
     return refuse(errc::usage_wrong, home_folder(),
@@ -72,15 +46,12 @@ Outcome<HomeUsage> home_usage(const LabelFiles& files) {
                   "set DAYMARK_HOME.");
   }
   const installation::Directory folder(home_folder());
-  HomeUsage out;
+  usage::CollectedUsage out;
   for (const installation::ContextChip& chip : home->chips) {
-    DAYMARK_TRY(usage::AttestedRecords records, records_of(folder, chip));
-    DAYMARK_TRY(const auto checkpoints,
-                usage::read_checkpoints(usage::checkpoint_file_of(folder.records(chip.name))));
-    out.series.push_back(usage::provable_series(records, checkpoints));
-    out.chips.push_back(std::move(records));
+    DAYMARK_TRY(usage::AttestedRecords attested, attest_ledger(chip));
+    DAYMARK_CHECK(out.read_chip(std::move(attested), folder.records(chip.name)));
   }
-  DAYMARK_TRY(out.labels, labels_of(folder, files));
+  DAYMARK_TRY(out.labels, usage::read_all_labels(folder.root() + "/usage.labels", files));
   return out;
 }
 

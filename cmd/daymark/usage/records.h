@@ -1,4 +1,4 @@
-// The usage records of the default installation, with what its chips attest of them.
+// Reads the usage records of the default installation, with the signatures of its GPUs.
 #pragma once
 
 #include <span>
@@ -7,37 +7,24 @@
 
 #include "common/session.h"
 
-#include "daymark/usage/disclosure.h"
+#include "daymark/usage/collected_usage.h"
 
 namespace daymark::cli {
 
-/// Where labels of jobs come from besides the installation.
-struct LabelFiles {
-  std::string labels;
-  std::string sacct;
-};
+void add_label_options(CLI::App& command, usage::LabelFiles& files);
 
-void add_label_options(CLI::App& command, LabelFiles& files);
+/// Each GPU signs its ledger before its records are read. Records that it counts later are left
+/// out. Errors: errc::usage_wrong if there is no installation, and those of reading the files.
+[[nodiscard]] Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files);
 
-struct HomeUsage {
-  std::vector<usage::AttestedRecords> chips;
-  usage::JobLabels labels;
-  /// For each chip, its unbroken series of records: one, unless records were lost.
-  std::vector<std::vector<usage::AttestedRecords>> series;
-};
-
-/// Asks the chips first: what they count later is in no signature yet, and left out. Errors:
-/// errc::usage_wrong where no installation is there, and those of reading the files.
-[[nodiscard]] Outcome<HomeUsage> home_usage(const LabelFiles& files);
-
-/// Writes the proof of these records; its size. Errors: errc::ledger_not_counted where records of a
-/// chip are missing or changed, errc::file_not_written.
+/// Writes a proof of these records and returns its size. Errors: errc::ledger_not_counted if a
+/// GPU's records are missing or were changed, errc::file_not_written.
 [[nodiscard]] Outcome<std::size_t> write_usage_proof(const std::string& file,
                                                      std::span<const usage::ShownRecords> shown,
                                                      const std::string& month,
                                                      const usage::JobLabels& labels);
 
-/// Errors: errc::usage_wrong for another text than "2026-12"; an empty one is no month.
+/// Parses a month such as "2026-12". Empty text selects no month. Errors: errc::usage_wrong.
 [[nodiscard]] Outcome<std::optional<usage::Month>> month_argument(const std::string& text);
 
 }  // namespace daymark::cli

@@ -9,7 +9,6 @@
 #include "daymark/ledger/errors.h"
 #include "daymark/report/usage_page.h"
 #include "daymark/usage/disclosure_choice.h"
-#include "daymark/usage/ledger_checkpoints.h"
 #include "daymark/usage/statement_columns.h"
 
 namespace daymark::cli {
@@ -18,7 +17,7 @@ namespace {
 
 struct ReportOptions {
   StatementShape shape;
-  LabelFiles labels;
+  usage::LabelFiles labels;
   std::string proof;
 };
 
@@ -37,22 +36,13 @@ std::vector<std::string> column_names() {
   return out;
 }
 
-/// The series that holds all of a chip's records of the month; null where one of them is lost.
-const usage::AttestedRecords* whole_month(const HomeUsage& home, std::size_t chip,
-                                          const std::string& month) {
-  const auto found = std::ranges::find_if(home.series[chip], [&](const auto& series) {
-    return usage::covers_month(series, usage::month_named(month), home.chips[chip].chip.ledger);
-  });
-  return found == home.series[chip].end() ? nullptr : &*found;
-}
-
-/// What a stranger needs to check the report: its records, what chips signed, and the labels that
-/// the report shows. A chip that lost a record of the month is left out, and named.
-Outcome<void> write_proof(const std::string& file, const HomeUsage& home,
+/// Writes what a third party needs to verify the report: the records, the signatures and the labels
+/// that the report shows. A GPU that lost a record of the month is left out, with a warning.
+Outcome<void> write_proof(const std::string& file, const usage::CollectedUsage& home,
                           const usage::StatementOptions& options, const Session& session) {
   std::vector<usage::ShownRecords> shown;
   for (std::size_t i = 0; i < home.chips.size(); ++i) {
-    if (const usage::AttestedRecords* const series = whole_month(home, i, options.month)) {
+    if (const usage::AttestedRecords* const series = home.whole_month(i, options.month)) {
       shown.push_back(usage::choose_whole_month(*series, usage::month_named(options.month)));
     } else {
       session.log(home.chips[i].chip.name + " is left out of " + file +
@@ -67,19 +57,8 @@ Outcome<void> write_proof(const std::string& file, const HomeUsage& home,
 
 Outcome<Exit> report_usage(const ReportOptions& options, const Session& session) {
   DAYMARK_CHECK(month_argument(options.shape.month));
-  DAYMARK_TRY(const HomeUsage home, home_usage(options.labels));
-  std::vector<usage::ChipRecords> chips;
-  chips.reserve(home.chips.size());
-  for (const usage::AttestedRecords& chip : home.chips)
-    chips.push_back(chip.chip);
-  const auto state = [&](const usage::StatementOptions& how) -> Result<usage::Statement> {
-    DAYMARK_TRY(usage::Statement out, usage::state_usage(chips, how, home.labels));
-    for (std::size_t i = 0; i < out.chips.size(); ++i) {
-      if (whole_month(home, i, how.month) == nullptr) continue;
-      out.chips[i].is_proven = out.chips[i].is_complete = true;
-    }
-    return out;
-  };
+  DAYMARK_TRY(const usage::CollectedUsage home, home_usage(options.labels));
+  const auto state = [&](const usage::StatementOptions& how) { return home.statement(how); };
   DAYMARK_TRY(const usage::Statement statement,
               shaped_statement(options.shape, state, session.language()));
   if (!options.proof.empty()) {

@@ -1,4 +1,4 @@
-// daymark usage report: what the chips of an installation were used for.
+// daymark usage report: reports the GPU usage of an installation.
 #pragma once
 
 #include <functional>
@@ -13,7 +13,7 @@ namespace daymark::cli {
 
 void add_usage_report(CLI::App& family, Session& session);
 
-/// What a statement is asked for, and the files it goes to.
+/// The period and grouping of a report, and its output files.
 struct StatementShape {
   std::string month;
   std::vector<std::string> by{"month"};
@@ -23,11 +23,11 @@ struct StatementShape {
 
 void add_shape_options(CLI::App& command, StatementShape& shape);
 
-/// States the same records by these options.
+/// Builds a statement of the same records with the given options.
 using Stater = std::function<Result<usage::Statement>(const usage::StatementOptions&)>;
 
-/// The statement, written to the files that were asked for. Errors: errc::usage_wrong for a month
-/// that is none, errc::file_not_written, those of `state`.
+/// Builds the statement and writes the requested CSV and HTML files. Errors: errc::usage_wrong for
+/// an invalid month, errc::file_not_written, and those of `state`.
 [[nodiscard]] Outcome<usage::Statement> shaped_statement(const StatementShape& shape,
                                                          const Stater& state, Language language);
 

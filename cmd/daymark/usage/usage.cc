@@ -1,4 +1,4 @@
-// daymark usage account: telemetry into chip time, energy and operations with bounds.
+// daymark usage account: calculates GPU time, energy and bounds on operations from telemetry.
 #include <cmath>
 
 #include "common/chip_peak.h"
@@ -15,12 +15,12 @@ namespace {
 struct UsageOptions {
   std::string file;
   std::string chip;
-  bool names_peak = false;  ///< as a number
+  bool names_peak = false;  ///< --peak-tera-ops was given.
   double gap_seconds = 10;
   usage::AccountOptions account;
 };
 
-/// What the user says counts; then the model that the telemetry names; then an H100.
+/// The peak comes from the options, or else from the model named in the telemetry, or else an H100.
 Outcome<void> choose_peak(UsageOptions& options) {
   constexpr double h100_clock_mhz = 1830;
   usage::AccountOptions& account = options.account;
@@ -40,7 +40,7 @@ Outcome<Exit> account(UsageOptions options, const Session& session) {
   DAYMARK_CHECK(choose_peak(options));
   options.account.gap = Millis{std::llround(options.gap_seconds * 1000)};
   DAYMARK_TRY(const usage::Account result, usage::account_file(options.file, options.account));
-  // A long recording has many intervals: only what is printed is made.
+  // A long recording has many intervals, so only the requested format is built.
   const bool json = session.json();
   session.print_text(json ? usage::to_json(result, options.file) : "",
                      json ? "" : usage::to_text(result, options.file));

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/usage/account.h"
 #include "daymark/usage/chip_meter_internal.h"
 
@@ -242,14 +243,17 @@ std::string to_text(const Account& account, const std::string& file) {
   out += fmt::format("  {}\n", explanation_of(weakest(account)));
   for (const std::string& remark : remarks_on(account))
     out += fmt::format("  {}\n", remark);
-  out += fmt::format("  {:>4} {:>10} {:>10} {:>10} {:>14} {:>14}\n", "gpu", "seconds", "busy s",
-                     "joules", "tera-ops low", "high");
+  const TextColumn narrow{Align::right, 9};
+  const TextColumn wide{Align::right, 13};
+  TextTable table({{Align::right, 4}, narrow, narrow, narrow, wide, wide}, {.indent = 2});
+  table.add_row({"gpu", "seconds", "busy s", "joules", "tera-ops low", "high"});
   for (const ChipAccount& chip : account.chips) {
-    out += fmt::format("  {:>4} {:>10.1f} {:>10.1f} {:>10} {:>14} {:>14}\n", chip.gpu,
-                       seconds_of(chip.span), seconds_of(chip.busy), chip.use.joules.value,
-                       chip.use.ops_low.value, chip.use.ops_high.value);
+    table.add_row({std::to_string(chip.gpu), fmt::format("{:.1f}", seconds_of(chip.span)),
+                   fmt::format("{:.1f}", seconds_of(chip.busy)),
+                   std::to_string(chip.use.joules.value), std::to_string(chip.use.ops_low.value),
+                   std::to_string(chip.use.ops_high.value)});
   }
-  return out;
+  return out + table.str();
 }
 
 }  // namespace daymark::usage

@@ -21,7 +21,7 @@ constexpr int title_lines = 20;
 
 /// "Job ID Raw" is jobidraw.
 std::string plain_name(std::string_view column) {
-  std::string out = in_small_letters(column);
+  std::string out = ascii_lower(column);
   std::erase_if(out, [](char c) { return c == ' ' || c == '_'; });
   return out;
 }

@@ -6,6 +6,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/table_reader.h"
+#include "daymark/base/text.h"
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/reconcile_power.h"
 #include "daymark/usage/telemetry_cells_internal.h"
@@ -40,7 +41,8 @@ bool is_power(std::string_view name) {
 Result<PowerColumns> columns_in(const Cells& first) {
   if (first.size() >= 2 && internal::read_time(first[0])) return PowerColumns{};
   std::vector<std::string> names;
-  std::ranges::transform(first, std::back_inserter(names), internal::in_small_letters);
+  std::ranges::transform(first, std::back_inserter(names),
+                         [](std::string_view name) { return ascii_lower(name); });
   const auto time = std::ranges::find_if(names, is_time);
   const auto watts = std::ranges::find_if(names, is_power);
   if (time == names.end() || watts == names.end()) return fail(errc::power_header);

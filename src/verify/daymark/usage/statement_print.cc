@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
+#include "daymark/base/text.h"
+#include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/statement_columns.h"
 
@@ -64,42 +66,41 @@ ordered_json items_json(const Items& items) {
   return out;
 }
 
-/// Names come from users: what would steer a terminal is taken out.
-std::string harmless(std::string text) {
-  std::ranges::replace_if(text, [](char c) { return (c >= 0 && c < ' ') || c == '\x7f'; }, '?');
-  return text;
-}
-
 /// For people: what an empty cell and `not_known` mean.
 std::string shown(const std::string& text) {
   if (text.empty()) return "(no job)";
-  return text == not_known ? "(unknown)" : harmless(text);
+  return text == not_known ? "(unknown)" : text;
 }
 
-std::string in_capitals(std::string_view name) {
-  std::string out(name);
-  std::ranges::transform(out, out.begin(), [](char c) { return static_cast<char>(c - 'a' + 'A'); });
-  return out;
+std::vector<std::string> with_sums(std::vector<std::string> cells, const ledger::Sums& use) {
+  cells.insert(cells.end(),
+               {fmt::format("{:.2f}", hours_of(use)), fmt::format("{:.3f}", kilowatt_hours_of(use)),
+                std::to_string(use.ops_low.value), std::to_string(use.ops_high.value)});
+  return cells;
 }
 
-/// The rows of a table from the head to the total, as far as they name what a line is of.
-std::vector<std::string> names_of(const Statement& statement) {
-  std::vector<std::string> out(statement.lines.size() + 2);
-  for (const StatementColumn& column : columns_asked(statement.options)) {
-    std::vector<std::string> cells{in_capitals(column.name)};
-    for (const StatementLine& line : statement.lines)
-      cells.push_back(shown(line.*column.text));
-    cells.emplace_back(out.back().empty() ? "total" : "");
-    const std::size_t width = std::ranges::max(cells, {}, &std::string::size).size();
-    for (std::size_t row = 0; row < out.size(); ++row)
-      out[row] += fmt::format("{:<{}}  ", cells[row], width);
+std::string usage_table(const Statement& statement) {
+  const auto groups = columns_asked(statement.options);
+  std::vector<TextColumn> columns(groups.size());
+  columns.insert(columns.end(),
+                 {{Align::right, 10}, {Align::right, 9}, {Align::right, 13}, {Align::right, 13}});
+  TextTable table(std::move(columns));
+  std::vector<std::string> cells(groups.size());
+  std::ranges::transform(groups, cells.begin(),
+                         [](const StatementColumn& group) { return ascii_upper(group.name); });
+  cells.insert(cells.end(), {"HOURS", "KWH", "TERA-OPS LOW", "HIGH"});
+  table.add_row(cells);
+  cells.resize(groups.size());
+  for (const StatementLine& line : statement.lines) {
+    std::ranges::transform(groups, cells.begin(), [&line](const StatementColumn& group) {
+      return shown(line.*group.text);
+    });
+    table.add_row(with_sums(cells, line.use));
   }
-  return out;
-}
-
-std::string figures(const ledger::Sums& use) {
-  return fmt::format("{:>10.2f} {:>10.3f} {:>14} {:>14}\n", hours_of(use), kilowatt_hours_of(use),
-                     use.ops_low.value, use.ops_high.value);
+  cells.assign(groups.size(), "");
+  if (!cells.empty()) cells.front() = "total";
+  table.add_row(with_sums(cells, statement.total));
+  return table.str();
 }
 
 std::string words_of(const ChipCoverage& chip) {
@@ -128,12 +129,12 @@ std::string words_of(const StatementRefusal& refusal) {
   const RefusedAttempt& what = refusal.what;
   std::string out = fmt::format("  {} {}: ", to_rfc3339(what.when), refusal.chip);
   if (what.device.empty()) return out + "no details are available for this attempt\n";
-  out += harmless(what.program);
-  if (!what.user.empty()) out += " run by " + harmless(what.user);
+  out += sanitise(what.program);
+  if (!what.user.empty()) out += " run by " + sanitise(what.user);
   if (what.process != 0) out += fmt::format(" (process {})", what.process);
   out += fmt::format(", device {}, ", what.device);
   out += what.times == 1 ? "once" : fmt::format("{} times", what.times);
-  if (!what.group.empty()) out += ", in cgroup " + harmless(what.group);
+  if (!what.group.empty()) out += ", in cgroup " + sanitise(what.group);
   return out + "\n";
 }
 
@@ -170,12 +171,7 @@ std::string to_json(const Statement& statement) {
 }
 
 std::string to_text(const Statement& statement) {
-  const std::vector<std::string> names = names_of(statement);
-  std::string out = names.front() + fmt::format("{:>10} {:>10} {:>14} {:>14}\n", "HOURS", "KWH",
-                                                "TERA-OPS LOW", "HIGH");
-  for (std::size_t row = 0; row < statement.lines.size(); ++row)
-    out += names[row + 1] + figures(statement.lines[row].use);
-  out += names.back() + figures(statement.total);
+  std::string out = usage_table(statement);
   for (const ChipCoverage& chip : statement.chips)
     out += words_of(chip);
   return out + refusals_text(statement);

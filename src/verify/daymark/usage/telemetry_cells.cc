@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "daymark/base/table_reader.h"
+#include "daymark/base/text.h"
 #include "daymark/usage/telemetry_cells_internal.h"
 
 namespace daymark::usage::internal {
@@ -111,14 +112,6 @@ std::optional<double> offset_seconds(std::string_view zone) {
 
 }  // namespace
 
-std::string in_small_letters(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return out;
-}
-
 double seconds_since_1970(double count) {
   constexpr double of_millis = 1e11;
   constexpr double of_micros = 1e14;
@@ -150,7 +143,7 @@ Cell read_number(std::string_view text, double unit_worth, bool comma) {
   const std::string_view unit = trimmed(rest);
   const std::optional<double> worth = unit.empty() ? unit_worth : worth_of(unit);
   if (number && worth && std::isfinite(*number)) return {CellKind::value, *number * *worth};
-  const bool is_absent = std::ranges::find(absent, in_small_letters(text)) != absent.end();
+  const bool is_absent = std::ranges::find(absent, ascii_lower(text)) != absent.end();
   return {is_absent ? CellKind::missing : CellKind::wrong};
 }
 

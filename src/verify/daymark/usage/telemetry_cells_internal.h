@@ -21,8 +21,6 @@ struct Cell {
 /// none for one that is unknown. An empty unit is 1.
 [[nodiscard]] std::optional<double> worth_of(std::string_view unit);
 
-[[nodiscard]] std::string in_small_letters(std::string_view text);
-
 /// "400.25 W", "97 %", "[N/A]". `unit_worth` is that of the column's header, for cells that bring
 /// no unit. With `comma` "400,25" is a number.
 [[nodiscard]] Cell read_number(std::string_view text, double unit_worth, bool comma);

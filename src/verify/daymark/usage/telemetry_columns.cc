@@ -3,6 +3,7 @@
 #include <string>
 
 #include "daymark/base/table_reader.h"
+#include "daymark/base/text.h"
 #include "daymark/usage/errors.h"
 #include "daymark/usage/telemetry.h"
 #include "daymark/usage/telemetry_cells_internal.h"
@@ -96,7 +97,7 @@ NamedColumn named(std::string_view cell) {
     out.unit = cell.substr(open + 1);
     out.unit = out.unit.substr(0, out.unit.find_first_of("])"));
   }
-  out.name = in_small_letters(trimmed(cell.substr(0, open)));
+  out.name = ascii_lower(trimmed(cell.substr(0, open)));
   std::ranges::replace(out.name, ' ', '_');
   return out;
 }
@@ -134,7 +135,7 @@ Result<void> check_own(const std::vector<std::string_view>& cells) {
 }  // namespace
 
 std::optional<NamedQuantity> quantity_named(std::string_view name) {
-  const auto* const found = std::ranges::find(names, in_small_letters(name), &ColumnName::name);
+  const auto* const found = std::ranges::find(names, ascii_lower(name), &ColumnName::name);
   if (found == names.end()) return std::nullopt;
   return NamedQuantity{found->quantity, found->worth};
 }

@@ -36,15 +36,15 @@ void ChipRecord::add_working(const Window& window, const Model& model) {
   const Similarity likeness = likeness_of(window.figures, model.runs, model.variety);
   ++of(answers_, decide(likeness, model.least));
   for (std::size_t i = 0; i < likeness.size(); ++i)
-    likeness_.at(i) += likeness.at(i);
+    similarity_.at(i) += likeness.at(i);
   memory_.add(window.figures.memory);
   tensor_.add(window.figures.tensor);
   if (window.figures.tensor) tensor_active_.add(window.tensor_active);
-  rhythm_seconds_.add(window.rhythm_seconds);
-  if (window.rhythm_seconds) ++with_rhythm_;
+  period_seconds_.add(window.rhythm_seconds);
+  if (window.rhythm_seconds) ++periodic_windows_;
 }
 
-/// The class of more than half of the working time.
+/// Chooses the class that covers more than half of the working time.
 void ChipRecord::choose(Verdict& out) const {
   const double idle = out.share.at(static_cast<std::size_t>(Workload::idle));
   if (idle > 1 - least_working) {
@@ -53,9 +53,9 @@ void ChipRecord::choose(Verdict& out) const {
     return;
   }
   if (working_windows_ == 0) return;
-  const auto* const likeliest = std::ranges::max_element(likeness_);
+  const auto* const likeliest = std::ranges::max_element(similarity_);
   out.confidence = *likeliest / working_windows_;
-  const auto place = static_cast<std::size_t>(likeliest - likeness_.begin());
+  const auto place = static_cast<std::size_t>(likeliest - similarity_.begin());
   if (answers_.at(place) > working_windows_ * at_least_half) out.workload = Workload{place};
 }
 
@@ -68,15 +68,15 @@ Verdict ChipRecord::verdict(const Model& model) const {
   return out;
 }
 
-std::vector<std::string> ChipRecord::figures_in_words(Workload workload) const {
+std::vector<std::string> ChipRecord::describe_features(Workload workload) const {
   std::vector<std::string> out;
   if (const auto active = tensor_active_.value())
     out.push_back(fmt::format("tensor pipes were active {} of the time", per_cent(*active)));
   if (const auto memory = memory_.value())
     out.push_back(fmt::format("memory was busy for {} of the GPU's busy time", per_cent(*memory)));
-  if (with_rhythm_ > working_windows_ * at_least_half) {
+  if (periodic_windows_ > working_windows_ * at_least_half) {
     out.push_back(
-        fmt::format("power fluctuates every {:.1f} s{}", *rhythm_seconds_.value(),
+        fmt::format("power fluctuates every {:.1f} s{}", *period_seconds_.value(),
                     workload == Workload::training ? ", which resembles training steps" : ""));
   }
   return out;
@@ -89,7 +89,7 @@ std::vector<std::string> ChipRecord::grounds(const Verdict& verdict, const Model
   if (contradicted_windows_ > 0)
     out.emplace_back("it drew working-level power at 0 % utilisation, so a sensor is stuck");
   if (working_windows_ == 0) return out;
-  std::ranges::move(figures_in_words(verdict.workload), std::back_inserter(out));
+  std::ranges::move(describe_features(verdict.workload), std::back_inserter(out));
   const KnownRun* const closest =
       closest_run({memory_.value(), tensor_.value()}, model.runs, model.variety);
   if (closest != nullptr)
@@ -99,8 +99,8 @@ std::vector<std::string> ChipRecord::grounds(const Verdict& verdict, const Model
         "tensor activity was not recorded, and without it inference looks like training");
   } else if (verdict.workload == Workload::undecided) {
     out.push_back(fmt::format("training {:.2f}, inference {:.2f}, other {:.2f}: too close to tell",
-                              likeness_[0] / working_windows_, likeness_[1] / working_windows_,
-                              likeness_[2] / working_windows_));
+                              similarity_[0] / working_windows_, similarity_[1] / working_windows_,
+                              similarity_[2] / working_windows_));
   }
   return out;
 }

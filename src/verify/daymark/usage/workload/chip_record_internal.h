@@ -1,4 +1,4 @@
-// What the windows of one chip add up to.
+// Accumulates the windows of one GPU into a verdict.
 #pragma once
 
 #include <optional>
@@ -28,9 +28,9 @@ class MeanOf {
   double count_ = 0;
 };
 
-/// Below this share of samples with a program the chip counts as idle.
+/// A GPU counts as idle if a program ran in less than this fraction of the samples.
 inline constexpr double least_working = 0.1;
-/// Below this a run begins or ends, or pauses: its figures say little.
+/// Below this fraction, a run is starting, ending or pausing, so its features are unreliable.
 inline constexpr double mostly_working = 0.5;
 
 class ChipRecord {
@@ -39,29 +39,29 @@ class ChipRecord {
 
   [[nodiscard]] Verdict verdict(const Model& model) const;
 
-  /// Windows in which a program ran.
+  /// The number of windows in which a program ran.
   [[nodiscard]] double working_windows() const { return working_windows_; }
 
-  /// Windows by their answer.
+  /// The number of windows in each class.
   [[nodiscard]] const Shares& answers() const { return answers_; }
 
  private:
   void add_working(const Window& window, const Model& model);
   void choose(Verdict& out) const;
   [[nodiscard]] std::vector<std::string> grounds(const Verdict& verdict, const Model& model) const;
-  [[nodiscard]] std::vector<std::string> figures_in_words(Workload workload) const;
+  [[nodiscard]] std::vector<std::string> describe_features(Workload workload) const;
 
   double windows_ = 0;
   double working_windows_ = 0;
   double contradicted_windows_ = 0;
   Shares answers_{};
-  Similarity likeness_{};  ///< summed over the working windows
+  Similarity similarity_{};  ///< Summed over the working windows.
   MeanOf working_;
   MeanOf memory_;
   MeanOf tensor_;
   MeanOf tensor_active_;
-  MeanOf rhythm_seconds_;
-  double with_rhythm_ = 0;
+  MeanOf period_seconds_;
+  double periodic_windows_ = 0;
 };
 
 }  // namespace daymark::workload::internal

@@ -1,8 +1,8 @@
-// What each chip of a recording was used for: training, inference, other computing or nothing, with
-// grounds in words.
+// Classifies each GPU in a recording as training, inference, other computing or idle, and explains
+// why.
 //
-// A class is a likeness to runs that a model knows. It is the host's telemetry, which a host can
-// forge and a workload can disguise: no class accuses anybody by itself.
+// A class only shows similarity to the runs in the model. A host can forge its telemetry and a
+// workload can disguise itself, so a class is not evidence of wrongdoing on its own.
 #pragma once
 
 #include <istream>
@@ -15,20 +15,20 @@
 
 namespace daymark::workload {
 
-/// One chip over a whole recording.
+/// The classification of one GPU over a whole recording.
 struct Verdict {
   unsigned gpu = 0;
-  /// What most of its working time was like; idle where it hardly worked.
+  /// The class of most of its working time, or `idle` if it hardly worked.
   Workload workload = Workload::undecided;
-  /// The mean probability of that class in the working time; of idle its share of the time; where
-  /// it is undecided, that of the likeliest class.
+  /// The mean probability of that class during the working time. For `idle` it is the idle fraction
+  /// of the time, and for `undecided` the probability of the most likely class.
   double confidence = 0;
-  Shares share{};  ///< of the time
+  Shares share{};  ///< Fraction of the time in each class.
   std::vector<std::string> grounds;
 };
 
-/// Takes samples as they come, those of one chip in order of time. Memory grows with the number of
-/// chips alone. Not thread-safe.
+/// Classifies a stream of samples. Each GPU's samples must be in time order. Memory use depends
+/// only on the number of GPUs. Not thread-safe.
 class Classifier {
  public:
   /// `model` must outlive the classifier.
@@ -43,7 +43,7 @@ class Classifier {
   /// Errors: errc::telemetry_order.
   [[nodiscard]] Result<void> add(const usage::Sample& sample);
 
-  /// A verdict for each chip, by number. Errors: errc::telemetry_empty.
+  /// Returns one verdict per GPU, ordered by GPU index. Errors: errc::telemetry_empty.
   [[nodiscard]] Result<std::vector<Verdict>> finish() &&;
 
  private:

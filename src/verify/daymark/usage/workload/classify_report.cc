@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/text_table.h"
 #include "daymark/usage/workload/classify.h"
 
 namespace daymark::workload {
@@ -38,8 +39,8 @@ std::string to_json(const std::vector<Verdict>& verdicts) {
 }
 
 std::string to_text(const std::vector<Verdict>& verdicts, const Model& model) {
-  std::string out =
-      fmt::format("{:>4}  {:<10} {:>10}  {}\n", "gpu", "class", "confidence", "share of the time");
+  TextTable table({{Align::right, 4}, {Align::left, 9}, {Align::right}});
+  table.add_row({"gpu", "class", "confidence", "share of the time"});
   for (const Verdict& verdict : verdicts) {
     std::string shares;
     for (std::size_t i = 0; i < verdict.share.size(); ++i) {
@@ -47,15 +48,16 @@ std::string to_text(const std::vector<Verdict>& verdicts, const Model& model) {
       shares += fmt::format("{}{} {:.0f} %", shares.empty() ? "" : ", ", name_of(Workload{i}),
                             verdict.share.at(i) * 100);
     }
-    out += fmt::format("{:>4}  {:<10} {:>10.2f}  {}\n", verdict.gpu, name_of(verdict.workload),
-                       verdict.confidence, shares);
+    table.add_row({std::to_string(verdict.gpu), std::string(name_of(verdict.workload)),
+                   fmt::format("{:.2f}", verdict.confidence), shares});
     for (const std::string& ground : verdict.grounds)
-      out += fmt::format("      {}\n", ground);
+      table.add_row({"", ground});
   }
-  return out + fmt::format(
-                   "A class shows similarity to {} known runs, based on the host's self-reported "
-                   "telemetry. On its own it is not evidence of wrongdoing.\n",
-                   model.runs.size());
+  return table.str() +
+         fmt::format(
+             "A class shows similarity to {} known runs, based on the host's self-reported "
+             "telemetry. On its own it is not evidence of wrongdoing.\n",
+             model.runs.size());
 }
 
 }  // namespace daymark::workload

@@ -20,7 +20,7 @@ namespace {
 constexpr std::string_view runs_header =
     "run,class,workload,chip,source,file,memory_to_busy,tensor_to_busy";
 
-/// Of what is there.
+/// Returns nothing for an empty list.
 std::optional<double> median(std::vector<double> values) {
   if (values.empty()) return std::nullopt;
   const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
@@ -91,7 +91,7 @@ Outcome<LabelledRun> read_run(const catalog::TableRow& row, const std::string& f
   return out;
 }
 
-/// All known runs but one.
+/// Returns all known runs except one.
 std::vector<KnownRun> others(const std::vector<LabelledRun>& runs, std::size_t left_out) {
   std::vector<KnownRun> out;
   for (std::size_t i = 0; i < runs.size(); ++i) {

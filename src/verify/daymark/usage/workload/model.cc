@@ -34,7 +34,7 @@ Result<double> number_within(const json& object, const char* name, double lowest
   return out >= lowest && out <= highest ? Result<double>(out) : malformed();
 }
 
-/// Null where it was not recorded.
+/// The field is null if the feature was not recorded.
 Result<std::optional<double>> figure_of(const json& run, const char* name) {
   DAYMARK_TRY(const json* const value, member(run, name));
   if (value->is_null()) return std::nullopt;
@@ -145,7 +145,7 @@ Result<Model> parse_model(std::string_view json_text) {
   const Result<json> read = daymark::internal::parse_json(json_text);
   if (!read) return malformed();
   Result<Model> out = model_of(*read);
-  // A member that is missing is as wrong as one that is out of range.
+  // A missing field gives the same error as a value out of range.
   return out ? std::move(out) : malformed();
 }
 

@@ -1,6 +1,5 @@
-// A model of workloads: runs whose class is known, with what their telemetry looked like, and how
-// often the model was wrong on runs that it had not seen. A file of JSON, as data/workload holds
-// it.
+// The classifier's model: the features of labelled runs, and the results of leave-one-out
+// cross-validation. It is stored as JSON, as in data/workload/model.json.
 #pragma once
 
 #include <array>
@@ -14,7 +13,7 @@
 
 namespace daymark::workload {
 
-/// The first three are told apart by a model.
+/// The model distinguishes the first three classes.
 enum class Workload : std::size_t { training, inference, other, idle, undecided };
 
 inline constexpr std::size_t learnt_workloads = 3;
@@ -22,41 +21,41 @@ inline constexpr std::size_t workload_count = 5;
 
 /// "training", "inference", "other", "idle", "undecided".
 [[nodiscard]] std::string_view name_of(Workload workload);
-/// None for another name.
+/// Returns nothing for an unknown name.
 [[nodiscard]] std::optional<Workload> workload_named(std::string_view name);
 
-/// Shares of each workload; they add up to 1.
+/// A fraction for each class. The fractions add up to 1.
 using Shares = std::array<double, workload_count>;
 
 /// A run whose class is known.
 struct KnownRun {
   std::string name;
   Workload workload = Workload::undecided;
-  std::string what;    ///< in words
-  std::string chip;    ///< in words
-  std::string source;  ///< who recorded and labelled it
+  std::string what;    ///< Free text.
+  std::string chip;    ///< Free text.
+  std::string source;  ///< Who recorded and labelled the run.
   Features figures;
 };
 
-/// How a model answers for a run that was left out of it.
+/// How a run is classified when it is left out of the model.
 struct UnseenRun {
   std::string name;
   Workload workload = Workload::undecided;
-  std::uint64_t windows = 0;  ///< in which a program ran
+  std::uint64_t windows = 0;  ///< Windows in which a program ran.
   Shares answers{};
 };
 
-/// How much runs of one class differ: stated, not learnt, for a few runs that happen to be alike
-/// say little of the next one.
+/// How much the runs of one class vary. These values are fixed and not learnt, because a few runs
+/// that happen to be similar say little about the next one.
 struct Variety {
-  double spread = 0.1;  ///< of a figure, between one run and the next
-  double unseen = 0.3;  ///< weight of runs that look like none known, in known runs
+  double spread = 0.1;  ///< Spread of a feature between runs.
+  double unseen = 0.3;  ///< Weight given to runs unlike any known run. A known run has weight 1.
 };
 
 struct Model {
   std::string date;  ///< YYYY-MM-DD
   Variety variety;
-  /// The least probability with which a class is named; below it the answer is undecided.
+  /// The minimum probability for naming a class. Below it, the result is `undecided`.
   double least = 0.75;
   std::vector<KnownRun> runs;
   std::vector<UnseenRun> unseen;

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t shortest = 12;
 
-/// For distances up to a third of the series; 1 at distance 0.
+/// Covers lags up to a third of the series. The value at lag 0 is 1.
 std::vector<double> autocorrelation(std::span<const double> series) {
   const auto count = static_cast<double>(series.size());
   const double mean = std::accumulate(series.begin(), series.end(), 0.0) / count;
@@ -35,7 +35,7 @@ std::vector<double> autocorrelation(std::span<const double> series) {
 std::optional<Periodicity> rhythm_of(std::span<const double> series) {
   if (series.size() < shortest) return std::nullopt;
   const std::vector<double> alike = autocorrelation(series);
-  // Neighbours are alike in any series: a swing has come back only behind the first dip.
+  // Adjacent samples are correlated in any series, so the peak must come after the first dip.
   const auto dip = std::ranges::find_if(alike, [](double value) { return value < 0; });
   if (dip == alike.end()) return std::nullopt;
   const auto peak = std::max_element(dip, alike.end());

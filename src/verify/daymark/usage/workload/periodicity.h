@@ -1,4 +1,4 @@
-// The rhythm of a series: how far apart its swings are, if they come back regularly.
+// Finds the period of a series that oscillates regularly.
 #pragma once
 
 #include <optional>
@@ -7,11 +7,11 @@
 namespace daymark::workload {
 
 struct Periodicity {
-  double period = 0;    ///< samples from one swing to the next
-  double strength = 0;  ///< autocorrelation at that distance: 1 repeats exactly
+  double period = 0;    ///< In samples.
+  double strength = 0;  ///< Autocorrelation at that lag. 1 means an exact repetition.
 };
 
-/// None for a series that is constant, or too short to hold three swings.
+/// Returns nothing if the series is constant or too short for three periods.
 [[nodiscard]] std::optional<Periodicity> rhythm_of(std::span<const double> series);
 
 }  // namespace daymark::workload

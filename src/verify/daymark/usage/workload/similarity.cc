@@ -9,14 +9,15 @@ namespace daymark::workload {
 
 namespace {
 
-/// Tensor pipes are hardly used by some and half of the time by others: the root evens that out.
-std::optional<double> even(std::optional<double> share) {
+/// Tensor activity ranges from almost none to half of the time. The square root evens out its
+/// spread.
+std::optional<double> square_root(std::optional<double> share) {
   return share ? std::optional(std::sqrt(*share)) : std::nullopt;
 }
 
-/// The figures on scales on which runs of one class lie about equally far apart.
+/// Scales the features so that the runs of a class have about the same spread in each.
 std::array<std::optional<double>, 2> scaled(const Features& figures) {
-  return {figures.memory, even(figures.tensor)};
+  return {figures.memory, square_root(figures.tensor)};
 }
 
 double normal(double distance, double spread) {
@@ -24,7 +25,7 @@ double normal(double distance, double spread) {
   return std::exp(-z * z / 2) / (spread * std::sqrt(2 * std::numbers::pi));
 }
 
-/// 0 where a figure is missing, or nothing is known of either.
+/// Returns 0 if the known run lacks one of the given features, or if no feature is given.
 double nearness_of(const std::array<std::optional<double>, 2>& of,
                    const std::array<std::optional<double>, 2>& known, const Variety& variety) {
   double out = of[0] || of[1] ? 1 : 0;
@@ -35,7 +36,7 @@ double nearness_of(const std::array<std::optional<double>, 2>& of,
   return out;
 }
 
-/// How often runs of a class show the value in place `figure`.
+/// The density of a class at `value` of the feature with the index `figure`.
 double density(double value, std::size_t figure, std::span<const KnownRun> runs,
                const Variety& variety, Workload workload) {
   double sum = variety.unseen;

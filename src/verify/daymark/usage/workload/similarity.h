@@ -1,9 +1,9 @@
-// Which class a window is like, by the runs that a model knows.
+// Classifies a window by its similarity to the runs in a model.
 //
-// Naive Bayes: each figure speaks for itself. How often a class shows a value is a sum of normal
-// curves, one about each known run, and a share for runs that look like none of these: far from all
-// of them no class is likelier than another. Nor is one without tensor activity: serving at light
-// load keeps memory as busy as training does.
+// The method is naive Bayes. The density of a feature in a class is a sum of normal distributions,
+// one around each known run, plus a constant for unknown kinds of run. Far from all known runs, all
+// classes are therefore equally likely. They are also equally likely if tensor activity was not
+// recorded, because inference at light load keeps memory as busy as training does.
 #pragma once
 
 #include <array>
@@ -13,17 +13,17 @@
 
 namespace daymark::workload {
 
-/// Probabilities of training, inference and other, all equally likely before; they add up to 1.
+/// The probabilities of training, inference and other, with equal priors. They add up to 1.
 using Similarity = std::array<double, learnt_workloads>;
 
 [[nodiscard]] Similarity likeness_of(const Features& figures, std::span<const KnownRun> runs,
                                      const Variety& variety);
 
-/// The run whose figures are nearest, of those that have all that are given; or null.
+/// Returns the nearest of the runs that have all the given features, or null if there is none.
 [[nodiscard]] const KnownRun* closest_run(const Features& figures, std::span<const KnownRun> runs,
                                           const Variety& variety);
 
-/// The likeliest class, or undecided where none has the least probability.
+/// Returns the most likely class, or `undecided` if its probability is below `least`.
 [[nodiscard]] Workload decide(const Similarity& likeness, double least);
 
 }  // namespace daymark::workload

@@ -8,14 +8,14 @@ namespace daymark::workload {
 
 namespace {
 
-/// No accelerator idles at this power.
+/// No GPU draws this much power when idle.
 constexpr double working_watts = 250;
 /// Enough for 30 seconds at 100 Hz.
 constexpr std::size_t watts_most = 3000;
-/// Below this swings are noise.
+/// A weaker autocorrelation is treated as noise.
 constexpr double least_strength = 0.8;
 
-/// A share of the time in which a program ran; sensors round.
+/// Returns a fraction of the time in which a program ran. It is capped at 1, because sensors round.
 std::optional<double> share_of(std::optional<double> part, std::optional<double> busy) {
   if (!part || !busy || *busy <= 0) return std::nullopt;
   return std::min(1.0, *part / *busy);

@@ -1,4 +1,5 @@
-// What one chip did in a span of time, in figures that don't depend on its model or power limit.
+// Summarises a GPU's telemetry in fixed time windows, using features that do not depend on its
+// model or power limit.
 #pragma once
 
 #include <optional>
@@ -8,37 +9,36 @@
 
 namespace daymark::workload {
 
-/// Length of a window.
 inline constexpr Millis window_length = seconds(30);
 
-/// What tells workloads apart. Both compare with the time in which any program ran.
+/// The features that distinguish workloads. Both are fractions of the time in which a program ran.
 struct Features {
-  std::optional<double> memory;  ///< time in which memory was read or written, as a share of it
-  std::optional<double> tensor;  ///< time in which the tensor pipes worked, as a share of it
+  std::optional<double> memory;  ///< Time in which memory was read or written.
+  std::optional<double> tensor;  ///< Time in which the tensor cores were active.
 };
 
 struct Window {
-  /// Share of the samples in which a program ran; none where that was not recorded.
+  /// The fraction of samples in which a program ran. Absent if utilisation was not recorded.
   std::optional<double> working;
-  /// Share of the samples with the power of work and no utilisation: a sensor is stuck.
+  /// The fraction of samples with high power but no utilisation, which indicates a stuck sensor.
   double contradicted = 0;
-  Features figures;  ///< of the samples in which a program ran
+  Features figures;  ///< Calculated from the samples in which a program ran.
   double tensor_active = 0;
-  /// Seconds between swings of the power, where these come back regularly.
+  /// The period of the power draw in seconds, if it oscillates regularly.
   std::optional<double> rhythm_seconds;
 };
 
-/// Cuts the samples of one chip, which come in order of time, into windows. Not thread-safe.
+/// Splits the samples of one GPU into windows. Samples must be in time order. Not thread-safe.
 class WindowMeter {
  public:
-  /// The window that the sample is the first one behind.
+  /// Returns the previous window if this sample starts a new one.
   [[nodiscard]] std::optional<Window> add(const usage::Sample& sample);
 
-  /// The last window, however short; none without a sample.
+  /// Returns the last window, however short it is, or nothing if it has no samples.
   [[nodiscard]] std::optional<Window> finish();
 
  private:
-  /// Sum and number of values that are there.
+  /// The sum and count of the values that are present.
   struct Mean {
     double sum = 0;
     double count = 0;
@@ -50,7 +50,7 @@ class WindowMeter {
   void take(const usage::Sample& sample);
   [[nodiscard]] std::optional<double> rhythm_seconds() const;
 
-  std::int64_t number_ = 0;  ///< of the window
+  std::int64_t number_ = 0;  ///< Index of the current window.
   Millis first_;
   Millis last_;
   double samples_ = 0;

@@ -1,0 +1,99 @@
+#include "daymark/usage/collected_usage.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "daymark/base/errors.h"
+#include "daymark/ledger/errors.h"
+#include "daymark/usage/ledger_checkpoints.h"
+#include "daymark/usage/record_file.h"
+
+namespace daymark::usage {
+
+Outcome<void> CollectedUsage::read_chip(AttestedRecords attested, const std::string& records_file) {
+  ChipRecords& chip = attested.chip;
+  DAYMARK_TRY(chip.records, read_intact_records(records_file));
+  if (chip.records.size() > chip.ledger.size.value) chip.records.resize(chip.ledger.size.value);
+  DAYMARK_TRY(const auto checkpoints, read_checkpoints(checkpoint_file_of(records_file)));
+  series.push_back(provable_series(attested, checkpoints));
+  chips.push_back(std::move(attested));
+  return {};
+}
+
+std::vector<ChipRecords> CollectedUsage::records() const {
+  std::vector<ChipRecords> out;
+  out.reserve(chips.size());
+  for (const AttestedRecords& chip : chips)
+    out.push_back(chip.chip);
+  return out;
+}
+
+const AttestedRecords* CollectedUsage::whole_month(std::size_t chip,
+                                                   const std::string& month) const {
+  const auto found = std::ranges::find_if(series[chip], [&](const AttestedRecords& part) {
+    return covers_month(part, month_named(month), chips[chip].chip.ledger);
+  });
+  return found == series[chip].end() ? nullptr : &*found;
+}
+
+Result<Statement> CollectedUsage::statement(const StatementOptions& options) const {
+  DAYMARK_TRY(Statement out, state_usage(records(), options, labels));
+  for (std::size_t i = 0; i < out.chips.size(); ++i) {
+    if (whole_month(i, options.month) == nullptr) continue;
+    out.chips[i].is_proven = out.chips[i].is_complete = true;
+  }
+  return out;
+}
+
+Outcome<std::vector<ShownRecords>> CollectedUsage::select(const RecordChoice& choice) const {
+  std::vector<ShownRecords> shown;
+  for (std::size_t i = 0; i < chips.size(); ++i) {
+    const auto choose = [&](const AttestedRecords& from) {
+      return choose_records(from, choice, labels);
+    };
+    ShownRecords chosen;
+    for (const AttestedRecords& part : series[i]) {
+      ShownRecords other = choose(part);
+      if (other.places.size() > chosen.places.size()) chosen = std::move(other);
+    }
+    if (chosen.places.size() < choose(chips[i]).places.size()) {
+      return refuse(errc::ledger_not_counted, chips[i].chip.name,
+                    "records next to the selected ones are missing or were changed");
+    }
+    if (chosen.places.empty()) continue;
+    shown.push_back(std::move(chosen));
+  }
+  return shown;
+}
+
+Result<Comparisons> CollectedUsage::compare_with(const Accounting& accounting,
+                                                 const std::string& month) const {
+  const std::vector<ChipRecords> all_records = records();
+  StatementOptions by_job{false, false, true, {}};
+  DAYMARK_TRY(Statement all, state_usage(all_records, by_job, labels));
+  by_job.month = month;
+  DAYMARK_TRY(const Statement in_month, state_usage(all_records, by_job, labels));
+  std::erase_if(all.lines, [&](const StatementLine& line) {
+    return !accounting.jobs.contains(slurm_job_of(line.job)) &&
+           std::ranges::find(in_month.lines, line.job, &StatementLine::job) == in_month.lines.end();
+  });
+  return compare_jobs(all, accounting);
+}
+
+Outcome<JobLabels> read_all_labels(const std::string& installation_file, const LabelFiles& files) {
+  DAYMARK_TRY(JobLabels out, read_job_labels(installation_file));
+  if (!files.labels.empty()) {
+    std::error_code ignored;
+    if (!std::filesystem::exists(files.labels, ignored))
+      return refuse(errc::file_not_opened, files.labels);
+    DAYMARK_TRY(JobLabels more, read_job_labels(files.labels));
+    out.merge(more);
+  }
+  if (!files.sacct.empty()) {
+    DAYMARK_TRY(const Accounting accounting, read_sacct(files.sacct));
+    complete_labels(accounting, out);
+  }
+  return out;
+}
+
+}  // namespace daymark::usage

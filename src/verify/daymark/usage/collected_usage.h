@@ -1,0 +1,56 @@
+// The signed usage records of all GPUs of one installation, from which reports and proofs are made.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "daymark/usage/accounting.h"
+#include "daymark/usage/disclosure_choice.h"
+#include "daymark/usage/reconcile.h"
+
+namespace daymark::usage {
+
+struct CollectedUsage {
+  std::vector<AttestedRecords> chips;
+  /// The unbroken series of records of each GPU. There is one series unless records were lost.
+  std::vector<std::vector<AttestedRecords>> series;
+  JobLabels labels;
+
+  /// Adds a GPU that has just signed its ledger, and reads its records and checkpoints. Records
+  /// that the signature does not cover yet are left out. Errors: those of reading the files.
+  [[nodiscard]] Outcome<void> read_chip(AttestedRecords attested, const std::string& records_file);
+
+  /// Returns a copy of the records of all GPUs.
+  [[nodiscard]] std::vector<ChipRecords> records() const;
+
+  /// Returns the series that contains all of a GPU's records of the month, or null if one of them
+  /// is lost. An empty month means all months.
+  [[nodiscard]] const AttestedRecords* whole_month(std::size_t chip,
+                                                   const std::string& month) const;
+
+  /// Like state_usage(), but a GPU also counts as proven if it lost records only in other months.
+  [[nodiscard]] Result<Statement> statement(const StatementOptions& options) const;
+
+  /// Selects records for a proof, and omits GPUs that have none. The result points into this
+  /// object. Errors: errc::ledger_not_counted if no series contains all of a GPU's selected
+  /// records.
+  [[nodiscard]] Outcome<std::vector<ShownRecords>> select(const RecordChoice& choice) const;
+
+  /// Compares whole jobs with Slurm's accounting, even if they span several months. A job that the
+  /// accounting lacks is reported only if it ran in `month`. Errors: errc::ledger_overflow.
+  [[nodiscard]] Result<Comparisons> compare_with(const Accounting& accounting,
+                                                 const std::string& month) const;
+};
+
+/// Optional sources of job labels. An empty path is skipped.
+struct LabelFiles {
+  std::string labels;
+  std::string sacct;
+};
+
+/// Reads the installation's labels and adds those from `files`. Errors: errc::file_not_opened if
+/// `files.labels` does not exist, and those of read_job_labels() and read_sacct().
+[[nodiscard]] Outcome<JobLabels> read_all_labels(const std::string& installation_file,
+                                                 const LabelFiles& files);
+
+}  // namespace daymark::usage

@@ -1,0 +1,26 @@
+// Compares the GPUs that signed a usage proof with the GPUs that the verifier trusts.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "daymark/usage/disclosure.h"
+
+namespace daymark::usage {
+
+struct SignerComparison {
+  bool all_trusted = false;  ///< Every GPU that signed is in the trusted list.
+  std::vector<std::string>
+      missing;  ///< Trusted chip IDs that are not in the proof, in hexadecimal.
+};
+
+[[nodiscard]] SignerComparison compare_signers(const UsageProof& proof,
+                                               std::span<const ChipId> trusted);
+
+/// Lists the signers. The last line begins with "verified" if they are all trusted, and otherwise
+/// with "consistent".
+[[nodiscard]] std::string verification_text(const UsageProof& proof, const Statement& statement,
+                                            const SignerComparison& signers);
+
+}  // namespace daymark::usage
