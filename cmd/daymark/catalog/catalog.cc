@@ -5,7 +5,7 @@
 #include "common/answer_printer.h"
 #include "common/commands.h"
 #include "common/data_files.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 #include <fmt/format.h>
 
 #include "daymark/base/text_table.h"

@@ -4,7 +4,7 @@
 #include "catalog/subcommands.h"
 #include "common/answer_printer.h"
 #include "common/data_files.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

@@ -3,7 +3,7 @@
 #include "catalog/phrases.h"
 #include "common/answer_printer.h"
 #include "common/data_files.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/catalog/rule_judge.h"

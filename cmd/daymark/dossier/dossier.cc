@@ -3,7 +3,7 @@
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "dossier/phrases.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 
 #include "daymark/base/file.h"
 #include "daymark/dossier/answers.h"

@@ -3,7 +3,7 @@
 
 #include "stocktake/phrases.h"
 #include "stocktake/subcommands.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 #include <fmt/format.h>
 
 #include "daymark/audit/inspection/answer_report.h"

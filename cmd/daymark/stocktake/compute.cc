@@ -6,7 +6,7 @@
 #include "common/data_files.h"
 #include "stocktake/phrases.h"
 #include "stocktake/subcommands.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

@@ -3,7 +3,7 @@
 
 #include "common/arguments.h"
 #include "stocktake/subcommands.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -6,7 +6,7 @@
 #include "common/arguments.h"
 #include "stocktake/phrases.h"
 #include "stocktake/subcommands.h"
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

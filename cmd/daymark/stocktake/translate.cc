@@ -1,4 +1,4 @@
-#include "stocktake/words.h"
+#include "stocktake/translate.h"
 
 #include <array>
 #include <utility>
