@@ -7,6 +7,10 @@
 #include "daymark/bundle/verify.h"
 #include "daymark/geo/errors.h"
 #include "daymark/geo/lat_lon.h"
+#include "daymark/outflow/record.h"
+
+// This header, its namespace, its type and its CMake target all have new names since their release.
+static_assert(sizeof(daymark::outflow::Way) > 0);
 
 int main(int count, char** arguments) {
   if (count != 4) return 2;
