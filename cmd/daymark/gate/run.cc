@@ -132,7 +132,9 @@ class GatedRun {
 
   void report(const gate::GateNote& what) const {
     append_line(options_.log_file, note_line(what));
-    if (what.subject.empty() || options_.pass_status) return;
+    if (options_.pass_status) return;
+    if (what.event == gate::GateEvent::resumed) session_.log("resumed");
+    if (what.event != gate::GateEvent::paused) return;
     const Failure why(what.reason, what.subject, what.detail);
     session_.log(fmt::format("{}: {} {}", gate::name_of(what.event),
                              describe(why, session_.language()),

@@ -16,7 +16,7 @@ struct StopPolicy {
   std::optional<Millis> kill_after{};  ///< Kills the job this long after the drain time.
 };
 
-/// How far the sequence has advanced. `asked` is the drain time.
+/// How far the sequence has advanced. A job is in the stage `asked` until its drain time is over.
 enum class StopStage : std::uint8_t { none, asked, frozen, killed };
 
 /// The stage that is due when the job has been without a permit for `elapsed`.

@@ -19,8 +19,9 @@ namespace daymark::kubernetes {
 struct ReviewRules {
   AcceleratorNames names = AcceleratorNames();
   std::vector<std::string> exempt = {};  ///< namespaces, besides kube-system
+  /// Required. Fails if the job must be refused.
   gate::JobCheck ask;
-  /// Optional. Fails if GPUs in observe-only mode would refuse the job.
+  /// Optional. Fails if GPUs in observe-only mode would refuse the job, which adds a warning.
   gate::JobCheck foresee = {};
   /// Fetches the object at an API path, because a request to scale a Deployment does not include
   /// its pod template. If this is empty, the pods are checked as they are created.
