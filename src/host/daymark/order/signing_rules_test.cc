@@ -96,7 +96,9 @@ TEST(SigningRules, NarrowOnlyTheTermsThatTheyName) {
     Leaf leaf = lawful_licence();
     change(leaf);
     const std::string_view term = unnamed_term(leaf, rules(more), nullptr, {1000});
-    if (term != "start") EXPECT_EQ(unnamed_term(leaf, rules(more), &leaf, {1000}), "");
+    if (term != "start") {
+      EXPECT_EQ(unnamed_term(leaf, rules(more), &leaf, {1000}), "");
+    }
     return term;
   };
   const auto level = [](Leaf& leaf) { leaf.level_least = 4; };
