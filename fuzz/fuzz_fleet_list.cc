@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "daymark/inventory/census/inventory_print.h"
 #include "daymark/inventory/census/baseline.h"
+#include "daymark/inventory/census/inventory_print.h"
 #include "daymark/inventory/census/list_file.h"
 #include "daymark/inventory/census/read_list.h"
 

@@ -4,11 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/base/bytes.h"
-#include "daymark/base/json_internal.h"
 #include "daymark/audit/serving/server_command.h"
 #include "daymark/audit/serving/triton_responses.h"
 #include "daymark/audit/serving/vllm_responses.h"
+#include "daymark/base/bytes.h"
+#include "daymark/base/json_internal.h"
 
 namespace {
 

@@ -1,4 +1,5 @@
 # The library of all shell tests. A test sets `work` to its temporary directory, sources this file, and ends with `finish`.
+# shellcheck shell=bash disable=SC2154
 passed=0
 failed=0
 pass() { passed=$((passed + 1)); }

@@ -56,7 +56,7 @@ policy nowhere.json '"zone": {"countries": ["QQ"]}'
 json 3 '.error.name == "country_unknown"' seal "$work/data" --policy "$work/nowhere.json" --out "$work/x.sealed"
 json 2 '.error.text | test("--policy")' seal "$work/data"
 json 2 '.error.name == "usage_wrong"' unseal "$work/data.sealed"
-check "nothing is left of them" test ! -e "$work/x.sealed" -a ! -e "$work/x.key" -a -z "$(ls "$work" | grep part)"
+check "nothing is left of them" test ! -e "$work/x.sealed" -a ! -e "$work/x.key" -a -z "$(find "$work" -maxdepth 1 -name '*part*')"
 
 # Asked, released, opened, once.
 asked() { dm unseal --request "$work/data.sealed" --out "$work/$1.request"; }

@@ -59,9 +59,12 @@ class Database:
         for pid in self._sql(host, "postgres", "select pid from pg_stat_replication").split():
             os.kill(int(pid), signal.SIGSTOP)
         position = int(self._sql(host, "postgres", *[SWITCH_WAL] * 2, "select pg_current_wal_lsn() - '0/0'").split()[-1])
-        status = Server(address(host), 2379)
-        wait_for("Patroni to record the position", lambda: json.loads(
-            status.ask("/v2/keys/service/daymark/status").json()["node"]["value"])["optime"] >= position)
+
+        def recorded() -> int:
+            status = Server(address(host), 2379).ask("/v2/keys/service/daymark/status").json()
+            return int(json.loads(status["node"]["value"])["optime"])
+
+        wait_for("Patroni to record the position", lambda: recorded() >= position)
 
     def fill_disk(self, host: int) -> None:
         with (self._disk(host) / "ballast").open("ab", buffering=0) as ballast:

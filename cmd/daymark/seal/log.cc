@@ -53,7 +53,7 @@ nlohmann::ordered_json json_of_log(const ReleaseLog& log, Language language) {
 }
 
 std::string text_of_log(const ReleaseLog& log) {
-  std::string out = fmt::format("sealed data {}\n", to_hex(log.sealed.id));
+  const std::string out = fmt::format("sealed data {}\n", to_hex(log.sealed.id));
   if (log.entries.empty()) return out + "No requests have been answered yet.\n";
   TextTable table({{Align::right, 5}});
   for (const sealing::LogEntry& entry : log.entries)

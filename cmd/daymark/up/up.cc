@@ -17,6 +17,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/log.h"
+#include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/signals.h"
@@ -27,7 +28,6 @@
 #include "daymark/node/installation/lifecycle.h"
 #include "daymark/os/proc_fs.h"
 #include "daymark/tlog/log_disk.h"
-#include "daymark/base/temporary_directory.h"
 
 namespace daymark::cli {
 

@@ -34,7 +34,7 @@ Outcome<Grant> issue_credential(GrantSource& grants, const GrantScope& scope,
   DAYMARK_TRY(const Digest hash, credential_hash(credential));
   // The file is written first, so that no credential is granted that nobody has.
   DAYMARK_CHECK(write_new_file(file, bytes_of(credential + "\n"), FileMode::secret));
-  const Grant granted{scope, hash, now};
+  Grant granted{scope, hash, now};
   DAYMARK_CHECK(grants.add(granted));
   return granted;
 }

@@ -33,7 +33,7 @@ TEST(RateLimiter, AFullBucketGainsNothing) {
   ManualClock clock;
   RateLimiter limiter({.per_second = 1000, .burst = 2}, clock);
   EXPECT_EQ(limiter.take("a").value, 0);
-  clock.advance(hours(24 * 365 * 100));
+  clock.advance(days(36'500));
   EXPECT_EQ(limiter.take("a").value, 0);
   EXPECT_EQ(limiter.take("a").value, 0);
   EXPECT_GT(limiter.take("a").value, 0);

@@ -26,6 +26,7 @@ class ManualClock final : public Clock {
 
   /// Moves both the wall clock and the monotonic clock.
   void advance(Millis span) { elapsed_ += span.value; }
+
   void set(UnixMillis time) { elapsed_ += time.value - reading(); }
 
   /// Makes the wall clock wrong by `skew`, as setting a machine's date does. tick() is unaffected.

@@ -11,7 +11,7 @@ constexpr std::size_t sets_shown = 12;
 
 struct Unit {
   std::int64_t seconds = 0;
-  Phrase name;
+  const Phrase name;
 };
 
 constexpr std::array<Unit, 4> units = {{{86'400, phrase::unit_days},

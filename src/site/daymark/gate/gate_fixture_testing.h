@@ -97,6 +97,7 @@ class GateTest : public ::testing::Test {
 
   [[nodiscard]] std::vector<std::string> events() const {
     std::vector<std::string> out;
+    out.reserve(notes.size());
     for (const GateNote& note : notes)
       out.emplace_back(name_of(note.event));
     return out;

@@ -259,9 +259,10 @@ net::HttpResponse Service::Core::health() const {
 
 std::string Service::Core::metrics() const {
   std::vector<ChipMetrics> seen;
-  for (std::size_t i = 0; i < chips.size(); ++i)
+  for (std::size_t i = 0; i < chips.size(); ++i) {
     if (!options.chips[i].is_simulated())
       seen.push_back({chips[i]->name(), metering.last_reading(i)});
+  }
   const std::lock_guard guard(mutex);
   return accelerator_metrics(seen, host) + agents_page;
 }

@@ -29,9 +29,9 @@ std::string_view line_after(std::string_view text, std::string_view prefix) {
 template <class Number>
 std::optional<Number> whole_number(std::string_view text, int base = 10) {
   Number out{};
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, out, base);
-  return error == std::errc() && stop == end ? std::optional(out) : std::nullopt;
+  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), out, base);
+  return error == std::errc() && stop == text.data() + text.size() ? std::optional(out)
+                                                                   : std::nullopt;
 }
 
 std::string link_target(const std::string& path) {

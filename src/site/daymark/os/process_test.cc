@@ -73,7 +73,7 @@ TEST(Process, KillsWhatTheChildLeavesInItsGroupOnRequest) {
 }
 
 TEST(Process, AStopRequestTerminatesTheChild) {
-  std::stop_source stop;
+  const std::stop_source stop;
   stop.request_stop();
   EXPECT_EQ(started({{"/bin/sleep", "60"}}).wait(stop.get_token()), 128 + SIGTERM);
 }

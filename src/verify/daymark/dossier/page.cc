@@ -41,9 +41,10 @@ std::string trust_html(const Trust& trust) {
 
 std::string facts_html(const Dossier& dossier) {
   std::string out = "<dl>" + sources_html(dossier.form);
-  if (!dossier.place.empty())
+  if (!dossier.place.empty()) {
     out += fmt::format("<dt>{}</dt><dd>{}</dd>", translated_html(phrase::location_label),
                        escape(dossier.place));
+  }
   return out + trust_html(dossier.trust) + "</dl>\n";
 }
 

@@ -18,9 +18,10 @@ std::string figure(const Translated& title, const std::string& svg, const std::s
 
 std::string mark_list(const std::vector<Mark>& marks) {
   std::string out = R"(<figcaption><ol class="marks">)";
-  for (const Mark& mark : marks)
+  for (const Mark& mark : marks) {
     out += fmt::format("<li>{} {}</li>", to_rfc3339(mark.time).substr(5, 11),
                        translated_html(mark.label));
+  }
   return out + "</ol></figcaption>";
 }
 

@@ -62,7 +62,7 @@ std::string heading_cells(std::string_view attributes, std::initializer_list<Phr
 
 std::string Page::render(std::string_view body_html) const {
   const std::string_view tag = language_tag(language);
-  std::string out = fmt::format(
+  const std::string out = fmt::format(
       "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\">{}"
       "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">"
       "<title>{}</title><style>{}</style></head>\n",

@@ -143,17 +143,19 @@ std::string to_json(const ThreatReport& report) {
 std::string to_text(const ThreatReport& report) {
   TextTable honest({{Align::left, 41}});
   honest.add_line("\nFalse alerts for honest GPUs:");
-  for (const FalseAlarm& alarm : report.alarms)
+  for (const FalseAlarm& alarm : report.alarms) {
     honest.add_row(
         {alarm.sign, fmt::format("{} of {}", share_words(alarm.chips), alarm.chips.tries)});
+  }
   honest.add_line("\nCost to honest operators:");
   for (const HonestCost& cost : report.costs)
     honest.add_row({cost.run, cost_text(cost)});
   TextTable skipped;
   skipped.add_line("\nNot simulated:");
-  for (const UnsimulatedThreat& threat : report.unplayed)
+  for (const UnsimulatedThreat& threat : report.unplayed) {
     skipped.add_row(
         {threat.threat, fmt::format("{}: {} ({})", threat.attack, threat.reason, threat.test)});
+  }
   return summary_words(report) + "\n\n" + attacks_text(report) + honest.str() + skipped.str();
 }
 

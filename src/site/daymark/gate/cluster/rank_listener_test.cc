@@ -50,15 +50,10 @@ class RankListenerTest : public ::testing::Test {
     serving = std::jthread([this] { listener->run(); });
   }
 
-  ~RankListenerTest() override {
+  void TearDown() override {
     listener->stop();
     serving.join();
   }
-
-  RankListenerTest(const RankListenerTest&) = delete;
-  RankListenerTest& operator=(const RankListenerTest&) = delete;
-  RankListenerTest(RankListenerTest&&) = delete;
-  RankListenerTest& operator=(RankListenerTest&&) = delete;
 
   Outcome<void> take(const std::string& job, const HostRanks& ranks) {
     const std::lock_guard lock(mutex);

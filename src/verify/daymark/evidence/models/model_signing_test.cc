@@ -1,5 +1,6 @@
 #include "daymark/evidence/models/model_signing.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include <gtest/gtest.h>

@@ -84,7 +84,7 @@ std::string attribute_of(const X509_NAME* name, const char* oid) {
       ASN1_STRING_to_UTF8(&raw, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at)));
   const BytesOwner owner(raw);
   if (size <= 0 || static_cast<std::size_t>(size) > attribute_size_max) return {};
-  std::string out(raw, raw + size);
+  const std::string out(raw, raw + size);
   return is_printable_ascii(out) ? out : std::string();
 }
 

@@ -73,6 +73,7 @@ class CensusPage {
   [[nodiscard]] std::string hosts() const {
     if (census_.silent_hosts.empty()) return {};
     std::vector<std::string> items;
+    items.reserve(census_.silent_hosts.size());
     for (const SilentHost& host : census_.silent_hosts)
       items.push_back(phrase::host_words.format(language_, host.name, host.count));
     return report::heading_html(say(phrase::hosts_title)) + report::list_html(items);
@@ -90,9 +91,10 @@ class CensusPage {
         language_);
     std::string out =
         report::heading_html(say(phrase::chips_title)) + report::table_html(head, rows);
-    if (count > page_rows_max)
+    if (count > page_rows_max) {
       out += "<p class=\"note\">" + phrase::rest_words.format(language_, count - page_rows_max) +
              "</p>\n";
+    }
     return out;
   }
 

@@ -5,8 +5,8 @@
 
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
-#include "daymark/inventory/compute/errors.h"
 #include "daymark/crypto/ports.h"
+#include "daymark/inventory/compute/errors.h"
 
 namespace daymark::compute {
 

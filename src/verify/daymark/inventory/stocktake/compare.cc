@@ -61,9 +61,10 @@ struct InventoryComparison::State {
     checked_answers.resize(first + waiting.size());
     std::atomic<std::size_t> next{0};
     const auto run = [&] {
-      for (std::size_t i = next++; i < waiting.size(); i = next++)
+      for (std::size_t i = next++; i < waiting.size(); i = next++) {
         checked_answers[first + i] =
             internal::check_answer(context, waiting[i].file, waiting[i].content);
+      }
     };
     {
       const std::size_t cores = std::max(1U, std::thread::hardware_concurrency());

@@ -52,6 +52,7 @@ TEST_F(CompareFiles, RecognisesAnswersByContentOrExtension) {
   EXPECT_EQ(testing::find(result, "A1").standing, GpuStatus::present);
   EXPECT_EQ(testing::find(result, "A2").standing, GpuStatus::missing);
   std::vector<std::string> files;
+  files.reserve(result.hosts.size());
   for (const HostResult& host : result.hosts)
     files.push_back(host.file);
   EXPECT_THAT(files, ::testing::UnorderedElementsAre("broken.answer", "renamed.bin"));

@@ -194,6 +194,7 @@ class PageWriter {
 
   [[nodiscard]] std::string levels() const {
     std::vector<std::string> items;
+    items.reserve(level_words.size());
     for (const Phrase& level : level_words)
       items.push_back(say(level));
     return heading(phrase::levels_title) + report::list_html(items);
