@@ -26,6 +26,16 @@
 // function, which the library does not export.
 asm(".weak _ZNSt10filesystem7__cxx114path5_List4typeENS1_5_TypeE");
 
+// The JSON library would otherwise instantiate some thirty functions for each length of a literal.
+template <std::size_t size>
+struct nlohmann::adl_serializer<char[size]> {  // NOLINT(*-avoid-c-arrays)
+
+  template <class Json>
+  static void to_json(Json& json, const char* text) {
+    json = std::string(text);
+  }
+};
+
 namespace daymark::pch_instances {
 
 template <class Json, class Value>

@@ -43,10 +43,18 @@ void use_integers(Integers... values) {
   (use_assertions(*rc::gen::inRange(values, *rc::gen::arbitrary<Integers>())), ...);
 }
 
+/// A comparison with a string literal is a separate instance for each length.
+template <std::size_t... sizes>
+void use_literals(std::index_sequence<sizes...>) {
+  const auto compare = [](const auto& literal) { EXPECT_EQ(std::string(), literal); };
+  (compare(std::type_identity_t<const char[sizes + 1]>{}), ...);  // NOLINT(*-avoid-c-arrays)
+}
+
 /// Instantiates the assertions and generators that most tests use; see pch_instances.h.
 inline void use_test_libraries(const nlohmann::json& json) {
   use_integers(1, 1U, 1L, 1UL, Byte());
   use_assertions(1.0);
+  use_literals(std::make_index_sequence<28>());
   use_assertions(std::string_view());
   use_assertions(*rc::gen::arbitrary<std::string>());
   const auto bytes = *rc::gen::arbitrary<std::vector<Byte>>();
