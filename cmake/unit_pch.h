@@ -25,6 +25,8 @@
 #include "daymark/tlog/tree.h"
 
 #ifdef DAYMARK_PCH_CODEGEN
+#include <regex>
+
 namespace daymark::pch_instances {
 
 template <class T>
@@ -54,6 +56,8 @@ void use_literals(std::index_sequence<sizes...>) {
 inline void use_test_libraries(const nlohmann::json& json) {
   use_integers(1, 1U, 1L, 1UL, Byte());
   use_assertions(1.0);
+  const std::string text;
+  EXPECT_TRUE(std::regex_search(text, std::regex("")) || std::regex_match(text, std::regex(text)));
   use_literals(std::make_index_sequence<28>());
   use_assertions(std::string_view());
   use_assertions(*rc::gen::arbitrary<std::string>());
