@@ -27,8 +27,8 @@
 asm(".weak _ZNSt10filesystem7__cxx114path5_List4typeENS1_5_TypeE");
 
 // The JSON library would otherwise instantiate some thirty functions for each length of a literal.
-template <std::size_t size>
-struct nlohmann::adl_serializer<char[size]> {  // NOLINT(*-avoid-c-arrays)
+template <std::size_t N>
+struct nlohmann::adl_serializer<char[N]> {  // NOLINT(*-avoid-c-arrays)
 
   template <class Json>
   static void to_json(Json& json, const char* text) {

@@ -46,10 +46,10 @@ void use_integers(Integers... values) {
 }
 
 /// A comparison with a string literal is a separate instance for each length.
-template <std::size_t... sizes>
-void use_literals(std::index_sequence<sizes...>) {
+template <std::size_t... N>
+void use_literals(std::index_sequence<N...>) {
   const auto compare = [](const auto& literal) { EXPECT_EQ(std::string(), literal); };
-  (compare(std::type_identity_t<const char[sizes + 1]>{}), ...);  // NOLINT(*-avoid-c-arrays)
+  (compare(std::type_identity_t<const char[N + 1]>{}), ...);  // NOLINT(*-avoid-c-arrays)
 }
 
 /// Instantiates the assertions and generators that most tests use; see pch_instances.h.

@@ -1,6 +1,7 @@
 // Verifies a bundle by the C++ libraries, and reads a place: consumer BUNDLE FINGERPRINT PLACE
 #include <cstdio>
 #include <string>
+#include <type_traits>
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -10,7 +11,7 @@
 #include "daymark/outflow/record.h"
 
 // This header, its namespace, its type and its CMake target all have new names since their release.
-static_assert(sizeof(daymark::outflow::Way) > 0);
+static_assert(std::is_enum_v<daymark::outflow::Way>);
 
 int main(int count, char** arguments) {
   if (count != 4) return 2;
