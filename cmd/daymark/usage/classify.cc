@@ -40,10 +40,9 @@ std::string cross_validation_table(const workload::Model& model) {
     std::vector<std::string> predictions;
     for (std::size_t i = 0; i < run.answers.size(); ++i) {
       const double share = run.answers.at(i);
-      if (share > 0) {
-        predictions.push_back(
-            fmt::format("{} {:.1f} %", name_of(workload::Workload{i}), share * 100));
-      }
+      if (share <= 0) continue;
+      predictions.push_back(
+          fmt::format("{} {:.1f} %", name_of(workload::Workload{i}), share * 100));
     }
     table.add_row({run.name, std::string(name_of(run.workload)), std::to_string(run.windows),
                    fmt::to_string(fmt::join(predictions, " "))});
