@@ -80,10 +80,12 @@ TEST_F(ChildTest, APausedProgramDoesNothing) {
 }
 
 TEST_F(ChildTest, ADescendantInAnotherSessionIsSignalledAndFrozenToo) {
-  // The worker ends by itself once the directory is gone, because the gate does not kill it.
+  // The gate does not kill the worker, and CTest waits for every process that shares its output.
+  // The worker therefore gets other output, and exits when its script is deleted.
   workshop.write("worker",
-                 "cd $1; trap 'touch saved' USR1; while echo >>beats; do sleep 0.005; done");
-  Child child = start("setsid /bin/sh $D/worker $D 2>/dev/null & wait");
+                 "cd $1; trap 'touch saved' USR1; "
+                 "while [ -e worker ]; do echo >>beats; sleep 0.005; done");
+  Child child = start("setsid /bin/sh $D/worker $D >/dev/null 2>&1 & wait");
   ASSERT_TRUE(workshop.wait_for("beats"));
   child.ask_checkpoint();
   EXPECT_TRUE(workshop.wait_for("saved"));

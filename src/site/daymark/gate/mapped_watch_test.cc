@@ -92,7 +92,7 @@ class MappedWatchTest : public ::testing::Test {
 };
 
 /// A child of the job, in its own process group, maps unapproved code.
-constexpr const char* starts_stranger = "setsid $D/stranger 5 & wait";
+constexpr const char* starts_stranger = "setsid $D/stranger 5 >/dev/null 2>&1 & wait";
 
 TEST_F(MappedWatchTest, WhatNoListApprovesIsNotedOnce) {
   start(starts_stranger);
