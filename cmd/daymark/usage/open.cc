@@ -67,24 +67,6 @@ Outcome<std::vector<ChipId>> trusted_chips(const std::vector<std::string>& argum
   return out;
 }
 
-/// Usage is at best "reported", because the host's software holds the GPU's key and does the
-/// counting.
-evidence::Basis basis_of_usage(const usage::UsageProof& proof, const usage::Statement& statement,
-                               const usage::SignerComparison& signers) {
-  using evidence::Basis;
-  Basis out = Basis::not_shown().repeated(signers.missing.size());
-  for (std::size_t i = 0; i < proof.chips.size(); ++i) {
-    const Basis one =
-        Basis::reported(evidence::Source::host, proof.chips[i].level, proof.chips[i].as_of);
-    if (statement.chips[i].up_to) {
-      out += Basis::not_shown();
-    } else {
-      out += signers.all_trusted ? one : one.untrusted();
-    }
-  }
-  return out;
-}
-
 std::string usage_topic(const usage::Statement& statement, Language language) {
   if (!std::ranges::all_of(statement.chips, &usage::ChipCoverage::is_complete))
     return usage_phrase::partial_usage.format(language);
@@ -98,7 +80,7 @@ void print_checked(const usage::UsageProof& proof, const usage::Statement& state
   auto json = nlohmann::ordered_json::parse(usage::to_json(statement));
   json["result"] = signers.all_trusted ? "verified" : "consistent";
   json["missing"] = signers.missing;
-  const evidence::Basis basis = basis_of_usage(proof, statement, signers);
+  const evidence::Basis basis = usage::basis_of(proof, statement, signers);
   const Language language = session.language();
   const std::string summary =
       describe(basis, usage_topic(statement, language), language) + evidence::full_stop(language);

@@ -5,6 +5,6 @@ daymark_library(usage
     statement_columns.cc statement_month.cc statement_tally.cc
   TESTS collected_usage_test.cc proof_signers_test.cc
     accounting_test.cc disclosure_test.cc reconcile_test.cc reconcile_power_test.cc account_test.cc exporter_page_test.cc job_labels_test.cc recorders_test.cc refused_attempt_test.cc statement_test.cc telemetry_prometheus_test.cc telemetry_test.cc
-  DEPENDS daymark::ledger daymark::governor
+  DEPENDS daymark::ledger daymark::governor daymark::evidence
   PRIVATE_DEPENDS nlohmann_json::nlohmann_json
   TEST_DEPENDS nlohmann_json::nlohmann_json)

@@ -20,6 +20,22 @@ SignerComparison compare_signers(const UsageProof& proof, std::span<const ChipId
   return {found == proof.chips.size(), {ids.begin(), ids.end()}};
 }
 
+evidence::Basis basis_of(const UsageProof& proof, const Statement& statement,
+                         const SignerComparison& signers) {
+  using evidence::Basis;
+  Basis out = Basis::not_shown().repeated(signers.missing.size());
+  for (std::size_t i = 0; i < proof.chips.size(); ++i) {
+    const Basis one =
+        Basis::reported(evidence::Source::host, proof.chips[i].level, proof.chips[i].as_of);
+    if (statement.chips[i].up_to) {
+      out += Basis::not_shown();
+    } else {
+      out += signers.all_trusted ? one : one.untrusted();
+    }
+  }
+  return out;
+}
+
 std::string verification_text(const UsageProof& proof, const Statement& statement,
                               const SignerComparison& signers) {
   std::string out;

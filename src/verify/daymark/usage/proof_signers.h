@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "daymark/evidence/basis.h"
 #include "daymark/usage/disclosure.h"
 
 namespace daymark::usage {
@@ -17,6 +18,12 @@ struct SignerComparison {
 
 [[nodiscard]] SignerComparison compare_signers(const UsageProof& proof,
                                                std::span<const ChipId> trusted);
+
+/// What the proof shows about each GPU that signed it or is missing from it. Usage is at best
+/// "reported", because the host's software holds the GPU's key and does the counting. `statement`
+/// must have been made from `proof`.
+[[nodiscard]] evidence::Basis basis_of(const UsageProof& proof, const Statement& statement,
+                                       const SignerComparison& signers);
 
 /// Lists the signers. The last line begins with "verified" if they are all trusted, and otherwise
 /// with "consistent".

@@ -26,5 +26,24 @@ TEST(ProofSigners, AProofIsVerifiedOnlyIfEverySignerIsTrusted) {
       verification_text(proof, {}, all).ends_with("\nverified for 2 of the 3 GPUs that you named"));
 }
 
+TEST(ProofSigners, UsageIsReportedOnlyForGpusThatSignedAfterTheMonthEnded) {
+  using evidence::Source;
+  using evidence::Strength;
+  UsageProof proof;
+  proof.chips.resize(3);
+  Statement statement;
+  statement.chips.resize(3);
+  statement.chips[2].up_to = UnixMillis{1000};
+
+  const evidence::Basis trusted = basis_of(proof, statement, {true, {"aa", "bb"}});
+  EXPECT_EQ(trusted.count(Strength::proved), 0U);
+  EXPECT_EQ(trusted.count(Strength::reported), 2U);
+  EXPECT_EQ(trusted.count(Strength::not_shown), 3U) << "one signed early, and two are missing";
+  EXPECT_TRUE(trusted.rests_on(Source::host));
+  EXPECT_FALSE(trusted.rests_on(Source::unknown_signer));
+
+  EXPECT_TRUE(basis_of(proof, statement, {false, {}}).rests_on(Source::unknown_signer));
+}
+
 }  // namespace
 }  // namespace daymark::usage
