@@ -9,7 +9,7 @@
 #include "daymark/geo/borders.h"
 #include "daymark/locate/fence_inputs.h"
 #include "daymark/order/charter.h"
-#include "daymark/report/map.h"
+#include "daymark/report/fence_map.h"
 #include "daymark/workbook/table_file.h"
 
 namespace daymark::cli {
@@ -69,51 +69,6 @@ Outcome<void> draw(const FenceOptions& options, const geo::Borders& borders,
   return write_text(options.svg, report::map_svg(scene, borders));
 }
 
-std::vector<geo::LatLon> places_of(const locate::FenceTask& task) {
-  std::vector<geo::LatLon> out;
-  out.reserve(task.sites.size());
-  for (const locate::FenceSite& site : task.sites)
-    out.push_back(site.place);
-  return out;
-}
-
-/// Draws the discs of the first alternative, and shades the area that the required number of them
-/// allow.
-report::MapScene scene_of_fence(const locate::CompiledFence& fence, const locate::FenceTask& task) {
-  report::MapScene out;
-  out.title = "geofence " + task.zone.describe();
-  out.subtitle = fence.holds() ? "GPUs at the declared sites pass" : "refused";
-  out.zone = task.zone;
-  if (fence.holds()) out.verdict = geo::Verdict::inside;
-  out.sites = places_of(task);
-  if (fence.choices.empty()) return out;
-  const locate::FenceChoice& choice = fence.choices.front();
-  out.faults = task.faults + static_cast<std::uint32_t>(choice.limits.size() - choice.needed);
-  for (const locate::FenceLimit& limit : choice.limits) {
-    const locate::FenceBeacon& beacon = task.beacons[limit.beacon];
-    const double radius_m = task.speed.km_per_ms * limit.rtt_us / 2;
-    out.landmarks.push_back(
-        {{beacon.place, radius_m, static_cast<std::uint32_t>(limit.beacon)}, beacon.id, true});
-  }
-  return out;
-}
-
-report::MapScene scene_of_plan(const locate::FencePlan& plan, const locate::FenceTask& task) {
-  report::MapScene out;
-  out.title = "plan for a geofence " + task.zone.describe();
-  out.subtitle = "each beacon location proves the location of the sites that it serves";
-  out.zone = task.zone;
-  out.sites = places_of(task);
-  for (const locate::PlannedPost& post : plan.posts) {
-    const locate::MissingBeacons& missing = plan.sites[post.serves.front()].missing;
-    const double radius_m = task.speed.km_per_ms * missing.rtt_ms / 2 * 1000;
-    const auto number = static_cast<std::uint32_t>(out.landmarks.size());
-    out.landmarks.push_back({{post.place, radius_m, number}, post.near, true});
-  }
-  if (!out.landmarks.empty()) out.faults = static_cast<std::uint32_t>(out.landmarks.size() - 1);
-  return out;
-}
-
 Outcome<Exit> compile(const FenceOptions& options, const Session& session) {
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
   DAYMARK_TRY(const locate::FenceTask task, task_of(options, borders));
@@ -121,7 +76,7 @@ Outcome<Exit> compile(const FenceOptions& options, const Session& session) {
               locate::load_matrix(options.law_nodes, options.law_rtt));
   DAYMARK_TRY(const locate::CompiledFence fence,
               locate::compile_fence(task, locate::PathLaw(mesh)));
-  DAYMARK_CHECK(draw(options, borders, scene_of_fence(fence, task)));
+  DAYMARK_CHECK(draw(options, borders, report::scene_of_fence(fence, task)));
   if (fence.holds() && !options.out.empty())
     DAYMARK_CHECK(write_text(options.out, locate::terms_of(fence, task) + "\n"));
   session.print_text(locate::to_json(fence, task), locate::to_text(fence, task));
@@ -135,7 +90,7 @@ Outcome<Exit> plan(const FenceOptions& options, const Session& session) {
               locate::load_matrix(options.law_nodes, options.law_rtt));
   DAYMARK_TRY(const locate::FencePlan plan,
               locate::plan_fence(task, locate::PathLaw(mesh), options.cost));
-  DAYMARK_CHECK(draw(options, borders, scene_of_plan(plan, task)));
+  DAYMARK_CHECK(draw(options, borders, report::scene_of_plan(plan, task)));
   session.print_text(locate::to_json(plan, task), locate::to_text(plan, task));
   return Exit::success;
 }
