@@ -1,8 +1,17 @@
 #include "daymark/report/fence_map.h"
 
+#include <algorithm>
+
 namespace daymark::report {
 
 namespace {
+
+/// Identifies an operator by the position of its first beacon.
+std::uint32_t operator_id_of(const locate::FenceBeacon& beacon, const locate::FenceTask& task) {
+  const auto first =
+      std::ranges::find(task.beacons, beacon.operator_name, &locate::FenceBeacon::operator_name);
+  return static_cast<std::uint32_t>(first - task.beacons.begin());
+}
 
 std::vector<geo::LatLon> site_locations(const locate::FenceTask& task) {
   std::vector<geo::LatLon> out;
@@ -28,7 +37,7 @@ MapScene scene_of_fence(const locate::CompiledFence& fence, const locate::FenceT
     const locate::FenceBeacon& beacon = task.beacons[limit.beacon];
     const double radius_m = task.speed.km_per_ms * limit.rtt_us / 2;
     out.landmarks.push_back(
-        {{beacon.place, radius_m, static_cast<std::uint32_t>(limit.beacon)}, beacon.id, true});
+        {{beacon.place, radius_m, operator_id_of(beacon, task)}, beacon.id, true});
   }
   return out;
 }

@@ -28,6 +28,17 @@ TEST(FenceMap, ShowsTheFirstAlternativeWithItsOptionalLimitsAsFaults) {
   EXPECT_EQ(map.verdict, geo::Verdict::inside);
 }
 
+TEST(FenceMap, CountsTheBeaconsOfOneOperatorAsOneFault) {
+  locate::FenceTask task = task_with_three_beacons();
+  task.beacons[2].operator_name = "alpha";
+  locate::CompiledFence fence;
+  fence.choices.push_back({3, {{0, 500}, {1, 3000}, {2, 500}}});
+  const MapScene map = scene_of_fence(fence, task);
+  ASSERT_EQ(map.landmarks.size(), 3U);
+  EXPECT_EQ(map.landmarks[0].disc.operator_id, map.landmarks[2].disc.operator_id);
+  EXPECT_NE(map.landmarks[0].disc.operator_id, map.landmarks[1].disc.operator_id);
+}
+
 TEST(FenceMap, ShowsOnlyTheSitesOfARefusedFence) {
   const MapScene map = scene_of_fence({}, task_with_three_beacons());
   EXPECT_EQ(map.subtitle, "refused");
