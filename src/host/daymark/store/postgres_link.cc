@@ -6,6 +6,7 @@
 #include <poll.h>
 
 #include "daymark/store/errors.h"
+#include "daymark/store/postgres_hosts_internal.h"
 #include "daymark/store/postgres_link_internal.h"
 
 namespace daymark::store::internal {
@@ -63,28 +64,42 @@ std::string_view error_field(const PGresult* result, int field) {
   return found == nullptr ? "" : found;
 }
 
-}  // namespace
+void ignore_notice(void* /*context*/, const char* /*message*/) {}
 
-Outcome<Link> Link::connect(const PostgresUrl& url, Millis patience) {
+/// Returns a connection, which may have failed.
+PGconn* connect_to_host(ConnectionParameters parameters) {
+  parameters.insert(connection_defaults.begin(), connection_defaults.end());
   std::vector<const char*> keywords;
   std::vector<const char*> values;
-  for (const auto& [keyword, value] : connection_defaults) {
-    keywords.push_back(keyword);
-    values.push_back(value);
+  for (const auto& [keyword, value] : parameters) {
+    keywords.push_back(keyword.c_str());
+    values.push_back(value.c_str());
   }
-  keywords.insert(keywords.end(), {"dbname", nullptr});
-  values.insert(values.end(), {url.secret_text().c_str(), nullptr});
+  keywords.push_back(nullptr);
+  values.push_back(nullptr);
+  return libpq().PQconnectdbParams(keywords.data(), values.data(), 0);
+}
+
+}  // namespace
+
+// Given the whole list, libpq would stop at the first host that rejects the connection. A standby
+// with a full disk does that, and would hide the primary.
+Outcome<Link> Link::connect(const PostgresUrl& url, Millis patience) {
   const Libpq& pq = libpq();
-  Link out(pq.PQconnectdbParams(keywords.data(), values.data(), 1), url.name(), patience);
-  PGconn* const connection = out.connection_.get();
-  const bool ready = pq.PQstatus(connection) == CONNECTION_OK &&
-                     pq.PQsetnonblocking(connection, 1) == 0 &&
-                     pq.PQenterPipelineMode(connection) == 1;
-  if (!ready) {
-    return refuse(errc::store_not_opened, url.name(), on_one_line(pq.PQerrorMessage(connection)));
+  std::string reasons;
+  for (const ConnectionParameters& parameters : parameters_by_host(url)) {
+    Link out(connect_to_host(parameters), url.name(), patience);
+    PGconn* const connection = out.connection_.get();
+    const bool ready = pq.PQstatus(connection) == CONNECTION_OK &&
+                       pq.PQsetnonblocking(connection, 1) == 0 &&
+                       pq.PQenterPipelineMode(connection) == 1;
+    if (ready) {
+      pq.PQsetNoticeProcessor(connection, ignore_notice, nullptr);
+      return out;
+    }
+    reasons += pq.PQerrorMessage(connection);
   }
-  pq.PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);
-  return out;
+  return refuse(errc::store_not_opened, url.name(), on_one_line(reasons));
 }
 
 bool Link::is_usable() {

@@ -41,6 +41,32 @@ class PostgresTest : public ::testing::Test {
   Postgres db = another();
 };
 
+// A standby whose disk is full rejects new connections at the same stage as a server that lacks the
+// database. libpq itself tries no further host after that.
+TEST_F(PostgresTest, AHostThatRejectsTheConnectionDoesNotHideTheOthers) {
+  const testing::PostgresServer other;
+  const std::string rejecting = other.host();
+  const std::string good = testing::PostgresServer::shared().host();
+  const std::string database(
+      db.query("SELECT current_database()::text::bytea").value()[0].text(0).value());
+  const auto open = [&](const std::string& hosts) {
+    const std::string text = "postgres:///" + database + "?user=postgres&host=" + hosts;
+    return Postgres::open(PostgresUrl::parse(text).value(), {});
+  };
+  EXPECT_EQ(error_name(open(rejecting + "," + good)), "ok");
+  EXPECT_EQ(error_name(open("/absent," + rejecting + "," + good + "&port=5432")), "ok");
+  EXPECT_EQ(error_name(open(good + "," + rejecting + "," + good + "&port=1,5432,")), "ok");
+  EXPECT_EQ(error_name(open(rejecting + "," + good + "&port=5432,1")), "store_not_opened");
+  EXPECT_EQ(error_name(open(good + "," + good + "&port=5432,5432,5432")), "store_not_opened");
+
+  const Outcome<Postgres> none = open(rejecting + ",/absent");
+  ASSERT_FALSE(none);
+  EXPECT_TRUE(describe(none.error())
+                  .contains("does not exist; connection to server on socket "
+                            "\"/absent/"))
+      << describe(none.error());
+}
+
 TEST_F(PostgresTest, ValuesComeBackAsTheyWent) {
   const std::string odd("a\0\xff'; DROP TABLE things", 23);
   ASSERT_TRUE(db.transact(Pipeline()

@@ -46,7 +46,7 @@ class PostgresServer {
   /// Returns when it takes connections, or has ended.
   void start() {
     std::string script = DAYMARK_SOURCE_DIR "/tests/postgres/server.sh";
-    std::string data = folder_ + "/server";
+    std::string data = host();
     std::string unsynced = "fsync=off";  // no test outlives the kernel
     const std::array<char*, 4> words{script.data(), data.data(), unsynced.data(), nullptr};
     if (::posix_spawn(&process_, script.c_str(), nullptr, nullptr, words.data(), environ) != 0) {
@@ -55,6 +55,9 @@ class PostgresServer {
     while (!Postgres::open(url("postgres"), {}) && ::waitpid(process_, nullptr, WNOHANG) == 0)
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
   }
+
+  /// The directory of its socket, which a URL gives as the host.
+  [[nodiscard]] std::string host() const { return folder_ + "/server"; }
 
   /// Ends it without a checkpoint, as a crash does.
   void crash() {
@@ -71,9 +74,7 @@ class PostgresServer {
 
  private:
   [[nodiscard]] PostgresUrl url(const std::string& database) const {
-    return PostgresUrl::parse("postgres:///" + database + "?user=postgres&host=" + folder_ +
-                              "/server")
-        .value();
+    return PostgresUrl::parse("postgres:///" + database + "?user=postgres&host=" + host()).value();
   }
 
   std::string folder_;
