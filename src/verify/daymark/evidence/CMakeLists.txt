@@ -36,8 +36,9 @@ daymark_library(evidence
   PRIVATE_DEPENDS OpenSSL::Crypto PkgConfig::XML2 fmt::fmt nlohmann_json::nlohmann_json
   TEST_DEPENDS daymark_conformance OpenSSL::Crypto fmt::fmt nlohmann_json::nlohmann_json)
 
-# Counts every allocation, so it is a program of its own. Sanitizers have allocators of their own.
-if(DAYMARK_DEVELOPER AND NOT DAYMARK_SANITIZE)
+# Counts every allocation, so it is a program of its own. Sanitizers have allocators of their own, and a release
+# build initialises OpenSSL before main() could replace its allocator.
+if(DAYMARK_DEVELOPER AND NOT DAYMARK_SANITIZE AND NOT DAYMARK_PORTABLE)
   add_executable(evidence_memory_test evidence_memory_test.cc)
   target_link_libraries(evidence_memory_test PRIVATE daymark_evidence OpenSSL::Crypto PkgConfig::XML2
     daymark_flags GTest::gtest)
