@@ -33,6 +33,7 @@ new_machine service
 put_on_bus
 json 3 '.error.name == "device_unreachable"' up --detach
 DAYMARK_SERVICE=1 json 0 '.chips == [] and (.gpu_problems[0].text | test("0000:1b:00.0.*libnvidia-ml"))' up --detach
+json 1 'any(.problems[]; .text | test("0000:1b:00.0.*libnvidia-ml"))' status --check
 install_driver libnvidia-ml.so.1
 eventually "the service adds the GPU" lists gpu0
 cp "$work/gpus" "$work/first-card"
@@ -48,6 +49,18 @@ until grep -qsx $service "$DAYMARK_HOME/process" || ! kill -0 $service; do sleep
 kill $service
 wait $service
 same "a service that is stopped during its start has not failed" 0 $?
+
+# A GPU that fails at the first start has no agent, but `status` reports it until it is added.
+new_machine failing
+install_driver libnvidia-ml.so.1
+cp "$work/gpus" "$work/first-card"
+printf '%s\n' gpu "name NVIDIA H20" "serial 1650012" "uuid GPU-b" "watts 400" "busy 97" "fails 15" >>"$work/gpus"
+check "it starts with the other GPU" dm up --detach
+json 1 '(.chips | length) == 1 and any(.problems[]; .subject == "nvidia GPU 1" and (.fix | test("reset the GPU")))' status --check
+sed -i '/^fails/d' "$work/gpus"
+eventually "the GPU is added when it works" lists "gpu0 gpu1"
+eventually "the check passes then" daymark status --check
+mv "$work/first-card" "$work/gpus"
 
 # A simulation that nobody asked for gives way while it runs.
 new_machine trial

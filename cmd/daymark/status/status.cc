@@ -136,7 +136,7 @@ Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
   const Outcome<GpuPeaks> peaks = GpuPeaks::load(installation::Directory(facts.directory));
   const std::string notes = peaks ? peak_notes(facts, *peaks, session.language()) : "";
   Json chips = Json::array();
-  bool is_healthy = facts.is_running || !facts.settings;
+  bool is_healthy = (facts.is_running || !facts.settings) && facts.missed_gpus.empty();
   for (const health::GpuFacts& gpu : facts.gpus) {
     Json document{{"name", gpu.chip.name}};
     document.update(gpu_json(gpu));

@@ -19,6 +19,7 @@
 #include "daymark/node/installation/host_options.h"
 #include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/logs.h"
+#include "daymark/node/installation/missed_gpus.h"
 #include "daymark/node/installation/state_files.h"
 
 namespace daymark::health {
@@ -214,6 +215,7 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
   out.gpus = std::move(gpus);
   const std::string up_arguments = arguments_of_up(directory, probes);
   out.is_running = !up_arguments.empty() || std::ranges::any_of(out.gpus, has_listener);
+  if (out.is_running) out.missed_gpus = installation::read_missed_gpus(directory);
   out.free_bytes = probes.free_bytes(directory.root());
   if (depth == Depth::full && out.settings) inspect_machine(out, up_arguments, probes);
   inspect_charter(out, probes);

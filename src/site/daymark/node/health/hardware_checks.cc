@@ -65,6 +65,14 @@ void check_drivers(const Facts& facts, std::vector<Problem>& problems) {
   }
 }
 
+void check_missed_gpus(const Facts& facts, std::vector<Problem>& problems) {
+  for (const Failure& failure : facts.missed_gpus) {
+    problems.push_back({Check::driver, sanitise(failure.subject),
+                        phrase::gpu_missed.format_all(translate(failure)),
+                        driver_fix(failure, facts.device_files)});
+  }
+}
+
 void check_unmetered(const Facts& facts, std::vector<Problem>& problems) {
   if (facts.pci_bus.empty() || facts.has_real_gpus || facts.is_released || !facts.settings) return;
   std::set<std::string> kinds;
@@ -97,6 +105,7 @@ Translated driver_fix(const Failure& failure, std::span<const DeviceFile> files)
 std::vector<Problem> diagnose_hardware(const Facts& facts) {
   std::vector<Problem> out;
   check_drivers(facts, out);
+  if (out.empty()) check_missed_gpus(facts, out);
   if (out.empty()) check_unmetered(facts, out);
   std::set<std::string> unknown_models;
   for (const catalog::DevicePeak& peak : facts.peaks)

@@ -26,6 +26,7 @@
 #include "daymark/node/installation/gpu_watcher.h"
 #include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/logs.h"
+#include "daymark/node/installation/missed_gpus.h"
 #include "daymark/node/installation/optional_services.h"
 #include "daymark/node/installation/start.h"
 #include "daymark/node/installation/state_files.h"
@@ -68,6 +69,7 @@ class Run {
     const bool has_new_gpus = std::ranges::any_of(settings_.chips, [&](const GovernedChip& chip) {
       return read_saved_gpu(directory_, chip.name).state.empty();
     });
+    warn(save_missed_gpus(directory_, settings_, survey_));
     DAYMARK_TRY(context_, start(directory_, settings_, options_,
                                 {&services_, hooks_.clock, hooks_.random, hooks_.pause}));
     if (has_new_gpus) wait_for_enrolment_requests();
@@ -121,6 +123,7 @@ class Run {
     if (next.settings.chips == saved.chips) {
       log_new_problems(next.survey);
       survey_ = std::move(next.survey);
+      warn(save_missed_gpus(directory_, saved, survey_));
       return std::nullopt;
     }
     next.has_adopted = next.settings.former_chips.size() != saved.former_chips.size();
