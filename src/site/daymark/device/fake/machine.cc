@@ -128,30 +128,31 @@ std::optional<double> Chip::joules() {
 
 int Machine::start() {
   std::unique_lock lock(mutex_);
-  if (!refresh()) return codes_.invalid;
+  if (!refresh(file_state())) return codes_.invalid;
   if (const auto file = whole_.line("lock"); file && !lock_file_) {
     // NOLINTNEXTLINE(cppcoreguidelines-owning-memory): the smart pointer owns the file
     lock_file_.reset(std::fopen(file->c_str(), "a+e"));
     if (!lock_file_ || flock(fileno(lock_file_.get()), LOCK_SH) != 0) return codes_.invalid;
   }
   ++users_;
-  const int code = inject(lock, &whole_, "init");
+  const int code = inject(lock, file_state(), &whole_, "init");
   if (code != 0 && --users_ == 0) lock_file_.reset();
   return code;
 }
 
 int Machine::stop() {
   std::unique_lock lock(mutex_);
-  (void)inject(lock, &whole_, "shutdown");
+  (void)inject(lock, file_state(), &whole_, "shutdown");
   if (users_ == 0) return codes_.uninitialised;
   if (--users_ == 0) lock_file_.reset();
   return 0;
 }
 
-int Machine::inject(std::unique_lock<std::mutex>& lock, void* handle, const std::string& key) {
+int Machine::inject(std::unique_lock<std::mutex>& lock, FileState file, void* handle,
+                    const std::string& key) {
   constexpr std::chrono::milliseconds poll_interval(20);
   for (bool delayed = false;;) {
-    const Chip* const chip = find(handle);
+    const Chip* const chip = find(file, handle);
     if (chip == nullptr) return codes_.lost;
     const Fault fault = chip->fault(key);
     if (fault.crashes) crash();
@@ -159,13 +160,14 @@ int Machine::inject(std::unique_lock<std::mutex>& lock, void* handle, const std:
       return fault.denied ? codes_.denied : fault.code.value_or(0);
     lock.unlock();
     std::this_thread::sleep_for(fault.hangs ? poll_interval : fault.delay);
+    file = file_state();
     lock.lock();
   }
 }
 
 std::size_t Machine::chips() {
   const std::lock_guard guard(mutex_);
-  return refresh() ? present_.size() : 0;
+  return refresh(file_state()) ? present_.size() : 0;
 }
 
 void* Machine::chip(std::size_t index) {
@@ -175,12 +177,12 @@ void* Machine::chip(std::size_t index) {
 
 std::string Machine::line(const std::string& key) {
   const std::lock_guard guard(mutex_);
-  return refresh() ? whole_.line(key).value_or("") : "";
+  return refresh(file_state()) ? whole_.line(key).value_or("") : "";
 }
 
 std::optional<std::string> Machine::peek(void* handle, const std::string& key) {
   const std::lock_guard guard(mutex_);
-  Chip* const chip = find(handle);
+  Chip* const chip = find(file_state(), handle);
   return chip == nullptr ? std::nullopt : chip->line(key);
 }
 
@@ -202,25 +204,30 @@ int Machine::memory(void* handle, std::uint64_t& used, std::uint64_t& all) {
 }
 
 /// An accelerator that the file no longer has is gone.
-Chip* Machine::find(void* handle) {
-  if (!refresh()) return nullptr;
+Chip* Machine::find(const FileState& file, void* handle) {
+  if (!refresh(file)) return nullptr;
   if (handle == &whole_) return &whole_;
   const auto found = std::ranges::find(present_, handle);
   return found == present_.end() ? nullptr : *found;
 }
 
-bool Machine::refresh() {
+Machine::FileState Machine::file_state() const {
   const char* const named = std::getenv(variable_);  // NOLINT(concurrency-mt-unsafe)
-  const std::string_view file = named == nullptr ? "" : named;
-  const bool is_other = file_ != file;
-  if (is_other) file_ = file;
-  struct stat now{};
-  if (!file.empty() && stat(file_.c_str(), &now) != 0) return false;
-  if (is_read_ && !is_other && is_same_file(now, as_of_)) return true;
-  as_of_ = now;
+  FileState out;
+  if (named == nullptr || *named == '\0') return out;
+  out.name = named;
+  out.is_missing = stat(named, &out.status) != 0;
+  return out;
+}
+
+bool Machine::refresh(const FileState& file) {
+  if (file.is_missing) return false;
+  if (is_read_ && file_ == file.name && is_same_file(file.status, as_of_)) return true;
+  file_ = file.name;
+  as_of_ = file.status;
   std::istringstream lines(otherwise_);
   std::ifstream written(file_);
-  return read(file.empty() ? static_cast<std::istream&>(lines) : written);
+  return read(file_.empty() ? static_cast<std::istream&>(lines) : written);
 }
 
 bool Machine::read(std::istream& input) {

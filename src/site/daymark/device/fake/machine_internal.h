@@ -160,9 +160,10 @@ class Machine {
   /// `use` runs under the machine's lock and must not call the machine.
   template <class Use>
   int with_chip(void* handle, const std::string& key, Use use) {
+    const FileState file = file_state();
     std::unique_lock lock(mutex_);
     if (users_ == 0 && codes_.uninitialised != 0) return codes_.uninitialised;
-    const int code = inject(lock, handle, key);
+    const int code = inject(lock, file, handle, key);
     return code != 0 ? code : use(*static_cast<Chip*>(handle));
   }
 
@@ -204,11 +205,19 @@ class Machine {
  private:
   using Lines = std::vector<std::pair<std::string, std::string>>;
 
+  struct FileState {
+    std::string_view name;  ///< empty if the variable names no file
+    bool is_missing = false;
+    struct stat status{};
+  };
+
+  /// Needs no lock, so calls for different GPUs do not wait for each other's system calls.
+  [[nodiscard]] FileState file_state() const;
   /// Returns 0 only if `handle` is valid. Releases `lock` while it waits.
-  [[nodiscard]] int inject(std::unique_lock<std::mutex>& lock, void* handle,
+  [[nodiscard]] int inject(std::unique_lock<std::mutex>& lock, FileState file, void* handle,
                            const std::string& key);
-  [[nodiscard]] Chip* find(void* handle);
-  [[nodiscard]] bool refresh();
+  [[nodiscard]] Chip* find(const FileState& file, void* handle);
+  [[nodiscard]] bool refresh(const FileState& file);
   [[nodiscard]] bool read(std::istream& input);
   void add_chip(const Lines& lines);
 
