@@ -15,6 +15,9 @@ for i in 0 1 2 3 4 5 6 7; do
   printf '%s\n' gpu "name NVIDIA H100 80GB HBM3" "uuid GPU-5fd4c1a$i-8b2e-4c7d-9a31-6e0f2b7d4c58" "serial 165292300470$i" \
     "pci 00000000:$((i + 1))B:00.0" "watts 600" "busy 97" "tensor 50" "clock 1700" "pids $((4000 + i))"
 done >"$DAYMARK_FAKE_NVML"
+# A program that was just linked is cached in large blocks, which count as resident even where it never runs. Load it as after a boot.
+sync "$(command -v daymark)"
+dd if="$(command -v daymark)" iflag=nocache count=0 status=none
 
 nanoseconds_used() { # PID…
   python3 - "$@" <<'END'
