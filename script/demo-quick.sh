@@ -83,7 +83,7 @@ run charter amend "$work/next.charter" --from "$DAYMARK_HOME/law/fleet.charter" 
 order amend owner regulator --new-charter "$work/next.charter"
 quietly down
 run up --detach --enforce
-wait_until 8 'takes effect in [0-9]'
+wait_until 8 'new licence takes effect in [0-9]'
 advance_clock 73
 wait_until 8 '  licensed '
 record_command status
