@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/text.h"
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/usage/errors.h"
 #include "daymark/usage/telemetry.h"
 #include "daymark/usage/telemetry_gpus_internal.h"
@@ -18,7 +19,7 @@ namespace {
 /// or address.
 std::string gpu_place_key(const GpuLabels& labels) {
   if (!labels.index && labels.address.empty()) return {};
-  const std::string host = ascii_lower(labels.host);
+  const std::string host = ascii_lower(to_nfc(labels.host));
   if (!labels.index) return fmt::format("{}\n@{}", host, ascii_lower(labels.address));
   return fmt::format("{}\n{}.{}", host, *labels.index, labels.chip.value_or(0));
 }

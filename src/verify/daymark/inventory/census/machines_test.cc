@@ -101,6 +101,13 @@ TEST(Machines, CountsSitesByTheirWords) {
   EXPECT_EQ(join(lists).sites, 3U);
 }
 
+TEST(Machines, IgnoresUnicodeNormalisation) {
+  const std::vector<List> lists{table_hosts({{"k\u00F6ln1", 4, "Z\u00FCrich"}}),
+                                table_hosts({{"ko\u0308ln1", 4, "Zu\u0308rich"}})};
+  EXPECT_EQ(machine_totals(lists), "4 on 1");
+  EXPECT_EQ(join(lists).sites, 1U);
+}
+
 TEST(Machines, AddsUpTheRowsOfATable) {
   EXPECT_EQ(machine_totals({table_hosts({{"", 8}, {"", 8}, {"", 1}})}), "17 on 0");
   EXPECT_EQ(machine_totals({table_hosts({{"w3", 4, "", "", "L20"}, {"w3", 1, "", "", "T4"}})}),

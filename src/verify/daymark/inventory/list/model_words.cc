@@ -6,6 +6,7 @@
 
 #include "daymark/base/fold_width.h"
 #include "daymark/base/text.h"
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/model_words_internal.h"
 
 namespace daymark::census::internal {
@@ -141,7 +142,7 @@ std::string fold_to_ascii(std::string_view text) {
   static constexpr auto signs = std::to_array<std::pair<std::string_view, char>>(
       {{"×✕", '*'}, {"、【】", ','}, {"。・®™‘“”„•…", ' '}});
   if (is_printable_ascii(text)) return std::string(text);
-  const std::string folded = fold_width(text);
+  const std::string folded = to_nfc(fold_width(text));
   std::string out;
   for (std::string_view rest = folded; !rest.empty();) {
     const std::string_view character = rest.substr(0, first_character_size(rest));

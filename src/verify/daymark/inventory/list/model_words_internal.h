@@ -10,7 +10,8 @@
 
 namespace daymark::census::internal {
 
-/// Like fold_width(), but also replaces punctuation outside ASCII. "×" becomes "*".
+/// Like fold_width(), but also applies to_nfc() and replaces punctuation outside ASCII. "×"
+/// becomes "*".
 [[nodiscard]] std::string fold_to_ascii(std::string_view text);
 
 /// Returns runs of ASCII letters and digits in upper case, and each other character as a word of

@@ -7,6 +7,7 @@
 
 #include "daymark/base/encoding.h"
 #include "daymark/base/text.h"
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/readers_internal.h"
@@ -120,11 +121,14 @@ Outcome<void> read_text_file(std::string_view content, const ReadOptions& option
   return {};
 }
 
-/// Stored values are later printed on terminals and written to text files.
+/// Stored values are later printed on terminals and written to text files. Names that look the same
+/// get the same bytes.
 void sanitise_entries(List& list) {
   for (Entry& entry : list.entries) {
     for (std::string& text : entry.facts.texts)
       if (!text.empty() && !is_safe_text(text)) text = sanitise(text, {.replacement = ' '});
+    for (const Fact fact : {Fact::host, Fact::site, Fact::rack})
+      if (!is_printable_ascii(entry.facts[fact])) entry.facts[fact] = to_nfc(entry.facts[fact]);
   }
 }
 

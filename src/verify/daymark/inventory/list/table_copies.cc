@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/table_names_internal.h"
 #include "daymark/inventory/list/table_rows_internal.h"
@@ -34,7 +35,7 @@ CountedSheet counted_sheet_of(std::span<InventoryTable> tables) {
       const std::string_view site = table.cell(row, table.layout[Fact::site]);
       const std::string_view model =
           row.type.empty() ? table.cell(row, table.layout[Fact::model]) : row.type;
-      out.counts[fmt::format("{}\n{}\n{}", host, site, model)] += row.gpus();
+      out.counts[to_nfc(fmt::format("{}\n{}\n{}", host, site, model))] += row.gpus();
       out.has_hosts = out.has_hosts || !host.empty();
     }
   }

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/table_cell_internal.h"
@@ -139,7 +140,7 @@ class RepetitionFinder {
     if (host.empty() || !row.stated || !table.layout.serials.empty()) return;
     const std::string key = fmt::format("{} {} {}", host, table.cell(row, table.layout[Fact::site]),
                                         table.cell(row, table.layout[Fact::model]));
-    if (!seen_.try_emplace(key).second) note_repeated(table, row, host);
+    if (!seen_.try_emplace(to_nfc(key)).second) note_repeated(table, row, host);
   }
 
   /// A GPU is kept as often as one sheet lists it, so that the order of the sheets does not matter.

@@ -9,6 +9,7 @@
 
 #include "daymark/base/table_reader.h"
 #include "daymark/base/text.h"
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/list.h"
 #include "daymark/inventory/list/model_kind.h"
 #include "daymark/inventory/list/model_names_internal.h"
@@ -251,7 +252,7 @@ std::string normal_uuid(std::string_view text) {
 }
 
 std::string normal_host(std::string_view text) {
-  const std::string out = ascii_lower(trimmed(text));
+  const std::string out = ascii_lower(to_nfc(trimmed(text)));
   const bool is_address =
       std::ranges::all_of(out, [](char c) { return is_digit(c) || c == '.'; }) || out.contains(':');
   return is_address ? out : out.substr(0, out.find('.'));

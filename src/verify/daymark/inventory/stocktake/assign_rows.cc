@@ -54,10 +54,10 @@ std::vector<const ExpectedAccelerator*> take_rows(Rows rows, std::vector<GpuResu
   }
   std::multimap<std::string, GpuResult*> by_site;
   for (GpuResult* const one : takers)
-    by_site.emplace(normal_serial(one->hall), one);
+    by_site.emplace(normal_site(one->hall), one);
   std::vector<const ExpectedAccelerator*> left;
   for (const ExpectedAccelerator& row : rows) {
-    const auto here = by_site.find(normal_serial(row.hall));
+    const auto here = by_site.find(normal_site(row.hall));
     if (here == by_site.end()) {
       left.push_back(&row);
     } else {

@@ -86,6 +86,9 @@ struct ExpectedList {
 /// has none, becomes empty.
 [[nodiscard]] std::string normal_serial(std::string_view text);
 
+/// Returns the form in which site names are compared: normal_serial() of their Unicode NFC form.
+[[nodiscard]] std::string normal_site(std::string_view name);
+
 /// Returns the sorted hashes that a challenge publishes for this list.
 [[nodiscard]] std::vector<Digest> hash_serials(const ExpectedList& list);
 

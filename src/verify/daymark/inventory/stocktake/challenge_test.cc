@@ -163,6 +163,7 @@ TEST(Serial, SpellingsCompareEqual) {
     EXPECT_EQ(normal_serial(written), normal) << written;
     EXPECT_EQ(normal_serial(normal), normal) << written;
   }
+  EXPECT_EQ(normal_site("zu\u0308rich 1"), normal_site("Z\u00FCrich-1"));
 }
 
 TEST(Serial, IsHashedWithItsSalt) {

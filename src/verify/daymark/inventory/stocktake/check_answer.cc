@@ -98,7 +98,7 @@ class AnswerChecker {
   }
 
   void apply_location(const LocationCheck& location) {
-    out_.place = normal_serial(statement_.hall);
+    out_.place = normal_site(statement_.hall);
     if (location.is_named) {
       const order::PlaceE7& place = location.hall->place;
       out_.place += '\n' + std::to_string(place.latitude) + ' ' + std::to_string(place.longitude);

@@ -97,7 +97,7 @@ void check_time(const Challenge& challenge, const std::vector<Measurement>& meas
 }  // namespace
 
 bool is_same_site(const std::string& a, const std::string& b) {
-  return normal_serial(a) == normal_serial(b);
+  return normal_site(a) == normal_site(b);
 }
 
 LocationCheck check_location(std::span<const IssuedChallenge> issued, const Challenge& challenge,

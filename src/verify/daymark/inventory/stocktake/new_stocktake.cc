@@ -93,8 +93,8 @@ std::vector<std::string> listed_sites(const InventoryList& inventory) {
 std::vector<std::string> sites_not_in_challenge(const NewStocktake& stocktake) {
   std::vector<std::string> out = listed_sites(stocktake.inventory);
   for (const Site& site : stocktake.challenge.halls) {
-    const std::string known = normal_serial(site.name);
-    std::erase_if(out, [&](const std::string& name) { return normal_serial(name) == known; });
+    const std::string known = normal_site(site.name);
+    std::erase_if(out, [&](const std::string& name) { return normal_site(name) == known; });
   }
   return out;
 }

@@ -1,6 +1,7 @@
 #include <array>
 
 #include "daymark/base/text.h"
+#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/stocktake/challenge.h"
 
 namespace daymark::stocktake {
@@ -62,6 +63,10 @@ std::string normal_serial(std::string_view text) {
     out += ascii_upper(c);
   }
   return out;
+}
+
+std::string normal_site(std::string_view name) {
+  return normal_serial(to_nfc(name));
 }
 
 }  // namespace daymark::stocktake

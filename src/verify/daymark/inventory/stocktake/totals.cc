@@ -15,7 +15,7 @@ namespace {
 
 bool is_site_unchecked(const GpuResult& one) {
   return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
-         normal_serial(one.listed_hall) != normal_serial(one.hall);
+         normal_site(one.listed_hall) != normal_site(one.hall);
 }
 
 /// "H20" and "NVIDIA H20" get the same key.
@@ -86,7 +86,7 @@ std::vector<SiteTotal> totals_by_site(const StocktakeResult& result) {
     const bool is_listed = is_row(one) || !one.chassis.empty();
     const std::string& site = is_listed ? one.listed_hall : one.hall;
     const std::string& model = is_listed ? one.listed_model : one.model;
-    const auto key = std::pair(normal_serial(site), model_key(model));
+    const auto key = std::pair(normal_site(site), model_key(model));
     SiteTotal& total = totals.try_emplace(key, site, model).first->second;
     if (is_row(one)) {
       total.rows += basis_of(one);
