@@ -107,5 +107,25 @@ TEST(TableRows, NotesGpusThatWereDisposedOf) {
   EXPECT_TRUE(to_text(read.summary, Language::english).contains("disposed or sold (3)"));
 }
 
+TEST(TableRows, SaysThatSerialsWithoutADescriptionAreAssumedToBeGpus) {
+  const auto is_noted = [](const std::string& text) {
+    return to_text(parsed(text).summary, Language::english).contains("assumed to be GPUs (2)");
+  };
+  const std::string serials = "1793325004411\n1793325004412\n";
+  EXPECT_TRUE(is_noted(serials));
+  EXPECT_TRUE(is_noted("Serial\n" + serials));
+  EXPECT_TRUE(is_noted("Model,Serial\nQZ-19,1793325004411\n,1793325004412\n"));
+  EXPECT_FALSE(is_noted("GPU serial\n" + serials));
+  expect_rows("Host,Serial", {{"k1,1793325004411\nk1,1793325004412", 2},
+                              {"k1,1793325004411\nk1,PW90012345", 2, "serials_assumed_gpus"}});
+}
+
+TEST(TableRows, IgnoresTheUnicodeNormalisationOfNames) {
+  const ParsedList read =
+      parsed("Host,Site,GPUs\nk\u00F6,\uD55C,4\nko\u0308,\u1112\u1161\u11AB,4\n");
+  EXPECT_EQ(facts_in(read, Fact::site), "\uD55C \uD55C");
+  EXPECT_EQ(warnings_in(read), "listed_twice");
+}
+
 }  // namespace
 }  // namespace daymark::census::table_testing

@@ -49,6 +49,8 @@ class UnknownRowJudge {
     each_row(&UnknownRowJudge::find_uncounted);
     rejected_.report("unknown_items_skipped", list_phrase::table_unknown_skipped, summary);
     assumed_.report("unknown_items_counted", list_phrase::table_unknown_counted, summary);
+    undescribed_.report("serials_assumed_gpus", list_phrase::table_serials_assumed, summary,
+                        undescribed_sizes_.size() > 1);
     partial_.report("text_beside_serials", list_phrase::table_text_beside_serials, summary);
     single_.report("one_gpu_per_row", list_phrase::table_one_gpu_per_row, summary);
     described_.report("count_from_description", list_phrase::table_count_from_text, summary);
@@ -90,8 +92,13 @@ class UnknownRowJudge {
     const bool is_gpu = is_described && has_known ? is_like_gpu && !is_like_other
                                                   : is_like_gpu || (!is_like_other && !is_stray);
     const bool is_doubtful = is_described || (!gpu_shapes_.empty() && !is_like_gpu);
-    if (is_gpu && is_doubtful && (has_gpus_ || !other_shapes_.empty() || !row.is_named()))
+    if (is_gpu && is_doubtful && (has_gpus_ || !other_shapes_.empty() || !row.is_named())) {
       assumed_.add(table, row);
+    } else if (is_gpu && !is_like_gpu && !row.serials.empty()) {
+      undescribed_.add(table, row, row.serials.size());
+      for (const std::string& serial : row.serials)
+        undescribed_sizes_.insert(serial.size());
+    }
     if (!is_gpu && (is_like_gpu || !is_like_other)) rejected_.add(table, row);
     if (!is_gpu) row.skipped = SkipReason::not_accelerator;
   }
@@ -171,6 +178,8 @@ class UnknownRowJudge {
   std::map<std::string_view, bool> is_listed_;
   NotedRows rejected_;
   NotedRows assumed_;
+  NotedRows undescribed_;
+  std::set<std::size_t> undescribed_sizes_;  ///< Serials of several sizes suggest several products.
   NotedRows partial_;
   NotedRows single_;
   NotedRows described_;
