@@ -22,6 +22,7 @@ std::vector<std::string_view> all_fact_names() {
   for (std::size_t i = 0; i < fact_count; ++i)
     out.push_back(name_of(static_cast<Fact>(i)));
   out.emplace_back("count");
+  out.emplace_back("date");
   return out;
 }
 
@@ -72,6 +73,8 @@ Outcome<void> add_column_name(const std::string& text, ReadOptions& options) {
                     "put each count in a row of its own.");
     }
     options.count_column = std::move(name);
+  } else if (fact == "date") {
+    options.date_column = std::move(name);
   } else {
     options.columns[static_cast<Fact>(found - facts.begin())] = std::move(name);
   }

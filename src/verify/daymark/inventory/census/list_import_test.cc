@@ -27,11 +27,13 @@ TEST(ListImport, ReadsAColumnByTheGivenNameWithoutACharter) {
 
 TEST(ListImport, AColumnWithoutAFactHasSerials) {
   ReadOptions options;
-  for (const char* text : {"Left SN", "serial=Right SN", "Nr (1=new)", "count=Qty", "host=a=b"})
+  for (const char* text :
+       {"Left SN", "serial=Right SN", "Nr (1=new)", "count=Qty", "host=a=b", "date=Month"})
     ASSERT_TRUE(add_column_name(text, options)) << text;
   EXPECT_EQ(options.columns.at(Fact::serial), "Left SN");
   EXPECT_EQ(options.serial_columns, (std::vector<std::string>{"Right SN", "Nr (1=new)"}));
   EXPECT_EQ(options.count_column, "Qty");
+  EXPECT_EQ(options.date_column, "Month");
   EXPECT_EQ(options.columns.at(Fact::host), "a=b");
   EXPECT_FALSE(add_column_name("count=Spares", options));
 }

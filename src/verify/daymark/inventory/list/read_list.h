@@ -31,6 +31,11 @@ struct ReadOptions {
   bool with_details = false;
   /// Accept a NetBox response with missing pages. The caller must then call join_pages().
   bool defer_page_check = false;
+  /// The column with the date of each snapshot, of which only the latest counts. The value "none"
+  /// means that the rows of all dates are added up.
+  std::string date_column = {};
+
+  [[nodiscard]] bool adds_all_dates() const { return date_column == "none"; }
 };
 
 /// Lines that describe something other than a GPU, such as power supplies, memory or switches.

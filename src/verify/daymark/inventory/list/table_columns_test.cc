@@ -66,5 +66,36 @@ TEST(TableColumns, ReportsAFailureOfNvidiaSmiAmongRows) {
   EXPECT_EQ(refused(failure).error.code, errc::census_smi_text);
 }
 
+TEST(TableColumns, DoesNotAddUpSnapshotsWithoutHosts) {
+  for (const char* text :
+       {"Month,Model,GPUs\n2025-03,L4,4\n2025-04,L4,6\n2025-04,A30,1\n2025-04,L40,1\n",
+        "Month,Site,Model,Qty\nMar,East,L4,4\n,West,L4,2\nApr,East,L4,4\n,West,L4,2\n",
+        "Period,Team,GPUs,Hours,Notes\nQ1,a,4,90 h,\nQ2,a,4,75 h,idle\n",
+        "Snapshot date,Model\n2025-03-31,L4\n2025-04-30,L4\n",
+        "月份,型号,数量\n3月,L4,4\n4月,L4,4\n", "timestamp,Model,GPUs\n10:00,L4,4\n11:00,L4,4\n",
+        "Year,Month,Host,GPUs\n2024,3,,4\n2025,3,,4\n"})
+    EXPECT_EQ(refused(text).error.code, errc::census_snapshots) << text;
+}
+
+TEST(TableColumns, AddsUpDeliveriesAndDifferentGpus) {
+  for (const char* text : {"Delivery date,Model,Qty\n2025-03-02,L4,1\n2025-04-09,L4,1\n",
+                           "Date,PO,Model,Qty\n2025-03-02,71,L4,1\n2025-04-09,72,L4,1\n",
+                           "Date,Model,Qty\n2025-03-02,L4,1\n2025-04-09,A30,1\n",
+                           "Month,Model,Qty\n2025-03,L4,1\n2025-03,L4,1\n",
+                           "Date,Model,Tag\n2025-03-02,L4,A1\n2025-04-09,L4,A2\n"})
+    EXPECT_EQ(gpus_in(parsed(text)), 2U) << text;
+}
+
+TEST(TableColumns, AnOptionDecidesAboutDates) {
+  const std::string text = "Month,Model,GPUs\n2025-04,L4,6\n2025-03,L4,4\n2025-04,A30,1\n";
+  EXPECT_EQ(gpus_in(parsed(text, {.date_column = "month"})), 7U);
+  EXPECT_EQ(gpus_in(parsed(text, {.date_column = "none"})), 11U);
+  EXPECT_TRUE(refused(text, {.date_column = "Day"}).detail.starts_with("there is no column Day"));
+  EXPECT_EQ(gpus_in(parsed("Month,Model\n2025-03,L4\n2025-04,L4\n2025-04,L4\n",
+                           {.date_column = "Month"})),
+            2U);
+  EXPECT_EQ(refused("Month,Total GPUs\nMar 2025,4\nApr 2025,6\n").error.code, errc::census_count);
+}
+
 }  // namespace
 }  // namespace daymark::census::table_testing

@@ -236,6 +236,7 @@ std::vector<std::string> requested_columns(const ReadOptions& options) {
   for (const auto& [fact, name] : options.columns)
     out.push_back(name);
   if (!options.count_column.empty()) out.push_back(options.count_column);
+  if (!options.date_column.empty() && !options.adds_all_dates()) out.push_back(options.date_column);
   return out;
 }
 

@@ -110,6 +110,10 @@ class LayoutFinder {
       (fact == Fact::serial ? out_.serials.emplace_back() : out_[fact]) = take(wanted);
     if (!options_.count_column.empty()) out_.count = take(options_.count_column);
     out_.has_gpu_count = out_.count != no_column;
+    if (!options_.date_column.empty() && !options_.adds_all_dates()) {
+      out_.date = find_named_column(table_.names, options_.date_column);
+      has_all = has_all && out_.date < meanings_.size();
+    }
     std::ranges::sort(out_.serials);
     out_.serials.erase(std::ranges::unique(out_.serials).begin(), out_.serials.end());
     return has_all;
@@ -333,7 +337,8 @@ class LayoutFinder {
       return;
     }
     for (const std::size_t column : columns_with(date)) {
-      if (out_.has_gpu_count && repeats_machines_by_date(grid_, table_, out_, column))
+      if (out_.has_gpu_count && options_.date_column.empty() &&
+          repeats_machines_by_date(grid_, table_, out_, column))
         out_.date = column;
     }
   }
@@ -343,7 +348,8 @@ class LayoutFinder {
     const std::size_t quantities = first_column_of(columns_with(quantity));
     const std::size_t machines = has_role(servers) ? columns_with(servers).front() : quantities;
     if (role == gpus_per_server) out_.servers = machines;
-    if (role == total || role == gpu_total) out_.date = first_column_of(columns_with(date));
+    if ((role == total || role == gpu_total) && options_.date_column.empty())
+      out_.date = first_column_of(columns_with(date));
     if (role != gpu_count || machines == no_column) return {};
     for (std::size_t row = table_.begin; row < table_.end; ++row) {
       const auto gpus = read_count_cell(grid_.cell(row, out_.count));

@@ -79,17 +79,21 @@ std::optional<std::array<int, 3>> date_in_cell(std::string_view cell, bool is_da
                             : std::nullopt;
 }
 
-/// Returns the latest date as it is written, or nullopt if a cell is not a date in this order.
+/// Returns the latest date as it is written, or nullopt if a cell is not a date in this order or
+/// if two cells cannot be ordered, as "Jan 2026" and "Feb 2026" cannot.
 std::optional<std::string_view> latest_date_of(const InventoryTable& table, bool is_day_first) {
   std::pair<std::array<int, 3>, std::string_view> latest;
+  std::optional<std::array<int, 3>> tied;
   for (const TableRow& row : table.rows) {
-    if (row.skipped || !row.stated) continue;
+    if (row.skipped || (!row.stated && row.gpus() == 0)) continue;
     const std::string_view cell = table.cell(row, table.layout.date);
     const auto date = date_in_cell(cell, is_day_first);
     if (!date) return std::nullopt;
+    const bool has_ordered_time = cell.contains(':') && cell.size() == latest.second.size();
+    if (*date == latest.first && cell != latest.second && !has_ordered_time) tied = date;
     latest = std::max(latest, std::pair(*date, cell));
   }
-  return latest.second;
+  return tied == latest.first ? std::nullopt : std::optional(latest.second);
 }
 
 /// A total may count GPUs, servers or all items, and it may be split into subtotals.

@@ -110,6 +110,9 @@ void settle_copied_sheets(std::span<InventoryTable> tables, InputSummary& summar
 void settle_summaries(std::span<InventoryTable> tables, std::uint64_t listed_elsewhere,
                       InputSummary& summary);
 
+/// Fails with errc::census_snapshots if most rows without a host or serial recur for several dates.
+[[nodiscard]] Outcome<void> refuse_snapshots(const InventoryTable& table);
+
 /// Skips GPUs that another sheet or an earlier time already has, and warns about other repetitions.
 /// Errors: errc::census_rounded.
 [[nodiscard]] Outcome<void> settle_duplicates(std::span<InventoryTable> tables,

@@ -129,6 +129,10 @@ class TableFileReader {
     settle_unknown_rows(tables_, summary);
     if (options_.sheets.empty()) settle_copied_sheets(tables_, summary);
     settle_summaries(tables_, gpus_in_entries(out_.list.entries), summary);
+    for (const InventoryTable& table : tables_) {
+      Outcome<void> checked = options_.adds_all_dates() ? Outcome<void>() : refuse_snapshots(table);
+      if (!checked) return in_sheet(*table.grid, std::move(checked.error()));
+    }
     check_stated_totals(tables_, summary);
     DAYMARK_CHECK(settle_duplicates(tables_, summary));
     note_doubtful_counts(tables_, summary);
