@@ -42,6 +42,8 @@ class GpuRegistry {
 
   [[nodiscard]] bool has_uuid(unsigned handle) const { return !gpus_.at(handle).uuid.empty(); }
 
+  [[nodiscard]] bool has_host(unsigned handle) const { return !gpus_.at(handle).host.empty(); }
+
   [[nodiscard]] std::string model(unsigned handle) const;
 
   /// A name that is safe to print, such as "GPU 3" or "node2 GPU 3".

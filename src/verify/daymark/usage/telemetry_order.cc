@@ -262,7 +262,12 @@ Outcome<void> SampleSorter::check(unsigned gpu) {
   if (source_.has_local_times() && times.extra_hour_line != 0 && times.against().count == 0)
     note_once({"clock_forward", telemetry_phrase::clock_forward.format_all(times.extra_hour_line)});
   const std::uint64_t repeats = times.duplicates + times.conflicts;
-  if (repeats > 0 && repeats * (source_.has_whole_samples() ? 4 : 16) >= times.samples) {
+  // A second host may have recorded only a small part of the period.
+  const bool may_be_two =
+      times.conflicts > 0 && !source_.gpus().has_uuid(gpu) && !source_.gpus().has_host(gpu);
+  const bool repeats_often =
+      repeats > 0 && repeats * (source_.has_whole_samples() ? 4 : 16) >= times.samples;
+  if (may_be_two || repeats_often) {
     const std::string name = source_.gpus().name(gpu);
     note_once(
         {"same_time", telemetry_phrase::same_time.format_all(name, times.first_repeat_line), true});

@@ -33,6 +33,11 @@ TEST(TelemetryGpus, MigInstancesShareThePowerOfTheirGpu) {
             "GPU 2: 4 s 1200 J");
 }
 
+TEST(TelemetryGpus, HostNamesIgnoreUnicodeNormalisation) {
+  EXPECT_EQ(read_recording("time,host,gpu,power\n0,k\u00F6,0,50\n1,ko\u0308,0,50\n").totals,
+            "k\u00F6 GPU 0: 1 s 50 J");
+}
+
 TEST(TelemetryGpus, AClusterMayHaveThousands) {
   internal::GpuRegistry gpus;
   for (unsigned i = 0; i < 2000; ++i)
@@ -87,6 +92,16 @@ TEST(TelemetryOrder, TwoRecordingsOfOnePeriodAreRefused) {
   EXPECT_TRUE(read_recording(recording("{0},0,300\n{0},0,200\n")).has_note("same_time"));
   const ReadRecording repeated = read_recording(first + "10,0,300\n11,0,300\n");
   EXPECT_EQ(repeated.totals, "GPU 0: 11 s 3300 J");
+}
+
+TEST(TelemetryOrder, ABriefSecondHostIsReported) {
+  const std::string first = in_rounds("time,gpu,power\n", "{0},0,300\n", 40);
+  const ReadRecording read = read_recording(first + "39,0,90\n40,0,300\n40,0,90\n");
+  EXPECT_TRUE(read.has_note("same_time"));
+  EXPECT_TRUE(read.summary.may_be_incomplete());
+  EXPECT_FALSE(read_recording(first + "39,0,300\n").has_note("same_time"));
+  const std::string named = in_rounds("time,host,gpu,power\n", "{0},a,0,300\n", 40);
+  EXPECT_FALSE(read_recording(named + "39,a,0,90\n").has_note("same_time"));
 }
 
 TEST(TelemetryOrder, JoinedFilesAreSortedAndMayHaveOtherColumns) {
