@@ -56,13 +56,17 @@ std::optional<SlurmId> parse_slurm_id(std::string_view text) {
 }
 
 std::optional<TrackedResources> parse_tres(std::string_view text) {
-  if (text.ends_with('+')) return std::nullopt;
+  if (text.ends_with('+') || text.ends_with(',')) return std::nullopt;
+  // Other text without '=' is a placeholder such as "N/A".
+  const bool is_list = text.contains('=') || text.starts_with("gres") ||
+                       std::string_view("billing").starts_with(text);
   constexpr std::string_view generic = "gres/";
   TrackedResources out;
   std::array<AcceleratorCounts, accelerator_tres.size()> counts{};
   while (!text.empty()) {
     std::string_view value = trim(take_until_mark(',', text));
     std::string_view name = take_until_mark('=', value);
+    if (is_list && value.empty()) return std::nullopt;
     if (name == "node") out.nodes = tres_count(value);
     if (!starts_with_ignore_case(name, generic)) continue;
     name.remove_prefix(generic.size());

@@ -163,6 +163,18 @@ bool AccountingLines::may_have_lost(std::string_view node, const AccountingLine&
   return line.hosts && static_cast<double>(line.hosts->size()) < nodes;
 }
 
+/// Slurm sorts the resources by name, so a complete list ends with "node=". Old versions print the
+/// GPUs after it, and start with "cpu=" instead of "billing=", as the steps of all versions do.
+bool AccountingLines::may_have_lost_gpus(AccountingColumn column,
+                                         const AccountingLine& line) const {
+  if (rows_.has_line_end() || place(column) != width_ - 1 || rows_.text().ends_with('"'))
+    return false;
+  const std::string_view list = cell(column);
+  if (list.empty()) return line.seconds != 0;
+  const bool is_sorted = line.gpus || list.starts_with("billing=") || !line.step.empty();
+  return !is_sorted || !list.substr(list.rfind(',') + 1).starts_with("node=");
+}
+
 Outcome<std::optional<AccountingLine>> AccountingLines::next() {
   if (section_ == 0) DAYMARK_CHECK(find_header());
   while (true) {
@@ -179,7 +191,8 @@ Outcome<std::optional<AccountingLine>> AccountingLines::next() {
       const std::string_view name = sacct_columns.at(static_cast<std::size_t>(line.error())).name;
       remember_damaged_job();
       rows_.skip_damaged(errc::number_malformed,
-                         fmt::format(", column {}: \"{}\"", name, cell(line.error())));
+                         fmt::format(", column {}: \"{}\"{}", name, cell(line.error()),
+                                     name.ends_with("tres") ? ", which may be cut off" : ""));
     }
   }
 }
@@ -239,6 +252,8 @@ std::expected<AccountingLine, AccountingColumn> AccountingLines::parse_line() co
   const auto energy = consumed_energy();
   if (!energy) return std::unexpected(energy.error());
   AccountingLine out{slurm_id->job, slurm_id->step, resources->gpus, *seconds, {}, 1, {}};
+  for (const AccountingColumn column : {allocated, tres_column})
+    if (may_have_lost_gpus(column, out)) return std::unexpected(column);
   // Slurm writes 0, or a little less than 2^64, if it has no energy meter.
   constexpr double possible_joules = 1e15;
   if (*energy > 0 && *energy <= possible_joules) out.joules = *energy;

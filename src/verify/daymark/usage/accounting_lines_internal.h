@@ -84,6 +84,8 @@ class AccountingLines {
   [[nodiscard]] bool take_header();
   void skip_other_line();
   void remember_damaged_job();
+  /// True if the file ends within `column`, a list of resources, and GPUs may be missing from it.
+  [[nodiscard]] bool may_have_lost_gpus(AccountingColumn column, const AccountingLine& line) const;
   /// Returns the figures, or the column that is invalid.
   [[nodiscard]] std::expected<AccountingLine, AccountingColumn> parse_line() const;
   [[nodiscard]] std::expected<std::optional<double>, AccountingColumn> figure(

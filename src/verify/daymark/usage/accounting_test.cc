@@ -255,6 +255,26 @@ TEST_F(AccountingTest, ALastLineMayHaveLostThisNode) {
   EXPECT_EQ(damaged("gres/gpu=1|9|hpc08"), 0U);
 }
 
+TEST_F(AccountingTest, ResourcesThatAreCutOffAreDamage) {
+  const std::string start = "JobID|ElapsedRaw|AllocTRES\n31|10|gres/gpu=1\n32";
+  const auto damaged = [&](const std::string& last) {
+    return read(start + last).value().broken_lines;
+  };
+  for (const std::string whole :
+       {"billing=8,cpu=8,gres/gpu=16,mem=4G,node=1", "cpu=8,mem=4G,node=1,gres/gpu=16"}) {
+    for (std::size_t size = 0; size < whole.size(); ++size) {
+      EXPECT_EQ(damaged("|10|" + whole.substr(0, size)), 1U) << whole.substr(0, size);
+      EXPECT_EQ(damaged("|10|" + whole.substr(0, size) + "+\n"), 1U) << whole.substr(0, size);
+    }
+  }
+  for (const char* cut : {"|10|bill\n", "|10|cpu=8,\n", "|10|cpu=8,gres/g\n", "|10|cpu=\n"})
+    EXPECT_EQ(damaged(cut), 1U) << cut;
+  for (const char* intact :
+       {"|10|billing=8,cpu=8,gres/gpu=16,node=1", "|10|billing=8,cpu=8,node=1", "|0|", "|10|N/A\n",
+        ".batch|10|cpu=8,node=1", "|10|gres/gpu=16\n", "|10|\"gres/gpu=16\""})
+    EXPECT_EQ(damaged(intact), 0U) << intact;
+}
+
 TEST_F(AccountingTest, SaysIfNoLineNamesThisHost) {
   SacctOptions options = as_host("rack3-u12");
   EXPECT_TRUE(read(cluster_jobs, options)->input.may_be_incomplete());
