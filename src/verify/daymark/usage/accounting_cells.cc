@@ -33,6 +33,16 @@ std::optional<double> tres_count(std::string_view text) {
   return slurm_number(text.substr(0, text.size() - 1)).transform([](double n) { return n * 1024; });
 }
 
+/// True if the list ends with sacct's truncation mark, or before the value of its last resource.
+bool is_cut_tres(std::string_view text) {
+  if (text.empty()) return false;
+  if (text.ends_with('+') || text.ends_with('=')) return true;
+  // Other text without '=' is a placeholder such as "N/A".
+  const bool is_list = text.contains('=') || text.starts_with("gres") ||
+                       std::string_view("billing").starts_with(text);
+  return is_list && !text.substr(text.rfind(',') + 1).contains('=');
+}
+
 constexpr std::array<std::string_view, 4> accelerator_tres{"gpu", "npu", "dcu", "mlu"};
 
 struct AcceleratorCounts {
@@ -56,17 +66,13 @@ std::optional<SlurmId> parse_slurm_id(std::string_view text) {
 }
 
 std::optional<TrackedResources> parse_tres(std::string_view text) {
-  if (text.ends_with('+') || text.ends_with(',')) return std::nullopt;
-  // Other text without '=' is a placeholder such as "N/A".
-  const bool is_list = text.contains('=') || text.starts_with("gres") ||
-                       std::string_view("billing").starts_with(text);
+  if (is_cut_tres(text)) return std::nullopt;
   constexpr std::string_view generic = "gres/";
   TrackedResources out;
   std::array<AcceleratorCounts, accelerator_tres.size()> counts{};
   while (!text.empty()) {
     std::string_view value = trim(take_until_mark(',', text));
     std::string_view name = take_until_mark('=', value);
-    if (is_list && value.empty()) return std::nullopt;
     if (name == "node") out.nodes = tres_count(value);
     if (!starts_with_ignore_case(name, generic)) continue;
     name.remove_prefix(generic.size());

@@ -33,6 +33,13 @@ bool names_period(std::string_view name) {
                         "时间 時間 统计月份 統計月份 统计日期 統計日期");
 }
 
+std::vector<std::size_t> period_columns_of(const InventoryTable& table) {
+  std::vector<std::size_t> out;
+  for (std::size_t i = 0; i < table.extent.names.size(); ++i)
+    if (names_period(table.extent.names[i])) out.push_back(i);
+  return out;
+}
+
 /// True if the sheet or a column shows that the rows are orders or deliveries, which add up.
 bool lists_deliveries(const InventoryTable& table) {
   return !document_named_by(table.grid->sheet()).empty() ||
@@ -61,9 +68,7 @@ std::string subject_of_row(const InventoryTable& table, const TableRow& row,
 
 Outcome<void> refuse_snapshots(const InventoryTable& table) {
   constexpr std::size_t shown = 80;
-  std::vector<std::size_t> periods;
-  for (std::size_t i = 0; i < table.extent.names.size(); ++i)
-    if (names_period(table.extent.names[i])) periods.push_back(i);
+  const std::vector<std::size_t> periods = period_columns_of(table);
   if (periods.empty() || lists_deliveries(table)) return {};
   std::map<std::string, std::set<std::vector<std::string_view>>> dates;
   std::vector<std::string_view> date(periods.size());

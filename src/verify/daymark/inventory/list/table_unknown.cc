@@ -94,13 +94,18 @@ class UnknownRowJudge {
     const bool is_doubtful = is_described || (!gpu_shapes_.empty() && !is_like_gpu);
     if (is_gpu && is_doubtful && (has_gpus_ || !other_shapes_.empty() || !row.is_named())) {
       assumed_.add(table, row);
-    } else if (is_gpu && !is_like_gpu && !row.serials.empty()) {
-      undescribed_.add(table, row, row.serials.size());
-      for (const std::string& serial : row.serials)
-        undescribed_sizes_.insert(serial.size());
+    } else if (is_gpu && !is_like_gpu) {
+      add_undescribed(table, row);
     }
     if (!is_gpu && (is_like_gpu || !is_like_other)) rejected_.add(table, row);
     if (!is_gpu) row.skipped = SkipReason::not_accelerator;
+  }
+
+  void add_undescribed(const InventoryTable& table, const TableRow& row) {
+    for (const std::string& serial : row.serials) {
+      undescribed_.add(table, row);
+      undescribed_sizes_.insert(serial.size());
+    }
   }
 
   void tally_gpus(const InventoryTable& table, TableRow& row) {
