@@ -72,7 +72,9 @@ TEST(TableColumns, DoesNotAddUpSnapshotsWithoutHosts) {
         "Month,Site,Model,Qty\nMar,East,L4,4\n,West,L4,2\nApr,East,L4,4\n,West,L4,2\n",
         "Period,Team,GPUs,Hours,Notes\nQ1,a,4,90 h,\nQ2,a,4,75 h,idle\n",
         "Snapshot date,Model\n2025-03-31,L4\n2025-04-30,L4\n",
-        "月份,型号,数量\n3月,L4,4\n4月,L4,4\n", "timestamp,Model,GPUs\n10:00,L4,4\n11:00,L4,4\n",
+        "月份,型号,数量\n3月,L4,4\n4月,L4,4\n",
+        "March 2025\nModel,Qty\nL4,4\n\nApril 2025\nModel,Qty\nL4,4\n",
+        "timestamp,Model,GPUs\n10:00,L4,4\n11:00,L4,4\n",
         "Year,Month,Host,GPUs\n2024,3,,4\n2025,3,,4\n"})
     EXPECT_EQ(refused(text).error.code, errc::census_snapshots) << text;
 }

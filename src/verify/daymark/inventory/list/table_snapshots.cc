@@ -64,17 +64,18 @@ std::string subject_of_row(const InventoryTable& table, const TableRow& row,
   return to_nfc(out);
 }
 
-}  // namespace
+/// True for a row such as "March 2026" between the rows of two months.
+bool is_month_heading(const InventoryTable& table, const TableRow& row) {
+  return row.skipped && table.grid->filled(row.row) == 1 &&
+         is_month_name(table.grid->characters(row.row));
+}
 
-Outcome<void> refuse_snapshots(const InventoryTable& table) {
-  constexpr std::size_t shown = 80;
-  const std::vector<std::size_t> periods = period_columns_of(table);
-  if (periods.empty() || lists_deliveries(table)) return {};
+bool has_recurring_rows(const InventoryTable& table, std::span<const std::size_t> periods) {
   std::map<std::string, std::set<std::vector<std::string_view>>> dates;
-  std::vector<std::string_view> date(periods.size());
+  // The last element is the heading. A date may be written only in the first row of its group.
+  std::vector<std::string_view> date(periods.size() + 1);
   for (const TableRow& row : table.rows) {
-    if (row.skipped && row.skipped != SkipReason::not_accelerator) continue;
-    // A date may be written only in the first row of its group.
+    if (is_month_heading(table, row)) date.back() = table.grid->characters(row.row);
     for (std::size_t i = 0; i < periods.size(); ++i)
       if (const std::string_view cell = table.cell(row, periods[i]); !cell.empty()) date[i] = cell;
     const bool is_identified = row.is_named() || !table.chassis(row).empty() ||
@@ -85,9 +86,22 @@ Outcome<void> refuse_snapshots(const InventoryTable& table) {
   std::size_t repeated = 0;
   for (const auto& [subject, own] : dates)
     (own.size() > 1 ? repeated : single) += own.size();
-  if (repeated == 0 || repeated < single) return {};
+  return repeated > 0 && repeated >= single;
+}
+
+}  // namespace
+
+Outcome<void> refuse_snapshots(const InventoryTable& table) {
+  constexpr std::size_t shown = 80;
+  const std::vector<std::size_t> periods = period_columns_of(table);
+  const auto heading = std::ranges::find_if(
+      table.rows, [&](const TableRow& row) { return is_month_heading(table, row); });
+  const bool has_dates = !periods.empty() || heading != table.rows.end();
+  if (!has_dates || lists_deliveries(table) || !has_recurring_rows(table, periods)) return {};
   return refuse(errc::census_snapshots, "",
-                "column " + shortened(table.extent.names[periods.back()], shown));
+                periods.empty() ? table.grid->place(heading->row) +
+                                      " begins another month; to count one month, delete the others"
+                                : "column " + shortened(table.extent.names[periods.back()], shown));
 }
 
 }  // namespace daymark::census::internal

@@ -21,6 +21,10 @@ SerialShape shape_of_serial(std::string_view serial) {
   return {serial.size(), is_ascii_number(serial) ? std::string_view() : serial.substr(0, 2)};
 }
 
+SerialShape shape_of_row(const TableRow& row) {
+  return shape_of_serial(row.serials.empty() ? std::string_view() : row.serials.front());
+}
+
 /// An empty type may be any model.
 bool may_be_same_type(std::string_view one, std::string_view other) {
   if (one.empty() || other.empty()) return true;
@@ -80,8 +84,7 @@ class UnknownRowJudge {
   /// kept.
   void judge_unknown(const InventoryTable& table, TableRow& row) {
     if (row.gpus() == 0 || row.kind != ItemKind::unknown) return;
-    const SerialShape shape =
-        shape_of_serial(row.serials.empty() ? std::string_view() : row.serials.front());
+    const SerialShape shape = shape_of_row(row);
     const bool is_like_gpu = gpu_shapes_.contains(shape);
     const bool is_like_other = other_shapes_.contains(shape);
     const bool is_described = !table.cell(row, table.layout[Fact::model]).empty();
@@ -92,13 +95,14 @@ class UnknownRowJudge {
     const bool is_gpu = is_described && has_known ? is_like_gpu && !is_like_other
                                                   : is_like_gpu || (!is_like_other && !is_stray);
     const bool is_doubtful = is_described || (!gpu_shapes_.empty() && !is_like_gpu);
-    if (is_gpu && is_doubtful && (has_gpus_ || !other_shapes_.empty() || !row.is_named())) {
+    if (!is_gpu) {
+      if (is_like_gpu || !is_like_other) rejected_.add(table, row);
+      row.skipped = SkipReason::not_accelerator;
+    } else if (is_doubtful && (has_gpus_ || !other_shapes_.empty() || !row.is_named())) {
       assumed_.add(table, row);
-    } else if (is_gpu && !is_like_gpu) {
+    } else if (!is_like_gpu) {
       add_undescribed(table, row);
     }
-    if (!is_gpu && (is_like_gpu || !is_like_other)) rejected_.add(table, row);
-    if (!is_gpu) row.skipped = SkipReason::not_accelerator;
   }
 
   void add_undescribed(const InventoryTable& table, const TableRow& row) {
