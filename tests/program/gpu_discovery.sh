@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # How `daymark up` finds GPUs: late drivers, exporters, and dies that an earlier release enrolled. gpu_discovery.sh SOURCE_DIR PROGRAM_DIR
+# shellcheck disable=SC2119 # finish needs no argument
 set -uo pipefail
 cd "$1" || exit
 PATH=$2:$PATH
