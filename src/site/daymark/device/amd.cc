@@ -147,7 +147,7 @@ Outcome<void> check_amd_card(const AmdPlace& first, std::size_t chip, const AmdF
   if (first.address != 0) return internal::check_device_files(files.render_nodes(first));
   for (const std::string& node : files.render_nodes())
     DAYMARK_CHECK(internal::check_device_files({node}));
-  return refuse(errc::device_denied, fmt::format("amd chip {}", chip), "/dev/dri/renderD*");
+  return refuse(errc::device_denied, fmt::format("amd GPU {}", chip), "/dev/dri/renderD*");
 }
 
 internal::LibraryCard make_amd_card(const std::vector<AmdCard>& cards, std::size_t chip,

@@ -69,6 +69,13 @@ TEST_F(Ascend, SamplesWhatIsThere) {
   EXPECT_EQ(driver->processes(0).value(), (std::vector<int>{30, 31}));
 }
 
+TEST_F(Ascend, ACardWithoutTemperatureOrMemoryReadingsIsNotLost) {
+  const auto driver = open(second_npu);
+  EXPECT_FALSE(driver->condition(0).value().celsius);
+  fake.say(second_npu + "fails -8008\n");
+  EXPECT_EQ(driver->condition(0).error().error.code, errc::device_lost);
+}
+
 TEST_F(Ascend, SaysWhatAChipIsLinkedTo) {
   const auto driver = open(first_npu + second_npu);
   const Inventory found = driver->inventory(0).value();

@@ -81,14 +81,14 @@ class CardDriver final : public LibraryDriver {
   [[nodiscard]] Outcome<Condition> condition(unsigned chip) override {
     DAYMARK_TRY(ChipReading reading, begin_reading(chip));
     const Condition out = card_condition(cards_[chip], reading);
-    DAYMARK_CHECK(end_reading(chip, reading));
+    DAYMARK_CHECK(end_optional_reading(chip, reading));
     return out;
   }
 
   [[nodiscard]] Outcome<Inventory> inventory(unsigned chip) override {
     DAYMARK_TRY(ChipReading reading, begin_reading(chip));
     Inventory out = cards_[chip].devices.front()->inventory(reading);
-    DAYMARK_CHECK(end_reading(chip, reading));
+    DAYMARK_CHECK(end_optional_reading(chip, reading));
     return out;
   }
 
@@ -110,6 +110,14 @@ class CardDriver final : public LibraryDriver {
     DAYMARK_CHECK(check(chip));
     if (const auto& denied = cards_[chip].denied) return std::unexpected(*denied);
     return ChipReading(functions_);
+  }
+
+  /// A card may support none of the calls for its condition or inventory. It is lost only if it
+  /// gives no sample either.
+  [[nodiscard]] Outcome<void> end_optional_reading(unsigned chip, ChipReading& reading) const {
+    usage::Sample unused;
+    if (reading.lost()) sample_card(cards_[chip], reading, unused);
+    return end_reading(chip, reading);
   }
 
   [[nodiscard]] Outcome<void> end_reading(unsigned chip, const ChipReading& reading) const {

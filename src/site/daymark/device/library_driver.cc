@@ -7,11 +7,11 @@ namespace daymark::device::internal {
 
 Outcome<void> LibraryDriver::check(unsigned chip) const {
   if (chip < chips()) return {};
-  return refuse(errc::device_number, fmt::format("{} chip {}", names_.vendor, chip));
+  return refuse(errc::device_number, fmt::format("{} GPU {}", names_.vendor, chip));
 }
 
 std::unexpected<Failure> LibraryDriver::refused(Errc error, unsigned chip, int code) const {
-  return refuse(error, fmt::format("{} chip {}", names_.vendor, chip),
+  return refuse(error, fmt::format("{} GPU {}", names_.vendor, chip),
                 fmt::format("{} returned {}", names_.library, code));
 }
 
