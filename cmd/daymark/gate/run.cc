@@ -173,7 +173,7 @@ class GatedRun {
       if (one.gpu.serial.empty() || !one.gpu.devices.empty()) continue;
       say(
           fmt::format("The job is not restricted to {}, because the GPU's library did not identify "
-                      "it.",
+                      "it. The driver may be released or failing; see `daymark status`.",
                       one.gpu.name));
     }
   }
