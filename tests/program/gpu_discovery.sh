@@ -18,8 +18,8 @@ new_machine() { # NAME
   rm -rf "${work:?}"/lib/* "${work:?}/sys"
   export DAYMARK_HOME=$work/$1
 }
-put_on_bus() {
-  local device=$work/sys/bus/pci/devices/0000:1b:00.0
+put_on_bus() { # BUS
+  local device=$work/sys/bus/pci/devices/0000:$1:00.0
   mkdir -p "$device"
   echo 0x10de >"$device/vendor" && echo 0x2329 >"$device/device" && echo 0x030200 >"$device/class"
 }
@@ -31,7 +31,7 @@ export DAYMARK_HOME=
 
 # With a GPU on the bus nothing is simulated, and a service waits for the driver.
 new_machine service
-put_on_bus
+put_on_bus 1b
 json 3 '.error.name == "device_unreachable"' up --detach
 DAYMARK_SERVICE=1 json 0 '.chips == [] and (.gpu_problems[0].text | test("0000:1b:00.0.*libnvidia-ml"))' up --detach
 json 1 'any(.problems[]; .text | test("0000:1b:00.0.*libnvidia-ml"))' status --check
@@ -63,6 +63,23 @@ eventually "the GPU is added when it works" lists "gpu0 gpu1"
 eventually "the check passes then" daymark status --check
 mv "$work/first-card" "$work/gpus"
 
+# A GPU that is on the bus but that the driver omits fails the check, whether or not it was enrolled before.
+new_machine omitted
+install_driver libnvidia-ml.so.1
+put_on_bus 1b
+put_on_bus 2b
+is_missed='any(.problems[]; .text | test("0000:2b:00.0.*does not list it"))'
+check "it starts with the listed GPU" dm up --detach
+json 1 "$is_missed" status --check
+cp "$work/gpus" "$work/first-card"
+printf '%s\n' gpu "name NVIDIA H20" "serial 1650012" "uuid GPU-b" "pci 00000000:2B:00.0" "watts 400" "busy 97" >>"$work/gpus"
+eventually "the GPU is added when the driver lists it" lists "gpu0 gpu1"
+eventually "the check passes when it is listed" daymark status --check
+daymark down >/dev/null
+mv "$work/first-card" "$work/gpus"
+check "it restarts without the enrolled GPU" dm up --detach
+json 1 "$is_missed" status --check
+
 # A simulation that nobody asked for gives way while it runs.
 new_machine trial
 check "a trial starts" dm up --detach && cp "$work/said" "$work/up"
@@ -87,7 +104,7 @@ daymark down >/dev/null
 json 0 '.chips | length == 1' up --detach --from-exporter "$url" --metrics "127.0.0.1:$port"
 eventually "the exporter meters a GPU with a serial number" is_metered
 new_machine exported
-put_on_bus
+put_on_bus 1b
 json 0 '[.chips[].model] == ["NVIDIA H20"]' up --detach --from-exporter "$url" --metrics "127.0.0.1:$port"
 eventually "the exporter meters a GPU without any library" is_metered
 daymark down >/dev/null

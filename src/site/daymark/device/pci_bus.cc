@@ -5,10 +5,12 @@
 #include <charconv>
 #include <cstdint>
 #include <filesystem>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/device/matching.h"
 
 namespace daymark::device {
 
@@ -49,6 +51,22 @@ std::string_view accelerator_driver(std::uint32_t vendor, std::uint32_t id, std:
   }
 }
 
+/// The address without its function, in which the partitions of an AMD card differ.
+std::string pci_slot(std::string_view address) {
+  const std::string whole = canonical_pci_address(address);
+  return whole.substr(0, whole.find('.'));
+}
+
+std::set<std::string> pci_slots_of(std::span<const Identity> cards) {
+  std::set<std::string> out;
+  for (const Identity& card : cards) {
+    out.insert(pci_slot(card.pci));
+    for (const Part& part : card.parts)
+      out.insert(pci_slot(part.pci));
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<PciAccelerator> list_pci_accelerators(const std::string& sysfs) {
@@ -61,10 +79,37 @@ std::vector<PciAccelerator> list_pci_accelerators(const std::string& sysfs) {
     const std::string_view driver =
         accelerator_driver(vendor, id, pci_attribute(at->path() / "class") >> 8U);
     if (driver.empty()) continue;
-    out.push_back({std::string(driver), at->path().filename().string(),
-                   fmt::format("{:04x}:{:04x}", vendor, id)});
+    std::error_code missing;
+    out.push_back(
+        {std::string(driver), at->path().filename().string(),
+         fmt::format("{:04x}:{:04x}", vendor, id),
+         std::filesystem::read_symlink(at->path() / "driver", missing).filename().string(),
+         std::filesystem::is_symlink(at->path() / "physfn", missing)});
   }
   std::ranges::sort(out, {}, &PciAccelerator::address);
+  return out;
+}
+
+std::vector<PciAccelerator> unlisted_accelerators(std::span<const PciAccelerator> bus,
+                                                  std::span<const Identity> cards) {
+  const auto slot_of = [](const PciAccelerator& device) { return pci_slot(device.address); };
+  const std::set<std::string> slots = pci_slots_of(cards);
+  std::set<std::string> drivers;
+  std::set<std::string> ids;
+  for (const std::string& slot : slots) {
+    const auto listed = std::ranges::find(bus, slot, slot_of);
+    if (listed == bus.end()) return {};
+    drivers.insert(listed->kernel_driver);
+    ids.insert(listed->pci_id);
+  }
+  std::vector<PciAccelerator> out;
+  for (const PciAccelerator& device : bus) {
+    const bool is_like_listed = device.kernel_driver.empty()
+                                    ? ids.contains(device.pci_id)
+                                    : drivers.contains(device.kernel_driver);
+    if (is_like_listed && !device.is_virtual_function && !slots.contains(slot_of(device)))
+      out.push_back(device);
+  }
   return out;
 }
 

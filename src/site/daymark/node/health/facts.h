@@ -76,7 +76,7 @@ struct Facts {
   std::vector<DriverFacts> drivers;  ///< Empty unless the installation uses the vendors' libraries.
   std::vector<catalog::DevicePeak> peaks;  ///< Of the real GPUs that are not retired.
   bool has_real_gpus = false;              ///< Retired GPUs do not count.
-  std::vector<Failure> missed_gpus;        ///< Why the running service could not add a GPU.
+  std::vector<Failure> missed_gpus;        ///< Why the running service cannot reach a GPU.
   std::vector<KeyFault> keys;
   std::vector<GpuFacts> gpus;
   UnixMillis signed_time;  ///< The latest time that a GPU knows to have passed, or 0.

@@ -92,6 +92,7 @@ void check_unmetered(const Facts& facts, std::vector<Problem>& problems) {
 Translated driver_fix(const Failure& failure, std::span<const DeviceFile> files) {
   const Errc code = failure.error.code;
   if (code == errc::device_hanging || code == errc::device_lost) return phrase::fix_hanging;
+  if (code == errc::device_unlisted) return phrase::fix_unlisted;
   // The service may be denied a file that this process can open. A library that cannot open one
   // may also report some other error.
   const auto file = std::ranges::find_if(files, [&](const DeviceFile& one) {

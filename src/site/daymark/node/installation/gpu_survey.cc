@@ -1,7 +1,9 @@
 #include "daymark/node/installation/gpu_survey.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
+#include <filesystem>
 
 #include <fmt/format.h>
 
@@ -12,19 +14,41 @@ namespace daymark::installation {
 
 namespace {
 
+bool is_set(const char* variable) {
+  const char* const value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe)
+  return value != nullptr && *value != '\0';
+}
+
+std::string address_and_id(const device::PciAccelerator& device) {
+  return fmt::format("{} [{}]", device.address, device.pci_id);
+}
+
 /// Returns false if the driver lists no GPU at all.
-bool add_cards_of(device::Driver& driver, GpuSurvey& out) {
+bool add_cards_of(device::Driver& driver, const std::vector<device::PciAccelerator>& bus,
+                  bool is_confined, GpuSurvey& out) {
+  std::vector<device::Identity> cards;
+  std::vector<std::pair<unsigned, Failure>> failed;
   for (unsigned i = 0; i < driver.chips(); ++i) {
     Outcome<device::Identity> card = driver.identify(i);
     if (card) {
-      out.cards.push_back(*std::move(card));
-      continue;
+      cards.push_back(*std::move(card));
+    } else {
+      failed.emplace_back(i, std::move(card).error());
     }
-    Failure why = std::move(card).error();
-    const std::string name = fmt::format("{} GPU {}", driver.name(), i);
+  }
+  // A GPU that fails does not report its address, so it is among these.
+  const std::vector<device::PciAccelerator> unlisted = device::unlisted_accelerators(bus, cards);
+  for (auto& [index, why] : failed) {
+    std::string name = fmt::format("{} GPU {}", driver.name(), index);
+    if (failed.size() == 1 && unlisted.size() == 1) name += ", " + unlisted.front().address;
     why.subject = why.subject.starts_with('/') ? name + ", " + why.subject : name;
     out.problems.push_back(std::move(why));
   }
+  for (const device::PciAccelerator& device : unlisted) {
+    if (failed.empty() && (!is_confined || device.kernel_driver.empty()))
+      out.problems.emplace_back(errc::device_unlisted, address_and_id(device));
+  }
+  out.cards.insert(out.cards.end(), cards.begin(), cards.end());
   return driver.chips() != 0;
 }
 
@@ -35,7 +59,7 @@ Failure unreachable_accelerators(const std::vector<device::PciAccelerator>& devi
   Phrase advice = phrase::install_nvidia;
   if (first.vendor == "amd") advice = phrase::install_amd;
   if (first.vendor == "ascend") advice = phrase::install_ascend;
-  std::string subject = fmt::format("{} [{}]", first.address, first.pci_id);
+  std::string subject = address_and_id(first);
   if (devices.size() > 1) subject = phrase::and_more.format(language, subject, devices.size() - 1);
   return {errc::device_unreachable, subject, advice.format(language)};
 }
@@ -66,19 +90,28 @@ std::string sysfs_root() {
   return given == nullptr || *given == '\0' ? "/sys" : given;
 }
 
+bool runs_confined() {
+  std::error_code missing;
+  return std::ranges::any_of(std::array{"container", "KUBERNETES_SERVICE_HOST",
+                                        "APPTAINER_CONTAINER", "SLURM_JOB_ID"},
+                             is_set) ||
+         std::filesystem::exists("/.dockerenv", missing) ||
+         std::filesystem::exists("/run/.containerenv", missing);
+}
+
 GpuSurvey survey_gpus(const GpuSources& sources) {
   const std::vector<device::PciAccelerator> bus = device::list_pci_accelerators(sources.sysfs);
   GpuSurvey out;
   SilentVendors silent;
   for (const device::Vendor& vendor : sources.open_vendors()) {
-    if (!vendor.driver || !add_cards_of(**vendor.driver, out)) {
+    if (!vendor.driver || !add_cards_of(**vendor.driver, bus, sources.is_confined, out)) {
       silent.add(vendor, bus, sources.language);
     }
   }
   if (out.cards.empty() && sources.open_exporter) {
     GpuSurvey exported;
     const Outcome<std::unique_ptr<device::Driver>> exporter = sources.open_exporter();
-    if (exporter && add_cards_of(**exporter, exported)) return exported;
+    if (exporter && add_cards_of(**exporter, bus, sources.is_confined, exported)) return exported;
     if (!exporter) out.problems.push_back(exporter.error());
   }
   out.problems.insert(out.problems.end(), silent.on_bus.begin(), silent.on_bus.end());

@@ -16,18 +16,22 @@ namespace daymark::installation {
 /// $DAYMARK_SYSFS, or else "/sys".
 [[nodiscard]] std::string sysfs_root();
 
+/// True in a container or a Slurm job, which may have been given only some of the machine's GPUs.
+[[nodiscard]] bool runs_confined();
+
 struct GpuSources {
   std::function<std::vector<device::Vendor>()> open_vendors;
   /// Optional. The exporter is asked only if no library lists a GPU.
   std::function<Outcome<std::unique_ptr<device::Driver>>()> open_exporter = nullptr;
   std::string sysfs = sysfs_root();
   Language language = Language::english;
+  bool is_confined = runs_confined();
 };
 
 struct GpuSurvey {
   std::vector<device::Identity> cards;
   /// Why the machine may have more cards than these: a GPU or a library that does not answer, or an
-  /// accelerator on the PCI bus for which no library is installed.
+  /// accelerator on the PCI bus that no library lists.
   std::vector<Failure> problems;
 
   /// True if nothing suggests that the machine has a GPU.

@@ -1,5 +1,6 @@
 #include "daymark/node/installation/gpu_update.h"
 
+#include <filesystem>
 #include <future>
 #include <thread>
 
@@ -55,6 +56,7 @@ struct GpuUpdate : ::testing::Test {
 
   [[nodiscard]] GpuSurvey survey_machine() const {
     GpuSources sources{[this] { return vendors(); }, nullptr, temporary.path()};
+    sources.is_confined = is_confined;
     if (!exporter.empty()) {
       sources.open_exporter = [this] { return std::make_unique<ListingDriver>(exporter); };
     }
@@ -69,9 +71,27 @@ struct GpuUpdate : ::testing::Test {
     return out;
   }
 
+  [[nodiscard]] std::string device_directory(unsigned bus) const {
+    return fmt::format("{}/bus/pci/devices/0000:{:02x}:00.0", temporary.path(), bus);
+  }
+
+  /// An empty `driver` is a device that the kernel driver failed to start.
+  void plug_in_h20(unsigned bus, const std::string& driver = "nvidia") const {
+    plug_in(bus, 0x10de, 0x2329, 0x030200);
+    if (driver.empty()) return;
+    std::filesystem::create_symlink("../../../bus/pci/drivers/" + driver,
+                                    device_directory(bus) + "/driver");
+  }
+
+  [[nodiscard]] std::vector<std::string> problem_subjects() const {
+    std::vector<std::string> out;
+    for (const Failure& why : survey_machine().problems)
+      out.push_back(why.subject);
+    return out;
+  }
+
   void plug_in(unsigned bus, unsigned vendor, unsigned id, unsigned kind) const {
-    const std::string at =
-        fmt::format("{}/bus/pci/devices/0000:{:02x}:00.0", temporary.path(), bus);
+    const std::string at = device_directory(bus);
     ASSERT_TRUE(make_folder(at));
     ASSERT_TRUE(write_text(at + "/vendor", fmt::format("{:#06x}\n", vendor)));
     ASSERT_TRUE(write_text(at + "/device", fmt::format("{:#06x}\n", id)));
@@ -95,6 +115,7 @@ struct GpuUpdate : ::testing::Test {
   SetupOptions options;
   Listed library;
   Listed exporter;
+  bool is_confined = false;
   UnixMillis now{1'796'083'200'000};
   crypto::SeededRandom random{1};
 };
@@ -196,6 +217,54 @@ TEST_F(GpuUpdate, AHangingGpuIsNamedAndAddedLater) {
   EXPECT_EQ(next.settings.chips.at(0).serial, "7");
   EXPECT_EQ(next.settings.chips.at(1).serial, "GPU-b");
   EXPECT_TRUE(absent_gpus(directory, next.settings, next.survey).empty());
+}
+
+TEST_F(GpuUpdate, AGpuThatTheDriverOmitsIsNamedAndAddedLater) {
+  plug_in_h20(1);
+  plug_in_h20(2);
+  library = {h20("165", "GPU-a", 1)};
+  const OpenedInstallation first = open().value();
+  ASSERT_THAT(problem_subjects(), ::testing::ElementsAre("0000:02:00.0 [10de:2329]"));
+  EXPECT_EQ(first.survey.problems[0].error.code, errc::device_unlisted);
+  EXPECT_TRUE(awaits_gpus(first.settings, first.survey));
+  library.emplace_back(refuse(errc::device_lost, "nvidia"));
+  EXPECT_THAT(problem_subjects(), ::testing::ElementsAre("nvidia GPU 1, 0000:02:00.0"));
+  library.back() = h20("166", "GPU-b", 2);
+  EXPECT_TRUE(open()->survey.is_complete());
+  EXPECT_EQ(chips().size(), 2U);
+}
+
+TEST_F(GpuUpdate, GpusThatServeOtherPurposesAreNotMissed) {
+  plug_in_h20(1);
+  plug_in_h20(2, "vfio-pci");
+  plug_in_h20(3);
+  std::filesystem::create_symlink("../0000:01:00.0", device_directory(3) + "/physfn");
+  plug_in(4, 0x10de, 0x128b, 0x030000);  // A display card that the driver no longer supports.
+  library = {h20("165", "GPU-a", 1)};
+  EXPECT_TRUE(survey_machine().is_complete());
+}
+
+TEST_F(GpuUpdate, AContainerMissesOnlyGpusWithoutAKernelDriver) {
+  is_confined = true;
+  plug_in_h20(1);
+  plug_in_h20(2);
+  plug_in_h20(3, "");
+  library = {h20("165", "GPU-a", 1)};
+  EXPECT_THAT(problem_subjects(), ::testing::ElementsAre("0000:03:00.0 [10de:2329]"));
+}
+
+TEST_F(GpuUpdate, DiesPartitionsAndUnknownAddressesAreNotMissed) {
+  plug_in_h20(1);
+  plug_in_h20(2);
+  device::Identity card = h20("165", "GPU-a", 1);
+  card.parts = {{"", "a", "0000:01:00.0"}, {"", "b", "0000:01:00.1"}, {"", "c", "0000:02:00.0"}};
+  library = {card};
+  EXPECT_TRUE(survey_machine().is_complete());
+  library = {h20("165", "GPU-a", 1), exported("GPU-b")};
+  EXPECT_TRUE(survey_machine().is_complete());
+  card.parts.pop_back();
+  library = {card};
+  EXPECT_THAT(problem_subjects(), ::testing::ElementsAre("0000:02:00.0 [10de:2329]"));
 }
 
 TEST_F(GpuUpdate, TheExporterStandsInForAMissingLibrary) {

@@ -56,15 +56,17 @@ Outcome<std::vector<Failure>> parse_missed_gpus(const std::string& file) {
 
 Outcome<void> save_missed_gpus(const Directory& directory, const Settings& settings,
                                const GpuSurvey& survey) {
+  const bool do_agents_report = !lists_all_enrolled(directory, settings, survey);
   nlohmann::json items = nlohmann::json::array();
   for (const Failure& why : survey.problems) {
     if (!is_missed_gpu(why, survey)) continue;
+    // To its agent, a GPU that the driver omits looks like one that was taken out of the machine.
+    if (do_agents_report && why.error.code != errc::device_unlisted) continue;
     items.push_back({{"name", entry_of(why.error.code).name},
                      {"subject", why.subject},
                      {"detail", why.detail}});
   }
-  if (!items.empty() && awaits_gpus(settings, survey) &&
-      lists_all_enrolled(directory, settings, survey)) {
+  if (!items.empty() && awaits_gpus(settings, survey)) {
     return write_text(missed_gpus_file(directory),
                       items.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
   }

@@ -1,4 +1,4 @@
-// Saves why `daymark up` could not add a GPU. Such a GPU has no agent that could report it.
+// Saves why `daymark up` cannot reach a GPU, if no agent can report that.
 #pragma once
 
 #include <vector>
@@ -10,8 +10,9 @@
 
 namespace daymark::installation {
 
-/// Replaces the saved reasons with the survey's problems. It saves none while an enrolled GPU is
-/// missing from the survey, because that GPU's agent reports them. Errors: errc::file_not_written.
+/// Replaces the saved reasons with the survey's problems. While an enrolled GPU is missing from
+/// the survey, it saves only errc::device_unlisted, because that GPU's agent reports the others.
+/// Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> save_missed_gpus(const Directory& directory, const Settings& settings,
                                              const GpuSurvey& survey);
 
