@@ -8,6 +8,7 @@
 #include "daymark/usage/accounting_cells_internal.h"
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/accounting_lines_internal.h"
+#include "daymark/usage/accounting_phrases_internal.h"
 #include "daymark/usage/telemetry_cells_internal.h"
 
 namespace daymark::usage::internal {
@@ -175,6 +176,16 @@ bool AccountingLines::may_have_lost_gpus(AccountingColumn column,
   return !is_sorted || !list.substr(list.rfind(',') + 1).starts_with("node=");
 }
 
+/// Editors also remove the last line feed, so this is no proof of damage.
+bool AccountingLines::ends_in_open_figure() const {
+  using enum AccountingColumn;
+  const auto is_last = [this](AccountingColumn column) { return place(column) == width_ - 1; };
+  return !rows_.has_line_end() &&
+         std::ranges::any_of(
+             std::array{elapsed_seconds, AccountingColumn::elapsed, joules, rounded_joules},
+             is_last);
+}
+
 Outcome<std::optional<AccountingLine>> AccountingLines::next() {
   if (section_ == 0) DAYMARK_CHECK(find_header());
   while (true) {
@@ -184,6 +195,8 @@ Outcome<std::optional<AccountingLine>> AccountingLines::next() {
       return rows_.failure(errc::accounting_plain);
     }
     const auto line = rows_.cells().size() == width_ ? parse_line() : std::unexpected(id_column());
+    if (line && ends_in_open_figure())
+      summary_.add_note({"no_line_end", accounting_phrase::no_line_end.format_all()});
     if (line) return *line;
     if (line.error() == id_column()) {
       skip_other_line();

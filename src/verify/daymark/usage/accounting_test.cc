@@ -255,6 +255,12 @@ TEST_F(AccountingTest, ALastLineMayHaveLostThisNode) {
   EXPECT_EQ(damaged("gres/gpu=1|9|hpc08"), 0U);
 }
 
+TEST_F(AccountingTest, NotesThatALastNumberMayBeIncomplete) {
+  const std::string text = "JobID|AllocTRES|ElapsedRaw\n31|gres/gpu=1|10";
+  EXPECT_EQ(read(text).value().input.notes.at(0).name, "no_line_end");
+  EXPECT_TRUE(read(text + "\n").value().input.notes.empty());
+}
+
 TEST_F(AccountingTest, ResourcesThatAreCutOffAreDamage) {
   const std::string start = "JobID|ElapsedRaw|AllocTRES\n31|10|gres/gpu=1\n32";
   const auto damaged = [&](const std::string& last) {
