@@ -67,6 +67,11 @@ TEST(Inventory, ListsContradictionsByFileAndLine) {
       "G1 status: in use (n1.xml:2), RMA (a.csv:2)\n");
 }
 
+TEST(Inventory, CountsASerialOnceIfAListRepeatsItForAHost) {
+  const std::vector<List> lists{list_of("a.csv", "GPU serial,Host\nG1,n1\nG2,n1\nG1,n1\n")};
+  EXPECT_EQ(count_all(join(lists)), 2U);
+}
+
 TEST(Inventory, KnowsAnAcceleratorThatTwoHostsShow) {
   const std::vector<List> lists{smi("n1", {{"G1", "U1"}}), smi("n2", {{"G1", "U1"}})};
   EXPECT_TRUE(join(lists).accelerators[0].is_shown_twice);

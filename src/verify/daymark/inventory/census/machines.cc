@@ -180,8 +180,9 @@ class JoiningMachines {
   void place_chip(Machine& machine, Accelerator& chip) {
     machine.has_own_sites = machine.has_own_sites || !chip.facts[Fact::site].empty();
     if (machine.named++ == 0) machine.first_named = chip.said.front();
+    std::set<std::uint32_t> lists;
     for (const EntryIndex& place : chip.said)
-      ++count_of(machine, place).named;
+      if (lists.insert(place.list).second) ++count_of(machine, place).named;
     for (std::size_t i = 0; i < machine_facts.size(); ++i)
       take_fact(machine_facts[i], machine.facts.at(i), chip);
   }
