@@ -1,6 +1,6 @@
 daymark_library(inventory_list
   SOURCES json_items.cc list_input.cc read_list.cc
-    table_copies.cc table_counts.cc
+    table_copies.cc table_counts.cc table_dates.cc
     table_cell.cc table_doubts.cc table_entries.cc table_grid.cc table_header.cc table_layout.cc table_names.cc table_overlap.cc
     table_profile.cc table_quantities.cc table_rows.cc table_sheets.cc table_snapshots.cc table_unknown.cc table_words.cc
     model_kind.cc model_names.cc model_words.cc netbox.cc netbox_json.cc netbox_pages.cc netbox_table.cc vocabulary.cc

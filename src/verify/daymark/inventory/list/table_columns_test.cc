@@ -96,7 +96,48 @@ TEST(TableColumns, AnOptionDecidesAboutDates) {
   EXPECT_EQ(gpus_in(parsed("Month,Model\n2025-03,L4\n2025-04,L4\n2025-04,L4\n",
                            {.date_column = "Month"})),
             2U);
-  EXPECT_EQ(refused("Month,Total GPUs\nMar 2025,4\nApr 2025,6\n").error.code, errc::census_count);
+  EXPECT_EQ(refused("Month,Total GPUs\nMar 2025,4\nApr 2025,6\n").error.code, errc::census_dates);
+}
+
+TEST(TableColumns, WarnsIfRowsRecurForDatesInAnyColumnOrHeading) {
+  for (const char* text : {"Checked,Model,Qty\n2025-03,L4,4\n2025-04,L4,4\n",
+                           "Stand;Model;Qty\n31.03.25;L4;4\n30.04.25;L4;4\n",
+                           "Cycle,Model,Qty\nQ1 2025,L4,4\nQ2 2025,L4,4\n",
+                           "清点月份,型号,数量\n2025年3月,L4,4\n2025年4月,L4,4\n",
+                           "Month,Model,Qty,Team\n2025-03,L4,4,day\n2025-04,L4,4,night\n",
+                           "Date,PO,Model,Qty\n2025-03-31,71,L4,4\n2025-04-30,71,L4,4\n",
+                           "Month,Model,Qty\n2025-03,L4,2\n2025-04,L4,2\n2025-04,A30,2\n2025-04,"
+                           "A40,1\n2025-04,L40,1\n",
+                           "As of,Host,GPUs\n2025-03-31,a,4\n2025-04-30,a,4\n",
+                           "Model,Qty\nL4,4\n\nCounted in April 2025\nModel,Qty\nL4,4\n"}) {
+    EXPECT_EQ(gpus_in(parsed(text)), 8U) << text;
+    EXPECT_TRUE(warnings_in(parsed(text)).contains("several_dates")) << text;
+    EXPECT_FALSE(warnings_in(parsed(text, {.date_column = "none"})).contains("several_dates"));
+  }
+}
+
+TEST(TableColumns, DoesNotTakeDeliveriesOrPricesForSnapshots) {
+  for (const char* text : {"Purchased on,Model,Qty\n2025-03-02,L4,1\n2025-04-09,L4,1\n",
+                           "Date,PO,Model,Qty\n2025-03-02,71,L4,1\n2025-04-09,72,L4,1\n",
+                           "Date,Model,Tag\n2025-03-02,L4,A1\n2025-04-09,L4,A2\n",
+                           "Checked,Host,Model,Qty\n2025-03-02,a,L4,1\n2025-04-09,b,L4,1\n",
+                           "Model,Qty,Price\nL4,1,2050\nL4,1,2099\n"})
+    EXPECT_EQ(warnings_in(parsed(text)), "") << text;
+}
+
+TEST(TableColumns, DoesNotDropTotalsThatMayAddUp) {
+  for (const char* text : {"Delivery date,Model,Total GPUs\n2025-03-02,L4,2\n2025-04-09,L4,4\n",
+                           "Date,PO,Total GPUs\n2025-03-02,71,2\n2025-04-09,72,4\n",
+                           "Date,Site,Total GPUs\n2025-03-02,East,2\n2025-04-09,West,4\n",
+                           "Date,Model,Total GPUs\n2025-03-02,A30,2\n2025-04-09,L4,4\n"}) {
+    EXPECT_EQ(refused(text).error.code, errc::census_snapshots) << text;
+    EXPECT_EQ(gpus_in(parsed(text, {.date_column = "none"})), 6U) << text;
+  }
+  const ParsedList read = parsed(
+      "Date,Site,Model,Qty\n2025-03-30,East,L4,2\n2025-03-31,West,L4,4\n", {.date_column = "Date"});
+  EXPECT_EQ(gpus_in(read), 4U);
+  EXPECT_TRUE(warnings_in(read).contains("earlier_date_only"));
+  EXPECT_EQ(gpus_in(parsed("Date,North DC,Total\n2025-03-02,2,2\n2025-04-09,4,6\n")), 6U);
 }
 
 }  // namespace

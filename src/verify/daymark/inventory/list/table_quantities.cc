@@ -1,11 +1,9 @@
 // Compares the quantities and totals in a table with the GPUs that it lists.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <tuple>
 
-#include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/table_rows_internal.h"
 
@@ -58,42 +56,6 @@ using QuantityKey = std::tuple<std::string_view, std::string_view, std::string_v
 QuantityKey quantity_key_of(const InventoryTable& table, const TableRow& row) {
   return {table.cell(row, table.layout[Fact::host]), table.cell(row, table.layout.chassis),
           table.cell(row, table.layout[Fact::model]), row.stated.value_or(0)};
-}
-
-/// Returns year, month and day, or nullopt. `is_day_first` decides for a date such as 1/3/2026.
-std::optional<std::array<int, 3>> date_in_cell(std::string_view cell, bool is_day_first) {
-  constexpr int year_min = 1000;
-  constexpr int months = 12;
-  std::array<int, 3> parts{0, 1, 1};
-  std::size_t found = 0;
-  for (; found < parts.size(); ++found) {
-    cell.remove_prefix(std::min(cell.find_first_of("0123456789"), cell.size()));
-    const auto [end, error] = std::from_chars(cell.begin(), cell.end(), parts.at(found));
-    if (error != std::errc{}) break;
-    cell.remove_prefix(static_cast<std::size_t>(end - cell.begin()));
-  }
-  if (parts[0] >= year_min) return parts;
-  if (found < parts.size()) return std::nullopt;
-  if (is_day_first) std::swap(parts[0], parts[1]);
-  return parts[0] <= months ? std::optional(std::array{parts[2], parts[0], parts[1]})
-                            : std::nullopt;
-}
-
-/// Returns the latest date as it is written, or nullopt if a cell is not a date in this order or
-/// if two cells cannot be ordered, as "Jan 2026" and "Feb 2026" cannot.
-std::optional<std::string_view> latest_date_of(const InventoryTable& table, bool is_day_first) {
-  std::pair<std::array<int, 3>, std::string_view> latest;
-  std::optional<std::array<int, 3>> tied;
-  for (const TableRow& row : table.rows) {
-    if (row.skipped || (!row.stated && row.gpus() == 0)) continue;
-    const std::string_view cell = table.cell(row, table.layout.date);
-    const auto date = date_in_cell(cell, is_day_first);
-    if (!date) return std::nullopt;
-    const bool has_ordered_time = cell.contains(':') && cell.size() == latest.second.size();
-    if (*date == latest.first && cell != latest.second && !has_ordered_time) tied = date;
-    latest = std::max(latest, std::pair(*date, cell));
-  }
-  return tied == latest.first ? std::nullopt : std::optional(latest.second);
 }
 
 /// A total may count GPUs, servers or all items, and it may be split into subtotals.
@@ -150,21 +112,6 @@ void match_quantities(InventoryTable& table, InputSummary& summary) {
                         place_of_row(*table.grid, first->second.first_row),
                         std::get<std::uint32_t>(first->first), first->second.listed),
                     true});
-}
-
-Outcome<void> keep_latest_totals(InventoryTable& table) {
-  if (table.layout.date == no_column) return {};
-  const std::optional<std::string_view> by_day = latest_date_of(table, true);
-  const std::optional<std::string_view> by_month = latest_date_of(table, false);
-  if (by_day == by_month ? !by_day : by_day && by_month) {
-    return refuse(errc::census_count, "",
-                  "it is unclear which total is the latest; write the dates as YYYY-MM-DD");
-  }
-  for (TableRow& row : table.rows) {
-    if (!row.skipped && table.cell(row, table.layout.date) != (by_day ? *by_day : *by_month))
-      row.skipped = SkipReason::superseded;
-  }
-  return {};
 }
 
 void check_stated_totals(std::span<const InventoryTable> tables, InputSummary& summary) {

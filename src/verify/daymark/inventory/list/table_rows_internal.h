@@ -95,8 +95,10 @@ struct NotedRows {
 /// Relates each quantity to the serials beside and below it, and warns if they differ.
 void match_quantities(InventoryTable& table, InputSummary& summary);
 
-/// Keeps only the latest rows of a table of dates and totals. Errors: errc::census_count.
-[[nodiscard]] Outcome<void> keep_latest_totals(InventoryTable& table);
+/// Keeps only the rows of the latest date, if the layout has a date. Errors: errc::census_dates,
+/// and errc::census_snapshots if no option named the column and the rows might instead add up.
+[[nodiscard]] Outcome<void> keep_latest_date(InventoryTable& table, const ReadOptions& options,
+                                             InputSummary& summary);
 
 /// Decides about rows with unknown descriptions, and about servers, by the other rows of the file.
 void settle_unknown_rows(std::span<InventoryTable> tables, InputSummary& summary);
@@ -117,6 +119,10 @@ void settle_summaries(std::span<InventoryTable> tables, std::uint64_t listed_els
 /// Errors: errc::census_rounded.
 [[nodiscard]] Outcome<void> settle_duplicates(std::span<InventoryTable> tables,
                                               InputSummary& summary);
+
+/// Warns if any row that still counts recurs for another date. It catches the less certain cases
+/// that refuse_snapshots() lets pass.
+void warn_about_snapshots(const InventoryTable& table, InputSummary& summary);
 
 /// Warns about quantities that may not be numbers of GPUs, and notes GPUs that were disposed of.
 void note_doubtful_counts(std::span<const InventoryTable> tables, InputSummary& summary);

@@ -124,7 +124,7 @@ class TableFileReader {
       if (tables_.size() > 1) set_context(table);
       DAYMARK_CHECK(read_rows(table));
       match_quantities(table, summary);
-      DAYMARK_CHECK(keep_latest_totals(table));
+      DAYMARK_CHECK(keep_latest_date(table, options_, summary));
     }
     settle_unknown_rows(tables_, summary);
     if (options_.sheets.empty()) settle_copied_sheets(tables_, summary);
@@ -135,6 +135,8 @@ class TableFileReader {
     }
     check_stated_totals(tables_, summary);
     DAYMARK_CHECK(settle_duplicates(tables_, summary));
+    for (const InventoryTable& table : tables_)
+      if (!options_.adds_all_dates()) warn_about_snapshots(table, summary);
     note_doubtful_counts(tables_, summary);
     write_entries();
     return {};

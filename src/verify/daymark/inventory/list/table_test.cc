@@ -185,7 +185,7 @@ TEST(Table, RefusesWhatIsAmbiguousOrLost) {
       {"SN,x\n@1\a,a\n", errc::census_serial},
       {"Model,GPUs\nL20,eight\n", errc::census_count},
       {"Server S/N,GPUs\nS1,65\n", errc::census_count},
-      {"date,total\n01/09/2020,8\n02/04/2020,4\n", errc::census_count},
+      {"date,total\n01/09/2020,8\n02/04/2020,4\n", errc::census_dates},
       {"Serial,Model\n@1,H100,80 GB\n", errc::csv_malformed}};
   for (const auto& [text, code] : tables)
     EXPECT_EQ(refused(with_serials(text)).error.code, code) << text;
