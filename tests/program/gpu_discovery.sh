@@ -79,6 +79,12 @@ daymark down >/dev/null
 mv "$work/first-card" "$work/gpus"
 check "it restarts without the enrolled GPU" dm up --detach
 json 1 "$is_missed" status --check
+daymark down >/dev/null
+mv "$work/gpus" "$work/first-card"
+echo "driver 570.86.15" >"$work/gpus"
+check "it restarts without any GPU" dm up --detach
+json 1 '[.problems[].subject | select(test("10de"))] == ["0000:1b:00.0 [10de:2329], gpu0", "0000:2b:00.0 [10de:2329], gpu1"]' status --check
+mv "$work/first-card" "$work/gpus"
 
 # A simulation that nobody asked for gives way while it runs.
 new_machine trial

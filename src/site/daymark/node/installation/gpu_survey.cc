@@ -23,6 +23,14 @@ std::string address_and_id(const device::PciAccelerator& device) {
   return fmt::format("{} [{}]", device.address, device.pci_id);
 }
 
+bool has_kernel_driver(const device::PciAccelerator& device) {
+  return !device.kernel_driver.empty();
+}
+
+bool is_passed_through(const device::PciAccelerator& device) {
+  return device.kernel_driver == "vfio-pci";
+}
+
 /// Returns false if the driver lists no GPU at all.
 bool add_cards_of(device::Driver& driver, const std::vector<device::PciAccelerator>& bus,
                   bool is_confined, GpuSurvey& out) {
@@ -36,16 +44,18 @@ bool add_cards_of(device::Driver& driver, const std::vector<device::PciAccelerat
       failed.emplace_back(i, std::move(card).error());
     }
   }
-  // A GPU that fails does not report its address, so it is among these.
+  // A GPU that is listed but fails does not report its address. It is among those with a driver.
   const std::vector<device::PciAccelerator> unlisted = device::unlisted_accelerators(bus, cards);
+  const bool is_address_known =
+      failed.size() == 1 && std::ranges::count_if(unlisted, has_kernel_driver) == 1;
   for (auto& [index, why] : failed) {
     std::string name = fmt::format("{} GPU {}", driver.name(), index);
-    if (failed.size() == 1 && unlisted.size() == 1) name += ", " + unlisted.front().address;
+    if (is_address_known) name += ", " + std::ranges::find_if(unlisted, has_kernel_driver)->address;
     why.subject = why.subject.starts_with('/') ? name + ", " + why.subject : name;
     out.problems.push_back(std::move(why));
   }
   for (const device::PciAccelerator& device : unlisted) {
-    if (failed.empty() && (!is_confined || device.kernel_driver.empty()))
+    if (!has_kernel_driver(device) || (failed.empty() && !is_confined))
       out.problems.emplace_back(errc::device_unlisted, address_and_id(device));
   }
   out.cards.insert(out.cards.end(), cards.begin(), cards.end());
@@ -59,6 +69,7 @@ Failure unreachable_accelerators(const std::vector<device::PciAccelerator>& devi
   Phrase advice = phrase::install_nvidia;
   if (first.vendor == "amd") advice = phrase::install_amd;
   if (first.vendor == "ascend") advice = phrase::install_ascend;
+  if (std::ranges::all_of(devices, is_passed_through)) advice = phrase::passed_through;
   std::string subject = address_and_id(first);
   if (devices.size() > 1) subject = phrase::and_more.format(language, subject, devices.size() - 1);
   return {errc::device_unreachable, subject, advice.format(language)};
@@ -70,16 +81,24 @@ struct SilentVendors {
   /// A library that fails without such hardware matters only if no other library has GPUs.
   std::vector<Failure> elsewhere;
 
-  void add(const device::Vendor& vendor, std::vector<device::PciAccelerator> bus,
-           Language language) {
+  void add(const device::Vendor& vendor, std::vector<device::PciAccelerator> bus, Language language,
+           bool are_other_gpus_listed) {
     std::erase_if(bus, [&](const auto& device) { return device.vendor != vendor.name; });
     const bool has_failed =
         !vendor.driver && vendor.driver.error().error.code != errc::device_library_missing;
     if (has_failed) {
       (bus.empty() ? elsewhere : on_bus).push_back(vendor.driver.error());
-    } else if (!bus.empty()) {
-      on_bus.push_back(unreachable_accelerators(bus, language));
+      return;
     }
+    if (bus.empty()) return;
+    // Beside another vendor's GPUs, these may be display cards.
+    if (!vendor.driver || are_other_gpus_listed || std::ranges::all_of(bus, is_passed_through)) {
+      on_bus.push_back(unreachable_accelerators(bus, language));
+      return;
+    }
+    for (const device::PciAccelerator& device : bus)
+      if (!is_passed_through(device))
+        on_bus.emplace_back(errc::device_unlisted, address_and_id(device));
   }
 };
 
@@ -102,12 +121,14 @@ bool runs_confined() {
 GpuSurvey survey_gpus(const GpuSources& sources) {
   const std::vector<device::PciAccelerator> bus = device::list_pci_accelerators(sources.sysfs);
   GpuSurvey out;
+  std::vector<device::Vendor> vendors = sources.open_vendors();
+  std::erase_if(vendors, [&](const device::Vendor& vendor) {
+    return vendor.driver && add_cards_of(**vendor.driver, bus, sources.is_confined, out);
+  });
   SilentVendors silent;
-  for (const device::Vendor& vendor : sources.open_vendors()) {
-    if (!vendor.driver || !add_cards_of(**vendor.driver, bus, sources.is_confined, out)) {
-      silent.add(vendor, bus, sources.language);
-    }
-  }
+  for (const device::Vendor& vendor : vendors)
+    silent.add(vendor, bus, sources.language, !out.cards.empty());
+  vendors.clear();
   if (out.cards.empty() && sources.open_exporter) {
     GpuSurvey exported;
     const Outcome<std::unique_ptr<device::Driver>> exporter = sources.open_exporter();

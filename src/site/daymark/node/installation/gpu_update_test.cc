@@ -67,7 +67,8 @@ struct GpuUpdate : ::testing::Test {
     std::vector<device::Vendor> out;
     for (const char* const name : {"nvidia", "amd", "ascend"})
       out.push_back({name, refuse(errc::device_library_missing, name)});
-    if (!library.empty()) out.front().driver = std::make_unique<ListingDriver>(library);
+    if (!library.empty() || is_library_installed)
+      out.front().driver = std::make_unique<ListingDriver>(library);
     return out;
   }
 
@@ -115,6 +116,7 @@ struct GpuUpdate : ::testing::Test {
   SetupOptions options;
   Listed library;
   Listed exporter;
+  bool is_library_installed = false;  ///< Implied if `library` lists a GPU.
   bool is_confined = false;
   UnixMillis now{1'796'083'200'000};
   crypto::SeededRandom random{1};
@@ -232,6 +234,24 @@ TEST_F(GpuUpdate, AGpuThatTheDriverOmitsIsNamedAndAddedLater) {
   library.back() = h20("166", "GPU-b", 2);
   EXPECT_TRUE(open()->survey.is_complete());
   EXPECT_EQ(chips().size(), 2U);
+}
+
+TEST_F(GpuUpdate, AFailingGpuHidesNoGpuWithoutAKernelDriver) {
+  plug_in_h20(1);
+  plug_in_h20(2);
+  plug_in_h20(3, "");
+  library = {h20("165", "GPU-a", 1), refuse(errc::device_lost, "nvidia")};
+  EXPECT_THAT(problem_subjects(),
+              ::testing::ElementsAre("nvidia GPU 1, 0000:02:00.0", "0000:03:00.0 [10de:2329]"));
+}
+
+TEST_F(GpuUpdate, ALibraryWithoutGpusIsNotCalledMissing) {
+  is_library_installed = true;
+  plug_in_h20(1, "vfio-pci");
+  EXPECT_THAT(open().error().detail, ::testing::HasSubstr("virtual machine"));
+  plug_in_h20(2, "");
+  EXPECT_EQ(open().error().error.code, errc::device_unlisted);
+  EXPECT_THAT(problem_subjects(), ::testing::ElementsAre("0000:02:00.0 [10de:2329]"));
 }
 
 TEST_F(GpuUpdate, GpusThatServeOtherPurposesAreNotMissed) {

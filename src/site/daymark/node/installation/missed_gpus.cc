@@ -36,6 +36,15 @@ bool is_missed_gpu(const Failure& why, const GpuSurvey& survey) {
          (why.error.code != errc::device_unreachable || survey.cards.empty());
 }
 
+/// Adds the name of the GPU that was last seen at the address with which the subject starts.
+std::string subject_with_name(const Failure& why, const Settings& settings) {
+  const auto last = std::ranges::find_if(
+      settings.chips.rbegin(), settings.chips.rend(), [&](const GovernedChip& chip) {
+        return !chip.pci.empty() && why.subject.starts_with(chip.pci);
+      });
+  return last == settings.chips.rend() ? why.subject : why.subject + ", " + last->name;
+}
+
 Outcome<std::vector<Failure>> parse_missed_gpus(const std::string& file) {
   DAYMARK_TRY(const std::string text, read_text(file, state_file_size_max));
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {file}));
@@ -63,7 +72,7 @@ Outcome<void> save_missed_gpus(const Directory& directory, const Settings& setti
     // To its agent, a GPU that the driver omits looks like one that was taken out of the machine.
     if (do_agents_report && why.error.code != errc::device_unlisted) continue;
     items.push_back({{"name", entry_of(why.error.code).name},
-                     {"subject", why.subject},
+                     {"subject", subject_with_name(why, settings)},
                      {"detail", why.detail}});
   }
   if (!items.empty() && awaits_gpus(settings, survey)) {
