@@ -96,7 +96,19 @@ TEST(TableColumns, AnOptionDecidesAboutDates) {
   EXPECT_EQ(gpus_in(parsed("Month,Model\n2025-03,L4\n2025-04,L4\n2025-04,L4\n",
                            {.date_column = "Month"})),
             2U);
-  EXPECT_EQ(refused("Month,Total GPUs\nMar 2025,4\nApr 2025,6\n").error.code, errc::census_dates);
+  for (const char* dates :
+       {"Mar 2025,4\nApril 2025,6\n", "2 Jan 2026,6\n31 Dec 2025,4\n", "Q4 2025,4\nQ1 2026,6\n"})
+    EXPECT_EQ(gpus_in(parsed(std::string("Date,Total GPUs\n") + dates)), 6U) << dates;
+  EXPECT_EQ(refused("Month,Total GPUs\nDec,4\nJan,6\n").error.code, errc::census_dates);
+}
+
+TEST(TableColumns, WarnsIfTheLatestDateLeavesOutATeam) {
+  const std::string rows = "\n2025-03-02,a,L4,4\n2025-04-09,b,L4,6\n";
+  const ReadOptions latest{.date_column = "Date"};
+  EXPECT_EQ(warnings_in(parsed("Date,Team,Model,Qty" + rows)), "");
+  EXPECT_TRUE(
+      warnings_in(parsed("Date,Team,Model,Qty" + rows, latest)).contains("earlier_date_only"));
+  EXPECT_EQ(warnings_in(parsed("Date,Counted by,Model,Qty" + rows, latest)), "");
 }
 
 TEST(TableColumns, WarnsIfRowsRecurForDatesInAnyColumnOrHeading) {
@@ -104,7 +116,7 @@ TEST(TableColumns, WarnsIfRowsRecurForDatesInAnyColumnOrHeading) {
                            "Stand;Model;Qty\n31.03.25;L4;4\n30.04.25;L4;4\n",
                            "Cycle,Model,Qty\nQ1 2025,L4,4\nQ2 2025,L4,4\n",
                            "清点月份,型号,数量\n2025年3月,L4,4\n2025年4月,L4,4\n",
-                           "Month,Model,Qty,Team\n2025-03,L4,4,day\n2025-04,L4,4,night\n",
+                           "Month,Model,Qty,Counted by\n2025-03,L4,4,day\n2025-04,L4,4,night\n",
                            "Date,PO,Model,Qty\n2025-03-31,71,L4,4\n2025-04-30,71,L4,4\n",
                            "Month,Model,Qty\n2025-03,L4,2\n2025-04,L4,2\n2025-04,A30,2\n2025-04,"
                            "A40,1\n2025-04,L40,1\n",
@@ -121,6 +133,7 @@ TEST(TableColumns, DoesNotTakeDeliveriesOrPricesForSnapshots) {
                            "Date,PO,Model,Qty\n2025-03-02,71,L4,1\n2025-04-09,72,L4,1\n",
                            "Date,Model,Tag\n2025-03-02,L4,A1\n2025-04-09,L4,A2\n",
                            "Checked,Host,Model,Qty\n2025-03-02,a,L4,1\n2025-04-09,b,L4,1\n",
+                           "Model,Qty,Lease end\nL4,1,2027-03-02\nL4,1,2028-04-09\n",
                            "Model,Qty,Price\nL4,1,2050\nL4,1,2099\n"})
     EXPECT_EQ(warnings_in(parsed(text)), "") << text;
 }

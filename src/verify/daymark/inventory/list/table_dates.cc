@@ -18,6 +18,8 @@ struct DateNumbers {
   unsigned years = 0;
   unsigned short_ones = 0;  ///< Those of one or two digits.
   unsigned others = 0;
+  int year = 0;       ///< The last of the years.
+  int short_one = 1;  ///< The last of the short numbers.
 
   explicit DateNumbers(std::string_view text) {
     for (std::size_t at = text.find_first_of(decimal_digits); at != std::string_view::npos;) {
@@ -25,6 +27,8 @@ struct DateNumbers {
       const std::string_view number = text.substr(at, end - at);
       const bool is_year = number.size() == 4 && number.starts_with("20");
       ++(is_year ? years : number.size() <= 2 ? short_ones : others);
+      if (is_year || number.size() <= 2)
+        std::from_chars(number.begin(), number.end(), is_year ? year : short_one);
       at = text.find_first_of(decimal_digits, end);
     }
   }
@@ -34,6 +38,17 @@ std::string letters_of(std::string_view text) {
   std::string out = spelling_key(text);
   std::erase_if(out, [](char c) { return c == '-' || decimal_digits.contains(c); });
   return out;
+}
+
+/// Reads "March 2026", "31 Mar 2026" and "Q1 2026". A quarter stands for its last month.
+std::optional<std::array<int, 3>> date_with_word(std::string_view cell, std::string_view word) {
+  constexpr auto months = std::to_array<std::string_view>(
+      {"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"});
+  const DateNumbers numbers(cell);
+  if (numbers.years != 1 || numbers.short_ones > 1 || numbers.others != 0) return std::nullopt;
+  if (word == "q") return std::array{numbers.year, 3 * numbers.short_one, 1};
+  const auto month = std::ranges::find(months, word.substr(0, 3)) - months.begin();
+  return std::array{numbers.year, static_cast<int>(month) + 1, numbers.short_one};
 }
 
 }  // namespace
@@ -59,7 +74,8 @@ bool names_event(std::string_view text) {
          contains_listed_part(
              spelling_key(text),
              "deliver receiv ship purchas bought install arriv acqui warrant expir "
-             "manufactur liefer kauf 到货 到貨 交付 购 購 入库 入庫 安装 安裝 保修 保固");
+             "manufactur commission lease since support liefer kauf 到货 到貨 交付 购 購 入库 入庫 "
+             "安装 安裝 保修 保固");
 }
 
 bool is_date_cell(std::string_view cell) {
@@ -83,6 +99,9 @@ bool is_dated_heading(std::string_view text) {
 std::optional<std::array<int, 3>> date_in_cell(std::string_view cell, bool is_day_first) {
   constexpr int year_min = 1000;
   constexpr int months = 12;
+  const std::string word = letters_of(cell);
+  if (word == "q" || (is_printable_ascii(word) && is_month_name(word)))
+    return date_with_word(cell, word);
   std::array<int, 3> parts{0, 1, 1};
   std::size_t found = 0;
   for (; found < parts.size(); ++found) {

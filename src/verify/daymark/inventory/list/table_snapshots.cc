@@ -33,6 +33,12 @@ bool names_document(std::string_view name) {
   return !document_named_by(name).empty() || is_listed_word(spelling_key(name), "po pono ponumber");
 }
 
+bool names_user(std::string_view name) {
+  return contains_listed_part(spelling_key(name),
+                              "team cluster project owner department customer tenant group pool "
+                              "部门 部門 团队 團隊 项目 專案 集群 叢集");
+}
+
 /// True if the sheet or a column shows that the rows are orders or deliveries, which add up.
 bool lists_deliveries(const InventoryTable& table) {
   return !document_named_by(table.grid->sheet()).empty() ||
@@ -95,7 +101,7 @@ bool has_recurring_rows(const InventoryTable& table, std::span<const std::size_t
 }
 
 /// Returns the latest date as it is written, or nullopt if a cell is not a date in this order or
-/// if two cells cannot be ordered, as "Jan 2026" and "Feb 2026" cannot.
+/// if two cells cannot be ordered, as "Spring 2026" and "Autumn 2026" cannot.
 std::optional<std::string_view> latest_date_of(const InventoryTable& table, bool is_day_first) {
   std::pair<std::array<int, 3>, std::string_view> latest;
   std::optional<std::array<int, 3>> tied;
@@ -123,8 +129,21 @@ std::string place_and_model(const InventoryTable& table, const TableRow& row,
   return out;
 }
 
-/// Skips the rows of other dates. Returns those that have no counterpart on the latest date.
-NotedRows skip_earlier_rows(InventoryTable& table, std::string_view latest) {
+/// The date, and the columns that say who made the count.
+std::vector<std::size_t> changing_columns_of(const InventoryTable& table) {
+  std::vector<std::size_t> out{table.layout.date};
+  for (std::size_t i = 0; i < table.extent.names.size(); ++i) {
+    const std::string key = spelling_key(table.extent.names[i]);
+    if (key.ends_with("edby") || contains_listed_part(key, "auditor 盘点人 盤點人"))
+      out.push_back(i);
+  }
+  return out;
+}
+
+/// Skips the rows of other dates. Returns those that have no counterpart on the latest date. With
+/// `compares_all_text`, a counterpart without a host must also agree in columns such as "Team".
+NotedRows skip_earlier_rows(InventoryTable& table, std::string_view latest,
+                            bool compares_all_text) {
   const auto is_latest = [&](const TableRow& row) {
     return table.cell(row, table.layout.date) == latest;
   };
@@ -132,8 +151,11 @@ NotedRows skip_earlier_rows(InventoryTable& table, std::string_view latest) {
   const std::size_t site = table.layout[Fact::site];
   const bool is_site_doubtful =
       site != no_column && meaning_of_column(table.extent.names[site]).rank >= rank_of_impure_name;
+  const std::vector<std::size_t> changing = changing_columns_of(table);
   const auto key = [&](const TableRow& row) {
-    return place_and_model(table, row, is_site_doubtful);
+    return compares_all_text && !is_identified(table, row)
+               ? subject_of_row(table, row, changing)
+               : place_and_model(table, row, is_site_doubtful);
   };
   std::unordered_set<std::string> current;
   for (const TableRow& row : table.rows)
@@ -163,7 +185,7 @@ std::vector<std::size_t> date_columns_of(const InventoryTable& table) {
   return out;
 }
 
-/// The columns that tell GPUs apart: their place and model, order numbers and asset tags.
+/// The columns that tell GPUs apart: their place, model and user, order numbers and asset tags.
 std::vector<std::size_t> identifying_columns_of(const InventoryTable& table,
                                                 std::span<const std::size_t> dates) {
   std::vector<std::size_t> out;
@@ -175,6 +197,7 @@ std::vector<std::size_t> identifying_columns_of(const InventoryTable& table,
     if (has_column(dates, i) || i == table.layout[Fact::status]) continue;
     if (has_column(table.layout.facts, i) || has_column(table.layout.serials, i) ||
         i == table.layout.chassis || names_document(table.extent.names[i]) ||
+        names_user(table.extent.names[i]) ||
         (i != table.layout.count && std::ranges::all_of(table.rows, is_tag)))
       out.push_back(i);
   }
@@ -217,7 +240,8 @@ Outcome<void> keep_latest_date(InventoryTable& table, const ReadOptions& options
   const std::optional<std::string_view> by_month = latest_date_of(table, false);
   if (by_day == by_month ? !by_day : by_day && by_month)
     return refuse(errc::census_dates, "", column);
-  const NotedRows unmatched = skip_earlier_rows(table, by_day ? *by_day : *by_month);
+  const NotedRows unmatched =
+      skip_earlier_rows(table, by_day ? *by_day : *by_month, !options.date_column.empty());
   const bool is_guess =
       options.date_column.empty() && layout[Fact::host] == no_column && layout.chassis == no_column;
   const bool has_earlier =
