@@ -38,7 +38,7 @@ Outcome<Exit> run_doctor(const installation::Directory& directory, const Session
   const Outcome<health::Facts> facts = collect_doctor_facts(directory, *session.clock());
   if (!facts && facts.error().error.code == errc::installation_none) {
     return refuse(errc::installation_none, directory.root(),
-                  status_phrase::run_up_first.format(language));
+                  status_phrase::other_directory.format(language));
   }
   if (!facts) return std::unexpected(facts.error());
   const std::vector<health::Problem> problems = health::diagnose(*facts);
