@@ -177,13 +177,12 @@ bool AccountingLines::may_have_lost_gpus(AccountingColumn column,
 }
 
 /// Editors also remove the last line feed, so this is no proof of damage.
-bool AccountingLines::ends_in_open_figure() const {
+void AccountingLines::note_open_figure() {
   using enum AccountingColumn;
+  constexpr std::array figures{elapsed_seconds, AccountingColumn::elapsed, joules, rounded_joules};
   const auto is_last = [this](AccountingColumn column) { return place(column) == width_ - 1; };
-  return !rows_.has_line_end() &&
-         std::ranges::any_of(
-             std::array{elapsed_seconds, AccountingColumn::elapsed, joules, rounded_joules},
-             is_last);
+  if (rows_.has_line_end() || std::ranges::none_of(figures, is_last)) return;
+  summary_.add_note({"no_line_end", accounting_phrase::no_line_end.format_all()});
 }
 
 Outcome<std::optional<AccountingLine>> AccountingLines::next() {
@@ -195,9 +194,10 @@ Outcome<std::optional<AccountingLine>> AccountingLines::next() {
       return rows_.failure(errc::accounting_plain);
     }
     const auto line = rows_.cells().size() == width_ ? parse_line() : std::unexpected(id_column());
-    if (line && ends_in_open_figure())
-      summary_.add_note({"no_line_end", accounting_phrase::no_line_end.format_all()});
-    if (line) return *line;
+    if (line) {
+      note_open_figure();
+      return *line;
+    }
     if (line.error() == id_column()) {
       skip_other_line();
     } else {

@@ -86,8 +86,8 @@ class AccountingLines {
   void remember_damaged_job();
   /// True if the file ends within `column`, a list of resources, and GPUs may be missing from it.
   [[nodiscard]] bool may_have_lost_gpus(AccountingColumn column, const AccountingLine& line) const;
-  /// True if the file ends within a time or an energy, which may thus lack digits.
-  [[nodiscard]] bool ends_in_open_figure() const;
+  /// Adds a note if the file ends within a time or an energy, which may thus lack digits.
+  void note_open_figure();
   /// Returns the figures, or the column that is invalid.
   [[nodiscard]] std::expected<AccountingLine, AccountingColumn> parse_line() const;
   [[nodiscard]] std::expected<std::optional<double>, AccountingColumn> figure(

@@ -96,9 +96,10 @@ struct SilentVendors {
       on_bus.push_back(unreachable_accelerators(bus, language));
       return;
     }
-    for (const device::PciAccelerator& device : bus)
+    for (const device::PciAccelerator& device : bus) {
       if (!is_passed_through(device))
         on_bus.emplace_back(errc::device_unlisted, address_and_id(device));
+    }
   }
 };
 

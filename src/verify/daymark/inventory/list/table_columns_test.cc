@@ -118,8 +118,7 @@ TEST(TableColumns, WarnsIfRowsRecurForDatesInAnyColumnOrHeading) {
                            "清点月份,型号,数量\n2025年3月,L4,4\n2025年4月,L4,4\n",
                            "Month,Model,Qty,Counted by\n2025-03,L4,4,day\n2025-04,L4,4,night\n",
                            "Date,PO,Model,Qty\n2025-03-31,71,L4,4\n2025-04-30,71,L4,4\n",
-                           "Month,Model,Qty\n2025-03,L4,2\n2025-04,L4,2\n2025-04,A30,2\n2025-04,"
-                           "A40,1\n2025-04,L40,1\n",
+                           "Month,Model,Qty\n3,L4,2\n4,L4,2\n4,A30,2\n4,A40,1\n4,L40,1\n",
                            "As of,Host,GPUs\n2025-03-31,a,4\n2025-04-30,a,4\n",
                            "Model,Qty\nL4,4\n\nCounted in April 2025\nModel,Qty\nL4,4\n"}) {
     EXPECT_EQ(gpus_in(parsed(text)), 8U) << text;
