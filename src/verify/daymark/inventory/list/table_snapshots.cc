@@ -172,6 +172,8 @@ NotedRows skip_earlier_rows(InventoryTable& table, std::string_view latest,
 /// The columns that may give the date of a count, judged by their name or else by their cells.
 std::vector<std::size_t> date_columns_of(const InventoryTable& table) {
   std::vector<std::size_t> out;
+  const auto first = std::ranges::find_if(table.rows, &TableRow::gpus);
+  if (first == table.rows.end()) return out;
   for (std::size_t i = 0; i < table.extent.names.size(); ++i) {
     if (i == table.layout.count || has_column(table.layout.facts, i) ||
         has_column(table.layout.serials, i) || names_event(table.extent.names[i]))
@@ -179,7 +181,8 @@ std::vector<std::size_t> date_columns_of(const InventoryTable& table) {
     const auto fits = [&](const TableRow& row) {
       return row.gpus() == 0 || table.cell(row, i).empty() || is_date_cell(table.cell(row, i));
     };
-    if (names_period(table.extent.names[i]) || std::ranges::all_of(table.rows, fits))
+    if (names_period(table.extent.names[i]) ||
+        (!table.cell(*first, i).empty() && std::ranges::all_of(table.rows, fits)))
       out.push_back(i);
   }
   return out;
@@ -209,22 +212,31 @@ bool has_dated_heading(const InventoryTable& table, const TableRow& row) {
          is_dated_heading(table.grid->characters(row.row));
 }
 
-/// Returns a row whose GPUs are also listed for another date. With `no_column`, the dates are
-/// those of the headings between the rows.
-const TableRow* find_recurring_row(const InventoryTable& table, std::size_t column,
-                                   std::span<const std::size_t> identifying) {
-  // Only a warning depends on this, so hashes stand in for the rows' texts.
-  std::unordered_map<std::size_t, std::string_view> dates;
-  std::string_view date;
+/// Returns a hash for each row. Only a warning depends on them, so a collision is harmless.
+std::vector<std::size_t> subject_hashes(const InventoryTable& table,
+                                        std::span<const std::size_t> identifying) {
+  std::vector<std::size_t> out;
+  out.reserve(table.rows.size());
   for (const TableRow& row : table.rows) {
-    const bool is_heading = column == no_column && has_dated_heading(table, row);
-    date = is_heading ? table.grid->characters(row.row) : date_of_row(table, row, column, date);
-    if (row.gpus() == 0) continue;
     std::string subject;
     for (const std::size_t i : identifying)
       subject.append(table.cell(row, i)).append("\n");
-    const std::size_t key = std::hash<std::string>()(to_nfc(subject));
-    if (dates.try_emplace(key, date).first->second != date) return &row;
+    out.push_back(std::hash<std::string>()(to_nfc(subject)));
+  }
+  return out;
+}
+
+/// Returns a row whose GPUs are also listed for another date. With `no_column`, the dates are
+/// those of the headings between the rows.
+const TableRow* find_recurring_row(const InventoryTable& table, std::size_t column,
+                                   std::span<const std::size_t> subjects) {
+  std::unordered_map<std::size_t, std::string_view> dates;
+  std::string_view date;
+  for (std::size_t i = 0; i < table.rows.size(); ++i) {
+    const TableRow& row = table.rows[i];
+    const bool is_heading = column == no_column && has_dated_heading(table, row);
+    date = is_heading ? table.grid->characters(row.row) : date_of_row(table, row, column, date);
+    if (row.gpus() > 0 && dates.try_emplace(subjects[i], date).first->second != date) return &row;
   }
   return nullptr;
 }
@@ -270,9 +282,10 @@ void warn_about_snapshots(const InventoryTable& table, InputSummary& summary) {
   const auto is_heading = [&](const TableRow& row) { return has_dated_heading(table, row); };
   if (std::ranges::any_of(table.rows, is_heading)) dates.push_back(no_column);
   if (dates.empty()) return;
-  const std::vector<std::size_t> identifying = identifying_columns_of(table, dates);
+  const std::vector<std::size_t> subjects =
+      subject_hashes(table, identifying_columns_of(table, dates));
   for (const std::size_t column : dates) {
-    const TableRow* const row = find_recurring_row(table, column, identifying);
+    const TableRow* const row = find_recurring_row(table, column, subjects);
     if (row == nullptr) continue;
     const auto place = place_of_row(*table.grid, row->row);
     summary.add_note({"several_dates",
