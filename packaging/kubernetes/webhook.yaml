@@ -24,6 +24,17 @@ roleRef:
 subjects:
   - {kind: ServiceAccount, name: daymark-gate, namespace: daymark}
 ---
+# GKE starts pods of the critical priority classes outside kube-system only if a quota covers them.
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: daymark-gate-critical-pods
+spec:
+  hard: {pods: "100"}
+  scopeSelector:
+    matchExpressions:
+      - {scopeName: PriorityClass, operator: In, values: [system-cluster-critical]}
+---
 apiVersion: v1
 kind: Service
 metadata:

@@ -26,12 +26,14 @@ struct WebhookOptions {
   std::string settings;
   std::vector<std::string> self_signed;  ///< DIR and NAME
   kubernetes::ApiAccess api;
+  bool observe = false;
 };
 
 struct KueueCommand {
   std::string check = "daymark";
   std::string settings;
   kubernetes::ApiAccess api;
+  bool observe = false;
 };
 
 Outcome<kubernetes::WebhookSettings> settings_in(const std::string& file) {
@@ -82,6 +84,7 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   rules.foresee = observe_only_check();
   if (const auto api = api_access_of(options.api)) rules.fetch = kubernetes::object_fetcher(*api);
   rules.language = session.language();
+  rules.observe = options.observe;
   DAYMARK_TRY(const net::HttpServerOptions how,
               kubernetes::webhook_server_options(options.listen, options.tls));
   DAYMARK_TRY(net::HttpServer server,
@@ -100,6 +103,7 @@ Outcome<Exit> run_kueue_check(const KueueCommand& options, const Session& sessio
   how.names = kubernetes::AcceleratorNames(std::move(settings.names));
   how.exempt = std::move(settings.exempt);
   how.language = session.language();
+  how.observe = options.observe;
   DAYMARK_TRY(how.ask, cluster::local_job_check(home_folder(), session.clock()));
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
@@ -130,6 +134,8 @@ void add_gate_kueue(CLI::App& family, Session& session) {
       family.add_subcommand("kueue", "Run a controller for a Kueue admission check");
   command->add_option("--check", options->check, "Name of the AdmissionCheck")
       ->capture_default_str();
+  command->add_flag("--observe", options->observe,
+                    "Mark every workload as ready, and only report what would be refused");
   add_settings_option(*command, options->settings);
   add_cluster_options(*command, options->api);
   command->footer("Example: daymark gate kueue");
@@ -148,6 +154,8 @@ void add_gate_webhook(CLI::App& family, Session& session) {
                       "Certificate chain (PEM). A renewed certificate is loaded automatically");
   command->add_option("--tls-key", options->tls.key_file,
                       "Private key for the certificate (PEM, mode 0600)");
+  command->add_flag("--observe", options->observe,
+                    "Admit every workload, and only warn about what would be refused");
   add_settings_option(*command, options->settings);
   add_cluster_options(*command, options->api);
   command

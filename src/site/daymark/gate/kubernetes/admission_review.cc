@@ -144,12 +144,13 @@ Verdict decide_review(const Review& review, const ReviewRules& rules) {
                       std::ranges::find(rules.exempt, review.space) != rules.exempt.end();
   if (!review.needs_check || exempt) return {};
   const gate::JobRequest request = job_request_of(review);
-  if (const Outcome<void> asked = rules.ask(request); !asked) {
+  const Outcome<void> asked = rules.ask(request);
+  if (!asked && !rules.observe) {
     return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.label,
                                    review.need.words(), describe(asked.error(), rules.language),
                                    gate::level_note(gate::GateKind::kubernetes))};
   }
-  const Outcome<void> later = rules.foresee ? rules.foresee(request) : Outcome<void>();
+  const Outcome<void> later = asked && rules.foresee ? rules.foresee(request) : asked;
   if (later) return {};
   return {.warning =
               fmt::format("daymark is in observe-only mode; otherwise it would refuse {}: {}",

@@ -27,6 +27,7 @@ struct ReviewRules {
   /// its pod template. If this is empty, the pods are checked as they are created.
   std::function<Outcome<std::string>(const std::string& path)> fetch = {};
   Language language = Language::english;
+  bool observe = false;  ///< Admit everything, and turn each refusal into a warning.
 };
 
 struct ReviewResponse {

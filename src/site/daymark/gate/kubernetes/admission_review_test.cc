@@ -163,6 +163,16 @@ TEST(Review, ObservingChipsWarn) {
   EXPECT_LT(response["warnings"][0].get<std::string>().size(), 256U);
 }
 
+TEST(Review, ObserveModeTurnsARefusalIntoAWarning) {
+  Licence licence;
+  ReviewRules rules = licence.rules();
+  rules.observe = true;
+  const json big = answer_to(recorded("1.20/create-pod-big.json"), rules);
+  EXPECT_EQ(big["allowed"], true);
+  EXPECT_TRUE(big["warnings"][0].get<std::string>().contains("would refuse Pod default/big"));
+  EXPECT_FALSE(answer_to(recorded("1.20/create-pod-small.json"), rules).contains("warnings"));
+}
+
 TEST(Review, ControlCharactersReachNoLog) {
   Licence licence;
   const std::string body =

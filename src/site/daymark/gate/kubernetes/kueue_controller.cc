@@ -202,9 +202,14 @@ Outcome<void> KueueController::decide(const json& object) {
   const std::optional<WaitingWorkload> waiting = read ? *read : std::nullopt;
   if (!waiting) return {};
   const bool exempt = std::ranges::find(options_.exempt, waiting->space) != options_.exempt.end();
-  const CheckVerdict verdict =
+  CheckVerdict verdict =
       exempt ? CheckVerdict{CheckState::ready, "The workload's namespace is exempt."}
              : judge_workload(*waiting, options_.ask, options_.language);
+  if (options_.observe && verdict.state != CheckState::ready) {
+    verdict = {CheckState::ready,
+               fmt::format("Daymark is in observe-only mode; otherwise this check would be {}: {}",
+                           name_of(verdict.state), verdict.message)};
+  }
   if (verdict.state == CheckState::pending) {
     undecided_.insert(
         path_of(fmt::format("namespaces/{}/workloads/{}", waiting->space, waiting->name)));

@@ -19,6 +19,7 @@ struct KueueOptions {
   std::vector<std::string> exempt = {};  ///< namespaces whose workloads are ready at once
   gate::JobCheck ask;
   Language language = Language::english;
+  bool observe = false;  ///< Mark every workload as ready, and only report what would be refused.
 };
 
 /// Lists the cluster's workloads once and then watches them, resuming each watch where the last one

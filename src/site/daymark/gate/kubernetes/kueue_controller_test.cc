@@ -165,6 +165,19 @@ TEST_F(KueueControllerTest, ExemptNamespacesAreReady) {
   EXPECT_EQ(told["admissionChecks"][0]["state"], "Ready");
 }
 
+TEST_F(KueueControllerTest, ObserveModeHoldsNothingBack) {
+  cluster.list({workload_of("big", 4, 4)});
+  for (const Errc why : std::to_array<Errc>({errc::gov_cluster, errc::net_unreachable})) {
+    KueueOptions options;
+    options.observe = true;
+    options.ask = [why](const gate::JobRequest& /*request*/) { return refuse(why, "gpu0"); };
+    cluster.applied.clear();
+    ASSERT_TRUE(KueueController(std::move(options), cluster.calls(), clock).pass());
+    EXPECT_EQ(cluster.state_of("big"), "Ready");
+    EXPECT_TRUE(json(cluster.applied).dump().contains("otherwise this check would be"));
+  }
+}
+
 TEST_F(KueueControllerTest, MissingPartsAreNamed) {
   cluster.answers.erase(ScriptedCluster::base + "admissionchecks/daymark");
   EXPECT_EQ(controller().pass().error().error.code, errc::admission_check);
