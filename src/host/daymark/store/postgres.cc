@@ -24,7 +24,23 @@ SELECT set_config('search_path', $1, false), set_config('lock_timeout', $2::text
   set_config('default_transaction_isolation', 'read committed', false),
   set_config('jit', 'off', false), set_config('tcp_user_timeout', '4000', false),
   set_config('tcp_keepalives_idle', '2', false), set_config('tcp_keepalives_interval', '1', false),
-  set_config('tcp_keepalives_count', '2', false), set_config('synchronous_commit', 'on', false)
+  set_config('tcp_keepalives_count', '2', false), set_config('synchronous_commit', 'on', false),
+  set_config('daymark.session', 'configured', false)
+)sql";
+
+/// A pooler in transaction mode hands a session from one client to the next, along with its
+/// settings and advisory locks. Some poolers track prepared statements, so nothing else would fail.
+constexpr std::string_view require_new_session = R"sql(
+DO $$ BEGIN IF current_setting('daymark.session', true) = 'configured' THEN
+  RAISE SQLSTATE 'D2013' USING MESSAGE = 'another connection has used this session';
+END IF; END $$
+)sql";
+
+/// In a session without the settings, a migration would create its tables in another schema.
+constexpr std::string_view require_configured_session = R"sql(
+DO $$ BEGIN IF current_setting('daymark.session', true) IS DISTINCT FROM 'configured' THEN
+  RAISE SQLSTATE 'D2013' USING MESSAGE = 'the session has lost its settings';
+END IF; END $$
 )sql";
 
 Outcome<void> walk(const PostgresRows& rows, const TakeRow& take) {
@@ -49,6 +65,14 @@ std::string once(const SchemaStep& step, std::size_t number) {
       number, step.sql, step.is_additive);
 }
 
+/// CREATE SCHEMA needs the CREATE privilege on the database, even if the schema exists.
+std::string create_missing_schema(std::string_view schema) {
+  return fmt::format(
+      "DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '{0}') THEN "
+      "CREATE SCHEMA IF NOT EXISTS {0}; END IF; END $$",
+      schema);
+}
+
 Outcome<std::int64_t> steps_seen(Postgres& database) {
   DAYMARK_TRY(const std::int64_t begun,
               database.number("SELECT to_regclass('schema_steps') IS NOT NULL"));
@@ -63,8 +87,10 @@ struct Postgres::Core {
   [[nodiscard]] Outcome<void> connect() {
     link.reset();
     DAYMARK_TRY(internal::Link fresh, internal::Link::connect(url, options.patience));
-    DAYMARK_CHECK(fresh.transact(
-        Pipeline().add(session_settings, {options.schema, options.lock_patience.value})));
+    DAYMARK_CHECK(
+        fresh.transact(Pipeline()
+                           .add(require_new_session)
+                           .add(session_settings, {options.schema, options.lock_patience.value})));
     link = std::move(fresh);
     return {};
   }
@@ -102,8 +128,9 @@ Outcome<void> Postgres::migrate(std::span<const SchemaStep> steps) {
   DAYMARK_TRY(const std::int64_t seen, steps_seen(*this));
   if (std::cmp_less(seen, steps.size())) {
     Pipeline work;
-    work.add("SELECT pg_advisory_xact_lock(hashtext($1))", {core_->options.schema})
-        .add("CREATE SCHEMA IF NOT EXISTS " + core_->options.schema)
+    work.add(require_configured_session)
+        .add("SELECT pg_advisory_xact_lock(hashtext($1))", {core_->options.schema})
+        .add(create_missing_schema(core_->options.schema))
         .add(
             "CREATE TABLE IF NOT EXISTS schema_steps(number bigint PRIMARY KEY, additive boolean)");
     for (auto i = static_cast<std::size_t>(seen); i < steps.size(); ++i)

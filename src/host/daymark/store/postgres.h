@@ -37,8 +37,9 @@ struct SchemaStep {
 /// threads, which wait for one another.
 /// Errors of all functions (subject: the URL's name): errc::store_not_opened, errc::store_full,
 /// errc::store_read_only, errc::store_locked, errc::store_constraint, errc::store_range,
-/// errc::store_corrupt, and the error numbered NNNN where SQL raises the state 'DNNNN': nothing was
-/// done then. After errc::store_io the transaction may or may not be committed.
+/// errc::store_corrupt, errc::store_privilege, errc::store_pooler, and the error numbered NNNN
+/// where SQL raises the state 'DNNNN': nothing was done then. After errc::store_io the transaction
+/// may or may not be committed.
 class Postgres {
  public:
   [[nodiscard]] static Outcome<Postgres> open(PostgresUrl url, PostgresOptions options);
@@ -49,9 +50,9 @@ class Postgres {
   Postgres& operator=(const Postgres&) = delete;
   ~Postgres();
 
-  /// Makes the schema and runs the steps that it has not seen, all in one transaction. Several
-  /// programs may do so at once. Errors: also errc::store_schema where it has seen a further step
-  /// that is not additive.
+  /// Creates the schema if it is missing, and runs the steps that it has not seen, all in one
+  /// transaction. Several programs may do so at once. Errors: also errc::store_schema where it has
+  /// seen a further step that is not additive.
   [[nodiscard]] Outcome<void> migrate(std::span<const SchemaStep> steps);
 
   /// Runs all statements as one transaction; the rows of each.

@@ -31,8 +31,11 @@ constexpr auto sqlstates = std::to_array<std::pair<std::string_view, Errc>>({
     {"22003", errc::store_range},
     {"23", errc::store_constraint},
     {"25006", errc::store_read_only},
+    {"26000", errc::store_pooler},     // A statement that this link prepared is missing.
+    {"3F000", errc::store_privilege},  // search_path skips a schema that the role may not use.
     {"40", errc::store_locked},
-    {"42501", errc::store_read_only},
+    {"42501", errc::store_privilege},
+    {"42P05", errc::store_pooler},  // Another client prepared a statement in this session.
     {"53100", errc::store_full},
     {"55P03", errc::store_locked},
     {"XX00", errc::store_corrupt},
@@ -190,7 +193,8 @@ Failure Link::failure_of(const PGresult* result) {
   if (state.empty()) return broken().error();
   const Errc code = code_of_sqlstate(state);
   // A primary that became a standby is left for the new one.
-  is_broken_ = code == errc::store_io || code == errc::store_read_only;
+  is_broken_ =
+      code == errc::store_io || code == errc::store_read_only || code == errc::store_pooler;
   return {code, name_, std::string(error_field(result, PG_DIAG_MESSAGE_PRIMARY))};
 }
 

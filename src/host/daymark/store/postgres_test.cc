@@ -204,6 +204,45 @@ TEST_F(PostgresTest, AStepThatFailsLeavesNothing) {
   EXPECT_EQ(db.number("SELECT to_regclass('more') IS NULL"), 1);
 }
 
+TEST_F(PostgresTest, ARoleNeedsOnlyASchemaThatAnAdministratorCreated) {
+  ASSERT_TRUE(db.query("CREATE ROLE tenant"));
+  const auto migrate_as_tenant = [this](const std::string& schema) {
+    Postgres tenant = Postgres::open(url, {.schema = schema}).value();
+    EXPECT_TRUE(tenant.query("SET SESSION AUTHORIZATION tenant"));
+    return error_name(tenant.migrate({&things_step, 1}));
+  };
+  EXPECT_EQ(migrate_as_tenant("own"), "store_privilege");
+  ASSERT_TRUE(db.query("CREATE SCHEMA own AUTHORIZATION tenant"));
+  EXPECT_EQ(migrate_as_tenant("own"), "ok");
+  EXPECT_EQ(db.number("SELECT count(*) FROM own.things"), 0);
+
+  ASSERT_TRUE(db.query("CREATE SCHEMA granted"));
+  EXPECT_EQ(migrate_as_tenant("granted"), "store_privilege");
+  ASSERT_TRUE(db.query("GRANT USAGE, CREATE ON SCHEMA granted TO tenant"));
+  EXPECT_EQ(migrate_as_tenant("granted"), "ok");
+}
+
+// The statements put the session in the states in which a pooler in transaction mode hands it over.
+TEST_F(PostgresTest, ASessionThatChangesHandsIsBlamedOnAPooler) {
+  ASSERT_TRUE(db.query("SELECT 1"));
+  ASSERT_TRUE(db.query("DEALLOCATE ALL"));
+  EXPECT_EQ(error_name(db.query("SELECT 1")), "store_pooler");
+
+  ASSERT_TRUE(
+      db.query("DO $$ BEGIN EXECUTE format('PREPARE %I AS SELECT', "
+               "(SELECT count(*) + 1 FROM pg_prepared_statements)); END $$"));
+  EXPECT_EQ(error_name(db.query("SELECT 2")), "store_pooler");
+
+  ASSERT_TRUE(db.query("RESET ALL"));
+  EXPECT_EQ(error_name(db.migrate({&things_step, 1})), "store_pooler");
+  EXPECT_EQ(db.number("SELECT to_regclass('public.things') IS NULL"), 1);
+
+  ASSERT_TRUE(
+      db.query("DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET daymark.session = configured', "
+               "current_database()); END $$"));
+  EXPECT_EQ(error_name(Postgres::open(url, {})), "store_pooler");
+}
+
 TEST_F(PostgresTest, ProgramsThatStartTogetherMigrateOnce) {
   url = testing::PostgresServer::shared().fresh_database();
   std::vector<std::jthread> programs;
