@@ -21,6 +21,15 @@ for minute in $(seq 60); do
   echo $((minute * 60000)) >"$work/clock"
   sleep 0.5
 done
+# The meter may lag behind the clock, so the job's time is final only once a later record has no job.
+idle_seconds() { daymark usage report --by job --json | jq '[.lines[] | select(.job == "") | .chip_seconds | floor] | add // 0'; }
+idle=$(idle_seconds)
+rm "$DAYMARK_JOBS/slurm-7"
+has_ended() {
+  echo $(($(<"$work/clock") + 30000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+  [ "$(idle_seconds)" -gt "$idle" ]
+}
+eventually "the job ends" has_ended
 
 # As sacct prints it: the same time is told as one GPU, by its type alone, or as a job of several machines.
 used=$(seconds)
@@ -54,6 +63,18 @@ sed -i 's/^7|fit/7|f|it/' "$work/sacct"
 json 3 '.comparisons[0].conclusive == false' usage reconcile --sacct "$work/sacct" --node hpc04
 sacct gres/gpu=1, "$used"
 json 3 '.complete == false' usage reconcile --sacct "$work/sacct" --month 2020-01
+
+# Proofs take the place of this host's records, and the authority names their hosts.
+succeeds daymark usage export --out "$work/host.proof"
+host=$(daymark chip list --json | jq -r '.items[0].host')
+printf '%s\n' 'JobIDRaw|AllocTRES|ElapsedRaw|NodeList' "7|gres/npu=4|$used|hpc[03-04]" '21|gres/npu=8|5000|hpc05' >"$work/sacct"
+proofs=(usage reconcile "$work/host.proof" --sacct "$work/sacct")
+json 0 '.agrees and (.comparisons | length) == 1' "${proofs[@]}" --node "$host=hpc04" --devices-per-gpu 2
+json 1 '.comparisons[0].cause | contains("--devices-per-gpu")' "${proofs[@]}" --node "$host=hpc04"
+json 3 '.complete == false and .comparisons[0].conclusive == false' "${proofs[@]}"
+json 2 '.error.text | contains("HOST=NAME")' "${proofs[@]}" --node hpc04
+json 2 '.error.text | contains("--power")' "${proofs[@]}" --power "$work/sacct"
+json 3 '.error.text | contains("/clock")' "${proofs[@]}" "$work/clock"
 
 # The log of the management controller.
 watts() { for minute in $(seq 0 11); do echo "$((begin + minute * 60)),$1"; done >"$work/bmc.csv"; }

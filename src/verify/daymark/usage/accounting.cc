@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <filesystem>
 #include <sstream>
 
@@ -9,7 +10,9 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/text.h"
+#include "daymark/base/time.h"
 #include "daymark/usage/accounting_lines_internal.h"
+#include "daymark/usage/accounting_nodes_internal.h"
 #include "daymark/usage/accounting_phrases_internal.h"
 #include "daymark/usage/accounting_runs_internal.h"
 
@@ -35,11 +38,15 @@ struct SacctReading {
   std::string likely_node;  ///< Set only if no line names SacctOptions::node.
 };
 
-/// Keeps only the lines that can concern this host, so that other nodes' jobs need no memory.
+/// Keeps only the lines that can concern the selected nodes, so that other nodes' jobs need no
+/// memory.
 class SacctReader {
  public:
   SacctReader(DecodingStream& input, const SacctOptions& options)
-      : options_(options), lines_(input, out_.input) {}
+      : options_(options),
+        lines_(input, out_.input),
+        nodes_(options.node.empty() || !options.nodes.empty() ? options.nodes
+                                                              : std::vector{options.node}) {}
 
   Outcome<SacctReading> read() && {
     out_.input.format = "sacct";
@@ -69,16 +76,26 @@ class SacctReader {
                                                          bool is_elsewhere) const {
     if (is_elsewhere) return SkipReason::other_node;
     if (line.gpus.value_or(0) == 0) return SkipReason::not_accelerator;
-    if (options_.node.empty() || line.seconds == 0) return SkipReason::unused;
+    if (nodes_.names().empty() || line.seconds == 0) return SkipReason::unused;
     return std::nullopt;
   }
 
+  /// True if the file ends within the line's NodeList, which may have named another selected node.
+  [[nodiscard]] bool may_have_lost_node(const AccountingLine& line,
+                                        const std::vector<std::string_view>& selected) const {
+    if (line.gpus.value_or(0) == 0 || lines_.has_line_end()) return false;
+    return std::ranges::any_of(nodes_.names(), [&](const std::string& node) {
+      return std::ranges::count(selected, node) == 0 && lines_.may_have_lost(node, line);
+    });
+  }
+
   void take_line(const AccountingLine& line) {
-    const bool is_placed = line.hosts && !options_.node.empty();
-    const bool is_here = is_placed && line.hosts->contains(options_.node);
-    if (is_placed && !is_here && line.gpus > 0 && lines_.may_have_lost(options_.node, line)) {
-      return lines_.skip_damaged_job();
-    }
+    const bool is_placed = line.hosts && !nodes_.names().empty();
+    const std::vector<std::string_view> selected =
+        is_placed ? nodes_.find_in(*line.hosts) : std::vector<std::string_view>();
+    const bool is_here = !selected.empty();
+    if (is_placed && may_have_lost_node(line, selected)) return lines_.skip_damaged_job();
+    out_.named_nodes.insert(selected.begin(), selected.end());
     has_hosts_ = has_hosts_ || is_placed;
     names_node_ = names_node_ || is_here;
     counts_gpus_ = counts_gpus_ || line.gpus.has_value();
@@ -90,6 +107,7 @@ class SacctReader {
       return lines_.skip(SkipReason::unused);
     }
     run.is_elsewhere = is_placed && !is_here;
+    run.selected_nodes = std::clamp(static_cast<float>(selected.size()), 1.0F, run.nodes);
     if (run.kind != RunKind::step) last_job_ = line.job;
     if (run.kind != RunKind::step && (is_known || is_here)) run.labels = labels_of_line();
     runs_[std::string(line.job)].push_back(std::move(run));
@@ -106,6 +124,20 @@ class SacctReader {
     return lists_owners && !is_like_job ? RunKind::ownerless_job : RunKind::job;
   }
 
+  [[nodiscard]] double cards_of(const AccountingLine& line) const {
+    const double devices = line.gpus.value_or(0);
+    if (options_.devices_per_gpu <= 1) return devices;
+    return std::ceil(devices / line.nodes / options_.devices_per_gpu) * line.nodes;
+  }
+
+  void place_in_month(const AccountingLine& line, const Month& month, JobRun& run) const {
+    const auto start = from_rfc3339(std::string(lines_.cell(AccountingColumn::start)) + "Z");
+    if (!start || line.seconds.value_or(0) == 0) return;
+    const double seconds_left = static_cast<double>((month.end - *start).value) / 1000;
+    run.reaches_month_limit = *start <= month.begin || *line.seconds >= seconds_left;
+    run.exceeds_month = *start < month.begin || *line.seconds > seconds_left;
+  }
+
   [[nodiscard]] JobRun run_of(const AccountingLine& line) const {
     using enum AccountingColumn;
     JobRun run;
@@ -118,7 +150,8 @@ class SacctReader {
     run.has_ended = is_final_job_state(lines_.cell(state));
     run.may_recur = !run.has_ended && !run.is_running && !lines_.has(start) && !lines_.has(submit);
     run.nodes = static_cast<float>(std::min(line.nodes, double{HostList::size_max}));
-    run.gpu_seconds = line.gpus.value_or(0) * line.seconds.value_or(0);
+    run.gpu_seconds = cards_of(line) * line.seconds.value_or(0);
+    if (options_.month) place_in_month(line, *options_.month, run);
     run.joules = line.joules.value_or(0);
     run.content = std::hash<std::string>()(
         fmt::format("{}|{}|{}|{}|{}|{}|{}|{}", line.step, static_cast<int>(run.kind),
@@ -169,7 +202,7 @@ class SacctReader {
   }
 
   void add_node_note() {
-    if (!has_hosts_) return;
+    if (!has_hosts_ || !options_.nodes.empty()) return;
     const std::string node = sanitise(options_.node);
     if (names_node_) {
       out_.input.add_note({"node", accounting_phrase::node_used.format_all(node)});
@@ -182,10 +215,11 @@ class SacctReader {
   const SacctOptions& options_;
   Accounting out_;
   internal::AccountingLines lines_;
+  internal::SelectedNodes nodes_;
   std::map<std::string, std::vector<JobRun>, std::less<>> runs_;
   std::string last_job_;      ///< The ID of the last line that was kept and may be a job.
   bool has_hosts_ = false;    ///< Some line has a NodeList, and there is a node to look for.
-  bool names_node_ = false;   ///< Some NodeList includes that node.
+  bool names_node_ = false;   ///< Some NodeList includes such a node.
   bool counts_gpus_ = false;  ///< Some line lists GPUs.
 };
 

@@ -6,10 +6,12 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "daymark/base/failure.h"
 #include "daymark/base/input_summary.h"
 #include "daymark/usage/job_labels.h"
+#include "daymark/usage/statement_month.h"
 
 namespace daymark::usage {
 
@@ -23,11 +25,16 @@ struct AccountedJob {
   double nodes = 1;                   ///< The most nodes of any run.
   std::optional<double> gpu_seconds;  ///< Allocated GPUs x elapsed time, on all nodes.
   std::optional<double> joules;       ///< The energy of all nodes, by Slurm's meter.
-  /// One node's share, summed over the runs. If it is absent, the share is the total / `nodes`.
+  /// The share of the selected nodes, summed over the runs. If it is absent, the share is the
+  /// total / `nodes`.
   std::optional<double> node_gpu_seconds = {};
   std::optional<double> node_joules = {};
   bool has_gpus = false;      ///< It was allocated GPUs, even if its time is unknown.
   bool is_elsewhere = false;  ///< NodeList places all of its runs on other nodes.
+  double selected_nodes = 1;  ///< The most nodes of any run that SacctOptions selects.
+  /// A run touches or crosses the start or the end of SacctOptions::month.
+  bool reaches_month_limit = false;
+  bool exceeds_month = false;  ///< A run crosses one of them, which `sacct -T` would prevent.
 };
 
 /// Jobs with GPUs that this host did not record, and whose nodes the file does not state.
@@ -44,6 +51,7 @@ struct Accounting {
   InputSummary input = {};
   /// The job IDs that could be made out in the damaged lines.
   std::set<std::string, std::less<>> damaged_jobs = {};
+  std::set<std::string, std::less<>> named_nodes = {};  ///< The selected nodes that a line names.
 };
 
 struct SacctOptions {
@@ -56,6 +64,13 @@ struct SacctOptions {
   bool may_infer_node = false;
   /// The IDs of the jobs that this host recorded. If it is absent, all jobs count as recorded.
   std::optional<std::set<std::string, std::less<>>> recorded_jobs = {};
+  /// Selects several nodes instead of `node`. The caller reports those that no line names.
+  std::vector<std::string> nodes = {};
+  /// The number of dies or partitions that Slurm counts for one card. A job's count on each node is
+  /// rounded up to whole cards.
+  unsigned devices_per_gpu = 1;
+  /// Jobs are marked if they reach the limits of this month. The column Start is read as UTC.
+  std::optional<Month> month = {};
 };
 
 /// Reads `sacct --parsable2` or `--parsable` with any columns in any order, or the same saved by a

@@ -64,6 +64,8 @@ class AccountingLines {
 
   [[nodiscard]] std::uint64_t number() const { return rows_.line(); }
 
+  [[nodiscard]] bool has_line_end() const { return rows_.has_line_end(); }
+
   void skip(SkipReason reason) { rows_.skip(reason); }
 
   void skip_damaged_job();

@@ -56,10 +56,10 @@ void settle_run_kinds(std::vector<JobRun>& runs) {
   }
 }
 
-void add_run_energy(const JobRun& run, double nodes, AccountedJob& job) {
+void add_run_energy(const JobRun& run, double share, AccountedJob& job) {
   if (run.joules == 0) return;
   job.joules = job.joules.value_or(0) + run.joules;
-  job.node_joules = job.node_joules.value_or(0) + run.joules / nodes;
+  job.node_joules = job.node_joules.value_or(0) + run.joules * share;
 }
 
 void add_run(const JobRun& run, AccountedJob& job) {
@@ -72,10 +72,14 @@ void add_run(const JobRun& run, AccountedJob& job) {
   }
   job.nodes = std::max(job.nodes, nodes);
   job.has_gpus = job.has_gpus || run.has_gpus;
-  add_run_energy(run, nodes, job);
+  job.reaches_month_limit = job.reaches_month_limit || run.reaches_month_limit;
+  job.exceeds_month = job.exceeds_month || run.exceeds_month;
+  const auto selected = static_cast<double>(run.selected_nodes);
+  job.selected_nodes = std::max(job.selected_nodes, selected);
+  add_run_energy(run, selected / nodes, job);
   if (!run.has_gpus || !run.has_time) return;
   job.gpu_seconds = job.gpu_seconds.value_or(0) + run.gpu_seconds;
-  job.node_gpu_seconds = job.node_gpu_seconds.value_or(0) + run.gpu_seconds / nodes;
+  job.node_gpu_seconds = job.node_gpu_seconds.value_or(0) + run.gpu_seconds * selected / nodes;
 }
 
 /// Steps count only for the energy of a job whose own lines state none.
@@ -85,7 +89,7 @@ void add_job_steps(const std::string& id, const std::vector<JobRun>& runs, bool 
   for (const JobRun& run : runs) {
     if (run.kind != RunKind::step) continue;
     if (needs_step_energy && run.joules > 0) {
-      add_run_energy(run, job.nodes, job);
+      add_run_energy(run, job.selected_nodes / job.nodes, job);
       summary.use();
     } else {
       // A step that used GPUs shows that its job's line is missing.

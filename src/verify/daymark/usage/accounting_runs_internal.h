@@ -41,7 +41,10 @@ struct JobRun {
   bool is_elsewhere = false;
   /// Whether an equal line can be another run, as when a job is requeued twice after the same time.
   bool may_recur = false;
+  bool reaches_month_limit = false;
+  bool exceeds_month = false;
   float nodes = 1;
+  float selected_nodes = 1;  ///< The number of its nodes whose share is compared.
   double gpu_seconds = 0;
   double joules = 0;
   std::size_t content = 0;            ///< A hash of the cells that distinguish runs.

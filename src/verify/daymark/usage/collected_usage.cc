@@ -1,6 +1,7 @@
 #include "daymark/usage/collected_usage.h"
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 
 #include "daymark/base/errors.h"
@@ -10,6 +11,36 @@
 #include "daymark/usage/record_file.h"
 
 namespace daymark::usage {
+
+namespace {
+
+std::map<std::string, double, std::less<>> gpu_seconds_by_slurm_job(const Statement& statement) {
+  std::map<std::string, double, std::less<>> out;
+  for (const StatementLine& line : statement.lines)
+    out[std::string(slurm_job_of(line.job))] +=
+        static_cast<double>(line.use.chip_millis.value) / 1000;
+  return out;
+}
+
+/// The jobs of which the accounting has only the part within the month. That is so if sacct ran
+/// with -T, or if a job was requeued and had another run in another month. The file does not say
+/// which is the case, so a job counts as truncated if its time is nearer to that part.
+std::set<std::string, std::less<>> truncated_jobs(const Accounting& accounting,
+                                                  const Statement& all, const Statement& in_month) {
+  auto parts = gpu_seconds_by_slurm_job(in_month);
+  std::set<std::string, std::less<>> out;
+  for (const auto& [id, whole] : gpu_seconds_by_slurm_job(all)) {
+    const auto job = accounting.jobs.find(id);
+    if (job == accounting.jobs.end() || !job->second.node_gpu_seconds) continue;
+    const double told = job->second.is_elsewhere ? 0 : *job->second.node_gpu_seconds;
+    const double part = parts[id];
+    if (part == 0 && told > 0) continue;
+    if (std::abs(told - part) < std::abs(told - whole)) out.insert(id);
+  }
+  return out;
+}
+
+}  // namespace
 
 Outcome<void> CollectedUsage::read_chip(AttestedRecords attested, const std::string& records_file) {
   ChipRecords& chip = attested.chip;
@@ -78,6 +109,15 @@ Result<Comparisons> CollectedUsage::compare_with(Accounting& accounting,
     return !accounting.jobs.contains(slurm_job_of(line.job)) &&
            std::ranges::find(in_month.lines, line.job, &StatementLine::job) == in_month.lines.end();
   });
+  const auto truncated = truncated_jobs(accounting, all, in_month);
+  const auto is_truncated = [&](const StatementLine& line) {
+    return truncated.contains(slurm_job_of(line.job));
+  };
+  std::erase_if(all.lines, is_truncated);
+  std::ranges::copy_if(in_month.lines, std::back_inserter(all.lines), is_truncated);
+  // sacct -T does not truncate a job's energy.
+  for (const std::string& id : truncated)
+    accounting.jobs.at(id).joules.reset();
   Comparisons out = compare_jobs(all, accounting);
   const bool has_jobs = std::ranges::any_of(
       in_month.lines, [](const StatementLine& line) { return !slurm_job_of(line.job).empty(); });

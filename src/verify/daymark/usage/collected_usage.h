@@ -49,9 +49,10 @@ struct CollectedUsage {
   /// records.
   [[nodiscard]] Outcome<std::vector<ShownRecords>> select(const RecordChoice& choice) const;
 
-  /// Compares whole jobs with Slurm's accounting, even if they span several months. A job that the
-  /// accounting lacks is reported only if it ran in `month`. Adds a warning to Accounting::input
-  /// if no recorded job ran in `month` or there is nothing to compare. Errors:
+  /// Compares jobs with Slurm's accounting, which may list either the whole of a job that spans
+  /// several months or its part in `month`. The energy of such a part is not compared. A job that
+  /// the accounting lacks is reported only if it ran in `month`. Adds a warning to
+  /// Accounting::input if no recorded job ran in `month` or there is nothing to compare. Errors:
   /// errc::ledger_overflow.
   [[nodiscard]] Result<Comparisons> compare_with(Accounting& accounting,
                                                  const std::string& month) const;

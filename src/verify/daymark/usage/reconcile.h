@@ -43,9 +43,9 @@ struct Comparison {
 using Comparisons = std::vector<Comparison>;
 
 /// Compares the GPU time of each Slurm job, and its energy if Slurm has a meter. `statement` must
-/// be grouped by job alone. A job on several nodes is compared by one node's share. Jobs without a
-/// GPU on either side are left out, and Accounting::unplaced becomes one comparison. The tolerance
-/// is 2 % plus one minute.
+/// be grouped by job alone. A job on several nodes is compared by the selected nodes' share. Jobs
+/// without a GPU on either side are left out, and Accounting::unplaced becomes one comparison. The
+/// tolerance is 2 % plus one minute.
 [[nodiscard]] Comparisons compare_jobs(const Statement& statement, const Accounting& accounting);
 
 [[nodiscard]] bool all_agree(const Comparisons& comparisons);

@@ -16,7 +16,7 @@ double chip_seconds_of(const ledger::Sums& use) {
   return static_cast<double>(use.chip_millis.value) / 1000;
 }
 
-/// The records cover one machine, so they are compared with one node's share of the job.
+/// The records cover only the selected nodes, so they are compared with their share of the job.
 double node_gpu_hours(const AccountedJob& job) {
   const double even_share = job.gpu_seconds.value_or(0) / std::max(job.nodes, 1.0);
   return job.node_gpu_seconds.value_or(even_share) / seconds_an_hour;
@@ -37,15 +37,21 @@ std::string cause_of_time(const AccountedJob& job, double counted) {
   }
   if (job.state.starts_with("RUNNING")) return "the job was still running when sacct was run";
   const double told = node_gpu_hours(job);
-  if (job.nodes > 1 && counted > 0) {
-    return fmt::format("the job's GPUs were not spread evenly over its {} machines", job.nodes);
+  const std::string dies =
+      counted < told ? ", or Slurm counts each die or partition of a card (see --devices-per-gpu)"
+                     : "";
+  if (job.nodes > job.selected_nodes && counted > 0) {
+    return fmt::format("the job's GPUs were not spread evenly over its {} machines{}", job.nodes,
+                       dies);
   }
   if (counted == 0) {
     return "no usage record names this job. It ran on another machine, before metering began, or "
            "without Daymark's prolog, or it is an array job and the sacct output lacks JobIDRaw";
   }
   return counted < told
-             ? "part of the job was not metered, because the service was stopped or a GPU was lost"
+             ? "part of the job was not metered, because the service was stopped or a GPU was "
+               "lost" +
+                   dies
              : "the job used GPUs that Slurm did not allocate to it (ConstrainDevices=yes in "
                "cgroup.conf prevents that), its epilog did not run, or it was requeued and sacct "
                "ran without -D";
