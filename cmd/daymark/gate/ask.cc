@@ -94,7 +94,10 @@ void add_gate_ask(CLI::App& family, Session& session) {
                     "Treat the job as queued, and don't add running jobs to its GPU count");
   command->add_option("--gate", options->gate, "Add a note on this gate's limits to a refusal")
       ->check(CLI::IsMember(gate_names()));
-  command->footer("Example: daymark gate ask --chips 16 --here 8");
+  command->footer(
+      "Count GPUs as a scheduler does: each die or partition is one. They are converted to cards, "
+      "which a licence counts.\n"
+      "Example: daymark gate ask --chips 16 --here 8");
   session.on_run(*command, [options, &session] { return check_job_request(*options, session); });
   CLI::App* levels =
       family.add_subcommand("levels", "Show what each gate enforces and how it can be bypassed");

@@ -41,6 +41,14 @@ GovernorResponse ask_chip(const JobRequest& request, const LocalGovernor& chip, 
 
 }  // namespace
 
+JobRequest with_size_in_cards(JobRequest request, std::span<const LocalGovernor> chips) {
+  unsigned per_card = 1;
+  for (const LocalGovernor& chip : chips)
+    per_card = std::max(per_card, chip.devices);
+  request.chips = (request.chips / per_card) + (request.chips % per_card == 0 ? 0U : 1U);
+  return request;
+}
+
 bool observed_last(const std::string& state_file) {
   return agent::read_last_state(state_file).value_or(agent::LastState{}).is_free;
 }

@@ -37,7 +37,14 @@ struct LocalGovernor {
   std::string name;
   std::string socket;      ///< agent/transport.h
   std::string state_file;  ///< may be empty
+  unsigned devices = 1;    ///< The number of dies or partitions of its card.
 };
+
+/// Converts the job's size from the dies or partitions that a scheduler counts to the cards that a
+/// licence counts, and rounds up. Like the kernel gate, it takes all cards to have as many devices
+/// as this machine's largest. `chips_here` is unchanged, because `chips` has an entry per device.
+[[nodiscard]] JobRequest with_size_in_cards(JobRequest request,
+                                            std::span<const LocalGovernor> chips);
 
 /// True if the GPU was in observe-only mode when its agent last wrote the state file.
 [[nodiscard]] bool observed_last(const std::string& state_file);

@@ -63,6 +63,17 @@ TEST(JobRequest, UnreachableGovernorFallsBackToTheStateFile) {
   std::filesystem::remove(file);
 }
 
+TEST(JobRequest, DiesAreRoundedUpToWholeCards) {
+  const std::array governors{LocalGovernor{"gpu0", "", "", 1}, LocalGovernor{"gpu1", "", "", 2}};
+  for (const auto& [dies, cards] : {std::pair{0U, 0U}, std::pair{1U, 1U}, std::pair{16U, 8U},
+                                    std::pair{17U, 9U}, std::pair{0xffffffffU, 0x80000000U}}) {
+    const JobRequest converted = with_size_in_cards({.chips = dies, .chips_here = 2}, governors);
+    EXPECT_EQ(converted.chips, cards);
+    EXPECT_EQ(converted.chips_here, 2U);
+  }
+  EXPECT_EQ(with_size_in_cards({.chips = 16}, {}).chips, 16U);
+}
+
 TEST(JobRequest, HostWithFewerChipsSaysSo) {
   const Outcome<void> asked = ask_chips({.chips = 2, .chips_here = 2}, {});
   ASSERT_FALSE(asked);

@@ -20,6 +20,46 @@
 
 namespace daymark::cluster {
 
+namespace {
+
+/// This machine's governors, and the quota service if one is configured.
+struct SiteCheck {
+  static Outcome<SiteCheck> open(const std::string& home, std::shared_ptr<Clock> clock) {
+    DAYMARK_TRY(std::optional<QuotaSettings> settings, read_quota_settings(home));
+    Outcome<std::vector<gate::LocalGovernor>> governors = local_governors(home);
+    const bool is_head_node =
+        settings && !governors && governors.error().error.code == errc::usage_wrong;
+    if (is_head_node) governors.emplace();
+    if (!governors) return std::unexpected(governors.error());
+    return SiteCheck{home, *std::move(governors), std::move(settings), std::move(clock)};
+  }
+
+  /// The job's size is in cards.
+  [[nodiscard]] Outcome<void> check(const gate::JobRequest& request) const {
+    if (!settings) return gate::ask_chips(request, governors);
+    DAYMARK_TRY(const QuotaClient client, quota_client_for(*settings));
+    const OutageTracker outage = shared_outage_tracker(home, *clock);
+    return check_against_quota(request, governors, client, &outage);
+  }
+
+  std::string home;
+  std::vector<gate::LocalGovernor> governors;
+  std::optional<QuotaSettings> settings;
+  std::shared_ptr<Clock> clock;
+};
+
+/// An extra entry belongs to the card of the entry that meters it.
+unsigned devices_of_card(const installation::Settings& settings, const std::string& entry) {
+  const auto find = [&](const std::string& name) {
+    return std::ranges::find(settings.chips, name, &installation::GovernedChip::name);
+  };
+  auto card = find(entry);
+  if (card != settings.chips.end() && !card->part_of.empty()) card = find(card->part_of);
+  return card == settings.chips.end() ? 1 : card->devices;
+}
+
+}  // namespace
+
 Outcome<std::vector<gate::LocalGovernor>> local_governors(const std::string& home) {
   const installation::Directory directory(home);
   DAYMARK_TRY(const auto context, installation::read_context(directory));
@@ -31,24 +71,16 @@ Outcome<std::vector<gate::LocalGovernor>> local_governors(const std::string& hom
   const auto settings = installation::read_settings(directory).value_or(installation::Settings{});
   for (const installation::ContextChip& chip : context->chips) {
     out.insert(out.end(), installation::devices_of_entry(settings, *context, chip.name),
-               {chip.name, chip.governor, directory.state(chip.name)});
+               {chip.name, chip.governor, directory.state(chip.name),
+                devices_of_card(settings, chip.name)});
   }
   return out;
 }
 
 Outcome<gate::JobCheck> local_job_check(const std::string& home, std::shared_ptr<Clock> clock) {
-  DAYMARK_TRY(std::optional<QuotaSettings> settings, read_quota_settings(home));
-  Outcome<std::vector<gate::LocalGovernor>> governors = local_governors(home);
-  const bool is_head_node =
-      settings && !governors && governors.error().error.code == errc::usage_wrong;
-  if (is_head_node) governors.emplace();
-  if (!governors) return std::unexpected(governors.error());
-  return [home, governors = *std::move(governors), settings = std::move(settings),
-          clock = std::move(clock)](const gate::JobRequest& request) -> Outcome<void> {
-    if (!settings) return gate::ask_chips(request, governors);
-    DAYMARK_TRY(const QuotaClient client, quota_client_for(*settings));
-    const OutageTracker outage = shared_outage_tracker(home, *clock);
-    return check_against_quota(request, governors, client, &outage);
+  DAYMARK_TRY(SiteCheck site, SiteCheck::open(home, std::move(clock)));
+  return [site = std::move(site)](const gate::JobRequest& request) {
+    return site.check(gate::with_size_in_cards(request, site.governors));
   };
 }
 
@@ -82,8 +114,8 @@ Outcome<std::optional<SignedAllocation>> request_allocation(const std::string& h
   if (opened.error().error.code != errc::pod_silent) return std::unexpected(opened.error());
   DAYMARK_TRY(const std::optional<QuotaSettings> configured, read_quota_settings(home));
   if (!configured) return std::unexpected(opened.error());
-  DAYMARK_TRY(const gate::JobCheck check, local_job_check(home, clock));
-  DAYMARK_CHECK(check(
+  DAYMARK_TRY(const SiteCheck site, SiteCheck::open(home, clock));
+  DAYMARK_CHECK(site.check(
       {.job = request.job, .chips = request.chips, .chips_here = signers, .may_share = true}));
   return std::nullopt;
 }
