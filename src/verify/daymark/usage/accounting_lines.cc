@@ -222,7 +222,9 @@ std::expected<std::optional<double>, AccountingColumn> AccountingLines::figure(
   if (read.kind == CellKind::missing) return std::nullopt;
   // Slurm writes whole numbers, so 93.784 is a spreadsheet's rendering of something else.
   const bool is_count = read.value >= 0 && read.value == std::floor(read.value);
-  if (read.kind == CellKind::wrong || !is_count) return std::unexpected(column);
+  // 5.000 may be five or five thousand.
+  const bool is_ambiguous = read.value > 0 && read.value < 1000 && cell(column).ends_with(".000");
+  if (read.kind == CellKind::wrong || !is_count || is_ambiguous) return std::unexpected(column);
   return read.value;
 }
 

@@ -124,8 +124,8 @@ TEST_F(AccountingTest, ATimeThatIsNoNumberIsNotZero) {
   EXPECT_EQ(time("n/a", "00:01:00")->jobs.at("4").gpu_seconds, 120) << "the other column tells";
   EXPECT_EQ(time("", "INVALID")->jobs.at("4").gpu_seconds, std::nullopt);
   EXPECT_EQ(time("30.0", "")->jobs.at("4").gpu_seconds, 60);
-  for (const auto& damaged :
-       {time("93.784", ""), time("93,784", "26:03:04"), time("", "a day"), time("", "0.0097")}) {
+  for (const auto& damaged : {time("93.784", ""), time("5.000", ""), time("93,784", "26:03:04"),
+                              time("", "a day"), time("", "0.0097")}) {
     EXPECT_EQ(damaged->broken_lines, 1U);
     EXPECT_FALSE(damaged->jobs.contains("4"));
   }
