@@ -1,0 +1,35 @@
+# A proxy's address can contain a password.
+- name: Set the services' environment
+  ansible.builtin.lineinfile:
+    path: /etc/default/daymark
+    regexp: "^{{ item.key | regex_escape }}="
+    line: "{{ item.key }}={{ item.value | string | quote }}"
+  loop: "{{ daymark_environment | dict2items }}"
+  no_log: true
+  register: daymark_defaults
+
+# grep exits with 1 if the node has its own fleet, and with 2 if it has no installation.
+- name: Find out whether the node has joined a fleet
+  ansible.builtin.command: grep -qs '"joined"' /var/lib/daymark/law/settings.json
+  check_mode: false
+  register: daymark_joined
+  changed_when: false
+  failed_when: false
+
+- name: Refuse a node that has its own fleet
+  ansible.builtin.fail:
+    msg: >-
+      This node already has its own fleet in /var/lib/daymark, so it cannot join another. If you don't need that fleet's keys and
+      records, stop the service and run `daymark uninstall` on the node.
+  when: daymark_joined.rc == 1 and inventory_hostname != daymark_authority
+
+- name: Join the fleet
+  ansible.builtin.import_tasks: join.yml
+  when: daymark_joined.rc == 2 and inventory_hostname != daymark_authority and not ansible_check_mode
+
+- name: Enable and start the services
+  ansible.builtin.systemd:
+    name: "{{ item }}"
+    enabled: true
+    state: "{{ 'restarted' if daymark_defaults is changed and daymark_joined.rc != 2 else 'started' }}"
+  loop: "{{ daymark_units }}"
