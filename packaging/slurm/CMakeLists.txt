@@ -1,6 +1,10 @@
-# What Slurm calls: a note for each job, and the gate before it. The plugin needs Slurm's headers; sites build it for themselves too.
-install(PROGRAMS prolog.sh epilog.sh stocktake.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark/slurm COMPONENT program)
-install(FILES job_submit.lua spank_gate.cc DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark/slurm COMPONENT program)
+# What Slurm calls: a record for each job, and the gate before it. The script `install` sets them up, and builds the plugin if the
+# packaged one is for another Slurm.
+install(PROGRAMS install prolog.sh epilog.sh job_gres.sh node_gres.sh stocktake.sh
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark/slurm COMPONENT program)
+install(FILES install_conf.sh install_files.sh install_plugin.sh host_list.awk job_gres.awk job_submit.lua spank_gate.cc
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark/slurm COMPONENT program)
+install(DIRECTORY ../ansible DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark COMPONENT program)
 
 find_path(SLURM_INCLUDE_DIR slurm/spank.h)
 mark_as_advanced(SLURM_INCLUDE_DIR)

@@ -5,6 +5,14 @@
 -- slurmctld holds its locks while this script runs. Jobs without GPUs are therefore not checked,
 -- and a check times out after one second. After a timeout the job is accepted, and slurmctld logs it.
 
+-- The GRES that count as GPUs. The prolog and the SPANK plugin read the same file.
+local function configured_gres()
+  local file = io.open("/etc/daymark/slurm/gres")
+  local names = file and file:read("*l")
+  if file then file:close() end
+  return names or "gpu,npu"
+end
+
 -- To override these settings, define a table named `daymark` before this file is loaded.
 local settings = {
   command = { "daymark" }, -- the command to run, as a list of arguments
@@ -12,6 +20,7 @@ local settings = {
   language = "en", -- or zh-Hans, zh-Hant
   seconds = 1, -- timeout of a check
   holds = 10, -- seconds for which an approval or a timeout is reused for other jobs
+  gres = configured_gres(), -- names separated by commas
   strict = false, -- whether to reject jobs that could not be checked
 }
 for name, value in pairs(daymark or {}) do
@@ -32,6 +41,9 @@ end
 
 local units = { k = 2 ^ 10, m = 2 ^ 20, g = 2 ^ 30, t = 2 ^ 40, p = 2 ^ 50 }
 
+local is_counted = {}
+for name in string.gmatch(settings.gres, "[^,%s]+") do is_counted[name] = true end
+
 -- Counts the GPUs in one item: "gres:gpu", "gres:gpu:h20:2", "gres/gpu:h20=2", "gpu:1K".
 local function gpus_of_item(item)
   local words = {}
@@ -40,9 +52,9 @@ local function gpus_of_item(item)
   end
   local digits, unit = string.match(string.lower(words[#words] or ""), "^(%d+)([kmgtp]?)$")
   local count = #words > 1 and digits and tonumber(digits) * (units[unit] or 1) or 1
-  if words[1] == "gpu" then return count end
+  if is_counted[words[1]] then return count end
   local is_share = words[1] == "mps" or words[1] == "shard" -- a share of one GPU
-  return is_share and count > 0 and 1 or 0
+  return is_share and is_counted.gpu and count > 0 and 1 or 0
 end
 
 local function gpus_in(request)
@@ -62,7 +74,7 @@ local function gpus_of(get)
   local most = math.max(gpus_in(get("tres_per_job")), gpus_in(get("tres_per_node")) * nodes,
     gpus_in(get("tres_per_socket")) * sockets, gpus_in(get("tres_per_task")) * tasks)
   local tasks_on_gpu = number_or(get("ntasks_per_tres"), nil)
-  if most > 0 or not tasks_on_gpu then return most end
+  if most > 0 or not tasks_on_gpu or not is_counted.gpu then return most end
   return math.ceil(tasks / tasks_on_gpu)
 end
 

@@ -1,30 +1,26 @@
 #!/bin/sh
-# Slurm Prolog script: records which job has which GPUs on this node, for Daymark's usage meter.
-# It never blocks a job. It always exits with 0, because any other status would drain the node.
+# Slurm Prolog script: records which job has which GPUs on this node, for the usage meter and the gates.
+# It always exits with 0, because any other status would drain the node.
 trap 'exit 0' EXIT HUP INT TERM
 PATH=/usr/bin:/bin
 exec 2>/dev/null
-folder=${DAYMARK_JOBS:-/run/daymark/jobs}
+directory=${DAYMARK_JOBS:-/run/daymark/jobs}
 case $SLURM_JOB_ID in '' | *[!0-9]*) exit ;; esac
+umask 022
+[ -d "$directory" ] || mkdir -p "$directory"
 text=
-for key in SLURM_JOB_ID SLURM_JOB_GPUS SLURM_JOB_USER SLURM_JOB_ACCOUNT SLURM_JOB_PARTITION; do
+for key in SLURM_JOB_ID SLURM_JOB_SLUID SLURM_JOB_USER SLURM_JOB_ACCOUNT SLURM_JOB_PARTITION; do
   eval "value=\${$key:-}"
-  [ -z "$value" ] || text="$text$key=$(printf %s "$value" | tr '\n\r' '  ')
+  case $value in *[[:cntrl:]]*) value=$(printf %s "$value" | tr '\n\r' '  ') ;; esac
+  [ -z "$value" ] || text="$text$key=$value
 "
 done
-# Estimate the job's total GPUs. Slurm reports only this node's GPUs and the node count, so assume that all nodes have as many.
-here=$(printf %s "$SLURM_JOB_GPUS" |
-  awk -F- -v RS=, '/^[0-9]+$/ { sum++ } /^[0-9]+-[0-9]+$/ { sum += $2 - $1 + 1 } END { print sum + 0 }')
-nodes=${SLURM_JOB_NUM_NODES:-1}
-case $nodes in *[!0-9]*) nodes=1 ;; esac
-[ "${here:-0}" -le 0 ] || text="${text}DAYMARK_CHIPS=$((here * nodes))
-"
+# Sites link this script into their directory of prologs.
+self=$0
+[ ! -L "$self" ] || self=$(readlink -f "$self")
+text=$text$("${self%/*}/job_gres.sh")
 # Write the record atomically, and never through an existing symbolic link.
-mkdir -p "$folder"
-rm -f "$folder/.slurm-$SLURM_JOB_ID"
+draft=$directory/.slurm-$SLURM_JOB_ID
+if [ -e "$draft" ] || [ -L "$draft" ]; then rm -f "$draft"; fi
 set -C
-if printf %s "$text" >"$folder/.slurm-$SLURM_JOB_ID"; then
-  mv -f "$folder/.slurm-$SLURM_JOB_ID" "$folder/slurm-$SLURM_JOB_ID"
-else
-  rm -f "$folder/.slurm-$SLURM_JOB_ID"
-fi
+if printf '%s\n' "$text" >"$draft"; then mv -f "$draft" "$directory/slurm-$SLURM_JOB_ID"; else rm -f "$draft"; fi

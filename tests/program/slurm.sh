@@ -17,12 +17,15 @@ is() { [ "$1" = "$2" ] || { echo "expected '$2', got '$1'"; return 1; }; }
 run() { env -i "$@"; }
 jobs=$work/jobs
 note() { cat "$jobs/slurm-$1" 2>/dev/null; }
-check "a note for a job" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=7 SLURM_JOB_USER=ada "$kit/prolog.sh"
-check "holds what is known" is "$(note 7)" $'SLURM_JOB_ID=7\nSLURM_JOB_USER=ada'
+check "a note for a job" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=7 SLURM_JOB_SLUID=sEKNKTV3WPV500 SLURM_JOB_USER=ada "$kit/prolog.sh"
+check "holds what is known" is "$(note 7)" $'SLURM_JOB_ID=7\nSLURM_JOB_SLUID=sEKNKTV3WPV500\nSLURM_JOB_USER=ada\nDAYMARK_CHIPS_HERE=0'
 check "a value of two lines" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=8 SLURM_JOB_ACCOUNT=$'a\nSLURM_JOB_USER=root' "$kit/prolog.sh"
-check "stays one line" is "$(note 8)" $'SLURM_JOB_ID=8\nSLURM_JOB_ACCOUNT=a SLURM_JOB_USER=root'
+check "stays one line" is "$(note 8)" $'SLURM_JOB_ID=8\nSLURM_JOB_ACCOUNT=a SLURM_JOB_USER=root\nDAYMARK_CHIPS_HERE=0'
 check "a part of a larger job" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=8 SLURM_JOB_GPUS=0-2,7 SLURM_JOB_NUM_NODES=3 "$kit/prolog.sh"
-check "tells how many GPUs work together" is "$(note 8 | tail -n 1)" "DAYMARK_CHIPS=12"
+check "tells how many GPUs work together" is "$(note 8 | tail -n 2)" $'DAYMARK_CHIPS=12\nDAYMARK_CHIPS_HERE=4'
+ln -s "$kit/prolog.sh" "$work/linked"
+check "a link to the prolog" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=8 SLURM_JOB_GPUS=1 "$work/linked"
+check "counts too" is "$(note 8 | tail -n 1)" DAYMARK_CHIPS_HERE=1
 for script in prolog epilog; do
   check "$script: no variable at all" run "$kit/$script.sh"
   check "$script: a number that is a path" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=../../x "$kit/$script.sh"
@@ -63,11 +66,13 @@ node_idle() { is "$(sinfo -h -o %T)" idle; }
 job=$(submit --gres=gpu:2 --account physics)
 check "a job begins with its note" until_true [ -e "$jobs/slurm-$job" ]
 wanted="SLURM_JOB_ID=$job
-SLURM_JOB_GPUS=0,1
 SLURM_JOB_USER=$(id -un)
 SLURM_JOB_ACCOUNT=physics
 SLURM_JOB_PARTITION=main
-DAYMARK_CHIPS=2"
+SLURM_JOB_GPUS=0,1
+DAYMARK_DEVICES=$slurm/gpu0,$slurm/gpu1
+DAYMARK_CHIPS=2
+DAYMARK_CHIPS_HERE=2"
 check "which says whose it is and what it holds" is "$(note "$job")" "$wanted"
 echo 0 >"$work/clock"
 check "a meter starts" env "LD_LIBRARY_PATH=$fakes" daymark --clock-file "$work/clock" up --detach

@@ -48,13 +48,15 @@ END
 }
 program="command = { \"$daymark\" }"
 submit_script "$program"
-start_slurm JobSubmitPlugins=lua || {
+for device in gpu{0,1} davinci{0..15}; do mknod -m 666 "$slurm/$device" c 1 5; done
+printf '%s\n' "Name=gpu File=$slurm/gpu[0-1]" "Name=npu File=$slurm/davinci[0-15]" >"$slurm/gres.conf"
+slurm_gres=gpu:2,npu:16 start_slurm JobSubmitPlugins=lua || {
   tail -n 5 "$slurm"/*.log
   finish "slurm gate: no node starts here"
   exit
 }
 on_node() { # OPTION… : the plugin's
-  echo "required $plugin command=$daymark home=$DAYMARK_HOME seconds=20 $*" >"$slurm/plugstack.conf"
+  echo "optional $plugin command=$daymark home=$DAYMARK_HOME jobs=$work/jobs scripts=$PWD/packaging/slurm seconds=20 $*" >"$slurm/plugstack.conf"
 }
 
 # GPUs of a job, in every way that jobs name them.
@@ -93,7 +95,13 @@ done <<'END'
 8 --gpus-per-socket=2 --sockets-per-node=2 --nodes=2
 3 --ntasks-per-gpu=2 --ntasks=6
 2 --gres=gpu:2 --array=1-9
+16 --gres=npu:8 --nodes=2
+3 --gres=npu:910b:2,gpu
+0 --gres=dcu:4
 END
+submit_script "command = { \"$work/asked\" }, gres = \"dcu\""
+check "a GRES that the site names counts" counts 4 --gres=dcu:4
+check "and the others don't" counts 0 --gres=gpu:2,npu:2
 
 submit_script "command = { \"$work/asked\" }, holds = 60"
 check "GPUs are asked about" counts 4 --gpus=4
@@ -132,6 +140,7 @@ submit_script "$program, language = \"zh-Hans\""
 check "in another language" refused_with "许可允许的单一集群规模" srun --gres=gpu:2 true
 submit_script "$program"
 check "no such job was queued" [ -z "$(squeue --noheader --states all --name asked)" ]
+check "NPUs count" refused_with "daymark: 16 GPUs: " srun --gres=npu:16 true
 check "parts of one job count together" refused_with "$many" srun --gres=gpu:1 true : --gres=gpu:1 true
 odd=$'a\'b"; touch '"$work/odd"$'\n$(touch '"$work/odd"')`touch '"$work/odd"'`'
 check "a name stays a name" refused_with "$many" srun --job-name "$odd" --account "$odd" --comment "$odd" --gres=gpu:2 true
@@ -154,7 +163,46 @@ check "variables change nothing" refused_with "$many" env SLURM_GPUS_ON_NODE=0 S
 check "sbatch: a script is refused" refused_with "" sbatch --wait --output "$work/output" --export=ALL,SLURM_GPUS_ON_NODE=0 --gres=gpu:2 --wrap "touch $work/ran"
 check "and told why" grep -q "$many.*(L1, gate slurm" "$work/output"
 check "salloc: its steps are refused" refused_with "$many" salloc --gres=gpu:2 srun touch "$work/ran"
+check "an NPU within the licence starts" runs srun --gres=npu:1 true
+check "more NPUs than Daymark governs are refused, whatever the variables say" refused_with "daymark: 16 GPUs: " \
+  srun --export=ALL,SLURM_GPUS_ON_NODE=0,SLURMD_NODENAME=none,SLURM_JOB_ID=1,DAYMARK_CHIPS_HERE=0 --gres=npu:16 touch "$work/ran"
+sed -i s/^optional/required/ "$slurm/plugstack.conf"
+check "the line of earlier releases still works" refused_with "$many" srun --gres=gpu:2 touch "$work/ran"
 check "none of them ran" [ ! -e "$work/ran" ]
+
+# A mock of the kernel gate's socket, which answers after the time that it is given.
+gate_answers() { # SECONDS
+  rm -f "$work/answered" "$work/jobs/gate.sock"
+  python3 -c '
+import pathlib, socket, sys, time
+server = socket.socket(socket.AF_UNIX)
+server.settimeout(60)
+server.bind(sys.argv[1])
+server.listen()
+connection, _ = server.accept()
+time.sleep(float(sys.argv[2]))
+pathlib.Path(sys.argv[3]).touch()' "$work/jobs/gate.sock" "$1" "$work/answered" &
+  gate=$!
+  until_true test -S "$work/jobs/gate.sock"
+}
+on_node
+gate_answers 1
+check "a job without GPUs does not wait for the kernel gate" runs srun test ! -e "$work/answered"
+check "every task of a GPU job does" runs srun --ntasks=2 --overcommit --gres=gpu:1 test -e "$work/answered"
+wait $gate
+check "a socket without a gate stops no job" runs srun --gres=gpu:1 true
+on_node seconds=2
+gate_answers 55
+check "a gate that hangs delays a job only until the timeout" runs srun --gres=gpu:1 test ! -e "$work/answered"
+check "and is logged" grep "the kernel gate did not answer" "$slurm"/slurmd.*.log
+kill $gate
+
+printf '%s\n' '#HTTP_PROXY=http://commented' 'HTTPS_PROXY="http://proxy.example:3128"' 'no_proxy=head' DAYMARK_OPTIONS=--enforce >"$work/defaults"
+printf '#!/bin/sh\nenv | grep -i -e proxy -e options | sort >%s\n' "$work/variables" | install /dev/stdin "$work/printer"
+on_node "command=$work/printer" "proxy_file=$work/defaults"
+runs env HTTP_PROXY=http://from-the-user srun --gres=gpu:1 true 2>/dev/null
+same "the check gets the services' proxy" $'HTTPS_PROXY=http://proxy.example:3128\nno_proxy=head' "$(LC_ALL=C sort "$work/variables")"
+on_node
 
 timed() { # NAME
   local began
@@ -197,7 +245,7 @@ check "and none starts" refused_with "Could not check whether" srun --gres=gpu:2
 # Nobody waits for long.
 printf '#!/bin/sh\nexec sleep 300\n' >"$work/asked"
 submit_script "command = { \"$work/asked\" }, seconds = 1"
-echo "required $plugin command=$work/asked seconds=1" >"$slurm/plugstack.conf"
+on_node "command=$work/asked" seconds=1
 began=$SECONDS
 check "a question without an answer ends" runs srun --gres=gpu:1 true
 check "soon" [ $((SECONDS - began)) -lt 30 ]

@@ -12,8 +12,7 @@ trap 'stop_slurm; daymark down' EXIT
 start_enforcing
 install_package_privately
 sudo cp "$plugin" /usr/lib/daymark/
-mkdir -p "$slurm/plugstack.conf.d"
-echo 'include /etc/slurm/plugstack.conf.d/*.conf' >"$slurm/plugstack.conf"
+mkdir "$slurm"
 sudo mount --bind "$slurm" /etc/slurm
 # Slurm resolves no IPv4 address while 127.0.0.1 is the only one, as in the page's own network namespace.
 [ /proc/self/ns/net -ef /proc/1/ns/net ] || getent ahostsv4 localhost || python3 -c '
@@ -23,5 +22,9 @@ fcntl.ioctl(socket.socket(), set_address, struct.pack("16sH2x4s16x", b"lo:1", so
 slurmctld() { privately slurmctld "$@"; }
 slurmd() { privately slurmd "$@"; }
 srun() { privately srun "$@"; }
-# shellcheck disable=SC2119 # The page adds its own line to slurm.conf.
+# The node also has 16 NPUs, to show that they count.
+for device in gpu{0,1} davinci{0..15}; do mknod -m 666 "$slurm/$device" c 1 5; done
+printf '%s\n' "Name=gpu File=$slurm/gpu[0-1]" "Name=npu File=$slurm/davinci[0-15]" >"$slurm/gres.conf"
+slurm_gres=gpu:2,npu:16
+# shellcheck disable=SC2119 # The install command adds the lines to slurm.conf.
 start_slurm || { tail "$slurm"/*.log; false; }

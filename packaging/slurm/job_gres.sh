@@ -1,0 +1,53 @@
+#!/bin/sh
+# Prints the GPUs that Slurm gave a job, as KEY=value lines for its record. prolog.sh runs it with the Prolog's environment. The SPANK
+# plugin runs it for a job that has no record, and passes SLURM_GPUS_ON_NODE instead of SLURM_JOB_GPUS.
+#
+#   SLURM_JOB_GPUS      Slurm's indexes of the job's `gpu` GRES on this node
+#   DAYMARK_DEVICES     the device files of all its counted GRES on this node
+#   DAYMARK_CHIPS       its number of GPUs on all nodes
+#   DAYMARK_CHIPS_HERE  its number of GPUs on this node; missing if it could not be counted
+PATH=/usr/bin:/bin
+scripts=${0%/*}
+table=${DAYMARK_JOBS:-/run/daymark/jobs}/.gres-${SLURMD_NODENAME:-}
+names=gpu,npu
+[ ! -r /etc/daymark/slurm/gres ] || read -r names </etc/daymark/slurm/gres
+
+start_time() { # PID : sets `started` if it is a slurmd
+  read -r status <"/proc/$1/stat" || return
+  # shellcheck disable=SC2086 # the fields of the line
+  set -- $status
+  [ "$2" = "(slurmd)" ] && started=${22}
+}
+
+# Listing the devices can take seconds, so the table is kept until slurmd restarts or its configuration changes.
+# shellcheck disable=SC3013 # dash has -nt
+table_is_current() {
+  read -r _ slurmd since commands <"$table" && start_time "$slurmd" && [ "$started" = "$since" ] &&
+    [ ! "$SLURM_CONF" -nt "$table" ] && [ ! "${SLURM_CONF%/*}/gres.conf" -nt "$table" ]
+}
+
+write_table() {
+  umask 022
+  mkdir -p "${table%/*}"
+  rm -f "$table"
+  if "$scripts/node_gres.sh" >"$table.$$"; then mv -f "$table.$$" "$table"; else rm -f "$table.$$"; fi
+  read -r _ _ _ commands <"$table"
+}
+
+# Slurm tells a prolog only about `gpu`. The controller is asked only on nodes that have, or may have, another counted GRES.
+has_other_gres() {
+  [ -r "$table" ] || return 0
+  while read -r name _; do
+    case ,$names, in *,"$name",*) [ "$name" = gpu ] || return 0 ;; esac
+  done <"$table"
+  return 1
+}
+
+count() { awk -v names="$names" -v table="$table" -v asked="$1" -f "$scripts/host_list.awk" -f "$scripts/job_gres.awk"; }
+
+[ -z "${SLURMD_NODENAME:-}" ] || table_is_current 2>/dev/null || write_table
+if [ -n "${SLURMD_NODENAME:-}" ] && has_other_gres; then
+  PATH=$PATH${commands:+:$commands} timeout -s KILL 8 scontrol --local --details show job "$SLURM_JOB_ID" | count 1
+else
+  count 0 </dev/null
+fi
