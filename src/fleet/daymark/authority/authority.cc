@@ -64,6 +64,7 @@ Authority::Authority(AuthorityParts parts)
                orders_, *parts_.clock, *parts_.random),
       issues_(batches_, orders_, parts_.renewals->chips(), *parts_.clock, parts_.renewals),
       leaves_(*parts_.records, *parts_.archive),
+      limits_(*parts_.records, *parts_.archive),
       appeals_(*parts_.records, *parts_.publisher, orders_),
       findings_(*parts_.records, *parts_.publisher, orders_),
       chips_(*parts_.records, *parts_.clock),

@@ -15,6 +15,7 @@
 #include "daymark/authority/finding_desk.h"
 #include "daymark/authority/issue_desk.h"
 #include "daymark/authority/leaf_desk.h"
+#include "daymark/authority/licence_limits.h"
 #include "daymark/authority/metrics.h"
 #include "daymark/authority/order_desk.h"
 #include "daymark/authority/peer_watch.h"
@@ -104,6 +105,8 @@ class Authority {
 
   [[nodiscard]] LeafDesk& leaves() { return leaves_; }
 
+  [[nodiscard]] LicenceLimits& limits() { return limits_; }
+
   [[nodiscard]] AppealDesk& appeals() { return appeals_; }
 
   [[nodiscard]] FindingDesk& findings() { return findings_; }
@@ -166,6 +169,7 @@ class Authority {
   BatchDesk batches_;
   IssueDesk issues_;
   LeafDesk leaves_;
+  LicenceLimits limits_;
   AppealDesk appeals_;
   FindingDesk findings_;
   ChipDesk chips_;

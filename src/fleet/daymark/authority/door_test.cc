@@ -36,6 +36,7 @@ const std::map<std::string, std::string> rights{
     {"POST /renewals/group", "o"},
     {"POST /batches", "o"},
     {"GET /batches/*/leaves", "osu"},
+    {"GET /limits", "osau"},
     {"GET /leaves/*", "osau"},
     {"GET /leaves/*/*", "oau"},
     {"POST /receipts", "oa"},

@@ -496,6 +496,7 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/batches/draft", parties, post_open_draft, order::order_file_size_max, leader},
     {"POST", "/batches/draft/refusal", parties, status::post_refusal, statement_max, leader},
     {"GET", "/batches/*/leaves", parties | readers, get_batch_leaves},
+    {"GET", "/limits", agents | parties | readers, status::get_limits},
     {"GET", "/leaves/*", agents | parties | readers, get_leaf},
     {"GET", "/leaves/*/*", agents | readers, get_former_leaf},
     {"POST", "/receipts", agents | operators, post_receipt, statement_max},

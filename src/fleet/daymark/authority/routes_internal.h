@@ -77,6 +77,7 @@ namespace daymark::authority::status {
 [[nodiscard]] Outcome<net::HttpResponse> get_ready(Authority& authority, const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_metrics(Authority& authority, const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_problems(Authority& authority, const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> get_limits(Authority& authority, const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> post_refusal(Authority& authority, const RouteCall& call);
 
 }  // namespace daymark::authority::status

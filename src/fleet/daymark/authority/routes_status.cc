@@ -86,6 +86,15 @@ Outcome<net::HttpResponse> get_problems(Authority& authority, const RouteCall& c
   return net::json_response(200, print_problems(report));
 }
 
+Outcome<net::HttpResponse> get_limits(Authority& authority, const RouteCall& /*call*/) {
+  DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
+  DAYMARK_TRY(const FleetLimits limits,
+              authority.limits().at(authority.clock().now(), charter.bounds.notice));
+  const StatusJson document{{"cluster_max", limits.cluster_max},
+                            {"next_cluster_max", limits.next_cluster_max}};
+  return net::json_response(200, document.dump());
+}
+
 Outcome<net::HttpResponse> post_refusal(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(call.request->body, {"refusal"}));
   const JsonNode body = document.root();
