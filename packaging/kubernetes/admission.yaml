@@ -37,13 +37,53 @@ webhooks:
         apiVersions: [v1]
         resources: [jobs, cronjobs]
         scope: Namespaced
+      - operations: [CREATE]
+        apiGroups: [resource.k8s.io]
+        apiVersions: [v1, v1beta2, v1beta1]
+        resources: [resourceclaims, resourceclaimtemplates]
+        scope: Namespaced
+      # Gangs. A rule for a kind that is not installed has no effect.
+      - operations: [CREATE, UPDATE]
+        apiGroups: [jobset.x-k8s.io]
+        apiVersions: ["*"]
+        resources: [jobsets]
+        scope: Namespaced
+      - operations: [CREATE, UPDATE]
+        apiGroups: [leaderworkerset.x-k8s.io]
+        apiVersions: ["*"]
+        resources: [leaderworkersets, leaderworkersets/scale]
+        scope: Namespaced
+      - operations: [CREATE, UPDATE]
+        apiGroups: [kubeflow.org]
+        apiVersions: ["*"]
+        resources: [pytorchjobs, pytorchjobs/scale, tfjobs, mpijobs, xgboostjobs, paddlejobs, jaxjobs]
+        scope: Namespaced
+      - operations: [CREATE, UPDATE]
+        apiGroups: [ray.io]
+        apiVersions: ["*"]
+        resources: [rayclusters, rayjobs, rayservices]
+        scope: Namespaced
+      - operations: [CREATE, UPDATE]
+        apiGroups: [batch.volcano.sh]
+        apiVersions: ["*"]
+        resources: [jobs]
+        scope: Namespaced
+      - operations: [CREATE, UPDATE]
+        apiGroups: [scheduling.volcano.sh]
+        apiVersions: ["*"]
+        resources: [podgroups]
+        scope: Namespaced
     matchConditions:
-      # Device resource names contain a slash. Workloads without one never wait for this webhook.
+      # Device resource names contain a slash. Pods and built-in workloads with neither such a name
+      # nor a claim never wait for this webhook.
       - name: asks-for-devices
         expression: >-
           has(request.subResource) && request.subResource == 'scale' ||
+          !(request.resource.group in ['', 'apps', 'batch']) ||
           [has(object.spec.jobTemplate) ? object.spec.jobTemplate.spec.template.spec :
           has(object.spec.template) ? object.spec.template.spec : object.spec].exists(pod,
+          has(pod.resourceClaims) ||
           (pod.containers + (has(pod.initContainers) ? pod.initContainers : [])).exists(container,
-          has(container.resources) && has(container.resources.limits) &&
-          container.resources.limits.exists(name, name.contains('/'))))
+          has(container.resources) &&
+          (has(container.resources.limits) && container.resources.limits.exists(name, name.contains('/')) ||
+          has(container.resources.requests) && container.resources.requests.exists(name, name.contains('/')))))

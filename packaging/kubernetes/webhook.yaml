@@ -3,7 +3,7 @@ kind: ServiceAccount
 metadata:
   name: daymark-gate
 ---
-# A scale request contains only a replica count, so the webhook has to look up the pod template.
+# The webhook looks up the object that is being scaled, the claims of a pod, and the gang it is in.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -11,6 +11,27 @@ metadata:
 rules:
   - apiGroups: [apps]
     resources: [deployments, statefulsets, replicasets]
+    verbs: [get]
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceclaims, resourceclaimtemplates, deviceclasses]
+    verbs: [get]
+  - apiGroups: [jobset.x-k8s.io]
+    resources: [jobsets]
+    verbs: [get]
+  - apiGroups: [leaderworkerset.x-k8s.io]
+    resources: [leaderworkersets]
+    verbs: [get]
+  - apiGroups: [kubeflow.org]
+    resources: [pytorchjobs, tfjobs, mpijobs, xgboostjobs, paddlejobs, jaxjobs]
+    verbs: [get]
+  - apiGroups: [ray.io]
+    resources: [rayclusters]
+    verbs: [get]
+  - apiGroups: [batch.volcano.sh]
+    resources: [jobs]
+    verbs: [get]
+  - apiGroups: [scheduling.volcano.sh]
+    resources: [podgroups]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -82,10 +103,13 @@ spec:
             - {name: DAYMARK_HOME, value: /var/lib/daymark}
           ports:
             - {name: webhook, containerPort: 8443}
+          # The webhook is ready while it knows the fleet's limits. Liveness depends on nothing else.
           readinessProbe:
-            httpGet: {path: /healthz, port: webhook, scheme: HTTPS}
+            httpGet: {path: /readyz, port: webhook, scheme: HTTPS}
+            timeoutSeconds: 5
           livenessProbe:
             httpGet: {path: /healthz, port: webhook, scheme: HTTPS}
+            timeoutSeconds: 10
           resources:
             requests: {cpu: 50m, memory: 64Mi}
             limits: {memory: 512Mi}

@@ -4,7 +4,7 @@ set(programs ascend_node isolation catalogue chinese_audit chinese_start classif
 # A sanitizer keeps freed memory back: what its programs use says nothing. Others can't load its libraries. 128 answers take minutes,
 # and schedulers, engines and short permits don't wait for programs that start slowly.
 if(NOT DAYMARK_SANITIZE)
-  list(APPEND programs many_evidences pcp auditor_afternoon slurm_gate slurm_gres slurm_install containers gate_systemd gate_enforce redteam_all proxy)
+  list(APPEND programs many_evidences pcp auditor_afternoon slurm_gate slurm_gres slurm_install containers gate_systemd gate_enforce redteam_all proxy kubernetes_api_server)
 endif()
 # These tests start an installation, which takes the first free ports, including those of another one that is restarting. Each gets
 # its own network namespace if the machine allows it. Otherwise they run one at a time, as those that use a system service always do.
@@ -27,7 +27,7 @@ foreach(name IN LISTS programs)
   endif()
 endforeach()
 # These need Slurm or a container runtime throughout. Other scripts skip such parts unless DAYMARK_SERVICES is 1.
-foreach(name IN ITEMS slurm_gate slurm_gres slurm_install containers gate_systemd proxy)
+foreach(name IN ITEMS slurm_gate slurm_gres slurm_install containers gate_systemd proxy kubernetes_api_server)
   if(name IN_LIST programs)
     set_tests_properties(${name} PROPERTIES LABELS services)
   endif()

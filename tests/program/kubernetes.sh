@@ -9,7 +9,8 @@ unset DAYMARK_CREDENTIAL KUBERNETES_SERVICE_HOST KUBERNETES_SERVICE_PORT
 . tests/program/checks.sh
 echo 0 >"$work/clock"
 started=()
-trap 'kill "${started[@]}" 2>/dev/null; daymark down >/dev/null 2>&1; wait; rm -rf "$work"' EXIT
+trap 'kill "${started[@]}" 2>/dev/null; daymark down >/dev/null 2>&1; on_host down >/dev/null 2>&1; wait; rm -rf "$work"' EXIT
+on_host() { DAYMARK_HOME=$work/host daymark --clock-file "$work/clock" "$@"; } # A second machine, which joins the fleet.
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
@@ -56,17 +57,21 @@ clear() { # WHAT STATUS PATTERN BODY-FILE : refused at once, with a sentence
 }
 changed() { jq "$2" "$1" >"$work/changed.json"; } # RECORDED FILTER
 old=tests/vectors/kubernetes/1.20
+gets() { admit "$1" && jq -e ".response | $2" "$work/answer"; } # BODY-FILE FILTER
+eventually "licences are announced" gets $old/create-pod-big.json .warnings
 answers "chips that observe warn" $old/create-pod-big.json '.allowed and (.warnings | length == 1 and (.[0] | test("would refuse Pod default/big: The job requests more GPUs")))'
 answers "within the next licence nobody warns" $old/create-pod-small.json '.allowed and .warnings == null'
 step 36
 eventually "they observe for three days" all_are observing
 step 37
 eventually "then they are licensed" all_are licensed
+eventually "and the webhook knows" gets $old/create-pod-big.json '.allowed == false'
 
-# What each recorded object asks for, where that is more than eight.
+# What each recorded object asks for, where that is more than eight. Replicas count apart.
 declare -A beyond=([1.20/create-pod-big]=16 [1.20/create-job-train]=16 [1.34/create-pod-big]=16 [1.34/create-job-train]=16
-  [1.34/create-pod-dryrun-dry]=16 [1.34/create-cronjob-nightly]=12 [1.34/create-statefulset-shards]=12
-  [1.34/update-deployment-serve]=24 [1.34/update-replicaset-serve]=20)
+  [1.34/create-pod-dryrun-dry]=16 [1.34/create-cronjob-nightly]=12)
+refusals() { grep -c "warning webhook: daymark: " "$work/webhook.log"; }
+before=$(refusals)
 seen=0
 for recorded in tests/vectors/kubernetes/*/*.json; do
   name=${recorded#tests/vectors/kubernetes/}
@@ -76,8 +81,7 @@ for recorded in tests/vectors/kubernetes/*/*.json; do
   answers "$name" "$recorded" ".allowed == false and .status.code == 403 and (.status.message | test(\" $chips GPUs.*more GPUs than the licence allows.*gate kubernetes\"))"
 done
 check "all that are beyond were there" test "$seen" = "${#beyond[@]}"
-refusals() { grep -c "warning webhook: daymark: " "$work/webhook.log"; }
-check "one line for each refusal but dry runs" test "$(refusals)" = $((seen - 1))
+check "one line for each refusal but dry runs" test "$(refusals)" = $((before + seen - 1))
 changed $old/create-pod-big.json '.request.namespace = "free"'
 answers "an exempt namespace" "$work/changed.json" .allowed
 changed $old/create-pod-big.json '.request.object.spec.containers[0].resources.limits = {"example.com/npu": "9"} | del(.request.object.spec.containers[0].resources.requests)'
@@ -93,6 +97,7 @@ clear "an older version" 400 'admissionReviewVersions: \[v1\]' "$work/changed.js
 head -c 3200000 /dev/zero | tr '\0' ' ' >"$work/broken"
 clear "beyond 3 MiB" 413 "too large" "$work/broken"
 check "another path" test "$(curl -s --cacert "$work/tls/tls.crt" -o /dev/null -w '%{http_code}' "https://127.0.0.1:$port/")" = 404
+check "malformed requests affect no others" python3 tests/program/kubernetes_malformed.py "$port" "$work/tls/tls.crt"
 answers "and it goes on" $old/create-pod-small.json .allowed
 
 # Many at once, all answered.
@@ -144,6 +149,39 @@ for trouble in conflict cut gone expired; do
   eventually "after $trouble" is "after-$trouble" Ready
 done
 check "what was decided is left alone" test "$(ask "$api/test/log" | jq 'map(select(. == "apply /namespaces/default/workloads/small/status")) | length')" = 1
+
+# A webhook on another machine takes the limit from the authority. Its own GPU has no licence yet, and its service is stopped.
+check "a host joins" on_host up --detach --chips simulated:1 --join "$(daymark --clock-file "$work/clock" up token --json | jq -r .token)"
+check "and stops" on_host down
+serve_on_host() { # OPTION… : sets $port
+  port=$(free_port)
+  DAYMARK_HOME=$work/host daymark gate webhook --listen "127.0.0.1:$port" "${tls[@]}" "$@" 2>>"$work/host.log" &
+  started+=($!)
+  eventually "the host's webhook is ready $*" probe "$port" readyz 200
+}
+probe() { [ "$(curl -s --cacert "$work/tls/tls.crt" -o /dev/null -w '%{http_code}' "https://127.0.0.1:$1/$2")" = "$3" ]; } # PORT PATH STATUS
+first=$port
+serve_on_host --observe
+observer=$port
+answers "--observe only warns" $old/create-pod-big.json '.allowed and (.warnings[0] | test("would refuse Pod default/big"))'
+serve_on_host
+answers "what other machines can run" $old/create-pod-small.json '.allowed and .warnings == null'
+answers "what none can run" $old/create-pod-big.json '.allowed == false and (.status.message | test("the limit is 8"))'
+
+# Without the authority, nothing is refused, and no webhook is restarted.
+check "the authority stops" daymark down
+for port in "$first" "$port"; do
+  eventually "it is not ready" probe "$port" readyz 503
+  check "but alive" probe "$port" healthz 200
+  answers "and refuses nothing" $old/create-pod-big.json '.allowed and (.warnings[0] | test("limits are not known"))'
+done
+check "with --observe it stays ready" probe "$observer" readyz 200
+waits() { ask "$api/test/state" | jq -e '.workloads.waiting.status.admissionChecks[] | select(.name == "daymark") | .state == "Pending" and .message != ""'; }
+eventually "the controller notices" grep -q "limits: not ready" "$work/kueue.log"
+workload waiting 4 4
+eventually "Kueue's check stays pending" waits
+check "the authority starts again" daymark --clock-file "$work/clock" up --detach
+eventually "the webhook is ready again" probe "$port" readyz 200
 
 kill -INT "$kueue" "$webhook"
 ended() { ! kill -0 "$1" 2>/dev/null; }

@@ -62,7 +62,14 @@ def check_webhook(webhook, objects, namespace, comment):
     exempt = webhook["namespaceSelector"]["matchExpressions"][0]
     expect(exempt["operator"] == "NotIn" and {"kube-system", namespace} <= set(exempt["values"]), "it could lock itself out")
     asked = {resource for rule in webhook["rules"] for resource in rule["resources"] if "/" not in resource}
-    expect(asked == {"pods", "deployments", "statefulsets", "replicasets", "daemonsets", "jobs", "cronjobs"}, "kinds")
+    expect(asked >= {"pods", "deployments", "statefulsets", "replicasets", "daemonsets", "jobs", "cronjobs"}, "kinds")
+    probes = [container[probe]["httpGet"]["path"] for probe in ("readinessProbe", "livenessProbe")]
+    expect(probes == ["/readyz", "/healthz"], "an outage of another service must not restart the webhook")
+    source = (folder.parents[1] / "src/site/daymark/gate/kubernetes/gang_owner.cc").read_text()
+    gangs = set(re.findall(r'\{"([a-z.-]+)", "[A-Z]\w+", "(\w+)"', source))
+    for what, rules in ("rule", webhook["rules"]), ("right", of(objects, "ClusterRole")[service["name"]]["rules"]):
+        listed = {(group, resource) for rule in rules for group in rule["apiGroups"] for resource in rule["resources"]}
+        expect(gangs and gangs <= listed, f"no {what} for {gangs - listed}")
 
 
 def check_roles(objects, namespace):

@@ -2,6 +2,8 @@
 #include "daymark/gate/kubernetes/webhook.h"
 
 #include <cstdlib>
+#include <future>
+#include <thread>
 
 #include "common/home.h"
 #include "gate/subcommands.h"
@@ -9,10 +11,9 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kubernetes/deployment.h"
+#include "daymark/gate/kubernetes/fleet_check.h"
 #include "daymark/gate/kubernetes/kueue_controller.h"
-#include "daymark/gate/kubernetes/observe_only_check.h"
 #include "daymark/gate/kubernetes/webhook_settings.h"
 #include "daymark/net/signals.h"
 
@@ -25,6 +26,7 @@ struct WebhookOptions {
   net::TlsIdentity tls;
   std::string settings;
   std::vector<std::string> self_signed;  ///< DIR and NAME
+  std::string credential_file;
   kubernetes::ApiAccess api;
   bool observe = false;
 };
@@ -32,6 +34,7 @@ struct WebhookOptions {
 struct KueueCommand {
   std::string check = "daymark";
   std::string settings;
+  std::string credential_file;
   kubernetes::ApiAccess api;
   bool observe = false;
 };
@@ -43,17 +46,22 @@ Outcome<kubernetes::WebhookSettings> settings_in(const std::string& file) {
   return kubernetes::parse_webhook_settings(text, file);
 }
 
-/// Warnings need this machine's own GPUs, so a head node gives none.
-gate::JobCheck observe_only_check() {
-  Outcome<std::vector<gate::LocalGovernor>> chips = cluster::local_governors(home_folder());
-  if (!chips) return {};
-  return [chips = *std::move(chips)](const gate::JobRequest& request) {
-    return kubernetes::foresee_chips(request, chips);
-  };
-}
-
 Outcome<kubernetes::ApiAccess> api_access_of(const kubernetes::ApiAccess& given) {
   return kubernetes::with_in_cluster_defaults(given, ::secure_getenv);
+}
+
+/// Waits for the first query, so that the first workloads are checked too. It waits only briefly,
+/// because the liveness probe must be answered even if the authority hangs.
+std::jthread start_refreshing(kubernetes::FleetCheck& fleet) {
+  std::promise<void> queried;
+  const std::future<void> first = queried.get_future();
+  std::jthread out([&fleet, queried = std::move(queried)](const std::stop_token& stop) mutable {
+    fleet.refresh();
+    queried.set_value();
+    fleet.keep_fresh(stop);
+  });
+  (void)first.wait_for(std::chrono::seconds(2));
+  return out;
 }
 
 Outcome<Exit> create_self_signed(const WebhookOptions& options, const Session& session) {
@@ -80,8 +88,13 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   kubernetes::ReviewRules rules;
   rules.names = kubernetes::AcceleratorNames(std::move(settings.names));
   rules.exempt = std::move(settings.exempt);
-  DAYMARK_TRY(rules.ask, cluster::local_job_check(home_folder(), session.clock()));
-  rules.foresee = observe_only_check();
+  rules.gpus_per_node = settings.gpus_per_node;
+  DAYMARK_TRY(kubernetes::LimitSources sources,
+              kubernetes::limit_sources(home_folder(), options.credential_file));
+  kubernetes::FleetCheck fleet(std::move(sources));
+  rules.ask = [&](const gate::JobRequest& request) { return fleet.check(request); };
+  rules.foresee = [&](const gate::JobRequest& request) { return fleet.foresee(request); };
+  rules.ready = [&] { return fleet.ready(); };
   if (const auto api = api_access_of(options.api)) rules.fetch = kubernetes::object_fetcher(*api);
   rules.language = session.language();
   rules.observe = options.observe;
@@ -90,6 +103,7 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   DAYMARK_TRY(net::HttpServer server,
               net::HttpServer::listen(how, kubernetes::webhook_handler(std::move(rules))));
   const net::StopSignals signals([&] { server.stop(); });
+  const std::jthread refresher = start_refreshing(fleet);
   session.log("serving admission reviews at " + server.url() + "/admit");
   server.run();
   return Exit::success;
@@ -104,12 +118,17 @@ Outcome<Exit> run_kueue_check(const KueueCommand& options, const Session& sessio
   how.exempt = std::move(settings.exempt);
   how.language = session.language();
   how.observe = options.observe;
-  DAYMARK_TRY(how.ask, cluster::local_job_check(home_folder(), session.clock()));
+  how.gpus_per_node = settings.gpus_per_node;
+  DAYMARK_TRY(kubernetes::LimitSources sources,
+              kubernetes::limit_sources(home_folder(), options.credential_file));
+  kubernetes::FleetCheck fleet(std::move(sources));
+  how.ask = [&](const gate::JobRequest& request) { return fleet.check(request); };
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   const std::unique_ptr<Clock> clock = session.clock();
   kubernetes::KueueController controller(
       std::move(how), kubernetes::cluster_calls(api, ending.get_token()), *clock);
+  const std::jthread refresher = start_refreshing(fleet);
   session.log("handling the admission check " + options.check + " at " + api.url);
   kubernetes::run_kueue(controller, ending.get_token());
   return Exit::success;
@@ -118,6 +137,12 @@ Outcome<Exit> run_kueue_check(const KueueCommand& options, const Session& sessio
 void add_settings_option(CLI::App& command, std::string& file) {
   command.add_option("--settings", file,
                      "JSON file that lists additional GPU resource names and exempt namespaces");
+}
+
+void add_credential_option(CLI::App& command, std::string& file) {
+  command.add_option(
+      "--credential", file,
+      "Credential for reading the fleet's limits from the authority (default: this machine's)");
 }
 
 void add_cluster_options(CLI::App& command, kubernetes::ApiAccess& api) {
@@ -137,6 +162,7 @@ void add_gate_kueue(CLI::App& family, Session& session) {
   command->add_flag("--observe", options->observe,
                     "Mark every workload as ready, and only report what would be refused");
   add_settings_option(*command, options->settings);
+  add_credential_option(*command, options->credential_file);
   add_cluster_options(*command, options->api);
   command->footer("Example: daymark gate kueue");
   session.on_run(*command, [options, &session] { return run_kueue_check(*options, session); });
@@ -157,6 +183,7 @@ void add_gate_webhook(CLI::App& family, Session& session) {
   command->add_flag("--observe", options->observe,
                     "Admit every workload, and only warn about what would be refused");
   add_settings_option(*command, options->settings);
+  add_credential_option(*command, options->credential_file);
   add_cluster_options(*command, options->api);
   command
       ->add_option(

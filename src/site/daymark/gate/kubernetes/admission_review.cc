@@ -19,142 +19,181 @@ using nlohmann::json;
 
 constexpr const char* review_version = "admission.k8s.io/v1";
 constexpr const char* system_namespace = "kube-system";
-/// The deepest real object that we have seen had 20 levels.
-constexpr int review_depth = 64;
 
 struct Review {
   std::string uid;
   std::string space;  ///< namespace
-  std::string label;  ///< Such as "Job default/train".
-  GpuDemand need;
-  bool needs_check = false;
+  std::string kind;
+  std::string name;
+  std::string operation;
   bool dry_run = false;
+
+  /// Such as "Job default/train".
+  [[nodiscard]] std::string label() const { return fmt::format("{} {}/{}", kind, space, name); }
+};
+
+/// What must be checked. `need` is zero if nothing is.
+struct Growth {
+  GpuDemand need;
+  std::string gang = {};  ///< Set if `need` is that of the object's gang.
+  /// True if only the size counts, because the cluster's total may include some of these GPUs.
+  bool is_size_only = false;
 };
 
 /// Names appear in messages and logs, so they are truncated and kept to one line.
-std::string name_field(const json& object, const char* name) {
+std::string name_in(std::string_view text) {
   constexpr std::size_t longest = 253;  // The Kubernetes limit, from RFC 1123.
-  const std::string text = text_field(object, name);
   return sanitise(utf8_prefix(text, longest));
 }
 
 /// Pods that a controller creates only get their names after admission.
-std::string object_name(const json& request) {
-  const json& meta = field_of(field_of(request, "object"), "metadata");
-  for (const std::string& name :
-       {name_field(request, "name"), name_field(meta, "name"), name_field(meta, "generateName")})
-    if (!name.empty()) return name;
+std::string object_name(const ObjectField& request) {
+  const ObjectField metadata = request["object"]["metadata"];
+  for (const ObjectField& name : {request["name"], metadata["name"], metadata["generateName"]})
+    if (!name.text().empty()) return name_in(name.text());
   return "?";
 }
 
-bool is_suspended(const json& object) {
-  return field_of(field_of(object, "spec"), "suspend") == true;
+bool is_scale(const ObjectField& request) {
+  return request["subResource"].text() == "scale";
 }
 
-/// The API path of the object being scaled, or empty if a component is not a valid Kubernetes name.
-std::string scaled_path(const json& request) {
-  const json& resource = field_of(request, "resource");
-  std::string out = "/apis";
-  for (const std::string& part : {name_field(resource, "group"), name_field(resource, "version"),
-                                  std::string("namespaces"), name_field(request, "namespace"),
-                                  name_field(resource, "resource"), name_field(request, "name")}) {
-    const bool is_name =
-        !part.empty() &&
-        part.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string::npos;
-    if (!is_name || part.starts_with('.')) return {};
-    out.append("/").append(part);
-  }
-  return out;
-}
-
-/// A Scale object only has the number of pods, so the pod template must be fetched.
-Outcome<void> read_scale(const json& request, const ReviewRules& rules, Review& out) {
-  const std::string path = scaled_path(request);
-  if (!rules.fetch || path.empty()) return {};
-  const json& now = field_of(field_of(request, "object"), "spec");
-  const json& before = field_of(field_of(request, "oldObject"), "spec");
-  const std::uint64_t pods = count_field(now, "replicas", 1);
-  if (pods <= count_field(before, "replicas", 1)) return {};
-  DAYMARK_TRY(const std::string text, rules.fetch(path));
-  DAYMARK_TRY(const json object, about(internal::parse_json(text, review_depth), path));
-  const json& pod = field_of(field_of(field_of(object, "spec"), "template"), "spec");
-  DAYMARK_TRY(out.need, about(need_of_pods(pod, pods, rules.names), out.label));
-  out.needs_check = out.need.parts > 0;
-  return {};
-}
-
-Outcome<void> read_need(const json& request, const ReviewRules& rules, Review& out) {
-  if (field_of(request, "subResource") == "scale") return read_scale(request, rules, out);
-  const json& now = field_of(request, "object");
-  const json& before = field_of(request, "oldObject");
-  DAYMARK_TRY(out.need, about(need_of_object(now, rules.names), out.label));
-  const std::string operation = name_field(request, "operation");
-  if (operation != "UPDATE") {
-    out.needs_check = operation == "CREATE" && out.need.parts > 0;
-    return {};
-  }
-  DAYMARK_TRY(const GpuDemand had, about(need_of_object(before, rules.names), out.label));
-  const bool resumes = is_suspended(before) && !is_suspended(now);
-  out.needs_check = out.need.parts > (resumes ? 0 : had.parts);
-  return {};
-}
-
-Outcome<Review> read_review(std::string_view body, const ReviewRules& rules) {
+Outcome<json> parse_review(std::string_view body) {
   constexpr const char* subject = "AdmissionReview";
-  const Result<json> document = internal::parse_json(body, review_depth);
+  Result<json> document = internal::parse_json(body, object_depth_max);
   if (!document) {
     const Outcome<json> why = internal::read_json(body, subject);
     return refuse(errc::json_malformed, subject, why ? "" : why.error().detail);
   }
-  const std::string version = name_field(*document, "apiVersion");
-  if (name_field(*document, "kind") != subject) return refuse(errc::admission_review, "kind");
+  const std::string version = name_in(text_field(*document, "apiVersion"));
+  if (text_field(*document, "kind") != subject) return refuse(errc::admission_review, "kind");
   if (version != review_version) {
     return refuse(errc::admission_review, "apiVersion",
                   version + "; set admissionReviewVersions: [v1]");
   }
-  const json& request = field_of(*document, "request");
+  return *std::move(document);
+}
+
+Outcome<Review> read_review(const json& document) {
+  std::optional<Failure> problem;
+  const ObjectField request(field_of(document, "request"), "request", problem);
   Review out;
-  out.uid = name_field(request, "uid");
-  if (out.uid.empty()) return refuse(errc::admission_review, "request.uid", "the field is missing");
-  out.space = name_field(request, "namespace");
-  const bool is_scale = field_of(request, "subResource") == "scale";
-  const std::string kind = is_scale ? name_field(field_of(request, "resource"), "resource")
-                                    : name_field(field_of(request, "kind"), "kind");
-  out.label = fmt::format("{} {}/{}", kind, out.space, object_name(request));
-  out.dry_run = field_of(request, "dryRun") == true;
-  DAYMARK_CHECK(read_need(request, rules, out));
+  out.uid = name_in(request["uid"].text());
+  if (out.uid.empty() && !problem)
+    return refuse(errc::admission_review, "request.uid", "the field is missing");
+  out.space = name_in(request["namespace"].text());
+  out.kind = name_in(
+      (is_scale(request) ? request["resource"]["resource"] : request["kind"]["kind"]).text());
+  out.name = object_name(request);
+  out.operation = request["operation"].text();
+  out.dry_run = request["dryRun"].is_true();
+  const bool stores = out.operation == "CREATE" || out.operation == "UPDATE";
+  if (!stores && out.operation != "DELETE" && out.operation != "CONNECT")
+    request["operation"].must_be("CREATE, UPDATE, DELETE or CONNECT");
+  if (stores && !request["object"].exists()) request["object"].must_be("an object");
+  if (problem) return std::unexpected(*problem);
   return out;
 }
 
-gate::JobRequest job_request_of(const Review& review) {
-  const std::size_t name = std::min(review.label.find(' ') + 1, review.label.size());
-  return {.job = "kubernetes:" + review.label.substr(name),
-          .chips = review.need.chips(),
-          .chips_here = 0};
+/// A malformed object counts as none, so that it can be corrected.
+GpuDemand need_of_stored(const json& object, const DemandContext& context) {
+  std::optional<Failure> problem;
+  const GpuDemand out = need_of_object({object, {}, problem}, context);
+  return problem ? GpuDemand() : out;
+}
+
+/// The object as it is after a request to its `scale` subresource.
+json with_replicas(json object, std::uint64_t replicas) {
+  if (!field_of(object, "spec").is_object()) return object;
+  json& spec = object["spec"];
+  if (field_of(field_of(spec, "pytorchReplicaSpecs"), "Worker").is_object()) {
+    spec["pytorchReplicaSpecs"]["Worker"]["replicas"] = replicas;
+  } else {
+    spec["replicas"] = replicas;
+  }
+  return object;
+}
+
+/// A Scale object only has the number of pods, and omits it if it is 0.
+Growth growth_of_scale(const ObjectField& request, const DemandContext& context) {
+  const std::uint64_t now = request["object"]["spec"]["replicas"].count(0);
+  const std::uint64_t before = request["oldObject"]["spec"]["replicas"].count(0);
+  if (now <= before) return {};
+  const ObjectField resource = request["resource"];
+  const json& object =
+      context.lookup.find({resource["group"].text() + "/" + resource["version"].text(),
+                           resource["resource"].text(), request["name"].text()});
+  const GpuDemand need = need_of_stored(with_replicas(object, now), context);
+  const GpuDemand had = need_of_stored(with_replicas(object, before), context);
+  if (need.parts <= had.parts) return {};
+  return {.need = need, .is_size_only = had.parts > 0};
+}
+
+Growth growth_of(const ObjectField& request, const json& old_object, const DemandContext& context) {
+  if (is_scale(request)) return growth_of_scale(request, context);
+  const ObjectField object = request["object"];
+  const GpuDemand need = need_of_object(object, context);
+  const GpuDemand had = need_of_stored(old_object, context);
+  if (need.parts <= had.parts) return {};
+  const Gang gang = find_gang(object, need, context);
+  if (gang.need.parts > need.parts) return {gang.need, name_in(gang.label), true};
+  // A template allocates nothing.
+  const bool is_template = request["kind"]["kind"].text() == "ResourceClaimTemplate";
+  return {.need = need, .is_size_only = had.parts > 0 || is_template};
 }
 
 /// The fields of the response other than uid.
 struct Verdict {
   std::string refusal = {};
   std::string warning = {};
+  std::uint32_t gpus = 0;
 };
 
-Verdict decide_review(const Review& review, const ReviewRules& rules) {
+std::string unchecked_warning(const Review& review, const Failure& why, Language language) {
+  return fmt::format("daymark admitted {} without a complete check: {}", review.label(),
+                     sanitise(describe(why, language)));
+}
+
+Verdict decide_growth(const Review& review, const Growth& growth, const ReviewRules& rules) {
+  if (growth.need.parts == 0) return {};
+  const gate::JobRequest request{.job = "kubernetes:" + review.space + "/" + review.name,
+                                 .chips = growth.need.chips(),
+                                 .chips_here = 0,
+                                 .is_queued = growth.is_size_only};
+  Verdict out{.gpus = request.chips};
+  const Outcome<void> asked = rules.ask(request);
+  const Outcome<void> later = asked && rules.foresee ? rules.foresee(request) : asked;
+  if (later) return out;
+  if (later.error().error.code == errc::admission_no_limits) {
+    // The cause names internal addresses, so it is only logged and shown at /readyz.
+    out.warning = unchecked_warning(review, {errc::admission_no_limits, {}}, rules.language);
+  } else if (asked || rules.observe) {
+    out.warning = fmt::format("daymark is in observe-only mode; otherwise it would refuse {}: {}",
+                              review.label(), sentence(later.error().error.code, rules.language));
+  } else {
+    const std::string member = growth.gang.empty() ? "" : " is part of " + growth.gang + ", which";
+    out.refusal = fmt::format("daymark: {}{} requests {}: {} {}", review.label(), member,
+                              growth.need.words(), describe(asked.error(), rules.language),
+                              gate::level_note(gate::GateKind::kubernetes));
+  }
+  return out;
+}
+
+Outcome<Verdict> decide_review(const Review& review, const json& request,
+                               const ReviewRules& rules) {
   const bool exempt = review.space == system_namespace ||
                       std::ranges::find(rules.exempt, review.space) != rules.exempt.end();
-  if (!review.needs_check || exempt) return {};
-  const gate::JobRequest request = job_request_of(review);
-  const Outcome<void> asked = rules.ask(request);
-  if (!asked && !rules.observe) {
-    return {.refusal = fmt::format("daymark: {} requests {}: {} {}", review.label,
-                                   review.need.words(), describe(asked.error(), rules.language),
-                                   gate::level_note(gate::GateKind::kubernetes))};
-  }
-  const Outcome<void> later = asked && rules.foresee ? rules.foresee(request) : asked;
-  if (later) return {};
-  return {.warning =
-              fmt::format("daymark is in observe-only mode; otherwise it would refuse {}: {}",
-                          review.label, sentence(later.error().error.code, rules.language))};
+  if (exempt || (review.operation != "CREATE" && review.operation != "UPDATE")) return Verdict();
+  std::optional<Failure> problem;
+  ObjectLookup lookup(rules.fetch, review.space);
+  const Growth growth = growth_of({request, "request", problem}, field_of(request, "oldObject"),
+                                  {rules.names, lookup, rules.gpus_per_node});
+  if (problem && !rules.observe) return std::unexpected(*problem);
+  if (problem) return Verdict{.warning = unchecked_warning(review, *problem, rules.language)};
+  Verdict out = decide_growth(review, growth, rules);
+  if (lookup.problem() && out.refusal.empty() && out.warning.empty())
+    out.warning = unchecked_warning(review, *lookup.problem(), rules.language);
+  return out;
 }
 
 json answer_of(const Review& review, const Verdict& verdict) {
@@ -162,16 +201,16 @@ json answer_of(const Review& review, const Verdict& verdict) {
   if (!verdict.refusal.empty())
     out["status"] = {{"code", 403}, {"reason", "Forbidden"}, {"message", verdict.refusal}};
   if (!verdict.warning.empty()) out["warnings"] = json::array({verdict.warning});
-  if (review.need.parts > 0)
-    out["auditAnnotations"] = {{"accelerators", std::to_string(review.need.chips())}};
+  if (verdict.gpus > 0) out["auditAnnotations"] = {{"accelerators", std::to_string(verdict.gpus)}};
   return out;
 }
 
 }  // namespace
 
 Outcome<ReviewResponse> answer_review(std::string_view body, const ReviewRules& rules) {
-  DAYMARK_TRY(const Review review, read_review(body, rules));
-  const Verdict verdict = decide_review(review, rules);
+  DAYMARK_TRY(const json asked, parse_review(body));
+  DAYMARK_TRY(const Review review, read_review(asked));
+  DAYMARK_TRY(const Verdict verdict, decide_review(review, field_of(asked, "request"), rules));
   const json document{{"apiVersion", review_version},
                       {"kind", "AdmissionReview"},
                       {"response", answer_of(review, verdict)}};

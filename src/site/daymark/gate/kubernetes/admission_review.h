@@ -19,15 +19,18 @@ namespace daymark::kubernetes {
 struct ReviewRules {
   AcceleratorNames names = AcceleratorNames();
   std::vector<std::string> exempt = {};  ///< namespaces, besides kube-system
-  /// Required. Fails if the job must be refused.
+  /// Required. Fails if the job must be refused. errc::admission_no_limits only adds a warning.
   gate::JobCheck ask;
   /// Optional. Fails if GPUs in observe-only mode would refuse the job, which adds a warning.
   gate::JobCheck foresee = {};
-  /// Fetches the object at an API path, because a request to scale a Deployment does not include
-  /// its pod template. If this is empty, the pods are checked as they are created.
+  /// Fetches the object at an API path: a pod's gang, its claims, or the object that is being
+  /// scaled. If this is empty or fails, only what the request itself shows is counted.
   std::function<Outcome<std::string>(const std::string& path)> fetch = {};
   Language language = Language::english;
   bool observe = false;  ///< Admit everything, and turn each refusal into a warning.
+  std::uint32_t gpus_per_node = default_gpus_per_node;  ///< See WebhookSettings.
+  /// Optional. Fails while `ask` can't decide, which makes the webhook not ready.
+  std::function<Outcome<void>()> ready = {};
 };
 
 struct ReviewResponse {
@@ -37,9 +40,10 @@ struct ReviewResponse {
 };
 
 /// An object that requests GPUs is checked with `rules.ask` when it is created, enlarged, scaled up
-/// or resumed. Everything else is allowed: deletions, exempt namespaces, and updates that request
-/// no more than before. Errors, whose subject locates the problem: errc::json_malformed,
-/// errc::admission_review, errc::admission_quantity, those of `rules.fetch`.
+/// or resumed, and a member of a gang is checked with the size of the gang. Everything else is
+/// allowed: deletions, suspended objects, exempt namespaces, and updates that request no more than
+/// before. Errors, whose subject locates the problem: errc::json_malformed, errc::admission_review,
+/// errc::admission_field, errc::admission_quantity.
 [[nodiscard]] Outcome<ReviewResponse> answer_review(std::string_view body,
                                                     const ReviewRules& rules);
 

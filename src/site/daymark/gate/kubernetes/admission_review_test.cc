@@ -71,11 +71,13 @@ TEST(Review, WorkBeyondTheLicenceIsRefusedWithReasonAndLevel) {
 
 TEST(Review, WorkWithinItIsAllowed) {
   Licence licence;
-  for (const char* name : {"1.20/create-pod-small.json", "1.20/create-deployment-serve.json"}) {
+  // The Deployment has two replicas of four GPUs.
+  for (const auto& [name, gpus] : {std::pair("1.20/create-pod-small.json", "8"),
+                                   std::pair("1.20/create-deployment-serve.json", "4")}) {
     const json response = answer_to(recorded(name), licence.rules());
     EXPECT_EQ(response["allowed"], true);
     EXPECT_FALSE(response.contains("status"));
-    EXPECT_EQ(response["auditAnnotations"]["accelerators"], "8");
+    EXPECT_EQ(response["auditAnnotations"]["accelerators"], gpus);
   }
 }
 
@@ -108,17 +110,21 @@ TEST(Review, GrowingOrResumedObjectsAreChecked) {
 TEST(Review, ScalingUsesTheScaledObjectsTemplate) {
   Licence licence;
   ReviewRules rules = licence.rules();
-  const std::string body = recorded("1.34/update-scale-serve.json");  // From 2 to 5 pods.
+  // The API server omits a count of 0.
+  const json from_zero{{"oldObject", {{"spec", {{"replicas", nullptr}}}}}};
+  const std::string body = changed("1.34/update-scale-serve.json", {{"request", from_zero}});
   EXPECT_EQ(answer_to(body, rules)["allowed"], true) << "nobody to ask for the template";
   std::vector<std::string> fetched;
   rules.fetch = [&](const std::string& path) -> Outcome<std::string> {
     fetched.push_back(path);
-    return json::parse(recorded("1.34/update-deployment-serve.json"))["request"]["object"].dump();
+    json object = json::parse(recorded("1.34/update-deployment-serve.json"))["request"]["object"];
+    object["spec"]["template"] =
+        json::parse(recorded("1.34/create-pod-big.json"))["request"]["object"];
+    return object.dump();
   };
   const json response = answer_to(body, rules);
   EXPECT_EQ(response["allowed"], false);
-  EXPECT_NE(response["status"]["message"].get<std::string>().find("20 GPUs in 5 pods"),
-            std::string::npos);
+  EXPECT_TRUE(response["status"]["message"].get<std::string>().contains("requests 16 GPUs: "));
   const std::string down = changed("1.34/update-scale-serve.json",
                                    {{"request", {{"object", {{"spec", {{"replicas", 1}}}}}}}});
   EXPECT_EQ(answer_to(down, rules)["allowed"], true);
@@ -171,6 +177,22 @@ TEST(Review, ObserveModeTurnsARefusalIntoAWarning) {
   EXPECT_EQ(big["allowed"], true);
   EXPECT_TRUE(big["warnings"][0].get<std::string>().contains("would refuse Pod default/big"));
   EXPECT_FALSE(answer_to(recorded("1.20/create-pod-small.json"), rules).contains("warnings"));
+}
+
+TEST(Review, UnknownLimitsAreNotARefusal) {
+  ReviewRules rules;
+  rules.ask = [](const gate::JobRequest&) { return refuse(errc::admission_no_limits, {}); };
+  const json response = answer_to(recorded("1.20/create-pod-big.json"), rules);
+  EXPECT_EQ(response["allowed"], true);
+  EXPECT_TRUE(response["warnings"][0].get<std::string>().contains("limits are not known"));
+}
+
+TEST(Review, SuspendedJobIsCheckedOnlyWhenItResumes) {
+  Licence licence;
+  const json suspended{{"request", {{"object", {{"spec", {{"suspend", true}}}}}}}};
+  const std::string body = changed("1.34/create-job-train.json", suspended);
+  EXPECT_EQ(answer_to(body, licence.rules())["allowed"], true);
+  EXPECT_TRUE(licence.asked.empty());
 }
 
 TEST(Review, ControlCharactersReachNoLog) {

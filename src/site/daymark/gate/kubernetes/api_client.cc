@@ -1,9 +1,11 @@
 #include "daymark/gate/kubernetes/api_client.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
+#include "daymark/gate/admission_errors.h"
 #include "daymark/net/http_client.h"
 
 namespace daymark::kubernetes {
@@ -12,7 +14,9 @@ namespace {
 
 /// List pages can be large, because they contain whole pod templates.
 net::HttpLimits limits_of(const ApiAccess& access) {
-  return {.answer_timeout = access.patience, .answer_max = std::size_t{64} << 20U};
+  return {.connect_timeout = std::min(access.patience, seconds(5)),
+          .answer_timeout = access.patience,
+          .answer_max = std::size_t{64} << 20U};
 }
 
 /// The controller asks the server to end each watch after a minute (kueue_controller.cc).
@@ -29,6 +33,14 @@ Outcome<net::HttpAccess> account_of(const ApiAccess& access) {
 }
 
 }  // namespace
+
+Outcome<std::string> object_in(ApiClient::Answer answer, const std::string& path) {
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status == 404) return refuse(errc::admission_missing, path);
+  if (answer->status == 403)
+    return refuse(errc::admission_api, path, "the service account may not read it");
+  return net::body_of(*std::move(answer), path);
+}
 
 ApiClient cluster_calls(ApiAccess access, std::stop_token stop) {
   ApiClient out;

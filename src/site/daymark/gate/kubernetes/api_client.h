@@ -37,6 +37,10 @@ struct ApiClient {
       watch;
 };
 
+/// The body of a response to `get`. Errors: errc::admission_missing, errc::admission_api if we may
+/// not read the object, and those of the request and of body_of, which may be temporary.
+[[nodiscard]] Outcome<std::string> object_in(ApiClient::Answer answer, const std::string& path);
+
 /// Requesting `stop` ends a running watch.
 [[nodiscard]] ApiClient cluster_calls(ApiAccess access, std::stop_token stop);
 

@@ -1,6 +1,9 @@
 #include "daymark/gate/kubernetes/deployment.h"
 
+#include <atomic>
+#include <chrono>
 #include <filesystem>
+#include <memory>
 
 #include <fmt/format.h>
 
@@ -11,7 +14,7 @@
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/webhook.h"
 #include "daymark/net/endpoint.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/errors.h"
 #include "daymark/net/tls_identity.h"
 
 namespace daymark::kubernetes {
@@ -33,11 +36,16 @@ Outcome<ApiAccess> with_in_cluster_defaults(ApiAccess access, const Environment&
 }
 
 std::function<Outcome<std::string>(const std::string& path)> object_fetcher(ApiAccess access) {
-  access.patience = seconds(3);  // The API server waits five seconds for our review.
+  using SteadyClock = std::chrono::steady_clock;
+  access.patience = seconds(1);  // The API server waits five seconds for our review.
   return [client = cluster_calls(access, {}),
-          url = access.url](const std::string& path) -> Outcome<std::string> {
-    DAYMARK_TRY(net::HttpResponse response, client.get(path));
-    return net::body_of(std::move(response), url + path);
+          paused_until = std::make_shared<std::atomic<SteadyClock::time_point>>()](
+             const std::string& path) -> Outcome<std::string> {
+    if (SteadyClock::now() < paused_until->load()) return refuse(errc::net_timeout, path);
+    ApiClient::Answer answer = client.get(path);
+    if (!answer && answer.error().error.code == errc::net_timeout)
+      paused_until->store(SteadyClock::now() + std::chrono::seconds(5));
+    return object_in(std::move(answer), path);
   };
 }
 

@@ -18,7 +18,8 @@ using Environment = std::function<const char*(const char* name)>;
 [[nodiscard]] Outcome<ApiAccess> with_in_cluster_defaults(ApiAccess access,
                                                           const Environment& environment);
 
-/// The function for ReviewRules::fetch.
+/// The function for ReviewRules::fetch. After a timeout it fails at once for five seconds, so that
+/// a slow API server can't occupy all of the webhook's threads. Errors: those of object_in.
 [[nodiscard]] std::function<Outcome<std::string>(const std::string& path)> object_fetcher(
     ApiAccess access);
 

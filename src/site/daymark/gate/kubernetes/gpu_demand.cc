@@ -8,36 +8,30 @@ namespace daymark::kubernetes {
 
 namespace {
 
-using nlohmann::json;
-
-/// A cap that is larger than any cluster, and small enough to prevent overflow.
-constexpr std::uint64_t count_max = std::uint64_t{1} << 50U;
-
-std::uint64_t times_capped(std::uint64_t a, std::uint64_t b) {
-  return a != 0 && b > count_max / a ? count_max : a * b;
+std::uint64_t plus_capped(std::uint64_t a, std::uint64_t b) {
+  return std::min(a + b, count_max);
 }
 
-using Units = std::map<std::string, std::uint64_t, std::less<>>;
+/// GPU parts, keyed by the name of the resource.
+using ResourceParts = std::map<std::string, std::uint64_t, std::less<>>;
 
-/// The GPUs that one container requests. For extended resources the limit and the request are
-/// equal, and a manifest may give only one of them.
-Result<Units> units_of(const json& container, const AcceleratorNames& names) {
-  Units out;
-  for (const char* const list : {"limits", "requests"}) {
-    const json& requested = field_of(field_of(container, "resources"), list);
-    if (!requested.is_object()) continue;
-    for (const auto& [name, quantity] : requested.items()) {
-      if (names.parts_of(name) == 0) continue;
-      DAYMARK_TRY(
-          const std::uint64_t units,
-          parse_quantity(quantity.is_string() ? quantity.get<std::string>() : quantity.dump()));
-      out[name] = std::max(out[name], units);
-    }
+/// Raises each entry of `out` to the amount in the ResourceList.
+void take_largest(const ObjectField& list, const DemandContext& context, ResourceParts& out) {
+  for (const auto& [name, amount] : list.fields()) {
+    const std::uint32_t parts = parts_of_resource(name, context);
+    if (parts != 0) out[name] = std::max(out[name], times_capped(amount.quantity(), parts));
   }
+}
+
+/// For extended resources the limit and the request are equal, and a manifest may give only one.
+ResourceParts parts_of_container(const ObjectField& container, const DemandContext& context) {
+  ResourceParts out;
+  for (const char* const list : {"limits", "requests"})
+    take_largest(container["resources"][list], context, out);
   return out;
 }
 
-/// The units of one resource that a pod uses over its lifetime.
+/// The parts of one resource that a pod uses over its lifetime.
 struct ResourceUse {
   std::uint64_t sidecars = 0;  ///< Used by sidecars.
   std::uint64_t peak = 0;      ///< The peak while init containers run.
@@ -46,72 +40,55 @@ struct ResourceUse {
   [[nodiscard]] std::uint64_t most() const { return std::max(peak, sidecars + running); }
 };
 
-using ResourceUses = std::map<std::string, ResourceUse, std::less<>>;
-
-Result<void> add_init_container(const json& container, const AcceleratorNames& names,
-                                ResourceUses& out) {
-  const bool is_sidecar = field_of(container, "restartPolicy") == "Always";
-  DAYMARK_TRY(const Units requested, units_of(container, names));
-  for (const auto& [name, units] : requested) {
-    ResourceUse& use = out[name];
-    use.peak = std::max(use.peak, use.sidecars + units);
-    use.sidecars += is_sidecar ? units : 0;
-  }
-  return ok();
-}
-
-/// The number of pods from a template that run at once.
-std::uint64_t pods_of(const json& spec) {
-  if (spec.contains("replicas")) return count_field(spec, "replicas", 1);
-  return std::min(count_field(spec, "parallelism", 1), count_field(spec, "completions", count_max));
-}
-
 }  // namespace
 
-const json& field_of(const json& object, const char* name) {
-  static const json none;
-  const auto found = object.is_object() ? object.find(name) : object.end();
-  return found == object.end() ? none : *found;
+std::uint64_t times_capped(std::uint64_t a, std::uint64_t b) {
+  return a != 0 && b > count_max / a ? count_max : a * b;
 }
 
-std::string text_field(const json& object, const char* name) {
-  const json& value = field_of(object, name);
-  return value.is_string() ? value.get<std::string>() : std::string();
+GpuTally& GpuTally::add(const GpuTally& other, std::uint64_t copies) {
+  if (copies == 0) return *this;
+  parts = plus_capped(parts, times_capped(other.parts, copies));
+  pods = plus_capped(pods, times_capped(other.pods, copies));
+  shared.insert(other.shared.begin(), other.shared.end());
+  return *this;
 }
 
-std::uint64_t count_field(const json& object, const char* name, std::uint64_t otherwise) {
-  const json& value = field_of(object, name);
-  if (!value.is_number_integer()) return otherwise;
-  const bool is_negative = !value.is_number_unsigned() && value.get<std::int64_t>() < 0;
-  return is_negative ? 0 : std::min(value.get<std::uint64_t>(), count_max);
-}
-
-Result<GpuDemand> need_of_pod(const json& spec, const AcceleratorNames& names) {
-  ResourceUses uses;
-  for (const json& container : field_of(spec, "initContainers"))
-    DAYMARK_CHECK(add_init_container(container, names, uses));
-  for (const json& container : field_of(spec, "containers")) {
-    DAYMARK_TRY(const Units requested, units_of(container, names));
-    for (const auto& [name, units] : requested)
-      uses[name].running += units;
-  }
-  GpuDemand out{.pods = 1};
-  for (const auto& [name, use] : uses)
-    out.parts += times_capped(use.most(), names.parts_of(name));
+GpuDemand GpuTally::total() const {
+  GpuDemand out{parts, pods};
+  for (const auto& [claim, claimed] : shared)
+    out.parts = plus_capped(out.parts, claimed);
   return out;
 }
 
-Result<GpuDemand> need_of_pods(const json& spec, std::uint64_t pods,
-                               const AcceleratorNames& names) {
-  DAYMARK_TRY(const GpuDemand one, need_of_pod(spec, names));
-  return GpuDemand{times_capped(one.parts, pods), pods};
+std::uint64_t parts_of_list(const ObjectField& list, const DemandContext& context) {
+  ResourceParts resources;
+  take_largest(list, context, resources);
+  std::uint64_t out = 0;
+  for (const auto& [name, parts] : resources)
+    out = plus_capped(out, parts);
+  return out;
 }
 
-Result<GpuDemand> need_of_object(const json& object, const AcceleratorNames& names) {
-  const json& spec = field_of(object, "spec");
-  if (spec.contains("jobTemplate")) return need_of_object(field_of(spec, "jobTemplate"), names);
-  const json& pod = field_of(field_of(spec, "template"), "spec");
-  return pod.is_null() ? need_of_pod(spec, names) : need_of_pods(pod, pods_of(spec), names);
+GpuTally need_of_pod(const ObjectField& spec, const DemandContext& context) {
+  std::map<std::string, ResourceUse, std::less<>> uses;
+  for (const ObjectField& container : spec["initContainers"].items()) {
+    const bool is_sidecar = container["restartPolicy"].text() == "Always";
+    for (const auto& [name, parts] : parts_of_container(container, context)) {
+      ResourceUse& use = uses[name];
+      use.peak = std::max(use.peak, use.sidecars + parts);
+      if (is_sidecar) use.sidecars = plus_capped(use.sidecars, parts);
+    }
+  }
+  for (const ObjectField& container : spec["containers"].items()) {
+    for (const auto& [name, parts] : parts_of_container(container, context))
+      uses[name].running = plus_capped(uses[name].running, parts);
+  }
+  GpuTally out = need_of_claims(spec["resourceClaims"], context);
+  for (const auto& [name, use] : uses)
+    out.parts = plus_capped(out.parts, use.most());
+  out.pods = out.total().parts > 0 ? 1 : 0;
+  return out;
 }
 
 }  // namespace daymark::kubernetes

@@ -1,39 +1,68 @@
-// Computes how many GPUs a Kubernetes object requests.
+// Computes how many GPUs a Kubernetes object requests. Problems are reported by the fields that
+// are passed in, and by the lookup.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/gate/kubernetes/object_lookup_internal.h"
 #include "daymark/gate/kubernetes/resource_names.h"
 
 namespace daymark::kubernetes {
 
+/// The references must outlive it.
+struct DemandContext {
+  const AcceleratorNames& names;
+  ObjectLookup& lookup;
+  std::uint32_t gpus_per_node = default_gpus_per_node;
+};
+
+/// The GPUs of pods that run at the same time. All arithmetic is capped at count_max.
+struct GpuTally {
+  std::uint64_t parts = 0;  ///< Those that belong to one pod each.
+  std::uint64_t pods = 0;   ///< The pods that use GPUs.
+  /// The parts of each named ResourceClaim, which count once however many pods share it.
+  std::map<std::string, std::uint64_t> shared = {};
+
+  /// Adds `copies` of `other`.
+  GpuTally& add(const GpuTally& other, std::uint64_t copies = 1);
+  [[nodiscard]] GpuDemand total() const;
+};
+
+[[nodiscard]] std::uint64_t times_capped(std::uint64_t a, std::uint64_t b);
+
 /// The peak demand of one pod. For each resource, this is the larger of the containers plus the
 /// sidecars, and the largest init container plus the sidecars that start before it (KEP-753,
-/// "Resources calculation"). Errors: errc::admission_quantity.
-[[nodiscard]] Result<GpuDemand> need_of_pod(const nlohmann::json& spec,
-                                            const AcceleratorNames& names);
+/// "Resources calculation"). The pod's claims are added to that.
+[[nodiscard]] GpuTally need_of_pod(const ObjectField& spec, const DemandContext& context);
 
-/// The demand of `pods` such pods. Errors: errc::admission_quantity.
-[[nodiscard]] Result<GpuDemand> need_of_pods(const nlohmann::json& spec, std::uint64_t pods,
-                                             const AcceleratorNames& names);
+/// The GPU parts in a ResourceList, such as {"nvidia.com/gpu": "8"}.
+[[nodiscard]] std::uint64_t parts_of_list(const ObjectField& list, const DemandContext& context);
 
-/// The demand of a pod, or of any object that has a pod template. The number of pods comes from
-/// `replicas`, or from `parallelism` and `completions`; a DaemonSet counts as one pod. Null and
-/// objects without pods need nothing. Errors: errc::admission_quantity.
-[[nodiscard]] Result<GpuDemand> need_of_object(const nlohmann::json& object,
-                                               const AcceleratorNames& names);
+/// The GPU parts in one unit of a resource. For a device class that is not listed by name, this
+/// looks up the class's driver.
+[[nodiscard]] std::uint32_t parts_of_resource(const std::string& name,
+                                              const DemandContext& context);
 
-/// The field as a non-negative integer, or `otherwise` if it is not an integer.
-[[nodiscard]] std::uint64_t count_field(const nlohmann::json& object, const char* name,
-                                        std::uint64_t otherwise);
+/// The GPU parts that the spec of a ResourceClaim requests (device_claims.cc).
+[[nodiscard]] std::uint64_t parts_of_claim(const ObjectField& spec, const DemandContext& context);
 
-/// The field as a string, or an empty string if it is not one.
-[[nodiscard]] std::string text_field(const nlohmann::json& object, const char* name);
+/// The GPUs in a pod's `resourceClaims`. A claim that does not exist yet counts as none.
+[[nodiscard]] GpuTally need_of_claims(const ObjectField& claims, const DemandContext& context);
 
-/// The field, or null if it is missing or `object` is not an object.
-[[nodiscard]] const nlohmann::json& field_of(const nlohmann::json& object, const char* name);
+/// The largest set of GPUs that work together in an object (workload_kinds.cc): all pods of a Job
+/// or a gang, but only one of several independent replicas. A suspended object needs nothing.
+[[nodiscard]] GpuDemand need_of_object(const ObjectField& object, const DemandContext& context);
+
+struct Gang {
+  std::string label;  ///< Such as "JobSet train". Empty if the object is not part of a gang.
+  GpuDemand need;
+};
+
+/// Looks up the gang that a pod, Job or StatefulSet belongs to (gang_owner.cc). `own` is the demand
+/// of the object itself.
+[[nodiscard]] Gang find_gang(const ObjectField& object, const GpuDemand& own,
+                             const DemandContext& context);
 
 }  // namespace daymark::kubernetes

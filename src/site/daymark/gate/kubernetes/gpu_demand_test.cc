@@ -25,16 +25,17 @@ json pod_of(std::vector<json> containers, std::vector<json> starting = {}) {
   return out;
 }
 
-std::uint32_t chips_of(const json& spec) {
-  const Result<GpuDemand> need = need_of_pod(spec, AcceleratorNames());
-  EXPECT_TRUE(need);
-  return need->chips();
+Outcome<GpuDemand> need_of_spec(const json& spec) {
+  const AcceleratorNames names;
+  ObjectLookup lookup({}, "default");
+  std::optional<Failure> problem;
+  const GpuDemand need = need_of_object({json{{"spec", spec}}, {}, problem}, {names, lookup});
+  if (problem) return std::unexpected(*problem);
+  return need;
 }
 
-std::uint32_t chips_of_object(const json& spec) {
-  const Result<GpuDemand> need = need_of_object({{"spec", spec}}, AcceleratorNames());
-  EXPECT_TRUE(need);
-  return need->chips();
+std::uint32_t chips_of(const json& spec) {
+  return need_of_spec(spec).value().chips();
 }
 
 TEST(GpuDemandOf, ContainersAddUpAndInitContainersTakeTurns) {
@@ -55,20 +56,20 @@ TEST(GpuDemandOf, SharesFillWholeChips) {
   EXPECT_EQ(chips_of(pod_of({container_of(7, "nvidia.com/mig-1g.10gb")})), 1U);
   EXPECT_EQ(chips_of(pod_of({container_of(8, "nvidia.com/mig-1g.10gb")})), 2U);
   const json template_of_one{{"spec", pod_of({container_of(1, "nvidia.com/mig-1g.10gb")})}};
-  EXPECT_EQ(chips_of_object({{"replicas", 14}, {"template", template_of_one}}), 2U);
+  EXPECT_EQ(chips_of({{"parallelism", 14}, {"template", template_of_one}}), 2U);
 }
 
 TEST(GpuDemandOf, PodsOfControllersCountAsFarAsTheyRunAtOnce) {
   const json one{{"spec", pod_of({container_of(4)})}};
-  EXPECT_EQ(chips_of_object(one["spec"]), 4U);
-  EXPECT_EQ(chips_of_object({{"template", one}}), 4U);
-  EXPECT_EQ(chips_of_object({{"replicas", 3}, {"template", one}}), 12U);
-  EXPECT_EQ(chips_of_object({{"replicas", 0}, {"template", one}}), 0U);
-  EXPECT_EQ(chips_of_object({{"parallelism", 4}, {"template", one}}), 16U);
-  EXPECT_EQ(chips_of_object({{"parallelism", 4}, {"completions", 2}, {"template", one}}), 8U);
-  EXPECT_EQ(chips_of_object({{"completions", 9}, {"template", one}}), 4U);
+  EXPECT_EQ(chips_of(one["spec"]), 4U);
+  EXPECT_EQ(chips_of({{"template", one}}), 4U);
+  EXPECT_EQ(chips_of({{"replicas", 3}, {"template", one}}), 4U);
+  EXPECT_EQ(chips_of({{"replicas", 0}, {"template", one}}), 0U);
+  EXPECT_EQ(chips_of({{"parallelism", 4}, {"template", one}}), 16U);
+  EXPECT_EQ(chips_of({{"parallelism", 4}, {"completions", 2}, {"template", one}}), 8U);
+  EXPECT_EQ(chips_of({{"completions", 9}, {"template", one}}), 4U);
   const json job{{"spec", {{"parallelism", 2}, {"template", one}}}};
-  EXPECT_EQ(chips_of_object({{"schedule", "@daily"}, {"jobTemplate", job}}), 8U);
+  EXPECT_EQ(chips_of({{"schedule", "@daily"}, {"jobTemplate", job}}), 8U);
 }
 
 TEST(GpuDemandOf, RequestsAloneCountAsWell) {
@@ -76,19 +77,20 @@ TEST(GpuDemandOf, RequestsAloneCountAsWell) {
   EXPECT_EQ(chips_of(pod_of({asked})), 2U);
 }
 
-TEST(GpuDemandOf, OddObjectsNeedNothingAndWrongQuantitiesAreErrors) {
-  for (const json& odd : {json(), json(3), json::array({1}), json{{"containers", "x"}},
-                          json{{"containers", {1, nullptr}}}})
-    EXPECT_EQ(chips_of(odd), 0U) << odd.dump();
+TEST(GpuDemandOf, WrongTypesAndQuantitiesAreNamed) {
+  EXPECT_EQ(chips_of(json()), 0U);
+  EXPECT_EQ(need_of_spec(3).error().subject, "spec");
+  EXPECT_EQ(need_of_spec({{"containers", "x"}}).error().detail, "must be a list");
+  EXPECT_EQ(need_of_spec({{"containers", {nullptr, 1}}}).error().subject, "spec.containers[1]");
   const json wrong{{"resources", {{"limits", {{"nvidia.com/gpu", "many"}}}}}};
-  const Result<GpuDemand> need = need_of_pod(pod_of({wrong}), AcceleratorNames());
-  ASSERT_FALSE(need);
-  EXPECT_EQ(need.error().code, errc::admission_quantity);
+  const Failure quantity = need_of_spec(pod_of({wrong})).error();
+  EXPECT_EQ(quantity.error.code, errc::admission_quantity);
+  EXPECT_EQ(quantity.subject, "spec.containers[0].resources.limits.nvidia.com/gpu");
 }
 
 TEST(GpuDemandOf, HugeNumbersDoNotOverflow) {
   const json one{{"spec", pod_of({container_of(2'000'000'000)})}};
-  EXPECT_GE(chips_of_object({{"replicas", 2'000'000'000}, {"template", one}}), 1'000'000'000U);
+  EXPECT_GE(chips_of({{"parallelism", 2'000'000'000}, {"template", one}}), 1'000'000'000U);
 }
 
 struct Started {
@@ -124,7 +126,7 @@ RC_GTEST_PROP(GpuDemandOf, IsThePeakOfThePodsLife, ()) {
   std::vector<json> then;
   for (const int one : containers)
     then.push_back(container_of(one));
-  const Result<GpuDemand> need = need_of_pod(pod_of(then, first), AcceleratorNames());
+  const Outcome<GpuDemand> need = need_of_spec(pod_of(then, first));
   RC_ASSERT(need.has_value());
   RC_ASSERT(static_cast<int>(need->chips()) == peak_by_steps(starting, containers));
 }

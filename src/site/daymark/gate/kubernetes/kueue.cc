@@ -22,8 +22,6 @@ namespace {
 using nlohmann::json;
 using OrderedJson = nlohmann::ordered_json;
 
-/// The same nesting limit as for admission reviews.
-constexpr int workload_depth = 64;
 /// Licences, suspensions and allowances change over hours, so frequent retries would not help.
 constexpr int retry_seconds = 300;
 
@@ -49,27 +47,29 @@ bool waits_for(const json& status, std::string_view check) {
   return undecided && has_condition(status, "QuotaReserved") && !over;
 }
 
-/// The number of pods that Kueue admits from a pod set. With partial admission, this can be fewer
-/// than were requested.
-std::uint64_t admitted_pods(const json& status, const json& set) {
-  const std::uint64_t asked = count_field(set, "count", 1);
-  for (const json& assigned : field_of(field_of(status, "admission"), "podSetAssignments")) {
-    if (field_of(assigned, "name") == field_of(set, "name"))
-      return count_field(assigned, "count", asked);
-  }
-  return asked;
+/// Kueue's `resourceUsage` is the total of all pods, and includes the claims that Kueue was
+/// configured to count. It can also omit or rename resources, so the template is counted too. With
+/// partial admission, the assigned `count` is smaller than the requested one.
+GpuTally need_of_pod_set(const ObjectField& set, const ObjectField& assigned,
+                         const DemandContext& context) {
+  const std::uint64_t pods = assigned["count"].count(set["count"].count(1));
+  GpuTally out;
+  out.add(need_of_pod(set["template"]["spec"], context), pods);
+  const std::uint64_t used = parts_of_list(assigned["resourceUsage"], context);
+  return used > out.total().parts ? GpuTally{used, pods} : out;
 }
 
-Result<GpuDemand> need_of_workload(const json& workload, const AcceleratorNames& names) {
-  GpuDemand out;
-  for (const json& set : field_of(field_of(workload, "spec"), "podSets")) {
-    const std::uint64_t pods = admitted_pods(field_of(workload, "status"), set);
-    DAYMARK_TRY(const GpuDemand need,
-                need_of_pods(field_of(field_of(set, "template"), "spec"), pods, names));
-    out.parts += need.parts;
-    out.pods += need.pods;
+GpuDemand need_of_workload(const ObjectField& workload, const DemandContext& context) {
+  const ObjectField admission = workload["status"]["admission"];
+  std::map<std::string, ObjectField> assignments;
+  for (const ObjectField& assigned : admission["podSetAssignments"].items())
+    assignments.emplace(assigned["name"].text(), assigned);
+  GpuTally out;
+  for (const ObjectField& set : workload["spec"]["podSets"].items()) {
+    const auto found = assignments.find(set["name"].text());
+    out.add(need_of_pod_set(set, found == assignments.end() ? set : found->second, context));
   }
-  return out;
+  return out.total();
 }
 
 CheckState state_after(Errc refusal) {
@@ -79,7 +79,8 @@ CheckState state_after(Errc refusal) {
   constexpr auto no_decision = std::to_array<Errc>({errc::gov_response, errc::gov_message});
   const bool asked = std::ranges::find(no_decision, refusal) == no_decision.end() &&
                      entry_of(refusal).name.starts_with("gov_");
-  return asked || refusal == errc::pod_sum ? CheckState::retry : CheckState::pending;
+  const bool may_change = refusal == errc::pod_sum || refusal == errc::admission_node_only;
+  return asked || may_change ? CheckState::retry : CheckState::pending;
 }
 
 /// Kubernetes timestamps have whole seconds.
@@ -107,12 +108,16 @@ std::string_view name_of(CheckState state) {
 
 Result<std::optional<WaitingWorkload>> parse_workload(std::string_view text, std::string_view check,
                                                       const AcceleratorNames& names) {
-  DAYMARK_TRY(const json workload, internal::parse_json(text, workload_depth));
-  return read_workload(workload, check, names);
+  DAYMARK_TRY(const json workload, internal::parse_json(text, object_depth_max));
+  auto out = read_workload(workload, check, names, {}, default_gpus_per_node);
+  if (!out) return std::unexpected(out.error().error);
+  return *std::move(out);
 }
 
-Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::string_view check,
-                                                     const AcceleratorNames& names) {
+Outcome<std::optional<WaitingWorkload>> read_workload(const json& workload, std::string_view check,
+                                                      const AcceleratorNames& names,
+                                                      const ObjectFetch& fetch,
+                                                      std::uint32_t gpus_per_node) {
   const json& metadata = field_of(workload, "metadata");
   WaitingWorkload out;
   DAYMARK_TRY(out.name, internal::text_member(metadata, "name"));
@@ -120,7 +125,14 @@ Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::
   DAYMARK_TRY(out.version, internal::text_member(metadata, "resourceVersion"));
   const json& status = field_of(workload, "status");
   if (!waits_for(status, check)) return std::nullopt;
-  DAYMARK_TRY(out.need, need_of_workload(workload, names));
+  std::optional<Failure> problem;
+  ObjectLookup lookup(fetch, out.space);
+  out.need = need_of_workload({workload, out.name, problem}, {names, lookup, gpus_per_node});
+  if (problem) return std::unexpected(*problem);
+  // Only a network or server failure goes away by itself. Waiting for anything else, such as the
+  // rights that the manifests of earlier releases lack, would hold the workload for ever.
+  const std::optional<Failure>& unread = lookup.problem();
+  if (unread && entry_of(unread->error.code).name.starts_with("net_")) out.unread = unread;
   out.uid = text_field(metadata, "uid");
   out.message = text_field(*check_named(status, check), "message");
   return out;
@@ -128,13 +140,14 @@ Result<std::optional<WaitingWorkload>> read_workload(const json& workload, std::
 
 CheckVerdict judge_workload(const WaitingWorkload& workload, const gate::JobCheck& ask,
                             Language language) {
+  if (workload.unread) return {CheckState::pending, describe(*workload.unread, language)};
   if (workload.need.parts == 0) return {CheckState::ready, "The workload requests no GPUs."};
   const gate::JobRequest request{.job = "kubernetes:" + workload.space + "/" + workload.name,
                                  .chips = workload.need.chips(),
                                  .chips_here = 0};
   const std::string asked = workload.need.words();
   const Outcome<void> answer = ask(request);
-  if (answer) return {CheckState::ready, "The governors permit " + asked + "."};
+  if (answer) return {CheckState::ready, "The licences allow " + asked + "."};
   return {state_after(answer.error().error.code),
           fmt::format("{}: {} {}", asked, describe(answer.error(), language),
                       gate::level_note(gate::GateKind::kubernetes))};
@@ -160,7 +173,7 @@ std::string print_check(const WaitingWorkload& workload, const CheckVerdict& ver
 Outcome<std::optional<std::string>> activate_check(std::string_view text, std::string_view api,
                                                    UnixMillis now) {
   constexpr const char* subject = "AdmissionCheck";
-  DAYMARK_TRY(const json check, about(internal::parse_json(text, workload_depth), subject));
+  DAYMARK_TRY(const json check, about(internal::parse_json(text, object_depth_max), subject));
   const json& metadata = field_of(check, "metadata");
   DAYMARK_TRY(const std::string name, about(internal::text_member(metadata, "name"), subject));
   const std::string controller = text_field(field_of(check, "spec"), "controllerName");

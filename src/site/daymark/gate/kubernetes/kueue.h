@@ -22,7 +22,7 @@ inline constexpr const char* kueue_controller_name = "daymark/gate";
 
 /// The state of a check, which tells Kueue what to do with the workload.
 enum class CheckState : std::uint8_t {
-  pending,   ///< No governor could be queried yet. The workload waits and keeps its quota.
+  pending,   ///< The limits are not known yet. The workload waits and keeps its quota.
   ready,     ///< The workload may start.
   retry,     ///< Refused for now. Kueue releases the quota and checks again later.
   rejected,  ///< The licence does not allow it. Kueue deactivates the workload.
@@ -38,6 +38,8 @@ struct WaitingWorkload {
   std::string version;  ///< Its resourceVersion.
   std::string message;  ///< The current message of the check.
   GpuDemand need;
+  /// Set if a claim could not be read for now, so that `need` may be too small.
+  std::optional<Failure> unread = {};
 };
 
 struct CheckVerdict {
@@ -47,7 +49,7 @@ struct CheckVerdict {
 
 /// Returns nothing if the workload needs no decision from us: it has no quota, its queue does not
 /// use the check, or it was already decided, admitted, evicted or finished. Errors:
-/// errc::json_malformed if it has no name, errc::admission_quantity.
+/// errc::json_malformed if it has no name, errc::admission_field, errc::admission_quantity.
 [[nodiscard]] Result<std::optional<WaitingWorkload>> parse_workload(std::string_view text,
                                                                     std::string_view check,
                                                                     const AcceleratorNames& names);

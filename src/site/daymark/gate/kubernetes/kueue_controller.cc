@@ -11,7 +11,6 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/base/log.h"
 #include "daymark/gate/admission_errors.h"
-#include "daymark/gate/kubernetes/gpu_demand_internal.h"
 #include "daymark/gate/kubernetes/kueue_internal.h"
 
 namespace daymark::kubernetes {
@@ -195,7 +194,11 @@ Outcome<void> KueueController::handle_event(std::string_view line) {
 }
 
 Outcome<void> KueueController::decide(const json& object) {
-  const auto read = read_workload(object, options_.check, options_.names);
+  const auto fetch = [this](const std::string& path) {
+    return object_in(cluster_.get(path), path);
+  };
+  const auto read =
+      read_workload(object, options_.check, options_.names, fetch, options_.gpus_per_node);
   // A malformed workload must not block the others.
   if (!read)
     write_log(LogLevel::warning, "kueue", "skipping a workload: " + describe(read.error()));

@@ -20,6 +20,7 @@ struct KueueOptions {
   gate::JobCheck ask;
   Language language = Language::english;
   bool observe = false;  ///< Mark every workload as ready, and only report what would be refused.
+  std::uint32_t gpus_per_node = default_gpus_per_node;  ///< See WebhookSettings.
 };
 
 /// Lists the cluster's workloads once and then watches them, resuming each watch where the last one

@@ -127,6 +127,24 @@ TEST_F(KueueControllerTest, UndecidedWorkloadIsRetried) {
   EXPECT_EQ(cluster.state_of("train"), "Ready");
 }
 
+TEST_F(KueueControllerTest, ClaimsCountAndOneThatCannotBeReadIsRetried) {
+  json workload = workload_of("train", 4, 0);
+  workload["spec"]["podSets"][0]["template"]["spec"]["resourceClaims"] = {
+      {{"name", "gpus"}, {"resourceClaimTemplateName", "four"}}};
+  cluster.list({workload});
+  cluster.put(ScriptedCluster::base + "namespaces/default/workloads/train", workload);
+  const std::string path =
+      "/apis/resource.k8s.io/v1/namespaces/default/resourceclaimtemplates/four";
+  cluster.answers[path] = net::text_response(503, "busy");
+  KueueController one = controller();
+  ASSERT_TRUE(one.pass());
+  EXPECT_EQ(cluster.state_of("train"), "Pending");
+  cluster.put(path, json::parse(R"({"spec": {"spec": {"devices": {"requests": [
+      {"name": "gpus", "exactly": {"deviceClassName": "gpu.nvidia.com", "count": 4}}]}}}})"));
+  ASSERT_TRUE(one.pass());
+  EXPECT_EQ(cluster.state_of("train"), "Rejected");
+}
+
 TEST_F(KueueControllerTest, ConflictIsIgnoredButRefusalIsAnError) {
   cluster.list({workload_of("train", 1, 1)});
   cluster.answers.at(ScriptedCluster::base + "admissionchecks/daymark") = net::json_response(

@@ -54,6 +54,18 @@ TEST(Kueue, PodsThatWereNotAdmittedDoNotCount) {
   EXPECT_EQ(read(partial)->need.chips(), 8U);
 }
 
+TEST(Kueue, ResourceUsageIsTheTotalOfAPodSet) {
+  const auto gpus_with = [](int in_template, const json& usage) {
+    json workload = workload_of("train", 4, in_template);
+    workload["status"]["admission"]["podSetAssignments"] = {
+        {{"name", "main"}, {"count", 4}, {"resourceUsage", usage}}};
+    return read(workload)->need.chips();
+  };
+  EXPECT_EQ(gpus_with(0, {{"nvidia.com/gpu", "16"}, {"cpu", "64"}}), 16U);
+  EXPECT_EQ(gpus_with(4, {{"nvidia.com/gpu", "16"}}), 16U) << "it is not added to the template";
+  EXPECT_EQ(gpus_with(4, {{"example.com/credits", "160"}}), 16U) << "Kueue renamed the resource";
+}
+
 TEST(Kueue, StateFollowsFromTheRefusal) {
   const WaitingWorkload workload = read(workload_of("train", 4, 4)).value();
   const auto state = [&](Errc why) {
@@ -66,6 +78,8 @@ TEST(Kueue, StateFollowsFromTheRefusal) {
   EXPECT_EQ(state(errc::gov_suspended), CheckState::retry);
   EXPECT_EQ(state(errc::gov_lapsed), CheckState::retry);
   EXPECT_EQ(state(errc::pod_sum), CheckState::retry);
+  EXPECT_EQ(state(errc::admission_node_only), CheckState::retry);
+  EXPECT_EQ(state(errc::admission_no_limits), CheckState::pending);
   EXPECT_EQ(state(errc::net_unreachable), CheckState::pending);
   EXPECT_EQ(state(errc::gov_response), CheckState::pending);
   const auto yes = [](const gate::JobRequest& /*request*/) { return Outcome<void>(); };

@@ -40,6 +40,9 @@ constexpr auto known_names = std::to_array<KnownName>({
     {"huawei.com/Ascend*-memory", 0},
     {"huawei.com/Ascend*-core", 0},
     {"huawei.com/Ascend*", chip_parts},
+    {"huawei.com/npu", chip_parts},
+    {"huawei.com/npu-number", chip_parts},
+    {"huawei.com/npu-core", chip_parts / 32},  // An Ascend chip has from 8 to 32 AI cores.
     {"habana.ai/gaudi", chip_parts},
     {"google.com/tpu", chip_parts},
     {"aws.amazon.com/neuron", chip_parts},
@@ -61,6 +64,17 @@ constexpr auto known_names = std::to_array<KnownName>({
     {"kunlunxin.com/vxpu", chip_parts},
     {"vastaitech.com/va", chip_parts},
     {"birentech.com/gpu", chip_parts},
+    {"volcano.sh/vgpu-number", chip_parts},
+    {"volcano.sh/gpu-number", chip_parts},
+    // The device classes of the vendors' DRA drivers. The smallest MIG instance is a seventh.
+    {"deviceclass.resource.kubernetes.io/mig.nvidia.com", chip_parts / 7},
+    {"deviceclass.resource.kubernetes.io/gpu.nvidia.com", chip_parts},
+    {"deviceclass.resource.kubernetes.io/gpu.amd.com", chip_parts},
+    {"deviceclass.resource.kubernetes.io/gpu.intel.com", chip_parts},
+    {"deviceclass.resource.kubernetes.io/gaudi.intel.com", chip_parts},
+    {"deviceclass.resource.kubernetes.io/npu.huawei.com", chip_parts},
+    {"deviceclass.resource.kubernetes.io/neuron.aws.com", chip_parts},
+    {"deviceclass.resource.kubernetes.io/tpu.google.com", chip_parts},
 });
 
 bool fits(std::string_view pattern, std::string_view name) {
@@ -112,6 +126,11 @@ std::uint32_t AcceleratorNames::parts_of(std::string_view resource) const {
   const auto found = std::ranges::find_if(
       names_, [&](const AcceleratorName& name) { return fits(name.pattern, resource); });
   return found == names_.end() ? 0 : found->parts;
+}
+
+bool AcceleratorNames::lists(std::string_view resource) const {
+  return std::ranges::any_of(
+      names_, [&](const AcceleratorName& name) { return fits(name.pattern, resource); });
 }
 
 std::uint32_t GpuDemand::chips() const {

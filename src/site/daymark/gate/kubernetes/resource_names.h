@@ -15,6 +15,9 @@ namespace daymark::kubernetes {
 /// number.
 inline constexpr std::uint32_t chip_parts = 840;
 
+/// What a DRA request for all devices of a node counts as, unless the settings say otherwise.
+inline constexpr std::uint32_t default_gpus_per_node = 8;
+
 struct AcceleratorName {
   std::string pattern;  ///< A name such as "example.com/npu". One * matches any text.
   /// The fewest GPU parts in one unit, or 0 if the resource is not a GPU.
@@ -29,6 +32,9 @@ class AcceleratorNames {
 
   /// The number of GPU parts in one unit of the resource, or 0 if it is not a GPU.
   [[nodiscard]] std::uint32_t parts_of(std::string_view resource) const;
+
+  /// True if an entry matches the resource, even one that says that it is not a GPU.
+  [[nodiscard]] bool lists(std::string_view resource) const;
 
  private:
   std::vector<AcceleratorName> names_;

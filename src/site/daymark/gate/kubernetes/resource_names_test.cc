@@ -43,17 +43,22 @@ TEST(AcceleratorNames, KnownNamesArePartsOfChips) {
   const AcceleratorNames names;
   for (const char* whole :
        {"nvidia.com/gpu", "amd.com/gpu", "huawei.com/Ascend910", "huawei.com/Ascend910B3",
-        "google.com/tpu", "iluvatar.ai/BI-V150-vgpu", "iluvatar.ai/vgpu"})
+        "google.com/tpu", "huawei.com/npu", "volcano.sh/vgpu-number",
+        "deviceclass.resource.kubernetes.io/gpu.nvidia.com", "iluvatar.ai/BI-V150-vgpu",
+        "iluvatar.ai/vgpu"})
     EXPECT_EQ(names.parts_of(whole), chip_parts) << whole;
   EXPECT_EQ(7 * names.parts_of("nvidia.com/mig-1g.10gb"), chip_parts);
   EXPECT_EQ(7 * names.parts_of("nvidia.com/mig-3g.40gb"), 3 * chip_parts);
+  EXPECT_EQ(GpuDemand{std::uint64_t{288} * names.parts_of("huawei.com/npu-core")}.chips(), 9U);
   EXPECT_EQ(8 * names.parts_of("amd.com/cpx_nps4"), chip_parts);
 }
 
 TEST(AcceleratorNames, OtherResourcesAreNotGpus) {
   const AcceleratorNames names;
-  for (const char* other : {"cpu", "memory", "hugepages-2Mi", "nvidia.com/gpumem", "rdma/hca", "",
-                            "huawei.com/Ascend910B3-memory", "NVIDIA.com/gpu", "example.com/npu"})
+  for (const char* other :
+       {"cpu", "memory", "hugepages-2Mi", "nvidia.com/gpumem", "rdma/hca", "volcano.sh/vgpu-memory",
+        "deviceclass.resource.kubernetes.io/dra.net", "", "huawei.com/Ascend910B3-memory",
+        "NVIDIA.com/gpu", "example.com/npu"})
     EXPECT_EQ(names.parts_of(other), 0U) << other;
 }
 

@@ -28,12 +28,20 @@ net::HttpResponse answer_admit(const net::HttpRequest& request, const ReviewRule
   return net::json_response(200, answer->json);
 }
 
+/// In observe-only mode nothing may be refused, not even by a failurePolicy of Fail.
+net::HttpResponse answer_ready(const ReviewRules& rules) {
+  const Outcome<void> ready = rules.ready && !rules.observe ? rules.ready() : Outcome<void>();
+  if (!ready) return net::text_response(503, describe(ready.error(), rules.language));
+  return net::text_response(200, "ok");
+}
+
 }  // namespace
 
 net::HttpHandler webhook_handler(ReviewRules rules) {
   return [rules = std::move(rules)](const net::HttpRequest& request) {
     if (request.path == "/admit") return answer_admit(request, rules);
     if (request.path == "/healthz") return net::text_response(200, "ok");
+    if (request.path == "/readyz") return answer_ready(rules);
     return status_answer(404, "NotFound", "Send admission reviews to /admit.");
   };
 }

@@ -38,13 +38,16 @@ Outcome<WebhookSettings> parse_webhook_settings(std::string_view text, const std
   DAYMARK_TRY(const JsonDocument document,
               JsonDocument::parse(text, {file, errc::admission_settings}));
   const JsonNode root = document.root();
-  DAYMARK_CHECK(root.has_only({"resources", "exempt_namespaces"}));
+  DAYMARK_CHECK(root.has_only({"resources", "exempt_namespaces", "gpus_per_node"}));
   WebhookSettings out;
   if (const auto resources = root.find("resources")) {
     DAYMARK_TRY(out.names, read_resources(*resources));
   }
   if (const auto exempt = root.find("exempt_namespaces")) {
     DAYMARK_TRY(out.exempt, exempt->texts());
+  }
+  if (const auto gpus = root.find("gpus_per_node")) {
+    DAYMARK_TRY(out.gpus_per_node, gpus->number<std::uint32_t>(1, 1024));
   }
   return out;
 }
