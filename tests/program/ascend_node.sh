@@ -47,9 +47,11 @@ accounting_agrees() { # The job is still running, so its time may grow between t
 eventually "dies are converted to cards" accounting_agrees
 json 1 '.agrees == false' usage reconcile --sacct "$work/sacct" --devices-per-gpu 1
 
-# The licence counts cards, and it begins after three days.
+# The licence counts cards, and it begins after three days. Metering those would take long, so Daymark is stopped.
 all_licensed() { daymark --clock-file "$work/clock" status --json | jq -e 'all(.chips[]; .state == "licensed")'; }
-echo $((73 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+succeeds daymark down
+echo $((73 * 3600000)) >"$work/clock"
+succeeds daymark --clock-file "$work/clock" up --detach
 eventually "the cards are licensed" all_licensed
 dies=$((2 * $(jq .cluster_max "$DAYMARK_HOME/terms.json")))
 json 0 '.verdict == "permitted"' gate ask --chips $dies --here 16
