@@ -121,9 +121,11 @@ RC_GTEST_PROP(GpuDemandOf, IsThePeakOfThePodsLife, ()) {
       rc::gen::construct<Started>(gpus, rc::gen::arbitrary<bool>()));
   const auto containers = *rc::gen::nonEmpty(rc::gen::container<std::vector<int>>(gpus));
   std::vector<json> first;
+  first.reserve(starting.size());
   for (const Started& one : starting)
     first.push_back(one.stays ? sidecar_of(one.gpus) : container_of(one.gpus));
   std::vector<json> then;
+  then.reserve(containers.size());
   for (const int one : containers)
     then.push_back(container_of(one));
   const Outcome<GpuDemand> need = need_of_spec(pod_of(then, first));
