@@ -130,6 +130,13 @@ TEST_F(Ascend, CountsTheTwoDiesOfA910cAsOneChip) {
   EXPECT_EQ(card.parts[1].pci, "00000000:85:01.0");
 }
 
+TEST_F(Ascend, ReportsTheDeviceFilesOfACardByPhysicalId) {
+  const auto driver =
+      open(die_of_910c(0, 0, "physical_id 4\n") + die_of_910c(0, 1, "physical_id 5\n"));
+  EXPECT_EQ(driver->identify(0)->device_files,
+            (std::vector<std::string>{"/dev/davinci4", "/dev/davinci5"}));
+}
+
 TEST_F(Ascend, CombinesTheReadingsOfTwoDies) {
   const std::string first = "watts 560\nbusy 0\ncelsius 40\nmemory 1000 65536\npids 9 7\n";
   const std::string second = "busy 60\ncelsius 70\nmemory 3000 65536\npids 7 8\n";

@@ -159,6 +159,19 @@ class AscendDevice final : public LibraryDevice {
     return out;
   }
 
+  /// The file has the die's physical ID, which differs from its logical ID if a die is missing.
+  [[nodiscard]] std::string device_file(ChipReading& reading) const override {
+    unsigned physical = 0;
+    int logical = 0;
+    const bool is_known =
+        place_.card
+            ? reading.ask("dcmi_get_device_logic_id", &logical, *place_.card, place_.device) &&
+                  reading.ask("dcmi_get_device_phyid_from_logicid", static_cast<unsigned>(logical),
+                              &physical)
+            : reading.ask("dcmiv2_get_chip_phy_id_by_dev_id", place_.device, &physical);
+    return is_known ? fmt::format("/dev/davinci{}", physical) : "";
+  }
+
   /// DCMI has no energy counter, and nothing that corresponds to tensor activity.
   [[nodiscard]] usage::Sample sample(ChipReading& reading) const override {
     usage::Sample out;

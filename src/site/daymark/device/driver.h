@@ -69,6 +69,8 @@ struct Identity {
   /// All dies or partitions of the card, in the library's order. Empty if the library shows the
   /// card as one device.
   std::vector<Part> parts = {};  // NOLINT(readability-redundant-member-init)
+  /// Such as "/dev/davinci3". Only Ascend has them, because its kernel driver does not tell.
+  std::vector<std::string> device_files = {};
 };
 
 /// The health of a chip, for dashboards. Unknown values are absent.

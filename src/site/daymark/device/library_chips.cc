@@ -67,6 +67,8 @@ class CardDriver final : public LibraryDriver {
     if (devices.size() > 1) out.parts.push_back({out.serial, out.uuid, out.pci});
     for (std::size_t i = 1; i < devices.size(); ++i)
       out.parts.push_back(devices[i]->part(reading));
+    for (const auto& device : devices)
+      if (auto file = device->device_file(reading); !file.empty()) out.device_files.push_back(file);
     return out;
   }
 

@@ -29,6 +29,9 @@ class LibraryDevice {
   /// they are derived must not change.
   [[nodiscard]] virtual Part part(ChipReading& reading) const = 0;
 
+  /// See Identity::device_files. It is empty if the library does not say.
+  [[nodiscard]] virtual std::string device_file(ChipReading& /*reading*/) const { return {}; }
+
   [[nodiscard]] virtual usage::Sample sample(ChipReading& reading) const = 0;
 
   /// Whether the device certainly does no work. It is only asked if the card reports a utilisation

@@ -6,6 +6,7 @@
 //   card 3                  dies with the same number are on one card (default: a card of its own)
 //   npu_name 9382           the variant of a 910C
 //   uuid 1f                 the last word of the die ID, in hexadecimal
+//   physical_id 5           the N of /dev/davinciN (default: the die's position)
 //   vbios 7.1.0             the version of the firmware HBOOT1_A
 //   vector_busy, npu_busy   the other two utilisation rates, in percent
 //   device_file PATH        initialisation fails with the library's general error unless this
@@ -253,6 +254,21 @@ int give_link_type(void* die, void* other, int* type) {
   });
 }
 
+/// The logical IDs number all dies from 0.
+int give_logical_id(void* die, int* out) {
+  for (*out = 0; machine().chip(static_cast<std::size_t>(*out)) != die;)
+    ++*out;
+  return 0;
+}
+
+int give_physical_id(void* die, unsigned* out) {
+  int logical = 0;
+  give_logical_id(die, &logical);
+  *out = static_cast<unsigned>(
+      std::stoul(machine().peek(die, "physical_id").value_or(std::to_string(logical))));
+  return 0;
+}
+
 int give_super_pod(void* die, int command, unsigned part, SuperPod* out) {
   constexpr int of_the_chip = 12;
   constexpr unsigned of_its_pod = 1;
@@ -289,6 +305,19 @@ int dcmi_get_device_num_in_card(int card, int* count) {
 int dcmi_get_device_type(int card, int device, unsigned* type) {
   *type = device < dies_in(card) ? 0 : 1;
   return device < 0 || device > dies_in(card) ? dcmi_codes.invalid : 0;
+}
+
+int dcmi_get_device_logic_id(int* out, int card, int device) {
+  return by_card(card, device, give_logical_id, out);
+}
+
+int dcmi_get_device_phyid_from_logicid(unsigned logical, unsigned* out) {
+  void* const die = machine().chip(logical);
+  return die == nullptr ? dcmi_codes.invalid : give_physical_id(die, out);
+}
+
+int dcmiv2_get_chip_phy_id_by_dev_id(int id, unsigned* out) {
+  return by_id(id, give_physical_id, out);
 }
 
 int dcmi_get_card_elabel_v2(int card, Label* out) {

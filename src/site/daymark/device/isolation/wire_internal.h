@@ -69,8 +69,8 @@ auto members_of(T& value) {
     auto& [a, b, c, d, e, f, g, h] = value;
     return std::tie(a, b, c, d, e, f, g, h);
   } else if constexpr (is_one_of<Plain, Identity>) {
-    auto& [a, b, c, d, e, f, g, h, i] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i);
+    auto& [a, b, c, d, e, f, g, h, i, j] = value;
+    return std::tie(a, b, c, d, e, f, g, h, i, j);
   } else {
     static_assert(is_one_of<Plain, Condition>);
     auto& [a, b, c, d, e, f, g, h, i, j, k, l] = value;
