@@ -57,7 +57,7 @@ class UsageWriter {
            bars(phrase::by_chip_title, &StatementLine::chip);
     const Page page{
         .style = PageStyle::usage, .title = say(phrase::usage_title), .language = language_};
-    return page.render(out + lines() + refusals() + coverage());
+    return page.render(out + lines() + refusals() + openings() + coverage());
   }
 
  private:
@@ -141,6 +141,23 @@ class UsageWriter {
       out += "</tr>\n";
     }
     return heading_html(say(phrase::refused_title)) + table_html(head, out);
+  }
+
+  [[nodiscard]] std::string openings() const {
+    if (page_.table.openings.empty()) return {};
+    const std::string head =
+        columns_html({phrase::time_column, phrase::opening_end_column, phrase::chip_column,
+                      phrase::user_column, phrase::opening_reason_column},
+                     language_);
+    std::string out;
+    for (const auto& [chip, what] : page_.table.openings) {
+      const std::string until = what.until == UnixMillis{} ? "" : to_rfc3339(what.until);
+      out += "<tr>";
+      for (const std::string& text : {to_rfc3339(what.from), until, chip, what.user, what.reason})
+        out += fmt::format("<td>{}</td>", escape(text));
+      out += "</tr>\n";
+    }
+    return heading_html(say(phrase::openings_title)) + table_html(head, out);
   }
 
   [[nodiscard]] std::string named(const std::string& text) const {

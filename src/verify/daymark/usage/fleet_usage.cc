@@ -118,6 +118,7 @@ Result<Statement> FleetUsage::statement(StatementOptions options) const {
     const Statement& part = usage->statement;
     out.chips.push_back(part.chips.front());
     out.refusals.insert(out.refusals.end(), part.refusals.begin(), part.refusals.end());
+    out.openings.insert(out.openings.end(), part.openings.begin(), part.openings.end());
     DAYMARK_TRY(out.total, ledger::add(out.total, part.total));
     for (const StatementLine& line : part.lines) {
       StatementLine group;

@@ -57,7 +57,8 @@ SignedLabels signed_labels(const ProvenRecords& chip, const JobLabels& labels,
   const std::optional<Month> period = month_named(month);
   SignedLabels out;
   for (const ledger::UsageRecord& record : chip.chip.records) {
-    if (is_refusal(record) || (period && !period->holds(record.start))) continue;
+    const bool is_job = !is_refusal(record) && !is_opening(record);
+    if (!is_job || (period && !period->holds(record.start))) continue;
     const auto label = labels.find(record.job);
     if (label != labels.end() && !out.contains(record.job))
       out[record.job] = is_bound(label->second);

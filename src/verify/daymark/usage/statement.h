@@ -9,6 +9,7 @@
 
 #include "daymark/ledger/sum_tree.h"
 #include "daymark/usage/job_labels.h"
+#include "daymark/usage/opening_record.h"
 #include "daymark/usage/refused_attempt.h"
 
 namespace daymark::usage {
@@ -55,6 +56,12 @@ struct StatementRefusal {
   RefusedAttempt what;  ///< without a device where no label tells it; `when` is then the record's
 };
 
+/// An emergency opening of the gate on a GPU's host.
+struct StatementOpening {
+  std::string chip;
+  RecordedOpening what;
+};
+
 /// How far a chip's kept records account for its ledger.
 struct ChipCoverage {
   std::string name;
@@ -72,7 +79,8 @@ struct Statement {
   ledger::Sums total;                ///< of the lines
   std::vector<ChipCoverage> chips;
   StatementOptions options;
-  std::vector<StatementRefusal> refusals;  ///< of the month that was asked for
+  std::vector<StatementRefusal> refusals;       ///< of the month that was asked for
+  std::vector<StatementOpening> openings = {};  ///< of that month too
 
   /// Whether every line is what the chips signed, and nothing is missing.
   [[nodiscard]] bool is_proven() const;

@@ -44,6 +44,14 @@ ordered_json item_json(const ChipCoverage& chip) {
           {"up_to", chip.up_to ? ordered_json(to_rfc3339(*chip.up_to)) : ordered_json()}};
 }
 
+ordered_json item_json(const StatementOpening& opening) {
+  const RecordedOpening& what = opening.what;
+  ordered_json out{{"chip", opening.chip}, {"time", to_rfc3339(what.from)}};
+  if (what.until == UnixMillis{}) return out;
+  out.update({{"until", to_rfc3339(what.until)}, {"user", what.user}, {"reason", what.reason}});
+  return out;
+}
+
 /// Without a label the chip's signed record tells that there was an attempt, and when.
 ordered_json item_json(const StatementRefusal& refusal) {
   const RefusedAttempt& what = refusal.what;
@@ -152,6 +160,19 @@ std::string refusals_text(const Statement& statement) {
   return out;
 }
 
+std::string openings_text(const Statement& statement) {
+  if (statement.openings.empty()) return {};
+  std::string out = "Emergency openings of the gate:\n";
+  for (const auto& [chip, what] : statement.openings) {
+    out += fmt::format("  {} {}: ", to_rfc3339(what.from), chip);
+    out += what.until == UnixMillis{}
+               ? "no details are available for this opening"
+               : fmt::format("by {} until {}", sanitise(what.user), to_rfc3339(what.until));
+    out += what.reason.empty() ? "\n" : ": " + sanitise(what.reason) + "\n";
+  }
+  return out;
+}
+
 std::string csv_line(const StatementLine& line) {
   return fmt::format("{},{},{},{},{:.4f},{:.4f},{},{},{},{},{}", line.month, csv_cell(line.chip),
                      csv_cell(line.job), line.records, hours_of(line.use),
@@ -166,7 +187,8 @@ std::string to_json(const Statement& statement) {
                          {"lines", items_json(statement.lines)},
                          {"total", sums_json(statement.total)},
                          {"chips", items_json(statement.chips)},
-                         {"refused", items_json(statement.refusals)}};
+                         {"refused", items_json(statement.refusals)},
+                         {"gate_openings", items_json(statement.openings)}};
   return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
 }
 
@@ -174,7 +196,7 @@ std::string to_text(const Statement& statement) {
   std::string out = usage_table(statement);
   for (const ChipCoverage& chip : statement.chips)
     out += words_of(chip);
-  return out + refusals_text(statement);
+  return out + refusals_text(statement) + openings_text(statement);
 }
 
 std::string to_csv(const Statement& statement) {

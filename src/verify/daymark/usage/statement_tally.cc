@@ -48,6 +48,12 @@ void Tally::add_refusal(const std::string& chip, const ledger::UsageRecord& reco
   refusals_.push_back({chip, *std::move(told)});
 }
 
+void Tally::add_opening(const std::string& chip, const ledger::UsageRecord& record) {
+  const auto label = labels_.find(record.job);
+  const auto told = label == labels_.end() ? std::nullopt : opening_of(label->second);
+  openings_.push_back({chip, told.value_or(RecordedOpening{record.start})});
+}
+
 Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRecord> records) {
   // Records of one job follow one another: its line is looked for once.
   StatementLine* line = nullptr;
@@ -62,6 +68,10 @@ Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRe
       add_refusal(chip, record);
       continue;
     }
+    if (is_opening(record)) {
+      add_opening(chip, record);
+      continue;
+    }
     if (line == nullptr || record.job != job) line = &line_of(chip, record.job);
     job = record.job;
     ++line->records;
@@ -74,6 +84,7 @@ Result<Statement> Tally::finish() && {
   Statement out;
   out.options = options_;
   out.refusals = std::move(refusals_);
+  out.openings = std::move(openings_);
   for (auto& [key, line] : lines_) {
     DAYMARK_TRY(out.total, ledger::add(out.total, line.use));
     out.lines.push_back(std::move(line));

@@ -31,12 +31,14 @@ class Tally {
  private:
   [[nodiscard]] StatementLine& line_of(const std::string& chip, const JobId& job);
   void name_job(const JobId& job, StatementLine& line) const;
+  void add_opening(const std::string& chip, const ledger::UsageRecord& record);
   void add_refusal(const std::string& chip, const ledger::UsageRecord& record);
 
   const StatementOptions& options_;
   const JobLabels& labels_;
   std::map<LineKey, StatementLine> lines_;
   std::vector<StatementRefusal> refusals_;
+  std::vector<StatementOpening> openings_;
   Month month_;  ///< of the record added last
 };
 
