@@ -48,7 +48,7 @@ std::string history_text(const std::string& chip, const nlohmann::json& record) 
          order.contains("index") ? order["index"].dump() : "",
          fmt::format("signed by {}; {}", signers_text(order), history_field(order, "proof"))});
   }
-  for (const char* part : {"suspension", "denial"}) {
+  for (const char* part : {"suspension", "denial", "gate_opening"}) {
     const nlohmann::json value = record.value(part, nlohmann::json());
     if (!value.is_null()) table.add_line(fmt::format("{}: {}", part, sanitise(value.dump())));
   }

@@ -89,6 +89,8 @@ void add_details(const ChipDetails& details, nlohmann::ordered_json& out) {
     out["suspension"] = {{"from", to_rfc3339(details.suspension->from)},
                          {"until", to_rfc3339(details.suspension->until)}};
   }
+  if (details.gate_opening)
+    out["gate_opening"] = nlohmann::ordered_json::parse(print_gate_opening(*details.gate_opening));
   out["denial"] = or_null(details.denial);
   out["denial_terms"] = nullptr;
   if (const auto& terms = details.denial_terms) {
@@ -111,6 +113,9 @@ Outcome<NameReport> parse_name_report(std::string_view json) {
     if (!id) return name.invalid("is not a chip ID");
     DAYMARK_TRY(out.names[ChipId{*id}], plain_name_in(name));
   }
+  if (const auto opening = document.root().find("gate_opening")) {
+    DAYMARK_TRY(out.gate_opening, gate_opening_in(*opening));
+  }
   return out;
 }
 
@@ -120,6 +125,12 @@ Outcome<void> ChipDirectory::set_name(const ChipId& chip, const std::string& lab
   if (!stored.empty() && text_of(stored.front().body) == label) return {};
   return records.put_document(
       {DocumentKind::gpu_name, chip, {}, {label.begin(), label.end()}, authority_.clock().now()});
+}
+
+Outcome<void> ChipDirectory::set_gate_opening(const ChipId& chip, const GateOpening& opening) {
+  const std::string text = print_gate_opening(opening);
+  return authority_.records().put_document(
+      {DocumentKind::gate_opening, chip, {}, {text.begin(), text.end()}, authority_.clock().now()});
 }
 
 Outcome<std::optional<SuspensionSpan>> ChipDirectory::suspension(const ChipId& chip) {
@@ -147,6 +158,10 @@ Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
     const std::string_view label = text_of(names.front().body);
     out.host = label.substr(0, label.find('/'));
     out.name = label.substr(label.find('/') + 1);
+  }
+  DAYMARK_TRY(const auto opened, authority_.records().documents(DocumentKind::gate_opening, chip));
+  if (!opened.empty()) {
+    DAYMARK_TRY(out.gate_opening, parse_gate_opening(text_of(opened.front().body)));
   }
   DAYMARK_TRY(out.suspension, suspension(chip));
   DAYMARK_TRY(const auto found, DenialCases(authority_.records(), authority_.orders()).find(chip));

@@ -43,12 +43,14 @@ struct ChipEntry {
   }
 };
 
-/// Sets the fields "host", "name", "suspension", "denial" and "denial_terms" of a JSON object.
+/// Sets the fields "host", "name", "suspension", "denial" and "denial_terms" of a JSON object, and
+/// "gate_opening" if there was one.
 void add_details(const ChipDetails& details, nlohmann::ordered_json& out);
 
 struct NameReport {
   std::string host;
   std::map<ChipId, std::string> names;
+  std::optional<GateOpening> gate_opening = {};
 };
 
 /// Errors: errc::json_malformed, naming the field.
@@ -61,6 +63,8 @@ class ChipDirectory {
 
   /// Does nothing if the GPU already has this name.
   [[nodiscard]] Outcome<void> set_name(const ChipId& chip, const std::string& label);
+
+  [[nodiscard]] Outcome<void> set_gate_opening(const ChipId& chip, const GateOpening& opening);
 
   /// Nothing if the GPU is neither enrolled nor waiting to be enrolled.
   [[nodiscard]] Outcome<std::optional<ChipEntry>> entry(const ChipId& chip);

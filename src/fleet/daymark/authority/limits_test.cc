@@ -299,6 +299,24 @@ TEST_F(LimitsTest, ANameCaseOrRetirementTwiceIsStoredOnce) {
     EXPECT_EQ(Json::parse(ask("POST", "/restorations", operators, chip).body)["removed"], first);
 }
 
+TEST_F(LimitsTest, AGateOpeningIsAProblemUntilItEnds) {
+  const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
+  ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
+  const UnixMillis now = authority.clock().now();
+  const auto report = [&](Millis span) {
+    return R"({"host": "a", "chips": {")" + id + R"(": "gpu0"}, "gate_opening": )" +
+           print_gate_opening({now, now + span, "root", "outage"}) + "}";
+  };
+  EXPECT_EQ(ask("POST", "/names", agent, report(hours(25))).status, 400);
+  post_twice("/names", agent, report(hours(1)));
+  EXPECT_TRUE(ask("GET", "/problems", operators).body.contains("opened on 1 host: a until"));
+  EXPECT_FALSE(ask("GET", "/problems", agent).body.contains("gate_opened"));
+  post_twice("/names", agent, report({}));
+  EXPECT_FALSE(ask("GET", "/problems", operators).body.contains("gate_opened"));
+  EXPECT_EQ(Json::parse(ask("GET", "/chips/" + id, operators).body)["gate_opening"]["reason"],
+            "outage");
+}
+
 TEST_F(LimitsTest, ARefusalTwiceIsStoredOnce) {
   ASSERT_TRUE(fleet.office.renewals->take_one(device.client().request_renewal().value()));
   for (int look = 0; look < 2; ++look)

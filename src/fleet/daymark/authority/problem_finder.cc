@@ -1,9 +1,13 @@
 #include "daymark/authority/problem_finder.h"
 
+#include <map>
+#include <ranges>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "daymark/authority/backup.h"
+#include "daymark/authority/chip_directory.h"
 #include "daymark/base/error_table.h"
 #include "daymark/tlog/errors.h"
 
@@ -67,6 +71,30 @@ void find_silent_peers(const ProblemNotes& notes, std::string_view policy, std::
                  "it and the authority."});
 }
 
+Outcome<void> find_opened_gates(Authority& authority, bool has_details, Problems& out) {
+  DAYMARK_TRY(const auto stored, authority.records().documents_of_all(DocumentKind::gate_opening));
+  std::map<std::string, GateOpening> by_host;
+  for (const Document& document : stored) {
+    DAYMARK_TRY(const GateOpening opening, parse_gate_opening(text_of(document.body)));
+    if (opening.until <= authority.clock().now()) continue;
+    DAYMARK_TRY(const ChipDetails details, ChipDirectory(authority).details(document.chip));
+    by_host.emplace(details.host, opening);
+  }
+  if (by_host.empty()) return {};
+  std::string message = fmt::format("The kernel gate has been opened on {} host{}", by_host.size(),
+                                    by_host.size() == 1 ? "" : "s");
+  constexpr std::size_t named_max = 4;
+  const char* separator = ": ";
+  for (const auto& [host, opening] : by_host | std::views::take(has_details ? named_max : 0)) {
+    message += fmt::format("{}{} until {}", std::exchange(separator, ", "), host,
+                           to_rfc3339(opening.until));
+  }
+  out.push_back({std::string(problem_code::gate_opened), message + ".",
+                 "`daymark chip show GPU` shows who opened it and why. To end the opening, run "
+                 "`daymark gate open --end` on that host."});
+  return {};
+}
+
 }  // namespace
 
 Outcome<ProblemReport> find_problems(Authority& authority, Audience audience) {
@@ -82,6 +110,8 @@ Outcome<ProblemReport> find_problems(Authority& authority, Audience audience) {
   }
   find_silent_peers(notes, charter.log_policy, problem_code::witness_unreachable, out.problems);
   find_silent_peers(notes, charter.mirror_policy, problem_code::mirror_unreachable, out.problems);
+  if (audience != Audience::hosts)
+    DAYMARK_CHECK(find_opened_gates(authority, has_details, out.problems));
   out.peers_checked = notes.peers_checked;
   out.issues_licences = notes.issues_licences;
   out.tracks_backups = !notes.directory.empty() && audience != Audience::hosts;

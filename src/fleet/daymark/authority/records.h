@@ -140,7 +140,8 @@ enum class DocumentKind : int {
   decline = 10,       ///< of no chip; the subject is the declined item's ID and the party's name
   gpu_name = 11,      ///< "host/gpu0", as the GPU's host reported it
   denial = 12,        ///< the case for denying a GPU its licence (denial_cases.h)
-  retirement = 13     ///< of no chip; the subject is the ID of a credential that is to be revoked
+  retirement = 13,    ///< of no chip; the subject is the ID of a credential that is to be revoked
+  gate_opening = 14   ///< the latest emergency opening of the gate on the GPU's host
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

@@ -98,8 +98,10 @@ Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& cal
     }
     known.push_back(chip);
   }
-  for (const ChipId& chip : known)
+  for (const ChipId& chip : known) {
     DAYMARK_CHECK(directory.set_name(chip, report.host + "/" + report.names[chip]));
+    if (report.gate_opening) DAYMARK_CHECK(directory.set_gate_opening(chip, *report.gate_opening));
+  }
   return chips_response({{"stored", known.size()}, {"unknown", unknown}});
 }
 
