@@ -127,10 +127,10 @@ std::string home_text(const health::Facts& facts, std::span<const health::Proble
 /// Shows every GPU of the local installation.
 Outcome<Exit> show_home(const StatusOptions& options, const Session& session) {
   DAYMARK_TRY(const installation::Context home, required_home(session.language()));
-  SystemClock clock;  // The quick checks do not compare times.
+  const std::unique_ptr<Clock> clock = session.clock();
   DAYMARK_TRY(const health::Facts facts,
               health::collect_facts(installation::Directory(home_folder()),
-                                    health::system_probes(clock), health::Depth::quick));
+                                    health::system_probes(*clock), health::Depth::quick));
   const std::vector<health::Problem> problems = health::diagnose(facts);
   // The status is still useful if the catalogue or the saved options cannot be read.
   const Outcome<GpuPeaks> peaks = GpuPeaks::load(installation::Directory(facts.directory));

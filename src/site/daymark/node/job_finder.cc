@@ -1,5 +1,6 @@
 #include "daymark/node/job_finder.h"
 
+#include <algorithm>
 #include <iterator>
 #include <set>
 
@@ -19,7 +20,7 @@ constexpr std::size_t ids_max = 4096;
 }  // namespace
 
 JobId JobFinder::job_on(device::Driver& driver, unsigned chip) {
-  if (const JobNote* const note = notes_.job_on(chip)) return id_of(note->label);
+  if (const JobId scheduled = scheduled_job_on(chip); scheduled != JobId{}) return scheduled;
   Outcome<std::vector<int>> processes = driver.processes(chip);
   return processes ? job_of_holders(chip, *std::move(processes)) : JobId{};
 }
@@ -34,8 +35,27 @@ JobId JobFinder::job_of_holders(unsigned chip, std::vector<int> processes) {
 }
 
 JobId JobFinder::scheduled_job_on(unsigned chip) {
-  const JobNote* const note = notes_.job_on(chip);
-  return note == nullptr ? JobId{} : id_of(note->label);
+  for (const JobNote& note : notes_.all()) {
+    const bool has_index = std::ranges::find(note.gpus, chip) != note.gpus.end();
+    if (has_index && gpus_of(note).empty()) return id_of(note.label);
+  }
+  return {};
+}
+
+JobId JobFinder::scheduled_job_of(const std::string& gpu) {
+  for (const JobNote& note : notes_.all())
+    if (gpus_of(note).contains(gpu)) return id_of(note.label);
+  return {};
+}
+
+const std::set<std::string>& JobFinder::gpus_of(const JobNote& note) {
+  if (note_gpus_.size() == ids_max) note_gpus_.clear();
+  const auto [entry, is_new] = note_gpus_.try_emplace({note.label.name, note.devices});
+  if (!is_new) return entry->second;
+  for (const std::string& device : note.devices)
+    entry->second.insert(gpus_.find(device).gpu);
+  entry->second.erase("");
+  return entry->second;
 }
 
 /// If several jobs share a GPU, their names are joined with "+".

@@ -7,11 +7,13 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "daymark/base/random.h"
 #include "daymark/device/driver.h"
+#include "daymark/node/gpu_map.h"
 #include "daymark/node/job_notes.h"
 #include "daymark/usage/job_labels.h"
 
@@ -40,7 +42,13 @@ class JobFinder {
   [[nodiscard]] JobId job_of_holders(unsigned chip, std::vector<int> processes);
 
   /// Like job_on, but only from the scheduler's records. A simulated GPU has no processes.
+  /// Notes whose devices identify their GPUs are left to scheduled_job_of.
   [[nodiscard]] JobId scheduled_job_on(unsigned chip);
+
+  /// The job whose note has a device of the named GPU, or a zero ID.
+  [[nodiscard]] JobId scheduled_job_of(const std::string& gpu);
+
+  void identify_gpus_with(GpuMap gpus) { gpus_ = std::move(gpus); }
 
  private:
   /// The processes that had a GPU open at the last check, and their job.
@@ -50,12 +58,16 @@ class JobFinder {
   };
 
   [[nodiscard]] std::string job_of(const std::vector<int>& processes) const;
+  [[nodiscard]] const std::set<std::string>& gpus_of(const JobNote& note);
   [[nodiscard]] JobId id_of(usage::JobLabel label);
 
   JobDirectories directories_;
   JobNotes notes_;
   usage::JobLabelFile labels_;
   Random& random_;
+  GpuMap gpus_;
+  /// The GPUs of each note, by its job's name and devices.
+  std::map<std::pair<std::string, std::vector<std::string>>, std::set<std::string>> note_gpus_;
   std::map<unsigned, Holders> holders_;
   std::map<std::string, JobId> ids_;  ///< Keyed by job name.
 };

@@ -79,5 +79,17 @@ TEST_F(JobFinderTest, KeepsOneIdForAJob) {
   EXPECT_EQ(usage::read_job_labels(labels)->size(), 1U);
 }
 
+TEST_F(JobFinderTest, ANotesDevicesOverrideItsIndices) {
+  installation::GovernedChip gpu;
+  gpu.name = "gpu5";
+  gpu.uuid = "GPU-5";
+  finder.identify_gpus_with({{gpu}, nullptr, {}});
+  std::ofstream(directory.path() + "/slurm-1")
+      << "SLURM_JOB_ID=1\nSLURM_JOB_GPUS=3\nDAYMARK_DEVICES=GPU-5\n";
+  EXPECT_EQ(found(3), "");
+  EXPECT_NE(finder.scheduled_job_of("gpu5"), JobId{});
+  EXPECT_EQ(finder.scheduled_job_of("gpu3"), JobId{});
+}
+
 }  // namespace
 }  // namespace daymark::node

@@ -4,6 +4,7 @@
 #include <array>
 #include <regex>
 
+#include "daymark/node/job_notes.h"
 #include "daymark/os/cgroup.h"
 #include "daymark/os/proc_fs.h"
 
@@ -19,9 +20,11 @@ struct GroupName {
   std::regex pattern;  ///< The first capture group is the job's ID.
 };
 
-const std::array<GroupName, 3>& group_names() {
-  static const std::array<GroupName, 3> out{{
+const std::array<GroupName, 4>& group_names() {
+  static const std::array<GroupName, 4> out{{
       {"slurm:", std::regex("/[^/\n]*slurm[^\n]*/job_([0-9]{1,10})(?![0-9])")},
+      // Slurm 26.05 uses the job's SLUID, which is in Crockford's base 32.
+      {"slurm:", std::regex("slurmstepd[^/\n]*/(s[0-9A-Z]{13})(?![^/\n])")},
       // With the systemd cgroup driver, the dashes in the UID become underscores.
       {"pod:", std::regex("kubepods[^\n]*pod([0-9a-f]{8}[0-9a-f_-]{24,28})")},
       {"container:", std::regex("(?:^|[^0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])")},
@@ -56,7 +59,8 @@ std::string job_of_process_groups(std::string_view groups, std::string root) {
   const std::string path = os::parse_cgroup_path(groups).substr(0, groups_max);
   if (job.empty() || path.empty()) return job;
   if (root.empty()) root = os::cgroup_mount();
-  if (root.empty()) return job;
+  const std::string name = JobNotes(notes_directory()).numbered_name(job);
+  if (root.empty()) return name;
   std::optional<unsigned> user;
   for (std::size_t end = path.find('/', 1); !user && end != std::string::npos;
        end = path.find('/', end + 1)) {
@@ -64,7 +68,7 @@ std::string job_of_process_groups(std::string_view groups, std::string root) {
     if (job_in_groups("0::" + above) == job) break;
     user = os::cgroup_delegate(root + above);
   }
-  return user_job_name(job, user);
+  return user_job_name(name, user);
 }
 
 }  // namespace daymark::node

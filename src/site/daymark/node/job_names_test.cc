@@ -1,10 +1,12 @@
 #include "daymark/node/job_names.h"
 
 #include <filesystem>
+#include <fstream>
 
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include "daymark/node/job_notes.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::node {
@@ -53,6 +55,19 @@ TEST(JobNames, AreMissingElsewhere) {
   EXPECT_EQ(job_in_groups("0::/user.slice/job_12\n"), "") << "no group of Slurm";
   EXPECT_EQ(job_in_groups("0::/docker/" + std::string(63, 'a')), "");
   EXPECT_EQ(job_in_groups(std::string(100'000, '/') + "slurm/job_1"), "");
+}
+
+TEST(JobNames, ASluidIsReplacedByTheJobsNumber) {
+  const std::string name =
+      job_in_groups("0::/system.slice/slurmstepd.scope/sEKNKTV3WPV500/step_0/user/task_0\n");
+  EXPECT_EQ(name, "slurm:sEKNKTV3WPV500");
+  EXPECT_EQ(job_in_groups("0::/system.slice/slurmstepd.scope/system\n"), "");
+  const tlog::testing::TemporaryFolder directory;
+  JobNotes notes(directory.path());
+  EXPECT_EQ(notes.numbered_name(name), name);
+  std::ofstream(directory.path() + "/slurm-7")
+      << "SLURM_JOB_ID=7\nSLURM_JOB_SLUID=sEKNKTV3WPV500\n";
+  EXPECT_EQ(notes.numbered_name(name), "slurm:7");
 }
 
 }  // namespace

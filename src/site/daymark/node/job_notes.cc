@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
+#include <cstdlib>
 #include <map>
 #include <optional>
 #include <sstream>
@@ -72,10 +73,19 @@ std::optional<JobNote> read_note(const std::string& path) {
   if (!add_gpu_list(gpus, out.gpus)) out.invalid_gpus = gpus;
   const std::string& chips = values["DAYMARK_CHIPS"];
   std::from_chars(chips.data(), chips.data() + chips.size(), out.chips);
+  std::istringstream devices(values["DAYMARK_DEVICES"]);
+  for (std::string device; std::getline(devices, device, ',');)
+    if (!device.empty()) out.devices.push_back(device);
+  out.sluid = values["SLURM_JOB_SLUID"];
   return out;
 }
 
 }  // namespace
+
+std::string notes_directory() {
+  const char* const chosen = std::getenv("DAYMARK_JOBS");  // NOLINT(concurrency-mt-unsafe)
+  return chosen == nullptr || *chosen == '\0' ? default_notes_folder : chosen;
+}
 
 std::vector<unsigned> parse_gpu_list(std::string_view text) {
   std::vector<unsigned> out;
@@ -116,6 +126,18 @@ const JobNote* JobNotes::job_named(std::string_view name) {
   const auto found =
       std::ranges::find_if(notes_, [&](const JobNote& note) { return note.label.name == name; });
   return found == notes_.end() ? nullptr : &*found;
+}
+
+std::string JobNotes::numbered_name(const std::string& name) {
+  if (!name.starts_with("slurm:s")) return name;
+  const auto found = std::ranges::find_if(
+      all(), [&](const JobNote& note) { return "slurm:" + note.sluid == name; });
+  return found == notes_.end() ? name : found->label.name;
+}
+
+const std::vector<JobNote>& JobNotes::all() {
+  refresh();
+  return notes_;
 }
 
 }  // namespace daymark::node

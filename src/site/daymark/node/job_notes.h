@@ -13,6 +13,9 @@ namespace daymark::node {
 
 inline constexpr const char* default_notes_folder = "/run/daymark/jobs";
 
+/// $DAYMARK_JOBS, or else default_notes_folder.
+[[nodiscard]] std::string notes_directory();
+
 struct JobNote {
   usage::JobLabel label;  ///< The salt is not set.
   std::vector<unsigned> gpus;
@@ -20,6 +23,9 @@ struct JobNote {
   std::uint32_t chips = 0;
   /// The value of SLURM_JOB_GPUS if it has a malformed item, and otherwise empty.
   std::string invalid_gpus = {};
+  /// The device files, UUIDs or PCI addresses of the job's GPUs on this machine (DAYMARK_DEVICES).
+  std::vector<std::string> devices = {};
+  std::string sluid = {};  ///< The ID after which Slurm 26.05 and later name the job's cgroup.
 };
 
 /// Parses a Slurm GPU list such as "0,2" or "0-3,7". Malformed items are skipped.
@@ -36,6 +42,12 @@ class JobNotes {
   /// The job with this name, such as "slurm:1234", or null. The pointer is valid until the next
   /// call.
   [[nodiscard]] const JobNote* job_named(std::string_view name);
+
+  /// Returns "slurm:1234" for a job that is named by its SLUID and has a note, or else `name`.
+  [[nodiscard]] std::string numbered_name(const std::string& name);
+
+  /// The pointers into the result are valid until the next call.
+  [[nodiscard]] const std::vector<JobNote>& all();
 
  private:
   void refresh();

@@ -16,9 +16,10 @@ constexpr Millis first_sample_deadline = seconds(3);
 
 /// Shares `finder` between the meter's threads, and calls the driver without holding the lock. The
 /// scheduler numbers dies and partitions, of which each card has `devices`.
-agent::JobSource shared_job_source(std::shared_ptr<JobFinder> finder, unsigned devices) {
-  return [finder = std::move(finder), devices, mutex = std::make_shared<std::mutex>()](
-             device::Driver& driver, unsigned card) {
+agent::JobSource shared_job_source(std::shared_ptr<JobFinder> finder,
+                                   std::shared_ptr<std::mutex> mutex, unsigned devices) {
+  return [finder = std::move(finder), mutex = std::move(mutex), devices](device::Driver& driver,
+                                                                         unsigned card) {
     std::unique_lock lock(*mutex);
     for (unsigned part = 0; part < devices; ++part) {
       const JobId scheduled = finder->scheduled_job_on((card * devices) + part);
@@ -41,6 +42,7 @@ Outcome<void> Metering::open(const NodePeers& peers) {
               usage::JobLabelFile::open(installation::Directory(options_.folder).labels()));
   finder_ =
       std::make_shared<JobFinder>(JobDirectories{options_.notes}, std::move(labels), *peers.random);
+  finder_->identify_gpus_with(GpuMap::of(installation::Directory(options_.folder), options_.chips));
   agent::LiveMeterOptions live = live_options();
   if (live.chips.empty()) return {};
   DAYMARK_TRY(agent::LiveMeter meter, agent::LiveMeter::create(std::move(live), *peers.clock));
@@ -69,8 +71,13 @@ agent::LiveMeterOptions Metering::live_options() const {
   out.sources = options_.driver_sources;
   out.check_not_released = options_.check_not_released;
   out.period = options_.sample_period;
-  out.job = shared_job_source(finder_, devices);
-  out.gated_job = [directories](std::size_t chip) { return claimed_job(directories[chip]); };
+  const auto mutex = std::make_shared<std::mutex>();
+  out.job = shared_job_source(finder_, mutex, devices);
+  out.gated_job = [directories, names, finder = finder_, mutex](std::size_t chip) {
+    if (const JobId claimed = claimed_job(directories[chip]); claimed != JobId{}) return claimed;
+    const std::lock_guard guard(*mutex);
+    return finder->scheduled_job_of(names[chip]);
+  };
   out.on_change = [names, tell = on_change_](std::size_t chip, const Outcome<void>& changed) {
     agent::log_metering_state(names[chip], changed);
     tell();

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "daymark/base/file.h"
+#include "daymark/usage/opening_record.h"
 #include "daymark/usage/refused_attempt.h"
 
 namespace daymark::node {
@@ -40,25 +41,38 @@ class DenialMeter {
       : meter_(std::move(meter)), spool_(std::move(spool)) {}
 
   Outcome<std::vector<UsageRequest>> read(const governor::Status& status) {
-    take_labels();
+    take_labels(spool_.left);
     DAYMARK_TRY(std::vector<UsageRequest> out, meter_(status));
-    if (waiting_.empty() || out.empty()) return out;
+    if (out.empty()) return out;
+    // An opening stays on disk until there is a reading, so that it survives a restart.
+    take_openings();
     std::vector<UsageRequest> refusals = take_refusals(out.front());
-    begin_later(out.front(), Millis{usage::refusal_span.value * std::ssize(refusals)}, spool_.peak);
+    if (refusals.empty()) return out;
+    begin_later(out.front(), refusals.back().end - out.front().start, spool_.peak);
     std::ranges::move(out, std::back_inserter(refusals));
     return refusals;
   }
 
  private:
   /// If the file can't be read or its labels can't be stored, it is left for the next attempt.
-  void take_labels() {
+  void take_labels(const std::string& file) {
     std::error_code none;
-    if (!std::filesystem::exists(spool_.left, none)) return;
-    const Outcome<usage::JobLabels> left = usage::read_job_labels(spool_.left);
+    if (!std::filesystem::exists(file, none)) return;
+    const Outcome<usage::JobLabels> left = usage::read_job_labels(file);
     if (!left || !keep(*left)) return;
-    std::filesystem::remove(spool_.left, none);
-    for (const auto& [id, label] : *left)
-      if (usage::refusal_of(label)) waiting_.push_back(id);
+    std::filesystem::remove(file, none);
+    for (const auto& [id, label] : *left) {
+      if (usage::refusal_of(label)) waiting_.emplace_back(id, usage::refusal_span);
+      if (usage::opening_of(label)) waiting_.emplace_front(id, usage::opening_span);
+    }
+  }
+
+  void take_openings() {
+    std::error_code failed;
+    for (std::filesystem::directory_iterator at(spool_.openings, failed), end; !failed && at != end;
+         at.increment(failed)) {
+      if (at->path().extension() == ".labels") take_labels(at->path());
+    }
   }
 
   bool keep(const usage::JobLabels& labels) {
@@ -73,15 +87,16 @@ class DenialMeter {
 
   /// Returns as many queued denials as fit at the start of the reading.
   std::vector<UsageRequest> take_refusals(const UsageRequest& reading) {
-    const std::int64_t room = std::clamp<std::int64_t>(span_of(reading) - 1, 0, refusals_a_reading);
-    const std::int64_t count = std::min<std::int64_t>(room, std::ssize(waiting_));
-    std::vector<UsageRequest> out(static_cast<std::size_t>(count));
+    std::vector<UsageRequest> out;
     UnixMillis at = reading.start;
-    for (UsageRequest& one : out) {
+    while (!waiting_.empty() && std::ssize(out) < refusals_a_reading) {
+      const auto [job, span] = waiting_.front();
+      if (at + span >= reading.end) break;
+      UsageRequest& one = out.emplace_back();
       one.start = at;
-      at = one.end = at + usage::refusal_span;
+      at = one.end = at + span;
       one.level = reading.level;
-      one.job = waiting_.front();
+      one.job = job;
       waiting_.pop_front();
     }
     return out;
@@ -90,7 +105,7 @@ class DenialMeter {
   agent::MeterReading meter_;
   DenialSpool spool_;
   std::optional<usage::JobLabelFile> kept_;
-  std::deque<JobId> waiting_;
+  std::deque<std::pair<JobId, Millis>> waiting_;  ///< With the lengths of their records.
 };
 
 }  // namespace

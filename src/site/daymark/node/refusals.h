@@ -23,11 +23,13 @@ struct DenialSpool {
   std::string left;    ///< The spool file that leave_labels writes.
   std::string labels;  ///< The installation's label file, to which the labels are appended.
   ledger::Peak peak;   ///< The GPU's peak performance.
+  /// A directory of further spool files, one for each emergency opening of the gate. May be empty.
+  std::string openings = {};
 };
 
-/// Wraps a meter so that it also returns an empty usage record for each denied attempt. A ledger
-/// does not accept overlapping records, so the meter's own reading starts one millisecond later for
-/// each attempt. Attempts are queued while the meter has no reading. Errors: those of the meter.
+/// Wraps a meter so that it also returns an empty usage record for each denied attempt and each
+/// opening. A ledger does not accept overlapping records, so the meter's own reading starts after
+/// these. They are queued while the meter has no reading. Errors: those of the meter.
 [[nodiscard]] agent::MeterReading with_refusals(agent::MeterReading meter, DenialSpool spool);
 
 // Names from version 0.2.

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/tlog/log_testing.h"
+#include "daymark/usage/opening_record.h"
 #include "daymark/usage/refused_attempt.h"
 
 namespace daymark::node {
@@ -57,7 +58,7 @@ class RefusalsTest : public ::testing::Test {
       [this](const governor::Status& /*status*/) {
         return Outcome<std::vector<governor::UsageRequest>>(std::exchange(said, {}));
       },
-      {left, labels, refusal_peak});
+      {left, labels, refusal_peak, directory.path() + "/openings"});
 };
 
 TEST_F(RefusalsTest, BecomeRecordsBeforeTheMetersReading) {
@@ -103,6 +104,21 @@ TEST_F(RefusalsTest, AFileThatWasNotTakenIsNotWrittenOver) {
   EXPECT_FALSE(leave_labels(directory.path() + "/none/refused.labels", {refused_by("a")}));
   (void)read();
   EXPECT_TRUE(leave_labels(left, {refused_by("b")}).value());
+}
+
+TEST_F(RefusalsTest, AnOpeningStaysOnDiskUntilItIsRecorded) {
+  const usage::JobLabel label = usage::opening_label({{1000}, {2000}, "root", "a b"}, {1});
+  const std::string file = directory.path() + "/openings/1.labels";
+  std::filesystem::create_directory(directory.path() + "/openings");
+  ASSERT_TRUE(leave_labels(file, {label}).value());
+  EXPECT_TRUE(read().empty());
+  EXPECT_TRUE(std::filesystem::exists(file));
+  said = {a_minute(1)};
+  const std::vector<governor::UsageRequest> readings = read();
+  ASSERT_EQ(readings.size(), 2U);
+  expect_counted(readings);
+  EXPECT_EQ(readings[0].end - readings[0].start, usage::opening_span);
+  EXPECT_EQ(usage::opening_of(usage::read_job_labels(labels)->at(readings[0].job))->reason, "a b");
 }
 
 }  // namespace

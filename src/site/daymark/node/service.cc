@@ -20,6 +20,7 @@
 #include "daymark/node/job_claims.h"
 #include "daymark/node/metering_internal.h"
 #include "daymark/node/metrics.h"
+#include "daymark/node/opening_report.h"
 #include "daymark/node/refusals.h"
 #include "daymark/node/service_setup.h"
 
@@ -114,6 +115,7 @@ struct Service::Core {
   std::string host = host_name();
   std::optional<net::FrameServer> socket;
   std::optional<net::HttpServer> http;
+  std::optional<authority::GateOpening> seen_opening;  ///< Used by the socket's thread.
   std::string agents_page;  ///< The agents' metrics from the latest round.
 };
 
@@ -134,8 +136,9 @@ Outcome<void> Service::Core::open_chips() {
     DAYMARK_TRY(agent::MeterReading meter, metering.reading(i, *peers.clock));
     meter = with_gated_jobs(std::move(meter), directory.chip(options.chips[i].name),
                             options.chips[i].is_simulated());
-    how.meter = with_refusals(std::move(meter), {directory.refusals(options.chips[i].name),
-                                                 directory.labels(), metering.peak(i)});
+    how.meter = with_refusals(std::move(meter),
+                              {directory.refusals(options.chips[i].name), directory.labels(),
+                               metering.peak(i), directory.openings(options.chips[i].name)});
     DAYMARK_TRY(auto chip, NodeChip::open(directory, options.chips[i], std::move(how), peers));
     chips.push_back(std::move(chip));
   }
@@ -149,6 +152,8 @@ Outcome<void> Service::Core::listen() {
   how.on_idle = [this] {
     for (const std::unique_ptr<NodeChip>& chip : chips)
       chip->advance();
+    const auto opening = read_gate_opening(installation::Directory(options.folder));
+    if (std::exchange(seen_opening, opening) != opening) start_round();
   };
   DAYMARK_TRY(socket, net::FrameServer::listen(
                           std::move(how), [this](ByteView received) { return answer(received); }));
@@ -220,10 +225,13 @@ void Service::Core::write_agents_page() {
 
 void Service::Core::run_agents(const std::stop_token& stop) {
   PollBackoff backoff(options.poll);
+  OpeningReporter openings{installation::Directory(options.folder)};
   while (!stop.stop_requested()) {
     for (const std::unique_ptr<NodeChip>& chip : chips)
       if (!stop.stop_requested()) chip->run_round(stop);
     write_agents_page();
+    // The agents already log an unreachable authority, and the next round tries again.
+    if (!stop.stop_requested()) (void)openings.report(*peers.authority);
     const std::chrono::milliseconds rest(backoff.pause_after(chips).value);
     std::unique_lock lock(mutex);
     changed.wait_for(lock, stop, rest, [this] { return std::exchange(is_round_due, false); });

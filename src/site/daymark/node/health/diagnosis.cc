@@ -20,6 +20,7 @@ using governor::Standing;
 
 Check check_of_code(std::string_view code) {
   namespace known = authority::problem_code;
+  if (code == known::gate_opened) return Check::gate;
   if (code == known::log_behind) return Check::log;
   if (code == known::witness_unreachable) return Check::witnesses;
   if (code == known::mirror_unreachable) return Check::mirrors;
@@ -51,6 +52,7 @@ class Diagnosis {
     check_keys();
     check_authority();
     check_peers();
+    check_gate();
     check_report();
     check_agents();
     check_attestations_and_licences();
@@ -173,6 +175,14 @@ class Diagnosis {
       add(peer.check, peer.name, text,
           peer.is_local ? phrase::fix_restart.format_all(directory_.logs()) : phrase::fix_peer);
     }
+  }
+
+  void check_gate() {
+    const std::optional<authority::GateOpening>& opening = facts_.gate_opening;
+    if (!opening || opening->until <= facts_.now) return;
+    add(Check::gate, facts_.host,
+        phrase::gate_opened.format_all(opening->user, to_rfc3339(opening->until), opening->reason),
+        phrase::fix_gate_opened);
   }
 
   void check_report() {

@@ -21,6 +21,7 @@
 #include "daymark/node/installation/logs.h"
 #include "daymark/node/installation/missed_gpus.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/opening_report.h"
 
 namespace daymark::health {
 
@@ -219,6 +220,7 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
   out.free_bytes = probes.free_bytes(directory.root());
   if (depth == Depth::full && out.settings) inspect_machine(out, up_arguments, probes);
   inspect_charter(out, probes);
+  out.gate_opening = node::read_gate_opening(directory);
   out.now = probes.clock->now();
   return out;
 }

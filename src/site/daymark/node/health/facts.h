@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "daymark/agent/agent.h"
+#include "daymark/authority/gate_opening.h"
 #include "daymark/authority/problems.h"
 #include "daymark/node/health/probes.h"
 #include "daymark/node/health/problem.h"
@@ -82,6 +83,7 @@ struct Facts {
   UnixMillis signed_time;  ///< The latest time that a GPU knows to have passed, or 0.
   AuthorityFacts authority;
   std::vector<PeerFault> peers;
+  std::optional<authority::GateOpening> gate_opening;  ///< The latest, which may be over.
 
   [[nodiscard]] bool is_first_machine() const { return settings && !settings->joined; }
 };

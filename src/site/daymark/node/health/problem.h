@@ -27,12 +27,14 @@ enum class Check : unsigned char {
   gpus,
   agent,
   backup,
+  gate,
 };
 
 /// These names appear in JSON output and in metrics, so they must not change.
-inline constexpr std::array<std::string_view, 16> check_names{
-    "service", "disk",      "ports",   "keys",    "clock",    "driver", "authority", "credential",
-    "log",     "witnesses", "mirrors", "beacons", "licences", "gpus",   "agent",     "backup"};
+inline constexpr std::array<std::string_view, 17> check_names{
+    "service",   "disk",       "ports", "keys",      "clock",   "driver",
+    "authority", "credential", "log",   "witnesses", "mirrors", "beacons",
+    "licences",  "gpus",       "agent", "backup",    "gate"};
 
 [[nodiscard]] constexpr std::string_view name_of(Check check) {
   return check_names.at(static_cast<std::size_t>(check));

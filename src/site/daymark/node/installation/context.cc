@@ -103,7 +103,7 @@ std::string host_name() {
 }
 
 Outcome<bool> report_names(const authority::AuthorityClient& server,
-                           std::span<const ContextChip> chips) {
+                           std::span<const ContextChip> chips, std::string_view gate_opening) {
   constexpr std::size_t chips_per_request = 128;  // They fit the limit on a request's size.
   bool is_complete = true;
   Json names = Json::object();
@@ -112,7 +112,9 @@ Outcome<bool> report_names(const authority::AuthorityClient& server,
     is_complete = is_complete && !chip.id.empty();
     if (!chip.id.empty()) names[chip.id] = chip.name;
     if (names.size() < chips_per_request && &chip != &chips.back()) continue;
-    const std::string request = Json{{"host", host_name()}, {"chips", names}}.dump();
+    Json report{{"host", host_name()}, {"chips", names}};
+    if (!gate_opening.empty()) report["gate_opening"] = Json::parse(gate_opening, nullptr, false);
+    const std::string request = report.dump();
     // The caller also supervises the services, so it must not wait long.
     const Outcome<std::string> body =
         server.post("/names", bytes_of(request), "application/json",

@@ -49,7 +49,9 @@ struct Context {
 /// Tells the authority this machine's name and the names of its GPUs. `server` must have the
 /// agent's credential. Returns false if the authority does not know one of the GPUs yet, so that
 /// the call must be repeated. Errors: those of the client.
+/// `gate_opening` is empty, or a result of authority::print_gate_opening to report with the names.
 [[nodiscard]] Outcome<bool> report_names(const authority::AuthorityClient& server,
-                                         std::span<const ContextChip> chips);
+                                         std::span<const ContextChip> chips,
+                                         std::string_view gate_opening = {});
 
 }  // namespace daymark::installation

@@ -76,6 +76,14 @@ class Directory {
     return chip(chip_name) + "/refused.labels";
   }
 
+  /// The spool directory for emergency openings of the gate that are not in the ledger yet.
+  [[nodiscard]] std::string openings(std::string_view chip_name) const {
+    return chip(chip_name) + "/openings";
+  }
+
+  /// The latest emergency opening of the gate.
+  [[nodiscard]] std::string gate_opening() const { return root_ + "/gate-opening.json"; }
+
   /// Maps the job IDs in usage records to job names.
   [[nodiscard]] std::string labels() const { return root_ + "/usage.labels"; }
 

@@ -30,6 +30,11 @@ void complete_entry(GovernedChip& chip, const device::Identity& card) {
   if (card.vendor == "exporter" && !chip.model.empty()) return;
   take(chip.model, card.model);
   chip.devices = std::max(1U, static_cast<unsigned>(card.parts.size()));
+  chip.aliases = card.device_files;
+  for (const device::Part& part : card.parts) {
+    for (const std::string& alias : {part.uuid, device::canonical_pci_address(part.pci)})
+      if (!alias.empty() && alias != chip.uuid && alias != chip.pci) chip.aliases.push_back(alias);
+  }
 }
 
 /// GPUs on the same board share its serial number, and are enrolled under their UUIDs.

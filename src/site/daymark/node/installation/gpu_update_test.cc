@@ -322,9 +322,10 @@ TEST_F(GpuUpdate, EnrolledDiesBecomeOneCardAndExtraEntriesRetire) {
                               {{"102", "a0", ""}, {"102", "a1", ""}}}};
   ASSERT_TRUE(open());
   const Settings saved = read_settings(directory).value();
-  EXPECT_EQ(saved.chips, (std::vector<GovernedChip>{
-                             {"gpu0", "Ascend 910C", "a0", "", 0, "a0", "", "", "", 2},
-                             {"gpu1", "Ascend 910C", "a1", "", 0, "a0", "", "", "gpu0", 2}}));
+  EXPECT_EQ(saved.chips,
+            (std::vector<GovernedChip>{
+                {"gpu0", "Ascend 910C", "a0", "", 0, "a0", "", "", "", 2, {"a1"}},
+                {"gpu1", "Ascend 910C", "a1", "", 0, "a0", "", "", "gpu0", 2, {"a1"}}}));
   Context context;
   context.chips = {{"gpu0", "", ""}, {"gpu1", "", ""}};
   EXPECT_EQ(devices_of_entry(saved, context, "gpu0"), 1U);

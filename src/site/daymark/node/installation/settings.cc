@@ -40,6 +40,9 @@ Outcome<GovernedChip> governed_chip_in(const JsonNode& object) {
   if (const auto devices = object.find("devices")) {
     DAYMARK_TRY(out.devices, devices->number(1U, 1024U));
   }
+  if (const auto aliases = object.find("aliases")) {
+    DAYMARK_TRY(out.aliases, aliases->texts());
+  }
   return out;
 }
 
@@ -63,6 +66,7 @@ Json governed_chips_json(const std::vector<GovernedChip>& chips) {
     for (const auto& [name, member] : optional_chip_fields)
       if (!(chip.*member).empty()) object[name] = chip.*member;
     if (chip.devices != 1) object["devices"] = chip.devices;
+    if (!chip.aliases.empty()) object["aliases"] = chip.aliases;
     out.push_back(std::move(object));
   }
   return out;

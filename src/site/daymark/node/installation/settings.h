@@ -30,6 +30,9 @@ struct GovernedChip {
   /// earlier release enrolled the dies or partitions of a card separately.
   std::string part_of = {};  // NOLINT(readability-redundant-member-init)
   unsigned devices = 1;      ///< The number of the card's dies or partitions.
+  /// The card's device files, if only its driver knows them, and the UUIDs and PCI addresses of its
+  /// other dies or partitions.
+  std::vector<std::string> aliases = {};
 
   friend bool operator==(const GovernedChip&, const GovernedChip&) = default;
 

@@ -1,0 +1,30 @@
+// Tells the authority about the latest emergency opening of this host's kernel gate.
+#pragma once
+
+#include <optional>
+
+#include "daymark/authority/client.h"
+#include "daymark/authority/gate_opening.h"
+#include "daymark/node/installation/directory.h"
+
+namespace daymark::node {
+
+/// The latest opening, which may be over. A file that cannot be read counts as none.
+[[nodiscard]] std::optional<authority::GateOpening> read_gate_opening(
+    const installation::Directory& directory);
+
+/// Not thread-safe.
+class OpeningReporter {
+ public:
+  explicit OpeningReporter(installation::Directory directory) : directory_(std::move(directory)) {}
+
+  /// Reports the opening unless the authority has acknowledged it since this object was created.
+  /// Errors: those of installation::read_context and installation::report_names.
+  [[nodiscard]] Outcome<void> report(const authority::AuthorityClient& server);
+
+ private:
+  installation::Directory directory_;
+  std::optional<authority::GateOpening> reported_;
+};
+
+}  // namespace daymark::node
