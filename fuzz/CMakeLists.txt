@@ -126,6 +126,9 @@ daymark_fuzzer(library_list gate)
 daymark_fuzzer(serving_answers audit_serving)
 daymark_fuzzer(oci_config gate_oci)
 daymark_fuzzer(admission_review gate_kubernetes)
+# This parser is compiled on its own, because its module depends on most of the others.
+daymark_fuzzer(pod_resources gate_oci)
+target_sources(fuzzers PRIVATE ${PROJECT_SOURCE_DIR}/src/site/daymark/gate/permits/pod_resources.cc)
 daymark_fuzzer(lanes lanes)
 daymark_fuzzer(bundle bundle)
 

@@ -102,6 +102,10 @@ void add_gate_holders(CLI::App& family, Session& session) {
   add_omitted(family, session, {"holders"});
 }
 
+void add_gate_open(CLI::App& family, Session& session) {
+  add_omitted(family, session, {"open"});
+}
+
 void add_gate_webhook(CLI::App& family, Session& session) {
   add_omitted(family, session, {"webhook", "kueue"});
 }

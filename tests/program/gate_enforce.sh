@@ -83,6 +83,19 @@ note 7 0
 mkdir "$(job 7)"
 permitted() { shown "[.jobs[] | select(.state == \"permitted\") | .job] | index(\"slurm:$1\") != null"; }
 check "a job has its permit before" until_true permitted 7
+
+# The dry run sees the licence that is still in its notice period, and processes outside jobs.
+note 6 1 3
+mkdir "$(job 6)"
+# shellcheck disable=SC2016 # the inner shell's own
+bash -c 'echo $$ >"$0/cgroup.procs"; exec sleep 1000 3<"$1"' "$G/session.scope" $device &
+holder=$!
+until_true test -e /proc/$holder/fd/3
+json 1 "[.workloads[] | select(.verdict != \"unguarded\") | [.verdict, (.workload | sub(\".*/\"; \"\")), .reason.name, .processes[].process]] ==
+  [[\"frozen\", \"slurm:6\", \"gov_cluster\"], [\"refused\", \"session.scope\", null, $holder], [\"permitted\", \"slurm:7\", null]]" \
+  "${gate[@]}" --dry-run --slice "$G" --devices 10:229
+kill $holder
+rmdir "$(job 6)"
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" '[.chips[].state] | unique == [$state]' >/dev/null; }
 step() { echo $(($(cat "$work/clock") + $1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 step $((36 * 60))
@@ -92,11 +105,19 @@ check "they limit" until_true all_are licensed
 check "it is closed" until_true shown '.gate == "closed"'
 check "the job opens its accelerator" until_true opens "$(job 7)"
 check "others are refused" refuses "$G/session.scope"
+wait_for_gate() { python3 -c 'import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.recv(1)' "$DAYMARK_JOBS/gate.sock"; }
 note 8 1
 mkdir "$(job 8)"
-# bench_permits measures how soon.
-check "a new job has its permit without asking for it" until_true permitted 8
-check "and opens its accelerator at the first attempt" opens "$(job 8)"
+check "the scheduler can wait for the gate" wait_for_gate
+check "and the new job opens its accelerator at the first attempt" opens "$(job 8)"
+note 5 1 && echo SLURM_JOB_SLUID=sEKNKTV3WPV500 >>"$DAYMARK_JOBS/slurm-5"
+mkdir "$G/slurmstepd.scope/sEKNKTV3WPV500"
+check "a job of Slurm 26.05 is found by its SLUID" until_true permitted 5
+rmdir "$G/slurmstepd.scope/sEKNKTV3WPV500"
+note 4 ""
+mkdir "$(job 4)" "$(job 3)" && wait_for_gate
+check "a job without GPUs is refused" refuses "$(job 4)"
+check "and so is one that the prolog has not recorded" refuses "$(job 3)"
 inside() { # NUMBER COMMAND… : in a job's control group, as root
   # shellcheck disable=SC2016 # the inner shell's own
   bash -c 'echo $$ >"$0/cgroup.procs"; exec "$@"' "$(job "$1")" "${@:2}"
@@ -132,9 +153,32 @@ check "without a governor its permit ends, and it is halted" until_true frozen
 check "after it was asked to save" test -e "$work/saved"
 check "which ended nobody that does not listen" kill -0 $deaf
 check "and others are refused still" refuses "$G/session.scope"
-daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
+check "a job without GPUs is not frozen" grep -q "frozen 0" "$(job 4)/cgroup.events"
+
+# Root opens the gate in an emergency, while no other part of Daymark is running.
 thawed() { grep -q "frozen 0" "$(job 7)/cgroup.events"; }
-check "it goes on with its next permit" until_true thawed
+json 2 .error gate open --slice "$G"
+json 2 '.error.text | test("24h")' gate open --for 2d --slice "$G"
+json 0 .recorded gate open --for 2s --slice "$G"
+check "a frozen job continues" until_true thawed
+check "the kernel ends the opening" until_true refuses "$G/session.scope"
+check "and the job is frozen again" until_true frozen
+json 0 .recorded gate open --for 1h --reason "no <governor>" --slice "$G"
+check "everyone can open the device" opens "$G/session.scope"
+daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
+shows() { daymark --clock-file "$work/clock" "${@:2}" --json | tee /dev/stderr | jq -e "$1" || [ "${PIPESTATUS[2]}" = 0 ]; }
+eventually "the status and the authority show it" shows '[.problems[] | select(.check == "gate")] | length == 2' status
+eventually "the authority keeps the reason" shows 'tostring | contains("no <governor>")' chip show gpu1
+in_ledgers() {
+  step 1
+  shows '.proven and ([.gate_openings[] | select(.reason == "no <governor>") | .chip] | sort == ["gpu0", "gpu1"])' usage report
+}
+eventually "each GPU's ledger has it" in_ledgers
+json 0 .ended gate open --end --slice "$G"
+check "the gate is closed again" refuses "$G/session.scope"
+eventually "and nothing is reported any more" shows '[.problems[] | select(.check == "gate")] == []' status
+check "it goes on with its next permit" until_true permitted 7
+check "and is not frozen" until_true thawed
 check "each step is in the log" jq -es '[.[] | select(.job == "slurm:7") | .event] | contains(["permitted", "ended", "asked", "frozen", "thawed"])' "$DAYMARK_HOME/log/gate.log"
 
 # All are killed at once: the kernel closes when the last permit is over.
@@ -168,7 +212,26 @@ check "it goes on after a restart" until_true permitted 7
 check "untouched" test ! -e "$work/saved"
 end_gate
 
+daymark --clock-file "$work/clock" "${gate[@]}" --observe --slice "$G" --devices 10:229 2>>"$work/log" &
+enforcing=$!
+check "--observe opens the gate although the GPUs are licensed" until_true opens "$G/session.scope"
+end_gate
+
 json 0 '.gate == "none" and (.taken_off | length) == 1' "${gate[@]}" --off --slice "$G"
 check "without the gate it is open" opens "$G/session.scope"
 json 1 '.gate == "none"' "${gate[@]}" --show --slice "$G"
+
+# The kubelet creates its slice after the gate has started. In a cgroup namespace, the default slices are below this test's cgroup.
+mkdir -p "$G/node/system.slice" "$work/cgroups"
+echo '{}' >"$DAYMARK_HOME/gate.json"
+# shellcheck disable=SC2016 # the inner shells' own
+bash -c 'echo $$ >"$0/cgroup.procs"; exec unshare --cgroup --mount "$@"' "$G/node" \
+  bash -c 'umount -l -a -t cgroup2 && mount -t cgroup2 none "$0" && exec "$@"' "$work/cgroups" \
+  daymark --clock-file "$work/clock" "${gate[@]}" --devices 10:229 2>>"$work/log" &
+enforcing=$!
+check "a default slice is guarded" until_true refuses "$G/node/system.slice"
+until_true wait_for_gate
+mkdir "$G/node/kubepods.slice" && wait_for_gate
+check "and so is one that appears later" refuses "$G/node/kubepods.slice"
+end_gate
 finish

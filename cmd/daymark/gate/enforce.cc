@@ -3,6 +3,7 @@
 #include <functional>
 
 #include "common/home.h"
+#include "gate/enforce_dry_run.h"
 #include "gate/enforce_show.h"
 #include "gate/subcommands.h"
 
@@ -15,6 +16,7 @@
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/gate/permits/emergency_opening.h"
 #include "daymark/gate/permits/enforcement_loop.h"
 #include "daymark/gate/permits/slices.h"
 #include "daymark/net/signals.h"
@@ -37,6 +39,8 @@ struct EnforceOptions {
   bool pin_only = false;
   bool off = false;
   bool show = false;
+  bool observe = false;
+  bool dry_run = false;
 };
 
 /// The installation's file is optional, but a file that the user names must exist.
@@ -86,7 +90,8 @@ Outcome<kernel::GateSettings> kernel_settings(
     const EnforceOptions& options, const std::vector<permits::GovernorConnection>& chips) {
   kernel::GateSettings out;
   DAYMARK_TRY(out.devices, guarded_devices(options));
-  out.starts_open = std::ranges::all_of(chips, &permits::GovernorConnection::observed_last);
+  out.starts_open =
+      options.observe || std::ranges::all_of(chips, &permits::GovernorConnection::observed_last);
   return out;
 }
 
@@ -97,14 +102,11 @@ void log_to_journal(const permits::PermitLogEntry& note) {
   write_log(is_worse ? LogLevel::warning : LogLevel::info, "gate", permits::to_words(note));
 }
 
-/// Reattaches a detached gate, and guards the devices of a driver that was loaded since the last
-/// call.
-Outcome<void> reattach_gate(kernel::KernelGate& gate, const EnforceOptions& options) {
-  if (options.devices.empty()) DAYMARK_CHECK(gate.guard(kernel::accelerator_devices()));
-  DAYMARK_TRY(const std::size_t again, gate.hold());
-  if (again > 0) {
+Outcome<void> attach_gate(kernel::KernelGate& gate) {
+  DAYMARK_TRY(const std::size_t attached, gate.hold());
+  if (attached > 0) {
     write_log(LogLevel::warning, "gate",
-              "the gate had been detached from a slice and was attached again");
+              "the gate was attached to a slice that was new or from which it had been detached");
   }
   return {};
 }
@@ -120,55 +122,109 @@ Outcome<Exit> pin(const EnforceOptions& options, const Session& session) {
   return Exit::success;
 }
 
-Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session) {
+/// The installation's GPUs. The service changes both lists when a GPU is added or replaced.
+struct GpuList {
+  std::vector<gate::LocalGovernor> governors;
+  std::vector<installation::GovernedChip> entries;
+
+  [[nodiscard]] bool has_same_gpus(const GpuList& other) const {
+    constexpr auto name = &gate::LocalGovernor::name;
+    return entries == other.entries &&
+           std::ranges::equal(governors, other.governors, {}, name, name);
+  }
+};
+
+Outcome<GpuList> read_gpu_list() {
   const installation::Directory home(home_folder());
-  DAYMARK_TRY(const std::vector<gate::LocalGovernor> chips,
-              cluster::local_governors(home_folder()));
-  // The list is read only once, and a gate without GPUs would stay open after they appear.
-  if (chips.empty()) {
+  GpuList out;
+  DAYMARK_TRY(out.governors, cluster::local_governors(home_folder()));
+  // A gate without GPUs would be open.
+  if (out.governors.empty()) {
     return refuse(errc::usage_wrong, "gate",
                   "The installation in " + home.root() + " has no GPU yet. Run `daymark doctor`.");
   }
-  permits::EnforcingOptions how;
-  how.folder = home;
-  DAYMARK_TRY(how.settings, settings_of(options, home));
-  DAYMARK_TRY(how.slices, permits::find_slices(options.slices));
-  how.root = os::cgroup_mount();
-  how.places.notes = options.notes;
-  // Block the signals before any thread starts, or that thread would receive them.
-  std::stop_source ending;
-  const net::StopSignals signals([&] { ending.request_stop(); });
-  permits::EnforcingPeers peers;
-  peers.chips = connections_to(chips);
-  DAYMARK_TRY(kernel::GateSettings setup, kernel_settings(options, peers.chips));
-  setup.groups = how.slices;
-  for (const kernel::DeviceNumber device : setup.devices) {
+  out.entries = installation::read_settings(home).value_or(installation::Settings{}).chips;
+  return out;
+}
+
+Outcome<permits::EnforcingOptions> loop_options(const EnforceOptions& options,
+                                                const GpuList& gpus) {
+  permits::EnforcingOptions out;
+  out.folder = installation::Directory(home_folder());
+  DAYMARK_TRY(out.settings, settings_of(options, out.folder));
+  DAYMARK_TRY(out.slices, permits::find_slices(options.slices));
+  out.root = os::cgroup_mount();
+  out.places.notes = options.notes;
+  DAYMARK_TRY(const std::vector<kernel::DeviceNumber> devices, guarded_devices(options));
+  for (const kernel::DeviceNumber device : devices) {
     const bool is_any = device.minor == kernel::any_minor;
-    how.guarded.push_back({{device.major, is_any ? 0 : device.minor}, is_any});
+    out.guarded.push_back({{device.major, is_any ? 0 : device.minor}, is_any});
   }
+  out.gpus = node::GpuMap::of(out.folder, gpus.entries);
+  out.observes = options.observe;
+  return out;
+}
+
+/// Runs until it is stopped, or until the GPUs or their device numbers change.
+Outcome<void> enforce_on(const GpuList& gpus, const EnforceOptions& options, Clock& clock,
+                         const std::stop_token& stop) {
+  permits::EnforcingPeers peers;
+  peers.chips = connections_to(gpus.governors);
+  DAYMARK_TRY(const permits::EnforcingOptions how, loop_options(options, gpus));
+  DAYMARK_TRY(kernel::GateSettings setup, kernel_settings(options, peers.chips));
+  setup.optional_groups = how.slices;
   DAYMARK_TRY(const std::unique_ptr<kernel::KernelGate> gate, kernel::KernelGate::open(setup));
+  if (const Millis left = permits::opening_left(how.folder, clock.now()); left > Millis{0})
+    DAYMARK_CHECK(gate->permit({os::cgroup_id(how.root)}, left));
   permits::CgroupJobControl work;
-  const std::unique_ptr<Clock> clock = session.clock();
   crypto::SystemRandom random;
   peers.gate = gate.get();
   peers.work = &work;
-  peers.clock = clock.get();
+  peers.clock = &clock;
   peers.random = &random;
   peers.tell = log_to_journal;
-  DAYMARK_TRY(const auto counter, cluster::JobCounter::open(home_folder(), "gate", *clock));
+  DAYMARK_TRY(const auto counter, cluster::JobCounter::open(home_folder(), "gate", clock));
   if (counter->has_quota_service()) {
     peers.count = std::bind_front(&cluster::JobCounter::count, counter.get());
   }
+  peers.attach = [&] { return attach_gate(*gate); };
   peers.hold = [&] {
     counter->repeat();
-    return reattach_gate(*gate, options);
+    return attach_gate(*gate);
   };
-  DAYMARK_CHECK(permits::run_enforcement_loop(how, std::move(peers), ending.get_token()));
+  peers.is_opened = [&] { return gate->is_opened(); };
+  peers.are_gpus_changed = [&] {
+    const Outcome<GpuList> now = read_gpu_list();
+    const bool has_new_driver =
+        options.devices.empty() && kernel::accelerator_devices() != setup.devices;
+    return has_new_driver || (now && !now->has_same_gpus(gpus));
+  };
+  return permits::run_enforcement_loop(how, std::move(peers), stop);
+}
+
+Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session) {
+  // Block the signals before any thread starts, or that thread would receive them.
+  std::stop_source ending;
+  const net::StopSignals signals([&] { ending.request_stop(); });
+  const std::unique_ptr<Clock> clock = session.clock();
+  while (!ending.stop_requested()) {
+    DAYMARK_TRY(const GpuList gpus, read_gpu_list());
+    DAYMARK_CHECK(enforce_on(gpus, options, *clock, ending.get_token()));
+  }
   return Exit::success;
+}
+
+Outcome<Exit> show_dry_run(const EnforceOptions& options, const Session& session) {
+  DAYMARK_TRY(const GpuList gpus, read_gpu_list());
+  DAYMARK_TRY(const permits::EnforcingOptions how, loop_options(options, gpus));
+  DAYMARK_TRY(const permits::DryRun run,
+              permits::dry_run(how, connections_to(gpus.governors), *session.clock()));
+  return print_dry_run(run, session);
 }
 
 Outcome<Exit> run_enforce(const EnforceOptions& options, const Session& session) {
   if (options.show) return show_gate(options.slices, session);
+  if (options.dry_run) return show_dry_run(options, session);
   if (options.off) return remove_gate(options.slices, session);
   return options.pin_only ? pin(options, session) : enforce_gate(options, session);
 }
@@ -196,13 +252,22 @@ void add_gate_enforce(CLI::App& family, Session& session) {
       "--pin-only", options->pin_only,
       "Only load and pin the eBPF program, so that systemd can attach it to slices");
   CLI::Option* off = command->add_flag("--off", options->off, "Remove the gate from the kernel");
-  command
-      ->add_flag("--show", options->show,
-                 "Show the guarded devices and cgroups, and the jobs that have a permit")
-      ->excludes(pin_only)
-      ->excludes(off);
+  CLI::Option* show =
+      command->add_flag("--show", options->show,
+                        "Show the guarded devices and cgroups, and the jobs that have a permit");
   off->excludes(pin_only);
-  command->footer("Example: daymark gate enforce --slice user.slice");
+  show->excludes(pin_only, off);
+  command
+      ->add_flag("--dry-run", options->dry_run,
+                 "List what the closed gate would refuse or freeze, and change nothing")
+      ->excludes(pin_only, off, show);
+  command
+      ->add_flag("--observe", options->observe,
+                 "Keep the gate open whatever the licences say, and only log what it would refuse")
+      ->excludes(off, show);
+  command->footer(
+      "With --dry-run, exits with status 1 if anything would be refused or frozen.\n"
+      "Example: daymark gate enforce --dry-run");
   session.on_run(*command, [options, &session] { return run_enforce(*options, session); });
 }
 

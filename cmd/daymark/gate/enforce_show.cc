@@ -73,7 +73,8 @@ ordered_json facts_json(const GateFacts& facts, const Session& session) {
   ordered_json jobs = ordered_json::array();
   for (const JobRecord& job : facts.state.jobs)
     jobs.push_back(job_json(job, facts.now, session));
-  return {{"gate", facts.gate.is_open_to_all ? "open" : "closed"},
+  return {{"gate", facts.gate.is_open_to_all || facts.gate.opening > Millis{0} ? "open" : "closed"},
+          {"opening_left_s", static_cast<double>(facts.gate.opening.value) / 1000},
           {"groups", facts.gate.groups},
           {"devices", devices},
           {"permits", permits},
@@ -81,8 +82,10 @@ ordered_json facts_json(const GateFacts& facts, const Session& session) {
 }
 
 std::string facts_text(const GateFacts& facts, const Session& session) {
-  std::string out = facts.gate.is_open_to_all ? "open to all: no GPU is enforcing limits\n"
+  std::string out = facts.gate.is_open_to_all ? "open to all: the gate only observes\n"
                                               : "closed: only jobs with a permit can open GPUs\n";
+  if (facts.gate.opening > Millis{0})
+    out = fmt::format("opened by root for another {}\n", to_words(facts.gate.opening));
   std::vector<std::string> devices;
   devices.reserve(facts.gate.devices.size());
   for (const kernel::DeviceNumber device : facts.gate.devices)
@@ -101,6 +104,8 @@ std::string facts_text(const GateFacts& facts, const Session& session) {
   return out;
 }
 
+}  // namespace
+
 void thaw_jobs(const std::vector<std::string>& slices, const installation::Directory& folder) {
   const auto state = permits::read_gate_state(folder);
   if (!state) return;
@@ -110,8 +115,6 @@ void thaw_jobs(const std::vector<std::string>& slices, const installation::Direc
   permits::CgroupJobControl work;
   permits::thaw_frozen_jobs(*state, groups.look(), work);
 }
-
-}  // namespace
 
 Outcome<Exit> show_gate(const std::vector<std::string>& slices, const Session& session) {
   Outcome<kernel::GateSnapshot> gate = kernel::view_gate({.groups = slices});

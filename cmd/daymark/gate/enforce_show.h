@@ -6,6 +6,8 @@
 
 #include "common/session.h"
 
+#include "daymark/node/installation/directory.h"
+
 namespace daymark::cli {
 
 // `slices` are cgroup names. If it is empty, all cgroups on the machine are searched.
@@ -18,5 +20,8 @@ namespace daymark::cli {
 /// running; errc::bpf_refused, errc::enforce_group.
 [[nodiscard]] Outcome<Exit> remove_gate(const std::vector<std::string>& slices,
                                         const Session& session);
+
+/// Thaws the jobs below these cgroup directories that the gate has frozen.
+void thaw_jobs(const std::vector<std::string>& slices, const installation::Directory& folder);
 
 }  // namespace daymark::cli

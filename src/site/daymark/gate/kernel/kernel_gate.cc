@@ -5,7 +5,9 @@
 #include <filesystem>
 #include <limits>
 #include <optional>
+#include <sstream>
 
+#include <sys/utsname.h>
 #include <time.h>
 
 #include "daymark/base/text.h"
@@ -100,6 +102,14 @@ void remove_expired(const GateObjects& gate) {
   }
 }
 
+Outcome<void> put_permit(const GateObjects& gate, GroupId group, Millis life) {
+  if (life <= Millis{0}) return bpf::remove_value(gate.permits.get(), &group);
+  const std::uint64_t end = expiry_after(life);
+  if (bpf::put_value(gate.permits.get(), &group, &end)) return {};
+  remove_expired(gate);
+  return bpf::put_value(gate.permits.get(), &group, &end);
+}
+
 Attempt attempt_of(const KernelAttempt& raw, std::uint64_t now) {
   const std::string_view name(raw.name.data(), raw.name.size());
   Attempt out{{raw.group}, {raw.major, raw.minor}, raw.process, raw.user, raw.was_allowed == 0};
@@ -153,10 +163,48 @@ Outcome<void> visit_groups(const std::vector<std::string>& directories, Visit vi
 Outcome<std::optional<GateObjects>> find_existing(const std::vector<OpenedGroup>& groups,
                                                   const std::string& pins) {
   for (const OpenedGroup& one : groups) {
+    if (!one.group.is_open()) continue;
     DAYMARK_TRY(auto out, attached_gate(one.group.get()));
     if (out) return out;
   }
   return pinned_gate(pins);
+}
+
+GroupId root_group() {
+  return {os::cgroup_id(os::cgroup_mount())};
+}
+
+Millis opening_of(const GateObjects& gate) {
+  const GroupId root = root_group();
+  const std::uint64_t now = nanos_since_boot();
+  std::uint64_t end = 0;
+  const bool is_valid = bpf::get_value(gate.permits.get(), &root, &end) && end > now;
+  return is_valid ? to_millis(end - now) : Millis{};
+}
+
+/// Finds the gate on the named cgroups or on any, and lists the cgroups that have it.
+Outcome<GateObjects> find_gate(const GateSettings& settings, std::vector<std::string>& groups) {
+  DAYMARK_TRY(const std::vector<std::string> directories, cgroup_directories(settings.groups));
+  std::optional<GateObjects> gate;
+  DAYMARK_CHECK(
+      visit_groups(directories, [&](const std::string& directory, int group) -> Outcome<void> {
+        DAYMARK_TRY(auto found, attached_gate(group));
+        if (!found) return {};
+        groups.push_back(directory);
+        gate = std::move(found);
+        return {};
+      }));
+  if (!gate) gate = pinned_gate(settings.pins);
+  if (!gate) return refuse(errc::enforce_no_gate, "gate");
+  return *std::move(gate);
+}
+
+/// The program is loaded first, because some distributions backport the helpers that it calls.
+Outcome<GateObjects> load_gate() {
+  Outcome<GateObjects> out = make_objects();
+  utsname system{};
+  if (out || ::uname(&system) != 0 || !is_old_kernel(std::data(system.release))) return out;
+  return refuse(errc::enforce_kernel, std::string("Linux ") + std::data(system.release));
 }
 
 /// Upgrades an existing gate to this version's program, or creates a new gate.
@@ -164,7 +212,7 @@ Outcome<GateObjects> take_over(std::optional<GateObjects> existing, const GateSe
   if (existing) {
     DAYMARK_CHECK(upgrade_program(*existing));
   } else {
-    DAYMARK_TRY(existing, make_objects());
+    DAYMARK_TRY(existing, load_gate());
     DAYMARK_CHECK(write_number(*existing, GateNumber::open_to_all, settings.starts_open ? 1 : 0));
   }
   DAYMARK_CHECK(replace_devices(*existing, settings.devices));
@@ -184,14 +232,16 @@ KernelGate::KernelGate(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) 
 KernelGate::~KernelGate() = default;
 
 Outcome<std::unique_ptr<KernelGate>> KernelGate::open(const GateSettings& settings) {
-  DAYMARK_TRY(const std::vector<OpenedGroup> groups, open_groups(settings.groups));
+  DAYMARK_TRY(std::vector<OpenedGroup> groups, open_groups(settings.groups));
+  for (const std::string& directory : settings.optional_groups)
+    groups.push_back({directory, open_directory(directory)});
   DAYMARK_TRY(auto existing, find_existing(groups, settings.pins));
   DAYMARK_TRY(GateObjects gate, take_over(std::move(existing), settings));
   if (has_bpffs(settings.pins)) DAYMARK_CHECK(pin_objects(settings.pins, gate));
   std::vector<std::string> directories;
   directories.reserve(groups.size());
   for (const OpenedGroup& one : groups) {
-    DAYMARK_CHECK(attach_gate(one.group.get(), gate));
+    if (one.group.is_open()) DAYMARK_CHECK(attach_gate(one.group.get(), gate));
     directories.push_back(one.directory);
   }
   DAYMARK_TRY(bpf::RingReader ring, bpf::RingReader::open(gate.attempts.get()));
@@ -200,12 +250,11 @@ Outcome<std::unique_ptr<KernelGate>> KernelGate::open(const GateSettings& settin
 }
 
 Outcome<void> KernelGate::permit(GroupId group, Millis life) {
-  const int permits = parts_->gate.permits.get();
-  if (life <= Millis{0}) return bpf::remove_value(permits, &group);
-  const std::uint64_t end = expiry_after(life);
-  if (bpf::put_value(permits, &group, &end)) return {};
-  remove_expired(parts_->gate);
-  return bpf::put_value(permits, &group, &end);
+  return put_permit(parts_->gate, group, life);
+}
+
+bool KernelGate::is_opened() const {
+  return opening_of(parts_->gate) > Millis{0};
 }
 
 Outcome<void> KernelGate::open_to_all(bool open) {
@@ -261,24 +310,28 @@ Outcome<std::vector<std::string>> remove_gate(const GateSettings& settings) {
   return out;
 }
 
+Outcome<void> open_gate_for(const GateSettings& settings, Millis span) {
+  std::vector<std::string> groups;
+  DAYMARK_TRY(const GateObjects gate, find_gate(settings, groups));
+  return put_permit(gate, root_group(), span);
+}
+
+bool is_old_kernel(std::string_view release) {
+  unsigned major = 0;
+  unsigned minor = 0;
+  char dot = 0;
+  std::istringstream(std::string(release)) >> major >> dot >> minor;
+  return std::pair(major, minor) < std::pair(6U, 1U);
+}
+
 Outcome<GateSnapshot> view_gate(const GateSettings& settings) {
-  DAYMARK_TRY(const std::vector<std::string> directories, cgroup_directories(settings.groups));
   GateSnapshot out;
-  std::optional<GateObjects> gate;
-  DAYMARK_CHECK(
-      visit_groups(directories, [&](const std::string& directory, int group) -> Outcome<void> {
-        DAYMARK_TRY(auto found, attached_gate(group));
-        if (!found) return {};
-        out.groups.push_back(directory);
-        gate = std::move(found);
-        return {};
-      }));
-  if (!gate) gate = pinned_gate(settings.pins);
-  if (!gate) return refuse(errc::enforce_no_gate, "gate");
-  out.is_open_to_all = read_number(*gate, GateNumber::open_to_all) != 0;
-  out.devices = keys_of<DeviceNumber>(gate->devices.get());
+  DAYMARK_TRY(const GateObjects gate, find_gate(settings, out.groups));
+  out.is_open_to_all = read_number(gate, GateNumber::open_to_all) != 0;
+  out.devices = keys_of<DeviceNumber>(gate.devices.get());
   std::ranges::sort(out.devices);
-  out.permits = permits_of(*gate);
+  out.permits = permits_of(gate);
+  out.opening = opening_of(gate);
   return out;
 }
 

@@ -28,12 +28,14 @@ struct GateSettings {
   std::string pins = default_pins;
   /// Whether a new gate starts open to all. An existing gate keeps its state.
   bool starts_open = false;
+  /// The directories of cgroups that are guarded whenever they exist.
+  std::vector<std::string> optional_groups = {};
 };
 
 class KernelGate final : public DeviceGate {
  public:
   /// Attaches the gate to the cgroups, and pins it if a BPF file system is mounted. Errors:
-  /// errc::bpf_refused, errc::enforce_group, errc::enforce_pins.
+  /// errc::bpf_refused, errc::enforce_group, errc::enforce_kernel, errc::enforce_pins.
   [[nodiscard]] static Outcome<std::unique_ptr<KernelGate>> open(const GateSettings& settings);
 
   ~KernelGate() override;
@@ -51,6 +53,9 @@ class KernelGate final : public DeviceGate {
   /// because systemd removes an empty slice and recreates it when needed. Cgroups that do not exist
   /// at the moment are skipped.
   [[nodiscard]] Outcome<std::size_t> hold();
+
+  /// Whether an emergency opening (open_gate_for) is in effect.
+  [[nodiscard]] bool is_opened() const;
 
  private:
   struct Parts;
@@ -70,6 +75,15 @@ class KernelGate final : public DeviceGate {
 /// it was detached. Errors: errc::bpf_refused, errc::enforce_group.
 [[nodiscard]] Outcome<std::vector<std::string>> remove_gate(const GateSettings& settings);
 
+/// Lets every process open the devices for `span`, or ends such an opening if `span` is zero. The
+/// opening is a permit for the root cgroup, so the kernel ends it on time. The gate is found as by
+/// view_gate, and the errors are the same.
+[[nodiscard]] Outcome<void> open_gate_for(const GateSettings& settings, Millis span);
+
+/// Whether a kernel with this release, such as "5.15.0-91-generic", is older than the gate needs.
+/// Such a kernel may still have backports.
+[[nodiscard]] bool is_old_kernel(std::string_view release);
+
 struct Permit {
   GroupId group;
   Millis left;  ///< The time until it expires, always positive.
@@ -80,6 +94,7 @@ struct GateSnapshot {
   std::vector<std::string> groups;    ///< The cgroup directories that it is attached to.
   std::vector<DeviceNumber> devices;  ///< Sorted.
   std::vector<Permit> permits;        ///< Sorted by cgroup ID.
+  Millis opening{};                   ///< The remaining time of an emergency opening.
 };
 
 /// Reads the state of the gate on the named cgroups, or on any cgroup if none is named. Errors:

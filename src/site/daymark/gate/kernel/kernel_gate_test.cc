@@ -166,6 +166,13 @@ TEST_F(KernelGateTest, MissingCgroupsAndPinsAreErrors) {
   EXPECT_EQ(pin_gate(settings_).error().error.code, errc::enforce_pins);
 }
 
+TEST(KernelRelease, LinuxBefore61IsTooOld) {
+  for (const char* const release : {"5.10.0-60.18.0.50.oe2203", "5.15.0-91-generic", "6.0.19"})
+    EXPECT_TRUE(is_old_kernel(release)) << release;
+  for (const char* const release : {"6.1.0-18-amd64", "6.12.1", "7.0.0"})
+    EXPECT_FALSE(is_old_kernel(release)) << release;
+}
+
 }  // namespace
 
 }  // namespace daymark::kernel

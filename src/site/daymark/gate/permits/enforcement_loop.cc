@@ -8,6 +8,8 @@
 
 #include "daymark/base/text.h"
 #include "daymark/gate/permits/attempt_counter.h"
+#include "daymark/gate/permits/job_inspection.h"
+#include "daymark/gate/permits/start_barrier.h"
 
 namespace daymark::permits {
 
@@ -20,6 +22,7 @@ constexpr Millis tick_interval{250};
 constexpr Millis startup_tick_interval{2};
 constexpr std::int64_t rest_share = 4;
 constexpr Millis housekeeping_interval{100};
+constexpr Millis gpu_check_interval = seconds(1);
 constexpr Millis reattach_interval = seconds(10);
 /// The most labels that are queued while the node service is down. Further ones are only logged.
 constexpr std::size_t labels_waiting_max = 1000;
@@ -27,7 +30,8 @@ constexpr std::size_t labels_waiting_max = 1000;
 PermitLogEntry note_of(const CountedAttempt& attempt) {
   const usage::RefusedAttempt& what = attempt.what;
   PermitLogEntry out{PermitEvent::attempt};
-  out.detail = what.program;
+  out.cgroup = what.group;
+  out.detail = out.program = what.program;
   if (what.process != 0) out.detail += fmt::format(" (process {})", what.process);
   if (!what.user.empty()) out.detail += " run by " + what.user;
   out.detail += attempt.refused ? " was denied access to " : " opened ";
@@ -46,11 +50,13 @@ class EnforcementLoop {
         peers_(peers),
         directory_(std::move(folder)),
         allocator_(peers.chips),
-        requests_(options.places, {options.guarded, system_service_patterns(options.settings)},
-                  std::move(programs)),
+        rules_(request_rules(options, *peers.clock)),
+        requests_(options.places, rules_, std::move(programs)),
         scanner_(options.root, options.slices, options.settings),
         attempts_(machine_names()),
-        manager_(options.settings, manager_peers()) {}
+        manager_(options.settings, manager_peers()) {
+    scanner_.use_notes(options.places.notes);
+  }
 
   void run(GateState before, const std::stop_token& stop) {
     for (const JobRecord& job : before.jobs)
@@ -58,21 +64,37 @@ class EnforcementLoop {
     manager_.resume(std::move(before.jobs));
     // Query the governors before the first permit is requested.
     manager_.tick();
-    manager_.update_jobs(scanner_.look());
-    while (!stop.stop_requested()) {
+    const StartBarrier barrier = listen();
+    scan();
+    while (!stop.stop_requested() && !is_outdated_) {
       do_housekeeping(false);
       const TickMillis began = peers_.clock->tick();
       manager_.tick();
       const Millis took = peers_.clock->tick() - began;
       const Millis soon =
           std::clamp(Millis{took.value * rest_share}, startup_tick_interval, tick_interval);
-      const bool is_changed = scanner_.wait(manager_.has_starting_job() ? soon : tick_interval);
-      if (is_changed) manager_.update_jobs(scanner_.look());
+      if (!scanner_.wait(manager_.has_starting_job() ? soon : tick_interval, barrier.descriptor()))
+        continue;
+      const std::vector<net::Descriptor> waiting = barrier.take_clients();
+      scan();
     }
     do_housekeeping(true);
   }
 
  private:
+  StartBarrier listen() {
+    Outcome<StartBarrier> barrier = StartBarrier::listen(options_.places.notes);
+    if (barrier) return *std::move(barrier);
+    log_new_failure("barrier", std::unexpected(barrier.error()));
+    return {};
+  }
+
+  void scan() {
+    jobs_ = scanner_.look();
+    if (peers_.attach) log_new_failure("attach", peers_.attach());
+    manager_.update_jobs(jobs_);
+  }
+
   PermitManagerPeers manager_peers() {
     PermitManagerPeers out;
     out.gate = peers_.gate;
@@ -83,10 +105,13 @@ class EnforcementLoop {
     out.id_of = [this](const std::string& job) { return usage::job_id(directory_.label_of(job)); };
     out.note = [this](const PermitLogEntry& note) { log(note); };
     out.count = peers_.count;
+    out.has_gpu_open = [this](const FoundJob& job) { return has_gpu_open(job, options_.guarded); };
+    out.is_opened = peers_.is_opened;
+    out.observes = options_.observes;
     return out;
   }
 
-  /// Logs a malformed SLURM_JOB_GPUS once for each job, since it gets no permit for those GPUs.
+  /// Logs once for each job why it gets no permit for some or all of its GPUs.
   GpuRequest request_of(const FoundJob& job) {
     constexpr std::size_t remembered_max = 1024;
     constexpr std::size_t shown_bytes = 80;
@@ -98,6 +123,8 @@ class EnforcementLoop {
                                  "is \"{}\". The invalid items get no permit",
                                  job.name, sanitise(utf8_prefix(out.invalid_gpus, shown_bytes)))});
     }
+    if (!out.problem.empty() && reported_invalid_.insert(job.name).second)
+      log({.event = PermitEvent::trouble, .detail = job.name + ": " + out.problem});
     return out;
   }
 
@@ -108,9 +135,9 @@ class EnforcementLoop {
     if (note.event == PermitEvent::gone) labelled_.erase(note.job);
   }
 
-  void log_new_failure(const Outcome<void>& done) {
+  void log_new_failure(const std::string& task, const Outcome<void>& done) {
     const std::string now = done ? "" : done.error().subject + " " + done.error().detail;
-    const bool is_news = std::exchange(last_failure_, now) != now;
+    const bool is_news = std::exchange(last_failures_[task], now) != now;
     if (done || !is_news) return;
     log({.event = PermitEvent::trouble, .detail = now, .reason = done.error().error.code});
   }
@@ -138,9 +165,37 @@ class EnforcementLoop {
       if (left && *left) labels.clear();
     }
     save_state();
-    if (is_last || now < next_reattach_) return;
+    if (is_last || now < next_gpu_check_) return;
+    next_gpu_check_ = now + gpu_check_interval;
+    is_outdated_ = peers_.are_gpus_changed && peers_.are_gpus_changed();
+    log_new_failure("kubelet", rules_.kubelet->health());
+    // A prolog's note may name a job only after its cgroup has appeared.
+    const auto is_unnamed = [](const FoundJob& job) { return job.name.starts_with("slurm:s"); };
+    if (std::ranges::any_of(jobs_, is_unnamed)) scan();
+    if (now < next_reattach_) return;
     next_reattach_ = now + reattach_interval;
-    if (peers_.hold) log_new_failure(peers_.hold());
+    if (peers_.hold) log_new_failure("attach", peers_.hold());
+    warn_of_unconfined_slurm();
+  }
+
+  /// Every step daemon starts in slurmd's cgroup, so only one that stays there is a problem.
+  void warn_of_unconfined_slurm() {
+    const std::vector<int> before = std::exchange(slurm_steps_, steps_beside_slurmd(jobs_));
+    if (std::ranges::find_first_of(before, slurm_steps_) == before.end()) return;
+    if (!std::exchange(has_warned_of_slurm_, true))
+      log({.event = PermitEvent::trouble, .detail = std::string(unconfined_slurm_warning)});
+  }
+
+  /// The GPU that a device belongs to, or else the first.
+  [[nodiscard]] const std::string& gpu_of(kernel::DeviceNumber device) const {
+    const oci::AcceleratorNumber number{{device.major, device.minor}};
+    for (const auto& file : oci::find_accelerator_files(std::span(&number, 1))) {
+      const auto found = std::ranges::find(peers_.chips, options_.gpus.find(file.path).gpu,
+                                           &GovernorConnection::name);
+      if (found != peers_.chips.end()) return found->name;
+    }
+    const std::size_t per_card = peers_.chips.at(0).devices;
+    return peers_.chips.at(chip_of(device, peers_.chips.size() * per_card) / per_card).name;
   }
 
   void collect_attempts(bool is_last) {
@@ -158,10 +213,8 @@ class EnforcementLoop {
     for (const CountedAttempt& attempt : attempts_.take(now, is_last)) {
       log(note_of(attempt));
       if (!attempt.refused) continue;
-      const std::size_t per_card = peers_.chips.at(0).devices;
-      const std::size_t card = chip_of(attempt.device, peers_.chips.size() * per_card) / per_card;
-      const std::string& chip = peers_.chips.at(card).name;
-      queue_label(chip, usage::refusal_label(attempt.what, peers_.random->draw<16>()));
+      queue_label(gpu_of(attempt.device),
+                  usage::refusal_label(attempt.what, peers_.random->draw<16>()));
     }
   }
 
@@ -173,13 +226,14 @@ class EnforcementLoop {
     state.time = peers_.clock->now();
     const Outcome<void> done = directory_.keep(state);
     if (done) saved_text_ = std::move(text);
-    if (!done) log_new_failure(done);
+    log_new_failure("state", done);
   }
 
   const EnforcingOptions& options_;
   EnforcingPeers& peers_;
   StateDirectory directory_;
   GpuAllocator allocator_;
+  RequestRules rules_;
   GpuRequestFinder requests_;
   JobCgroupScanner scanner_;
   AttemptCounter attempts_;
@@ -188,7 +242,12 @@ class EnforcementLoop {
   std::map<std::string, bool> labelled_;                        ///< By job name.
   std::set<std::string> reported_invalid_;                      ///< Job names.
   std::string saved_text_;
-  std::string last_failure_;
+  std::map<std::string, std::string> last_failures_;  ///< By task.
+  std::vector<FoundJob> jobs_;
+  std::vector<int> slurm_steps_;
+  bool has_warned_of_slurm_ = false;
+  bool is_outdated_ = false;
+  TickMillis next_gpu_check_;
   TickMillis next_reattach_;
   TickMillis next_housekeeping_;
 };
@@ -202,6 +261,11 @@ std::size_t chip_of(kernel::DeviceNumber device, std::size_t chips) {
     if (chip && *chip < chips) return *chip;
   }
   return 0;
+}
+
+RequestRules request_rules(const EnforcingOptions& options, Clock& clock) {
+  return {options.guarded, system_service_patterns(options.settings), options.gpus,
+          std::make_shared<Kubelet>(options.settings.kubelet, options.places.pods, clock)};
 }
 
 Outcome<void> run_enforcement_loop(const EnforcingOptions& options, EnforcingPeers peers,

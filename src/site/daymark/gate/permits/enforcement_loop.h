@@ -23,6 +23,8 @@ struct EnforcingOptions {
   std::vector<std::string> slices;  ///< The cgroup directories that contain jobs.
   std::vector<oci::AcceleratorNumber> guarded;
   RequestSources places;
+  node::GpuMap gpus = {};
+  bool observes = false;  ///< The gate stays open, whatever the licences say.
 };
 
 struct EnforcingPeers {
@@ -37,7 +39,16 @@ struct EnforcingPeers {
   std::function<void(const PermitLogEntry&)> tell;
   /// See PermitManagerPeers::count.
   std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)> count = {};
+  /// Optional. Attaches the gate to slices that have just appeared. Called when cgroups change.
+  std::function<Outcome<void>()> attach = {};
+  /// See PermitManagerPeers::is_opened.
+  std::function<bool()> is_opened = {};
+  /// Optional. The loop returns if this is true, so that it can be run again with other GPUs.
+  std::function<bool()> are_gpus_changed = {};
 };
+
+/// The rules for finding the GPUs of this machine's jobs. `clock` must outlive them.
+[[nodiscard]] RequestRules request_rules(const EnforcingOptions& options, Clock& clock);
 
 /// Runs until a stop is requested. Errors: those of StateDirectory::open and JobPrograms::open.
 [[nodiscard]] Outcome<void> run_enforcement_loop(const EnforcingOptions& options,

@@ -7,6 +7,7 @@
 #include "daymark/cbor/cose.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/gate/admission_errors.h"
+#include "daymark/gate/permits/errors.h"
 #include "daymark/governor/errors.h"
 #include "daymark/net/errors.h"
 
@@ -56,6 +57,22 @@ bool is_specific_to_gpu(Errc code) {
          code == errc::gov_denied || code == errc::gov_allowance;
 }
 
+/// A licence that is still in its notice period counts as if it had taken effect.
+Outcome<void> predict_on(const GovernorConnection& chip, const GpuRequest& need) {
+  governor::Client client(chip.transport);
+  DAYMARK_TRY(const governor::OwnedStatus answer, client.status());
+  const governor::Status& now = answer.status;
+  if (now.standing == governor::Standing::suspended || now.standing == governor::Standing::lapsed)
+    return refuse(now.reason, chip.name);
+  for (const governor::HeldLicence& licence : {now.current, now.queued}) {
+    if (licence.id == 0) continue;
+    if (need.world > licence.cluster_max) return refuse(errc::gov_cluster, chip.name);
+    if (licence.program_root != Digest{} && !need.program)
+      return refuse(errc::gov_program, chip.name);
+  }
+  return {};
+}
+
 /// All cards of a machine are taken to have the same number of devices.
 GpuRequest in_cards(GpuRequest need, unsigned devices_per_card) {
   const auto cards_for = [&](std::uint32_t devices) {
@@ -66,8 +83,10 @@ GpuRequest in_cards(GpuRequest need, unsigned devices_per_card) {
     const unsigned card = device / devices_per_card;
     if (std::ranges::count(cards, card) == 0) cards.push_back(card);
   }
-  need.chips = cards.empty() ? cards_for(need.chips) : static_cast<std::uint32_t>(cards.size());
-  need.world = std::max(cards_for(need.world), need.chips);
+  const bool is_on_one_host = need.world <= need.chips;
+  const std::size_t known = cards.size() + need.gpus.size();
+  need.chips = known == 0 ? cards_for(need.chips) : static_cast<std::uint32_t>(known);
+  need.world = is_on_one_host ? need.chips : std::max(cards_for(need.world), need.chips);
   need.named = std::move(cards);
   return need;
 }
@@ -88,26 +107,46 @@ GpuAllocator::GpuAllocator(std::vector<GovernorConnection> governors) {
     chips_.push_back({std::move(governor), std::nullopt, {}});
 }
 
+/// The driver numbers only the GPUs that are present.
+std::vector<GpuAllocator::Chip*> GpuAllocator::present_chips() {
+  std::vector<Chip*> out;
+  for (Chip& chip : chips_)
+    if (!chip.governor.is_absent || !chip.governor.is_absent()) out.push_back(&chip);
+  return out;
+}
+
+Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::named_chips(const GpuRequest& need) {
+  if (!need.foreign_device.empty()) return refuse(errc::permits_foreign_gpu, need.foreign_device);
+  std::vector<Chip*> out;
+  for (const std::string& name : need.gpus) {
+    const auto chip =
+        std::ranges::find(chips_, name, [](const Chip& one) { return one.governor.name; });
+    if (chip == chips_.end()) return refuse(errc::permits_foreign_gpu, name);
+    out.push_back(&*chip);
+  }
+  if (need.named.empty()) return out;
+  const std::vector<Chip*> present = present_chips();
+  for (const unsigned number : need.named) {
+    if (number >= present.size())
+      return refuse(errc::admission_chips, "", std::to_string(present.size()));
+    out.push_back(present[number]);
+  }
+  return out;
+}
+
 /// The GPUs that the job names, or else those that it holds followed by all free ones.
 Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRequest& request) {
   const GpuRequest& need = request.need;
-  // The driver numbers only the GPUs that are present.
-  std::vector<Chip*> present;
-  for (Chip& chip : chips_)
-    if (!chip.governor.is_absent || !chip.governor.is_absent()) present.push_back(&chip);
-  const auto is_here = [&](unsigned number) { return number < present.size(); };
-  if (need.chips > present.size() || !std::ranges::all_of(need.named, is_here)) {
-    return refuse(errc::admission_chips, "", std::to_string(present.size()));
-  }
-  std::vector<Chip*> out;
+  DAYMARK_TRY(std::vector<Chip*> out, named_chips(need));
   const bool may_share = need.world == 1;
-  for (const unsigned number : need.named) {
-    Chip& chip = *present[number];
-    const bool is_taken = !chip.is_held_by(request.job) && !chip.is_free();
-    if (is_taken && !may_share) return refuse(errc::gov_other_job, chip.governor.name);
-    out.push_back(&chip);
+  for (const Chip* const chip : out) {
+    const bool is_taken = !chip->is_held_by(request.job) && !chip->is_free();
+    if (is_taken && !may_share) return refuse(errc::gov_other_job, chip->governor.name);
   }
-  if (!need.named.empty()) return out;
+  if (!out.empty()) return out;
+  std::vector<Chip*> present = present_chips();
+  if (need.chips > present.size())
+    return refuse(errc::admission_chips, "", std::to_string(present.size()));
   // A GPU without limits permits any size, so it must not be the only one to approve a multi-host
   // job.
   const auto is_limited = [](const Chip* chip) {
@@ -136,14 +175,31 @@ Outcome<governor::Permit> GpuAllocator::permit_on(const Chip& chip, const GrantR
   return is_over ? request_from_governor(chip.governor.transport, request) : renewed;
 }
 
-Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& request) {
+GpuRequest GpuAllocator::cards_of(const GpuRequest& need) const {
   unsigned devices_per_card = 1;
   for (const Chip& chip : chips_)
     devices_per_card = std::max(devices_per_card, chip.governor.devices);
-  if (devices_per_card == 1) return get_cards(request);
+  return devices_per_card == 1 ? need : in_cards(need, devices_per_card);
+}
+
+Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& request) {
   GrantRequest converted = request;
-  converted.need = in_cards(request.need, devices_per_card);
+  converted.need = cards_of(request.need);
   return get_cards(converted);
+}
+
+Outcome<std::vector<std::string>> GpuAllocator::predict(const GpuRequest& request) {
+  const GpuRequest need = cards_of(request);
+  DAYMARK_TRY(const std::vector<Chip*> named, named_chips(need));
+  std::vector<std::string> out;
+  Failure why(errc::admission_chips, "", std::to_string(present_chips().size()));
+  for (const Chip* const chip : named.empty() ? present_chips() : named) {
+    const Outcome<void> allowed = predict_on(chip->governor, need);
+    if (allowed) out.push_back(chip->governor.name);
+    if (out.size() == need.chips) return out;
+    if (!allowed) why = allowed.error();
+  }
+  return std::unexpected(std::move(why));
 }
 
 Outcome<GpuGrant> GpuAllocator::get_cards(const GrantRequest& request) {
@@ -162,7 +218,8 @@ Outcome<GpuGrant> GpuAllocator::get_cards(const GrantRequest& request) {
       continue;
     }
     why = permit.error();
-    if (!request.need.named.empty() || !is_specific_to_gpu(why.error.code)) break;
+    const bool has_choice = request.need.named.empty() && request.need.gpus.empty();
+    if (!has_choice || !is_specific_to_gpu(why.error.code)) break;
   }
   const bool is_enough = out.chips.size() == request.need.chips;
   release(request.job, is_enough ? out.chips : before);
@@ -189,6 +246,8 @@ void GpuAllocator::give_back(Chip& chip) {
 }
 
 void GpuAllocator::end(const JobId& job) {
+  for (Chip& chip : chips_)
+    if (chip.is_held_by(job)) chip.holder = job;
   release(job, {});
 }
 
@@ -200,12 +259,11 @@ void GpuAllocator::look() {
     if (!answer && answer.error().error.code == errc::net_timeout) return;
     if (!answer) continue;
     const governor::Status& now = answer->status;
-    const bool was_known = chip.status.has_value();
     const LastStatus before = chip.status.value_or(LastStatus{});
     chip.status = LastStatus{now.standing, now.current.id, now.job};
     const bool got_free = before.job != JobId{} && now.job == JobId{};
     const bool is_other = before.standing != now.standing || before.licence != now.current.id;
-    if (was_known && (got_free || is_other)) ++changes_;
+    if (got_free || is_other) ++changes_;
   }
 }
 

@@ -47,10 +47,17 @@ class GpuAllocator {
   /// Obtains or renews permits on as many GPUs as the job needs, or else changes nothing. A
   /// single-GPU job may share a GPU with its holder, because that does not enlarge any cluster.
   /// Errors: the governors' refusals (errc::gov_*), connection errors, and errc::admission_chips if
-  /// the job requests GPUs that this machine does not have.
+  /// the job requests GPUs that this machine does not have, or errc::permits_foreign_gpu.
   [[nodiscard]] Outcome<GpuGrant> get(const GrantRequest& request);
 
+  /// The GPUs on which the job would be permitted once their licences apply. It takes no permit,
+  /// and disregards other jobs. Errors: as for get().
+  [[nodiscard]] Outcome<std::vector<std::string>> predict(const GpuRequest& request);
+
   void end(const JobId& job);
+
+  /// Converts a request from dies and partitions to cards.
+  [[nodiscard]] GpuRequest cards_of(const GpuRequest& need) const;
 
   /// Queries each governor for its state and its current job.
   void look();
@@ -78,6 +85,8 @@ class GpuAllocator {
     [[nodiscard]] bool is_free() const;
   };
 
+  [[nodiscard]] std::vector<Chip*> present_chips();
+  [[nodiscard]] Outcome<std::vector<Chip*>> named_chips(const GpuRequest& need);
   [[nodiscard]] Outcome<GpuGrant> get_cards(const GrantRequest& request);
   [[nodiscard]] Outcome<std::vector<Chip*>> candidates(const GrantRequest& request);
   [[nodiscard]] static Outcome<governor::Permit> permit_on(const Chip& chip,

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <charconv>
-#include <filesystem>
 #include <set>
 
 #include <fnmatch.h>
 #include <sys/stat.h>
 
+#include "daymark/gate/permits/pod_gpus.h"
 #include "daymark/gate/permits/starting_container.h"
 #include "daymark/os/cgroup.h"
 #include "daymark/os/proc_fs.h"
@@ -16,12 +16,11 @@ namespace daymark::permits {
 
 namespace {
 
-namespace fs = std::filesystem;
-
 /// A pod has few containers, and all processes of a container share one /dev.
 constexpr std::size_t inspected_max = 256;
 
 constexpr std::size_t starting_max = 1024;
+constexpr std::string_view pod_prefix = "pod:";
 
 /// The device and inode of a process's root directory.
 using RootIdentity = std::pair<std::uint64_t, std::uint64_t>;
@@ -32,19 +31,25 @@ std::optional<RootIdentity> root_at(const std::string& path) {
   return RootIdentity{about.st_dev, about.st_ino};
 }
 
-GpuRequest request_from_note(const node::JobNote& note) {
+GpuRequest any_chips(std::size_t count) {
   GpuRequest out;
-  out.named = note.gpus;
-  out.invalid_gpus = note.invalid_gpus;
-  out.chips = static_cast<std::uint32_t>(note.gpus.size());
-  out.world = std::max(note.chips, out.chips);
+  out.chips = out.world = static_cast<std::uint32_t>(count);
   return out;
 }
 
-GpuRequest any_chips(std::uint32_t count) {
-  GpuRequest out;
-  out.chips = out.world = count;
-  return out;
+template <class T>
+void sort_unique(std::vector<T>& items) {
+  std::ranges::sort(items);
+  items.erase(std::ranges::unique(items).begin(), items.end());
+}
+
+bool names_gpus(const GpuRequest& request) {
+  return !request.gpus.empty() || !request.named.empty() || !request.foreign_device.empty();
+}
+
+bool is_part_of(const GpuRequest& part, const GpuRequest& whole) {
+  return part.foreign_device.empty() && std::ranges::includes(whole.gpus, part.gpus) &&
+         std::ranges::includes(whole.named, part.named);
 }
 
 }  // namespace
@@ -60,23 +65,10 @@ std::optional<unsigned> accelerator_number(const std::string& path) {
 }
 
 std::string pod_named(const std::string& uid, const std::string& folder) {
-  std::error_code problem;
-  for (fs::directory_iterator at(folder, problem), end; !problem && at != end;
-       at.increment(problem)) {
-    const std::string name = at->path().filename().string();
-    const std::size_t first = name.find('_');
-    const bool is_it = name.ends_with("_" + uid) && first + uid.size() + 1 < name.size();
-    if (!is_it) continue;
-    const std::size_t size = name.size() - uid.size() - 1 - (first + 1);
-    return name.substr(0, first) + "/" + name.substr(first + 1, size);
-  }
-  return {};
+  return pod_names(folder)[uid];
 }
 
-bool GpuRequestFinder::is_keeper(const FoundJob& job) const {
-  constexpr std::string_view pod = "pod:";
-  if (!job.name.starts_with(pod)) return false;
-  const std::string name = pod_named(job.name.substr(pod.size()), places_.pods);
+bool GpuRequestFinder::is_system_pod(const std::string& name) const {
   return std::ranges::any_of(rules_.keepers, [&](const std::string& pattern) {
     return pattern.contains('/') && ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
   });
@@ -84,10 +76,6 @@ bool GpuRequestFinder::is_keeper(const FoundJob& job) const {
 
 GpuRequest GpuRequestFinder::of(const FoundJob& job) {
   GpuRequest out = chips_of(job);
-  if (out.chips > 0 && is_keeper(job)) {
-    out = {};
-    out.is_keeper = true;
-  }
   if (out.chips == 0 || !programs_.are_asked()) return out;
   out.program = programs_.of(job);
   out.is_open |= out.program == nullptr;
@@ -96,51 +84,142 @@ GpuRequest GpuRequestFinder::of(const FoundJob& job) {
 
 GpuRequest GpuRequestFinder::chips_of(const FoundJob& job) {
   if (job.chips > 0) return any_chips(job.chips);
-  if (const node::JobNote* const note = notes_.job_named(job.name)) return request_from_note(*note);
-  // Without a job note the size of a Slurm job is unknown, so we assume one GPU.
-  return job.name.starts_with("slurm:") ? any_chips(1) : of_containers(job);
+  if (job.name.starts_with("slurm:")) return of_slurm_job(job);
+  return job.name.starts_with(pod_prefix) ? of_pod(job) : of_files(files_of(job, true));
+}
+
+/// A device that nothing identifies counts by the number in its name.
+GpuRequest GpuRequestFinder::of_devices(const std::set<std::string>& devices) const {
+  GpuRequest out;
+  for (const std::string& device : devices) {
+    const node::GpuLookup found = rules_.gpus.find(device);
+    if (!found.gpu.empty()) {
+      out.gpus.push_back(found.gpu);
+    } else if (found.is_foreign) {
+      // Network cards are passed through in the same way as GPUs.
+      if (!device.starts_with("/dev/vfio/")) out.foreign_device = device;
+    } else if (const auto number = accelerator_number(device)) {
+      out.named.push_back(*number);
+    }
+  }
+  sort_unique(out.gpus);
+  sort_unique(out.named);
+  const std::size_t least = devices.empty() ? 0 : 1;
+  out.chips = out.world =
+      static_cast<std::uint32_t>(std::max(out.gpus.size() + out.named.size(), least));
+  return out;
+}
+
+GpuRequest GpuRequestFinder::of_files(const ContainerFiles& files) const {
+  GpuRequest out = of_devices(files.accelerators);
+  out.is_open = files.is_open;
+  return out;
+}
+
+GpuRequest GpuRequestFinder::of_slurm_job(const FoundJob& job) {
+  const node::JobNote* const note = notes_.job_named(job.name);
+  GpuRequest out;
+  if (note == nullptr) {
+    out.is_open = true;
+    out.problem = "Daymark's prolog has not recorded this job, so it gets no permit";
+    return out;
+  }
+  out = of_devices({note->devices.begin(), note->devices.end()});
+  const std::size_t here = note->gpus.empty() ? note->devices.size() : note->gpus.size();
+  if (!names_gpus(out)) {
+    out = any_chips(here);
+    out.named = note->gpus;
+    out.invalid_gpus = note->invalid_gpus;
+  }
+  // On one node, several MIG instances or partitions may be a single GPU.
+  if (note->chips > here) out.world = note->chips;
+  return out;
+}
+
+GpuRequest GpuRequestFinder::of_pod(const FoundJob& job) {
+  const std::string uid = job.name.substr(pod_prefix.size());
+  const std::optional<KubeletPod> pod = rules_.kubelet ? rules_.kubelet->pod(uid) : std::nullopt;
+  GpuRequest out;
+  out.is_keeper = is_system_pod(pod ? pod->name : pod_named(uid, places_.pods));
+  if (out.is_keeper) return out;
+  if (!pod) return of_files(files_of(job, false));
+  out = of_pod_devices(job, pod->devices);
+  out.is_open |= !pod->is_complete;
+  return out;
+}
+
+/// IDs that identify a GPU are final. For the others, such as those of MIG instances, the device
+/// files of the pod's containers decide.
+GpuRequest GpuRequestFinder::of_pod_devices(const FoundJob& job, const PodDevices& devices) {
+  std::set<std::string> known;
+  std::set<std::string> suggested;
+  std::size_t unidentified = 0;
+  for (const PodDevice& device : devices) {
+    const node::GpuLookup found = rules_.gpus.find(physical_id(device));
+    if (!found.gpu.empty() || (found.is_foreign && is_gpu_resource(device))) {
+      known.insert(physical_id(device));
+    } else if (is_gpu_resource(device)) {
+      ++unidentified;
+      if (std::string file = suggested_file(device); !file.empty()) suggested.insert(file);
+    }
+  }
+  if (unidentified == 0) return of_devices(known);
+  ContainerFiles files = files_of(job, false);
+  suggested.insert(known.begin(), known.end());
+  files.accelerators.insert(known.begin(), known.end());
+  const GpuRequest expected = of_devices(suggested);
+  const GpuRequest seen = of_devices(files.accelerators);
+  GpuRequest out = names_gpus(expected) && is_part_of(seen, expected) ? expected : seen;
+  if (!names_gpus(out) && (files.has_privileged || seen.chips > 0)) out = any_chips(unidentified);
+  // NVIDIA's hook adds device files to a container that has already been created.
+  out.is_open = files.is_open || !names_gpus(seen);
+  return out;
 }
 
 /// A process that still has the host's root is being set up, so we read its runtime's
 /// configuration.
-void GpuRequestFinder::add_files_of(int process, ContainerFiles& out) {
+void GpuRequestFinder::add_files_of(int process, bool counts_privileged, ContainerFiles& out) {
   const std::string root = os::ProcFs(places_.processes).path(process, "root");
   const std::optional<RootIdentity> folder = root_at(root);
   if (!folder) return;
-  if (folder == root_at("/")) {
+  DeviceFiles found;
+  if (folder == root_at(os::ProcFs(places_.processes).path(1, "root")) || folder == root_at("/")) {
     out.is_open = true;
     if (starting_.size() > starting_max) starting_.clear();
     const auto [known, is_new] = starting_.try_emplace(process);
     if (is_new) known->second = files_at_start(process);
-    out.accelerators.insert(known->second.begin(), known->second.end());
-    return;
+    found = known->second;
+  } else {
+    starting_.erase(process);
+    if (!out.roots.insert(*folder).second) return;
+    for (const auto& file : oci::find_accelerator_files(rules_.guarded, root + "/dev"))
+      found.paths.push_back(file.path.substr(root.size()));
+    found.is_privileged = oci::device_at(root + "/dev/kmsg").has_value();
   }
-  starting_.erase(process);
-  if (!out.roots.insert(*folder).second) return;
-  for (const auto& file : oci::find_accelerator_files(rules_.guarded, root + "/dev"))
-    out.accelerators.insert(file.path.substr(root.size()));
+  out.has_privileged |= found.is_privileged && !found.paths.empty();
+  if (counts_privileged || !found.is_privileged)
+    out.accelerators.insert(found.paths.begin(), found.paths.end());
 }
 
-std::vector<std::string> GpuRequestFinder::files_at_start(int process) const {
+GpuRequestFinder::DeviceFiles GpuRequestFinder::files_at_start(int process) const {
   const auto config = starting_container(process, places_.processes);
   if (!config) return {};
-  return accelerator_files_of(*config, oci::find_accelerator_files(rules_.guarded));
+  constexpr oci::DeviceId kernel_log{1, 11};
+  return {accelerator_files_of(*config, oci::find_accelerator_files(rules_.guarded)),
+          oci::may_open(config->rules, kernel_log)};
 }
 
-GpuRequest GpuRequestFinder::of_containers(const FoundJob& job) {
-  ContainerFiles files;
+ContainerFiles GpuRequestFinder::files_of(const FoundJob& job, bool counts_privileged) {
+  ContainerFiles out;
   std::size_t inspected = 0;
   for (const JobCgroup& group : job.groups) {
+    // The runtime creates a container's cgroup before its process, while the sandbox already runs.
+    for (const std::string& child : os::child_cgroups(group.folder))
+      out.is_open |= os::cgroup_processes(child).empty();
     for (const int process : os::cgroup_processes(group.folder))
-      if (++inspected <= inspected_max) add_files_of(process, files);
+      if (++inspected <= inspected_max) add_files_of(process, counts_privileged, out);
   }
-  GpuRequest out;
-  for (const std::string& file : files.accelerators)
-    if (const auto number = accelerator_number(file)) out.named.push_back(*number);
-  std::ranges::sort(out.named);
-  const std::size_t least = files.accelerators.empty() ? 0 : 1;
-  out.chips = out.world = static_cast<std::uint32_t>(std::max(out.named.size(), least));
-  out.is_open = files.is_open || inspected == 0;
+  out.is_open |= inspected == 0;
   return out;
 }
 

@@ -1,5 +1,5 @@
-// Determines how many GPUs a job needs, and which. The sources are the scheduler's job note, the
-// settings, and the device files in the job's own /dev.
+// Determines which GPUs a job was given. Slurm's prolog and the kubelet report that. For other
+// containers, the device files in their own /dev decide, and for services the settings.
 #pragma once
 
 #include <map>
@@ -12,12 +12,15 @@
 
 #include "daymark/gate/oci/host_devices.h"
 #include "daymark/gate/permits/job_programs.h"
+#include "daymark/gate/permits/kubelet.h"
+#include "daymark/node/gpu_map.h"
 #include "daymark/node/job_notes.h"
 
 namespace daymark::permits {
 
 struct GpuRequest {
-  /// GPU numbers, as in their device files. If it is empty, any free GPUs will do.
+  /// The positions of the GPUs that nothing else identifies. If this and `gpus` are empty, any free
+  /// GPUs will do.
   std::vector<unsigned> named = {};  // NOLINT(readability-redundant-member-init)
   std::uint32_t chips = 0;           ///< GPUs on this host, or 0 if the job uses none.
   std::uint32_t world = 0;           ///< GPUs that work together across all hosts.
@@ -30,6 +33,10 @@ struct GpuRequest {
   bool is_keeper = false;
   /// The job's SLURM_JOB_GPUS if it is malformed, and otherwise empty.
   std::string invalid_gpus = {};
+  std::vector<std::string> gpus = {};  ///< The names of the identified GPUs, sorted.
+  /// A device of the job that is not one of the installation's GPUs, for which it is refused.
+  std::string foreign_device = {};
+  std::string problem = {};  ///< Why the job's GPUs are unknown, for the log.
 
   friend bool operator==(const GpuRequest&, const GpuRequest&) = default;
 };
@@ -49,12 +56,16 @@ struct RequestSources {
 struct ContainerFiles {
   std::set<std::string> accelerators = {};  ///< Device files.
   std::set<std::pair<std::uint64_t, std::uint64_t>> roots = {};
-  bool is_open = false;  ///< The result is provisional.
+  bool is_open = false;         ///< The result is provisional.
+  bool has_privileged = false;  ///< A container has all of the host's device files.
 };
 
 struct RequestRules {
   std::vector<oci::AcceleratorNumber> guarded = {};  // NOLINT(*-redundant-member-init)
   std::vector<std::string> keepers = {};             // NOLINT(*-redundant-member-init)
+  node::GpuMap gpus = {};
+  /// Without a kubelet, a pod has the GPUs whose files its unprivileged containers have.
+  std::shared_ptr<Kubelet> kubelet = {};
 };
 
 /// Returns a name such as "kube-system/nvidia-device-plugin-x7k2p", or an empty string.
@@ -72,18 +83,28 @@ class GpuRequestFinder {
   [[nodiscard]] GpuRequest of(const FoundJob& job);
 
  private:
+  struct DeviceFiles {
+    std::vector<std::string> paths;
+    bool is_privileged = false;
+  };
+
   [[nodiscard]] GpuRequest chips_of(const FoundJob& job);
-  [[nodiscard]] GpuRequest of_containers(const FoundJob& job);
-  void add_files_of(int process, ContainerFiles& out);
-  [[nodiscard]] std::vector<std::string> files_at_start(int process) const;
-  [[nodiscard]] bool is_keeper(const FoundJob& job) const;
+  [[nodiscard]] GpuRequest of_slurm_job(const FoundJob& job);
+  [[nodiscard]] GpuRequest of_pod(const FoundJob& job);
+  [[nodiscard]] GpuRequest of_pod_devices(const FoundJob& job, const PodDevices& devices);
+  [[nodiscard]] GpuRequest of_files(const ContainerFiles& files) const;
+  [[nodiscard]] GpuRequest of_devices(const std::set<std::string>& devices) const;
+  [[nodiscard]] ContainerFiles files_of(const FoundJob& job, bool counts_privileged);
+  void add_files_of(int process, bool counts_privileged, ContainerFiles& out);
+  [[nodiscard]] DeviceFiles files_at_start(int process) const;
+  [[nodiscard]] bool is_system_pod(const std::string& name) const;
 
   RequestSources places_;
   node::JobNotes notes_;
   RequestRules rules_;
   /// The device files of starting containers by process ID, so that each runtime configuration is
   /// read once.
-  std::map<int, std::vector<std::string>> starting_;
+  std::map<int, DeviceFiles> starting_;
   JobPrograms programs_;
 };
 

@@ -71,7 +71,7 @@ FoundJob JobCgroupScanner::job_at(const std::string& directory, std::optional<un
   const auto [known, is_new] = names_.try_emplace(directory);
   if (is_new) known->second = name_of(directory);
   FoundJob out = known->second;
-  out.name = node::user_job_name(out.name, user);
+  out.name = node::user_job_name(notes_.numbered_name(out.name), user);
   return out;
 }
 
@@ -119,9 +119,9 @@ std::vector<FoundJob> JobCgroupScanner::look() {
   return out;
 }
 
-bool JobCgroupScanner::wait(Millis longest) const {
-  pollfd changed{changes_.get(), POLLIN, 0};
-  if (::poll(&changed, 1, static_cast<int>(longest.value)) <= 0) return false;
+bool JobCgroupScanner::wait(Millis longest, int other) const {
+  std::array<pollfd, 2> ready{{{changes_.get(), POLLIN, 0}, {other, POLLIN, 0}}};
+  if (::poll(ready.data(), ready.size(), static_cast<int>(longest.value)) <= 0) return false;
   std::array<char, 65'536> events{};
   while (::read(changes_.get(), events.data(), events.size()) > 0) {
   }

@@ -14,6 +14,7 @@
 #include "daymark/gate/kernel/device_gate.h"
 #include "daymark/gate/permits/settings.h"
 #include "daymark/net/descriptor.h"
+#include "daymark/node/job_notes.h"
 
 namespace daymark::permits {
 
@@ -43,11 +44,15 @@ class JobCgroupScanner {
   JobCgroupScanner(std::string root, std::vector<std::string> slices,
                    const PermitSettings& settings);
 
+  /// Sets the directory of the prolog's notes, which name the jobs of Slurm 26.05 and later.
+  void use_notes(std::string directory) { notes_ = node::JobNotes(std::move(directory)); }
+
   /// Returns the current jobs, sorted by name. wait() detects any change after this call.
   [[nodiscard]] std::vector<FoundJob> look();
 
   /// Waits up to `longest` for a cgroup to be created or removed, and returns whether one was.
-  [[nodiscard]] bool wait(Millis longest) const;
+  /// It also returns when `other` is a descriptor that has become readable.
+  [[nodiscard]] bool wait(Millis longest, int other = -1) const;
 
  private:
   using Jobs = std::unordered_map<std::string, FoundJob>;
@@ -64,6 +69,7 @@ class JobCgroupScanner {
   std::vector<std::string> system_services_;
   /// Caches the slow name matching, by directory.
   std::unordered_map<std::string, FoundJob> names_;
+  node::JobNotes notes_{node::notes_directory()};
   net::Descriptor changes_;
 };
 

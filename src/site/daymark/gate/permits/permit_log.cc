@@ -18,8 +18,8 @@ struct EventWords {
   std::string_view words;  ///< The text that follows the job's name.
 };
 
-constexpr std::array<EventWords, 12> events{{
-    {"open", "the gate is open: no GPU is enforcing limits"},
+constexpr std::array<EventWords, 13> events{{
+    {"open", "the gate is open: it only observes"},
     {"closed", "the gate is closed: only jobs with a permit can open a GPU"},
     {"permitted", "is permitted"},
     {"refused", "was refused a permit"},
@@ -31,6 +31,7 @@ constexpr std::array<EventWords, 12> events{{
     {"gone", "has exited"},
     {"attempt", ""},
     {"trouble", ""},
+    {"opened", ""},
 }};
 
 const EventWords& words_for(PermitEvent event) {
@@ -51,6 +52,8 @@ std::string to_json_line(const PermitLogEntry& note, UnixMillis time) {
   if (note.event == PermitEvent::asked) out["processes"] = note.processes;
   if (note.reason != Errc{}) out["reason"] = entry_of(note.reason).name;
   if (!note.detail.empty()) out["detail"] = note.detail;
+  if (!note.cgroup.empty()) out["cgroup"] = note.cgroup;
+  if (!note.program.empty()) out["program"] = note.program;
   return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 

@@ -11,7 +11,7 @@
 namespace daymark::permits {
 
 enum class PermitEvent : unsigned char {
-  open,       ///< All GPUs are in observe-only mode, so nothing is denied.
+  open,       ///< The gate or all GPUs are in observe-only mode, so nothing is denied.
   closed,     ///< A GPU enforces limits, so jobs need a permit.
   permitted,  ///< A job received a permit, for the first time or after one expired.
   refused,    ///< A job was refused a permit. The request will be retried.
@@ -23,6 +23,7 @@ enum class PermitEvent : unsigned char {
   gone,     ///< A job that had a permit has exited.
   attempt,  ///< A process without a permit was denied, or would have been.
   trouble,  ///< An operation failed. The gate keeps running.
+  opened,   ///< Root began or ended an emergency opening.
 };
 
 [[nodiscard]] std::string_view name_of(PermitEvent event);
@@ -35,6 +36,8 @@ struct PermitLogEntry {
   std::size_t processes = 0;            ///< How many processes were signalled.
   std::string detail = {};              // NOLINT(readability-redundant-member-init)
   Errc reason{};
+  std::string cgroup = {};   ///< Of an attempt.
+  std::string program = {};  ///< Of an attempt.
 };
 
 /// Includes the final newline.

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <ranges>
 
+#include "daymark/base/error_table.h"
 #include "daymark/gate/job_freezer.h"
 #include "daymark/governor/errors.h"
+#include "daymark/net/errors.h"
 
 namespace daymark::permits {
 
@@ -23,6 +25,11 @@ constexpr Millis shortest_renewal{500};
 
 Millis half_of(Millis span) {
   return {span.value / 2};
+}
+
+bool overlap(const GpuRequest& one, const GpuRequest& other) {
+  return std::ranges::find_first_of(one.gpus, other.gpus) != one.gpus.end() ||
+         std::ranges::find_first_of(one.named, other.named) != one.named.end();
 }
 
 }  // namespace
@@ -59,13 +66,22 @@ void PermitManager::poll_governors() {
   if (governors_polled_at_ && now_ - *governors_polled_at_ < governor_poll_interval) return;
   governors_polled_at_ = now_;
   peers_.chips->look();
-  const bool is_open = peers_.chips->all_observe();
+  const bool is_open = peers_.observes || peers_.chips->all_observe();
+  follow_opening(is_open || (peers_.is_opened && peers_.is_opened()));
   if (is_mode_applied_ && is_open == is_open_) return;
   const Outcome<void> done = peers_.gate->open_to_all(is_open);
   log_failure(done, "");
   is_mode_applied_ = done.has_value();
   is_open_ = is_open;
   if (is_mode_applied_) peers_.note({is_open ? PermitEvent::open : PermitEvent::closed});
+}
+
+/// When the gate closes, each job without a permit is checked again and gets its full drain time.
+void PermitManager::follow_opening(bool is_lenient) {
+  if (!std::exchange(is_lenient_, is_lenient) || is_lenient) return;
+  for (JobState& state : jobs_ | std::views::values) {
+    if (!state.has_permit) state.stop_began = state.next_request = now_;
+  }
 }
 
 void PermitManager::update_jobs(const std::vector<FoundJob>& jobs) {
@@ -75,6 +91,12 @@ void PermitManager::update_jobs(const std::vector<FoundJob>& jobs) {
     if (!is_here) remove_job(at->second);
     at = is_here ? std::next(at) : jobs_.erase(at);
   }
+  // The governors still have the permits of jobs that exited while no gate was running.
+  std::erase_if(restored_, [&](const auto& saved) {
+    const bool is_here = std::ranges::binary_search(jobs, saved.first, {}, &FoundJob::name);
+    if (!is_here) peers_.chips->end(saved.second.id);
+    return !is_here;
+  });
   // Jobs that are waiting for a GPU take precedence over new jobs.
   for (auto& [name, state] : jobs_)
     tick_job(state);
@@ -101,10 +123,28 @@ void PermitManager::add_job(const FoundJob& job) {
     state.expires = now_ + (before.until - peers_.clock->now());
     state.has_permit = state.had_permit && state.expires > now_;
     state.chips = before.chips;
-    state.stop_began = now_;
+    const bool was_stopping = before.stage != gate::StopStage::none && !state.has_permit;
+    state.stop_began = was_stopping ? state.expires : now_;
     state.stage = before.stage;
   }
-  tick_job(jobs_.emplace(job.name, std::move(state)).first->second);
+  JobState& added = jobs_.emplace(job.name, std::move(state)).first->second;
+  const bool was_frozen = added.stage == gate::StopStage::frozen;
+  tick_job(added);
+  // An earlier version may have given GPUs to a privileged pod, and frozen it.
+  if (added.had_permit && added.request.chips == 0) {
+    resume_job(added);
+    if (!added.request.is_open) release(added);
+    return;
+  }
+  // After a reboot the cgroups are new, and the governors may not be running yet.
+  const bool is_unrenewed = added.has_permit && added.reason != Errc{};
+  const auto is_saved = [&](const std::string& gpu) {
+    return std::ranges::find(added.chips, gpu) != added.chips.end();
+  };
+  if (is_unrenewed && std::ranges::all_of(added.request.gpus, is_saved))
+    put_permit(job, added.expires - now_);
+  if (was_frozen && added.stage == gate::StopStage::frozen)
+    log_failure(peers_.work->freeze(job), job.name);
 }
 
 /// Handles the creation or removal of the job's cgroups or their direct children.
@@ -127,6 +167,26 @@ void PermitManager::remove_job(JobState& state) {
   peers_.chips->end(state.id);
   if (peers_.count) (void)peers_.count(state.job.name, {});
   if (state.had_permit) peers_.note({PermitEvent::gone, state.job.name, state.chips});
+}
+
+/// Makes a job that still exists one that has never had a GPU.
+void PermitManager::release(JobState& state) {
+  resume_job(state);
+  remove_job(state);
+  JobState fresh;
+  fresh.job = state.job;
+  fresh.id = state.id;
+  fresh.slow_poll_from = state.slow_poll_from;
+  fresh.polled_at = now_;
+  state = std::move(fresh);
+}
+
+/// A scheduler can give a GPU to the next job before it removes the previous job's cgroup.
+void PermitManager::release_predecessors(const JobState& state) {
+  for (JobState& other : jobs_ | std::views::values) {
+    if (&other == &state || !other.has_permit || !overlap(other.request, state.request)) continue;
+    if (peers_.need(other.job).chips == 0) release(other);
+  }
 }
 
 void PermitManager::put_permit(const FoundJob& job, Millis life) {
@@ -153,17 +213,21 @@ void PermitManager::tick_job(JobState& state) {
   const bool may_succeed_now =
       state.reason != Errc{} && state.changes_at_refusal != peers_.chips->changes();
   if (now_ >= state.next_request || may_succeed_now) request_permit(state, false);
-  if (state.has_permit && now_ >= state.expires) {
-    state.has_permit = false;
-    state.stop_began = now_;
-    peers_.note({.event = PermitEvent::ended,
-                 .job = state.job.name,
-                 .chips = state.chips,
-                 .reason = state.reason});
-  }
+  if (state.has_permit && now_ >= state.expires) end_permit(state);
   const bool is_over = state.had_permit && !state.has_permit;
-  if (is_over && !is_open_) stop_job(state);
-  if (is_open_) resume_job(state);
+  if (is_over && !is_lenient_) stop_job(state);
+  if (is_lenient_) resume_job(state);
+}
+
+void PermitManager::end_permit(JobState& state) {
+  state.has_permit = false;
+  state.had_permit = true;
+  state.stop_began = now_;
+  state.expires_wall = peers_.clock->now();
+  peers_.note({.event = PermitEvent::ended,
+               .job = state.job.name,
+               .chips = state.chips,
+               .reason = state.reason});
 }
 
 /// A container's devices are known only once it runs, and a pod can start more containers later.
@@ -180,12 +244,14 @@ void PermitManager::poll_request(JobState& state) {
   const bool is_less = !need.is_keeper && (need.chips < state.request.chips ||
                                            (!need.program && state.request.program));
   if (need == state.request || is_less) return;
+  const bool is_corrected = !std::ranges::includes(need.gpus, state.request.gpus);
+  if (need.is_keeper || is_corrected) release(state);
   state.request = need;
-  if (need.is_keeper) peers_.chips->end(state.id);
   if (!is_new && need.chips > 0) request_permit(state, true);
 }
 
 void PermitManager::request_permit(JobState& state, bool has_changed) {
+  if (has_changed || !state.has_permit) release_predecessors(state);
   Outcome<GpuGrant> grant =
       peers_.chips->get({state.id, state.request, settings_.permit, has_changed});
   const Outcome<void> counted = grant ? count(state, grant->chips) : Outcome<void>();
@@ -213,7 +279,8 @@ Outcome<void> PermitManager::count(const JobState& state, const std::vector<std:
     return std::ranges::find(others, chip) == others.end();
   });
   if (own == 0) return {};
-  return peers_.count(state.job.name, {static_cast<std::uint32_t>(own), state.request.world});
+  return peers_.count(state.job.name, {static_cast<std::uint32_t>(own),
+                                       peers_.chips->cards_of(state.request).world});
 }
 
 void PermitManager::accept_grant(JobState& state, const GpuGrant& grant) {
@@ -239,7 +306,10 @@ void PermitManager::accept_refusal(JobState& state, const Failure& why) {
   const Errc code = why.error.code;
   const bool is_change = state.reason != code && !state.has_permit;
   const Millis left = state.has_permit ? Millis{(state.expires - now_).value / 4} : longest_retry;
-  state.next_request = now_ + std::clamp(left, shortest_retry, longest_retry);
+  const bool is_decision = entry_of(code).name.starts_with("gov_");
+  const bool is_unreachable = entry_of(code).name.starts_with("net_") && code != errc::net_timeout;
+  state.next_request =
+      now_ + (is_unreachable ? shortest_retry : std::clamp(left, shortest_retry, longest_retry));
   state.changes_at_refusal = peers_.chips->changes();
   state.reason = code;
   if (is_change) {
@@ -248,6 +318,9 @@ void PermitManager::accept_refusal(JobState& state, const Failure& why) {
                  .detail = why.subject,
                  .reason = code});
   }
+  // The job may have opened its GPU while the gate was open or not yet attached.
+  const bool may_have_slipped = is_decision && !state.had_permit && !is_lenient_;
+  if (may_have_slipped && peers_.has_gpu_open && peers_.has_gpu_open(state.job)) end_permit(state);
 }
 
 void PermitManager::stop_job(JobState& state) {

@@ -39,6 +39,11 @@ struct PermitManagerPeers {
   /// Optional. Reports a job's GPUs to the cluster quota service. Zero GPUs means that the job has
   /// exited. An error refuses a job that does not have a permit yet.
   std::function<Outcome<void>(const std::string& job, const cluster::HostRanks&)> count = {};
+  /// Optional. Whether one of the job's processes has a GPU open.
+  std::function<bool(const FoundJob&)> has_gpu_open = {};
+  /// Optional. Whether root has opened the gate for the moment. No job is stopped meanwhile.
+  std::function<bool()> is_opened = {};
+  bool observes = false;  ///< The gate stays open, whatever the licences say.
 };
 
 /// Failures are logged and retried. Not thread-safe.
@@ -94,9 +99,12 @@ class PermitManager {
   };
 
   void poll_governors();
+  void follow_opening(bool is_lenient);
   void add_job(const FoundJob& job);
   void update_cgroups(JobState& state, const FoundJob& job);
   void remove_job(JobState& state);
+  void release(JobState& state);
+  void release_predecessors(const JobState& state);
 
   void tick_job(JobState& state);
   void poll_request(JobState& state);
@@ -104,6 +112,7 @@ class PermitManager {
   [[nodiscard]] Outcome<void> count(const JobState& state, const std::vector<std::string>& chips);
   void accept_grant(JobState& state, const GpuGrant& grant);
   void accept_refusal(JobState& state, const Failure& why);
+  void end_permit(JobState& state);
   void stop_job(JobState& state);
   void resume_job(JobState& state);
   void put_permit(const FoundJob& job, Millis life);
@@ -116,6 +125,7 @@ class PermitManager {
   TickMillis now_;
   std::optional<TickMillis> governors_polled_at_;  ///< When the governors were last queried.
   bool is_open_ = false;
+  bool is_lenient_ = false;       ///< The gate is open or has been opened, so no job is stopped.
   bool is_mode_applied_ = false;  ///< Whether the kernel gate has received is_open_.
 };
 

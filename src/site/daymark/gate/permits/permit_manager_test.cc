@@ -25,6 +25,13 @@ GpuRequest need_of(std::vector<unsigned> named, std::uint32_t chips, std::uint32
   return out;
 }
 
+GpuRequest given(std::vector<std::string> gpus) {
+  const auto count = static_cast<std::uint32_t>(gpus.size());
+  GpuRequest out = need_of({}, count, count);
+  out.gpus = std::move(gpus);
+  return out;
+}
+
 class PermitManagerTest : public ::testing::Test {
  protected:
   PermitManagerPeers peers() {
@@ -44,6 +51,9 @@ class PermitManagerTest : public ::testing::Test {
       if (note.reason != Errc{}) line.append(" ").append(entry_of(note.reason).name);
       notes.push_back(line);
     };
+    out.has_gpu_open = [this](const FoundJob& /*job*/) { return has_gpu_open; };
+    out.is_opened = [this] { return is_opened; };
+    out.observes = observes;
     return out;
   }
 
@@ -75,6 +85,9 @@ class PermitManagerTest : public ::testing::Test {
     return gate.lets_through(job.groups.front().id);
   }
 
+  bool has_gpu_open = false;
+  bool is_opened = false;
+  bool observes = false;
   PermitSettings settings;
   ManualClock clock{order::testing::world_start};
   MockDeviceGate gate{clock};
@@ -310,7 +323,9 @@ TEST_F(PermitManagerTest, AJobFrozenBeforeARestartIsThawedAfterIt) {
   start(2, manager->records());
   manager->update_jobs({first});
   EXPECT_EQ(work.done.back(), "freeze slurm:1");
-  EXPECT_EQ(work.done.size(), 2U) << "not asked again";
+  EXPECT_EQ(work.done,
+            (std::vector<std::string>{"ask slurm:1", "freeze slurm:1", "freeze slurm:1"}))
+      << "not asked again, but frozen again in case its cgroup is new";
   chips->is_silent = false;
   live(minutes(1), seconds(10));
   EXPECT_EQ(work.done.back(), "thaw slurm:1");
@@ -377,6 +392,111 @@ TEST_F(PermitManagerTest, HundredsOfJobsComeAndGo) {
   for (std::size_t i = 0; i < 8; ++i)
     EXPECT_LE(chips->at(i).client().status()->status.refusal_total, 1U)
         << "nobody was asked in vain";
+}
+
+TEST_F(PermitManagerTest, AGpuPassesToTheNextJobBeforeTheOldCgroupIsGone) {
+  license();
+  needs["slurm:1"] = needs["slurm:2"] = given({"gpu0", "gpu1"});
+  manager->update_jobs({first});
+  needs["slurm:1"] = {};
+  manager->update_jobs({first, second});
+  EXPECT_TRUE(opens(second));
+  EXPECT_FALSE(opens(first));
+  live(hours(3), minutes(10));
+  EXPECT_TRUE(work.done.empty());
+}
+
+TEST_F(PermitManagerTest, APermitDoesNotCoverAGpuThatTurnsOutToBeAnother) {
+  license();
+  needs["slurm:1"] = given({"gpu0"});
+  manager->update_jobs({first});
+  ASSERT_TRUE(opens(first));
+  needs["slurm:1"] = given({"gpu7"});
+  live(seconds(10), seconds(10));
+  EXPECT_FALSE(opens(first));
+  EXPECT_EQ(notes.back(), "refused slurm:1 permits_foreign_gpu");
+  EXPECT_EQ(chips->at(0).client().status()->status.job, JobId{});
+}
+
+TEST_F(PermitManagerTest, AJobWithoutGpusIsNeverStopped) {
+  license();
+  manager->update_jobs({first});
+  chips->is_silent = has_gpu_open = true;
+  live(hours(2), minutes(1));
+  ASSERT_EQ(work.done.back(), "freeze slurm:1");
+  needs["slurm:1"] = needs["slurm:2"] = {};
+  start(2, manager->records());
+  work.done.clear();
+  manager->update_jobs({first, second});
+  live(hours(3), minutes(10));
+  EXPECT_EQ(work.done, std::vector<std::string>{"thaw slurm:1"}) << "as after an upgrade";
+  EXPECT_FALSE(opens(first) || opens(second));
+}
+
+TEST_F(PermitManagerTest, AnOpeningSuspendsTheStopSequence) {
+  license({.cluster_max = 1});
+  needs["slurm:1"] = given({"gpu0", "gpu1"});
+  manager->update_jobs({first});
+  live(minutes(10), minutes(1));
+  EXPECT_TRUE(work.done.empty()) << "it was refused, and has no GPU open";
+  is_opened = has_gpu_open = true;
+  live(minutes(10), minutes(1));
+  EXPECT_TRUE(work.done.empty());
+  EXPECT_FALSE(gate.is_open) << "the kernel must end the opening by itself";
+  is_opened = false;
+  live(minutes(7), minutes(1));
+  is_opened = true;
+  live(minutes(30), minutes(1));
+  is_opened = false;
+  live(minutes(4), minutes(1));
+  EXPECT_EQ(work.done, (std::vector<std::string>{"ask slurm:1", "freeze slurm:1", "thaw slurm:1",
+                                                 "ask slurm:1"}));
+}
+
+TEST_F(PermitManagerTest, AnObservingGateStopsNothing) {
+  observes = has_gpu_open = true;
+  license({.cluster_max = 1});
+  needs["slurm:1"] = given({"gpu0", "gpu1"});
+  manager->update_jobs({first});
+  live(hours(2), minutes(10));
+  EXPECT_TRUE(gate.is_open);
+  EXPECT_EQ(notes, std::vector<std::string>{"refused slurm:1 gov_cluster"});
+  EXPECT_TRUE(work.done.empty());
+}
+
+TEST_F(PermitManagerTest, ARestartDoesNotRestartTheDrain) {
+  license();
+  manager->update_jobs({first});
+  chips->is_silent = true;
+  live(minutes(64), minutes(1));
+  ASSERT_EQ(work.done.back(), "ask slurm:1");
+  start(2, manager->records());
+  manager->update_jobs({first});
+  live(minutes(2), minutes(1));
+  EXPECT_EQ(work.done.back(), "freeze slurm:1");
+}
+
+TEST_F(PermitManagerTest, AfterARebootNoJobWaitsLongForTheGovernors) {
+  license();
+  needs["slurm:1"] = given({"gpu0"});
+  manager->update_jobs({first});
+  gate.ends.clear();
+  chips->is_silent = true;
+  start(2, manager->records());
+  manager->update_jobs({first, second});
+  EXPECT_TRUE(opens(first)) << "its permit has not expired";
+  chips->is_silent = false;
+  live(seconds(1), seconds(1));
+  EXPECT_TRUE(opens(second));
+}
+
+TEST_F(PermitManagerTest, AJobThatExitedDuringARestartReleasesItsGpus) {
+  license();
+  needs["slurm:1"] = needs["slurm:2"] = given({"gpu0", "gpu1"});
+  manager->update_jobs({first});
+  start(2, manager->records());
+  manager->update_jobs({second});
+  EXPECT_TRUE(opens(second));
 }
 
 }  // namespace

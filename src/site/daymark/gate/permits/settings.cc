@@ -62,12 +62,18 @@ Outcome<std::vector<std::string>> read_names(const JsonNode& root, std::string_v
 
 std::vector<std::string> system_service_patterns(const PermitSettings& settings) {
   std::vector<std::string> out{
-      "daymark.service", "daymark-*.service", "nvidia-persistenced.service", "nvidia-dcgm.service",
-      "nvidia-fabricmanager.service", "nvidia-imex.service", "gpuagent.service",
-      "amd-metrics-exporter.service",
+      "daymark.service", "daymark-*.service", "daymark-hosts/*",
+      // The vendors' services.
+      "nvidia-persistenced.service", "nvidia-dcgm.service", "nvidia-dcgm-exporter.service",
+      "dcgm.service", "dcgm-exporter.service", "nvidia-fabricmanager.service",
+      "nvidia-imex.service", "nvidia-cdi-refresh.service", "nvidia-mig-manager.service",
+      "nvidia-powerd.service", "nvidia-gridd.service", "gpuagent.service",
+      "amd-metrics-exporter.service", "host_sys_init.service", "npu-exporter.service",
+      "gpu-operator/*", "nvidia-device-plugin/*", "nvidia-dra-driver-gpu/*",
+      "dra-driver-nvidia-gpu/*", "kube-amd-gpu/*", "mindx-dl/*", "npu-exporter/*",
       // These probe GPUs in order to assign them. The jobs that they start have their own cgroups.
-      "slurmd.service", "containerd.service", "docker.service", "crio.service", "kube-system/*",
-      "gpu-operator/*", "kube-amd-gpu/*", "mindx-dl/*", "npu-exporter/*"};
+      "slurmd.service", "containerd.service", "docker.service", "crio.service", "k3s.service",
+      "k3s-agent.service", "rke2-server.service", "rke2-agent.service", "kube-system/*"};
   out.insert(out.end(), settings.always.begin(), settings.always.end());
   return out;
 }
@@ -76,8 +82,8 @@ Outcome<PermitSettings> parse_gate_settings(const std::string& text, const std::
   DAYMARK_TRY(const JsonDocument document,
               JsonDocument::parse(text, {file, errc::permits_settings}));
   const JsonNode root = document.root();
-  DAYMARK_CHECK(root.has_only(
-      {"always", "ask", "drain", "freeze", "kill_after", "permit", "programs", "services"}));
+  DAYMARK_CHECK(root.has_only({"always", "ask", "drain", "freeze", "kill_after", "kubelet",
+                               "permit", "programs", "services"}));
   PermitSettings out;
   if (const auto permit = root.find("permit")) {
     DAYMARK_TRY(out.permit, permit->duration());
@@ -89,6 +95,10 @@ Outcome<PermitSettings> parse_gate_settings(const std::string& text, const std::
   }
   DAYMARK_TRY(out.programs, read_names(root, "programs"));
   DAYMARK_TRY(out.always, read_names(root, "always"));
+  if (const auto kubelet = root.find("kubelet")) {
+    DAYMARK_TRY(out.kubelet, kubelet->text());
+    if (!out.kubelet.starts_with('/')) return kubelet->must_be("an absolute path");
+  }
   return out;
 }
 

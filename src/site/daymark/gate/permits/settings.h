@@ -5,7 +5,8 @@
 //     "ask": true, "drain": "5m", "freeze": true, "kill_after": "30m",
 //     "services": {"train.service": 8, "notebook-*.service": 1},
 //     "programs": ["/etc/daymark/programs.cbor"],
-//     "always": ["dcgm-exporter.service"]
+//     "always": ["exporter.service"],
+//     "kubelet": "/var/lib/kubelet"
 //   }
 //
 // All fields are optional.
@@ -38,7 +39,8 @@ struct PermitSettings {
   std::vector<std::string> programs = {};  // NOLINT(readability-redundant-member-init)
   /// Patterns for system services, such as GPU monitors, which are permitted without taking a GPU.
   /// They match cgroup names, and pods as NAMESPACE/NAME.
-  std::vector<std::string> always = {};  // NOLINT(readability-redundant-member-init)
+  std::vector<std::string> always = {};      // NOLINT(readability-redundant-member-init)
+  std::string kubelet = "/var/lib/kubelet";  ///< The kubelet's root directory.
 };
 
 /// The patterns of all system services: those in `always`, Daymark's own services, the vendors' GPU

@@ -17,10 +17,10 @@ Outcome<std::vector<std::string>> find_slices(const std::vector<std::string>& na
     DAYMARK_TRY(out.emplace_back(), os::find_cgroup(name));
   }
   if (!out.empty()) return out;
-  for (const char* const name : defaults) {
-    if (Outcome<std::string> found = os::find_cgroup(name)) out.push_back(*std::move(found));
-  }
-  if (out.empty()) return refuse(errc::permits_slices, os::cgroup_mount());
+  const std::string root = os::cgroup_mount();
+  for (const char* const name : defaults)
+    out.push_back(root + "/" + name);
+  if (std::ranges::none_of(out, os::is_cgroup)) return refuse(errc::permits_slices, root);
   return out;
 }
 

@@ -9,7 +9,8 @@
 
 namespace daymark::permits {
 
-/// The directories of the named cgroups. Without names, it returns those default slices that exist.
+/// The directories of the named cgroups. Without names, it returns all default slices, even those
+/// that do not exist yet: the kubelet creates its slice at each boot.
 /// Errors: errc::enforce_group for an unknown name; errc::permits_slices if no default exists.
 [[nodiscard]] Outcome<std::vector<std::string>> find_slices(const std::vector<std::string>& names);
 

@@ -1,6 +1,7 @@
 #include "daymark/gate/permits/starting_container.h"
 
 #include <algorithm>
+#include <sstream>
 
 #include "daymark/base/file.h"
 #include "daymark/gate/oci/host_devices.h"
@@ -56,6 +57,10 @@ std::vector<std::string> accelerator_files_of(const oci::OciConfig& config,
     const bool is_had = oci::accelerators_in(plain, std::span(&file, 1), oci::device_at) > 0;
     if (is_named || is_had) out.push_back(file.path);
   }
+  // A UUID is not a file, but identifies the GPU as well.
+  std::istringstream names(config.nvidia_devices);
+  for (std::string name; std::getline(names, name, ',');)
+    if (name.starts_with("GPU-")) out.push_back(name);
   return out;
 }
 

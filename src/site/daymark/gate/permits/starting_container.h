@@ -19,7 +19,8 @@ namespace daymark::permits {
 [[nodiscard]] std::optional<oci::OciConfig> starting_container(int process,
                                                                const std::string& processes);
 
-/// The GPU device files of this machine that the configuration gives to the container.
+/// The GPU device files of this machine that the configuration gives to the container, followed by
+/// the UUIDs of the GPUs that NVIDIA's hook will add.
 [[nodiscard]] std::vector<std::string> accelerator_files_of(
     const oci::OciConfig& config, std::span<const oci::AcceleratorFile> machine);
 

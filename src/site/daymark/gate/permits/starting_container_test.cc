@@ -64,5 +64,10 @@ TEST(StartingContainer, WhatNvidiasHookWillAddCounts) {
   EXPECT_EQ(accelerator_files_of(config, four_gpus()).size(), 4U);
 }
 
+TEST(StartingContainer, NvidiasHookMayNameGpusByUuid) {
+  EXPECT_EQ(accelerator_files_of({.nvidia_devices = "GPU-3f2c,GPU-77aa"}, four_gpus()),
+            (std::vector<std::string>{"GPU-3f2c", "GPU-77aa"}));
+}
+
 }  // namespace
 }  // namespace daymark::permits

@@ -181,8 +181,13 @@ Outcome<void> StateDirectory::keep(const GateState& state) const {
 }
 
 void StateDirectory::log(const PermitLogEntry& note, UnixMillis time) const {
-  const AsOwner owner(folder_.root());
-  const std::string file = folder_.log("gate");
+  append_to_log(folder_, note, time);
+}
+
+void append_to_log(const installation::Directory& directory, const PermitLogEntry& note,
+                   UnixMillis time) {
+  const AsOwner owner(directory.root());
+  const std::string file = directory.log("gate");
   std::error_code none;
   const std::uintmax_t size = std::filesystem::file_size(file, none);
   if (!none && size > log_max) std::filesystem::rename(file, file + ".1", none);

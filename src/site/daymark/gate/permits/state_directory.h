@@ -37,6 +37,10 @@ struct GateState {
 [[nodiscard]] std::optional<JobRecord> job_around(const GateState& state,
                                                   const std::string& groups);
 
+/// Appends to gate.log. Write errors are ignored.
+void append_to_log(const installation::Directory& directory, const PermitLogEntry& note,
+                   UnixMillis time);
+
 /// While this object exists, the calling thread accesses files as the owner of the directory. Root
 /// must not create files that the installation's service cannot read, or follow symbolic links that
 /// another user planted.

@@ -1,0 +1,163 @@
+#include "daymark/gate/permits/dry_run.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <sstream>
+
+#include <fmt/format.h>
+#include <fnmatch.h>
+
+#include "daymark/base/error_table.h"
+#include "daymark/base/file.h"
+#include "daymark/base/json_node.h"
+#include "daymark/gate/permits/job_inspection.h"
+
+namespace daymark::permits {
+
+namespace {
+
+bool is_within(const std::string& directory, const std::string& parent) {
+  return (directory + "/").starts_with(parent + "/");
+}
+
+std::string text_field(const JsonNode& object, std::string_view name) {
+  const std::optional<JsonNode> field = object.find(name);
+  return field ? field->text().value_or("") : "";
+}
+
+class Predictor {
+ public:
+  Predictor(const EnforcingOptions& options, const std::vector<FoundJob>& jobs)
+      : options_(options), jobs_(jobs) {}
+
+  void add_job(const FoundJob& job, const GpuRequest& request, GpuAllocator& allocator) {
+    Prediction& out = by_workload_[job.name];
+    out.workload = job.name;
+    constexpr std::string_view pod = "pod:";
+    if (job.name.starts_with(pod))
+      out.pod = pod_named(job.name.substr(pod.size()), options_.places.pods);
+    if (job.is_keeper || request.is_keeper) out.verdict = Verdict::allowed;
+    if (job.is_keeper) out.workload = job.name.substr(job.name.find(':') + 1);
+    if (request.chips == 0) return;
+    const Outcome<std::vector<std::string>> gpus = allocator.predict(request);
+    out.gpus = gpus.value_or(request.gpus);
+    out.verdict = gpus ? Verdict::permitted : Verdict::frozen;
+    if (!gpus) out.reason = gpus.error();
+  }
+
+  /// The entry for the processes in a cgroup, which need not exist any more.
+  Prediction& entry_at(const std::string& cgroup) {
+    const std::string directory = options_.root + cgroup;
+    for (const FoundJob& job : jobs_) {
+      for (const JobCgroup& group : job.groups)
+        if (is_within(directory, group.folder)) return by_workload_[job.name];
+    }
+    Prediction& out = by_workload_[cgroup];
+    out.workload = cgroup;
+    const bool is_guarded = std::ranges::any_of(
+        options_.slices, [&](const std::string& slice) { return is_within(directory, slice); });
+    if (!is_guarded) out.verdict = Verdict::unguarded;
+    return out;
+  }
+
+  /// Whether the cgroup's name is that of a service that is allowed or a job whenever it runs.
+  [[nodiscard]] bool is_configured(const std::string& cgroup) const {
+    std::vector<std::string> patterns = system_service_patterns(options_.settings);
+    for (const ServiceRule& rule : options_.settings.services)
+      patterns.push_back(rule.pattern);
+    const std::string name = cgroup.substr(cgroup.rfind('/') + 1);
+    return std::ranges::any_of(patterns, [&](const std::string& pattern) {
+      return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
+    });
+  }
+
+  std::vector<Prediction> finish() && {
+    std::vector<Prediction> out;
+    for (auto& [name, one] : by_workload_) {
+      const bool uses_gpus =
+          !one.gpus.empty() || one.reason || !one.holders.empty() || !one.logged.empty();
+      if (uses_gpus) out.push_back(std::move(one));
+    }
+    std::ranges::stable_sort(out, {}, &Prediction::verdict);
+    return out;
+  }
+
+ private:
+  const EnforcingOptions& options_;
+  const std::vector<FoundJob>& jobs_;
+  std::map<std::string, Prediction> by_workload_;
+};
+
+std::vector<LoggedAttempt> recent_attempts(const installation::Directory& directory,
+                                           UnixMillis now) {
+  constexpr std::size_t log_max = std::size_t{32} << 20U;
+  const std::string file = directory.log("gate");
+  return attempts_in_log(
+      read_text(file + ".1", log_max).value_or("") + "\n" + read_text(file, log_max).value_or(""),
+      now - days(7));
+}
+
+}  // namespace
+
+std::string_view name_of(Verdict verdict) {
+  constexpr std::array<std::string_view, 5> names{"frozen", "refused", "unguarded", "permitted",
+                                                  "allowed"};
+  return names.at(static_cast<std::size_t>(verdict));
+}
+
+std::vector<LoggedAttempt> attempts_in_log(std::string_view lines, UnixMillis from) {
+  std::vector<LoggedAttempt> out;
+  std::istringstream input{std::string(lines)};
+  for (std::string line; std::getline(input, line);) {
+    if (!line.contains(R"("event":"attempt")")) continue;
+    const Outcome<JsonDocument> document = JsonDocument::parse(line, {"gate.log"});
+    if (!document) continue;
+    const JsonNode entry = document->root();
+    LoggedAttempt attempt{text_field(entry, "cgroup"), text_field(entry, "program")};
+    const bool is_recent = from_rfc3339(text_field(entry, "time")).value_or(UnixMillis{}) >= from;
+    if (is_recent && !attempt.cgroup.empty()) out.push_back(std::move(attempt));
+  }
+  return out;
+}
+
+std::vector<Prediction> predict(const EnforcingOptions& options, const GpuUsers& users,
+                                GpuRequestFinder& requests, GpuAllocator& allocator) {
+  Predictor predictor(options, users.jobs);
+  for (const FoundJob& job : users.jobs)
+    predictor.add_job(job, job.is_keeper ? GpuRequest{} : requests.of(job), allocator);
+  for (const kernel::Holder& holder : users.holders)
+    predictor.entry_at(holder.group).holders.push_back(holder);
+  for (const LoggedAttempt& attempt : users.attempts) {
+    if (predictor.is_configured(attempt.cgroup)) continue;
+    Prediction& entry = predictor.entry_at(attempt.cgroup);
+    if (entry.verdict == Verdict::refused) entry.logged.insert(attempt.program);
+  }
+  return std::move(predictor).finish();
+}
+
+Outcome<DryRun> dry_run(const EnforcingOptions& options, std::vector<GovernorConnection> governors,
+                        Clock& clock) {
+  DAYMARK_TRY(JobPrograms programs, JobPrograms::open(options.settings.programs));
+  const RequestRules rules = request_rules(options, clock);
+  GpuRequestFinder requests(options.places, rules, std::move(programs));
+  GpuAllocator allocator(std::move(governors));
+  JobCgroupScanner scanner(options.root, options.slices, options.settings);
+  scanner.use_notes(options.places.notes);
+  const kernel::Holders holders = holders_of(options.guarded);
+  const GpuUsers users{scanner.look(), holders.list, recent_attempts(options.folder, clock.now())};
+  DryRun out{predict(options, users, requests, allocator), {}};
+  if (holders.unseen != 0) {
+    out.warnings.push_back(fmt::format(
+        "{} processes could not be inspected. Run as root to include them", holders.unseen));
+  }
+  if (!rules.kubelet->health()) out.warnings.push_back(describe(rules.kubelet->health().error()));
+  if (!steps_beside_slurmd(users.jobs).empty()) out.warnings.emplace_back(unconfined_slurm_warning);
+  for (const FoundJob& job : users.jobs) {
+    const std::string problem = job.is_keeper ? "" : requests.of(job).problem;
+    if (!problem.empty()) out.warnings.push_back(job.name + ": " + problem);
+  }
+  return out;
+}
+
+}  // namespace daymark::permits

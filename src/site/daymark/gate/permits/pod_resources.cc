@@ -1,0 +1,109 @@
+#include "daymark/gate/permits/pod_resources.h"
+
+#include <vector>
+
+#include <protozero/pbf_reader.hpp>
+
+#include "daymark/base/json_node.h"
+#include "daymark/gate/permits/errors.h"
+
+namespace daymark::permits {
+
+namespace {
+
+/// The field numbers in k8s.io/kubelet/pkg/apis/podresources/v1/api.proto.
+namespace field {
+constexpr unsigned pods = 1;
+constexpr unsigned pod_name = 1;
+constexpr unsigned pod_namespace = 2;
+constexpr unsigned containers = 3;
+constexpr unsigned devices = 2;
+constexpr unsigned resource_name = 1;
+constexpr unsigned device_ids = 2;
+constexpr unsigned dynamic_resources = 5;
+constexpr unsigned claim_resources = 4;
+constexpr unsigned driver_name = 2;
+constexpr unsigned device_name = 4;
+}  // namespace field
+
+/// The strings or messages in a field. Throws protozero::exception if the message is malformed.
+std::vector<std::string_view> values_of(std::string_view message, unsigned number) {
+  std::vector<std::string_view> out;
+  protozero::pbf_reader reader(message.data(), message.size());
+  while (reader.next(number, protozero::pbf_wire_type::length_delimited)) {
+    const protozero::data_view value = reader.get_view();
+    out.emplace_back(value.data(), value.size());
+  }
+  return out;
+}
+
+std::string text_in(std::string_view message, unsigned number) {
+  const std::vector<std::string_view> values = values_of(message, number);
+  return std::string(values.empty() ? std::string_view() : values.back());
+}
+
+void add_container(std::string_view container, PodDevices& out) {
+  for (const std::string_view devices : values_of(container, field::devices)) {
+    const std::string resource = text_in(devices, field::resource_name);
+    for (const std::string_view id : values_of(devices, field::device_ids))
+      out.insert({resource, std::string(id)});
+  }
+  for (const std::string_view claim : values_of(container, field::dynamic_resources)) {
+    for (const std::string_view device : values_of(claim, field::claim_resources))
+      out.insert({text_in(device, field::driver_name), text_in(device, field::device_name), true});
+  }
+}
+
+/// The IDs are grouped by NUMA node.
+Outcome<void> add_entry(const JsonNode& entry, std::map<std::string, PodDevices>& out) {
+  DAYMARK_TRY(const JsonNode uid_field, entry.at("PodUID"));
+  DAYMARK_TRY(const std::string uid, uid_field.text());
+  DAYMARK_TRY(const JsonNode resource_field, entry.at("ResourceName"));
+  DAYMARK_TRY(const std::string resource, resource_field.text());
+  DAYMARK_TRY(const JsonNode groups_field, entry.at("DeviceIDs"));
+  DAYMARK_TRY(const std::vector<JsonNode::Field> groups, groups_field.fields());
+  for (const auto& [node, group] : groups) {
+    DAYMARK_TRY(const std::vector<std::string> ids, group.texts());
+    for (const std::string& id : ids)
+      out[uid].insert({resource, id});
+  }
+  return {};
+}
+
+Outcome<std::map<std::string, PodDevices>> read_checkpoint(std::string_view json) {
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(json, {"checkpoint"}));
+  DAYMARK_TRY(const JsonNode data, document.root().at("Data"));
+  std::map<std::string, PodDevices> out;
+  const std::optional<JsonNode> list = data.find("PodDeviceEntries");
+  if (!list || list->is_null()) return out;
+  DAYMARK_TRY(const std::vector<JsonNode> entries, list->items());
+  for (const JsonNode& entry : entries)
+    DAYMARK_CHECK(add_entry(entry, out));
+  return out;
+}
+
+}  // namespace
+
+Result<std::multimap<std::string, PodDevices>> parse_pod_resources(std::string_view message) {
+  std::multimap<std::string, PodDevices> out;
+  try {
+    for (const std::string_view pod : values_of(message, field::pods)) {
+      PodDevices devices;
+      for (const std::string_view container : values_of(pod, field::containers))
+        add_container(container, devices);
+      out.emplace(text_in(pod, field::pod_namespace) + "/" + text_in(pod, field::pod_name),
+                  std::move(devices));
+    }
+  } catch (const protozero::exception&) {
+    return fail(errc::permits_kubelet);
+  }
+  return out;
+}
+
+Result<std::map<std::string, PodDevices>> parse_device_checkpoint(std::string_view json) {
+  auto out = read_checkpoint(json);
+  if (!out) return fail(errc::permits_kubelet);
+  return *std::move(out);
+}
+
+}  // namespace daymark::permits
