@@ -25,4 +25,4 @@ install(PROGRAMS ${packaging}/setup ${packaging}/systemd/gpu-access DESTINATION 
 install(FILES ${packaging}/systemd/slice.conf DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark/systemd COMPONENT program)
 install(FILES ${packaging}/containers/daymark.json DESTINATION ${CMAKE_INSTALL_DATADIR}/containers/oci/hooks.d
   COMPONENT program)
-install(DIRECTORY ${packaging}/kubernetes DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark COMPONENT program)
+install(DIRECTORY ${packaging}/kubernetes DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark USE_SOURCE_PERMISSIONS COMPONENT program)

@@ -5,7 +5,7 @@ set -uo pipefail
 cd "$1" || exit
 # shellcheck source=tests/kubernetes/common.sh
 . tests/kubernetes/common.sh
-needs podman runc kubectl psql ip strip
+needs podman buildah runc kubectl psql ip strip
 compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || skip "PostgreSQL is missing (script/bootstrap test services)"
 python3 -c 'import yaml' 2>/dev/null || skip "python3-yaml is missing (script/bootstrap test services)"
 isolate "$@"
@@ -25,7 +25,8 @@ check "a fleet is founded" tests/kubernetes/found_fleet.sh "$fleet" || give_up
 start_database() { tests/kubernetes/database.sh "$fleet" "$work/postgres" 2>>"$work/postgres.log" & database=$!; }
 start_database
 image=registry.example/daymark:latest
-check "the image" tests/kubernetes/image.sh "$2/daymark" "$work/image" "$image" || give_up
+tests/kubernetes/stage_package.sh "$2/daymark" "$work/usr"
+check "the image" "$work/usr/share/daymark/kubernetes/build-image" "$image" || give_up
 read -r -a options <"$work/node/podman.options"
 podman run --rm --network=none "${options[@]}" "$image" --version >"$work/said" 2>&1
 [ $? -lt 125 ] || grep -q daymark: "$work/said" || skip "podman starts nothing here: $(tail -n 1 "$work/said")"
