@@ -26,6 +26,12 @@ def only(given: Object, known: str) -> None:
         raise SystemExit(f"this node does not know {', '.join(sorted(unknown))}")
 
 
+def without_gate(spec: Object) -> Object:
+    """The gate would guard the cgroups of the machine that runs the test. tests/cluster/kubernetes runs it in a virtual machine."""
+    kept = {name: value for name, value in spec.items() if name != "hostPID"}
+    return kept | {"containers": [container for container in spec["containers"] if container["name"] != "gate"]}
+
+
 class Cluster:
     def __init__(self, rendered: pathlib.Path) -> None:
         self.objects: list[Object] = list(yaml.safe_load_all(rendered.read_text()))
@@ -45,7 +51,7 @@ class Cluster:
             namespace=metadata["namespace"],
             address=f"192.0.2.{10 + len(self.pods)}",
             labels=spec["template"]["metadata"]["labels"],
-            spec=spec["template"]["spec"],
+            spec=without_gate(spec["template"]["spec"]),
             claims=[claim["metadata"]["name"] for claim in spec.get("volumeClaimTemplates", [])],
             subdomain=spec.get("serviceName"),
         )

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What the tests of the manifests share. Sourced in the source's root, with PROGRAM_DIR as $2.
-PATH=$2:$PWD/build/kubernetes/bin:$PATH:/usr/sbin
+PATH=$2:$PWD/build/kubernetes/bin:$PWD/build/helm/bin:$PATH:/usr/sbin
 unset KUBECONFIG DAYMARK_CREDENTIAL DAYMARK_STORE http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
 # shellcheck source=/dev/null
 . tests/program/checks.sh

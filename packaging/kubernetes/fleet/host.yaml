@@ -14,6 +14,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
+      # The gate signals the processes of a job whose permit ends.
+      hostPID: true
       priorityClassName: system-node-critical
       nodeSelector: {daymark-host: pod}
       tolerations:
@@ -45,6 +47,29 @@ spec:
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: state, mountPath: /var/lib/daymark}
       containers:
+        # The gate starts first, because a gate that the previous pod left closed must admit this pod.
+        - name: gate
+          image: daymark
+          # Remove --observe to enforce the licences.
+          args: [gate, enforce, --observe]
+          env: *environment
+          resources:
+            requests: {cpu: 50m, memory: 64Mi}
+            limits: {memory: 512Mi}
+          # Only a privileged container is in the node's cgroup namespace.
+          securityContext:
+            privileged: true
+            readOnlyRootFilesystem: true
+            seccompProfile: {type: Unconfined}
+          volumeMounts:
+            - {name: state, mountPath: /var/lib/daymark}
+            - {name: secret, mountPath: /secret, readOnly: true}
+            - {name: cgroups, mountPath: /sys/fs/cgroup}
+            - {name: bpf, mountPath: /sys/fs/bpf}
+            - {name: run, mountPath: /run/daymark}
+            - {name: pod-resources, mountPath: /var/lib/kubelet/pod-resources, readOnly: true}
+            - {name: device-plugins, mountPath: /var/lib/kubelet/device-plugins, readOnly: true}
+            - {name: pod-logs, mountPath: /var/log/pods, readOnly: true}
         - name: host
           image: daymark
           args: [host, run, "--figures=0.0.0.0:9400", --allow-public]
@@ -69,3 +94,10 @@ spec:
         - {name: secret, secret: {secretName: host, defaultMode: 0400}}
         # The governors' keys and counters outlive every pod, and never leave their machine.
         - {name: state, hostPath: {path: /var/lib/daymark, type: DirectoryOrCreate}}
+        - {name: run, emptyDir: {}}
+        - {name: cgroups, hostPath: {path: /sys/fs/cgroup, type: Directory}}
+        - {name: bpf, hostPath: {path: /sys/fs/bpf, type: Directory}}
+        # A kubelet with another root directory must not keep the other containers from starting.
+        - {name: pod-resources, hostPath: {path: /var/lib/kubelet/pod-resources, type: DirectoryOrCreate}}
+        - {name: device-plugins, hostPath: {path: /var/lib/kubelet/device-plugins, type: DirectoryOrCreate}}
+        - {name: pod-logs, hostPath: {path: /var/log/pods, type: Directory}}
