@@ -29,7 +29,7 @@ def main(directory: pathlib.Path) -> None:
     # Only the chart has these, and it selects other nodes.
     del chart["ValidatingWebhookConfiguration", "daymark-gate"]["webhooks"][0]["clientConfig"]["caBundle"]
     template = chart["Deployment", "daymark-gate"]["spec"]["template"]
-    del template["metadata"]["annotations"], template["spec"]["imagePullSecrets"]
+    del template["metadata"]["annotations"], template["spec"]["imagePullSecrets"], template["spec"]["initContainers"]
     template["spec"]["nodeSelector"] = {"daymark": "up"}
     different = [" ".join(key) for key, one in plain.items() if key[0] != "ResourceQuota" and chart.get(key) != one]
 

@@ -44,7 +44,7 @@ check "a string, which would count as true" refuses "want boolean" release templ
 apply -f packaging/kubernetes/namespace.yaml >/dev/null
 every_value() {
   release template $chart --no-hooks --set-json 'imagePullSecrets=[{"name": "registry"}]' --set joinSecret=tokens \
-    --set-json 'node={"runtimeClassName": "nvidia", "args": ["--every=5s"], "env": {"NO_PROXY": "a, b: c"}, "hostPaths": ["/opt/rocm"]}' \
+    --set-json 'node={"runtimeClassName": "nvidia", "args": ["--every=5s"], "hostPaths": ["/opt/rocm"]}' --set-json 'env={"NO_PROXY": "a, b: c"}' \
     --set-json 'gate={"kubeletDirectory": "/var/lib/k0s/kubelet", "settings": {"always": ["monitoring/*"]}}' |
     apply --dry-run=server -n daymark -f -
 }

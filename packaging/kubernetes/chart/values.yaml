@@ -8,6 +8,9 @@ enforce: false
 # The Secret that has a join token for each node, under the node's name. Without one, each node is a fleet of its own.
 joinSecret: ""
 
+# More environment variables for all parts, such as HTTPS_PROXY, NO_PROXY or LD_LIBRARY_PATH.
+env: {}
+
 # The nodes with GPUs.
 nodeSelector:
   daymark-host: pod
@@ -17,8 +20,6 @@ node:
   runtimeClassName: ""
   # More options for `daymark up`, such as --metrics=0.0.0.0:9400.
   args: []
-  # More environment variables, such as HTTPS_PROXY or LD_LIBRARY_PATH.
-  env: {}
   # Directories of the node to mount read-only at the same path, such as /opt/rocm or /usr/local/Ascend/driver.
   hostPaths: []
 

@@ -38,7 +38,7 @@ spec:
           command:
             - sh
             - -c
-            - until [ -e "$DAYMARK_HOME/law/settings.json" ]; do sleep 1; done; exec daymark gate enforce "$@"
+            - until [ -e "$DAYMARK_HOME/client/context.json" ]; do sleep 1; done; exec daymark gate enforce "$@"
             - gate
           args:
             - --settings=/settings/gate.json
@@ -52,13 +52,15 @@ spec:
             # NVIDIA's runtime then mounts its management library, and no GPU is taken from jobs.
             - {name: NVIDIA_VISIBLE_DEVICES, value: all}
             - {name: NVIDIA_DRIVER_CAPABILITIES, value: utility}
-            {{- range $name, $value := .Values.node.env }}
+            {{- range $name, $value := .Values.env }}
             - {name: {{ quote $name }}, value: {{ quote $value }}}
             {{- end }}
           # The socket exists once the gate is attached.
-          readinessProbe:
+          startupProbe:
             exec: {command: [sh, -c, "[ -S /run/daymark/jobs/gate.sock ]"]}
+            periodSeconds: 5
             timeoutSeconds: 10
+            failureThreshold: 120
           resources:
             requests: {cpu: 50m, memory: 64Mi}
             limits: {memory: 512Mi}
@@ -84,9 +86,11 @@ spec:
             - {{ quote . }}
             {{- end }}
           env: *environment
-          readinessProbe:
+          startupProbe:
             exec: {command: [sh, -c, "[ -S /var/lib/daymark/host.sock ]"]}
+            periodSeconds: 5
             timeoutSeconds: 10
+            failureThreshold: 120
           resources:
             requests: {cpu: 50m, memory: 128Mi}
             limits: {memory: 1Gi}

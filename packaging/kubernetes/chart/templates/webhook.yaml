@@ -88,6 +88,17 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: daymark-gate}
+      # On a new node, the DaemonSet creates the installation first.
+      initContainers:
+        - name: wait
+          image: {{ quote .Values.image }}
+          command: [sh, -c, "until [ -e /var/lib/daymark/client/context.json ]; do sleep 1; done"]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL], add: [DAC_OVERRIDE]}
+          volumeMounts:
+            - {name: home, mountPath: /var/lib/daymark, readOnly: true}
       containers:
         - name: webhook
           image: {{ quote .Values.image }}
@@ -103,6 +114,9 @@ spec:
             {{- end }}
           env:
             - {name: DAYMARK_HOME, value: /var/lib/daymark}
+            {{- range $name, $value := .Values.env }}
+            - {name: {{ quote $name }}, value: {{ quote $value }}}
+            {{- end }}
           ports:
             - {name: webhook, containerPort: 8443}
           # The webhook is ready while it knows the fleet's limits. Liveness depends on nothing else.
