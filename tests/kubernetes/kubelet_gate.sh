@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# The kernel gate under a real kubelet and containerd on this machine: kubelet_gate.sh SOURCE_DIR PROGRAM_DIR MOCK_LIBRARY_DIR
+# shellcheck disable=SC2154,SC2317 # checks.sh counts the failures, and calls the functions
+set -uo pipefail
+cd "$1" || exit
+# shellcheck source=tests/kubernetes/common.sh
+. tests/kubernetes/common.sh
+# shellcheck source=tests/kubernetes/kubelet/standalone.sh
+. tests/kubernetes/kubelet/standalone.sh
+# shellcheck source=tests/kubernetes/kubelet/outcomes.sh
+. tests/kubernetes/kubelet/outcomes.sh
+node_needs
+isolate "$@"
+end() {
+  [ "$failed" = 0 ] || { daymark --clock-file "$work/clock" status; grep -v "denied access" "$work/gate.log"; tail -n 3 "$work/kubelet.log"; }
+  finish
+  exit
+}
+
+# No GPU's minor number is its index.
+start_node "$3" a:2 b:0 c:1 || end
+start_gate || end
+privileged_pod calico | start_pod calico
+within 30 "a privileged pod runs" printed . calico || end
+init_gpu_pod loader | start_pod loader
+within 30 "an init container runs" printed 'done' loader init
+check "it opens its GPU at once" opened_at_once loader init
+for name in one two; do gpu_pod $name 1 | start_pod $name; done
+for name in one two; do
+  within 30 "pod $name runs" printed . $name
+  check "it opens its GPU at once" opened_at_once $name
+done
+[ "$failed" = 0 ] || end
+
+declare -A gpu_of=([/dev/nvidia2]=gpu0 [/dev/nvidia0]=gpu1 [/dev/nvidia1]=gpu2)
+suspend_gpu() { # GPU
+  local timed=(daymark --clock-file "$work/clock") keys=$DAYMARK_HOME/law/keys
+  "${timed[@]}" order draft suspend --chip "$1" --for 12h --reason test --out "$work/order" &&
+    "${timed[@]}" order sign "$work/order" --key "$keys/regulator.key" --key "$keys/maker.key" && "${timed[@]}" order submit "$work/order"
+}
+check "the GPU of pod one is suspended" suspend_gpu "${gpu_of[$(gpu_file_of one)]}"
+is_announced() { daymark status --json | jq -e 'any(.chips[]; .announced != [])'; }
+within 50 "the node knows" is_announced
+set_clock 146
+within 50 "that pod is frozen" stands_still one two
+check "after it was asked to save its work" printed signalled one
+check "the other pod is not" never_printed signalled two
+check "the privileged pod keeps running" keeps_running calico
+check "it was never signalled, and never opened a GPU" never_printed 'signalled|opened|failed' calico
+check "the gate is removed" stop_gate
+check "which thaws the pod" keeps_running one
+end
