@@ -46,6 +46,7 @@ vm_start() { # [MEGABYTES [PROCESSORS]]
   mkdir -p "$work/vm" "$vm_share"
   ip tuntap add vm0 mode tap && ip address add $vm_host/24 dev vm0 && ip link set vm0 up || exit
   local kernel="root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 mitigations=off cgroup_no_v1=all"
+  kernel+=" norandmaps" # QEMU reuses translated code only if it is at the same address
   kernel+=" systemd.default_timeout_start_sec=600 systemd.default_device_timeout_sec=600"
   # The default processor lacks instructions that current programs assume, and `max` is slow to emulate.
   qemu-system-x86_64 -accel "${DAYMARK_VM_ACCEL:-tcg}" -cpu Nehalem -m "${1:-2048}" -smp "${2:-1}" -nodefaults -display none \
