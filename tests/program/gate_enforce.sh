@@ -165,6 +165,7 @@ check "the kernel ends the opening" until_true refuses "$G/session.scope"
 check "and the job is frozen again" until_true frozen
 json 0 .recorded gate open --for 1h --reason "no <governor>" --slice "$G"
 check "everyone can open the device" opens "$G/session.scope"
+json 0 '.verdict == "permitted"' gate ask --chips 99
 daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
 shows() { daymark --clock-file "$work/clock" "${@:2}" --json | tee /dev/stderr | jq -e "$1" || [ "${PIPESTATUS[2]}" = 0 ]; }
 eventually "the status and the authority show it" shows '[.problems[] | select(.check == "gate")] | length == 2' status

@@ -16,12 +16,12 @@
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/kernel_gate.h"
-#include "daymark/gate/permits/emergency_opening.h"
 #include "daymark/gate/permits/enforcement_loop.h"
 #include "daymark/gate/permits/slices.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/installation/gpu_list.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/opening_report.h"
 #include "daymark/os/cgroup.h"
 
 namespace daymark::cli {
@@ -174,7 +174,8 @@ Outcome<void> enforce_on(const GpuList& gpus, const EnforceOptions& options, Clo
   DAYMARK_TRY(kernel::GateSettings setup, kernel_settings(options, peers.chips));
   setup.optional_groups = how.slices;
   DAYMARK_TRY(const std::unique_ptr<kernel::KernelGate> gate, kernel::KernelGate::open(setup));
-  if (const Millis left = permits::opening_left(how.folder, clock.now()); left > Millis{0})
+  // The kernel forgets an opening at a reboot.
+  if (const Millis left = node::opening_left(how.folder, clock.now()); left > Millis{0})
     DAYMARK_CHECK(gate->permit({os::cgroup_id(how.root)}, left));
   permits::CgroupJobControl work;
   crypto::SystemRandom random;

@@ -13,6 +13,12 @@ std::optional<authority::GateOpening> read_gate_opening(const installation::Dire
   return opening ? std::optional(*opening) : std::nullopt;
 }
 
+Millis opening_left(const installation::Directory& directory, UnixMillis now) {
+  const std::optional<authority::GateOpening> opening = read_gate_opening(directory);
+  const bool is_current = opening && opening->from <= now && now < opening->until;
+  return is_current ? opening->until - now : Millis{};
+}
+
 Outcome<void> OpeningReporter::report(const authority::AuthorityClient& server) {
   const std::optional<authority::GateOpening> opening = read_gate_opening(directory_);
   if (!opening || opening == reported_) return {};

@@ -1,4 +1,4 @@
-// Tells the authority about the latest emergency opening of this host's kernel gate.
+// Reads the latest emergency opening of this host's kernel gate, and reports it to the authority.
 #pragma once
 
 #include <optional>
@@ -12,6 +12,9 @@ namespace daymark::node {
 /// The latest opening, which may be over. A file that cannot be read counts as none.
 [[nodiscard]] std::optional<authority::GateOpening> read_gate_opening(
     const installation::Directory& directory);
+
+/// The remaining time of the recorded opening, or 0.
+[[nodiscard]] Millis opening_left(const installation::Directory& directory, UnixMillis now);
 
 /// Not thread-safe.
 class OpeningReporter {

@@ -15,6 +15,7 @@
 #include "daymark/node/installation/gpu_list.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/job_names.h"
+#include "daymark/node/opening_report.h"
 #include "daymark/node/service_setup.h"
 #include "daymark/os/proc_fs.h"
 
@@ -79,7 +80,10 @@ Outcome<std::vector<gate::LocalGovernor>> local_governors(const std::string& hom
 
 Outcome<gate::JobCheck> local_job_check(const std::string& home, std::shared_ptr<Clock> clock) {
   DAYMARK_TRY(SiteCheck site, SiteCheck::open(home, std::move(clock)));
-  return [site = std::move(site)](const gate::JobRequest& request) {
+  return [site = std::move(site)](const gate::JobRequest& request) -> Outcome<void> {
+    const installation::Directory directory(site.home);
+    const bool starts_here = request.chips_here > 0;
+    if (starts_here && node::opening_left(directory, site.clock->now()) > Millis{0}) return {};
     return site.check(gate::with_size_in_cards(request, site.governors));
   };
 }

@@ -20,8 +20,8 @@ namespace daymark::cluster {
 /// The check that every gate makes before a job starts. It queries this machine's GPUs and, if one
 /// is configured, the quota service. A head node with a quota service needs no installation. The
 /// request counts dies or partitions, as schedulers do, and its size is converted to cards. A
-/// machine without GPUs cannot convert it. The check is thread-safe. Errors: those of
-/// local_governors and read_quota_settings.
+/// machine without GPUs cannot convert it. During an emergency opening, every job may start on this
+/// machine. The check is thread-safe. Errors: those of local_governors and read_quota_settings.
 [[nodiscard]] Outcome<gate::JobCheck> local_job_check(const std::string& home,
                                                       std::shared_ptr<Clock> clock);
 

@@ -49,10 +49,4 @@ Outcome<void> record_opening_end(const installation::Directory& directory, UnixM
   return store(directory, *opening, "the opening was ended early", now);
 }
 
-Millis opening_left(const installation::Directory& directory, UnixMillis now) {
-  const std::optional<authority::GateOpening> opening = node::read_gate_opening(directory);
-  const bool is_current = opening && opening->from <= now && now < opening->until;
-  return is_current ? opening->until - now : Millis{};
-}
-
 }  // namespace daymark::permits

@@ -18,7 +18,4 @@ namespace daymark::permits {
 [[nodiscard]] Outcome<void> record_opening_end(const installation::Directory& directory,
                                                UnixMillis now);
 
-/// The remaining time of the recorded opening, or 0. The kernel forgets it at a reboot.
-[[nodiscard]] Millis opening_left(const installation::Directory& directory, UnixMillis now);
-
 }  // namespace daymark::permits

@@ -125,13 +125,14 @@ GpuRequest GpuRequestFinder::of_slurm_job(const FoundJob& job) {
     return out;
   }
   out = of_devices({note->devices.begin(), note->devices.end()});
-  const std::size_t here = note->gpus.empty() ? note->devices.size() : note->gpus.size();
+  std::size_t here = note->devices.size();
   if (!names_gpus(out)) {
+    if (!note->gpus.empty()) here = note->gpus.size();
     out = any_chips(here);
     out.named = note->gpus;
     out.invalid_gpus = note->invalid_gpus;
   }
-  // On one node, several MIG instances or partitions may be a single GPU.
+  // On one node, several devices may be the dies or partitions of a single GPU.
   if (note->chips > here) out.world = note->chips;
   return out;
 }

@@ -197,12 +197,14 @@ TEST_F(IdentifiedGpusTest, DeviceFilesDecideWhereTheIdsDoNot) {
 
 TEST_F(IdentifiedGpusTest, ASlurmJobHasTheDevicesInItsNote) {
   std::ofstream(folder.path() + "/notes/slurm-1")
-      << "SLURM_JOB_ID=1\nSLURM_JOB_GPUS=3,9\nDAYMARK_CHIPS=2\n"
-         "DAYMARK_DEVICES=/dev/nvidia0,/dev/nvidia-caps/nvidia-cap12,/dev/nvidia0\n";
+      << "SLURM_JOB_ID=1\nSLURM_JOB_GPUS=3,9\nDAYMARK_CHIPS=1\nDAYMARK_DEVICES=/dev/nvidia0\n";
+  std::ofstream(folder.path() + "/notes/slurm-3")
+      << "SLURM_JOB_ID=3\nSLURM_JOB_GPUS=3,9\nDAYMARK_CHIPS=2\nDAYMARK_DEVICES=/dev/nvidia0\n";
   std::ofstream(folder.path() + "/notes/slurm-2")
       << "SLURM_JOB_ID=2\nDAYMARK_CHIPS=16\nDAYMARK_DEVICES=GPU-f0,GPU-f1\n";
   EXPECT_EQ(of("slurm:1").gpus, Names{"gpu2"});
   EXPECT_EQ(of("slurm:1").world, 1U) << "two MIG instances of one GPU";
+  EXPECT_EQ(of("slurm:3").world, 2U) << "and the same on a second node";
   EXPECT_EQ(of("slurm:2").gpus, (Names{"gpu0", "gpu1"}));
   EXPECT_EQ(of("slurm:2").world, 16U);
 }
