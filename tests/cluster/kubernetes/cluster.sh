@@ -28,9 +28,16 @@ start_fleet() { # Its licences allow two GPUs per job.
   daymark up --detach --enforce --listen "$vm_host:7100" --chips simulated:2
 }
 
-set_clock() { # HOURS
-  vm_script <<<"echo $(($1 * 3600000)) >$mock/clock.new; mv $mock/clock.new $mock/clock"
-  echo $(($1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+# A running node meters all the time that is skipped, which takes long under emulation. Skip days only while its service is stopped.
+set_clock() { # MINUTES
+  vm_script <<<"echo $(($1 * 60000)) >$mock/clock.new; mv $mock/clock.new $mock/clock"
+  echo $(($1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+}
+
+reboot_at() { # MINUTES : the clock after the reboot
+  vm_script <<<"echo $(($1 * 60000)) >$mock/clock.at-boot"
+  vm_reboot
+  set_clock "$1"
 }
 
 # There is no kube-proxy. The API server has its Service's address itself, and calls the webhook's pods directly.
@@ -58,7 +65,7 @@ echo 0 >$mock/clock
 networkctl reload
 systemctl daemon-reload
 # Pods have little weight, and on one slow processor they would time out while the kubelet is busy.
-systemctl set-property system.slice CPUWeight=10
+systemctl set-property system.slice CPUWeight=25
 systemctl restart containerd
 systemctl enable --now mock-gpus kubelet device-plugin
 END

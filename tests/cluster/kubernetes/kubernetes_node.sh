@@ -50,9 +50,11 @@ set_up() {
 install_and_observe() {
   follow "Build the image" && check "the image reaches the node" push_with_mocks registry.example/daymark:v1 "$nvml" &&
     follow "Install the chart" && soon "the GPUs are enrolled" gpus_are '.state == "observing"' || return
-  set_clock 2 # A GPU that asks too late for one batch of licences must wait for the next.
+  set_clock $((2 * 60)) # A GPU that asks too late for one batch of licences must wait for the next.
   soon "they get licences" gpus_are .queued || return
-  set_clock 75
+  check "the node's pod is replaced" kubectl -n daymark delete pod -l app=daymark-node
+  set_clock $((75 * 60))
+  check "and starts again" kubectl -n daymark rollout status daemonset/daymark-node
   soon "the licences take effect" gpus_are '.state == "licensed"' && follow "Observe" || return
   check "the gate is open" gate_is open
   check "a pod over the limit is admitted" create gpu_pod large 3 && soon "it runs" printed . large &&
@@ -72,11 +74,19 @@ enforce() {
     follow "End an emergency opening" && soon "then it cannot" last_printed refused calico
 }
 
-# The second GPU is replaced while the node is off, and the driver numbers all of them anew.
+suspend_gpu() { # SERIAL
+  daymark order draft suspend --chip "$1" --for 12h --reason test --out "$work/order" &&
+    daymark order sign "$work/order" --key "$work"/fleet/law/keys/regulator.key --key "$work"/fleet/law/keys/maker.key &&
+    daymark order submit "$work/order"
+}
+
+# The second GPU is replaced while the node is off, and the driver numbers all of them anew. The node comes back shortly before the
+# first GPU's suspension takes effect.
 reboot_and_swap() {
+  check "the first GPU gets a suspension" suspend_gpu 1650010 && soon "the node knows" gpu_is gpu0 '.announced != []' || return
   check "the node is drained" kubectl delete pod loader pair
   plug_in_gpus a:1 d:2 c:0
-  vm_reboot
+  reboot_at $((146 * 60))
   soon "the new GPU appears" gpu_is gpu3 .chip && soon "after a reboot the pods' new slice is guarded" gate_is closed &&
     soon "it replaces the old one" daymark chip replace 1650011 1650013 || return
   soon "and is enrolled" gpu_is gpu3 '.state == "observing"' || return
@@ -87,21 +97,14 @@ reboot_and_swap() {
   done
 }
 
-suspend_gpu() { # SERIAL
-  daymark order draft suspend --chip "$1" --for 12h --reason test --out "$work/order" &&
-    daymark order sign "$work/order" --key "$work"/fleet/law/keys/regulator.key --key "$work"/fleet/law/keys/maker.key &&
-    daymark order submit "$work/order"
-}
-
 suspend_under_work() {
   local name others=()
   for name in one two three; do
-    if [ "$(gpu_file_of $name)" = /dev/nvidia2 ]; then suspended=$name; else others+=("$name"); fi
+    if [ "$(gpu_file_of $name)" = /dev/nvidia1 ]; then suspended=$name; else others+=("$name"); fi
   done
-  check "the new GPU is suspended" suspend_gpu 1650013 && soon "the node knows" gpu_is gpu3 '.announced != []' || return
-  set_clock 148
-  soon "the pod on it is asked to save its work" printed signalled "$suspended" || return
-  set_clock 149
+  set_clock $((147 * 60))
+  soon "the pod on the suspended GPU is asked to save its work" printed signalled "$suspended" || return
+  set_clock $((147 * 60 + 10))
   soon "and is frozen after the drain time" stands_still "$suspended" storage || return
   for name in "${others[@]}" storage calico; do
     check "pod $name keeps running" keeps_running "$name"
