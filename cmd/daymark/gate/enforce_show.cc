@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/text.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
@@ -49,9 +50,11 @@ ordered_json job_json(const JobRecord& job, UnixMillis now, const Session& sessi
 
 std::string job_text(const JobRecord& job, UnixMillis now, const Session& session) {
   std::string out = fmt::format("  {}: {}", job.name, state_of(job, now));
+  const std::string pod = permits::pod_of_job(job.name, permits::RequestSources{}.pods);
   if (!job.chips.empty()) out += fmt::format(" on {}", fmt::join(job.chips, ", "));
   if (job.until > now) out += fmt::format(" until {}", end_of(job));
   if (job.reason != Errc{}) out += fmt::format(": {}", sentence(job.reason, session.language()));
+  if (!pod.empty()) out += fmt::format(" (pod {})", sanitise(pod));
   return out + "\n";
 }
 
@@ -95,8 +98,10 @@ std::string facts_text(const GateFacts& facts, const Session& session) {
   out += fmt::format("cgroups: {}\n",
                      groups.empty() ? "none yet" : fmt::format("{}", fmt::join(groups, ", ")));
   if (!facts.gate.permits.empty()) out += "permits:\n";
-  for (const kernel::Permit& permit : facts.gate.permits)
-    out += fmt::format("  {}: {} left\n", path_of(permit.group), to_words(permit.left));
+  for (const kernel::Permit& permit : facts.gate.permits) {
+    const std::string path = path_of(permit.group);
+    if (path.starts_with('/')) out += fmt::format("  {}: {} left\n", path, to_words(permit.left));
+  }
   if (!facts.state.jobs.empty()) out += "jobs:\n";
   for (const JobRecord& job : facts.state.jobs)
     out += job_text(job, facts.now, session);

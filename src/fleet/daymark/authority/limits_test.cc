@@ -5,6 +5,7 @@
 #include "daymark/authority/answers.h"
 #include "daymark/authority/authority.h"
 #include "daymark/authority/chip_testing.h"
+#include "daymark/authority/gate_opening.h"
 #include "daymark/authority/grants_testing.h"
 #include "daymark/authority/proposal.h"
 #include "daymark/authority/records_testing.h"

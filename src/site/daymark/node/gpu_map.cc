@@ -43,8 +43,7 @@ std::string GpuMap::gpu_where(const std::function<bool(const GovernedChip&)>& ma
 
 /// Another UUID at the same address is another card.
 std::string GpuMap::gpu_at(const std::string& pci, const std::string& uuid) const {
-  const std::string out =
-      gpu_where([&](const GovernedChip& gpu) { return is_known_as(gpu, uuid); });
+  std::string out = gpu_where([&](const GovernedChip& gpu) { return is_known_as(gpu, uuid); });
   if (!out.empty()) return out;
   return gpu_where([&](const GovernedChip& gpu) {
     return is_known_as(gpu, pci) && (uuid.empty() || gpu.uuid.empty());

@@ -59,7 +59,7 @@ std::string job_of_process_groups(std::string_view groups, std::string root) {
   const std::string path = os::parse_cgroup_path(groups).substr(0, groups_max);
   if (job.empty() || path.empty()) return job;
   if (root.empty()) root = os::cgroup_mount();
-  const std::string name = JobNotes(notes_directory()).numbered_name(job);
+  std::string name = JobNotes(notes_directory()).numbered_name(job);
   if (root.empty()) return name;
   std::optional<unsigned> user;
   for (std::size_t end = path.find('/', 1); !user && end != std::string::npos;

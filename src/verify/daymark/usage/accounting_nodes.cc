@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "daymark/base/text.h"
@@ -29,7 +30,8 @@ std::vector<std::string_view> SelectedNodes::find_in(const HostList& hosts) cons
     std::set<std::size_t> candidates;
     for (const std::string& host : hosts.names()) {
       const auto [first, last] = by_short_name_.equal_range(short_host_name(host));
-      std::for_each(first, last, [&](const auto& entry) { candidates.insert(entry.second); });
+      const auto positions = std::views::values(std::ranges::subrange(first, last));
+      candidates.insert(positions.begin(), positions.end());
     }
     for (const std::size_t i : candidates)
       out.emplace_back(names_[i]);

@@ -16,9 +16,10 @@ namespace {
 
 std::map<std::string, double, std::less<>> gpu_seconds_by_slurm_job(const Statement& statement) {
   std::map<std::string, double, std::less<>> out;
-  for (const StatementLine& line : statement.lines)
+  for (const StatementLine& line : statement.lines) {
     out[std::string(slurm_job_of(line.job))] +=
         static_cast<double>(line.use.chip_millis.value) / 1000;
+  }
   return out;
 }
 

@@ -34,9 +34,7 @@ class Predictor {
   void add_job(const FoundJob& job, const GpuRequest& request, GpuAllocator& allocator) {
     Prediction& out = by_workload_[job.name];
     out.workload = job.name;
-    constexpr std::string_view pod = "pod:";
-    if (job.name.starts_with(pod))
-      out.pod = pod_named(job.name.substr(pod.size()), options_.places.pods);
+    out.pod = pod_of_job(job.name, options_.places.pods);
     if (job.is_keeper || request.is_keeper) out.verdict = Verdict::allowed;
     if (job.is_keeper) out.workload = job.name.substr(job.name.find(':') + 1);
     if (request.chips == 0) return;
@@ -61,12 +59,13 @@ class Predictor {
     return out;
   }
 
-  /// Whether the cgroup's name is that of a service that is allowed or a job whenever it runs.
-  [[nodiscard]] bool is_configured(const std::string& cgroup) const {
+  /// Whether the settings now make the service or pod always allowed, or make it a job.
+  [[nodiscard]] bool is_configured(const LoggedAttempt& attempt) const {
     std::vector<std::string> patterns = system_service_patterns(options_.settings);
     for (const ServiceRule& rule : options_.settings.services)
       patterns.push_back(rule.pattern);
-    const std::string name = cgroup.substr(cgroup.rfind('/') + 1);
+    const std::string name =
+        attempt.pod.empty() ? attempt.cgroup.substr(attempt.cgroup.rfind('/') + 1) : attempt.pod;
     return std::ranges::any_of(patterns, [&](const std::string& pattern) {
       return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
     });
@@ -114,7 +113,8 @@ std::vector<LoggedAttempt> attempts_in_log(std::string_view lines, UnixMillis fr
     const Outcome<JsonDocument> document = JsonDocument::parse(line, {"gate.log"});
     if (!document) continue;
     const JsonNode entry = document->root();
-    LoggedAttempt attempt{text_field(entry, "cgroup"), text_field(entry, "program")};
+    LoggedAttempt attempt{text_field(entry, "cgroup"), text_field(entry, "program"),
+                          text_field(entry, "pod")};
     const bool is_recent = from_rfc3339(text_field(entry, "time")).value_or(UnixMillis{}) >= from;
     if (is_recent && !attempt.cgroup.empty()) out.push_back(std::move(attempt));
   }
@@ -129,8 +129,9 @@ std::vector<Prediction> predict(const EnforcingOptions& options, const GpuUsers&
   for (const kernel::Holder& holder : users.holders)
     predictor.entry_at(holder.group).holders.push_back(holder);
   for (const LoggedAttempt& attempt : users.attempts) {
-    if (predictor.is_configured(attempt.cgroup)) continue;
+    if (predictor.is_configured(attempt)) continue;
     Prediction& entry = predictor.entry_at(attempt.cgroup);
+    if (entry.pod.empty()) entry.pod = attempt.pod;
     if (entry.verdict == Verdict::refused) entry.logged.insert(attempt.program);
   }
   return std::move(predictor).finish();

@@ -38,6 +38,7 @@ struct Prediction {
 struct LoggedAttempt {
   std::string cgroup;
   std::string program;
+  std::string pod = {};  ///< NAMESPACE/NAME
 };
 
 /// The attempts since `from` in the lines of gate.log. Other and incomplete lines are skipped.

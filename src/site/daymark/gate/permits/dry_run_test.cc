@@ -29,17 +29,23 @@ TEST(DryRun, JudgesEveryUserOfAGpuAndTakesNoPermit) {
   users.jobs.push_back({"keeper:dcgm.service", {{"/c/s/dcgm.service", {}, 0}}, 0, true});
   for (const char* const group : {"/s/dcgm.service", "/s/job_1/step_0", "/s/job_10", "/elsewhere"})
     users.holders.push_back({7, 0, "program", group, {}});
-  users.attempts = {{"/s/cron.service", "nvidia-smi"}, {"/s/nightly.service", "nvidia-smi"}};
+  users.attempts = {{"/s/cron.service", "nvidia-smi"},
+                    {"/s/nightly.service", "nvidia-smi"},
+                    {"/s/pod1/a", "probe", "gpu-operator/gone"},
+                    {"/s/pod2/a", "probe", "team/gone"}};
   GpuRequestFinder requests({notes.path()}, {}, JobPrograms::open({}).value());
   GpuAllocator allocator(chips.connections());
 
   const std::vector<Prediction> predictions = predict(options, users, requests, allocator);
   std::vector<std::string> lines;
+  lines.reserve(predictions.size());
   for (const Prediction& one : predictions)
-    lines.push_back(std::string(name_of(one.verdict)) + " " + one.workload);
+    lines.push_back(std::string(name_of(one.verdict)) + " " +
+                    (one.pod.empty() ? one.workload : one.pod));
   EXPECT_EQ(lines, (std::vector<std::string>{"frozen slurm:2", "refused /s/cron.service",
-                                             "refused /s/job_10", "unguarded /elsewhere",
-                                             "permitted slurm:1", "allowed dcgm.service"}));
+                                             "refused /s/job_10", "refused team/gone",
+                                             "unguarded /elsewhere", "permitted slurm:1",
+                                             "allowed dcgm.service"}));
   EXPECT_EQ(predictions.front().reason->error.code, errc::gov_cluster);
   EXPECT_EQ(chips.at(1).client().status()->status.job, JobId{});
 }

@@ -10,6 +10,7 @@
 #include "daymark/gate/permits/attempt_counter.h"
 #include "daymark/gate/permits/job_inspection.h"
 #include "daymark/gate/permits/start_barrier.h"
+#include "daymark/node/job_names.h"
 
 namespace daymark::permits {
 
@@ -27,7 +28,7 @@ constexpr Millis reattach_interval = seconds(10);
 /// The most labels that are queued while the node service is down. Further ones are only logged.
 constexpr std::size_t labels_waiting_max = 1000;
 
-PermitLogEntry note_of(const CountedAttempt& attempt) {
+PermitLogEntry note_of(const CountedAttempt& attempt, const std::string& pod_logs) {
   const usage::RefusedAttempt& what = attempt.what;
   PermitLogEntry out{PermitEvent::attempt};
   out.cgroup = what.group;
@@ -37,6 +38,8 @@ PermitLogEntry note_of(const CountedAttempt& attempt) {
   out.detail += attempt.refused ? " was denied access to " : " opened ";
   out.detail += fmt::format("device {} without a permit, ", what.device);
   out.detail += what.times == 1 ? "once" : fmt::format("{} times", what.times);
+  out.pod = pod_of_job(node::job_in_groups("0::" + what.group), pod_logs);
+  if (!out.pod.empty()) out.detail += ", in pod " + out.pod;
   if (!what.group.empty()) out.detail += ", in cgroup " + what.group;
   return out;
 }
@@ -211,7 +214,7 @@ class EnforcementLoop {
       }
     }
     for (const CountedAttempt& attempt : attempts_.take(now, is_last)) {
-      log(note_of(attempt));
+      log(note_of(attempt, options_.places.pods));
       if (!attempt.refused) continue;
       queue_label(gpu_of(attempt.device),
                   usage::refusal_label(attempt.what, peers_.random->draw<16>()));

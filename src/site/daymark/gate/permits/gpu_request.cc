@@ -68,6 +68,10 @@ std::string pod_named(const std::string& uid, const std::string& folder) {
   return pod_names(folder)[uid];
 }
 
+std::string pod_of_job(const std::string& job, const std::string& logs) {
+  return job.starts_with(pod_prefix) ? pod_named(job.substr(pod_prefix.size()), logs) : "";
+}
+
 bool GpuRequestFinder::is_system_pod(const std::string& name) const {
   return std::ranges::any_of(rules_.keepers, [&](const std::string& pattern) {
     return pattern.contains('/') && ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
@@ -161,7 +165,8 @@ GpuRequest GpuRequestFinder::of_pod_devices(const FoundJob& job, const PodDevice
       known.insert(physical_id(device));
     } else if (is_gpu_resource(device)) {
       ++unidentified;
-      if (std::string file = suggested_file(device); !file.empty()) suggested.insert(file);
+      if (std::string file = suggested_file(device); !file.empty())
+        suggested.insert(std::move(file));
     }
   }
   if (unidentified == 0) return of_devices(known);

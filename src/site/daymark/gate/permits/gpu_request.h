@@ -71,6 +71,9 @@ struct RequestRules {
 /// Returns a name such as "kube-system/nvidia-device-plugin-x7k2p", or an empty string.
 [[nodiscard]] std::string pod_named(const std::string& uid, const std::string& folder);
 
+/// Like pod_named, for a job's name. It is empty if the job is not a pod.
+[[nodiscard]] std::string pod_of_job(const std::string& job, const std::string& logs);
+
 /// Not thread-safe.
 class GpuRequestFinder {
  public:

@@ -54,6 +54,7 @@ std::string to_json_line(const PermitLogEntry& note, UnixMillis time) {
   if (!note.detail.empty()) out["detail"] = note.detail;
   if (!note.cgroup.empty()) out["cgroup"] = note.cgroup;
   if (!note.program.empty()) out["program"] = note.program;
+  if (!note.pod.empty()) out["pod"] = note.pod;
   return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 

@@ -38,6 +38,7 @@ struct PermitLogEntry {
   Errc reason{};
   std::string cgroup = {};   ///< Of an attempt.
   std::string program = {};  ///< Of an attempt.
+  std::string pod = {};      ///< Of an attempt, as NAMESPACE/NAME.
 };
 
 /// Includes the final newline.

@@ -9,7 +9,9 @@
 namespace daymark::permits {
 namespace {
 
-using namespace daymark::permits::testing;
+using testing::Chips;
+using testing::MockDeviceGate;
+using testing::MockJobControl;
 
 FoundJob job_named(const std::string& name, std::uint64_t group) {
   return {name, {{"/jobs/" + name, {group}, 2}}, 0, false};
@@ -376,6 +378,7 @@ TEST_F(PermitManagerTest, HundredsOfJobsComeAndGo) {
   chips->license({});
   start(8);
   std::vector<FoundJob> jobs;
+  jobs.reserve(300);
   for (std::uint64_t i = 0; i < 300; ++i)
     jobs.push_back(job_named("slurm:" + std::to_string(i + 1000), i + 1000));
   manager->update_jobs(jobs);
@@ -389,9 +392,10 @@ TEST_F(PermitManagerTest, HundredsOfJobsComeAndGo) {
     ++turns;
   }
   EXPECT_EQ(turns, 38U);
-  for (std::size_t i = 0; i < 8; ++i)
+  for (std::size_t i = 0; i < 8; ++i) {
     EXPECT_LE(chips->at(i).client().status()->status.refusal_total, 1U)
         << "nobody was asked in vain";
+  }
 }
 
 TEST_F(PermitManagerTest, AGpuPassesToTheNextJobBeforeTheOldCgroupIsGone) {
