@@ -103,7 +103,7 @@ END {
   if (others_here == 0 && others > 0) others_here = per_node > 0 ? per_node : 1
   # The gate does not check a job that claims more GPUs than the node has.
   if (has_table) others_here = min(others_here, capacity + 0)
-  if (gpu_list ~ /^[[:graph:]]+$/) print "SLURM_JOB_GPUS=" gpu_list
+  if (gpu_list ~ /^[!-~]+$/ && descriptions <= 1) print "SLURM_JOB_GPUS=" gpu_list
   if (devices != "" && !is_unmapped && descriptions <= 1) print "DAYMARK_DEVICES=" devices
   # Slurm reports only this node's `gpu` GRES, so assume that every node has as many.
   total = gpus * nodes + others

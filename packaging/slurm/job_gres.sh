@@ -43,11 +43,25 @@ has_other_gres() {
   return 1
 }
 
+show_job() { timeout -s KILL 8 scontrol --local --details show job "$1"; } # JOB
+
+# An ID that also names a job array or a heterogeneous job selects all its parts. squeue knows this part's own name, such as 12_3.
+describe_job() {
+  PATH=$PATH${commands:+:$commands}
+  description=$(show_job "$SLURM_JOB_ID")
+  case ${description%%JobName=*} in *" ArrayJobId=$SLURM_JOB_ID "* | *" HetJobId=$SLURM_JOB_ID "*)
+    part=$(timeout -s KILL 8 squeue --local --noheader --jobs "$SLURM_JOB_ID" --format '%A %i' | sed -n "s/^$SLURM_JOB_ID //p")
+    description=$([ -z "$part" ] || show_job "$part")
+    ;;
+  esac
+  printf '%s\n' "$description"
+}
+
 count() { awk -v names="$names" -v table="$table" -v asked="$1" -f "$scripts/host_list.awk" -f "$scripts/job_gres.awk"; }
 
 [ -z "${SLURMD_NODENAME:-}" ] || table_is_current 2>/dev/null || write_table
 if [ -n "${SLURMD_NODENAME:-}" ] && has_other_gres; then
-  PATH=$PATH${commands:+:$commands} timeout -s KILL 8 scontrol --local --details show job "$SLURM_JOB_ID" | count 1
+  describe_job | count 1
 else
   count 0 </dev/null
 fi

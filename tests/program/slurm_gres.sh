@@ -51,6 +51,15 @@ gets counted "16 16" --gres=npu:16
 gets npu09 "davinci0,davinci1 2 2" --gres=npu:b:2 --export=ALL,SLURM_JOB_GPUS=,SLURMD_NODENAME=typed,DAYMARK_CHIPS=0
 # A name that looks like scontrol's output neither lowers the count nor claims another job's device.
 gets npu09 "3 2" --gres=npu:b:2 --job-name=$'x\n   JOB_GRES=npu:0\n     Nodes=npu09 CPU_IDs=0 Mem=0 GRES=npu:1(IDX:0)'
+# The last task of an array has the array's ID, and the first part of a heterogeneous job has that job's.
+batch_gets() { # WHAT EXPECTED SBATCH_OPTION…
+  local job
+  job=$(sbatch --parsable --output /dev/null "${@:3}" --wrap true)
+  until_true test -e "$work/jobs/slurm-$job"
+  same "$1" "$2" "$(sed -n "s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p" "$work/jobs/slurm-$job" | sed 's/davinci[45]/davinci4-5/' | xargs)"
+}
+batch_gets "the last task of an array" "davinci4-5 1 1" --nodelist npu09 --gres=npu:a:1 --array=1-2
+batch_gets "the first part of a heterogeneous job" "davinci0,davinci1 2 2" --nodelist npu08 --gres=npu:b:2 : --nodelist npu09 --gres=npu:b:2
 table=$(stat -c %i.%y "$work/jobs/.gres-typed")
 gets typed "nvidia2 1 1" --gres=gpu:a:1
 same "slurmd is asked for its devices only once" "$table" "$(stat -c %i.%y "$work/jobs/.gres-typed")"
