@@ -70,15 +70,21 @@ function count_gres(text, is_here,    item, list, words, size, count, sum) {
   return sum + 0
 }
 
+# Returns the indexes of the `gpu` GRES of all types in such a list.
+function gpu_indexes(text,    item, out) {
+  for (text = "," text; match(text, /,gpu[:(][^(,]*\(?IDX:[0-9,-]+/); text = substr(text, RSTART + RLENGTH)) {
+    item = substr(text, RSTART, RLENGTH)
+    out = out (out == "" ? "" : ",") substr(item, index(item, "IDX:") + 4)
+  }
+  return out
+}
+
 BEGIN {
   split(names, listed, ",")
   for (position in listed) counted[listed[position]] = 1
   read_table()
   nodes = max(1, ENVIRON["SLURM_JOB_NUM_NODES"] + 0)
   if ("gpu" in counted) gpu_list = ENVIRON["SLURM_JOB_GPUS"]
-  gpus = add_devices("gpu", gpu_list)
-  # On a node without `gpu` GRES, Slurm does not overwrite this variable.
-  if (gpus == 0 && (has_gpus || !has_table)) gpus = ENVIRON["SLURM_GPUS_ON_NODE"] + 0
 }
 
 # scontrol prints the job's name and comment as they are, so a user can add lines but cannot remove any. Added lines can only raise the
@@ -93,18 +99,25 @@ BEGIN {
   for (position = 1; position <= group_size; position++) {
     if (group[position] != ENVIRON["SLURMD_NODENAME"]) continue
     others_here = max(others_here, count_gres(substr($NF, 6), 1))
+    all_types = gpu_indexes(substr($NF, 6))
+    if (gpu_list != "" && all_types != "") gpu_list = (descriptions ? gpu_list "," : "") all_types
     descriptions++
   }
 }
 
 END {
+  gpus = add_devices("gpu", gpu_list)
+  # On a node without `gpu` GRES, Slurm does not overwrite this variable.
+  if (gpus == 0 && (has_gpus || !has_table)) gpus = ENVIRON["SLURM_GPUS_ON_NODE"] + 0
+  # The gates must not take some of a job's devices for all of them.
+  is_complete = !asked || descriptions == 1 || (is_answered && descriptions == 0)
   others = max(others, max(per_job, per_node * nodes))
   # Older versions describe only GRES that have device files.
   if (others_here == 0 && others > 0) others_here = per_node > 0 ? per_node : 1
   # The gate does not check a job that claims more GPUs than the node has.
   if (has_table) others_here = min(others_here, capacity + 0)
-  if (gpu_list ~ /^[!-~]+$/ && descriptions <= 1) print "SLURM_JOB_GPUS=" gpu_list
-  if (devices != "" && !is_unmapped && descriptions <= 1) print "DAYMARK_DEVICES=" devices
+  if (gpu_list ~ /^[!-~]+$/ && is_complete) print "SLURM_JOB_GPUS=" gpu_list
+  if (devices != "" && !is_unmapped && is_complete) print "DAYMARK_DEVICES=" devices
   # Slurm reports only this node's `gpu` GRES, so assume that every node has as many.
   total = gpus * nodes + others
   # One GRES may consist of several chips.

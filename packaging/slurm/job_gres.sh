@@ -34,10 +34,11 @@ write_table() {
   read -r _ _ _ commands <"$table"
 }
 
-# Slurm tells a prolog only about `gpu`. The controller is asked only on nodes that have, or may have, another counted GRES.
-has_other_gres() {
+# Slurm tells a prolog only about `gpu`, and only about one of the job's types. The controller is asked if that may not be everything.
+needs_controller() {
   [ -r "$table" ] || return 0
-  while read -r name _; do
+  while read -r name rest; do
+    [ "$name $rest" != "# mixed" ] || [ -z "${SLURM_JOB_GPUS:-}" ] || return 0
     case ,$names, in *,"$name",*) [ "$name" = gpu ] || return 0 ;; esac
   done <"$table"
   return 1
@@ -60,7 +61,7 @@ describe_job() {
 count() { awk -v names="$names" -v table="$table" -v asked="$1" -f "$scripts/host_list.awk" -f "$scripts/job_gres.awk"; }
 
 [ -z "${SLURMD_NODENAME:-}" ] || table_is_current 2>/dev/null || write_table
-if [ -n "${SLURMD_NODENAME:-}" ] && has_other_gres; then
+if [ -n "${SLURMD_NODENAME:-}" ] && needs_controller; then
   describe_job | count 1
 else
   count 0 </dev/null

@@ -1,9 +1,10 @@
 #!/bin/sh
 # Prints this node's GRES as slurmd sees them, after it has merged slurm.conf, gres.conf and what AutoDetect finds. It needs root,
-# SLURM_CONF and SLURMD_NODENAME. The first line identifies the running slurmd, and each other line is one of Slurm's records:
+# SLURM_CONF and SLURMD_NODENAME. The first line identifies the running slurmd, and Slurm's records follow:
 #
 #   # PID START_TIME DIRECTORY_OF_SCONTROL
 #   NAME COUNT [FILES]
+#   # mixed                              if the GPUs are of several types
 PATH=/usr/bin:/bin
 set -u
 
@@ -53,6 +54,7 @@ if timeout -s KILL 20 "$scratch/.bin/slurmd" -G -N "$SLURMD_NODENAME" ${dynamic:
   echo "# $slurmd $(cut -d ' ' -f 22 "/proc/$slurmd/stat") ${program%/*/*}/bin"
   sed -n 's/.*Gres Name=\([^ ]*\) .* Count=\([0-9]*\) .*File=\([^ ]*\) .*/\1 \2 \3/p; t
     s/.*Gres Name=\([^ ]*\) .* Count=\([1-9][0-9]*\) .*/\1 \2/p' "$scratch/.output"
+  [ "$(grep -o 'Gres Name=gpu Type=[^ ]*' "$scratch/.output" | sort -u | wc -l)" -le 1 ] || echo '# mixed'
 else
   logger -t daymark-prolog "slurmd -G failed, so the device files of jobs are unknown: $(tail -n 1 "$scratch/.output")"
   exit 1

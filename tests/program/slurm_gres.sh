@@ -40,6 +40,8 @@ start
 
 gets typed "nvidia2 1 1" --gres=gpu:a:1
 gets typed "nvidia0,nvidia3 2 2" --gres=gpu:b:2
+gets typed "nvidia2,nvidia0,nvidia3 3 3" --gres=gpu:a:1,gpu:b:2
+gets typed "nvidia2,nvidia0,nvidia3 3 3" --gres=gpu:3
 gets typed 0
 gets amd "dri/renderD144 1 1" --gres=gpu:a:1
 gets amd "dri/renderD128,dri/renderD136 2 2" --gres=gpu:b:2
