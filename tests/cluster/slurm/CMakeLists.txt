@@ -1,0 +1,5 @@
+add_test(NAME cluster_slurm COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:daymark>)
+set_tests_properties(cluster_slurm PROPERTIES LABELS services TIMEOUT 5400)
+# A few starts of the benchmark show that no permitted job gets EPERM. Their times are not judged.
+add_test(NAME slurm_starts COMMAND ${PROJECT_SOURCE_DIR}/bench/slurm_starts.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:daymark> 3)
+set_tests_properties(slurm_starts PROPERTIES LABELS services TIMEOUT 900)
