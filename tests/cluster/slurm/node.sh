@@ -43,7 +43,7 @@ cannot_open() { refuses "Operation not permitted" as_user srun "${@:2}" cat "$1"
 # A job that notes SIGUSR1, and keeps rewriting a file.
 start_work() { # NAME SBATCH_OPTION…
   as_user sbatch --job-name "$1" --output /dev/null "${@:2}" --wrap \
-    "trap 'touch /tmp/$1.signalled' USR1; while :; do cat /proc/self/cgroup >/tmp/$1.new; mv /tmp/$1.new /tmp/$1; sleep 1; done" >/dev/null
+    "trap 'touch /tmp/$1.signalled' USR1; while :; do grep ^0:: /proc/self/cgroup >/tmp/$1.new; mv /tmp/$1.new /tmp/$1; sleep 1; done" >/dev/null
   within 120 "the job $1 starts" vm test -e "/tmp/$1"
 }
 is_frozen() { vm sh -c 'grep -x "frozen 1" "/sys/fs/cgroup$(cut -d : -f 3 "/tmp/$0")/cgroup.events"' "$1"; } # NAME
