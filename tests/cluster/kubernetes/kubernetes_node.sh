@@ -112,6 +112,8 @@ suspend_under_work() {
   done
   for name in "${others[@]}"; do check "pod $name still opens its GPU" last_printed opened "$name"; done
   check "the privileged pod never opened one" never_printed 'opened|failed' storage
+  # With all these pods, the emulated node is so busy that containerd times out when a container ends.
+  check "the other pods end" kubectl delete pod "${others[@]}" && check "also the first" kubectl -n calico-system delete pod calico
 }
 
 uninstall() {
