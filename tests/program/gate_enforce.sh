@@ -55,7 +55,7 @@ json 3 '(.error.name == "permits_settings") and (.error.text | test("frezee. is 
 json 3 '.error.name == "file_not_opened"' "${gate[@]}" --slice "$G" --settings "$work/none.json"
 json 1 '.gate == "none"' "${gate[@]}" --show --slice "$G"
 
-echo '{"permit": "12s", "drain": "1s"}' >"$DAYMARK_HOME/gate.json"
+echo '{"permit": "12s", "drain": "1s", "always": ["typo"]}' >"$DAYMARK_HOME/gate.json"
 begin() {
   daymark --clock-file "$work/clock" "${gate[@]}" --slice "$G" --devices 10:229 2>>"$work/log" &
   enforcing=$!
@@ -91,7 +91,7 @@ mkdir "$(job 6)"
 bash -c 'echo $$ >"$0/cgroup.procs"; exec sleep 1000 3<"$1"' "$G/session.scope" $device &
 holder=$!
 until_true test -e /proc/$holder/fd/3
-json 1 "[.workloads[] | select(.verdict != \"unguarded\") | [.verdict, (.workload | sub(\".*/\"; \"\")), .reason.name, .processes[].process]] ==
+json 1 "any(.warnings[]; test(\"typo\")) and [.workloads[] | select(.verdict != \"unguarded\") | [.verdict, (.workload | sub(\".*/\"; \"\")), .reason.name, .processes[].process]] ==
   [[\"frozen\", \"slurm:6\", \"gov_cluster\"], [\"refused\", \"session.scope\", null, $holder], [\"permitted\", \"slurm:7\", null]]" \
   "${gate[@]}" --dry-run --slice "$G" --devices 10:229
 kill $holder
@@ -157,6 +157,9 @@ check "a job without GPUs is not frozen" grep -q "frozen 0" "$(job 4)/cgroup.eve
 
 # Root opens the gate in an emergency, while no other part of Daymark is running.
 thawed() { grep -q "frozen 0" "$(job 7)/cgroup.events"; }
+shows() { daymark --clock-file "$work/clock" "${@:2}" --json >"$work/shown"; jq -e "$1" "$work/shown"; } # FILTER ARGUMENT…
+eventually "the status reports frozen jobs" shows 'any(.problems[]; .text | test("has frozen"))' status
+json 3 '.error.name == "net_unreachable"' "${gate[@]}" --dry-run --slice "$G" --devices 10:229
 json 2 .error gate open --slice "$G"
 json 2 '.error.text | test("24h")' gate open --for 2d --slice "$G"
 json 0 .recorded gate open --for 2s --slice "$G"
@@ -167,7 +170,6 @@ json 0 .recorded gate open --for 1h --reason "no <governor>" --slice "$G"
 check "everyone can open the device" opens "$G/session.scope"
 json 0 '.verdict == "permitted"' gate ask --chips 99
 daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
-shows() { daymark --clock-file "$work/clock" "${@:2}" --json | tee /dev/stderr | jq -e "$1" || [ "${PIPESTATUS[2]}" = 0 ]; }
 eventually "the status and the authority show it" shows '[.problems[] | select(.check == "gate")] | length == 2' status
 eventually "the authority keeps the reason" shows 'tostring | contains("no <governor>")' chip show gpu1
 in_ledgers() {
@@ -189,6 +191,8 @@ kill -9 $enforcing "$(cat "$DAYMARK_HOME/process")"
 enforcing=
 sleep 12.2
 check "nobody is left to renew" refuses "$(job 8)"
+touch -d '2 minutes ago' "$DAYMARK_HOME/gate/state.json"
+check "the status says so" shows 'any(.problems[]; .text | test("`gate enforce` is not running"))' status
 
 # A restart of everything does nothing to work whose permit outlasts it.
 echo '{"permit": "5m", "drain": "1s"}' >"$DAYMARK_HOME/gate.json"
@@ -218,8 +222,11 @@ enforcing=$!
 check "--observe opens the gate although the GPUs are licensed" until_true opens "$G/session.scope"
 end_gate
 
+json 0 .recorded gate open --for 1h --slice "$G"
 json 0 '.gate == "none" and (.taken_off | length) == 1' "${gate[@]}" --off --slice "$G"
 check "without the gate it is open" opens "$G/session.scope"
+eventually "its opening has ended with it" shows '[.problems[] | select(.check == "gate")] == []' status
+json 0 '.ended == false' gate open --end --slice "$G"
 json 1 '.gate == "none"' "${gate[@]}" --show --slice "$G"
 
 # The kubelet creates its slice after the gate has started. In a cgroup namespace, the default slices are below this test's cgroup.

@@ -65,7 +65,10 @@ Exit print_dry_run(const permits::DryRun& run, const Session& session) {
   } else {
     text += fmt::format("{} would be frozen and {} would be refused.", frozen, refused);
   }
-  if (refused > 0) text += R"( To allow a service or a pod, add it to "always" in gate.json.)";
+  if (refused > 0) {
+    text += R"( To allow a service or a pod, add its name to "always" in gate.json, as in )"
+            R"("exporter.service" or "monitoring/exporter-*".)";
+  }
   session.print(
       {{"frozen", frozen}, {"refused", refused}, {"workloads", list}, {"warnings", run.warnings}},
       text);

@@ -11,6 +11,7 @@
 #include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/cluster/local_host.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/gate/permits/emergency_opening.h"
 
@@ -42,12 +43,14 @@ bool warn_unless_recorded(const Outcome<void>& recorded, const Session& session)
 }
 
 Outcome<Exit> end_opening(const OpeningOptions& options, const Session& session) {
-  DAYMARK_TRY(const kernel::GateSnapshot gate, kernel::view_gate({.groups = options.slices}));
-  DAYMARK_CHECK(kernel::open_gate_for({.groups = options.slices}, {}));
+  // After a reboot there may be a record of the opening, but no gate yet.
+  const Outcome<kernel::GateSnapshot> gate = kernel::view_gate({.groups = options.slices});
+  if (gate || gate.error().error.code != errc::enforce_no_gate)
+    DAYMARK_CHECK(kernel::open_gate_for({.groups = options.slices}, {}));
   const bool is_recorded = warn_unless_recorded(
       permits::record_opening_end(installation::Directory(home_folder()), session.clock()->now()),
       session);
-  const bool was_opened = gate.opening > Millis{0};
+  const bool was_opened = gate && gate->opening > Millis{0};
   session.print({{"ended", was_opened}, {"recorded", is_recorded}},
                 was_opened ? "The opening has ended." : "No opening was in effect.");
   return Exit::success;
@@ -101,12 +104,13 @@ void add_gate_open(CLI::App& family, Session& session) {
   CLI::Option* span =
       command->add_option("--for", options->span, "How long, such as 30m; at most 24h");
   CLI::Option* reason = command->add_option(
-      "--reason", options->reason, "Why, for `daymark status`, the ledger and the authority");
+      "--reason", options->reason,
+      "Why, for `daymark status`, the ledger and the authority; one line of at most 200 bytes");
   command->add_flag("--end", options->end, "End the opening now")->excludes(span, reason);
   command->add_option("--slice", options->slices,
                       "Open the gate attached to these cgroups (default: any on this machine)");
   command->footer(
-      "Metering continues, and the opening is recorded.\n"
+      "Metering continues, and the opening is recorded. It replaces any current opening.\n"
       "Example: daymark gate open --for 30m --reason \"authority unreachable\"");
   session.on_run(*command, [options, &session] { return run_gate_open(*options, session); });
 }

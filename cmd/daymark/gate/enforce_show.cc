@@ -10,9 +10,11 @@
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/gate/permits/emergency_opening.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/gate/permits/slices.h"
 #include "daymark/gate/permits/state_directory.h"
+#include "daymark/node/health/gate_facts.h"
 #include "daymark/os/cgroup.h"
 #include "daymark/tlog/errors.h"
 
@@ -133,6 +135,9 @@ Outcome<Exit> show_gate(const std::vector<std::string>& slices, const Session& s
                         permits::read_gate_state(installation::Directory(home_folder()))
                             .value_or(permits::GateState{}),
                         session.clock()->now()};
+  if (health::read_gate_facts(installation::Directory(home_folder())).is_abandoned) {
+    session.log("Warning: `gate enforce` is not running, so the list of jobs is out of date.");
+  }
   session.print(facts_json(facts, session), facts_text(facts, session));
   return Exit::success;
 }
@@ -148,6 +153,12 @@ Outcome<Exit> remove_gate(const std::vector<std::string>& slices, const Session&
   }
   DAYMARK_TRY(const std::vector<std::string> groups, kernel::remove_gate({.groups = slices}));
   thaw_jobs(groups, folder);
+  // Otherwise `status` would keep reporting the gate or its opening.
+  (void)permits::record_opening_end(folder, session.clock()->now());
+  {
+    const permits::AsOwner owner(folder.root());
+    std::filesystem::remove(folder.gate() + "/state.json", none);
+  }
   session.print({{"gate", "none"}, {"taken_off", groups}},
                 groups.empty() ? "the gate is off; it was not attached to any cgroup"
                                : fmt::format("the gate is off; it was removed from {}",

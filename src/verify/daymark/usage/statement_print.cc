@@ -163,13 +163,20 @@ std::string refusals_text(const Statement& statement) {
 std::string openings_text(const Statement& statement) {
   if (statement.openings.empty()) return {};
   std::string out = "Emergency openings of the gate:\n";
+  // Each GPU of a host has a record of the same opening.
+  std::map<std::pair<UnixMillis, std::string>, std::string> gpus;
   for (const auto& [chip, what] : statement.openings) {
-    out += fmt::format("  {} {}: ", to_rfc3339(what.from), chip);
-    out += what.until == UnixMillis{}
-               ? "no details are available for this opening"
-               : fmt::format("by {} until {}", sanitise(what.user), to_rfc3339(what.until));
-    out += what.reason.empty() ? "\n" : ": " + sanitise(what.reason) + "\n";
+    std::string words = "no details are available for this opening";
+    if (what.until != UnixMillis{}) {
+      words = fmt::format("{}until {} at the latest: {}",
+                          what.user.empty() ? "" : "by " + sanitise(what.user) + " ",
+                          to_rfc3339(what.until), sanitise(what.reason));
+    }
+    std::string& names = gpus[{what.from, words}];
+    names += (names.empty() ? "" : ", ") + chip;
   }
+  for (const auto& [opening, names] : gpus)
+    out += fmt::format("  {} {}: {}\n", to_rfc3339(opening.first), names, opening.second);
   return out;
 }
 

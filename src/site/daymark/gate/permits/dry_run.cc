@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <map>
 #include <sstream>
 
@@ -24,6 +25,21 @@ bool is_within(const std::string& directory, const std::string& parent) {
 std::string text_field(const JsonNode& object, std::string_view name) {
   const std::optional<JsonNode> field = object.find(name);
   return field ? field->text().value_or("") : "";
+}
+
+bool fits_pattern(const std::string& pattern, const std::string& name) {
+  return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
+}
+
+/// The name by which the settings refer to the attempt's service or pod.
+std::string settings_name_of(const LoggedAttempt& attempt) {
+  return attempt.pod.empty() ? attempt.cgroup.substr(attempt.cgroup.rfind('/') + 1) : attempt.pod;
+}
+
+std::vector<std::string> with_service_rules(std::vector<std::string> patterns,
+                                            const PermitSettings& settings) {
+  std::ranges::transform(settings.services, std::back_inserter(patterns), &ServiceRule::pattern);
+  return patterns;
 }
 
 class Predictor {
@@ -61,14 +77,10 @@ class Predictor {
 
   /// Whether the settings now make the service or pod always allowed, or make it a job.
   [[nodiscard]] bool is_configured(const LoggedAttempt& attempt) const {
-    std::vector<std::string> patterns = system_service_patterns(options_.settings);
-    for (const ServiceRule& rule : options_.settings.services)
-      patterns.push_back(rule.pattern);
-    const std::string name =
-        attempt.pod.empty() ? attempt.cgroup.substr(attempt.cgroup.rfind('/') + 1) : attempt.pod;
-    return std::ranges::any_of(patterns, [&](const std::string& pattern) {
-      return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
-    });
+    const PermitSettings& settings = options_.settings;
+    const std::string name = settings_name_of(attempt);
+    return std::ranges::any_of(with_service_rules(system_service_patterns(settings), settings),
+                               [&](const std::string& one) { return fits_pattern(one, name); });
   }
 
   std::vector<Prediction> finish() && {
@@ -87,6 +99,22 @@ class Predictor {
   const std::vector<FoundJob>& jobs_;
   std::map<std::string, Prediction> by_workload_;
 };
+
+/// A mistyped name in the settings has no other effect.
+std::vector<std::string> unmatched_patterns(const EnforcingOptions& options,
+                                            const GpuUsers& users) {
+  std::vector<std::string> names;
+  for (const FoundJob& job : users.jobs) {
+    names.push_back(job.name.substr(job.name.find(':') + 1));
+    names.push_back(pod_of_job(job.name, options.places.pods));
+  }
+  std::ranges::transform(users.attempts, std::back_inserter(names), settings_name_of);
+  std::vector<std::string> out = with_service_rules(options.settings.always, options.settings);
+  std::erase_if(out, [&](const std::string& pattern) {
+    return std::ranges::any_of(names, std::bind_front(fits_pattern, pattern));
+  });
+  return out;
+}
 
 std::vector<LoggedAttempt> recent_attempts(const installation::Directory& directory,
                                            UnixMillis now) {
@@ -142,6 +170,8 @@ Outcome<DryRun> dry_run(const EnforcingOptions& options, std::vector<GovernorCon
   DAYMARK_TRY(JobPrograms programs, JobPrograms::open(options.settings.programs));
   const RequestRules rules = request_rules(options, clock);
   GpuRequestFinder requests(options.places, rules, std::move(programs));
+  for (const GovernorConnection& gpu : governors)
+    DAYMARK_CHECK(governor::Client(gpu.transport).status());
   GpuAllocator allocator(std::move(governors));
   JobCgroupScanner scanner(options.root, options.slices, options.settings);
   scanner.use_notes(options.places.notes);
@@ -152,6 +182,8 @@ Outcome<DryRun> dry_run(const EnforcingOptions& options, std::vector<GovernorCon
     out.warnings.push_back(fmt::format(
         "{} processes could not be inspected. Run as root to include them", holders.unseen));
   }
+  for (const std::string& pattern : unmatched_patterns(options, users))
+    out.warnings.push_back(fmt::format(R"("{}" in the settings matches nothing now)", pattern));
   if (!rules.kubelet->health()) out.warnings.push_back(describe(rules.kubelet->health().error()));
   if (!steps_beside_slurmd(users.jobs).empty()) out.warnings.emplace_back(unconfined_slurm_warning);
   for (const FoundJob& job : users.jobs) {

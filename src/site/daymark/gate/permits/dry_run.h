@@ -60,7 +60,8 @@ struct DryRun {
   std::vector<std::string> warnings;
 };
 
-/// Inspects this machine, and the last seven days of the log. Errors: those of JobPrograms::open.
+/// Inspects this machine, and the last seven days of the log. Errors: those of JobPrograms::open,
+/// and that of a governor which does not respond.
 [[nodiscard]] Outcome<DryRun> dry_run(const EnforcingOptions& options,
                                       std::vector<GovernorConnection> governors, Clock& clock);
 

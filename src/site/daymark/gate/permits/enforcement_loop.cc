@@ -9,8 +9,10 @@
 #include "daymark/base/text.h"
 #include "daymark/gate/permits/attempt_counter.h"
 #include "daymark/gate/permits/job_inspection.h"
+#include "daymark/gate/permits/slices.h"
 #include "daymark/gate/permits/start_barrier.h"
 #include "daymark/node/job_names.h"
+#include "daymark/node/opening_report.h"
 
 namespace daymark::permits {
 
@@ -63,7 +65,8 @@ class EnforcementLoop {
 
   void run(GateState before, const std::stop_token& stop) {
     for (const JobRecord& job : before.jobs)
-      labelled_.insert_or_assign(job.name, true);
+      labelled_.insert_or_assign(job.name, !job.chips.empty());
+    forget_stops_before_opening(before);
     manager_.resume(std::move(before.jobs));
     // Query the governors before the first permit is requested.
     manager_.tick();
@@ -85,6 +88,15 @@ class EnforcementLoop {
   }
 
  private:
+  /// Jobs that `gate open` thawed while no gate was running get their full drain time again.
+  void forget_stops_before_opening(GateState& saved) {
+    const auto opening = node::read_gate_opening(options_.folder);
+    if (!opening || opening->from + seconds(1) <= saved.time) return;
+    thaw_frozen_jobs(saved, scanner_.look(), *peers_.work);
+    for (JobRecord& job : saved.jobs)
+      job.stage = gate::StopStage::none;
+  }
+
   StartBarrier listen() {
     Outcome<StartBarrier> barrier = StartBarrier::listen(options_.places.notes);
     if (barrier) return *std::move(barrier);
@@ -177,6 +189,7 @@ class EnforcementLoop {
     if (std::ranges::any_of(jobs_, is_unnamed)) scan();
     if (now < next_reattach_) return;
     next_reattach_ = now + reattach_interval;
+    saved_text_.clear();  // The health checks take the file's age as a sign of life.
     if (peers_.hold) log_new_failure("attach", peers_.hold());
     warn_of_unconfined_slurm();
   }

@@ -67,7 +67,9 @@ std::string to_words(const PermitLogEntry& note) {
   if (note.event == PermitEvent::asked) out += fmt::format(" (processes: {})", note.processes);
   if (!note.detail.empty()) out.append(out.empty() ? "" : ": ").append(note.detail);
   if (note.reason != Errc{}) {
-    out.append(": ").append(sentence(note.reason));
+    const bool is_finding = note.event == PermitEvent::permitted;
+    out.append(is_finding ? ", but its next licence would refuse it: " : ": ")
+        .append(sentence(note.reason));
   }
   return out;
 }

@@ -224,6 +224,8 @@ void PermitManager::end_permit(JobState& state) {
   state.had_permit = true;
   state.stop_began = now_;
   state.expires_wall = peers_.clock->now();
+  // A stopped job must not keep its GPUs from a job that may use them.
+  peers_.chips->end(state.id);
   peers_.note({.event = PermitEvent::ended,
                .job = state.job.name,
                .chips = state.chips,
@@ -319,7 +321,8 @@ void PermitManager::accept_refusal(JobState& state, const Failure& why) {
                  .reason = code});
   }
   // The job may have opened its GPU while the gate was open or not yet attached.
-  const bool may_have_slipped = is_decision && !state.had_permit && !is_lenient_;
+  const bool may_have_slipped =
+      is_decision && code != errc::gov_other_job && !state.had_permit && !is_lenient_;
   if (may_have_slipped && peers_.has_gpu_open && peers_.has_gpu_open(state.job)) end_permit(state);
 }
 

@@ -457,6 +457,17 @@ TEST_F(PermitManagerTest, AnOpeningSuspendsTheStopSequence) {
                                                  "ask slurm:1"}));
 }
 
+TEST_F(PermitManagerTest, AStoppedJobGivesUpItsGpus) {
+  start();
+  has_gpu_open = true;
+  needs["slurm:1"] = need_of({}, 2, 2);
+  manager->update_jobs({first, second});
+  chips->license({.cluster_max = 1});
+  live(hours(2), minutes(1));
+  EXPECT_TRUE(opens(second));
+  EXPECT_EQ(work.done, (std::vector<std::string>{"ask slurm:1", "freeze slurm:1"}));
+}
+
 TEST_F(PermitManagerTest, AnObservingGateStopsNothing) {
   observes = has_gpu_open = true;
   license({.cluster_max = 1});

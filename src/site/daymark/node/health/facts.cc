@@ -220,6 +220,7 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
   out.free_bytes = probes.free_bytes(directory.root());
   if (depth == Depth::full && out.settings) inspect_machine(out, up_arguments, probes);
   inspect_charter(out, probes);
+  out.gate = read_gate_facts(directory);
   out.gate_opening = node::read_gate_opening(directory);
   out.now = probes.clock->now();
   return out;

@@ -10,6 +10,7 @@
 #include "daymark/agent/agent.h"
 #include "daymark/authority/gate_opening.h"
 #include "daymark/authority/problems.h"
+#include "daymark/node/health/gate_facts.h"
 #include "daymark/node/health/probes.h"
 #include "daymark/node/health/problem.h"
 #include "daymark/node/installation/context.h"
@@ -84,6 +85,7 @@ struct Facts {
   AuthorityFacts authority;
   std::vector<PeerFault> peers;
   std::optional<authority::GateOpening> gate_opening;  ///< The latest, which may be over.
+  GateFacts gate;
 
   [[nodiscard]] bool is_first_machine() const { return settings && !settings->joined; }
 };
