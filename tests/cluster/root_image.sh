@@ -18,10 +18,13 @@ part=$image.part root=$image.part/root
 rm -rf --one-file-system "$part" && mkdir -m 700 "$part"
 # shellcheck disable=SC2016 # apt-get expands it
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Release: bookworm' | sed -n 1p)
+# mmdebstrap does not read this machine's apt settings, which a mirror of snapshots needs.
+mirror_options=()
+while read -r option; do mirror_options+=(--aptopt="$option"); done < <(apt-config dump Acquire::Check-Valid-Until Acquire::Check-Date)
 # The initrd gets only the modules for the disk, because unpacking all of them takes long under emulation.
 # shellcheck disable=SC2016 # mmdebstrap gives its hooks the root directory
 unshare --mount mmdebstrap --mode=root --variant=apt --include="${packages[*]}" --dpkgopt=force-unsafe-io \
-  --keyring=/usr/share/keyrings/debian-archive-keyring.gpg --aptopt='APT::Sandbox::User "root"' \
+  --keyring=/usr/share/keyrings/debian-archive-keyring.gpg --aptopt='APT::Sandbox::User "root"' "${mirror_options[@]}" \
   --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
   --essential-hook='mkdir -p "$1/etc/initramfs-tools/conf.d" "$1/usr/share/initramfs-tools/modules.d"' \
   --essential-hook='printf "%s\n" MODULES=list COMPRESS=gzip RESUME=none >"$1/etc/initramfs-tools/conf.d/vm"' \
