@@ -12,12 +12,13 @@ find_conf() {
   for file in /etc/slurm/slurm.conf "${slurm_prefix:-/usr/local}/etc/slurm.conf" /etc/slurm-llnl/slurm.conf /run/slurm/conf/slurm.conf; do
     [ -n "$conf" ] || [ ! -e "$file" ] || conf=$file
   done
-  [ -f "$conf" ] || fail "${conf:-slurm.conf} was not found. Name it with --conf."
+  [ -f "$conf" ] || fail "The file ${conf:-slurm.conf} was not found. Name Slurm's slurm.conf with --conf."
   conf=$(realpath -s "$conf")
   # slurmd overwrites the copy that it fetches from the controller.
   is_configless=0
   [[ $(realpath "$conf") != */conf-cache/* ]] || is_configless=1
   add_conf_file "$conf"
+  [ -n "$(value_of SlurmctldHost)$(value_of ControlMachine)" ] || fail "$conf is not a slurm.conf, because it has no SlurmctldHost."
   plugstack=$(value_of PlugStackConfig)
   plugstack=$(in_directory "${conf%/*}" "${plugstack:-plugstack.conf}")
 }
@@ -184,6 +185,8 @@ plan_original_conf() {
   for file in "${conf_files[@]}" "$plugstack"; do
     [ ! -e "$file" ] || original "$file" | plan_file "$file"
   done
+  ! grep -qsF daymark/slurm/job_submit.lua "$script" || grep -qs "^$written" "$script" ||
+    warn "Your $script still calls Daymark's check. Remove those lines before you remove the package."
   # If the site enabled Lua itself, slurmctld needs the script to start.
   [[ ,$(value_of JobSubmitPlugins), == *[,/]lua,* ]] || ! grep -qs "^$written" "$script" || plan_removal "$script"
 }

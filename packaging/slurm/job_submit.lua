@@ -112,7 +112,9 @@ local function ask(gpus, name)
     permitted = { gpus = gpus, till = now + settings.holds }
     return nil
   end
-  if verdict == "refused" and not string.find(said, '"admission_chips"', 1, true) then
+  -- Neither too few GPUs on this machine nor an unreachable service says anything about the licence.
+  local is_unknown = string.find(said, '"admission_chips"', 1, true) or string.find(said, '"net_unreachable"', 1, true)
+  if verdict == "refused" and not is_unknown then
     return reason .. " " .. (string.match(said, '"note": *"([^"]*)"') or "")
   end
   if said ~= "" then return false, reason or string.match(said, "^[^\n]*") end

@@ -40,6 +40,9 @@ check "the chart has no findings" helm lint --strict $chart
 same "its version is the program's" "$(daymark --version)" "$(sed -n 's/^appVersion: //p' $chart/Chart.yaml)"
 check "it agrees with the plain manifests" python3 -B tests/kubernetes/chart_matches.py packaging/kubernetes
 check "a misspelt value" refuses "additional properties 'enforced'" release template $chart --set enforced=true
+check "a misspelt setting, which would stop the gate" refuses "additional properties 'allways'" release template $chart --set 'gate.settings.allways={a/b}'
+check "a share that is a string" refuses "want number" release template $chart --set webhook.settings.resources.half=0.5
+check "no node selector" refuses nodeSelector release template $chart --set nodeSelector=null
 check "a string, which would count as true" refuses "want boolean" release template $chart --set-string enforce=false
 apply -f packaging/kubernetes/namespace.yaml >/dev/null
 every_value() {

@@ -50,6 +50,12 @@ changes_nothing "--help" 0 "--uninstall" $install --help
 changes_nothing "an unknown option" 2 "--force is not an option" $install --force
 changes_nothing "a bad GRES name" 2 "names separated by commas" $install --gres 'gpu npu'
 changes_nothing "no slurm.conf" 1 "was not found" $install --conf /etc/slurm/none.conf
+echo ConstrainDevices=yes >/etc/slurm/cgroup.conf
+changes_nothing "another of Slurm's files" 1 "is not a slurm.conf" $install --conf /etc/slurm/cgroup.conf
+rm /etc/slurm/cgroup.conf
+write_conf GresTypes=gpu
+changes_nothing "headers that do not exist" 1 "spank.h is missing" $install --headers /nowhere
+changes_nothing "a mistyped GRES" 0 "gpus is not in the GresTypes" $install --gres gpus --dry-run
 
 # A site with its own prologs, submit plugin and SPANK plugin, which had set up the last release by hand.
 mkdir /etc/slurm/prolog.d
@@ -136,7 +142,7 @@ check "leaves no plugin to load" test ! -e /etc/daymark/slurm/plugstack.conf
 check "and Slurm does not miss it" slurm_reads_conf
 
 mkdir -p /var/lib/spool/conf-cache
-printf '%s\n' ClusterName=test >/var/lib/spool/conf-cache/slurm.conf
+printf '%s\n' SlurmctldHost=head >/var/lib/spool/conf-cache/slurm.conf
 check "installing on a node without a configuration of its own" $install --conf /var/lib/spool/conf-cache/slurm.conf
-same "leaves slurmd's copy alone" ClusterName=test "$(cat /var/lib/spool/conf-cache/*)"
+same "leaves slurmd's copy alone" SlurmctldHost=head "$(cat /var/lib/spool/conf-cache/*)"
 finish
