@@ -54,6 +54,10 @@ END
   printf '%s\n' 'Name=gpu Type=a File=/dev/nvidia2' 'Name=gpu Type=b File=/dev/nvidia0' 'Name=gpu Type=c File=/dev/nvidia1' \
     'Name=npu File=/dev/davinci[0-15]' >/etc/slurm/gres.conf
   echo ConstrainDevices=yes >/etc/slurm/cgroup.conf
+  # The image does not wait for the network at boot, and slurmctld exits if the machine has no address yet.
+  mkdir -p /etc/systemd/system/slurmctld.service.d
+  printf '%s\n' '[Service]' Restart=on-failure RestartSec=5 >/etc/systemd/system/slurmctld.service.d/restart.conf
+  systemctl daemon-reload
   useradd --create-home ada
   systemctl enable --now mock-devices
   # Without slurm.conf, slurmd has been looking for a controller since the boot, and ignores SIGTERM.
