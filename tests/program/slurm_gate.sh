@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # Slurm's gate on a real node: refusals before queueing and on the node, which stays free. slurm_gate.sh SOURCE_DIR PROGRAM_DIR
-# With DAYMARK_MEASURE=N it ends with what the gate adds to an srun, of N each with and without it, turn about.
 set -uo pipefail
 cd "$1" || exit
 PATH=$2:$PATH
@@ -203,26 +202,6 @@ on_node "command=$work/printer" "proxy_file=$work/defaults"
 runs env HTTP_PROXY=http://from-the-user srun --gres=gpu:1 true 2>/dev/null
 same "the check gets the services' proxy" $'HTTPS_PROXY=http://proxy.example:3128\nno_proxy=head' "$(LC_ALL=C sort "$work/variables")"
 on_node
-
-timed() { # NAME
-  local began
-  began=$(date +%s%N)
-  srun --job-name "$1" --gres=gpu:1 true
-  echo $((($(date +%s%N) - began) / 1000)) >>"$work/$1"
-}
-median() { sort -n "$work/$1" | awk '{ all[NR] = $1 } END { printf "%.1f", (all[int((NR + 1) / 2)] + all[int(NR / 2) + 1]) / 2000 }'; }
-measure() { # HOLDS
-  submit_script "$program, holds = $1"
-  rm -f "$work/unasked" "$work/asked-both"
-  for ((turn = 0; turn < DAYMARK_MEASURE; ++turn)); do
-    : >"$slurm/plugstack.conf"
-    timed unasked
-    on_node
-    timed asked-both
-  done
-  echo "srun with a GPU, answers hold $1 s: median $(median unasked) ms without the gate, $(median asked-both) ms with it ($DAYMARK_MEASURE each)"
-}
-[ -z "${DAYMARK_MEASURE:-}" ] || { measure 10; measure 0; }
 
 # Chips with a licence stay closed when their governors are dead.
 daymark down >/dev/null
