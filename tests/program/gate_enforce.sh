@@ -192,7 +192,7 @@ enforcing=
 sleep 12.2
 check "nobody is left to renew" refuses "$(job 8)"
 touch -d '2 minutes ago' "$DAYMARK_HOME/gate/state.json"
-check "the status says so" shows 'any(.problems[]; .text | test("`gate enforce` is not running"))' status
+check "the status says so" shows 'any(.problems[]; .text | test("gate enforce. is not running"))' status
 
 # A restart of everything does nothing to work whose permit outlasts it.
 echo '{"permit": "5m", "drain": "1s"}' >"$DAYMARK_HOME/gate.json"

@@ -39,9 +39,10 @@ TEST(DryRun, JudgesEveryUserOfAGpuAndTakesNoPermit) {
   const std::vector<Prediction> predictions = predict(options, users, requests, allocator);
   std::vector<std::string> lines;
   lines.reserve(predictions.size());
-  for (const Prediction& one : predictions)
+  for (const Prediction& one : predictions) {
     lines.push_back(std::string(name_of(one.verdict)) + " " +
                     (one.pod.empty() ? one.workload : one.pod));
+  }
   EXPECT_EQ(lines, (std::vector<std::string>{"frozen slurm:2", "refused /s/cron.service",
                                              "refused /s/job_10", "refused team/gone",
                                              "unguarded /elsewhere", "permitted slurm:1",

@@ -180,9 +180,10 @@ class Diagnosis {
   void check_gate() {
     if (facts_.gate.is_abandoned)
       add(Check::gate, facts_.host, phrase::gate_abandoned, phrase::fix_gate_abandoned);
-    if (const std::size_t frozen = facts_.gate.frozen_jobs; frozen > 0)
+    if (const std::size_t frozen = facts_.gate.frozen_jobs; frozen > 0) {
       add(Check::gate, facts_.host, phrase::jobs_frozen.format_all(frozen),
           phrase::fix_jobs_frozen);
+    }
     const std::optional<authority::GateOpening>& opening = facts_.gate_opening;
     if (!opening || opening->until <= facts_.now) return;
     add(Check::gate, facts_.host,
