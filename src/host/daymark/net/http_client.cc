@@ -1,21 +1,16 @@
 #include "daymark/net/http_client.h"
 
 #include <algorithm>
-#include <array>
-#include <chrono>
+#include <optional>
 
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/post.hpp>
-#include <boost/asio/read_until.hpp>
-#include <boost/asio/write.hpp>
-#include <boost/beast/core.hpp>
-#include <boost/beast/http.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
 #include <fmt/format.h>
 
+#include "daymark/net/client_stream_internal.h"
 #include "daymark/net/errors.h"
+#include "daymark/net/http_connection.h"
 #include "daymark/net/proxy.h"
-#include "daymark/net/stream_internal.h"
 #include "daymark/net/tls_internal.h"
 #include "daymark/net/url.h"
 
@@ -24,138 +19,12 @@ namespace daymark::net {
 namespace asio = boost::asio;
 namespace beast = boost::beast;
 namespace http = boost::beast::http;
-using boost::asio::ip::tcp;
+using internal::ClientStream;
 using ErrorCode = boost::system::error_code;
 
 namespace {
 
-/// One connection for one request. Asynchronous operations, run one after another: only those know
-/// time limits.
-class Exchange {
- public:
-  /// Speaks TLS unless `tls` is null.
-  Exchange(const HttpLimits& limits, asio::ssl::context* tls)
-      : limits_(limits), stream_(tcp::socket(io_), tls) {}
-
-  [[nodiscard]] SSL* ssl() { return stream_.ssl(); }
-
-  [[nodiscard]] ErrorCode connect(const Url& url) {
-    ErrorCode error;
-    const std::vector<tcp::endpoint> endpoints = resolve(url, error);
-    if (error) return error;
-    limit(limits_.connect_timeout);
-    stream_.tcp().async_connect(endpoints,
-                                [&error](ErrorCode said, const tcp::endpoint&) { error = said; });
-    run();
-    return error;
-  }
-
-  /// Sends `request` below TLS, and reads until `head` contains the header of the response.
-  [[nodiscard]] ErrorCode ask_proxy(const std::string& request, std::string& head) {
-    ErrorCode error;
-    const auto done = [&error](ErrorCode said, std::size_t /*bytes*/) { error = said; };
-    limit(limits_.connect_timeout);
-    asio::async_write(stream_.tcp(), asio::buffer(request), done);
-    run();
-    if (error) return error;
-    asio::async_read_until(stream_.tcp(), asio::dynamic_buffer(head, proxy_head_max), "\r\n\r\n",
-                           done);
-    run();
-    return error;
-  }
-
-  [[nodiscard]] ErrorCode shake_hands() {
-    ErrorCode error;
-    limit(limits_.connect_timeout);
-    stream_.async_handshake(asio::ssl::stream_base::client,
-                            [&error](ErrorCode said) { error = said; });
-    run();
-    return error;
-  }
-
-  [[nodiscard]] ErrorCode exchange(const http::request<http::string_body>& request,
-                                   http::response<http::string_body>& response) {
-    limit(limits_.answer_timeout);
-    ErrorCode error;
-    const auto done = [&error](ErrorCode said, std::size_t /*bytes*/) { error = said; };
-    http::async_write(stream_, request, done);
-    run();
-    if (error == beast::error::timeout) return error;
-    // A server may refuse before it has read all: its answer says more than the broken pipe.
-    http::response_parser<http::string_body> parser;
-    parser.body_limit(limits_.answer_max);
-    beast::flat_buffer buffer;
-    http::async_read(stream_, buffer, parser, done);
-    run();
-    if (!error) response = parser.release();
-    return error;
-  }
-
-  /// As exchange, but what the server says with status 200 goes to the listener.
-  [[nodiscard]] ErrorCode listen(const http::request<http::string_body>& request,
-                                 http::response<http::string_body>& response,
-                                 const HttpListener& listener) {
-    const std::stop_callback ending(listener.stop,
-                                    [this] { asio::post(io_, [this] { stream_.tcp().close(); }); });
-    limit(limits_.answer_timeout);
-    ErrorCode error;
-    const auto done = [&error](ErrorCode said, std::size_t /*bytes*/) { error = said; };
-    http::async_write(stream_, request, done);
-    run();
-    http::response_parser<http::buffer_body> parser;
-    parser.body_limit(boost::none);
-    beast::flat_buffer buffer;
-    if (!error) {
-      http::async_read_header(stream_, buffer, parser, done);
-      run();
-    }
-    if (!error) response.base() = parser.get().base();
-    while (!error && !parser.is_done()) {
-      limit(limits_.answer_timeout);
-      parser.get().body().data = piece_.data();
-      parser.get().body().size = piece_.size();
-      http::async_read_some(stream_, buffer, parser, done);
-      run();
-      if (error == http::error::need_buffer) error = {};
-      const std::size_t size = piece_.size() - parser.get().body().size;
-      if (!take({piece_.data(), size}, response, listener)) break;
-    }
-    return error;
-  }
-
- private:
-  /// Whether more is wanted.
-  [[nodiscard]] bool take(std::string_view piece, http::response<http::string_body>& response,
-                          const HttpListener& listener) const {
-    if (piece.empty()) return true;
-    if (response.result() == http::status::ok) return listener.take(piece);
-    response.body().append(piece);
-    return response.body().size() < limits_.answer_max;
-  }
-
-  void limit(Millis span) { stream_.tcp().expires_after(std::chrono::milliseconds(span.value)); }
-
-  void run() {
-    io_.restart();
-    io_.run();
-  }
-
-  [[nodiscard]] std::vector<tcp::endpoint> resolve(const Url& url, ErrorCode& error) {
-    const asio::ip::address numeric = asio::ip::make_address(url.host, error);
-    if (!error) return {tcp::endpoint(numeric, url.port)};
-    tcp::resolver resolver(io_);
-    std::vector<tcp::endpoint> found;
-    for (const auto& entry : resolver.resolve(url.host, std::to_string(url.port), error)) {
-      found.push_back(entry.endpoint());
-    }
-    return found;
-  }
-
-  const HttpLimits& limits_;
-  asio::io_context io_;
-  internal::Stream stream_;
-  std::array<char, 16384> piece_{};
-};
+constexpr std::uint64_t streamed_length_max = 256UL << 20;
 
 Errc code_of(ErrorCode error) {
   if (error == beast::error::timeout) return errc::net_timeout;
@@ -170,18 +39,6 @@ Errc code_of(ErrorCode error) {
   return parsed ? errc::net_http_malformed : errc::net_unreachable;
 }
 
-http::request<http::string_body> beast_request(http::verb method, const Url& url) {
-  http::request<http::string_body> request(method, url.target, 11);
-  request.set(http::field::host, host_and_port(url));
-  request.set(http::field::user_agent, "daymark");
-  request.keep_alive(false);
-  return request;
-}
-
-void show_access(const HttpAccess& access, http::request<http::string_body>& request) {
-  if (!access.bearer.empty()) request.set(http::field::authorization, "Bearer " + access.bearer);
-}
-
 HttpResponse plain_response(http::response<http::string_body>& from) {
   HttpResponse response;
   response.status = from.result_int();
@@ -194,38 +51,65 @@ HttpResponse plain_response(http::response<http::string_body>& from) {
 }
 
 /// A request on its way.
-struct Call {
-  const std::string& url;
-  const Url& parsed;
+struct Call : HttpCall {
   const HttpAccess& access;
-  const HttpLimits& limits;
-  http::request<http::string_body> request;
+  Url parsed;
+  std::optional<Proxy> proxy;
   const HttpListener* listener = nullptr;  ///< of an answer that goes on
-  std::optional<Proxy> proxy = std::nullopt;
+  /// Whether the connection should stay open. Afterwards, whether it can be used again.
+  bool keeps_alive = false;
+
+  [[nodiscard]] bool is_forwarded() const { return proxy && !parsed.tls; }
 };
 
-Outcome<void> connect_through(const Proxy& proxy, Exchange& exchange, const Call& call) {
+Outcome<Call> prepare_call(const HttpCall& call, const HttpAccess& access) {
+  DAYMARK_TRY(Url parsed, about(parse_url(call.url), call.url));
+  DAYMARK_TRY(auto proxy, choose_proxy(parsed, system_proxy_context()));
+  const bool exposed = !parsed.tls && !access.bearer.empty() && !access.insecure_cleartext;
+  if (exposed && !is_loopback(parsed)) return refuse(errc::net_cleartext, call.url);
+  return Call{call, access, std::move(parsed), std::move(proxy)};
+}
+
+std::string print_request(const Call& call) {
+  // A proxy that forwards a request needs the whole URL (RFC 9112 §3.2.2).
+  std::string out = fmt::format("{} {} HTTP/1.1\r\n", call.method,
+                                call.is_forwarded() ? print_url(call.parsed) : call.parsed.target);
+  const auto add = [&out](std::string_view name, std::string_view value) {
+    out += fmt::format("{}: {}\r\n", name, value.substr(0, value.find_first_of("\r\n")));
+  };
+  add("Host", host_and_port(call.parsed));
+  add("User-Agent", "daymark");
+  if (!call.keeps_alive) add("Connection", "close");
+  if (!call.access.bearer.empty()) add("Authorization", "Bearer " + call.access.bearer);
+  if (call.is_forwarded()) {
+    // A cached checkpoint would make a log look as if it had been rolled back.
+    add("Cache-Control", "no-cache");
+    if (!call.proxy->authorization.empty()) add("Proxy-Authorization", call.proxy->authorization);
+  }
+  if (call.method != "GET" || !call.content.body.empty()) {
+    add("Content-Type", call.content.content_type);
+    add("Content-Length", std::to_string(call.content.body.size()));
+  }
+  return out.append("\r\n").append(call.content.body);
+}
+
+Outcome<void> connect_through(const Proxy& proxy, ClientStream& stream, const Call& call) {
   const auto failed = [&](ErrorCode why) {
     return refuse(errc::net_proxy_unreachable, call.url, proxy.name + ": " + why.message());
   };
-  if (const ErrorCode error = exchange.connect(proxy.address)) return failed(error);
+  ErrorCode error = stream.connect(proxy.address, call.limits.connect_timeout);
+  if (error) return failed(error);
   if (!call.parsed.tls) return {};
+  stream.expires_after(call.limits.connect_timeout);
+  error = stream.write(tunnel_request(proxy, call.parsed));
   std::string head;
-  const ErrorCode error = exchange.ask_proxy(tunnel_request(proxy, call.parsed), head);
+  while (!error && !head.contains("\r\n\r\n") && head.size() < proxy_head_max)
+    error = stream.read_some(head);
   // A proxy responds only after it has connected to the server.
   if (error == beast::error::timeout)
     return refuse(errc::net_timeout, call.url, proxy.name + " did not open a tunnel in time");
   if (error && head.empty()) return failed(error);
-  return check_tunnel_response(head, proxy, call.url);
-}
-
-/// Rewrites a plain HTTP request for the proxy to forward (RFC 9112 §3.2.2).
-void address_to_proxy(Call& call) {
-  call.request.target(print_url(call.parsed));
-  // A cached checkpoint would make a log look as if it had been rolled back.
-  call.request.set(http::field::cache_control, "no-cache");
-  if (!call.proxy->authorization.empty())
-    call.request.set(http::field::proxy_authorization, call.proxy->authorization);
+  return check_tunnel_response(head.substr(0, proxy_head_max), proxy, call.url);
 }
 
 /// Whether the response to a forwarded request comes from the proxy itself. Proxies report their
@@ -235,55 +119,100 @@ bool is_from_proxy(const HttpResponse& response) {
   return response.status == 407 || (is_error && response.content_type.starts_with("text/html"));
 }
 
-Outcome<void> connect(Exchange& exchange, const Call& call) {
-  if (call.proxy) return connect_through(*call.proxy, exchange, call);
-  const ErrorCode error = exchange.connect(call.parsed);
+Outcome<void> connect_tcp(ClientStream& stream, const Call& call) {
+  if (call.proxy) return connect_through(*call.proxy, stream, call);
+  const ErrorCode error = stream.connect(call.parsed, call.limits.connect_timeout);
   if (!error) return {};
+  if (error == asio::error::operation_aborted) return refuse(errc::net_closed, call.url);
   const bool late = error == beast::error::timeout;
   return refuse(late ? errc::net_timeout : errc::net_unreachable, call.url, error.message());
 }
 
-Outcome<HttpResponse> finish(Exchange& exchange, const Call& call) {
-  http::response<http::string_body> answer;
-  const ErrorCode error = call.listener == nullptr
-                              ? exchange.exchange(call.request, answer)
-                              : exchange.listen(call.request, answer, *call.listener);
-  if (error) {
-    return refuse(code_of(error), call.url, error.message());
-  }
-  return plain_response(answer);
-}
-
-Outcome<HttpResponse> perform_plain(const Call& call) {
-  const bool exposed = !call.access.bearer.empty() && !call.access.insecure_cleartext;
-  if (exposed && !is_loopback(call.parsed)) return refuse(errc::net_cleartext, call.url);
-  Exchange exchange(call.limits, nullptr);
-  DAYMARK_CHECK(connect(exchange, call));
-  DAYMARK_TRY(HttpResponse response, finish(exchange, call));
-  if (call.proxy && is_from_proxy(response))
-    return proxy_failure(response.status, *call.proxy, call.url);
-  return response;
-}
-
 /// The request, and the credential in it, leaves after the server has shown its key.
-Outcome<HttpResponse> perform_tls(const Call& call) {
+Outcome<void> open_stream(ClientStream& stream, const Call& call) {
+  if (!call.parsed.tls) return connect_tcp(stream, call);
   DAYMARK_TRY(asio::ssl::context context, internal::client_context(call.access.trust));
-  Exchange exchange(call.limits, &context);
-  SSL* const ssl = exchange.ssl();
+  DAYMARK_CHECK(connect_tcp(stream, call));
+  if (!stream.transport().start_tls(context.native_handle(), internal::Transport::Side::client))
+    return refuse(errc::net_tls_handshake, call.url);
+  SSL* const ssl = stream.transport().ssl();
   ErrorCode error = internal::expect_peer(ssl, call.access.trust, call.parsed.host);
   if (error) return refuse(errc::net_tls_trust, call.url, error.message());
-  DAYMARK_CHECK(connect(exchange, call));
-  error = exchange.shake_hands();
+  stream.expires_after(call.limits.connect_timeout);
+  error = stream.handshake();
   if (error == beast::error::timeout) return refuse(errc::net_timeout, call.url, error.message());
+  if (error == asio::error::operation_aborted) return refuse(errc::net_closed, call.url);
   if (error) return refuse(internal::handshake_error(ssl), call.url, error.message());
-  DAYMARK_CHECK(about(internal::check_pin(ssl, call.access.trust), call.url));
-  return finish(exchange, call);
+  return about(internal::check_pin(ssl, call.access.trust), call.url);
 }
 
-Outcome<HttpResponse> perform(Call& call) {
-  DAYMARK_TRY(call.proxy, choose_proxy(call.parsed, system_proxy_context()));
-  if (call.proxy && !call.parsed.tls) address_to_proxy(call);
-  return call.parsed.tls ? perform_tls(call) : perform_plain(call);
+using ResponseParser = http::response_parser<http::string_body>;
+
+/// Parses the next part of the response from `input`, or reads more input.
+ErrorCode parse_some(ClientStream& stream, std::string& input, ResponseParser& parser) {
+  constexpr std::size_t unparsed_max = 64UL << 10;
+  ErrorCode error = http::error::need_more;
+  if (!input.empty()) input.erase(0, parser.put(asio::buffer(input), error));
+  if (error != http::error::need_more) return error;
+  if (input.size() > unparsed_max) return http::error::buffer_overflow;
+  error = stream.read_some(input);
+  if (error != asio::error::eof) return error;
+  if (!parser.got_some()) return http::error::end_of_stream;
+  parser.put_eof(error);
+  return error;
+}
+
+/// Passes what has arrived of the body to the listener, and returns whether more is wanted.
+bool pass_to_listener(ResponseParser& parser, const Call& call) {
+  std::string& body = parser.get().body();
+  if (body.empty()) return true;
+  if (parser.get().result() != http::status::ok) return body.size() < call.limits.answer_max;
+  return call.listener->take(std::exchange(body, {}));
+}
+
+ErrorCode receive_response(ClientStream& stream, Call& call, ResponseParser& parser) {
+  parser.body_limit(call.limits.answer_max);
+  if (call.listener != nullptr) parser.body_limit(boost::none);
+  std::string input;
+  while (!parser.is_done()) {
+    if (const ErrorCode error = parse_some(stream, input, parser)) return error;
+    if (call.listener == nullptr || !parser.is_header_done()) continue;
+    // The parser reserves the announced length, which is not how an endless response looks.
+    if (parser.content_length().value_or(0) > streamed_length_max) return http::error::body_limit;
+    if (!pass_to_listener(parser, call)) break;
+    stream.expires_after(call.limits.answer_timeout);
+  }
+  call.keeps_alive = call.keeps_alive && parser.keep_alive() && input.empty();
+  return {};
+}
+
+Outcome<HttpResponse> exchange_messages(ClientStream& stream, Call& call) {
+  stream.expires_after(call.limits.answer_timeout);
+  ErrorCode error = stream.write(print_request(call));
+  if (!error && call.hurry.stop_possible()) {
+    const std::stop_callback hurry(call.hurry, [&] {
+      if (stream.transport().write("\r\n").bytes != 2) call.keeps_alive = false;
+    });
+    error = stream.wait(internal::Progress::Wait::readable);
+  }
+  if (error) call.keeps_alive = false;
+  ResponseParser parser;
+  // A server may refuse before it has read all: its answer says more than the broken pipe.
+  if (error != beast::error::timeout) error = receive_response(stream, call, parser);
+  if (error) return refuse(code_of(error), call.url, error.message());
+  HttpResponse out = plain_response(parser.get());
+  if (call.is_forwarded() && is_from_proxy(out))
+    return proxy_failure(out.status, *call.proxy, call.url);
+  return out;
+}
+
+Outcome<HttpResponse> perform_once(const HttpCall& request, const HttpAccess& access,
+                                   const HttpListener* listener = nullptr) {
+  DAYMARK_TRY(Call call, prepare_call(request, access));
+  call.listener = listener;
+  ClientStream stream(listener == nullptr ? std::stop_token() : listener->stop);
+  DAYMARK_CHECK(open_stream(stream, call));
+  return exchange_messages(stream, call);
 }
 
 }  // namespace
@@ -299,18 +228,12 @@ Outcome<HttpResponse> http_post(const std::string& url, const HttpContent& conte
 
 Outcome<HttpResponse> http_get(const std::string& url, const HttpAccess& access,
                                const HttpLimits& limits) {
-  DAYMARK_TRY(const Url parsed, about(parse_url(url), url));
-  Call call{url, parsed, access, limits, beast_request(http::verb::get, parsed)};
-  show_access(access, call.request);
-  return perform(call);
+  return perform_once({"GET", url, {}, limits}, access);
 }
 
 Outcome<HttpResponse> http_listen(const std::string& url, const HttpAccess& access,
                                   const HttpLimits& limits, const HttpListener& listener) {
-  DAYMARK_TRY(const Url parsed, about(parse_url(url), url));
-  Call call{url, parsed, access, limits, beast_request(http::verb::get, parsed), &listener};
-  show_access(access, call.request);
-  return perform(call);
+  return perform_once({"GET", url, {}, limits}, access, &listener);
 }
 
 Outcome<HttpResponse> http_post(const std::string& url, const HttpContent& content,
@@ -321,13 +244,30 @@ Outcome<HttpResponse> http_post(const std::string& url, const HttpContent& conte
 Outcome<HttpResponse> http_send(std::string_view method, const std::string& url,
                                 const HttpContent& content, const HttpAccess& access,
                                 const HttpLimits& limits) {
-  DAYMARK_TRY(const Url parsed, about(parse_url(url), url));
-  Call call{url, parsed, access, limits, beast_request(http::string_to_verb(method), parsed)};
-  show_access(access, call.request);
-  call.request.set(http::field::content_type, content.content_type);
-  call.request.body() = content.body;
-  call.request.prepare_payload();
-  return perform(call);
+  return perform_once({method, url, content, limits}, access);
+}
+
+HttpConnection::HttpConnection(HttpAccess access, std::stop_token stop)
+    : access_(std::move(access)), stop_(std::move(stop)) {}
+
+HttpConnection::~HttpConnection() = default;
+
+Outcome<HttpResponse> HttpConnection::send(const HttpCall& call) {
+  DAYMARK_TRY(Call prepared, prepare_call(call, access_));
+  // Some proxies close the connection after a forwarded request without announcing it.
+  prepared.keeps_alive = !prepared.is_forwarded();
+  std::unique_ptr<ClientStream> stream = std::move(stream_);
+  if (!stream || !stream->is_quiet()) {
+    stream = std::make_unique<ClientStream>(stop_);
+    DAYMARK_CHECK(open_stream(*stream, prepared));
+  }
+  Outcome<HttpResponse> out = exchange_messages(*stream, prepared);
+  if (out && prepared.keeps_alive) stream_ = std::move(stream);
+  return out;
+}
+
+void HttpConnection::close() {
+  stream_.reset();
 }
 
 Outcome<std::string> body_of(HttpResponse response, const std::string& url) {

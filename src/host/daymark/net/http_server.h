@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <stop_token>
 #include <string>
 
 #include "daymark/base/failure.h"
@@ -19,9 +20,21 @@
 
 namespace daymark::net {
 
-/// Answers one request. Runs on the thread of run(); with `threads` > 1 on several at once. What it
+/// Answers one request. Runs on the thread of run(), or on a pool if `threads` > 1. What it
 /// throws becomes a 500 without detail.
 using HttpHandler = std::function<HttpResponse(const HttpRequest&)>;
+
+/// Sends the response to one request. Call it once, from any thread. It does nothing if the
+/// connection or the server has gone.
+using HttpReply = std::function<void(HttpResponse)>;
+
+/// Handles a route whose requests may wait for a long time, without a thread for each.
+struct DeferredRoute {
+  /// Both functions run on the thread of run(), and must not block.
+  std::function<bool(const HttpRequest&)> matches;
+  /// `hurry` is signalled if the client sends more bytes or disconnects, or if the server stops.
+  std::function<void(HttpRequest request, HttpReply reply, std::stop_token hurry)> start;
+};
 
 struct HttpServerOptions {
   std::string address = "127.0.0.1";  ///< numeric
@@ -30,10 +43,17 @@ struct HttpServerOptions {
   TlsIdentity tls = {};               ///< empty: plain HTTP; renewed files are taken up
   std::size_t header_max = 16UL << 10;
   std::size_t body_max = 1UL << 20;
-  std::size_t connections_max = 256;     ///< further ones are closed at once
+  /// A further connection replaces one whose request is overdue by `patience_when_full`, or else
+  /// is closed at once.
+  std::size_t connections_max = 256;
   Millis request_timeout = seconds(30);  ///< for a whole request, and between two of a connection
   Millis stop_timeout = seconds(3);      ///< for answers that are under way when stop is called
   unsigned threads = 1;                  ///< with 1 the handler needs no locks
+  DeferredRoute deferred = {};
+  Millis patience_when_full = seconds(5);
+  /// While unanswered requests hold this many bytes together, requests above 32 KiB get 503.
+  std::size_t buffered_max = 256UL << 20;
+  std::size_t queued_max = 1024;  ///< Requests that may wait for the pool. Further ones get 503.
 };
 
 /// TLS 1.3 where it has an identity, else plain HTTP: for loopback and for what is public anyway.

@@ -51,7 +51,7 @@ std::optional<Digest> key_pin(const X509* certificate) {
 /// TLS 1.3 has forward secrecy and authenticated ciphers alone, and no renegotiation.
 void demand_tls13(ssl::context& context) {
   ::SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_3_VERSION);
-  // One connection for one exchange: nothing is resumed.
+  // Nothing is resumed, because frequent clients keep their connection.
   ::SSL_CTX_set_num_tickets(context.native_handle(), 0);
 }
 
