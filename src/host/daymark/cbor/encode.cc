@@ -1,5 +1,7 @@
 #include "daymark/cbor/encode.h"
 
+#include <algorithm>
+
 namespace daymark::cbor {
 
 namespace {
@@ -11,13 +13,14 @@ constexpr std::size_t sign1_overhead = 128;
 }  // namespace
 
 std::vector<Byte> encode(const std::function<void(Writer&)>& write) {
-  for (std::vector<Byte> out(first_size);; out.resize(out.size() * 2)) {
+  for (std::vector<Byte> out(first_size);;) {
     Writer writer(out);
     write(writer);
     if (const auto used = writer.finish()) {
       out.resize(used->size());
       return out;
     }
+    out.resize(std::max(out.size() * 2, writer.size()));
   }
 }
 

@@ -13,7 +13,7 @@
   EACH(PQflush) EACH(PQftype) EACH(PQgetResult) EACH(PQgetisnull) EACH(PQgetlength) \
   EACH(PQgetvalue) EACH(PQisBusy) EACH(PQntuples) EACH(PQpipelineSync) EACH(PQresultErrorField) \
   EACH(PQresultStatus) EACH(PQsendPrepare) EACH(PQsendQueryPrepared) EACH(PQsetNoticeProcessor) \
-  EACH(PQsetnonblocking) EACH(PQsocket) EACH(PQstatus)
+  EACH(PQsetnonblocking) EACH(PQsocket) EACH(PQstatus) EACH(PQnotifies) EACH(PQfreemem)
 // clang-format on
 
 namespace daymark::store::internal {

@@ -47,6 +47,14 @@ Pipeline& Pipeline::add_with(std::string_view sql, std::span<const Value> values
   return *this;
 }
 
+Pipeline& Pipeline::append(Pipeline other) {
+  for (Statement& statement : other.statements_)
+    statements_.push_back(std::move(statement));
+  bytes_ += other.bytes_;
+  out_of_range_ = out_of_range_ || other.out_of_range_;
+  return *this;
+}
+
 ArrayParameter::ArrayParameter(Element element) {
   const unsigned type = element == Element::bigint ? internal::type::bigint : internal::type::bytea;
   for (const std::uint32_t word : {1U, 0U, type, 0U, 1U})

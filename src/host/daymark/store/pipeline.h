@@ -35,6 +35,9 @@ class Pipeline {
   /// As add, for values that were gathered.
   Pipeline& add_with(std::string_view sql, std::span<const Value> values);
 
+  /// Adds all statements of another pipeline.
+  Pipeline& append(Pipeline other);
+
   [[nodiscard]] std::span<const Statement> statements() const { return statements_; }
 
   /// Bytes of all parameters.

@@ -1,11 +1,12 @@
 #include "daymark/store/postgres.h"
 
+#include <atomic>
 #include <chrono>
-#include <mutex>
 
 #include <fmt/format.h>
 
 #include "daymark/store/errors.h"
+#include "daymark/store/pool.h"
 #include "daymark/store/postgres_link_internal.h"
 
 namespace daymark::store {
@@ -82,34 +83,46 @@ Outcome<std::int64_t> steps_seen(Postgres& database) {
 }  // namespace
 
 struct Postgres::Core {
-  Core(PostgresUrl where, PostgresOptions how) : url(std::move(where)), options(std::move(how)) {}
+  struct Connection {
+    std::optional<internal::Link> link;
+    std::uint64_t generation = 0;
+    Outcome<void> last_attempt;
+    Steady::time_point next_attempt;
+  };
 
-  [[nodiscard]] Outcome<void> connect() {
-    link.reset();
+  Core(PostgresUrl where, PostgresOptions how)
+      : url(std::move(where)), options(std::move(how)), pool(options.connections) {}
+
+  [[nodiscard]] Outcome<void> connect(Connection& connection) const {
+    connection.link.reset();
+    connection.generation = generation;
     DAYMARK_TRY(internal::Link fresh, internal::Link::connect(url, options.patience));
     DAYMARK_CHECK(
         fresh.transact(Pipeline()
                            .add(require_new_session)
                            .add(session_settings, {options.schema, options.lock_patience.value})));
-    link = std::move(fresh);
+    connection.link = std::move(fresh);
     return {};
   }
 
-  [[nodiscard]] Outcome<void> stay_connected() {
-    if (link && link->is_usable()) return {};
+  [[nodiscard]] Outcome<void> stay_connected(Connection& connection) {
+    if (connection.link && connection.generation == generation) {
+      if (connection.link->is_usable()) return {};
+      ++generation;
+    }
     if (!options.reconnects) return refuse(errc::store_io, url.name(), "the connection was lost");
-    if (!last_attempt && Steady::now() < next_attempt) return last_attempt;
-    last_attempt = connect();
-    next_attempt = Steady::now() + reconnect_pause;
-    return last_attempt;
+    if (!connection.last_attempt && Steady::now() < connection.next_attempt)
+      return connection.last_attempt;
+    connection.last_attempt = connect(connection);
+    connection.next_attempt = Steady::now() + reconnect_pause;
+    return connection.last_attempt;
   }
 
   PostgresUrl url;
   PostgresOptions options;
-  std::mutex mutex;
-  std::optional<internal::Link> link;
-  Outcome<void> last_attempt;
-  Steady::time_point next_attempt;
+  Pool<Connection> pool;
+  /// Rises when a connection is lost. The others may lead to a former primary, and are replaced.
+  std::atomic<std::uint64_t> generation{0};
 };
 
 Postgres::Postgres(std::unique_ptr<Core> core) : core_(std::move(core)) {}
@@ -120,7 +133,7 @@ Postgres::~Postgres() = default;
 
 Outcome<Postgres> Postgres::open(PostgresUrl url, PostgresOptions options) {
   auto core = std::make_unique<Core>(std::move(url), std::move(options));
-  DAYMARK_CHECK(core->connect());
+  DAYMARK_CHECK(core->connect(*core->pool.borrow()));
   return Postgres(std::move(core));
 }
 
@@ -148,9 +161,9 @@ Outcome<std::vector<PostgresRows>> Postgres::transact(const Pipeline& pipeline) 
   if (pipeline.is_out_of_range()) {
     return std::unexpected(Failure(Error{errc::store_range, field::store_value, 0}, name()));
   }
-  const std::scoped_lock lock(core_->mutex);
-  DAYMARK_CHECK(core_->stay_connected());
-  return core_->link->transact(pipeline);
+  const auto connection = core_->pool.borrow();
+  DAYMARK_CHECK(core_->stay_connected(*connection));
+  return connection->link->transact(pipeline);
 }
 
 Outcome<PostgresRows> Postgres::query(std::string_view sql, std::initializer_list<Value> values) {

@@ -25,6 +25,8 @@ struct PostgresOptions {
   Millis patience = seconds(10);      ///< the longest silence of the server
   Millis lock_patience = seconds(3);  ///< the longest wait for another transaction
   bool reconnects = true;             ///< false for who holds a lock of the session
+  /// The size of the pool. `stream` and locks of the session need it to be 1.
+  std::size_t connections = 1;
 };
 
 /// One change of a schema. Steps are never changed once released.
@@ -33,8 +35,8 @@ struct SchemaStep {
   bool is_additive = false;  ///< whether programs that don't know the step may go on
 };
 
-/// One connection; a lost one is made anew, to whichever host takes writes then. Safe from several
-/// threads, which wait for one another.
+/// A pool of connections, which are opened on demand. A lost one is replaced by one to whichever
+/// host takes writes then. Safe from several threads, which wait while all connections are in use.
 /// Errors of all functions (subject: the URL's name): errc::store_not_opened, errc::store_full,
 /// errc::store_read_only, errc::store_locked, errc::store_constraint, errc::store_range,
 /// errc::store_corrupt, errc::store_privilege, errc::store_pooler, and the error numbered NNNN

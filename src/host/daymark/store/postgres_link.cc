@@ -111,6 +111,19 @@ bool Link::is_usable() {
   return !is_broken_ && ::poll(&socket, 1, 0) == 0;
 }
 
+Outcome<bool> Link::await_notification(Millis timeout) {
+  const Libpq& pq = libpq();
+  pollfd socket{pq.PQsocket(connection_.get()), POLLIN, 0};
+  const bool has_input = ::poll(&socket, 1, static_cast<int>(timeout.value)) > 0;
+  if (has_input && pq.PQconsumeInput(connection_.get()) != 1) return broken();
+  bool out = false;
+  while (PGnotify* const notification = pq.PQnotifies(connection_.get())) {
+    pq.PQfreemem(notification);
+    out = true;
+  }
+  return out;
+}
+
 Outcome<std::vector<PostgresRows>> Link::transact(const Pipeline& pipeline) {
   Awaited awaited;
   for (const Pipeline::Statement& statement : pipeline.statements()) {

@@ -27,6 +27,9 @@ class Link {
   /// Whether it is worth another statement; notices a server that has hung up meanwhile.
   [[nodiscard]] bool is_usable();
 
+  /// Whether any notification arrived in time. Errors: errc::store_io.
+  [[nodiscard]] Outcome<bool> await_notification(Millis timeout);
+
  private:
   struct Finish {
     void operator()(PGconn* connection) const { libpq().PQfinish(connection); }
