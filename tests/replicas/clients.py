@@ -54,7 +54,20 @@ def renewal_request(chip: Chip, counter: int) -> bytes:
     return cbor.head(cbor.TAG, TAG_SIGN1) + cbor.encode([header, {}, payload, signature])
 
 
-def renew(stage: Stage, request: bytes, server: Server) -> Answer:
+def renew(stage: Stage, chip: Chip, request: bytes, server: Server) -> Answer:
+    """Through POST /sync, as a host sends it."""
+    body = cbor.encode([0, bytes(16), [], [], [[1, bytes.fromhex(chip.id), request]]])
+    answer = server.ask("/sync", stage.bearer("agent"), body, stage.patience_s)
+    if answer.status == 404:
+        return renew_at_older_release(stage, request, server)
+    if answer.status == 200 and cbor.decode(answer.body)[0] == [[0, 0]]:
+        stage.ledger.note(formats.renewal_of(request))
+    elif answer.decisive:
+        stage.ledger.note_surprise(f"{server} refused a renewal: {answer}")
+    return answer
+
+
+def renew_at_older_release(stage: Stage, request: bytes, server: Server) -> Answer:
     answer = server.ask("/renewals", stage.bearer("agent"), request, stage.patience_s)
     if answer.status == 200:
         stage.ledger.note(formats.renewal_of(request)._replace(hash=answer.json()["request"]))

@@ -93,7 +93,7 @@ class Load:
 
     def _renew(self, node: Node, chip: Chip, counter: int) -> None:
         request, sent = clients.renewal_request(chip, counter), time.monotonic()
-        if self._insist(lambda: clients.renew(self._stage, request, node.server)).status != 200:
+        if self._insist(lambda: clients.renew(self._stage, chip, request, node.server)).status != 200:
             return
         self._stage.ledger.note_service(RENEWAL, node.number, sent)
         # Only a chip's newest request is kept, so the next would hide the loss of this one. Just before it,

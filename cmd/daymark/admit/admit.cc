@@ -35,9 +35,10 @@ Exit show_waiting(const authority::AuthorityClient& server, const JoinRequests& 
   Json chips = Json::array();
   Json helpers = Json::array();
   std::string text;
+  const std::vector<std::string> warnings = client::serial_warnings_of_all(server, waiting.chips);
   for (const Admission& one : waiting.chips) {
     const std::string host = client::chip_label(server, crypto::chip_id(one.chip));
-    const std::string warning = client::serial_warnings(server, one);
+    const std::string& warning = warnings[chips.size()];
     chips.push_back({{"chip", client::chip_id_text(one)},
                      {"model", one.model},
                      {"serial", one.serial},
@@ -104,15 +105,25 @@ struct AdmittedChips {
 };
 
 /// A request that fails does not prevent the others from being signed.
-AdmittedChips admit_chips(const authority::AuthorityClient& client, std::vector<Admission>& waiting,
-                          const client::Signing& signing, const Session& session) {
+AdmittedChips admit_chips(PartyConnection& party, std::vector<Admission>& waiting,
+                          const Session& session) {
   Json chips = Json::array();
   std::string text;
   std::optional<Failure> failure;
-  for (Admission& one : waiting) {
-    // The warning comes first, because the GPU itself may be enrolled afterwards.
-    const std::string warning = client::serial_warnings(client, one);
-    const Outcome<bool> enrolled = client::admit_chip(client, one, signing);
+  const authority::AuthorityClient server = party.client().keeping_connection();
+  // The warnings come first, because the GPUs themselves may be enrolled afterwards.
+  const std::vector<std::string> warnings = client::serial_warnings_of_all(server, waiting);
+  std::vector<Outcome<bool>> results;
+  while (results.size() < waiting.size()) {
+    const auto rest = std::span(waiting).subspan(results.size());
+    const auto group = rest.first(std::min(rest.size(), authority::admission_group_max));
+    std::ranges::move(client::admit_group(server, group, party.signing()),
+                      std::back_inserter(results));
+  }
+  for (std::size_t i = 0; i < waiting.size(); ++i) {
+    const Admission& one = waiting[i];
+    const std::string& warning = warnings[i];
+    const Outcome<bool>& enrolled = results[i];
     const std::string name = fmt::format("GPU {} ({} {})", client::chip_id_text(one),
                                          sanitise(one.model), sanitise(one.serial));
     if (!enrolled) {
@@ -142,7 +153,7 @@ Outcome<Exit> sign_for(const AdmitOptions& options, JoinRequests waiting, PartyC
   }
   AdmittedChips admitted{Json::array(), {}, {}};
   if (!signing.keys.empty()) {
-    admitted = admit_chips(party.client(), waiting.chips, signing, session);
+    admitted = admit_chips(party, waiting.chips, session);
   } else if (!waiting.chips.empty()) {
     admitted.failure =
         Failure(errc::usage_wrong, "--key",
@@ -214,7 +225,8 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
   DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
   const authority::AuthorityClient& server = party->client();
   DAYMARK_TRY(JoinRequests waiting, client::fetch_join_requests(server, party->charter()));
-  if (options.names.empty() && !options.all) return show_waiting(server, waiting, session);
+  if (options.names.empty() && !options.all)
+    return show_waiting(server.keeping_connection(), waiting, session);
   if (!options.all) {
     const auto allowed =
         options.decline ? client::Matches::any_number : client::Matches::exactly_one;

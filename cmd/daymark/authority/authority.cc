@@ -64,10 +64,33 @@ void add_tls_identity(CLI::App& command, net::TlsIdentity& tls) {
   key->needs(certificate);
 }
 
+void add_server_limits(CLI::App& command, authority::ServerOptions& options,
+                       std::string& retention) {
+  command.add_option("--rate", options.rate.per_second, "Requests per second per credential")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->capture_default_str();
+  command.add_option("--burst", options.rate.burst, "Burst size per credential")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->capture_default_str();
+  command
+      .add_option("--max-connections", options.connections_max,
+                  "Maximum number of open connections. Each host keeps one")
+      ->envname("DAYMARK_MAX_CONNECTIONS")
+      ->check(CLI::Range(16U, 10'000'000U))
+      ->capture_default_str();
+  command
+      .add_option("--keep-batches", retention,
+                  "Age at which licence batches are pruned. Denials, and licences that are still "
+                  "needed, are always kept")
+      ->envname("DAYMARK_KEEP_BATCHES")
+      ->capture_default_str();
+}
+
 void add_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<authority::ServerOptions>();
   auto leader = std::make_shared<AuthorityAccess>();
   auto every = std::make_shared<std::string>("1h");
+  auto retention = std::make_shared<std::string>("400d");
   CLI::App* command = family.add_subcommand(
       "serve", "Run the authority, which accepts, publishes and distributes orders");
   add_store_options(*command, options->folder, options->store);
@@ -78,12 +101,7 @@ void add_serve(CLI::App& family, Session& session) {
   command->add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
       ->capture_default_str();
   command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
-  command->add_option("--rate", options->rate.per_second, "Requests per second per credential")
-      ->check(CLI::Range(1U, 1'000'000U))
-      ->capture_default_str();
-  command->add_option("--burst", options->rate.burst, "Burst size per credential")
-      ->check(CLI::Range(1U, 1'000'000U))
-      ->capture_default_str();
+  add_server_limits(*command, *options, *retention);
   add_tls_identity(*command, options->tls);
   add_peer_urls(*command, *options);
   CLI::Option* issue =
@@ -91,8 +109,9 @@ void add_serve(CLI::App& family, Session& session) {
                           "JSON file of licence terms. The authority drafts licences with them "
                           "when GPUs need one, and signers then add their signatures");
   command
-      ->add_option("--issue-every", *every,
-                   "Minimum interval between licence batches, except for new GPUs")
+      ->add_option(
+          "--issue-every", *every,
+          "Minimum interval between licence batches, except for new GPUs and after an outage")
       ->needs(issue)
       ->capture_default_str();
   command->add_flag("--allow-public", options->allow_public,
@@ -104,10 +123,11 @@ void add_serve(CLI::App& family, Session& session) {
                       "URL of another authority of the same fleet, whose orders this one copies");
   command->footer(
       "Example: daymark authority serve --dir auth --charter fleet.charter --log-key log.key");
-  session.on_run(*command, [options, leader, every, &session]() -> Outcome<Exit> {
+  session.on_run(*command, [options, leader, every, retention, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
     DAYMARK_CHECK(check_advertised(*options));
     DAYMARK_TRY(options->issue_every, duration_argument("--issue-every", *every));
+    DAYMARK_TRY(options->batch_retention, duration_argument("--keep-batches", *retention));
     const std::unique_ptr<Clock> clock = session.clock();
     options->console_file = console_file();
     options->follow = leader->url;

@@ -80,8 +80,7 @@ Outcome<void> add_review(OrderSummary& summary, const order::OrderFile& file,
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
   std::string text;
   if (parsed.kind == order::OrderKind::license) {
-    DAYMARK_TRY(text,
-                client::review_batch(server, charter, {parsed.batch_root, parsed.count}, language));
+    DAYMARK_TRY(text, client::review_batch(server, charter, parsed, language));
   } else if (parsed.kind == order::OrderKind::release) {
     DAYMARK_TRY(const auto targets,
                 about(order::named_targets(parsed.kind, file.content), "order"));

@@ -88,6 +88,7 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
   DAYMARK_TRY(node::ServiceOptions how, service_options(options, directory, settings));
   node::set_drivers(how, options.exporter, *clock);
   health::Monitor monitor(directory, *clock);
+  how.on_outage = [&] { monitor.forget_responses(); };
   how.extra_metrics = [&] { return monitor.metrics(); };
   DAYMARK_TRY(node::Service service,
               node::Service::open(std::move(how),
@@ -115,7 +116,8 @@ void add_host(CLI::App& app, Session& session) {
       ->capture_default_str();
   command
       ->add_option("--poll", options->poll,
-                   "Interval between queries to the authority while nothing changes")
+                   "Longest interval between checks of the GPUs and of the authority while nothing "
+                   "changes. Orders and licences arrive at once")
       ->capture_default_str();
   command->add_option("--metrics,--figures", options->metrics,
                       "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");

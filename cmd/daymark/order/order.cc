@@ -139,23 +139,16 @@ struct SignOptions {
   bool without_leaves = false;
 };
 
-/// The root and leaf count of a licence order; nothing for other kinds.
-Outcome<std::optional<order::BatchContent>> batch_of(const order::OrderFile& file) {
-  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
-  if (parsed.kind != order::OrderKind::license) return std::optional<order::BatchContent>{};
-  return std::optional(order::BatchContent{parsed.batch_root, parsed.count});
-}
-
 Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
-  DAYMARK_TRY(const auto content, batch_of(file));
-  if (!content) return refuse(errc::order_kind, options.file);
+  DAYMARK_TRY(const order::Order batch, about(order::parse_order(file.payload), "order"));
+  if (batch.kind != order::OrderKind::license) return refuse(errc::order_kind, options.file);
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   LeafPrinter printer(options.file, session);
-  DAYMARK_CHECK(client::check_leaves(client, *content,
+  DAYMARK_CHECK(client::check_leaves(client, batch,
                                      [&](const order::Leaf& leaf) { return printer.print(leaf); }));
   printer.finish(
-      fmt::format("{}: {} leaves, one for each GPU in custody", options.file, content->leaves));
+      fmt::format("{}: {} leaves, one for each GPU in custody", options.file, batch.count));
   return Exit::success;
 }
 

@@ -1,5 +1,7 @@
 daymark_library(authority
-  SOURCES cosignature_rounds.cc public_answers.cc
+  SOURCES batch_pruning.cc order_enrolments.cc ranging_receipts.cc records.cc routes_statements.cc
+    sync/client.cc sync/mailbox.cc sync/message.cc sync/news.cc sync/server.cc sync/statements.cc sync/writer.cc
+    cosignature_rounds.cc public_answers.cc
     admission.cc answers.cc appeal_desk.cc authority.cc backup.cc batch_desk.cc batch_terms.cc charter_chain.cc chip_desk.cc chip_index.cc client.cc door.cc due_orders.cc
     error_status.cc finding_desk.cc gate_opening.cc follower.cc grant_folder.cc grant_store.cc grants.cc helper.cc issue_desk.cc admissions.cc leaf_archive.cc leaf_desk.cc leaf_folder.cc leaf_list.cc leaf_nodes.cc logged_order.cc metrics.cc order_check.cc order_desk.cc order_index.cc order_life.cc order_streams.cc publisher.cc
     rate_limiter.cc renewal_desk.cc renewal_group.cc request_book.cc retry_loop.cc routes.cc routes_findings.cc routes_joining.cc server.cc several_authorities.cc sqlite_records.cc sqlite_upgrade.cc views.cc
@@ -10,7 +12,7 @@ daymark_library(authority
     chores.cc folder_service.cc move.cc move_copy.cc move_folder.cc peer_heads.cc record_queries.cc residence.cc routes_status.cc service.cc
     postgres/forward.cc postgres/grants.cc postgres/leader.cc postgres/leaf_pages.cc postgres/lease.cc postgres/leaves.cc postgres/log_files.cc
     postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
-  TESTS key_login_test.cc proposal_store_test.cc proposal_test.cc
+  TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
     ../../../host/daymark/base/file_simulated_testing.cc answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc
     batch_scale_test.cc batch_terms_test.cc charter_chain_test.cc chip_desk_test.cc chip_index_test.cc client_test.cc

@@ -29,9 +29,7 @@ struct ChipAnswer {
   Digest charter{};
 };
 
-Result<ChipAnswer> open_answer(const Admission& admission) {
-  DAYMARK_TRY(const ByteView payload,
-              cbor::open_sign1(admission.answer, order::answer_purpose, admission.chip));
+Result<ChipAnswer> parse_chip_answer(ByteView payload) {
   cbor::Reader reader(payload);
   ChipAnswer out;
   DAYMARK_CHECK(reader.enter_array_of(2));
@@ -39,6 +37,12 @@ Result<ChipAnswer> open_answer(const Admission& admission) {
   DAYMARK_TRY(out.charter, reader.read_array_of_bytes<32>());
   DAYMARK_CHECK(reader.expect_end());
   return out;
+}
+
+Result<ChipAnswer> open_answer(const Admission& admission) {
+  DAYMARK_TRY(const ByteView payload,
+              cbor::open_sign1(admission.answer, order::answer_purpose, admission.chip));
+  return parse_chip_answer(payload);
 }
 
 /// What the maker vouches for. Views the voucher.
@@ -98,6 +102,23 @@ Outcome<bool> add_signature(Admission& admission, const order::Charter& charter,
   if (!added) return std::unexpected(added.error());
   admission.order_file = order::print_order_file(file);
   return true;
+}
+
+/// The admission has passed check_admission.
+Outcome<bool> add_next_part(Admission& admission, const order::Charter& charter,
+                            crypto::Signer& party, UnixMillis now, Random& random) {
+  const auto place = charter.party_of(crypto::key_id(party.public_key()));
+  if (!place) return refuse(errc::order_signer_unknown, "key");
+  const order::Role role = charter.parties[*place].role;
+  if (admission.voucher.empty()) {
+    if (role != order::Role::maker) return false;
+    DAYMARK_CHECK(vouch(admission, charter.owner()->key, party));
+    return true;
+  }
+  if (!admission.order_file.empty()) return add_signature(admission, charter, party);
+  if (role != order::Role::owner) return false;
+  DAYMARK_CHECK(consent(admission, charter, party, {now, now + admission_lasts}, random));
+  return add_signature(admission, charter, party);
 }
 
 }  // namespace
@@ -162,6 +183,12 @@ Outcome<void> consent(Admission& admission, const order::Charter& charter, crypt
   return {};
 }
 
+Result<Digest> answered_charter(const Admission& admission) {
+  DAYMARK_TRY(const cbor::Sign1 message, cbor::parse_sign1(admission.answer));
+  DAYMARK_TRY(const ChipAnswer answer, parse_chip_answer(message.payload));
+  return answer.charter;
+}
+
 bool answers(const Admission& admission, const order::Charter& charter) {
   const Result<ChipAnswer> answer = open_answer(admission);
   return answer && answer->charter == charter.hash;
@@ -184,20 +211,27 @@ Outcome<void> check_admission(const Admission& admission, const order::Charter& 
 
 Outcome<bool> add_say(Admission& admission, const order::Charter& charter, crypto::Signer& party,
                       UnixMillis now, Random& random) {
-  const auto place = charter.party_of(crypto::key_id(party.public_key()));
-  if (!place) return refuse(errc::order_signer_unknown, "key");
-  const order::Role role = charter.parties[*place].role;
+  if (!charter.party_of(crypto::key_id(party.public_key())))
+    return refuse(errc::order_signer_unknown, "key");
   DAYMARK_CHECK(drop_expired(admission, now));
   DAYMARK_CHECK(check_admission(admission, charter, now));
-  if (admission.voucher.empty()) {
-    if (role != order::Role::maker) return false;
-    DAYMARK_CHECK(vouch(admission, charter.owner()->key, party));
-    return true;
+  return add_next_part(admission, charter, party, now, random);
+}
+
+Outcome<bool> add_signatures_of(Admission& admission, const order::Charter& charter,
+                                std::span<crypto::Signer* const> parties, UnixMillis now,
+                                Random& random) {
+  DAYMARK_CHECK(drop_expired(admission, now));
+  DAYMARK_CHECK(check_admission(admission, charter, now));
+  bool has_changed = false;
+  // One party's signature can unblock a party that came before it in the list.
+  for (bool again = true; std::exchange(again, false);) {
+    for (crypto::Signer* const party : parties) {
+      DAYMARK_TRY(const bool added, add_next_part(admission, charter, *party, now, random));
+      if (added) has_changed = again = true;
+    }
   }
-  if (!admission.order_file.empty()) return add_signature(admission, charter, party);
-  if (role != order::Role::owner) return false;
-  DAYMARK_CHECK(consent(admission, charter, party, {now, now + admission_lasts}, random));
-  return add_signature(admission, charter, party);
+  return has_changed;
 }
 
 }  // namespace daymark::authority

@@ -21,8 +21,11 @@
 
 namespace daymark::authority {
 
-/// Chips, or helpers, that an authority keeps waiting at once.
+/// Helpers that an authority keeps waiting at once, and chips that it lists by default.
 inline constexpr std::size_t joining_max = 1024;
+/// Chips that it keeps waiting at once, and that it enrols in one round.
+inline constexpr std::size_t waiting_chips_max = 16'384;
+inline constexpr std::size_t admission_group_max = 256;
 
 /// Its three statements are as their makers signed them; nothing is proven by the form.
 struct Admission {
@@ -59,6 +62,9 @@ struct IssueSpan {
 /// Whether the chip signed its answer, and for this charter.
 [[nodiscard]] bool answers(const Admission& admission, const order::Charter& charter);
 
+/// The charter that the answer names. Nothing is verified. Errors: errc::cose_*, errc::cbor_*.
+[[nodiscard]] Result<Digest> answered_charter(const Admission& admission);
+
 /// Verifies all that is there, for this charter and now, and that all of it is about this one chip.
 /// Errors: errc::order_answer, errc::order_voucher, errc::authority_admission_order, those of
 /// check_order.
@@ -70,5 +76,10 @@ struct IssueSpan {
 /// errc::order_signer_unknown where the charter knows no such key, those above.
 [[nodiscard]] Outcome<bool> add_say(Admission& admission, const order::Charter& charter,
                                     crypto::Signer& party, UnixMillis now, Random& random);
+
+/// Does that with all keys until none can add more, and checks the admission only once.
+[[nodiscard]] Outcome<bool> add_signatures_of(Admission& admission, const order::Charter& charter,
+                                              std::span<crypto::Signer* const> parties,
+                                              UnixMillis now, Random& random);
 
 }  // namespace daymark::authority

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "daymark/authority/errors.h"
+#include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/timer.h"
 #include "daymark/order/errors.h"
@@ -49,6 +50,16 @@ std::vector<Byte> bytes_from(ByteView bytes) {
   return {bytes.begin(), bytes.end()};
 }
 
+Outcome<void> write_each(Records& records, std::span<const Document> documents,
+                         Outcome<void> (Records::*write)(const Document&)) {
+  if (documents.empty()) return {};
+  return records.write_together([&](Records& group) -> Outcome<void> {
+    for (const Document& one : documents)
+      DAYMARK_CHECK((group.*write)(one));
+    return {};
+  });
+}
+
 }  // namespace
 
 bool Admissions::is_over(const Document& request, Millis life) const {
@@ -79,6 +90,7 @@ Outcome<void> Admissions::remove(const Document& request) {
   if (request.kind == DocumentKind::admission) {
     DAYMARK_TRY(const auto enrolled, records_.chip(request.chip));
     is_kept = enrolled.has_value();
+    waiting_.erase(request.chip);
   }
   if (!is_kept) {
     DAYMARK_CHECK(
@@ -144,11 +156,20 @@ Outcome<void> Admissions::check_sponsor(const ChipId& chip, const Caller& caller
 Outcome<std::vector<Document>> Admissions::open_requests() {
   DAYMARK_TRY(const order::Charter charter, about(orders_.charter(), "charter"));
   DAYMARK_TRY(auto documents, records_.documents_of_all(DocumentKind::admission));
+  std::vector<ChipId> chips;
+  std::ranges::transform(documents, std::back_inserter(chips), &Document::chip);
+  DAYMARK_TRY(const std::vector<HeldChip> held, records_.chips_among(chips));
+  std::set<ChipId> known;
+  for (const HeldChip& one : held)
+    known.insert(one.chip.chip);
   std::vector<Document> out;
   for (Document& document : documents) {
     DAYMARK_TRY(const Admission admission, about(parse_admission(document.body), "admission"));
-    DAYMARK_TRY(const bool done, was_enrolled(document.chip, admission.answer));
-    if (done || is_over(document, chip_request_life) || !answers(admission, charter)) {
+    DAYMARK_TRY(const bool done, known.contains(document.chip)
+                                     ? was_enrolled(document.chip, admission.answer)
+                                     : false);
+    if (done || is_over(document, chip_request_life) ||
+        answered_charter(admission) != charter.hash) {
       DAYMARK_CHECK(remove(document));
     } else {
       out.push_back(std::move(document));
@@ -157,23 +178,80 @@ Outcome<std::vector<Document>> Admissions::open_requests() {
   return out;
 }
 
-Outcome<void> Admissions::make_room(const ChipId& chip, const Caller& caller) {
+Outcome<void> Admissions::count_waiting() {
+  if (counted_at_ && !has_elapsed(minutes(1), *counted_at_, clock_.now())) return {};
   DAYMARK_TRY(const std::vector<Document> open, open_requests());
-  if (open.size() >= joining_max) return refuse(errc::authority_busy, "admission");
-  if (caller.role != Role::agent) return {};
+  std::set<ChipId> chips;
+  for (const Document& one : open)
+    chips.insert(one.chip);
+  DAYMARK_TRY(waiting_, sync::hosts_of(records_, chips));
+  counted_at_ = clock_.now();
+  return {};
+}
+
+Outcome<void> Admissions::make_room(const ChipId& chip, const Caller& caller) {
+  DAYMARK_CHECK(count_waiting());
+  if (waiting_.size() >= waiting_chips_max) return refuse(errc::authority_busy, "admission");
   const std::size_t most = caller.purpose ? host_requests_max : shared_requests_max;
-  std::size_t own = 0;
-  for (std::size_t i = 0; open.size() >= most && i < open.size(); ++i) {
-    DAYMARK_TRY(const std::string sponsor, sponsor_of(open[i].chip));
-    own += sponsor == caller.grant ? 1U : 0U;
-  }
-  if (own >= most) return refuse(errc::authority_quota, "admission", std::to_string(most));
-  return set_host(chip, caller.grant);
+  const auto is_own = [&](const auto& other) { return other.second == caller.grant; };
+  if (caller.role == Role::agent &&
+      std::cmp_greater_equal(std::ranges::count_if(waiting_, is_own), most))
+    return refuse(errc::authority_quota, "admission", std::to_string(most));
+  waiting_[chip] = caller.grant;
+  return {};
 }
 
 Outcome<AdmissionState> Admissions::take(ByteView message, const Caller& caller) {
+  DAYMARK_TRY(auto states, take_all({&message, 1}, caller));
+  return std::move(states.front());
+}
+
+/// Requests that have been checked, and what is left to do for them.
+struct Admissions::Group {
+  std::vector<Outcome<AdmissionState>> states;
+  std::set<ChipId> chips;
+  std::vector<Document> writes;
+  std::vector<std::pair<std::size_t, Admission>> to_submit;  ///< With their places in `states`.
+};
+
+Outcome<std::vector<Outcome<AdmissionState>>> Admissions::take_all(
+    std::span<const ByteView> messages, const Caller& caller) {
+  Group group;
+  for (const ByteView message : messages)
+    group.states.push_back(add_to(group, message, caller));
+  DAYMARK_CHECK(write_each(records_, group.writes, &Records::put_document));
+  DAYMARK_CHECK(enrol(group));
+  return std::move(group.states);
+}
+
+Outcome<void> Admissions::enrol(Group& group) {
+  std::vector<ByteView> files;
+  files.reserve(group.to_submit.size());
+  for (const auto& [place, admission] : group.to_submit)
+    files.emplace_back(admission.order_file);
+  DAYMARK_TRY(const auto results, orders_.submit_enrolments(files));
+  std::vector<Document> finished;
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    const auto& [place, admission] = group.to_submit[i];
+    Outcome<AdmissionState>& state = group.states[place];
+    if (!results[i]) {
+      if (results[i].error().error.code != errc::order_quorum)
+        state = std::unexpected(results[i].error());
+      continue;
+    }
+    state->enrolled = true;
+    waiting_.erase(state->chip);
+    DAYMARK_TRY(const bool is_in_stream, was_enrolled(state->chip, admission.answer));
+    if (is_in_stream) finished.push_back({DocumentKind::admission, state->chip, {}, {}, {}});
+  }
+  return write_each(records_, finished, &Records::remove_document);
+}
+
+Outcome<AdmissionState> Admissions::add_to(Group& group, ByteView message, const Caller& caller) {
   DAYMARK_TRY(const Admission brought, about(parse_admission(message), "admission"));
   AdmissionState out{crypto::chip_id(brought.chip), false};
+  if (!group.chips.insert(out.chip).second)
+    return refuse(errc::authority_order_overtaken, "admission", "the group names this GPU twice");
   DAYMARK_CHECK(check_sponsor(out.chip, caller));
   DAYMARK_TRY(out.enrolled, was_enrolled(out.chip, brought.answer));
   if (out.enrolled) return out;
@@ -189,13 +267,14 @@ Outcome<AdmissionState> Admissions::take(ByteView message, const Caller& caller)
   DAYMARK_TRY(const Admission next, merged(brought, known));
   if (!stored) DAYMARK_CHECK(make_room(out.chip, caller));
   if (known == next && !has_elapsed(hours(1), stored->received, clock_.now())) return out;
-  DAYMARK_CHECK(records_.put_document(
-      {DocumentKind::admission, out.chip, {}, print_admission(next), clock_.now()}));
-  if (next.order_file.empty()) return out;
-  const Outcome<Acceptance> accepted = orders_.submit(next.order_file);
-  out.enrolled = accepted.has_value();
-  const bool waits = accepted || accepted.error().error.code == errc::order_quorum;
-  return waits ? Outcome<AdmissionState>(out) : std::unexpected(accepted.error());
+  if (!stored && caller.role == Role::agent) {
+    group.writes.push_back(
+        {DocumentKind::host, out.chip, {}, bytes_from(bytes_of(caller.grant)), clock_.now()});
+  }
+  group.writes.push_back(
+      {DocumentKind::admission, out.chip, {}, print_admission(next), clock_.now()});
+  if (!next.order_file.empty()) group.to_submit.emplace_back(group.states.size(), next);
+  return out;
 }
 
 Outcome<std::vector<Admission>> Admissions::waiting() {

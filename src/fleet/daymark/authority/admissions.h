@@ -2,6 +2,7 @@
 // named by a charter.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -26,7 +27,8 @@ struct AdmissionState {
   bool enrolled = false;  ///< the order is accepted: the chip can fetch it from its stream
 };
 
-/// Believes nobody: what is kept was verified, whoever brought it. Not thread-safe. References
+/// Believes nobody: what is kept was verified, whoever brought it. Only `helpers` and
+/// `sponsor_of` may run beside other calls. References
 /// outlive the desk.
 class Admissions {
  public:
@@ -39,6 +41,9 @@ class Admissions {
   /// errc::authority_busy and errc::authority_quota where too many wait,
   /// errc::authority_chip_denied for another host's chip.
   [[nodiscard]] Outcome<AdmissionState> take(ByteView message, const Caller& caller = {});
+  /// The same for different chips, which are enrolled in one round. The outer error applies to all.
+  [[nodiscard]] Outcome<std::vector<Outcome<AdmissionState>>> take_all(
+      std::span<const ByteView> messages, const Caller& caller);
   /// The chips that wait, oldest first.
   [[nodiscard]] Outcome<std::vector<Admission>> waiting();
 
@@ -58,6 +63,12 @@ class Admissions {
   [[nodiscard]] Outcome<void> decline_helper(const crypto::PublicKey& key);
 
  private:
+  struct Group;
+
+  [[nodiscard]] Outcome<AdmissionState> add_to(Group& group, ByteView message,
+                                               const Caller& caller);
+  [[nodiscard]] Outcome<void> enrol(Group& group);
+  [[nodiscard]] Outcome<void> count_waiting();
   [[nodiscard]] Outcome<std::optional<Document>> find(const ChipId& chip);
   [[nodiscard]] Outcome<Admission> merged(const Admission& brought,
                                           const std::optional<Admission>& known);
@@ -74,6 +85,10 @@ class Admissions {
   Records& records_;
   OrderDesk& orders_;
   Clock& clock_;
+  /// The credential of each waiting chip, for the limits. It is read again after a minute, because
+  /// requests expire and another replica may have led in between.
+  std::map<ChipId, std::string> waiting_;
+  std::optional<UnixMillis> counted_at_;
 };
 
 }  // namespace daymark::authority

@@ -13,19 +13,6 @@ namespace daymark::authority {
 
 namespace {
 
-Result<governor::OrderParts> read_parts(cbor::Reader& reader) {
-  DAYMARK_CHECK(reader.enter_array_of(4));
-  governor::OrderParts out;
-  DAYMARK_TRY(const ByteView envelope, reader.read_bytes(1, order::order_size_max));
-  DAYMARK_TRY(const std::string_view proof, reader.read_text(tlog::proof_size_max));
-  DAYMARK_TRY(out.salt, reader.read_array_of_bytes<32>());
-  DAYMARK_TRY(const ByteView content, reader.read_bytes(0, order::content_size_max));
-  out.envelope.assign(envelope.begin(), envelope.end());
-  out.proof = proof;
-  out.content.assign(content.begin(), content.end());
-  return out;
-}
-
 Result<std::optional<FeedPosition>> read_position(cbor::Reader& reader) {
   if (reader.next_is_null()) {
     DAYMARK_CHECK(reader.read_null());
@@ -40,9 +27,30 @@ Result<std::optional<FeedPosition>> read_position(cbor::Reader& reader) {
 
 }  // namespace
 
+Result<governor::OrderParts> read_order_parts(cbor::Reader& reader) {
+  DAYMARK_CHECK(reader.enter_array_of(4));
+  governor::OrderParts out;
+  DAYMARK_TRY(const ByteView envelope, reader.read_bytes(1, order::order_size_max));
+  DAYMARK_TRY(const std::string_view proof, reader.read_text(tlog::proof_size_max));
+  DAYMARK_TRY(out.salt, reader.read_array_of_bytes<32>());
+  DAYMARK_TRY(const ByteView content, reader.read_bytes(0, order::content_size_max));
+  out.envelope.assign(envelope.begin(), envelope.end());
+  out.proof = proof;
+  out.content.assign(content.begin(), content.end());
+  return out;
+}
+
+void put_order_parts(cbor::Writer& writer, const governor::OrderParts& parts) {
+  writer.open_array(4);
+  writer.put_bytes(parts.envelope);
+  writer.put_text(parts.proof);
+  writer.put_bytes(parts.salt);
+  writer.put_bytes(parts.content);
+}
+
 Result<governor::OrderParts> parse_message_answer(ByteView body) {
   cbor::Reader reader(body);
-  DAYMARK_TRY(governor::OrderParts out, read_parts(reader));
+  DAYMARK_TRY(governor::OrderParts out, read_order_parts(reader));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }
@@ -53,21 +61,16 @@ Result<Handover> parse_handover(ByteView body) {
   DAYMARK_TRY(const ByteView charter, reader.read_bytes(1, order::charter_size_max));
   Handover out;
   out.charter.assign(charter.begin(), charter.end());
-  DAYMARK_TRY(out.transfer, read_parts(reader));
+  DAYMARK_TRY(out.transfer, read_order_parts(reader));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }
 
 std::vector<Byte> print_handover(const Handover& handover) {
-  const governor::OrderParts& transfer = handover.transfer;
   return cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(2);
     writer.put_bytes(handover.charter);
-    writer.open_array(4);
-    writer.put_bytes(transfer.envelope);
-    writer.put_text(transfer.proof);
-    writer.put_bytes(transfer.salt);
-    writer.put_bytes(transfer.content);
+    put_order_parts(writer, handover.transfer);
   });
 }
 
@@ -100,7 +103,7 @@ Result<FeedAnswer> parse_feed_answer(ByteView body) {
   DAYMARK_TRY(const std::size_t count, reader.enter_array(feed_max));
   FeedAnswer out;
   for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(governor::OrderParts parts, read_parts(reader));
+    DAYMARK_TRY(governor::OrderParts parts, read_order_parts(reader));
     out.orders.push_back(std::move(parts));
   }
   DAYMARK_TRY(out.next, read_position(reader));
@@ -112,7 +115,7 @@ Result<governor::LeafParts> parse_leaf_answer(ByteView body) {
   cbor::Reader reader(body);
   DAYMARK_CHECK(reader.enter_array_of(4));
   governor::LeafParts out;
-  DAYMARK_TRY(out.batch, read_parts(reader));
+  DAYMARK_TRY(out.batch, read_order_parts(reader));
   DAYMARK_TRY(const ByteView leaf, reader.read_bytes(1, order::leaf_size_max));
   out.leaf.assign(leaf.begin(), leaf.end());
   DAYMARK_TRY(out.index.value, reader.read_unsigned());

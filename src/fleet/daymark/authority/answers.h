@@ -8,6 +8,8 @@
 #include "daymark/authority/feed.h"
 #include "daymark/authority/leaf_list.h"
 #include "daymark/base/result.h"
+#include "daymark/cbor/reader.h"
+#include "daymark/cbor/writer.h"
 #include "daymark/governor/client.h"
 #include "daymark/order/order.h"
 
@@ -47,6 +49,9 @@ inline constexpr std::size_t appeals_max = 64;
 
 /// An order with its proof and opened content: [envelope, proof, salt, content].
 [[nodiscard]] Result<governor::OrderParts> parse_message_answer(ByteView body);
+/// The same as part of a larger message.
+[[nodiscard]] Result<governor::OrderParts> read_order_parts(cbor::Reader& reader);
+void put_order_parts(cbor::Writer& writer, const governor::OrderParts& parts);
 
 /// What a chip brings along from the fleet that transferred it.
 struct Handover {

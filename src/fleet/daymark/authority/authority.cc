@@ -9,6 +9,7 @@
 #include "daymark/authority/errors.h"
 #include "daymark/authority/key_login.h"
 #include "daymark/authority/routes.h"
+#include "daymark/authority/sync/writer.h"
 
 namespace daymark::authority {
 
@@ -36,14 +37,12 @@ class Turn {
 constexpr int writing_max = 10;
 
 bool extends_log(const Route& route) {
-  return route.served_by == ServedBy::leader && route.method != "GET";
+  return route.served_by == ServedBy::leader && route.method != "GET" &&
+         route.exclusion != Exclusion::drafts;
 }
 
-/// A refusal that says when to come again (RFC 9110 §10.2.3), in whole seconds.
-net::HttpResponse later(const Failure& failure, Millis wait) {
-  net::HttpResponse out = error_response(failure);
-  out.headers.push_back({"Retry-After", std::to_string((wait.value + 999) / 1000)});
-  return out;
+bool is_independent(const Route& route) {
+  return route.served_by == ServedBy::any && route.exclusion == Exclusion::by_server;
 }
 
 net::HttpResponse file_response(const Outcome<std::vector<Byte>>& content) {
@@ -68,13 +67,37 @@ Authority::Authority(AuthorityParts parts)
       appeals_(*parts_.records, *parts_.publisher, orders_),
       findings_(*parts_.records, *parts_.publisher, orders_),
       chips_(*parts_.records, *parts_.clock),
-      admissions_(*parts_.records, orders_, *parts_.clock) {
+      admissions_(*parts_.records, orders_, *parts_.clock),
+      statements_(std::make_unique<sync::StatementWriter>(*this)) {
   parts_.publisher->wait_outside(mutex_);
+}
+
+Authority::~Authority() = default;
+
+void Authority::on_change(std::function<void()> listener) {
+  const std::scoped_lock lock(listener_mutex_);
+  listener_ = std::move(listener);
+}
+
+void Authority::announce_change() {
+  const std::scoped_lock lock(listener_mutex_);
+  if (listener_) listener_();
+}
+
+/// The caller holds `mutex_`. A write that failed may have changed something, too.
+void Authority::after_write() {
+  if (parts_.publisher->has_log()) log_size_ = parts_.publisher->log().head().size.value;
+  announce_change();
+}
+
+std::unique_lock<std::mutex> Authority::lock_unless_concurrent() {
+  return is_concurrent() ? std::unique_lock<std::mutex>() : lock();
 }
 
 Outcome<void> Authority::start() {
   const std::scoped_lock lock(mutex_);
-  DAYMARK_CHECK(parts_.replication == nullptr ? orders_.load() : catch_up_locked());
+  DAYMARK_CHECK(parts_.replication == nullptr ? orders_.load() : load_changes());
+  after_write();
   return parts_.replication == nullptr ? Outcome<void>{} : pin_charter();
 }
 
@@ -110,26 +133,30 @@ std::optional<Leadership> Authority::leadership() const {
 }
 
 Outcome<void> Authority::catch_up() {
-  const std::scoped_lock lock(mutex_);
-  return catch_up_locked();
+  const auto lock = lock_unless_concurrent();
+  return load_changes();
 }
 
-Outcome<void> Authority::catch_up_locked() {
+Outcome<void> Authority::load_changes() {
   if (parts_.replication == nullptr) return {};
   // The count before the orders: a change in between is seen again the next time.
   DAYMARK_TRY(const StoreProgress now, parts_.replication->progress());
-  if (!progress_) {
+  for (std::uint64_t size = log_size_; size < now.log_size;)
+    log_size_.compare_exchange_weak(size, now.log_size);
+  if (loaded_changes_ == now.changes) return {};
+  const std::scoped_lock loading(load_mutex_);
+  if (loaded_changes_ < 0) {
     DAYMARK_CHECK(orders_.load());
-  } else if (progress_->changes != now.changes) {
-    DAYMARK_CHECK(orders_.load_since(progress_->changes));
+  } else if (loaded_changes_ != now.changes) {
+    DAYMARK_CHECK(orders_.load_since(loaded_changes_));
   }
-  progress_ = now;
+  loaded_changes_ = now.changes;
   return {};
 }
 
 std::uint64_t Authority::log_size() const {
-  if (parts_.publisher->has_log()) return parts_.publisher->log().head().size.value;
-  return progress_ ? progress_->log_size : 0;
+  const bool may_ask = !is_concurrent() && parts_.publisher->has_log();
+  return may_ask ? parts_.publisher->log().head().size.value : log_size_.load();
 }
 
 Outcome<void> Authority::check_log() {
@@ -141,22 +168,36 @@ Outcome<void> Authority::check_log() {
 Outcome<PendingReport> Authority::publish_pending() {
   const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
-  DAYMARK_CHECK(catch_up_locked());
-  return orders_.publish_pending();
+  DAYMARK_CHECK(load_changes());
+  Outcome<PendingReport> out = orders_.publish_pending();
+  if (!out || out->published > 0 || !out->unpublished.empty()) after_write();
+  return out;
 }
 
 Outcome<void> Authority::adopt(const governor::OrderParts& logged) {
   const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
-  DAYMARK_CHECK(catch_up_locked());
-  return orders_.adopt(logged);
+  DAYMARK_CHECK(load_changes());
+  Outcome<void> out = orders_.adopt(logged);
+  after_write();
+  return out;
 }
 
 Outcome<bool> Authority::issue(std::string_view terms, Millis every) {
-  const std::scoped_lock extending(log_mutex_);
-  const std::scoped_lock lock(mutex_);
-  DAYMARK_CHECK(catch_up_locked());
-  return issues_.look(terms, every);
+  const std::scoped_lock drafting(draft_mutex_);
+  std::unique_lock extending(log_mutex_);
+  std::unique_lock lock(mutex_);
+  DAYMARK_CHECK(load_changes());
+  if (!is_concurrent()) return issues_.look(terms, every);
+  const auto draft_without_locks = [&] {
+    lock.unlock();
+    extending.unlock();
+    Outcome<BatchDraft> out = batches_.draft(terms);
+    extending.lock();
+    lock.lock();
+    return out;
+  };
+  return issues_.look_with(draft_without_locks, terms, every);
 }
 
 net::HttpResponse Authority::handle(const net::HttpRequest& request) {
@@ -209,7 +250,7 @@ net::HttpResponse Authority::call(const Route& route, RouteCall call) {
   if (!caller) return error_response(caller.error());
   call.caller = std::move(*caller);
   if (const Millis wait = door_.wait_of(call.caller); wait.value > 0) {
-    return later(Failure(errc::authority_rate, request.path), wait);
+    return retry_later(Failure(errc::authority_rate, request.path), wait);
   }
   if (request.body.size() > route.body_max) {
     return error_response(Failure(errc::authority_body_large, request.path,
@@ -226,7 +267,8 @@ net::HttpResponse Authority::call_publicly(const Route& route, const RouteCall& 
     if (auto kept = public_answers_.find(request, clock().now())) return *std::move(kept);
     // There are few charters, and endless other queries.
     if (request.query.empty()) return call_in_turn(route, call);
-    if (!turn.is_within(4)) return later(Failure(errc::authority_busy, request.path), seconds(1));
+    if (!turn.is_within(4))
+      return retry_later(Failure(errc::authority_busy, request.path), seconds(1));
   }
   Outcome<net::HttpResponse> response = run(route, call);
   return response ? std::move(*response) : error_response(response.error());
@@ -234,12 +276,16 @@ net::HttpResponse Authority::call_publicly(const Route& route, const RouteCall& 
 
 net::HttpResponse Authority::call_in_turn(const Route& route, const RouteCall& call) {
   const net::HttpRequest& request = *call.request;
+  if (is_concurrent() && is_independent(route)) {
+    Outcome<net::HttpResponse> response = run(route, call);
+    return response ? std::move(*response) : error_response(response.error());
+  }
   const Turn turn(waiting_);
   // Those that wait for witnesses leave some places to the others.
   const std::optional<Turn> writer =
       extends_log(route) ? std::optional<Turn>(std::in_place, writing_) : std::nullopt;
   if (!turn.is_within(waiting_max) || (writer && !writer->is_within(writing_max)))
-    return later(Failure(errc::authority_busy, request.path), seconds(1));
+    return retry_later(Failure(errc::authority_busy, request.path), seconds(1));
   if (route.served_by == ServedBy::leader && !leads()) {
     if (std::optional<net::HttpResponse> leaders = forward(request)) return *std::move(leaders);
   }
@@ -250,17 +296,21 @@ net::HttpResponse Authority::call_in_turn(const Route& route, const RouteCall& c
 std::optional<net::HttpResponse> Authority::forward(const net::HttpRequest& request) {
   const Turn turn(forwarding_);
   if (turn.is_within(forwarding_max)) return parts_.replication->forward(request);
-  return later(Failure(errc::authority_busy, request.path), seconds(1));
+  return retry_later(Failure(errc::authority_busy, request.path), seconds(1));
 }
 
 Outcome<net::HttpResponse> Authority::run(const Route& route, const RouteCall& call) {
   const bool extending_log = extends_log(route);
-  std::unique_lock extending(log_mutex_, std::defer_lock);
-  if (extending_log) extending.lock();
-  const std::scoped_lock lock(mutex_);
-  DAYMARK_CHECK(catch_up_locked());
+  const bool drafts = route.exclusion == Exclusion::drafts;
+  std::unique_lock turn(drafts ? draft_mutex_ : log_mutex_, std::defer_lock);
+  if (drafts || extending_log) turn.lock();
+  const auto held = drafts || is_independent(route) ? lock_unless_concurrent() : lock();
+  DAYMARK_CHECK(load_changes());
   Outcome<net::HttpResponse> out = route.handler(*this, call);
-  if (extending_log) public_answers_.clear();
+  if (extending_log) {
+    public_answers_.clear();
+    after_write();
+  }
   if (out && route.roles.is_public()) public_answers_.keep(*call.request, *out, clock().now());
   if (out && extending_log && parts_.replication != nullptr) {
     DAYMARK_CHECK(parts_.replication->confirm());
@@ -282,7 +332,7 @@ Outcome<void> Authority::hear_head(const std::string& head) {
 }
 
 std::vector<std::string> Authority::peer_urls() {
-  const std::scoped_lock lock(mutex_);
+  const auto lock = lock_unless_concurrent();
   const Result<order::Charter> charter = orders_.charter();
   if (!charter) return {};
   std::vector<std::string> out = urls_of(charter->log_policy);

@@ -1,4 +1,4 @@
-// The authority as one object: desks, log and records behind one lock.
+// The authority as one object: its desks, its log and its records.
 #pragma once
 
 #include <atomic>
@@ -40,6 +40,8 @@ struct AuthorityParts {
   const PeerWatch* peers = nullptr;    ///< none: no peer counts as reachable
   RateLimit rate = {};                 ///< of each credential
   Replication* replication = nullptr;  ///< none: it is alone with its store
+  /// Whether the records, the archive, the clock and the randomness are thread-safe.
+  bool is_concurrent = false;
 };
 
 /// How long a token lets somebody join.
@@ -48,6 +50,10 @@ inline constexpr Millis joining_time = days(1);
 struct Route;
 struct RouteCall;
 
+namespace sync {
+class StatementWriter;
+}
+
 /// Threads that a server should give to an Authority, and how many of them may wait for its lock:
 /// the rest stay free for the log's files, which mirrors fetch while a publication holds the lock.
 inline constexpr unsigned server_threads = 16;
@@ -55,12 +61,26 @@ inline constexpr int waiting_max = 12;
 /// How many of those may wait for the leader: the rest take renewals while it is away.
 inline constexpr int forwarding_max = 8;
 
-/// Answers docs/reference/http-api.md, to those whom its door lets in. Safe from several threads:
-/// requests wait for one another. While a publication waits for witnesses, only those wait that
-/// extend the log.
+/// Answers docs/reference/http-api.md, to those whom its door lets in. Safe from several threads.
+///
+/// Requests that extend the log take turns. In a concurrent authority, reads, the GPUs' statements
+/// and drafts run beside them and beside one another. Otherwise all requests take turns, except
+/// while a publication waits for witnesses.
 class Authority {
  public:
   explicit Authority(AuthorityParts parts);
+  Authority(const Authority&) = delete;
+  Authority& operator=(const Authority&) = delete;
+  Authority(Authority&&) = delete;
+  Authority& operator=(Authority&&) = delete;
+  ~Authority();
+
+  [[nodiscard]] bool is_concurrent() const { return parts_.is_concurrent; }
+
+  /// Sets the one function that is called when there may be news for hosts. It must not block.
+  void on_change(std::function<void()> listener);
+  /// Calls that function. A replica does so when another one has changed the store.
+  void announce_change();
 
   /// Takes over the charters that the records hold. Errors: those of OrderDesk::load;
   /// errc::authority_charter_other where the store was begun under another first charter.
@@ -93,10 +113,10 @@ class Authority {
   /// Takes over what other replicas changed; every route does so first. Errors: errc::store_*.
   [[nodiscard]] Outcome<void> catch_up();
 
-  /// Holds up all routes but the log's files.
+  /// Holds up the requests that take turns.
   [[nodiscard]] std::unique_lock<std::mutex> lock() { return std::unique_lock(mutex_); }
 
-  // The parts, for the routes. The caller holds the lock.
+  // The parts, for the routes. Route::exclusion says which routes hold the lock.
   [[nodiscard]] OrderDesk& orders() { return orders_; }
 
   [[nodiscard]] BatchDesk& batches() { return batches_; }
@@ -121,6 +141,12 @@ class Authority {
 
   [[nodiscard]] Records& records() { return *parts_.records; }
 
+  [[nodiscard]] LeafArchive& archive() { return *parts_.archive; }
+
+  [[nodiscard]] sync::StatementWriter& statements() { return *statements_; }
+
+  [[nodiscard]] Door& door() { return door_; }
+
   [[nodiscard]] Publisher& publisher() { return *parts_.publisher; }
 
   /// Entries of the log; on a replica that does not lead, those that readers can fetch.
@@ -142,6 +168,9 @@ class Authority {
 
   [[nodiscard]] const AnswerTally& tally() const { return tally_; }
 
+  /// For a response that `handle` did not give.
+  void count_response(unsigned status) { tally_.count(status); }
+
  private:
   [[nodiscard]] net::HttpResponse answer(const net::HttpRequest& request);
   [[nodiscard]] Outcome<Caller> identify(const net::HttpRequest& request, const Route& route);
@@ -152,9 +181,12 @@ class Authority {
   [[nodiscard]] std::optional<net::HttpResponse> forward(const net::HttpRequest& request);
   [[nodiscard]] Outcome<net::HttpResponse> run(const Route& route, const RouteCall& call);
   [[nodiscard]] Outcome<std::vector<Byte>> log_file(const std::string& path) const;
-  [[nodiscard]] Outcome<void> catch_up_locked();
+  [[nodiscard]] Outcome<void> load_changes();
+  [[nodiscard]] std::unique_lock<std::mutex> lock_unless_concurrent();
+  void after_write();
 
-  std::mutex log_mutex_;  ///< held, before `mutex_`, by whatever may extend the log
+  std::mutex draft_mutex_;  ///< held, before the other locks, while a batch is drafted
+  std::mutex log_mutex_;    ///< held, before `mutex_`, by whatever may extend the log
   std::mutex mutex_;
   PublicAnswers public_answers_;
   std::atomic<int> strangers_{0};
@@ -162,7 +194,12 @@ class Authority {
   std::atomic<int> waiting_{0};
   std::atomic<int> forwarding_{0};
   AuthorityParts parts_;
-  std::optional<StoreProgress> progress_;  ///< as far as it has caught up
+  std::mutex load_mutex_;
+  std::atomic<std::int64_t> loaded_changes_{
+      -1};  ///< StoreProgress::changes, as far as it is loaded
+  std::atomic<std::uint64_t> log_size_{0};
+  std::mutex listener_mutex_;
+  std::function<void()> listener_;
   Door door_;
   AnswerTally tally_;
   OrderDesk orders_;
@@ -175,6 +212,7 @@ class Authority {
   ChipDesk chips_;
   Admissions admissions_;
   ProblemBoard problem_board_;
+  std::unique_ptr<sync::StatementWriter> statements_;  ///< last: its thread uses the rest
 };
 
 }  // namespace daymark::authority

@@ -95,6 +95,8 @@ struct BatchDesk::Drafting {
 };
 
 Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
+  // If another batch is accepted from now on, it takes this number, and the draft is void.
+  DAYMARK_TRY(const std::uint64_t number, records_.last_batch_number());
   DAYMARK_TRY(const order::Charter charter, about(orders_.charter(), "charter"));
   DAYMARK_TRY(BatchTerms terms, parse_terms(terms_json, charter));
   if (renewals_ != nullptr) DAYMARK_CHECK(renewals_->catch_up());
@@ -116,7 +118,6 @@ Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
                               .times = {now, now + signing_time, {}, {}},
                               .content = content,
                               .fleet_head = {}};
-  DAYMARK_TRY(const std::uint64_t number, records_.last_batch_number());
   request.batch_number = number + 1;
   DAYMARK_TRY(const order::OrderFile file,
               about(order::draft_order(request, charter, random_), "batch"));
@@ -203,12 +204,18 @@ Outcome<void> BatchDesk::pass_over(const ChipRecord& chip, Drafting& drafting) {
   return {};
 }
 
+NewestRequest BatchDesk::newest_request(std::uint64_t slot) const {
+  const auto lock = renewals_ == nullptr ? std::unique_lock<std::mutex>() : renewals_->lock_chips();
+  const IndexedChip* const chip = chips_.at(slot);
+  return chip == nullptr ? NewestRequest{} : chip->newest;
+}
+
 /// Licence ids rise, also behind those of another authority of the fleet.
 Outcome<void> BatchDesk::answer(const ChipRecord& chip, Drafting& drafting) {
-  const IndexedChip* const asking = chips_.at(chip.slot);
-  if (asking != nullptr) drafting.leaf.request = asking->newest.hash;
+  const NewestRequest request = newest_request(chip.slot);
+  drafting.leaf.request = request.hash;
   DAYMARK_TRY(const std::uint64_t last, last_licence(chip, drafting));
-  drafting.leaf.id = std::max(last, asking == nullptr ? 0 : asking->newest.licence) + 1;
+  drafting.leaf.id = std::max(last, request.licence) + 1;
   return {};
 }
 

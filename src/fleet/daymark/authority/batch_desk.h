@@ -26,7 +26,8 @@ struct BatchStores {
   RenewalDesk* renewals = nullptr;  ///< whose index `chips` is, where other replicas take requests
 };
 
-/// Not thread-safe. References outlive the desk.
+/// One thread at a time. Others may submit orders meanwhile, if the stores are thread-safe.
+/// References outlive the desk.
 class BatchDesk {
  public:
   BatchDesk(const BatchStores& stores, OrderDesk& orders, Clock& clock, Random& random)
@@ -55,6 +56,7 @@ class BatchDesk {
   [[nodiscard]] Outcome<void> write_leaf(const HeldChip& held, Drafting& drafting);
   [[nodiscard]] static Outcome<void> license(const ChipRecord& chip, Drafting& drafting);
   [[nodiscard]] static Outcome<void> pass_over(const ChipRecord& chip, Drafting& drafting);
+  [[nodiscard]] NewestRequest newest_request(std::uint64_t slot) const;
   [[nodiscard]] Outcome<void> answer(const ChipRecord& chip, Drafting& drafting);
   [[nodiscard]] Outcome<std::uint64_t> last_licence(const ChipRecord& chip, Drafting& drafting);
 

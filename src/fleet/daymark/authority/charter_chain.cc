@@ -11,20 +11,26 @@ namespace daymark::authority {
 CharterChain::CharterChain(std::vector<Byte> first) {
   const Digest hash = crypto::sha256(first);
   all_.push_back({{{}, std::move(first), hash}, {}});
-  links_.push_back(&all_.front());
+  versions_.push_back({&all_.front()});
+}
+
+std::span<const CharterLink* const> CharterChain::links() const {
+  const std::scoped_lock lock(mutex_);
+  return versions_.back();
 }
 
 void CharterChain::add(const Amendment& amendment, ByteView next) {
+  const std::scoped_lock lock(mutex_);
   const bool known = std::ranges::any_of(
       all_, [&](const CharterLink& link) { return link.amendment.order == amendment.order; });
   if (known) return;
   all_.push_back(
       {{amendment.binds_at, {next.begin(), next.end()}, crypto::sha256(next)}, amendment});
-  links_.resize(1);
-  while (const CharterLink* const following = successor_of(links_.back()->charter.hash)) {
+  std::vector<const CharterLink*>& chain = versions_.emplace_back(1, &all_.front());
+  while (const CharterLink* const following = successor_of(chain.back()->charter.hash)) {
     // Revisions rise, so that nothing lawful leads back.
-    if (links_.size() == all_.size()) break;
-    links_.push_back(following);
+    if (chain.size() == all_.size()) break;
+    chain.push_back(following);
   }
 }
 
@@ -41,20 +47,23 @@ const CharterLink* CharterChain::successor_of(const Digest& charter) const {
 }
 
 const DatedCharter& CharterChain::in_force(UnixMillis now) const {
-  const DatedCharter* out = &links_.front()->charter;
-  for (const CharterLink* const link : links_) {
+  const auto chain = links();
+  const DatedCharter* out = &chain.front()->charter;
+  for (const CharterLink* const link : chain) {
     if (link->charter.from <= now) out = &link->charter;
   }
   return *out;
 }
 
 const DatedCharter* CharterChain::waiting(UnixMillis now) const {
+  const auto chain = links();
   const auto found = std::ranges::find_if(
-      links_, [&](const CharterLink* link) { return link->charter.from > now; });
-  return found == links_.end() ? nullptr : &(*found)->charter;
+      chain, [&](const CharterLink* link) { return link->charter.from > now; });
+  return found == chain.end() ? nullptr : &(*found)->charter;
 }
 
 const DatedCharter* CharterChain::find(const Digest& hash) const {
+  const std::scoped_lock lock(mutex_);
   const auto found = std::ranges::find_if(
       all_, [&](const CharterLink& link) { return link.charter.hash == hash; });
   return found == all_.end() ? nullptr : &found->charter;

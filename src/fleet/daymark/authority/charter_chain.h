@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <mutex>
 #include <span>
 #include <vector>
 
@@ -31,7 +32,7 @@ struct CharterLink {
 };
 
 /// Of two amendments of one charter the first logged counts, whichever was taken in first (PROTOCOL
-/// §2.2). References and pointers stay good while it grows. Not thread-safe.
+/// §2.2). References, pointers and spans stay valid while it grows. Thread-safe.
 class CharterChain {
  public:
   explicit CharterChain(std::vector<Byte> first);
@@ -46,7 +47,7 @@ class CharterChain {
   void add(const Amendment& amendment, ByteView next);
 
   /// The charters that count, from the first one on.
-  [[nodiscard]] std::span<const CharterLink* const> links() const { return links_; }
+  [[nodiscard]] std::span<const CharterLink* const> links() const;
 
   [[nodiscard]] const DatedCharter& in_force(UnixMillis now) const;
   /// The one that binds next; null where none waits.
@@ -57,8 +58,10 @@ class CharterChain {
  private:
   [[nodiscard]] const CharterLink* successor_of(const Digest& charter) const;
 
+  mutable std::mutex mutex_;
   std::deque<CharterLink> all_;
-  std::vector<const CharterLink*> links_;
+  /// The last one counts. Other threads may still be reading the earlier ones.
+  std::deque<std::vector<const CharterLink*>> versions_;
 };
 
 /// Whether a charter had bound at a time, and whether another had taken its place by then.

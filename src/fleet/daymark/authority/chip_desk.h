@@ -55,10 +55,6 @@ class ChipDesk {
   [[nodiscard]] Outcome<std::vector<Byte>> documents(DocumentKind kind, const ChipId& chip);
 
  private:
-  [[nodiscard]] Outcome<void> check_newer_attestation(const ChipRecord& chip,
-                                                      std::uint64_t counter);
-  [[nodiscard]] Outcome<bool> is_on_record(const std::optional<ChipId>& chip,
-                                           const order::StreamHead& head);
   [[nodiscard]] Outcome<void> store(DocumentKind kind, const ChipId& chip,
                                     std::span<const ByteView> subject_and_body);
 

@@ -208,6 +208,11 @@ Outcome<std::vector<ChipEntry>> ChipDirectory::entries(const std::vector<ChipId>
 }
 
 Outcome<std::vector<ChipEntry>> ChipDirectory::find(const std::string& text) {
+  // A whole ID needs no scan. Hosts look their GPUs up in this way for every health check.
+  if (const auto id = from_hex_fixed<ChipId::size>(text)) {
+    DAYMARK_TRY(const auto found, entry({*id}));
+    if (found) return std::vector{*found};
+  }
   Records& records = authority_.records();
   const ChipSearch search{text, ids_starting_with(text), search_limit};
   std::vector<ChipId> chips;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/batch_pruning.h"
 #include "daymark/authority/chores_internal.h"
 #include "daymark/authority/follower.h"
 #include "daymark/authority/peer_heads_internal.h"
@@ -169,6 +170,28 @@ class Retiring {
   TroubleLog trouble_{"cannot revoke the credential of a retired host: "};
 };
 
+/// Prunes old licence batches, for at most a second at a time.
+class Pruning {
+ public:
+  explicit Pruning(ChoreParts parts) : parts_(std::move(parts)) {}
+
+  bool attempt() {
+    Authority& authority = parts_.authority;
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(1);
+    Outcome<bool> has_more = authority.leads();
+    while (has_more.value_or(false) && std::chrono::steady_clock::now() < deadline) {
+      has_more = prune_oldest_batch(authority.records(), authority.archive(),
+                                    parts_.options.batch_retention);
+    }
+    trouble_.note(has_more);
+    return false;
+  }
+
+ private:
+  ChoreParts parts_;
+  TroubleLog trouble_{"cannot prune old licence batches: "};
+};
+
 }  // namespace
 
 struct Chores::Loops {
@@ -178,23 +201,27 @@ struct Chores::Loops {
         following(parts.options, parts.authority),
         issuing(parts.options, parts.authority),
         retiring(parts.authority),
+        pruning(parts),
         look({parts.options.peer_check, parts.options.peer_check},
              [this] { return peers.attempt(); }),
         publish(parts.options.retry, [this] { return publishing.attempt(); }),
         follow(parts.options.retry, [this] { return following.attempt(); }),
         issue({seconds(1), seconds(1)}, [this] { return issuing.attempt(); }),
-        retire({seconds(2), seconds(2)}, [this] { return retiring.attempt(); }) {}
+        retire({seconds(2), seconds(2)}, [this] { return retiring.attempt(); }),
+        prune({seconds(10), seconds(10)}, [this] { return pruning.attempt(); }) {}
 
   PeerLooks peers;
   Publishing publishing;
   Following following;
   Issuing issuing;
   Retiring retiring;
+  Pruning pruning;
   RetryLoop look;
   RetryLoop publish;
   RetryLoop follow;
   RetryLoop issue;
   RetryLoop retire;
+  RetryLoop prune;
 };
 
 Chores::Chores(const ChoreParts& parts) : loops_(std::make_unique<Loops>(parts)) {

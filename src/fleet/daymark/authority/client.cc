@@ -2,19 +2,24 @@
 
 #include <algorithm>
 #include <iterator>
+#include <mutex>
+#include <thread>
 
 #include <fmt/format.h>
 
 #include "daymark/authority/answers.h"
+#include "daymark/authority/cbor_lists.h"
 #include "daymark/authority/errors.h"
 #include "daymark/authority/grants.h"
 #include "daymark/authority/renewal_group.h"
+#include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/net/http_client.h"
+#include "daymark/net/http_connection.h"
 
 namespace daymark::authority {
 
@@ -42,7 +47,7 @@ template <class Item>
 Result<std::vector<Item>> parse_items(ByteView body, Result<Item> (*parse)(ByteView)) {
   constexpr std::size_t item_max = 16UL << 10U;
   cbor::Reader reader(body);
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(joining_max));
+  DAYMARK_TRY(const std::size_t count, reader.enter_array(waiting_chips_max));
   std::vector<Item> out;
   for (std::size_t i = 0; i < count; ++i) {
     DAYMARK_TRY(const ByteView encoded, reader.read_bytes(1, item_max));
@@ -55,14 +60,49 @@ Result<std::vector<Item>> parse_items(ByteView body, Result<Item> (*parse)(ByteV
 
 }  // namespace
 
+struct AuthorityClient::KeptConnection {
+  explicit KeptConnection(const net::HttpAccess& access) : connection(access) {}
+
+  std::mutex mutex;
+  net::HttpConnection connection;
+};
+
+AuthorityClient AuthorityClient::keeping_connection() const {
+  AuthorityClient out = *this;
+  out.kept_ = std::make_shared<KeptConnection>(access_);
+  return out;
+}
+
+void AuthorityClient::close_connection() const {
+  if (!kept_) return;
+  const std::scoped_lock lock(kept_->mutex);
+  kept_->connection.close();
+}
+
+Outcome<std::string> AuthorityClient::send(std::string_view method, const std::string& path,
+                                           const net::HttpContent& content,
+                                           const net::HttpLimits& limits) const {
+  const std::string url = url_ + path;
+  if (!kept_) return checked(net::http_send(method, url, content, access_, limits), url);
+  const std::scoped_lock lock(kept_->mutex);
+  const net::HttpCall call{method, url, content, limits};
+  Outcome<net::HttpResponse> answer = kept_->connection.send(call);
+  if (answer && answer->status == 429) {
+    // Even the lowest rate limit allows a request every second.
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    answer = kept_->connection.send(call);
+  }
+  return checked(std::move(answer), url);
+}
+
 Outcome<std::string> AuthorityClient::get(const std::string& path) const {
-  return checked(net::http_get(url_ + path, access_, {}), url_ + path);
+  return send("GET", path, {}, {});
 }
 
 Outcome<std::string> AuthorityClient::post(const std::string& path, ByteView body,
                                            std::string_view type,
                                            const net::HttpLimits& limits) const {
-  return checked(net::http_post(url_ + path, {text_of(body), type}, access_, limits), url_ + path);
+  return send("POST", path, {text_of(body), type}, limits);
 }
 
 Outcome<std::vector<Byte>> AuthorityClient::charter() const {
@@ -239,12 +279,7 @@ Outcome<std::string> AuthorityClient::post_attestation(ByteView attestation) con
 
 Outcome<void> AuthorityClient::post_ranging(const ChipId& chip,
                                             const std::vector<std::vector<Byte>>& receipts) const {
-  const std::vector<Byte> list = cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(receipts.size());
-    for (const auto& receipt : receipts)
-      writer.put_bytes(receipt);
-  });
-  DAYMARK_CHECK(post("/ranging/" + to_hex(chip.view()), list, cbor_type));
+  DAYMARK_CHECK(post("/ranging/" + to_hex(chip.view()), print_byte_strings(receipts), cbor_type));
   return {};
 }
 
@@ -261,7 +296,9 @@ Outcome<void> AuthorityClient::join(const Digest& credential_hash) const {
 }
 
 Outcome<std::vector<Admission>> AuthorityClient::admissions() const {
-  DAYMARK_TRY(const std::string body, get("/admissions"));
+  DAYMARK_TRY(const std::string body,
+              send("GET", fmt::format("/admissions?limit={}", waiting_chips_max), {},
+                   {.answer_max = 64UL << 20}));
   return about(parse_items<Admission>(bytes_of(body), parse_admission), url_ + "/admissions");
 }
 
@@ -270,6 +307,32 @@ Outcome<bool> AuthorityClient::post_admission(const Admission& admission) const 
   DAYMARK_TRY(const auto document, about(internal::parse_json(body), url_));
   DAYMARK_TRY(const auto* enrolled, about(internal::member(document, "enrolled"), url_));
   return *enrolled == true;
+}
+
+Outcome<std::vector<Outcome<bool>>> AuthorityClient::post_admissions(
+    std::span<const Admission> admissions) const {
+  std::vector<std::vector<Byte>> messages;
+  std::ranges::transform(admissions, std::back_inserter(messages), print_admission);
+  const auto body = post("/admissions/group", print_byte_strings(messages), cbor_type,
+                         {.answer_timeout = minutes(2)});
+  std::vector<Outcome<bool>> out;
+  // An authority of an earlier release takes one at a time.
+  if (!body && body.error().error.code == errc::authority_not_found) {
+    for (const Admission& one : admissions)
+      out.push_back(post_admission(one));
+    return out;
+  }
+  if (!body) return std::unexpected(body.error());
+  DAYMARK_TRY(const auto document, about(internal::parse_json(*body), url_));
+  DAYMARK_TRY(const auto* items, about(internal::member(document, "items"), url_));
+  if (items->size() != admissions.size()) return refuse(errc::json_malformed, url_);
+  for (const auto& item : *items) {
+    const auto enrolled = internal::member(item, "enrolled");
+    out.push_back(enrolled ? Outcome<bool>(**enrolled == true)
+                           : refuse(errc::authority_refused, url_ + "/admissions",
+                                    error_sentence(item.dump())));
+  }
+  return out;
 }
 
 Outcome<std::vector<Helper>> AuthorityClient::helpers() const {

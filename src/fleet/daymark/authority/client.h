@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -58,6 +59,12 @@ class AuthorityClient final : public ChipServices {
 
   [[nodiscard]] const std::string& url() const { return url_; }
 
+  /// A copy for a series of requests. They take turns on one connection, and wait for the rate
+  /// limit instead of failing.
+  [[nodiscard]] AuthorityClient keeping_connection() const;
+  /// Ends such a series. The next request connects again.
+  void close_connection() const;
+
   /// The hash of this client's credential; none where it has none.
   [[nodiscard]] std::optional<Digest> credential_hash() const;
 
@@ -101,6 +108,9 @@ class AuthorityClient final : public ChipServices {
   [[nodiscard]] Outcome<std::vector<Admission>> admissions() const;
   /// Whether the chip is enrolled now.
   [[nodiscard]] Outcome<bool> post_admission(const Admission& admission) const;
+  /// The same for at most `admission_group_max` chips, which are enrolled in one round.
+  [[nodiscard]] Outcome<std::vector<Outcome<bool>>> post_admissions(
+      std::span<const Admission> admissions) const;
   /// Witnesses and beacons that said where they are; each verified by its key.
   [[nodiscard]] Outcome<std::vector<Helper>> helpers() const;
   [[nodiscard]] Outcome<void> post_helper(ByteView message) const;
@@ -143,8 +153,15 @@ class AuthorityClient final : public ChipServices {
   [[nodiscard]] const net::HttpAccess& access() const { return access_; }
 
  private:
+  struct KeptConnection;
+
+  [[nodiscard]] Outcome<std::string> send(std::string_view method, const std::string& path,
+                                          const net::HttpContent& content,
+                                          const net::HttpLimits& limits) const;
+
   std::string url_;
   net::HttpAccess access_;
+  std::shared_ptr<KeptConnection> kept_;
 };
 
 }  // namespace daymark::authority

@@ -27,11 +27,15 @@ Outcome<void> Caller::check_chip(const ChipId& wanted) const {
 
 Outcome<Caller> Door::admit(const net::HttpRequest& request, Roles roles) const {
   if (roles.is_public()) return Caller{};
-  const std::string subject = request.method + " " + request.path;
   std::shared_ptr<const Grants> grants;
   if (grants_ != nullptr) {
     DAYMARK_TRY(grants, grants_->current());
   }
+  return admit_by(grants.get(), request, roles);
+}
+
+Outcome<Caller> Door::admit_by(const Grants* grants, const net::HttpRequest& request, Roles roles) {
+  const std::string subject = request.method + " " + request.path;
   if (grants == nullptr || grants->empty()) {
     return refuse(errc::authority_unprovisioned, subject);
   }

@@ -36,6 +36,9 @@ class Door {
   /// granted yet; errc::authority_credential_missing, errc::authority_credential_unknown,
   /// errc::authority_role_denied; those of GrantSource.
   [[nodiscard]] Outcome<Caller> admit(const net::HttpRequest& request, Roles roles) const;
+  /// The same for a route that is not public, against grants that the caller has looked up.
+  [[nodiscard]] static Outcome<Caller> admit_by(const Grants* grants,
+                                                const net::HttpRequest& request, Roles roles);
 
   /// Zero, or how long this caller has to wait before it may ask again. Public routes are free.
   [[nodiscard]] Millis wait_of(const Caller& caller) {

@@ -82,4 +82,10 @@ net::HttpResponse error_response(const Failure& failure) {
   return out;
 }
 
+net::HttpResponse retry_later(const Failure& failure, Millis wait) {
+  net::HttpResponse out = error_response(failure);
+  out.headers.push_back({"Retry-After", std::to_string((wait.value + 999) / 1000)});
+  return out;
+}
+
 }  // namespace daymark::authority

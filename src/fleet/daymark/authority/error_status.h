@@ -4,6 +4,7 @@
 #include <span>
 
 #include "daymark/base/failure.h"
+#include "daymark/base/units.h"
 #include "daymark/net/http.h"
 
 namespace daymark::authority {
@@ -23,5 +24,8 @@ struct StatusEntry {
 /// {"error":{"code","name","text"}} with the status that fits the error; a 401 names the scheme
 /// that would be taken (RFC 9110 §11.6.1).
 [[nodiscard]] net::HttpResponse error_response(const Failure& failure);
+
+/// A refusal that says when to come again (RFC 9110 §10.2.3), in whole seconds.
+[[nodiscard]] net::HttpResponse retry_later(const Failure& failure, Millis wait);
 
 }  // namespace daymark::authority

@@ -31,7 +31,7 @@ class FolderService final : public Service {
                                    lanes::fastest_verifier()}));
     authority_.emplace(AuthorityParts{records_.get(), archive_.get(), &*publisher_, renewals_.get(),
                                       &parts.clock, &parts.random, parts.charter, &grants_,
-                                      &parts.watch, parts.options.rate});
+                                      &parts.watch, parts.options.rate, nullptr, true});
     return authority_->start();
   }
 

@@ -23,8 +23,6 @@ constexpr std::array<std::string_view, all_roles.size()> role_names{
     "operator", "signer", "agent", "auditor", "monitor", "newcomer", "admin"};
 
 constexpr std::array<std::string_view, 4> purpose_names{"host", "witness", "beacon", "mirror"};
-/// Longer than a token is valid, so that its late user is told why it fails.
-constexpr Millis token_kept = days(7);
 
 std::string id_of(const Digest& hash) {
   return to_hex(ByteView(hash).first(8));
@@ -194,6 +192,19 @@ Result<void> Grants::remove(const std::string& id) {
   revoked_.insert(found->second.hash);
   by_id_.erase(found);
   return ok();
+}
+
+void Grants::merge(const Grants& changes) {
+  for (const auto& [id, grant] : changes.by_id_)
+    by_id_.insert_or_assign(id, grant);
+  for (const Digest& hash : changes.revoked_) {
+    forget(hash);
+    revoked_.insert(hash);
+  }
+}
+
+void Grants::forget(const Digest& hash) {
+  by_id_.erase(id_of(hash));
 }
 
 }  // namespace daymark::authority

@@ -56,6 +56,9 @@ struct Grant {
   [[nodiscard]] std::string id() const;
 };
 
+/// Longer than a join token is valid, so that its late user is told why it fails.
+inline constexpr Millis token_kept = days(7);
+
 /// A fresh credential as text: "daymark-credential-" and 64 hexadecimal digits.
 [[nodiscard]] std::string make_credential(Random& random);
 
@@ -89,6 +92,11 @@ class Grants {
   [[nodiscard]] Result<void> add(const Grant& grant);
   /// Errors: errc::authority_grant_unknown.
   [[nodiscard]] Result<void> remove(const std::string& id);
+
+  /// Takes over the grants and revocations of `changes`.
+  void merge(const Grants& changes);
+  /// Removes a grant, if it is there, without marking it as revoked.
+  void forget(const Digest& hash);
 
  private:
   [[nodiscard]] Result<void> insert(const Grant& grant);

@@ -15,63 +15,111 @@ namespace {
 constexpr Millis draft_lasts = hours(20);
 /// In a large fleet no second passes without a request.
 constexpr int looks_waited_max = 10;
+/// After an outage, hosts return one by one as their retries fall due, and many have no licence.
+constexpr Millis recovery_time = minutes(2);
+constexpr Millis recovery_interval = seconds(5);
 
 }  // namespace
 
-Outcome<std::uint64_t> IssueDesk::requests() {
+std::unique_lock<std::mutex> IssueDesk::lock_chips() {
+  return renewals_ == nullptr ? std::unique_lock<std::mutex>() : renewals_->lock_chips();
+}
+
+Outcome<IssueDesk::Demand> IssueDesk::demand() {
+  std::optional<std::uint64_t> shared;
   if (renewals_ != nullptr) {
-    DAYMARK_TRY(const std::optional<std::uint64_t> shared, renewals_->taken_by_all());
-    if (shared) return *shared;
+    DAYMARK_TRY(shared, renewals_->taken_by_all());
   }
-  std::uint64_t out = 0;
-  for (std::size_t slot = 0; slot < chips_.size(); ++slot) {
+  const auto lock = lock_chips();
+  Demand out{shared.value_or(0), chips_.size()};
+  for (std::size_t slot = 0; !shared && slot < chips_.size(); ++slot) {
     const IndexedChip& chip = *chips_.at(slot);
-    if (chip.has_asked()) out += 1 + chip.newest.counter;
+    if (chip.has_asked()) out.requests += 1 + chip.newest.counter;
   }
   return out;
 }
 
-bool IssueDesk::is_due(std::uint64_t asked, Millis every) const {
-  const bool stale = has_elapsed(draft_lasts, drafted_at_, clock_.now());
-  // Signers may take their time; a draft that none finished must not keep chips waiting for ever.
-  // They refuse a draft that lacks a chip, so there is no point in waiting after an enrolment.
-  if (open_ && !stale && gathering_ && chips_.size() == drafted_chips_) return false;
-  if (asked == drafted_for_) {
-    if (open_) return stale;
+/// Returns whether requests have arrived since the last look.
+bool IssueDesk::note_arrivals(std::uint64_t requests, Millis every) {
+  if (std::exchange(seen_, requests) == requests) return false;
+  const UnixMillis now = clock_.now();
+  if (has_elapsed(every + every, std::exchange(arrived_at_, now), now)) resumed_at_ = now;
+  return true;
+}
+
+bool IssueDesk::is_due(const Demand& now, Millis every) const {
+  const auto has_passed = [this](Millis span) {
+    return has_elapsed(span, drafted_at_, clock_.now());
+  };
+  const bool has_requests = now.requests != drafted_for_;
+  const bool has_new_chips = now.chips != drafted_chips_;
+  if (open_) {
+    // Signers may take their time; a draft that none finished must not keep chips waiting for ever.
+    if (has_passed(draft_lasts) || is_incomplete_) return true;
+    return has_requests && !gathering_ && has_passed(every);
+  }
+  if (!has_requests) {
     // A chip that was off until its licence had ended still holds the same request.
     const Result<order::Charter> charter = orders_.charter();
-    return asked != 0 && charter &&
-           has_elapsed(std::max(every, charter->bounds.renewal), drafted_at_, clock_.now());
+    return now.requests != 0 && charter && has_passed(std::max(every, charter->bounds.renewal));
   }
-  return chips_.size() != drafted_chips_ || has_elapsed(every, drafted_at_, clock_.now());
+  const bool recovers =
+      !has_elapsed(recovery_time, resumed_at_, drafted_at_) && !has_passed(recovery_time);
+  return has_new_chips || hurry_ == Hurry::next_request || has_passed(every) ||
+         (recovers && has_passed(recovery_interval));
+}
+
+/// Signers and monitors expect a leaf for every logged enrolment that was issued before the batch.
+Outcome<void> IssueDesk::note_enrolments() {
+  const std::optional<UnixMillis> earliest = orders_.take_earliest_enrolment();
+  if (!earliest || !open_) return {};
+  DAYMARK_TRY(const auto draft, parse_file(open_->order_file));
+  is_incomplete_ = is_incomplete_ || *earliest < draft->order.issued;
+  return {};
+}
+
+/// A chip that was just enrolled may send its first request a moment after a draft.
+bool IssueDesk::misses_new_chip() {
+  const auto lock = lock_chips();
+  for (std::size_t slot = drafted_chips_; slot < chips_.size(); ++slot) {
+    if (!chips_.at(slot)->has_asked()) return true;
+  }
+  return false;
 }
 
 Outcome<bool> IssueDesk::look(std::string_view terms, Millis every) {
-  DAYMARK_TRY(const std::uint64_t asked, requests());
-  const bool arriving = std::exchange(seen_, asked) != asked;
+  return look_with([&] { return batches_.draft(terms); }, terms, every);
+}
+
+Outcome<bool> IssueDesk::look_with(const Drafter& draft, std::string_view terms, Millis every) {
+  DAYMARK_CHECK(note_enrolments());
+  DAYMARK_TRY(const Demand asked, demand());
+  const bool arriving = note_arrivals(asked.requests, every);
   const bool is_urgent = terms != drafted_terms_ || hurry_ == Hurry::now;
-  const Millis interval = hurry_ == Hurry::next_request ? Millis{} : every;
-  if ((!is_urgent || asked == 0) && !is_due(asked, interval)) return false;
+  if ((!is_urgent || asked.requests == 0) && !is_due(asked, every)) return false;
   if (arriving && waited_++ < looks_waited_max) return false;
   // After a failure the next call does not wait again, so it reports the same error.
   waited_ = looks_waited_max;
-  const bool was_open = open_.has_value();
-  DAYMARK_TRY(open_, batches_.draft(terms));
+  const std::uint64_t progress = progress_;
+  const UnixMillis begun = clock_.now();
+  const bool expects_request = hurry_ == Hurry::now || misses_new_chip();
+  DAYMARK_TRY(BatchDraft drafted, draft());
+  if (progress != progress_) return false;
   waited_ = 0;
-  drafted_at_ = clock_.now();
-  waiting_since_ = was_open ? std::min(waiting_since_, drafted_at_) : drafted_at_;
+  drafted_at_ = begun;
+  waiting_since_ = open_ ? std::min(waiting_since_, drafted_at_) : drafted_at_;
+  open_ = std::move(drafted);
+  is_incomplete_ = false;
   drafted_terms_ = terms;
-  // A chip that was just enrolled may send its first request a moment after this draft.
-  const bool misses_new_chip =
-      chips_.size() > drafted_chips_ && !chips_.at(chips_.size() - 1)->has_asked();
-  hurry_ = hurry_ == Hurry::now || misses_new_chip ? Hurry::next_request : Hurry::none;
-  drafted_chips_ = chips_.size();
-  drafted_for_ = asked;
+  hurry_ = expects_request ? Hurry::next_request : Hurry::none;
+  drafted_chips_ = asked.chips;
+  drafted_for_ = asked.requests;
   gathering_ = false;
   return true;
 }
 
 void IssueDesk::forget() {
+  ++progress_;
   open_.reset();
   refusals_.clear();
   drafted_at_ = {};
@@ -97,6 +145,7 @@ Outcome<GatheredSignatures> IssueDesk::add(ByteView file) {
   GatheredSignatures out{known.signatures.size(), std::nullopt};
   if (known.signatures.empty()) return out;
   gathering_ = true;
+  ++progress_;
   Outcome<Acceptance> accepted = orders_.submit(open_->order_file);
   if (!accepted && accepted.error().error.code == errc::order_quorum) return out;
   if (!accepted) return std::unexpected(accepted.error());

@@ -2,6 +2,7 @@
 // signs nothing: without its quorum a draft stays a draft.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -31,13 +32,23 @@ class IssueDesk {
   /// passed; true where it did. While requests keep arriving it
   /// waits for them, ten calls at most. A newer draft takes the place of one that nobody signed.
   /// Terms that differ from those of the last draft are drafted at once.
+  /// An enrolment does not replace the open draft, unless it was issued before that draft.
+  /// For two minutes after an outage, late requests do not wait for `every`.
   /// Call it every second or so.
   /// Errors: those of BatchDesk::draft.
   [[nodiscard]] Outcome<bool> look(std::string_view terms, Millis every);
 
+  using Drafter = std::function<Outcome<BatchDraft>()>;
+  /// The same with the caller's way to draft. While it runs, other threads may use the desk for
+  /// anything but another look.
+  [[nodiscard]] Outcome<bool> look_with(const Drafter& draft, std::string_view terms, Millis every);
+
   /// Makes the next look() draft a batch in place of any open one. The first request after that
   /// batch is also answered without waiting for `every`.
-  void hurry() { hurry_ = Hurry::now; }
+  void hurry() {
+    hurry_ = Hurry::now;
+    ++progress_;
+  }
 
   /// Begins anew, as after a start: another leader may have issued batches in between.
   void forget();
@@ -68,10 +79,18 @@ class IssueDesk {
  private:
   enum class Hurry { none, next_request, now };
 
+  struct Demand {
+    std::uint64_t requests = 0;  ///< Rises with every request that is taken.
+    std::size_t chips = 0;
+  };
+
   void forget_refusals(const order::Charter& charter, tlog::MemberSet signers);
-  /// Rises with every request that is taken.
-  [[nodiscard]] Outcome<std::uint64_t> requests();
-  [[nodiscard]] bool is_due(std::uint64_t asked, Millis every) const;
+  [[nodiscard]] Outcome<Demand> demand();
+  [[nodiscard]] bool note_arrivals(std::uint64_t requests, Millis every);
+  [[nodiscard]] bool is_due(const Demand& now, Millis every) const;
+  [[nodiscard]] Outcome<void> note_enrolments();
+  [[nodiscard]] bool misses_new_chip();
+  [[nodiscard]] std::unique_lock<std::mutex> lock_chips();
 
   BatchDesk& batches_;
   OrderDesk& orders_;
@@ -86,10 +105,14 @@ class IssueDesk {
   std::string drafted_terms_;
   std::map<std::string, std::string> refusals_;
   std::size_t drafted_chips_ = 0;
-  std::uint64_t drafted_for_ = 0;  ///< requests() at the last draft
+  std::uint64_t drafted_for_ = 0;  ///< Demand::requests at the last draft
   bool gathering_ = false;         ///< whether the open draft has a signature
-  std::uint64_t seen_ = 0;         ///< requests() at the last look
+  std::uint64_t seen_ = 0;         ///< Demand::requests at the last look
   int waited_ = 0;  ///< looks in a row at which a due batch waited for arriving requests
+  bool is_incomplete_ = false;  ///< Whether the open draft lacks a chip that it must have.
+  UnixMillis arrived_at_;       ///< When a look last saw new requests.
+  UnixMillis resumed_at_;  ///< When requests last began to arrive after a start or a long silence.
+  std::uint64_t progress_ = 0;  ///< Rises with whatever outdates a draft that is being made.
 };
 
 }  // namespace daymark::authority

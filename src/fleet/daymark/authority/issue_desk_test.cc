@@ -98,11 +98,52 @@ TEST_F(IssueDeskTest, KeepsTheSignaturesOfWhoIsNoQuorum) {
   EXPECT_TRUE(complete->accepted);
 }
 
-TEST_F(IssueDeskTest, DraftsAnewWhenAnEnrolmentMakesTheDraftIncomplete) {
+TEST_F(IssueDeskTest, ANewChipGetsTheBatchAfterTheOpenOne) {
   ask(first);
   ASSERT_TRUE(look());
-  ASSERT_EQ(verdict(desk.add(signed_by("maker"))), "ok");
   ask(fleet.enrol(2));
+  EXPECT_FALSE(look());
+  ASSERT_TRUE(desk.add(signed_by("authority")).value().accepted);
+  ASSERT_TRUE(look());
+  EXPECT_EQ(desk.open()->content.leaves, 2U);
+}
+
+TEST_F(IssueDeskTest, AnEnrolmentThatWasIssuedBeforeTheDraftReplacesIt) {
+  const auto enrolment = office().world.enrol(order::testing::World::chip(2), Digest{1});
+  office().world.now = office().world.now + seconds(1);
+  ask(first);
+  ASSERT_TRUE(look());
+  ASSERT_TRUE(office().submit(enrolment, {"owner", "authority"}));
+  EXPECT_TRUE(look()) << "a monitor would report the chip as left out";
+  EXPECT_FALSE(look());
+}
+
+TEST_F(IssueDeskTest, LateRequestsSkipTheScheduleOnlyJustAfterAnOutage) {
+  std::uint64_t counter = 0;
+  const auto is_answered_after = [&](Millis pause) {
+    office().world.now = office().world.now + pause;
+    EXPECT_TRUE(office().renewals->take_one(testing::signed_request({1, ++counter})));
+    return look() && desk.add(signed_by("authority")).value().accepted;
+  };
+  EXPECT_TRUE(is_answered_after({}));
+  EXPECT_TRUE(is_answered_after(hours(1)));
+  EXPECT_FALSE(is_answered_after(seconds(20)));
+  EXPECT_TRUE(is_answered_after(days(1)));
+  EXPECT_TRUE(is_answered_after(seconds(20)));
+  EXPECT_FALSE(is_answered_after(minutes(2)));
+}
+
+TEST_F(IssueDeskTest, ADraftIsDiscardedIfTheOpenOneIsIssuedMeanwhile) {
+  ask(first);
+  ASSERT_TRUE(look());
+  desk.hurry();
+  const auto overtaken = [&] {
+    Outcome<BatchDraft> out = batches.draft(terms);
+    EXPECT_TRUE(desk.add(signed_by("authority")).value().accepted);
+    return out;
+  };
+  EXPECT_EQ(desk.look_with(overtaken, terms, hours(1)), false);
+  EXPECT_FALSE(desk.open());
   EXPECT_TRUE(look());
 }
 
@@ -124,8 +165,7 @@ TEST_F(IssueDeskTest, TakesNoOtherBatch) {
   ASSERT_TRUE(look());
   const std::vector<Byte> old = signed_by("authority");
   ASSERT_TRUE(batches.draft(terms));
-  Device& second = fleet.enrol(2);
-  ask(second);
+  desk.hurry();
   ASSERT_TRUE(look());
   EXPECT_EQ(verdict(desk.add(old)), "authority_not_found");
   std::vector<Byte> forged = signed_by("authority");

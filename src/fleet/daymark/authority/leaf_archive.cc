@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <filesystem>
+#include <mutex>
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -301,26 +303,26 @@ class FolderArchive final : public LeafArchive {
   }
 
   Outcome<ArchivedLeaf> leaf(const Digest& root, LeafIndex index) override {
-    DAYMARK_CHECK(open(root));
-    if (index.value >= open_->facts().leaves) {
+    DAYMARK_TRY(const auto batch, open(root));
+    if (index.value >= batch->facts().leaves) {
       return refuse(errc::authority_not_found, to_hex(root));
     }
-    DAYMARK_TRY(std::vector<ArchivedLeaf> one, open_->proven_page({index.value, 1}));
+    DAYMARK_TRY(std::vector<ArchivedLeaf> one, batch->proven_page({index.value, 1}));
     return std::move(one.front());
   }
 
   Outcome<LeafList> page(const Digest& root, const Page& page) override {
-    DAYMARK_CHECK(open(root));
-    if (page.after >= open_->facts().leaves || page.limit == 0) return LeafList{};
-    return open_->page(page);
+    DAYMARK_TRY(const auto batch, open(root));
+    if (page.after >= batch->facts().leaves || page.limit == 0) return LeafList{};
+    return batch->page(page);
   }
 
   Outcome<std::vector<ArchivedLeaf>> proven_page(const Digest& root, const Page& page) override {
-    DAYMARK_CHECK(open(root));
-    if (page.after >= open_->facts().leaves || page.limit == 0) {
+    DAYMARK_TRY(const auto batch, open(root));
+    if (page.after >= batch->facts().leaves || page.limit == 0) {
       return std::vector<ArchivedLeaf>{};
     }
-    return open_->proven_page(page);
+    return batch->proven_page(page);
   }
 
   Outcome<std::vector<Digest>> roots() override {
@@ -333,7 +335,7 @@ class FolderArchive final : public LeafArchive {
   }
 
   Outcome<void> remove(const Digest& root) override {
-    if (open_ && open_->root() == root) open_.reset();
+    keep_open(nullptr);
     const std::string part = next_part();
     if (calls_.rename(path_of(root), part) != 0) {
       return errno == ENOENT ? Outcome<void>{} : not_written(path_of(root));
@@ -359,21 +361,30 @@ class FolderArchive final : public LeafArchive {
     return out;
   }
 
-  [[nodiscard]] Outcome<void> open(const Digest& root) {
-    if (open_ && open_->root() == root) return {};
-    open_.reset();
+  [[nodiscard]] Outcome<std::shared_ptr<const OpenBatch>> open(const Digest& root) {
+    {
+      const std::scoped_lock lock(mutex_);
+      if (open_ && open_->root() == root) return open_;
+    }
+    keep_open(nullptr);
     DAYMARK_TRY(const auto facts, find(root));
     if (!facts) return refuse(errc::authority_not_found, to_hex(root));
-    auto opened = std::make_unique<OpenBatch>(calls_, path_of(root), root, *facts);
+    auto opened = std::make_shared<const OpenBatch>(calls_, path_of(root), root, *facts);
     DAYMARK_CHECK(opened->check());
-    open_ = std::move(opened);
-    return {};
+    keep_open(opened);
+    return opened;
+  }
+
+  void keep_open(std::shared_ptr<const OpenBatch> batch) {
+    const std::scoped_lock lock(mutex_);
+    open_.swap(batch);
   }
 
   FileCalls& calls_;
   std::string folder_;
-  std::unique_ptr<OpenBatch> open_;
-  std::uint64_t parts_ = 0;
+  std::mutex mutex_;  ///< Guards `open_`.
+  std::shared_ptr<const OpenBatch> open_;
+  std::atomic<std::uint64_t> parts_{0};
 };
 
 }  // namespace

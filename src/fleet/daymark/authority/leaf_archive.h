@@ -43,7 +43,8 @@ class LeafWriter {
                                                             UnixMillis until) = 0;
 };
 
-/// Batches by their root. What is read is checked against the root first. Not thread-safe. Errors:
+/// Batches by their root. What is read is checked against the root first. The archives in a
+/// directory and in PostgreSQL are thread-safe. Errors:
 /// errc::authority_leaves_damaged where what is kept does not lead to the root,
 /// errc::file_not_read, errc::file_not_opened.
 class LeafArchive {

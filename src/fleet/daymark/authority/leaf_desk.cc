@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "daymark/authority/batch_pruning.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/leaf.h"
@@ -34,12 +35,39 @@ Outcome<std::optional<LeafRecord>> LeafDesk::former(const ChipRecord& chip, std:
   return out;
 }
 
+/// What is left of pruned batches for one chip. It is read when the first batch is missed.
+struct LeafDesk::Pruned {
+  std::optional<std::uint64_t> until;
+  std::map<std::uint64_t, order::LeafFile> leaves;
+};
+
+Outcome<bool> LeafDesk::visit_pruned(const ChipRecord& chip, const IssuedBatch& batch,
+                                     const TakeLeaf& take, Pruned& pruned) {
+  if (!pruned.until) {
+    DAYMARK_TRY(pruned.until, pruned_until(records_));
+    DAYMARK_TRY(pruned.leaves, retained_leaves(records_, chip.chip));
+  }
+  const auto kept = pruned.leaves.find(batch.place.number);
+  if (kept == pruned.leaves.end()) {
+    if (batch.place.number <= *pruned.until) return true;
+    return refuse(errc::authority_not_found, to_hex(batch.place.root));
+  }
+  const order::LeafFile& file = kept->second;
+  const auto leaf = std::make_unique<order::Leaf>();
+  DAYMARK_CHECK(about(order::parse_leaf_into(file.leaf, *leaf), "leaf"));
+  LeafRecord record{chip.chip, batch.order, file.leaf, file.index, file.path};
+  return take(record, leaf->id);
+}
+
 Outcome<void> LeafDesk::visit(const ChipRecord& chip, const TakeLeaf& take) {
   BatchQuery query{.slot = chip.slot, .limit = batches_at_once};
+  Pruned pruned;
   while (true) {
     DAYMARK_TRY(const std::vector<IssuedBatch> batches, records_.batches(query));
     for (const IssuedBatch& batch : batches) {
-      DAYMARK_TRY(const bool more, visit_batch(chip, batch, take));
+      const Outcome<bool> visited = visit_batch(chip, batch, take);
+      const bool is_missing = !visited && visited.error().error.code == errc::authority_not_found;
+      DAYMARK_TRY(const bool more, is_missing ? visit_pruned(chip, batch, take, pruned) : visited);
       if (!more) return {};
     }
     if (batches.size() < query.limit) return {};

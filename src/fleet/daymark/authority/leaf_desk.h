@@ -25,8 +25,8 @@ struct LeafPage {
   std::optional<std::uint64_t> next;  ///< `after` of the next page; none: this is the last
 };
 
-/// Records say which orders are public, the archive holds their leaves. Not thread-safe; references
-/// outlive the desk. Errors: those of both.
+/// Records say which orders are public, the archive holds their leaves. As thread-safe as they are;
+/// references outlive the desk. Errors: those of both.
 class LeafDesk {
  public:
   LeafDesk(Records& records, LeafArchive& archive) : records_(records), archive_(archive) {}
@@ -42,10 +42,14 @@ class LeafDesk {
   [[nodiscard]] Outcome<void> remove_stale_drafts(UnixMillis now);
 
  private:
+  struct Pruned;
+
   /// Whether to go on.
   using TakeLeaf = std::function<Outcome<bool>(LeafRecord& record, std::uint64_t licence)>;
 
   [[nodiscard]] Outcome<void> visit(const ChipRecord& chip, const TakeLeaf& take);
+  [[nodiscard]] Outcome<bool> visit_pruned(const ChipRecord& chip, const IssuedBatch& batch,
+                                           const TakeLeaf& take, Pruned& pruned);
   [[nodiscard]] Outcome<bool> visit_batch(const ChipRecord& chip, const IssuedBatch& batch,
                                           const TakeLeaf& take);
 

@@ -11,6 +11,7 @@ namespace daymark::authority {
 
 Outcome<FleetLimits> LicenceLimits::at(UnixMillis now, Millis notice) {
   constexpr std::uint64_t batches_max = 1024;
+  const std::scoped_lock lock(mutex_);
   DAYMARK_TRY(const auto newest_first, records_.batches({.limit = batches_max}));
   std::uint64_t budget = leaves_per_call_;
   std::uint32_t largest = 0;
@@ -37,9 +38,10 @@ Outcome<LicenceLimits::BatchSummary> LicenceLimits::summarise(const IssuedBatch&
     DAYMARK_TRY(const auto stored, records_.order(batch.order));
     if (!stored || !stored->publication)
       return refuse(errc::authority_not_found, to_hex(batch.order));
+    DAYMARK_TRY(const auto archived, archive_.find(batch.place.root));
     BatchSummary& added = batches_[batch.place.number];
     added.logged_at = stored->publication->logged_at;
-    added.unread = batch.place.leaves;
+    added.unread = archived ? batch.place.leaves : 0;  // It may have been pruned.
   }
   BatchSummary& out = batches_[batch.place.number];
   const auto leaf = std::make_unique<order::Leaf>();

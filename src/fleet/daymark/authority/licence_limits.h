@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <mutex>
 
 #include "daymark/authority/leaf_archive.h"
 #include "daymark/authority/records.h"
@@ -15,10 +16,11 @@ struct FleetLimits {
   std::uint32_t next_cluster_max = 0;  ///< The largest limit in the newest batch of licences.
 };
 
-/// Reads each batch once and remembers the result. Not thread-safe. The references must outlive it.
+/// Reads each batch once and remembers the result. Calls take turns. The references must outlive
+/// it.
 class LicenceLimits {
  public:
-  /// A call reads at most `leaves_per_call` leaves, because the caller holds the authority's lock.
+  /// A call reads at most `leaves_per_call` leaves, so that a scheduler never waits long.
   LicenceLimits(Records& records, LeafArchive& archive, std::uint64_t leaves_per_call = 65'536)
       : records_(records), archive_(archive), leaves_per_call_(leaves_per_call) {}
 
@@ -39,6 +41,7 @@ class LicenceLimits {
   /// Reads at most `budget` more of the batch's leaves, and subtracts them from it.
   [[nodiscard]] Outcome<BatchSummary> summarise(const IssuedBatch& batch, std::uint64_t& budget);
 
+  std::mutex mutex_;
   Records& records_;
   LeafArchive& archive_;
   std::uint64_t leaves_per_call_;

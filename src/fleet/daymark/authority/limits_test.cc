@@ -4,6 +4,7 @@
 
 #include "daymark/authority/answers.h"
 #include "daymark/authority/authority.h"
+#include "daymark/authority/cbor_lists.h"
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/gate_opening.h"
 #include "daymark/authority/grants_testing.h"
@@ -11,9 +12,11 @@
 #include "daymark/authority/records_testing.h"
 #include "daymark/authority/renewal_group.h"
 #include "daymark/authority/routes.h"
+#include "daymark/authority/sync/message.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/order/appeal.h"
+#include "daymark/order/content_writer.h"
 #include "daymark/order/finding_testing.h"
 #include "daymark/ranging/receipt_batch.h"
 #include "daymark/store/errors.h"
@@ -300,6 +303,18 @@ TEST_F(LimitsTest, ANameCaseOrRetirementTwiceIsStoredOnce) {
     EXPECT_EQ(Json::parse(ask("POST", "/restorations", operators, chip).body)["removed"], first);
 }
 
+TEST_F(LimitsTest, ASyncOrAGroupOfRequestsTwiceIsStoredOnce) {
+  post_twice("/sync", agent,
+             text(sync::print_request(
+                 {.statements = {{sync::Kind::receipt, device.chip.id, fleet.receipts[0]}}})));
+  const order::testing::Chip chip = order::testing::World::chip(5);
+  const auto answer = order::make_answer({}, fleet.office.world.charter().hash, chip.secret);
+  post_twice("/admissions/group", operators,
+             text(print_byte_strings({print_admission({chip.key, "H20", "5", answer, {}, {}})})));
+  for (const auto kind : {DocumentKind::receipt, DocumentKind::admission})
+    EXPECT_EQ(fleet.office.records->documents_of_all(kind)->size(), 1U);
+}
+
 TEST_F(LimitsTest, AGateOpeningIsAProblemUntilItEnds) {
   const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
   ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
@@ -353,7 +368,9 @@ TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
                                           "/names",
                                           "/denials",
                                           "/restorations",
-                                          "/retirements"};
+                                          "/retirements",
+                                          "/sync",
+                                          "/admissions/group"};
   for (const Route& route : routes())
     EXPECT_EQ(route.method == "POST", tested.contains(route.pattern) && route.method != "GET")
         << route.pattern;

@@ -8,12 +8,14 @@
 
 #include "daymark/authority/answers.h"
 #include "daymark/authority/authority.h"
+#include "daymark/authority/cbor_lists.h"
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/grants_testing.h"
 #include "daymark/authority/proposal.h"
 #include "daymark/authority/renewal_group.h"
 #include "daymark/authority/routes.h"
+#include "daymark/authority/sync/message.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -296,6 +298,9 @@ class AnswersTest : public OpenApiTest {
     const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
     ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
     const auto notice = order::testing::notice_about(fleet.office.world, device.chip.id);
+    bodies["/sync"] = text(sync::print_request({}));
+    bodies["/admissions/group"] = text(
+        print_byte_strings({{bodies["/admissions"].begin(), bodies["/admissions"].end()}, {1}}));
     bodies["/names"] = R"({"host": "a", "chips": {")" + known["{chip}"] + R"(": "gpu0"}})";
     bodies["/denials"] = text(order::print_notice_file({order::write_notice(notice), {}}));
     bodies["/restorations"] = R"({"chip": ")" + to_hex(silent.chip.id.view()) + R"("})";

@@ -15,7 +15,6 @@
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/proven.h"
-#include "daymark/order/voucher.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::authority {
@@ -43,14 +42,6 @@ struct OrderDesk::Placed {
   StoredOrder order;
   LogPlace at;
   StreamPlace place;
-};
-
-/// An accepted order on its way to publication.
-struct OrderDesk::Entered {
-  std::shared_ptr<const ParsedFile> parsed;
-  HandedOrder order;
-  const DatedCharter* charter = nullptr;
-  LeafIndex index;
 };
 
 OrderDesk::OrderDesk(Records& records, LeafArchive& archive, Publisher& publisher, Clock& clock,
@@ -107,14 +98,15 @@ Outcome<Acceptance> OrderDesk::submit(ByteView file) {
     // The signatures that came first are the log's.
     DAYMARK_TRY(parsed, parse_file(stored->file));
   }
-  Outcome<Publication> publication = publish(*stored, parsed);
+  Outcome<Publication> publication = publish(parsed);
   if (publication) return accepted(*parsed, *std::move(publication));
   // PROTOCOL §2.7: a relief binds by its quorum and is logged afterwards.
   const Result<order::Charter> charter = charter_of(parsed->order);
   const bool binds = charter && charter->binds_unlogged(stored->kind) &&
                      !is_hopeless(publication.error().error.code);
   if (!binds) return std::unexpected(publication.error());
-  DAYMARK_CHECK(take_effect(*parsed, {unlogged, parsed->order.issued}));
+  remember(*parsed, {unlogged, parsed->order.issued});
+  DAYMARK_CHECK(take_effect(*parsed));
   DAYMARK_CHECK(settle_streams(*parsed, parsed->order.issued));
   return accepted(*parsed, {});
 }
@@ -164,7 +156,10 @@ Outcome<void> OrderDesk::check_not_overtaken(const ParsedFile& parsed) {
 Outcome<void> OrderDesk::check_latest(const ParsedFile& parsed) const {
   const order::Order& order = parsed.order;
   DAYMARK_TRY(const auto places, about(stated_places(order, parsed.file.content), "order"));
-  if (!index_.is_overtaken(order, named_chips(places))) return {};
+  {
+    const std::scoped_lock lock(index_mutex_);
+    if (!index_.is_overtaken(order, named_chips(places))) return {};
+  }
   return refuse(errc::authority_order_overtaken, "order",
                 "issue it after " + to_rfc3339(latest_issued()));
 }
@@ -210,11 +205,10 @@ Result<order::Charter> OrderDesk::charter_of(const order::Order& order) const {
                           : order::parse_charter(named->encoded);
 }
 
-Outcome<Publication> OrderDesk::publish(const StoredOrder& stored,
-                                        std::shared_ptr<const ParsedFile> parsed) {
+Outcome<Publication> OrderDesk::publish(std::shared_ptr<const ParsedFile> parsed) {
   DAYMARK_TRY(Entered entered, enter(std::move(parsed)));
   return publish_entered(
-      stored, entered, [this](const DatedCharter& charter) { return newest_checkpoint(charter); });
+      entered, [this](const DatedCharter& charter) { return newest_checkpoint(charter); });
 }
 
 Outcome<std::string> OrderDesk::newest_checkpoint(const DatedCharter& charter) {
@@ -222,7 +216,8 @@ Outcome<std::string> OrderDesk::newest_checkpoint(const DatedCharter& charter) {
   return publisher_.cosigned_checkpoint(parsed);
 }
 
-Outcome<OrderDesk::Entered> OrderDesk::enter(std::shared_ptr<const ParsedFile> parsed) {
+Outcome<OrderDesk::Entered> OrderDesk::prepare_entry(
+    std::shared_ptr<const ParsedFile> parsed) const {
   Entered out;
   out.parsed = std::move(parsed);
   out.charter = charters_.find(out.parsed->order.charter);
@@ -230,12 +225,16 @@ Outcome<OrderDesk::Entered> OrderDesk::enter(std::shared_ptr<const ParsedFile> p
   const order::OrderFile& file = out.parsed->file;
   out.order = {.envelope = {}, .proof = {}, .salt = file.salt, .content = file.content};
   DAYMARK_TRY(out.order.envelope, about(order::envelope_of(file), "order"));
+  return out;
+}
+
+Outcome<OrderDesk::Entered> OrderDesk::enter(std::shared_ptr<const ParsedFile> parsed) {
+  DAYMARK_TRY(Entered out, prepare_entry(std::move(parsed)));
   DAYMARK_TRY(out.index, publisher_.append_once(out.order.envelope));
   return out;
 }
 
-Outcome<Publication> OrderDesk::publish_entered(const StoredOrder& stored, Entered& entered,
-                                                const Checkpoints& checkpoints) {
+Outcome<Publication> OrderDesk::publish_entered(Entered& entered, const Checkpoints& checkpoints) {
   // The first witnessed proof counts (PROTOCOL §2.6), also where a crash came before it was kept.
   DAYMARK_TRY(const std::string kept, publisher_.cosigned_head());
   Outcome<Publication> publication = prove(entered, kept);
@@ -245,12 +244,19 @@ Outcome<Publication> OrderDesk::publish_entered(const StoredOrder& stored, Enter
     publication = prove(entered, checkpoint);
   }
   if (!publication) return publication;
-  // Effects are idempotent: a crash between them and the publication repeats them.
-  const LogPlace logged{publication->logged_at, publication->index};
-  DAYMARK_CHECK(take_effect(*entered.parsed, {logged, publication->binds_at}));
-  DAYMARK_CHECK(settle_streams(*entered.parsed, publication->logged_at));
-  DAYMARK_CHECK(records_.publish_order(stored.hash, *publication));
+  DAYMARK_CHECK(record_publication(*entered.parsed, *publication));
   return publication;
+}
+
+/// Effects are idempotent, so a crash before the publication only repeats them. The index comes
+/// last, because other threads hand out whatever it lists.
+Outcome<void> OrderDesk::record_publication(const ParsedFile& parsed,
+                                            const Publication& publication) {
+  DAYMARK_CHECK(take_effect(parsed));
+  DAYMARK_CHECK(settle_streams(parsed, publication.logged_at));
+  DAYMARK_CHECK(records_.publish_order(parsed.order.hash, publication));
+  remember(parsed, {{publication.logged_at, publication.index}, publication.binds_at});
+  return {};
 }
 
 /// Witnesses are not asked for what no chip would take. What binds unlogged is never late.
@@ -307,8 +313,8 @@ Outcome<PendingReport> OrderDesk::publish_pending() {
   };
   PendingReport out;
   for (std::size_t i = 0; i < pending.size(); ++i) {
-    const Outcome<Publication> done = entered[i] ? publish_entered(pending[i], *entered[i], once)
-                                                 : std::unexpected(entered[i].error());
+    const Outcome<Publication> done =
+        entered[i] ? publish_entered(*entered[i], once) : std::unexpected(entered[i].error());
     if (done) {
       ++out.published;
       continue;
@@ -351,10 +357,7 @@ Outcome<void> OrderDesk::adopt(const governor::OrderParts& logged) {
     DAYMARK_CHECK(records_.add_order(
         {order.hash, order.kind, order::print_order_file(parsed->file), {}, clock_.now()}, {}));
   }
-  DAYMARK_CHECK(
-      take_effect(*parsed, {{publication.logged_at, publication.index}, publication.binds_at}));
-  DAYMARK_CHECK(settle_streams(*parsed, publication.logged_at));
-  return records_.publish_order(order.hash, publication);
+  return record_publication(*parsed, publication);
 }
 
 Outcome<ChipRecord> OrderDesk::take_in(const governor::OrderParts& transfer,
@@ -392,9 +395,19 @@ bool OrderDesk::outlived_charter(const order::OrderFile& file, UnixMillis logged
   return known && term_at(charters_, parsed->charter, logged_at) == Term::left;
 }
 
+std::vector<Digest> OrderDesk::due_for(const Holding& chip, UnixMillis now) const {
+  const std::scoped_lock lock(index_mutex_);
+  return due_orders(charters_, index_, chip, now);
+}
+
+std::uint64_t OrderDesk::revision() const {
+  const std::scoped_lock lock(index_mutex_);
+  return revision_;
+}
+
 Outcome<std::vector<HandedOrder>> OrderDesk::orders_for(const Holding& chip) {
   std::vector<HandedOrder> out;
-  for (const Digest& hash : due_orders(charters_, index_, chip, clock_.now())) {
+  for (const Digest& hash : due_for(chip, clock_.now())) {
     DAYMARK_TRY(const auto stored, records_.order(hash));
     if (!stored) continue;
     DAYMARK_TRY(HandedOrder order, handed(*stored));
@@ -447,18 +460,21 @@ Outcome<std::vector<OrderDesk::Placed>> OrderDesk::open_part(const StreamPlace& 
 }
 
 order::IssueTimes OrderDesk::issue_times(const std::optional<ChipId>& chip) const {
-  return index_.issue_times(charters_.in_force(clock_.now()).hash, chip);
+  const Digest& charter = charters_.in_force(clock_.now()).hash;
+  const std::scoped_lock lock(index_mutex_);
+  return index_.issue_times(charter, chip);
 }
 
 UnixMillis OrderDesk::latest_issued() const {
-  return index_.latest_issued(charters_.in_force(clock_.now()).hash);
+  const Digest& charter = charters_.in_force(clock_.now()).hash;
+  const std::scoped_lock lock(index_mutex_);
+  return index_.latest_issued(charter);
 }
 
 /// What binds from now on, durably. Comes again after a crash before the publication was kept.
-Outcome<void> OrderDesk::take_effect(const ParsedFile& parsed, const Binding& binding) {
-  remember(parsed, binding);
+Outcome<void> OrderDesk::take_effect(const ParsedFile& parsed) {
   switch (parsed.order.kind) {
-    case order::OrderKind::enrol: return enrol(parsed.file.content);
+    case order::OrderKind::enrol: return enrol(parsed);
     case order::OrderKind::release: return release(parsed.file.content);
     default: return {};
   }
@@ -467,39 +483,18 @@ Outcome<void> OrderDesk::take_effect(const ParsedFile& parsed, const Binding& bi
 void OrderDesk::remember(const ParsedFile& parsed, const Binding& binding) {
   const order::Order& order = parsed.order;
   const auto places = stated_places(order, parsed.file.content);
+  const std::scoped_lock lock(index_mutex_);
   if (order.kind == order::OrderKind::amend) {
+    ++revision_;
     charters_.add({order.hash, order.charter, binding.logged, binding.binds_at},
                   parsed.file.content);
   } else if (places && is_indexed(order.kind)) {
+    ++revision_;
     index_.put(order.charter,
                {order.hash, order.kind, order::place_of(order), order.issued, binding.binds_at,
                 binding.logged},
                named_chips(*places));
   }
-}
-
-Outcome<void> OrderDesk::enrol(ByteView content) {
-  DAYMARK_TRY(const order::EnrolContent enrolment, about(order::parse_enrol(content), "order"));
-  ChipRecord chip{.chip = crypto::chip_id(enrolment.chip),
-                  .key = enrolment.chip,
-                  .slot = 0,
-                  .model = {},
-                  .serial = {}};
-  DAYMARK_TRY(const order::ChipLabel label,
-              about(order::parse_chip_label(enrolment.voucher), "voucher"));
-  chip.model = label.model;
-  chip.serial = label.serial;
-  DAYMARK_CHECK(join(std::move(chip)));
-  return {};
-}
-
-/// A chip that is known keeps its slot.
-Outcome<ChipRecord> OrderDesk::join(ChipRecord chip) {
-  DAYMARK_TRY(auto known, records_.chip(chip.chip));
-  if (known) return *std::move(known);
-  DAYMARK_TRY(chip.slot, records_.chip_count());
-  DAYMARK_CHECK(records_.put_chip(chip));
-  return chip;
 }
 
 Outcome<void> OrderDesk::release(ByteView content) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <mutex>
 #include <string>
 
 #include "daymark/authority/due_orders.h"
@@ -64,7 +65,8 @@ struct PendingReport {
 };
 
 /// Judges every order by the chip's own rules before it stores it, so that the log holds nothing
-/// that no chip would take; what a chip takes, it judges again. Not thread-safe.
+/// that no chip would take; what a chip takes, it judges again. One thread at a time may submit
+/// or publish. If the records are thread-safe, others may read and load meanwhile.
 class OrderDesk {
  public:
   /// All references outlive the desk.
@@ -94,6 +96,17 @@ class OrderDesk {
   /// its charter was replaced.
   [[nodiscard]] Outcome<Acceptance> submit(ByteView file);
 
+  /// Does what `submit` does for each of these enrolments of different chips, with one round of
+  /// cosignatures and a few commits for all. The outer error applies to all of them.
+  [[nodiscard]] Outcome<std::vector<Outcome<void>>> submit_enrolments(
+      std::span<const ByteView> files);
+
+  /// The earliest issue time of the enrolments that were logged since the last call. A chip that
+  /// was transferred here counts as 0.
+  [[nodiscard]] std::optional<UnixMillis> take_earliest_enrolment() {
+    return std::exchange(earliest_enrolment_, {});
+  }
+
   /// Checks that no other order has made this one pointless. Errors:
   /// errc::authority_order_overtaken, errc::authority_amendment_waits.
   [[nodiscard]] Outcome<void> check_not_overtaken(const ParsedFile& parsed);
@@ -117,6 +130,11 @@ class OrderDesk {
   /// but for resumes.
   [[nodiscard]] Outcome<std::vector<HandedOrder>> orders_for(const Holding& chip);
 
+  /// The hashes of those orders, without reading the records.
+  [[nodiscard]] std::vector<Digest> due_for(const Holding& chip, UnixMillis now) const;
+  /// Rises whenever an order that restricts, frees or amends is taken in.
+  [[nodiscard]] std::uint64_t revision() const;
+
   /// Orders that follow the given positions, each stream in sequence, both together in the order of
   /// the log: for agents and chips of the first edition.
   [[nodiscard]] Outcome<std::vector<HandedOrder>> feed(const ChipId& chip, std::uint64_t fleet_seq,
@@ -134,7 +152,16 @@ class OrderDesk {
 
  private:
   struct Placed;
-  struct Entered;
+  struct Enrolment;
+
+  /// An accepted order on its way to publication.
+  struct Entered {
+    std::shared_ptr<const ParsedFile> parsed;
+    HandedOrder order;
+    const DatedCharter* charter = nullptr;
+    LeafIndex index;
+  };
+
   /// Gives a checkpoint that the witnesses of a charter were asked to cosign.
   using Checkpoints = std::function<Outcome<std::string>(const DatedCharter& charter)>;
 
@@ -155,21 +182,28 @@ class OrderDesk {
   [[nodiscard]] Result<order::Charter> charter_of(const order::Order& order) const;
   [[nodiscard]] bool outlived_charter(const order::OrderFile& file, UnixMillis logged_at) const;
   [[nodiscard]] Outcome<std::vector<Placed>> open_part(const StreamPlace& after);
-  [[nodiscard]] Outcome<Publication> publish(const StoredOrder& stored,
-                                             std::shared_ptr<const ParsedFile> parsed);
+  [[nodiscard]] Outcome<Publication> publish(std::shared_ptr<const ParsedFile> parsed);
   [[nodiscard]] Outcome<std::string> newest_checkpoint(const DatedCharter& charter);
   [[nodiscard]] Outcome<Entered> enter(std::shared_ptr<const ParsedFile> parsed);
-  [[nodiscard]] Outcome<Publication> publish_entered(const StoredOrder& stored, Entered& entered,
+  [[nodiscard]] Outcome<Publication> publish_entered(Entered& entered,
                                                      const Checkpoints& checkpoints);
   [[nodiscard]] Outcome<void> check_in_time(const Entered& entered) const;
   [[nodiscard]] Outcome<Publication> prove(Entered& entered, const std::string& checkpoint) const;
   [[nodiscard]] Outcome<void> recall(const StoredOrder& stored);
   void remember(const ParsedFile& parsed, const Binding& binding);
-  [[nodiscard]] Outcome<void> take_effect(const ParsedFile& parsed, const Binding& binding);
+  [[nodiscard]] Outcome<void> take_effect(const ParsedFile& parsed);
+  [[nodiscard]] Outcome<void> record_publication(const ParsedFile& parsed,
+                                                 const Publication& publication);
+  [[nodiscard]] Outcome<Entered> prepare_entry(std::shared_ptr<const ParsedFile> parsed) const;
+  [[nodiscard]] Outcome<void> gather_enrolment(ByteView file, std::size_t place,
+                                               std::vector<Enrolment>& group);
+  [[nodiscard]] Outcome<void> log_enrolments(std::span<Enrolment> group);
+  [[nodiscard]] Outcome<void> record_enrolments(std::span<Enrolment> group);
   [[nodiscard]] Outcome<void> settle_streams(const ParsedFile& parsed, UnixMillis logged_at);
   [[nodiscard]] Outcome<void> give_up(const StoredOrder& stored);
-  [[nodiscard]] Outcome<void> enrol(ByteView content);
-  [[nodiscard]] Outcome<ChipRecord> join(ChipRecord chip);
+  [[nodiscard]] Outcome<void> enrol(const ParsedFile& parsed);
+  void note_enrolment(UnixMillis issued);
+  [[nodiscard]] Outcome<ChipRecord> join(ChipRecord chip, UnixMillis issued = {});
   [[nodiscard]] Outcome<void> release(ByteView content);
 
   Records& records_;
@@ -177,7 +211,10 @@ class OrderDesk {
   Publisher& publisher_;
   Clock& clock_;
   CharterChain charters_;
+  std::optional<UnixMillis> earliest_enrolment_;
+  mutable std::mutex index_mutex_;  ///< Guards the next two members.
   OrderIndex index_;
+  std::uint64_t revision_ = 0;
 };
 
 }  // namespace daymark::authority

@@ -54,13 +54,19 @@ bool fits_first_image(const order::Order& order, const order::Bounds& bounds,
   return order.until - binds_at <= bounds.suspension_longest;
 }
 
-Outcome<void> enter_streams(Records& records, const Digest& order,
-                            std::span<const StatedPlace> places) {
+Outcome<std::vector<StreamPlace>> free_places(Records& records,
+                                              std::span<const StatedPlace> places) {
   std::vector<StreamPlace> free;
   for (const StatedPlace& place : places) {
     DAYMARK_TRY(const order::StreamHead head, records.head(place.at.chip));
     if (head.continues_with(place.at.seq, place.prev)) free.push_back(place.at);
   }
+  return free;
+}
+
+Outcome<void> enter_streams(Records& records, const Digest& order,
+                            std::span<const StatedPlace> places) {
+  DAYMARK_TRY(const std::vector<StreamPlace> free, free_places(records, places));
   return free.empty() ? Outcome<void>{} : records.put_places(order, free);
 }
 

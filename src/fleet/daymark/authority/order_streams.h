@@ -41,4 +41,8 @@ struct StatedPlace {
 [[nodiscard]] Outcome<bool> is_in_streams(Records& records, const Digest& order,
                                           std::span<const StatedPlace> places);
 
+/// Those of the stated places that continue their stream.
+[[nodiscard]] Outcome<std::vector<StreamPlace>> free_places(Records& records,
+                                                            std::span<const StatedPlace> places);
+
 }  // namespace daymark::authority

@@ -106,18 +106,29 @@ Outcome<void> Publisher::check_cosigned_head() {
 }
 
 Outcome<LeafIndex> Publisher::append_once(ByteView entry) {
+  DAYMARK_TRY(const std::vector<LeafIndex> indexes, append_all_once({&entry, 1}));
+  return indexes.front();
+}
+
+Outcome<std::vector<LeafIndex>> Publisher::append_all_once(std::span<const ByteView> entries) {
   const Stopwatch watch;
   DAYMARK_CHECK(check_cosigned_head());
   // An order that too few witnesses cosigned is asked for again: its entry is signed by then, so
   // that every entry counts, not the newest alone.
   for (; indexed_.value < log_->head().size.value; ++indexed_.value)
     known_.emplace(log_->leaf_hash({indexed_.value}), LeafIndex{indexed_.value});
-  const auto found = known_.find(tlog::hash_leaf(entry));
-  if (found != known_.end()) return found->second;
+  std::vector<LeafIndex> out;
+  std::vector<ByteView> fresh;
+  for (const ByteView entry : entries) {
+    const auto found = known_.find(tlog::hash_leaf(entry));
+    out.push_back(found == known_.end() ? LeafIndex{indexed_.value + fresh.size()} : found->second);
+    if (found == known_.end()) fresh.push_back(entry);
+  }
+  if (fresh.empty()) return out;
   const std::scoped_lock lock(*tree_mutex_);
-  DAYMARK_TRY(const LeafIndex index, log_->append(entry));
+  DAYMARK_CHECK(log_->append(fresh));
   times_.append_us = watch.micros();
-  return index;
+  return out;
 }
 
 Outcome<std::string> Publisher::cosigned_checkpoint(const order::Charter& charter) {

@@ -79,6 +79,8 @@ class Publisher {
   /// between the log and the database nor a witness that was down logs an order twice.
   /// Errors: those of check_cosigned_head and of LogStore::append.
   [[nodiscard]] Outcome<LeafIndex> append_once(ByteView entry);
+  /// The same for distinct entries, with one write.
+  [[nodiscard]] Outcome<std::vector<LeafIndex>> append_all_once(std::span<const ByteView> entries);
 
   /// Signs the newest head and gathers every cosignature that the charter's policies name. A
   /// witness that is down is left out; whether the rest fill the quorum is judged by whoever

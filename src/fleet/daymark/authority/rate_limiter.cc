@@ -14,7 +14,10 @@ constexpr std::size_t buckets_kept = 1024;
 Millis RateLimiter::take(const std::string& caller) {
   const std::scoped_lock lock(mutex_);
   const TickMillis now = clock_.tick();
-  if (buckets_.size() >= buckets_kept) forget_full_buckets(now);
+  if (buckets_.size() >= sweep_at_) {
+    forget_full_buckets(now);
+    sweep_at_ = std::max(buckets_kept, 2 * buckets_.size());
+  }
   Bucket& bucket = buckets_.try_emplace(caller, Bucket{full(), now}).first->second;
   refill(bucket, now);
   if (bucket.millitokens >= one_token) {

@@ -42,6 +42,7 @@ class RateLimiter {
   Clock& clock_;
   std::mutex mutex_;
   std::map<std::string, Bucket> buckets_;
+  std::size_t sweep_at_ = 0;  ///< The number of buckets at which the full ones are removed.
 };
 
 }  // namespace daymark::authority

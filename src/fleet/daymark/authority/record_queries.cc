@@ -139,6 +139,15 @@ std::optional<T> first_of(std::vector<T> found) {
   return found.empty() ? std::nullopt : std::optional<T>(std::move(found.front()));
 }
 
+template <class T>
+store::TakeRow append_rows(std::vector<T>& out, Result<T> (*read)(const Columns&)) {
+  return [&out, read](const Columns& row) -> Outcome<void> {
+    DAYMARK_TRY(T item, read(row));
+    out.push_back(std::move(item));
+    return {};
+  };
+}
+
 }  // namespace
 
 template <class T>
@@ -146,11 +155,7 @@ Outcome<std::vector<T>> RecordQueries::list(std::string_view query,
                                             std::initializer_list<store::Value> values,
                                             Result<T> (*read)(const Columns&)) {
   std::vector<T> out;
-  DAYMARK_CHECK(each(query, values, [&](const Columns& row) -> Outcome<void> {
-    DAYMARK_TRY(T item, read(row));
-    out.push_back(std::move(item));
-    return {};
-  }));
+  DAYMARK_CHECK(each(query, values, append_rows(out, read)));
   return out;
 }
 
@@ -338,6 +343,29 @@ Outcome<std::vector<Document>> RecordQueries::find_documents(DocumentKind kind,
       "SELECT kind, chip, subject, body, received FROM documents "
       "WHERE kind = $1 AND body >= $2 AND body < $3 ORDER BY number LIMIT $4",
       {static_cast<int>(kind), bytes_of(prefix), bytes_of(end), bounded(limit)}, read_document);
+}
+
+Outcome<std::vector<HeldChip>> RecordQueries::chips_among(std::span<const ChipId> ids) {
+  std::vector<HeldChip> out;
+  if (ids.empty()) return out;
+  DAYMARK_CHECK(
+      each_among(std::string(held_columns) + "WHERE chip = ", ids, append_rows(out, read_held)));
+  return out;
+}
+
+Outcome<std::vector<Document>> RecordQueries::documents_among(DocumentKind kind,
+                                                              std::span<const ChipId> ids) {
+  std::vector<Document> out;
+  if (ids.empty()) return out;
+  const std::string query =
+      "SELECT kind, chip, subject, body, received FROM documents WHERE kind = " +
+      std::to_string(static_cast<int>(kind)) + " AND chip = ";
+  DAYMARK_CHECK(each_among(query, ids, append_rows(out, read_document)));
+  return out;
+}
+
+Outcome<std::uint64_t> RecordQueries::appeal_count() {
+  return counted("SELECT max(number) FROM appeals");
 }
 
 }  // namespace daymark::authority::sql

@@ -46,6 +46,10 @@ class RecordQueries : public Records {
   Outcome<std::vector<ChipRecord>> find_chips(const ChipSearch& search) final;
   Outcome<std::vector<Document>> find_documents(DocumentKind kind, std::string_view prefix,
                                                 std::uint64_t limit) final;
+  Outcome<std::vector<HeldChip>> chips_among(std::span<const ChipId> ids) final;
+  Outcome<std::vector<Document>> documents_among(DocumentKind kind,
+                                                 std::span<const ChipId> ids) final;
+  Outcome<std::uint64_t> appeal_count() final;
 
  protected:
   /// `clauses` is what stands behind "FROM orders".
@@ -57,6 +61,11 @@ class RecordQueries : public Records {
   [[nodiscard]] virtual Outcome<void> each(std::string_view query,
                                            std::initializer_list<store::Value> values,
                                            const store::TakeRow& take) = 0;
+
+  /// Completes a query that ends in "chip = " so that it selects all `ids`, and runs it.
+  [[nodiscard]] virtual Outcome<void> each_among(const std::string& query,
+                                                 std::span<const ChipId> ids,
+                                                 const store::TakeRow& take) = 0;
 
   template <class T>
   [[nodiscard]] Outcome<std::vector<T>> list(std::string_view query,

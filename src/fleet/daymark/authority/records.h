@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -135,13 +136,15 @@ enum class DocumentKind : int {
   helper = 6,     ///< of no chip; the subject is the key
   /// The id of the credential that brought a chip, or a helper whose key is the subject.
   host = 7,
-  first_charter = 8,  ///< of no chip: the hash of the charter that the store was started with
-  proposal = 9,       ///< of no chip; the subject is the order's hash
-  decline = 10,       ///< of no chip; the subject is the declined item's ID and the party's name
-  gpu_name = 11,      ///< "host/gpu0", as the GPU's host reported it
-  denial = 12,        ///< the case for denying a GPU its licence (denial_cases.h)
-  retirement = 13,    ///< of no chip; the subject is the ID of a credential that is to be revoked
-  gate_opening = 14   ///< the latest emergency opening of the gate on the GPU's host
+  first_charter = 8,   ///< of no chip: the hash of the charter that the store was started with
+  proposal = 9,        ///< of no chip; the subject is the order's hash
+  decline = 10,        ///< of no chip; the subject is the declined item's ID and the party's name
+  gpu_name = 11,       ///< "host/gpu0", as the GPU's host reported it
+  denial = 12,         ///< the case for denying a GPU its licence (denial_cases.h)
+  retirement = 13,     ///< of no chip; the subject is the ID of a credential that is to be revoked
+  gate_opening = 14,   ///< the latest emergency opening of the gate on the GPU's host
+  retained_leaf = 15,  ///< a leaf of a pruned batch; the subject is the batch's number
+  pruned_until = 16    ///< of no chip: the number of the last batch that pruning has dealt with
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.
@@ -160,7 +163,8 @@ struct ChipSearch {
   std::uint64_t limit = 0;
 };
 
-/// Every call is durable when it returns. Not thread-safe. Errors: errc::store_*.
+/// Every call is durable when it returns. Not thread-safe, unless the implementation says so.
+/// Errors: errc::store_*.
 class Records {
  public:
   virtual ~Records() = default;
@@ -269,6 +273,21 @@ class Records {
   [[nodiscard]] virtual Outcome<std::vector<Document>> find_documents(DocumentKind kind,
                                                                       std::string_view prefix,
                                                                       std::uint64_t limit);
+
+  /// The enrolled ones among these distinct chips, in any order.
+  [[nodiscard]] virtual Outcome<std::vector<HeldChip>> chips_among(std::span<const ChipId> ids);
+  /// The documents of these distinct chips, in any order.
+  [[nodiscard]] virtual Outcome<std::vector<Document>> documents_among(DocumentKind kind,
+                                                                       std::span<const ChipId> ids);
+
+  /// Rises with every appeal. It is 0 if the implementation does not count them.
+  [[nodiscard]] virtual Outcome<std::uint64_t> appeal_count() { return 0; }
+
+  using Writes = std::function<Outcome<void>(Records& group)>;
+
+  /// Commits all writes to `group` as one transaction, unless `writes` fails. `writes` must not
+  /// read. The default implementation commits each write separately.
+  [[nodiscard]] virtual Outcome<void> write_together(const Writes& writes) { return writes(*this); }
 
   /// Writes a mark that nobody reads, as durably as all else. Errors: whatever keeps the store from
   /// taking the next order.

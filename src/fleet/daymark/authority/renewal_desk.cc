@@ -28,6 +28,11 @@ Result<ReadRequest> read_signed(ByteView message) {
 
 }  // namespace
 
+Result<ChipId> requesting_chip(ByteView message) {
+  DAYMARK_TRY(const ReadRequest parsed, read_signed(message));
+  return parsed.request.chip;
+}
+
 /// A request of an enrolled chip whose signature is yet to be judged.
 struct RenewalDesk::Asked {
   std::size_t place = 0;  ///< in its group
@@ -57,7 +62,8 @@ Outcome<std::unique_ptr<RenewalDesk>> RenewalDesk::open(Parts parts) {
 
 Outcome<std::vector<RenewalVerdict>> RenewalDesk::take(std::span<const ByteView> messages) {
   if (messages.size() > renewal_group_max) return refuse(errc::cbor_length, "requests");
-  DAYMARK_CHECK(chips_.catch_up(records_));
+  const std::scoped_lock taking(take_mutex_);
+  DAYMARK_CHECK(index_new_chips());
   const std::size_t purpose_size = order::renewal_purpose.size();
   space_.resize(std::transform_reduce(
       messages.begin(), messages.end(), std::size_t{0}, std::plus(), [&](ByteView message) {
@@ -111,12 +117,19 @@ Outcome<void> RenewalDesk::keep_shared(std::span<const Asked> asked,
   return {};
 }
 
+Outcome<void> RenewalDesk::index_new_chips() {
+  DAYMARK_TRY(const std::uint64_t enrolled, records_.chip_count());
+  const auto lock = lock_chips();
+  return enrolled > chips_.size() ? chips_.catch_up(records_) : Outcome<void>{};
+}
+
 Outcome<void> RenewalDesk::catch_up() {
   if (shared_ == nullptr) return {};
-  DAYMARK_CHECK(chips_.catch_up(records_));
+  DAYMARK_CHECK(index_new_chips());
   for (Page page{.after = 0, .limit = renewal_group_max};;) {
     DAYMARK_TRY(const std::vector<SlotRequest> found, shared_->page(page));
     if (found.empty()) return {};
+    const auto lock = lock_chips();
     for (const SlotRequest& request : found) {
       if (IndexedChip* const chip = chips_.at(request.slot)) chip->newest = request.facts;
     }
@@ -126,7 +139,7 @@ Outcome<void> RenewalDesk::catch_up() {
 
 Outcome<std::optional<std::uint64_t>> RenewalDesk::taken_by_all() {
   if (shared_ == nullptr) return std::nullopt;
-  DAYMARK_CHECK(chips_.catch_up(records_));
+  DAYMARK_CHECK(index_new_chips());
   return shared_->taken();
 }
 
@@ -138,6 +151,7 @@ Outcome<Digest> RenewalDesk::take_one(ByteView message) {
 /// Puts what the signature covers at the front of `space` and takes it off.
 Result<RenewalDesk::Asked> RenewalDesk::read(ByteView message, MutableBytes& space) {
   DAYMARK_TRY(const ReadRequest parsed, read_signed(message));
+  const auto lock = lock_chips();
   const std::optional<std::uint64_t> slot = chips_.slot_of(parsed.message.key, parsed.request.chip);
   if (!slot) return fail(errc::authority_chip_unknown);
   Asked out{.place = 0,
@@ -175,6 +189,7 @@ RenewalVerdict RenewalDesk::settle(const Asked& asked) {
 }
 
 void RenewalDesk::replace(IndexedChip& chip, const NewestRequest& newest) {
+  const auto lock = lock_chips();
   former_.push_back({&chip, chip.newest});
   live_bytes_ += std::uint64_t{newest.size} - chip.newest.size;
   chip.newest = newest;
@@ -194,6 +209,7 @@ Outcome<void> RenewalDesk::write() {
 }
 
 void RenewalDesk::undo() {
+  const auto lock = lock_chips();
   std::for_each(former_.rbegin(), former_.rend(), [this](const Former& former) {
     live_bytes_ += std::uint64_t{former.newest.size} - former.chip->newest.size;
     former.chip->newest = former.newest;

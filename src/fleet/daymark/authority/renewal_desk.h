@@ -4,6 +4,7 @@
 
 #include <array>
 #include <memory>
+#include <mutex>
 #include <span>
 #include <vector>
 
@@ -24,9 +25,12 @@ static_assert(signed_request_max <= booked_request_max);
 /// The hash of a request that is durable now, or why it was refused.
 using RenewalVerdict = Result<Digest>;
 
+/// The chip that a request names. Nothing is verified. Errors: as for a verdict.
+[[nodiscard]] Result<ChipId> requesting_chip(ByteView message);
+
 /// Keeps the newest request of each chip: one with a later counter replaces it, the same again is
 /// no replay, and of two with one counter the second is a copy's. The answer to a group is the same
-/// as if its requests had come one by one. Not thread-safe.
+/// as if its requests had come one by one. Thread-safe if the records are.
 class RenewalDesk {
  public:
   /// What a desk works on; `records` outlives it.
@@ -63,6 +67,9 @@ class RenewalDesk {
   /// Chips and their newest requests; shared ones as of the last catch_up.
   [[nodiscard]] const ChipIndex& chips() const { return chips_; }
 
+  /// Hold this to read `chips` while other threads use the desk. A commit does not hold it.
+  [[nodiscard]] std::unique_lock<std::mutex> lock_chips() { return std::unique_lock(chips_mutex_); }
+
   [[nodiscard]] const RequestBook& book() const { return book_; }
 
  private:
@@ -76,6 +83,7 @@ class RenewalDesk {
 
   explicit RenewalDesk(Parts parts);
 
+  [[nodiscard]] Outcome<void> index_new_chips();
   void recall(ByteView request);
   [[nodiscard]] bool is_newest(ByteView request) const;
   [[nodiscard]] Result<Asked> read(ByteView message, MutableBytes& space);
@@ -89,6 +97,8 @@ class RenewalDesk {
   [[nodiscard]] Outcome<void> write();
   void undo();
 
+  std::mutex take_mutex_;  ///< Groups are written one after the other.
+  std::mutex chips_mutex_;
   Records& records_;
   SharedRequests* shared_;
   std::unique_ptr<lanes::Verifier> verifier_;

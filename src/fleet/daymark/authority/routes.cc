@@ -9,7 +9,6 @@
 
 #include "daymark/authority/answers.h"
 #include "daymark/authority/errors.h"
-#include "daymark/authority/host_claim.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/authority/paging_internal.h"
@@ -17,6 +16,7 @@
 #include "daymark/authority/renewal_group.h"
 #include "daymark/authority/routes_chips.h"
 #include "daymark/authority/routes_internal.h"
+#include "daymark/authority/sync/message.h"
 #include "daymark/authority/views.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
@@ -78,25 +78,6 @@ Outcome<ChipId> readable_chip(Authority& authority, const RouteCall& call) {
                   "the credential is for an agent of any GPU, not of one specific GPU");
   }
   return allowed_chip(authority, call);
-}
-
-/// An agent brings no statement of another host's chip.
-Outcome<void> check_speaker(Authority& authority, const RouteCall& call) {
-  if (!call.caller.chip) return {};
-  DAYMARK_TRY(const ChipRecord speaker, authority.chips().signer_of(body_of(call)));
-  return check_chip(authority, call, speaker.chip);
-}
-
-/// A host that joins again, with chips that are enrolled already, shows by their attestations that
-/// they are its own.
-Outcome<void> take_claim(Authority& authority, const RouteCall& call) {
-  if (call.caller.purpose != Purpose::host) return {};
-  DAYMARK_TRY(const ChipRecord speaker, authority.chips().signer_of(body_of(call)));
-  if (check_chip(authority, call, speaker.chip)) return {};
-  const auto scratch = std::make_unique<governor::DocumentScratch>();
-  const auto claims = governor::verify_attestation(body_of(call), speaker.key, *scratch);
-  if (!claims || !is_claim_of(call.caller.hash, claims->nonce)) return {};
-  return authority.admissions().set_host(speaker.chip, call.caller.grant);
 }
 
 /// [fleet, own], or null.
@@ -279,12 +260,6 @@ Outcome<HttpResponse> get_feed(Authority& authority, const RouteCall& call) {
   return feed_response(page);
 }
 
-Outcome<HttpResponse> post_renewal(Authority& authority, const RouteCall& call) {
-  DAYMARK_CHECK(check_speaker(authority, call));
-  DAYMARK_TRY(const Digest hash, authority.renewals().take_one(body_of(call)));
-  return json({{"request", to_hex(hash)}, {"pending", true}});
-}
-
 /// A site's relay brings what many chips signed: it speaks for none of them.
 Outcome<HttpResponse> post_renewal_group(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto requests, about(parse_renewal_group(body_of(call)), "requests"));
@@ -372,27 +347,6 @@ Outcome<HttpResponse> get_former_leaf(Authority& authority, const RouteCall& cal
   return leaf_response(authority, *leaf);
 }
 
-Outcome<HttpResponse> post_receipt(Authority& authority, const RouteCall& call) {
-  DAYMARK_CHECK(check_speaker(authority, call));
-  DAYMARK_CHECK(authority.chips().take_receipt(body_of(call)));
-  return json({{"stored", true}});
-}
-
-Outcome<HttpResponse> post_attestation(Authority& authority, const RouteCall& call) {
-  DAYMARK_CHECK(take_claim(authority, call));
-  DAYMARK_CHECK(check_speaker(authority, call));
-  DAYMARK_TRY(const AttestationFinding finding, authority.chips().take_attestation(body_of(call)));
-  RouteJson out{{"stored", true}, {"consistent", finding.consistent}};
-  if (!finding.consistent) out["finding"] = entry_of(finding.reason).name;
-  return json(out);
-}
-
-Outcome<HttpResponse> post_ranging(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const ChipId chip, allowed_chip(authority, call));
-  DAYMARK_CHECK(authority.chips().take_ranging(chip, body_of(call), authority.orders().charters()));
-  return json({{"stored", true}});
-}
-
 Outcome<HttpResponse> post_verdict(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto document, about(internal::parse_json(call.request->body), "verdict"));
   const bool named =
@@ -454,6 +408,7 @@ Outcome<HttpResponse> get_documents(Authority& authority, const RouteCall& call)
 constexpr std::size_t statement_max = 8192;
 constexpr std::size_t handover_max = 32UL << 10;
 constexpr std::size_t admission_max = 16UL << 10;
+constexpr std::size_t admission_group_size_max = 2UL << 20;
 constexpr std::size_t ranging_max = 80UL << 10;
 constexpr std::size_t verdict_max = 256UL << 10;
 constexpr std::size_t terms_max = 1UL << 20;
@@ -470,8 +425,10 @@ constexpr ServedBy leader = ServedBy::leader;
 
 constexpr auto table = std::to_array<Route>({
     {"GET", "/healthz", everybody, status::get_health},
-    {"GET", "/readyz", operators | Role::monitor, status::get_ready},
-    {"GET", "/metrics", operators | Role::monitor, status::get_metrics},
+    {"GET", "/readyz", operators | Role::monitor, status::get_ready, 0, ServedBy::any,
+     Exclusion::leader_state},
+    {"GET", "/metrics", operators | Role::monitor, status::get_metrics, 0, ServedBy::any,
+     Exclusion::leader_state},
     {"GET", "/problems", agents | parties | readers | Role::monitor, status::get_problems, 0,
      leader},
     {"GET", "/charter", everybody, get_charter},
@@ -488,10 +445,11 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/findings", parties, findings::post_finding, order::finding_file_size_max, leader},
     {"GET", "/findings", parties | readers, get_findings},
     {"GET", "/findings/*", parties | readers, findings::get_finding},
+    {"POST", "/sync", agents, statements::post_sync, sync::request_bytes_max},
     {"GET", "/feed", agents | readers, get_feed},
-    {"POST", "/renewals", agents, post_renewal, statement_max},
+    {"POST", "/renewals", agents, statements::post_renewal, statement_max},
     {"POST", "/renewals/group", operators, post_renewal_group, renewal_group_size_max},
-    {"POST", "/batches", operators, post_batch, terms_max, leader},
+    {"POST", "/batches", operators, post_batch, terms_max, leader, Exclusion::drafts},
     {"GET", "/batches/draft", parties, get_open_draft, 0, leader},
     {"POST", "/batches/draft", parties, post_open_draft, order::order_file_size_max, leader},
     {"POST", "/batches/draft/refusal", parties, status::post_refusal, statement_max, leader},
@@ -499,9 +457,9 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/limits", agents | parties | readers, status::get_limits},
     {"GET", "/leaves/*", agents | parties | readers, get_leaf},
     {"GET", "/leaves/*/*", agents | readers, get_former_leaf},
-    {"POST", "/receipts", agents | operators, post_receipt, statement_max},
-    {"POST", "/attestations", agents, post_attestation, statement_max},
-    {"POST", "/ranging/*", agents, post_ranging, ranging_max},
+    {"POST", "/receipts", agents | operators, statements::post_receipt, statement_max},
+    {"POST", "/attestations", agents, statements::post_attestation, statement_max},
+    {"POST", "/ranging/*", agents, statements::post_ranging, ranging_max},
     {"POST", "/verdicts", Role::auditor, post_verdict, verdict_max},
     {"GET", "/chips", parties | readers, get_chips},
     {"POST", "/chips", operators, post_chip, handover_max, leader},
@@ -516,6 +474,7 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/denials", parties, chips::post_denial, order::finding_file_size_max, leader},
     {"POST", "/restorations", operators, chips::post_restoration, statement_max, leader},
     {"POST", "/retirements", parties, chips::post_retirement, statement_max, leader},
+    {"GET", "/slots", parties | readers, survey::get_slots},
     {"GET", "/standings", parties | readers, survey::get_standings},
     {"GET", "/enrolments", parties | readers, survey::get_enrolments},
     {"GET", "/statements", readers, survey::get_statements},
@@ -523,8 +482,11 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/grants", Role::admin, granting::post_grant, statement_max},
     {"POST", "/revocations", Role::admin, granting::post_revocation, statement_max},
     {"POST", "/join", Role::newcomer, joining::post_join, statement_max},
-    {"GET", "/admissions", parties | readers, joining::get_admissions},
+    {"GET", "/admissions", parties | readers, joining::get_admissions, 0, ServedBy::any,
+     Exclusion::leader_state},
     {"POST", "/admissions", agents | parties, joining::post_admission, admission_max, leader},
+    {"POST", "/admissions/group", parties, joining::post_admission_group, admission_group_size_max,
+     leader},
     {"GET", "/helpers", agents | parties | readers, joining::get_helpers},
     {"GET", "/helpers/invited", parties | readers, joining::get_invited},
     {"POST", "/declines", operators, joining::post_decline, statement_max, leader},

@@ -25,6 +25,13 @@ enum class ServedBy {
   leader  ///< it may extend the log, or rests on what the leader alone holds
 };
 
+/// What a request waits for in a concurrent authority.
+enum class Exclusion {
+  by_server,     ///< Nothing if any replica serves the route, and otherwise as for `leader_state`.
+  leader_state,  ///< Others that use the log, the open draft or the queue of join requests.
+  drafts         ///< Only other drafts of licence batches.
+};
+
 struct Route {
   std::string_view method;
   std::string_view pattern;  ///< "/chips/*/attestation"
@@ -32,6 +39,7 @@ struct Route {
   RouteHandler handler;
   std::size_t body_max = 0;  ///< bytes of a request's body
   ServedBy served_by = ServedBy::any;
+  Exclusion exclusion = Exclusion::by_server;
 };
 
 /// The largest body that any route takes.

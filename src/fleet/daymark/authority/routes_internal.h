@@ -26,6 +26,8 @@ namespace daymark::authority::joining {
                                                         const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> post_admission(Authority& authority,
                                                         const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_admission_group(Authority& authority,
+                                                              const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& call);
 /// The helpers whose token named what they offer.
 [[nodiscard]] Outcome<net::HttpResponse> get_invited(Authority& authority, const RouteCall& call);
@@ -33,6 +35,19 @@ namespace daymark::authority::joining {
 [[nodiscard]] Outcome<net::HttpResponse> post_helper(Authority& authority, const RouteCall& call);
 
 }  // namespace daymark::authority::joining
+
+/// What hosts hand in for their GPUs.
+namespace daymark::authority::statements {
+
+[[nodiscard]] Outcome<net::HttpResponse> post_renewal(Authority& authority, const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_receipt(Authority& authority, const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_attestation(Authority& authority,
+                                                          const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_ranging(Authority& authority, const RouteCall& call);
+/// Answers at once. A server that lets requests wait for news uses sync::Server instead.
+[[nodiscard]] Outcome<net::HttpResponse> post_sync(Authority& authority, const RouteCall& call);
+
+}  // namespace daymark::authority::statements
 
 namespace daymark::authority::findings {
 
@@ -52,6 +67,7 @@ namespace daymark::authority::proposing {
 /// All chips by slot, for who checks a whole fleet.
 namespace daymark::authority::survey {
 
+[[nodiscard]] Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_enrolments(Authority& authority,
                                                         const RouteCall& call);

@@ -1,6 +1,9 @@
 #include <nlohmann/json.hpp>
 
+#include "daymark/authority/cbor_lists.h"
+#include "daymark/authority/error_status.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/paging_internal.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
@@ -13,13 +16,8 @@ namespace {
 
 using JoiningJson = nlohmann::ordered_json;
 
-/// Each as a byte string.
 net::HttpResponse cbor_list(const std::vector<std::vector<Byte>>& items) {
-  return cbor_response(cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(items.size());
-    for (const std::vector<Byte>& item : items)
-      writer.put_bytes(item);
-  }));
+  return cbor_response(print_byte_strings(items));
 }
 
 /// Clients of release 0.2 reject a list that contains a mirror, so mirrors are listed on request.
@@ -32,6 +30,10 @@ Outcome<std::vector<std::vector<Byte>>> listed_helpers(Authority& authority,
     return helper && helper->kind == HelperKind::mirror;
   });
   return out;
+}
+
+JoiningJson admission_json(const AdmissionState& state) {
+  return {{"chip", to_hex(state.chip.view())}, {"enrolled", state.enrolled}};
 }
 
 }  // namespace
@@ -73,8 +75,11 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   return net::json_response(200, JoiningJson{{"role", name_of(Role::agent)}}.dump());
 }
 
-Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall& /*call*/) {
-  DAYMARK_TRY(const std::vector<Admission> waiting, authority.admissions().waiting());
+Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall& call) {
+  // Clients of earlier releases reject a list that is longer than the default.
+  DAYMARK_TRY(const std::uint64_t limit, number_in(call, "limit", std::to_string(joining_max)));
+  DAYMARK_TRY(std::vector<Admission> waiting, authority.admissions().waiting());
+  waiting.resize(std::min<std::uint64_t>(waiting.size(), limit));
   std::vector<std::vector<Byte>> out;
   std::ranges::transform(waiting, std::back_inserter(out), print_admission);
   return cbor_list(out);
@@ -83,8 +88,19 @@ Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall&
 Outcome<net::HttpResponse> post_admission(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const AdmissionState state,
               authority.admissions().take(bytes_of(call.request->body), call.caller));
-  const JoiningJson out{{"chip", to_hex(state.chip.view())}, {"enrolled", state.enrolled}};
-  return net::json_response(200, out.dump());
+  return net::json_response(200, admission_json(state).dump());
+}
+
+Outcome<net::HttpResponse> post_admission_group(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const auto messages,
+              about(parse_byte_strings(bytes_of(call.request->body), admission_group_max), "body"));
+  DAYMARK_TRY(const auto states, authority.admissions().take_all(messages, call.caller));
+  JoiningJson items = JoiningJson::array();
+  for (const Outcome<AdmissionState>& state : states) {
+    items.push_back(state ? admission_json(*state)
+                          : JoiningJson::parse(error_response(state.error()).body));
+  }
+  return net::json_response(200, JoiningJson{{"items", items}}.dump());
 }
 
 Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& call) {

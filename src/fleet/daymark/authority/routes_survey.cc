@@ -80,6 +80,18 @@ Outcome<Row> statement_row(Authority& authority, const ChipRecord& chip) {
 
 }  // namespace
 
+Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call) {
+  Page page;
+  DAYMARK_TRY(page.after, number_in(call, "after"));
+  DAYMARK_TRY(page.limit, limit_of(call, leaf_page_max));
+  DAYMARK_TRY(const auto chips, authority.records().chips_page(page));
+  return joining::cbor_response(cbor::encode([&](cbor::Writer& writer) {
+    writer.open_array(chips.size());
+    for (const ChipRecord& chip : chips)
+      writer.put_bytes(chip.chip.view());
+  }));
+}
+
 Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call) {
   return rows_of(authority, call, standing_row);
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <sys/resource.h>
 
 #include "daymark/authority/browser_front.h"
 #include "daymark/authority/chores_internal.h"
@@ -14,7 +15,9 @@
 #include "daymark/authority/peer_heads_internal.h"
 #include "daymark/authority/routes.h"
 #include "daymark/authority/service.h"
+#include "daymark/authority/sync/server.h"
 #include "daymark/authority/trouble_internal.h"
+#include "daymark/authority/work_queue.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
@@ -57,6 +60,29 @@ Outcome<void> check_cleartext(const ServerOptions& options) {
   return exposed ? refuse(errc::net_cleartext, options.address) : Outcome<void>{};
 }
 
+/// Raises the limit on open files if necessary, and returns how many connections fit below it.
+std::size_t connections_that_fit(std::size_t wanted) {
+  constexpr rlim_t other_files = 256;
+  rlimit files{};
+  if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return wanted;
+  const rlimit raised{std::clamp<rlim_t>(wanted + other_files, files.rlim_cur, files.rlim_max),
+                      files.rlim_max};
+  if (::setrlimit(RLIMIT_NOFILE, &raised) == 0) files = raised;
+  return std::min<rlim_t>(wanted, files.rlim_cur - std::min(other_files, files.rlim_cur / 2));
+}
+
+/// These routes are called by many hosts at once, so they do not use the server's threads.
+bool is_deferred(const net::HttpRequest& request) {
+  return request.method == "POST" && (request.path == "/sync" || request.path == "/admissions") &&
+         net::header_of(request.headers, "Origin").empty();
+}
+
+struct DeferredRequest {
+  net::HttpRequest request;
+  net::HttpReply reply;
+  std::stop_token hurry;
+};
+
 net::HttpServerOptions listening(const ServerOptions& options) {
   net::HttpServerOptions out;
   out.address = options.address;
@@ -66,6 +92,7 @@ net::HttpServerOptions listening(const ServerOptions& options) {
   // Mirrors fetch tiles while a publication waits for them: one thread would wait for itself.
   out.threads = server_threads;
   out.body_max = largest_body();
+  out.connections_max = connections_that_fit(options.connections_max);
   return out;
 }
 
@@ -74,15 +101,29 @@ struct Running {
   Running(std::unique_ptr<Service> opened, const ServiceParts& parts)
       : service(std::move(opened)),
         front(parts.options.console_file, service->grants(), parts.clock,
-              std::bind_front(&Authority::handle, &service->authority())) {}
+              std::bind_front(&Authority::handle, &service->authority())),
+        syncs(service->authority()),
+        admissions(std::bind_front(&Running::answer_in_turn, this)) {}
+
+  /// Requests whose client has gone are skipped, so that the queue does not outgrow the
+  /// connections.
+  void answer_in_turn(const std::vector<DeferredRequest>& queue) const {
+    for (const auto& [request, reply, hurry] : queue) {
+      reply(hurry.stop_requested()
+                ? retry_later(Failure(errc::authority_busy, request.path), seconds(1))
+                : front.handle(request));
+    }
+  }
 
   std::unique_ptr<Service> service;
   BrowserFront front;
+  sync::Server syncs;
+  WorkQueue<DeferredRequest> admissions;
   std::optional<Chores> chores;
 };
 
-/// Serves from the store that holds the fleet, and lets go of it for a move. `handle` is safe from
-/// several threads beside all else.
+/// Serves from the store that holds the fleet, and lets go of it for a move. `handle` and `defer`
+/// are safe from several threads beside all else.
 class ServiceKeeper {
  public:
   ServiceKeeper(ServiceParts parts, PeerWatch& watch, const std::atomic<bool>& stopping)
@@ -128,9 +169,18 @@ class ServiceKeeper {
 
   net::HttpResponse handle(const net::HttpRequest& request) {
     if (const std::shared_ptr<Running> running = current()) return running->front.handle(request);
-    net::HttpResponse out = error_response(Failure(errc::authority_moving, request.path));
-    out.headers.push_back({"Retry-After", "1"});
-    return out;
+    return retry_later(Failure(errc::authority_moving, request.path), seconds(1));
+  }
+
+  void defer(net::HttpRequest request, net::HttpReply reply, std::stop_token hurry) {
+    const std::scoped_lock lock(mutex_);
+    if (!running_) {
+      reply(retry_later(Failure(errc::authority_moving, request.path), seconds(1)));
+    } else if (request.path == "/sync") {
+      running_->syncs.start(std::move(request), std::move(reply), std::move(hurry));
+    } else {
+      running_->admissions.push({std::move(request), std::move(reply), std::move(hurry)});
+    }
   }
 
  private:
@@ -190,9 +240,10 @@ Outcome<void> run_authority(const ServerOptions& options, Clock& clock) {
                         peer_access(options, origin, stopping, clock)},
                        watch, stopping);
   DAYMARK_CHECK(keeper.open());
+  net::HttpServerOptions http = listening(options);
+  http.deferred = {is_deferred, std::bind_front(&ServiceKeeper::defer, &keeper)};
   DAYMARK_TRY(net::HttpServer server,
-              net::HttpServer::listen(listening(options),
-                                      std::bind_front(&ServiceKeeper::handle, &keeper)));
+              net::HttpServer::listen(http, std::bind_front(&ServiceKeeper::handle, &keeper)));
   // Before any other thread: they inherit who takes the signals.
   const net::StopSignals signals([&] {
     stopping = true;

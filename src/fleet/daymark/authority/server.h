@@ -39,6 +39,8 @@ struct ServerOptions {
   std::string advertise = {};
   /// Where to reach witnesses and mirrors that have moved, by their URL in the charter.
   std::map<std::string, std::string> peer_urls = {};
+  std::size_t connections_max = 20'000;  ///< It is lowered to fit the limit on open files.
+  Millis batch_retention = days(400);    ///< How long licence batches are kept whole.
 
   [[nodiscard]] std::string url_of_peer(const std::string& listed) const {
     const auto found = peer_urls.find(listed);

@@ -49,8 +49,8 @@ class ServicesTest : public ::testing::Test {
     out->options.folder = folder;
     out->options.store = store;
     out->options.rate = {1'000'000, 1'000'000};
-    DAYMARK_TRY(out->service, open_service({out->options, office.clock, random, watch, charter,
-                                            signer, office.peer_access()}));
+    DAYMARK_TRY(out->service, open_service({out->options, *clock, random, watch, charter, signer,
+                                            office.peer_access()}));
     out->http = std::make_unique<Serving>(std::bind_front(&Authority::handle, &out->authority()));
     DAYMARK_CHECK(out->service->begin(out->http->url()));
     return out;
@@ -127,6 +127,7 @@ class ServicesTest : public ::testing::Test {
   }
 
   Office office;
+  Clock* clock = &office.clock;  ///< For the services that are opened from now on.
   crypto::SystemRandom random;
   PeerWatch watch;
   std::vector<Byte> charter = office.world.encoded_charter();

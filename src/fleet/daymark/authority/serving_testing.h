@@ -10,8 +10,10 @@ namespace daymark::authority::testing {
 /// Serves on a thread for as long as it lives.
 class Serving {
  public:
-  explicit Serving(net::HttpHandler handler)
-      : server_(net::HttpServer::listen({.threads = 4}, std::move(handler)).value()),
+  explicit Serving(net::HttpHandler handler, net::DeferredRoute deferred = {})
+      : server_(net::HttpServer::listen({.threads = 4, .deferred = std::move(deferred)},
+                                        std::move(handler))
+                    .value()),
         thread_([this] { server_.run(); }) {}
 
   Serving(const Serving&) = delete;

@@ -2,11 +2,13 @@
 
 #include <array>
 #include <cstdint>
+#include <mutex>
 #include <utility>
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/record_queries_internal.h"
 #include "daymark/authority/sqlite_upgrade_internal.h"
+#include "daymark/store/pool.h"
 #include "daymark/store/sqlite.h"
 
 namespace daymark::authority {
@@ -107,8 +109,17 @@ class SqliteRecords final : public sql::RecordQueries {
  public:
   explicit SqliteRecords(Database database) : db_(std::move(database)) {}
 
+  Outcome<void> write_together(const Writes& writes) override {
+    DAYMARK_TRY(Work work, begin());
+    is_grouping_ = true;
+    const Outcome<void> written = writes(*this);
+    is_grouping_ = !work.transaction;
+    DAYMARK_CHECK(written);
+    return work.commit();
+  }
+
   Outcome<void> add_order(const StoredOrder& order, std::span<const StreamPlace> places) override {
-    DAYMARK_TRY(Transaction work, db_.begin());
+    DAYMARK_TRY(Work work, begin());
     DAYMARK_CHECK(insert(order));
     for (const StreamPlace& place : places) {
       DAYMARK_TRY(const std::int64_t taken,
@@ -121,14 +132,14 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> put_places(const Digest& order, std::span<const StreamPlace> places) override {
-    DAYMARK_TRY(Transaction work, db_.begin());
+    DAYMARK_TRY(Work work, begin());
     for (const StreamPlace& place : places)
       DAYMARK_CHECK(put_place(order, place));
     return work.commit();
   }
 
   Outcome<void> cut_stream(const StreamPlace& from) override {
-    DAYMARK_TRY(Transaction work, db_.begin());
+    DAYMARK_TRY(Work work, begin());
     const ByteView chip = chip_key(from.chip);
     DAYMARK_CHECK(run("DELETE FROM places WHERE chip = ? AND seq >= ?", {chip, from.seq}));
     DAYMARK_CHECK(
@@ -140,7 +151,7 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> add_licence(const StoredOrder& order, const BatchPlace& batch) override {
-    DAYMARK_TRY(Transaction work, db_.begin());
+    DAYMARK_TRY(Work work, begin());
     DAYMARK_CHECK(insert(order));
     DAYMARK_TRY(const std::int64_t taken,
                 db_.number("SELECT count(*) FROM batches WHERE number = ?", {batch.number}));
@@ -210,9 +221,54 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
  private:
+  using Readers = store::Pool<std::optional<Database>>;
+
+  /// The right to write, and a transaction unless write_together has begun one.
+  struct Work {
+    std::unique_lock<std::recursive_mutex> lock;
+    std::optional<Transaction> transaction;
+
+    Outcome<void> commit() { return transaction ? transaction->commit() : Outcome<void>{}; }
+  };
+
+  Outcome<Work> begin() {
+    std::unique_lock lock(write_mutex_);
+    if (is_grouping_) return Work{std::move(lock), std::nullopt};
+    DAYMARK_TRY(Transaction transaction, db_.begin());
+    return Work{std::move(lock), std::move(transaction)};
+  }
+
+  Outcome<void> read(const std::function<Outcome<void>(Database&)>& query) {
+    // No other connection can open a database in memory.
+    if (db_.path() == ":memory:") {
+      const std::scoped_lock lock(write_mutex_);
+      return query(db_);
+    }
+    const Readers::Loan reader = readers_.borrow();
+    if (!reader->has_value()) {
+      DAYMARK_TRY(*reader, Database::open(db_.path(), {.mode = store::OpenMode::read_only}));
+    }
+    return query(**reader);
+  }
+
+  /// Without a transaction, SQLite would lock the file for each chip.
+  Outcome<void> each_among(const std::string& query, std::span<const ChipId> ids,
+                           const store::TakeRow& take) override {
+    const std::string for_one = query + "?";
+    const Database::RowFunction take_row = take;
+    return read([&](Database& reader) -> Outcome<void> {
+      DAYMARK_CHECK(reader.run("BEGIN"));
+      Outcome<void> out;
+      for (std::size_t i = 0; out && i < ids.size(); ++i)
+        out = reader.each(for_one, {ids[i].view()}, take_row);
+      (void)reader.run("ROLLBACK");
+      return out;
+    });
+  }
+
   Outcome<void> each(std::string_view query, std::initializer_list<store::Value> values,
                      const store::TakeRow& take) override {
-    return db_.each(query, values, take);
+    return read([&](Database& reader) { return reader.each(query, values, take); });
   }
 
   Outcome<void> insert(const StoredOrder& order) {
@@ -233,11 +289,15 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> run(std::string_view sql, std::initializer_list<store::Value> values) {
+    const std::scoped_lock lock(write_mutex_);
     DAYMARK_CHECK(db_.run(sql, values));
     return {};
   }
 
+  std::recursive_mutex write_mutex_;  ///< Guards the next two members. SQLite has one writer.
   Database db_;
+  bool is_grouping_ = false;
+  Readers readers_{8};  ///< They close first, so that the writer can remove the write-ahead log.
 };
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace daymark::authority {
 
 /// Opens or makes the database. Leaves that a database of a former version holds go to `archive`;
 /// without one such a database is refused (errc::store_schema). Errors: errc::store_*, and where
-/// leaves move, those of the archive.
+/// leaves move, those of the archive. The records are thread-safe, and a read waits for no write.
 [[nodiscard]] Outcome<std::unique_ptr<Records>> open_sqlite_records(const std::string& path,
                                                                     LeafArchive* archive = nullptr);
 

@@ -8,6 +8,7 @@
 #include "daymark/agent/burst.h"
 #include "daymark/agent/metering_state.h"
 #include "daymark/authority/host_claim.h"
+#include "daymark/authority/sync/mailbox.h"
 #include "daymark/base/timer.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"
@@ -159,6 +160,14 @@ Outcome<void> Agent::cycle(const std::stop_token& stop) {
     if (next.after_release || !released()) step(next.name, (this->*next.run)());
   }
   return refresh();
+}
+
+void Agent::set_beacons(std::vector<BeaconRoute> beacons) {
+  const auto is_same = [](const BeaconRoute& one, const BeaconRoute& other) {
+    return one.beacon == other.beacon && one.address == other.address;
+  };
+  if (!std::ranges::equal(beacons, options_.beacons, is_same)) ranged_at_ = {};
+  options_.beacons = std::move(beacons);
 }
 
 void Agent::step(const char* name, Outcome<void> done) {
@@ -324,7 +333,9 @@ Outcome<void> Agent::hand_over(const authority::AppealParts& appeal, const Diges
 }
 
 Outcome<void> Agent::post_receipts() {
-  return outbox().send([&](ByteView receipt) { return peers_.authority->post_receipt(receipt); });
+  const Outcome<void> sent =
+      outbox().send([&](ByteView receipt) { return peers_.authority->post_receipt(receipt); });
+  return !sent && sent.error().error.code == authority::sync::still_queued ? Outcome<void>{} : sent;
 }
 
 /// PROTOCOL §3.1: the chip has one open request, for whoever asks, until a leaf answers it. So

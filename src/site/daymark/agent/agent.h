@@ -99,8 +99,8 @@ class Agent {
 
   [[nodiscard]] const AgentState& state() const { return state_; }
 
-  /// Whom the next cycle ranges with.
-  void set_beacons(std::vector<BeaconRoute> beacons) { options_.beacons = std::move(beacons); }
+  /// Whom the next cycle ranges with. If they have changed, it does so at once.
+  void set_beacons(std::vector<BeaconRoute> beacons);
 
   /// Records a failed step among the problems of the current cycle.
   void step(const char* name, Outcome<void> done);

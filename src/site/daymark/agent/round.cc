@@ -4,9 +4,11 @@
 
 #include "daymark/agent/agent_metrics.h"
 #include "daymark/agent/beacon_finder.h"
+#include "daymark/authority/sync/client.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/base/timer.h"
 #include "daymark/cbor/encode.h"
 
 namespace daymark::agent {
@@ -21,6 +23,20 @@ Outcome<void> BeaconSearch::look(Agent& agent) {
   const Digest& held = agent.state().status.status.charter;
   if (held == Digest{}) return {};
   if (held == charter_ && clock_.tick() - looked_ < look_again) return {};
+  return update(agent, std::nullopt);
+}
+
+Outcome<void> BeaconSearch::look_in(const std::vector<Byte>& announced, Agent& agent) {
+  const Digest& held = agent.state().status.status.charter;
+  // Which announcement counts also depends on the time.
+  const bool is_same =
+      held == charter_ && announced == announced_ && clock_.tick() - looked_ < minutes(5);
+  if (held == Digest{} || is_same) return {};
+  announced_ = announced;
+  return update(agent, announced);
+}
+
+Outcome<void> BeaconSearch::update(Agent& agent, std::optional<ByteView> announced) {
   DAYMARK_TRY(const std::vector<Byte> encoded, chip_.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   const governor::ClockReading& clock = agent.state().status.status.clock;
@@ -29,7 +45,8 @@ Outcome<void> BeaconSearch::look(Agent& agent) {
     saved_ = read_file(file_).value_or(std::vector<Byte>());
     take(saved_, charter, now);
   }
-  Outcome<void> asked = ask(authority_, charter, now);
+  if (announced) take(*announced, charter, now);
+  Outcome<void> asked = announced ? Outcome<void>{} : ask(authority_, charter, now);
   if (standby_ != nullptr && ask(*standby_, charter, now)) asked = {};
   std::vector<authority::Helper> helpers;
   helpers.reserve(beacons_.size());
@@ -37,7 +54,7 @@ Outcome<void> BeaconSearch::look(Agent& agent) {
     helpers.push_back(beacon.helper);
   agent.set_beacons(routes_to(charter, helpers));
   DAYMARK_CHECK(asked);
-  charter_ = held;
+  charter_ = agent.state().status.status.charter;
   looked_ = clock_.tick();
   return save();
 }
@@ -88,24 +105,55 @@ Round::Round(Agent& agent, governor::Client& chip, const authority::AuthorityCli
       searching_(options_.who) {}
 
 void Round::run(const std::stop_token& stop) {
+  relay(stop);
+  report();
+}
+
+void Round::relay(const std::stop_token& stop) {
   apply();
   waiting_.tell(applied_);
-  Outcome<void> done = agent_.cycle(stop);
+  cycled_ = agent_.cycle(stop);
   if (agent_.state().status.status.standing == governor::Standing::unprovisioned)
     agent_.step("enrolment", applied_);
-  if (done) done = write_down();
-  working_.tell(done);
-  if (options_.finds_beacons) searching_.tell(beacons_.look(agent_));
+}
+
+void Round::report() {
+  working_.tell(cycled_ ? write_down() : cycled_);
+  if (!options_.finds_beacons) return;
+  const auto announced = options_.sync == nullptr ? std::nullopt : options_.sync->helpers();
+  searching_.tell(announced ? beacons_.look_in(*announced, agent_) : beacons_.look(agent_));
+}
+
+/// Whether asking again would be in vain, because the sync has no news or is backing off.
+bool Round::awaits_enrolment() {
+  const AgentState& state = agent_.state();
+  if (options_.sync == nullptr || state.cycle == 0) return false;
+  if (state.status.status.standing != governor::Standing::unprovisioned) return false;
+  const auto awaited = options_.sync->awaited_enrolment(state.chip);
+  if (!awaited) {
+    applied_ = std::unexpected(awaited.error());
+    applied_at_.reset();
+    return true;
+  }
+  if (!applied_at_ || !awaited->has_value()) return false;
+  if (awaited_ == authority::sync::Tag{}) awaited_ = **awaited;
+  // The authority drops a request that is not repeated.
+  return awaited_ == **awaited &&
+         !has_elapsed(minutes(10), *applied_at_, options_.enrolment.clock->now());
 }
 
 /// Every few seconds, until the chip is enrolled.
 void Round::apply() {
   constexpr Millis look_again = seconds(3);
-  if (!asks_ || clock_.tick() < ask_again_) return;
+  if (!asks_ || awaits_enrolment() || clock_.tick() < ask_again_) return;
   ask_again_ = clock_.tick() + look_again;
+  const EnrolmentPolicy& policy = options_.enrolment;
+  const bool sends = policy.clock != nullptr && (!policy.may_ask || policy.may_ask());
   const Outcome<bool> enrolled = applicant_.step();
   applied_ = enrolled ? Outcome<void>{} : std::unexpected(enrolled.error());
   asks_ = !enrolled.value_or(false);
+  applied_at_ = sends && enrolled ? std::optional(policy.clock->now()) : std::nullopt;
+  awaited_ = {};
 }
 
 /// A full disk takes the state from those who read it, not the chip its agent.

@@ -9,6 +9,10 @@
 #include "daymark/agent/applicant.h"
 #include "daymark/base/time.h"
 
+namespace daymark::authority::sync {
+class Client;
+}
+
 namespace daymark::agent {
 
 struct RoundOptions {
@@ -23,6 +27,8 @@ struct RoundOptions {
   const authority::AuthorityClient* standby = nullptr;
   EnrolmentPolicy enrolment =
       {};  ///< Which charter the GPU may be enrolled under, and when it asks.
+  /// If this is set, beacon addresses and news of the enrolment come from it, without polling.
+  authority::sync::Client* sync = nullptr;
 };
 
 /// Tells of trouble once, until it changes.
@@ -47,8 +53,11 @@ class BeaconSearch {
   /// Looks again after some minutes, and whenever the chip holds another charter. Errors: those of
   /// the authority and the governor.
   [[nodiscard]] Outcome<void> look(Agent& agent);
+  /// The same with announcements that have arrived by themselves. They may be empty.
+  [[nodiscard]] Outcome<void> look_in(const std::vector<Byte>& announced, Agent& agent);
 
  private:
+  [[nodiscard]] Outcome<void> update(Agent& agent, std::optional<ByteView> announced);
   [[nodiscard]] Outcome<void> ask(const authority::AuthorityClient& authority,
                                   const order::Charter& charter, UnixMillis now);
   void take(ByteView list, const order::Charter& charter, UnixMillis now);
@@ -59,6 +68,7 @@ class BeaconSearch {
   governor::Client& chip_;
   std::string file_;
   std::vector<Byte> saved_;
+  std::vector<Byte> announced_;
   std::map<crypto::PublicKey, authority::SignedHelper> beacons_;
   SystemClock clock_;
   Digest charter_{};
@@ -73,9 +83,13 @@ class Round {
 
   /// Trouble is told in the log; the next round tries again.
   void run(const std::stop_token& stop);
+  /// Its two halves, for a caller that sends the agents' statements in between.
+  void relay(const std::stop_token& stop);
+  void report();
 
  private:
   void apply();
+  [[nodiscard]] bool awaits_enrolment();
   [[nodiscard]] Outcome<void> write_down() const;
 
   Agent& agent_;
@@ -85,6 +99,9 @@ class Round {
   Outcome<void> applied_;  ///< The result of the latest request for enrolment.
   SystemClock clock_;
   TickMillis ask_again_;
+  std::optional<UnixMillis> applied_at_;  ///< When the waiting request for enrolment was sent.
+  ByteArray<16> awaited_{};               ///< sync::Client::awaited_enrolment since then.
+  Outcome<void> cycled_;
   BeaconSearch beacons_;
   Teller waiting_;
   Teller working_;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "daymark/authority/sync/client.h"
 #include "daymark/node/installation/gpu_list.h"
 
 namespace daymark::node {
@@ -11,11 +12,12 @@ namespace {
 agent::RoundOptions round_options(const installation::Directory& directory,
                                   const installation::GovernedChip& chip,
                                   const NodeChipOptions& options, agent::GovernorHost& host,
-                                  Clock& clock) {
+                                  const NodePeers& peers) {
   agent::RoundOptions out;
   out.label = {chip.model, chip.serial};
   out.enrolment.trusted_charter = options.charter;
-  out.enrolment.clock = &clock;
+  out.enrolment.clock = peers.clock;
+  out.sync = peers.sync;
   out.enrolment.set_maker = std::bind_front(&agent::GovernorHost::set_maker, &host);
   out.enrolment.may_ask = [directory, name = chip.name, applies = options.applies] {
     return applies || !installation::pending_reason(directory, name).empty();
@@ -48,13 +50,14 @@ NodeChip::NodeChip(const installation::Directory& directory, const installation:
       client_(parts_.host.transport()),
       recorder_(client_, std::move(parts_.records), *peers.random),
       agent_(options.agent, agent_peers(options, peers)),
-      round_(agent_, client_, *peers.authority,
-             round_options(directory, chip, options, parts_.host, *peers.clock)) {}
+      round_(agent_, client_, peers.sync == nullptr ? *peers.authority : peers.sync->direct(),
+             round_options(directory, chip, options, parts_.host, peers)) {}
 
 agent::AgentPeers NodeChip::agent_peers(const NodeChipOptions& options, const NodePeers& peers) {
   agent::AgentPeers out;
   out.governor = &client_;
   out.authority = peers.authority;
+  if (peers.sync != nullptr) out.authority = peers.sync;
   out.clock = peers.clock;
   out.random = peers.random;
   out.meter = options.meter;

@@ -21,6 +21,8 @@ struct NodePeers {
   const authority::AuthorityClient* authority = nullptr;
   /// The hash of the credential that `authority` uses.
   std::optional<Digest> credential = {};  // NOLINT(readability-redundant-member-init)
+  /// If this is set, the agents use it instead of polling `authority`.
+  authority::sync::Client* sync = nullptr;
 };
 
 struct NodeChipOptions {
@@ -59,6 +61,8 @@ class NodeChip {
   void advance() { parts_.host.advance(); }
 
   void run_round(const std::stop_token& stop) { round_.run(stop); }
+
+  [[nodiscard]] agent::Round& round() { return round_; }
 
   /// Records the usage that is left in the meter. Call it before shutting down. Errors: those of
   /// the meter, the governor and the record file.

@@ -9,13 +9,16 @@
 #include "daymark/agent/errors.h"
 #include "daymark/agent/transport.h"
 #include "daymark/agent/words.h"
+#include "daymark/authority/sync/client.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/log.h"
+#include "daymark/crypto/random.h"
 #include "daymark/device/errors.h"
 #include "daymark/governor/message.h"
 #include "daymark/net/endpoint.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/unix_socket.h"
+#include "daymark/node/installation/context.h"
 #include "daymark/node/installation/gpu_list.h"
 #include "daymark/node/job_claims.h"
 #include "daymark/node/metering_internal.h"
@@ -48,7 +51,7 @@ class PollBackoff {
     constexpr Millis shortest = seconds(1);
     std::vector<Activity> now;
     std::ranges::transform(chips, std::back_inserter(now), activity_of);
-    // Keep polling quickly while a GPU is stopped, so that it resumes as soon as it may.
+    // A stopped GPU may only need new round trips. A round without changes sends no request.
     const bool waits = std::ranges::any_of(now, [](const Activity& one) { return !one.works; });
     const bool same = std::exchange(seen_, now) == now;
     pause_ = same && !waits ? std::min(pause_ + pause_, longest_) : std::min(shortest, longest_);
@@ -80,7 +83,12 @@ class PollBackoff {
 
 struct Service::Core {
   Core(ServiceOptions chosen, const NodePeers& shared)
-      : options(std::move(chosen)), peers(shared), metering(options, [this] { start_round(); }) {}
+      : options(std::move(chosen)),
+        peers(shared),
+        metering(options, [this] { start_round(); }),
+        sync(*peers.authority, {options.poll, [this] { start_round(); }}, *peers.clock, jitter) {
+    peers.sync = &sync;
+  }
 
   [[nodiscard]] Outcome<void> open_chips();
   [[nodiscard]] Outcome<void> listen();
@@ -94,7 +102,7 @@ struct Service::Core {
     return installation::is_retired(installation::Directory(options.folder), chip.name());
   }
 
-  /// Ends the agents' pause, so that they report a change of a GPU's metering at once.
+  /// Ends the agents' pause, so that they act on news or a change of metering at once.
   void start_round() {
     const std::lock_guard guard(mutex);
     is_round_due = true;
@@ -102,6 +110,7 @@ struct Service::Core {
   }
 
   void run_agents(const std::stop_token& stop);
+  void run_round(const std::stop_token& stop);
   void count_rest();
   void write_agents_page();
 
@@ -110,7 +119,9 @@ struct Service::Core {
   mutable std::mutex mutex;  ///< Guards agents_page and is_round_due, and is used with `changed`.
   std::condition_variable_any changed;
   bool is_round_due = false;
-  Metering metering;  ///< Its threads use the members above.
+  Metering metering;            ///< Its threads use the members above.
+  crypto::SystemRandom jitter;  ///< `peers.random` need not be thread-safe.
+  authority::sync::Client sync;
   std::vector<std::unique_ptr<NodeChip>> chips;
   std::string host = host_name();
   std::optional<net::FrameServer> socket;
@@ -223,15 +234,34 @@ void Service::Core::write_agents_page() {
   agents_page = page.finish();
 }
 
+/// The statements are sent before the state files are written, so that whoever reads a state there
+/// usually finds it at the authority too.
+void Service::Core::run_round(const std::stop_token& stop) {
+  const std::string prefix = installation::host_name() + "/";
+  std::size_t relayed = 0;
+  for (; relayed < chips.size() && !stop.stop_requested(); ++relayed) {
+    NodeChip& chip = *chips[relayed];
+    chip.round().relay(stop);
+    if (chip.state().status.status.standing != governor::Standing::unprovisioned)
+      sync.set_name(chip.state().chip, prefix + chip.name());
+  }
+  sync.end_round(seconds(2));
+  for (std::size_t i = 0; i < relayed; ++i)
+    chips[i]->round().report();
+  write_agents_page();
+}
+
 void Service::Core::run_agents(const std::stop_token& stop) {
   PollBackoff backoff(options.poll);
+  agent::Teller outages("host");
   OpeningReporter openings{installation::Directory(options.folder)};
   while (!stop.stop_requested()) {
-    for (const std::unique_ptr<NodeChip>& chip : chips)
-      if (!stop.stop_requested()) chip->run_round(stop);
-    write_agents_page();
-    // The agents already log an unreachable authority, and the next round tries again.
-    if (!stop.stop_requested()) (void)openings.report(*peers.authority);
+    run_round(stop);
+    const Outcome<void> reached = sync.state();
+    outages.tell(reached);
+    if (!reached && options.on_outage) options.on_outage();
+    // If this fails, the next round tries again.
+    if (reached && !stop.stop_requested()) (void)openings.report(*peers.authority);
     const std::chrono::milliseconds rest(backoff.pause_after(chips).value);
     std::unique_lock lock(mutex);
     changed.wait_for(lock, stop, rest, [this] { return std::exchange(is_round_due, false); });

@@ -41,6 +41,8 @@ struct ServiceOptions {
   std::vector<agent::DriverSource> driver_sources =
       {};  // NOLINT(readability-redundant-member-init)
   std::function<Outcome<void>()> check_not_released = nullptr;
+  /// Called after each round in which the authority could not be reached.
+  std::function<void()> on_outage = nullptr;
 };
 
 /// Only `metrics` is thread-safe.

@@ -75,7 +75,7 @@ Outcome<void> AutomaticSigner::review(const order::OrderFile& file,
   }
   DAYMARK_CHECK(order::check_order(file, charter_, clock_.now()));
   DenialCheck denials(server_, charter_);
-  return check_leaves(server_, batch, [&](const order::Leaf& leaf) -> Outcome<void> {
+  return check_leaves(server_, order, [&](const order::Leaf& leaf) -> Outcome<void> {
     DAYMARK_CHECK(order::keeps_rules(leaf, rules_));
     DAYMARK_CHECK(check_unnamed_terms(leaf));
     return denials.check(leaf);

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/batch_terms.h"
+#include "daymark/authority/client/enrolled_chips.h"
 #include "daymark/authority/client/findings.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/order/batch.h"
@@ -16,38 +16,6 @@
 #include "daymark/order/errors.h"
 
 namespace daymark::client {
-
-namespace {
-
-/// Iterates over the enrolled chips in slot order, fetching a page at a time.
-class EnrolledChips {
- public:
-  explicit EnrolledChips(const authority::AuthorityClient& server) : server_(server) {}
-
-  /// Returns nothing after the last chip.
-  [[nodiscard]] Outcome<std::optional<ChipId>> next() {
-    while (at_ == page_.items.size()) {
-      if (started_ && page_.next.empty()) return std::optional<ChipId>{};
-      DAYMARK_TRY(page_, server_.list_page(route, page_.next));
-      started_ = true;
-      at_ = 0;
-    }
-    DAYMARK_TRY(const auto item, about(daymark::internal::parse_json(page_.items[at_++]), route));
-    DAYMARK_TRY(const std::string text, about(daymark::internal::text_member(item, "chip"), route));
-    DAYMARK_TRY(const auto bytes, about(from_hex_fixed<16>(text), route));
-    return std::optional(ChipId{bytes});
-  }
-
- private:
-  static constexpr const char* route = "/chips";
-
-  const authority::AuthorityClient& server_;
-  authority::ListAnswer page_;
-  std::size_t at_ = 0;
-  bool started_ = false;
-};
-
-}  // namespace
 
 Outcome<void> visit_leaves(const authority::AuthorityClient& server,
                            const order::BatchContent& batch, const VisitLeaf& visit) {
@@ -60,18 +28,21 @@ Outcome<void> visit_leaves(const authority::AuthorityClient& server,
   return about(checker.finish(), "batch");
 }
 
-Outcome<void> check_leaves(const authority::AuthorityClient& server,
-                           const order::BatchContent& batch, const VisitLeaf& visit) {
-  order::BatchChecker checker(batch);
-  EnrolledChips enrolled(server);
-  DAYMARK_CHECK(server.each_leaf(batch.root, [&](ByteView encoded) -> Outcome<void> {
+Outcome<void> check_leaves(const authority::AuthorityClient& server, const order::Order& batch,
+                           const VisitLeaf& visit) {
+  const order::BatchContent content{batch.batch_root, batch.count};
+  order::BatchChecker checker(content);
+  const authority::AuthorityClient connected = server.keeping_connection();
+  EnrolledChips enrolled(connected);
+  DAYMARK_CHECK(connected.each_leaf(content.root, [&](ByteView encoded) -> Outcome<void> {
     DAYMARK_TRY(const auto chip, enrolled.next());
     if (!chip) return refuse(errc::batch_stranger, "batch");
     DAYMARK_TRY(const order::Leaf* const leaf, about(checker.add(*chip, encoded), "batch"));
     return visit(*leaf);
   }));
   DAYMARK_TRY(const auto omitted, enrolled.next());
-  if (omitted) return refuse(errc::batch_omits, to_hex(omitted->view()));
+  if (omitted && !are_enrolled_since(connected, content.leaves, batch.issued).value_or(false))
+    return refuse(errc::batch_omits, to_hex(omitted->view()));
   return about(checker.finish(), "batch");
 }
 
@@ -111,7 +82,7 @@ Outcome<order::Finding> DenialCheck::cited_finding(const Digest& hash, const std
 }
 
 Outcome<std::string> review_batch(const authority::AuthorityClient& server,
-                                  const order::Charter& charter, const order::BatchContent& batch,
+                                  const order::Charter& charter, const order::Order& batch,
                                   Language language) {
   order::BatchSummary terms(language);
   DenialCheck denials(server, charter);

@@ -24,9 +24,10 @@ using VisitLeaf = std::function<Outcome<void>(const order::Leaf& leaf)>;
                                          const order::BatchContent& batch, const VisitLeaf& visit);
 
 /// Like visit_leaves, and also checks that there is one leaf for each enrolled chip, in slot order,
-/// as a signer must (PROTOCOL §3.2). Further errors: errc::batch_omits, errc::batch_stranger.
+/// as a signer must (PROTOCOL §3.2). Chips whose enrolment was issued after the batch are left
+/// to the next one. Further errors: errc::batch_omits, errc::batch_stranger.
 [[nodiscard]] Outcome<void> check_leaves(const authority::AuthorityClient& server,
-                                         const order::BatchContent& batch, const VisitLeaf& visit);
+                                         const order::Order& batch, const VisitLeaf& visit);
 
 /// Checks the denials in a batch, one leaf at a time (PROTOCOL §4.3). A finding that several leaves
 /// cite is fetched and verified once. The referenced objects must outlive it.
@@ -58,7 +59,6 @@ class DenialCheck {
 /// signer to read. Errors: those of both.
 [[nodiscard]] Outcome<std::string> review_batch(const authority::AuthorityClient& server,
                                                 const order::Charter& charter,
-                                                const order::BatchContent& batch,
-                                                Language language);
+                                                const order::Order& batch, Language language);
 
 }  // namespace daymark::client

@@ -44,16 +44,22 @@ class BatchReviewTest : public testing::ClientTest {
 };
 
 TEST_F(BatchReviewTest, ABatchMustCoverEveryEnrolledChip) {
-  order::BatchContent batch = server.draft_batch(terms).value().content;
+  const order::OrderFile earlier = world().enrol(World::chip(3), Digest{1});
+  world().now = world().now + seconds(1);
+  auto [bytes, batch] = server.draft_batch(terms).value();
+  const order::OrderFile file = order::parse_order_file(bytes).value();
+  const order::Order draft = order::parse_order(file.payload).value();
   std::vector<ChipId> seen;
   const VisitLeaf note = [&](const order::Leaf& leaf) -> Outcome<void> {
     seen.push_back(leaf.chip);
     return {};
   };
-  EXPECT_EQ(verdict(check_leaves(server, batch, note)), "ok");
+  EXPECT_EQ(verdict(check_leaves(server, draft, note)), "ok");
   EXPECT_EQ(seen, std::vector{World::chip(1).id});
   enrol(*served, 2);
-  EXPECT_EQ(verdict(check_leaves(server, batch, note)), "batch_omits");
+  EXPECT_EQ(verdict(check_leaves(server, draft, note)), "ok") << "enrolled after the draft";
+  ASSERT_EQ(submit(*served, earlier, {"owner", "authority"}).status, 200U);
+  EXPECT_EQ(verdict(check_leaves(server, draft, note)), "batch_omits");
   EXPECT_EQ(verdict(visit_leaves(server, batch, note)), "ok");
   ++batch.leaves;
   EXPECT_EQ(verdict(visit_leaves(server, batch, note)), "tlog_root");

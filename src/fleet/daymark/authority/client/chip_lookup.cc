@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/client/enrolled_chips.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
@@ -235,6 +236,19 @@ std::string serial_warnings(const authority::AuthorityClient& server,
           "run: daymark chip reinstall {}\n",
           describe_chip(one), one.details.host.empty() ? "HOST" : one.details.host);
     }
+  }
+  return out;
+}
+
+std::vector<std::string> serial_warnings_of_all(const authority::AuthorityClient& server,
+                                                std::span<const authority::Admission> admissions) {
+  constexpr std::size_t few = 16;
+  const bool are_many = admissions.size() > few;
+  const auto serials = are_many ? enrolled_serials(server) : std::set<std::string>();
+  std::vector<std::string> out;
+  for (const authority::Admission& one : admissions) {
+    const bool is_new = are_many && serials && !serials->contains(sanitise(one.serial));
+    out.push_back(is_new ? "" : serial_warnings(server, one));
   }
   return out;
 }

@@ -69,4 +69,9 @@ enum class Wanted : std::uint8_t {
 [[nodiscard]] std::string serial_warnings(const authority::AuthorityClient& server,
                                           const authority::Admission& admission);
 
+/// The warnings of each request. For many requests, only serial numbers that are enrolled already
+/// are looked up.
+[[nodiscard]] std::vector<std::string> serial_warnings_of_all(
+    const authority::AuthorityClient& server, std::span<const authority::Admission> admissions);
+
 }  // namespace daymark::client

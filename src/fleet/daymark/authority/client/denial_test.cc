@@ -50,7 +50,8 @@ class DenialTest : public testing::ChipFleetTest {
       out += leaf.kind == order::LeafKind::denial ? 'D' : 'L';
       return denials.check(leaf);
     };
-    EXPECT_EQ(verdict(check_leaves(server, server.draft_batch(terms).value().content, note)), "ok");
+    const auto draft = order::parse_order_file(server.draft_batch(terms)->order_file).value();
+    EXPECT_EQ(verdict(check_leaves(server, order::parse_order(draft.payload).value(), note)), "ok");
     return out;
   }
 

@@ -170,7 +170,7 @@ TEST_F(InboxTest, TheLicenceDraftIsReviewedAndSignedWithAKeyAlone) {
   const InboxItem item = item_for("authority");
   EXPECT_EQ(item.type, InboxType::licence_draft);
   EXPECT_EQ(item.needed, "authority");
-  const auto batch = order::parse_batch(item.file.value().content).value();
+  const auto batch = order::parse_order(item.file.value().payload).value();
   const auto review =
       review_batch(keyed(signing_as({"authority"})), world().charter(), batch, Language::english);
   EXPECT_TRUE(review.value().contains("9 x 10^12 operations, clusters up to 1"));

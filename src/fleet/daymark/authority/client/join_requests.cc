@@ -44,6 +44,22 @@ Outcome<std::vector<std::vector<Byte>>> earlier_charters(const authority::Author
   return out;
 }
 
+Outcome<void> sign_join_request(Admission& admission, const Signing& signing) {
+  const UnixMillis now{signing.now.value / 1000 * 1000};
+  std::vector<crypto::Signer*> keys;
+  for (const auto& key : signing.keys)
+    keys.push_back(key.get());
+  DAYMARK_TRY(const bool changed,
+              authority::add_signatures_of(admission, signing.charter, keys, now, signing.random));
+  if (!changed) {
+    return refuse(
+        errc::usage_wrong, chip_id_text(admission),
+        fmt::format("These keys can't add a signature to this request. It still needs {}.",
+                    missing_step(admission)));
+  }
+  return {};
+}
+
 }  // namespace
 
 bool JoinRequests::is_invited(const Helper& helper) const {
@@ -116,25 +132,25 @@ std::vector<Helper> remove_uninvited(JoinRequests& requests) {
 
 Outcome<bool> admit_chip(const authority::AuthorityClient& server, Admission& admission,
                          const Signing& signing) {
-  const UnixMillis now{signing.now.value / 1000 * 1000};
-  bool changed = false;
-  // One party's signature can unblock a party that came before it in the list.
-  for (bool again = true; again;) {
-    again = false;
-    for (const auto& key : signing.keys) {
-      DAYMARK_TRY(const bool added,
-                  authority::add_say(admission, signing.charter, *key, now, signing.random));
-      again = again || added;
-    }
-    changed = changed || again;
-  }
-  if (!changed) {
-    return refuse(
-        errc::usage_wrong, chip_id_text(admission),
-        fmt::format("These keys can't add a signature to this request. It still needs {}.",
-                    missing_step(admission)));
-  }
+  DAYMARK_CHECK(sign_join_request(admission, signing));
   return server.post_admission(admission);
+}
+
+std::vector<Outcome<bool>> admit_group(const authority::AuthorityClient& server,
+                                       std::span<Admission> admissions, const Signing& signing) {
+  std::vector<Outcome<bool>> out;
+  std::vector<Admission> ready;
+  for (Admission& one : admissions) {
+    const Outcome<void> done = sign_join_request(one, signing);
+    out.push_back(done ? Outcome<bool>(false) : std::unexpected(done.error()));
+    if (done) ready.push_back(one);
+  }
+  if (ready.empty()) return out;
+  const auto posted = server.post_admissions(ready);
+  std::size_t next = 0;
+  for (Outcome<bool>& one : out)
+    if (one) one = posted ? (*posted)[next++] : std::unexpected(posted.error());
+  return out;
 }
 
 }  // namespace daymark::client

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/authority/client/chip_fleet_testing.h"
 #include "daymark/authority/client/client_testing.h"
 #include "daymark/governor/governor_testing.h"
 
@@ -63,6 +64,47 @@ TEST_F(JoinRequestsTest, KeysInAnyOrderEnrolAChip) {
   EXPECT_EQ(missing_step(waiting), "the owner's consent");
   EXPECT_TRUE(admit_chip(server, waiting, signing_as({"authority", "owner"})).value());
   EXPECT_TRUE(fetch_join_requests(server, world().charter()).value().chips.empty());
+}
+
+class GroupEnrolmentTest : public testing::ChipFleetTest {
+ protected:
+  GroupEnrolmentTest() {
+    for (std::uint64_t chip = 1; chip <= 20; ++chip)
+      requests.push_back(bring(host, chip, "S" + std::to_string(chip), ""));
+  }
+
+  std::vector<authority::Admission> requests;
+};
+
+TEST_F(GroupEnrolmentTest, OneRoundOfCosignaturesServesAllButTheBadRequests) {
+  requests[3].answer.back() ^= 1U;
+  requests[5] = requests[4];
+  const auto results = admit_group(server, requests, signing_as({"authority", "owner", "maker"}));
+  for (std::size_t i = 0; i < results.size(); ++i)
+    EXPECT_EQ(results[i].value_or(false), i != 3 && i != 5) << i;
+  EXPECT_EQ(office.asked, 5);
+  EXPECT_EQ(served->authority().records().chip_count(), 18U);
+  EXPECT_EQ(server.admissions()->size(), 2U);
+  EXPECT_EQ(server.feed(id(20), 0, 0)->size(), 1U);
+}
+
+TEST_F(GroupEnrolmentTest, AGroupThatFindsNoWitnessesIsFinishedLater) {
+  office.down = office.everybody();
+  for (const auto& result :
+       admit_group(server, requests, signing_as({"maker", "owner", "authority"})))
+    EXPECT_FALSE(result);
+  office.down.clear();
+  EXPECT_EQ(served->authority().publish_pending()->published, 20U);
+  EXPECT_EQ(served->authority().records().chip_count(), 20U);
+  EXPECT_EQ(served->authority().log_size(), 20U);
+}
+
+TEST_F(GroupEnrolmentTest, AKnownSerialNumberIsFoundAmongManyRequests) {
+  add(host, 30, "S7", "");
+  submit_order(order::OrderKind::suspend, 30);
+  const std::vector<std::string> warnings = serial_warnings_of_all(server, requests);
+  EXPECT_EQ(std::ranges::count(warnings, ""), 19);
+  EXPECT_TRUE(warnings[6].contains("also belongs to"));
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// The grants in PostgreSQL: the document that a folder holds as grants.json, and its version.
+// The grants in PostgreSQL: one row for each credential.
 #pragma once
 
 #include <memory>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <mutex>
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/postgres/leaf_pages_internal.h"
@@ -163,7 +164,10 @@ class PostgresArchive final : public LeafArchive {
   }
 
   Outcome<void> remove(const Digest& root) override {
-    std::erase_if(open_, [&](const OpenTree& batch) { return batch.root == root; });
+    {
+      const std::scoped_lock lock(mutex_);
+      std::erase_if(open_, [&](const auto& batch) { return batch->root == root; });
+    }
     return session_.write(Writer::leader, "DELETE FROM leaf_batches WHERE root = $1",
                           {ByteView(root)});
   }
@@ -175,10 +179,11 @@ class PostgresArchive final : public LeafArchive {
     PageTree tree;
   };
 
-  /// Good until the next call.
-  Outcome<const OpenTree*> open(const Digest& root) {
+  Outcome<std::shared_ptr<const OpenTree>> open(const Digest& root) {
+    std::unique_lock lock(mutex_);
     const auto known = std::ranges::find(open_, root, &OpenTree::root);
-    if (known != open_.end()) return &*known;
+    if (known != open_.end()) return *known;
+    lock.unlock();
     DAYMARK_TRY(const std::optional<BatchFacts> facts, find(root));
     if (!facts) return refuse(errc::authority_not_found, to_hex(root));
     OpenTree batch{root, facts->leaves, {}};
@@ -191,18 +196,23 @@ class PostgresArchive final : public LeafArchive {
           return {};
         }));
     if (batch.tree.root() != root) return refuse(errc::authority_leaves_damaged, to_hex(root));
+    lock.lock();
     if (open_.size() == open_batches_max) open_.pop_front();
-    return &open_.emplace_back(std::move(batch));
+    return open_.emplace_back(std::make_shared<const OpenTree>(std::move(batch)));
   }
 
   Outcome<std::vector<ArchivedLeaf>> read(const Digest& root, const Page& page, bool with_paths) {
-    DAYMARK_TRY(const OpenTree* const batch, open(root));
+    DAYMARK_TRY(const auto batch, open(root));
     PageCutter cutter(page, batch->leaves);
     while (cutter.wants_more()) {
       const std::uint64_t first = cutter.next_page();
       DAYMARK_CHECK(fetch(*batch, with_paths, cutter));
       const bool stuck = cutter.wants_more() && cutter.next_page() == first;
-      if (stuck) return refuse(errc::authority_leaves_damaged, to_hex(root));
+      if (!stuck) continue;
+      // Another replica may have pruned the batch since it was opened.
+      DAYMARK_TRY(const auto facts, find(root));
+      return refuse(facts ? errc::authority_leaves_damaged : errc::authority_not_found,
+                    to_hex(root));
     }
     return cutter.finish();
   }
@@ -225,7 +235,8 @@ class PostgresArchive final : public LeafArchive {
   }
 
   Session& session_;
-  std::deque<OpenTree> open_;  ///< oldest first
+  std::mutex mutex_;                                  ///< Guards `open_`.
+  std::deque<std::shared_ptr<const OpenTree>> open_;  ///< oldest first
 };
 
 }  // namespace

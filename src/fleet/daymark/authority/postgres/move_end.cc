@@ -1,3 +1,4 @@
+#include "daymark/authority/grants.h"
 #include "daymark/authority/move_end_internal.h"
 #include "daymark/authority/postgres/leaves.h"
 #include "daymark/authority/postgres/log_files.h"
@@ -34,7 +35,7 @@ class PostgresEnd final : public MoveEnd {
   Outcome<void> clear() override {
     work_.add(
         "TRUNCATE orders, places, batches, chips, appeals, findings, documents, cosigned_heads, "
-        "requests, leaf_batches, leaf_pages, log_files");
+        "requests, leaf_batches, leaf_pages, log_files, credentials");
     return flush();
   }
 
@@ -72,7 +73,8 @@ class PostgresEnd final : public MoveEnd {
                                               DAYMARK_TRY(out, row.text(0));
                                               return {};
                                             }));
-    return out;
+    DAYMARK_TRY(const Grants parsed, about(Grants::parse(out), name()));
+    return parsed.print();
   }
 
   Outcome<void> put_grants(const std::string& document) override {

@@ -18,6 +18,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/store/postgres_listener.h"
 
 namespace daymark::authority::postgres {
 
@@ -29,17 +30,17 @@ constexpr Millis leader_patience = lease_time + seconds(3);
 
 /// A replica's connections: none of these uses waits for another.
 struct Sessions {
-  std::unique_ptr<Session> records;  ///< under the authority's lock
-  std::unique_ptr<Session> door;     ///< grants and the log's files, beside that lock
+  std::unique_ptr<Session> records;  ///< a pool
+  std::unique_ptr<Session> door;     ///< a pool for grants and the log's files
   std::unique_ptr<Session> log;
   std::unique_ptr<Session> lease;
 };
 
 Outcome<Sessions> open_sessions(const store::PostgresUrl& url) {
   Sessions out;
-  DAYMARK_TRY(out.records, open_home(url));
-  DAYMARK_TRY(out.door, Session::open(url));
-  DAYMARK_TRY(out.log, Session::open(url));
+  DAYMARK_TRY(out.log, open_home(url));
+  DAYMARK_TRY(out.records, Session::open(url, {.schema = {}, .connections = 6}));
+  DAYMARK_TRY(out.door, Session::open(url, {.schema = {}, .connections = 2}));
   DAYMARK_TRY(out.lease, Session::open(url, {.schema = {}, .patience = lease_time}));
   return out;
 }
@@ -68,11 +69,12 @@ Outcome<void> warn_of_lagging_standbys(store::Postgres& database) {
 
 class Replica final : public Service, private Replication {
  public:
-  Replica(Sessions sessions, const ServiceParts& parts)
+  Replica(const store::PostgresUrl& url, Sessions sessions, const ServiceParts& parts)
       : options_(parts.options),
         sessions_(std::move(sessions)),
         publisher_(parts.peers, *records_),
-        lease_(sessions_.lease->database(), ticks_, parts.random) {}
+        lease_(sessions_.lease->database(), ticks_, parts.random),
+        listener_(url, "daymark_news") {}
 
   Replica(const Replica&) = delete;
   Replica& operator=(const Replica&) = delete;
@@ -96,7 +98,7 @@ class Replica final : public Service, private Replication {
                                               .shared = requests_.get()}));
     authority_.emplace(AuthorityParts{records_.get(), leaves_.get(), &publisher_, renewals_.get(),
                                       &parts.clock, &parts.random, parts.charter, grants_.get(),
-                                      &parts.watch, options_.rate, this});
+                                      &parts.watch, options_.rate, this, true});
     leader_.emplace(
         LeaderParts{lease_, *sessions_.records, *sessions_.log, *authority_, parts.log});
     return authority_->start();
@@ -120,6 +122,11 @@ class Replica final : public Service, private Replication {
       if (!done) log_trouble_.note(done);
       if (!done && !is_passing(done.error())) must_resign_ = true;
       return false;
+    });
+    listening_.emplace(RetryPace{Millis{10}, seconds(1)}, [this] {
+      const Outcome<bool> heard = listener_.wait(Millis{250});
+      if (heard.value_or(false)) authority_->announce_change();
+      return !heard;
     });
     return {};
   }
@@ -231,6 +238,8 @@ class Replica final : public Service, private Replication {
   TroubleLog log_trouble_{"cannot take over the log: "};
   std::optional<RetryLoop> leasing_;
   std::optional<RetryLoop> leading_;
+  store::PostgresListener listener_;
+  std::optional<RetryLoop> listening_;
 };
 
 }  // namespace
@@ -238,7 +247,7 @@ class Replica final : public Service, private Replication {
 Outcome<std::unique_ptr<Service>> open_replica(const store::PostgresUrl& url,
                                                const ServiceParts& parts) {
   DAYMARK_TRY(Sessions sessions, open_sessions(url));
-  auto out = std::make_unique<Replica>(std::move(sessions), parts);
+  auto out = std::make_unique<Replica>(url, std::move(sessions), parts);
   DAYMARK_CHECK(out->open(parts));
   return std::unique_ptr<Service>(std::move(out));
 }

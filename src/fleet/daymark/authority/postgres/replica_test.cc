@@ -3,6 +3,7 @@
 
 #include "daymark/authority/postgres/session_testing.h"
 #include "daymark/authority/services_testing.h"
+#include "daymark/store/postgres_listener.h"
 
 namespace daymark::authority::postgres {
 namespace {
@@ -53,6 +54,17 @@ TEST_F(ReplicaTest, WhatOneAcknowledgesTheOtherShowsAtOnce) {
   EXPECT_EQ(get(*follower, "/tile/entries/000.p/3").status, 200U);
   EXPECT_EQ(get(*follower, "/tile/entries/000.p/4").status, 404U);
   EXPECT_EQ(get(*follower, "/tile/../head.signed").status, 404U);
+}
+
+TEST_F(ReplicaTest, AnOrderIsAnnouncedToListeners) {
+  store::PostgresListener listener(url, "daymark_news");
+  EXPECT_EQ(listener.wait({}), true) << "it has just connected";
+  EXPECT_EQ(listener.wait({}), false);
+  const auto changes = std::make_shared<std::atomic<int>>();
+  follower->authority().on_change([changes] { ++*changes; });
+  ASSERT_EQ(submit_policy(*leader).status, 200U);
+  EXPECT_EQ(listener.wait(seconds(30)), true);
+  EXPECT_TRUE(comes_true([&] { return *changes > 0; }));
 }
 
 TEST_F(ReplicaTest, AnAmendmentBindsOnBoth) {

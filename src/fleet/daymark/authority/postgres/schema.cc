@@ -123,8 +123,62 @@ CREATE OR REPLACE FUNCTION count_change() RETURNS trigger LANGUAGE plpgsql AS $b
 END $body$;
 )sql";
 
-constexpr auto steps =
-    std::to_array<store::SchemaStep>({{first_tables, false}, {order_changes, true}});
+// Each credential has a row, whose entry is null once it is revoked or has expired. `version` says
+// when the row last changed, so that a replica reads only the changes. Older replicas and moves
+// read and write all grants as one document, through the view.
+//
+// The triggers tell all replicas when there may be news for waiting hosts.
+constexpr std::string_view credentials_and_news = R"sql(
+ALTER TABLE grants RENAME TO grant_version;
+CREATE TABLE credentials(
+  hash text PRIMARY KEY, version bigint NOT NULL, entry jsonb, revoked boolean NOT NULL);
+CREATE INDEX credentials_by_version ON credentials(version);
+
+CREATE FUNCTION put_credentials(next_version bigint, document jsonb) RETURNS void
+LANGUAGE plpgsql AS $body$ BEGIN
+  INSERT INTO daymark.credentials AS known
+    SELECT item->>'sha256', next_version, item, false
+    FROM jsonb_array_elements(document->'grants') item
+    ON CONFLICT(hash) DO UPDATE SET version = next_version, entry = excluded.entry, revoked = false
+    WHERE known.entry IS NULL OR NOT known.entry @> excluded.entry;
+  INSERT INTO daymark.credentials AS known
+    SELECT item, next_version, NULL, true FROM jsonb_array_elements_text(document->'revoked') item
+    ON CONFLICT(hash) DO UPDATE SET version = next_version, entry = NULL, revoked = true
+    WHERE NOT known.revoked;
+END $body$;
+PERFORM put_credentials(version, convert_from(document, 'UTF8')::jsonb) FROM grant_version;
+ALTER TABLE grant_version DROP COLUMN document;
+
+CREATE VIEW grants AS SELECT version, (
+  SELECT convert_to(jsonb_build_object(
+    'grants', coalesce(jsonb_agg(entry ORDER BY hash) FILTER (WHERE entry IS NOT NULL), '[]'),
+    'revoked', coalesce(jsonb_agg(hash ORDER BY hash) FILTER (WHERE revoked), '[]'))::text, 'UTF8')
+  FROM credentials) AS document FROM grant_version;
+CREATE FUNCTION replace_grants() RETURNS trigger LANGUAGE plpgsql AS $body$
+DECLARE document jsonb := convert_from(NEW.document, 'UTF8')::jsonb;
+BEGIN
+  UPDATE daymark.grant_version SET version = NEW.version WHERE version = OLD.version;
+  IF NOT FOUND THEN RETURN NULL; END IF;
+  UPDATE daymark.credentials SET version = NEW.version, entry = NULL WHERE entry IS NOT NULL
+    AND hash NOT IN (SELECT item->>'sha256' FROM jsonb_array_elements(document->'grants') item);
+  PERFORM daymark.put_credentials(NEW.version, document);
+  RETURN NEW;
+END $body$;
+CREATE TRIGGER replace_grants INSTEAD OF UPDATE ON grants
+  FOR EACH ROW EXECUTE FUNCTION replace_grants();
+
+CREATE FUNCTION announce_news() RETURNS trigger LANGUAGE plpgsql AS $body$ BEGIN
+  NOTIFY daymark_news;
+  RETURN NULL;
+END $body$;
+CREATE TRIGGER order_news AFTER INSERT OR UPDATE ON orders EXECUTE FUNCTION announce_news();
+CREATE TRIGGER appeal_news AFTER INSERT ON appeals EXECUTE FUNCTION announce_news();
+CREATE TRIGGER helper_news AFTER INSERT OR UPDATE ON documents
+  FOR EACH ROW WHEN (NEW.kind = 6) EXECUTE FUNCTION announce_news();
+)sql";
+
+constexpr auto steps = std::to_array<store::SchemaStep>(
+    {{first_tables, false}, {order_changes, true}, {credentials_and_news, true}});
 
 }  // namespace
 

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/authority/postgres/grants.h"
 #include "daymark/authority/postgres/records.h"
 #include "daymark/authority/postgres/session_testing.h"
 #include "daymark/base/hex.h"
@@ -49,6 +50,40 @@ TEST(Schema, WhatAnOlderReplicaWritesANewerOneSeesAsChanged) {
   EXPECT_EQ(hashes_of(read->binding_orders_since(at_start)), (std::vector{Digest{1}, Digest{3}}));
   EXPECT_TRUE(read->binding_orders_since(changes())->empty());
   EXPECT_TRUE(older_session(url)) << "the way back";
+}
+
+TEST(Schema, CredentialsBecomeRowsAndStayADocumentForOlderReplicas) {
+  const store::PostgresUrl url = testing::fresh_database();
+  const std::unique_ptr<Session> older = older_session(url);
+  const auto grant = [](Byte number) {
+    return Grant{{Role::auditor, {}}, Digest{number}, UnixMillis{} + days(30)};
+  };
+  Grants all;
+  const auto replace_version = [&](std::int64_t version) {
+    return older->database().number(
+        "UPDATE grants SET version = version + 1, document = $2 WHERE version = $1 RETURNING "
+        "version",
+        {version, all.print()});
+  };
+  ASSERT_TRUE(all.add(grant(1)) && all.add(grant(2)) && all.remove(grant(2).id()));
+  ASSERT_TRUE(all.add({{Role::newcomer, {}}, Digest{9}, {}}));
+  ASSERT_EQ(replace_version(0), 1);
+
+  const std::unique_ptr<Session> newer = open_home(url).value();
+  const std::unique_ptr<GrantSource> rows = grants_in(*newer);
+  EXPECT_EQ(rows->current().value()->print(), all.print());
+  EXPECT_FALSE(rows->add(grant(2))) << "it was revoked";
+  ASSERT_TRUE(rows->add(grant(3)) && all.add(grant(3)));
+  EXPECT_EQ(newer->database().number("SELECT count(*) FROM credentials WHERE version = 2"), 2)
+      << "the new one and the expired token";
+  const auto document = older->database().query("SELECT document FROM grants").value();
+  EXPECT_EQ(Grants::parse(document[0].text(0).value())->print(), all.print());
+
+  all.forget(Digest{1});
+  ASSERT_TRUE(all.add(grant(4)));
+  EXPECT_EQ(replace_version(1), 0);
+  EXPECT_EQ(replace_version(2), 3);
+  EXPECT_EQ(rows->current().value()->print(), all.print());
 }
 
 /// Databases have run them: a change is a further step.

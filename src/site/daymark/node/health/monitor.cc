@@ -22,7 +22,28 @@ std::string problem_metrics(std::span<const Problem> problems) {
 }
 
 Monitor::Monitor(installation::Directory directory, Clock& clock)
-    : directory_(std::move(directory)), probes_(system_probes(clock)) {}
+    : directory_(std::move(directory)),
+      probes_(system_probes(clock)),
+      fetch_(std::exchange(probes_.get, std::bind_front(&Monitor::get, this))) {}
+
+Outcome<net::HttpResponse> Monitor::get(const std::string& url, const net::HttpAccess& access) {
+  std::unique_lock lock(responses_mutex_);
+  if (probes_.clock->tick() >= responses_expire_) responses_.clear();
+  if (responses_.empty()) responses_expire_ = probes_.clock->tick() + hours(1);
+  if (const auto known = responses_.find(url); known != responses_.end()) return known->second;
+  lock.unlock();
+  DAYMARK_TRY(net::HttpResponse out, fetch_(url, access));
+  lock.lock();
+  // The time in an old response would look like a wrong clock.
+  if (out.status == 200)
+    responses_[url] = url.ends_with("/healthz") ? net::json_response(200, "{}") : out;
+  return out;
+}
+
+void Monitor::forget_responses() {
+  const std::lock_guard guard(responses_mutex_);
+  responses_.clear();
+}
 
 std::string Monitor::metrics() {
   constexpr Millis reuse_period = seconds(5);
@@ -30,7 +51,9 @@ std::string Monitor::metrics() {
   if (checked_ && probes_.clock->tick() - *checked_ < reuse_period) return page_;
   const Outcome<Facts> facts = collect_facts(directory_, probes_, Depth::full);
   // Collecting fails only if the installation's own files have become unreadable.
-  page_ = problem_metrics(facts ? diagnose(*facts) : std::vector{Problem{Check::disk, {}, {}, {}}});
+  const auto problems = facts ? diagnose(*facts) : std::vector{Problem{Check::disk, {}, {}, {}}};
+  if (!problems.empty() || !facts->settings || !facts->settings->joined) forget_responses();
+  page_ = problem_metrics(problems);
   checked_ = probes_.clock->tick();
   return page_;
 }

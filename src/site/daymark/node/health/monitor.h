@@ -1,6 +1,7 @@
 // Publishes the results of the health checks as Prometheus metrics.
 #pragma once
 
+#include <map>
 #include <mutex>
 #include <optional>
 #include <span>
@@ -23,14 +24,25 @@ class Monitor {
   Monitor(installation::Directory directory, Clock& clock);
 
   /// The result is reused for a few seconds, so that frequent requests don't multiply the probes.
+  /// A healthy host that has joined a fleet reuses the authority's responses for an hour.
   [[nodiscard]] std::string metrics();
 
+  /// Makes the next check ask the authority again.
+  void forget_responses();
+
  private:
+  [[nodiscard]] Outcome<net::HttpResponse> get(const std::string& url,
+                                               const net::HttpAccess& access);
+
   installation::Directory directory_;
   Probes probes_;
   std::mutex mutex_;
   std::optional<TickMillis> checked_;
   std::string page_;
+  decltype(Probes::get) fetch_;
+  std::mutex responses_mutex_;  ///< Probes run in parallel.
+  std::map<std::string, net::HttpResponse> responses_;
+  TickMillis responses_expire_;
 };
 
 }  // namespace daymark::health

@@ -221,15 +221,17 @@ class Run {
   }
 
   /// Tells the authority the names of this host and its GPUs. It accepts a pending GPU's name only
-  /// after the GPU has applied, so this is repeated, and again when a GPU is enrolled. It is
-  /// also repeated regularly, because an authority that was restored may have lost the names.
+  /// after the GPU has applied, so this is repeated, and again when a GPU is enrolled. An
+  /// authority that was restored may have lost the names, so they are repeated while a GPU is
+  /// pending. The host service repeats those of enrolled GPUs after an outage.
   void send_names(TickMillis now) {
     const auto pending = std::ranges::count_if(context_.chips, [&](const ContextChip& chip) {
       return read_saved_gpu(directory_, chip.name).state == "unprovisioned";
     });
     const std::pair gpus{context_.chips.size(), static_cast<std::size_t>(pending)};
     const bool is_due =
-        gpus != named_gpus_ || has_elapsed(naming_interval, named_at_, hooks_.clock->now());
+        gpus != named_gpus_ ||
+        (pending > 0 && has_elapsed(naming_interval, named_at_, hooks_.clock->now()));
     if (context_.chips.empty() || !is_due || now < next_naming_) return;
     const Outcome<bool> done = report_names(client(directory_.credential("agent")), context_.chips);
     if (done.value_or(false)) {

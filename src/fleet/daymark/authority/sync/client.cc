@@ -1,0 +1,253 @@
+#include "daymark/authority/sync/client.h"
+
+#include <charconv>
+#include <ctime>
+
+#include "daymark/authority/cbor_lists.h"
+#include "daymark/base/hex.h"
+#include "daymark/cbor/errors.h"
+
+namespace daymark::authority::sync {
+
+namespace {
+
+/// After an outage, every host is back within this time.
+constexpr Millis longest_retry_pause = seconds(20);
+
+/// The header has seconds or a date (RFC 9110 §10.2.3).
+Millis parse_retry_after(const std::string& text, UnixMillis now) {
+  std::uint32_t count = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), count).ec == std::errc{})
+    return seconds(count);
+  std::tm date{};
+  if (::strptime(text.c_str(), "%a, %d %b %Y %H:%M:%S GMT", &date) == nullptr) return {};
+  return UnixMillis{::timegm(&date) * 1000} - now;
+}
+
+}  // namespace
+
+Millis retry_pause(unsigned failures, Millis longest, std::string_view retry_after, UnixMillis now,
+                   Random& random) {
+  const std::int64_t limit = std::min(std::int64_t{500} << std::min(failures, 16U), longest.value);
+  const std::int64_t share = get_big_endian<std::uint16_t>(random.draw<2>());
+  const Millis asked =
+      std::clamp(parse_retry_after(std::string(retry_after), now), Millis{}, hours(1));
+  return asked + Millis{limit - limit * 3 / 4 * share / UINT16_MAX};
+}
+
+Client::Client(const AuthorityClient& authority, ClientOptions options, Clock& clock,
+               Random& random)
+    : authority_(authority),
+      direct_(authority.keeping_connection()),
+      options_{std::min(options.wait, wait_max), std::move(options.on_news)},
+      clock_(clock),
+      random_(random),
+      mailbox_(options_.wait),
+      thread_(std::bind_front(&Client::run, this)) {}
+
+Client::Lock Client::enter_round() const {
+  Lock lock(mutex_);
+  is_in_round_ = true;
+  if (uses_older_routes_) lock.unlock();
+  return lock;
+}
+
+template <class T>
+Outcome<T> Client::outcome_of(Result<T> result) const {
+  DAYMARK_CHECK(state_);
+  if (!result) return std::unexpected(Failure(result.error(), authority_.url()));
+  return about(std::move(result), {});
+}
+
+Outcome<std::vector<governor::OrderParts>> Client::feed(const ChipId& chip, std::uint64_t fleet_seq,
+                                                        std::uint64_t own_seq) const {
+  return authority_.feed(chip, fleet_seq, own_seq);
+}
+
+Outcome<std::vector<governor::OrderParts>> Client::orders_for(const ChipId& chip,
+                                                              const Digest& charter) const {
+  Lock lock = enter_round();
+  if (lock) return outcome_of(mailbox_.orders_for(chip, charter));
+  auto out = authority_.orders_for(chip, charter);
+  if (out || out.error().error.code == errc::authority_refused) return out;
+  // Syncing backs off during an outage, and notices if the authority returns upgraded.
+  lock.lock();
+  uses_older_routes_ = false;
+  changed_.notify_all();
+  return out;
+}
+
+Outcome<std::vector<AppealParts>> Client::appeals(const Digest& order) const {
+  const Lock lock = enter_round();
+  return lock ? mailbox_.appeals(order) : authority_.appeals(order);
+}
+
+/// An outage is no error here, because the agent would then not queue its request.
+Outcome<std::optional<governor::LeafParts>> Client::leaf(const ChipId& chip) const {
+  const Lock lock = enter_round();
+  return lock ? about(mailbox_.leaf(chip), authority_.url()) : authority_.leaf(chip);
+}
+
+Outcome<void> Client::post_renewal(ByteView request) const {
+  const Lock lock = enter_round();
+  return lock ? outcome_of(mailbox_.post_renewal(request)) : authority_.post_renewal(request);
+}
+
+Outcome<void> Client::post_receipt(ByteView receipt) const {
+  const Lock lock = enter_round();
+  if (!lock) return authority_.post_receipt(receipt);
+  const Result<void> stored = mailbox_.post_receipt(receipt);
+  return stored ? Outcome<void>{} : outcome_of(stored);
+}
+
+Outcome<std::string> Client::post_attestation(ByteView attestation) const {
+  const UnixMillis now = clock_.now();
+  const Lock lock = enter_round();
+  if (!lock) return authority_.post_attestation(attestation);
+  DAYMARK_TRY(const bool agrees, outcome_of(mailbox_.post_attestation(attestation, now)));
+  return agrees ? R"({"consistent":true})" : R"({"consistent":false})";
+}
+
+Outcome<void> Client::post_ranging(const ChipId& chip,
+                                   const std::vector<std::vector<Byte>>& receipts) const {
+  const Lock lock = enter_round();
+  if (!lock) return authority_.post_ranging(chip, receipts);
+  return outcome_of(mailbox_.post_ranging(chip, print_byte_strings(receipts)));
+}
+
+void Client::set_name(const ChipId& chip, std::string_view label) {
+  if (const Lock lock = enter_round()) mailbox_.set_name(chip, label);
+}
+
+Outcome<std::optional<Tag>> Client::awaited_enrolment(const ChipId& chip) {
+  const Lock lock = enter_round();
+  if (!lock) return std::nullopt;
+  return outcome_of<std::optional<Tag>>(mailbox_.awaited_enrolment(chip));
+}
+
+std::optional<std::vector<Byte>> Client::helpers() const {
+  const Lock lock(mutex_);
+  return uses_older_routes_ ? std::nullopt : std::optional(mailbox_.helpers());
+}
+
+Outcome<void> Client::state() const {
+  const Lock lock(mutex_);
+  return state_;
+}
+
+void Client::end_round(Millis patience) {
+  direct_.close_connection();
+  const UnixMillis now = clock_.now();
+  Lock lock(mutex_);
+  mailbox_.end_round(now);
+  is_in_round_ = false;
+  const std::uint64_t round = ++rounds_ended_;
+  changed_.notify_all();
+  if (!mailbox_.has_changes()) return;
+  hurry_.request_stop();
+  changed_.wait_for(lock, std::chrono::milliseconds(patience.value),
+                    [&] { return rounds_answered_ >= round || !state_ || uses_older_routes_; });
+}
+
+void Client::run(const std::stop_token& stop) {
+  net::HttpConnection connection(authority_.access(), stop);
+  Lock lock(mutex_);
+  // Rounds may follow one another without a gap, so one that has ended is reason enough to send.
+  const auto is_due = [this] {
+    return !is_in_round_ || (rounds_ended_ > rounds_answered_ && mailbox_.has_changes());
+  };
+  while (changed_.wait(lock, stop, is_due) && !stop.stop_requested()) {
+    const Millis pause = exchange(connection, lock);
+    changed_.notify_all();
+    if (uses_older_routes_) poll_older_routes(stop, lock);
+    if (pause.value <= 0) continue;
+    changed_.wait_for(lock, stop, std::chrono::milliseconds(pause.value),
+                      [this] { return state_ && !is_in_round_ && mailbox_.has_changes(); });
+  }
+}
+
+/// Sends one request, and returns the pause before the next.
+Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
+  const std::uint64_t round = rounds_ended_;
+  const Millis wait = mailbox_.has_changes() ? Millis{} : options_.wait;
+  Request request = mailbox_.next_request();
+  request.wait = wait;
+  hurry_ = wait.value > 0 ? std::stop_source() : std::stop_source(std::nostopstate);
+  const std::stop_token hurry = hurry_.get_token();
+  lock.unlock();
+  const TickMillis sent = clock_.tick();
+  const Outcome<net::HttpResponse> http =
+      connection.send({"POST",
+                       authority_.url() + "/sync",
+                       {text_of(print_request(request)), "application/cbor"},
+                       {.connect_timeout = seconds(10), .answer_timeout = wait + seconds(30)},
+                       hurry});
+  Outcome<Response> response = response_in(http, request);
+  // A new connection lets a load balancer choose another replica.
+  if (!response) connection.close();
+  const UnixMillis now = clock_.now();
+  const Millis took = clock_.tick() - sent;
+  lock.lock();
+  rounds_answered_ = round;
+  if (response) {
+    const bool has_recovered = note_state({});
+    const bool is_empty = response->empty();
+    if (mailbox_.receive(request, *std::move(response), now) || has_recovered) ask_for_round(lock);
+    // A server that does not wait must not be asked without a pause.
+    return is_empty ? std::min(wait, seconds(1)) - took : Millis{};
+  }
+  mailbox_.start_over();
+  uses_older_routes_ = http && http->status == 404 && http->body.contains("authority_not_found");
+  if (uses_older_routes_) return {};
+  if (note_state(std::unexpected(response.error()))) ask_for_round(lock);
+  return retry_pause(failures_, std::clamp(options_.wait, seconds(1), longest_retry_pause),
+                     http ? net::header_of(http->headers, "Retry-After") : "", now, random_);
+}
+
+Outcome<Response> Client::response_in(const Outcome<net::HttpResponse>& http,
+                                      const Request& request) const {
+  if (!http) return std::unexpected(http.error());
+  const std::string url = authority_.url() + "/sync";
+  if (http->status != 200) return refuse(errc::authority_refused, url, error_sentence(http->body));
+  DAYMARK_TRY(Response out, about(parse_response(bytes_of(http->body)), url));
+  if (out.verdicts.size() != request.statements.size()) return refuse(errc::cbor_length, url);
+  return out;
+}
+
+/// Returns whether the state has changed.
+bool Client::note_state(Outcome<void> state) {
+  const auto code_in = [](const Outcome<void>& one) {
+    return one ? Errc{} : one.error().error.code;
+  };
+  failures_ = state ? 0 : failures_ + 1;
+  const bool differs = code_in(state) != code_in(state_);
+  state_ = std::move(state);
+  return differs;
+}
+
+/// Leaves the requests to the agents for some minutes. They repeat all that is queued, except for
+/// beacon receipts.
+void Client::poll_older_routes(const std::stop_token& stop, Lock& lock) {
+  const Request queued = std::exchange(mailbox_, Mailbox(options_.wait)).next_request();
+  (void)note_state({});
+  lock.unlock();
+  for (const Statement& one : queued.statements) {
+    if (one.kind != Kind::ranging || stop.stop_requested()) continue;
+    (void)authority_.post("/ranging/" + to_hex(one.chip.view()), one.body, "application/cbor");
+  }
+  lock.lock();
+  ask_for_round(lock);
+  changed_.wait_for(lock, stop, std::chrono::minutes(10), [this] { return !uses_older_routes_; });
+  uses_older_routes_ = false;
+  // An authority that keeps failing on the older routes must not cause a loop without pauses.
+  changed_.wait_for(lock, stop, std::chrono::seconds(1), [] { return false; });
+}
+
+void Client::ask_for_round(Lock& lock) {
+  is_in_round_ = true;
+  lock.unlock();
+  options_.on_news();
+  lock.lock();
+}
+
+}  // namespace daymark::authority::sync

@@ -1,0 +1,41 @@
+// Verifies and stores what hosts hand in, many statements at a time.
+#pragma once
+
+#include "daymark/authority/charter_chain.h"
+#include "daymark/authority/door.h"
+#include "daymark/authority/renewal_desk.h"
+#include "daymark/authority/sync/message.h"
+
+namespace daymark::authority::sync {
+
+/// A statement, who brought it, and what became of it.
+struct Submission {
+  Kind kind = Kind::renewal;
+  ChipId chip;
+  ByteView body;
+  const Caller* caller = nullptr;
+  Outcome<void> stored = {};  ///< A submission that has failed beforehand is skipped.
+  Errc finding{};             ///< As in Verdict.
+};
+
+struct StatementStores {
+  Records& records;
+  const lanes::Verifier& verifier;
+  UnixMillis now;
+  const CharterChain* charters = nullptr;  ///< Needed for beacon receipts.
+  RenewalDesk* renewals = nullptr;         ///< Needed for renewal requests.
+};
+
+/// Applies the rules of ChipDesk and RenewalDesk to each submission. Attestations come first,
+/// because they can show that a GPU is on the caller's host. The GPUs' signatures are verified
+/// together, and there is one commit for the renewal requests and one for the rest. A submission
+/// succeeds only once it is durable. At most `renewal_group_max` may be given.
+void store_statements(const StatementStores& stores, std::span<Submission* const> group);
+
+/// The submissions view the request and the caller.
+[[nodiscard]] std::vector<Submission> submissions_of(const Request& request, const Caller& caller);
+
+/// Errors: that of a submission which failed through no fault of its own, and should be repeated.
+[[nodiscard]] Outcome<std::vector<Verdict>> verdicts_of(std::span<const Submission> submissions);
+
+}  // namespace daymark::authority::sync
