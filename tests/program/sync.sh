@@ -34,9 +34,13 @@ eventually "the order arrives" agents '.orders_applied == 1'
 eventually "its receipts are acknowledged" outboxes_are_empty
 same "the connection is still the first one" "$first" "$(connections)"
 
-succeeds daymark down
+check "a wrong limit does not affect other commands" env DAYMARK_MAX_CONNECTIONS=abc daymark down
+for mistake in --keep-batches=30m --max-connections=5; do
+  json 2 '.error.text | test("DAYMARK_.*at least")' authority serve --dir "$work/none" --charter none --log-key none $mistake
+done
 eventually "the agents report the outage" agents '.problems | any(.step == "orders")'
 succeeds daymark up --detach
 succeeds order resume
 eventually "the host returns by itself" agents '.orders_applied == 2 and .problems == []'
+eventually "and logs that" grep -q "connected to the authority again" "$work/host.log"
 finish

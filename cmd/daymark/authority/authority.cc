@@ -1,4 +1,6 @@
 // daymark authority serve|pin|move: runs a fleet's server and manages its store.
+#include <charconv>
+
 #include "authority/store.h"
 #include "authority/subcommands.h"
 #include "common/arguments.h"
@@ -64,8 +66,31 @@ void add_tls_identity(CLI::App& command, net::TlsIdentity& tls) {
   key->needs(certificate);
 }
 
+/// They are parsed only when the authority starts. The option parser would let a wrong value in the
+/// environment fail every other command.
+struct FleetSizeOptions {
+  std::string connections = "20000";
+  std::string retention = "400d";
+};
+
+Outcome<void> apply_fleet_size(const FleetSizeOptions& given, authority::ServerOptions& out) {
+  const char* const end = given.connections.data() + given.connections.size();
+  std::uint32_t connections = 0;
+  if (std::from_chars(given.connections.data(), end, connections).ptr != end || connections < 16) {
+    return refuse(errc::usage_wrong, "--max-connections or DAYMARK_MAX_CONNECTIONS",
+                  "Expected a number of at least 16.");
+  }
+  out.connections_max = connections;
+  out.batch_retention = parse_duration(given.retention).value_or(Millis{});
+  if (out.batch_retention < days(30)) {
+    return refuse(errc::usage_wrong, "--keep-batches or DAYMARK_KEEP_BATCHES",
+                  "Expected a duration of at least 30 days, such as 400d.");
+  }
+  return {};
+}
+
 void add_server_limits(CLI::App& command, authority::ServerOptions& options,
-                       std::string& retention) {
+                       FleetSizeOptions& size) {
   command.add_option("--rate", options.rate.per_second, "Requests per second per credential")
       ->check(CLI::Range(1U, 1'000'000U))
       ->capture_default_str();
@@ -73,13 +98,13 @@ void add_server_limits(CLI::App& command, authority::ServerOptions& options,
       ->check(CLI::Range(1U, 1'000'000U))
       ->capture_default_str();
   command
-      .add_option("--max-connections", options.connections_max,
+      .add_option("--max-connections", size.connections,
                   "Maximum number of open connections. Each host keeps one")
       ->envname("DAYMARK_MAX_CONNECTIONS")
-      ->check(CLI::Range(16U, 10'000'000U))
+
       ->capture_default_str();
   command
-      .add_option("--keep-batches", retention,
+      .add_option("--keep-batches", size.retention,
                   "Age at which licence batches are pruned. Denials, and licences that are still "
                   "needed, are always kept")
       ->envname("DAYMARK_KEEP_BATCHES")
@@ -90,7 +115,7 @@ void add_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<authority::ServerOptions>();
   auto leader = std::make_shared<AuthorityAccess>();
   auto every = std::make_shared<std::string>("1h");
-  auto retention = std::make_shared<std::string>("400d");
+  auto size = std::make_shared<FleetSizeOptions>();
   CLI::App* command = family.add_subcommand(
       "serve", "Run the authority, which accepts, publishes and distributes orders");
   add_store_options(*command, options->folder, options->store);
@@ -101,7 +126,7 @@ void add_serve(CLI::App& family, Session& session) {
   command->add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
       ->capture_default_str();
   command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
-  add_server_limits(*command, *options, *retention);
+  add_server_limits(*command, *options, *size);
   add_tls_identity(*command, options->tls);
   add_peer_urls(*command, *options);
   CLI::Option* issue =
@@ -123,11 +148,11 @@ void add_serve(CLI::App& family, Session& session) {
                       "URL of another authority of the same fleet, whose orders this one copies");
   command->footer(
       "Example: daymark authority serve --dir auth --charter fleet.charter --log-key log.key");
-  session.on_run(*command, [options, leader, every, retention, &session]() -> Outcome<Exit> {
+  session.on_run(*command, [options, leader, every, size, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
     DAYMARK_CHECK(check_advertised(*options));
     DAYMARK_TRY(options->issue_every, duration_argument("--issue-every", *every));
-    DAYMARK_TRY(options->batch_retention, duration_argument("--keep-batches", *retention));
+    DAYMARK_CHECK(apply_fleet_size(*size, *options));
     const std::unique_ptr<Clock> clock = session.clock();
     options->console_file = console_file();
     options->follow = leader->url;

@@ -16,7 +16,7 @@ constexpr Millis draft_lasts = hours(20);
 /// In a large fleet no second passes without a request.
 constexpr int looks_waited_max = 10;
 /// After an outage, hosts return one by one as their retries fall due, and many have no licence.
-constexpr Millis recovery_time = minutes(2);
+constexpr Millis recovery_time = minutes(10);
 constexpr Millis recovery_interval = seconds(5);
 
 }  // namespace
@@ -63,10 +63,13 @@ bool IssueDesk::is_due(const Demand& now, Millis every) const {
     const Result<order::Charter> charter = orders_.charter();
     return now.requests != 0 && charter && has_passed(std::max(every, charter->bounds.renewal));
   }
+  // The interval grows, because a denied GPU asks again after every batch.
+  const Millis interval =
+      std::max(recovery_interval, Millis{(drafted_at_ - resumed_at_).value / 4});
   const bool recovers =
       !has_elapsed(recovery_time, resumed_at_, drafted_at_) && !has_passed(recovery_time);
   return has_new_chips || hurry_ == Hurry::next_request || has_passed(every) ||
-         (recovers && has_passed(recovery_interval));
+         (recovers && has_passed(interval));
 }
 
 /// Signers and monitors expect a leaf for every logged enrolment that was issued before the batch.

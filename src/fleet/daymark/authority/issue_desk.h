@@ -33,7 +33,7 @@ class IssueDesk {
   /// waits for them, ten calls at most. A newer draft takes the place of one that nobody signed.
   /// Terms that differ from those of the last draft are drafted at once.
   /// An enrolment does not replace the open draft, unless it was issued before that draft.
-  /// For two minutes after an outage, late requests do not wait for `every`.
+  /// For ten minutes after an outage, late requests do not wait for `every`.
   /// Call it every second or so.
   /// Errors: those of BatchDesk::draft.
   [[nodiscard]] Outcome<bool> look(std::string_view terms, Millis every);

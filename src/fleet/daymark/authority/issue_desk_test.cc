@@ -130,7 +130,7 @@ TEST_F(IssueDeskTest, LateRequestsSkipTheScheduleOnlyJustAfterAnOutage) {
   EXPECT_FALSE(is_answered_after(seconds(20)));
   EXPECT_TRUE(is_answered_after(days(1)));
   EXPECT_TRUE(is_answered_after(seconds(20)));
-  EXPECT_FALSE(is_answered_after(minutes(2)));
+  EXPECT_FALSE(is_answered_after(minutes(10)));
 }
 
 TEST_F(IssueDeskTest, ADraftIsDiscardedIfTheOpenOneIsIssuedMeanwhile) {

@@ -252,6 +252,9 @@ Outcome<void> run_authority(const ServerOptions& options, Clock& clock) {
   DAYMARK_CHECK(keeper.begin(server.url()));
   fmt::print("authority: {} serves log {} with charter {}\n", server.url(), origin, charter.name);
   std::fflush(stdout);
+  write_log(LogLevel::info, "authority",
+            fmt::format("accepting up to {} connections, and keeping licence batches for {}",
+                        http.connections_max, to_words(options.batch_retention)));
   return serve(server, keeper);
 }
 

@@ -254,11 +254,15 @@ void Service::Core::run_round(const std::stop_token& stop) {
 void Service::Core::run_agents(const std::stop_token& stop) {
   PollBackoff backoff(options.poll);
   agent::Teller outages("host");
+  bool was_reached = true;
   OpeningReporter openings{installation::Directory(options.folder)};
   while (!stop.stop_requested()) {
     run_round(stop);
     const Outcome<void> reached = sync.state();
     outages.tell(reached);
+    if (reached && !was_reached)
+      write_log(LogLevel::info, "host", "connected to the authority again");
+    was_reached = reached.has_value();
     if (!reached && options.on_outage) options.on_outage();
     // If this fails, the next round tries again.
     if (reached && !stop.stop_requested()) (void)openings.report(*peers.authority);

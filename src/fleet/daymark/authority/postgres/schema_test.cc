@@ -89,9 +89,9 @@ TEST(Schema, CredentialsBecomeRowsAndStayADocumentForOlderReplicas) {
 /// Databases have run them: a change is a further step.
 TEST(Schema, ItsStepsNeverChange) {
   std::string all;
-  for (const store::SchemaStep& step : schema_steps().first(2))
+  for (const store::SchemaStep& step : schema_steps().first(3))
     all += to_hex(crypto::sha256(bytes_of(step.sql))).substr(0, 8) + " ";
-  EXPECT_EQ(all, "a26b6a79 f2c6f4a6 ");
+  EXPECT_EQ(all, "a26b6a79 f2c6f4a6 ed9eb978 ");
 }
 
 }  // namespace

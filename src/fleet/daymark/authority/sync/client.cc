@@ -183,8 +183,10 @@ Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
                        {.connect_timeout = seconds(10), .answer_timeout = wait + seconds(30)},
                        hurry});
   Outcome<Response> response = response_in(http, request);
-  // A new connection lets a load balancer choose another replica.
-  if (!response) connection.close();
+  // A new connection lets a load balancer choose another replica. A server that is only busy
+  // would be made busier by the handshake.
+  const std::string_view retry_after = http ? net::header_of(http->headers, "Retry-After") : "";
+  if (!response && retry_after.empty()) connection.close();
   const UnixMillis now = clock_.now();
   const Millis took = clock_.tick() - sent;
   lock.lock();
@@ -201,7 +203,7 @@ Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
   if (uses_older_routes_) return {};
   if (note_state(std::unexpected(response.error()))) ask_for_round(lock);
   return retry_pause(failures_, std::clamp(options_.wait, seconds(1), longest_retry_pause),
-                     http ? net::header_of(http->headers, "Retry-After") : "", now, random_);
+                     retry_after, now, random_);
 }
 
 Outcome<Response> Client::response_in(const Outcome<net::HttpResponse>& http,
