@@ -17,10 +17,6 @@ ByteArray<8> number_bytes(std::uint64_t number) {
   return out;
 }
 
-crypto::SecretKey swarm_secret(std::size_t chip) {
-  return {crypto::tagged_hash("daymark bench chip", number_bytes(chip))};
-}
-
 /// libsodium signs with the seed and the public key behind it; deriving the public key anew would
 /// double the work of a chip that knows its own.
 crypto::Signature sign_as(const crypto::SecretKey& secret, const crypto::PublicKey& key,
@@ -76,6 +72,21 @@ void append_message(const cbor::Sign1& message, std::vector<Byte>& out) {
 
 }  // namespace
 
+crypto::SecretKey swarm_secret(std::size_t chip) {
+  return {crypto::tagged_hash("daymark bench chip", number_bytes(chip))};
+}
+
+std::vector<Byte> ChipSwarm::sign(std::size_t chip, ByteView payload,
+                                  std::string_view purpose) const {
+  cbor::Sign1 message{crypto::key_id(keys_[chip]), payload, {}, {}};
+  std::vector<Byte> out(payload.size() + purpose.size() + 2 * cbor::sig_structure_overhead);
+  message.signature =
+      sign_as(swarm_secret(chip), keys_[chip], cbor::signed_bytes(message, purpose, out).value());
+  out.clear();
+  append_message(message, out);
+  return out;
+}
+
 std::vector<ByteView> RequestGroup::views() const {
   std::vector<ByteView> out;
   out.reserve(ends.size());
@@ -103,17 +114,11 @@ RequestGroup ChipSwarm::requests(std::size_t first, std::size_t count,
   out.ends.reserve(count);
   out.bytes.reserve(count * 300);
   ByteArray<order::request_size_max> payload{};
-  ByteArray<2 * order::request_size_max> covered{};
   for (std::size_t chip = first; chip < first + count; ++chip) {
-    const crypto::PublicKey& key = keys_[chip];
-    cbor::Sign1 message{.key = crypto::key_id(key),
-                        .payload = write_payload(crypto::chip_id(key), counter, payload),
-                        .signature = {},
-                        .protected_header = {}};
-    const auto bytes = cbor::signed_bytes(message, order::renewal_purpose, covered);
-    require(bytes.has_value(), "a request does not fit");
-    message.signature = sign_as(swarm_secret(chip), key, *bytes);
-    append_message(message, out.bytes);
+    const std::vector<Byte> message =
+        sign(chip, write_payload(crypto::chip_id(keys_[chip]), counter, payload),
+             order::renewal_purpose);
+    out.bytes.insert(out.bytes.end(), message.begin(), message.end());
     out.ends.push_back(out.bytes.size());
   }
   return out;

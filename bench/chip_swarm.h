@@ -1,6 +1,7 @@
 // Simulated chips that ask for licences: real keys, real signatures, no governor.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "daymark/base/ids.h"
@@ -16,6 +17,8 @@ struct RequestGroup {
   [[nodiscard]] std::vector<ByteView> views() const;
 };
 
+[[nodiscard]] crypto::SecretKey swarm_secret(std::size_t chip);
+
 /// Keeps 32 bytes for a chip: the public key. Safe from several threads.
 class ChipSwarm {
  public:
@@ -24,6 +27,10 @@ class ChipSwarm {
   [[nodiscard]] std::size_t size() const { return keys_.size(); }
 
   [[nodiscard]] const crypto::PublicKey& key(std::size_t chip) const { return keys_[chip]; }
+
+  /// A COSE_Sign1 by one chip.
+  [[nodiscard]] std::vector<Byte> sign(std::size_t chip, ByteView payload,
+                                       std::string_view purpose) const;
 
   /// The request of one chip with this counter: always the same bytes.
   [[nodiscard]] std::vector<Byte> request(std::size_t chip, std::uint64_t counter) const;

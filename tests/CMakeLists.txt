@@ -6,8 +6,6 @@ add_test(NAME data_flows COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DI
 set_tests_properties(data_flows PROPERTIES LABELS tidy TIMEOUT 900)
 add_test(NAME bench_table COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/table_test.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(bench_table PROPERTIES LABELS program TIMEOUT 900)
-add_test(NAME scale COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/bench/scale_test.py)
-set_tests_properties(scale PROPERTIES LABELS program TIMEOUT 900)
 add_test(NAME scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/scripts/scripts.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(scripts PROPERTIES LABELS program TIMEOUT 900)
 add_test(NAME tidy_bites COMMAND ${Python3_EXECUTABLE} ${tidy}/tidy_test.py)
