@@ -156,7 +156,7 @@ class Session : public std::enable_shared_from_this<Session> {
       ErrorCode error;
       consume(parser_->put(asio::buffer(input_), error));
       if (error == http::error::need_more && input_.size() <= server_.options.header_max) break;
-      if (error) return reject(refusal_of(error));
+      if (error) return reject(refusal_of(error, server_.options));
       if (held_ > small_request_max && server_.buffered > server_.options.buffered_max)
         return reject(busy_response());
       if (parser_->is_done()) return dispatch();

@@ -4,7 +4,7 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
-#include "daymark/net/http.h"
+#include "daymark/net/http_server.h"
 
 namespace daymark::net::internal {
 
@@ -13,7 +13,8 @@ using RequestParser = boost::beast::http::request_parser<boost::beast::http::str
 [[nodiscard]] HttpRequest plain_request(RequestParser::value_type from, std::string peer);
 
 /// The response to a request that the parser refused.
-[[nodiscard]] HttpResponse refusal_of(boost::system::error_code error);
+[[nodiscard]] HttpResponse refusal_of(boost::system::error_code error,
+                                      const HttpServerOptions& limits);
 
 /// A web page can point a name of its own at 127.0.0.1, and then read what a local server answers.
 /// It cannot do that with an address or with "localhost".

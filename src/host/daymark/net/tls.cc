@@ -55,6 +55,24 @@ void demand_tls13(ssl::context& context) {
   ::SSL_CTX_set_num_tickets(context.native_handle(), 0);
 }
 
+ssl::context new_client_context() {
+  ssl::context out(ssl::context::tls_client);
+  demand_tls13(out);
+  return out;
+}
+
+/// A context costs as much as a handshake. This one never changes, so all connections share it.
+ssl::context context_without_roots() {
+  // It is never freed, because other threads may still connect while the process exits.
+  static SSL_CTX* const shared = [] {
+    ssl::context made = new_client_context();
+    ::SSL_CTX_up_ref(made.native_handle());
+    return made.native_handle();
+  }();
+  ::SSL_CTX_up_ref(shared);
+  return ssl::context(shared);
+}
+
 boost::asio::const_buffer buffer_of(ByteView bytes) {
   return boost::asio::buffer(bytes.data(), bytes.size());
 }
@@ -130,15 +148,15 @@ std::string system_ca_bundle(const std::string& root) {
 }
 
 Outcome<ssl::context> client_context(const TlsTrust& trust) {
-  ssl::context context(ssl::context::tls_client);
-  demand_tls13(context);
   const bool pin_wrong = !trust.pin.empty() && !from_hex_fixed<32>(trust.pin);
   if (pin_wrong) return refuse(errc::net_tls_trust, trust.pin);
+  if (!trust.pin.empty() && trust.ca_file.empty()) return context_without_roots();
+  ssl::context context = new_client_context();
   TlsErrorCode error;
   if (!trust.ca_file.empty()) {
     DAYMARK_TRY(const std::vector<Byte> authorities, read_file(trust.ca_file, pem_size_max));
     error = context.add_certificate_authority(buffer_of(authorities), error);
-  } else if (trust.pin.empty()) {
+  } else {
     const std::string bundle = system_ca_bundle("");
     error = bundle.empty() ? context.set_default_verify_paths(error)
                            : context.load_verify_file(bundle, error);
