@@ -113,13 +113,8 @@ AdmittedChips admit_chips(PartyConnection& party, std::vector<Admission>& waitin
   const authority::AuthorityClient server = party.client().keeping_connection();
   // The warnings come first, because the GPUs themselves may be enrolled afterwards.
   const std::vector<std::string> warnings = client::serial_warnings_of_all(server, waiting);
-  std::vector<Outcome<bool>> results;
-  while (results.size() < waiting.size()) {
-    const auto rest = std::span(waiting).subspan(results.size());
-    const auto group = rest.first(std::min(rest.size(), authority::admission_group_max));
-    std::ranges::move(client::admit_group(server, group, party.signing()),
-                      std::back_inserter(results));
-  }
+  const std::vector<Outcome<bool>> results =
+      client::admit_in_groups(server, waiting, party.signing());
   for (std::size_t i = 0; i < waiting.size(); ++i) {
     const Admission& one = waiting[i];
     const std::string& warning = warnings[i];

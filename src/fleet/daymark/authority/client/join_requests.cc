@@ -1,6 +1,7 @@
 #include "daymark/authority/client/join_requests.h"
 
 #include <algorithm>
+#include <future>
 #include <iterator>
 
 #include <fmt/format.h>
@@ -58,6 +59,19 @@ Outcome<void> sign_join_request(Admission& admission, const Signing& signing) {
                     missing_step(admission)));
   }
   return {};
+}
+
+/// Posts the admissions whose result is no error yet, and replaces those results.
+void post_signed(const authority::AuthorityClient& server, std::span<const Admission> group,
+                 std::span<Outcome<bool>> results) {
+  std::vector<Admission> ready;
+  for (std::size_t i = 0; i < group.size(); ++i)
+    if (results[i]) ready.push_back(group[i]);
+  if (ready.empty()) return;
+  const auto posted = server.post_admissions(ready);
+  std::size_t next = 0;
+  for (Outcome<bool>& one : results)
+    if (one) one = posted ? (*posted)[next++] : std::unexpected(posted.error());
 }
 
 }  // namespace
@@ -136,20 +150,23 @@ Outcome<bool> admit_chip(const authority::AuthorityClient& server, Admission& ad
   return server.post_admission(admission);
 }
 
-std::vector<Outcome<bool>> admit_group(const authority::AuthorityClient& server,
-                                       std::span<Admission> admissions, const Signing& signing) {
-  std::vector<Outcome<bool>> out;
-  std::vector<Admission> ready;
-  for (Admission& one : admissions) {
-    const Outcome<void> done = sign_join_request(one, signing);
-    out.push_back(done ? Outcome<bool>(false) : std::unexpected(done.error()));
-    if (done) ready.push_back(one);
+std::vector<Outcome<bool>> admit_in_groups(const authority::AuthorityClient& server,
+                                           std::span<Admission> admissions,
+                                           const Signing& signing) {
+  std::vector<Outcome<bool>> out(admissions.size());
+  std::future<void> posting;
+  for (std::size_t first = 0; first < admissions.size(); first += authority::admission_group_max) {
+    const std::size_t count = std::min(admissions.size() - first, authority::admission_group_max);
+    const auto group = admissions.subspan(first, count);
+    const auto results = std::span(out).subspan(first, count);
+    std::ranges::transform(group, results.begin(), [&](Admission& one) -> Outcome<bool> {
+      DAYMARK_CHECK(sign_join_request(one, signing));
+      return false;
+    });
+    if (posting.valid()) posting.get();
+    posting = std::async(std::launch::async, post_signed, std::cref(server), group, results);
   }
-  if (ready.empty()) return out;
-  const auto posted = server.post_admissions(ready);
-  std::size_t next = 0;
-  for (Outcome<bool>& one : out)
-    if (one) one = posted ? (*posted)[next++] : std::unexpected(posted.error());
+  if (posting.valid()) posting.get();
   return out;
 }
 

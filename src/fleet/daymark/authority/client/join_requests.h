@@ -53,10 +53,10 @@ enum class Matches : std::uint8_t { exactly_one, any_number };
 [[nodiscard]] Outcome<bool> admit_chip(const authority::AuthorityClient& server,
                                        authority::Admission& admission, const Signing& signing);
 
-/// The same for at most `admission_group_max` GPUs, which are enrolled in one round. A request that
-/// fails does not hold up the others.
-[[nodiscard]] std::vector<Outcome<bool>> admit_group(const authority::AuthorityClient& server,
-                                                     std::span<authority::Admission> admissions,
-                                                     const Signing& signing);
+/// The same for many GPUs. The authority enrols `admission_group_max` of them in each round, and
+/// the next group is signed meanwhile. A request that fails does not hold up the others.
+[[nodiscard]] std::vector<Outcome<bool>> admit_in_groups(const authority::AuthorityClient& server,
+                                                         std::span<authority::Admission> admissions,
+                                                         const Signing& signing);
 
 }  // namespace daymark::client

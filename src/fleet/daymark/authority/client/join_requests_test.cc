@@ -79,7 +79,8 @@ class GroupEnrolmentTest : public testing::ChipFleetTest {
 TEST_F(GroupEnrolmentTest, OneRoundOfCosignaturesServesAllButTheBadRequests) {
   requests[3].answer.back() ^= 1U;
   requests[5] = requests[4];
-  const auto results = admit_group(server, requests, signing_as({"authority", "owner", "maker"}));
+  const auto results =
+      admit_in_groups(server, requests, signing_as({"authority", "owner", "maker"}));
   for (std::size_t i = 0; i < results.size(); ++i)
     EXPECT_EQ(results[i].value_or(false), i != 3 && i != 5) << i;
   EXPECT_EQ(office.asked, 5);
@@ -88,10 +89,23 @@ TEST_F(GroupEnrolmentTest, OneRoundOfCosignaturesServesAllButTheBadRequests) {
   EXPECT_EQ(server.feed(id(20), 0, 0)->size(), 1U);
 }
 
+TEST_F(GroupEnrolmentTest, ResultsKeepTheirPlacesAcrossGroups) {
+  for (std::uint64_t chip = 21; chip <= authority::admission_group_max + 4; ++chip)
+    requests.push_back(bring(server, chip, "S" + std::to_string(chip), ""));
+  const std::size_t bad = authority::admission_group_max + 1;
+  requests[bad].answer.back() ^= 1U;
+  const auto results =
+      admit_in_groups(server, requests, signing_as({"maker", "owner", "authority"}));
+  ASSERT_EQ(results.size(), requests.size());
+  for (std::size_t i = 0; i < results.size(); ++i)
+    EXPECT_EQ(results[i].value_or(false), i != bad) << i;
+  EXPECT_EQ(served->authority().records().chip_count(), requests.size() - 1);
+}
+
 TEST_F(GroupEnrolmentTest, AGroupThatFindsNoWitnessesIsFinishedLater) {
   office.down = office.everybody();
   for (const auto& result :
-       admit_group(server, requests, signing_as({"maker", "owner", "authority"})))
+       admit_in_groups(server, requests, signing_as({"maker", "owner", "authority"})))
     EXPECT_FALSE(result);
   office.down.clear();
   EXPECT_EQ(served->authority().publish_pending()->published, 20U);
