@@ -17,10 +17,16 @@ namespace {
 
 using installation::Settings;
 
-Outcome<Exit> make_token(const std::string& asked, const std::string& purpose,
-                         const Session& session) {
+struct TokenOptions {
+  std::string directory;
+  std::string purpose = "host";
+  std::string store;
+};
+
+Outcome<Exit> make_token(const TokenOptions& options, const Session& session) {
+  const std::string& purpose = options.purpose;
   const Language language = session.language();
-  const installation::Directory directory(home_folder(asked));
+  const installation::Directory directory(home_folder(options.directory));
   DAYMARK_TRY(const Settings settings, installation::read_settings(directory));
   if (settings.joined) {
     return refuse(errc::installation_other, directory.root(),
@@ -30,8 +36,8 @@ Outcome<Exit> make_token(const std::string& asked, const std::string& purpose,
   DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
   crypto::SystemRandom random;
   DAYMARK_TRY(const installation::Invitation invitation,
-              installation::invite(directory, {settings, charter, purpose}, session.clock()->now(),
-                                   random));
+              installation::invite(directory, {settings, charter, purpose, options.store},
+                                   session.clock()->now(), random));
   const std::string text = installation::print_token(invitation.token);
   const std::string until = to_rfc3339(invitation.expires);
   std::string shown = up_phrase::token_instructions.format(language, until);
@@ -47,20 +53,22 @@ Outcome<Exit> make_token(const std::string& asked, const std::string& purpose,
 }  // namespace
 
 void add_up_token(CLI::App& up, Session& session) {
-  auto directory = std::make_shared<std::string>();
+  auto options = std::make_shared<TokenOptions>();
   CLI::App* command = up.add_subcommand(
       "token", "Create a one-time token that lets another machine join this fleet");
-  command->add_option("--dir", *directory, home_help);
-  auto purpose = std::make_shared<std::string>("host");
+  command->add_option("--dir", options->directory, home_help);
   command
-      ->add_option("--as", *purpose,
+      ->add_option("--as", options->purpose,
                    "Role to invite the machine as; `daymark admit --all` only approves witnesses, "
                    "mirrors and beacons that were invited in that role")
       ->check(CLI::IsMember({"host", "witness", "mirror", "beacon"}))
       ->capture_default_str();
+  command->add_option("--store", options->store,
+                      "The PostgreSQL database that the fleet has moved to, as "
+                      "postgres://USER@HOST/NAME");
   command->footer("Example: daymark up token --as witness");
-  session.on_run(*command, [directory, purpose, &session] {
-    return localised_outcome(session.language(), make_token(*directory, *purpose, session));
+  session.on_run(*command, [options, &session] {
+    return localised_outcome(session.language(), make_token(*options, session));
   });
 }
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/authority.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/grant_store.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/credentials.h"
 #include "daymark/node/installation/setup.h"
@@ -19,7 +19,9 @@ Outcome<Invitation> invite(const Directory& directory, const InvitationRequest& 
   DAYMARK_TRY(const Digest hash, authority::credential_hash(token.credential));
   const authority::GrantScope scope{authority::Role::newcomer, std::nullopt,
                                     authority::purpose_named(request.role)};
-  DAYMARK_CHECK(authority::GrantFolder(directory.part(key::authority)).grant({scope, hash, now}));
+  DAYMARK_TRY(const authority::GrantStore store,
+              authority::open_grant_store(directory.part(key::authority), request.store));
+  DAYMARK_CHECK(store.grants->add({scope, hash, now}));
   const auto url = net::parse_url(token.authority);
   const bool is_local = url && net::is_loopback(*url);
   return Invitation{std::move(token), now + authority::joining_time, !is_local};

@@ -26,10 +26,12 @@ struct InvitationRequest {
   const Settings& settings;
   ByteView charter;       ///< The charter in force.
   std::string_view role;  ///< "host", "witness", "mirror" or "beacon"
+  /// The URL of the PostgreSQL database that the fleet may have moved to.
+  std::string store = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Grants a single-use credential at the installation's own authority. Errors: those of
-/// GrantFolder::grant.
+/// open_grant_store and GrantSource::add.
 [[nodiscard]] Outcome<Invitation> invite(const Directory& directory,
                                          const InvitationRequest& request, UnixMillis now,
                                          Random& random);
