@@ -18,9 +18,10 @@ order() { # KIND OPTION…
 }
 connections() { ss -Htnp state established | grep "pid=$service," | awk '{ print $3 }'; }
 has_one_connection() { [ "$(connections | wc -l)" = 1 ]; }
+has_logged_retention_twice() { [ "$(grep -c "keeping licence batches for 800 d" "$DAYMARK_HOME/log/authority.log")" = 2 ]; }
 outboxes_are_empty() { [ -z "$(find "$work/host" -name '*.receipt')" ]; }
 
-succeeds daymark up --detach --chips simulated:1
+succeeds env DAYMARK_KEEP_BATCHES=800d daymark up --detach --chips simulated:1
 succeeds on_host up --detach --join "$(daymark up token --json | jq -r .token)" --chips simulated:3
 succeeds on_host down
 DAYMARK_HOME=$work/host daymark host run --poll 1h 2>"$work/host.log" &
@@ -40,6 +41,7 @@ for mistake in --keep-batches=30m --max-connections=5; do
 done
 eventually "the agents report the outage" agents '.problems | any(.step == "orders")'
 succeeds daymark up --detach
+eventually "the retention outlasts a start without the variable" has_logged_retention_twice
 succeeds order resume
 eventually "the host returns by itself" agents '.orders_applied == 2 and .problems == []'
 eventually "and logs that" grep -q "connected to the authority again" "$work/host.log"

@@ -70,7 +70,7 @@ void add_tls_identity(CLI::App& command, net::TlsIdentity& tls) {
 /// environment fail every other command.
 struct FleetSizeOptions {
   std::string connections = "20000";
-  std::string retention = "400d";
+  std::string retention;
 };
 
 Outcome<void> apply_fleet_size(const FleetSizeOptions& given, authority::ServerOptions& out) {
@@ -81,8 +81,9 @@ Outcome<void> apply_fleet_size(const FleetSizeOptions& given, authority::ServerO
                   "Expected a number of at least 16.");
   }
   out.connections_max = connections;
+  if (given.retention.empty()) return {};
   out.batch_retention = parse_duration(given.retention).value_or(Millis{});
-  if (out.batch_retention < days(30)) {
+  if (*out.batch_retention < days(30)) {
     return refuse(errc::usage_wrong, "--keep-batches or DAYMARK_KEEP_BATCHES",
                   "Expected a duration of at least 30 days, such as 400d.");
   }
@@ -101,14 +102,12 @@ void add_server_limits(CLI::App& command, authority::ServerOptions& options,
       .add_option("--max-connections", size.connections,
                   "Maximum number of open connections. Each host keeps one")
       ->envname("DAYMARK_MAX_CONNECTIONS")
-
       ->capture_default_str();
   command
       .add_option("--keep-batches", size.retention,
                   "Age at which licence batches are pruned. Denials, and licences that are still "
-                  "needed, are always kept")
-      ->envname("DAYMARK_KEEP_BATCHES")
-      ->capture_default_str();
+                  "needed, are always kept (default: as at the last start, or 400d)")
+      ->envname("DAYMARK_KEEP_BATCHES");
 }
 
 void add_serve(CLI::App& family, Session& session) {

@@ -3,6 +3,7 @@
 #include "daymark/cbor/cose.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/ranging/errors.h"
+#include "daymark/ranging/receipt_content.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/merkle.h"
 
@@ -175,6 +176,21 @@ Result<VerifiedReceipt> verify_receipt(ByteView message, const ReceiptExpectatio
   DAYMARK_TRY(const ReceiptParts parts, split_receipt(message));
   DAYMARK_TRY(const CheckedRoot root, check_root(parts.root, expected.beacon->key));
   return verify_under(root, parts, expected);
+}
+
+Result<cbor::Sign1> check_receipt_content(ByteView message, const ReceiptExpectation& expected) {
+  DAYMARK_TRY(const ReceiptParts parts, split_receipt(message));
+  DAYMARK_TRY(const cbor::Sign1 signed_root, cbor::parse_sign1(parts.root));
+  if (signed_root.key != crypto::key_id(expected.beacon->key)) {
+    return fail(errc::receipt_beacon, field::beacon_key);
+  }
+  DAYMARK_TRY(const BatchRoot root, parse_batch_root(signed_root.payload));
+  DAYMARK_CHECK(check_path(parts, root));
+  Receipt receipt;
+  DAYMARK_CHECK(read_leaf(parts.leaf, receipt));
+  take_statement(root, receipt);
+  DAYMARK_CHECK(check_expected(receipt, expected));
+  return signed_root;
 }
 
 }  // namespace daymark::ranging

@@ -1,5 +1,5 @@
 daymark_library(authority
-  SOURCES batch_pruning.cc order_enrolments.cc ranging_receipts.cc records.cc routes_statements.cc
+  SOURCES batch_pruning.cc order_enrolments.cc ranging_receipts.cc records.cc routes_statements.cc signature_group.cc
     sync/client.cc sync/mailbox.cc sync/message.cc sync/news.cc sync/server.cc sync/statements.cc sync/writer.cc
     cosignature_rounds.cc public_answers.cc
     admission.cc answers.cc appeal_desk.cc authority.cc backup.cc batch_desk.cc batch_terms.cc charter_chain.cc chip_desk.cc chip_index.cc client.cc door.cc due_orders.cc

@@ -87,7 +87,25 @@ void Authority::announce_change() {
 /// The caller holds `mutex_`. A write that failed may have changed something, too.
 void Authority::after_write() {
   if (parts_.publisher->has_log()) log_size_ = parts_.publisher->log().head().size.value;
+  note_leader_state();
   announce_change();
+}
+
+/// The caller holds `mutex_`.
+void Authority::note_leader_state() {
+  const Outcome<void> log = check_log();
+  problem_board_.update([&](ProblemNotes& notes) {
+    notes.log = log;
+    notes.refusals = issues_.refusals();
+    notes.waiting_since = issues_.waiting_since();
+  });
+}
+
+/// In an authority that is not concurrent, the route that calls this holds `mutex_`.
+ProblemNotes Authority::problem_notes() {
+  std::unique_lock lock(mutex_, std::defer_lock);
+  if (!is_concurrent() || lock.try_lock()) note_leader_state();
+  return problem_board_.notes();
 }
 
 std::unique_lock<std::mutex> Authority::lock_unless_concurrent() {
@@ -197,7 +215,9 @@ Outcome<bool> Authority::issue(std::string_view terms, Millis every) {
     lock.lock();
     return out;
   };
-  return issues_.look_with(draft_without_locks, terms, every);
+  Outcome<bool> out = issues_.look_with(draft_without_locks, terms, every);
+  note_leader_state();
+  return out;
 }
 
 net::HttpResponse Authority::handle(const net::HttpRequest& request) {
@@ -304,7 +324,8 @@ Outcome<net::HttpResponse> Authority::run(const Route& route, const RouteCall& c
   const bool drafts = route.exclusion == Exclusion::drafts;
   std::unique_lock turn(drafts ? draft_mutex_ : log_mutex_, std::defer_lock);
   if (drafts || extending_log) turn.lock();
-  const auto held = drafts || is_independent(route) ? lock_unless_concurrent() : lock();
+  const bool takes_turns = !drafts && route.exclusion != Exclusion::none && !is_independent(route);
+  const auto held = takes_turns ? lock() : lock_unless_concurrent();
   DAYMARK_CHECK(load_changes());
   Outcome<net::HttpResponse> out = route.handler(*this, call);
   if (extending_log) {
@@ -328,7 +349,9 @@ Outcome<std::vector<Byte>> Authority::log_file(const std::string& path) const {
 Outcome<void> Authority::hear_head(const std::string& head) {
   const std::scoped_lock extending(log_mutex_);
   const std::scoped_lock lock(mutex_);
-  return parts_.publisher->hear_head(head);
+  Outcome<void> out = parts_.publisher->hear_head(head);
+  note_leader_state();
+  return out;
 }
 
 std::vector<std::string> Authority::peer_urls() {

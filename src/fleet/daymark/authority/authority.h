@@ -155,6 +155,10 @@ class Authority {
   /// Whether the log can take the next entry, here or at the leader.
   [[nodiscard]] Outcome<void> check_log();
 
+  /// Does not wait for a request that holds the lock, but then describes the log and the open draft
+  /// as they were before that request.
+  [[nodiscard]] ProblemNotes problem_notes();
+
   [[nodiscard]] Clock& clock() { return *parts_.clock; }
 
   /// For routes that ask for a credential: nobody reaches them where there are no grants.
@@ -184,6 +188,7 @@ class Authority {
   [[nodiscard]] Outcome<void> load_changes();
   [[nodiscard]] std::unique_lock<std::mutex> lock_unless_concurrent();
   void after_write();
+  void note_leader_state();
 
   std::mutex draft_mutex_;  ///< held, before the other locks, while a batch is drafted
   std::mutex log_mutex_;    ///< held, before `mutex_`, by whatever may extend the log

@@ -11,13 +11,13 @@ namespace daymark::authority {
 
 namespace {
 
-std::vector<Byte> print_batch_number(std::uint64_t number) {
+std::vector<Byte> print_stored_number(std::uint64_t number) {
   ByteArray<8> out{};
   put_big_endian(number, std::span(out));
   return {out.begin(), out.end()};
 }
 
-Outcome<std::uint64_t> parse_batch_number(ByteView bytes) {
+Outcome<std::uint64_t> parse_stored_number(ByteView bytes) {
   if (bytes.size() != 8) return refuse(errc::authority_leaves_damaged, "pruned batches");
   return get_big_endian<std::uint64_t>(bytes.first<8>());
 }
@@ -70,7 +70,7 @@ Outcome<void> select_needed(Records& records, const BatchPlace& batch,
                            attested[leaf.chip] == leaf.id;
     if (!is_needed) continue;
     out.push_back(
-        {DocumentKind::retained_leaf, leaf.chip, print_batch_number(batch.number),
+        {DocumentKind::retained_leaf, leaf.chip, print_stored_number(batch.number),
          order::print_leaf_file({page[i].leaf, page[i].index, {batch.leaves}, page[i].path}), now});
   }
   return {};
@@ -104,7 +104,20 @@ Outcome<bool> retain_needed(Records& records, LeafArchive& archive, const BatchP
 
 Outcome<std::uint64_t> pruned_until(Records& records) {
   DAYMARK_TRY(const auto marks, records.documents(DocumentKind::pruned_until, {}));
-  return marks.empty() ? 0 : parse_batch_number(marks.front().body);
+  return marks.empty() ? 0 : parse_stored_number(marks.front().body);
+}
+
+Outcome<Millis> update_retention(Records& records, std::optional<Millis> chosen) {
+  DAYMARK_TRY(const auto stored, records.documents(DocumentKind::retention, {}));
+  if (!chosen && stored.empty()) return days(400);
+  if (!chosen) {
+    DAYMARK_TRY(const std::uint64_t millis, parse_stored_number(stored.front().body));
+    return Millis{static_cast<std::int64_t>(millis)};
+  }
+  const std::vector<Byte> body = print_stored_number(static_cast<std::uint64_t>(chosen->value));
+  if (stored.empty() || stored.front().body != body)
+    DAYMARK_CHECK(records.put_document({DocumentKind::retention, {}, {}, body, {}}));
+  return *chosen;
 }
 
 Outcome<bool> prune_oldest_batch(Records& records, LeafArchive& archive, Millis retention) {
@@ -123,7 +136,7 @@ Outcome<bool> prune_oldest_batch(Records& records, LeafArchive& archive, Millis 
     if (may_go) DAYMARK_CHECK(archive.remove(batch->place.root));
   }
   DAYMARK_CHECK(records.put_document(
-      {DocumentKind::pruned_until, {}, {}, print_batch_number(batch->place.number), now}));
+      {DocumentKind::pruned_until, {}, {}, print_stored_number(batch->place.number), now}));
   return true;
 }
 
@@ -132,7 +145,7 @@ Outcome<std::map<std::uint64_t, order::LeafFile>> retained_leaves(Records& recor
   DAYMARK_TRY(const auto stored, records.documents(DocumentKind::retained_leaf, chip));
   std::map<std::uint64_t, order::LeafFile> out;
   for (const Document& one : stored) {
-    DAYMARK_TRY(const std::uint64_t number, parse_batch_number(one.subject));
+    DAYMARK_TRY(const std::uint64_t number, parse_stored_number(one.subject));
     DAYMARK_TRY(out[number], about(order::parse_leaf_file(one.body), "leaf"));
   }
   return out;

@@ -18,6 +18,10 @@ namespace daymark::authority {
 [[nodiscard]] Outcome<bool> prune_oldest_batch(Records& records, LeafArchive& archive,
                                                Millis retention);
 
+/// Returns `chosen` and stores it, so that a start without the option prunes nothing early. Without
+/// it, the result is the stored retention, or else 400 days.
+[[nodiscard]] Outcome<Millis> update_retention(Records& records, std::optional<Millis> chosen);
+
 /// The leaves of this GPU that were kept from pruned batches, by the number of their batch.
 [[nodiscard]] Outcome<std::map<std::uint64_t, order::LeafFile>> retained_leaves(Records& records,
                                                                                 const ChipId& chip);

@@ -176,19 +176,27 @@ class Pruning {
   explicit Pruning(ChoreParts parts) : parts_(std::move(parts)) {}
 
   bool attempt() {
-    Authority& authority = parts_.authority;
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(1);
-    Outcome<bool> has_more = authority.leads();
-    while (has_more.value_or(false) && std::chrono::steady_clock::now() < deadline) {
-      has_more = prune_oldest_batch(authority.records(), authority.archive(),
-                                    parts_.options.batch_retention);
-    }
-    trouble_.note(has_more);
+    if (parts_.authority.leads()) trouble_.note(prune());
     return false;
   }
 
  private:
+  Outcome<void> prune() {
+    Authority& authority = parts_.authority;
+    DAYMARK_TRY(const Millis retention,
+                update_retention(authority.records(), parts_.options.batch_retention));
+    if (std::exchange(logged_retention_, retention) != retention)
+      write_log(LogLevel::info, "authority", "keeping licence batches for " + to_words(retention));
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(1);
+    for (bool has_more = true; has_more && std::chrono::steady_clock::now() < deadline;) {
+      DAYMARK_TRY(has_more,
+                  prune_oldest_batch(authority.records(), authority.archive(), retention));
+    }
+    return {};
+  }
+
   ChoreParts parts_;
+  Millis logged_retention_;
   TroubleLog trouble_{"cannot prune old licence batches: "};
 };
 

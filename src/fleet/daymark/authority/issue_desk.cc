@@ -65,7 +65,7 @@ bool IssueDesk::is_due(const Demand& now, Millis every) const {
   }
   // The interval grows, because a denied GPU asks again after every batch.
   const Millis interval =
-      std::max(recovery_interval, Millis{(drafted_at_ - resumed_at_).value / 4});
+      std::max(recovery_interval, Millis{(drafted_at_ - resumed_at_).value / 8});
   const bool recovers =
       !has_elapsed(recovery_time, resumed_at_, drafted_at_) && !has_passed(recovery_time);
   return has_new_chips || hurry_ == Hurry::next_request || has_passed(every) ||

@@ -1,6 +1,7 @@
 // What an authority's background tasks and its signers have found out, for GET /problems.
 #pragma once
 
+#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -17,6 +18,10 @@ struct ProblemNotes {
   bool issues_licences = false;
   std::string directory;  ///< The authority's directory. Empty if the store is a database.
   std::optional<Failure> draft_failure;  ///< Why the last attempt to draft licences failed.
+  // Authority::problem_notes fills in the rest.
+  Outcome<void> log;                            ///< The result of Authority::check_log.
+  std::map<std::string, std::string> refusals;  ///< As in IssueDesk.
+  std::optional<UnixMillis> waiting_since;      ///< As in IssueDesk.
 };
 
 /// Thread-safe.

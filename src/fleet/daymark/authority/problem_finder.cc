@@ -17,10 +17,9 @@ namespace {
 
 using Problems = std::vector<Problem>;
 
-void find_log_problem(Authority& authority, Problems& out) {
-  const Outcome<void> log = authority.check_log();
-  if (log) return;
-  const Errc code = log.error().error.code;
+void find_log_problem(const ProblemNotes& notes, Problems& out) {
+  if (notes.log) return;
+  const Errc code = notes.log.error().error.code;
   if (code != errc::log_behind && code != errc::log_forked) return;
   out.push_back({std::string(problem_code::log_behind),
                  fmt::format("The authority's log {} its witnesses or mirrors, so no order or "
@@ -40,16 +39,17 @@ void find_draft_problem(const ProblemNotes& notes, bool has_details, Problems& o
                  "needed."});
 }
 
-void find_signing_problems(Authority& authority, bool has_details, Problems& out) {
-  for (const auto& [party, reason] : authority.issues().refusals()) {
+void find_signing_problems(const ProblemNotes& notes, UnixMillis now, bool has_details,
+                           Problems& out) {
+  for (const auto& [party, reason] : notes.refusals) {
     out.push_back({std::string(problem_code::batch_refused),
                    fmt::format("The signer of the party \"{}\" refused the licence batch{}", party,
                                has_details ? ": " + reason : "."),
                    "Correct the licence terms (terms.json), or change that signer's rules "
                    "(rules.json) and restart it."});
   }
-  const std::optional<UnixMillis> since = authority.issues().waiting_since();
-  if (!since || authority.clock().now() - *since < batch_patience) return;
+  const std::optional<UnixMillis> since = notes.waiting_since;
+  if (!since || now - *since < batch_patience) return;
   out.push_back(
       {std::string(problem_code::batch_waiting),
        fmt::format("A licence batch has been waiting for signatures since {}.", to_rfc3339(*since)),
@@ -99,14 +99,14 @@ Outcome<void> find_opened_gates(Authority& authority, bool has_details, Problems
 
 Outcome<ProblemReport> find_problems(Authority& authority, Audience audience) {
   DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
-  const ProblemNotes notes = authority.problem_board().notes();
+  const ProblemNotes notes = authority.problem_notes();
   const bool has_details = audience == Audience::operators;
   ProblemReport out;
-  find_log_problem(authority, out.problems);
+  find_log_problem(notes, out.problems);
   // A replica that has lost the lead still has the notes of its term.
   if (authority.leads()) {
     find_draft_problem(notes, has_details, out.problems);
-    find_signing_problems(authority, has_details, out.problems);
+    find_signing_problems(notes, authority.clock().now(), has_details, out.problems);
   }
   find_silent_peers(notes, charter.log_policy, problem_code::witness_unreachable, out.problems);
   find_silent_peers(notes, charter.mirror_policy, problem_code::mirror_unreachable, out.problems);

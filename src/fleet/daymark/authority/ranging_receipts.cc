@@ -2,6 +2,7 @@
 
 #include "daymark/cbor/reader.h"
 #include "daymark/ranging/errors.h"
+#include "daymark/ranging/receipt_content.h"
 
 namespace daymark::authority {
 
@@ -14,6 +15,7 @@ Result<std::vector<RangingReceipt>> read_ranging(ByteView list) {
     DAYMARK_TRY(receipt.bytes, reader.read_bytes(1, ranging::receipt_size_max));
     DAYMARK_TRY(const ranging::Receipt claimed, ranging::parse_receipt(receipt.bytes));
     receipt.beacon = claimed.beacon;
+    receipt.time = claimed.time;
   }
   DAYMARK_CHECK(reader.expect_end());
   return out;
@@ -28,12 +30,25 @@ RangingVerifier::RangingVerifier(const CharterChain& charters) {
   }
 }
 
-Result<UnixMillis> RangingVerifier::verify(ByteView message, const crypto::PublicKey& chip) const {
+Result<ranging::ReceiptExpectation> RangingVerifier::expect(ByteView message,
+                                                            const crypto::PublicKey& chip) const {
   DAYMARK_TRY(const ranging::Receipt claimed, ranging::parse_receipt(message));
   const auto beacon = beacons_.find(claimed.beacon);
   if (beacon == beacons_.end()) return fail(errc::receipt_beacon);
-  DAYMARK_CHECK(ranging::verify_receipt(message, {&beacon->second, chip, claimed.chip_nonce}));
-  return claimed.time;
+  return ranging::ReceiptExpectation{&beacon->second, chip, claimed.chip_nonce};
+}
+
+Result<void> RangingVerifier::verify(ByteView message, const crypto::PublicKey& chip) const {
+  DAYMARK_TRY(const ranging::ReceiptExpectation expected, expect(message, chip));
+  DAYMARK_CHECK(ranging::verify_receipt(message, expected));
+  return ok();
+}
+
+Result<std::size_t> RangingVerifier::check(ByteView message, const crypto::PublicKey& chip,
+                                           SignatureGroup& signatures) const {
+  DAYMARK_TRY(const ranging::ReceiptExpectation expected, expect(message, chip));
+  DAYMARK_TRY(const cbor::Sign1 root, ranging::check_receipt_content(message, expected));
+  return signatures.add(root, ranging::receipt_root_purpose, expected.beacon->key);
 }
 
 }  // namespace daymark::authority

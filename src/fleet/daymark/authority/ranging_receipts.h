@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "daymark/authority/charter_chain.h"
+#include "daymark/authority/signature_group.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::authority {
@@ -12,6 +13,7 @@ namespace daymark::authority {
 /// Views the list that it came from.
 struct RangingReceipt {
   KeyId beacon{};
+  UnixMillis time;
   ByteView bytes;
 };
 
@@ -24,10 +26,17 @@ class RangingVerifier {
   /// `charters` must outlive the verifier.
   explicit RangingVerifier(const CharterChain& charters);
 
-  /// When one of the beacons signed this receipt for the chip. Errors: those of verify_receipt.
-  [[nodiscard]] Result<UnixMillis> verify(ByteView message, const crypto::PublicKey& chip) const;
+  /// Errors: those of verify_receipt.
+  [[nodiscard]] Result<void> verify(ByteView message, const crypto::PublicKey& chip) const;
+
+  /// Checks all but the signature, which it adds to `signatures`. Returns its index there.
+  [[nodiscard]] Result<std::size_t> check(ByteView message, const crypto::PublicKey& chip,
+                                          SignatureGroup& signatures) const;
 
  private:
+  [[nodiscard]] Result<ranging::ReceiptExpectation> expect(ByteView message,
+                                                           const crypto::PublicKey& chip) const;
+
   std::map<KeyId, order::BeaconEntry> beacons_;
 };
 

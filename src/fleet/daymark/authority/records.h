@@ -144,7 +144,8 @@ enum class DocumentKind : int {
   retirement = 13,     ///< of no chip; the subject is the ID of a credential that is to be revoked
   gate_opening = 14,   ///< the latest emergency opening of the gate on the GPU's host
   retained_leaf = 15,  ///< a leaf of a pruned batch; the subject is the batch's number
-  pruned_until = 16    ///< of no chip: the number of the last batch that pruning has dealt with
+  pruned_until = 16,   ///< of no chip: the number of the last batch that pruning has dealt with
+  retention = 17       ///< of no chip: how many milliseconds licence batches are kept whole
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

@@ -425,12 +425,10 @@ constexpr ServedBy leader = ServedBy::leader;
 
 constexpr auto table = std::to_array<Route>({
     {"GET", "/healthz", everybody, status::get_health},
-    {"GET", "/readyz", operators | Role::monitor, status::get_ready, 0, ServedBy::any,
-     Exclusion::leader_state},
-    {"GET", "/metrics", operators | Role::monitor, status::get_metrics, 0, ServedBy::any,
-     Exclusion::leader_state},
+    {"GET", "/readyz", operators | Role::monitor, status::get_ready},
+    {"GET", "/metrics", operators | Role::monitor, status::get_metrics},
     {"GET", "/problems", agents | parties | readers | Role::monitor, status::get_problems, 0,
-     leader},
+     leader, Exclusion::none},
     {"GET", "/charter", everybody, get_charter},
     {"GET", "/amendments/*", agents | parties | readers, joining::get_amendment},
     {"POST", "/orders", parties, post_order, order::order_file_size_max, leader},

@@ -29,7 +29,8 @@ enum class ServedBy {
 enum class Exclusion {
   by_server,     ///< Nothing if any replica serves the route, and otherwise as for `leader_state`.
   leader_state,  ///< Others that use the log, the open draft or the queue of join requests.
-  drafts         ///< Only other drafts of licence batches.
+  drafts,        ///< Only other drafts of licence batches.
+  none           ///< Nothing, even if only the leader serves the route.
 };
 
 struct Route {

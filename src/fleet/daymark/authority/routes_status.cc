@@ -47,7 +47,7 @@ Outcome<net::HttpResponse> get_health(Authority& authority, const RouteCall& /*c
 /// down delay its publication; how many answer is shown and left to the reader.
 Outcome<net::HttpResponse> get_ready(Authority& authority, const RouteCall& /*call*/) {
   DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
-  const Outcome<void> log = authority.check_log();
+  const Outcome<void> log = authority.problem_notes().log;
   const Outcome<void> store = authority.records().probe(authority.clock().now());
   const StatusJson document{
       {"ready", log && store},

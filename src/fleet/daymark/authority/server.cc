@@ -253,8 +253,7 @@ Outcome<void> run_authority(const ServerOptions& options, Clock& clock) {
   fmt::print("authority: {} serves log {} with charter {}\n", server.url(), origin, charter.name);
   std::fflush(stdout);
   write_log(LogLevel::info, "authority",
-            fmt::format("accepting up to {} connections, and keeping licence batches for {}",
-                        http.connections_max, to_words(options.batch_retention)));
+            fmt::format("accepting up to {} connections", http.connections_max));
   return serve(server, keeper);
 }
 

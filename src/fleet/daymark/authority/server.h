@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "daymark/authority/rate_limiter.h"
@@ -40,7 +41,8 @@ struct ServerOptions {
   /// Where to reach witnesses and mirrors that have moved, by their URL in the charter.
   std::map<std::string, std::string> peer_urls = {};
   std::size_t connections_max = 20'000;  ///< It is lowered to fit the limit on open files.
-  Millis batch_retention = days(400);    ///< How long licence batches are kept whole.
+  /// How long licence batches are kept whole. Without a value, the one that was last used applies.
+  std::optional<Millis> batch_retention;
 
   [[nodiscard]] std::string url_of_peer(const std::string& listed) const {
     const auto found = peer_urls.find(listed);

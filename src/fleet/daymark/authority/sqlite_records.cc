@@ -203,10 +203,16 @@ class SqliteRecords final : public sql::RecordQueries {
          chip.released, key.view()});
   }
 
+  /// Attestations are written most often, and nothing depends on their order. Keeping their row
+  /// saves writing a page of the index for each.
   Outcome<void> put_document(const Document& document) override {
     return run(
-        "INSERT OR REPLACE INTO documents(kind, chip, subject, body, received) "
-        "VALUES(?, ?, ?, ?, ?)",
+        document.kind == DocumentKind::attestation
+            ? "INSERT INTO documents(kind, chip, subject, body, received) VALUES(?, ?, ?, ?, ?) "
+              "ON CONFLICT(kind, chip, subject) DO UPDATE "
+              "SET body = excluded.body, received = excluded.received"
+            : "INSERT OR REPLACE INTO documents(kind, chip, subject, body, received) "
+              "VALUES(?, ?, ?, ?, ?)",
         {static_cast<int>(document.kind), document.chip.view(), ByteView(document.subject),
          ByteView(document.body), document.received.value});
   }

@@ -201,6 +201,9 @@ Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
   mailbox_.start_over();
   uses_older_routes_ = http && http->status == 404 && http->body.contains("authority_not_found");
   if (uses_older_routes_) return {};
+  // A server that is back but busy says when to return, so the long pauses of an outage are over.
+  if (!retry_after.empty() && !state_ && state_.error().error.code != errc::authority_refused)
+    failures_ = 0;
   if (note_state(std::unexpected(response.error()))) ask_for_round(lock);
   return retry_pause(failures_, std::clamp(options_.wait, seconds(1), longest_retry_pause),
                      retry_after, now, random_);

@@ -50,7 +50,7 @@ Result<std::optional<governor::LeafParts>> leaf_in(const Response& response, con
 /// When an answered statement is sent again, if at all. An open request is repeated in case the
 /// authority has lost it without the host noticing.
 std::optional<Millis> repeat_period(Kind kind, const Verdict& verdict, Millis after_refusal) {
-  if (kind == Kind::ranging) return std::nullopt;
+  if (kind == Kind::ranging && verdict.error != errc::authority_rate) return std::nullopt;
   if (verdict.error != Errc{} || verdict.finding != Errc{}) return after_refusal;
   return kind == Kind::renewal ? std::optional(attestation_period) : std::nullopt;
 }

@@ -56,6 +56,17 @@ TEST_F(MailboxTest, AReceiptSucceedsOnlyOnceItIsStored) {
   EXPECT_TRUE(mailbox.post_receipt(receipt));
 }
 
+TEST_F(MailboxTest, BeaconReceiptsAreRepeatedOnlyIfTheAuthorityHadNoTimeForThem) {
+  EXPECT_TRUE(mailbox.post_ranging(test_chip(1), bytes_of("receipts")));
+  EXPECT_EQ(send(errc::authority_rate), 1U);
+  now = now + seconds(59);
+  EXPECT_EQ(send(), 0U);
+  now = now + seconds(1);
+  EXPECT_EQ(send(errc::authority_chip_unknown), 1U);
+  now = now + hours(1);
+  EXPECT_EQ(send(), 0U);
+}
+
 TEST_F(MailboxTest, ABacklogIsSplitOverRequests) {
   for (std::uint64_t i = 0; i < statements_max + 3; ++i)
     (void)mailbox.post_receipt(test_receipt(1, i));
@@ -139,6 +150,29 @@ TEST(SyncRetries, NewStatementsDoNotShortenThePause) {
   }
   EXPECT_EQ(requests, 1);
   EXPECT_EQ(authority::testing::verdict(client.state()), "authority_refused");
+}
+
+TEST(SyncRetries, OnlyABusyServerKeepsItsConnection) {
+  std::mutex mutex;
+  std::vector<std::string> peers;
+  const authority::testing::Serving failing([&](const net::HttpRequest& request) {
+    const std::scoped_lock lock(mutex);
+    peers.push_back(request.peer);
+    const Failure busy(errc::authority_busy, request.path);
+    return peers.size() == 1 ? retry_later(busy, seconds(1)) : net::text_response(502, "down");
+  });
+  const AuthorityClient direct(failing.url());
+  SystemClock clock;
+  crypto::SystemRandom random;
+  Client client(direct, {.wait = seconds(1)}, clock, random);
+  ASSERT_TRUE(authority::testing::comes_true([&] {
+    client.end_round({});
+    const std::scoped_lock lock(mutex);
+    return peers.size() >= 3;
+  }));
+  const std::scoped_lock lock(mutex);
+  EXPECT_EQ(peers[0], peers[1]);
+  EXPECT_NE(peers[1], peers[2]);
 }
 
 TEST(SyncFallback, AnAuthorityWithoutTheRouteGetsEachStatementOnItsOwn) {

@@ -1,5 +1,7 @@
 #include "daymark/authority/sync/server.h"
 
+#include <fmt/format.h>
+
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/retry_loop.h"
 #include "daymark/authority/routes_internal.h"
@@ -16,6 +18,12 @@ constexpr Millis tick_period{500};
 constexpr Millis refresh_period = seconds(5);
 /// Bounds the size of a query, and lets the first responses leave while the rest are made.
 constexpr std::size_t hosts_at_once = 256;
+
+/// Beacon receipts cost the most to verify, and no GPU waits for them. The host sends them again.
+void postpone_round_trips(std::span<Submission> submissions) {
+  for (Submission& one : submissions)
+    if (one.kind == Kind::ranging) one.stored = refuse(errc::authority_rate, "ranging");
+}
 
 }  // namespace
 
@@ -106,7 +114,10 @@ class Server::Core {
 
   static Outcome<void> parse(Call& call) {
     const net::HttpRequest http = std::move(call.http);
-    if (http.body.size() > request_bytes_max) return refuse(errc::authority_body_large, http.path);
+    if (http.body.size() > request_bytes_max) {
+      return refuse(errc::authority_body_large, http.path,
+                    fmt::format("limit {} bytes", request_bytes_max));
+    }
     DAYMARK_TRY(call.request, about(parse_request(bytes_of(http.body)), "body"));
     return {};
   }
@@ -131,6 +142,7 @@ class Server::Core {
     if (backlog_ > backlog_max)
       return finish(call, retry_later(Failure(errc::authority_busy, "/sync"), seconds(2)));
     call->submissions = submissions_of(call->request, call->caller);
+    if (backlog_ > backlog_with_round_trips_max) postpone_round_trips(call->submissions);
     backlog_ += call->submissions.size();
     authority_.statements().store_then(
         call->submissions, [events = events_, call] { events->push({Event::Type::stored, call}); });
@@ -198,6 +210,7 @@ class Server::Core {
 
   /// The writer needs some seconds for this many, which is well within a host's timeout.
   static constexpr std::size_t backlog_max = 65'536;
+  static constexpr std::size_t backlog_with_round_trips_max = 2048;
 
   Authority& authority_;
   NewsReader news_;

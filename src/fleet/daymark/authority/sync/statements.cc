@@ -40,12 +40,20 @@ Outcome<bool> is_on_record(Records& records, const std::optional<ChipId>& chip,
   });
 }
 
-/// An attestation or a receipt, with what its signature covers.
+/// An attestation or an order receipt.
 struct SignedStatement {
   Submission* submission = nullptr;
   const HeldChip* signer = nullptr;
-  cbor::Sign1 message;
-  std::vector<Byte> covered;
+  ByteView payload;
+  std::size_t signature = 0;  ///< Its index in a SignatureGroup.
+};
+
+/// A beacon receipt that is in order if its signature is.
+struct SignedRoundTrip {
+  Submission* submission = nullptr;
+  const HeldChip* chip = nullptr;
+  RangingReceipt receipt;
+  std::size_t signature = 0;
 };
 
 class StatementGroup {
@@ -61,8 +69,7 @@ class StatementGroup {
       if (one->stored) one->stored = check_host(*one);
     for (const SignedStatement& one : verified(Kind::receipt, governor::order_receipt_purpose))
       one.submission->stored = take_receipt(one);
-    for (Submission* const one : open(Kind::ranging))
-      one->stored = take_ranging(*one);
+    take_round_trips();
     for (Submission* const one : open(Kind::name))
       one->stored = take_name(*one);
     DAYMARK_CHECK(commit());
@@ -138,33 +145,25 @@ class StatementGroup {
     return &found->second;
   }
 
-  Outcome<void> add_signed(Submission& one, std::string_view purpose,
+  Outcome<void> add_signed(Submission& one, std::string_view purpose, SignatureGroup& signatures,
                            std::vector<SignedStatement>& out) const {
     DAYMARK_TRY(const cbor::Sign1 message, about(cbor::parse_sign1(one.body), "message"));
     DAYMARK_TRY(const HeldChip* const signer, enrolled(one.chip));
-    if (message.key != crypto::key_id(signer->chip.key))
-      return refuse(errc::cose_signature, "message");
-    governor::DocumentScratch space{};
-    DAYMARK_TRY(const ByteView covered,
-                about(cbor::signed_bytes(message, purpose, space), "message"));
-    out.push_back({&one, signer, message, {covered.begin(), covered.end()}});
+    DAYMARK_TRY(const std::size_t index,
+                about(signatures.add(message, purpose, signer->chip.key), "message"));
+    out.push_back({&one, signer, message.payload, index});
     return {};
   }
 
   /// The statements of this kind that their GPU has signed. The others are refused.
   std::vector<SignedStatement> verified(Kind kind, std::string_view purpose) {
+    SignatureGroup signatures;
     std::vector<SignedStatement> out;
     for (Submission* const one : open(kind))
-      one->stored = add_signed(*one, purpose, out);
-    if (out.empty()) return out;
-    std::vector<lanes::SignedMessage> signatures;
-    signatures.reserve(out.size());
+      one->stored = add_signed(*one, purpose, signatures, out);
+    const std::vector<bool> valid = signatures.verify(stores_.verifier);
     for (const SignedStatement& one : out)
-      signatures.push_back({&one.signer->chip.key, one.covered, &one.message.signature});
-    std::array<bool, renewal_group_max> valid{};
-    stores_.verifier.verify(signatures, std::span(valid).first(out.size()));
-    for (std::size_t i = 0; i < out.size(); ++i)
-      if (!valid[i]) out[i].submission->stored = refuse(errc::cose_signature, "message");
+      if (!valid[one.signature]) one.submission->stored = refuse(errc::cose_signature, "message");
     std::erase_if(out, [](const SignedStatement& one) { return !one.submission->stored; });
     return out;
   }
@@ -172,7 +171,7 @@ class StatementGroup {
   Outcome<void> take_attestation(const SignedStatement& statement) {
     Submission& one = *statement.submission;
     DAYMARK_TRY(const governor::Attestation claims,
-                about(governor::parse_attestation(statement.message.payload), "attestation"));
+                about(governor::parse_attestation(statement.payload), "attestation"));
     if (claims.chip != statement.signer->chip.key)
       return refuse(errc::gov_document_chip, "attestation");
     // A host that joins again shows by its GPUs' attestations that they are its own.
@@ -206,26 +205,43 @@ class StatementGroup {
   Outcome<void> take_receipt(const SignedStatement& statement) {
     const Submission& one = *statement.submission;
     DAYMARK_TRY(const governor::OrderReceipt receipt,
-                about(governor::parse_order_receipt(statement.message.payload), "receipt"));
+                about(governor::parse_order_receipt(statement.payload), "receipt"));
     if (receipt.chip != one.chip) return refuse(errc::gov_document_chip, "receipt");
     put({DocumentKind::receipt, one.chip, {receipt.order.begin(), receipt.order.end()}}, one.body);
     return {};
   }
 
-  Outcome<void> take_ranging(const Submission& one) {
+  /// A list is refused if any of its receipts is, but its other receipts are stored.
+  void take_round_trips() {
+    SignatureGroup signatures;
+    std::vector<SignedRoundTrip> round_trips;
+    for (Submission* const one : open(Kind::ranging))
+      one->stored = add_round_trips(*one, signatures, round_trips);
+    const std::vector<bool> valid = signatures.verify(stores_.verifier);
+    for (const auto& [one, held, receipt, signature] : round_trips) {
+      const Key key{DocumentKind::ranging,
+                    one->chip,
+                    {receipt.beacon.bytes.begin(), receipt.beacon.bytes.end()}};
+      if (!valid[signature]) {
+        one->stored = refuse(errc::cose_signature, "ranging");
+      } else if (!is_later(documents_[key], held->chip, receipt.time)) {
+        put(key, receipt.bytes);
+      }
+    }
+  }
+
+  Outcome<void> add_round_trips(Submission& one, SignatureGroup& signatures,
+                                std::vector<SignedRoundTrip>& out) {
     DAYMARK_TRY(const HeldChip* const held, enrolled(one.chip));
     DAYMARK_TRY(const auto receipts, about(read_ranging(one.body), "ranging"));
     if (!beacons_) beacons_.emplace(*stores_.charters);
-    Outcome<void> out;
+    Outcome<void> all_checked;
     for (const RangingReceipt& receipt : receipts) {
-      const Result<UnixMillis> time = beacons_->verify(receipt.bytes, held->chip.key);
-      if (!time) out = std::unexpected(Failure(time.error(), "ranging"));
-      const Key key{DocumentKind::ranging,
-                    one.chip,
-                    {receipt.beacon.bytes.begin(), receipt.beacon.bytes.end()}};
-      if (time && !is_later(documents_[key], held->chip, *time)) put(key, receipt.bytes);
+      const Result<std::size_t> index = beacons_->check(receipt.bytes, held->chip.key, signatures);
+      if (index) out.push_back({&one, held, receipt, *index});
+      if (!index) all_checked = std::unexpected(Failure(index.error(), "ranging"));
     }
-    return out;
+    return all_checked;
   }
 
   /// A stored receipt that is dated ahead, or that does not verify, keeps out no other.

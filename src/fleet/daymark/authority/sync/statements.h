@@ -27,7 +27,7 @@ struct StatementStores {
 };
 
 /// Applies the rules of ChipDesk and RenewalDesk to each submission. Attestations come first,
-/// because they can show that a GPU is on the caller's host. The GPUs' signatures are verified
+/// because they can show that a GPU is on the caller's host. Signatures are verified
 /// together, and there is one commit for the renewal requests and one for the rest. A submission
 /// succeeds only once it is durable. At most `renewal_group_max` may be given.
 void store_statements(const StatementStores& stores, std::span<Submission* const> group);

@@ -8,6 +8,7 @@
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/host_claim.h"
 #include "daymark/authority/postgres/session_testing.h"
+#include "daymark/authority/ranging_receipts.h"
 #include "daymark/authority/services_testing.h"
 #include "daymark/authority/sync/client.h"
 #include "daymark/authority/sync/server.h"
@@ -19,6 +20,7 @@ namespace daymark::authority::sync {
 namespace {
 
 using authority::testing::comes_true;
+using authority::testing::ranging_receipt;
 using authority::testing::Served;
 using authority::testing::Serving;
 using authority::testing::signed_request;
@@ -158,8 +160,7 @@ INSTANTIATE_TEST_SUITE_P(Stores, SyncTest, ::testing::Values("sqlite", "postgres
 TEST_P(SyncTest, EachBadStatementFailsAlone) {
   Statement forged = attestation(2);
   forged.body.back() ^= 1U;
-  const auto ranged =
-      authority::testing::ranging_receipt(office.world, order::testing::World::chip(1).key);
+  const auto ranged = ranging_receipt(office.world, order::testing::World::chip(1).key);
   EXPECT_EQ(errors_of({renewal(1, 2),
                        renewal(1, 1),
                        renewal(3),
@@ -182,6 +183,57 @@ TEST_P(SyncTest, EachBadStatementFailsAlone) {
   EXPECT_TRUE(leader->authority().chips().attestation(test_chip(2))->empty());
   EXPECT_EQ(get_json(*leader, "/chips/" + to_hex(test_chip(1).view()))["host"], "a");
   EXPECT_EQ(post_sync(bytes_of("junk")).status, 400U);
+}
+
+TEST_P(SyncTest, AForgedBeaconReceiptIsNotStored) {
+  const auto round_trips = [&](std::uint64_t chip, Byte damage) {
+    auto receipt = ranging_receipt(office.world, order::testing::World::chip(chip).key);
+    receipt.back() ^= damage;
+    return Statement{Kind::ranging, test_chip(chip), print_byte_strings({receipt})};
+  };
+  EXPECT_EQ(errors_of({round_trips(1, 1), round_trips(2, 0)}), (Names{"cose_signature", "ok"}));
+  Records& records = leader->authority().records();
+  EXPECT_EQ(records.documents(DocumentKind::ranging, test_chip(1))->size(), 0U);
+  EXPECT_EQ(records.documents(DocumentKind::ranging, test_chip(2))->size(), 1U);
+}
+
+TEST_P(SyncTest, OnlyBeaconReceiptsArePostponedWhileStatementsPileUp) {
+  const auto receipt = ranging_receipt(office.world, order::testing::World::chip(2).key);
+  const Statement round_trips{Kind::ranging, test_chip(2), print_byte_strings({receipt})};
+  auto holds_up_writer = (follower ? follower : leader)->authority().renewals().lock_chips();
+  std::vector<std::future<net::HttpResponse>> backlog(5);
+  std::ranges::generate(
+      backlog, [&] { return wait_with({.statements = std::vector(statements_max, renewal(1))}); });
+  auto late = wait_with({.statements = {round_trips, renewal(2)}});
+  holds_up_writer.unlock();
+  const Response response = response_of(std::move(late));
+  EXPECT_EQ(response.verdicts.at(0).error, errc::authority_rate);
+  EXPECT_EQ(response.verdicts.at(1).error, Errc{});
+  backlog.clear();
+  EXPECT_EQ(errors_of({round_trips}), Names{"ok"});
+}
+
+TEST_P(SyncTest, AGroupAcceptsTheSameBeaconReceiptsAsVerifyReceipt) {
+  const crypto::PublicKey chip = order::testing::World::chip(1).key;
+  const std::vector<Byte> genuine = ranging_receipt(office.world, chip);
+  const RangingVerifier beacons(leader->authority().orders().charters());
+  SignatureGroup signatures;
+  std::vector<bool> expected;
+  for (std::size_t bit = 0; bit < 8 * genuine.size(); bit += 3) {
+    std::vector<Byte> changed = genuine;
+    changed[bit / 8] ^= static_cast<Byte>(1U << bit % 8);
+    for (const ByteView receipt : {ByteView(changed), ByteView(genuine)}) {
+      const bool is_valid = beacons.verify(receipt, chip).has_value();
+      if (beacons.check(receipt, chip, signatures)) {
+        expected.push_back(is_valid);
+      } else {
+        EXPECT_FALSE(is_valid) << "bit " << bit;
+      }
+    }
+  }
+  EXPECT_GT(std::ranges::count(expected, false), 100);
+  EXPECT_GT(std::ranges::count(expected, true), 100);
+  EXPECT_EQ(signatures.verify(*lanes::fastest_verifier()), expected);
 }
 
 TEST_P(SyncTest, AHostHearsOfAGpuOnlyWhileItIsItsOwn) {
@@ -233,7 +285,8 @@ TEST_P(SyncTest, WaitingRequestsAreLimitedAndGetNothingOnceRevoked) {
 
 TEST_P(SyncTest, ReadsStatementsAndDraftsDoNotWaitForTheLock) {
   const auto lock = leader->authority().lock();
-  EXPECT_EQ(get(*leader, "/chips").status, 200U);
+  for (const char* const path : {"/chips", "/readyz", "/metrics", "/problems"})
+    EXPECT_EQ(get(*leader, path).status, 200U) << path;
   EXPECT_EQ(get_json(*leader, "/healthz")["log_size"], 3);
   EXPECT_EQ(renew(*leader, {1, 1}), 200U);
   EXPECT_EQ(errors_of({renewal(2)}), Names{"ok"});
@@ -332,6 +385,15 @@ TEST_P(SyncTest, AGroupOfWritesIsCommittedWholeOrNotAtAll) {
   };
   EXPECT_EQ(write(refuse(errc::authority_busy, "test")), 0U);
   EXPECT_EQ(write({}), 2U);
+}
+
+TEST_P(SyncTest, TheRetentionLastsUntilAnotherIsChosen) {
+  Records& records = leader->authority().records();
+  EXPECT_EQ(update_retention(records, {}), days(400));
+  for (const Millis chosen : {days(800), days(30)}) {
+    EXPECT_EQ(update_retention(records, chosen), chosen);
+    EXPECT_EQ(update_retention((follower ? follower : leader)->authority().records(), {}), chosen);
+  }
 }
 
 TEST_P(SyncTest, PruningKeepsDenialsAndTheLicenceThatABundleNeeds) {

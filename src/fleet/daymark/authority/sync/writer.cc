@@ -6,6 +6,8 @@
 
 namespace daymark::authority::sync {
 
+static_assert(statements_max <= renewal_group_max, "every job fits into a group");
+
 StatementWriter::StatementWriter(Authority& authority)
     : authority_(authority), queue_([this](const std::vector<Job>& jobs) { process(jobs); }) {}
 
@@ -26,7 +28,8 @@ void StatementWriter::process(std::span<const Job> jobs) {
   while (!jobs.empty()) {
     std::vector<Submission*> group;
     std::size_t taken = 0;
-    for (; taken < jobs.size() && group.size() + statements_max <= renewal_group_max; ++taken) {
+    for (; taken < jobs.size(); ++taken) {
+      if (group.size() + jobs[taken].submissions.size() > renewal_group_max) break;
       for (Submission& one : jobs[taken].submissions)
         group.push_back(&one);
     }
