@@ -81,7 +81,8 @@ new_fleet() { # PROGRAM HOSTS own|any enrolled|new: leaves the authority stopped
   serve
   end authority
   [ "$4" = new ] || bench_hosts insert "$work/run/authority" "$2"
-  coproc generator { exec bench_hosts run "$authority" "$2" "$pin" "$work/fleet.charter" "${beacons[@]/%/.key}"; }
+  # Real hosts have their own cores. At a normal priority, their thousands of threads would crowd out the authority's few.
+  coproc generator { exec nice -n 19 bench_hosts run "$authority" "$2" "$pin" "$work/fleet.charter" "${beacons[@]/%/.key}"; }
   pid_of[generator]=$generator_PID
 }
 operator() { "${program[@]}" "$@" "${access[@]}" >>"$work/commands.log" 2>&1; }
@@ -100,6 +101,7 @@ measure_renewal() { # FUNCTION: the second renewal is measured, so that there is
 }
 
 baselines() {
+  local hour
   new_fleet "$previous" $((hosts / 50 + 1)) any enrolled
   figure pipeline "CPU per renewal, in one process without a network" us \
     "$(bench_renewals pipelines $((hosts * 4)) | jq -s '1e6 / (map(select(.unit == "1/s a core").value) | max)')"
@@ -107,10 +109,15 @@ baselines() {
   load attest round
   measure_renewal renew_by_polling
   figure old_renewal "cff2357: authority CPU per renewal" us "$cpu * 1e6 / $gpus"
+  # In an idle hour, its `host run` has 60 rounds, one of them with round trips, and fetches the beacons' addresses 12 times.
   load attest
   measure load round
-  # Its `host run` does this round every minute. Its requests for beacons and round trips are left out.
-  figure old_idle "cff2357: authority CPU per idle GPU and hour" ms "$cpu * 60e3 / $gpus"
+  hour="59 * $cpu"
+  load range attest
+  measure load round
+  hour+=" + $cpu"
+  measure load helpers
+  figure old_idle "cff2357: authority CPU per idle GPU and hour" ms "($hour + 12 * $cpu) * 1e3 / $gpus"
   echo ok >"$work/run/index.html"
   cat >"$work/run/nginx.conf" <<END
 daemon off; master_process off; pid nginx.pid; events {}
@@ -161,9 +168,11 @@ fleet() {
   ratio empty nginx "compared with nginx" ratio 0.3
   operator order draft suspend --reason "a measurement" --for 12h --out "$work/run/suspend.order"
   operator order sign "$work/run/suspend.order" --key "$work/keys/owner.key" --key "$work/keys/regulator-a.key"
+  load expect-order
   measure deliver_order
   figure order "a fleet-wide order, from submission to the last host" s "$wall" 10
-  load await-rounds
+  measure load await-receipts await-rounds
+  figure receipts "  until all receipts are stored" s "${value[order]} + $wall"
   outage
 }
 

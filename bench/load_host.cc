@@ -26,8 +26,22 @@ LoadHost::LoadHost(LoadFleet& fleet, std::size_t number)
 }
 
 void LoadHost::start_syncing(std::function<void()> on_news) {
-  sync_.emplace(direct_, authority::sync::ClientOptions{.on_news = std::move(on_news)},
-                fleet_.clock, fleet_.random);
+  const auto take_news = [this, start_round = std::move(on_news)] {
+    if (fleet_.expects_order) count_arrived_orders();
+    start_round();
+  };
+  sync_.emplace(direct_, authority::sync::ClientOptions{.on_news = take_news}, fleet_.clock,
+                fleet_.random);
+}
+
+/// A real host starts its round at once, but these hosts wait for a few shared threads.
+void LoadHost::count_arrived_orders() {
+  for (Gpu& gpu : gpus_) {
+    if (gpu.is_order_counted) continue;
+    const auto orders = services().orders_for(gpu.id, fleet_.charter.hash);
+    gpu.is_order_counted = orders && !orders->empty();
+    if (gpu.is_order_counted) ++fleet_.ordered;
+  }
 }
 
 const authority::ChipServices& LoadHost::services() const {
@@ -131,7 +145,6 @@ void LoadHost::take_orders(Gpu& gpu) {
   const auto orders = services().orders_for(gpu.id, fleet_.charter.hash);
   if (!orders) return check(std::unexpected(orders.error()));
   if (orders->empty() || std::exchange(gpu.has_order, true)) return;
-  ++fleet_.ordered;
   sign_receipt(gpu, orders->front());
   sign_attestation(gpu);
 }
@@ -154,6 +167,11 @@ void LoadHost::renew_all() {
     renew(gpu);
 }
 
+void LoadHost::fetch_helpers() {
+  for (std::size_t i = 0; i < gpus_.size(); ++i)
+    done(direct_.helpers());
+}
+
 void LoadHost::run_round() {
   for (Gpu& gpu : gpus_) {
     if (!gpu.is_enrolled) take_enrolment(gpu);
@@ -161,7 +179,10 @@ void LoadHost::run_round() {
     if (!gpu.round_trips.empty())
       check(services().post_ranging(gpu.id, std::exchange(gpu.round_trips, {})));
     take_orders(gpu);
-    if (!gpu.receipt.empty() && services().post_receipt(gpu.receipt)) gpu.receipt.clear();
+    if (!gpu.receipt.empty() && services().post_receipt(gpu.receipt)) {
+      gpu.receipt.clear();
+      ++fleet_.receipted;
+    }
     renew(gpu);
     const auto attested = services().post_attestation(gpu.attestation);
     if (!attested) check(std::unexpected(attested.error()));

@@ -26,10 +26,12 @@ struct LoadFleet {
   crypto::SystemRandom random = {};
   /// Whether a GPU attests after each licence, as a real one does.
   std::atomic<bool> attests_licences = false;
+  std::atomic<bool> expects_order = false;
   // These count GPUs.
   std::atomic<std::size_t> unlicensed = 0;
   std::atomic<std::size_t> unenrolled = 0;
-  std::atomic<std::size_t> ordered = 0;
+  std::atomic<std::size_t> ordered = 0;    ///< The order is on their host.
+  std::atomic<std::size_t> receipted = 0;  ///< The authority has stored their receipt for it.
 };
 
 /// Not thread-safe.
@@ -51,6 +53,8 @@ class LoadHost {
   void run_round();
   /// The part of a round that renews licences.
   void renew_all();
+  /// Each agent of cff2357 does this every five minutes.
+  void fetch_helpers();
 
   [[nodiscard]] const authority::AuthorityClient& direct() const { return direct_; }
 
@@ -60,6 +64,7 @@ class LoadHost {
     ChipId id;
     bool is_enrolled = true;
     bool has_order = false;
+    bool is_order_counted = false;  ///< Only the client's thread uses this.
     order::StreamHead head;
     std::uint64_t counter = 0;
     std::uint64_t licence = 0;
@@ -71,6 +76,7 @@ class LoadHost {
 
   [[nodiscard]] const authority::ChipServices& services() const;
   [[nodiscard]] bool post_application(const Gpu& gpu);
+  void count_arrived_orders();
   void take_enrolment(Gpu& gpu);
   void take_orders(Gpu& gpu);
   void renew(Gpu& gpu);
