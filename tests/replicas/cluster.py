@@ -7,6 +7,7 @@ import fleet
 import licensing
 import network
 from database import PRIMARY, Database
+from host import Host
 from load import Load
 from nodes import Node, Nodes
 from processes import wait_for
@@ -25,7 +26,7 @@ class Cluster:
         self.working: list[fleet.Chip] = []
         self.idle: list[fleet.Chip] = []
 
-    def start(self) -> None:
+    def start(self) -> Host:
         network.build()
         self.database.start()
         fleet.start(self.stage, self.nodes)
@@ -33,10 +34,13 @@ class Cluster:
             self.working.append(fleet.working_chip(self.stage, self.nodes, f"chip{node.number}", "2s", poll_ms=500))
             self.idle.append(fleet.idle_chip(self.stage, f"idle{node.number}"))
         licensing.begin(self.stage, self.load, self.working, self.nodes.all[0])
+        self.nodes.grant("admin", "admin")
+        host = Host(self.stage)
         for node, working, idle in zip(self.nodes.all, self.working, self.idle):
             self.load.through(node, ordered=working, renewing=idle)
         self.load.batches(self.nodes.all)
         self.load.wait_for_each(self.nodes.all, time.monotonic())
+        return host
 
     def seat_leader(self, seats: Sequence[str]) -> str:
         """Beside a database in one of these roles; returns which. It stays if it may: a start takes long on a long log."""
