@@ -7,7 +7,7 @@ PATH=$2:$PATH
 work=$(mktemp -d)
 . tests/program/checks.sh
 export DAYMARK_HOME=$work/fleet
-trap 'kill "${service:-}" 2>/dev/null; wait; on_host down >/dev/null 2>&1; daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
+trap 'kill -KILL "${service:-}" 2>/dev/null; wait; on_host down >/dev/null 2>&1; daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
 on_host() { DAYMARK_HOME=$work/host daymark "$@"; }
 all_attest() { daymark chip list --json | jq -e '.items | length == 4 and all(.attestation.state == "observing" and .host != null)'; }
 agents() { jq -es "all($1)" "$work"/host/chips/*/state.json; } # FILTER
@@ -45,4 +45,13 @@ eventually "the retention outlasts a start without the variable" has_logged_rete
 succeeds order resume
 eventually "the host returns by itself" agents '.orders_applied == 2 and .problems == []'
 eventually "and logs that" grep -q "connected to the authority again" "$work/host.log"
+
+kill $service && wait $service
+DAYMARK_HOME=$work/host daymark host run --poll 1h 2>/dev/full &
+service=$!
+eventually "a host whose log is on a full disk connects" has_one_connection
+succeeds daymark down
+eventually "it notices an outage, which it cannot log" agents '.problems | any(.step == "orders")'
+succeeds daymark up --detach
+eventually "and still returns" agents '.problems == []'
 finish

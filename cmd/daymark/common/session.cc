@@ -70,7 +70,9 @@ void Session::print_text(const std::string& json_text, const std::string& text) 
 }
 
 void Session::log(const std::string& line) const {
-  fmt::print(stderr, "daymark: {}\n", line);
+  // Unlike fmt::print, this does not throw if the disk is full.
+  const std::string text = "daymark: " + line + "\n";
+  (void)std::fwrite(text.data(), 1, text.size(), stderr);
 }
 
 namespace {

@@ -135,7 +135,7 @@ Outcome<void> run_beacon(const BeaconOptions& options, Clock& clock, Random& ran
                          const Beside& beside) {
   DAYMARK_TRY(BeaconServer server, BeaconServer::listen(options, clock, random));
   const net::StopSignals signals([&server] { server.stop(); });
-  fmt::print(stderr, "{}\n", start_line(options, server.local()));
+  (void)std::fputs((start_line(options, server.local()) + "\n").c_str(), stderr);
   // After the signals are blocked: the thread inherits that.
   const std::jthread other = beside ? std::jthread(beside) : std::jthread();
   return server.run();

@@ -1,5 +1,7 @@
 #include "daymark/base/log.h"
 
+#include <cstdio>
+
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"
@@ -12,8 +14,11 @@ std::string log_line(UnixMillis time, LogLevel level, std::string_view who, std:
                      level == LogLevel::warning ? "warning" : "info", who, what);
 }
 
+/// A line that cannot be written is lost. fmt::print would throw, so a full disk would end a
+/// service.
 void write_log(LogLevel level, std::string_view who, std::string_view what) {
-  fmt::print(stderr, "{}", log_line(SystemClock().now(), level, who, what));
+  const std::string line = log_line(SystemClock().now(), level, who, what);
+  (void)std::fwrite(line.data(), 1, line.size(), stderr);
 }
 
 }  // namespace daymark

@@ -293,13 +293,17 @@ Service& Service::operator=(Service&&) noexcept = default;
 Service::~Service() = default;
 
 void Service::run(const std::stop_token& stop) {
-  const std::jthread answering([this] { core_->socket->run(); });
+  // The servers stop with their threads, so that an exception ends the process instead of leaving
+  // it alive without its agents.
+  const auto serve = [](const std::stop_token& ending, auto* server) {
+    const std::stop_callback on_end(ending, [server] { server->stop(); });
+    server->run();
+  };
+  const std::jthread answering(serve, &*core_->socket);
   std::jthread serving;
-  if (core_->http) serving = std::jthread([this] { core_->http->run(); });
+  if (core_->http) serving = std::jthread(serve, &*core_->http);
   core_->run_agents(stop);
   core_->count_rest();
-  core_->socket->stop();
-  if (core_->http) core_->http->stop();
 }
 
 std::string Service::metrics() const {
