@@ -100,7 +100,7 @@ void add_server_limits(CLI::App& command, authority::ServerOptions& options,
       ->capture_default_str();
   command
       .add_option("--max-connections", size.connections,
-                  "Maximum number of open connections. Each host keeps one")
+                  "Maximum number of open connections, at least 16. Each host keeps one")
       ->envname("DAYMARK_MAX_CONNECTIONS")
       ->capture_default_str();
   command
@@ -207,6 +207,7 @@ void add_move(CLI::App& family, Session& session) {
                    "was moved out of")
       ->required();
   command->footer(
+      "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
       "Example: daymark authority move --from auth --to postgres://daymark@db1,db2/fleet");
   session.on_run(*command, [from, to, &session] { return move_store(*from, *to, session); });
 }

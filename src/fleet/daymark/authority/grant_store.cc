@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "daymark/authority/errors.h"
 #include "daymark/authority/grant_folder.h"
 #include "daymark/authority/postgres/grants.h"
 #include "daymark/authority/postgres/state.h"
@@ -20,7 +21,12 @@ Outcome<GrantStore> open_grant_store(const std::string& directory,
     out.grants = postgres::grants_in(*out.database);
     return out;
   }
-  DAYMARK_CHECK(check_folder_usable(directory));
+  DAYMARK_TRY(const StoreState state, folder_state(directory));
+  if (state.residence == Residence::left) {
+    return refuse(errc::authority_moved, directory,
+                  "this command also needs --store with the URL of " + state.destination);
+  }
+  DAYMARK_CHECK(check_usable(state, directory));
   out.grants = std::make_unique<WatchedGrants>(GrantFolder(directory));
   std::error_code ignored;
   out.is_unused = !std::filesystem::exists(directory + "/authority.db", ignored) &&

@@ -253,7 +253,10 @@ Outcome<void> run_authority(const ServerOptions& options, Clock& clock) {
   fmt::print("authority: {} serves log {} with charter {}\n", server.url(), origin, charter.name);
   std::fflush(stdout);
   write_log(LogLevel::info, "authority",
-            fmt::format("accepting up to {} connections", http.connections_max));
+            fmt::format("accepting up to {} connections; {} sets this limit", http.connections_max,
+                        http.connections_max < options.connections_max
+                            ? "`ulimit -Hn`"
+                            : "--max-connections or DAYMARK_MAX_CONNECTIONS"));
   return serve(server, keeper);
 }
 

@@ -7,6 +7,7 @@
 #include "daymark/authority/routes_internal.h"
 #include "daymark/authority/sync/news.h"
 #include "daymark/authority/sync/writer.h"
+#include "daymark/authority/trouble_internal.h"
 
 namespace daymark::authority::sync {
 
@@ -151,6 +152,7 @@ class Server::Core {
   void note_stored(const CallPointer& call, Calls& due) {
     backlog_ -= call->submissions.size();
     Outcome<std::vector<Verdict>> verdicts = verdicts_of(call->submissions);
+    write_failures_.note(verdicts);
     if (!verdicts) return fail_with(call, verdicts.error());
     call->response.verdicts = *std::move(verdicts);
     due.push_back(call);
@@ -214,6 +216,7 @@ class Server::Core {
 
   Authority& authority_;
   NewsReader news_;
+  TroubleLog write_failures_{"cannot store the hosts' statements: "};
   SystemClock clock_;  ///< Waits are in real time, also in a simulation.
   TickMillis now_;
   std::optional<TickMillis> refreshed_;
