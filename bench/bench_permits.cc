@@ -14,6 +14,7 @@
 #include "daymark/agent/governor_host.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/error_table.h"
+#include "daymark/base/file.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/permits/enforcement_loop.h"
@@ -130,6 +131,8 @@ void measure_births(const std::string& folder, const std::string& socket, std::s
   how.folder = installation::Directory(folder);
   how.root = slice.substr(0, slice.rfind('/'));
   how.slices = {slice};
+  const Folder notes(folder + "/jobs");
+  how.places.notes = notes.path();
   permits::EnforcingPeers peers;
   peers.gate = &gate;
   peers.work = &work;
@@ -144,13 +147,21 @@ void measure_births(const std::string& folder, const std::string& socket, std::s
   std::vector<double> births;
   for (std::size_t i = 0; i < times; ++i) {
     const std::string job = fmt::format("{}/job_{}", slice, i + 1);
+    // As in Slurm, the prolog records the job before its cgroup appears.
+    const std::string note = fmt::format("{}/slurm-{}", notes.path(), i + 1);
+    require(write_text(note, fmt::format("SLURM_JOB_ID={}\nSLURM_JOB_GPUS=0\n", i + 1)).has_value(),
+            "the job could not be recorded");
     gate.stood = 0;
+    const auto deadline = SteadyClock::now() + std::chrono::seconds(10);
     const std::int64_t began = SteadyClock::now().time_since_epoch().count();
     require(::mkdir(job.c_str(), 0755) == 0, "no control group can be made");
-    while (gate.stood == 0)
+    while (gate.stood == 0) {
+      require(SteadyClock::now() < deadline, "a job got no permit");
       std::this_thread::sleep_for(std::chrono::microseconds(100));
+    }
     births.push_back(static_cast<double>(gate.stood - began) / 1e6);
     require(::rmdir(job.c_str()) == 0, "the control group stays");
+    std::filesystem::remove(note);
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }
   ::rmdir(slice.c_str());
