@@ -4,8 +4,8 @@
 // S < L, no low-order or non-canonical A or R): each signature has its own equation, and no
 // signature's verdict depends on another's. There are no batch equations here.
 //
-// The authority needs this module to renew ten million licences within five minutes on two cores
-// (docs/reference/performance.md).
+// Signatures are the authority's largest cost, and these verifiers are several times as fast as
+// libsodium (docs/reference/performance.md).
 //
 // Only the authority may use this module (tests/tidy checks it): what a chip, a witness or a reader
 // of a bundle proves, it proves by crypto::ed25519_verify.
