@@ -61,8 +61,8 @@ HttpRequest plain_request(http::request<http::string_body> from, std::string pee
 
 HttpResponse refusal_of(ErrorCode error, const HttpServerOptions& limits) {
   const auto too_large = [](unsigned status, std::string_view part, std::size_t limit) {
-    return text_response(
-        status, fmt::format("The {} is larger than this server's limit of {} bytes.", part, limit));
+    return text_response(status,
+                         fmt::format("The {} is too large. The limit is {} bytes.", part, limit));
   };
   if (error == http::error::body_limit) return too_large(413, "body", limits.body_max);
   if (error == http::error::header_limit) return too_large(431, "header", limits.header_max);
