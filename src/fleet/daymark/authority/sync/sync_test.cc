@@ -219,18 +219,20 @@ TEST_P(SyncTest, AGroupAcceptsTheSameBeaconReceiptsAsVerifyReceipt) {
   const RangingVerifier beacons(leader->authority().orders().charters());
   SignatureGroup signatures;
   std::vector<bool> expected;
+  int wrongly_refused = 0;
+  const auto add = [&](ByteView receipt) {
+    const bool is_valid = beacons.verify(receipt, chip).has_value();
+    const bool is_added = beacons.check(receipt, chip, signatures).has_value();
+    if (is_added) expected.push_back(is_valid);
+    if (is_valid && !is_added) ++wrongly_refused;
+  };
   for (std::size_t bit = 0; bit < 8 * genuine.size(); bit += 3) {
     std::vector<Byte> changed = genuine;
     changed[bit / 8] ^= static_cast<Byte>(1U << bit % 8);
-    for (const ByteView receipt : {ByteView(changed), ByteView(genuine)}) {
-      const bool is_valid = beacons.verify(receipt, chip).has_value();
-      if (beacons.check(receipt, chip, signatures)) {
-        expected.push_back(is_valid);
-      } else {
-        EXPECT_FALSE(is_valid) << "bit " << bit;
-      }
-    }
+    add(changed);
+    add(genuine);
   }
+  EXPECT_EQ(wrongly_refused, 0);
   EXPECT_GT(std::ranges::count(expected, false), 100);
   EXPECT_GT(std::ranges::count(expected, true), 100);
   EXPECT_EQ(signatures.verify(*lanes::fastest_verifier()), expected);
