@@ -19,7 +19,7 @@ class Host:
         directory = stage.work / "host"
         stage.processes.start("host", stage.command("up", "--dir", directory, "--join", self._token(), "--chips", "simulated:1"))
         operator = stage.access("operator", stage.balancer)
-        wait_for("the host's GPU to ask for enrolment", lambda: stage.daymark("admit", *operator)["chips"])
+        wait_for("the host's GPU to ask for enrolment", lambda: bool(stage.daymark("admit", *operator)["chips"]))
         admitted = stage.daymark("admit", "--all", *operator, *(f"--key={stage.key(name)}" for name in ("maker", "owner", "authority")))
         self._gpu = Chip(admitted["chips"][0]["chip"], stage.work / "host-gpu")
 
@@ -27,7 +27,7 @@ class Host:
         """A new order reaches the GPU, and its receipt is stored."""
         stage = self._stage
         order = wait_for("a draft", lambda: clients.suspension(stage, self._gpu, stage.balancer), PATIENCE_S)
-        logged = wait_for("an order", lambda: clients.submit(stage, order, stage.balancer).json(), PATIENCE_S)
+        logged = json.loads(wait_for("an order", lambda: clients.submit(stage, order, stage.balancer).content(), PATIENCE_S))
         wait_for("the host's receipt", lambda: bytes.fromhex(logged["hash"]) in self._receipts(), PATIENCE_S)
 
     def _receipts(self) -> bytes:
