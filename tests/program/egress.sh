@@ -30,6 +30,13 @@ json 1 '.result == "refused" and .reason.name == "egress_record"' verify egress 
 json 3 '.error.name == "egress_record"' audit egress --for 1h --out "$work/clock"
 check "a file that is no record stays" grep -qx 0 "$work/clock"
 
+# A list of allowed destinations is checked before the recording starts.
+echo example.com >"$work/allowed"
+refused egress_allow_name audit egress --out "$work/clock" --allow "$work/allowed"
+json 2 '.error.name == "usage_wrong"' audit egress --show examples/egress/egress.record --allow ""
+echo 0.0.0.0/0 >"$work/allowed"
+json 3 '.result == "consistent" and .destinations.result == "declared"' verify examples/egress/egress.record --allow "$work/allowed"
+
 # Three places: a and c send, b receives. Each pair has a cable of its own.
 mount=$(findmnt -n -o TARGET -t cgroup2 | head -1)
 make_places() {
@@ -164,6 +171,10 @@ json 0 '[.gaps[].reason.name] == ["egress_untold", "egress_stopped"] and .asked_
 tcp_within "nothing of the gap" "$(flow '.address == "192.0.2.2" and .port == 7000 and .protocol == "tcp" and .process == "python3" and (.unit | endswith("inner") | not)')" 1002000 1063000
 json 0 '.result == "verified"' verify "$work/a.record" --signer "$work/egress.pub"
 json 3 '.result == "consistent"' verify "$work/a.record"
+printf '%s\n' 192.0.2.0/29:7000 '[2001:db8::2]:7000' 'inbound 192.0.2.2:7002' >"$work/allowed"
+json 1 '[.destinations.undeclared[] | select(.process != "") | [.process, .port]] == [["python3", 9]]' verify "$work/a.record" --signer "$work/egress.pub" --allow "$work/allowed"
+printf '%s\n' 0.0.0.0/0 ::/0 >"$work/allowed"
+json 3 '.destinations | .result == "undecided" and [.incomplete[].name] == ["egress_has_gaps"]' audit egress --show "$work/a.record" --allow "$work/allowed"
 daymark keygen other --out "$work" >/dev/null
 json 1 '.reason.name == "egress_signer"' verify "$work/a.record" --signer "$work/other.pub"
 json 3 '.error.name == "egress_other_key"' audit egress --out "$work/a.record" --cgroup "$groups" --key "$work/other.key"
@@ -228,7 +239,7 @@ tcp_within "a connection older than the recording" "$(flow '.port == 7000 and .p
 # The whole machine, which here ends at this script's own control group.
 whole() {
   umount -l "$mount" && mkdir "$work/groups" && mount -t cgroup2 none "$work/groups" && [ "$(findmnt -n -o TARGET -t cgroup2)" = "$work/groups" ] || return
-  daymark audit egress --out "$work/w.record" >"$work/w.out" 2>"$work/w.log" &
+  daymark audit egress --out "$work/w.record" --allow "$work/allowed" >"$work/w.out" 2>"$work/w.log" &
   until_true test -s "$work/w.record"
   nsenter --net="/run/netns/$here-a" "$python" -c "$prelude
 tcp('192.0.2.2', 11000)"
@@ -237,7 +248,9 @@ tcp('192.0.2.2', 11000)"
 }
 export -f whole
 export here mount prelude python work
+echo 192.0.2.6 >"$work/allowed"
 in_group "" unshare --cgroup --mount bash -c whole
+check "the recorder names the sender of undeclared traffic" grep "python3 .*192.0.2.2:7000" <(sed -n '/^undeclared:/,$p' "$work/w.out")
 json 0 '.group == null and ([.unseen[].name] | contains(["egress_unseen_groups"]) | not)' audit egress --show "$work/w.record"
 tcp_within "the whole machine" "$(flow '.address == "192.0.2.2" and .unit == "/"')" 11000 12000
 

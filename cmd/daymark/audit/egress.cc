@@ -12,6 +12,7 @@
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
+#include "daymark/egress/destinations.h"
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_print.h"
 #include "daymark/net/signals.h"
@@ -30,7 +31,50 @@ struct EgressOptions {
   bool only_tables = false;
   std::string show;
   std::string csv;
+  std::string allow;
 };
+
+void add_egress_allow(CLI::App& command, std::string& file) {
+  // An unset shell variable must not skip the comparison and exit with status 0.
+  command
+      .add_option("--allow", file,
+                  "File of allowed destinations, one per line, such as 10.0.0.0/8 or tcp "
+                  "192.0.2.1:443. All other "
+                  "traffic is reported, with exit status 1. If there is none but the record is "
+                  "incomplete, the "
+                  "status is 3")
+      ->check(
+          [](const std::string& name) { return name.empty() ? "The file name is empty." : ""; });
+}
+
+Outcome<std::optional<egress::AllowList>> read_allow_option(const std::string& file) {
+  if (file.empty()) return std::nullopt;
+  DAYMARK_TRY(std::string content, read_text(file, egress::allow_list_size_max));
+  return egress::parse_allow_list(std::move(content), file);
+}
+
+/// Prints a record, then the result of its verification and its comparison with `allowed`, if any.
+Exit print_egress(const egress::SignedRecord& record,
+                  const std::optional<egress::AllowList>& allowed, const Session& session,
+                  std::string_view result = {}, std::string_view advice = {}) {
+  const Language language = session.language();
+  auto json = nlohmann::ordered_json::parse(egress::to_json(record, language));
+  std::string text = egress::to_text(record, language);
+  if (!result.empty()) {
+    json["result"] = result;
+    text += fmt::format("{}{}\n", result, advice);
+  }
+  Exit status = Exit::success;
+  if (allowed) {
+    const egress::DestinationCheck check = egress::check_destinations(record.record, *allowed);
+    json["destinations"] = nlohmann::ordered_json::parse(egress::to_json(check, language));
+    text += egress::to_text(check, record.record, language);
+    if (check.result == egress::DestinationResult::undeclared) status = Exit::negative;
+    if (check.result == egress::DestinationResult::undecided) status = Exit::not_done;
+  }
+  session.print(json, text);
+  return status;
+}
 
 /// Returns --key, or else the key next to the record.
 Outcome<std::string> signing_key(const EgressOptions& options, const Session& session) {
@@ -73,6 +117,7 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
   egress::Recording how;
   DAYMARK_TRY(how.save_every, duration_argument("--save-every", options.save_every));
   DAYMARK_TRY(const Millis duration, recording_duration(options));
+  DAYMARK_TRY(const auto allowed, read_allow_option(options.allow));
   DAYMARK_TRY(const std::string key, signing_key(options, session));
   Signers signers;
   DAYMARK_TRY(const auto signer, signers.open(key));
@@ -93,22 +138,19 @@ Outcome<Exit> record_egress(const EgressOptions& options, const Session& session
     return write_file(options.out, file, FileMode::secret);
   };
   DAYMARK_CHECK(egress::run_recording(how, recorder, *clock));
-  const egress::SignedRecord done{recorder.record(), signer->public_key()};
-  session.print_text(egress::to_json(done, session.language()),
-                     egress::to_text(done, session.language()));
-  return Exit::success;
+  return print_egress({recorder.record(), signer->public_key()}, allowed, session);
 }
 
 Outcome<Exit> show_egress(const EgressOptions& options, const Session& session) {
   DAYMARK_TRY(const egress::SignedRecord record, egress::read_record_file(options.show));
+  DAYMARK_TRY(const auto allowed, read_allow_option(options.allow));
   if (!options.csv.empty()) DAYMARK_CHECK(write_text(options.csv, to_csv(record.record)));
-  session.print_text(egress::to_json(record, session.language()),
-                     egress::to_text(record, session.language()));
-  return Exit::success;
+  return print_egress(record, allowed, session);
 }
 
 Outcome<Exit> verify_egress(const std::string& file, const std::string& signer,
-                            const Session& session) {
+                            const std::string& allow, const Session& session) {
+  DAYMARK_TRY(const auto allowed, read_allow_option(allow));
   DAYMARK_TRY(const std::vector<Byte> content, read_file(file, egress::record_size_max));
   Result<egress::SignedRecord> record = egress::verify_record(content);
   if (record && !signer.empty()) {
@@ -121,16 +163,11 @@ Outcome<Exit> verify_egress(const std::string& file, const std::string& signer,
         "refused: " + describe(Failure(record.error(), file), session.language()));
     return Exit::negative;
   }
-  const bool is_known = !signer.empty();
-  auto json = nlohmann::ordered_json::parse(egress::to_json(*record, session.language()));
-  json["result"] = is_known ? "verified" : "consistent";
-  session.print(
-      json,
-      egress::to_text(*record, session.language()) +
-          (is_known ? "verified"
-                    : "consistent: the record matches its signature, but the file can't prove "
-                      "whose key signed it. Pass the public key that you trust with --signer."));
-  return is_known ? Exit::success : Exit::not_done;
+  if (!signer.empty()) return print_egress(*record, allowed, session, "verified");
+  print_egress(*record, allowed, session, "consistent",
+               ": the record matches its signature, but the file can't prove whose key signed it. "
+               "Pass the public key that you trust with --signer.");
+  return Exit::not_done;
 }
 
 }  // namespace
@@ -172,6 +209,7 @@ void add_audit_egress(CLI::App& family, Session& session) {
           ->excludes(out);
   command->add_option("--csv", options->csv, "Also write the record's flows to this CSV file")
       ->needs(show);
+  add_egress_allow(*command, options->allow);
   command->footer("Example: daymark audit egress --for 24h --out egress.record");
   session.on_run(*command, [options, &session]() -> Outcome<Exit> {
     if (!options->show.empty()) return show_egress(*options, session);
@@ -184,13 +222,16 @@ void add_audit_egress(CLI::App& family, Session& session) {
 void add_verify_egress(CLI::App& family, Session& session) {
   auto file = std::make_shared<std::string>();
   auto signer = std::make_shared<std::string>();
+  auto allow = std::make_shared<std::string>();
   CLI::App* command =
       family.add_subcommand("egress", "Verify a record of a machine's outbound traffic");
   command->add_option("file", *file, "Record file from `daymark audit egress`")->required();
   command->add_option("--signer", *signer, "Public key file of the signer that you trust");
+  add_egress_allow(*command, *allow);
   command->footer("Example: daymark verify egress egress.record --signer egress.pub");
-  session.on_run(*command,
-                 [file, signer, &session] { return verify_egress(*file, *signer, session); });
+  session.on_run(*command, [file, signer, allow, &session] {
+    return verify_egress(*file, *signer, *allow, session);
+  });
 }
 
 }  // namespace daymark::cli

@@ -3,13 +3,13 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <netinet/in.h>
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/encode.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
+#include "daymark/egress/destinations.h"
 #include "daymark/egress/errors.h"
 
 namespace daymark::egress {
@@ -26,15 +26,9 @@ std::string_view name_of(CountingMethod way) {
   return way == CountingMethod::programs ? "programs" : "tables";
 }
 
-std::string protocol_name(std::uint8_t protocol) {
-  switch (protocol) {
-    case IPPROTO_TCP: return "tcp";
-    case IPPROTO_UDP: return "udp";
-    case IPPROTO_ICMP: return "icmp";
-    case IPPROTO_ICMPV6: return "icmp6";
-    case IPPROTO_SCTP: return "sctp";
-    default: return fmt::format("ip-{}", protocol);
-  }
+std::string_view name_of(DestinationResult result) {
+  if (result == DestinationResult::undecided) return "undecided";
+  return result == DestinationResult::declared ? "declared" : "undeclared";
 }
 
 Json sum_json(const Sum& sum) {
@@ -100,15 +94,19 @@ std::string sender(const FlowKey& key) {
   return same ? key.process : fmt::format("{} ({})", key.process, key.program);
 }
 
-std::string flow_lines(const Record& record) {
+std::string flow_table_text(std::span<const Flow> flows) {
   TextTable table({{Align::right, 9}, {Align::left, 24}, {Align::left, 44}}, {.indent = 2});
   table.add_row({"BYTES", "PROCESS", "TO", "UNIT"});
-  const std::size_t shown = std::min(flows_shown, record.flows.size());
-  for (const Flow& flow : std::span(record.flows).first(shown)) {
+  for (const Flow& flow : flows) {
     table.add_row(
         {bytes_in_words(flow.sum.bytes), sender(flow.key), destination(flow.key), flow.key.unit});
   }
-  std::string out = table.str();
+  return table.str();
+}
+
+std::string flow_lines(const Record& record) {
+  const std::size_t shown = std::min(flows_shown, record.flows.size());
+  std::string out = flow_table_text(std::span(record.flows).first(shown));
   if (record.flows.size() > flows_shown) {
     out += fmt::format("  and {} smaller flows; use --csv or --json to list them\n",
                        record.flows.size() - flows_shown);
@@ -209,6 +207,34 @@ std::string to_text(const SignedRecord& record, Language language) {
   out += interface_lines(from);
   out += "What this record cannot show\n";
   for (const Errc code : from.unseen)
+    out += fmt::format("  {}\n", sentence(code, language));
+  return out;
+}
+
+std::string to_json(const DestinationCheck& check, Language language) {
+  Json out{{"result", name_of(check.result)},
+           {"reason", reason_json(check.reason, language)},
+           {"allowed", check.allowed},
+           {"incomplete", Json::array()},
+           {"undeclared", Json::array()}};
+  for (const Errc code : check.incomplete)
+    out["incomplete"].push_back(reason_json(code, language));
+  for (const Flow& flow : check.undeclared)
+    out["undeclared"].push_back(flow_json(flow));
+  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+}
+
+std::string to_text(const DestinationCheck& check, const Record& record, Language language) {
+  std::string out =
+      check.allowed.empty() ? "No destination is allowed\n" : "Allowed destinations\n";
+  for (const std::string& entry : check.allowed)
+    out += fmt::format("  {}\n", entry);
+  out += fmt::format(
+      "{}: {} ({}{}, {} to {}, L1)\n", name_of(check.result), sentence(check.reason, language),
+      record.host, record.group.empty() ? "" : ", only cgroup " + record.group,
+      to_rfc3339(record.periods.front().from), to_rfc3339(record.periods.back().until));
+  if (!check.undeclared.empty()) out += flow_table_text(check.undeclared);
+  for (const Errc code : check.incomplete)
     out += fmt::format("  {}\n", sentence(code, language));
   return out;
 }
