@@ -1,11 +1,12 @@
 // daymark audit host: reports the evidence that this host can provide, what is missing for each
-// assurance level, and its exposed management functions.
+// assurance level, its exposed management functions and its driver's controls.
 #include "audit/egress.h"
 #include "audit/subcommands.h"
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/home.h"
 
+#include "daymark/audit/driver_interface.h"
 #include "daymark/audit/egress/record_file.h"
 #include "daymark/audit/errors.h"
 #include "daymark/audit/host_audit.h"
@@ -24,6 +25,8 @@ struct AuditOptions {
   std::string root;
   std::string nvml;
   std::string describe;
+  std::string driver_table;
+  std::string since;
 };
 
 /// Returns the file that the user specified, or else the list shipped with Daymark.
@@ -31,15 +34,28 @@ std::string list_file(const std::string& named, const char* shipped) {
   return named.empty() ? data_path(shipped) : named;
 }
 
-void print_audit(const audit::HostAudit& found, const std::optional<egress::SignedRecord>& egress,
+Outcome<audit::DriverInterface> audit_driver(const AuditOptions& options,
+                                             const audit::HostAudit& found) {
+  const std::string file = list_file(options.driver_table, "audit/nvidia-driver/interface.csv");
+  DAYMARK_TRY(const std::string text, read_text(file, audit::driver_table_max));
+  DAYMARK_TRY(const audit::DriverTable table, audit::parse_driver_table(text, file));
+  // The table describes the kernel module, so the kernel's report comes first.
+  const std::string& version = found.files.driver.empty() ? found.nvml.driver : found.files.driver;
+  return audit::summarise_driver(table, audit::read_installed_driver(options.root, version),
+                                 options.since);
+}
+
+void print_audit(const audit::HostAudit& found, const audit::DriverInterface& driver,
+                 const std::optional<egress::SignedRecord>& egress, const AuditOptions& options,
                  const Session& session) {
-  if (!egress) {
-    session.print_text(audit::to_json(found), audit::to_text(found));
-    return;
-  }
   auto json = nlohmann::ordered_json::parse(audit::to_json(found));
-  json["egress"] = nlohmann::ordered_json::parse(egress::to_json(*egress, session.language()));
-  session.print(json, audit::to_text(found) + egress::to_text(*egress, session.language()));
+  json["driver_interface"] = nlohmann::ordered_json::parse(audit::to_json(driver));
+  std::string text = audit::to_text(found) + audit::to_text(driver, !options.since.empty());
+  if (egress) {
+    json["egress"] = nlohmann::ordered_json::parse(egress::to_json(*egress, session.language()));
+    text += egress::to_text(*egress, session.language());
+  }
+  session.print(json, text);
 }
 
 Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
@@ -65,13 +81,14 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
                            {.directory = home_folder(""), .libraries = {.nvidia = {sources.nvml}}}),
                        sources.nvml);
   const audit::HostAudit found = audit::audit_host(sources, nvml);
+  DAYMARK_TRY(const audit::DriverInterface driver, audit_driver(options, found));
   if (!options.describe.empty()) {
     if (!nvml) return std::unexpected(nvml.error());
     if (nvml->devices.empty()) return refuse(errc::audit_no_gpus, sources.nvml);
     DAYMARK_CHECK(write_text(options.describe,
                              evidence::print_host_description(audit::describe_host(found))));
   }
-  print_audit(found, egress, session);
+  print_audit(found, driver, egress, options, session);
   return Exit::success;
 }
 
@@ -93,6 +110,12 @@ void add_audit(CLI::App& app, Session& session) {
   command->add_option(
       "--management", options->management,
       "JSON file of management functions to look for (default: the list shipped with Daymark)");
+  command->add_option("--since", options->since,
+                      "List the controls and firmware messages that changed since this release of "
+                      "NVIDIA's open driver, such as 590.48.01");
+  command->add_option("--driver-table", options->driver_table,
+                      "CSV file of the driver's controls and firmware messages in each release "
+                      "(default: the table shipped with Daymark)");
   command->add_option("--egress", options->egress,
                       "Also show this record from `daymark audit egress`");
   command->add_option("--root", options->root,
