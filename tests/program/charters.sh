@@ -34,6 +34,19 @@ json 0 '.report.findings != [] and .report.trial' charter new "$work/changed.jso
 json 0 '.fair == false and .trial' charter check "$work/trial.charter"
 succeeds grep -q "^trial: proves nothing to others" <(daymark charter check "$work/trial.charter" 2>/dev/null)
 
+# The owner-controlled profile gives a fair charter, and never overrides the source.
+json 0 '.outside_control | .orders_need_owner == false and .powers[0].who == ["maker", "regulator-a", "regulator-b"]' charter check "$work/first.charter"
+owned=(charter new "$work/changed.json" --profile owner-controlled --out "$work/owned.charter")
+source_with .
+json 2 '.error.text | contains("silence.action")' "${owned[@]}"
+source_with '.silence.action = "observe" | .quorums.license = "group g any authority maker\nquorum g"'
+json 2 '.error.text | contains("quorums.license")' "${owned[@]}"
+succeeds test ! -e "$work/owned.charter"
+source_with '.silence.action = "observe"'
+json 0 .fingerprint "${owned[@]}"
+json 0 '.fair and .trial == false and (.outside_control | .owner_controlled and (.summary | contains("trial") | not))' charter check "$work/owned.charter"
+json 0 '.outside_control.owner_controlled == false' charter amend "$work/lapsing.charter" --from "$work/owned.charter" --silence lapse
+
 # Nothing is destroyed, and no charter begins after its end.
 cp "$fleet" "$work/older"
 json 0 ".kept == \"$fleet.1\"" charter new "$work/fleet.json" --out "$fleet"

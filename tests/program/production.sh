@@ -34,6 +34,8 @@ for role in witness witness witness mirror mirror beacon beacon beacon beacon; d
 done
 
 json 0 '.ready and .binds_at == null and any(.changes[]; .member == "trial")' "${production[@]}" --check
+json 0 '.ready and any(.checklist[]; .item == "profile")' "${production[@]}" --check --profile owner-controlled
+json 1 '.ready == false' "${production[@]}" --profile owner-controlled --silence lapse
 json 3 '.error.name == "order_signer_unknown" and (.error.text | contains("The order") | not)' "${production[@]}" --key "$keys/owner.key"
 check "neither changed anything" test ! -e "$work/parties" -a ! -e "$DAYMARK_HOME/law/handover.json"
 json 0 '.binds_at != null' "${production[@]}"

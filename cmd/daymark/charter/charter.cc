@@ -3,6 +3,7 @@
 #include "charter/subcommands.h"
 #include "common/amending.h"
 #include "common/commands.h"
+#include "common/profile_option.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -25,10 +26,11 @@ Exit print_report(const CharterReport& report, const Session& session) {
   return exit_of(!report.refused());
 }
 
-Outcome<Exit> make_charter(const std::string& spec, const std::string& out,
+Outcome<Exit> make_charter(const std::string& spec, const std::string& out, bool owner_controlled,
                            const Session& session) {
   crypto::SystemRandom random;
-  DAYMARK_TRY(const std::vector<Byte> encoded, order::compile_charter_file(spec, random));
+  DAYMARK_TRY(const std::vector<Byte> encoded,
+              order::compile_charter_file(spec, random, owner_controlled));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), spec));
   const UnixMillis now = session.clock()->now();
   const CharterReport report(charter, now);
@@ -89,12 +91,16 @@ void add_charter(CLI::App& app, Session& session) {
       ->add_option("--out", *out,
                    "Charter file to write. An existing file is kept as a numbered copy")
       ->capture_default_str();
+  auto owner_controlled = std::make_shared<bool>();
+  add_profile_option(*command, *owner_controlled);
   command->footer("Example: daymark charter new fleet.json --out fleet.charter");
-  session.on_run(*command, [spec, out, &session] { return make_charter(*spec, *out, session); });
+  session.on_run(*command, [spec, out, owner_controlled, &session] {
+    return make_charter(*spec, *out, *owner_controlled, session);
+  });
   add_charter_verb(*family, session, "show", "Explain a charter in plain language", show_charter);
   add_charter_verb(*family, session, "check",
-                   "Show what each party, witness or beacon could do alone, and which fairness "
-                   "rules that breaks",
+                   "Show what each party, witness or beacon could do alone, which fairness "
+                   "rules that breaks, and who besides the owner can stop, limit or locate GPUs",
                    check_charter);
   add_charter_amend(*family, session);
   add_charter_export(*family, session);

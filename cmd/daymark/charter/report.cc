@@ -3,7 +3,9 @@
 #include <filesystem>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "daymark/order/outside_control.h"
 #include "daymark/order/powers.h"
 
 namespace daymark::cli {
@@ -52,6 +54,29 @@ OrderedJson powers_json(const std::vector<order::Power>& powers, Language langua
   return out;
 }
 
+OrderedJson outside_control_json(const order::Charter& charter, Language language) {
+  const order::OutsideControl control = order::outside_control(charter);
+  OrderedJson out = {{"orders_need_owner", control.orders_need_owner},
+                     {"owner_controlled", control.owner_controlled},
+                     {"summary", in_language(control.summary, language)},
+                     {"powers", OrderedJson::array()}};
+  for (const order::OutsidePower& power : control.powers) {
+    out["powers"].push_back({{"what", power.what},
+                             {"can", power.can},
+                             {"who", power.who},
+                             {"text", in_language(power.text, language)}});
+  }
+  for (const Translated& note : control.notes)
+    out["notes"].push_back(in_language(note, language));
+  return out;
+}
+
+std::string outside_control_text(const order::Charter& charter, Language language) {
+  const order::OutsideControl control = order::outside_control(charter);
+  return fmt::format("{}\n  {}\n", in_language(control.question, language),
+                     fmt::join(order::outside_control_sentences(control, language), "\n  - "));
+}
+
 std::string lines_of_findings(const std::vector<order::CharterFinding>& findings,
                               Language language) {
   std::string out;
@@ -69,7 +94,8 @@ OrderedJson report_json(const CharterReport& report, Language language) {
           {"edition", static_cast<unsigned>(report.charter.edition)},
           {"trial", report.charter.trial},
           {"advice", findings_json(judgement.advice, language)},
-          {"powers", powers_json(order::charter_powers(report.charter, report.from), language)}};
+          {"powers", powers_json(order::charter_powers(report.charter, report.from), language)},
+          {"outside_control", outside_control_json(report.charter, language)}};
 }
 
 std::string findings_text(const CharterReport& report, Language language) {
@@ -81,6 +107,7 @@ std::string report_text(const CharterReport& report, Language language) {
   std::string out = findings_text(report, language);
   if (report.judgement.findings.empty()) out = "fair: the charter breaks no fairness rule\n" + out;
   out += "\n" + order::print_powers(order::charter_powers(report.charter, report.from), language);
+  out += "\n" + outside_control_text(report.charter, language);
   if (report.judgement.advice.empty()) return out;
   return out + "\nThe second-edition rules would reject this charter:\n" +
          lines_of_findings(report.judgement.advice, language);

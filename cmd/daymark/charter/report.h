@@ -24,11 +24,11 @@ struct CharterReport {
   [[nodiscard]] bool refused() const { return !judgement.findings.empty() && !charter.trial; }
 };
 
-/// {"fair", "findings", "edition", "trial", "advice", "powers"}: docs/spec/charter.md.
+/// docs/spec/charter.md lists the fields.
 [[nodiscard]] nlohmann::ordered_json report_json(const CharterReport& report, Language language);
 
-/// One line per finding, or a line that says the charter is fair, followed by the table of powers
-/// and the advice.
+/// One line per finding, or a line that says the charter is fair, followed by the table of powers,
+/// what others than the owner can do, and the advice.
 [[nodiscard]] std::string report_text(const CharterReport& report, Language language);
 
 /// One line per finding, and a warning for a trial charter. Empty for a fair charter.

@@ -4,6 +4,7 @@
 
 #include "common/amending.h"
 #include "common/order_summary.h"
+#include "common/profile_option.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -23,7 +24,7 @@ namespace {
 struct ProductionOptions {
   std::string directory;
   installation::ProductionRequest request;
-  std::string silence = "lapse";
+  std::string silence;
   std::vector<std::string> keys;
   std::string out;
   bool check = false;
@@ -92,6 +93,7 @@ class ProductionRun {
     std::error_code none;
     request.parties = std::filesystem::weakly_canonical(request.parties, none).string();
     if (none || options_.request.parties.empty()) request.parties = options_.request.parties;
+    if (options_.silence == "lapse") request.silence = order::OnSilence::lapse;
     if (options_.silence == "observe") request.silence = order::OnSilence::observe;
     DAYMARK_TRY(const client::JoinRequests requests,
                 client::fetch_join_requests(party_->client(), party_->charter()));
@@ -185,9 +187,11 @@ void add_up_production(CLI::App& up, Session& session) {
   command
       ->add_option("--silence", options->silence,
                    "What a licensed GPU does when licences stop arriving: lapse stops it, and "
-                   "observe lifts its limits")
-      ->check(CLI::IsMember({"lapse", "observe"}))
-      ->capture_default_str();
+                   "observe lifts its limits (default: lapse, or observe if the charter is "
+                   "owner-controlled)")
+      ->check(CLI::IsMember({"lapse", "observe"}));
+  add_profile_option(*command, options->request.owner_controlled,
+                     " (default: as in the charter in force)");
   command->add_flag("--check", options->check,
                     "Only print the checklist and the changes. The exit status is 1 if something "
                     "is missing");
@@ -201,8 +205,10 @@ void add_up_production(CLI::App& up, Session& session) {
   command->add_option("--dir", options->directory, home_help);
   command->footer("Example: daymark up production --parties public-keys");
   session.on_run(*command, [options, &up, &session]() -> Outcome<Exit> {
-    if (up.count("--parties") > 0)
-      return refuse(errc::usage_wrong, "--parties", "Put this option after `production`.");
+    for (const char* const option : {"--parties", "--profile"}) {
+      if (up.count(option) > 0)
+        return refuse(errc::usage_wrong, option, "Put this option after `production`.");
+    }
     return ProductionRun(*options, session).run();
   });
 }

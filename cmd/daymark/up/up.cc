@@ -8,6 +8,7 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/profile_option.h"
 #include "common/stop_flag.h"
 #include "console/console.h"
 #include "pod/watch.h"
@@ -222,6 +223,7 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
   CLI::Option* join = command.add_option(
       "--join", setup.join,
       "Join an existing fleet with this token from `daymark up token`, or a file that contains it");
+  add_profile_option(command, setup.owner_controlled, " (first start only)")->excludes(join);
   command.add_option("--as", setup.role, "Role to join as: host, witness, mirror or beacon")
       ->needs(join)
       ->capture_default_str();

@@ -11,9 +11,12 @@
 namespace daymark::order {
 
 /// Returns the encoded charter (docs/spec/charter.md). A failure has the file as its subject and
-/// the field in its detail. Errors: those of parse_charter_source and charter_new.
+/// the field in its detail. `owner_controlled` applies owner_profile.h to the quorums that the file
+/// leaves out. Errors: errc::usage_wrong if the file contradicts that profile; those of
+/// parse_charter_source and charter_new.
 [[nodiscard]] Outcome<std::vector<Byte>> compile_charter_file(const std::string& file,
-                                                              Random& random);
+                                                              Random& random,
+                                                              bool owner_controlled = false);
 
 /// Writes a charter. An existing file is first copied to FILE.1, FILE.2 and so on. Returns the name
 /// of that copy, or an empty string. Errors: errc::file_not_written, those of read_file.

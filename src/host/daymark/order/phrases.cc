@@ -47,7 +47,11 @@ std::string_view deed_of(OrderKind kind, Language language) {
 }
 
 std::string sets_text(const Charter& charter, OrderKind kind, Language language) {
-  const auto sets = minimal_signers(charter, kind);
+  return sets_text(charter, minimal_signers(charter, kind), language);
+}
+
+std::string sets_text(const Charter& charter, std::span<const tlog::MemberSet> sets,
+                      Language language) {
   if (sets.empty()) return std::string(phrase::nobody.in(language));
   std::string out;
   for (std::size_t i = 0; i < sets.size() && i < sets_shown; ++i) {

@@ -1,6 +1,7 @@
 // The translations in phrases.def as constants, and helpers that build on them.
 #pragma once
 
+#include <span>
 #include <string>
 
 #include "daymark/base/phrase.h"
@@ -24,5 +25,7 @@ namespace daymark::order::internal {
 /// Lists the groups that can sign an order, such as "owner + regulator-a; or maker + owner". After
 /// 12 groups it gives the number of the remaining ones.
 [[nodiscard]] std::string sets_text(const Charter& charter, OrderKind kind, Language language);
+[[nodiscard]] std::string sets_text(const Charter& charter, std::span<const tlog::MemberSet> sets,
+                                    Language language);
 
 }  // namespace daymark::order::internal

@@ -14,10 +14,12 @@
 #include "daymark/node/installation/gpu_discovery.h"
 #include "daymark/node/installation/gpu_update.h"
 #include "daymark/node/installation/joining.h"
+#include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/phrases_internal.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/uninstall.h"
+#include "daymark/order/outside_control.h"
 
 namespace daymark::installation {
 
@@ -153,6 +155,21 @@ Outcome<void> check_listen(const Directory& directory, const SetupOptions& optio
   return {};
 }
 
+/// A service whose command line has --profile still starts after an amendment gave the profile up.
+Outcome<void> check_profile(const Directory& directory, const order::Charter& first,
+                            Language language) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, read_current_charter(directory));
+  DAYMARK_TRY(const order::Charter current, about(order::parse_charter(encoded), "charter"));
+  if (order::outside_control(current).owner_controlled) return {};
+  if (!order::outside_control(first).owner_controlled) {
+    return refuse(errc::installation_other, directory.root(),
+                  phrase::profile_differs.format(language));
+  }
+  write_log(LogLevel::warning, "up",
+            "--profile is out of date, because the amended charter is not owner-controlled");
+  return {};
+}
+
 /// Refuses an option that contradicts what was fixed at the first start. A service manager repeats
 /// the same command at every start, so the same value is accepted again.
 Outcome<void> check_options(const Directory& directory, const SetupOptions& options,
@@ -170,6 +187,7 @@ Outcome<void> check_options(const Directory& directory, const SetupOptions& opti
   if (!options.parties.empty() && !are_first_parties(options.parties, first)) {
     return differs("--parties");
   }
+  if (options.owner_controlled) DAYMARK_CHECK(check_profile(directory, first, options.language));
   return check_listen(directory, options, settings, first);
 }
 
@@ -224,7 +242,8 @@ Outcome<OpenedInstallation> open_or_create(const Directory& directory, const Set
   DAYMARK_TRY(out.settings, make_settings(options));
   if (is_gpu_host(out.settings)) DAYMARK_CHECK(choose_first_gpus(directory, options, out));
   if (options.join.empty()) {
-    DAYMARK_CHECK(create_installation(directory, out.settings, now, random, options.parties));
+    DAYMARK_CHECK(create_installation_with(directory, out.settings, now, random,
+                                           {options.parties, options.owner_controlled}));
   } else {
     DAYMARK_TRY(const JoinToken token, load_join_token(options.join));
     DAYMARK_CHECK(join_fleet(directory, out.settings, token, random));

@@ -9,6 +9,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/join_token.h"
+#include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/tlog/log_testing.h"
 
@@ -34,6 +35,18 @@ struct FirstStart : ::testing::Test {
   UnixMillis now{1'796'083'200'000};
   crypto::SeededRandom random{1};
 };
+
+TEST_F(FirstStart, AcceptsTheProfileOnlyIfTheFirstOrTheCurrentCharterHasIt) {
+  ASSERT_TRUE(open());
+  options.owner_controlled = true;
+  EXPECT_THAT(open().error().detail, HasSubstr("not owner-controlled"));
+  const Directory owned(temporary.path() + "/owned");
+  ASSERT_TRUE(open_or_create(owned, options, now, random));
+  ASSERT_TRUE(save_current_charter(directory, read_file(owned.charter()).value()));
+  EXPECT_TRUE(open());
+  ASSERT_TRUE(save_current_charter(owned, read_file(directory.charter()).value()));
+  EXPECT_TRUE(open_or_create(owned, options, now, random));
+}
 
 TEST_F(FirstStart, StoresTheOptionsAndAcceptsThemAgain) {
   const auto first = open();

@@ -16,6 +16,8 @@
 #include "daymark/node/installation/setup.h"
 #include "daymark/order/charter_revision.h"
 #include "daymark/order/check.h"
+#include "daymark/order/outside_control.h"
+#include "daymark/order/owner_profile.h"
 
 namespace daymark::installation {
 
@@ -49,7 +51,7 @@ class ProductionPlanner {
     spec_.faults = request_.faults.value_or(std::max(1U, client::tolerable_faults(spec_)));
     count("beacons", "beacon", client::beacon_operators(spec_), 3 * std::size_t{spec_.faults} + 1);
     check_responses();
-    spec_.silence.action = request_.silence;
+    choose_control();
     spec_.trial = false;
     summarise_terms();
     if (spec_.name == trial_name) spec_.name = "Fleet";
@@ -186,11 +188,41 @@ class ProductionPlanner {
     return client::change_helpers(spec_, added, removed);
   }
 
+  void choose_control() {
+    const bool has_profile = order::outside_control(facts_.charter).owner_controlled;
+    if (!has_profile) spec_.silence.action = order::OnSilence::lapse;
+    if (!has_profile && request_.owner_controlled) {
+      order::apply_owner_profile(spec_);
+      plan_.summary.emplace_back(
+          "Requires the owner for every suspension, lets the owner resume alone, and lets only the "
+          "owner and the authority sign licences (--profile owner-controlled).");
+    }
+    spec_.silence.action = request_.silence.value_or(spec_.silence.action);
+    if (has_profile && spec_.silence.action != order::OnSilence::observe) {
+      plan_.notes.emplace_back("With --silence lapse, the charter is no longer owner-controlled.");
+    }
+  }
+
+  void check_control(const order::Charter& next) {
+    if (order::outside_control(next).owner_controlled) {
+      plan_.checklist.push_back(
+          {"profile",
+           true,
+           "The new charter is owner-controlled. The owner must keep the authority's key.",
+           {}});
+    } else if (request_.owner_controlled) {
+      plan_.checklist.push_back(
+          {"profile", false, "The new charter would let others stop GPUs without the owner.",
+           "Omit --silence lapse, and reset a custom policy or firmware quorum with `daymark "
+           "charter amend --quorum KIND=default --submit`."});
+    }
+  }
+
   void summarise_terms() {
     plan_.summary.push_back(
         fmt::format("Sets f, the number of beacon operators that may lie, to {}.", spec_.faults));
     plan_.summary.emplace_back(
-        request_.silence == order::OnSilence::observe
+        spec_.silence.action == order::OnSilence::observe
             ? "Lifts a licensed GPU's limits if licences stop arriving (--silence observe)."
             : "Stops a licensed GPU if licences stop arriving (--silence lapse).");
     if (facts_.charter.trial) plan_.summary.emplace_back("Removes the trial mark.");
@@ -251,6 +283,7 @@ class ProductionPlanner {
     if (findings.empty()) {
       plan_.checklist.push_back({"charter", true, "The new charter breaks no fairness rule.", {}});
     }
+    check_control(*order::parse_charter(*next));
     return *next;
   }
 

@@ -20,7 +20,10 @@ struct ProductionRequest {
   std::string parties;
   /// How many beacon operators may lie. The default is as many as the beacons allow.
   std::optional<std::uint32_t> faults;
-  order::OnSilence silence = order::OnSilence::lapse;
+  /// The default is `observe` for an owner-controlled charter, and otherwise `lapse`.
+  std::optional<order::OnSilence> silence = std::nullopt;
+  /// Makes the charter owner-controlled. One that already is stays so without this.
+  bool owner_controlled = false;
 };
 
 /// The state of the fleet. The referenced objects must outlive it.

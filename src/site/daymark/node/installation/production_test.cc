@@ -12,6 +12,7 @@
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/order/check.h"
+#include "daymark/order/outside_control.h"
 
 namespace daymark::installation {
 
@@ -102,6 +103,32 @@ TEST_F(Production, GivesAFairCharterWithoutAnyLocalKey) {
   EXPECT_EQ(local_services(next, local), ItemNames());
   for (const LocalKey& one : local)
     EXPECT_FALSE(next.party_of(crypto::key_id(one.key))) << one.file;
+}
+
+TEST_F(Production, AdoptsTheOwnerControlledProfileUnlessSomethingContradictsIt) {
+  request.owner_controlled = true;
+  const std::vector<Byte> planned = plan().value().charter;
+  EXPECT_TRUE(order::outside_control(order::parse_charter(planned).value()).owner_controlled);
+  request.silence = order::OnSilence::lapse;
+  EXPECT_EQ(missing(), ItemNames{"profile"});
+  request.silence.reset();
+  charter.quorums[static_cast<std::size_t>(order::OrderKind::policy)] =
+      "group both all maker regulator\nquorum both";
+  EXPECT_EQ(missing(), ItemNames{"profile"});
+}
+
+TEST_F(Production, KeepsTheProfileOfAnOwnerControlledTrial) {
+  home = Directory(root.path() + "/owned");
+  ASSERT_TRUE(create_installation_with(home, {}, now, random, {"", true}));
+  encoded = read_file(home.charter()).value();
+  charter = order::parse_charter(encoded).value();
+  const std::vector<Byte> planned = plan().value().charter;
+  const order::Charter next = order::parse_charter(planned).value();
+  EXPECT_FALSE(next.trial);
+  EXPECT_TRUE(order::judge_charter(next, now).findings.empty());
+  EXPECT_TRUE(order::outside_control(next).owner_controlled);
+  request.silence = order::OnSilence::lapse;
+  EXPECT_TRUE(plan().value().notes.back().contains("no longer owner-controlled"));
 }
 
 TEST_F(Production, ListsEverythingThatIsMissing) {

@@ -17,6 +17,7 @@
 #include "daymark/net/tls_identity.h"
 #include "daymark/net/url.h"
 #include "daymark/order/charter_spec.h"
+#include "daymark/order/owner_profile.h"
 #include "daymark/tlog/note_writer.h"
 
 namespace daymark::installation {
@@ -112,7 +113,7 @@ Outcome<void> add_helpers(order::CharterSpec& spec, KeyMaker& keys, const Settin
 }
 
 Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings, UnixMillis now,
-                                        Random& random) {
+                                        Random& random, bool owner_controlled) {
   order::CharterSpec spec;
   spec.name = keys.holds_parties() ? trial_name : "Fleet";
   spec.edition = order::Edition::second;
@@ -123,6 +124,7 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
   spec.emergency_chip_hours = 8;
   DAYMARK_CHECK(add_parties(spec, keys));
   DAYMARK_CHECK(add_helpers(spec, keys, settings));
+  if (owner_controlled) order::apply_owner_profile(spec);
   return order::charter_new(spec, random);
 }
 
@@ -199,14 +201,20 @@ Outcome<crypto::KeyPair> make_helper_key(const char* use, const std::string& dir
 
 Outcome<void> create_installation(const Directory& directory, Settings settings, UnixMillis now,
                                   Random& random, const std::string& parties) {
+  return create_installation_with(directory, std::move(settings), now, random, {parties});
+}
+
+Outcome<void> create_installation_with(const Directory& directory, Settings settings,
+                                       UnixMillis now, Random& random, const FirstCharter& first) {
   const Directory staging(directory.root() + "/unfinished");
   std::error_code failed;
   fs::remove_all(staging.root(), failed);
   DAYMARK_CHECK(make_folder(staging.keys()));
   fs::permissions(staging.keys(), fs::perms::owner_all, failed);
   DAYMARK_CHECK(make_identity(staging, settings));
-  KeyMaker keys(staging.keys(), parties, random);
-  DAYMARK_TRY(const std::vector<Byte> charter, make_charter(keys, settings, now, random));
+  KeyMaker keys(staging.keys(), first.parties, random);
+  DAYMARK_TRY(const std::vector<Byte> charter,
+              make_charter(keys, settings, now, random, first.owner_controlled));
   DAYMARK_CHECK(write_file(staging.charter(), charter));
   DAYMARK_CHECK(write_text(staging.settings(), print_settings(settings)));
   return commit_staged_setup(directory, staging);

@@ -76,6 +76,16 @@ inline constexpr unsigned beacon = 4;
                                                 UnixMillis now, Random& random,
                                                 const std::string& parties = {});
 
+struct FirstCharter {
+  std::string parties;            ///< As for create_installation.
+  bool owner_controlled = false;  ///< Use the owner-controlled profile (docs/spec/charter.md).
+};
+
+/// Like create_installation, with a choice of profile.
+[[nodiscard]] Outcome<void> create_installation_with(const Directory& directory, Settings settings,
+                                                     UnixMillis now, Random& random,
+                                                     const FirstCharter& first);
+
 // Names from version 0.2.
 [[nodiscard]] inline Outcome<void> found(const Directory& directory, Settings settings,
                                          UnixMillis now, Random& random,
