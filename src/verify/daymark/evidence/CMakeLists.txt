@@ -27,7 +27,7 @@ daymark_library(evidence
     governor/governor_eat_test.cc governor/governor_verdict_test.cc
     models/model_proof_test.cc models/model_signing_test.cc
     nvidia/chain_test.cc nvidia/device_corim_test.cc nvidia/known_test.cc nvidia/nvidia_test.cc
-    nvidia/report_forms_test.cc nvidia/rim_test.cc nvidia/spdm_report_test.cc
+    nvidia/redfish_test.cc nvidia/report_forms_test.cc nvidia/rim_test.cc nvidia/spdm_report_test.cc
     pki/maker_certificate_test.cc pki/ocsp_test.cc pki/pem_test.cc
     tokens/cbor_tree_test.cc tokens/corim_test.cc tokens/cose_message_test.cc tokens/ear_test.cc
     tokens/jwt_test.cc tokens/key_choice_test.cc tokens/submodules_test.cc tokens/token_verdict_test.cc

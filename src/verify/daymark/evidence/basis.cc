@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "daymark/evidence/nvidia/erot.h"
+
 namespace daymark::evidence {
 
 namespace {
@@ -45,7 +47,8 @@ CheckedReport check_report(const NvidiaVerifier& verifier, const NvidiaEvidence&
   CheckedReport out{verifier.verify(report, options), Basis::not_shown()};
   const bool is_fresh = out.verdict.device && out.verdict.device->nonce == options.nonce;
   if (is_fresh && out.verdict.genuine.finding == Finding::held) {
-    out.basis = Basis(Strength::proved, Source::chip, Level::device_attested, {});
+    const Source signer = out.verdict.device->type == erot_type ? Source::erot : Source::chip;
+    out.basis = Basis(Strength::proved, signer, Level::device_attested, {});
   }
   return out;
 }

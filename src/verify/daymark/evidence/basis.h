@@ -5,8 +5,8 @@
 //   for (each accelerator) all += its basis;
 //   print(describe(all, "Presence", language));
 //
-// Only check_report and Basis::logged construct a basis that is proved. No operation makes one
-// stronger.
+// Only check_report, check_ascend_quote and Basis::logged construct a basis that is proved. No
+// operation makes one stronger.
 #pragma once
 
 #include <array>
@@ -32,8 +32,19 @@ enum class Strength : std::uint8_t {
 /// "contradicted", "not_shown", "reported" or "proved".
 [[nodiscard]] std::string_view name_of(Strength strength);
 
-enum class Source : std::uint8_t { chip, log, host, authority, third_party, unknown_signer };
+enum class Source : std::uint8_t {
+  chip,
+  log,
+  host,
+  authority,
+  third_party,
+  unknown_signer,
+  erot,
+  bmc
+};
 
+struct AscendOptions;
+struct CheckedAscendQuote;
 struct CheckedReport;
 
 class Basis {
@@ -86,6 +97,8 @@ class Basis {
  private:
   friend CheckedReport check_report(const NvidiaVerifier& verifier, const NvidiaEvidence& report,
                                     const VerifyOptions& options);
+  friend CheckedAscendQuote check_ascend_quote(ByteView report, std::string_view chain,
+                                               const AscendOptions& options);
 
   Basis(Strength strength, Source source, Level level, UnixMillis time);
 

@@ -18,8 +18,10 @@ struct SourcePhrase {
   Phrase words;
 };
 
-constexpr std::array<SourcePhrase, 6> source_phrases{
+constexpr std::array<SourcePhrase, 8> source_phrases{
     {{Source::chip, "chip", phrase::gpus_own_signatures},
+     {Source::erot, "erot", phrase::erot_signatures},
+     {Source::bmc, "bmc", phrase::server_bmcs},
      {Source::log, "log", phrase::public_log},
      {Source::host, "host", phrase::host_software},
      {Source::authority, "authority", phrase::authority_records},

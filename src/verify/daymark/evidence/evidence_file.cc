@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/json_internal.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/nvidia/appraisal_internal.h"
@@ -37,6 +38,13 @@ Result<std::vector<EvidenceItem>> one_report(std::vector<Byte> report) {
   std::vector<EvidenceItem> out;
   out.emplace_back(std::move(evidence));
   return out;
+}
+
+/// Returns the PEM text in a Redfish Certificate resource, and any other chain unchanged.
+std::string unwrap_redfish_chain(const std::string& chain) {
+  const auto resource = daymark::internal::parse_json(plain_text(bytes_of(chain)));
+  if (!resource || !resource->is_object()) return chain;
+  return daymark::internal::text_member(*resource, "CertificateString").value_or(chain);
 }
 
 EvidenceVerdict refusal(Error reason, UnixMillis as_of) {
@@ -102,7 +110,7 @@ std::vector<EvidenceVerdict> verify_file(const NvidiaVerifier& verifier, const E
     return out;
   }
   for (EvidenceItem& item : *items) {
-    if (item && item->chain.empty()) item->chain = file.chain;
+    if (item && item->chain.empty()) item->chain = unwrap_redfish_chain(file.chain);
     out.push_back(item ? verifier.verify(*item, options) : refusal(item.error(), options.as_of));
     out.back().file =
         items->size() == 1 ? file.name : fmt::format("{}#{}", file.name, out.size() - 1);

@@ -25,9 +25,10 @@ using EvidenceItem = Result<NvidiaEvidence>;
 /// read: an array of such objects; nvattest's {"evidences": […]}; the request to NVIDIA's service,
 /// {"evidence_list": […]}; a CMW collection (draft-ietf-rats-msg-wrap), whose values are [media
 /// type, base64]. Base64 may be that of URLs, without padding, or in lines; nonces are hexadecimal,
-/// in a CMW base64. Other members are ignored; repeated ones are refused. A bad value spoils its
-/// item, a bad structure the whole. Errors: errc::evidence_json, errc::evidence_items,
-/// errc::evidence_form for an object without a device.
+/// in a CMW base64. Redfish's "SignedMeasurements" is another name for "evidence". Other members
+/// are ignored; repeated ones are refused. A bad value spoils its item, a bad structure the whole.
+/// Errors: errc::evidence_json, errc::evidence_items, errc::evidence_form for an object without a
+/// device.
 [[nodiscard]] Result<std::vector<EvidenceItem>> parse_evidence_json(std::string_view text);
 
 /// Any of the forms, told apart by the first character. Text may begin with a byte-order mark or be

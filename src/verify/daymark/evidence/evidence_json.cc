@@ -26,6 +26,7 @@ constexpr std::size_t keys_max = evidence_items_max + 16;
 constexpr std::size_t containers_max = 8;
 
 KnownKey known_key(std::string_view name) {
+  if (name == "SignedMeasurements") return key_evidence;  // Redfish's name for the report.
   return static_cast<KnownKey>(std::ranges::find(known_keys, name) - known_keys.begin());
 }
 
@@ -139,6 +140,7 @@ class Handler final : public json::json_sax_t {
   bool key(string_t& name) override {
     Container& inside = open_.back();
     if (inside.seen.size() == keys_max || !inside.seen.insert(name).second) return false;
+    if (known_key(name) == key_evidence && inside.device[key_evidence].given) return false;
     inside.key = std::move(name);
     return true;
   }

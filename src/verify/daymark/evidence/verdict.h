@@ -36,7 +36,7 @@ struct Ground {
 /// What a device that was shown to be genuine says of itself.
 struct GenuineDevice {
   CertifiedDevice certified;
-  /// "gpu", "switch" or "network adapter".
+  /// "gpu", "switch", "network adapter" or "root of trust".
   std::string_view type;
   /// Driver and VBIOS are empty where the report doesn't state them.
   std::string driver;

@@ -4,6 +4,7 @@
 #include <span>
 #include <vector>
 
+#include "daymark/base/hex.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/tcb_info_internal.h"
@@ -67,10 +68,23 @@ Result<CertifiedDevice> device_of(const Certificates& own) {
   return out;
 }
 
+/// NVIDIA issued two certificates for its root key: device_root.pem, and device_root_2020.pem, in
+/// which the chains of ERoTs end. These are their SHA-256 fingerprints.
+constexpr std::array<std::string_view, 2> nvidia_root_fingerprints{
+    "102bf659d5419614c9d8e6aecebc80454eb26b1df6a769ac720b9a690b167b48",
+    "8805700fd307db6801f9a8a7a91acbf72e513cdf8ed16e0bfeaf62318037ad96"};
+
+bool is_nvidia_root(ByteView der) {
+  return std::ranges::count(nvidia_root_fingerprints, to_hex(crypto::sha256(der))) > 0;
+}
+
 /// Leaf first, whichever way round they came, and the root at the end alone: another one further
 /// down would pass an issuer off as a device.
 Result<void> put_in_order(std::vector<std::vector<Byte>>& ders, const Certificate& root) {
-  const auto is_root = [&](const std::vector<Byte>& der) { return equal(der, root.der()); };
+  const bool is_nvidia = is_nvidia_root(root.der());
+  const auto is_root = [&](const std::vector<Byte>& der) {
+    return is_nvidia ? is_nvidia_root(der) : equal(der, root.der());
+  };
   if (is_root(ders.front()) && !is_root(ders.back())) std::ranges::reverse(ders);
   if (ders.size() < chain_certificates || ders.size() > chain_certificates_max ||
       std::ranges::count_if(ders, is_root) > 1) {

@@ -3,7 +3,7 @@
 // A GPU's chain has five certificates, leaf first: report key, device (boot ROM), provisioner,
 // architecture, root. Network adapters have one or two of firmware between key and boot ROM. Only
 // ECDSA with P-384 and SHA-384 occurs. The root that comes with a chain is never trusted: it must
-// equal the pinned one byte for byte.
+// equal the pinned one byte for byte. NVIDIA's root key has two certificates, and both are pinned.
 #pragma once
 
 #include <cstdint>

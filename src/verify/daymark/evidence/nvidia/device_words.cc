@@ -5,6 +5,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/evidence/nvidia/device_words_internal.h"
+#include "daymark/evidence/nvidia/erot.h"
 
 namespace daymark::evidence {
 
@@ -28,7 +29,8 @@ bool is_printable(ByteView text) {
 std::string_view type_of(std::string_view model) {
   if (model.starts_with("LS_")) return "switch";
   // "Internal ROT CX9 A0 PSC ROM"
-  return model.find(" CX") == std::string_view::npos ? "gpu" : "network adapter";
+  if (model.contains(" CX")) return "network adapter";
+  return model.starts_with("CEC173") ? erot_type : "gpu";
 }
 
 }  // namespace

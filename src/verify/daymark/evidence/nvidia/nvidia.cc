@@ -3,6 +3,7 @@
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/appraisal_internal.h"
 #include "daymark/evidence/nvidia/device_words_internal.h"
+#include "daymark/evidence/nvidia/erot.h"
 #include "daymark/evidence/nvidia/signed_message_internal.h"
 
 namespace daymark::evidence {
@@ -30,6 +31,7 @@ class Hearing {
     DAYMARK_CHECK(noted("signature", check_report_signature(chain, report)));
     verdict_.level = Level::device_attested;
     verdict_.device = genuine_device(report, chain.device());
+    if (verdict_.device->type == erot_type) describe_erot(report);
     DAYMARK_CHECK(check_architecture(chain.device()));
     DAYMARK_TRY(const Errc genuine, check_firmware(report, chain.device()));
     DAYMARK_CHECK(check_nonce(report));
@@ -69,6 +71,15 @@ class Hearing {
   Result<T> noted(std::string_view question, Result<T> result) {
     note(question, result ? Finding::held : Finding::failed);
     return result;
+  }
+
+  void describe_erot(const SpdmReport& report) {
+    verdict_.facts.push_back(
+        {"signer",
+         protects_other_component(report)
+             ? "the root-of-trust chip of a component that is not a GPU"
+             : "a root-of-trust chip beside the GPU, not the GPU itself; the link to a GPU "
+               "and its printed serial is the BMC's claim"});
   }
 
   /// A name that is not known compares nothing, which the verdict says.
