@@ -2,8 +2,10 @@
 // the same bytes, and holds under the key that it names alone.
 #include <cstdlib>
 
+#include "daymark/base/text.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 
 namespace {
 
@@ -20,6 +22,15 @@ void check_statement(ByteView payload) {
   if (answer->digest != crypto::sha256(message)) std::abort();
 }
 
+/// A compute result prints back to the same bytes, apart from its tag.
+void check_compute_result(ByteView file) {
+  const auto result = stocktake::parse_compute_result(file);
+  if (!result || !is_safe_text(result->host + result->model)) return;
+  std::vector<Byte> printed = stocktake::print_compute_result(*result, {});
+  printed.resize(printed.size() - sizeof(Digest));
+  if (!equal(printed, file.first(file.size() - sizeof(Digest)))) std::abort();
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -27,5 +38,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto answer = stocktake::parse_answer(input);
   if (answer && !stocktake::is_answer_file(input)) std::abort();
   check_statement(input);
+  check_compute_result(input);
   return 0;
 }

@@ -2,7 +2,7 @@
 # use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
 # linked, so nothing is compiled twice.
 set(optional_names audit/ catalog/ conformance/ demo/ dossier/ fleet/ pod/ redteam/ seal/ stocktake/ twin/ unseal/ common/answer_printer
-  common/file_kind_optional common/inventory_input gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake locate/probe locate/respond log/monitor
+  common/file_kind_optional common/inventory_input evidence/compare gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake locate/probe locate/respond log/monitor
   usage/classify)
 list(JOIN optional_names "|" optional_pattern)
 file(GLOB core CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} main.cc */*.cc)
@@ -27,7 +27,7 @@ target_link_options(daymark PRIVATE LINKER:--gc-sections) # a governor hashes it
 if(DAYMARK_ALL_COMMANDS)
   target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_LIBRARIES})
 else()
-  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::authority_client daymark::authority_restore daymark::beacon daymark::bundle daymark::catalog daymark::gate
+  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::authority_client daymark::authority_restore daymark::beacon daymark::bundle daymark::catalog daymark::evidence_ascend daymark::gate
     daymark::node daymark::node_health daymark::node_health_report daymark::report daymark::token daymark::witness)
 endif()
 install(TARGETS daymark COMPONENT program)

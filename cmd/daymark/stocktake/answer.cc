@@ -2,6 +2,7 @@
 #include <cstdio>
 
 #include "common/home.h"
+#include "stocktake/answer_bmcs.h"
 #include "stocktake/phrases.h"
 #include "stocktake/subcommands.h"
 #include "stocktake/translate.h"
@@ -30,6 +31,7 @@ struct AnswerOptions {
   std::string tpm_key;  ///< The file to write the TPM's key to.
   std::string directory;
   bool anyway = false;
+  BmcArguments bmcs;
 };
 
 /// The auditor needs this key beforehand to trust what the TPM signs.
@@ -56,6 +58,8 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
       inspection::read_request(options.challenge, options.overrides, inspection::dmi_directory));
   const std::unique_ptr<Clock> clock = session.clock();
   if (!options.anyway) DAYMARK_CHECK(inspection::check_window(request.challenge, clock->now()));
+  if (!options.bmcs.list.empty())
+    return answer_for_bmcs(options.bmcs, request, options.challenge, options.out, session);
   DAYMARK_TRY(const inspection::TpmSigner signer, inspection::open_tpm_signer(options.tpm));
   const std::string directory = home_folder(options.directory);
   // An answer without the driver would report every GPU as missing.
@@ -86,7 +90,7 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
 void add_stocktake_answer(CLI::App& family, Session& session) {
   auto options = std::make_shared<AnswerOptions>();
   CLI::App* command = family.add_subcommand(
-      "answer", "Answer an auditor's challenge with this host's GPUs and TPM");
+      "answer", "Answer an auditor's challenge with this host's GPUs and TPM, or through BMCs");
   command
       ->add_option("challenge", options->challenge,
                    "Challenge file from the auditor, or - for standard input")
@@ -118,12 +122,16 @@ void add_stocktake_answer(CLI::App& family, Session& session) {
   command->add_flag("--anyway", options->anyway,
                     "Answer even if this machine's clock is outside the challenge's time window");
   command->add_option("--dir", options->directory, home_help);
+  add_bmc_options(*command, options->bmcs)->excludes("--host", "--tpm-key-out");
   command->footer(
       "Examples:\n"
       "  daymark stocktake answer site.challenge --site B --out node7.answer\n"
       "  srun --nodes 8 --ntasks-per-node 1 --gres gpu:8 daymark stocktake answer "
       "/shared/site.challenge\n"
-      "  ssh node7 daymark stocktake answer - --out - < site.challenge > node7.answer");
+      "  ssh node7 daymark stocktake answer - --out - < site.challenge > node7.answer\n"
+      "  daymark stocktake answer site.challenge --bmcs bmcs.csv --credentials logins.csv --out "
+      "answers\n"
+      "Exit status with --bmcs: 0 if every GPU of every BMC returned a report, otherwise 1");
   on_run_translated(session, *command,
                     [options, &session] { return answer_challenge(*options, session); });
 }

@@ -91,6 +91,9 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
       "Certificates of the TPM makers that you trust (PEM), to check endorsement certificates");
   add("--simulation-root,--rehearsal-root", arguments->input.simulation_root,
       "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
+  add("--ascend-root", arguments->input.ascend_root,
+      "Root certificate that you trust for Ascend quotes; without it, Ascend NPUs are only "
+      "reported");
   add("--as-of", arguments->as_of,
       "Time at which certificates must be valid, such as 2027-01-31T12:00:00Z (default: the end of "
       "the window, or now if that is earlier)");

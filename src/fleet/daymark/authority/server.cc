@@ -6,7 +6,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <sys/resource.h>
 
 #include "daymark/authority/browser_front.h"
 #include "daymark/authority/chores_internal.h"
@@ -23,6 +22,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http_server.h"
+#include "daymark/net/open_files.h"
 #include "daymark/net/signals.h"
 #include "daymark/tlog/errors.h"
 
@@ -60,17 +60,6 @@ Outcome<void> check_cleartext(const ServerOptions& options) {
   return exposed ? refuse(errc::net_cleartext, options.address) : Outcome<void>{};
 }
 
-/// Raises the limit on open files if necessary, and returns how many connections fit below it.
-std::size_t connections_that_fit(std::size_t wanted) {
-  constexpr rlim_t other_files = 256;
-  rlimit files{};
-  if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return wanted;
-  const rlimit raised{std::clamp<rlim_t>(wanted + other_files, files.rlim_cur, files.rlim_max),
-                      files.rlim_max};
-  if (::setrlimit(RLIMIT_NOFILE, &raised) == 0) files = raised;
-  return std::min<rlim_t>(wanted, files.rlim_cur - std::min(other_files, files.rlim_cur / 2));
-}
-
 /// These routes are called by many hosts at once, so they do not use the server's threads.
 bool is_deferred(const net::HttpRequest& request) {
   return request.method == "POST" && (request.path == "/sync" || request.path == "/admissions") &&
@@ -92,7 +81,7 @@ net::HttpServerOptions listening(const ServerOptions& options) {
   // Mirrors fetch tiles while a publication waits for them: one thread would wait for itself.
   out.threads = server_threads;
   out.body_max = largest_body();
-  out.connections_max = connections_that_fit(options.connections_max);
+  out.connections_max = net::connections_that_fit(options.connections_max);
   return out;
 }
 

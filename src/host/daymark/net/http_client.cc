@@ -79,6 +79,8 @@ std::string print_request(const Call& call) {
   };
   add("Host", host_and_port(call.parsed));
   add("User-Agent", "daymark");
+  for (const HttpHeader& header : call.headers)
+    add(header.name, header.value);
   if (!call.keeps_alive) add("Connection", "close");
   if (!call.access.bearer.empty())
     add("Authorization", fmt::format("{} {}", call.access.scheme, call.access.bearer));
@@ -137,6 +139,7 @@ Outcome<void> open_stream(ClientStream& stream, const Call& call) {
   if (!stream.transport().start_tls(context.native_handle(), internal::Transport::Side::client))
     return refuse(errc::net_tls_handshake, call.url);
   SSL* const ssl = stream.transport().ssl();
+  if (call.accepts_tls12) internal::accept_tls12(ssl);
   ErrorCode error = internal::expect_peer(ssl, call.access.trust, call.parsed.host);
   if (error) return refuse(errc::net_tls_trust, call.url, error.message());
   stream.expires_after(call.limits.connect_timeout);

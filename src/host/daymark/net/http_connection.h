@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <span>
 
 #include "daymark/net/http_client.h"
 
@@ -19,6 +20,9 @@ struct HttpCall {
   /// Asks a server that holds its response back to send it now. The client sends an empty line,
   /// which HttpServer understands, and which other servers and proxies ignore (RFC 9112 §2.2).
   std::stop_token hurry = {};
+  std::span<const HttpHeader> headers = {};  ///< These are sent in addition to the usual ones.
+  /// Also accepts TLS 1.2 with forward secrecy and AEAD, for BMCs that have nothing newer.
+  bool accepts_tls12 = false;
 };
 
 /// Connects when it is needed. All URLs must name the same server. Not thread-safe.

@@ -178,6 +178,13 @@ boost::system::error_code expect_peer(SSL* ssl, const TlsTrust& trust, const std
   return set == 1 ? boost::system::error_code{} : failed;
 }
 
+void accept_tls12(SSL* ssl) {
+  // A renegotiation could replace the certificate after the pin was checked.
+  ::SSL_set_options(ssl, SSL_OP_NO_RENEGOTIATION);
+  if (::SSL_set_cipher_list(ssl, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1)
+    ::SSL_set_min_proto_version(ssl, TLS1_2_VERSION);
+}
+
 Result<void> check_pin(SSL* ssl, const TlsTrust& trust) {
   if (trust.pin.empty()) return {};
   const TlsOwned<X509> certificate(::SSL_get1_peer_certificate(ssl));

@@ -24,6 +24,9 @@ namespace daymark::net::internal {
 [[nodiscard]] boost::system::error_code expect_peer(SSL* ssl, const TlsTrust& trust,
                                                     const std::string& host);
 
+/// Lets one client connection use TLS 1.2, with ECDHE and AEAD ciphers only.
+void accept_tls12(SSL* ssl);
+
 /// After the handshake, before anything is sent. Errors: errc::net_tls_pin where the peer has
 /// another key than the pinned one.
 [[nodiscard]] Result<void> check_pin(SSL* ssl, const TlsTrust& trust);

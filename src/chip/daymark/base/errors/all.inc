@@ -54,4 +54,7 @@
 #include "daymark/base/errors/supernode.def"
 #include "daymark/base/errors/twin.def"
 #include "daymark/base/errors/threats.def"
+#include "daymark/base/errors/ascend.def"
+#include "daymark/base/errors/measurements.def"
+#include "daymark/base/errors/redfish.def"
 #endif

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "daymark/audit/inspection/errors.h"
+#include "daymark/audit/inspection/survey_answer.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
@@ -112,24 +113,33 @@ Outcome<std::string> choose_site(const stocktake::Challenge& challenge, const st
 
 Outcome<HostAnswer> answer_stocktake(const AnswerRequest& request,
                                      const AnswerEnvironment& environment) {
-  const AnswerKey key(environment.random);
+  const auto survey = [&](const Digest& nonce) { return survey_host(environment.vendors, nonce); };
+  const auto time = [&](const SignedStatement& statement) {
+    return time_statement(statement, request.challenge.beacons, environment.random,
+                          environment.patience);
+  };
+  return build_answer(request, {survey, environment.vouch, time}, environment.random);
+}
+
+Outcome<HostAnswer> build_answer(const AnswerRequest& request, const AnswerSteps& steps,
+                                 Random& random) {
+  const AnswerKey key(random);
   stocktake::HostStatement statement;
   statement.challenge = request.digest;
   statement.key = crypto::ed25519_public(key.secret());
   statement.hall = request.hall;
   const Digest number = stocktake::number_for(request.digest, statement.key);
-  Survey survey = survey_host(environment.vendors, number);
+  Survey survey = steps.survey(number);
   if (survey.accelerators.empty()) {
     return refuse(errc::inspection_empty, request.host,
                   survey.left_out.empty() ? "" : describe(survey.left_out.front()));
   }
   statement.description = describe_host(request, survey, number);
   statement.reports = reports_of(survey);
-  HostAnswer out{{}, std::move(survey), environment.vouch(statement.description), {}};
+  HostAnswer out{{}, std::move(survey), steps.vouch(statement.description), {}};
   if (out.tpm) statement.tpm = *out.tpm;
   const std::vector<Byte> message = stocktake::sign_statement(statement, key.secret());
-  out.timings = time_statement({crypto::sha256(message), key.secret()}, request.challenge.beacons,
-                               environment.random, environment.patience);
+  out.timings = steps.time({crypto::sha256(message), key.secret()});
   out.file = stocktake::print_answer(message, receipts_of(out.timings));
   DAYMARK_CHECK(about(stocktake::parse_answer(out.file), "answer"));
   return out;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/audit/inspection/errors.h"
+#include "daymark/audit/inspection/survey_answer.h"
 #include "daymark/device/errors.h"
 
 namespace daymark::inspection {
@@ -19,19 +20,6 @@ std::string plain_text(std::string text, const char* otherwise) {
   text.resize(std::min(text.size(), text_max));
   std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
   return text.empty() ? otherwise : std::move(text);
-}
-
-/// `fallback` is used if the driver reports no UUID.
-evidence::ReportedDevice described_as(const device::Identity& identity,
-                                      const std::string& fallback) {
-  evidence::ReportedDevice out;
-  out.product = plain_text(identity.model, not_stated);
-  out.uuid = plain_text(identity.uuid, fallback.c_str());
-  // Drivers repeat the UUID if a board has no serial.
-  if (identity.serial != identity.uuid) out.serial = plain_text(identity.serial, "");
-  out.pci = plain_text(identity.pci, not_stated);
-  out.vbios = plain_text(identity.firmware, not_stated);
-  return out;
 }
 
 class Surveyor {
@@ -58,7 +46,7 @@ class Surveyor {
     const std::string name = fmt::format("{} chip {}", vendor.name, number);
     const Outcome<device::Identity> identity = driver.identify(number);
     if (!identity) return out_.left_out.push_back(identity.error());
-    evidence::ReportedDevice described = described_as(*identity, name);
+    evidence::ReportedDevice described = describe_device(*identity, name);
     const Errc why = obstacle_to(described);
     if (why != Errc{}) {
       out_.left_out.emplace_back(why, name, described.uuid);
@@ -92,6 +80,18 @@ class Surveyor {
 };
 
 }  // namespace
+
+evidence::ReportedDevice describe_device(const device::Identity& identity,
+                                         const std::string& fallback) {
+  evidence::ReportedDevice out;
+  out.product = plain_text(identity.model, not_stated);
+  out.uuid = plain_text(identity.uuid, fallback.c_str());
+  // Drivers repeat the UUID if a board has no serial.
+  if (identity.serial != identity.uuid) out.serial = plain_text(identity.serial, "");
+  out.pci = plain_text(identity.pci, not_stated);
+  out.vbios = plain_text(identity.firmware, not_stated);
+  return out;
+}
 
 Survey survey_host(const std::vector<device::Vendor>& vendors, const Digest& number) {
   Surveyor surveyor(number);

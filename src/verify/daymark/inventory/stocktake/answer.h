@@ -29,6 +29,9 @@ inline constexpr std::size_t answer_size_max = 4UL << 20;
 inline constexpr std::size_t evidence_size_max = 0xFFFF;
 inline constexpr std::size_t receipts_max = 256;
 
+/// The driver that a host description names if it was read from a BMC.
+inline constexpr std::string_view bmc_driver = "Redfish";
+
 /// An attestation report that a GPU signed.
 struct SignedReport {
   std::string uuid;  ///< The device in the host description that it belongs to (self-reported).

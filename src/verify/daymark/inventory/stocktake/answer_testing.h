@@ -114,6 +114,7 @@ struct TestHost {
   std::optional<Digest> stale_number = {};  // NOLINT(readability-redundant-member-init)
   std::vector<Byte> endorsement = {};       // NOLINT(readability-redundant-member-init)
   std::vector<std::string> chassis = {};    // NOLINT(readability-redundant-member-init)
+  std::string driver = "550.90.07";
 };
 
 [[nodiscard]] inline TestBeacon beacon_at(Byte seed, order::PlaceE7 place) {
@@ -149,7 +150,7 @@ struct TestHost {
   statement.key = crypto::ed25519_public(secret);
   statement.hall = host.hall;
   const Digest number = number_for(challenge, statement.key);
-  evidence::HostDescription description{host.name, "550.90.07", {number.begin(), number.end()}, {}};
+  evidence::HostDescription description{host.name, host.driver, {number.begin(), number.end()}, {}};
   description.chassis = host.chassis;
   for (const TestDevice& one : host.devices) {
     const std::string uuid = one.uuid.empty() ? "GPU-" + one.serial : one.uuid;

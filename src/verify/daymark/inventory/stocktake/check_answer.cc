@@ -1,12 +1,15 @@
 // Verifies one answer: its format, its host description, and the signatures of its TPM and GPUs.
 #include <algorithm>
 
+#include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/basis.h"
 #include "daymark/evidence/errors.h"
+#include "daymark/evidence/nvidia/erot.h"
 #include "daymark/evidence/tpm/ek_certificate.h"
 #include "daymark/inventory/stocktake/check_answer_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/server_rows.h"
+#include "daymark/inventory/stocktake/signed_measurements.h"
 
 namespace daymark::stocktake::internal {
 
@@ -37,6 +40,13 @@ Errc check_endorsement(ByteView der, const CheckContext& context) {
 /// Returns "GH100" for "GH100 A01 GSP BROM".
 std::string first_word(std::string_view text) {
   return std::string(text.substr(0, text.find(' ')));
+}
+
+/// The certificate decides this, because an answer could misstate how a report was collected.
+Signer signer_of(const evidence::GenuineDevice& device) {
+  if (device.type == evidence::erot_type) return Signer::erot;
+  if (device.type != "gpu") return Signer::none;
+  return device.certified.model.contains(" FSP ") ? Signer::gpu_through_bmc : Signer::gpu;
 }
 
 class AnswerChecker {
@@ -85,6 +95,7 @@ class AnswerChecker {
 
   void take_claims(const HostDescription& described) {
     out_.host.host = described.host;
+    out_.is_from_bmc = described.driver == bmc_driver;
     out_.host.accelerators = described.devices.size();
     for (const std::string& chassis : described.chassis)
       out_.servers.push_back(server_row(normal_serial(chassis)));
@@ -94,6 +105,7 @@ class AnswerChecker {
       claim.serial = normal_serial(one.serial);
       claim.model = one.product;
       claim.uuid = one.uuid;
+      claim.vbios = one.vbios;
     }
   }
 
@@ -143,8 +155,9 @@ class AnswerChecker {
         refuse(claim, verdict.reason);
       return;
     }
-    const Errc worth =
-        statement_.tpm ? check_tpm(*statement_.tpm, known) : errc::stocktake_host_word;
+    const Errc reported =
+        out_.is_from_bmc ? errc::stocktake_bmc_reported : errc::stocktake_host_word;
+    const Errc worth = statement_.tpm ? check_tpm(*statement_.tpm, known) : reported;
     for (Claim& claim : out_.claims) {
       claim.level = out_.host.level;
       claim.reason.code = worth;
@@ -187,6 +200,7 @@ class AnswerChecker {
   void check_gpu_report(SignedReport& report) {
     if (has_report_.empty()) has_report_.resize(out_.claims.size());
     Claim& claim = claim_for(report);
+    if (report.kind == evidence::ascend_quote_kind) return check_ascend_report(claim, report);
     if (report.kind != nvidia_kind || context_.reports == nullptr) {
       if (claim.holds) claim.reason.code = errc::stocktake_report_kind;
       return;
@@ -194,10 +208,24 @@ class AnswerChecker {
     const evidence::NvidiaEvidence evidence{
         std::move(report.report), std::move(report.chain), {}, {}};
     const evidence::CheckedReport checked = check(evidence);
-    const EvidenceVerdict& verdict = checked.verdict;
-    if (checked.basis.strength() == evidence::Strength::proved) {
-      take_signature(claim, checked);
-    } else if (verdict.verdict == Verdict::refused) {
+    const auto parsed = evidence::parse_report(evidence.report);
+    if (!parsed || checked.basis.strength() != evidence::Strength::proved)
+      return take_failure(claim, checked.verdict);
+    take_nvidia_report(claim, checked, *parsed);
+  }
+
+  void check_ascend_report(Claim& claim, const SignedReport& report) const {
+    const evidence::CheckedAscendQuote checked = evidence::check_ascend_quote(
+        report.report, report.chain, {number_, context_.as_of, context_.ascend_roots});
+    if (checked.basis.strength() != evidence::Strength::proved)
+      return take_failure(claim, checked.verdict);
+    claim.device = checked.device;
+    claim.chip = "Ascend";
+    take_signature(claim, Signer::ascend, checked.basis);
+  }
+
+  static void take_failure(Claim& claim, const EvidenceVerdict& verdict) {
+    if (verdict.verdict == Verdict::refused) {
       refuse(claim, verdict.reason);
     } else if (claim.holds) {
       claim.reason = verdict.reason;
@@ -217,21 +245,35 @@ class AnswerChecker {
     return check_report(*context_.reports, report, options);
   }
 
-  void take_signature(Claim& claim, const evidence::CheckedReport& checked) const {
+  void take_nvidia_report(Claim& claim, const evidence::CheckedReport& checked,
+                          const evidence::SpdmReport& report) const {
     const evidence::GenuineDevice& device = *checked.verdict.device;
-    if (device.type != "gpu") return refuse(claim, {errc::stocktake_not_accelerator, no_field, 0});
-    claim.holds = true;
-    claim.level = Level::device_attested;
+    const Signer signer = signer_of(device);
+    if (signer == Signer::none)
+      return refuse(claim, {errc::stocktake_not_accelerator, no_field, 0});
+    if (signer == Signer::erot && evidence::protects_other_component(report))
+      return refuse(claim, {errc::stocktake_erot_other, no_field, 0});
     claim.device = device.certified.device;
     claim.firmware = checked.verdict.known;
-    claim.proof = std::make_shared<const evidence::Basis>(checked.basis.dated(out_.time));
     claim.chip = first_word(device.certified.model);
-    claim.reason = {errc::stocktake_signed, no_field, 0};
+    SignedMeasurements measurements = measurements_of(device, report);
+    if (!measurements.are_versions_signed && claim.vbios != "not stated")
+      measurements.vbios = claim.vbios;
+    claim.measurements = std::make_shared<const SignedMeasurements>(std::move(measurements));
+    take_signature(claim, signer, checked.basis);
+  }
+
+  void take_signature(Claim& claim, Signer signer, const evidence::Basis& basis) const {
+    claim.holds = true;
+    claim.level = Level::device_attested;
+    claim.signer = signer;
+    claim.proof = std::make_shared<const evidence::Basis>(basis.dated(out_.time));
+    claim.reason = {signer == Signer::erot ? errc::stocktake_erot_signed : errc::stocktake_signed,
+                    no_field, 0};
     if (claim.model.empty()) claim.model = claim.chip;
   }
 
-  /// If one GPU signs, confidential mode is on, so a GPU beside it that does not sign may be a
-  /// dummy.
+  /// If one GPU of a host can sign, the others can too, so one that does not may be a dummy.
   void flag_unsigned_gpus() {
     if (std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
     for (Claim& claim : out_.claims) {

@@ -17,6 +17,7 @@ namespace daymark::stocktake::internal {
 struct IssuedChallenge {
   Challenge challenge;
   Digest digest{};
+  Digest list_salt{};
 };
 
 struct KnownTpm {
@@ -34,6 +35,7 @@ struct CheckContext {
   std::optional<Result<evidence::EkAuthorities>> tpm_authorities;
   std::span<const evidence::ReferenceFile> references;
   const evidence::StapledAnswers* revocation = nullptr;
+  const evidence::AscendRoots* ascend_roots = nullptr;
 };
 
 /// One GPU in one answer.
@@ -41,13 +43,16 @@ struct Claim {
   std::string serial;
   std::string model;  ///< As the host reports it.
   std::string uuid;
-  std::string chip;  ///< The chip in its certificate, such as "GH100". Empty if it did not sign.
+  std::string vbios;  ///< As the host reports it.
+  std::string chip;   ///< The chip in its certificate, such as "GH100". Empty if it did not sign.
   Digest device{};
   Level level = Level::declared;
   bool holds = true;
   Error reason;
   evidence::Answer firmware;
   std::shared_ptr<const evidence::Basis> proof;
+  Signer signer = Signer::none;
+  std::shared_ptr<const SignedMeasurements> measurements;
 
   [[nodiscard]] bool is_signed() const { return level == Level::device_attested; }
 };
@@ -65,6 +70,7 @@ struct CheckedAnswer {
   UnixMillis time;                   ///< See GpuResult::time.
   std::vector<std::string> servers;  ///< The server_row of each chassis serial that it states.
   Digest endorsement{};              ///< The SHA-256 of its TPM's certificate, or zeros.
+  bool is_from_bmc = false;
 };
 
 /// This is thread-safe.

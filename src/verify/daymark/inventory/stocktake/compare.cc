@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <map>
+#include <set>
 #include <thread>
 
 #include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/signed_measurements.h"
 
 namespace daymark::stocktake {
 
@@ -31,6 +35,14 @@ bool checks_place(const Challenge& challenge) {
          std::ranges::all_of(challenge.halls, [](const Site& site) { return site.radius_km > 0; });
 }
 
+using SharedMeasurements = std::shared_ptr<const SignedMeasurements>;
+
+struct ByMeasurements {
+  bool operator()(const SharedMeasurements& a, const SharedMeasurements& b) const {
+    return *a < *b;
+  }
+};
+
 }  // namespace
 
 struct InventoryComparison::State {
@@ -41,11 +53,15 @@ struct InventoryComparison::State {
   std::vector<WaitingAnswer> waiting;
   std::size_t waiting_bytes = 0;
   std::vector<internal::CheckedAnswer> checked_answers;
+  std::set<SharedMeasurements, ByMeasurements> distinct_measurements;
+  std::map<std::string, ComputeResult> compute_by_host;
+  std::map<Digest, std::string> host_of_task;
   StocktakeResult out;
 
   void add_challenge(const Challenge& challenge, const Digest& digest, const ExpectedList& list) {
     append_to(expected, list);
-    internal::IssuedChallenge& issued = context.challenges.emplace_back(challenge, digest);
+    internal::IssuedChallenge& issued =
+        context.challenges.emplace_back(challenge, digest, list.salt);
     issued.challenge.expected = {};
     out.title += (out.title.empty() || challenge.title.empty() ? "" : ", ") + challenge.title;
     out.expected += list.accelerators.size();
@@ -75,6 +91,25 @@ struct InventoryComparison::State {
     }
     waiting.clear();
     waiting_bytes = 0;
+    for (internal::CheckedAnswer& answer : std::span(checked_answers).subspan(first)) {
+      for (internal::Claim& claim : answer.claims)
+        if (claim.measurements)
+          claim.measurements = *distinct_measurements.insert(claim.measurements).first;
+    }
+  }
+
+  Result<void> take_compute_result(ByteView file) {
+    DAYMARK_TRY(const ComputeResult result, parse_compute_result(file));
+    const auto issued =
+        std::ranges::find(context.challenges, result.challenge, &internal::IssuedChallenge::digest);
+    if (issued == context.challenges.end()) return fail(errc::stocktake_other_challenge);
+    if (!equal(file, print_compute_result(result, issued->list_salt)))
+      return fail(errc::stocktake_compute_tag);
+    if (host_of_task.try_emplace(result.task, result.host).first->second != result.host)
+      return fail(errc::stocktake_compute_twice);
+    ComputeResult& best = compute_by_host.try_emplace(result.host, result).first->second;
+    if (result.chips_shown > best.chips_shown) best = result;
+    return ok();
   }
 };
 
@@ -121,6 +156,7 @@ InventoryComparison::InventoryComparison(const Challenge& challenge, const Diges
   }
   state.context.references = options.references;
   state.context.revocation = options.revocation;
+  state.context.ascend_roots = options.ascend_roots;
   state.out.sample_seed = crypto::sha256(expected.salt);
   state.out.challenge = digest;
   state.out.as_of = options.as_of;
@@ -147,6 +183,15 @@ Result<void> InventoryComparison::add(const Challenge& challenge, const Digest& 
 
 void InventoryComparison::take(const std::string& file, ByteView content) {
   State& state = *state_;
+  if (is_compute_result_file(content)) {
+    const Result<void> taken = state.take_compute_result(content);
+    if (taken) return;
+    HostResult& rejected = state.checked_answers.emplace_back().host;
+    rejected.file = file;
+    rejected.refused = true;
+    rejected.reason = taken.error();
+    return;
+  }
   state.waiting.push_back({file, {content.begin(), content.end()}});
   state.waiting_bytes += content.size();
   const bool is_enough = state.waiting.size() >= waiting_answers_max;
@@ -160,6 +205,8 @@ StocktakeResult InventoryComparison::finish() && {
       internal::ListIndex(std::move(state.expected), state.context.challenges),
       internal::PreviousResult(state.before)};
   internal::compare_with_list(std::move(state.checked_answers), with, state.out);
+  for (const auto& [host, result] : state.compute_by_host)
+    state.out.compute.push_back(std::make_shared<const ComputeResult>(result));
   return std::move(state.out);
 }
 

@@ -30,6 +30,7 @@
 #include "daymark/inventory/stocktake/challenge.h"
 
 namespace daymark::evidence {
+class AscendRoots;
 class Basis;
 }  // namespace daymark::evidence
 
@@ -51,6 +52,18 @@ enum class GpuStatus : unsigned char {
 
 /// Returns the name that is used in JSON and CSV, such as "present", "unsigned" or "missing".
 [[nodiscard]] std::string_view name_of(GpuStatus status);
+
+/// Which key signed for a GPU. One GPU can have several of them, and nothing links them.
+enum class Signer : unsigned char {
+  none,
+  gpu,              ///< The key that an NVIDIA GPU uses in confidential mode.
+  gpu_through_bmc,  ///< The key of an NVIDIA GPU's security processor, which answers the BMC.
+  erot,             ///< The key of the root-of-trust chip beside a Hopper GPU.
+  ascend,           ///< The attestation key of an Ascend NPU.
+};
+
+struct ComputeResult;
+struct SignedMeasurements;
 
 struct GpuResult {
   std::string serial;  ///< Normalised with normal_serial. Empty if none was stated.
@@ -80,6 +93,10 @@ struct GpuResult {
   evidence::Answer firmware;  ///< The result of the comparison with CompareOptions::references.
   /// Null unless it signed this challenge.
   std::shared_ptr<const evidence::Basis> proof;
+  Signer signer = Signer::none;
+  bool is_from_bmc = false;  ///< True if a BMC described it, and not its host's driver.
+  /// Null unless an NVIDIA device signed this challenge. Equal values are shared.
+  std::shared_ptr<const SignedMeasurements> measurements = nullptr;
 };
 
 /// The result for one host's answer as a whole.
@@ -122,6 +139,9 @@ struct StocktakeResult {
   /// The seed of the inspection sample. It is derived from the list's salt, which hosts don't know.
   Digest sample_seed{};
   std::size_t skipped_rows = 0;  ///< The total over all lists.
+  /// The best compute challenge of each host, sorted by host. These change no GPU's status.
+  // NOLINTNEXTLINE(readability-redundant-member-init)
+  std::vector<std::shared_ptr<const ComputeResult>> compute = {};
 };
 
 [[nodiscard]] std::size_t count_of(const StocktakeResult& result, GpuStatus status);
@@ -150,6 +170,8 @@ struct CompareOptions {
   /// Firmware reference values and revocation responses. Both must outlive the comparison.
   std::span<const evidence::ReferenceFile> references = {};
   const evidence::StapledAnswers* revocation = nullptr;
+  /// Without these, no Ascend quote counts as a signature. They must outlive the comparison.
+  const evidence::AscendRoots* ascend_roots = nullptr;
   // NOLINTEND(readability-redundant-member-init)
 };
 
@@ -157,7 +179,7 @@ struct CompareOptions {
 [[nodiscard]] Result<void> check_list(const Challenge& challenge, const ExpectedList& expected);
 
 /// Verifies answers in batches of a few hundred, on all cores. It keeps a few hundred bytes per GPU
-/// and discards the evidence. It is not thread-safe.
+/// and each distinct set of measurements. It is not thread-safe.
 class InventoryComparison {
  public:
   /// Call check_list first. Otherwise nothing shows that `expected` belongs to the challenge.
@@ -174,7 +196,8 @@ class InventoryComparison {
   [[nodiscard]] Result<void> add(const Challenge& challenge, const Digest& digest,
                                  const ExpectedList& expected);
 
-  /// An invalid answer is not an error. It is reported in the result.
+  /// Takes an answer or a compute result. An invalid one is not an error. It is reported in the
+  /// result.
   void take(const std::string& file, ByteView content);
 
   [[nodiscard]] StocktakeResult finish() &&;

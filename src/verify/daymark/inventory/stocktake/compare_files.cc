@@ -4,6 +4,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/progress.h"
+#include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -109,6 +110,12 @@ class FileComparison {
     const RecordHead& head = input.head;
     CompareOptions options{head.as_of, &verifier_,    head.rehearsal,
                            nullptr,    head.tpm_keys, head.tpm_authorities};
+    std::optional<evidence::AscendRoots> ascend_roots;
+    if (const std::string& file = options_.ascend_root; !file.empty()) {
+      DAYMARK_TRY(const std::vector<Byte> content, read_file(file, evidence::ascend_roots_max));
+      DAYMARK_TRY(ascend_roots, about(evidence::AscendRoots::parse(content), file));
+      options.ascend_roots = &*ascend_roots;
+    }
     std::optional<StocktakeResult> before;
     if (!head.before.empty()) {
       const std::string& file = options_.before.empty() ? options_.files.front() : options_.before;

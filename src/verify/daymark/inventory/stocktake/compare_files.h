@@ -19,6 +19,7 @@ struct CompareFilesOptions {
   std::string tpm_authorities;
   std::string before;           ///< The previous result, as JSON or as a record.
   std::string simulation_root;  ///< A root certificate to use instead of NVIDIA's.
+  std::string ascend_root;      ///< The root certificates for Ascend quotes.
   std::string record;           ///< Where to write the record of this stocktake.
   /// When certificates must be valid. The default is the end of the window, or now if that is
   /// earlier, so that verifying the same files years later gives the same result.

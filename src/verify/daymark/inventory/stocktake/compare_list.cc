@@ -39,6 +39,9 @@ class StatusClassifier {
     out_.time = shown.answer->time;
     out_.firmware = claim_.firmware;
     out_.proof = claim_.proof;
+    out_.signer = claim_.signer;
+    out_.is_from_bmc = shown.answer->is_from_bmc;
+    out_.measurements = claim_.measurements;
   }
 
   GpuResult judge() && {
@@ -109,7 +112,9 @@ class StatusClassifier {
   }
 
   bool is_changed_since(const GpuResult& before) {
-    const bool both_signed = before.device != Digest{} && claim_.is_signed();
+    // Results of version 0.2 name no signer. Keys of different kinds can't be compared.
+    const Signer earlier = before.signer == Signer::none ? Signer::gpu : before.signer;
+    const bool both_signed = before.device != Digest{} && earlier == claim_.signer;
     const std::string old_place = place_words(before.hall, before.host);
     if (both_signed && before.device != claim_.device) {
       say(GpuStatus::moved, errc::stocktake_replaced, old_place);
@@ -124,11 +129,11 @@ class StatusClassifier {
     return true;
   }
 
-  /// A GPU counts as present only if it signed itself.
+  /// A GPU counts as present only if it signed itself, or its ERoT did.
   void classify_by_evidence() {
     const GpuResult* const before = with_.history.by_serial(claim_.serial);
     const bool fell_silent = before != nullptr && before->device != Digest{};
-    if (claim_.is_signed()) return say(GpuStatus::present, errc::stocktake_signed);
+    if (claim_.is_signed()) return say(GpuStatus::present, claim_.reason.code);
     if (fell_silent) return say(GpuStatus::declared, errc::stocktake_fell_silent);
     const bool is_vouched = claim_.reason.code == errc::stocktake_vouched;
     say(is_vouched ? GpuStatus::vouched : GpuStatus::declared, claim_.reason.code);

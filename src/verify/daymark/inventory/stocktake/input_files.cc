@@ -8,6 +8,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
 
@@ -49,12 +50,16 @@ struct SortedFiles {
   std::vector<std::string> records;
 };
 
+bool is_answer_or_result(ByteView first) {
+  return is_answer_file(first) || is_compute_result_file(first);
+}
+
 /// Recognises an answer by its extension, so that a broken one is reported, or by its content,
 /// because mail programs rename files.
 bool is_answer_at(const fs::path& path) {
   if (path.extension() == answer_extension) return true;
   const auto first = read_beginning(path.string(), first_bytes);
-  return first && is_answer_file(*first) && path.extension() != ".part";
+  return first && is_answer_or_result(*first) && path.extension() != ".part";
 }
 
 Outcome<void> sort_directory(const std::string& directory, SortedFiles& out) {
@@ -80,7 +85,7 @@ Outcome<void> sort_file(const std::string& file, SortedFiles& out) {
     out.challenges.push_back(file);
   } else if (is_record_file(first)) {
     out.records.push_back(file);
-  } else if (is_answer_file(first) || file.ends_with(answer_extension)) {
+  } else if (is_answer_or_result(first) || file.ends_with(answer_extension)) {
     out.answers.push_back({file, fs::path(file).filename().string()});
   } else {
     const bool is_list = is_expected_file(first);

@@ -20,9 +20,8 @@ class MachineNumbers {
   std::size_t number_of(const CheckedAnswer& answer) {
     std::map<std::size_t, std::size_t> shared;
     for (const Claim& claim : answer.claims) {
-      const auto known = devices_.equal_range(claim.uuid);
-      for (auto at = known.first; at != known.second; ++at)
-        ++shared[at->second];
+      for (const std::size_t machine : machines_with(claim, answer.is_from_bmc))
+        ++shared[machine];
     }
     const std::size_t count = answer.claims.size();
     const auto found = std::ranges::find_if(shared, [&](const auto& machine_and_count) {
@@ -30,8 +29,11 @@ class MachineNumbers {
       return 2 * common > std::min(machines_[machine].size, count) && may_be(machine, answer);
     });
     if (found != shared.end()) return found->first;
-    for (const Claim& claim : answer.claims)
+    for (const Claim& claim : answer.claims) {
       devices_.emplace(claim.uuid, machines_.size());
+      if (!claim.serial.empty())
+        serials_.emplace(SourceAndSerial(answer.is_from_bmc, claim.serial), machines_.size());
+    }
     machines_.push_back({&answer, count});
     return machines_.size() - 1;
   }
@@ -41,6 +43,18 @@ class MachineNumbers {
     const CheckedAnswer* first = nullptr;
     std::size_t size = 0;
   };
+
+  using SourceAndSerial = std::pair<bool, std::string_view>;
+
+  /// A server can answer through both its BMC and its driver, which need not agree on UUIDs.
+  [[nodiscard]] std::set<std::size_t> machines_with(const Claim& claim, bool is_from_bmc) const {
+    std::set<std::size_t> out;
+    for (auto [at, end] = devices_.equal_range(claim.uuid); at != end; ++at)
+      out.insert(at->second);
+    for (auto [at, end] = serials_.equal_range({!is_from_bmc, claim.serial}); at != end; ++at)
+      out.insert(at->second);
+    return out;
+  }
 
   static bool is_placed(const CheckedAnswer& answer) {
     return answer.host.km_most && answer.far.code == Errc{};
@@ -57,6 +71,7 @@ class MachineNumbers {
   }
 
   std::multimap<std::string_view, std::size_t> devices_;  ///< Maps a UUID to host indices.
+  std::multimap<SourceAndSerial, std::size_t> serials_;
   std::vector<Machine> machines_;
 };
 
@@ -64,7 +79,8 @@ class MachineNumbers {
 auto strength_of(const ReportedGpu& shown) {
   const Claim& claim = *shown.claim;
   const bool is_near = shown.answer->far.code == Errc{};
-  return std::tuple(claim.holds, claim.is_signed(), is_near, !claim.serial.empty(), claim.level);
+  return std::tuple(claim.holds, claim.is_signed(), is_near, !claim.serial.empty(), claim.level,
+                    claim.signer == Signer::gpu);
 }
 
 /// Sorts by `key`, with the best evidence first, and lets `keep` select from each group.
@@ -88,11 +104,14 @@ void keep_strongest(std::span<const ReportedGpu> group, std::vector<ReportedGpu>
   out.push_back(group.front());
 }
 
-/// GPUs on one board share a serial. They count separately if each signs with its own key.
+/// GPUs on one board share a serial. They count separately if each signs with its own key
+/// of the same kind.
 void keep_each_key(std::span<const ReportedGpu> group, std::vector<ReportedGpu>& out) {
   std::set<Digest> seen;
   for (const ReportedGpu& one : group) {
-    const bool is_new = one.claim->is_signed() && seen.insert(one.claim->device).second;
+    const bool is_same_kind = one.claim->signer == group.front().claim->signer;
+    const bool is_new =
+        one.claim->is_signed() && is_same_kind && seen.insert(one.claim->device).second;
     if (is_new || &one == &group.front()) out.push_back(one);
   }
 }

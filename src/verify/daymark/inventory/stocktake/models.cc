@@ -32,7 +32,7 @@ constexpr auto chips_of_models = std::to_array<ModelOfChip>({{"H100", "GH1"},
                                                              {"GB300", "GB1"}});
 
 /// The known chip prefixes in certificates. Other chips are not checked.
-constexpr std::array<std::string_view, 3> chips_known{"GH1", "GB1", "GB2"};
+constexpr std::array<std::string_view, 4> chips_known{"GH1", "GB1", "GB2", "Ascend"};
 
 /// The words that distinguish models in lists and drivers. The words of one entry are synonyms.
 /// Huawei's and AMD's drivers don't use the names on invoices, so only the maker is compared.
@@ -101,8 +101,8 @@ bool is_other_model(std::string_view listed, std::string_view stated) {
 }
 
 std::size_t chips_per_board(std::string_view chip) {
-  // A GB200 or GB300 board has two GPUs. A Hopper module or card has one.
-  return chip.starts_with("GH1") ? 1 : 2;
+  // A GB200 or GB300 board has two GPUs. A Hopper module or card has one, and one ERoT.
+  return chip.starts_with("GH1") || chip.starts_with("CEC") ? 1 : 2;
 }
 
 }  // namespace daymark::stocktake

@@ -51,8 +51,8 @@ class PageWriter {
                     internal::parties_html(judgement_, paper_, language_),
                     escape(summary_of(judgement_, language_))) +
         simulation_warning() + internal::totals_html(judgement_, language_) + counts() +
-        attention() + internal::sample_html(judgement_, paper_.sample, language_) + limits() +
-        internal::signatures_html(paper_, language_) + proved() + hosts() + levels() +
+        attention() + compute() + internal::sample_html(judgement_, paper_.sample, language_) +
+        limits() + internal::signatures_html(paper_, language_) + proved() + hosts() + levels() +
         challenges());
   }
 
@@ -186,6 +186,12 @@ class PageWriter {
                   phrase::host_level_column, phrase::km_column, phrase::time_column,
                   phrase::file_column, phrase::why_column},
                  rows);
+  }
+
+  [[nodiscard]] std::string compute() const {
+    if (judgement_.compute.empty()) return {};
+    return heading(phrase::compute_title) +
+           report::list_html(compute_sentences(judgement_, language_));
   }
 
   [[nodiscard]] std::string limits() const {

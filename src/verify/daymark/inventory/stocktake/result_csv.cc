@@ -29,8 +29,9 @@ std::string to_csv(const StocktakeResult& result, Language language) {
   std::string out =
       "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about,"
       "listed_model,listed_hall,chassis,extra\r\n";
+  const std::string_view nvidia_root = result.rehearsal ? "rehearsal" : "NVIDIA";
   for (const GpuResult& one : result.accelerators)
-    out += csv_line(one, language, result.rehearsal ? "rehearsal" : "NVIDIA");
+    out += csv_line(one, language, one.signer == Signer::ascend ? "user" : nvidia_root);
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/time.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/result_print.h"
@@ -19,6 +20,9 @@ using nlohmann::json;
 using nlohmann::ordered_json;
 
 constexpr std::string_view result_format = "daymark stocktake judgement v1";
+/// Indexed by Signer.
+constexpr std::array<std::string_view, 5> signer_names{"none", "gpu", "gpu_through_bmc", "erot",
+                                                       "ascend"};
 
 ordered_json reason_json(const Error& reason, Language language) {
   return {{"code", static_cast<unsigned>(reason.code)},
@@ -48,7 +52,19 @@ ordered_json accelerator_json(const GpuResult& one, Language language) {
           {"listed_model", one.listed_model},
           {"listed_hall", one.listed_hall},
           {"chassis", one.chassis},
-          {"extra", one.is_extra}};
+          {"extra", one.is_extra},
+          {"signer", signer_names.at(static_cast<std::size_t>(one.signer))},
+          {"described_by_bmc", one.is_from_bmc}};
+}
+
+ordered_json compute_json(const std::shared_ptr<const ComputeResult>& one) {
+  return {{"host", one->host},
+          {"model", one->model},
+          {"task", to_hex(one->task)},
+          {"chips_claimed", one->chips_claimed},
+          {"chips_shown", one->chips_shown},
+          {"elapsed_ms", one->elapsed_ms},
+          {"time", to_rfc3339(one->time)}};
 }
 
 ordered_json host_json(const HostResult& one, Language language) {
@@ -103,6 +119,10 @@ Result<GpuResult> read_accelerator_line(const json& item) {
   if (!known || !is_level) return fail(errc::stocktake_before);
   out.standing = *known;
   out.level = static_cast<Level>(level[1] - '0');
+  const auto* const signer = std::ranges::find(
+      signer_names, daymark::internal::text_member(item, "signer").value_or("none"));
+  if (signer == signer_names.end()) return fail(errc::stocktake_before);
+  out.signer = static_cast<Signer>(signer - signer_names.begin());
   if (device->is_string()) {
     DAYMARK_TRY(out.device, from_hex_fixed<sizeof(Digest)>(device->get<std::string>()));
   }
@@ -148,7 +168,8 @@ std::string to_json(const StocktakeResult& result, Language language) {
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };
   const auto print_host = [&](const auto& one) { return host_json(one, language); };
   return out + ",\n  \"accelerators\": " + lines_of(result.accelerators, print_accelerator) +
-         ",\n  \"hosts\": " + lines_of(result.hosts, print_host) + "\n}\n";
+         ",\n  \"hosts\": " + lines_of(result.hosts, print_host) +
+         ",\n  \"compute\": " + lines_of(result.compute, compute_json) + "\n}\n";
 }
 
 Result<StocktakeResult> parse_judgement(std::string_view text) {

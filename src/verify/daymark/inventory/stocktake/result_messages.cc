@@ -4,6 +4,8 @@
 #include <iterator>
 #include <tuple>
 
+#include "daymark/base/text.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -69,6 +71,9 @@ std::string summary_of(const StocktakeResult& result, Language language) {
       describe(basis_of(result),
                (is_located ? phrase::located_topic : unlocated_topic).format(language), language);
   out += is_located ? evidence::full_stop(language) : unlocated_ending.format(language);
+  const auto passed =
+      std::ranges::count_if(result.compute, [](const auto& one) { return one->chips_shown > 0; });
+  if (passed > 0) out += phrase::compute_summary.format(language, passed);
   if (result.skipped_rows > 0) out += phrase::skipped_text.format(language, result.skipped_rows);
   const std::size_t unexpected = count_of(result, GpuStatus::unexpected);
   return unexpected == 0 ? out : out + phrase::unexpected_text.format(language, unexpected);
@@ -78,8 +83,42 @@ std::string rehearsal_words(const StocktakeResult& result, Language language) {
   return result.rehearsal ? phrase::simulation_warning.format(language) : "";
 }
 
-std::vector<std::string> limits_of(const StocktakeResult& result, Language language) {
+std::vector<std::string> signer_notes(const StocktakeResult& result, Language language) {
+  const auto signed_by = [&](Signer signer) {
+    return std::ranges::count_if(result.accelerators, [&](const GpuResult& one) {
+      return one.signer == signer && is_claimed_present(one);
+    });
+  };
   std::vector<std::string> out;
+  const auto add = [&](const Phrase& text, auto count) {
+    if (count > 0) out.push_back(text.format(language, count));
+  };
+  add(phrase::erot_limit, signed_by(Signer::erot));
+  add(phrase::bmc_limit, std::ranges::count_if(result.accelerators, &GpuResult::is_from_bmc));
+  add(phrase::two_keys_limit,
+      std::min(signed_by(Signer::gpu),
+               signed_by(Signer::erot) + signed_by(Signer::gpu_through_bmc)));
+  add(phrase::ascend_limit, signed_by(Signer::ascend));
+  if (!result.compute.empty()) out.push_back(phrase::compute_limit.format(language));
+  return out;
+}
+
+std::vector<std::string> compute_sentences(const StocktakeResult& result, Language language) {
+  std::vector<std::string> out;
+  for (const auto& one : result.compute) {
+    const std::string host =
+        sanitise(one->host + (one->model.empty() ? "" : " (" + one->model + ")"));
+    const std::string time = evidence::minute_in_words(one->time);
+    out.push_back(one->chips_shown > 0
+                      ? phrase::compute_passed.format(language, host, time, one->chips_shown,
+                                                      one->chips_claimed)
+                      : phrase::compute_not_shown.format(language, host, time));
+  }
+  return out;
+}
+
+std::vector<std::string> limits_of(const StocktakeResult& result, Language language) {
+  std::vector<std::string> out = signer_notes(result, language);
   const auto answers =
       static_cast<std::size_t>(std::ranges::count(result.hosts, false, &HostResult::refused));
   const auto untimed = static_cast<std::size_t>(std::ranges::count_if(
@@ -87,7 +126,11 @@ std::vector<std::string> limits_of(const StocktakeResult& result, Language langu
   const auto silent = std::ranges::count_if(result.accelerators, [](const auto& one) {
     return is_claimed_present(one) && one.level != Level::device_attested;
   });
-  out.push_back(phrase::serial_limit.format(language));
+  const auto is_from_driver = [](const GpuResult& one) {
+    return !one.is_from_bmc && is_claimed_present(one);
+  };
+  if (out.empty() || std::ranges::any_of(result.accelerators, is_from_driver))
+    out.push_back(phrase::serial_limit.format(language));
   out.push_back(
       (untimed < answers ? phrase::relay_limit : phrase::no_location_limit).format(language));
   if (untimed > 0) out.push_back(phrase::untimed_limit.format(language, untimed, answers));

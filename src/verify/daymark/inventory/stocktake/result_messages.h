@@ -32,6 +32,15 @@ inline constexpr std::array<GpuStatus, 9> attention_order{
 /// Returns sentences that describe what these answers can't show.
 [[nodiscard]] std::vector<std::string> limits_of(const StocktakeResult& result, Language language);
 
+/// Returns the limits of evidence from BMCs, Ascend NPUs and compute challenges, as far as the
+/// result has any. limits_of includes them.
+[[nodiscard]] std::vector<std::string> signer_notes(const StocktakeResult& result,
+                                                    Language language);
+
+/// Returns one sentence for each host that answered a compute challenge.
+[[nodiscard]] std::vector<std::string> compute_sentences(const StocktakeResult& result,
+                                                         Language language);
+
 /// GPUs of one host that have the same status for the same reason.
 struct GpuGroup {
   const GpuResult* first = nullptr;

@@ -25,8 +25,8 @@ class ResultText {
     std::string out = result_.title.empty() ? "" : result_.title + ": ";
     out += summary_of(result_, language_) + "\n";
     if (result_.rehearsal) out += rehearsal_words(result_, language_) + "\n";
-    out +=
-        attention() + refused_answers() + "\n" + phrase::text_limits_title.format(language_) + "\n";
+    out += attention() + refused_answers() + compute() + "\n" +
+           phrase::text_limits_title.format(language_) + "\n";
     for (const std::string& limit : limits_of(result_, language_))
       out += "  " + limit + "\n";
     return out;
@@ -79,6 +79,13 @@ class ResultText {
     const std::string place = place_words(one.hall, one.host);
     if (!place.empty()) out += ", " + place;
     return out + ": " + reason_words(one.reason, one.words, language_) + "\n";
+  }
+
+  [[nodiscard]] std::string compute() const {
+    std::string out;
+    for (const std::string& line : compute_sentences(result_, language_))
+      out += "  " + line + "\n";
+    return out.empty() ? out : "\n" + phrase::compute_title.format(language_) + "\n" + out;
   }
 
   /// This includes the answers from which no GPU could be read.

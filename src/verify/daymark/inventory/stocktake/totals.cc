@@ -32,8 +32,9 @@ bool is_row(const GpuResult& one) {
 }
 
 Basis basis_of(const GpuResult& one) {
-  const Basis reported = Basis::reported(Source::host, one.level, one.time);
-  const Basis contradicted = Basis::contradicted(Source::host, one.time);
+  const Source source = one.is_from_bmc ? Source::bmc : Source::host;
+  const Basis reported = Basis::reported(source, one.level, one.time);
+  const Basis contradicted = Basis::contradicted(source, one.time);
   switch (one.standing) {
     case GpuStatus::present: return one.proof ? *one.proof : reported;
     case GpuStatus::vouched:

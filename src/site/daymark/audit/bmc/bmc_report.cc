@@ -1,0 +1,78 @@
+#include "daymark/audit/bmc/bmc_report.h"
+
+#include <algorithm>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/audit/bmc/phrases_internal.h"
+#include "daymark/base/text.h"
+
+namespace daymark::bmc {
+
+namespace {
+
+/// Prints each distinct problem once, with all GPUs or resources that have it.
+std::string problem_lines(const BmcResult& result, Language language) {
+  std::vector<Failure> distinct;
+  for (const Failure& one : result.problems) {
+    const auto same = std::ranges::find_if(distinct, [&](const Failure& other) {
+      return other.error.code == one.error.code && other.detail == one.detail;
+    });
+    if (same == distinct.end()) {
+      distinct.push_back(one);
+    } else if (!one.subject.empty()) {
+      same->subject += (same->subject.empty() ? "" : ", ") + one.subject;
+    }
+  }
+  std::string out = fmt::format("  {} ({})\n", result.host, result.origin);
+  for (const Failure& one : distinct)
+    out += "    " + sanitise(describe(one, language)) + "\n";
+  return result.is_earlier ? out + "    " + phrase::kept_earlier.format(language) + "\n" : out;
+}
+
+}  // namespace
+
+bool is_complete(std::span<const BmcResult> results) {
+  return std::ranges::all_of(
+      results, [](const BmcResult& one) { return one.problems.empty() && !one.is_earlier; });
+}
+
+std::string to_text(std::span<const BmcResult> results, Language language) {
+  std::size_t answers = 0;
+  std::size_t gpus = 0;
+  std::size_t reports = 0;
+  std::string example;
+  std::string problems;
+  for (const BmcResult& one : results) {
+    if (!one.file.empty() && answers++ == 0) example = one.file;
+    gpus += one.gpus;
+    reports += one.reports;
+    if (!is_complete({&one, 1})) problems += problem_lines(one, language);
+  }
+  std::string out = phrase::totals.format(language, answers, results.size(), reports, gpus) + "\n";
+  if (!problems.empty()) out += "\n" + phrase::problems.format(language) + "\n" + problems + "\n";
+  return answers == 0 ? out : out + phrase::next_step.format(language, sanitise(example)) + "\n";
+}
+
+std::string to_json(std::span<const BmcResult> results, Language language) {
+  using nlohmann::ordered_json;
+  ordered_json out{{"complete", is_complete(results)}, {"bmcs", ordered_json::array()}};
+  for (const BmcResult& one : results) {
+    ordered_json problems = ordered_json::array();
+    for (const Failure& problem : one.problems) {
+      problems.push_back({{"code", static_cast<unsigned>(problem.error.code)},
+                          {"name", entry_of(problem.error.code).name},
+                          {"text", describe(problem, language)}});
+    }
+    out["bmcs"].push_back({{"host", one.host},
+                           {"address", one.origin},
+                           {"file", one.file.empty() ? ordered_json() : ordered_json(one.file)},
+                           {"kept_earlier", one.is_earlier},
+                           {"gpus", one.gpus},
+                           {"reports", one.reports},
+                           {"problems", std::move(problems)}});
+  }
+  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace daymark::bmc
