@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A compute challenge: made, answered on this processor and checked; what is refused, and what an answer in time would show.
+# A compute challenge: made, answered on the CPU and with OpenCL, checked, and added to a stocktake.
 #   compute.sh SOURCE_DIR PROGRAM_DIR
 set -uo pipefail
 cd "$1" || exit
@@ -28,14 +28,34 @@ compute 1 '.holds == false and (.reason.name | startswith("compute_"))' check "$
 head -c 100000 "$work/a.answer" >"$work/cut"
 compute 3 '.error.name | startswith("cbor_")' check "$work/a" "$work/cut"
 
-# Four are told from three, eight only nearly from seven.
-compute 0 '.chips_shown == 4 and .seconds_least_of_one_less > .seconds_expected' new --model h20-sxm --chips 4 --out "$work/four"
-compute 0 '.chips_shown == 7 and .seconds_least_of_one_less < .seconds_expected' new --model h20-sxm --chips 8 --out "$work/eight"
-compute 3 '.error.name == "compute_size"' answer "$work/four"
+# A trial that names a real model has a deadline. With a very slow host, its answer can show a GPU.
+compute 0 '.trial' new --trial --out "$work/one"
+LC_ALL=C sed 's/\x65trial/\x67h20-sxm/' "$work/one" >"$work/h20"
+compute 1 '.can_meet_deadline == false and .answer == null' answer --devices 0 "$work/h20" --measure
+compute 0 '.can_meet_deadline == false and .bytes > 0' answer "$work/h20" --devices 0
+printf 'Serial,Model\n1650001,H20\n' >"$work/gpus.csv"
+json 0 true stocktake new --list "$work/gpus.csv" --window 20m --out "$work/s.challenge"
+check=(check "$work/h20" "$work/h20.answer" --outside 0.00001 --stocktake "$work/s.challenge" --host node7)
+compute 0 '.chips_shown == 1 and .timings_measured == false' "${check[@]}" --took 10s --out "$work/timely"
+compute 1 '.holds and .chips_shown == 0' "${check[@]}" --took 10m --out "$work/late"
+json 1 '.compute[0] | .host == "node7" and .chips_shown == 1' stocktake judge "$work/s.challenge" "$work/timely"
+json 1 '.compute[0].chips_shown == 0' stocktake judge "$work/s.challenge" "$work/late"
+compute 1 '.holds == false and .result == null' check "$work/b" "${check[@]:2}" --took 10s --out "$work/none"
+echo 3600000 >"$work/clock"
+compute 2 '.error.text | test("window")' "${check[@]}" --took 10s --out "$work/none"
+
+# The more memory a challenge fills, the more GPUs it shows.
+compute 0 '.chips_shown == 3 and .deadline_seconds > .seconds_expected and .device_bytes < 97000 * 1048576' \
+  new --model h20-sxm --chips 4 --free-memory 97000 --out "$work/four"
+compute 0 '.chips_shown == 2 and .seconds_least_of_one_less < .seconds_expected' \
+  new --model h20-sxm --chips 4 --free-memory 50000 --out "$work/smaller"
+mkdir "$work/no-drivers"
+OCL_ICD_VENDORS=$work/no-drivers compute 3 '.error.name == "compute_size"' answer "$work/four"
+POCL_MEMORY_LIMIT=1 compute 3 '.error.name == "compute_memory"' answer "$work/four" --devices 0,0,0,0
 compute 3 '.error.name == "compute_figures"' new --model mi308x --out "$work/none"
 compute 3 '.error.name == "file_exists"' new --trial --out "$work/a"
 compute 3 '.error.name == "compute_form"' answer "$work/clock"
-for wrong in "--model h1000" "--model h20-sxm --for 2h" "--model h20-sxm --chips 0" ""; do
+for wrong in "--model h1000" "--model h20-sxm --for 2h" "--model h20-sxm --chips 0" "--model h20-sxm --free-memory "{96,99000} ""; do
   # shellcheck disable=SC2086
   compute 2 '.error.name == "usage_wrong"' new $wrong --out "$work/none"
 done

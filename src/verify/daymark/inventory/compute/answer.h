@@ -4,7 +4,7 @@
 //   work   = [previous row, its path, product, path of the folded product]
 //   memory = [row, its path, path of its tag]
 //
-// See docs/spec/inventory.md.
+// See docs/spec/compute.md.
 #pragma once
 
 #include <vector>

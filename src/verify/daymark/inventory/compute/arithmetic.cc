@@ -39,12 +39,20 @@ Digest number_for(std::string_view purpose, const Digest& seed,
   return crypto::tagged_hash(purpose, bytes);
 }
 
+Digest factor_row_seed(const Digest& seed, std::uint64_t row) {
+  return number_for("daymark compute factor v1", seed, {row});
+}
+
+Digest start_row_seed(const Digest& seed, std::uint64_t chip, std::uint64_t row) {
+  return number_for("daymark compute start v1", seed, {chip, row});
+}
+
 Row factor_row(const Digest& seed, std::uint32_t side, std::uint64_t row) {
-  return expand(number_for("daymark compute factor v1", seed, {row}), side);
+  return expand(factor_row_seed(seed, row), side);
 }
 
 Row start_row(const Digest& seed, std::uint32_t side, std::uint64_t chip, std::uint64_t row) {
-  return expand(number_for("daymark compute start v1", seed, {chip, row}), side);
+  return expand(start_row_seed(seed, chip, row), side);
 }
 
 Digest start_root(const Digest& seed, std::uint64_t chip) {

@@ -31,6 +31,10 @@ using Tag = std::array<std::int32_t, tag_width>;
 [[nodiscard]] Digest number_for(std::string_view purpose, const Digest& seed,
                                 std::initializer_list<std::uint64_t> places);
 
+/// These return the seeds that factor_row and start_row expand.
+[[nodiscard]] Digest factor_row_seed(const Digest& seed, std::uint64_t row);
+[[nodiscard]] Digest start_row_seed(const Digest& seed, std::uint64_t chip, std::uint64_t row);
+
 /// Returns a row of the matrix by which every link multiplies.
 [[nodiscard]] Row factor_row(const Digest& seed, std::uint32_t side, std::uint64_t row);
 /// Returns a row of the initial state.

@@ -46,8 +46,9 @@ SpeedAssumptions assume_host_bandwidth(double gb_per_second) {
 
 Prediction predict(const Task& task, const ChipSpeed& speed, const SpeedAssumptions& assumptions) {
   const double seconds = seconds_expected(task, speed, assumptions);
-  return {seconds, chips_shown(task, speed, seconds, assumptions),
-          seconds_least(task, speed, task.chips - 1, assumptions)};
+  const std::uint32_t shown = chips_shown(task, speed, seconds, assumptions);
+  return {seconds, shown, seconds_least(task, speed, task.chips - 1, assumptions),
+          seconds_least(task, speed, shown == 0 ? 0 : shown - 1, assumptions)};
 }
 
 }  // namespace daymark::compute

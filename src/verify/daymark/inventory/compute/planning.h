@@ -24,6 +24,8 @@ struct Prediction {
   double seconds = 0;             ///< The time that the claimed GPUs are expected to need.
   std::uint32_t chips_shown = 0;  ///< The number of GPUs that an answer in that time shows.
   double seconds_one_fewer = 0;   ///< The least time that one GPU fewer would need.
+  /// An answer must take less than this to show chips_shown GPUs, or one GPU if that is 0.
+  double deadline_seconds = 0;
 };
 
 [[nodiscard]] Prediction predict(const Task& task, const ChipSpeed& speed,

@@ -28,11 +28,18 @@ TEST(Planning, FastHostMemoryLowersTheNumberOfGpusShown) {
   const Task task = plan_task(speed, 4, 60);
   EXPECT_FALSE(is_trial(task));
   const Prediction slow_host = predict(task, speed, assume_host_bandwidth(100));
-  EXPECT_NEAR(slow_host.seconds, 77.5, 0.5);  // 60 s at 80 % of the peak, and 2.5 s to fill
   EXPECT_EQ(slow_host.chips_shown, 4U);
   EXPECT_GT(slow_host.seconds_one_fewer, slow_host.seconds);
   EXPECT_EQ(predict(task, speed, assume_host_bandwidth(20'000)).chips_shown, 0U);
   EXPECT_EQ(assume_host_bandwidth(0).host_reads, SpeedAssumptions().host_reads);
+}
+
+TEST(Planning, AnAnswerAfterTheDeadlineShowsFewerGpus) {
+  const ChipSpeed speed{2e15, 8e10, 3e12};
+  const Task task = plan_task(speed, 8, 600);
+  const Prediction plan = predict(task, speed, {});
+  EXPECT_EQ(chips_shown(task, speed, plan.deadline_seconds - 0.001), plan.chips_shown);
+  EXPECT_EQ(chips_shown(task, speed, plan.deadline_seconds), plan.chips_shown - 1);
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// The reference prover for compute challenges, which runs on a CPU. It does what a GPU prover would
-// have to do: fill the memory, read it in each round, and open the rows that the last round
+// The reference prover for compute challenges, which runs on a CPU. It does what the OpenCL prover
+// does: fill the memory, read it in each round, and open the rows that the last round
 // selects.
 #pragma once
 

@@ -1,13 +1,12 @@
 // A compute challenge counts GPUs that can't sign. It is work that only the claimed number of GPUs
 // can finish in time, and is determined entirely by a seed.
 //
-// This module is experimental. It has only a CPU prover (prover.h), so no GPU can answer a
-// challenge yet, and only small trial challenges can be run.
+// This module is experimental. Its OpenCL prover has never run on a GPU.
 //
 // Each GPU fills its memory with a chain of states. A state is a `side` x `side` matrix of bytes,
 // and is the folded product of the previous state (arithmetic.h). The GPU then reads all states in
 // each of several rounds and computes a tag for every row. Each round's seed depends on the
-// previous round, and the last round selects the rows to open. See docs/spec/inventory.md.
+// previous round, and the last round selects the rows to open. See docs/spec/compute.md.
 #pragma once
 
 #include <string>

@@ -23,6 +23,24 @@ double bytes_made_again(const Task& task, const ChipSpeed& speed) {
   return speed.operations / (2.0 * task.side);
 }
 
+double honest_operations(const ChipSpeed& speed, const SpeedAssumptions& how) {
+  return std::min(speed.operations * how.matrix_share, how.kernel_operations);
+}
+
+/// Returns the time for one GPU to hash a leaf of this size and an inner node for each of its rows.
+double seconds_of_hashing(const Task& task, std::size_t leaf_bytes, const SpeedAssumptions& how) {
+  constexpr std::size_t node_blocks = 2;
+  const std::size_t blocks = leaf_bytes / 64 + 1 + node_blocks;
+  return static_cast<double>(blocks) * task.side * task.links / how.hash_blocks;
+}
+
+double seconds_of_round(const Task& task, const ChipSpeed& speed, const SpeedAssumptions& how) {
+  const double bytes_tagged = std::min(speed.bytes_read * how.memory_share,
+                                       honest_operations(speed, how) / (2 * tag_width));
+  return static_cast<double>(bytes_of_chip(task)) / bytes_tagged +
+         seconds_of_hashing(task, sizeof(Tag), how);
+}
+
 }  // namespace
 
 Outcome<ChipSpeed> speed_of(const catalog::Chip& chip) {
@@ -35,14 +53,27 @@ Outcome<ChipSpeed> speed_of(const catalog::Chip& chip) {
   return ChipSpeed{fastest * tera, *chip.mem_gb * std::exp2(30), *chip.mem_gb_per_s * giga};
 }
 
+std::uint64_t device_bytes_needed(const Task& task) {
+  const std::uint64_t side = task.side;
+  const std::uint64_t factor_and_start = 2 * side * side;
+  const std::uint64_t trees = 2 * side * task.links * sizeof(Digest);
+  const std::uint64_t seeds_and_keys = side * (sizeof(Digest) + tag_width);
+  return bytes_of_chip(task) + factor_and_start + trees + seeds_and_keys;
+}
+
 Task plan_task(const ChipSpeed& speed, std::uint32_t chips, double seconds) {
-  constexpr double filled = 0.96;
+  return plan_task(speed, chips, seconds, free_share_assumed * speed.bytes);
+}
+
+Task plan_task(const ChipSpeed& speed, std::uint32_t chips, double seconds, double free_bytes) {
+  constexpr double driver_bytes = 1U << 30U;  // Left for the driver's OpenCL context.
   Task out;
   out.chips = chips;
   out.side = 16'384;
-  const double state = static_cast<double>(out.side) * out.side;
-  out.links = static_cast<std::uint32_t>(std::max(1.0, filled * speed.bytes / state));
-  const double round = state * out.links / speed.bytes_read;
+  out.links = links_most;
+  while (out.links > 1 && static_cast<double>(device_bytes_needed(out)) + driver_bytes > free_bytes)
+    --out.links;
+  const double round = seconds_of_round(out, speed, {});
   out.rounds = static_cast<std::uint32_t>(std::clamp(seconds / round, 1.0, double{rounds_most}));
   out.work_probes = 256;
   out.memory_probes = probes_most;
@@ -50,10 +81,10 @@ Task plan_task(const ChipSpeed& speed, std::uint32_t chips, double seconds) {
 }
 
 double seconds_expected(const Task& task, const ChipSpeed& speed, const SpeedAssumptions& how) {
-  const double fill = operations_of(task) / task.chips / (speed.operations * how.matrix_share);
-  const double round =
-      static_cast<double>(bytes_of_chip(task)) / (speed.bytes_read * how.memory_share);
-  return fill + task.rounds * round;
+  const double fill = operations_of(task) / task.chips / honest_operations(speed, how) +
+                      seconds_of_hashing(task, task.side, how);
+  const double opening = (task.work_probes + task.memory_probes) / how.openings / task.chips;
+  return fill + task.rounds * seconds_of_round(task, speed, how) + opening;
 }
 
 double seconds_least(const Task& task, const ChipSpeed& speed, std::uint32_t chips,

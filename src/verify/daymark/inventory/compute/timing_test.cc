@@ -33,15 +33,26 @@ TEST(Timing, TakesTheFastestUnitsForBytes) {
   EXPECT_EQ(speed_of(chip).error().detail, "mem_gb_per_s");
 }
 
-TEST(Timing, FillsTheMemoryAndTheTime) {
-  const ChipSpeed speed = speed_of(chip_like_h100()).value();
-  const Task task = plan_task(speed, 8, 60);
-  EXPECT_LE(bytes_of_chip(task), speed.bytes);
-  EXPECT_GT(bytes_of_chip(task), 0.95 * speed.bytes);
-  EXPECT_NEAR(seconds_expected(task, speed), 60 / 0.8 + 2.7, 1);
+/// By hand: 1024 MiB for the driver, 513 for fixed buffers, and 257 for each state with its tree.
+TEST(Timing, FillsOnlyTheFreeMemory) {
+  constexpr double mebibyte = 1U << 20U;
+  const ChipSpeed speed{640e12, 65'536 * mebibyte, 1.6e12};
+  EXPECT_EQ(plan_task(speed, 8, 60, 62'110 * mebibyte).links, 235U);
+  EXPECT_EQ(plan_task(speed, 8, 60, 2048 * mebibyte).links, 1U);
+  EXPECT_EQ(plan_task(speed, 8, 60).links, 231U);
 }
 
-/// By hand: 4 chips keep 82.4e9 bytes each, 1 % may be missing; 3 chips have room for 257.7e9.
+/// By hand, for 290 states: a round takes 31.14 ms for tags and 2.85 ms for 14.25 million hash
+/// blocks. Filling takes 63.77 s for products and 0.25 s for hashes, and opening takes 1.09 s.
+TEST(Timing, IncludesHashingAndAssumesNoTensorCores) {
+  const ChipSpeed speed = speed_of(chip_like_h100()).value();
+  const Task task = plan_task(speed, 8, 60);
+  EXPECT_EQ(task.links, 290U);
+  EXPECT_EQ(task.rounds, 1765U);
+  EXPECT_NEAR(seconds_expected(task, speed), 60 + 63.77 + 0.25 + 1.09, 0.05);
+}
+
+/// By hand: 4 chips keep 77.8e9 bytes each, 1 % may be missing; 3 chips have room for 257.7e9.
 TEST(Timing, FewerChipsWaitForTheirHost) {
   const ChipSpeed speed = speed_of(chip_like_h100()).value();
   Task task = plan_task(speed, 4, 60);
@@ -52,10 +63,10 @@ TEST(Timing, FewerChipsWaitForTheirHost) {
   EXPECT_LT(seconds_least(task, speed, 4), seconds_expected(task, speed));
 }
 
-TEST(Timing, ShowsFourOfFourAndSevenOfEight) {
+TEST(Timing, ShowsSmallCountsExactlyAndLargerOnesInPart) {
   const ChipSpeed speed = speed_of(chip_like_h100()).value();
-  for (const auto& [stated, shown] : {std::pair{1U, 1U}, {2U, 2U}, {4U, 4U}, {8U, 7U}}) {
-    const Task task = plan_task(speed, stated, 60);
+  for (const auto& [stated, shown] : {std::pair{1U, 1U}, {2U, 2U}, {4U, 3U}, {8U, 7U}}) {
+    const Task task = plan_task(speed, stated, 600);
     EXPECT_EQ(chips_shown(task, speed, seconds_expected(task, speed)), shown) << stated;
   }
 }
