@@ -1,10 +1,13 @@
 // daymark evidence verify|explain: verifies and decodes attestation evidence offline.
 #include "common/arguments.h"
 #include "common/commands.h"
+#include "evidence/ascend.h"
+#include "evidence/compare.h"
 #include "evidence/governor.h"
 #include "evidence/tpm.h"
 
 #include "daymark/base/file.h"
+#include "daymark/evidence/ascend/parse_quote.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/explain.h"
 #include "daymark/evidence/tokens/ear.h"
@@ -21,6 +24,7 @@ struct EvidenceOptions {
   evidence::TpmFiles tpm;
   GovernorFiles governor;
   std::string chain;
+  std::string ascend_root;
   std::string nonce;
   std::string as_of;
   std::vector<std::string> references;
@@ -39,6 +43,7 @@ struct Asked {
   evidence::StapledAnswers answers;
   evidence::EvidencePolicy policy;
   std::optional<evidence::KeySet> keys;  ///< Set if the key must be chosen for each file.
+  std::optional<evidence::AscendRoots> ascend_roots;
   evidence::Question question;
 };
 
@@ -181,6 +186,12 @@ Outcome<Verdicts> judge(const evidence::Verifier& verifier, const std::string& f
                         const std::string& kind, Asked& asked) {
   DAYMARK_TRY(auto written, read_file(file, evidence::evidence_file_max));
   const auto content = evidence::unwrapped(std::move(written));
+  // An Ascend driver's binary buffer has no known header, so it needs --kind.
+  if (kind.empty() ? evidence::is_ascend_json(content) : kind == "ascend") {
+    DAYMARK_TRY(const auto verdict,
+                verify_ascend_file({file, content}, asked.question, asked.ascend_roots));
+    return Verdicts{verdict};
+  }
   if (asked.keys) {
     const Outcome<evidence::VerifyingKey> key = evidence::choose_key(*asked.keys, content);
     if (!key) return refuse(key.error().error.code, file, key.error().detail);
@@ -210,6 +221,7 @@ Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& ses
   DAYMARK_CHECK(read_answers(options, asked));
   DAYMARK_CHECK(read_policy(options, asked));
   DAYMARK_CHECK(read_keys(options.key, asked));
+  DAYMARK_TRY(asked.ascend_roots, read_ascend_root_file(options.ascend_root));
   const UnixMillis now = session.clock()->now();
   asked.question.as_of = now;
   DAYMARK_CHECK(read_question(options, asked.question));
@@ -241,16 +253,18 @@ void add_verify(CLI::App& family, Session& session) {
   command
       ->add_option("file", options->files,
                    "Files to verify: an NVIDIA report (raw, hexadecimal or JSON array), reference "
-                   "values (XML), a TPM statement, a host description (JSON), an attestation token "
-                   "(COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a governor's "
-                   "attestation (EAT, with or without its submodules)")
+                   "values (XML), an Ascend quote, a TPM statement, a host description (JSON), an "
+                   "attestation token (COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a "
+                   "governor's attestation (EAT, with or without its submodules)")
       ->required();
   command
       ->add_option("--kind", options->kind,
-                   "Kind of evidence: nvidia, tpm, host, token or governor (default: detected from "
-                   "the file)")
-      ->check(CLI::IsMember({"nvidia", "tpm", "host", "token", "governor"}));
+                   "Kind of evidence: nvidia, ascend, tpm, host, token or governor (default: "
+                   "detected from the file)")
+      ->check(CLI::IsMember({"nvidia", "ascend", "tpm", "host", "token", "governor"}));
   command->add_option("--chain", options->chain, "Certificate chain (PEM, leaf first)");
+  command->add_option("--ascend-root", options->ascend_root,
+                      "Root and intermediate certificates to trust for Ascend quotes (PEM or DER)");
   command->add_option("--rim", options->references,
                       "Reference values (SWID XML, or signed CoRIM); repeatable");
   command->add_option("--key", options->key,
@@ -303,6 +317,7 @@ void add_evidence(CLI::App& app, Session& session) {
   family->require_subcommand(1);
   add_verify(*family, session);
   add_explain(*family, session);
+  add_evidence_compare(*family, session);
   add_evidence_nonce(*family, session);
 }
 
