@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/encode.h"
 #include "daymark/device/c_text_internal.h"
 #include "daymark/device/dcmi_chip_internal.h"
 
@@ -76,6 +77,14 @@ struct DcmiSuperPod {
   std::array<unsigned, 8> reserved;
 };
 
+/// attest_ctx.
+struct DcmiChallenge {
+  unsigned size;
+  int evidence_type;
+  ByteArray<32> nonce;
+};
+
+static_assert(sizeof(DcmiChallenge) == 40);
 static_assert(sizeof(DcmiChipInfo) == 132 && sizeof(DcmiPci) == 64 && sizeof(DcmiLabel) == 1280);
 static_assert(sizeof(DcmiMemory) == 32 && sizeof(DcmiProcess) == 16 && sizeof(DcmiSuperPod) == 48);
 
@@ -101,6 +110,25 @@ constexpr DcmiFunction dcmi_processes{"dcmi_get_device_resource_info",
 constexpr DcmiFunction dcmi_firmware{"dcmi_get_device_component_static_version",
                                      "dcmiv2_get_device_component_static_version"};
 constexpr DcmiFunction dcmi_device_info{"dcmi_get_device_info", "dcmiv2_get_device_info"};
+constexpr DcmiFunction dcmi_evidence{"dcmi_get_attest_evidence", "dcmiv2_get_attest_evidence"};
+constexpr DcmiFunction dcmi_certificate{"dcmi_get_attest_akcert", "dcmiv2_get_attest_akcert"};
+
+/// Huawei does not document the certificate's encoding. This accepts PEM and DER, with any padding.
+std::string ascend_certificate_pem(ByteView bytes) {
+  constexpr std::size_t line_size = 64;
+  const std::string_view text = text_of(bytes);
+  if (text.starts_with("-----BEGIN"))
+    return std::string(text.substr(0, text.rfind('-') + 1)) + '\n';
+  if (bytes.size() >= 4 && bytes[1] == 0x82) {  // In DER, a length of two bytes follows.
+    const std::size_t length = get_big_endian<std::uint16_t>(bytes.subspan<2, 2>());
+    bytes = bytes.first(std::min(bytes.size(), 4 + length));
+  }
+  const std::string base64 = to_base64(bytes);
+  std::string out = "-----BEGIN CERTIFICATE-----\n";
+  for (std::size_t at = 0; at < base64.size(); at += line_size)
+    out += base64.substr(at, line_size) + '\n';
+  return out + "-----END CERTIFICATE-----\n";
+}
 
 /// The library returns a placeholder for a label that was never written.
 std::string label_text(const std::array<char, 256>& text) {
@@ -225,6 +253,21 @@ class AscendDevice final : public LibraryDevice {
     return out;
   }
 
+  /// Leaves out the boot and IMA logs, which can fill 512 KiB. The result has to fit into one
+  /// message of the driver's child process.
+  [[nodiscard]] std::optional<Attestation> attest(ChipReading& reading,
+                                                  const ByteArray<32>& nonce) const override {
+    constexpr int quote_and_pcrs = 1;  // EVIDENCE_TYPE_QUOTE
+    constexpr unsigned quote_size_max = 48U << 10U;
+    constexpr unsigned certificate_size_max = 2U << 10U;
+    DcmiChallenge challenge{sizeof(nonce), quote_and_pcrs, nonce};
+    std::vector<Byte> quote = get_bytes(reading, dcmi_evidence, quote_size_max, &challenge);
+    if (quote.empty()) return std::nullopt;
+    const auto certificate = get_bytes(reading, dcmi_certificate, certificate_size_max);
+    if (certificate.empty()) return std::nullopt;
+    return Attestation{"ascend-quote", std::move(quote), ascend_certificate_pem(certificate)};
+  }
+
  private:
   template <class... Arguments>
   [[nodiscard]] bool ask(ChipReading& reading, const DcmiFunction& function,
@@ -238,6 +281,16 @@ class AscendDevice final : public LibraryDevice {
                                          Which... which) const {
     Value out{};
     return ask(reading, function, which..., &out) ? std::optional(out) : std::nullopt;
+  }
+
+  /// Calls a function that fills a buffer of `size` bytes. The result is empty if it fails.
+  template <class... Which>
+  [[nodiscard]] std::vector<Byte> get_bytes(ChipReading& reading, const DcmiFunction& function,
+                                            unsigned size, Which... which) const {
+    std::vector<Byte> out(size);
+    if (!ask(reading, function, which..., out.data(), &size) || size > out.size()) return {};
+    out.resize(size);
+    return out;
   }
 
   [[nodiscard]] std::string driver_version(ChipReading& reading) const {

@@ -107,6 +107,13 @@ class CardDriver final : public LibraryDriver {
     return std::vector<int>(all.begin(), all.end());
   }
 
+  [[nodiscard]] Outcome<Attestation> attest(unsigned chip, const ByteArray<32>& nonce) override {
+    DAYMARK_TRY(ChipReading reading, begin_reading(chip));
+    if (auto out = cards_[chip].devices.front()->attest(reading, nonce)) return *std::move(out);
+    if (reading.refused()) return failure(errc::device_unsupported, chip, reading);
+    return LibraryDriver::attest(chip, nonce);
+  }
+
  private:
   [[nodiscard]] Outcome<ChipReading> begin_reading(unsigned chip) const {
     DAYMARK_CHECK(check(chip));

@@ -44,6 +44,12 @@ class LibraryDevice {
   [[nodiscard]] virtual Inventory inventory(ChipReading& reading) const = 0;
 
   [[nodiscard]] virtual std::optional<std::vector<int>> processes(ChipReading& reading) const = 0;
+
+  /// Has the device sign `nonce`. Only a card's first device is asked.
+  [[nodiscard]] virtual std::optional<Attestation> attest(ChipReading& /*reading*/,
+                                                          const ByteArray<32>& /*nonce*/) const {
+    return std::nullopt;
+  }
 };
 
 struct LibraryCard {

@@ -11,6 +11,9 @@
 //   vector_busy, npu_busy   the other two utilisation rates, in percent
 //   device_file PATH        initialisation fails with the library's general error unless this
 //                           process may read and write PATH
+//   ak_key FILE             the die signs quotes with this P-256 private key (PEM)
+//   ak_cert FILE            the certificate of that key, which is returned unchanged
+//   quote FILE              recorded evidence, which is returned for any nonce instead of signing
 #include <algorithm>
 #include <cstring>
 #include <utility>
@@ -18,6 +21,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "daymark/base/file.h"
+#include "daymark/device/fake/dcmi_quote_internal.h"
 #include "daymark/device/fake/machine_internal.h"
 
 namespace daymark::fake {
@@ -26,6 +31,7 @@ namespace {
 
 constexpr Codes dcmi_codes{
     .invalid = -8001, .unsupported = -8255, .too_small = -8001, .lost = -8008, .denied = -8002};
+constexpr int copy_failed = -8004;
 constexpr int inner_error = -8005;
 constexpr int hexadecimal = 16;
 constexpr std::uint64_t mebibyte = 1U << 20U;
@@ -140,6 +146,12 @@ struct SuperPod {
   unsigned pod;
   unsigned server;
   unsigned reserved[8];
+};
+
+struct AttestContext {
+  unsigned challenge_len;
+  int evidence_type;
+  Byte challenge[32];
 };
 
 int give_version(char* out, unsigned size) {
@@ -279,6 +291,35 @@ int give_super_pod(void* die, int command, unsigned part, SuperPod* out) {
   });
 }
 
+/// `size` holds the size of the buffer, and receives that of the data.
+int give_bytes(ByteView bytes, Byte* out, unsigned* size) {
+  if (bytes.empty()) return inner_error;
+  if (std::exchange(*size, static_cast<unsigned>(bytes.size())) < bytes.size()) return copy_failed;
+  std::ranges::copy(bytes, out);
+  return 0;
+}
+
+int give_file(void* die, const std::string& key, Byte* out, unsigned* size) {
+  return machine().with(die, key, [&](const Chip&, const std::string& file) {
+    return give_bytes(read_file(file).value_or(std::vector<Byte>()), out, size);
+  });
+}
+
+int give_ak_certificate(void* die, Byte* out, unsigned* size) {
+  return give_file(die, "ak_cert", out, size);
+}
+
+/// The mock has no boot or IMA log, so it supports only EVIDENCE_TYPE_QUOTE.
+int give_evidence(void* die, AttestContext* context, Byte* out, unsigned* size) {
+  if (context->challenge_len > sizeof(context->challenge)) return copy_failed;
+  if (context->evidence_type != 1) return dcmi_codes.unsupported;
+  if (machine().peek(die, "quote")) return give_file(die, "quote", out, size);
+  return machine().with(die, "ak_key", [&](const Chip&, const std::string& file) {
+    const ByteView challenge(context->challenge, context->challenge_len);
+    return give_bytes(sign_dcmi_quote(file, challenge), out, size);
+  });
+}
+
 }  // namespace
 
 // NOLINTBEGIN(readability-identifier-naming): the names are Huawei's
@@ -375,6 +416,15 @@ int dcmi_get_device_info(int card, int device, int command, unsigned part, Super
   return by_card(card, device, give_super_pod, command, part, out);
 }
 
+int dcmi_get_attest_evidence(int card, int device, AttestContext* context, Byte* out,
+                             unsigned* size) {
+  return by_card(card, device, give_evidence, context, out, size);
+}
+
+int dcmi_get_attest_akcert(int card, int device, Byte* out, unsigned* size) {
+  return by_card(card, device, give_ak_certificate, out, size);
+}
+
 int dcmiv2_init() {
   return start(true);
 }
@@ -429,6 +479,14 @@ int dcmiv2_get_device_hbm_info(int id, Hbm* out) {
 
 int dcmiv2_get_device_proc_mem_info(int id, Process* out, int* count) {
   return by_id(id, give_holders, out, count);
+}
+
+int dcmiv2_get_attest_evidence(int id, AttestContext* context, Byte* out, unsigned* size) {
+  return by_id(id, give_evidence, context, out, size);
+}
+
+int dcmiv2_get_attest_akcert(int id, Byte* out, unsigned* size) {
+  return by_id(id, give_ak_certificate, out, size);
 }
 
 int dcmiv2_get_device_info(int id, int command, unsigned part, SuperPod* out) {

@@ -27,7 +27,8 @@ constexpr std::array chip_lines{
     "encoder",     "memory_celsius", "pids",     "decoder",     "link",
     "memory_busy", "domain",         "place",    "mig",         "report",
     "chain",       "replay",         "pci_id",   "maker",       "card",
-    "npu_name",    "vector_busy",    "npu_busy", "device_file", "physical_id"};
+    "npu_name",    "vector_busy",    "npu_busy", "device_file", "physical_id",
+    "ak_key",      "ak_cert",        "quote"};
 
 bool is_same_file(const struct stat& a, const struct stat& b) {
   // Two changes within a tick of the system have one time.
