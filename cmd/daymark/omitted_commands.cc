@@ -6,6 +6,7 @@
 #include "audit/egress.h"
 #include "common/commands.h"
 #include "common/file_kind.h"
+#include "evidence/compare.h"
 #include "gate/ask.h"
 #include "gate/job.h"
 #include "gate/subcommands.h"
@@ -86,6 +87,10 @@ void add_twin(CLI::App& app, Session& session) {
 
 void add_unseal(CLI::App& app, Session& session) {
   add_omitted(app, session, {"unseal"});
+}
+
+void add_evidence_compare(CLI::App& evidence, Session& session) {
+  add_omitted(evidence, session, {"compare"});
 }
 
 void add_gate_ask(CLI::App& family, Session& session) {
