@@ -73,11 +73,23 @@ chip=(--from "$work/chip" --as-of 2026-03-20T00:00:00Z)
 json 0 "$(state shutdown licence declared) and $(state shutdown commands declared)" dossier --form cac-h20 "${chip[@]}"
 chip+=(--trust "$charter")
 json 0 "$(state shutdown licence proved) and $(state shutdown commands declared) and (.disclosure | length) == 2" dossier --form cac-h20 "${chip[@]}"
+json 0 "$(state shutdown outside-control proved) and (.outside_control | length) == 1" dossier --form cac-h20 "${chip[@]}"
 json 0 "$(state shutdown licence missing)" dossier --form cac-h20 "${chip[@]}" --max-age 1d
 json 0 "$(state location place declared)" dossier --form chip-security-act "${chip[@]}" --place 1.35,103.82,5000
 json 1 "$(state location place contradicted)" dossier --form chip-security-act "${chip[@]}" --place DE
 flip_byte "$work/chip/history" 5000
 json 1 "$(state shutdown commands missing)" dossier --form cac-h20 "${chip[@]}"
+
+# A charter file is only reported, and the summary of the driver comes from a host audit.
+mkdir -p "$work/owner" "$work/root/sys/module/nvidia"
+cp fuzz/seeds/charter/world "$work/owner/charter"
+echo 595.45.04 >"$work/root/sys/module/nvidia/version"
+daymark audit host --root "$work/root" --nvml libdaymark-none.so --json >"$work/owner/audit.json"
+json 0 "$(state shutdown outside-control declared)" dossier --form cac-h20 --from "$work/owner" --out "$work/owner.html"
+in_page "$work/owner.html" 'Who besides the owner can stop, limit or locate these GPUs?'
+in_page "$work/owner.html" 'has 1352 controls, and passes 740'
+in_page "$work/owner.html" 'since 590.48.01: 64 added, 22 removed'
+refused ascend_root_form dossier --form cac-h20 --from "$work/owner" --ascend-root "$work/ours.csv"
 
 # A stocktake by hosts' word alone, without its list, and with a serial that nobody has.
 export LD_LIBRARY_PATH DAYMARK_FAKE_NVML=$work/gpus

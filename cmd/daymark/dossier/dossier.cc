@@ -30,6 +30,9 @@ struct DossierOptions {
   std::string serials;
   InventoryOptions inventory;
   std::string max_age;
+  std::string simulation_root;
+  std::string ascend_root;
+  std::string allow;
   std::vector<std::string> trust;
   bool with_evidence = false;
   bool forms = false;
@@ -62,6 +65,12 @@ Outcome<dossier::ExamineOptions> examine_options(const DossierOptions& options,
   }
   for (const std::string& text : options.trust)
     DAYMARK_CHECK(dossier::add_trust(text, options.from, out.trust));
+  DAYMARK_TRY(
+      out.files.simulation_root,
+      dossier::read_option_file("--simulation-root", options.simulation_root, options.from));
+  DAYMARK_TRY(out.files.ascend_root,
+              dossier::read_option_file("--ascend-root", options.ascend_root, options.from));
+  DAYMARK_TRY(out.files.allow, dossier::read_option_file("--allow", options.allow, options.from));
   if (!options.max_age.empty()) {
     DAYMARK_TRY(out.max_age, duration_argument("--max-age", options.max_age));
   }
@@ -172,6 +181,14 @@ void add_dossier(CLI::App& app, Session& session) {
       "--serials", options->serials,
       "List of the GPUs that the dossier covers, as CSV or .xlsx (default: all in the evidence)");
   add_inventory_options(*command, options->inventory, serials);
+  command->add_option(
+      "--allow", options->allow,
+      "List of allowed destinations, to compare with the records of outbound traffic");
+  command->add_option("--ascend-root", options->ascend_root,
+                      "Root certificate for the quotes of Ascend NPUs in stocktakes (PEM or DER)");
+  command->add_option(
+      "--simulation-root", options->simulation_root,
+      "For simulations: verify stocktakes against this root certificate (PEM), not NVIDIA's");
   command->add_option("--submitter", options->submitter,
                       "Name of the submitter, for the cover page");
   command->add_option("--recipient", options->recipient,

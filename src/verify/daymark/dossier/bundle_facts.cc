@@ -114,6 +114,7 @@ class FactReader {
     if (charter == nullptr) return refuse(errc::order_charter, "attestation");
     out_.charter_name = charter->name;
     out_.unfair = order::judge_charter(*charter).findings;
+    out_.outside_control = outside_control_in(*charter);
     out_.quorum = signers_in_words(*charter, OrderKind::suspend);
     out_.fence_quorum = signers_in_words(*charter, OrderKind::license);
     std::vector<std::string> beacons;

@@ -7,6 +7,7 @@
 #include "daymark/base/failure.h"
 #include "daymark/base/ids.h"
 #include "daymark/base/level.h"
+#include "daymark/base/phrase.h"
 #include "daymark/bundle/verify.h"
 #include "daymark/locate/gpu/observation.h"
 #include "daymark/order/check.h"
@@ -20,12 +21,13 @@ struct BundleFacts {
   std::string orders;             ///< For example, "enrol, 2 × suspend".
   /// The fleets that have owned the GPU, with owner and date, joined by arrows.
   std::string holders;
-  // The next five members describe the GPU's current charter.
+  // The next six members describe the GPU's current charter.
   std::string charter_name;
   std::string quorum;        ///< The groups that can suspend it, such as "owner + regulator-a, …".
   std::string fence_quorum;  ///< The groups that can sign licences, and so set a geofence.
   std::string beacons;       ///< For example, "tokyo (operator-a), …".
   std::vector<order::CharterFinding> unfair;
+  std::vector<Translated> outside_control;
   locate::Observation observation;
   bool has_report = false;  ///< The bundle includes a device report.
 };

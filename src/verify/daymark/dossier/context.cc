@@ -53,6 +53,11 @@ Finding reported_by_host(bool is_trusted, Proof proof, Errc reason, const Serial
   return out;
 }
 
+void add_line(report::Translated& text, const report::Translated& line) {
+  for (std::size_t i = 0; i < text.size(); ++i)
+    text.at(i) += (text.at(i).empty() ? "" : "\n") + line.at(i);
+}
+
 std::string WordCount::text() const {
   std::string out;
   std::size_t said = 0;

@@ -5,7 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "daymark/dossier/firmware_findings_internal.h"
 #include "daymark/dossier/subject_internal.h"
+#include "daymark/egress/allow_list.h"
+#include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/verify.h"
 
 namespace daymark::dossier::internal {
@@ -23,6 +26,13 @@ class SupportingFile {
 
 using SupportingFiles = std::vector<SupportingFile>;
 
+/// The parsed content of ExamineOptions::files.
+struct ParsedOptionFiles {
+  std::optional<evidence::NvidiaVerifier> simulation;
+  std::optional<evidence::AscendRoots> ascend_roots;
+  std::optional<egress::AllowList> allowed;
+};
+
 struct Context {
   const ExamineOptions& options;
   const evidence::Verifier& verifier;
@@ -32,6 +42,8 @@ struct Context {
   std::vector<ChipId> chips;              ///< Trusted directly, or through a trusted charter.
   std::map<ChipId, std::string> serials;  ///< For the GPUs that have a bundle.
   Equipment equipment;
+  FirmwareFindings firmware;
+  const ParsedOptionFiles& given;
 
   [[nodiscard]] const SupportingFiles& all(FileKind kind) const;
 
@@ -50,11 +62,17 @@ void examine_governor(const evidence::NamedContent& file, const Context& context
 void examine_usage(const evidence::NamedContent& file, const Context& context, Exhibit& out);
 void examine_egress(const evidence::NamedContent& file, const Context& context, Exhibit& out);
 void examine_model(const evidence::NamedContent& file, const Context& context, Exhibit& out);
+void examine_charter(const evidence::NamedContent& file, const Context& context, Exhibit& out);
 
 // These also add the GPUs that the file names to the context.
 void examine_bundle(const evidence::NamedContent& file, Context& context, Exhibit& out);
 void examine_host_description(const evidence::NamedContent& file, Context& context, Exhibit& out);
 void examine_host_audit(const evidence::NamedContent& file, Context& context, Exhibit& out);
+
+/// Returns the value of Exhibit::outside_control.
+[[nodiscard]] std::vector<report::Translated> outside_control_in(const order::Charter& charter);
+
+void add_line(report::Translated& text, const report::Translated& line);
 
 /// Counts equal strings and prints them as "8 × GH100 A01 GSP BROM, 2 × …".
 class WordCount {

@@ -203,6 +203,7 @@ Outcome<Dossier> make_dossier(Form form, const Folder& folder, const ExamineOpti
   out.form = std::move(form);
   out.as_of = options.as_of;
   out.trust = options.trust;
+  out.files = options.files;
   if (options.place) out.place = options.place->text;
   return out;
 }

@@ -59,6 +59,7 @@ struct Dossier {
   std::string recipient;
   /// For each clause, the combined result of its testable checks.
   std::vector<std::shared_ptr<const evidence::Basis>> conclusions;
+  OptionFiles files = {};  // NOLINT(readability-redundant-member-init)
 };
 
 [[nodiscard]] std::size_t count_of(const Dossier& dossier, State state);

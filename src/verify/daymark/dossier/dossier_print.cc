@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/base/text_width.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/dossier.h"
@@ -46,6 +47,9 @@ class Printer {
     OrderedJson files = OrderedJson::array();
     for (const Exhibit& exhibit : dossier_.exhibits)
       files.push_back(file(exhibit));
+    OrderedJson control = OrderedJson::array();
+    for (const auto& answer : outside_control_of(dossier_))
+      control.push_back(paragraphs(answer));
     return {{"form", dossier_.form.name},
             {"as_of", to_rfc3339(dossier_.as_of)},
             {"place", text_or_nothing(dossier_.place)},
@@ -54,7 +58,10 @@ class Printer {
             {"recipient", text_or_nothing(dossier_.recipient)},
             {"serials", dossier_.serials},
             {"max_age_s", dossier_.max_age.value / 1000},
-            {"disclosure", disclosure()},
+            {"simulation", dossier_.files.simulation_root.has_value()},
+            {"notes", paragraphs(notes_of(dossier_))},
+            {"disclosure", paragraphs(disclosure_of(dossier_))},
+            {"outside_control", std::move(control)},
             {"vulnerabilities", vulnerabilities()},
             {"lines", counts()},
             {"clauses", std::move(clauses)},
@@ -81,9 +88,9 @@ class Printer {
     return out;
   }
 
-  [[nodiscard]] OrderedJson disclosure() const {
+  [[nodiscard]] OrderedJson paragraphs(const std::vector<Translated>& texts) const {
     OrderedJson out = OrderedJson::array();
-    for (const report::Translated& text : disclosure_of(dossier_))
+    for (const report::Translated& text : texts)
       out.push_back(say(text));
     return out;
   }
@@ -195,6 +202,10 @@ std::string to_text(const Dossier& dossier, Language language) {
     }
   }
   out += "\n";
+  for (const Translated& note : notes_of(dossier))
+    out += say(note) + "\n";
+  for (const auto& answer : outside_control_of(dossier))
+    out += sanitise(say(answer.front())) + "\n";
   for (const KnownVulnerability& one : vulnerabilities_of(dossier)) {
     out += phrase::fixed_in.format(language, fmt::join(one.ids, ", "), one.component, one.version,
                                    one.fixed_in);

@@ -181,6 +181,8 @@ class EgressInDossier : public ::testing::Test {
     record.periods = {
         {morning, morning + length, egress::CountingMethod::programs, errc::egress_over}};
     record.unseen = {errc::egress_unseen_root};
+    record.flows = {
+        {{"rsync", "", "", {{192, 0, 2, 9}, false}, 22, 6, false}, {900, 1}, morning, morning}};
     crypto::SecretSigner signer(keys_.sign);
     const auto file = egress::sign_record(record, signer);
     EXPECT_TRUE(file);
@@ -192,6 +194,21 @@ class EgressInDossier : public ::testing::Test {
   FolderInMemory files_;
   ExamineOptions options_ = testing::recorded_options();
 };
+
+TEST_F(EgressInDossier, NamesUndeclaredDestinations) {
+  const auto allowing = [&](std::string_view list) {
+    options_.files.allow = {"allow.txt", {list.begin(), list.end()}};
+    return line_in(dossier_of(files_, options_), Proof::destinations);
+  };
+  record_for(hours(24));
+  EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::destinations), State::missing);
+  EXPECT_EQ(allowing("192.0.2.0/24").state, State::declared);
+  record_for(hours(1));
+  EXPECT_EQ(allowing("192.0.2.0/24").state, State::missing);
+  const Line line = allowing("192.0.2.1");
+  EXPECT_EQ(line.state, State::contradicted);
+  EXPECT_TRUE(line.grounds.at(0).finding.words[1].contains("rsync → 192.0.2.9:22"));
+}
 
 TEST_F(EgressInDossier, IsOnlyReportedUnderAnyKey) {
   record_for(hours(24));

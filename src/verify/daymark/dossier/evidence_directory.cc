@@ -39,6 +39,10 @@ class EvidenceWriter {
 
   Outcome<void> add(const std::string& name, ByteView content) {
     const fs::path target = folder_ / name;
+    // Two options can name different files that have the same name.
+    const auto earlier = read_file(target.string(), file_size_max);
+    if (earlier && name != serials_file && !std::ranges::equal(*earlier, content))
+      return refuse(errc::dossier_same_name, name);
     DAYMARK_CHECK(make_folder(target.parent_path().string()));
     DAYMARK_CHECK(write_file(target.string(), content));
     sums_ += to_hex(crypto::sha256(content)) + "  " + name + "\n";
@@ -63,6 +67,8 @@ Outcome<void> copy_evidence(const Dossier& dossier, const DossierPaths& paths,
   }
   for (const TrustedKey& key : dossier.trust.keys)
     DAYMARK_CHECK(writer.add(key.file, key.content));
+  for (const auto& [option, given] : dossier.files.by_option())
+    DAYMARK_CHECK(writer.add(given.file, given.content));
   if (!dossier.named.empty()) {
     std::string list = "serial,model\n";
     for (const auto& [serial, model] : dossier.named)

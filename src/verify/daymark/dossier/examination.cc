@@ -22,16 +22,45 @@ constexpr std::array<FileKind, 9> supporting_kinds{
     FileKind::tpm_statement, FileKind::tpm_signature,       FileKind::tpm_values,
     FileKind::boot_log,      FileKind::stocktake_challenge, FileKind::stocktake_list};
 
+Outcome<internal::ParsedOptionFiles> parse_option_files(const OptionFiles& files) {
+  internal::ParsedOptionFiles out;
+  if (const auto& root = files.simulation_root) {
+    DAYMARK_TRY(auto chains,
+                about(evidence::ChainVerifier::create(text_of(root->content)), root->file));
+    out.simulation.emplace(std::move(chains));
+  }
+  if (const auto& root = files.ascend_root) {
+    DAYMARK_TRY(out.ascend_roots, about(evidence::AscendRoots::parse(root->content), root->file));
+  }
+  if (const auto& list = files.allow) {
+    DAYMARK_TRY(out.allowed,
+                egress::parse_allow_list(std::string(text_of(list->content)), list->file));
+  }
+  return out;
+}
+
 class Examination {
  public:
   Examination(const Folder& folder, const ExamineOptions& options,
-              const evidence::Verifier& verifier)
+              const evidence::Verifier& verifier, const internal::ParsedOptionFiles& given)
       : folder_(folder),
-        context_{
-            options, verifier, {}, {}, {}, options.trust.chips, {}, internal::Equipment(options)} {}
+        context_{options,
+                 verifier,
+                 {},
+                 {},
+                 {},
+                 options.trust.chips,
+                 {},
+                 internal::Equipment(options),
+                 internal::FirmwareFindings(options),
+                 given} {}
 
   internal::Examined run() {
-    for (const std::string& name : folder_.files)
+    // The page must be the same whether or not the files of options are in the directory.
+    std::vector<std::string> names = folder_.files;
+    for (const auto& [option, given] : context_.options.files.by_option())
+      std::erase(names, given.file);
+    for (const std::string& name : names)
       out_.push_back(identify(name));
     read_supporting_files();
     // These files name the GPUs and their hosts. Bundles also determine which GPUs are trusted.
@@ -42,6 +71,10 @@ class Examination {
     each(FileKind::stocktake_answer,
          [&](const NamedContent& file, Exhibit& out) { stocktakes.take(file, out); });
     std::move(stocktakes).finish(out_);
+    each(FileKind::measurement_list, [&](const NamedContent& file, Exhibit& out) {
+      context_.firmware.add_list(file.content, out);
+    });
+    context_.firmware.finish();
     examine_all(FileKind::host_audit, internal::examine_host_audit);
     // These files apply to the GPUs that the files above have named.
     examine_all(FileKind::usage, internal::examine_usage);
@@ -51,6 +84,7 @@ class Examination {
     examine_all(FileKind::governor, internal::examine_governor);
     examine_all(FileKind::outflow, internal::examine_egress);
     examine_all(FileKind::model_signature, internal::examine_model);
+    examine_all(FileKind::charter, internal::examine_charter);
     internal::Serials subject = context_.equipment.subject();
     for (Exhibit& exhibit : out_) {
       for (Finding& finding : exhibit.findings)
@@ -120,11 +154,20 @@ class Examination {
 
 }  // namespace
 
+std::map<std::string, TrustedKey> OptionFiles::by_option() const {
+  std::map<std::string, TrustedKey> out;
+  if (simulation_root) out["--simulation-root"] = *simulation_root;
+  if (ascend_root) out["--ascend-root"] = *ascend_root;
+  if (allow) out["--allow"] = *allow;
+  return out;
+}
+
 Outcome<internal::Examined> internal::examine_with_subject(const Folder& folder,
                                                            const ExamineOptions& options) {
   if (folder.files.size() > files_max) return refuse(errc::dossier_size, "");
   DAYMARK_TRY(const evidence::Verifier verifier, evidence::Verifier::create());
-  return Examination(folder, options, verifier).run();
+  DAYMARK_TRY(const ParsedOptionFiles given, parse_option_files(options.files));
+  return Examination(folder, options, verifier, given).run();
 }
 
 Outcome<std::vector<Exhibit>> examine(const Folder& folder, const ExamineOptions& options) {

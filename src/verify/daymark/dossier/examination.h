@@ -41,6 +41,16 @@ struct Trust {
   std::vector<TrustedKey> keys;
 };
 
+/// Files that count only if an option names them, so that evidence cannot supply its own root.
+struct OptionFiles {
+  std::optional<TrustedKey> simulation_root;  ///< Replaces NVIDIA's root in stocktakes.
+  std::optional<TrustedKey> ascend_root;
+  std::optional<TrustedKey> allow;  ///< The declared destinations of outbound traffic.
+
+  /// The files that are set, by the name of their option.
+  [[nodiscard]] std::map<std::string, TrustedKey> by_option() const;
+};
+
 /// The location that the submitter declares for the GPUs.
 struct DeclaredPlace {
   geo::Zone zone;
@@ -60,6 +70,7 @@ struct ExamineOptions {
   const evidence::NvidiaVerifier* reports = nullptr;
   /// Without these, locations are given as coordinates.
   std::shared_ptr<const geo::PlaceNames> place_names = nullptr;
+  OptionFiles files = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct Folder {
@@ -70,7 +81,7 @@ struct Folder {
 
 /// Returns one exhibit for each file, in the same order. A file that is unreadable or invalid
 /// becomes an exhibit with a problem. Errors: errc::dossier_size, and those of
-/// evidence::Verifier::create.
+/// evidence::Verifier::create and of the parsers of `options.files`, which get no exhibit.
 [[nodiscard]] Outcome<std::vector<Exhibit>> examine(const Folder& folder,
                                                     const ExamineOptions& options);
 

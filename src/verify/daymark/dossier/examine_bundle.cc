@@ -1,5 +1,5 @@
 // Examines bundles. A bundle is the public history of one GPU, and answers the checks `custody`,
-// `licence`, `commands` and `place`.
+// `licence`, `commands`, `outside-control` and `place`.
 #include <algorithm>
 #include <memory>
 
@@ -135,6 +135,9 @@ void examine_bundle(const NamedContent& file, Context& context, Exhibit& out) {
                        bundle::history_of(verdict));
   examiner.add_finding(Proof::custody, errc::dossier_held, facts->holders, examiner.logged());
   examiner.add_licence();
+  out.outside_control = facts->outside_control;
+  examiner.add_finding(Proof::outside_control, errc::dossier_shows_control,
+                       out.outside_control.front(), examiner.logged());
   examiner.add_place(context.options);
   out.powers = powers_in_words(*facts);
   context.equipment.add({facts->serial});

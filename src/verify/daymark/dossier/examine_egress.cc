@@ -2,11 +2,14 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
+#include "daymark/dossier/phrases_internal.h"
+#include "daymark/egress/destinations.h"
 #include "daymark/egress/record.h"
 #include "daymark/egress/record_print.h"
 
@@ -17,6 +20,7 @@ namespace {
 using evidence::NamedContent;
 
 constexpr std::size_t flows_shown_max = 5;
+constexpr std::size_t undeclared_shown_max = 20;
 /// One minute is allowed, because a 24-hour recording ends with its last sample.
 constexpr Millis recorded_least = hours(24) - minutes(1);
 
@@ -56,12 +60,40 @@ std::string outflow_in_words(const egress::Record& record) {
 }
 
 /// Appends what the recorder reports that it could not see.
-report::Translated with_limits(const std::string& text, const egress::Record& record) {
-  report::Translated out = in_every_language(text);
-  for (const Errc limit : record.unseen) {
-    for (std::size_t i = 0; i < out.size(); ++i)
-      out.at(i) += "\n" + sentences_of(limit).at(i);
+Translated with_limits(Translated text, const egress::Record& record) {
+  if (!record.group.empty()) add_line(text, phrase::one_cgroup.format_all(record.group));
+  for (const Errc limit : record.unseen)
+    add_line(text, sentences_of(limit));
+  return text;
+}
+
+Translated destinations_in_words(const egress::DestinationCheck& check, const std::string& host) {
+  Translated out = phrase::undeclared_count.format_all(host, check.undeclared.size());
+  for (std::size_t i = 0; i < std::min(check.undeclared.size(), undeclared_shown_max); ++i)
+    add_line(out, in_every_language(flow_in_words(check.undeclared[i])));
+  if (check.undeclared.size() > undeclared_shown_max) add_line(out, in_every_language("…"));
+  add_line(out, phrase::declared_list.format_all(check.allowed.size(),
+                                                 fmt::to_string(fmt::join(check.allowed, "; "))));
+  for (const Errc gap : check.incomplete)
+    add_line(out, sentences_of(gap));
+  return out;
+}
+
+/// Undeclared traffic counts however short the record is, but its absence needs a full day.
+Finding finding_of_destinations(const egress::Record& record, const egress::AllowList& allowed,
+                                bool is_trusted, const Serials& serials) {
+  const egress::DestinationCheck check = egress::check_destinations(record, allowed);
+  const UnixMillis time = record.periods.back().until;
+  Finding out = finding_of(Proof::destinations, Bearing::open, check.reason, Level::host_signed);
+  if (check.result == egress::DestinationResult::undeclared) {
+    using enum evidence::Source;
+    support(out, serials, evidence::Basis::contradicted(is_trusted ? host : unknown_signer, time));
+  } else if (time_recorded(record) < recorded_least) {
+    out.reason = errc::dossier_outflow_short;
+  } else if (check.result == egress::DestinationResult::declared) {
+    out = reported_by_host(is_trusted, Proof::destinations, check.reason, serials, time);
   }
+  out.words = with_limits(destinations_in_words(check, record.host), record);
   return out;
 }
 
@@ -83,11 +115,15 @@ void examine_egress(const NamedContent& file, const Context& context, Exhibit& o
                                whole ? errc::dossier_outflow : errc::dossier_outflow_gaps,
                                context.equipment.in_host(said.host), said.periods.back().until);
   }
-  finding.words = with_limits(outflow_in_words(said), said);
+  finding.words = with_limits(in_every_language(outflow_in_words(said)), said);
   finding.as_of = said.periods.back().until;
   if (key == nullptr) finding.by = record->record.host;
   out.findings.push_back(std::move(finding));
   if (key != nullptr) name_file(out, "--signer", key->file);
+  if (!context.given.allowed || !context.options.files.allow) return;
+  name_file(out, "--allow", context.options.files.allow->file);
+  out.findings.push_back(finding_of_destinations(said, *context.given.allowed, key != nullptr,
+                                                 context.equipment.in_host(said.host)));
 }
 
 }  // namespace daymark::dossier::internal

@@ -82,6 +82,28 @@ report::Translated audit_in_words(const AuditJson& audit) {
   return phrase::audit_counts.format_all(warnings, vulnerable, open_text);
 }
 
+/// Cites only counts, because the name of a control says little about what it does.
+void add_driver_summary(const AuditJson& audit, Translated& out) {
+  const AuditJson driver = audit.value("driver_interface", AuditJson());
+  const std::string version = text_in(driver, "version");
+  if (version.empty()) return;
+  const AuditJson counts = driver.value("counts", AuditJson());
+  if (!counts.is_object()) return add_line(out, phrase::driver_unlisted.format_all(version));
+  const auto count = [&](const char* name) {
+    const AuditJson value = counts.value(name, AuditJson());
+    return value.is_number_unsigned() ? value.dump() : "?";
+  };
+  add_line(out, phrase::driver_counts.format_all(version, count("controls"), count("to_firmware"),
+                                                 count("calls"), count("events")));
+  if (const AuditJson changes = driver.value("changes", AuditJson()); changes.is_object()) {
+    add_line(out, phrase::driver_changes.format_all(
+                      text_in(changes, "since"), list_in(changes, "added").size(),
+                      list_in(changes, "removed").size(), list_in(changes, "changed").size()));
+  }
+  if (text_in(driver, "module") != "open") add_line(out, phrase::driver_maybe_closed);
+  add_line(out, phrase::driver_limit);
+}
+
 }  // namespace
 
 void examine_host_audit(const evidence::NamedContent& file, Context& context, Exhibit& out) {
@@ -89,6 +111,7 @@ void examine_host_audit(const evidence::NamedContent& file, Context& context, Ex
   if (!audit) return;
   Finding finding = finding_of(Proof::host, Bearing::declares, errc::dossier_host_word);
   finding.words = audit_in_words(*audit);
+  add_driver_summary(*audit, finding.words);
   const Serials serials = serials_in(*audit);
   if (!serials.empty()) context.equipment.add_host("", serials);
   const UnixMillis time = from_rfc3339(text_in(*audit, "time")).value_or(UnixMillis{});

@@ -11,7 +11,7 @@ namespace {
 
 using report::Translated;
 
-const std::array<Translated, 26> file_titles{{phrase::gpu_report,
+const std::array<Translated, 28> file_titles{{phrase::gpu_report,
                                               phrase::reference_values,
                                               phrase::certificates,
                                               phrase::revocation_response,
@@ -36,7 +36,9 @@ const std::array<Translated, 26> file_titles{{phrase::gpu_report,
                                               phrase::attachment,
                                               phrase::public_key,
                                               phrase::secret_key,
-                                              phrase::not_used}};
+                                              phrase::not_used,
+                                              phrase::charter,
+                                              phrase::measurement_list}};
 
 bool is_plain_in_shell(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||

@@ -46,6 +46,8 @@ enum class FileKind : unsigned char {
   public_key,
   secret_key,
   other,
+  charter,
+  measurement_list,  ///< Another party's firmware measurements.
 };
 
 [[nodiscard]] const report::Translated& title_of(FileKind kind);
@@ -106,6 +108,12 @@ struct Exhibit {
   std::vector<KnownVulnerability> vulnerabilities;
   /// For a bundle, who can suspend and locate the GPU under its charter.
   report::Translated powers;
+  // NOLINTBEGIN(readability-redundant-member-init)
+  /// For a bundle or charter, who besides the owner has control. The first paragraph is a summary.
+  std::vector<report::Translated> outside_control = {};
+  /// Limits that must be stated wherever the dossier relies on this file.
+  std::vector<report::Translated> notes = {};
+  // NOLINTEND(readability-redundant-member-init)
 };
 
 /// Uses the same text for all three languages.

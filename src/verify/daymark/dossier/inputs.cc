@@ -32,23 +32,22 @@ Outcome<DeclaredPlace> country_named(const std::string& code, const std::string&
   return DeclaredPlace{geo::Zone::in(*country), code};
 }
 
-Outcome<TrustedKey> read_trusted_key(const std::string& path, const std::string& evidence) {
-  constexpr std::size_t key_most = 64UL << 10;
-  auto content = read_file(path, key_most);
-  if (!content) return refuse(errc::dossier_trust, "--trust", path);
+/// Returns the name that a file has in the evidence directory, or will have in the copy of it.
+Outcome<std::string> name_in_evidence(const std::string& option, const std::string& path,
+                                      const std::string& evidence) {
   std::error_code none;
   const fs::path inside = fs::absolute(path).lexically_relative(fs::absolute(evidence));
   if (!inside.empty() && *inside.begin() != ".." && fs::exists(evidence / inside, none)) {
-    return TrustedKey{inside.string(), *std::move(content)};
+    return inside.string();
   }
-  const std::string name = fs::path(path).filename().string();
+  std::string name = fs::path(path).filename().string();
   if (fs::exists(fs::path(evidence) / name, none)) {
     return refuse(
-        errc::usage_wrong, "--trust",
+        errc::usage_wrong, option,
         fmt::format("The evidence directory already contains a file named {}. Rename one of them.",
                     name));
   }
-  return TrustedKey{name, *std::move(content)};
+  return name;
 }
 
 }  // namespace
@@ -99,10 +98,24 @@ Outcome<void> add_trust(const std::string& text, const std::string& evidence, Tr
   } else if (const auto chip = from_hex_fixed<ChipId::size>(text)) {
     out.chips.push_back({*chip});
   } else {
-    DAYMARK_TRY(TrustedKey key, read_trusted_key(text, evidence));
-    out.keys.push_back(std::move(key));
+    constexpr std::size_t key_most = 64UL << 10;
+    auto content = read_file(text, key_most);
+    if (!content) return refuse(errc::dossier_trust, "--trust", text);
+    DAYMARK_TRY(std::string name, name_in_evidence("--trust", text, evidence));
+    out.keys.push_back({std::move(name), *std::move(content)});
   }
   return {};
+}
+
+Outcome<std::optional<TrustedKey>> read_option_file(const std::string& option,
+                                                    const std::string& path,
+                                                    const std::string& evidence) {
+  constexpr std::size_t size_max = 1UL << 20;
+  if (path.empty()) return std::nullopt;
+  TrustedKey out;
+  DAYMARK_TRY(out.content, read_file(path, size_max));
+  DAYMARK_TRY(out.file, name_in_evidence(option, path, evidence));
+  return out;
 }
 
 Outcome<std::map<std::string, std::string>> serials_of(const stocktake::InventoryList& list,
@@ -129,6 +142,8 @@ std::string remake_command(const Dossier& made, const std::string& form, const s
     out += " --trust " + to_hex(chip.view());
   for (const TrustedKey& key : made.trust.keys)
     out += " --trust " + shell_word(key.file);
+  for (const auto& [option, given] : made.files.by_option())
+    out += " " + option + " " + shell_word(given.file);
   if (!made.place.empty()) out += " --location " + shell_word(made.place);
   const std::string serials = made.named.empty() ? "" : serials_file;
   for (const auto& [option, value] :

@@ -31,6 +31,12 @@ namespace daymark::dossier {
 [[nodiscard]] Outcome<void> add_trust(const std::string& text, const std::string& evidence,
                                       Trust& out);
 
+/// Reads one of the OptionFiles unless `path` is empty, and names it as add_trust() names a key.
+/// Errors: errc::usage_wrong, and those of read_file().
+[[nodiscard]] Outcome<std::optional<TrustedKey>> read_option_file(const std::string& option,
+                                                                  const std::string& path,
+                                                                  const std::string& evidence);
+
 /// Returns a map from serial to model for the list that was read from `path`. Errors:
 /// errc::dossier_servers for a list of servers, errc::shipping_serial for a row without a serial.
 [[nodiscard]] Outcome<std::map<std::string, std::string>> serials_of(

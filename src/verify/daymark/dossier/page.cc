@@ -45,6 +45,10 @@ std::string facts_html(const Dossier& dossier) {
     out += fmt::format("<dt>{}</dt><dd>{}</dd>", translated_html(phrase::location_label),
                        escape(dossier.place));
   }
+  for (const auto& [option, given] : dossier.files.by_option()) {
+    out += fmt::format("<dt><code>{}</code></dt><dd><code>{} SHA-256 {}</code></dd>", option,
+                       escape(given.file), to_hex(crypto::sha256(given.content)));
+  }
   return out + trust_html(dossier.trust) + "</dl>\n";
 }
 
@@ -62,19 +66,32 @@ std::string clause_html(std::size_t number, const Dossier& dossier) {
   return out + "</section>\n";
 }
 
+std::string outside_control_html(const Dossier& dossier) {
+  std::string out;
+  for (const std::vector<Translated>& answer : outside_control_of(dossier)) {
+    out += "<p>" + translated_html(answer.front()) + "</p><ul>";
+    for (const Translated& text : std::span(answer).subspan(1))
+      out += "<li>" + translated_html(text) + "</li>\n";
+    out += "</ul>\n";
+  }
+  return out.empty() ? out : internal::heading(phrase::outside_control_title) + out;
+}
+
 }  // namespace
 
 std::string page_of(const Dossier& dossier, const PageFrame& frame) {
   std::string out =
       fmt::format("<div class=\"cover\"><p class=\"soft\">{}</p>\n<h1>{}</h1>\n{}</div>\n",
-                  translated_html(phrase::page_subtitle), translated_html(dossier.form.title),
-                  internal::cover_html(dossier));
+                  translated_html(dossier.files.simulation_root ? phrase::simulation_subtitle
+                                                                : phrase::page_subtitle),
+                  translated_html(dossier.form.title), internal::cover_html(dossier));
   if (!dossier.form.status[0].empty())
     out += fmt::format("<p class=\"soft\">{}</p>\n", translated_html(dossier.form.status));
   out += facts_html(dossier) + internal::overview_html(dossier) + internal::legend_html();
   for (std::size_t i = 0; i < dossier.form.clauses.size(); ++i)
     out += clause_html(i, dossier);
-  out += internal::limits_html() + internal::annexes_html(dossier, frame.remake);
+  out += outside_control_html(dossier) + internal::limits_html() +
+         internal::annexes_html(dossier, frame.remake);
   const report::Page page{.style = report::PageStyle::dossier,
                           .title = in_language(dossier.form.title, frame.first),
                           .language = frame.first,

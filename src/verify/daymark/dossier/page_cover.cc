@@ -45,7 +45,10 @@ std::string parties_html(const Dossier& dossier) {
 
 std::string conclusions_html(const Dossier& dossier) {
   std::string out = heading(phrase::conclusions_title) + "<p><b>" +
-                    translated_html(summary_of(dossier)) + "</b></p><ol>";
+                    translated_html(summary_of(dossier)) + "</b></p>";
+  for (const Translated& note : notes_of(dossier))
+    out += "<p>" + translated_html(note) + "</p>\n";
+  out += "<ol>";
   for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
     out += fmt::format("<li><b>{}</b><br>{}</li>\n", translated_html(dossier.form.clauses[i].text),
                        translated_html(conclusion_of(dossier, i)));

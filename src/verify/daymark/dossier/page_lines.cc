@@ -33,6 +33,13 @@ std::string attachments_html(const Finding& finding, const Dossier& dossier) {
   return out;
 }
 
+std::string notes_html(const Exhibit& exhibit) {
+  std::string out;
+  for (const Translated& note : exhibit.notes)
+    out += translated_html(note) + " ";
+  return out.empty() ? out : "<p class=\"soft\">" + out + "</p>";
+}
+
 /// A written answer is shown in place of a reason.
 bool is_written(const Finding& finding) {
   return finding.proof == Proof::statement;
@@ -57,7 +64,9 @@ std::string ground_html(const Ground& ground, const Dossier& dossier) {
       translated_html(is_written(finding) ? finding.words : sentences_of(finding.reason)));
   if (is_written(finding) && finding.bearing == Bearing::open)
     out += "<p>" + translated_html(sentences_of(finding.reason)) + "</p>";
-  out += circumstances_html(finding) + file_html(exhibit) + attachments_html(finding, dossier);
+  out += circumstances_html(finding);
+  if (finding.bearing != Bearing::open) out += notes_html(exhibit);
+  out += file_html(exhibit) + attachments_html(finding, dossier);
   return out + "</div>";
 }
 

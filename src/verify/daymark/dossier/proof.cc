@@ -5,6 +5,7 @@
 
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"
+#include "daymark/inventory/firmware/errors.h"
 
 namespace daymark::dossier {
 
@@ -24,11 +25,13 @@ constexpr std::array<std::string_view, 3> stocktake_commands{
     "daymark stocktake judge site.challenge *.answer --record site.record"};
 constexpr Commands host_commands{"daymark audit host --json > host-audit.json"};
 constexpr Commands egress_commands{"daymark audit egress --for 24h --out egress.record"};
+constexpr Commands compare_commands{"daymark evidence compare site.record --against partner.json"};
+constexpr Commands charter_commands{"daymark charter check fleet.charter"};
 constexpr Commands usage_commands{"daymark usage report --month 2026-12 --sign december.usage"};
 constexpr Commands model_commands{"daymark model sign llama/ --key maker.pem --out llama.sig"};
 constexpr Commands statement_commands{"daymark dossier --form FORM --blank answers.json"};
 
-const std::array<ProofKind, 14> all_kinds{{
+const std::array<ProofKind, 17> all_kinds{{
     {Proof::genuine, "genuine", phrase::check_genuine, errc::dossier_shows_genuine,
      errc::dossier_lacks_genuine, errc::dossier_get_genuine, report_commands},
     {Proof::firmware, "firmware", phrase::check_firmware, errc::dossier_shows_firmware,
@@ -61,6 +64,14 @@ const std::array<ProofKind, 14> all_kinds{{
      {},
      {},
      {}},
+    {Proof::same_firmware, "same-firmware", phrase::check_same_firmware,
+     errc::dossier_shows_same_firmware, errc::measurements_limit, errc::dossier_get_same_firmware,
+     compare_commands},
+    {Proof::destinations, "destinations", phrase::check_destinations, errc::dossier_shows_egress,
+     errc::dossier_lacks_egress, errc::dossier_get_destinations, egress_commands},
+    {Proof::outside_control, "outside-control", phrase::check_outside_control,
+     errc::dossier_shows_control, errc::dossier_lacks_licence, errc::dossier_get_control,
+     charter_commands},
 }};
 
 }  // namespace

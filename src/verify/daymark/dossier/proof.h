@@ -10,20 +10,23 @@
 namespace daymark::dossier {
 
 enum class Proof : unsigned char {
-  genuine,    ///< The GPU is genuine.
-  firmware,   ///< Its firmware is the maker's.
-  place,      ///< It is within a region.
-  stocktake,  ///< The GPUs on an inventory list are present.
-  host,       ///< The host's capabilities and exposure.
-  egress,     ///< The machine's outbound traffic.
-  custody,    ///< Who has owned it since its enrolment.
-  usage,      ///< Its hours by month.
-  licence,    ///< Only a public quorum can suspend it.
-  commands,   ///< It obeyed no order outside the public log.
-  model,      ///< The models are signed.
-  statement,  ///< A written answer.
-  intent,     ///< No test can show it.
-  back_door,  ///< No test can show it.
+  genuine,          ///< The GPU is genuine.
+  firmware,         ///< Its firmware is the maker's.
+  place,            ///< It is within a region.
+  stocktake,        ///< The GPUs on an inventory list are present.
+  host,             ///< The host's capabilities and exposure.
+  egress,           ///< The machine's outbound traffic.
+  custody,          ///< Who has owned it since its enrolment.
+  usage,            ///< Its hours by month.
+  licence,          ///< Only a public quorum can suspend it.
+  commands,         ///< It obeyed no order outside the public log.
+  model,            ///< The models are signed.
+  statement,        ///< A written answer.
+  intent,           ///< No test can show it.
+  back_door,        ///< No test can show it.
+  same_firmware,    ///< Its measurements match those of comparable GPUs.
+  destinations,     ///< The machine sent traffic only to declared destinations.
+  outside_control,  ///< Who besides the owner can stop, limit or locate it.
 };
 
 /// Describes one check. The Errc members select sentences from the error table.

@@ -11,9 +11,12 @@
 #include "daymark/evidence/tokens/cose_key.h"
 #include "daymark/evidence/tpm/tpm_explain.h"
 #include "daymark/evidence/verify.h"
+#include "daymark/inventory/firmware/measurement_list.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/challenge.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/record.h"
+#include "daymark/order/charter.h"
 
 namespace daymark::dossier {
 
@@ -51,6 +54,8 @@ Kind by_own_form(ByteView content) {
   if (stocktake::is_record_file(content)) return FileKind::stocktake_record;
   if (stocktake::is_answer_file(content)) return FileKind::stocktake_answer;
   if (stocktake::is_expected_file(content)) return FileKind::stocktake_list;
+  if (stocktake::is_compute_result_file(content)) return FileKind::stocktake_answer;
+  if (order::parse_charter(content)) return FileKind::charter;
   // A CBOR array of four items that starts with version 1 and a month, which may be empty
   // (usage/disclosure.h).
   const std::string_view text = text_of(content.first(std::min<std::size_t>(content.size(), 3)));
@@ -60,6 +65,7 @@ Kind by_own_form(ByteView content) {
 
 Kind by_json(std::string_view text) {
   if (is_answers_file(text)) return FileKind::answers;
+  if (measurements::is_list_file(text)) return FileKind::measurement_list;
   const auto document = daymark::internal::parse_json(text);
   if (!document || !document->is_object()) return std::nullopt;
   const auto has = [&](const char* name) { return document->contains(name); };

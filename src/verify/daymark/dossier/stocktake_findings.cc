@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/dossier/errors.h"
+#include "daymark/dossier/phrases_internal.h"
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/dossier/verdicts_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -49,6 +50,18 @@ report::Translated counts_in_words(const StocktakeResult& judgement) {
   return out;
 }
 
+std::vector<Translated> notes_on(const StocktakeResult& judgement) {
+  std::vector<Translated> out;
+  for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
+    const auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
+    out.resize(notes.size());
+    for (std::size_t i = 0; i < notes.size(); ++i)
+      out[i].at(language) = notes[i];
+  }
+  if (judgement.rehearsal) out.insert(out.begin(), phrase::simulation_note);
+  return out;
+}
+
 Finding finding_of_count(const StocktakeResult& judgement) {
   const Basis all = basis_of(judgement);
   const auto is_invalid = [](const GpuResult& one) { return one.standing == GpuStatus::refused; };
@@ -82,20 +95,23 @@ class DeviceFindings {
  public:
   void add(const GpuResult& one, const std::string& name, const Equipment& equipment) {
     if (one.standing == GpuStatus::missing) return;
+    const auto source = one.is_from_bmc ? evidence::Source::bmc : evidence::Source::host;
     if (one.standing == GpuStatus::refused || one.standing == GpuStatus::twice) {
       return put(finding_of(Proof::genuine, Bearing::denies, one.reason.code), one, name,
                  basis_of(one));
     }
     if (equipment.is_other_model(name, one.model)) {
       return put(finding_of(Proof::genuine, Bearing::denies, errc::stocktake_stated_model), one,
-                 name, Basis::contradicted(evidence::Source::host, one.time));
+                 name, Basis::contradicted(source, one.time));
     }
     if (!one.proof) {
-      return put(finding_of(Proof::genuine, Bearing::declares, errc::dossier_host_word, one.level),
-                 one, name, Basis::reported(evidence::Source::host, one.level, one.time));
+      const Errc reason = one.is_from_bmc ? errc::stocktake_bmc_reported : errc::dossier_host_word;
+      return put(finding_of(Proof::genuine, Bearing::declares, reason, one.level), one, name,
+                 Basis::reported(source, one.level, one.time));
     }
-    put(finding_of(Proof::genuine, Bearing::proves, errc::dossier_shows_genuine, one.level), one,
-        name, *one.proof);
+    const Errc signer =
+        one.signer == stocktake::Signer::erot ? errc::dossier_erot : errc::dossier_shows_genuine;
+    put(finding_of(Proof::genuine, Bearing::proves, signer, one.level), one, name, *one.proof);
     const bool was_compared = one.firmware.finding != evidence::Finding::not_judged;
     const Bearing known = bearing_of_known(one.firmware);
     Basis basis = known == Bearing::proves ? *one.proof : Basis::not_shown();
@@ -130,7 +146,9 @@ class DeviceFindings {
 
 }  // namespace
 
-void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment, Exhibit& out) {
+void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment,
+                            FirmwareFindings& comparison, Exhibit& out) {
+  out.notes = notes_on(judgement);
   const std::vector<std::string> names = names_in(judgement);
   Finding count = finding_of_count(judgement);
   DeviceFindings devices;
@@ -139,6 +157,7 @@ void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipme
   std::map<std::string, Basis> rows;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const GpuResult& one = judgement.accelerators[i];
+    comparison.add_gpu(one, names[i], out);
     if (one.is_extra) continue;
     const auto [row, is_new] = rows.try_emplace(names[i], basis_of(one));
     if (!is_new) row->second = row->second.with(basis_of(one));

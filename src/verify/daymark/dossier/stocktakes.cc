@@ -5,6 +5,7 @@
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/record.h"
 #include "daymark/inventory/stocktake/result_print.h"
 
@@ -31,13 +32,18 @@ stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge,
     if (evidence::TpmKey::parse(key.content)) out.tpm_keys.push_back(key.content);
     if (is_tpm_authority(key)) out.tpm_authorities.append(text_of(key.content)).append("\n");
   }
-  out.reports = context.options.reports;
+  out.reports = context.given.simulation ? &*context.given.simulation : context.options.reports;
+  out.rehearsal = context.given.simulation.has_value();
+  if (context.given.ascend_roots) out.ascend_roots = &*context.given.ascend_roots;
   out.references = context.references;
   if (!context.answers.empty()) out.revocation = &context.answers;
   return out;
 }
 
-void name_tpm_keys(const Context& context, Exhibit& out) {
+void name_trusted_files(const Context& context, Exhibit& out) {
+  const OptionFiles& files = context.options.files;
+  if (files.simulation_root) name_file(out, "--simulation-root", files.simulation_root->file);
+  if (files.ascend_root) name_file(out, "--ascend-root", files.ascend_root->file);
   for (const TrustedKey& key : context.options.trust.keys) {
     if (evidence::TpmKey::parse(key.content)) name_file(out, "--tpm-key", key.file);
     if (is_tpm_authority(key)) name_file(out, "--tpm-authorities", key.file);
@@ -54,6 +60,15 @@ const SupportingFile* list_of(const stocktake::Challenge& challenge, const Conte
     return &part;
   }
   return nullptr;
+}
+
+Result<Digest> challenge_answered_by(ByteView file) {
+  if (stocktake::is_compute_result_file(file)) {
+    DAYMARK_TRY(const stocktake::ComputeResult result, stocktake::parse_compute_result(file));
+    return result.challenge;
+  }
+  DAYMARK_TRY(const auto answer, stocktake::parse_answer(file));
+  return answer.statement.challenge;
 }
 
 /// Errors: those of the parsers and of Judge::add.
@@ -100,12 +115,12 @@ Stocktakes::Stocktakes(Context& context) : context_(context) {
 }
 
 void Stocktakes::take(const NamedContent& answer, Exhibit& out) {
-  const auto read = stocktake::parse_answer(answer.content);
+  const auto read = challenge_answered_by(answer.content);
   if (!read) {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, read.error().code));
     return;
   }
-  const auto found = by_challenge_.find(read->statement.challenge);
+  const auto found = by_challenge_.find(*read);
   if (found == by_challenge_.end()) return;
   found->second.answers.push_back(answer.name);
   if (found->second.judge) found->second.judge->take(answer.name, answer.content);
@@ -118,13 +133,14 @@ void Stocktakes::finish_one(Stocktake& stocktake, Exhibit& out) const {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::open, why));
     return;
   }
-  add_stocktake_findings((*std::move(stocktake.judge)).finish(), context_.equipment, out);
+  add_stocktake_findings((*std::move(stocktake.judge)).finish(), context_.equipment,
+                         context_.firmware, out);
   out.command = "daymark stocktake judge " + shell_word(out.name);
   if (stocktake.answers.size() > answers_named_max) stocktake.answers = {"."};
   for (const std::string& answer : stocktake.answers)
     out.command += " " + shell_word(answer);
   name_file(out, "--list", stocktake.list);
-  name_tpm_keys(context_, out);
+  name_trusted_files(context_, out);
 }
 
 void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
@@ -137,15 +153,15 @@ void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
 void examine_stocktake_record(const NamedContent& file, Context& context, Exhibit& out) {
   out.command = "daymark stocktake judge " + shell_word(file.name);
   const auto record = stocktake::parse_record(file.content);
-  if (record && record->head.rehearsal) {
+  if (record && record->head.rehearsal && !context.given.simulation) {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::open, errc::dossier_rehearsal));
     return;
   }
   const Result<StocktakeResult> judgement =
       record ? judge_record(*record, context) : Result<StocktakeResult>(fail(record.error()));
   if (judgement) {
-    add_stocktake_findings(*judgement, context.equipment, out);
-    name_tpm_keys(context, out);
+    add_stocktake_findings(*judgement, context.equipment, context.firmware, out);
+    name_trusted_files(context, out);
   } else {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, judgement.error().code));
   }

@@ -39,8 +39,9 @@ class Stocktakes {
 
 void examine_stocktake_record(const evidence::NamedContent& file, Context& context, Exhibit& out);
 
-/// Adds the findings for the checks `stocktake`, `genuine` and `firmware`.
+/// Adds the findings for the checks `stocktake`, `genuine` and `firmware`, and passes the
+/// measurements on to `comparison`.
 void add_stocktake_findings(const stocktake::StocktakeResult& judgement, Equipment& equipment,
-                            Exhibit& out);
+                            FirmwareFindings& comparison, Exhibit& out);
 
 }  // namespace daymark::dossier::internal

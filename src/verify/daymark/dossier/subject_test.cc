@@ -70,6 +70,47 @@ TEST(DossierSubject, TheWeakestAcceleratorDecides) {
   EXPECT_EQ(genuine().basis->count(Strength::proved), 1);
 }
 
+TEST(DossierSubject, AnUnsignedListNeitherProvesNorContradictsFirmware) {
+  measurements::ListEntry entry{{"GH100 TEST BROM", "", "550.0", "96.00.9F.00.01", "", ""}, 8, {}};
+  for (const unsigned index : {1U, 2U, 3U})
+    entry.hashes[index].assign(48, static_cast<Byte>(index * 3));
+  const auto state_for = [&](const std::vector<std::string>& serials, bool has_list) {
+    Stocktake take = stocktake_of(serials);
+    take.answer({"n1", {}, devices_of(serials)});
+    FolderInMemory files = files_of(take);
+    if (has_list) files.put("theirs", measurements::print_list({entry}, false));
+    return line_in(dossier_of(files, options_after_stocktake()), Proof::same_firmware).state;
+  };
+  EXPECT_EQ(state_for({"A1"}, false), State::missing);
+  EXPECT_EQ(state_for({"A1"}, true), State::declared);
+  EXPECT_EQ(state_for({"A1", "A2"}, false), State::proved);
+  EXPECT_EQ(state_for({"A1", "A2"}, true), State::proved);
+  entry.hashes[2][0] ^= 1;
+  EXPECT_EQ(state_for({"A1", "A2"}, true), State::missing);
+}
+
+TEST(DossierSubject, FirmwareGroupsThatRestOnABmcsClaimAreOnlyReported) {
+  Stocktake take = stocktake_of({"A1", "A2", "B1", "B2"});
+  take.answer({"n1", {}, devices_of({"A1", "A2", "B1", "B2"})});
+  const auto bearing_if_b_claims = [&](const std::string& version) {
+    const ExamineOptions options = options_after_stocktake();
+    internal::FirmwareFindings comparison(options);
+    Exhibit exhibit;
+    stocktake::StocktakeResult result = take.judge();
+    for (stocktake::GpuResult& gpu : result.accelerators) {
+      auto claimed = std::make_shared<stocktake::SignedMeasurements>(*gpu.measurements);
+      claimed->are_versions_signed = false;
+      claimed->vbios = gpu.serial.starts_with('B') ? version : "1";
+      gpu.measurements = claimed;
+      comparison.add_gpu(gpu, gpu.serial, exhibit);
+    }
+    comparison.finish();
+    return exhibit.findings.at(0).bearing;
+  };
+  EXPECT_EQ(bearing_if_b_claims("1"), Bearing::proves);
+  EXPECT_EQ(bearing_if_b_claims("2"), Bearing::declares);
+}
+
 TEST(DossierSubject, AnotherModelThanTheSubmitterListsIsNotGenuine) {
   Stocktake take = stocktake_of({"A1"});
   take.answer({"n1", {}, devices_of({"A1"})});
@@ -111,7 +152,9 @@ TEST(DossierSubject, FirmwareFollowsTheReportsOfAStocktake) {
     judgement.accelerators.at(0).firmware = {finding, {reason, no_field, 0}};
     internal::Equipment equipment({});
     Exhibit exhibit;
-    internal::add_stocktake_findings(judgement, equipment, exhibit);
+    const ExamineOptions options;
+    internal::FirmwareFindings comparison(options);
+    internal::add_stocktake_findings(judgement, equipment, comparison, exhibit);
     return std::ranges::find(exhibit.findings, Proof::firmware, &Finding::proof)
         ->supports.at(0)
         .basis->strength();

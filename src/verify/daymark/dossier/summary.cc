@@ -54,6 +54,12 @@ std::string verdict_in_words(const Dossier& dossier, const Basis& basis, Languag
   return form.format(language, dossier.serials.empty() ? "" : share);
 }
 
+bool form_asks(const Form& form, Proof proof) {
+  return std::ranges::any_of(form.clauses, [&](const Clause& clause) {
+    return std::ranges::count(clause.proof, proof) > 0;
+  });
+}
+
 }  // namespace
 
 const Translated& title_of(State state) {
@@ -80,7 +86,8 @@ Translated summary_of(const Dossier& dossier) {
   }
   const std::size_t adverse = adverse_files(dossier);
   return in_each_language([&](Language language) {
-    const std::string out = phrase::summary_form.format(
+    std::string out(dossier.files.simulation_root ? phrase::simulation_prefix.in(language) : "");
+    out += phrase::summary_form.format(
         language, dossier.serials.size(), evidence::minute_in_words(dossier.as_of),
         count_of(dossier, proved), checks, count_of(dossier, declared), count_of(dossier, missing),
         count_of(dossier, contradicted), count_of(dossier, untestable),
@@ -132,6 +139,23 @@ std::vector<Translated> disclosure_of(const Dossier& dossier) {
   return out;
 }
 
+std::vector<Translated> notes_of(const Dossier& dossier) {
+  std::vector<Translated> out;
+  for (const Exhibit& exhibit : dossier.exhibits) {
+    for (const Translated& note : exhibit.notes)
+      if (counts(exhibit) && std::ranges::count(out, note) == 0) out.push_back(note);
+  }
+  return out;
+}
+
+std::set<std::vector<Translated>> outside_control_of(const Dossier& dossier) {
+  std::set<std::vector<Translated>> out;
+  if (!form_asks(dossier.form, Proof::outside_control)) return out;
+  for (const Exhibit& exhibit : dossier.exhibits)
+    if (!exhibit.outside_control.empty() && counts(exhibit)) out.insert(exhibit.outside_control);
+  return out;
+}
+
 std::vector<KnownVulnerability> vulnerabilities_of(const Dossier& dossier) {
   std::set<KnownVulnerability> out;
   for (const Exhibit& exhibit : dossier.exhibits)
@@ -150,11 +174,8 @@ std::size_t adverse_files(const Dossier& dossier) {
 std::set<Errc> unasked_remarks(const Dossier& dossier, const Exhibit& exhibit) {
   std::set<Errc> out;
   for (const Finding& finding : exhibit.findings) {
-    const auto asks = [&](const Clause& clause) {
-      return std::ranges::find(clause.proof, finding.proof) != clause.proof.end();
-    };
     const bool matters = finding.bearing == Bearing::denies || !counts(exhibit);
-    if (matters && std::ranges::none_of(dossier.form.clauses, asks)) out.insert(finding.reason);
+    if (matters && !form_asks(dossier.form, finding.proof)) out.insert(finding.reason);
   }
   return out;
 }

@@ -29,6 +29,12 @@ namespace daymark::dossier {
 /// empty if the form has no disclosure.
 [[nodiscard]] std::vector<report::Translated> disclosure_of(const Dossier& dossier);
 
+/// The notes of all files that count, without duplicates.
+[[nodiscard]] std::vector<report::Translated> notes_of(const Dossier& dossier);
+
+/// The full answer of each charter that counts, if the form has the check `outside-control`.
+[[nodiscard]] std::set<std::vector<report::Translated>> outside_control_of(const Dossier& dossier);
+
 /// The vulnerabilities from all host audits that count, without duplicates.
 [[nodiscard]] std::vector<KnownVulnerability> vulnerabilities_of(const Dossier& dossier);
 
