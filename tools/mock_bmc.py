@@ -294,6 +294,7 @@ async def run(options: argparse.Namespace) -> None:
     (directory / "bmcs.part").write_text("BMC,Host\n" + rows)
     (directory / "bmcs.part").rename(directory / "bmcs.csv")
     await stop.wait()
+    (directory / "bmcs.csv").unlink(missing_ok=True)
     print("open sessions:", sum(len(bmc.sessions) for bmc in bmcs))
 
 

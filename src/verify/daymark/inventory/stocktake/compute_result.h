@@ -22,7 +22,7 @@ struct ComputeResult {
   std::string model;  ///< May be empty.
   Digest task{};      ///< The digest of the compute challenge.
   std::uint32_t chips_claimed = 0;
-  std::uint32_t chips_shown = 0;  ///< 0 if the answer was late.
+  std::uint32_t chips_shown = 0;  ///< A slower answer shows fewer, down to 0.
   std::uint64_t elapsed_ms = 0;
   UnixMillis time;  ///< When the auditor checked the answer.
 };

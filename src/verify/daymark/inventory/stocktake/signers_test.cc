@@ -81,7 +81,7 @@ TEST(ComputeResults, AreEvidenceOfTheirOwnKind) {
   EXPECT_EQ(result.compute.size(), 2U);
   EXPECT_THAT(to_text(result),
               AllOf(HasSubstr("passed a compute challenge: 1."), HasSubstr("at least 7 of 8 GPUs"),
-                    HasSubstr("is not shown. A slow answer")));
+                    HasSubstr("not evidence against anyone")));
   EXPECT_THAT(render_page(result, Language::english), HasSubstr("&lt;n2&gt; (H20)"));
 }
 
