@@ -32,7 +32,7 @@ is() { echo ".kind == \"ascend-quote\" and .verdict == \"$1\" and .reason.name =
 json 1 "$(is undecided ascend_no_root)" "${verify[@]}" quote.json --nonce "$nonce"
 json 1 "$(is undecided ascend_no_root)" "${verify[@]}" quote.bin --kind ascend --chain ak.der
 json 0 "$(is genuine ascend_genuine)" "${trusting[@]}" quote.json --nonce "$nonce"
-json 0 "$(is genuine ascend_genuine)" "${trusting[@]}" quote.bin --kind ascend --chain ak.der --nonce "$nonce"
+json 0 "$(is genuine ascend_genuine)" "${trusting[@]}" quote.bin --chain ak.der --nonce "$nonce"
 json 1 "$(is refused evidence_nonce)" "${trusting[@]}" quote.json --nonce "${nonce/5/6}"
 json 2 '.error.name == "usage_wrong"' "${trusting[@]}" quote.json --nonce "${nonce:2}"
 cp quote.bin changed.bin

@@ -55,6 +55,13 @@ same "each fault is named" \
 json 1 '(.counts | [.present, .missing, .unsigned]) == [71, 32, 5] and
   [.accelerators[] | select(.standing == "refused" or .standing == "twice") | "\(.host) \(.reason.name)"] ==
   ["node12 evidence_signature", "node13 stocktake_erot_other", "node14 stocktake_device_twice", "node14 stocktake_device_twice"]' "${judge[@]}"
+mkdir evidence
+json 1 true "${judge[@]}" --record evidence/record
+json 1 '.counts == {same: 71, different: 0, undecided: 41}' evidence compare evidence/record --simulation-root root.pem
+json 1 'any(.notes[]; contains("32 of the 112 listed GPUs"))' dossier --form cac-h20 --from evidence --simulation-root root.pem
+refused stocktake_overwrite "${judge[@]}" --record audit.list
+refused stocktake_overwrite "${judge[@]}" --csv evidence/record
+refused stocktake_overwrite dossier --form cac-h20 --from answers --out evidence/record
 kill $mock && wait $mock
 same "every session was closed" "open sessions: 0" "$(cat mock.log)"
 

@@ -45,6 +45,7 @@ succeeds test ! -e "$work/owned.charter"
 source_with '.silence.action = "observe"'
 json 0 .fingerprint "${owned[@]}"
 json 0 '.fair and .trial == false and (.outside_control | .owner_controlled and (.summary | contains("trial") | not))' charter check "$work/owned.charter"
+same "an outage is not said to stop such GPUs" 0 "$(daymark charter show "$work/owned.charter" | grep -c 'GPUs stop between')"
 json 0 '.outside_control.owner_controlled == false' charter amend "$work/lapsing.charter" --from "$work/owned.charter" --silence lapse
 
 # Nothing is destroyed, and no charter begins after its end.

@@ -174,7 +174,7 @@ json 3 '.result == "consistent"' verify "$work/a.record"
 printf '%s\n' 192.0.2.0/29:7000 '[2001:db8::2]:7000' 'inbound 192.0.2.2:7002' >"$work/allowed"
 json 1 '[.destinations.undeclared[] | select(.process != "") | [.process, .port]] == [["python3", 9]]' verify "$work/a.record" --signer "$work/egress.pub" --allow "$work/allowed"
 printf '%s\n' 0.0.0.0/0 ::/0 >"$work/allowed"
-json 3 '.destinations | .result == "undecided" and [.incomplete[].name] == ["egress_has_gaps"]' audit egress --show "$work/a.record" --allow "$work/allowed"
+json 1 '.destinations | .result == "undecided" and [.incomplete[].name] == ["egress_has_gaps"]' audit egress --show "$work/a.record" --allow "$work/allowed"
 daymark keygen other --out "$work" >/dev/null
 json 1 '.reason.name == "egress_signer"' verify "$work/a.record" --signer "$work/other.pub"
 json 3 '.error.name == "egress_other_key"' audit egress --out "$work/a.record" --cgroup "$groups" --key "$work/other.key"

@@ -1,5 +1,7 @@
 // daymark audit host: reports the evidence that this host can provide, what is missing for each
 // assurance level, its exposed management functions and its driver's controls.
+#include <filesystem>
+
 #include "audit/egress.h"
 #include "audit/subcommands.h"
 #include "common/commands.h"
@@ -65,6 +67,10 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
   DAYMARK_TRY(const std::string function_text, read_text(functions, audit::management_list_max));
   audit::AuditSources sources;
   sources.root = options.root;
+  if (std::error_code ignored;
+      !options.root.empty() && !std::filesystem::is_directory(options.root, ignored))
+    session.log("Warning: --root " + options.root +
+                " is not a directory, so no files are audited.");
   if (!options.nvml.empty()) sources.nvml = options.nvml;
   DAYMARK_TRY(sources.vulnerabilities, audit::read_vulnerabilities(version_text, versions));
   DAYMARK_TRY(sources.management, audit::read_management(function_text, functions));

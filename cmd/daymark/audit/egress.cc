@@ -39,10 +39,8 @@ void add_egress_allow(CLI::App& command, std::string& file) {
   command
       .add_option("--allow", file,
                   "File of allowed destinations, one per line, such as 10.0.0.0/8 or tcp "
-                  "192.0.2.1:443. All other "
-                  "traffic is reported, with exit status 1. If there is none but the record is "
-                  "incomplete, the "
-                  "status is 3")
+                  "192.0.2.1:443. All other traffic is reported. The exit status is 1 if there is "
+                  "any, or if the record is incomplete")
       ->check(
           [](const std::string& name) { return name.empty() ? "The file name is empty." : ""; });
 }
@@ -69,8 +67,7 @@ Exit print_egress(const egress::SignedRecord& record,
     const egress::DestinationCheck check = egress::check_destinations(record.record, *allowed);
     json["destinations"] = nlohmann::ordered_json::parse(egress::to_json(check, language));
     text += egress::to_text(check, record.record, language);
-    if (check.result == egress::DestinationResult::undeclared) status = Exit::negative;
-    if (check.result == egress::DestinationResult::undecided) status = Exit::not_done;
+    status = exit_of(check.result == egress::DestinationResult::declared);
   }
   session.print(json, text);
   return status;

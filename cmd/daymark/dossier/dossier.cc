@@ -12,6 +12,7 @@
 #include "daymark/dossier/inputs.h"
 #include "daymark/dossier/page.h"
 #include "daymark/dossier/summary.h"
+#include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
 
 namespace daymark::cli {
@@ -129,6 +130,7 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
     return refuse(errc::usage_wrong, "--from",
                   "Give the directory that contains the evidence with --from.");
   }
+  DAYMARK_CHECK(stocktake::check_not_stocktake_file(options.out));
   DAYMARK_TRY(dossier::ExamineOptions how, examine_options(options, session));
   InventoryReport serials;
   if (!options.serials.empty()) {

@@ -38,7 +38,6 @@ Outcome<Exit> compare_firmware(const FirmwareArguments& arguments, const Session
   }
   session.print(json, text);
   const measurements::Match verdict = verdict_of(inputs, groups);
-  if (verdict == measurements::Match::undecided) return Exit::not_done;
   return exit_of(verdict == measurements::Match::same);
 }
 
@@ -63,7 +62,7 @@ void add_evidence_compare(CLI::App& evidence, Session& session) {
       "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
   command->footer(
       "Example: daymark evidence compare site.record --against partner.json\nExit status: 0 if all "
-      "GPUs match, 1 if any differs, otherwise 3 (undecided)");
+      "GPUs match, 1 if any differs or is undecided");
   session.on_run(*command, [arguments, &session] { return compare_firmware(*arguments, session); });
 }
 

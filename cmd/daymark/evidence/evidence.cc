@@ -186,8 +186,11 @@ Outcome<Verdicts> judge(const evidence::Verifier& verifier, const std::string& f
                         const std::string& kind, Asked& asked) {
   DAYMARK_TRY(auto written, read_file(file, evidence::evidence_file_max));
   const auto content = evidence::unwrapped(std::move(written));
-  // An Ascend driver's binary buffer has no known header, so it needs --kind.
-  if (kind.empty() ? evidence::is_ascend_json(content) : kind == "ascend") {
+  // An Ascend driver's binary buffer has no known header, so it needs --kind or --ascend-root.
+  const bool is_buffer = asked.ascend_roots && evidence::parse_ascend_quote(content) &&
+                         evidence::kind_of(content).value_or(evidence::EvidenceKind::nvidia) ==
+                             evidence::EvidenceKind::nvidia;
+  if (kind.empty() ? is_buffer || evidence::is_ascend_json(content) : kind == "ascend") {
     DAYMARK_TRY(const auto verdict,
                 verify_ascend_file({file, content}, asked.question, asked.ascend_roots));
     return Verdicts{verdict};
@@ -251,11 +254,12 @@ void add_verify(CLI::App& family, Session& session) {
   CLI::App* command =
       family.add_subcommand("verify", "Verify attestation reports and reference values offline");
   command
-      ->add_option("file", options->files,
-                   "Files to verify: an NVIDIA report (raw, hexadecimal or JSON array), reference "
-                   "values (XML), an Ascend quote, a TPM statement, a host description (JSON), an "
-                   "attestation token (COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a "
-                   "governor's attestation (EAT, with or without its submodules)")
+      ->add_option(
+          "file", options->files,
+          "Files to verify: an NVIDIA report (raw, hexadecimal, JSON or Redfish), reference "
+          "values (XML), an Ascend quote, a TPM statement, a host description (JSON), an "
+          "attestation token (COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a "
+          "governor's attestation (EAT, with or without its submodules)")
       ->required();
   command
       ->add_option("--kind", options->kind,

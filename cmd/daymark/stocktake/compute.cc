@@ -82,7 +82,10 @@ std::string describe_prediction(const compute::Task& task, const compute::Predic
     out += say(stocktake_phrase::deadline_shows, format_deadline(prediction.deadline_seconds),
                prediction.chips_shown, task.chips,
                100 * (prediction.deadline_seconds / prediction.seconds - 1));
+  } else {
+    out += say(stocktake_phrase::challenge_too_weak);
   }
+  if (task.model.starts_with("ascend")) out += say(stocktake_phrase::ascend_cannot_answer);
   return out + say(stocktake_phrase::timings_unmeasured);
 }
 

@@ -8,6 +8,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/stocktake/compare_files.h"
+#include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/working_paper.h"
 
@@ -32,6 +33,10 @@ Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) 
   if (!arguments.as_of.empty()) {
     DAYMARK_TRY(arguments.input.as_of, time_argument("--as-of", arguments.as_of));
   }
+  DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.page));
+  DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.csv));
+  if (!stocktake::is_stocktake_record(arguments.input.record))
+    DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.input.record));
   DAYMARK_TRY(const stocktake::StocktakeResult result,
               stocktake::compare_files(arguments.input, session.clock()->now()));
   const Language language = session.language();
@@ -100,7 +105,8 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
   add_page_options(*command, *arguments);
   add("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
   add("--record", arguments->input.record,
-      "Also write the challenge, list and answers to one file that others can verify again");
+      "Also write the challenge, list and answers to one file that others can verify again; an "
+      "existing record is replaced");
   command->footer(
       "Example: daymark stocktake judge site.challenge *.answer --page site.html --record "
       "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, "

@@ -124,6 +124,12 @@ std::string_view NamedTable::cell(std::size_t column) const {
   return place ? cells_.at(*place) : std::string_view();
 }
 
+bool NamedTable::has_other_values() const {
+  for (std::size_t i = 0; i < cells_.size(); ++i)
+    if (!cells_[i].empty() && std::ranges::count(places_, std::optional(i)) == 0) return true;
+  return false;
+}
+
 std::optional<double> NamedTable::number(std::size_t column, std::string_view unit) const {
   std::string_view written = cell(column);
   if (!unit.empty() && written.ends_with(unit)) {

@@ -50,6 +50,9 @@ class NamedTable {
   /// The number of the row's line, from 1.
   [[nodiscard]] std::uint64_t line() const { return reader_.line(); }
 
+  /// True if this row has a value in a column that open() was not given.
+  [[nodiscard]] bool has_other_values() const;
+
   /// Rows read so far.
   [[nodiscard]] std::uint64_t rows() const { return rows_; }
 

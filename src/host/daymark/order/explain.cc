@@ -145,8 +145,9 @@ class Page {
     const Bounds& b = charter_.bounds;
     item(phrase::validity_note, words(b.licence_longest), words(b.renewal), words(b.grace));
     // PROTOCOL §4.4.
-    item(phrase::lapse_note, words(b.licence_longest - b.renewal + b.grace),
-         words(b.licence_longest + b.grace));
+    const bool observes = charter_.silence.action == OnSilence::observe;
+    item(observes ? phrase::denial_note : phrase::lapse_note,
+         words(b.licence_longest - b.renewal + b.grace), words(b.licence_longest + b.grace));
     const Silence& silence = charter_.silence;
     switch (silence.action) {
       case OnSilence::observe: item(phrase::silence_observe); break;

@@ -53,8 +53,9 @@ std::string driver_count_lines(const DriverInterface& driver) {
   const DriverCounts& counts = driver.counts;
   return fmt::format(
       "  The open driver {} has {} controls, and forwards {} of them to the closed firmware.\n"
-      "  Allowed callers: any process with the device {}, administrators {}, the kernel {}, the "
-      "driver itself {}\n"
+      "  Allowed callers: any process with the device ({}), administrators ({}), the kernel ({}), "
+      "the "
+      "driver itself ({})\n"
       "  Firmware messages: {} calls to the firmware, {} events from it\n",
       driver.installed.version, counts.controls, counts.to_firmware, counts.callers.at("any"),
       counts.callers.at("admin"), counts.callers.at("kernel"), counts.callers.at("driver"),

@@ -72,7 +72,7 @@ Outcome<std::vector<Device>> find_devices(const std::string& library_name) {
     for (void* id :
          query_list<void*, unsigned>(library, "clGetDeviceIDs", platform, cl_device_type_all)) {
       const std::string name = query_text(library, "clGetDeviceInfo", id, cl_device_name);
-      Device device{library, id, fmt::format("{} ({})", out.size(), name)};
+      Device device{library, id, fmt::format("#{} ({})", out.size(), name)};
       device.is_gpu = (query_number(device, cl_device_type) & cl_device_type_gpu) != 0;
       device.memory_bytes = query_number(device, cl_device_global_mem_size);
       device.buffer_bytes_max = query_number(device, cl_device_max_mem_alloc_size);

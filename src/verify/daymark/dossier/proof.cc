@@ -26,7 +26,7 @@ constexpr std::array<std::string_view, 3> stocktake_commands{
 constexpr Commands host_commands{"daymark audit host --json > host-audit.json"};
 constexpr Commands egress_commands{"daymark audit egress --for 24h --out egress.record"};
 constexpr Commands compare_commands{"daymark evidence compare site.record --against partner.json"};
-constexpr Commands charter_commands{"daymark charter check fleet.charter"};
+constexpr Commands charter_commands{"daymark charter export fleet.charter"};
 constexpr Commands usage_commands{"daymark usage report --month 2026-12 --sign december.usage"};
 constexpr Commands model_commands{"daymark model sign llama/ --key maker.pem --out llama.sig"};
 constexpr Commands statement_commands{"daymark dossier --form FORM --blank answers.json"};

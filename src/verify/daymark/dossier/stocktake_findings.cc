@@ -53,10 +53,20 @@ report::Translated counts_in_words(const StocktakeResult& judgement) {
 std::vector<Translated> notes_on(const StocktakeResult& judgement) {
   std::vector<Translated> out;
   for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
-    const auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
+    constexpr std::size_t hosts_shown_max = 8;
+    auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
+    const auto hosts = stocktake::compute_sentences(judgement, static_cast<Language>(language));
+    for (std::size_t i = 0; i < std::min(hosts.size(), hosts_shown_max + 1); ++i)
+      notes.push_back(i < hosts_shown_max ? hosts[i] : "…");
     out.resize(notes.size());
     for (std::size_t i = 0; i < notes.size(); ++i)
       out[i].at(language) = notes[i];
+  }
+  // Another stocktake may satisfy the checks for these GPUs, which must not hide this one.
+  if (const std::size_t missing = stocktake::total_of(judgement, GpuStatus::missing); missing > 0) {
+    out.insert(out.begin(),
+               phrase::missing_note.format_all(evidence::minute_in_words(judgement.as_of), missing,
+                                               judgement.expected));
   }
   if (judgement.rehearsal) out.insert(out.begin(), phrase::simulation_note);
   return out;
@@ -68,12 +78,16 @@ Finding finding_of_count(const StocktakeResult& judgement) {
   const auto differs = [](const GpuResult& one) {
     return basis_of(one).strength() == Strength::contradicted;
   };
+  const auto is_rejected = [](const stocktake::HostResult& one) {
+    // Only the auditor can enter one compute challenge for two hosts.
+    return one.refused && one.reason.code != errc::stocktake_compute_twice;
+  };
   const auto is_timed = [](const stocktake::ChallengeSummary& one) { return one.beacons > 0; };
   Finding out =
       finding_of(Proof::stocktake, Bearing::open, errc::dossier_stocktake_open, all.level());
   if (std::ranges::any_of(judgement.accelerators, differs) ||
       std::ranges::any_of(judgement.accelerators, is_invalid) ||
-      std::ranges::any_of(judgement.hosts, &stocktake::HostResult::refused)) {
+      std::ranges::any_of(judgement.hosts, is_rejected)) {
     out.bearing = Bearing::denies;
     out.reason = errc::dossier_stocktake_differs;
   } else if (all.strength() == Strength::proved) {
@@ -109,9 +123,13 @@ class DeviceFindings {
       return put(finding_of(Proof::genuine, Bearing::declares, reason, one.level), one, name,
                  Basis::reported(source, one.level, one.time));
     }
-    const Errc signer =
-        one.signer == stocktake::Signer::erot ? errc::dossier_erot : errc::dossier_shows_genuine;
-    put(finding_of(Proof::genuine, Bearing::proves, signer, one.level), one, name, *one.proof);
+    if (one.signer == stocktake::Signer::erot) {
+      put(finding_of(Proof::genuine, Bearing::declares, errc::dossier_erot, Level::declared), one,
+          name, one.proof->with(Basis::reported(source, Level::declared, one.time)));
+    } else {
+      put(finding_of(Proof::genuine, Bearing::proves, errc::dossier_shows_genuine, one.level), one,
+          name, *one.proof);
+    }
     const bool was_compared = one.firmware.finding != evidence::Finding::not_judged;
     const Bearing known = bearing_of_known(one.firmware);
     Basis basis = known == Bearing::proves ? *one.proof : Basis::not_shown();

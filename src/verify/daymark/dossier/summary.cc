@@ -143,7 +143,7 @@ std::vector<Translated> notes_of(const Dossier& dossier) {
   std::vector<Translated> out;
   for (const Exhibit& exhibit : dossier.exhibits) {
     for (const Translated& note : exhibit.notes)
-      if (counts(exhibit) && std::ranges::count(out, note) == 0) out.push_back(note);
+      if (std::ranges::count(out, note) == 0) out.push_back(note);
   }
   return out;
 }

@@ -29,7 +29,7 @@ namespace daymark::dossier {
 /// empty if the form has no disclosure.
 [[nodiscard]] std::vector<report::Translated> disclosure_of(const Dossier& dossier);
 
-/// The notes of all files that count, without duplicates.
+/// The notes of all files, without duplicates. A stocktake that found no GPU has them too.
 [[nodiscard]] std::vector<report::Translated> notes_of(const Dossier& dossier);
 
 /// The full answer of each charter that counts, if the form has the check `outside-control`.

@@ -100,6 +100,10 @@ Outcome<Logins> read_logins(const std::string& text, const std::string& file) {
       if (!url) return wrong("has no valid BMC address");
       key = origin_of(*url);
     }
+    // An unknown column may name one server, whose password must not be sent to all the others.
+    if (key.empty() && table.has_other_values())
+      return wrong(
+          "has a value in an unknown column; rename that column to BMC or Host, or remove it");
     if (!out.emplace(key, login).second) return wrong("is for the same BMCs as an earlier line");
   }
 }
@@ -114,7 +118,8 @@ Outcome<std::vector<Bmc>> parse_bmc_list(std::string content, const std::string&
                    server_names(),
                    {{"site", "站点", "站點", "机房", "機房"}, false},
                    {{"tls_pin", "tls-pin", "pin"}, false}}))
-    return refuse(errc::bmc_list, file, "no header line has the column BMC");
+    return refuse(errc::bmc_list, file,
+                  "it must be a CSV file whose header has a column named BMC");
   std::vector<Bmc> out;
   std::set<std::string> seen;
   while (true) {

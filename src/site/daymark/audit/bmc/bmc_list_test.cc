@@ -46,9 +46,9 @@ TEST(BmcCredentials, TheMostSpecificRowApplies) {
 
 TEST(BmcCredentials, ErrorsDoNotQuoteTheFile) {
   auto bmcs = *parse_bmc_list("BMC\na\n", "bmcs.csv");
-  for (const char* file :
-       {"root:secret", "User,Password\nroot,secret,x", "User,Password\nroot,\"secret",
-        "User,Password\n,secret", "User,Password\nroot,secret\nadmin,secret"}) {
+  for (const char* file : {"root:secret", "IP,User,Password\nb,root,secret",
+                           "User,Password\nroot,secret,x", "User,Password\nroot,\"secret",
+                           "User,Password\n,secret", "User,Password\nroot,secret\nadmin,secret"}) {
     const auto assigned = assign_credentials(file, "logins", bmcs);
     ASSERT_FALSE(assigned) << file;
     EXPECT_EQ(assigned.error().error.code, errc::bmc_credentials);

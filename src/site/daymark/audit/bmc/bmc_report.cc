@@ -49,7 +49,10 @@ std::string to_text(std::span<const BmcResult> results, Language language) {
     reports += one.reports;
     if (!is_complete({&one, 1})) problems += problem_lines(one, language);
   }
-  std::string out = phrase::totals.format(language, answers, results.size(), reports, gpus) + "\n";
+  std::string out = (answers == 0 ? phrase::none_answered : phrase::totals)
+                        .format(language, answers, results.size(), reports, gpus);
+  const auto earlier = std::ranges::count_if(results, &BmcResult::is_earlier);
+  out += (earlier == 0 ? "" : phrase::earlier_total.format(language, earlier)) + "\n";
   if (!problems.empty()) out += "\n" + phrase::problems.format(language) + "\n" + problems + "\n";
   return answers == 0 ? out : out + phrase::next_step.format(language, sanitise(example)) + "\n";
 }

@@ -27,7 +27,8 @@ Outcome<void> add_record_reports(const std::string& file, const std::string& sim
     if (gpu.measurements) {
       out.reports.push_back({name, gpu.host, gpu.model, gpu.device, gpu.time, gpu.measurements});
     } else {
-      const bool is_invalid = gpu.standing == stocktake::GpuStatus::refused;
+      const bool is_invalid = gpu.standing == stocktake::GpuStatus::refused ||
+                              gpu.standing == stocktake::GpuStatus::twice;
       out.skipped.push_back({name, is_invalid ? gpu.reason.code : errc::measurements_none});
     }
   }

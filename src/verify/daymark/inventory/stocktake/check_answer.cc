@@ -275,7 +275,7 @@ class AnswerChecker {
 
   /// If one GPU of a host can sign, the others can too, so one that does not may be a dummy.
   void flag_unsigned_gpus() {
-    if (std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
+    if (out_.is_from_bmc || std::ranges::none_of(out_.claims, &Claim::is_signed)) return;
     for (Claim& claim : out_.claims) {
       if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_silent, no_field, 0};
     }

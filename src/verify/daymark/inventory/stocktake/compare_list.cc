@@ -41,7 +41,8 @@ class StatusClassifier {
     out_.proof = claim_.proof;
     out_.signer = claim_.signer;
     out_.is_from_bmc = shown.answer->is_from_bmc;
-    out_.measurements = claim_.measurements;
+    // If one key signed for two GPUs, nothing shows whose firmware it measured.
+    if (shown.twice != errc::stocktake_device_twice) out_.measurements = claim_.measurements;
   }
 
   GpuResult judge() && {

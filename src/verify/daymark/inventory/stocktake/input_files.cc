@@ -180,6 +180,14 @@ bool is_stocktake_record(const std::string& file) {
   return first && is_record_file(*first);
 }
 
+Outcome<void> check_not_stocktake_file(const std::string& file) {
+  const FileBytes first = read_beginning(file, first_bytes).value_or(FileBytes());
+  if (is_challenge_file(first) || is_expected_file(first) || is_answer_or_result(first) ||
+      is_record_file(first))
+    return refuse(errc::stocktake_overwrite, file);
+  return {};
+}
+
 Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
                                        const std::vector<std::string>& lists) {
   SortedFiles sorted;

@@ -37,4 +37,8 @@ struct StocktakeInput {
 /// True if the file can be read and begins like a record.
 [[nodiscard]] bool is_stocktake_record(const std::string& file);
 
+/// Checks that writing to `file` would replace no challenge, list, answer or record. An empty name
+/// passes. Errors: errc::stocktake_overwrite.
+[[nodiscard]] Outcome<void> check_not_stocktake_file(const std::string& file);
+
 }  // namespace daymark::stocktake

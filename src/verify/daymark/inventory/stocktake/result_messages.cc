@@ -109,20 +109,22 @@ std::vector<std::string> compute_sentences(const StocktakeResult& result, Langua
     const std::string host =
         sanitise(one->host + (one->model.empty() ? "" : " (" + one->model + ")"));
     const std::string time = evidence::minute_in_words(one->time);
-    out.push_back(one->chips_shown > 0
-                      ? phrase::compute_passed.format(language, host, time, one->chips_shown,
-                                                      one->chips_claimed)
-                      : phrase::compute_not_shown.format(language, host, time));
+    const Phrase& nothing = one->model == "trial" ? phrase::compute_trial : phrase::compute_late;
+    out.push_back((one->chips_shown > 0 ? phrase::compute_passed : nothing)
+                      .format(language, host, time, (one->elapsed_ms + 999) / 1000,
+                              one->chips_shown, one->chips_claimed));
   }
   return out;
 }
 
 std::vector<std::string> limits_of(const StocktakeResult& result, Language language) {
   std::vector<std::string> out = signer_notes(result, language);
-  const auto answers =
-      static_cast<std::size_t>(std::ranges::count(result.hosts, false, &HostResult::refused));
-  const auto untimed = static_cast<std::size_t>(std::ranges::count_if(
-      result.hosts, [](const HostResult& host) { return !host.refused && !host.time; }));
+  const auto is_valid = [](const HostResult& host) {
+    return !host.refused && host.reason.code != errc::stocktake_again;
+  };
+  const auto answers = std::ranges::count_if(result.hosts, is_valid);
+  const auto untimed = std::ranges::count_if(
+      result.hosts, [&](const HostResult& host) { return is_valid(host) && !host.time; });
   const auto silent = std::ranges::count_if(result.accelerators, [](const auto& one) {
     return is_claimed_present(one) && one.level != Level::device_attested;
   });
