@@ -6,9 +6,8 @@
 #include "daymark/base/manual_clock.h"
 #include "daymark/net/url.h"
 
+namespace daymark {
 namespace {
-
-using namespace daymark;
 
 void check_lists(const std::string& text) {
   auto bmcs = bmc::parse_bmc_list(text, "input");
@@ -53,10 +52,11 @@ void check_responses(std::string_view rest) {
 }
 
 }  // namespace
+}  // namespace daymark
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const std::string text(text_of(ByteView(data, size)));
-  check_lists(text);
-  check_responses(text);
+  const std::string text(data, data + size);
+  daymark::check_lists(text);
+  daymark::check_responses(text);
   return 0;
 }

@@ -61,7 +61,7 @@ FAULTS = {
 
 @dataclasses.dataclass
 class Identity:
-    key: ec.EllipticCurvePrivateKey
+    key: ec.EllipticCurvePrivateKeyWithSerialization
     name: x509.Name
     chain: str  # PEM, with the root first, as on Hopper boards.
 
@@ -173,7 +173,7 @@ class Bmc:
             return self.log_in(body)
         if path != ROOT and headers.get("x-auth-token") not in self.sessions.values():
             return error(401, "There is no valid session.")
-        if method == "DELETE" and self.sessions.pop(path, None):
+        if method == "DELETE" and self.sessions.pop(path, ""):
             return 204, {}, b""
         if method == "POST" and path in self.signers:
             return self.start_task(path, body)

@@ -68,9 +68,10 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
   audit::AuditSources sources;
   sources.root = options.root;
   if (std::error_code ignored;
-      !options.root.empty() && !std::filesystem::is_directory(options.root, ignored))
+      !options.root.empty() && !std::filesystem::is_directory(options.root, ignored)) {
     session.log("Warning: --root " + options.root +
                 " is not a directory, so no files are audited.");
+  }
   if (!options.nvml.empty()) sources.nvml = options.nvml;
   DAYMARK_TRY(sources.vulnerabilities, audit::read_vulnerabilities(version_text, versions));
   DAYMARK_TRY(sources.management, audit::read_management(function_text, functions));

@@ -56,9 +56,10 @@ Outcome<Exit> answer_for_bmcs(const BmcArguments& arguments,
                               const inspection::AnswerRequest& request,
                               const std::string& challenge, const std::string& out,
                               const Session& session) {
-  if (out == "-")
+  if (out == "-") {
     return refuse(errc::usage_wrong, "--out -",
                   "With --bmcs, each server gets its own file. Give a directory.");
+  }
   DAYMARK_TRY(const Millis timeout, duration_argument("--timeout", arguments.timeout));
   if (timeout < seconds(1) || timeout > hours(1))
     return refuse(errc::usage_wrong, "--timeout", "Give a time from 1s to 1h.");

@@ -101,9 +101,10 @@ Outcome<Logins> read_logins(const std::string& text, const std::string& file) {
       key = origin_of(*url);
     }
     // An unknown column may name one server, whose password must not be sent to all the others.
-    if (key.empty() && table.has_other_values())
+    if (key.empty() && table.has_other_values()) {
       return wrong(
           "has a value in an unknown column; rename that column to BMC or Host, or remove it");
+    }
     if (!out.emplace(key, login).second) return wrong("is for the same BMCs as an earlier line");
   }
 }

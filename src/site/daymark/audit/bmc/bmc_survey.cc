@@ -33,9 +33,10 @@ class InventoryReader {
     if (!components) return std::unexpected(components.error());
     for (const std::string& uri : *components)
       note(read_component(uri));
-    if (out_.gpus.empty())
+    if (out_.gpus.empty()) {
       return out_.unread.empty() ? refuse(errc::bmc_no_attestation, "")
                                  : std::unexpected(out_.unread.front());
+    }
     note(read_server_serials(text_at(root, "/Systems/@odata.id")));
     return std::move(out_);
   }
@@ -70,9 +71,10 @@ class InventoryReader {
     if (out_.gpus.size() == evidence::host_devices_max)
       return refuse(errc::inspection_many, gpu.name);
     gpu.described = describe_gpu(processor, processor_uri);
-    if (component.value("ComponentIntegrityEnabled", json()) != json(false))
+    if (component.value("ComponentIntegrityEnabled", json()) != json(false)) {
       gpu.action =
           text_at(component, "/Actions/#ComponentIntegrity.SPDMGetSignedMeasurements/target");
+    }
     gpu.certificate = text_at(
         component,
         "/SPDM/IdentityAuthentication/ResponderAuthentication/ComponentCertificate/@odata.id");

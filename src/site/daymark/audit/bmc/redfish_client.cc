@@ -47,9 +47,10 @@ Outcome<std::string> path_of_link(std::string_view uri) {
   if (const std::size_t slash = path.find('/');
       slash != std::string_view::npos && path.substr(slash).starts_with("//"))
     path.remove_prefix(std::min(path.find('/', slash + 2), path.size()));
-  if (!path.starts_with("/redfish/") || !is_printable_ascii(path))
+  if (!path.starts_with("/redfish/") || !is_printable_ascii(path)) {
     return refuse(errc::redfish_malformed, excerpt_of(uri),
                   "a link is missing or leads outside /redfish");
+  }
   return std::string(path);
 }
 
@@ -77,9 +78,9 @@ Failure as_bmc_failure(Failure failure) {
 }
 
 /// NVIDIA's BMCs add the URI of the result to the headers that a task has recorded.
-std::string result_uri_of(const json& task) {
+std::string result_uri_of(const json& task, const std::string& location) {
   constexpr std::string_view name = "Location:";
-  std::string out;
+  std::string out = location.empty() ? text_at(task, "/TaskMonitor") : location;
   for (const json& one : array_at(task, "/Payload/HttpHeaders")) {
     const std::string header = text_at(one, "");
     if (starts_with_ignore_case(header, name))
@@ -189,8 +190,7 @@ Outcome<Operation> RedfishClient::advance(Operation operation,
   const std::string location(net::header_of(response.headers, "Location"));
   const TickMillis soon = environment_.clock.tick() + poll_interval_min;
   if (is_final_task_state(state)) {
-    std::string result = result_uri_of(body);
-    if (result.empty()) result = location.empty() ? text_at(body, "/TaskMonitor") : location;
+    const std::string result = result_uri_of(body, location);
     if (state != "Completed" || result.empty() || result == operation.next)
       return refuse(errc::redfish_task, "", state);
     return Operation{{}, result, {}, soon};

@@ -44,9 +44,10 @@ std::vector<Report> fleet_with(std::string_view codes) {
 /// "=" is a match, "!" a difference, and "?" undecided.
 std::string marks_for(const std::vector<Report>& reports, const MeasurementList& list = {}) {
   std::string out;
-  for (const Group& group : compare(reports, list))
+  for (const Group& group : compare(reports, list)) {
     for (const Member& member : group.members)
       out += std::string_view("!?=").at(static_cast<std::size_t>(member.match()));
+  }
   return out;
 }
 

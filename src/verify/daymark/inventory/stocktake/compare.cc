@@ -92,9 +92,10 @@ struct InventoryComparison::State {
     waiting.clear();
     waiting_bytes = 0;
     for (internal::CheckedAnswer& answer : std::span(checked_answers).subspan(first)) {
-      for (internal::Claim& claim : answer.claims)
+      for (internal::Claim& claim : answer.claims) {
         if (claim.measurements)
           claim.measurements = *distinct_measurements.insert(claim.measurements).first;
+      }
     }
   }
 
