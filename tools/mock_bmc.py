@@ -25,7 +25,7 @@ import ssl
 import struct
 import time
 import uuid
-from typing import Any
+from typing import Any, cast
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -67,7 +67,7 @@ class Identity:
 
 
 def certify(name: str, issuer: Identity | None, leaf_name: x509.GeneralName | None = None, curve: ec.EllipticCurve = ec.SECP384R1()) -> Identity:
-    key = ec.generate_private_key(curve)
+    key = cast(ec.EllipticCurvePrivateKeyWithSerialization, ec.generate_private_key(curve))
     subject = x509.Name([x509.NameAttribute(x509.NameOID.ORGANIZATION_NAME, "Daymark test"), x509.NameAttribute(x509.NameOID.COMMON_NAME, name)])
     issuer = issuer or Identity(key, subject, "")
     is_ca = leaf_name is None

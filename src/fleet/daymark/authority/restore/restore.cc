@@ -28,7 +28,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_there(const std::string& path) {
+bool restore_path_exists(const std::string& path) {
   std::error_code none;
   return fs::exists(path, none);
 }
@@ -56,7 +56,8 @@ Outcome<void> copy_records(const std::string& backup, const std::string& staging
     fs::permissions(staging + "/" + name, fs::perms::owner_all, failed);
   }
   for (const char* name : {"/authority.db", "/authority.db-wal", "/last-backup"}) {
-    if (is_there(backup + name) && !fs::copy_file(backup + name, staging + name, failed)) {
+    if (restore_path_exists(backup + name) &&
+        !fs::copy_file(backup + name, staging + name, failed)) {
       return refuse(errc::file_not_written, staging + name, failed.message());
     }
   }
@@ -208,8 +209,8 @@ Outcome<std::string> put_in_place(const std::string& staging, const std::string&
   }
   std::string kept;
   std::error_code failed;
-  if (is_there(directory)) {
-    for (int number = 1; kept.empty() || is_there(kept); ++number)
+  if (restore_path_exists(directory)) {
+    for (int number = 1; kept.empty() || restore_path_exists(kept); ++number)
       kept = fmt::format("{}.replaced-{}", directory, number);
     fs::rename(directory, kept, failed);
     if (failed) return refuse(errc::file_not_written, kept, failed.message());
@@ -223,7 +224,7 @@ Outcome<std::string> put_in_place(const std::string& staging, const std::string&
 
 /// Locks the directory of a stopped authority, so that it cannot start meanwhile.
 Outcome<std::optional<tlog::FolderLock>> lock_if_used(const std::string& directory) {
-  if (!is_there(directory + "/batches/lock")) return std::nullopt;
+  if (!restore_path_exists(directory + "/batches/lock")) return std::nullopt;
   Outcome<tlog::FolderLock> lock = tlog::FolderLock::take(directory + "/batches");
   if (!lock) return refuse(lock.error().error.code, directory, lock.error().detail);
   return *std::move(lock);
@@ -232,7 +233,7 @@ Outcome<std::optional<tlog::FolderLock>> lock_if_used(const std::string& directo
 }  // namespace
 
 Outcome<RestoreReport> restore_authority(const RestoreRequest& request, Clock& clock) {
-  if (!is_there(request.backup + "/authority.db")) {
+  if (!restore_path_exists(request.backup + "/authority.db")) {
     return refuse(errc::file_not_opened, request.backup, "it is not a backup of an authority");
   }
   DAYMARK_CHECK(check_folder_usable(request.backup));
@@ -240,10 +241,11 @@ Outcome<RestoreReport> restore_authority(const RestoreRequest& request, Clock& c
   std::error_code none;
   const fs::path resolved = fs::weakly_canonical(fs::absolute(request.directory, none), none);
   const std::string directory = resolved.has_filename() ? resolved : resolved.parent_path();
-  const bool is_authoritys = is_there(directory + "/authority.db") ||
-                             is_there(directory + "/log/head.signed") ||
-                             is_there(directory + "/batches") || is_there(directory + "/grants");
-  if (is_there(directory) && !is_authoritys && !fs::is_empty(directory, none)) {
+  const bool is_authoritys = restore_path_exists(directory + "/authority.db") ||
+                             restore_path_exists(directory + "/log/head.signed") ||
+                             restore_path_exists(directory + "/batches") ||
+                             restore_path_exists(directory + "/grants");
+  if (restore_path_exists(directory) && !is_authoritys && !fs::is_empty(directory, none)) {
     return refuse(errc::file_exists, directory, "it is not an authority's directory");
   }
   DAYMARK_TRY(const auto lock, lock_if_used(directory));

@@ -118,9 +118,10 @@ Outcome<std::vector<Bmc>> parse_bmc_list(std::string content, const std::string&
   if (!table.open({bmc_names(true),
                    server_names(),
                    {{"site", "站点", "站點", "机房", "機房"}, false},
-                   {{"tls_pin", "tls-pin", "pin"}, false}}))
+                   {{"tls_pin", "tls-pin", "pin"}, false}})) {
     return refuse(errc::bmc_list, file,
                   "it must be a CSV file whose header has a column named BMC");
+  }
   std::vector<Bmc> out;
   std::set<std::string> seen;
   while (true) {
