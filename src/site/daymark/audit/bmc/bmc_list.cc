@@ -19,7 +19,7 @@ namespace daymark::bmc {
 
 namespace {
 
-enum BmcColumn : std::uint8_t { address_column, host_column, site_column, pin_column };
+enum BmcColumn : std::uint8_t { address_column, host_column, site_column, pin_column, port_column };
 
 enum LoginColumn : std::uint8_t { user_column = host_column + 1, password_column };
 
@@ -59,6 +59,12 @@ Outcome<Bmc> read_bmc_row(const NamedTable& table) {
   const auto url = parse_bmc_address(table.cell(address_column));
   if (!url)
     return wrong("the BMC must look like bmc7.example.com, 192.0.2.7:8443 or https://192.0.2.7");
+  // Such a column can also hold a switch port or the IPMI port, so it is never used to connect.
+  if (const auto port = table.number(port_column); port && *port != url->port) {
+    return wrong(
+        "the Port column differs from the BMC's address; write the HTTPS port in the address, as "
+        "in 192.0.2.7:8443, or remove that column");
+  }
   Bmc out;
   out.origin = origin_of(*url);
   out.host = trim(fold_width(table.cell(host_column)));
@@ -118,7 +124,8 @@ Outcome<std::vector<Bmc>> parse_bmc_list(std::string content, const std::string&
   if (!table.open({bmc_names(true),
                    server_names(),
                    {{"site", "站点", "站點", "机房", "機房"}, false},
-                   {{"tls_pin", "tls-pin", "pin"}, false}})) {
+                   {{"tls_pin", "tls-pin", "pin"}, false},
+                   {{"port", "bmc_port", "https_port", "端口", "連接埠"}, false}})) {
     return refuse(errc::bmc_list, file,
                   "it must be a CSV file whose header has a column named BMC");
   }

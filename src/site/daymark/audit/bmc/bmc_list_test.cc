@@ -34,6 +34,14 @@ TEST(BmcList, NamesTheLineOfAMistakeAndNeverAPassword) {
   }
 }
 
+TEST(BmcList, APortColumnMustAgreeWithTheAddress) {
+  const std::string agreeing = "BMC,Port\na,443\nb:8443,8443\nc,\nd,Gi1/0/7\n";
+  EXPECT_TRUE(parse_bmc_list(agreeing, "bmcs.csv"));
+  const auto bmcs = parse_bmc_list(agreeing + "e,8443\n", "bmcs.csv");
+  ASSERT_FALSE(bmcs);
+  EXPECT_THAT(describe(bmcs.error()), AllOf(HasSubstr("line 6"), HasSubstr("Port column")));
+}
+
 TEST(BmcCredentials, TheMostSpecificRowApplies) {
   auto bmcs = *parse_bmc_list("BMC,Host\na,node1\nb,node2\nc,node3\n", "bmcs.csv");
   const std::string specific = "BMC,Host,User,Password\nhttps://a,,u,\"1,\"\"\"\n,NODE2,u,2\n";
