@@ -28,6 +28,31 @@ json 0 '.complete and ([.bmcs[].reports] == [8, 8, 8, 8])' "${answer[@]}" bmcs.c
 json 0 '.rehearsal and .basis.proved == 32 and .basis.sources == ["erot"] and all(.accelerators[]; .signer == "erot" and .described_by_bmc)' "${judge[@]}"
 json 1 '.basis.proved == 0 and all(.accelerators[]; .reason.name == "chain_root")' stocktake judge audit.challenge answers
 
+# A second stocktake under the same file names, in which node4 does not answer.
+mkdir later evidence
+cp -r answers credentials.csv root.pem shipping.csv later
+json 0 .complete "${judge[@]}" --record evidence/record
+first=$(sha256sum <evidence/record)
+cd later || exit
+new
+sed '$d' ../bmcs.csv >three.csv
+json 0 .complete "${answer[@]}" three.csv --tls-ca ../tls-ca.pem
+for _ in 1 2; do json 1 '.basis.proved == 24' "${judge[@]}" --record ../evidence/record; done
+same "only the record of another stocktake is copied" "../evidence/record.1" "$(echo ../evidence/record.*)"
+same "the first record is kept" "$first" "$(sha256sum <../evidence/record.1)"
+dossier=(dossier --form cac-h20 --from ../evidence --simulation-root root.pem)
+json 0 '[.. | objects | select(.proof == "stocktake") | .state] | unique == ["missing"]' "${dossier[@]}"
+for option in csv page record out; do
+  cp shipping.csv "$option.csv"
+  command=("${judge[@]}")
+  [ "$option" != out ] || command=("${dossier[@]}")
+  for _ in 1 2; do daymark "${command[@]}" "--$option" "$option.csv" >/dev/null 2>&1; done
+  check "--$option keeps a file of another kind" cmp shipping.csv "$option.csv.1"
+  check "--$option replaces its own output" test ! -e "$option.csv.2"
+done
+refused measurements_input evidence compare answers
+cd .. || exit
+
 address=$(sed -n '2s/,.*//p' bmcs.csv)
 pin=$(openssl s_client -connect "$address" </dev/null 2>/dev/null | openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | sha256sum | cut -c1-64)
 sed -e '1s/$/,TLS pin/' -e "2s/\$/,$pin/" -e "3s/\$/,$(rev <<<"$pin")/" -e 3q bmcs.csv >pinned.csv
@@ -58,7 +83,7 @@ json 1 '(.counts | [.present, .missing, .unsigned]) == [71, 32, 5] and
 mkdir evidence
 json 1 true "${judge[@]}" --record evidence/record
 json 1 '.counts == {same: 71, different: 0, undecided: 41}' evidence compare evidence/record --simulation-root root.pem
-json 1 'any(.notes[]; contains("32 of the 112 listed GPUs"))' dossier --form cac-h20 --from evidence --simulation-root root.pem
+json 1 'any(.notes[]; contains("34 of the 112 listed GPUs"))' dossier --form cac-h20 --from evidence --simulation-root root.pem
 refused stocktake_overwrite "${judge[@]}" --record audit.list
 refused stocktake_overwrite "${judge[@]}" --csv evidence/record
 refused stocktake_overwrite dossier --form cac-h20 --from answers --out evidence/record

@@ -12,8 +12,8 @@
 #include "daymark/dossier/inputs.h"
 #include "daymark/dossier/page.h"
 #include "daymark/dossier/summary.h"
-#include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
+#include "daymark/inventory/stocktake/output_files.h"
 
 namespace daymark::cli {
 
@@ -94,8 +94,9 @@ Outcome<InventoryReport> take_dossier_serials(const DossierOptions& options, con
 }
 
 Outcome<std::string> write_page(const dossier::Dossier& made, const DossierOptions& options,
-                                Language language) {
+                                const Session& session) {
   if (options.out.empty()) return std::string();
+  const Language language = session.language();
   std::string written = options.out;
   if (options.with_evidence) {
     const std::string own_form = dossier::is_built_in_form(options.form) ? "" : options.form;
@@ -105,7 +106,8 @@ Outcome<std::string> write_page(const dossier::Dossier& made, const DossierOptio
   }
   const dossier::PageFrame frame{
       language, dossier::remake_command(made, options.form, options.max_age, language)};
-  DAYMARK_CHECK(write_text(options.out, dossier::page_of(made, frame)));
+  DAYMARK_CHECK(
+      stocktake::write_output(options.out, dossier::page_of(made, frame), copy_notice(session)));
   return written;
 }
 
@@ -143,7 +145,7 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
   const Phrasebook say = audit_phrases(session);
   for (dossier::Exhibit& exhibit : made.exhibits)
     exhibit.problem_words = say.translate(exhibit.problem_words);
-  DAYMARK_TRY(const std::string written, write_page(made, options, session.language()));
+  DAYMARK_TRY(const std::string written, write_page(made, options, session));
   session.print_text(with_input(dossier::to_json(made, session.language()), serials),
                      serials.text + dossier::to_text(made, session.language()) +
                          (written.empty() ? "" : say(dossier_phrase::wrote, written)));

@@ -6,7 +6,6 @@
 #include "stocktake/translate.h"
 
 #include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/inventory/stocktake/compare_files.h"
 #include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/result_print.h"
@@ -37,15 +36,19 @@ Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) 
   DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.csv));
   if (!stocktake::is_stocktake_record(arguments.input.record))
     DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.input.record));
+  const stocktake::CopyNotice notice = copy_notice(session);
+  arguments.input.on_copy = notice;
   DAYMARK_TRY(const stocktake::StocktakeResult result,
               stocktake::compare_files(arguments.input, session.clock()->now()));
   const Language language = session.language();
   if (!arguments.page.empty()) {
-    DAYMARK_CHECK(
-        write_text(arguments.page, stocktake::render_page(result, arguments.paper, language)));
+    DAYMARK_CHECK(stocktake::write_output(
+        arguments.page, stocktake::render_page(result, arguments.paper, language), notice));
   }
-  if (!arguments.csv.empty())
-    DAYMARK_CHECK(write_text(arguments.csv, stocktake::to_csv(result, language)));
+  if (!arguments.csv.empty()) {
+    DAYMARK_CHECK(
+        stocktake::write_output(arguments.csv, stocktake::to_csv(result, language), notice));
+  }
   session.print_text(session.json() ? stocktake::to_json(result, language) : "",
                      stocktake::to_text(result, language));
   return exit_of(stocktake::is_complete(result));
@@ -105,8 +108,8 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
   add_page_options(*command, *arguments);
   add("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
   add("--record", arguments->input.record,
-      "Also write the challenge, list and answers to one file that others can verify again; an "
-      "existing record is replaced");
+      "Also write the challenge, list and answers to one file that others can verify again; the "
+      "record of another stocktake is kept as a numbered copy");
   command->footer(
       "Example: daymark stocktake judge site.challenge *.answer --page site.html --record "
       "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, "

@@ -28,6 +28,12 @@ Phrasebook audit_phrases(const Session& session) {
   return {audit_table, session.language()};
 }
 
+stocktake::CopyNotice copy_notice(const Session& session) {
+  return [&session](const std::string& file, const std::string& copy) {
+    session.log(audit_phrases(session)(stocktake_phrase::kept_old_file, file, copy));
+  };
+}
+
 void on_run_translated(Session& session, CLI::App& command, std::function<Outcome<Exit>()> work) {
   session.on_run(command, [&session, work = std::move(work)] {
     Outcome<Exit> out = work();

@@ -4,6 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/numbered_copy.h"
 #include "daymark/order/charter_source.h"
 #include "daymark/order/outside_control.h"
 #include "daymark/order/owner_profile.h"
@@ -16,16 +17,6 @@ std::unexpected<Failure> failure_in_file(const Failure& inner, const std::string
   const std::string detail =
       inner.detail.empty() ? inner.subject : inner.subject + ": " + inner.detail;
   return std::unexpected(Failure(inner.error, file, detail));
-}
-
-Outcome<std::string> make_numbered_copy(const std::string& file) {
-  DAYMARK_TRY(const std::vector<Byte> content, read_file(file));
-  for (unsigned number = 1;; ++number) {
-    std::string name = file + "." + std::to_string(number);
-    const Outcome<void> written = write_new_file(name, content);
-    if (written) return name;
-    if (written.error().error.code != errc::file_exists) return std::unexpected(written.error());
-  }
 }
 
 /// The profile never overrides what the source says.

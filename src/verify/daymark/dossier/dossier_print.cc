@@ -203,7 +203,7 @@ std::string to_text(const Dossier& dossier, Language language) {
   }
   out += "\n";
   for (const Translated& note : notes_of(dossier))
-    out += say(note) + "\n";
+    out += sanitise(say(note)) + "\n";
   for (const auto& answer : outside_control_of(dossier))
     out += sanitise(say(answer.front())) + "\n";
   for (const KnownVulnerability& one : vulnerabilities_of(dossier)) {

@@ -87,8 +87,10 @@ class Examination {
     examine_all(FileKind::charter, internal::examine_charter);
     internal::Serials subject = context_.equipment.subject();
     for (Exhibit& exhibit : out_) {
-      for (Finding& finding : exhibit.findings)
+      for (Finding& finding : exhibit.findings) {
         internal::restrict_to_dossier(finding, subject, context_.options);
+        context_.equipment.remove_superseded(finding);
+      }
     }
     return {std::move(out_), std::move(subject)};
   }

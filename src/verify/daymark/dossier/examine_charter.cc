@@ -30,6 +30,7 @@ void examine_charter(const evidence::NamedContent& file, const Context& context,
   finding.words = out.outside_control.front();
   support(finding, serials,
           evidence::Basis::reported(evidence::Source::third_party, Level::declared, {}));
+  if (!serials.empty()) out.notes.push_back(phrase::charter_file_note.format_all(charter->name));
   out.findings.push_back(std::move(finding));
 }
 

@@ -81,10 +81,21 @@ void FirmwareFindings::finish() const {
   std::map<std::string, std::size_t> groups_of_signer;
   for (const measurements::Group& group : groups)
     ++groups_of_signer[group.configuration.signer];
+  std::size_t unlike_list = 0;
+  std::set<Exhibit*> stocktakes;
   for (const measurements::Group& group : groups) {
     const measurements::Configuration& kind = group.configuration;
     add_findings(group, !kind.are_versions_signed && groups_of_signer[kind.signer] > 1);
+    for (const measurements::Member& member : group.members) {
+      if (member.unlike_list.empty()) continue;
+      ++unlike_list;
+      const auto index = static_cast<std::size_t>(member.reports.front() - reports_.data());
+      stocktakes.insert(origins_.at(index).exhibit);
+    }
   }
+  // Such a difference only makes the check "not shown", which a reader could take for a gap.
+  for (Exhibit* exhibit : stocktakes)
+    exhibit->notes.push_back(phrase::unlike_list_note.format_all(unlike_list));
 }
 
 }  // namespace daymark::dossier::internal

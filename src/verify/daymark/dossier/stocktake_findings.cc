@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"
 #include "daymark/dossier/stocktakes_internal.h"
@@ -50,7 +51,21 @@ report::Translated counts_in_words(const StocktakeResult& judgement) {
   return out;
 }
 
-std::vector<Translated> notes_on(const StocktakeResult& judgement) {
+UnixMillis start_of(const StocktakeResult& judgement) {
+  return std::ranges::min(judgement.challenges, {}, &stocktake::ChallengeSummary::from).from;
+}
+
+Translated absence_note(const StocktakeResult& judgement, const std::vector<std::string>& absent) {
+  constexpr std::size_t named_max = 8;
+  std::string names = absent.front();
+  for (std::size_t i = 1; i < std::min(absent.size(), named_max + 1); ++i)
+    names += ", " + (i < named_max ? absent[i] : "…");
+  return phrase::missing_note.format_all(evidence::minute_in_words(start_of(judgement)),
+                                         absent.size(), judgement.expected, sanitise(names));
+}
+
+std::vector<Translated> notes_on(const StocktakeResult& judgement,
+                                 const std::vector<std::string>& absent) {
   std::vector<Translated> out;
   for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
     constexpr std::size_t hosts_shown_max = 8;
@@ -62,25 +77,27 @@ std::vector<Translated> notes_on(const StocktakeResult& judgement) {
     for (std::size_t i = 0; i < notes.size(); ++i)
       out[i].at(language) = notes[i];
   }
-  // Another stocktake may satisfy the checks for these GPUs, which must not hide this one.
-  if (const std::size_t missing = stocktake::total_of(judgement, GpuStatus::missing); missing > 0) {
-    out.insert(out.begin(),
-               phrase::missing_note.format_all(evidence::minute_in_words(judgement.as_of), missing,
-                                               judgement.expected));
-  }
+  if (!absent.empty()) out.insert(out.begin(), absence_note(judgement, absent));
   if (judgement.rehearsal) out.insert(out.begin(), phrase::simulation_note);
   return out;
 }
 
+/// An answer that is left over from another stocktake contradicts nothing.
+bool is_stale(const Error& reason) {
+  return reason.code == errc::stocktake_other_challenge;
+}
+
 Finding finding_of_count(const StocktakeResult& judgement) {
   const Basis all = basis_of(judgement);
-  const auto is_invalid = [](const GpuResult& one) { return one.standing == GpuStatus::refused; };
+  const auto is_invalid = [](const GpuResult& one) {
+    return one.standing == GpuStatus::refused && !is_stale(one.reason);
+  };
   const auto differs = [](const GpuResult& one) {
     return basis_of(one).strength() == Strength::contradicted;
   };
   const auto is_rejected = [](const stocktake::HostResult& one) {
     // Only the auditor can enter one compute challenge for two hosts.
-    return one.refused && one.reason.code != errc::stocktake_compute_twice;
+    return one.refused && !is_stale(one.reason) && one.reason.code != errc::stocktake_compute_twice;
   };
   const auto is_timed = [](const stocktake::ChallengeSummary& one) { return one.beacons > 0; };
   Finding out =
@@ -108,7 +125,7 @@ Finding finding_of_count(const StocktakeResult& judgement) {
 class DeviceFindings {
  public:
   void add(const GpuResult& one, const std::string& name, const Equipment& equipment) {
-    if (one.standing == GpuStatus::missing) return;
+    if (one.standing == GpuStatus::missing || is_stale(one.reason)) return;
     const auto source = one.is_from_bmc ? evidence::Source::bmc : evidence::Source::host;
     if (one.standing == GpuStatus::refused || one.standing == GpuStatus::twice) {
       return put(finding_of(Proof::genuine, Bearing::denies, one.reason.code), one, name,
@@ -166,11 +183,11 @@ class DeviceFindings {
 
 void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment,
                             FirmwareFindings& comparison, Exhibit& out) {
-  out.notes = notes_on(judgement);
   const std::vector<std::string> names = names_in(judgement);
   Finding count = finding_of_count(judgement);
   DeviceFindings devices;
   std::map<std::string, Serials> hosts;
+  std::vector<std::string> absent;
   // If a serial is listed twice, both rows must be satisfied.
   std::map<std::string, Basis> rows;
   for (std::size_t i = 0; i < names.size(); ++i) {
@@ -179,10 +196,15 @@ void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipme
     if (one.is_extra) continue;
     const auto [row, is_new] = rows.try_emplace(names[i], basis_of(one));
     if (!is_new) row->second = row->second.with(basis_of(one));
+    if (basis_of(one).strength() == Strength::not_shown) absent.push_back(names[i]);
     devices.add(one, names[i], equipment);
     equipment.add({names[i]});
     if (!one.host.empty()) hosts[one.host].insert(names[i]);
   }
+  out.notes = notes_on(judgement, absent);
+  const UnixMillis start = start_of(judgement);
+  for (const std::string& name : absent)
+    equipment.add_absence(name, start);
   for (const auto& [name, basis] : rows)
     count.supports.push_back({name, std::make_shared<const Basis>(basis)});
   for (const auto& [host, serials] : hosts)

@@ -26,7 +26,7 @@ std::string name_of_accelerator(const std::string& serial, const std::string& ot
   return out.empty() ? other_name : out;
 }
 
-Equipment::Equipment(const ExamineOptions& options) {
+Equipment::Equipment(const ExamineOptions& options) : as_of_(options.as_of) {
   for (const auto& [serial, model] : options.serials)
     models_[*asked_.insert(name_of_accelerator(serial, serial)).first] = model;
 }
@@ -43,6 +43,24 @@ void Equipment::add(const Serials& serials) {
 void Equipment::add_host(const std::string& host, const Serials& serials) {
   add(serials);
   hosts_.emplace(short_host_name(host), serials);
+}
+
+void Equipment::add_absence(const std::string& serial, UnixMillis time) {
+  if (time > as_of_) return;
+  UnixMillis& last = last_absent_[serial];
+  last = std::max(last, time);
+}
+
+void Equipment::remove_superseded(Finding& finding) const {
+  if (finding.proof != Proof::stocktake) return;
+  const std::size_t removed = std::erase_if(finding.supports, [&](const Support& one) {
+    const auto absent = last_absent_.find(one.serial);
+    return absent != last_absent_.end() && one.basis->shown() > 0 &&
+           one.basis->time() < absent->second;
+  });
+  if (removed == 0 || finding.bearing == Bearing::denies) return;
+  finding.bearing = Bearing::open;
+  finding.reason = errc::dossier_superseded;
 }
 
 Serials Equipment::subject() const {

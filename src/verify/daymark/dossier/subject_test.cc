@@ -70,23 +70,53 @@ TEST(DossierSubject, TheWeakestAcceleratorDecides) {
   EXPECT_EQ(genuine().basis->count(Strength::proved), 1);
 }
 
+TEST(DossierSubject, ALaterStocktakeThatMissesAGpuOverridesAnEarlierOne) {
+  Stocktake whole = stocktake_of({"A1", "A2"});
+  whole.answer({"n1", {}, devices_of({"A1", "A2"})});
+  const auto with_a2_missing = [&](UnixMillis from) {
+    Stocktake part = stocktake_of({"A1", "A2"});
+    part.challenge.from = from;
+    part.challenge.until = from + minutes(10);
+    part.answer({"n1", {}, devices_of({"A1"})});
+    FolderInMemory files = files_of(whole);
+    files.put("b.challenge", text_of(print_challenge(part.challenge)));
+    files.put("b.answer", text_of(part.files.at(0).second));
+    return dossier_of(files, options_after_stocktake());
+  };
+  const Dossier later = with_a2_missing(noon);
+  EXPECT_EQ(line_in(later, Proof::stocktake).state, State::missing);
+  EXPECT_EQ(line_in(later, Proof::stocktake).basis->count(Strength::proved), 1);
+  EXPECT_EQ(line_in(later, Proof::genuine).state, State::proved);
+  EXPECT_EQ(notes_of(later).at(0)[0], "The stocktake that began at " +
+                                          evidence::minute_in_words(noon) +
+                                          " does not show 1 of the 2 listed GPUs (A2).");
+  EXPECT_EQ(line_in(with_a2_missing(noon - hours(1)), Proof::stocktake).state, State::proved);
+  EXPECT_EQ(line_in(with_a2_missing(noon + hours(2)), Proof::stocktake).state, State::proved)
+      << "a stocktake after the dossier's date does not count";
+}
+
 TEST(DossierSubject, AnUnsignedListNeitherProvesNorContradictsFirmware) {
   measurements::ListEntry entry{{"GH100 TEST BROM", "", "550.0", "96.00.9F.00.01", "", ""}, 8, {}};
   for (const unsigned index : {1U, 2U, 3U})
     entry.hashes[index].assign(48, static_cast<Byte>(index * 3));
+  bool has_note = false;
   const auto state_for = [&](const std::vector<std::string>& serials, bool has_list) {
     Stocktake take = stocktake_of(serials);
     take.answer({"n1", {}, devices_of(serials)});
     FolderInMemory files = files_of(take);
     if (has_list) files.put("theirs", measurements::print_list({entry}, false));
-    return line_in(dossier_of(files, options_after_stocktake()), Proof::same_firmware).state;
+    const Dossier dossier = dossier_of(files, options_after_stocktake());
+    has_note = to_text(dossier, Language::english).contains("2 GPUs differs from");
+    return line_in(dossier, Proof::same_firmware).state;
   };
   EXPECT_EQ(state_for({"A1"}, false), State::missing);
   EXPECT_EQ(state_for({"A1"}, true), State::declared);
   EXPECT_EQ(state_for({"A1", "A2"}, false), State::proved);
   EXPECT_EQ(state_for({"A1", "A2"}, true), State::proved);
+  EXPECT_FALSE(has_note);
   entry.hashes[2][0] ^= 1;
   EXPECT_EQ(state_for({"A1", "A2"}, true), State::missing);
+  EXPECT_TRUE(has_note);
 }
 
 TEST(DossierSubject, FirmwareGroupsThatRestOnABmcsClaimAreOnlyReported) {

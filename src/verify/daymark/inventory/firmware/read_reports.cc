@@ -93,6 +93,8 @@ Outcome<Inputs> read_reports(const std::vector<std::string>& files,
   DAYMARK_TRY(auto chains, about(evidence::ChainVerifier::create(root), simulation_root));
   const evidence::NvidiaVerifier verifier(std::move(chains));
   for (const std::string& file : files) {
+    if (std::error_code ignored; std::filesystem::is_directory(file, ignored))
+      return refuse(errc::measurements_input, file);
     DAYMARK_CHECK(stocktake::is_stocktake_record(file)
                       ? add_record_reports(file, simulation_root, now, out)
                       : add_evidence_reports(file, verifier, now, out));

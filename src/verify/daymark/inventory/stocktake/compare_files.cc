@@ -123,6 +123,7 @@ class FileComparison {
       options.before = &*before;
     }
     DAYMARK_TRY(InventoryComparison comparison, start_comparison(input, options));
+    if (!record.empty()) DAYMARK_CHECK(keep_other_record(record, head, options_.on_copy));
     DAYMARK_CHECK(feed_answers(input, record, comparison));
     return std::move(comparison).finish();
   }

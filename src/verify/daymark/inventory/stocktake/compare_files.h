@@ -7,6 +7,7 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/inventory/stocktake/compare.h"
+#include "daymark/inventory/stocktake/output_files.h"
 
 namespace daymark::stocktake {
 
@@ -21,6 +22,7 @@ struct CompareFilesOptions {
   std::string simulation_root;  ///< A root certificate to use instead of NVIDIA's.
   std::string ascend_root;      ///< The root certificates for Ascend quotes.
   std::string record;           ///< Where to write the record of this stocktake.
+  CopyNotice on_copy;           ///< Called if the record replaces another file.
   /// When certificates must be valid. The default is the end of the window, or now if that is
   /// earlier, so that verifying the same files years later gives the same result.
   std::optional<UnixMillis> as_of;

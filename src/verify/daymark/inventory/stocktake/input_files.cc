@@ -23,21 +23,6 @@ constexpr std::string_view answer_extension = ".answer";
 /// This is enough to recognise every kind of stocktake file.
 constexpr std::size_t first_bytes = 64;
 
-/// Reads at most `most` bytes of a file, without allocating more than it reads.
-Outcome<FileBytes> read_beginning(const std::string& path, std::uint64_t most) {
-  std::error_code error;
-  const std::uint64_t size = fs::file_size(path, error);
-  if (error) return refuse(errc::file_not_opened, path, error.message());
-  std::ifstream in(path, std::ios::binary);
-  if (!in) return refuse(errc::file_not_opened, path, std::generic_category().message(errno));
-  FileBytes out(std::min(size, most));
-  in.read(reinterpret_cast<char*>(out.data()), static_cast<std::streamsize>(out.size()));
-  if (in.gcount() != static_cast<std::streamsize>(out.size())) {
-    return refuse(errc::file_not_read, path);
-  }
-  return out;
-}
-
 struct AnswerPath {
   std::string path;
   std::string name;  ///< Relative to the given directory, because records go to third parties.
@@ -175,17 +160,29 @@ Outcome<StocktakeInput> load_record(const std::string& file) {
 
 }  // namespace
 
+Outcome<FileBytes> read_beginning(const std::string& path, std::uint64_t most) {
+  std::error_code error;
+  const std::uint64_t size = fs::file_size(path, error);
+  if (error) return refuse(errc::file_not_opened, path, error.message());
+  std::ifstream in(path, std::ios::binary);
+  if (!in) return refuse(errc::file_not_opened, path, std::generic_category().message(errno));
+  FileBytes out(std::min(size, most));
+  in.read(reinterpret_cast<char*>(out.data()), static_cast<std::streamsize>(out.size()));
+  if (in.gcount() != static_cast<std::streamsize>(out.size())) {
+    return refuse(errc::file_not_read, path);
+  }
+  return out;
+}
+
 bool is_stocktake_record(const std::string& file) {
   const auto first = read_beginning(file, first_bytes);
   return first && is_record_file(*first);
 }
 
-Outcome<void> check_not_stocktake_file(const std::string& file) {
+bool is_stocktake_file(const std::string& file) {
   const FileBytes first = read_beginning(file, first_bytes).value_or(FileBytes());
-  if (is_challenge_file(first) || is_expected_file(first) || is_answer_or_result(first) ||
-      is_record_file(first))
-    return refuse(errc::stocktake_overwrite, file);
-  return {};
+  return is_challenge_file(first) || is_expected_file(first) || is_answer_or_result(first) ||
+         is_record_file(first);
 }
 
 Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,

@@ -37,8 +37,11 @@ struct StocktakeInput {
 /// True if the file can be read and begins like a record.
 [[nodiscard]] bool is_stocktake_record(const std::string& file);
 
-/// Checks that writing to `file` would replace no challenge, list, answer or record. An empty name
-/// passes. Errors: errc::stocktake_overwrite.
-[[nodiscard]] Outcome<void> check_not_stocktake_file(const std::string& file);
+/// True if the file can be read and begins like a challenge, list, answer or record.
+[[nodiscard]] bool is_stocktake_file(const std::string& file);
+
+/// Reads at most `most` bytes of a regular file, without allocating more than it reads.
+[[nodiscard]] Outcome<std::vector<Byte>> read_beginning(const std::string& path,
+                                                        std::uint64_t most);
 
 }  // namespace daymark::stocktake
