@@ -142,7 +142,9 @@ TEST_F(SeveralGpusTest, StopsWhenOnePermitEndsAndResumesWithAll) {
   peers.note = [&](const GateNote& note) {
     notes.push_back(note);
     unreachable = note.event == GateEvent::started ? "b" : "";
-    if (note.event == GateEvent::paused) EXPECT_EQ(job_at(device), JobId{});
+    if (note.event == GateEvent::paused) {
+      EXPECT_EQ(job_at(device), JobId{});
+    }
     if (note.event != GateEvent::resumed) return;
     EXPECT_NE(job_at(device), JobId{});
     workshop.write("done", "");

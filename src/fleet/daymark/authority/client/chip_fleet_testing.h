@@ -43,7 +43,9 @@ class ChipFleetTest : public ClientTest {
     const auto answer = order::make_answer(Digest{1}, world().charter().hash, device.secret);
     authority::Admission out{device.key, "H100", serial, answer, {}, {}};
     EXPECT_EQ(verdict(from.post_admission(out)), "ok");
-    if (!label.empty()) EXPECT_EQ(verdict(report(from, chip, label)), "ok");
+    if (!label.empty()) {
+      EXPECT_EQ(verdict(report(from, chip, label)), "ok");
+    }
     return out;
   }
 
