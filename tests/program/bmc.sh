@@ -34,6 +34,7 @@ cp -r answers credentials.csv root.pem shipping.csv later
 json 0 .complete "${judge[@]}" --record evidence/record
 first=$(sha256sum <evidence/record)
 cd later || exit
+sleep 1 # A challenge begins at a whole second, and this one must begin later.
 new
 sed '$d' ../bmcs.csv >three.csv
 json 0 .complete "${answer[@]}" three.csv --tls-ca ../tls-ca.pem
