@@ -1,4 +1,5 @@
 // Files that come into the page and leave it. None of them passes a server on its way.
+import { useState } from 'preact/hooks';
 import { type Bytes } from '../base/bytes';
 import { must } from '../base/shape';
 import { minute } from '../base/time';
@@ -18,19 +19,44 @@ export async function readFile(file: File, sizeMax: number): Promise<Bytes> {
   return new Uint8Array(await file.arrayBuffer());
 }
 
-export function FileDrop({ label, onFile }: { label: string; onFile: (file: File) => void }) {
-  const take = (files?: FileList | null) => files?.[0] && onFile(files[0]);
+interface DropProps {
+  label: string;
+  onFiles: (files: File[]) => void;
+  multiple?: boolean;
+}
+
+export function FilesDrop({ label, onFiles, multiple = true }: DropProps) {
+  const take = (files?: FileList | null) => files?.length && onFiles(Array.from(files));
   return (
     <label class="drop" onDrop={(event) => take(event.dataTransfer?.files)}>
-      <strong>{label}</strong> <span>{say('dropHint')}</span>
+      <strong>{label}</strong> <span>{say(multiple ? 'dropSeveralHint' : 'dropHint')}</span>
       <input
         type="file"
         class="unseen"
+        multiple={multiple}
         onChange={({ currentTarget }) => {
           take(currentTarget.files);
           currentTarget.value = ''; // The same file may come again, with one more signature.
         }}
       />
     </label>
+  );
+}
+
+export function FileDrop({ label, onFile }: { label: string; onFile: (file: File) => void }) {
+  const [count, setCount] = useState(0);
+  const take = (files: File[]) => {
+    setCount(files.length);
+    if (files.length === 1 && files[0]) onFile(files[0]);
+  };
+  return (
+    <>
+      <FilesDrop label={label} onFiles={take} multiple={false} />
+      {count > 1 && (
+        <p class="problem" role="alert">
+          {say('dropOnlyOne', count)}
+        </p>
+      )}
+    </>
   );
 }
