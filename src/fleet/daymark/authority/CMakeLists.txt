@@ -6,12 +6,13 @@ daymark_library(authority
     error_status.cc finding_desk.cc gate_opening.cc follower.cc grant_folder.cc grant_store.cc grants.cc helper.cc issue_desk.cc admissions.cc leaf_archive.cc leaf_desk.cc leaf_folder.cc leaf_list.cc leaf_nodes.cc logged_order.cc metrics.cc order_check.cc order_desk.cc order_index.cc order_life.cc order_streams.cc publisher.cc
     rate_limiter.cc renewal_desk.cc renewal_group.cc request_book.cc retry_loop.cc routes.cc routes_findings.cc routes_joining.cc server.cc several_authorities.cc sqlite_records.cc sqlite_upgrade.cc views.cc
     licence_limits.cc problem_finder.cc problems.cc
-    key_login.cc proposal.cc proposal_store.cc routes_proposals.cc
+    key_login.cc key_login_token.cc proposal.cc proposal_store.cc routes_proposals.cc
     chip_directory.cc denial_cases.cc retirements.cc routes_chips.cc
     browser_front.cc paging.cc routes_grants.cc routes_survey.cc
     chores.cc folder_service.cc move.cc move_copy.cc move_folder.cc peer_heads.cc record_queries.cc residence.cc routes_status.cc service.cc
     postgres/forward.cc postgres/grants.cc postgres/leader.cc postgres/leaf_pages.cc postgres/lease.cc postgres/leaves.cc postgres/log_files.cc
     postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
+    metering/collector.cc metering/history.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
     ../../../host/daymark/base/file_simulated_testing.cc answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc
@@ -21,6 +22,7 @@ daymark_library(authority
     records_test.cc renewal_desk_test.cc renewal_group_test.cc request_book_faults_test.cc request_book_test.cc
     routes_test.cc server_test.cc several_authorities_test.cc sqlite_upgrade_test.cc views_test.cc browser_front_test.cc
     move_test.cc postgres/lease_test.cc postgres/log_files_test.cc postgres/replica_test.cc postgres/requests_test.cc postgres/schema_test.cc
+    metering/collector_test.cc
   POSTGRES_TESTS */postgres LeafRows.* LeaseTest.* LogFiles.Every* LogFiles.ALog* LogFilesAgree.* MoveTest.* ReplicaTest.* Schema.*
     ProposalsInPostgres.* RecordsAgree.* SharedRequests.* SharedRequestsAgree.*
   TEST_DEPENDS daymark_governor_testing daymark::locate OpenSSL::SSL

@@ -1,7 +1,9 @@
 #include "daymark/authority/browser_front.h"
 
 #include "daymark/authority/error_status.h"
+#include "daymark/authority/key_login.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 
 namespace daymark::authority {
 
@@ -55,8 +57,26 @@ net::HttpResponse BrowserFront::answer_saved_page(const net::HttpRequest& reques
                    {"Access-Control-Max-Age", "600"}};
     return out;
   }
+  if (const auto login = key_login_in(request)) return answer_party(request, *login);
+  // A key login names the fleet, so a party first needs the charter whose fingerprint it knows.
+  if (request.method == "GET" && request.path == "/charter") {
+    net::HttpResponse out = routes_(request);
+    const std::string fingerprint = to_hex(crypto::sha256(bytes_of(out.body)));
+    if (net::query_value(request.query, "hash") == fingerprint) return out;
+  }
   constexpr Roles people = Role::admin | Role::fleet_operator | Role::signer | Role::auditor;
   const Outcome<Caller> caller = door_.admit(request, people);
+  return caller ? routes_(request) : error_response(caller.error());
+}
+
+net::HttpResponse BrowserFront::answer_party(const net::HttpRequest& request,
+                                             std::string_view login) const {
+  net::HttpResponse in_force = routes_({"GET", "/charter", {}, {}, {}, request.peer});
+  if (in_force.status != 200) return in_force;
+  const auto charter = about(order::parse_charter(bytes_of(in_force.body)), "charter");
+  if (!charter) return error_response(charter.error());
+  // Every party may call /proposals. The route itself decides whether this one may call it.
+  const Outcome<Caller> caller = admit_key_login(login, "/proposals", *charter, clock_->now());
   return caller ? routes_(request) : error_response(caller.error());
 }
 

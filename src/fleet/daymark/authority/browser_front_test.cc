@@ -6,8 +6,11 @@
 #include <unistd.h>
 
 #include "daymark/authority/grants_testing.h"
+#include "daymark/authority/key_login.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
+#include "daymark/order/order_testing.h"
 
 namespace daymark::authority {
 namespace {
@@ -50,6 +53,31 @@ TEST_F(BrowserFrontTest, ASavedPageReadsNothingWithoutACredential) {
   const auto answer = ask("GET", "/charter", {{"Origin", "null"}, {"Authorization", auditor}});
   EXPECT_EQ(answer.body, "routed\n");
   EXPECT_EQ(allowed(answer), "null");
+}
+
+TEST_F(BrowserFrontTest, ASavedPageGetsInWithTheFingerprintAndAPartysKey) {
+  order::testing::World world;
+  const BrowserFront served{file, ring, clock, [&](const net::HttpRequest&) {
+                              net::HttpResponse out;
+                              out.body = text_of(world.charter().encoded);
+                              return out;
+                            }};
+  const auto status = [&](const char* path, const std::string& query, const std::string& login) {
+    return served
+        .handle({"GET", path, query, {{"Origin", "null"}, {"Authorization", login}}, {}, {}})
+        .status;
+  };
+  const auto login_with = [&](const crypto::SecretKey& secret) {
+    crypto::SecretSigner key(secret);
+    return "Bearer " + make_key_login(world.charter().fleet, clock.now(), key).value();
+  };
+  const std::string known = "hash=" + to_hex(world.charter().hash);
+  EXPECT_EQ(status("/charter", known, ""), 200U);
+  EXPECT_EQ(status("/charter", "hash=first", ""), 401U);
+  EXPECT_EQ(status("/charter", "hash=" + to_hex(Digest{}), ""), 401U);
+  EXPECT_EQ(status("/checkpoint", known, ""), 401U);
+  EXPECT_EQ(status("/checkpoint", "", login_with(world.party("owner").key.sign)), 200U);
+  EXPECT_EQ(status("/checkpoint", "", login_with({random.draw<32>()})), 401U);
 }
 
 TEST_F(BrowserFrontTest, OtherSitesGetNoLeave) {

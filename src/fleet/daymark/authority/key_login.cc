@@ -3,45 +3,14 @@
 #include <algorithm>
 
 #include "daymark/authority/proposal.h"
-#include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
-#include "daymark/cbor/sign.h"
 
 namespace daymark::authority {
 
 namespace {
 
-constexpr std::string_view login_purpose = "daymark key login v1";
-constexpr std::string_view login_prefix = "daymark-key-";
-constexpr std::size_t login_size_max = 512;
 /// Granted credentials have hexadecimal IDs, so the two cannot collide.
 constexpr std::string_view party_grant_prefix = "party:";
-
-struct KeyLogin {
-  FleetId fleet;
-  crypto::PublicKey key;
-  UnixMillis issued;
-};
-
-/// Verifies the signature by the key that the token itself names.
-Result<KeyLogin> open_key_login(std::string_view token) {
-  if (token.size() > login_size_max || !token.starts_with(login_prefix)) {
-    return fail(errc::authority_key_refused);
-  }
-  DAYMARK_TRY(const std::vector<Byte> message, from_hex(token.substr(login_prefix.size())));
-  DAYMARK_TRY(const cbor::Sign1 parsed, cbor::parse_sign1(message));
-  cbor::Reader reader(parsed.payload);
-  KeyLogin out;
-  DAYMARK_CHECK(reader.enter_array_of(3));
-  DAYMARK_TRY(out.fleet.bytes, reader.read_array_of_bytes<FleetId::size>());
-  DAYMARK_TRY(out.key.bytes, reader.read_array_of_bytes<32>());
-  DAYMARK_TRY(out.issued.value, reader.read_integer());
-  DAYMARK_CHECK(reader.expect_end());
-  DAYMARK_CHECK(cbor::open_sign1(message, login_purpose, out.key));
-  return out;
-}
 
 bool may_call(const order::Charter& charter, std::size_t party, std::string_view path) {
   using order::OrderKind;
@@ -59,24 +28,12 @@ bool may_call(const order::Charter& charter, std::size_t party, std::string_view
 
 }  // namespace
 
-Outcome<std::string> make_key_login(const FleetId& fleet, UnixMillis now, crypto::Signer& key) {
-  const crypto::PublicKey public_key = key.public_key();
-  const std::vector<Byte> payload = cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(3);
-    writer.put_bytes(fleet.view());
-    writer.put_bytes(public_key.bytes);
-    writer.put_integer(now.value);
-  });
-  DAYMARK_TRY(const std::vector<Byte> message, cbor::sign1(payload, login_purpose, key));
-  return std::string(login_prefix) + to_hex(message);
-}
-
 std::optional<std::string_view> key_login_in(const net::HttpRequest& request) {
   constexpr std::string_view scheme = "bearer ";
   std::string_view value = net::header_of(request.headers, "Authorization");
   if (!starts_with_ignore_case(value, scheme)) return std::nullopt;
   value.remove_prefix(scheme.size());
-  return value.starts_with(login_prefix) ? std::optional(value) : std::nullopt;
+  return value.starts_with(key_login_prefix) ? std::optional(value) : std::nullopt;
 }
 
 Outcome<Caller> admit_key_login(std::string_view token, std::string_view path,

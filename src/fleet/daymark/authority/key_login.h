@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "daymark/authority/door.h"
-#include "daymark/crypto/signer.h"
+#include "daymark/authority/key_login_token.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::authority {
@@ -15,10 +15,6 @@ namespace daymark::authority {
 inline constexpr Millis key_login_lifetime = minutes(15);
 /// How far the party's clock may be ahead of the authority's.
 inline constexpr Millis key_login_skew = minutes(5);
-
-/// Returns a short-lived bearer token. It is a secret until it expires. Errors: those of the key.
-[[nodiscard]] Outcome<std::string> make_key_login(const FleetId& fleet, UnixMillis now,
-                                                  crypto::Signer& key);
 
 /// The token, if the request presents one instead of a granted credential.
 [[nodiscard]] std::optional<std::string_view> key_login_in(const net::HttpRequest& request);

@@ -1,11 +1,9 @@
 #include "daymark/authority/client/inbox.h"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "daymark/authority/client/join_requests.h"
 #include "daymark/authority/order_check.h"
@@ -13,7 +11,6 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"
-#include "daymark/order/check_order.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
 
@@ -25,147 +22,21 @@ using authority::party_bit;
 using authority::ProposalList;
 using order::OrderKind;
 
-std::string names_text(const order::Charter& charter, tlog::MemberSet parties) {
-  return fmt::to_string(fmt::join(party_names(charter, parties), ", "));
-}
-
-tlog::MemberSet bit_of(const order::Charter& charter, const order::Party* party) {
-  return party == nullptr ? 0 : party_bit(static_cast<std::size_t>(party - charter.parties.data()));
-}
-
-void close_item(InboxItem& item, InboxState state, std::string_view problem) {
-  item.state = state;
-  item.problem = sanitise(problem);
-  item.waits_for = 0;
-  item.needed.clear();
-}
-
-void block_item(InboxItem& item, const order::Charter& charter) {
-  close_item(item, InboxState::blocked,
-             fmt::format("The quorum cannot be met, because {} declined.",
-                         names_text(charter, item.declined_by)));
-}
-
-/// Fills in who is missing once `signers` have signed.
-void add_missing_signers(InboxItem& item, const order::Charter& charter, tlog::MemberSet signers) {
-  const auto sets = authority::remaining_signers(charter, item.kind, signers, item.declined_by);
-  if (sets.empty()) return block_item(item, charter);
-  for (const tlog::MemberSet set : sets)
-    item.waits_for |= set;
-  item.needed = alternatives_text(charter, sets);
-}
-
-std::string gpu_count_text(std::uint64_t count) {
-  return fmt::format("{} GPU{}", count, count == 1 ? "" : "s");
-}
-
-std::string order_summary_line(const authority::ParsedFile& parsed) {
-  const order::Order& order = parsed.order;
-  const std::string_view kind = order::name_of(order.kind);
-  if (order.kind == OrderKind::license) return "license: " + gpu_count_text(order.count);
-  if (order.kind == OrderKind::amend) {
-    const Result<order::Charter> next = order::parse_charter(parsed.file.content);
-    return next ? fmt::format("amend: charter revision {}", next->revision) : "amend";
-  }
-  const bool has_scope = order.kind == OrderKind::suspend || order::is_relief(order.kind);
-  const Result<order::ScopeContent> scope = order::parse_scope(parsed.file.content);
-  if (!has_scope || !scope) return std::string(kind);
-  const std::size_t count = scope->target_count;
-  return fmt::format("{}: {} ({})", kind, count == 0 ? "the whole fleet" : gpu_count_text(count),
-                     sanitise(scope->reason));
-}
-
-/// Looks for the earlier charter of this fleet that an order names.
-Outcome<void> add_former_charter(InboxItem& item, const authority::AuthorityClient& server,
-                                 const order::Order& order, const order::Charter& in_force) {
-  DAYMARK_TRY(const std::string body, server.get("/charter?hash=" + to_hex(order.charter)));
-  const ByteView encoded = bytes_of(body);
-  const Result<order::Charter> former = order::parse_charter(encoded);
-  if (!former || former->hash != order.charter || former->fleet != in_force.fleet) {
-    close_item(item, InboxState::invalid, "It was drafted under an unknown charter.");
-    return {};
-  }
-  item.former_charter.assign(encoded.begin(), encoded.end());
-  close_item(item, InboxState::overtaken,
-             "The charter has been amended since it was drafted. Draft it again.");
-  return {};
-}
-
+/// Also looks for the earlier charter of this fleet that an order may name.
 Outcome<InboxItem> order_item(const authority::AuthorityClient& server,
                               const authority::ListedProposal& listed, const ProposalList& list,
                               const Signing& signing) {
-  const order::Charter& charter = signing.charter;
+  DAYMARK_TRY(InboxItem out, proposal_item(listed, list, signing.charter, signing.now));
   DAYMARK_TRY(const auto parsed, authority::parse_file(listed.order_file));
-  InboxItem out;
-  out.id = parsed->order.hash;
-  out.kind = parsed->order.kind;
-  out.file = parsed->file;
-  out.summary = order_summary_line(*parsed);
-  out.declined_by = authority::decliners(list.declines, out.id, charter);
-  if (parsed->order.charter != charter.hash) {
-    DAYMARK_CHECK(add_former_charter(out, server, parsed->order, charter));
-    return out;
-  }
-  const Outcome<order::Lawful> lawful = order::check_order(parsed->file, charter, signing.now);
-  if (!lawful || out.kind == OrderKind::enrol) {
-    close_item(out, InboxState::invalid,
-               lawful ? "An enrolment cannot be a proposal." : describe(lawful.error()));
-    return out;
-  }
-  out.signed_by = lawful->signers;
-  out.declined_by &= ~out.signed_by;
-  add_missing_signers(out, charter, out.signed_by);
-  if (!listed.overtaken.empty()) {
-    close_item(out, InboxState::overtaken, "The authority reports: " + listed.overtaken);
-  }
-  return out;
-}
-
-/// An enrolment that has expired is dropped, because the owner consents again.
-Outcome<void> add_enrolment(InboxItem& item, const Signing& signing) {
-  authority::Admission& admission = item.admission;
-  if (!admission.order_file.empty()) {
-    DAYMARK_TRY(const auto parsed, authority::parse_file(admission.order_file));
-    if (parsed->order.expires <= signing.now) {
-      admission.order_file.clear();
-    } else {
-      item.file = parsed->file;
-    }
-  }
-  DAYMARK_CHECK(authority::check_admission(admission, signing.charter, signing.now));
-  if (!item.file) return {};
-  DAYMARK_TRY(item.signed_by,
-              about(order::verify_signatures(*item.file, signing.charter), "enrolment"));
-  return {};
-}
-
-/// The maker vouches first, then the owner consents and signs, and then the others sign.
-InboxItem admission_item(const authority::Admission& admission, const ProposalList& list,
-                         const Signing& signing) {
-  const order::Charter& charter = signing.charter;
-  InboxItem out;
-  out.id = authority::admission_id(admission, charter);
-  out.type = InboxType::admission;
-  out.admission = admission;
-  out.summary = fmt::format("enrol: GPU {} ({} {})", chip_id_text(admission),
-                            sanitise(admission.model), sanitise(admission.serial));
-  out.declined_by = authority::decliners(list.declines, out.id, charter);
-  if (const Outcome<void> valid = add_enrolment(out, signing); !valid) {
-    out.file.reset();
-    close_item(out, InboxState::invalid, describe(valid.error()));
-    return out;
-  }
-  const tlog::MemberSet maker = bit_of(charter, order::maker_of(charter));
-  const tlog::MemberSet owner = bit_of(charter, charter.owner());
-  const tlog::MemberSet signers = out.signed_by | owner;
-  if (!admission.voucher.empty()) out.signed_by |= maker;
-  out.declined_by &= ~out.signed_by;
-  add_missing_signers(out, charter, signers);
-  if (out.file || out.state != InboxState::open) return out;
-  out.waits_for = admission.voucher.empty() ? maker : owner;
-  out.needed = names_text(charter, owner) + (out.needed.empty() ? "" : ", then " + out.needed);
-  if (admission.voucher.empty()) out.needed = names_text(charter, maker) + ", then " + out.needed;
-  if ((out.declined_by & (maker | owner)) != 0) block_item(out, charter);
+  const Digest& named = parsed->order.charter;
+  if (named == signing.charter.hash) return out;
+  DAYMARK_TRY(const std::string body, server.get("/charter?hash=" + to_hex(named)));
+  const ByteView encoded = bytes_of(body);
+  const Result<order::Charter> former = order::parse_charter(encoded);
+  if (!former || former->hash != named || former->fleet != signing.charter.fleet) return out;
+  out.former_charter.assign(encoded.begin(), encoded.end());
+  out.state = InboxState::overtaken;
+  out.problem = "The charter has been amended since it was drafted. Draft it again.";
   return out;
 }
 
@@ -215,7 +86,8 @@ Outcome<ProposalResult> sign_admission(const authority::AuthorityClient& server,
   authority::Admission admission = item.admission;
   DAYMARK_TRY(const bool enrolled, admit_chip(server, admission, signing));
   DAYMARK_TRY(const ProposalList list, fetch_proposals(server));
-  ProposalResult out = result_of(admission_item(admission, list, signing), signing);
+  ProposalResult out =
+      result_of(admission_item(admission, list, signing.charter, signing.now), signing);
   out.submitted = out.logged = enrolled;
   if (enrolled) out.needed.clear();
   return out;
@@ -248,17 +120,6 @@ bool is_voucher_by_spare(const InboxItem& item, const Signing& signing) {
 
 }  // namespace
 
-std::string_view name_of(InboxType type) {
-  constexpr auto names = std::to_array<std::string_view>({"order", "admission", "licence_draft"});
-  return names.at(static_cast<std::size_t>(type));
-}
-
-std::string_view name_of(InboxState state) {
-  constexpr auto names =
-      std::to_array<std::string_view>({"open", "blocked", "overtaken", "invalid"});
-  return names.at(static_cast<std::size_t>(state));
-}
-
 Outcome<Inbox> fetch_inbox(const authority::AuthorityClient& server, const Signing& signing) {
   DAYMARK_TRY(const ProposalList list, fetch_proposals(server));
   Inbox out{{}, list.amendment_at};
@@ -269,7 +130,7 @@ Outcome<Inbox> fetch_inbox(const authority::AuthorityClient& server, const Signi
   if (first_key_may_read(signing, OrderKind::enrol)) {
     DAYMARK_TRY(const std::vector<authority::Admission> admissions, server.admissions());
     for (const authority::Admission& admission : admissions)
-      out.items.push_back(admission_item(admission, list, signing));
+      out.items.push_back(admission_item(admission, list, signing.charter, signing.now));
   }
   if (first_key_may_read(signing, OrderKind::license)) {
     DAYMARK_CHECK(add_licence_draft(out, server, list, signing));

@@ -2,46 +2,12 @@
 // draft. The authority is not trusted, so each item is derived from the bytes that would be signed.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string>
 #include <string_view>
 #include <vector>
 
 #include "daymark/authority/client/proposals.h"
 
 namespace daymark::client {
-
-enum class InboxType : std::uint8_t { order, admission, licence_draft };
-
-enum class InboxState : std::uint8_t {
-  open,
-  blocked,    ///< So many parties have declined that the quorum cannot be met.
-  overtaken,  ///< An amendment or a later order has made it pointless.
-  invalid     ///< It fails this program's checks.
-};
-
-[[nodiscard]] std::string_view name_of(InboxType type);
-[[nodiscard]] std::string_view name_of(InboxState state);
-
-/// Sets of parties refer to the charter in force.
-struct InboxItem {
-  Digest id{};
-  InboxType type = InboxType::order;
-  order::OrderKind kind = order::OrderKind::enrol;
-  InboxState state = InboxState::open;
-  std::string problem;  ///< Why it is not open, as sanitised sentences.
-  std::string summary;  ///< One sanitised line.
-  /// The order. It is empty for an admission that the owner has not consented to yet.
-  std::optional<order::OrderFile> file;
-  authority::Admission admission;  ///< Only for an admission.
-  /// The charter that the order names, if that is no longer in force. Its hash has been verified.
-  std::vector<Byte> former_charter;
-  tlog::MemberSet signed_by = 0;
-  tlog::MemberSet declined_by = 0;
-  tlog::MemberSet waits_for = 0;  ///< The parties whose signature would bring it forward now.
-  std::string needed;             ///< Who must still sign, in words.
-};
 
 struct Inbox {
   std::vector<InboxItem> items;

@@ -1,16 +1,11 @@
 #include "daymark/authority/client/proposals.h"
 
-#include <algorithm>
-
-#include <fmt/format.h>
-
 #include "daymark/authority/errors.h"
 #include "daymark/authority/key_login.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/order/check_order.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::client {
 
@@ -153,24 +148,6 @@ Outcome<std::vector<order::OrderFile>> open_proposals(const authority::Authority
       out.push_back(parsed->file);
     }
   }
-  return out;
-}
-
-std::vector<std::string> party_names(const order::Charter& charter, tlog::MemberSet parties) {
-  std::vector<std::string> out;
-  for (std::size_t i = 0; i < charter.party_count; ++i) {
-    if ((parties & authority::party_bit(i)) != 0) out.emplace_back(charter.parties.at(i).name);
-  }
-  return out;
-}
-
-std::string alternatives_text(const order::Charter& charter,
-                              std::span<const tlog::MemberSet> sets) {
-  constexpr std::size_t shown_max = 12;
-  std::string out;
-  for (const tlog::MemberSet set : sets.first(std::min(sets.size(), shown_max)))
-    out += (out.empty() ? "" : " or ") + order::names_of(charter, set);
-  if (sets.size() > shown_max) out += fmt::format(" or {} other groups", sets.size() - shown_max);
   return out;
 }
 

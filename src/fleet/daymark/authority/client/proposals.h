@@ -9,6 +9,7 @@
 
 #include "daymark/authority/client/amendment.h"
 #include "daymark/authority/client/drafting.h"
+#include "daymark/authority/client/inbox_item.h"
 #include "daymark/authority/proposal.h"
 #include "daymark/order/timing.h"
 
@@ -75,12 +76,5 @@ struct ProposalResult {
 /// The unverified answer of GET /proposals. Errors: those of the client.
 [[nodiscard]] Outcome<authority::ProposalList> fetch_proposals(
     const authority::AuthorityClient& server);
-
-[[nodiscard]] std::vector<std::string> party_names(const order::Charter& charter,
-                                                   tlog::MemberSet parties);
-
-/// Joins sets of parties, as in "maker or owner + regulator".
-[[nodiscard]] std::string alternatives_text(const order::Charter& charter,
-                                            std::span<const tlog::MemberSet> sets);
 
 }  // namespace daymark::client
