@@ -1,11 +1,9 @@
-// Orders and appeals before they are logged: drafted here, signed elsewhere, read back.
+// Drafts orders, and reads appeals that were signed elsewhere.
 #include "platform.h"
 #include "question.h"
 
 #include "daymark/base/hex.h"
 #include "daymark/order/appeal.h"
-#include "daymark/order/check_order.h"
-#include "daymark/order/describe.h"
 #include "daymark/order/draft.h"
 #include "daymark/order/errors.h"
 
@@ -22,6 +20,7 @@ Outcome<Json> draft_order(Session& session, Question& question) {
   DAYMARK_TRY(request.content, question.bytes());
   DAYMARK_TRY(request.times.issued, question.time());
   DAYMARK_TRY(request.times.expires, question.time());
+  DAYMARK_TRY(request.times.not_before, question.time());
   DAYMARK_TRY(request.times.until, question.time());
   DAYMARK_TRY(request.fleet_head.seq, question.in.read_unsigned());
   DAYMARK_TRY(request.fleet_head.hash, question.digest());
@@ -30,26 +29,12 @@ Outcome<Json> draft_order(Session& session, Question& question) {
   return Json(to_hex(order::print_order_file(file)));
 }
 
-Outcome<Json> read_order_file(Session& session, Question& question) {
-  DAYMARK_TRY(const ByteView encoded, question.bytes());
-  DAYMARK_TRY(const UnixMillis now, question.time());
-  DAYMARK_TRY(const order::OrderFile file, order::parse_order_file(encoded));
-  DAYMARK_TRY(const order::Order order, order::parse_order(file.payload));
-  DAYMARK_TRY(const order::Charter* const charter, session.charter(order.charter));
-  DAYMARK_TRY(const order::Lawful lawful, order::check_order(file, *charter, now));
-  DAYMARK_TRY(const tlog::Policy quorum, order::quorum_of(*charter, order.kind));
-  const order::OrderView view{&order, charter, file.content, lawful.signers, {}};
-  return Json{{"order", to_hex(order.hash)},
-              {"complete", quorum.met_by(lawful.signers)},
-              {"words", order::describe_order(view, question.language)}};
-}
-
 Outcome<Json> read_appeal_file(Session& session, Question& question) {
   DAYMARK_TRY(const Digest named, question.digest());
   DAYMARK_TRY(const order::Charter* const charter, session.charter(named));
   DAYMARK_TRY(const ByteView envelope, question.bytes());
   DAYMARK_TRY(const order::Appeal appeal, order::verify_appeal(envelope, *charter));
-  return Json{{"order", to_hex(appeal.order)}, {"complete", true}, {"words", appeal.text}};
+  return Json{{"order", to_hex(appeal.order)}, {"text", appeal.text}};
 }
 
 }  // namespace daymark::console

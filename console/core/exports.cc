@@ -19,11 +19,6 @@ struct Core {
   std::string answer;
 };
 
-struct NamedAnswer {
-  std::string_view name;
-  Answer* answer;
-};
-
 constexpr auto answers = std::to_array<NamedAnswer>({
     {"verifyBundle", verify_bundle},
     {"makeBundle", make_bundle},
@@ -35,6 +30,7 @@ constexpr auto answers = std::to_array<NamedAnswer>({
     {"proveAppeal", prove_appeal},
     {"draftOrder", draft_order},
     {"readOrderFile", read_order_file},
+    {"readInbox", read_inbox},
     {"readAppealFile", read_appeal_file},
     {"proveEnrolments", prove_enrolments},
     {"verifyStatements", verify_statements},
@@ -46,15 +42,18 @@ constexpr auto answers = std::to_array<NamedAnswer>({
 });
 
 Outcome<Json> dispatch(Session& session, Question& question) {
-  constexpr std::size_t arguments_max = 8;
+  constexpr std::size_t arguments_max = 16;
   DAYMARK_CHECK(question.in.enter_array_of(3));
   DAYMARK_TRY(const std::string_view name, question.text());
   DAYMARK_TRY(const std::string_view language, question.text());
   DAYMARK_CHECK(question.in.enter_array(arguments_max));
   question.language = language_of(language);
-  const auto found = std::ranges::find(answers, name, &NamedAnswer::name);
-  if (found == answers.end()) return refuse(errc::usage_wrong, std::string(name));
-  return found->answer(session, question);
+  const std::vector<NamedAnswer> general(answers.begin(), answers.end());
+  for (const auto& table : {general, signing_answers(), stocktake_answers(), usage_answers()}) {
+    const auto found = std::ranges::find(table, name, &NamedAnswer::name);
+    if (found != table.end()) return found->answer(session, question);
+  }
+  return refuse(errc::usage_wrong, std::string(name));
 }
 
 }  // namespace

@@ -14,7 +14,16 @@ namespace {
 Outcome<Json> append_charter(Session& session, ByteView encoded) {
   DAYMARK_TRY(const Digest hash, session.charters.add({encoded.begin(), encoded.end()}));
   const order::Charter& charter = *session.succession.emplace_back(session.charters.find(hash));
+  Json parties = Json::array();
+  for (const order::Party& party : charter.party_list()) {
+    parties.push_back(
+        {{"name", party.name},
+         {"isOwner", &party == charter.owner()},
+         {"keys", Json::array({to_hex(party.key.bytes), to_hex(party.spare.bytes)})}});
+  }
   return Json{{"hash", to_hex(hash)},
+              {"parties", std::move(parties)},
+              {"appealPeriod", charter.bounds.appeal.value},
               {"encoded", to_hex(encoded)},
               {"name", charter.name},
               {"trial", charter.trial},
@@ -22,18 +31,19 @@ Outcome<Json> append_charter(Session& session, ByteView encoded) {
               {"suspensionLongest", charter.bounds.suspension_longest.value}};
 }
 
-Result<void> add_scope(const order::ProvenOrder& proven, Json& out) {
-  DAYMARK_TRY(const auto targets, order::named_targets(proven.order().kind, proven.content()));
+}  // namespace
+
+Result<void> add_scope(const order::Order& order, ByteView content, Json& out) {
+  DAYMARK_TRY(const auto targets, order::named_targets(order.kind, content));
+  out["wholeFleet"] = order.stream() != order::Stream::chip;
   out["chips"] = Json::array();
   for (const order::Target& target : targets)
     out["chips"].push_back(to_hex(target.chip.view()));
-  const auto scope = order::parse_scope(proven.content());
+  const auto scope = order::parse_scope(content);
   out["reason"] = scope ? scope->reason : "";
   out["confirms"] = scope ? to_hex(scope->appeal) : "";
   return ok();
 }
-
-}  // namespace
 
 Outcome<Json> trust_charter(Session& session, Question& question) {
   if (!session.succession.empty()) return refuse(errc::order_successor, "charter");
@@ -63,13 +73,12 @@ Outcome<Json> prove_order(Session& session, Question& question) {
            {"kind", order::name_of(order.kind)},
            {"charter", to_hex(order.charter)},
            {"signers", signer_names(proven.signers(), *charter)},
-           {"wholeFleet", order.stream() != order::Stream::chip},
            {"issued", order.issued.value},
            {"logged", view.logged_at.value_or(UnixMillis{}).value},
            {"binds", proven.binds_at().value},
            {"until", order.until.value},
            {"words", order::describe_order(view, question.language)}};
-  DAYMARK_CHECK(add_scope(proven, out));
+  DAYMARK_CHECK(add_scope(order, proven.content(), out));
   return out;
 }
 

@@ -1,15 +1,18 @@
 // Starts the page, and draws it again when the address changes or the watch has news.
 import { render } from 'preact';
 import 'uplot/dist/uPlot.min.css';
-import { acceptLink, isSaved, readAccess } from './model/access';
+import { acceptLink, isSaved } from './model/access';
 import { isDenied } from './model/api';
+import { Session } from './model/session';
 import { snapshotOf } from './model/snapshot';
-import { Watch } from './model/watch';
 import { Page } from './page';
-import { SnapshotContext } from './parts/hooks';
+import { SessionContext, SnapshotContext } from './parts/hooks';
 import { currentRoute, filterOf, setFilters } from './parts/route';
 import './style/base.css';
 import './style/parts.css';
+import './style/fleet.css';
+import './style/stocktake.css';
+import './style/usage.css';
 import { language, say } from './words/language';
 
 /** News of so many milliseconds is drawn at once. */
@@ -33,13 +36,16 @@ async function followLink(): Promise<string> {
 async function start() {
   const notice = hasLink() ? await followLink() : '';
   let timer: number | undefined;
-  const watch = new Watch(readAccess(), () => (timer ??= window.setTimeout(refresh, gatherFor)));
-  let snapshot = snapshotOf(watch);
+  const session = new Session(() => (timer ??= window.setTimeout(refresh, gatherFor)));
+  let snapshot = snapshotOf(session.watch);
 
   function draw() {
+    if (snapshot.watch !== session.watch) snapshot = snapshotOf(session.watch);
     render(
       <SnapshotContext.Provider value={snapshot}>
-        <Page route={currentRoute()} notice={notice} />
+        <SessionContext.Provider value={session}>
+          <Page route={currentRoute()} notice={notice} />
+        </SessionContext.Provider>
       </SnapshotContext.Provider>,
       document.body,
     );
@@ -47,13 +53,13 @@ async function start() {
 
   function refresh() {
     timer = undefined;
-    snapshot = snapshotOf(watch);
+    snapshot = snapshotOf(session.watch);
     draw();
   }
 
   addEventListener('hashchange', () => (hasLink() ? location.reload() : draw()));
   draw();
-  await watch.start();
+  session.start();
 }
 
 document.documentElement.lang = language;

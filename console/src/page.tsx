@@ -4,24 +4,33 @@ import { useEffect, useRef } from 'preact/hooks';
 import { isSaved } from './model/access';
 import { Legend } from './parts/basis';
 import { download } from './parts/files';
-import { useSnapshot } from './parts/hooks';
+import { useSession, useSnapshot } from './parts/hooks';
 import type { currentRoute } from './parts/route';
+import { ZoneChoice } from './parts/zone';
 import { AccessScreen, SignIn } from './screens/access';
 import { ChipScreen } from './screens/chip';
 import { DossierScreen } from './screens/dossier';
 import { DraftScreen } from './screens/draft';
 import { FleetScreen } from './screens/fleet';
+import { HomeScreen } from './screens/home';
+import { InboxScreen, waitingCount } from './screens/inbox';
+import { KeyHint, KeyScreen } from './screens/key';
 import { LogScreen } from './screens/log';
 import { OrderScreen } from './screens/order';
 import { OrdersScreen } from './screens/orders';
 import { ProofScreen } from './screens/proof';
 import { StocktakeScreen } from './screens/stocktake';
-import { Submit } from './screens/submit';
+import { SubmitScreen } from './screens/submit';
+import { UsageScreen } from './screens/usage';
 import { chooseLanguage, language, languageNames, say } from './words/language';
 
 type ScreenName =
+  | 'home'
+  | 'inbox'
+  | 'key'
   | 'fleet'
   | 'chip'
+  | 'usage'
   | 'orders'
   | 'order'
   | 'draft'
@@ -41,48 +50,64 @@ interface Screen {
 }
 
 const fleet: Screen = { name: 'fleet', View: FleetScreen, needs: 'credential' };
-const proof: Screen = { name: 'proof', View: ProofScreen };
+const home: Screen = { name: 'home', View: HomeScreen };
 const screens: Screen[] = [
   fleet,
   { name: 'chip', View: ChipScreen, needs: 'credential', under: 'fleet' },
+  { name: 'usage', View: UsageScreen, needs: 'credential' },
+  { name: 'inbox', View: InboxScreen, needs: 'credential' },
+  { name: 'key', View: KeyScreen, under: 'inbox' },
   { name: 'orders', View: OrdersScreen, needs: 'credential' },
   { name: 'order', View: OrderScreen, needs: 'credential', under: 'orders' },
   { name: 'draft', View: DraftScreen, needs: 'credential', under: 'orders' },
-  { name: 'submit', View: Submit, needs: 'credential', under: 'orders' },
+  { name: 'submit', View: SubmitScreen, needs: 'credential', under: 'orders' },
   { name: 'log', View: LogScreen, needs: 'address' },
-  proof,
+  { name: 'proof', View: ProofScreen },
   { name: 'stocktake', View: StocktakeScreen },
   { name: 'dossier', View: DossierScreen },
   { name: 'access', View: AccessScreen },
 ];
 
 function Header({ current, onSkip }: { current: ScreenName; onSkip: () => void }) {
+  const session = useSession();
+  const waiting = waitingCount(session);
   return (
     <header>
       <button class="skip" onClick={onSkip}>
         {say('skip')}
       </button>
-      <span class="brand">Daymark</span>
+      <a class="brand" href="#/">
+        Daymark
+      </a>
       <nav>
         {screens
           .filter(({ under }) => !under)
           .map(({ name }) => (
             <a key={name} href={`#/${name}`} aria-current={name === current && 'page'}>
               {say(`screen.${name}`)}
+              {name === 'inbox' && waiting > 0 && <span class="counter">{waiting}</span>}
             </a>
           ))}
       </nav>
-      <select
-        aria-label={say('language')}
-        value={language}
-        onChange={(event) => chooseLanguage(event.currentTarget.value)}
-      >
-        {Object.entries(languageNames).map(([tag, name]) => (
-          <option key={tag} value={tag} lang={tag}>
-            {name}
-          </option>
-        ))}
-      </select>
+      <div class="settings">
+        {isSaved && (
+          <a class="button" href="#/key">
+            {session.key ? say('key.menu', session.key.publicKey.name) : say('screen.key')}
+          </a>
+        )}
+        <ZoneChoice />
+        <select
+          aria-label={say('language')}
+          value={language}
+          onChange={(event) => chooseLanguage(event.currentTarget.value)}
+        >
+          {Object.entries(languageNames).map(([tag, name]) => (
+            <option key={tag} value={tag} lang={tag}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </div>
     </header>
   );
 }
@@ -134,6 +159,16 @@ function CharterLine() {
   );
 }
 
+function SignedOut({ screen }: { screen: ScreenName }) {
+  if (isSaved && screen === 'inbox') return <KeyScreen />;
+  return (
+    <div class="narrow">
+      {isSaved && <KeyHint />}
+      <SignIn />
+    </div>
+  );
+}
+
 /** `notice` tells of a link that did not sign the tab in. */
 export function Page({
   route,
@@ -144,7 +179,7 @@ export function Page({
 }) {
   const { access } = useSnapshot().watch;
   const { name, View, needs, under } =
-    screens.find((one) => one.name === route.screen) ?? (isSaved ? proof : fleet);
+    screens.find((one) => one.name === route.screen) ?? (isSaved ? home : fleet);
   const title = useRef<HTMLHeadingElement>(null);
   const shown = useRef(route.path);
   useEffect(() => {
@@ -171,7 +206,7 @@ export function Page({
           </p>
         )}
         {needs && isOpen && <Doubts />}
-        {isOpen ? <View key={route.path} subject={route.subject} /> : <SignIn />}
+        {isOpen ? <View key={route.path} subject={route.subject} /> : <SignedOut screen={name} />}
       </main>
       <footer>
         <Legend />

@@ -1,9 +1,7 @@
-// Orders, appeals and credentials from the page; the keys stay with the commands.
+// Orders, appeals and credentials in the page that the authority serves, which handles no keys.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import type { Page } from 'playwright-core';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { bring, go, inspect, nothingIsGreen, press, saved, sees, signIn } from './browser';
 import { Installation, until } from './installation';
 import { program, readText, savedPage } from './paths';
@@ -16,37 +14,9 @@ const step = scene(
   () => new Installation(2),
   async (fleet, open) => {
     const link = fleet.link();
-    copyFileSync(fleet.key('owner'), `${fleet.folder}/owner.key`);
     return { fleet, open, link, page: await open(link) };
   },
 );
-
-/** Types the command that the page shows, where there is no installation; the file that it writes. */
-async function typeCommand(page: Page, fleet: Installation, content?: Buffer): Promise<string> {
-  const command = await page.locator('.command').innerText();
-  const file = `${fleet.folder}/${/\w+\.(order|appeal)/.exec(command)?.[0] ?? ''}`;
-  if (content) writeFileSync(file, content);
-  writeFileSync(`${fleet.folder}/fleet.charter`, await saved(page, 'Save the charter'));
-  execFileSync('/bin/sh', ['-c', command], {
-    cwd: fleet.folder,
-    env: { PATH: dirname(program), HOME: fleet.folder },
-  });
-  return file;
-}
-
-async function draftAndSign(page: Page, fleet: Installation, reason: string): Promise<string> {
-  await page.getByLabel('Reason').fill(reason);
-  await press(page, 'Preview');
-  await sees(page, `Reason: ${reason}`);
-  return typeCommand(page, fleet, await saved(page, 'Save for signing'));
-}
-
-async function submit(page: Page, fleet: Installation, file: string, cosigner?: string) {
-  if (cosigner)
-    fleet.run('order', 'sign', file, '--charter', 'fleet.charter', '--key', fleet.key(cosigner));
-  await bring(page, readFileSync(file));
-  await press(page, 'Submit to the log');
-}
 
 step('a link signs one tab in, once', async ({ page, open, link }) => {
   await sees(page, 'No GPU is stopped, and no stop has been announced');
@@ -79,40 +49,72 @@ step('daymark up opens the page from a terminal', async ({ fleet, open }) => {
 
 step('a suspension is drafted, signed elsewhere and submitted', async ({ page, fleet }) => {
   await go(page, '#/draft?chips=nobody');
-  await page.getByLabel('Reason').fill('x');
+  await page.getByLabel('Reason').fill(written);
   await press(page, 'Preview');
   await sees(page, '“nobody” matches 0');
-  await page.getByLabel('GPUs, by').fill('SIMULATED-0，\nsimulated-1 simulated-0');
-  const file = await draftAndSign(page, fleet, written);
-  await sees(page, 'Takes effect 3 d after it is logged');
+  await page.getByLabel('GPUs, by').fill('SIMULATED-0，\ngpu1 simulated-0');
+  await press(page, 'Preview');
+  await page.getByText('Sign with an HSM').click();
+  const [, ...command] = (await page.locator('.command').innerText()).split(' ');
+  const file = `${fleet.folder}/${command[2] ?? ''}`;
+  const sign = (party: string) => fleet.run(...command.slice(0, -1), fleet.key(party));
+  writeFileSync(file, await saved(page, 'Save for signing'));
+  writeFileSync(`${fleet.folder}/fleet.charter`, await saved(page, 'Save the charter'));
+  await page.getByRole('link', { name: 'Submit a signed file' }).click();
   await bring(page, readFileSync(fleet.key('owner')));
   await sees(page, 'This file is a key');
+  await bring(page, Buffer.from('a letter'), 'letter.txt');
+  await sees(page, 'letter.txt is not an order');
+  sign('owner');
   await bring(page, readFileSync(file));
-  await sees(page, 'do not meet the quorum');
-  await inspect(page, 'draft');
-  await submit(page, fleet, file, 'regulator');
+  await sees(page, 'Still needsmaker or regulator');
+  sign('regulator');
+  await bring(page, readFileSync(file));
+  await press(page, 'Submit to the log');
   await sees(page, 'Suspension · 2 GPUs · takes effect in');
   await until(() => JSON.stringify(fleet.run('status')).includes(page.url().slice(-64)));
 });
 
-step('it is appealed, confirmed and lifted', async ({ page, fleet }) => {
-  const suspension = new URL(page.url()).hash;
-  await page.getByLabel('Or appeal').fill(`-${written}`);
-  await submit(page, fleet, await typeCommand(page, fleet));
-  await sees(page, `-${written}Unless a quorum confirms it`);
-  await inspect(page, 'appealed');
-  await page.getByRole('link', { name: 'Confirm the suspension' }).click();
-  await submit(page, fleet, await draftAndSign(page, fleet, 'it stands'), 'regulator');
-  await sees(page, '2 GPUs · took effect');
-  await go(page, suspension);
-  await page.getByRole('link', { name: 'Draft a resume order' }).click();
-  await submit(page, fleet, await draftAndSign(page, fleet, 'settled'), 'regulator');
-  await sees(page, 'Resume · 2 GPUs');
-  await go(page, '#/orders');
-  await sees(page, /^ended$/);
-  await inspect(page, 'orders');
-  await go(page, '#/fleet');
-  await sees(page, 'No GPU is stopped, and no stop has been announced');
+step(
+  'an appeal comes as a file, and a resume is signed with the program',
+  async ({ page, fleet }) => {
+    fleet.run(
+      'order',
+      'appeal',
+      page.url().slice(-64),
+      '--key',
+      fleet.key('owner'),
+      '--text',
+      written,
+      '--out',
+      'appeal',
+    );
+    await go(page, '#/submit');
+    await bring(page, readFileSync(`${fleet.folder}/appeal`));
+    await press(page, 'Submit to the log');
+    await sees(page, `${written}The suspension ends before the appeal period`);
+    await page.getByRole('link', { name: 'Draft a resume order' }).click();
+    await page.getByLabel('Reason').fill('settled');
+    await press(page, 'Preview');
+    await press(page, 'Send to the parties for signing');
+    await sees(page, 'Waiting for other parties');
+    const { items } = fleet.run('inbox') as { items: [{ id: string }] };
+    fleet.run('inbox', 'sign', items[0].id);
+    await go(page, '#/orders');
+    await sees(page, /^ended$/);
+    await inspect(page, 'orders');
+    await go(page, '#/fleet');
+    await sees(page, 'No GPU is stopped, and no stop has been announced');
+  },
+);
+
+step('the served page has no place for a key', async ({ page }) => {
+  for (const screen of ['inbox', 'key']) {
+    await go(page, `#/${screen}`);
+    await sees(page, 'Never give your key');
+    assert.equal(await page.locator('input').count(), 0);
+  }
+  await inspect(page, 'key-served');
 });
 
 step(
@@ -180,7 +182,7 @@ step(
     await sees(page, 'amend order');
     await sees(page, 'Verified under your charter');
     await go(page, '#/log');
-    await sees(page, 'The log is consistent, and all 8 entries');
+    await sees(page, 'The log is consistent, and all 7 entries');
   },
 );
 

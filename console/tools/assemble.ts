@@ -41,11 +41,11 @@ const policy = [
 const icon =
   "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 2 2'><path d='M1 0 2 2H0' fill='#e0531f'/></svg>";
 
+// A browser serialises this to the same bytes, which lets the page compute its own digest. That rules
+// out carriage returns, and any text outside the head and the body.
 writeFileSync(
   `${folder}/console.part`,
-  `<!doctype html>
-<html lang="en">
-<head>
+  `<!doctype html><html lang="en"><head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -54,12 +54,9 @@ writeFileSync(
 <link rel="icon" href="data:image/svg+xml,${encodeURIComponent(icon)}">
 <style>${style}</style>
 <script type="module">${script}</script>
-</head>
-<body><noscript>This page verifies proofs itself, and needs JavaScript for that.</noscript></body>
-</html>
 <!--
-${notices.join('\n\n').replace(/--+/g, '-')}
+${notices.join('\n\n').replace(/--+/g, '-').replaceAll('\r', '')}
 -->
-`,
+</head><body><noscript>This page verifies proofs itself, and needs JavaScript for that.</noscript></body></html>`,
 );
 renameSync(`${folder}/console.part`, `${folder}/console.html`);

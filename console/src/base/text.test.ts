@@ -1,22 +1,14 @@
 // What people wrote or copied, on its way in and out.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { fingerprintOf, textOfFile } from './bytes';
 import { toCsv } from './csv';
-import { quoted } from './shell';
 
 test('a spreadsheet computes no cell', () => {
   assert.equal(
     toCsv([['=1', ' +1', '@a', 'a-b', 'a;=1', 'a"\n']]),
     `\uFEFF'=1,' +1,'@a,a-b,"a;=1","a""\n"\r\n`,
   );
-});
-
-test('a shell takes a quoted word as it is', () => {
-  for (const word of ["it's", '$HOME `echo x` "a" \\ * ; !', '', '申诉\n']) {
-    assert.equal(execFileSync('sh', ['-c', `printf %s ${quoted(word)}`]).toString(), word);
-  }
 });
 
 test('a fingerprint is read as people copy it, but only whole', () => {

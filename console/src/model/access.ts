@@ -1,6 +1,8 @@
 // Which authority this tab talks to, with which credential, and which charter it trusts.
 // All of it ends with the tab.
 import { fingerprintOf } from '../base/bytes';
+import { must } from '../base/shape';
+import { say } from '../words/language';
 import { Api } from './api';
 import { grant, idOf, revoke } from './grants';
 
@@ -16,6 +18,16 @@ export interface Access {
 const storageKey = 'daymark-access';
 
 export const isSaved = location.protocol === 'file:';
+
+/** An authority's URL as people type it. Credentials leave this machine only over TLS. */
+export function addressOf(typed: string): string {
+  const text = typed.normalize('NFKC');
+  must(/^https?:\/\//i.test(text) && URL.canParse(text), say('connect.addressForm'));
+  const url = new URL(text);
+  const isLocal = /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
+  must(url.protocol === 'https:' || isLocal, say('needsTls'));
+  return (url.origin + url.pathname).replace(/\/$/, '');
+}
 
 export function readAccess(): Access {
   const address = isSaved ? '' : new URL('.', location.href).href.slice(0, -1);

@@ -42,6 +42,8 @@ export class Api {
   constructor(
     readonly address: string,
     readonly credential = '',
+    /** Replaces the credential with tokens that expire. */
+    readonly bearer = () => Promise.resolve(credential),
   ) {}
 
   /** GET, or POST where there is a body. Waits while the server asks for it. */
@@ -73,7 +75,8 @@ export class Api {
 
   private async exchange(path: string, body?: Bytes | string) {
     const headers = new Headers();
-    if (this.credential) headers.set('Authorization', `Bearer ${this.credential}`);
+    const bearer = await this.bearer();
+    if (bearer) headers.set('Authorization', `Bearer ${bearer}`);
     if (body)
       headers.set('Content-Type', `application/${typeof body === 'string' ? 'json' : 'cbor'}`);
     try {

@@ -1,6 +1,5 @@
 // Small pieces that every screen is made of.
 import type { ComponentChildren, SubmitEventHandler } from 'preact';
-import { quoted } from '../base/shell';
 import { say } from '../words/language';
 import type { Outcome } from './hooks';
 
@@ -30,6 +29,16 @@ export function Headline({ tone, text, children }: Parent & { tone: Tone; text: 
   );
 }
 
+/** Takes the place of a list or chart that has nothing to show, and says what to do next. */
+export function Empty({ title, children }: Parent & { title: string }) {
+  return (
+    <div class="empty">
+      <strong>{title}</strong>
+      {children}
+    </div>
+  );
+}
+
 export function Badge({ tone, children }: Parent & { tone: Tone }) {
   return <span class={`badge ${tone}`}>{children}</span>;
 }
@@ -53,16 +62,23 @@ export function Field({ label, children }: Parent & { label: string }) {
   );
 }
 
-/** Hands over a reader of its fields, which are trimmed. */
+/** Hands over a reader of its fields, which are trimmed except for passphrases. */
 export function Form({
   onValues,
   children,
   onInput,
-}: Parent & { onValues: (value: (name: string) => string) => void; onInput?: () => void }) {
+}: Parent & { onValues: (value: (name: string) => string) => unknown; onInput?: () => void }) {
   const submit: SubmitEventHandler<HTMLFormElement> = (event) => {
     event.preventDefault();
     const values = new FormData(event.currentTarget);
-    onValues((name) => (values.get(name) as string | null)?.trim() ?? '');
+    const exact = Array.from(
+      event.currentTarget.querySelectorAll<HTMLInputElement>('[type=password]'),
+      ({ name }) => name,
+    );
+    onValues((name) => {
+      const value = (values.get(name) as string | null) ?? '';
+      return exact.includes(name) ? value : value.trim();
+    });
   };
   return (
     <form onSubmit={submit} onInput={onInput} autocomplete="off">
@@ -71,8 +87,14 @@ export function Form({
   );
 }
 
-export function Command({ words }: { words: string[] }) {
-  return <pre class="command">daymark {words.map(quoted).join(' ')}</pre>;
+/** One row of a <dl> whose values share a mark. */
+export function Row({ name, children }: Parent & { name: string }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
 }
 
 export function IdLink({ to, id }: { to: 'chip' | 'order'; id: string }) {

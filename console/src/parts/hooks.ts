@@ -2,6 +2,7 @@
 import { createContext } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { must } from '../base/shape';
+import type { Session } from '../model/session';
 import type { Snapshot } from '../model/snapshot';
 
 export const SnapshotContext = createContext<Snapshot | undefined>(undefined);
@@ -10,6 +11,15 @@ export function useSnapshot(): Snapshot {
   const snapshot = useContext(SnapshotContext);
   must(snapshot, 'a screen was rendered outside the page');
   return snapshot;
+}
+
+export const SessionContext = createContext<Session | undefined>(undefined);
+
+export function useSession(): Session {
+  useSnapshot(); // The session changes in place, and each change makes a new snapshot.
+  const session = useContext(SessionContext);
+  must(session, 'a screen was rendered outside the page');
+  return session;
 }
 
 export interface Outcome<T> {

@@ -1,30 +1,25 @@
 // Signing in and out, and the charter that the user trusts.
 import { fingerprintOf } from '../base/bytes';
 import { must } from '../base/shape';
-import { type Access, isSaved, keepAccess } from '../model/access';
-import { Api } from '../model/api';
+import { type Access, addressOf, isSaved, keepAccess, readAccess } from '../model/access';
+import { Api, Unreachable } from '../model/api';
 import { isCredential } from '../model/grants';
 import { Card, Field, Form, Progress } from '../parts/blocks';
-import { useSnapshot, useTask } from '../parts/hooks';
+import { useTask } from '../parts/hooks';
 import { say } from '../words/language';
 import { Grants } from './grants';
 
-/** Credentials leave this machine under TLS alone. */
-function addressOf(typed: string): string {
-  const url = new URL(typed);
-  const isLocal = /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
-  must(url.protocol === 'https:' || isLocal, say('needsTls'));
-  return (url.origin + url.pathname).replace(/\/$/, '');
-}
-
 async function accessOf(value: (name: string) => string, before: Access): Promise<Access> {
   const address = isSaved ? addressOf(value('address')) : before.address;
-  const credential = value('credential') || (address === before.address ? before.credential : '');
+  const credential =
+    value('credential').trim() || (address === before.address ? before.credential : '');
   const trust = fingerprintOf(value('trust')) ?? '';
   must(trust || !value('trust'), say('fingerprintForm'));
   if (credential || isSaved) {
     must(isCredential(credential), say('credentialForm'));
-    await new Api(address, credential).bytes('/standings?limit=1');
+    await new Api(address, credential).bytes('/standings?limit=1').catch((error: unknown) => {
+      throw error instanceof Unreachable ? new Error(say('connect.unreachable', address)) : error;
+    });
   }
   return { address, credential, trust };
 }
@@ -35,7 +30,7 @@ async function restartWith(access: Access) {
 }
 
 export function SignIn() {
-  const { access } = useSnapshot().watch;
+  const access = readAccess();
   const signing = useTask();
   const signOut = () =>
     restartWith({ address: isSaved ? '' : access.address, credential: '', trust: access.trust });
@@ -46,7 +41,7 @@ export function SignIn() {
       >
         {isSaved && (
           <Field label={say('address')}>
-            <input name="address" type="url" required defaultValue={access.address} />
+            <input name="address" required defaultValue={access.address} />
           </Field>
         )}
         <Field label={say('credential')}>
@@ -80,7 +75,7 @@ export function AccessScreen() {
   return (
     <>
       <SignIn />
-      {useSnapshot().watch.access.credential && <Grants />}
+      {readAccess().credential && <Grants />}
     </>
   );
 }

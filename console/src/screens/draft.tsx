@@ -1,12 +1,25 @@
 // Drafts an order, and says what it does before anybody signs.
+import { useState } from 'preact/hooks';
 import { hour } from '../base/time';
-import { chipsNamed, draft, draftKinds, type PendingFile, type Wish } from '../model/drafts';
-import { Card, Command, Field, Form, Progress } from '../parts/blocks';
-import { download } from '../parts/files';
-import { useSnapshot, useTask } from '../parts/hooks';
+import type { Proposal } from '../core/signing';
+import {
+  chipsMatching,
+  chipsNamed,
+  draft,
+  draftKinds,
+  timeToSignSuspension,
+  type Wish,
+} from '../model/drafts';
+import { chipName } from '../model/fleet';
+import type { Watch } from '../model/watch';
+import { Card, Empty, Field, Form, Progress } from '../parts/blocks';
+import { useSession, useSnapshot, useTask } from '../parts/hooks';
 import { filterOf, setFilters } from '../parts/route';
-import { say } from '../words/language';
-import { CharterButton, Submit } from './submit';
+import { say, spanText } from '../words/language';
+import { KeyHint } from './key';
+import { ProposalCard } from './proposal';
+import { ProposalActions } from './proposal-actions';
+import { SignElsewhere } from './submit';
 
 function choices() {
   const kind = draftKinds.find((one) => one === filterOf('kind')) ?? 'suspend';
@@ -17,9 +30,19 @@ function choices() {
   };
 }
 
+/** The GPUs in the link, by name where that is unambiguous. */
+function linkedChips(watch: Watch): string {
+  const nameOf = (id: string) => {
+    const chip = watch.fleet.chips.get(id);
+    return chip?.name && chipsMatching(watch, chipName(chip)).length === 1 ? chipName(chip) : id;
+  };
+  return filterOf('chips').split(',').map(nameOf).join(', ');
+}
+
 function Fields() {
   const { watch, now } = useSnapshot();
   const { kind, wholeFleet, confirms } = choices();
+  const [linked] = useState(() => linkedChips(watch));
   return (
     <>
       <Field label={say('kind')}>
@@ -43,7 +66,7 @@ function Fields() {
       )}
       {!wholeFleet && (
         <Field label={say('chipNames')}>
-          <textarea name="chips" required rows={3} defaultValue={filterOf('chips')} />
+          <textarea name="chips" required rows={3} defaultValue={linked} />
         </Field>
       )}
       <Field label={say('reason')}>
@@ -61,33 +84,22 @@ function Fields() {
           />
         </Field>
       )}
+      {kind === 'suspend' && !confirms && (
+        <p class="quiet">
+          {say(
+            'draft.timing',
+            spanText(timeToSignSuspension),
+            spanText(watch.law.inForce(now).notice),
+          )}
+        </p>
+      )}
     </>
   );
 }
 
-function Signing({ file }: { file: PendingFile }) {
-  const name = `${file.order.slice(0, 12)}.order`;
-  return (
-    <Card title={say('inWords')}>
-      <pre class="words">{file.words}</pre>
-      <p class="actions">
-        <button class="primary" onClick={() => download(name, file.bytes)}>
-          {say('saveForSigning')}
-        </button>
-        <CharterButton />
-      </p>
-      <p>{say('signElsewhere')}</p>
-      <Command
-        words={['order', 'sign', name, '--charter', 'fleet.charter', '--key', 'owner.key']}
-      />
-      <Submit />
-    </Card>
-  );
-}
-
 export function DraftScreen() {
-  const { watch } = useSnapshot();
-  const drafting = useTask<PendingFile>();
+  const { watch, party } = useSession();
+  const drafting = useTask<Proposal>();
   if (!watch.log.head) return <p role="status">{say('loading')}</p>;
   const wishOf = (value: (name: string) => string): Wish => {
     const { kind, wholeFleet, confirms } = choices();
@@ -113,7 +125,19 @@ export function DraftScreen() {
         <Progress of={drafting} />
         <p class="quiet">{say('otherKinds')}</p>
       </Card>
-      {drafting.value && <Signing file={drafting.value} />}
+      {drafting.value ? (
+        <ProposalCard proposal={drafting.value}>
+          {!party && <SignElsewhere proposal={drafting.value} />}
+          {!party && <KeyHint />}
+          <ProposalActions proposal={drafting.value} isNew />
+        </ProposalCard>
+      ) : (
+        <div class="card">
+          <Empty title={say('draft.noPreview')}>
+            <p>{say('draft.previewHint')}</p>
+          </Empty>
+        </div>
+      )}
     </div>
   );
 }

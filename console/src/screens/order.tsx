@@ -1,15 +1,18 @@
 // Order: who ordered what, when does it bind, what can I do?
 import { useState } from 'preact/hooks';
 import { timeText } from '../base/time';
-import type { Order } from '../core/questions';
+import type { Appeal, Order } from '../core/questions';
 import { type Basis, basisInLog } from '../model/basis';
+import type { OrderBook } from '../model/orders';
 import { isSuspension } from '../model/suspensions';
 import { BasisLine, Fact } from '../parts/basis';
-import { Card, Command, Field, Headline, IdLink, Progress } from '../parts/blocks';
-import { useLoaded, useSnapshot } from '../parts/hooks';
+import { Card, Field, Headline, Progress } from '../parts/blocks';
+import { Confirm } from '../parts/confirm';
+import { useLoaded, useSession, useSnapshot, useTask } from '../parts/hooks';
 import { say, spanText } from '../words/language';
+import { KeyHint } from './key';
+import { Effect, FullText, Targets } from './order-content';
 import { endOf, kindText, phaseOf, phaseTones, scopeText } from './orders';
-import { CharterButton, Submit } from './submit';
 
 function Life({ order }: { order: Order }) {
   const snapshot = useSnapshot();
@@ -33,43 +36,56 @@ function Life({ order }: { order: Order }) {
   );
 }
 
+function termText({ until }: Order, term: number): string {
+  return term < until ? say('term', timeText(term)) : say('appeal.endsFirst');
+}
+
 function Appealing({ order }: { order: Order }) {
-  const [text, setText] = useState('');
-  const words = [
-    'order',
-    'appeal',
-    order.hash,
-    '--charter',
-    'fleet.charter',
-    '--key',
-    'owner.key',
-    '--out',
-    'owner.appeal',
-    `--text=${text}`,
-  ];
+  const {
+    party,
+    watch: { law, now },
+  } = useSession();
+  const [typed, setTyped] = useState('');
+  const appealing = useTask<boolean>();
+  if (!party?.entry?.isOwner)
+    return (
+      <>
+        <p class="quiet">{say('appeal.ownerOnly')}</p>
+        {!party && <KeyHint />}
+      </>
+    );
+  if (appealing.value) return <p role="status">{say('appeal.sent')}</p>;
+  const text = typed.trim().replace(/\s+/g, ' ');
   return (
     <>
-      <Field label={say('appealText')}>
-        <input
-          value={text}
-          maxLength={512}
-          onInput={(event) => setText(event.currentTarget.value)}
-        />
+      <Field label={say('appeal.text')}>
+        <textarea rows={3} value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
       </Field>
-      {text && (
-        <>
-          <p>{say('signElsewhere')}</p>
-          <Command words={words} />
-          <CharterButton />
-          <Submit />
-        </>
-      )}
+      <Confirm
+        label={say('appeal.sign')}
+        disabled={!text || appealing.busy}
+        onConfirm={() => appealing.run(() => party.appeal(order.hash, text).then(() => true))}
+      >
+        <h2>{say('kind.appeal')}</h2>
+        <p>
+          <bdi>{text}</bdi>
+        </p>
+        <p>
+          {say('appeal.isPublic')} {termText(order, now + law.inForce(now).appealPeriod)}
+        </p>
+      </Confirm>
+      <Progress of={appealing} />
     </>
   );
 }
 
+function isConfirmed({ hash, term }: Appeal, { proven }: OrderBook): boolean {
+  return [...proven.values()].some(({ confirms, logged }) => confirms === hash && logged <= term);
+}
+
 function Remedies({ order }: { order: Order }) {
-  const appeal = useSnapshot().watch.book.appeals.get(order.hash);
+  const { book } = useSnapshot().watch;
+  const appeal = book.appeals.get(order.hash);
   const scope = order.wholeFleet ? 'fleet=yes' : `chips=${order.chips.join(',')}`;
   return (
     <Card title={say('remedies')}>
@@ -77,7 +93,7 @@ function Remedies({ order }: { order: Order }) {
         <a class="button" href={`#/draft?kind=resume&${scope}`}>
           {say('draftResume')}
         </a>
-        {appeal && (
+        {appeal && !isConfirmed(appeal, book) && (
           <a class="button" href={`#/draft?confirms=${appeal.hash}&${scope}`}>
             {say('draftConfirmation')}
           </a>
@@ -89,7 +105,8 @@ function Remedies({ order }: { order: Order }) {
 }
 
 function Facts({ order, basis }: { order: Order; basis: Basis }) {
-  const appeal = useSnapshot().watch.book.appeals.get(order.hash);
+  const { book } = useSnapshot().watch;
+  const appeal = book.appeals.get(order.hash);
   return (
     <dl>
       <Fact name={say('signers')} basis={basis}>
@@ -101,14 +118,14 @@ function Facts({ order, basis }: { order: Order; basis: Basis }) {
         </Fact>
       )}
       <Fact name={say('scope')} basis={basis}>
-        {order.wholeFleet && say('wholeFleet')}
-        {order.chips.map((chip) => [<IdLink key={chip} to="chip" id={chip} />, ' '])}
+        <Targets order={order} />
       </Fact>
       {appeal && (
         <Fact name={say('kind.appeal')} basis={basisInLog(appeal)}>
           <bdi>{appeal.text}</bdi>
-          <br />
-          {say('term', timeText(appeal.term))}
+          <p class="quiet">
+            {isConfirmed(appeal, book) ? say('appeal.rejected') : termText(order, appeal.term)}
+          </p>
         </Fact>
       )}
     </dl>
@@ -140,15 +157,16 @@ export function OrderScreen({ subject }: { subject: string }) {
         <BasisLine {...basis} />
       </Headline>
       <div class="pair">
+        <Card title={say('whoAndWhat')}>
+          <Facts order={order} basis={basis} />
+        </Card>
         <div>
-          <Card title={say('whoAndWhat')}>
-            <Facts order={order} basis={basis} />
+          <Card title={say('inWords')}>
+            <Effect order={order} charter={order.charter} />
+            <FullText order={order} />
           </Card>
           {isSuspension(order) && phase !== 'ended' && <Remedies order={order} />}
         </div>
-        <Card title={say('inWords')}>
-          <pre class="words">{order.words}</pre>
-        </Card>
       </div>
     </>
   );

@@ -35,7 +35,7 @@ export function kindText({ kind, confirms }: Order): string {
   return say(`kind.${confirms ? 'confirmation' : kind}`);
 }
 
-export function scopeText({ wholeFleet, chips }: Order): string {
+export function scopeText({ wholeFleet, chips }: Pick<Order, 'wholeFleet' | 'chips'>): string {
   return wholeFleet ? say('wholeFleet') : say('chipCount', chips.length);
 }
 

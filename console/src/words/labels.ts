@@ -85,9 +85,9 @@ export const labels = {
     '或以所有者身分申訴。申訴內容將公開',
   ],
   chipNames: [
-    'GPUs, by serial number or chip ID',
-    '加速卡（序列号或芯片 ID）',
-    '加速卡（序號或晶片 ID）',
+    'GPUs, by host/name, serial number or chip ID',
+    '加速卡（主机/名称、序列号或芯片 ID）',
+    '加速卡（主機/名稱、序號或晶片 ID）',
   ],
   lengthHours: ['Duration in hours', '时长（小时）', '時長（小時）'],
   preview: ['Preview', '预览', '預覽'],

@@ -12,14 +12,14 @@ export const sentences = {
   ],
   'means.server': ['– no evidence supports this yet.', '——尚无任何佐证。', '——尚無任何佐證。'],
   servedForm: [
-    'This page was loaded from the server that you are checking. To avoid trusting that server, use a saved copy (daymark console --save FILE). Times are in UTC.',
-    '本页由您正在核查的服务器提供。如不想依赖该服务器，请使用保存的副本（daymark console --save FILE）。时间均为 UTC。',
-    '本頁由您正在查核的伺服器提供。如不想依賴該伺服器，請使用儲存的副本（daymark console --save FILE）。時間均為 UTC。',
+    'This page was loaded from the server that you are checking. To avoid trusting that server, use a saved copy (daymark console --save FILE).',
+    '本页由您正在核查的服务器提供。如不想依赖该服务器，请使用保存的副本（daymark console --save FILE）。',
+    '本頁由您正在查核的伺服器提供。如不想依賴該伺服器，請使用儲存的副本（daymark console --save FILE）。',
   ],
   savedForm: [
-    'This is a saved copy of the console, so it does not have to trust any server. Compare its SHA-256 hash with that of the release. Times are in UTC.',
-    '这是控制台的已保存副本，无需信任任何服务器。请将其 SHA-256 值与发行版核对。时间均为 UTC。',
-    '這是主控台的已儲存副本，無需信任任何伺服器。請將其 SHA-256 值與發行版核對。時間均為 UTC。',
+    'This is a saved copy of the console, so it does not have to trust any server. Compare its SHA-256 hash with that of the release.',
+    '这是控制台的已保存副本，无需信任任何服务器。请将其 SHA-256 值与发行版核对。',
+    '這是主控台的已儲存副本，無需信任任何伺服器。請將其 SHA-256 值與發行版核對。',
   ],
   trial: [
     'This is a trial charter. One person may hold all of its keys, so it proves nothing to others.',
@@ -337,9 +337,9 @@ export const sentences = {
     '一項指令可指定 1 至 {0} 張加速卡。',
   ],
   chipNotUnique: [
-    '“{0}” matches {1} of the GPUs checked so far. Enter a complete serial number or chip ID.',
-    '在已核对的加速卡中，“{0}”匹配到 {1} 张。请输入完整的序列号或芯片 ID。',
-    '在已核對的加速卡中，「{0}」符合 {1} 張。請輸入完整的序號或晶片 ID。',
+    '“{0}” matches {1} of the GPUs checked so far. Enter host/name, a complete serial number or a chip ID.',
+    '在已核对的加速卡中，“{0}”匹配到 {1} 张。请输入“主机/名称”、完整的序列号或芯片 ID。',
+    '在已核對的加速卡中，「{0}」符合 {1} 張。請輸入「主機/名稱」、完整的序號或晶片 ID。',
   ],
   reasonSize: [
     'Enter a reason of at most {0} bytes. A Chinese character counts as three bytes.',

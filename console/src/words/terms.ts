@@ -2,6 +2,7 @@
 export const terms = {
   'screen.fleet': ['Fleet', '机群', '機群'],
   'screen.chip': ['GPU', '加速卡', '加速卡'],
+  'screen.usage': ['Usage', '用量', '用量'],
   'screen.orders': ['Orders', '指令', '指令'],
   'screen.order': ['Order', '指令', '指令'],
   'screen.draft': ['Draft an order', '起草指令', '起草指令'],

@@ -1,0 +1,61 @@
+// What an order says, in the same words before and after it is logged.
+import type { OrderContent } from '../core/signing';
+import { chipName } from '../model/fleet';
+import { Mark } from '../parts/basis';
+import { IdLink } from '../parts/blocks';
+import { useSnapshot } from '../parts/hooks';
+import { say, spanText } from '../words/language';
+
+/** The signed chip ID stands beside the name, which only the server reports. */
+export function Targets({ order }: { order: OrderContent }) {
+  const { chips } = useSnapshot().watch.fleet;
+  if (order.wholeFleet) return <>{say('wholeFleet')}</>;
+  return (
+    <ul class="targets">
+      {order.chips.map((id) => {
+        const chip = chips.get(id);
+        return (
+          <li key={id}>
+            {chip?.name && (
+              <span>
+                <b>
+                  <bdi>{chipName(chip)}</bdi>
+                </b>{' '}
+                <Mark by="server" asOf={0} />
+              </span>
+            )}
+            {chip?.enrolment && (
+              <span>
+                <bdi>{chip.enrolment.serial}</bdi> <Mark by="signed" asOf={chip.enrolment.logged} />
+              </span>
+            )}
+            <IdLink to="chip" id={id} />
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function Effect({
+  order: { kind, confirms },
+  charter,
+}: {
+  order: OrderContent;
+  charter: string;
+}) {
+  const named = useSnapshot().watch.law.charters.find(({ hash }) => hash === charter);
+  return (
+    <p>{say(`effect.${confirms ? 'confirmation' : kind}`, spanText(named?.appealPeriod ?? 0))}</p>
+  );
+}
+
+/** It is open if the order has content that the page shows nowhere else. */
+export function FullText({ order: { kind, words } }: { order: OrderContent }) {
+  return (
+    <details open={!['suspend', 'resume', 'release'].includes(kind)}>
+      <summary>{say('order.fullText')}</summary>
+      <pre class="words">{words}</pre>
+    </details>
+  );
+}

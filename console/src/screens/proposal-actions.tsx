@@ -1,0 +1,58 @@
+// Signs, declines or posts an order, and goes on to where it is afterwards.
+import { fromHex } from '../base/bytes';
+import type { Proposal } from '../core/signing';
+import { hasQuorum, propose } from '../model/drafts';
+import { Progress } from '../parts/blocks';
+import { Confirm } from '../parts/confirm';
+import { useSession, useTask } from '../parts/hooks';
+import { say } from '../words/language';
+import { ProposalSummary } from './proposal';
+
+/** `isNew` is for a draft or a file, which the authority does not have yet. */
+export function ProposalActions({ proposal, isNew }: { proposal: Proposal; isNew?: boolean }) {
+  const { party, watch, inbox } = useSession();
+  const acting = useTask();
+  const act = (work: () => Promise<Proposal>) => () =>
+    acting.run(async () => {
+      const result = await work();
+      await inbox.refresh();
+      location.hash = hasQuorum(result) ? `#/order/${result.id}` : '#/inbox';
+    });
+  // A signer must check every licence in a batch, which only the program does.
+  const isBatch = proposal.kind === 'license';
+  const canSign = party?.canSign(proposal) && !isBatch;
+  return (
+    <>
+      {isBatch && !hasQuorum(proposal) && <p class="quiet">{say('proposal.batch')}</p>}
+      <div class="actions">
+        {party && canSign && (
+          <Confirm
+            label={say(isNew ? 'sign.andPropose' : 'sign')}
+            disabled={acting.busy}
+            onConfirm={act(() => party.sign(proposal))}
+          >
+            <ProposalSummary proposal={proposal} />
+          </Confirm>
+        )}
+        {!isNew && party?.isAmong(proposal.waitsFor) && (
+          <button
+            disabled={acting.busy}
+            onClick={act(() => party.decline(proposal).then(() => proposal))}
+          >
+            {say('sign.decline')}
+          </button>
+        )}
+        {!canSign && (isNew ?? (hasQuorum(proposal) && proposal.state === 'open')) && (
+          <button
+            class="primary"
+            disabled={acting.busy}
+            onClick={act(() => propose(watch, watch.api, fromHex(proposal.encoded)))}
+          >
+            {say(hasQuorum(proposal) ? 'submit' : 'sign.askOthers')}
+          </button>
+        )}
+      </div>
+      <Progress of={acting} />
+    </>
+  );
+}

@@ -1,0 +1,172 @@
+// An order that is not logged yet, in plain words with its dates.
+import type { ComponentChildren } from 'preact';
+import { timeText } from '../base/time';
+import type { InboxItem, Proposal, ProposedOrder } from '../core/signing';
+import { BasisLine } from '../parts/basis';
+import { Row } from '../parts/blocks';
+import { useSnapshot } from '../parts/hooks';
+import { listText, say, spanText } from '../words/language';
+import { Effect, FullText, Targets } from './order-content';
+import { scopeText } from './orders';
+
+export function proposalTitle({ kind, order }: Proposal): string {
+  if (!order) return say(`kind.${kind}`);
+  if (order.confirms) return say('title.confirmation', scopeText(order));
+  const length = spanText(Math.max(0, order.until - order.starts));
+  return say(`title.${kind}`, scopeText(order), length);
+}
+
+function startText({ starts, hasFixedStart }: ProposedOrder): string {
+  if (!starts) return say('proposal.atOnce');
+  return hasFixedStart ? timeText(starts) : say('proposal.ifNow', timeText(starts));
+}
+
+export function SignerRows({ item: { signers, decliners } }: { item: InboxItem }) {
+  return (
+    <>
+      <Row name={say('signers')}>{listText(signers) || say('proposal.nobody')}</Row>
+      {decliners.length > 0 && <Row name={say('proposal.declinedBy')}>{listText(decliners)}</Row>}
+    </>
+  );
+}
+
+export function ItemProblem({ item: { state, problem, decliners } }: { item: InboxItem }) {
+  if (state === 'open') return null;
+  return (
+    <p class={`notice ${state === 'invalid' ? 'bad' : 'plain'}`}>
+      {say(`proposal.${state}`, state === 'blocked' ? listText(decliners) : problem)}
+    </p>
+  );
+}
+
+function Warnings({ order }: { order: ProposedOrder }) {
+  const { watch, now, suspensions } = useSnapshot();
+  const amended = watch.law.endOf(watch.law.inForce(now).hash);
+  const isRestricted = (id: string) =>
+    suspensions.of(id).length > 0 || watch.fleet.chips.get(id)?.leaf?.denied;
+  const warnings = [
+    amended < order.until && say('proposal.amendmentEnds', timeText(amended)),
+    order.kind === 'suspend' && !order.confirms && !order.hasFixedStart && say('proposal.shortens'),
+    order.kind === 'release' &&
+      order.chips.some(isRestricted) &&
+      say('proposal.releasesRestricted'),
+  ];
+  return (
+    <>
+      {warnings.map(
+        (text) =>
+          text && (
+            <p key={text} class="notice warn">
+              {text}
+            </p>
+          ),
+      )}
+    </>
+  );
+}
+
+function Terms({ proposal, order }: { proposal: Proposal; order: ProposedOrder }) {
+  const { watch, now } = useSnapshot();
+  const appeal = [...watch.book.appeals.values()].find(({ hash }) => hash === order.confirms);
+  const deadline = Math.min(order.deadline, appeal?.term ?? Infinity);
+  const needed = order.needed.map((group) => group.join(' + ')).filter(Boolean);
+  return (
+    <dl>
+      {order.reason && (
+        <Row name={say('reason')}>
+          <bdi>{order.reason}</bdi>
+        </Row>
+      )}
+      {appeal && (
+        <Row name={say('kind.appeal')}>
+          <bdi>{appeal.text}</bdi>
+        </Row>
+      )}
+      <Row name={say('scope')}>
+        <Targets order={order} />
+      </Row>
+      {order.changes.length > 0 && (
+        <Row name={say('proposal.changes')}>
+          {order.changes.map(({ member, before, after }) => (
+            <p key={member}>
+              <b>
+                <bdi>{member}</bdi>
+              </b>
+              <br />
+              <del>
+                <bdi>{before}</bdi>
+              </del>{' '}
+              → <bdi>{after || say('none')}</bdi>
+            </p>
+          ))}
+        </Row>
+      )}
+      <Row name={say('binds')}>{startText(order)}</Row>
+      {order.until > 0 && <Row name={say('ends')}>{timeText(order.until)}</Row>}
+      <Row name={say('proposal.deadline')}>
+        {say('proposal.timeLeft', timeText(deadline), spanText(Math.max(0, deadline - now)))}
+      </Row>
+      <SignerRows item={proposal} />
+      {proposal.state === 'open' && needed.length > 0 && (
+        <Row name={say('proposal.needs')}>{listText(needed, 'disjunction')}</Row>
+      )}
+    </dl>
+  );
+}
+
+interface ProposalProps {
+  proposal: Proposal;
+  /** Who vouches for it while nobody has signed. The user's own draft needs no mark. */
+  source?: 'server' | 'file';
+  children?: ComponentChildren;
+}
+
+export function ProposalCard({ proposal, source, children }: ProposalProps) {
+  const { watch, now } = useSnapshot();
+  const { order, signers, charter } = proposal;
+  const by = signers.length > 0 ? 'signed' : source;
+  return (
+    <article class="card">
+      <h2>{proposalTitle(proposal)}</h2>
+      {watch.law.endOf(charter) <= now &&
+      watch.law.charters.some(({ hash }) => hash === charter) ? (
+        <p class="notice plain">{say('proposal.amended')}</p>
+      ) : (
+        <ItemProblem item={proposal} />
+      )}
+      {order && (
+        <>
+          <Effect order={order} charter={charter} />
+          <Warnings order={order} />
+          <Terms proposal={proposal} order={order} />
+          {by && <BasisLine by={by} asOf={order.issued} />}
+          <FullText order={order} />
+        </>
+      )}
+      {children}
+    </article>
+  );
+}
+
+/** The text of the dialog that asks before signing. */
+export function ProposalSummary({ proposal }: { proposal: Proposal }) {
+  const { order } = proposal;
+  return (
+    <>
+      <h2>{proposalTitle(proposal)}</h2>
+      {order && (
+        <dl>
+          {order.reason && (
+            <Row name={say('reason')}>
+              <bdi>{order.reason}</bdi>
+            </Row>
+          )}
+          <Row name={say('scope')}>
+            <Targets order={order} />
+          </Row>
+          <Row name={say('binds')}>{startText(order)}</Row>
+        </dl>
+      )}
+    </>
+  );
+}
