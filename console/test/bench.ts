@@ -56,13 +56,22 @@ async function measureFleet(fleet: Installation, open: Open) {
   const first = await shownAfter(page, `${count} rows`);
   report(`first view with all ${count} chips`, first.millis, 2000);
   console.log(`  ${(first.millis / plain).toFixed(2)} times daymark chip list`);
-  const searches = ['r', 'rack', 'rack01', 'ascend rack1', 'nothing', ''];
+  const searches = ['r', 'rack', 'rack01', 'ascend rack1', 'node', 'node01 gpu3', 'nothing', ''];
   report('filter while it verifies', await filterTime(page, searches), 100);
   const all = await shownAfter(page, `${count} of ${count} GPUs`);
   report('every proof of them verified', all.millis);
   report('  longest stall', all.stall);
   report('filter', await filterTime(page, searches), 100);
+  await page.getByLabel('Select all matching rows').check();
+  for (const group of ['host', 'site']) {
+    await page.getByLabel('Group by').selectOption(group);
+    await page.locator('.group button').first().click();
+    report(`filter, all selected and grouped by ${group}`, await filterTime(page, searches), 100);
+  }
   await page.close();
+  const grouped = await open(`${fleet.link()}&group=host`);
+  report('first view, grouped by host', (await shownAfter(grouped, `${count} rows`)).millis, 2000);
+  await grouped.close();
 }
 
 async function measureLog(fleet: Installation, open: Open) {

@@ -8,14 +8,19 @@ import { Installation, until } from './installation';
 import { source } from './paths';
 import { scene } from './scene';
 
+/** PICTURE=1 simulates a day of work, which is slow, for the curves in the README's picture. */
+const isForPicture = Boolean(process.env.PICTURE);
+
 // It begins in the past, so that the licences' notice is over by the browser's clock.
 const step = scene(
   '1,000 chips',
-  () => new Installation(8, -73),
+  () => new Installation(8, -98),
   async (fleet, open) => {
     const round = await fleet.addChips(992);
-    fleet.setClock(0);
-    await round(987);
+    if (!isForPicture) fleet.setClock(0);
+    await round(isForPicture ? 'day 987' : 987);
+    // The authority adds up usage every 30 seconds of its own clock.
+    fleet.setClock(0.01);
     await until(() => fleet.allAre('licensed'));
     return {
       fleet,
@@ -89,12 +94,15 @@ step('a suspension is announced while the page is open', async (stage) => {
     'export review',
   );
   await sees(page, '32 GPUs are about to stop');
-  await sees(page, /takes effect in (2 d 23|3 d 0) h/);
+  await sees(page, /takes effect in (2 d 23 h|3 d)/);
   await page.locator('.counts .good').waitFor();
-  await page.setViewportSize({ width: 1280, height: 1000 });
+  if (isForPicture) await page.locator('.usage-row .curve').first().waitFor();
+  await page.setViewportSize({ width: 1280, height: 1073 });
   await page.evaluate(() => scrollTo(0, 0));
   await page.screenshot({ path: source('build/console/screens/readme.png'), caret: 'initial' });
   await inspect(page, 'fleet');
+  assert.ok(await page.locator('.scroll').evaluate((box) => box.scrollWidth <= box.clientWidth));
+  assert.equal(await page.locator('.forecast [title*="Suspended 32 ·"]').count(), 4);
 });
 
 step('the keyboard alone leads from fleet to chip, order and log', async ({ page }) => {
@@ -105,11 +113,12 @@ step('the keyboard alone leads from fleet to chip, order and log', async ({ page
     await page.locator('h1:focus').waitFor();
     await inspect(page, name);
   };
+  await page.locator('h1').focus();
   await tabTo(page, '[type=search]');
   await page.keyboard.type('simulated-0');
   await follow('tbody a', 'Both verifiers agree', 'chip');
   await sees(page, 'Verified under your charter');
-  await follow('tbody a', 'The order has enough signatures', 'order');
+  await follow('tbody a', 'The GPUs stop working', 'order');
   await follow('nav [href="#/log"]', 'The log is consistent, and all 1,002 entries', 'log');
 });
 

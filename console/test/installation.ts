@@ -97,7 +97,7 @@ export class Installation {
     );
   }
 
-  /** Enrols and licenses more governors. The result gives the first so many of them a round. */
+  /** Enrols and licenses more governors. The result gives the first so many of them a round, or a day of work. */
   async addChips(count: number) {
     const hall = spawn(built('tests/console/many_chips'), [this.home, this.clock, String(count)], {
       stdio: ['pipe', 'pipe', 'inherit'],
@@ -105,13 +105,22 @@ export class Installation {
     this.hall = hall;
     const lines = createInterface(hall.stdout)[Symbol.asyncIterator]();
     const done = async () => assert.equal((await lines.next()).value, 'done');
-    const round = (chips: number) => {
+    const round = (chips: number | `day ${number}`) => {
       hall.stdin.write(`${chips}\n`);
       return done();
     };
     await done();
     await round(count);
-    this.order(['authority'], 'license', '--for', '7d', '--cluster', '384');
+    this.order(
+      ['authority'],
+      'license',
+      '--for',
+      '7d',
+      '--cluster',
+      '384',
+      '--allowance',
+      '200000000',
+    );
     return round;
   }
 

@@ -77,6 +77,21 @@ step('it leaves a chip out', async ({ page, liar, visit }) => {
   await nothingIsGreen(page);
 });
 
+step('it lists no GPUs, or no names', async ({ page, liar, visit }) => {
+  await visit('fleet', () =>
+    liar.lies.set(
+      '/standings',
+      rowsChanged(() => []),
+    ),
+  );
+  await sees(page, 'The authority lists no GPUs yet');
+  await sees(page, '3 enrolments for which the server lists no GPU');
+  await inspect(page, 'fleet-empty');
+  const unnamed = rowsChanged((rows) => rows.map((row) => list(item)(row).slice(0, 5)));
+  await visit('fleet', () => liar.lies.set('/standings', unnamed));
+  await page.getByRole('link', { name: 'simulated-2' }).waitFor();
+});
+
 step("it changes a chip's statement, or gives it another chip's", async ({ page, liar, visit }) => {
   await visit('fleet', () => liar.lies.set('/statements', byteChanged(40)));
   await sees(page, "The server's proof is invalid for 1 GPU.");

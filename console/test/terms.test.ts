@@ -25,8 +25,8 @@ step('only the log earns a check mark', async ({ page }) => {
     .first()
     .locator('.mark')
     .allInnerTexts();
-  // State, serial, model, next event, and the distance once a beacon has measured it.
-  assert.match(marks.join(''), /^sss✓s?$/);
+  // Name, serial, state, model, the location once a beacon has measured it, and the next event.
+  assert.match(marks.join(''), /^\?ssss?✓[^✓]*$/);
 });
 
 step('the orders show the terms', async ({ page }) => {

@@ -30,6 +30,8 @@ export interface Chip {
   id: string;
   /** The server's word. */
   listed: { model: string; serial: string; standing: Standing; time: number };
+  /** What the GPU's host calls itself and the GPU. Only the server reports it. */
+  name?: { host: string; gpu: string };
   enrolment?: Enrolment;
   statement?: Statement;
   leaf?: Leaf;
@@ -37,16 +39,28 @@ export interface Chip {
   faults: Partial<Record<Proof, string>>;
 }
 
+/** "node7/gpu0", or the serial number if the server knows no name, or the start of the ID. */
+export function chipName({ id, name, enrolment, listed }: Chip): string {
+  return name ? `${name.host}/${name.gpu}` : (enrolment ?? listed).serial || id.slice(0, 12);
+}
+
 type Proof = 'enrolment' | 'statement' | 'leaf';
 
+const natural = new Intl.Collator('en', { numeric: true });
 const chipsMax = 200_000;
-const standingShape = tuple({
-  id: hex(16),
-  model: text,
-  serial: text,
-  standing: numbered(standings),
-  time: unsigned,
-});
+const standingShape = tuple(
+  {
+    id: hex(16),
+    model: text,
+    serial: text,
+    standing: numbered(standings),
+    time: unsigned,
+    // "HOST/GPU". An authority of an earlier release omits it.
+    path: optional(text),
+  },
+  1,
+);
+const standingsShape = tuple({ rows: list(standingShape), next: optional(unsigned) });
 const leafShape = tuple({ batch: hex(32), leaf: item, index: item, path: item });
 const statementShape = tuple({
   attestation: bytes(),
@@ -84,6 +98,7 @@ export class Fleet {
   /** So many chips had their proofs looked at. */
   checked = 0;
   private pages: { first: number; chips: Chip[] }[] = [];
+  private order?: Chip[];
 
   constructor(
     private readonly api: Api,
@@ -91,12 +106,23 @@ export class Fleet {
     private readonly changed: () => void,
   ) {}
 
+  /** By name, with node2 before node10. GPUs without a name come last. */
+  get sorted(): Chip[] {
+    return (this.order ??= [...this.chips.values()]
+      .map((chip) => ({ chip, key: `${chip.name ? 'a' : 'b'} ${chipName(chip)}` }))
+      .sort((a, b) => natural.compare(a.key, b.key))
+      .map(({ chip }) => chip));
+  }
+
   async list() {
     const pages = [];
     for (let first = 0, more = true; more;) {
       must(first < chipsMax, say('fleetTooLarge', chipsMax));
-      const { rows, next } = await this.api.page('/standings', first, standingShape);
-      pages.push({ first, chips: rows.map(({ id, ...listed }) => this.note(id, listed)) });
+      const { rows, next } = await this.api.cbor(
+        `/standings?after=${first}&names=1`,
+        standingsShape,
+      );
+      pages.push({ first, chips: rows.map((row) => this.note(row)) });
       first += rows.length;
       more = next !== undefined && rows.length > 0;
       this.changed();
@@ -117,8 +143,12 @@ export class Fleet {
     }
   }
 
-  private note(id: string, listed: Chip['listed']): Chip {
-    const chip = this.chips.get(id) ?? { id, listed, faults: {} };
+  private note({ id, path = '', ...listed }: ReturnType<typeof standingShape>): Chip {
+    const chip: Chip = this.chips.get(id) ?? { id, listed, faults: {} };
+    const [, host, gpu] = /^(.+?)\/(.+)$/s.exec(path) ?? [];
+    const isRenamed = chip.name?.host !== host || chip.name?.gpu !== gpu;
+    if (isRenamed || !this.chips.has(id)) this.order = undefined;
+    chip.name = host && gpu ? { host, gpu } : undefined;
     chip.listed = listed;
     this.chips.set(id, chip);
     return chip;

@@ -1,5 +1,5 @@
 // Is anything stopping this chip, or about to?
-import { day, hour } from '../base/time';
+import { hour } from '../base/time';
 import type { Ranging, Standing } from '../core/questions';
 import type { Chip } from './fleet';
 import type { Suspension } from './suspensions';
@@ -28,15 +28,18 @@ export interface Outlook {
   suspensions: Suspension[];
   /** When the chip's first licence terms begin to bind it; 0 unless that lies ahead. */
   termsBegin: number;
+  /** Whether its licence should have been renewed by now. */
+  isOverdue: boolean;
+  /** Of the nearest beacon, if the chip's enrolment is proven. */
+  ranging?: Ranging;
   concern: Concern;
 }
 
 const silentAfter = 6 * hour;
-const licenceWarning = day;
 const lightKmPerNano = 0.000299792458;
 
 function concernOf(
-  { chip, standing, time, isSigned, suspensions, termsBegin }: Omit<Outlook, 'concern'>,
+  { chip, standing, time, isSigned, suspensions, termsBegin, isOverdue }: Omit<Outlook, 'concern'>,
   now: number,
 ): Concern {
   const { leaf, statement, faults } = chip;
@@ -46,8 +49,7 @@ function concernOf(
   if (binding || standing === 'suspended' || standing === 'lapsed') return 'stopped';
   if (suspensions.length > 0 || standing === 'grace') return 'stopping';
   if (now - time > silentAfter) return 'silent';
-  if (standing === 'licensed' && leaf && (leaf.denied || leaf.notAfter < now + licenceWarning))
-    return 'stopping';
+  if (standing === 'licensed' && (leaf?.denied || isOverdue)) return 'stopping';
   if (termsBegin) return 'restricting';
   const leafWithheld = statement?.licence !== 0 && !leaf;
   return isSigned && !leafWithheld ? 'working' : 'unchecked';
@@ -57,6 +59,13 @@ function concernOf(
 function beginOfTerms({ leaf }: Chip, standing: Standing, notice: number): number {
   if (!leaf || leaf.denied || standing !== 'observing') return 0;
   return Math.max(leaf.notBefore, leaf.logged + notice);
+}
+
+/** As in `daymark status`: a licence is renewed by its half, so its last quarter means trouble. */
+function isRenewalOverdue({ leaf, statement }: Chip, standing: Standing, now: number): boolean {
+  if (leaf?.denied || standing === 'released' || statement?.licence === 0) return false;
+  if (standing === 'grace') return true;
+  return leaf !== undefined && leaf.notAfter - now < (leaf.notAfter - leaf.notBefore) / 4;
 }
 
 export function outlookOf(
@@ -70,8 +79,25 @@ export function outlookOf(
   const isSigned = Boolean(chip.statement && chip.enrolment);
   const begin = beginOfTerms(chip, standing, notice);
   const termsBegin = begin > now ? begin : 0;
-  const known = { chip, model, serial, standing, time, isSigned, suspensions, termsBegin };
+  const known = {
+    chip,
+    model,
+    serial,
+    standing,
+    time,
+    isSigned,
+    suspensions,
+    termsBegin,
+    isOverdue: isRenewalOverdue(chip, standing, now),
+    ranging: chip.enrolment && nearestRanging(chip),
+  };
   return Object.assign(known, { concern: concernOf(known, now) });
+}
+
+export function countConcerns(outlooks: Outlook[]): Record<Concern, number> {
+  const counts = Object.fromEntries(concerns.map((one) => [one, 0])) as Record<Concern, number>;
+  for (const { concern } of outlooks) counts[concern]++;
+  return counts;
 }
 
 /** PROTOCOL §9.4: at the speed of light, rounded outward, at the time of the ranging. */
@@ -79,7 +105,7 @@ export function radiusKm({ roundTripNanos }: Ranging): number {
   return Math.ceil((roundTripNanos * lightKmPerNano) / 2);
 }
 
-export function nearestRanging({ statement }: Chip): Ranging | undefined {
+function nearestRanging({ statement }: Chip): Ranging | undefined {
   return statement?.rangings.reduce<Ranging | undefined>(
     (best, one) => (best && best.roundTripNanos <= one.roundTripNanos ? best : one),
     undefined,

@@ -9,7 +9,7 @@ export interface Snapshot {
   watch: Watch;
   now: number;
   suspensions: Suspensions;
-  /** The most urgent first. */
+  /** The most urgent first, and then by name. */
   outlooks: Outlook[];
   /** Why the page may not know all that there is, in sentences. */
   doubts: string[];
@@ -40,7 +40,7 @@ export function snapshotOf(watch: Watch): Snapshot {
     },
     now,
   );
-  const all = [...fleet.chips.values()].map((chip) =>
+  const all = fleet.sorted.map((chip) =>
     outlookOf(
       chip,
       suspensions.of(chip.id),

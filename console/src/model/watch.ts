@@ -1,8 +1,9 @@
 // Keeps log, orders and chips of one authority up to date while the page is open.
+import { flag, list, object, text } from '../base/shape';
 import { second, sleep } from '../base/time';
 import { Verifier } from '../core/verifier';
 import type { Access } from './access';
-import { Api } from './api';
+import { Api, ApiError } from './api';
 import { Fleet } from './fleet';
 import { Law } from './law';
 import { Log } from './log';
@@ -13,15 +14,22 @@ const fleetPause = 4 * second;
 /** A large fleet is read less often, so that an open page takes a fifth of a core at most. */
 const pausePerWork = 4;
 const askedPerRound = 50;
+const healthShape = object({
+  problems: list(object({ message: text, fix: text })),
+  issues_licences: flag,
+});
+
+type Part = 'log' | 'fleet' | 'health';
 
 export class Watch {
-  readonly api: Api;
   readonly law: Law;
   readonly log: Log;
   readonly book: OrderBook;
   readonly fleet: Fleet;
   /** What went wrong in the last round of each. */
-  readonly troubles = new Map<'log' | 'fleet', Error>();
+  readonly troubles = new Map<Part, Error>();
+  /** The answer of GET /problems, once it has arrived. */
+  health?: Partial<ReturnType<typeof healthShape>>;
   /** Enrolments in the log of which the server shows no chip. */
   hiddenChips = 0;
   /** Chips that relied on a longer or another log than the server shows (PROTOCOL §6.3). */
@@ -29,14 +37,16 @@ export class Watch {
   /** Whether the chips' heads were held against the log at all. */
   isCompared = false;
   private readonly repeatedEnrolments = new Set<string>();
+  private readonly verifiers: [Verifier, Verifier] = [new Verifier(), new Verifier()];
+  private isStopped = false;
 
   /** `changed` is called whenever there is something new to show. */
   constructor(
     readonly access: Access,
     private readonly changed: () => void,
+    readonly api = new Api(access.address, access.credential),
   ) {
-    this.api = new Api(access.address, access.credential);
-    this.law = new Law(this.api, [new Verifier(), new Verifier()]);
+    this.law = new Law(this.api, this.verifiers);
     this.log = new Log(this.api, this.law, changed);
     this.book = new OrderBook(this.law);
     this.fleet = new Fleet(this.api, this.law, changed);
@@ -53,11 +63,18 @@ export class Watch {
     if (this.access.credential) {
       await this.attempt('fleet', () => this.fleet.list());
       void this.followFleet();
+      void this.followHealth();
     }
-    for (;;) {
+    while (!this.isStopped) {
       await this.attempt('log', () => this.updateLog());
       await sleep(logPause);
     }
+  }
+
+  /** Ends the polling and frees the verifiers. A stopped watch cannot be started again. */
+  stop() {
+    this.isStopped = true;
+    for (const verifier of this.verifiers) verifier.close();
   }
 
   private async updateLog() {
@@ -73,10 +90,23 @@ export class Watch {
     this.isCompared ||= hasChecked;
   }
 
+  private async followHealth() {
+    while (!this.isStopped) {
+      await this.attempt('health', async () => {
+        this.health = await this.api.json('/problems', healthShape).catch((error: unknown) => {
+          // An authority of an earlier release does not have this route.
+          if (error instanceof ApiError && error.status === 404) return {};
+          throw error;
+        });
+      });
+      await sleep(fleetPause);
+    }
+  }
+
   private async followFleet() {
     // Chips may have been enrolled under charters that only the log brings.
-    while (!this.log.head) await sleep(second / 10);
-    for (;;) {
+    while (!this.log.head && !this.isStopped) await sleep(second / 10);
+    while (!this.isStopped) {
       const began = Date.now();
       await this.attempt('fleet', () => this.updateFleet());
       await sleep(
@@ -103,7 +133,7 @@ export class Watch {
     if (order?.chips.every((chip) => this.fleet.chips.has(chip))) this.repeatedEnrolments.add(hash);
   }
 
-  private async attempt(part: 'log' | 'fleet', work: () => Promise<void>) {
+  private async attempt(part: Part, work: () => Promise<void>) {
     try {
       await work();
       this.troubles.delete(part);

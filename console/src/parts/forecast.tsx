@@ -1,119 +1,70 @@
-// The next days, if nothing more is ordered and no licence is renewed.
-import { useEffect, useMemo, useRef } from 'preact/hooks';
-import uPlot from 'uplot';
-import { day, hour, timeText } from '../base/time';
-import { basisOfHead } from '../model/basis';
+// A bar for each of the next days, with the GPUs that will be suspended or without a licence.
+import { useMemo } from 'preact/hooks';
+import { day, timeText, zoneOffset } from '../base/time';
+import { type Prospect, prospectOf, prospects } from '../model/forecast';
 import type { Outlook } from '../model/outlook';
-import { say } from '../words/language';
-import { BasisLine } from './basis';
+import { numberText, say } from '../words/language';
+import { Mark } from './basis';
 import { useSnapshot } from './hooks';
 
-type Span = [from: number, to: number];
+const daysAhead = 10;
 
-const hoursAhead = 10 * 24;
-const height = 215;
-
-/** How many of the spans cover each hour from `start` on. */
-function coverage(spans: Span[], start: number): number[] {
-  const changes = new Map<number, number>();
-  const change = (time: number, by: number) => {
-    const at = Math.max(0, Math.ceil((time - start) / hour));
-    changes.set(at, (changes.get(at) ?? 0) + by);
+function daysOf(outlooks: Outlook[], now: number) {
+  const midnight = (days: number) => {
+    const wallClock = (Math.floor((now + zoneOffset(now)) / day) + days) * day;
+    return wallClock - zoneOffset(wallClock - zoneOffset(now));
   };
-  for (const [from, to] of spans) {
-    change(from, 1);
-    change(to, -1);
-  }
-  let count = 0;
-  return Array.from({ length: hoursAhead }, (_, at) => (count += changes.get(at) ?? 0));
-}
-
-/** Without overlap, so that a chip counts once. */
-function suspendedSpans({ suspensions }: Outlook): Span[] {
-  let reached = 0;
-  return suspensions.map(({ order, ends }) => [
-    Math.max(reached, order.binds),
-    (reached = Math.max(reached, ends)),
-  ]);
-}
-
-function seriesOf(outlooks: Outlook[], start: number): uPlot.AlignedData {
-  const licensed = outlooks.flatMap(({ chip: { leaf } }): Span[] =>
-    leaf && !leaf.denied ? [[0, leaf.notAfter]] : [],
-  );
-  const times = Array.from({ length: hoursAhead }, (_, at) => start + at * hour);
-  return [times, coverage(licensed, start), coverage(outlooks.flatMap(suspendedSpans), start)];
-}
-
-function optionsFor(box: HTMLElement): uPlot.Options {
-  const colour = (name: string) => () => getComputedStyle(box).getPropertyValue(name);
-  const axis = {
-    stroke: colour('--quiet'),
-    grid: { stroke: colour('--line'), width: 1 },
-    ticks: { show: false },
-  };
-  const line = { width: 2, paths: uPlot.paths.stepped?.({ align: 1 }), points: { show: false } };
-  const wholeNumbers = [1, 10, 100, 1e3, 1e4, 1e5].flatMap((power) => [
-    power,
-    2 * power,
-    5 * power,
-  ]);
-  return {
-    width: box.clientWidth,
-    height,
-    cursor: { show: false },
-    legend: { live: false },
-    scales: {
-      x: { time: false },
-      y: { range: (_plot, _least, most) => [0, Math.max(1, most) * 1.1] },
-    },
-    axes: [
-      {
-        ...axis,
-        size: 30,
-        incrs: [day, 2 * day, 5 * day],
-        values: (_, times) => times.map((time) => timeText(time).slice(5, 10)),
-      },
-      { ...axis, incrs: wholeNumbers },
-    ],
-    series: [
-      {},
-      { ...line, label: say('withLicence'), stroke: colour('--accent') },
-      {
-        ...line,
-        label: say('standing.suspended'),
-        stroke: colour('--bad'),
-
-        dash: [6, 3],
-      },
-    ],
-  };
+  return Array.from({ length: daysAhead }, (_, i) => {
+    const [from, to] = [Math.max(now, midnight(i)), midnight(i + 1)];
+    const counts = { suspended: 0, unlicensed: 0, clear: 0 };
+    for (const outlook of outlooks) counts[prospectOf(outlook, from, to)]++;
+    return { date: timeText((from + to) / 2).slice(5, 10), counts };
+  });
 }
 
 export function Forecast({ outlooks }: { outlooks: Outlook[] }) {
   const { now, watch, isSure } = useSnapshot();
-  const box = useRef<HTMLDivElement>(null);
-  const start = now - (now % hour);
-  const data = useMemo(() => seriesOf(outlooks, start), [outlooks, start]);
-  const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
-  useEffect(() => {
-    const element = box.current;
-    if (!element) return;
-    const plot = new uPlot(optionsFor(element), data, element);
-    const sizes = new ResizeObserver(() => plot.setSize({ width: element.clientWidth, height }));
-    sizes.observe(element);
-    return () => {
-      sizes.disconnect();
-      plot.destroy();
-    };
-  }, [data.join(), isDark]);
-  const isEmpty = data.slice(1).every((counts) => !Array.from(counts).some(Boolean));
-  if (isEmpty) return <p class="quiet">{say('noForecast')}</p>;
+  const days = useMemo(() => daysOf(outlooks, now), [outlooks, zoneOffset(now)]);
+  const shown = prospects.filter((prospect) => days.some(({ counts }) => counts[prospect]));
+  const rangeOf = (prospect: Prospect) => {
+    const all = days.map(({ counts }) => counts[prospect]);
+    return [...new Set([Math.min(...all), Math.max(...all)])].map(numberText).join('–');
+  };
+  const isSigned = isSure && outlooks.every((outlook) => outlook.isSigned);
+  const isManual =
+    watch.health?.issues_licences === false && outlooks.some(({ chip }) => chip.leaf);
   return (
     <>
-      <div class="plot" ref={box} role="img" aria-label={say('forecastNote')} />
-      <p class="quiet">{say('forecastNote')}</p>
-      {isSure && watch.log.head && <BasisLine {...basisOfHead(watch.log.head)} />}
+      <div class="forecast">
+        {days.map(({ date, counts }) => {
+          const present = prospects.filter((prospect) => counts[prospect]);
+          const parts = present.map(
+            (one) => `${say(`prospect.${one}`)} ${numberText(counts[one])}`,
+          );
+          const label = [date, ...parts].join(' · ');
+          const restricted = outlooks.length - counts.clear;
+          return (
+            <div key={date} role="img" aria-label={label} title={label}>
+              <b>{restricted > 0 && numberText(restricted)}</b>
+              {present.map((one) => (
+                <i key={one} class={one} style={{ flexGrow: counts[one] }} />
+              ))}
+              <span>{date}</span>
+            </div>
+          );
+        })}
+      </div>
+      <p class="forecast-key">
+        {shown.map((one) => (
+          <span key={one}>
+            <i class={one} /> {say(`prospect.${one}`)} <b>{rangeOf(one)}</b>
+          </span>
+        ))}
+      </p>
+      <p class="caption">
+        {say(isManual ? 'assumesManualRenewal' : 'assumesRenewal')}{' '}
+        <Mark by={isSigned ? 'signed' : 'server'} asOf={watch.log.head?.time ?? 0} />
+      </p>
     </>
   );
 }

@@ -1,25 +1,22 @@
-// A long list: filtered, in pages, and to be taken away as CSV or as the bundles of its chips.
+// A long list: filtered, grouped, in pages, and to be taken away as CSV or as the bundles of its chips.
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { toCsv } from '../base/csv';
-import { timeText } from '../base/time';
+import { inUtc, timeText } from '../base/time';
 import type { Basis } from '../model/basis';
 import { collectBundles } from '../model/bundles';
 import type { Snapshot } from '../model/snapshot';
+import '../style/list.css';
 import { say } from '../words/language';
-import { Mark, trueBasis } from './basis';
-import { Field, Progress } from './blocks';
+import { trueBasis } from './basis';
+import { Card, Empty, Progress } from './blocks';
 import { download } from './files';
 import { useSnapshot, useTask } from './hooks';
 import { filterOf, setFilters } from './route';
+import { type Selection, useSelection } from './selection';
+import { type Column, type Group, type Grouping, type Line, Table } from './table';
 
-export interface Column<Row> {
-  title: string;
-  /** Without it the column holds a button, and stays out of the CSV. */
-  text?: (row: Row) => string;
-  view?: (row: Row) => ComponentChildren;
-  basis?: (row: Row) => Basis | undefined;
-}
+export type { Column };
 
 /** A filter by one of a few values; `name` is what the address calls it. */
 export interface Facet<Row> {
@@ -35,10 +32,17 @@ interface ListProps<Row> {
   title: string;
   rows: Row[];
   columns: Column<Row>[];
+  /** The columns of the CSV, if they differ from those on the screen. */
+  csvColumns?: Column<Row>[];
   facets: Facet<Row>[];
+  groupings?: Grouping<Row>[];
   /** What a search looks through. */
   searched: (row: Row) => string;
   chipsOf?: (rows: Row[]) => string[] | Promise<string[]>;
+  /** Gives the rows checkboxes. An ID contains no white space. */
+  selectable?: { idOf: (row: Row) => string; actions: (selected: Row[]) => ComponentChildren };
+  /** Replaces the general message of a list without rows. */
+  empty?: ComponentChildren;
 }
 
 const pageSize = 25;
@@ -50,6 +54,28 @@ function useFiltered<Row>({ rows, facets, searched }: ListProps<Row>): Row[] {
     facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]) &&
     words.every((word) => searched(row).toLowerCase().includes(word));
   return useMemo(() => rows.filter(fits), [rows, words.join(' '), ...chosen]);
+}
+
+/** Each group takes the position of its first row, and is closed until the user opens it. */
+function useLines<Row>(rows: Row[], groupings?: Grouping<Row>[]): Line<Row>[] {
+  const [opened, setOpened] = useState<string[]>([]);
+  const grouping = groupings?.find(({ name }) => name === filterOf('group'));
+  if (!grouping) return rows.map((row) => ({ row }));
+  const groups = new Map<string, Group<Row>['rows']>();
+  for (const row of rows) {
+    const key = grouping.keyOf(row);
+    const members = groups.get(key);
+    if (members) members.push(row);
+    else groups.set(key, [row]);
+  }
+  return [...groups].flatMap(([key, members]) => {
+    const isOpen = opened.includes(key);
+    const toggle = () => setOpened(isOpen ? opened.filter((one) => one !== key) : [...opened, key]);
+    return [
+      { grouping, rows: members, isOpen, toggle },
+      ...(isOpen ? members.map((row) => ({ row })) : []),
+    ];
+  });
 }
 
 function csvOf<Row>(snapshot: Snapshot, all: Column<Row>[], rows: Row[]): string {
@@ -67,42 +93,85 @@ function csvOf<Row>(snapshot: Snapshot, all: Column<Row>[], rows: Row[]): string
   return toCsv([header, ...rows.map(cells)]);
 }
 
-function Filters<Row>({ facets }: { facets: Facet<Row>[] }) {
+function Filters<Row>({ facets, groupings }: ListProps<Row>) {
   const change = (name: string) => (event: { currentTarget: { value: string } }) =>
     setFilters({ [name]: event.currentTarget.value, page: '' });
+  const choice = (name: string, title: string, options: Facet<Row>['options']) => (
+    <label key={name}>
+      <span class="quiet">{title}</span>
+      <select value={filterOf(name)} onChange={change(name)}>
+        {options.map(([value, label]) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+  const groups = groupings?.map(({ name, title }) => [name, title] as const);
   return (
     <>
-      <Field label={say('search')}>
-        <input type="search" value={filterOf('q')} onInput={change('q')} />
-      </Field>
-      {facets.map(({ name, title, options }) => (
-        <Field key={name} label={title}>
-          <select value={filterOf(name)} onChange={change(name)}>
-            <option value="">{say('all')}</option>
-            {options.map(([value, label]) => (
-              <option key={value} value={value}>
-                {label}
-              </option>
-            ))}
-          </select>
-        </Field>
-      ))}
+      <input
+        type="search"
+        aria-label={say('search')}
+        placeholder={say('search')}
+        value={filterOf('q')}
+        onInput={change('q')}
+      />
+      {facets.map(({ name, title, options }) =>
+        choice(name, title, [['', say('all')], ...options]),
+      )}
+      {groups && choice('group', say('groupBy'), [['', say('ungrouped')], ...groups])}
     </>
   );
 }
 
-function Cell<Row>({ column, row }: { column: Column<Row>; row: Row }) {
-  const basis = column.basis?.(row);
+function NoMatch<Row>({ facets }: ListProps<Row>) {
+  const names = ['q', 'page', ...facets.map(({ name }) => name)];
   return (
-    <td>
-      <bdi>{(column.view ?? column.text)?.(row)}</bdi>
-      {basis && (
-        <>
-          &nbsp;
-          <Mark {...basis} />
-        </>
+    <Empty title={say('listUnmatched')}>
+      <p>{say('listUnmatchedHint')}</p>
+      <button onClick={() => setFilters(Object.fromEntries(names.map((name) => [name, ''])))}>
+        {say('clearFilters')}
+      </button>
+    </Empty>
+  );
+}
+
+function SaveButtons<Row>({ name, rows, columns, csvColumns = columns, chipsOf }: ListProps<Row>) {
+  const snapshot = useSnapshot();
+  const saving = useTask();
+  const csv = () => csvOf(snapshot, csvColumns, rows);
+  const saveBundles = async () =>
+    download(
+      `${name}-bundles.zip`,
+      await collectBundles(snapshot.watch, (await chipsOf?.(rows)) ?? []),
+    );
+  return (
+    <>
+      <button onClick={() => download(`${name}.csv`, inUtc(csv))}>{say('saveCsv')}</button>
+      {chipsOf && snapshot.watch.access.credential && (
+        <button onClick={() => !saving.busy && saving.run(saveBundles)}>
+          {say('saveBundles')}
+        </button>
       )}
-    </td>
+      <Progress of={saving} />
+    </>
+  );
+}
+
+function SelectionBar<Row>(props: ListProps<Row> & { selection: Selection<Row>; matching: Row[] }) {
+  const { rows, has, set } = props.selection;
+  const hidden = rows.length - props.matching.filter(has).length;
+  return (
+    <div class="selection">
+      <b role="status">
+        {say(hidden ? 'selection.hidden' : 'selection.count', rows.length, hidden)}
+      </b>
+      {props.selectable?.actions(rows)}
+      <SaveButtons {...props} rows={rows} />
+      <button onClick={() => set(rows, false)}>{say('selection.clear')}</button>
+    </div>
   );
 }
 
@@ -125,55 +194,32 @@ function Pager({ page, pages, count }: { page: number; pages: number; count: num
 }
 
 export function List<Row>(props: ListProps<Row>) {
-  const { name, title, columns, facets, chipsOf } = props;
-  const snapshot = useSnapshot();
-  const saving = useTask();
-  const rows = useFiltered(props);
-  const pages = Math.max(1, Math.ceil(rows.length / pageSize));
+  const { name, title, rows, columns, groupings, selectable, empty } = props;
+  const matching = useFiltered(props);
+  const lines = useLines(matching, groupings);
+  const selection = useSelection(name, rows, selectable?.idOf);
+  if (rows.length === 0)
+    return <Card title={title}>{empty ?? <Empty title={say('listEmpty')} />}</Card>;
+  const pages = Math.max(1, Math.ceil(lines.length / pageSize));
   const page = Math.min(pages, Math.max(1, parseInt(filterOf('page')) || 1));
-  const saveBundles = async () =>
-    download(
-      `${name}-bundles.zip`,
-      await collectBundles(snapshot.watch, (await chipsOf?.(rows)) ?? []),
-    );
+  const shown = lines.slice((page - 1) * pageSize, page * pageSize);
+  const hasSelected = selection !== undefined && selection.rows.length > 0;
   return (
     <section class="card">
-      <h2>{title}</h2>
       <div class="toolbar">
-        <Filters facets={facets} />
-        <button onClick={() => download(`${name}.csv`, csvOf(snapshot, columns, rows))}>
-          {say('saveCsv')}
-        </button>
-        {chipsOf && snapshot.watch.access.credential && (
-          <button onClick={() => !saving.busy && saving.run(saveBundles)}>
-            {say('saveBundles')}
-          </button>
-        )}
+        <h2>{title}</h2>
+        <Filters {...props} />
+        {!hasSelected && <SaveButtons {...props} rows={matching} />}
       </div>
-      <Progress of={saving} />
-      <div class="scroll" role="region" aria-label={title} tabIndex={0}>
-        <table>
-          <thead>
-            <tr>
-              {columns.map((column) => (
-                <th key={column.title} scope="col">
-                  {column.title}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.slice((page - 1) * pageSize, page * pageSize).map((row, i) => (
-              <tr key={i}>
-                {columns.map((column) => (
-                  <Cell key={column.title} column={column} row={row} />
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      <Pager page={page} pages={pages} count={rows.length} />
+      {matching.length === 0 ? (
+        <NoMatch {...props} />
+      ) : (
+        <div class="scroll" role="region" aria-label={title} tabIndex={0}>
+          <Table columns={columns} lines={shown} matching={matching} selection={selection} />
+        </div>
+      )}
+      <Pager page={page} pages={pages} count={matching.length} />
+      {hasSelected && <SelectionBar {...props} selection={selection} matching={matching} />}
     </section>
   );
 }

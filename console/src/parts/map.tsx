@@ -5,7 +5,6 @@ import {
   geoCircle,
   geoEqualEarth,
   geoDistance,
-  geoGraticule10,
   geoPath,
 } from 'd3-geo';
 import { useMemo } from 'preact/hooks';
@@ -15,16 +14,22 @@ import atlas from 'world-atlas/land-110m.json';
 import type { Ranging } from '../core/questions';
 import { radiusKm } from '../model/outlook';
 import { say } from '../words/language';
-import { BasisLine } from './basis';
+import { Mark } from './basis';
+import { Empty } from './blocks';
+import { mapHeight as height, MapLabels, mapWidth as width } from './map-labels';
+import { beaconPoint, type Point, type Site, siteOf } from './places';
 
 interface Disc {
   beacon: string;
-  centre: [longitude: number, latitude: number];
+  site: Site;
+  centre: Point;
+  /** The time of the oldest ranging. */
+  asOf: number;
   km: number;
   chips: number;
 }
 
-const [width, height, margin] = [560, 230, 14];
+const margin = 14;
 /** Along a meridian at the equator, where a degree is shortest: discs are drawn no smaller than they are. */
 const kmPerDegree = 110.5;
 const surroundingsKm = 900;
@@ -35,16 +40,23 @@ const land = feature(topology, topology.objects.land);
 function discsOf(rangings: Ranging[]): Disc[] {
   const discs = new Map<string, Disc>();
   for (const ranging of rangings) {
-    const { beacon, longitudeE7, latitudeE7 } = ranging;
+    const { beacon, time } = ranging;
     const km = radiusKm(ranging);
     const key = `${beacon} ${Math.ceil(Math.log2(Math.max(km, 100)))}`;
     const disc = discs.get(key) ?? {
       beacon,
-      centre: [longitudeE7 / 1e7, latitudeE7 / 1e7],
+      site: siteOf(ranging),
+      centre: beaconPoint(ranging),
+      asOf: time,
       km,
       chips: 0,
     };
-    discs.set(key, { ...disc, km: Math.max(km, disc.km), chips: disc.chips + 1 });
+    discs.set(key, {
+      ...disc,
+      asOf: Math.min(time, disc.asOf),
+      km: Math.max(km, disc.km),
+      chips: disc.chips + 1,
+    });
   }
   return [...discs.values()].sort((a, b) => a.km - b.km);
 }
@@ -82,10 +94,10 @@ function projectionFor(discs: Disc[]) {
 }
 
 function drawing(discs: Disc[]) {
-  const path = geoPath(projectionFor(discs)).pointRadius(3);
+  const projection = projectionFor(discs);
+  const path = geoPath(projection).pointRadius(3);
   return (
     <svg class="map" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={say('mapLabel')}>
-      <path class="grid" d={path(geoGraticule10()) ?? ''} />
       <path class="land" d={path(land) ?? ''} />
       {discs.map(({ centre, km }, i) => (
         <path key={i} class="disc" d={path(circle(centre, km)) ?? ''} />
@@ -94,6 +106,7 @@ function drawing(discs: Disc[]) {
         class="beacon"
         d={path({ type: 'MultiPoint', coordinates: discs.map(({ centre }) => centre) }) ?? ''}
       />
+      <MapLabels projection={projection} sites={discs.map(({ site }) => site)} />
     </svg>
   );
 }
@@ -102,23 +115,29 @@ function drawing(discs: Disc[]) {
 export function DiscMap({ rangings, counted }: { rangings: Ranging[]; counted?: boolean }) {
   const discs = useMemo(() => discsOf(rangings), [rangings]);
   const picture = useMemo(() => discs.length > 0 && drawing(discs), [JSON.stringify(discs)]);
-  if (!picture) return <p class="quiet">{say('noRangings')}</p>;
+  if (!picture)
+    return (
+      <Empty title={say('siteUnknown')}>
+        <p>{say('noBeaconReceipt')}</p>
+      </Empty>
+    );
   return (
-    <>
+    <div class="located">
       {picture}
-      <ul class="discs">
-        {discs.map(({ km, beacon, chips }, i) => (
-          <li key={i}>
-            {counted && <b>{say('chipCount', chips)} </b>}
-            {say('within', km, beacon)}
-          </li>
-        ))}
-        <li class="quiet">{say('discNote')}</li>
-      </ul>
-      <BasisLine
-        by="signed"
-        asOf={rangings.reduce((oldest, { time }) => Math.min(oldest, time), Infinity)}
-      />
-    </>
+      <div>
+        <ul class="discs">
+          {discs.map(({ km, beacon, site, chips, asOf }, i) => (
+            <li key={i} title={say('within', km, beacon)}>
+              {counted && <b>{say('chipCount', chips)} </b>}
+              {say('withinPlace', km + site.kmFromBeacon, site.name)}{' '}
+              <Mark by="signed" asOf={asOf} />
+            </li>
+          ))}
+        </ul>
+        <p class="caption">
+          {say('discNote')} {say('mapCredit')}
+        </p>
+      </div>
+    </div>
   );
 }

@@ -29,6 +29,10 @@ export function standingBasis({ isSigned, time }: Outlook): Basis {
   return { by: isSigned ? 'signed' : 'server', asOf: time };
 }
 
+export function nameBasis({ chip }: Outlook): Basis | undefined {
+  return chip.name && { by: 'server', asOf: 0 };
+}
+
 /** The log proves that a maker vouched for model and serial, not that such a chip exists. */
 export function labelBasis({ chip: { enrolment } }: Outlook): Basis {
   return { by: enrolment ? 'signed' : 'server', asOf: enrolment?.logged ?? 0 };

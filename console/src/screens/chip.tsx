@@ -3,7 +3,9 @@ import { hour, timeText } from '../base/time';
 import type { Statement } from '../core/questions';
 import { type Basis, basisInLog } from '../model/basis';
 import { collectBundle } from '../model/bundles';
+import { chipName } from '../model/fleet';
 import type { Outlook } from '../model/outlook';
+import { AllowanceFact } from '../parts/allowance';
 import { Fact, Mark } from '../parts/basis';
 import { Card, Headline, IdLink, Progress } from '../parts/blocks';
 import { download } from '../parts/files';
@@ -12,7 +14,14 @@ import { useLoaded, useSnapshot } from '../parts/hooks';
 import { DiscMap } from '../parts/map';
 import { Verdict } from '../parts/verdict';
 import { numberText, say } from '../words/language';
-import { labelBasis, nextEvent, standingBasis, standingText, toneOf } from './chip-facts';
+import {
+  labelBasis,
+  nameBasis,
+  nextEvent,
+  standingBasis,
+  standingText,
+  toneOf,
+} from './chip-facts';
 import { OrderList } from './orders';
 
 const joulesPerKwh = 3.6e6;
@@ -44,6 +53,7 @@ function Grounds({ outlook }: { outlook: Outlook }) {
           say('none')
         )}
       </Fact>
+      <AllowanceFact outlook={outlook} />
       <Fact name={say('kind.enrol')} basis={enrolment && basisInLog(enrolment)}>
         {enrolment && <IdLink to="order" id={enrolment.order} />}
       </Fact>
@@ -107,6 +117,12 @@ export function ChipScreen({ subject }: { subject: string }) {
   return (
     <>
       <Headline tone={toneOf(outlook.concern, snapshot)} text={say(`concern.${outlook.concern}`)}>
+        <p>
+          <b>
+            <bdi>{chipName(outlook.chip)}</bdi>
+          </b>{' '}
+          <Mark {...(nameBasis(outlook) ?? labelBasis(outlook))} />
+        </p>
         {next && (
           <p>
             {next.text} <Mark {...next} />

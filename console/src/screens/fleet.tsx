@@ -1,43 +1,32 @@
 // Fleet: is anything stopping my chips, or about to?
+import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { timeText } from '../base/time';
 import { basisInLog, basisOfHead } from '../model/basis';
-import { type Concern, concerns, nearestRanging, type Outlook, radiusKm } from '../model/outlook';
+import { type Concern, concerns, countConcerns } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
 import { BasisLine, Mark } from '../parts/basis';
-import { Badge, Card, Headline, IdLink, type Tone } from '../parts/blocks';
+import { Card, Empty, Headline, type Tone } from '../parts/blocks';
 import { Forecast } from '../parts/forecast';
 import { useSnapshot } from '../parts/hooks';
-import { type Column, List } from '../parts/list';
 import { DiscMap } from '../parts/map';
 import { numberText, say, spanText } from '../words/language';
-import { labelBasis, nextEvent, standingBasis, standingText, toneOf } from './chip-facts';
+import { toneOf } from './chip-facts';
+import { FleetList } from './fleet-list';
+import { Problems, problemsOf } from './fleet-problems';
 import { phaseOf, scopeText, WaitingTerms } from './orders';
+import { FleetUsage } from './usage';
 
-type Counts = Record<Concern, number>;
+type Counts = Record<Concern | 'problems', number>;
 
 const announcedShown = 5;
-
-function countsOf(outlooks: Outlook[]): Counts {
-  const counts = {
-    faulty: 0,
-    stopped: 0,
-    stopping: 0,
-    restricting: 0,
-    silent: 0,
-    unchecked: 0,
-    working: 0,
-  };
-  for (const { concern } of outlooks) counts[concern]++;
-  return counts;
-}
 
 function answerOf({ isSure, watch }: Snapshot, counts: Counts, announced: number): [Tone, string] {
   const unknown = counts.silent + counts.unchecked;
   if (counts.faulty) return ['bad', say('fleet.faulty', counts.faulty)];
   if (counts.stopped) return ['bad', say('fleet.stopped', counts.stopped)];
   if (counts.stopping) return ['warn', say('fleet.stopping', counts.stopping)];
-  if (!isSure || watch.fleet.checked === 0) return ['plain', say('fleet.unsure')];
+  if (counts.problems) return ['warn', say('fleet.problems', counts.problems)];
+  if (!isSure || !watch.health || watch.fleet.checked === 0) return ['plain', say('fleet.unsure')];
   if (announced || counts.restricting) return ['warn', say('fleet.announced')];
   return unknown ? ['plain', say('fleet.unknown', unknown)] : ['good', say('fleet.fine')];
 }
@@ -75,72 +64,82 @@ function Answer({ counts }: { counts: Counts }) {
           log.progress?.read ?? log.entries.length,
         )}
       </p>
-      {snapshot.isSure && announced.length === 0 && log.head && (
+      {snapshot.isSure && announced.length === 0 && !counts.problems && log.head && (
         <BasisLine {...basisOfHead(log.head)} />
       )}
     </Headline>
   );
 }
 
-function columnsOf(snapshot: Snapshot): Column<Outlook>[] {
-  return [
-    {
-      title: say('chip'),
-      text: ({ chip }) => chip.id,
-      view: ({ chip }) => <IdLink to="chip" id={chip.id} />,
-    },
-    {
-      title: say('standing'),
-      text: standingText,
-      basis: standingBasis,
-      view: (row) => <Badge tone={toneOf(row.concern, snapshot)}>{standingText(row)}</Badge>,
-    },
-    { title: say('serial'), text: ({ serial }) => serial, basis: labelBasis },
-    { title: say('model'), text: ({ model }) => model, basis: labelBasis },
-    {
-      title: say('nextEvent'),
-      text: (row) => nextEvent(row, snapshot.now)?.text ?? '',
-      basis: (row) => nextEvent(row, snapshot.now),
-    },
-    {
-      title: say('fromBeacon'),
-      text: ({ chip }) => {
-        const ranging = nearestRanging(chip);
-        return ranging ? `≤ ${numberText(radiusKm(ranging))} km` : say('unknown');
-      },
-      basis: ({ chip }) => {
-        const ranging = nearestRanging(chip);
-        return ranging && { by: 'signed', asOf: ranging.time };
-      },
-    },
-    { title: say('asOf'), text: ({ time }) => timeText(time) },
-  ];
+/** Only the states that occur have a count. Each count filters or groups the list. */
+function CountLinks({ counts }: { counts: Counts }) {
+  const snapshot = useSnapshot();
+  const { outlooks } = snapshot;
+  const hosts = useMemo(
+    () => new Set(outlooks.flatMap(({ chip }) => chip.name?.host ?? [])).size,
+    [outlooks],
+  );
+  const showList = () => document.querySelector('.toolbar')?.scrollIntoView();
+  const link = (query: string, count: number, label: ComponentChildren, tone?: Tone) =>
+    count > 0 && (
+      <a key={query} class={tone} href={`#/fleet${query}`} onClick={showList}>
+        <b>{numberText(count)}</b> {label}
+      </a>
+    );
+  return (
+    <div class="counts">
+      {link('', outlooks.length, say('gpuTotal', outlooks.length))}
+      {link(
+        '?group=host',
+        hosts,
+        <>
+          {say('hostTotal', hosts)} <Mark by="server" asOf={0} />
+        </>,
+      )}
+      {concerns.map((one) =>
+        link(`?concern=${one}`, counts[one], say(`concern.${one}`), toneOf(one, snapshot)),
+      )}
+    </div>
+  );
+}
+
+function NoGpus() {
+  const { fleet, troubles } = useSnapshot().watch;
+  if (!fleet.isListed)
+    return <p role="status">{say(troubles.has('fleet') ? 'fleet.unsure' : 'loading')}</p>;
+  return (
+    <Card title={say('chips')}>
+      <Empty title={say('fleetEmpty')}>
+        <p>{say('fleetEmptyHint')}</p>
+        <pre class="command">daymark up token</pre>
+        <pre class="command">daymark up --join TOKEN</pre>
+      </Empty>
+    </Card>
+  );
 }
 
 export function FleetScreen() {
   const snapshot = useSnapshot();
   const { outlooks } = snapshot;
-  const counts = useMemo(() => countsOf(outlooks), [outlooks]);
-  const rangings = useMemo(
-    () => outlooks.flatMap(({ chip }) => (chip.enrolment && nearestRanging(chip)) ?? []),
-    [outlooks],
-  );
-  const options = concerns.map((concern) => [concern, say(`concern.${concern}`)] as const);
+  const problems = useMemo(() => problemsOf(snapshot), [snapshot]);
+  const rangings = useMemo(() => outlooks.flatMap(({ ranging }) => ranging ?? []), [outlooks]);
+  const counts = { ...countConcerns(outlooks), problems: problems.length };
+  if (outlooks.length === 0)
+    return (
+      <>
+        <Problems problems={problems} />
+        <NoGpus />
+      </>
+    );
   return (
     <>
-      <Answer counts={counts} />
-      <div class="counts">
-        {options.map(([concern, label]) => (
-          <a
-            key={concern}
-            class={counts[concern] ? toneOf(concern, snapshot) : 'none'}
-            href={`#/fleet?concern=${concern}`}
-          >
-            <b>{numberText(counts[concern])}</b> {label}
-          </a>
-        ))}
+      <div class="overview">
+        <Answer counts={counts} />
+        <CountLinks counts={counts} />
       </div>
-      <div class="pair">
+      <Problems problems={problems} />
+      <FleetUsage />
+      <div class="overview">
         <Card title={say('where')}>
           <DiscMap rangings={rangings} counted />
         </Card>
@@ -148,15 +147,7 @@ export function FleetScreen() {
           <Forecast outlooks={outlooks} />
         </Card>
       </div>
-      <List
-        name="chips"
-        title={say('chips')}
-        rows={outlooks}
-        columns={columnsOf(snapshot)}
-        facets={[{ name: 'concern', title: say('show'), options, of: ({ concern }) => concern }]}
-        searched={(row) => `${row.chip.id} ${row.serial} ${row.model} ${standingText(row)}`}
-        chipsOf={(rows) => rows.map(({ chip }) => chip.id)}
-      />
+      <FleetList />
     </>
   );
 }

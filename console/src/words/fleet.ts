@@ -1,0 +1,111 @@
+// The text of the fleet's list, map and problems.
+export const fleet = {
+  timeZone: ['Time zone', '时区', '時區'],
+  localTime: ['Local time', '本地时间', '本地時間'],
+
+  hostAndGpu: ['Host and GPU', '主机与加速卡', '主機與加速卡'],
+  hostName: ['Host', '主机', '主機'],
+  gpuName: ['GPU name', '加速卡名称', '加速卡名稱'],
+  hostUnknown: ['Unknown host', '主机未知', '主機未知'],
+  siteByBeacon: ['Site', '站点', '站點'],
+  siteUnknown: ['Unknown location', '位置未知', '位置未知'],
+  gpuTotal: ['{0:GPU|GPUs}', '加速卡总数', '加速卡總數'],
+  hostTotal: ['{0:Host|Hosts}', '主机', '主機'],
+  groupBy: ['Group by', '分组', '分組'],
+  ungrouped: ['None', '不分组', '不分組'],
+
+  selectRow: ['Select {0}', '选择 {0}', '選取 {0}'],
+  selectMatching: ['Select all matching rows', '选择全部筛选结果', '選取全部篩選結果'],
+  'selection.count': ['{0} selected', '已选 {0} 项', '已選取 {0} 項'],
+  'selection.hidden': [
+    '{0} selected, {1} hidden by the filter',
+    '已选 {0} 项，其中 {1} 项不在筛选结果中',
+    '已選取 {0} 項，其中 {1} 項不在篩選結果中',
+  ],
+  'selection.clear': ['Clear selection', '取消选择', '取消選取'],
+  'selection.suspend': ['Suspend…', '暂停…', '暫停…'],
+  'selection.resume': ['Resume…', '恢复…', '恢復…'],
+  'selection.release': ['Release…', '解除治理…', '解除治理…'],
+  'selection.tooLarge': [
+    'An order names at most {0} GPUs or applies to the whole fleet. To draft one, select fewer GPUs or all of them.',
+    '一条指令最多指定 {0} 张加速卡，或适用于整个机群。如需起草指令，请减少所选数量或全选。',
+    '一道指令最多指定 {0} 張加速卡，或適用於整個機群。如需起草指令，請減少選取數量或全選。',
+  ],
+  'selection.wholeFleet': [
+    'The order will apply to the whole fleet. To release GPUs, or to resume ones that were suspended by name, select at most {0}.',
+    '该指令将适用于整个机群。如需解除治理，或恢复被单独暂停的加速卡，每次最多选择 {0} 张。',
+    '該指令將適用於整個機群。如需解除治理，或恢復被個別暫停的加速卡，每次最多選取 {0} 張。',
+  ],
+
+  listEmpty: ['Nothing here yet', '暂无记录', '尚無記錄'],
+  listUnmatched: ['Nothing matches', '没有匹配的结果', '沒有符合的結果'],
+  listUnmatchedHint: [
+    'Try another search, or clear the filters.',
+    '请更换关键词，或清除筛选条件。',
+    '請更換關鍵字，或清除篩選條件。',
+  ],
+  clearFilters: ['Clear filters', '清除筛选', '清除篩選'],
+  fleetEmpty: [
+    'The authority lists no GPUs yet',
+    '管理机构尚未列出任何加速卡',
+    '管理機構尚未列出任何加速卡',
+  ],
+  fleetEmptyHint: [
+    "To add a host, run the first command on the authority's machine and the second on the host.",
+    '如需添加主机，请在管理机构的机器上运行第一条命令，再在该主机上运行第二条。',
+    '如需新增主機，請在管理機構的機器上執行第一個命令，再於該主機上執行第二個。',
+  ],
+
+  withinPlace: ['within {0} km of {1}', '距{1}不超过 {0} 公里', '距{1}不超過 {0} 公里'],
+  mapCredit: [
+    'Map data: Natural Earth, GeoNames',
+    '地图数据：Natural Earth、GeoNames',
+    '地圖資料：Natural Earth、GeoNames',
+  ],
+  noBeaconReceipt: [
+    'No beacon receipt has been verified yet.',
+    '尚无经核实的信标回执。',
+    '尚無經核實的信標回執。',
+  ],
+
+  'prospect.clear': ['No stop expected', '预计正常运行', '預計正常運作'],
+  'prospect.suspended': ['Suspended', '暂停', '暫停'],
+  'prospect.unlicensed': ['Licence expired or denied', '许可到期或被拒', '許可到期或遭拒'],
+  assumesRenewal: [
+    'The chart assumes no new orders, and that licences are renewed unless they are already overdue.',
+    '假设没有新指令，且尚未逾期的许可均按时续期。',
+    '假設沒有新指令，且尚未逾期的許可均按時續期。',
+  ],
+  assumesManualRenewal: [
+    'The chart assumes no new orders, and that you renew licences on time. This authority does not renew them automatically.',
+    '假设没有新指令，且许可按时手动续期。此管理机构不会自动续期。',
+    '假設沒有新指令，且許可按時手動續期。此管理機構不會自動續期。',
+  ],
+
+  fleetProblems: ['Problems', '待处理的问题', '待處理的問題'],
+  'fleet.problems': [
+    '{0} {0:problem needs|problems need} attention.',
+    '有 {0} 个问题需要处理。',
+    '有 {0} 個問題需要處理。',
+  ],
+  'problem.overdue': [
+    'The {0:licence|licences} of {0} {0:GPU has|GPUs have} not been renewed in time.',
+    '{0} 张加速卡的许可未按时续期。',
+    '{0} 張加速卡的許可未按時續期。',
+  ],
+  'fix.overdue': [
+    "Run `daymark status` on the GPU's host. Check that the authority runs with `daymark up --enforce`, and that `daymark signer run` runs where the authority's key is.",
+    '请在加速卡所在主机上运行 `daymark status`，并确认管理机构以 `daymark up --enforce` 启动，且存放其密钥的机器正在运行 `daymark signer run`。',
+    '請在加速卡所在主機上執行 `daymark status`，並確認管理機構以 `daymark up --enforce` 啟動，且存放其金鑰的機器正在執行 `daymark signer run`。',
+  ],
+  'problem.denied': [
+    'The next licence was denied for {0} {0:GPU|GPUs}.',
+    '{0} 张加速卡的许可续期被拒。',
+    '{0} 張加速卡的許可續期遭拒。',
+  ],
+  'fix.denied': [
+    'The operator can end a denial with `daymark chip restore HOST/GPU`.',
+    '运营方可用 `daymark chip restore HOST/GPU` 恢复续期。',
+    '營運方可用 `daymark chip restore HOST/GPU` 恢復續期。',
+  ],
+} as const;

@@ -1,0 +1,178 @@
+// The Fleet screen of a small, healthy fleet: names, groups, selection, map, times and problems.
+import assert from 'node:assert/strict';
+import { unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { day, hour } from '../src/base/time';
+import { go, inspect, press, saved, sees } from './browser';
+import { Installation, until } from './installation';
+import { readText } from './paths';
+import { scene } from './scene';
+
+// The licences last seven days, of which three are over.
+const step = scene(
+  'at a glance',
+  () => new Installation(1, -73),
+  async (fleet, open) => {
+    const round = await fleet.addChips(48);
+    fleet.setClock(0);
+    await round(48);
+    await until(() => fleet.allAre('licensed'));
+    const grant = ['--role', 'agent', '--chip', 'any', '--out', 'agent'];
+    fleet.run('authority', 'grant', '--dir', `${fleet.home}/authority`, ...grant);
+    const { items } = fleet.run('chip', 'list') as { items: { chip: string }[] };
+    const ids = items.map(({ chip }) => chip);
+    /** Renames node001/gpu0 to node001/gpu10, as its host would. */
+    const report = async (more = {}) => {
+      const response = await fetch(`${fleet.started.authority}/names`, {
+        method: 'POST',
+        headers: {
+          authorization: `Bearer ${readText(`${fleet.folder}/agent`).trim()}`,
+          'content-type': 'application/json',
+        },
+        body: JSON.stringify({ host: 'node001', chips: { [ids[1] ?? '']: 'gpu10' }, ...more }),
+      });
+      assert.ok(response.ok, await response.text());
+    };
+    await report();
+    return {
+      fleet,
+      open,
+      ids,
+      report,
+      page: await open(fleet.link(), { timezoneId: 'Asia/Kolkata' }),
+    };
+  },
+);
+
+const pick = (page: Page, name: string) =>
+  page.getByRole('checkbox', { name: `Select ${name}`, exact: true });
+const csvLines = async (page: Page) =>
+  (await saved(page, 'Save CSV')).toString().trim().split('\r\n');
+
+async function mapNames(page: Page, ...expected: string[]) {
+  const labels = page.locator('.map text');
+  const names = await labels.allTextContents();
+  for (const name of expected) assert.ok(names.includes(name), `${name} in ${names.join()}`);
+  const overlaps = await labels.evaluateAll((all) => {
+    const boxes = all.map((one) => one.getBoundingClientRect());
+    return boxes.some((a, i) =>
+      boxes
+        .slice(0, i)
+        .some((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom),
+    );
+  });
+  assert.ok(!overlaps);
+}
+
+step('a healthy fleet shows no outage and no count of zero', async ({ page }) => {
+  await page.locator('.headline.good').waitFor();
+  assert.equal(await page.locator('.forecast [title$="No stop expected 49"]').count(), 10);
+  assert.deepEqual(await page.locator('.counts b').allInnerTexts(), ['49', '7', '49']);
+  await mapNames(page, 'Singapore', 'Malaysia', 'Jakarta');
+});
+
+step('names sort naturally, and a search may match nothing', async ({ page }) => {
+  await go(page, '#/fleet?q=node001/');
+  assert.deepEqual(
+    await page.locator('tbody a').allInnerTexts(),
+    [1, 2, 3, 4, 5, 6, 7, 10].map((n) => `node001/gpu${n}`),
+  );
+  await page.getByLabel('Search').fill('no such GPU');
+  await sees(page, 'Nothing matches');
+  await press(page, 'Clear filters');
+  await sees(page, '49 rows');
+});
+
+step('local times show their offset, and the CSV keeps UTC and its columns', async ({ page }) => {
+  await go(page, '#/fleet?q=node006/gpu0');
+  const expiry = async () => (await page.getByText('licence expires').innerText()).slice(16);
+  const utc = await expiry();
+  await page.getByLabel('Time zone').selectOption('local');
+  assert.match(await expiry(), /\+05:30$/);
+  assert.equal(new Date(await expiry()).toISOString(), new Date(utc).toISOString());
+  const [header = '', row = ''] = await csvLines(page);
+  const marked = ['State', 'Serial number', 'Model', 'Next event', 'Distance from beacon'].map(
+    (title) => `${title},${title}: Evidence,${title}: As of`,
+  );
+  assert.ok(header.startsWith(`GPU,${marked.join()},As of,Host,`), header);
+  assert.ok(row.includes(utc) && !row.includes('+05:30'), row);
+  // The beacon is 7.5 km from the centre of Singapore.
+  const [, fromBeacon, fromCity] = /≤ (\d+) km.*within (\d+) km of Singapore/.exec(row) ?? [];
+  assert.equal(Number(fromCity) - Number(fromBeacon), 8);
+});
+
+step('a selection survives grouping, paging, filters and a reload', async ({ page, ids }) => {
+  await go(page, '#/fleet?group=site');
+  await page.locator('.group', { hasText: /within 4\d\d km of Singapore/ }).waitFor();
+  await page.getByLabel('Group by').selectOption('host');
+  await pick(page, 'node002').check();
+  await press(page, 'node002');
+  await pick(page, 'node002/gpu7').uncheck();
+  assert.equal(await page.locator('.group :indeterminate').count(), 1);
+  await inspect(page, 'fleet-grouped');
+  await go(page, '#/fleet?page=2');
+  await pick(page, 'node006/gpu7').check();
+  await page.getByLabel('Search').fill('node006');
+  await page.reload();
+  await sees(page, '8 selected, 7 hidden by the filter');
+  await sees(page, '49 of 49 GPUs');
+  await sees(page, '+05:30');
+  assert.equal((await csvLines(page)).length, 1 + 8);
+  assert.equal(Object.keys(unzipSync(await saved(page, 'Save bundles'))).length, 8);
+  assert.equal(
+    await page.getByRole('link', { name: 'Release…' }).getAttribute('href'),
+    `#/draft?kind=release&chips=${[...ids.slice(9, 16), ids[48]].join()}`,
+  );
+});
+
+step('an order names at most 32 GPUs or the whole fleet', async ({ page }) => {
+  const links = () =>
+    page.locator('.selection a').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
+  await go(page, '#/fleet?group=host');
+  await pick(page, 'all matching rows').check();
+  assert.deepEqual(await links(), [
+    '#/draft?kind=suspend&fleet=yes',
+    '#/draft?kind=resume&fleet=yes',
+  ]);
+  for (const host of ['node001', 'node002']) await pick(page, host).uncheck();
+  await sees(page, 'An order names at most 32 GPUs');
+  assert.deepEqual(await links(), []);
+  await press(page, 'node003');
+  await pick(page, 'node003/gpu0').uncheck();
+  assert.equal((await links()).length, 3);
+  await press(page, 'Clear selection');
+});
+
+step('on a phone, rows are cards', async ({ fleet, open }) => {
+  const page = await open(`${fleet.link()}&q=node006/gpu1`, {
+    locale: 'zh-CN',
+    colorScheme: 'dark',
+    viewport: { width: 360, height: 800 },
+  });
+  await sees(page, '距新加坡不超过');
+  await mapNames(page, '新加坡', '马来西亚');
+  await page.locator('tbody input').check();
+  assert.ok(await page.locator('.scroll').evaluate((box) => box.scrollWidth <= box.clientWidth));
+  await inspect(page, 'fleet-phone');
+  await page.close();
+});
+
+step(
+  "the authority's problems and overdue renewals appear with their fixes",
+  async ({ page, report }) => {
+    const [from, end] = [0, hour].map((span) =>
+      new Date(Date.now() + span).toISOString().replace(/\.\d+/, ''),
+    );
+    await report({ gate_opening: { from, until: end, user: 'root', reason: 'repair' } });
+    await page.reload();
+    await sees(page, '49 of 49 GPUs');
+    await page.locator('.headline.warn', { hasText: '1 problem needs attention' }).waitFor();
+    await sees(page, 'daymark gate open --end');
+    await page.clock.setFixedTime(Date.now() + 2.5 * day);
+    await sees(page, 'The licences of 49 GPUs have not been renewed in time');
+    const bars = page.locator('.forecast i');
+    assert.equal(await bars.first().getAttribute('class'), 'clear');
+    assert.equal(await bars.last().getAttribute('class'), 'unlicensed');
+    await inspect(page, 'fleet-problems');
+  },
+);
