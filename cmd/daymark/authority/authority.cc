@@ -6,12 +6,14 @@
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
+#include "common/data_files.h"
 #include "console/console.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/move.h"
 #include "daymark/authority/server.h"
 #include "daymark/base/file.h"
+#include "daymark/catalog/device_models.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/tls.h"
 #include "daymark/net/url.h"
@@ -110,6 +112,18 @@ void add_server_limits(CLI::App& command, authority::ServerOptions& options,
       ->envname("DAYMARK_KEEP_BATCHES");
 }
 
+/// The peaks that hosts meter with. If the catalogue cannot be read, all of them are unknown.
+std::function<double(const std::string&)> catalogue_peaks() {
+  auto loaded = catalog::DeviceModels::load(data_path("catalog"));
+  if (!loaded) return {};
+  return [models = *std::move(loaded)](const std::string& model) {
+    const catalog::DevicePeak peak = model.starts_with("simulated")
+                                         ? models.identify_typed("H100")
+                                         : models.identify_enrolled({model, ""}, {});
+    return peak.source == catalog::PeakSource::catalogue ? peak.tera_ops : 0;
+  };
+}
+
 void add_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<authority::ServerOptions>();
   auto leader = std::make_shared<AuthorityAccess>();
@@ -154,6 +168,7 @@ void add_serve(CLI::App& family, Session& session) {
     DAYMARK_CHECK(apply_fleet_size(*size, *options));
     const std::unique_ptr<Clock> clock = session.clock();
     options->console_file = console_file();
+    options->peak_of_model = catalogue_peaks();
     options->follow = leader->url;
     DAYMARK_TRY(options->follow_access, http_access_of(*leader));
     DAYMARK_CHECK(authority::run_authority(*options, *clock));

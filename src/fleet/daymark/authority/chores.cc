@@ -8,6 +8,7 @@
 #include "daymark/authority/batch_pruning.h"
 #include "daymark/authority/chores_internal.h"
 #include "daymark/authority/follower.h"
+#include "daymark/authority/metering/collector.h"
 #include "daymark/authority/peer_heads_internal.h"
 #include "daymark/authority/retirements.h"
 #include "daymark/authority/retry_loop.h"
@@ -200,6 +201,23 @@ class Pruning {
   TroubleLog trouble_{"cannot prune old licence batches: "};
 };
 
+/// Keeps the usage history up to date.
+class UsageCounting {
+ public:
+  UsageCounting(const ServerOptions& options, Authority& authority)
+      : authority_(authority), collector_(authority, options.peak_of_model) {}
+
+  bool attempt() {
+    if (authority_.leads()) trouble_.note(collector_.step());
+    return false;
+  }
+
+ private:
+  Authority& authority_;
+  metering::Collector collector_;
+  TroubleLog trouble_{"cannot update the usage history: "};
+};
+
 }  // namespace
 
 struct Chores::Loops {
@@ -210,13 +228,15 @@ struct Chores::Loops {
         issuing(parts.options, parts.authority),
         retiring(parts.authority),
         pruning(parts),
+        counting(parts.options, parts.authority),
         look({parts.options.peer_check, parts.options.peer_check},
              [this] { return peers.attempt(); }),
         publish(parts.options.retry, [this] { return publishing.attempt(); }),
         follow(parts.options.retry, [this] { return following.attempt(); }),
         issue({seconds(1), seconds(1)}, [this] { return issuing.attempt(); }),
         retire({seconds(2), seconds(2)}, [this] { return retiring.attempt(); }),
-        prune({seconds(10), seconds(10)}, [this] { return pruning.attempt(); }) {}
+        prune({seconds(10), seconds(10)}, [this] { return pruning.attempt(); }),
+        count({Millis{500}, Millis{500}}, [this] { return counting.attempt(); }) {}
 
   PeerLooks peers;
   Publishing publishing;
@@ -224,12 +244,14 @@ struct Chores::Loops {
   Issuing issuing;
   Retiring retiring;
   Pruning pruning;
+  UsageCounting counting;
   RetryLoop look;
   RetryLoop publish;
   RetryLoop follow;
   RetryLoop issue;
   RetryLoop retire;
   RetryLoop prune;
+  RetryLoop count;
 };
 
 Chores::Chores(const ChoreParts& parts) : loops_(std::make_unique<Loops>(parts)) {

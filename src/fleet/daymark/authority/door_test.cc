@@ -57,6 +57,7 @@ const std::map<std::string, std::string> rights{
     {"GET /standings", "osu"},
     {"GET /enrolments", "osu"},
     {"GET /statements", "ou"},
+    {"GET /usage", "ou"},
     {"GET /grants", "d"},
     {"POST /grants", "d"},
     {"POST /revocations", "d"},

@@ -145,7 +145,9 @@ enum class DocumentKind : int {
   gate_opening = 14,   ///< the latest emergency opening of the gate on the GPU's host
   retained_leaf = 15,  ///< a leaf of a pruned batch; the subject is the batch's number
   pruned_until = 16,   ///< of no chip: the number of the last batch that pruning has dealt with
-  retention = 17       ///< of no chip: how many milliseconds licence batches are kept whole
+  retention = 17,      ///< of no chip: how many milliseconds licence batches are kept whole
+  usage_tally = 18,    ///< what has been counted of a GPU's usage (metering/tally.h)
+  usage_history = 19   ///< of no chip: the fleet's usage over time (metering/history.h)
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

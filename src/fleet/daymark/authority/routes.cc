@@ -476,6 +476,7 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/standings", parties | readers, survey::get_standings},
     {"GET", "/enrolments", parties | readers, survey::get_enrolments},
     {"GET", "/statements", readers, survey::get_statements},
+    {"GET", "/usage", readers, survey::get_usage},
     {"GET", "/grants", Role::admin, granting::get_grants},
     {"POST", "/grants", Role::admin, granting::post_grant, statement_max},
     {"POST", "/revocations", Role::admin, granting::post_revocation, statement_max},

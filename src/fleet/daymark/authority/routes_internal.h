@@ -73,6 +73,7 @@ namespace daymark::authority::survey {
                                                         const RouteCall& call);
 [[nodiscard]] Outcome<net::HttpResponse> get_statements(Authority& authority,
                                                         const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> get_usage(Authority& authority, const RouteCall& call);
 
 }  // namespace daymark::authority::survey
 

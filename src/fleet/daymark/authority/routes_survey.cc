@@ -32,6 +32,7 @@ Outcome<net::HttpResponse> rows_of(Authority& authority, const RouteCall& call,
 }
 
 /// The signature was verified when the attestation came in.
+template <bool WithName>
 Outcome<Row> standing_row(Authority& authority, const ChipRecord& chip) {
   DAYMARK_TRY(const std::vector<Byte> stored, authority.chips().attestation(chip.chip));
   governor::Attestation claims;
@@ -39,13 +40,18 @@ Outcome<Row> standing_row(Authority& authority, const ChipRecord& chip) {
     DAYMARK_TRY(const cbor::Sign1 message, about(cbor::parse_sign1(stored), "attestation"));
     DAYMARK_TRY(claims, about(governor::parse_attestation(message.payload), "attestation"));
   }
+  std::vector<Document> names;
+  if (WithName) {
+    DAYMARK_TRY(names, authority.records().documents(DocumentKind::gpu_name, chip.chip));
+  }
   return cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(5);
+    writer.open_array(WithName ? 6 : 5);
     writer.put_bytes(chip.chip.view());
     writer.put_text(chip.model);
     writer.put_text(chip.serial);
     writer.put_unsigned(static_cast<std::uint64_t>(claims.standing));
     writer.put_integer(claims.clock.earliest.value);
+    if (WithName) writer.put_text(names.empty() ? "" : text_of(names.front().body));
   });
 }
 
@@ -93,7 +99,8 @@ Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call
 }
 
 Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call) {
-  return rows_of(authority, call, standing_row);
+  DAYMARK_TRY(const std::uint64_t names, number_in(call, "names"));
+  return rows_of(authority, call, names == 0 ? standing_row<false> : standing_row<true>);
 }
 
 Outcome<net::HttpResponse> get_enrolments(Authority& authority, const RouteCall& call) {

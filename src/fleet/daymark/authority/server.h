@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -43,6 +44,9 @@ struct ServerOptions {
   std::size_t connections_max = 20'000;  ///< It is lowered to fit the limit on open files.
   /// How long licence batches are kept whole. Without a value, the one that was last used applies.
   std::optional<Millis> batch_retention;
+  /// Returns a model's peak in 10^12 operations per second, or 0 if it is unknown. Without it, the
+  /// usage history has no utilisation.
+  std::function<double(const std::string& model)> peak_of_model = {};
 
   [[nodiscard]] std::string url_of_peer(const std::string& listed) const {
     const auto found = peer_urls.find(listed);

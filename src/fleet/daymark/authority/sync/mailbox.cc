@@ -1,6 +1,7 @@
 #include "daymark/authority/sync/mailbox.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "daymark/authority/renewal_desk.h"
 #include "daymark/base/timer.h"
@@ -14,11 +15,14 @@ namespace {
 /// Leaves room for the subscriptions.
 constexpr std::size_t statement_bytes_max = request_bytes_max / 2;
 
-/// Ignores what changes with time and with work alone.
+/// Ignores what changes with time and with work alone, except for a new GPU's 1st, 2nd, 4th and so
+/// on up to its 32nd usage record. A new fleet would otherwise show no usage for an hour.
 Result<Tag> tag_of_state(governor::Attestation claims) {
   const Digest no_nonce{};
   claims.nonce = no_nonce;
+  const std::uint64_t records = std::min<std::uint64_t>(claims.ledger.size.value, 32);
   claims.ledger = {};
+  claims.ledger.size.value = std::bit_floor(records);
   claims.clock.earliest = claims.clock.latest = {};
   claims.counter = claims.refusals = claims.time_count = 0;
   governor::DocumentScratch space{};

@@ -45,6 +45,13 @@ TEST_F(MailboxTest, AnAttestationIsSentOnAChangeHourlyAndAfterAnOutage) {
   EXPECT_EQ(attest(suspended), 1U);
 }
 
+TEST_F(MailboxTest, OnlyANewGpuAttestsBecauseOfItsUsage) {
+  std::vector<std::uint64_t> sent;
+  for (std::uint64_t records = 0; records < 70; ++records)
+    if (attest({.usage_records = records}) > 0) sent.push_back(records);
+  EXPECT_EQ(sent, (std::vector<std::uint64_t>{0, 1, 2, 4, 8, 16, 32}));
+}
+
 TEST_F(MailboxTest, AReceiptSucceedsOnlyOnceItIsStored) {
   const std::vector<Byte> receipt = test_receipt(1);
   EXPECT_EQ(mailbox.post_receipt(receipt).error().code, still_queued);

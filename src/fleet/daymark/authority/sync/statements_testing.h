@@ -16,6 +16,7 @@ struct TestClaims {
   std::uint64_t licence = 0;
   Digest nonce{};
   governor::Standing standing = governor::Standing::observing;
+  std::uint64_t usage_records = 0;
 };
 
 inline std::vector<Byte> test_attestation(std::uint64_t number, const TestClaims& chosen) {
@@ -26,6 +27,7 @@ inline std::vector<Byte> test_attestation(std::uint64_t number, const TestClaims
   claims.counter = chosen.counter;
   claims.licence = chosen.licence;
   claims.standing = chosen.standing;
+  claims.ledger.size.value = chosen.usage_records;
   governor::DocumentScratch space{};
   return cbor::sign1(governor::write_attestation(claims, space).value(),
                      governor::attestation_purpose, chip.secret);

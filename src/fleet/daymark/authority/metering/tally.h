@@ -1,0 +1,46 @@
+// Derives one GPU's usage from the differences between its attestations.
+#pragma once
+
+#include <optional>
+
+#include "daymark/authority/metering/history.h"
+#include "daymark/governor/documents.h"
+#include "daymark/governor/state.h"
+
+namespace daymark::authority::metering {
+
+/// Hosts attest at least hourly, so a GPU that has not for this long is out of contact.
+inline constexpr Millis report_gap_max = minutes(75);
+
+struct Report {
+  governor::Attestation claims;
+  UnixMillis received;
+  double peak_tera_ops = 0;  ///< Per second. It is 0 if the model's peak is unknown.
+  Millis grace;              ///< The charter's, which limits an overdraft.
+  /// The licence that the attestation names. It is needed only if the licence chain has changed.
+  std::optional<order::Leaf> leaf;
+  Digest leaf_hash{};
+};
+
+/// What has been counted of one GPU.
+struct Tally {
+  UnixMillis received;  ///< Of the last report, or 0 before the first.
+  UnixMillis counted_until;
+  ledger::Sums totals;
+  Digest licence_chain{};
+  /// Attestations do not state the governor's lease, so this one is derived by the same rules. Its
+  /// allowance is 0 while it is unknown.
+  governor::Lease lease;
+  bool is_charged = false;      ///< Whether work counts against the allowance.
+  bool is_upper_bound = false;  ///< Reports were missed, so more allowance may be left.
+};
+
+/// Counts what has happened since the last report. A GPU's first report adds nothing to the
+/// history, and neither do totals that have fallen or that no GPU could reach.
+void count_report(const Report& report, Tally& tally, History& history);
+
+[[nodiscard]] std::vector<Byte> print_tally(const Tally& tally);
+/// Errors: errc::cbor_*.
+[[nodiscard]] Result<Tally> parse_tally(ByteView stored);
+
+}  // namespace daymark::authority::metering
