@@ -4,6 +4,8 @@
 // since 1970, bytes in answers hexadecimal. console/src/core/questions.ts has the types of each.
 #pragma once
 
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,9 +14,14 @@
 #include "daymark/base/error_table.h"
 #include "daymark/bundle/charters.h"
 #include "daymark/cbor/reader.h"
+#include "daymark/crypto/signer.h"
 #include "daymark/governor/client.h"
 #include "daymark/order/proven.h"
 #include "daymark/tlog/tree.h"
+
+namespace daymark::usage {
+class FleetUsage;
+}
 
 namespace daymark::console {
 
@@ -26,6 +33,8 @@ struct Session {
   std::vector<const order::Charter*> succession;  ///< from the first on, by proven amendments
   tlog::Tree log;
   order::ProofScratch scratch;
+  std::optional<crypto::SecretSigner> key;   ///< Only in the instance that signs.
+  std::shared_ptr<usage::FleetUsage> usage;  ///< Only in the instance that adds up usage proofs.
 
   /// Errors: errc::order_charter where none of the succession has this hash.
   [[nodiscard]] Result<const order::Charter*> charter(const Digest& hash) const;
@@ -57,14 +66,28 @@ struct Question {
 
 [[nodiscard]] Json signer_names(tlog::MemberSet signers, const order::Charter& charter);
 
+/// Adds the GPUs that an order applies to, its reason, and the appeal that it answers.
+[[nodiscard]] Result<void> add_scope(const order::Order& order, ByteView content, Json& out);
+
 using Answer = Outcome<Json>(Session& session, Question& question);
+
+struct NamedAnswer {
+  std::string_view name;
+  Answer* answer;
+};
+
+[[nodiscard]] std::vector<NamedAnswer> signing_answers();
+[[nodiscard]] std::vector<NamedAnswer> stocktake_answers();
+[[nodiscard]] std::vector<NamedAnswer> usage_answers();
 
 // bundles.cc
 Answer verify_bundle, make_bundle, verify_signature, verify_inclusion;
 // orders.cc
 Answer trust_charter, take_amendment, prove_order, prove_appeal;
 // drafts.cc
-Answer draft_order, read_order_file, read_appeal_file;
+Answer draft_order, read_appeal_file;
+// inbox.cc
+Answer read_order_file, read_inbox;
 // chips.cc
 Answer prove_enrolments, verify_statements, prove_leaves;
 // log.cc

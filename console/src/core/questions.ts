@@ -1,6 +1,9 @@
 // What the core answers (console/core). Times are milliseconds since 1970, 0 where there is none.
 import type { Bytes } from '../base/bytes';
 import type { Item } from '../base/cbor';
+import type { SigningQuestions } from './signing';
+import type { StocktakeQuestions } from './stocktake';
+import type { UsageQuestions } from './usage';
 
 export interface Refused {
   refused: { name: string; text: string };
@@ -39,7 +42,9 @@ export interface Charter {
   encoded: string;
   name: string;
   trial: boolean;
+  parties: { name: string; isOwner: boolean; keys: string[] }[];
   notice: number;
+  appealPeriod: number;
   suspensionLongest: number;
 }
 
@@ -68,13 +73,6 @@ export interface Appeal {
   logged: number;
   /** The suspension ends here unless it is confirmed. */
   term: number;
-}
-
-/** An order or an appeal on its way to the log. */
-export interface Submission {
-  order: string;
-  complete: boolean;
-  words: string;
 }
 
 export interface Enrolment {
@@ -156,7 +154,7 @@ export interface Entry extends Partial<Refused> {
 }
 
 /** A `message` is an order with its proof, as GET /orders/HASH/message gives it. */
-export interface Questions {
+export interface Questions extends SigningQuestions, StocktakeQuestions, UsageQuestions {
   /** The JSON of `daymark verify bundle`, as text. */
   verifyBundle: [[bundle: Bytes, trust: Bytes | null], string];
   makeBundle: [
@@ -176,14 +174,14 @@ export interface Questions {
       content: Bytes,
       issued: number,
       expires: number,
+      notBefore: number,
       until: number,
       fleetSeq: number,
       fleetHead: Bytes,
     ],
     string,
   ];
-  readOrderFile: [[file: Bytes, now: number], Submission];
-  readAppealFile: [[charter: Bytes, file: Bytes], Submission];
+  readAppealFile: [[charter: Bytes, file: Bytes], { order: string; text: string }];
   proveEnrolments: [[messages: Bytes[]], (Enrolment | Refused)[]];
   verifyStatements: [
     [statements: [attestation: Bytes, rangings: Bytes[]][]],

@@ -1,6 +1,9 @@
 #include <algorithm>
 #include <bit>
+#include <functional>
+#ifndef __wasi__
 #include <future>
+#endif
 
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/disclosure_format_internal.h"
@@ -13,6 +16,18 @@ namespace {
 /// Where a thread takes longer to start than the work of so many records.
 constexpr std::size_t small = std::size_t{1} << 16U;
 constexpr std::size_t threads_most = 16;
+
+/// Starts `work` on another thread if it is large, and returns a function that gives its result.
+/// The console's WebAssembly module has no threads.
+template <class Work>
+auto start_part(Work work, [[maybe_unused]] bool is_large) {
+#ifdef __wasi__
+  return work;
+#else
+  const std::launch policy = is_large ? std::launch::async : std::launch::deferred;
+  return [result = std::async(policy, work).share()] { return result.get(); };
+#endif
+}
 
 /// What stands in the parts, records still encoded.
 struct EncodedParts {
@@ -63,16 +78,17 @@ Result<void> read_records(std::span<const ByteView> encoded, const ChipId& chip,
 Result<void> read_shared(std::span<const ByteView> encoded, const ChipId& chip,
                          std::span<ledger::UsageRecord> out) {
   const std::size_t piece = std::max(small, encoded.size() / threads_most + 1);
-  std::vector<std::future<Result<void>>> pieces;
+  std::vector<std::function<Result<void>()>> pieces;
   for (std::size_t begin = 0; begin < encoded.size(); begin += piece) {
     const std::size_t count = std::min(piece, encoded.size() - begin);
-    pieces.push_back(std::async(count < small ? std::launch::deferred : std::launch::async,
-                                read_records, encoded.subspan(begin, count), chip,
-                                out.subspan(begin, count)));
+    const auto read = [=] {
+      return read_records(encoded.subspan(begin, count), chip, out.subspan(begin, count));
+    };
+    pieces.emplace_back(start_part(read, count >= small));
   }
   Result<void> done = ok();
-  for (std::future<Result<void>>& one : pieces) {
-    const Result<void> read = one.get();
+  for (const auto& one : pieces) {
+    const Result<void> read = one();
     if (done) done = read;
   }
   return done;
@@ -115,9 +131,9 @@ class PartTree {
       DAYMARK_TRY(const ledger::Node right, right_root());
       return ledger::parent_of(left, right);
     }
-    auto beside = std::async(std::launch::async, left_root);
+    const auto beside = start_part(left_root, true);
     const Result<ledger::Node> right = right_root();
-    DAYMARK_TRY(const ledger::Node left, beside.get());
+    DAYMARK_TRY(const ledger::Node left, beside());
     if (!right) return right;
     return ledger::parent_of(left, *right);
   }

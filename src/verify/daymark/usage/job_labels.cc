@@ -1,9 +1,9 @@
 #include "daymark/usage/job_labels.h"
 
 #include <array>
-#include <filesystem>
 
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -43,8 +43,8 @@ Result<JobLabel> parse_label(std::string_view line) {
 }
 
 Outcome<std::string> text_of(const std::string& path) {
-  std::error_code failed;
-  if (!std::filesystem::exists(path, failed)) return std::string();
+  struct stat status{};
+  if (::stat(path.c_str(), &status) != 0) return std::string();
   return read_text(path, label_file_max);
 }
 
