@@ -5,7 +5,6 @@
 #include <unordered_set>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/inventory/census/board_return.h"
@@ -15,16 +14,6 @@
 
 namespace daymark::census {
 namespace {
-
-std::vector<std::string_view> all_fact_names() {
-  std::vector<std::string_view> out;
-  out.reserve(fact_count + 1);
-  for (std::size_t i = 0; i < fact_count; ++i)
-    out.push_back(name_of(static_cast<Fact>(i)));
-  out.emplace_back("count");
-  out.emplace_back("date");
-  return out;
-}
 
 bool have_same_entries(const List& one, const List& other) {
   return std::ranges::equal(one.entries, other.entries, [](const Entry& a, const Entry& b) {
@@ -49,37 +38,6 @@ bool share_host_or_gpu(const List& one, const List& other) {
 }
 
 }  // namespace
-
-Outcome<void> add_column_name(const std::string& text, ReadOptions& options) {
-  const std::size_t equals = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
-  const bool has_fact = equals != std::string::npos && text[equals] == '=';
-  const std::string_view fact = has_fact ? std::string_view(text).substr(0, equals) : "serial";
-  std::string name = has_fact ? text.substr(equals + 1) : text;
-  const std::vector<std::string_view> facts = all_fact_names();
-  const auto found = std::ranges::find(facts, fact);
-  if (name.empty() || found == facts.end()) {
-    return refuse(
-        errc::usage_wrong, "--column",
-        fmt::format(
-            "--column {} is not valid. Use FACT=NAME, such as serial=SN, where FACT is one of {}.",
-            text, fmt::join(facts, ", ")));
-  }
-  if (fact == "serial") {
-    add_serial_column(std::move(name), options);
-  } else if (fact == "count") {
-    if (!options.count_column.empty() && options.count_column != name) {
-      return refuse(errc::usage_wrong, "--column",
-                    "Only one column can be the count. Add a column with the sum to the table, or "
-                    "put each count in a row of its own.");
-    }
-    options.count_column = std::move(name);
-  } else if (fact == "date") {
-    options.date_column = std::move(name);
-  } else {
-    options.columns[static_cast<Fact>(found - facts.begin())] = std::move(name);
-  }
-  return {};
-}
 
 Outcome<ParsedList> read_list_file(const std::string& path, const ReadOptions& options,
                                    const CharterLoader& load_charter) {

@@ -6,13 +6,9 @@
 #include <vector>
 
 #include "daymark/base/bytes.h"
-#include "daymark/inventory/list/read_list.h"
+#include "daymark/inventory/list/list_input.h"
 
 namespace daymark::census {
-
-/// Adds a value of --column to `options`. It is FACT=NAME, such as "host=Device", or only the NAME
-/// of a column with serials. Errors: errc::usage_wrong.
-[[nodiscard]] Outcome<void> add_column_name(const std::string& text, ReadOptions& options);
 
 /// Returns the encoded charter. It is called only for a board return record, to check its signer.
 using CharterLoader = std::function<Outcome<std::vector<Byte>>()>;

@@ -12,11 +12,5 @@ daymark_library(inventory_list
   DEPENDS daymark::base
   PRIVATE_DEPENDS daymark::cbor daymark::workbook daymark::evidence PkgConfig::XML2 fmt::fmt nlohmann_json::nlohmann_json
   TEST_DEPENDS daymark::catalog daymark::workbook PkgConfig::ZIP fmt::fmt nlohmann_json::nlohmann_json)
-# The reader has no data directory, so the third column of the chip catalogue is compiled in.
-set(chips ${PROJECT_SOURCE_DIR}/data/catalog/chips.csv)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${chips})
-file(READ ${chips} chip_names)
-string(REGEX MATCHALL "\n[^,\n]*,[^,\n]*,[^,\n]*" chip_names "${chip_names}")
-list(TRANSFORM chip_names REPLACE "^.*," "")
-configure_file(model_catalog.cc.in model_catalog.cc @ONLY)
+include(model_catalog.cmake)
 target_sources(daymark_inventory_list PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/model_catalog.cc)

@@ -24,6 +24,10 @@ inline constexpr std::size_t list_file_size_max = std::size_t{1} << 30U;
 /// Adds a column with the serials of GPUs to those that `options` already names.
 void add_serial_column(std::string name, ReadOptions& options);
 
+/// Adds a value of --column to `options`. It is FACT=NAME, such as "host=Device", or only the NAME
+/// of a column with serials. Errors: errc::usage_wrong.
+[[nodiscard]] Outcome<void> add_column_name(const std::string& text, ReadOptions& options);
+
 [[nodiscard]] inline std::uint64_t count_gpus(const Entry& entry) {
   return entry.is_named() ? 1 : entry.count;
 }

@@ -7,6 +7,7 @@
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/netbox_internal.h"
 #include "daymark/inventory/list/phrases_internal.h"
+#include "daymark/inventory/list/text_hash_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 
 namespace daymark::census::internal {
@@ -33,11 +34,11 @@ bool names_slot(std::string_view name) {
 
 }  // namespace
 
-std::size_t NetboxObject::identity() const {
+std::uint64_t NetboxObject::identity() const {
   using enum NetboxField;
   const NetboxObject& self = *this;
-  return std::hash<std::string>()(fmt::format("{}\n{}\n{}\n{}\n{}\n{}", is_device, self[id],
-                                              self[device], self[name], self[bay], self[serial]));
+  return text_hash(fmt::format("{}\n{}\n{}\n{}\n{}\n{}", is_device, self[id], self[device],
+                               self[name], self[bay], self[serial]));
 }
 
 Outcome<void> NetboxCollector::add(const NetboxObject& object) {

@@ -54,7 +54,7 @@ struct NetboxObject {
   }
 
   /// Returns a hash that is equal for two copies of the object.
-  [[nodiscard]] std::size_t identity() const;
+  [[nodiscard]] std::uint64_t identity() const;
 };
 
 /// Turns objects into entries. It uses or skips each one, and the caller counts it as read.
@@ -80,7 +80,7 @@ class NetboxCollector {
   const ReadOptions& options_;
   ParsedList& out_;
   ItemClassifier classifier_;
-  std::unordered_set<std::size_t> seen_;
+  std::unordered_set<std::uint64_t> seen_;
   bool has_parts_ = false;
 };
 

@@ -17,7 +17,7 @@ namespace {
 /// The pages that answer one request.
 struct PagedResponse {
   std::string_view file;
-  std::unordered_set<std::size_t> items;
+  std::unordered_set<std::uint64_t> items;
   bool has_last_page = false;
   /// The list that has the first entry of each host, and the line of that entry.
   std::unordered_map<std::string, std::pair<ParsedList*, std::uint64_t>> hosts;

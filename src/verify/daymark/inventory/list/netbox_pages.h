@@ -15,7 +15,7 @@ namespace daymark::census {
 struct ParsedList;
 
 struct PageItem {
-  std::size_t identity = 0;               ///< A hash that is equal for two copies of the item.
+  std::uint64_t identity = 0;             ///< A hash that is equal for two copies of the item.
   std::optional<std::size_t> entry = {};  ///< Its index in List::entries, unless it was skipped.
 };
 

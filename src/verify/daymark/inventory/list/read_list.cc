@@ -137,7 +137,8 @@ void fill_passed(ParsedList& out) {
   const auto& skipped = out.summary.skipped;
   const auto group = std::ranges::find(skipped, SkipReason::not_accelerator, &SkippedRows::reason);
   if (out.passed.count > 0 || group == skipped.end()) return;
-  out.passed = {group->count, group->examples.front().line, group->examples.front().text};
+  out.passed = {static_cast<std::size_t>(group->count), group->examples.front().line,
+                group->examples.front().text};
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "daymark/inventory/list/table_dates_internal.h"
 #include "daymark/inventory/list/table_names_internal.h"
 #include "daymark/inventory/list/table_rows_internal.h"
+#include "daymark/inventory/list/text_hash_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 
@@ -213,15 +214,15 @@ bool has_dated_heading(const InventoryTable& table, const TableRow& row) {
 }
 
 /// Returns a hash for each row. Only a warning depends on them, so a collision is harmless.
-std::vector<std::size_t> subject_hashes(const InventoryTable& table,
-                                        std::span<const std::size_t> identifying) {
-  std::vector<std::size_t> out;
+std::vector<std::uint64_t> subject_hashes(const InventoryTable& table,
+                                          std::span<const std::size_t> identifying) {
+  std::vector<std::uint64_t> out;
   out.reserve(table.rows.size());
   for (const TableRow& row : table.rows) {
     std::string subject;
     for (const std::size_t i : identifying)
       subject.append(table.cell(row, i)).append("\n");
-    out.push_back(std::hash<std::string>()(to_nfc(subject)));
+    out.push_back(text_hash(to_nfc(subject)));
   }
   return out;
 }
@@ -229,8 +230,8 @@ std::vector<std::size_t> subject_hashes(const InventoryTable& table,
 /// Returns a row whose GPUs are also listed for another date. With `no_column`, the dates are
 /// those of the headings between the rows.
 const TableRow* find_recurring_row(const InventoryTable& table, std::size_t column,
-                                   std::span<const std::size_t> subjects) {
-  std::unordered_map<std::size_t, std::string_view> dates;
+                                   std::span<const std::uint64_t> subjects) {
+  std::unordered_map<std::uint64_t, std::string_view> dates;
   std::string_view date;
   for (std::size_t i = 0; i < table.rows.size(); ++i) {
     const TableRow& row = table.rows[i];
@@ -282,7 +283,7 @@ void warn_about_snapshots(const InventoryTable& table, InputSummary& summary) {
   const auto is_heading = [&](const TableRow& row) { return has_dated_heading(table, row); };
   if (std::ranges::any_of(table.rows, is_heading)) dates.push_back(no_column);
   if (dates.empty()) return;
-  const std::vector<std::size_t> subjects =
+  const std::vector<std::uint64_t> subjects =
       subject_hashes(table, identifying_columns_of(table, dates));
   for (const std::size_t column : dates) {
     const TableRow* const row = find_recurring_row(table, column, subjects);

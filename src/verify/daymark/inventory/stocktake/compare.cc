@@ -35,6 +35,17 @@ bool checks_place(const Challenge& challenge) {
          std::ranges::all_of(challenge.halls, [](const Site& site) { return site.radius_km > 0; });
 }
 
+/// Runs `work` on up to `most` threads. The console's WebAssembly module has only one.
+void run_on_cores(const auto& work, [[maybe_unused]] std::size_t most) {
+#ifndef __wasi__
+  const std::size_t cores = std::max(1U, std::thread::hardware_concurrency());
+  std::vector<std::jthread> others;
+  for (std::size_t i = 1; i < std::min(cores, most); ++i)
+    others.emplace_back(work);
+#endif
+  work();
+}
+
 using SharedMeasurements = std::shared_ptr<const SignedMeasurements>;
 
 struct ByMeasurements {
@@ -82,13 +93,7 @@ struct InventoryComparison::State {
             internal::check_answer(context, waiting[i].file, waiting[i].content);
       }
     };
-    {
-      const std::size_t cores = std::max(1U, std::thread::hardware_concurrency());
-      std::vector<std::jthread> others;
-      for (std::size_t i = 1; i < std::min(cores, waiting.size()); ++i)
-        others.emplace_back(run);
-      run();
-    }
+    run_on_cores(run, waiting.size());
     waiting.clear();
     waiting_bytes = 0;
     for (internal::CheckedAnswer& answer : std::span(checked_answers).subspan(first)) {

@@ -256,7 +256,7 @@ void compare_with_list(std::vector<CheckedAnswer> answers, const ComparisonInput
   for (const ReportedGpu& one : shown)
     out.accelerators.push_back(StatusClassifier(with, one).judge());
   assign_rows(shown, with.listed, out.accelerators);
-  std::ranges::sort(out.accelerators, {}, [](const GpuResult& one) {
+  std::ranges::stable_sort(out.accelerators, {}, [](const GpuResult& one) {
     return std::tuple(attention_rank(one.standing), std::string_view(one.hall),
                       std::string_view(one.host), std::string_view(one.serial),
                       std::string_view(one.uuid));

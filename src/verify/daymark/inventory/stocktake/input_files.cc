@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <memory>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/compare_input.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
@@ -109,55 +109,6 @@ Outcome<std::vector<std::string>> lists_for(const std::string& challenge,
                 "use --list to give the list that was written with the challenge");
 }
 
-Outcome<LoadedChallenge> parse_with_list(const ChallengeFiles& files, const std::string& subject) {
-  LoadedChallenge out;
-  out.digest = digest_of_challenge(files.challenge);
-  DAYMARK_TRY(out.challenge, about(parse_challenge(files.challenge), subject));
-  DAYMARK_TRY(out.list, about(parse_expected(files.list), subject));
-  DAYMARK_CHECK(about(check_list(out.challenge, out.list), subject));
-  return out;
-}
-
-/// Loads a challenge with the first candidate list that matches it.
-Outcome<void> load_challenge(const std::string& file, const std::vector<std::string>& lists,
-                             StocktakeInput& out) {
-  DAYMARK_TRY(const FileBytes challenge, read_file(file, record_size_max));
-  DAYMARK_TRY(const std::vector<std::string> names, lists_for(file, lists));
-  std::optional<Failure> failed;
-  for (const std::string& name : names) {
-    DAYMARK_TRY(FileBytes list, read_file(name, record_size_max));
-    ChallengeFiles files{challenge, std::move(list)};
-    auto loaded = parse_with_list(files, name);
-    if (loaded) {
-      out.challenges.push_back(*std::move(loaded));
-      out.head.challenges.push_back(std::move(files));
-      return {};
-    }
-    failed = loaded.error();
-  }
-  return std::unexpected(*failed);
-}
-
-Outcome<StocktakeInput> load_record(const std::string& file) {
-  DAYMARK_TRY(FileBytes read, read_beginning(file, record_size_max + 1));
-  const auto content = std::make_shared<const FileBytes>(std::move(read));
-  DAYMARK_TRY(Record parsed, about(parse_record(*content), file));
-  StocktakeInput out;
-  out.head = std::move(parsed.head);
-  for (const ChallengeFiles& files : out.head.challenges) {
-    DAYMARK_TRY(LoadedChallenge loaded, parse_with_list(files, file));
-    out.challenges.push_back(std::move(loaded));
-  }
-  out.answers = parsed.answers.size();
-  out.each_answer = [content, answers = std::move(parsed.answers)](
-                        const StocktakeInput::Visitor& visit) -> Outcome<void> {
-    for (const auto& [name, answer] : answers)
-      DAYMARK_CHECK(visit(name, answer));
-    return {};
-  };
-  return out;
-}
-
 }  // namespace
 
 Outcome<FileBytes> read_beginning(const std::string& path, std::uint64_t most) {
@@ -172,6 +123,10 @@ Outcome<FileBytes> read_beginning(const std::string& path, std::uint64_t most) {
     return refuse(errc::file_not_read, path);
   }
   return out;
+}
+
+Outcome<FileBytes> read_from_disk(const std::string& path, std::size_t limit) {
+  return read_file(path, limit);
 }
 
 bool is_stocktake_record(const std::string& file) {
@@ -191,10 +146,16 @@ Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
   for (const std::string& file : files)
     DAYMARK_CHECK(sort_file(file, sorted));
   DAYMARK_CHECK(check_sorted(sorted));
-  if (!sorted.records.empty()) return load_record(sorted.records.front());
+  if (!sorted.records.empty()) {
+    const std::string& file = sorted.records.front();
+    DAYMARK_TRY(FileBytes content, read_beginning(file, record_size_max + 1));
+    return load_record(file, std::move(content));
+  }
   StocktakeInput out;
-  for (const std::string& challenge : sorted.challenges)
-    DAYMARK_CHECK(load_challenge(challenge, lists, out));
+  for (const std::string& challenge : sorted.challenges) {
+    DAYMARK_TRY(const std::vector<std::string> names, lists_for(challenge, lists));
+    DAYMARK_CHECK(load_challenge(challenge, names, read_from_disk, out));
+  }
   out.answers = sorted.answers.size();
   out.each_answer =
       [answers = std::move(sorted.answers)](const StocktakeInput::Visitor& visit) -> Outcome<void> {

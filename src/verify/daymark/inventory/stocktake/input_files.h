@@ -40,6 +40,9 @@ struct StocktakeInput {
 /// True if the file can be read and begins like a challenge, list, answer or record.
 [[nodiscard]] bool is_stocktake_file(const std::string& file);
 
+/// The FileReader (compare_input.h) of the program.
+[[nodiscard]] Outcome<std::vector<Byte>> read_from_disk(const std::string& path, std::size_t limit);
+
 /// Reads at most `most` bytes of a regular file, without allocating more than it reads.
 [[nodiscard]] Outcome<std::vector<Byte>> read_beginning(const std::string& path,
                                                         std::uint64_t most);

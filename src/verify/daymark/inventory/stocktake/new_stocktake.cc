@@ -1,6 +1,7 @@
 #include "daymark/inventory/stocktake/new_stocktake.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 #include <set>
 
@@ -39,8 +40,7 @@ Outcome<void> write_both_or_neither(const NewStocktake& stocktake, const std::st
   const std::string list = list_path_for(path);
   DAYMARK_CHECK(write_new_file(list, stocktake.list_file, FileMode::secret));
   Outcome<void> written = write_new_file(path, stocktake.challenge_file);
-  std::error_code ignored;
-  if (!written) std::filesystem::remove(list, ignored);
+  if (!written) static_cast<void>(std::remove(list.c_str()));
   return written;
 }
 

@@ -56,6 +56,14 @@ std::vector<Byte> print_head(const RecordHead& head, std::size_t answers) {
   });
 }
 
+std::vector<Byte> print_answer_head(const std::string& name, ByteView answer) {
+  return cbor::encode([&](cbor::Writer& out) {
+    out.open_array(2);
+    out.put_text(name);
+    out.open_bytes(answer.size());
+  });
+}
+
 Result<void> read_how(cbor::Reader& in, RecordHead& out) {
   DAYMARK_TRY(const std::size_t items, in.enter_array(how_items + 1));
   if (items < how_items) return fail(errc::stocktake_record, no_field, in.offset());
@@ -110,6 +118,16 @@ Result<Record> parse_record(ByteView file) {
   return out ? std::move(out) : fail(errc::stocktake_record, no_field, out.error().offset);
 }
 
+std::vector<Byte> print_record(const Record& record) {
+  std::vector<Byte> out = print_head(record.head, record.answers.size());
+  for (const auto& [name, answer] : record.answers) {
+    const std::vector<Byte> head = print_answer_head(name, answer);
+    out.insert(out.end(), head.begin(), head.end());
+    out.insert(out.end(), answer.begin(), answer.end());
+  }
+  return out;
+}
+
 bool is_record_file(ByteView file) {
   return internal::begins_as(file, record_form);
 }
@@ -140,12 +158,7 @@ Outcome<void> RecordWriter::open(const RecordHead& head, std::size_t answers) {
 }
 
 Outcome<void> RecordWriter::add(const std::string& name, ByteView answer) {
-  const std::vector<Byte> head = cbor::encode([&](cbor::Writer& out) {
-    out.open_array(2);
-    out.put_text(name);
-    out.open_bytes(answer.size());
-  });
-  DAYMARK_CHECK(write_all(calls_, file_, path_, head));
+  DAYMARK_CHECK(write_all(calls_, file_, path_, print_answer_head(name, answer)));
   return write_all(calls_, file_, path_, answer);
 }
 

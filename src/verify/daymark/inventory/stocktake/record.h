@@ -47,6 +47,9 @@ struct Record {
 /// Checks only the format. Errors: errc::stocktake_record, with the offset of the bad byte.
 [[nodiscard]] Result<Record> parse_record(ByteView file);
 
+/// Returns the bytes that RecordWriter would write.
+[[nodiscard]] std::vector<Byte> print_record(const Record& record);
+
 /// True if the file begins like a record.
 [[nodiscard]] bool is_record_file(ByteView file);
 
