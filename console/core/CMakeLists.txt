@@ -5,6 +5,8 @@ get_filename_component(root ${PROJECT_SOURCE_DIR}/../.. ABSOLUTE)
 set(sodium ${root}/build/libsodium/src/libsodium)
 set(openssl ${PROJECT_BINARY_DIR}/openssl)
 add_compile_options(-fvisibility=hidden -mbulk-memory -ffile-prefix-map=${root}=. -DNDEBUG)
+set(CMAKE_C_COMPILER_LAUNCHER ccache)
+set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ccache)
 
 # libsodium's portable sources. Signatures take most of the time of following a log, so these are optimized for speed.
 set(sodium_sources
@@ -57,14 +59,18 @@ sources(src/verify/daymark/evidence basis basis_text verdict pki/certificate pki
 sources(src/verify/daymark/bundle *)
 sources(src/fleet/daymark/monitor head_book)
 sources(console/core *)
+include(signing.cmake)
+include(stocktake.cmake)
+include(usage.cmake)
 
 target_include_directories(core PRIVATE ${root}/src/chip ${root}/src/host ${root}/src/verify ${root}/src/fleet)
-# Headers of libxml2 alone: bundles hold no reference values, so nothing that reads XML is linked.
-target_include_directories(core SYSTEM PRIVATE ${openssl}/include /usr/include/libxml2)
-# Without locales and streams, which would be a quarter of the module.
+target_precompile_headers(core PRIVATE port/prelude.h)
+target_include_directories(core SYSTEM PRIVATE port ${openssl}/include /usr/include/libxml2)
+# Without locales, which would be a quarter of the module.
 target_compile_definitions(core PRIVATE FMT_HEADER_ONLY "FMT_STATIC_THOUSANDS_SEPARATOR=','" JSON_NO_IO JSON_NOEXCEPTION
   OPENSSL_SUPPRESS_DEPRECATED=)
-target_compile_options(core PRIVATE -std=c++23 -Oz -flto -fno-exceptions -fno-rtti -Wall -Wextra)
+target_compile_options(core PRIVATE -std=c++23 -Oz -flto -fno-exceptions -fno-rtti -fno-c++-static-destructors -fno-threadsafe-statics
+  -Wall -Wextra "SHELL:-Xclang -fno-pch-timestamp")
 # The stack comes first, so that its overflow traps.
 target_link_options(core PRIVATE -mexec-model=reactor -flto -fuse-ld=lld
   LINKER:--strip-all,--compress-relocations,--stack-first,-z,stack-size=1048576,-Map=core.map,--error-limit=0)

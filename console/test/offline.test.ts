@@ -1,10 +1,10 @@
 // The saved page without any network.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { AuditFolder } from './audit';
 import { bring, go, inspect, nothingIsGreen, saved, sees, withBrowser } from './browser';
-import { built, program, savedPage, scratchFolder, shipped } from './paths';
+import { savedPage, scratchFolder, shipped } from './paths';
 
 test('offline: a bundle holds, and does not with one byte changed', () =>
   withBrowser(async (open) => {
@@ -44,45 +44,34 @@ test('offline: a bundle holds, and does not with one byte changed', () =>
     await sees(page, '核實證據包');
   }));
 
-test("offline: the program's stocktake and dossier are shown as their word", () =>
+test("offline: the program's stocktake and dossier are shown as unverified", () =>
   withBrowser(async (open) => {
-    const cwd = scratchFolder();
-    const env = {
-      HOME: cwd,
-      DAYMARK_TPM: 'none',
-      DAYMARK_FAKE_NVML: `${cwd}/gpus`,
-      LD_LIBRARY_PATH: built('fakes'),
-    };
-    const run = (command: string) =>
-      spawnSync(program, [...command.split(' '), '--json'], { cwd, env }).stdout;
-    writeFileSync(
-      `${cwd}/gpus`,
-      'driver 570.86.15\ngpu\nname NVIDIA H20\nserial 1650000000001\nuuid GPU-1\n',
-    );
-    writeFileSync(
-      `${cwd}/list.csv`,
-      'Serial,Model\n1650000000001,H20\n1650000000002,<img src=x>\n',
-    );
-    run('stocktake new --list list.csv --window 1h --out hall.challenge');
-    run('stocktake answer hall.challenge --host node7 --out node7.answer');
-    const stocktake = run('stocktake judge hall.challenge node7.answer');
+    const folder = new AuditFolder();
+    folder.write('list.csv', 'Serial,Model\n1650000000001,H20\n1650000000002,<img src=x>\n');
+    folder.run('stocktake new --list list.csv --window 1h --out s.challenge');
+    folder.answer('node7', ['1650000000001']);
+    const stocktake = Buffer.from(folder.run('stocktake judge s.challenge node7.answer'));
+    folder.write('result', stocktake);
     const page = await open(`file://${savedPage}#/stocktake`, { offline: true });
-    await bring(page, stocktake);
+    await page.getByLabel('Stocktake files').setInputFiles(`${folder.path}/result`);
     await sees(page, 'is only reported, not proved, for');
     assert.match(
       (await saved(page, 'Save CSV')).toString(),
       /1650000000002,missing,"reported in the file/,
     );
-    await inspect(page, 'stocktake');
 
     await go(page, '#/dossier');
     await bring(page, stocktake);
     await sees(page, 'is not the JSON');
-    copyFileSync(shipped.bundle, `${cwd}/chip.bundle`);
+    copyFileSync(shipped.bundle, `${folder.path}/chip.bundle`);
+    const dossier = folder.run(
+      `dossier --form h20-buyers --from . --out dossier.html --trust ${shipped.trust}`,
+    );
     await bring(
       page,
-      run(`dossier --form h20-buyers --from . --out dossier.html --trust ${shipped.trust}`),
+      Buffer.from(dossier.replace(/"notes": ?\[\]/, '"notes": ["A note on <img src=x>"]')),
     );
+    await sees(page, 'A note on <img src=x>');
     await sees(page, /For 3 GPUs as of .*, 0 of \d+ checks are proved/);
     await nothingIsGreen(page);
     await inspect(page, 'dossier');

@@ -1,4 +1,5 @@
-// What a value rests on, and as of when (docs/reference/verdicts.md). Only the log's proofs earn a check mark.
+// What a value rests on, and as of when (docs/reference/verdicts.md).
+// Only the log's proofs and, in a stocktake, a GPU's own signature earn a check mark.
 import type { Appeal, Enrolment, Head, Leaf, Order } from '../core/questions';
 
 declare const fromLog: unique symbol;
@@ -6,7 +7,7 @@ declare const fromLog: unique symbol;
 /** `asOf` is 0 where no time belongs to it. */
 export type Basis =
   | { by: 'verified'; asOf: number; [fromLog]: true }
-  | { by: 'signed' | 'server' | 'file'; asOf: number };
+  | { by: 'signed' | 'server' | 'file' | 'gpu' | 'host' | 'simulation'; asOf: number };
 
 function provedIf(isProved: boolean, asOf: number): Basis {
   return (isProved ? { by: 'verified', asOf } : { by: 'signed', asOf }) as Basis;

@@ -6,11 +6,20 @@ import type { Snapshot } from '../model/snapshot';
 import { say } from '../words/language';
 import { useSnapshot } from './hooks';
 
-const signs = { verified: '✓', signed: 's', server: '?', file: '?' };
+const signs = {
+  verified: '✓',
+  signed: 's',
+  server: '?',
+  file: '?',
+  gpu: '✓',
+  host: '?',
+  simulation: 's',
+};
 
 /** Under a charter that the user did not name, every key is the server's choice. */
 export function trueBasis({ watch }: Snapshot, basis: Basis): Basis {
-  return watch.access.trust || basis.by === 'file' ? basis : { by: 'server', asOf: basis.asOf };
+  const needsCharter = basis.by === 'verified' || basis.by === 'signed';
+  return watch.access.trust || !needsCharter ? basis : { by: 'server', asOf: basis.asOf };
 }
 
 function basisText({ by, asOf }: Basis): string {

@@ -53,7 +53,7 @@ export function FileDrop({ label, onFile }: { label: string; onFile: (file: File
     <>
       <FilesDrop label={label} onFiles={take} multiple={false} />
       {count > 1 && (
-        <p class="problem" role="alert">
+        <p class="notice bad" role="alert">
           {say('dropOnlyOne', count)}
         </p>
       )}

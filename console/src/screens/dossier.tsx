@@ -29,6 +29,7 @@ const dossier = object({
   form: text,
   as_of: text,
   summary: optional(text),
+  notes: optional(list(text)),
   clauses: list(object({ id: text, text, lines: list(line) })),
 });
 
@@ -40,7 +41,7 @@ function groundsOf({ evidence, reason, get }: Line): string {
     .join(', ');
 }
 
-function Dossier({ form, as_of, summary, clauses }: ReturnType<typeof dossier>) {
+function Dossier({ form, as_of, summary, notes, clauses }: ReturnType<typeof dossier>) {
   const rows = clauses.flatMap((clause) =>
     clause.lines.map((one) => ({ ...one, clause: `${clause.id}: ${clause.text}` })),
   );
@@ -75,6 +76,11 @@ function Dossier({ form, as_of, summary, clauses }: ReturnType<typeof dossier>) 
       <Headline tone="plain" text={summary ?? say('outdatedReport')}>
         <BasisLine {...basis} />
       </Headline>
+      {notes?.map((note) => (
+        <p key={note} class="notice warn">
+          {note}
+        </p>
+      ))}
       <List
         name="dossier"
         title={form}

@@ -1,132 +1,133 @@
-// A stocktake's judgement (docs/spec/inventory.md), beside the fleet's chips.
-import { useMemo } from 'preact/hooks';
-import { flag, list, object, oneOf, optional, text } from '../base/shape';
-import type { Basis } from '../model/basis';
-import { BasisLine } from '../parts/basis';
-import { Badge, Headline, IdLink } from '../parts/blocks';
-import { useSnapshot } from '../parts/hooks';
-import { type Column, List } from '../parts/list';
-import { Report } from '../parts/report';
+// An auditor's stocktake, from the inventory file to the working paper. It needs no network.
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { fileOptions, type Role } from '../core/stocktake';
+import { Verifier } from '../core/verifier';
+import { isSaved } from '../model/access';
+import {
+  fileStem,
+  type GivenFile,
+  judge,
+  type Judgement,
+  nextStep,
+  openFiles,
+  withFiles,
+} from '../model/stocktake';
+import { Badge, Card, Empty, Progress } from '../parts/blocks';
+import { FilesDrop } from '../parts/files';
+import { useTask } from '../parts/hooks';
 import { say } from '../words/language';
+import { NewStocktake } from './stocktake-new';
+import { blankPaper, WorkingPaper } from './stocktake-paper';
+import { StocktakeResult } from './stocktake-result';
 
-const findings = [
-  'missing',
-  'twice',
-  'elsewhere',
-  'refused',
-  'unexpected',
-  'moved',
-  'unsigned',
-  'vouched',
-  'present',
-] as const;
-const accelerator = object({
-  standing: oneOf(findings),
-  level: text,
-  serial: text,
-  model: text,
-  hall: text,
-  host: text,
-  reason: object({ text }),
-});
-const judgement = object({
-  title: text,
-  as_of: text,
-  rehearsal: flag,
-  complete: flag,
-  summary: optional(text),
-  limits: list(text),
-  accelerators: list(accelerator),
-});
-
-type Accelerator = ReturnType<typeof accelerator>;
-
-function columnsOf(basis: Basis, chipOf: (row: Accelerator) => string): Column<Accelerator>[] {
-  return [
-    { title: say('serial'), text: ({ serial }) => serial },
-    {
-      title: say('standing'),
-      text: ({ standing }) => say(`found.${standing}`),
-      basis: () => basis,
-      view: ({ standing }) => (
-        <Badge tone={standing === 'present' ? 'plain' : 'warn'}>{say(`found.${standing}`)}</Badge>
-      ),
-    },
-    { title: say('level'), text: ({ level }) => level },
-    { title: say('model'), text: ({ model }) => model },
-    { title: say('host'), text: ({ hall, host }) => `${hall} ${host}`.trim() },
-    {
-      title: say('chip'),
-      text: chipOf,
-      view: (row) => chipOf(row) && <IdLink to="chip" id={chipOf(row)} />,
-    },
-    {
-      title: say('reason'),
-      text: ({ reason }) => reason.text,
-      view: ({ reason }) => <span class="prose">{reason.text}</span>,
-    },
-  ];
+interface FileListProps {
+  files: GivenFile[];
+  result?: Judgement;
+  onFiles: (files: GivenFile[]) => void;
 }
 
-function Judgement({
-  title,
-  as_of,
-  rehearsal,
-  complete,
-  summary,
-  limits,
-  accelerators,
-}: ReturnType<typeof judgement>) {
-  const { outlooks } = useSnapshot();
-  const ids = useMemo(
-    () => new Map(outlooks.map(({ serial, chip }) => [serial.toLowerCase(), chip.id])),
-    [outlooks],
+/** Files with a problem come first, and answers last. */
+function FileList({ files, result, onFiles }: FileListProps) {
+  const rejected = new Map(
+    result?.hosts.filter(({ refused }) => refused).map(({ file, reason }) => [file, reason.text]),
   );
-  const chipOf = ({ serial }: Accelerator) => ids.get(serial.toLowerCase()) ?? '';
-  const basis: Basis = { by: 'file', asOf: Date.parse(as_of) };
+  const problemOf = ({ name, problem }: GivenFile) => problem ?? rejected.get(name);
+  const rank = (file: GivenFile) => (problemOf(file) ? -1 : Number(file.role === 'answer'));
   return (
     <>
-      <Headline
-        tone={complete && summary ? 'plain' : 'warn'}
-        text={summary ?? say('outdatedReport')}
-      >
-        <p>
-          <bdi>{title}</bdi> {rehearsal && say('rehearsal')}
-        </p>
-        <BasisLine {...basis} />
-      </Headline>
-      <List
-        name="stocktake"
-        title={say('chips')}
-        rows={accelerators}
-        columns={columnsOf(basis, chipOf)}
-        facets={[
-          {
-            name: 'found',
-            title: say('standing'),
-            options: findings.map((one) => [one, say(`found.${one}`)]),
-            of: ({ standing }) => standing,
-          },
-        ]}
-        searched={({ serial, model, hall, host }) => `${serial} ${model} ${hall} ${host}`}
-        chipsOf={(rows) => rows.map(chipOf).filter(Boolean)}
-      />
-      <ul class="quiet">
-        {limits.map((limit) => (
-          <li key={limit}>{limit}</li>
-        ))}
+      <ul class="audit-files">
+        {[...files]
+          .sort((a, b) => rank(a) - rank(b))
+          .map((file) => (
+            <li key={file.name}>
+              <bdi>{file.name}</bdi>
+              <Badge tone={problemOf(file) ? 'bad' : 'plain'}>{say(`audit.${file.role}`)}</Badge>
+              <button
+                class="link"
+                aria-label={say('audit.removeFile', file.name)}
+                onClick={() => onFiles(files.filter((other) => other !== file))}
+              >
+                {say('audit.remove')}
+              </button>
+              {problemOf(file) && <small role="alert">{problemOf(file)}</small>}
+            </li>
+          ))}
       </ul>
+      <p class="quiet">
+        {say('audit.fileCount', files.length)} ·{' '}
+        <button class="link" onClick={() => onFiles([])}>
+          {say('audit.removeAll')}
+        </button>
+      </p>
     </>
   );
 }
 
+/** A change of the files ends the verification that is running, and hides its result. */
+function useJudgement(files: GivenFile[]) {
+  const task = useTask<Judgement>();
+  useLayoutEffect(() => {
+    const verifier = nextStep(files) ? undefined : new Verifier();
+    task.run(() => verifier && judge(files, verifier));
+    return () => verifier?.close();
+  }, [files]);
+  return task;
+}
+
 export function StocktakeScreen() {
+  const [files, setFiles] = useState<GivenFile[]>([]);
+  const [paper, setPaper] = useState(blankPaper);
+  const opening = useTask();
+  const judging = useJudgement(files);
+  const result = judging.value;
+  const step = files.length > 0 && nextStep(files);
+  const add = (dropped: File[], role?: Role) =>
+    opening.run(async () => {
+      const opened = await openFiles(dropped, role);
+      setFiles((before) => withFiles(before, opened));
+    });
   return (
-    <Report
-      question={say('stocktakeQuestion')}
-      command="daymark stocktake judge hall.challenge *.answer --json > stocktake.json"
-      shape={judgement}
-      show={(report) => <Judgement {...report} />}
-    />
+    <>
+      {!isSaved && <p class="notice warn">{say('servedForm')}</p>}
+      <div class="pair">
+        <NewStocktake />
+        <Card title={say('audit.checkTitle')}>
+          <p class="quiet">{say('audit.checkHint')}</p>
+          <FilesDrop label={say('audit.files')} onFiles={add} />
+          {files.length > 0 && <FileList files={files} result={result} onFiles={setFiles} />}
+          {step && (
+            <p class="notice warn" role="status">
+              {step}
+            </p>
+          )}
+          <Progress of={opening.busy ? opening : judging} />
+          <details class="audit-options" open={judging.error?.name === 'stocktake_rehearsal'}>
+            <summary>{say('audit.options')}</summary>
+            <p class="quiet">{say('audit.optionsHint')}</p>
+            {fileOptions.map((role) => (
+              <FilesDrop
+                key={role}
+                label={say(`audit.${role}`)}
+                onFiles={(dropped) => add(dropped, role)}
+              />
+            ))}
+          </details>
+        </Card>
+      </div>
+      {result ? (
+        <StocktakeResult of={result}>
+          {result.checked && (
+            <WorkingPaper
+              verifier={result.checked.verifier}
+              stem={fileStem(result.title)}
+              settings={paper}
+              onSettings={setPaper}
+            />
+          )}
+        </StocktakeResult>
+      ) : (
+        <Empty title={say('audit.noResult')}>{say('audit.noResultHint')}</Empty>
+      )}
+    </>
   );
 }

@@ -1,4 +1,5 @@
-// Every list of errors, in the order of their numbers.
+// Every list of errors, in the order of their numbers. The console's WebAssembly module (__wasi__)
+// has room only for the errors that it can report.
 #include "daymark/base/errors/base.def"
 #include "daymark/base/errors/encoding.def"
 #include "daymark/base/errors/crypto.def"
@@ -8,16 +9,19 @@
 #include "daymark/base/errors/ledger.def"
 #include "daymark/base/errors/ranging.def"
 #include "daymark/base/errors/governor.def"
+#ifndef __wasi__
 #include "daymark/base/errors/geo.def"
 #include "daymark/base/errors/catalog.def"
+#endif
 #include "daymark/base/errors/evidence.def"
+#ifndef __wasi__
 #include "daymark/base/errors/locate.def"
+#endif
 #include "daymark/base/errors/usage.def"
 #include "daymark/base/errors/accounting.def"
 #include "daymark/base/errors/bundle.def"
-// The console's core holds none of the modules below, and has no room for their sentences.
-#ifndef __wasi__
 #include "daymark/base/errors/evidence_tpm.def"
+#ifndef __wasi__
 #include "daymark/base/errors/report.def"
 #include "daymark/base/errors/net.def"
 #include "daymark/base/errors/store.def"
@@ -33,9 +37,11 @@
 #include "daymark/base/errors/audit.def"
 #include "daymark/base/errors/supervisor.def"
 #include "daymark/base/errors/installation.def"
+#endif
 #include "daymark/base/errors/workbook.def"
 #include "daymark/base/errors/stocktake.def"
 #include "daymark/base/errors/census.def"
+#ifndef __wasi__
 #include "daymark/base/errors/compute.def"
 #include "daymark/base/errors/dossier.def"
 #include "daymark/base/errors/inspection.def"
@@ -54,7 +60,9 @@
 #include "daymark/base/errors/supernode.def"
 #include "daymark/base/errors/twin.def"
 #include "daymark/base/errors/threats.def"
+#endif
 #include "daymark/base/errors/ascend.def"
+#ifndef __wasi__
 #include "daymark/base/errors/measurements.def"
 #include "daymark/base/errors/redfish.def"
 #endif

@@ -1,0 +1,22 @@
+/* What the configure scripts of libxml2 and libzip would find in wasi-libc. */
+#pragma once
+
+#include <ctype.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <strings.h>
+#include <unistd.h>
+
+#include <zipconf.h>
+
+#define HAVE_FSEEKO 1
+#define HAVE_FTELLO 1
+#define HAVE_STDBOOL_H 1
+#define HAVE_STDINT_H 1
+#define HAVE_STRCASECMP 1
+#define ICONV_CONST
+#define SIZEOF_OFF_T 8
+#define SIZEOF_SIZE_T 4
+#define VA_COPY va_copy

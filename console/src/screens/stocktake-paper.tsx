@@ -1,0 +1,93 @@
+// Saves the record, and saves or prints the working paper that the program would write.
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { must } from '../base/shape';
+import type { Verifier } from '../core/verifier';
+import { recordOf } from '../model/stocktake';
+import { Card, Field, Progress } from '../parts/blocks';
+import { download } from '../parts/files';
+import { useLoaded, useTask } from '../parts/hooks';
+import { say } from '../words/language';
+
+export const blankPaper = { auditor: '', audited: '', confidence: '95', tolerance: '5' };
+type Settings = typeof blankPaper;
+
+async function renderPaper(verifier: Verifier, settings: Settings) {
+  const hundredths = (name: keyof Settings, least: number, most: number) => {
+    const percent = Number(settings[name]);
+    must(
+      percent >= least && percent <= most,
+      say('audit.range', say(`audit.${name}`), least, most),
+    );
+    return Math.round(percent * 100);
+  };
+  const html = await verifier.ask(
+    'workingPaper',
+    settings.auditor,
+    settings.audited,
+    hundredths('confidence', 50, 99.99),
+    hundredths('tolerance', 0.01, 50),
+  );
+  return { html, settings };
+}
+
+/**
+ * Replaces the screen in print. The core has escaped all names. The page's policy forbids frames and
+ * a second <style>, but allows a constructed style sheet.
+ */
+function PrintedPaper({ html }: { html: string }) {
+  const host = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const root = host.current?.shadowRoot ?? host.current?.attachShadow({ mode: 'open' });
+    if (!root) return;
+    const [, style = '', body = ''] = html.split(/<\/?style>/);
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(style.replace(/(:root|\bbody) ?\{/g, ':host {'));
+    root.adoptedStyleSheets = [sheet];
+    root.replaceChildren(
+      ...Array.from(new DOMParser().parseFromString(body, 'text/html').body.children),
+    );
+  }, [html]);
+  return <div class="working-paper" ref={host} />;
+}
+
+interface PaperProps {
+  verifier: Verifier;
+  stem: string;
+  settings: Settings;
+  onSettings: (settings: Settings) => void;
+}
+
+export function WorkingPaper({ verifier, stem, settings, onSettings }: PaperProps) {
+  const paper = useLoaded(() => renderPaper(verifier, settings), [verifier, settings]);
+  const html = paper.value?.settings === settings ? paper.value.html : '';
+  const saving = useTask();
+  const saveRecord = async () => download(`${stem}.record`, await recordOf(verifier));
+  return (
+    <>
+      <Card title={say('audit.paper')}>
+        <p class="quiet">{say('audit.paperHint')}</p>
+        <div class="audit-fields">
+          {(['auditor', 'audited', 'confidence', 'tolerance'] as const).map((name) => (
+            <Field key={name} label={say(`audit.${name}`)}>
+              <input
+                value={settings[name]}
+                onInput={(event) => onSettings({ ...settings, [name]: event.currentTarget.value })}
+              />
+            </Field>
+          ))}
+        </div>
+        <Progress of={paper.error ? paper : saving} />
+        <div class="actions">
+          <button class="primary" disabled={!html} onClick={() => print()}>
+            {say('audit.print')}
+          </button>
+          <button disabled={!html} onClick={() => download(`${stem}.html`, html)}>
+            {say('audit.savePaper')}
+          </button>
+          <button onClick={() => saving.run(saveRecord)}>{say('audit.saveRecord')}</button>
+        </div>
+      </Card>
+      {html && <PrintedPaper html={html} />}
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+// The result of a stocktake (docs/spec/inventory.md), with links to the fleet's GPUs.
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { Basis } from '../model/basis';
+import { findings, type Judgement, withFieldNames } from '../model/stocktake';
+import { BasisLine } from '../parts/basis';
+import { Badge, Card, Headline, IdLink } from '../parts/blocks';
+import { useSnapshot } from '../parts/hooks';
+import { type Column, List } from '../parts/list';
+import { say } from '../words/language';
+
+type Row = Judgement['accelerators'][number] & { basis?: Basis };
+
+/** A GPU that was not shown has no mark, because nobody vouches for it. */
+function basisOf({ checked, rehearsal, as_of }: Judgement, index: number): Basis | undefined {
+  if (!checked) return { by: 'file', asOf: Date.parse(as_of) };
+  const strength = checked.strengths[index];
+  if (strength === 'proved') return { by: rehearsal ? 'simulation' : 'gpu', asOf: 0 };
+  return strength === 'not_shown' ? undefined : { by: 'host', asOf: 0 };
+}
+
+function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] {
+  const toneOf = ({ standing, basis }: Row) => {
+    if (basis?.by === 'gpu') return 'good';
+    return ['present', 'vouched', 'unsigned'].includes(standing) ? 'plain' : 'warn';
+  };
+  const reasonOf = ({ reason, about }: Row) =>
+    withFieldNames(reason.text) + (about ? ` (${about})` : '');
+  return [
+    { title: say('serial'), text: ({ serial }) => serial },
+    {
+      title: say('standing'),
+      text: ({ standing }) => label(standing),
+      basis: ({ basis }) => basis,
+      view: (row) => <Badge tone={toneOf(row)}>{label(row.standing)}</Badge>,
+    },
+    { title: say('level'), text: ({ level }) => level },
+    { title: say('model'), text: ({ model }) => model },
+    { title: say('host'), text: ({ hall, host }) => `${hall} ${host}`.trim() },
+    {
+      title: say('reason'),
+      text: reasonOf,
+      view: (row) => <span class="prose">{reasonOf(row)}</span>,
+    },
+  ];
+}
+
+function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
+  const { outlooks } = useSnapshot();
+  const ids = useMemo(
+    () => new Map(outlooks.map(({ serial, chip }) => [serial.toLowerCase(), chip.id])),
+    [outlooks],
+  );
+  const chipOf = ({ serial }: Row) => ids.get(serial.toLowerCase()) ?? '';
+  const label = (standing: Row['standing']) =>
+    say(isSimulation && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
+  const columns = columnsOf(label);
+  if (ids.size > 0)
+    columns.push({
+      title: say('chip'),
+      text: chipOf,
+      view: (row) => chipOf(row) && <IdLink to="chip" id={chipOf(row)} />,
+    });
+  return (
+    <List
+      name="stocktake"
+      title={say('chips')}
+      rows={rows}
+      columns={columns}
+      facets={[
+        {
+          name: 'found',
+          title: say('standing'),
+          options: findings.map((one) => [one, label(one)]),
+          of: ({ standing }) => standing,
+        },
+      ]}
+      searched={({ serial, model, hall, host }) => `${serial} ${model} ${hall} ${host}`}
+      chipsOf={ids.size > 0 ? (shown) => shown.map(chipOf).filter(Boolean) : undefined}
+    />
+  );
+}
+
+export function StocktakeResult({ of, children }: { of: Judgement; children: ComponentChildren }) {
+  const rows = useMemo(
+    () => of.accelerators.map((row, i) => ({ ...row, basis: basisOf(of, i) })),
+    [of],
+  );
+  const marks = new Map(rows.map(({ basis }) => [basis?.by, basis]));
+  const toneIfComplete = rows.every(({ basis }) => basis?.by === 'gpu') ? 'good' : 'plain';
+  return (
+    <>
+      <Headline
+        tone={of.complete && of.summary ? toneIfComplete : 'warn'}
+        text={of.summary ?? say('outdatedReport')}
+      >
+        <p>
+          <bdi>{of.title}</bdi> {of.rehearsal && say('rehearsal')}
+        </p>
+        {[...marks].map(([by, basis]) => basis && <BasisLine key={by} {...basis} />)}
+      </Headline>
+      {children}
+      <Gpus rows={rows} isSimulation={of.rehearsal} />
+      <Card title={say('audit.limits')}>
+        <ul class="quiet">
+          {of.limits.map((limit) => (
+            <li key={limit}>{withFieldNames(limit)}</li>
+          ))}
+        </ul>
+      </Card>
+    </>
+  );
+}

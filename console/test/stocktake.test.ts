@@ -1,0 +1,124 @@
+// An auditor runs a stocktake in the saved page, with the network off.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Page } from 'playwright-core';
+import { AuditFolder, encoded, workbook } from './audit';
+import { inspect, nothingIsGreen, press, saved, sees, withBrowser } from './browser';
+import { savedPage, source } from './paths';
+
+const address = `file://${savedPage}#/stocktake`;
+const folder = new AuditFolder();
+const add = (page: Page, field: string, ...names: string[]) =>
+  page.getByLabel(field).setInputFiles(names.map((name) => `${folder.path}/${name}`));
+
+async function createChallenge(page: Page) {
+  folder.write('gbk.csv', encoded('序列号,型号,机房\n1650000000001,H20,乌兰察布\n', 'GBK'));
+  await add(page, 'Inventory file', 'gbk.csv');
+  await sees(page, '乌兰察布');
+  const dataTransfer = await page.evaluateHandle(() => {
+    const transfer = new DataTransfer();
+    for (const name of 'ab') transfer.items.add(new File([name], name));
+    return transfer;
+  });
+  await page.locator('.drop').first().dispatchEvent('drop', { dataTransfer });
+  await sees(page, 'You dropped 2 files');
+
+  const rows = [1, 2, 3, 4].map((i) => `165000000000${i},475000000000${i},H20,north`);
+  folder.write(
+    'gpus.xlsx',
+    workbook({ GPUs: `Delivery note\nOurs,Theirs,Model,Site\n${rows.join('\n')}` }),
+  );
+  await add(page, 'Inventory file', 'gpus.xlsx');
+  await sees(page, /gpus.xlsx: .*“Serial number columns”/);
+  await page.getByLabel('Serial number columns').fill('Ours');
+  await press(page, 'Read the file again');
+  await sees(page, 'gpus.xlsx lists 4 GPUs');
+  await page.getByLabel('Title').fill('Spring <img src=x>');
+  await press(page, 'Create the challenge');
+  folder.write('s.list', await saved(page, 'Save the private list'));
+  folder.write('s.challenge', await saved(page, 'Save the challenge'));
+  await inspect(page, 'stocktake-new');
+}
+
+async function verifyAnswers(page: Page) {
+  folder.run('stocktake new --list gbk.csv --out old.challenge');
+  folder.write('cut.answer', folder.read('node1.answer').subarray(0, 200));
+  await add(page, 'Stocktake files', 'node2.answer', 'gpus.xlsx', 's.challenge', 'cut.answer');
+  await sees(page, 'gpus.xlsx is not a challenge');
+  await sees(page, 'Add the private list');
+  await add(page, 'Stocktake files', 'old.list');
+  await sees(page, /^old.list: /);
+  await press(page, 'Remove old.list');
+  await add(page, 'Stocktake files', 's.list', 's.challenge', 'node1.answer', 'node2.answer');
+  await sees(page, 'only reported, not proved, for 1 of 4 GPUs');
+  await sees(page, 'truncated');
+  await press(page, 'Remove cut.answer');
+  await page.getByText('Add an earlier stocktake').click();
+  await add(page, 'Simulation root certificate', 'maker.root.pem');
+  await sees(page, /\(Simulation\).* 2 of 4 GPUs/);
+  await page.getByText('Add an earlier stocktake').click();
+  await nothingIsGreen(page);
+  assert.match(
+    (await saved(page, 'Save CSV')).toString(),
+    /0004,missing,,.*0003,[^,]*,reported by the host.*0001,signed \(simulation\)/s,
+  );
+}
+
+async function printPaper(page: Page) {
+  await page.getByLabel('Auditor').fill('Example Audit <img src=x>');
+  assert.match((await saved(page, 'Save the working paper')).toString(), /Example Audit &lt;img/);
+  await inspect(page, 'stocktake');
+  // A test cannot close the print dialog.
+  await page.evaluate(() => {
+    window.print = () => (document.title = 'printing');
+  });
+  await press(page, 'Print the working paper');
+  await page.waitForFunction(() => document.title === 'printing');
+  await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
+  await sees(page, 'Example Audit <img src=x>');
+  assert.equal(await page.getByRole('button').count(), 0);
+  assert.equal(
+    await page.locator('.signatures').evaluate((box) => getComputedStyle(box).color),
+    'rgb(0, 0, 0)',
+  );
+  const pdf = await page.pdf({
+    path: source('build/console/screens/stocktake.pdf'),
+    format: 'A4',
+    outline: true,
+    tagged: true,
+  });
+  assert.match(pdf.toString('latin1'), /Totals by site and model/);
+  await page.emulateMedia({ media: 'screen' });
+}
+
+test('offline: an auditor runs a stocktake from a workbook, and prints the working paper', () =>
+  withBrowser(async (open) => {
+    const first = await open(address, { offline: true });
+    await createChallenge(first);
+    await first.close();
+    folder.answer('node1', ['1650000000001', '1650000000002'], {
+      signs: true,
+      options: '--site north',
+    });
+    folder.answer('node2', ['1650000000003'], { options: '--site north' });
+
+    const page = await open(address, { offline: true });
+    await verifyAnswers(page);
+    await printPaper(page);
+    folder.write('s.record', await saved(page, 'Save the record'));
+    const { summary } = JSON.parse(
+      folder.run('stocktake judge s.record --simulation-root maker.root.pem'),
+    ) as { summary: string };
+    await sees(page, summary);
+
+    await page.setViewportSize({ width: 360, height: 700 });
+    await Promise.all([
+      page.waitForEvent('load'),
+      page.getByLabel('Language').selectOption('zh-Hans'),
+    ]);
+    await add(page, '盘点文件', 's.record');
+    await sees(page, /s.record: .*“模拟根证书”/);
+    await add(page, '模拟根证书', 'maker.root.pem');
+    await sees(page, '打印工作底稿');
+    await inspect(page, 'stocktake-zh');
+  }));
