@@ -96,10 +96,12 @@ step('a suspension is announced while the page is open', async (stage) => {
   await sees(page, '32 GPUs are about to stop');
   await sees(page, /takes effect in (2 d 23 h|3 d)/);
   await page.locator('.counts .good').waitFor();
-  if (isForPicture) await page.locator('.usage-row .curve').first().waitFor();
-  await page.setViewportSize({ width: 1280, height: 1073 });
-  await page.evaluate(() => scrollTo(0, 0));
-  await page.screenshot({ path: source('build/console/screens/readme.png'), caret: 'initial' });
+  if (isForPicture) {
+    await page.locator('.usage-row .curve').first().waitFor();
+    await page.setViewportSize({ width: 1280, height: 1073 });
+    await page.evaluate(() => scrollTo(0, 0));
+    await page.screenshot({ path: source('build/console/screens/readme.png'), caret: 'initial' });
+  }
   await inspect(page, 'fleet');
   assert.ok(await page.locator('.scroll').evaluate((box) => box.scrollWidth <= box.clientWidth));
   assert.equal(await page.locator('.forecast [title*="Suspended 32 ·"]').count(), 4);

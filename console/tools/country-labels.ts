@@ -1,5 +1,5 @@
 // Converts data/borders/countries.txt, on standard input, to src/parts/country-labels.json: the
-// longitude and latitude at which the map writes each country's name, the largest country first.
+// points (LAT,LON) at which the map may write each country's name, the largest country first.
 //   esbuild tools/country-labels.ts --bundle --platform=node --outfile=../build/labels.cjs
 //   node ../build/labels.cjs <../data/borders/countries.txt | prettier --parser json
 import { readFileSync } from 'node:fs';
@@ -23,6 +23,18 @@ function polygonOf(line: string) {
   return polygon;
 }
 
+/** A regional map may not show the middle of a huge country, so it gets more points, far inland. */
+function inlandPoints(polygon: ReturnType<typeof polygonOf>): number[][] {
+  if (geoArea(polygon) < 100 * areaMin) return [];
+  const grid = Array.from({ length: 45 * 16 }, (_, i): [number, number] => [
+    (i % 45) * 8 - 176,
+    Math.floor(i / 45) * 6 - 33,
+  ]);
+  return grid.filter(([east, north]) =>
+    [-3, 3].every((x) => [-2, 2].every((y) => geoContains(polygon, [east + x, north + y]))),
+  );
+}
+
 function labelOf(entry: string) {
   const code = entry.slice(0, 2);
   const [largest] = (entry.match(/^\d.*/gm) ?? [])
@@ -34,9 +46,11 @@ function labelOf(entry: string) {
   const point = [0, 1, -1, 2, -2]
     .map((shift): [number, number] => [Number((east + shift).toFixed(1)), Number(north.toFixed(1))])
     .find((one) => geoContains(largest, one));
-  return point ? [{ code, point, area: geoArea(largest) }] : [];
+  if (!point) return [];
+  const points = [point, ...inlandPoints(largest)].map((one) => one.reverse().join()).join(' ');
+  return [{ code, points, area: geoArea(largest) }];
 }
 
 const labels = readFileSync(0, 'utf8').split('\ncountry ').flatMap(labelOf);
 labels.sort((a, b) => b.area - a.area);
-console.log(JSON.stringify(Object.fromEntries(labels.map(({ code, point }) => [code, point]))));
+console.log(JSON.stringify(Object.fromEntries(labels.map(({ code, points }) => [code, points]))));

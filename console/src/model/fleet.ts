@@ -44,9 +44,14 @@ export function chipName({ id, name, enrolment, listed }: Chip): string {
   return name ? `${name.host}/${name.gpu}` : (enrolment ?? listed).serial || id.slice(0, 12);
 }
 
+/** Comparing padded numbers as text is faster than Intl.Collator. */
+function sortKey(chip: Chip): string {
+  const padded = chipName(chip).replace(/\d+/g, (digits) => digits.padStart(10, '0'));
+  return `${chip.name ? 'a' : 'b'}${padded}`.toLowerCase();
+}
+
 type Proof = 'enrolment' | 'statement' | 'leaf';
 
-const natural = new Intl.Collator('en', { numeric: true });
 const chipsMax = 200_000;
 const standingShape = tuple(
   {
@@ -109,8 +114,8 @@ export class Fleet {
   /** By name, with node2 before node10. GPUs without a name come last. */
   get sorted(): Chip[] {
     return (this.order ??= [...this.chips.values()]
-      .map((chip) => ({ chip, key: `${chip.name ? 'a' : 'b'} ${chipName(chip)}` }))
-      .sort((a, b) => natural.compare(a.key, b.key))
+      .map((chip) => ({ chip, key: sortKey(chip) }))
+      .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
       .map(({ chip }) => chip));
   }
 

@@ -140,6 +140,7 @@ export class Watch {
     } catch (error) {
       this.troubles.set(part, error as Error);
     }
-    this.changed();
+    // Drawing a large fleet is expensive, so problems appear with the next round of the log.
+    if (part !== 'health') this.changed();
   }
 }

@@ -14,10 +14,11 @@ function daysOf(outlooks: Outlook[], now: number) {
     const wallClock = (Math.floor((now + zoneOffset(now)) / day) + days) * day;
     return wallClock - zoneOffset(wallClock - zoneOffset(now));
   };
+  const affected = outlooks.filter((outlook) => prospectOf(outlook, now, Infinity) !== 'clear');
   return Array.from({ length: daysAhead }, (_, i) => {
     const [from, to] = [Math.max(now, midnight(i)), midnight(i + 1)];
-    const counts = { suspended: 0, unlicensed: 0, clear: 0 };
-    for (const outlook of outlooks) counts[prospectOf(outlook, from, to)]++;
+    const counts = { suspended: 0, unlicensed: 0, clear: outlooks.length - affected.length };
+    for (const outlook of affected) counts[prospectOf(outlook, from, to)]++;
     return { date: timeText((from + to) / 2).slice(5, 10), counts };
   });
 }
@@ -30,6 +31,7 @@ export function Forecast({ outlooks }: { outlooks: Outlook[] }) {
     const all = days.map(({ counts }) => counts[prospect]);
     return [...new Set([Math.min(...all), Math.max(...all)])].map(numberText).join('–');
   };
+  const isCounted = outlooks.length > 1;
   const isSigned = isSure && outlooks.every((outlook) => outlook.isSigned);
   const isManual =
     watch.health?.issues_licences === false && outlooks.some(({ chip }) => chip.leaf);
@@ -45,7 +47,7 @@ export function Forecast({ outlooks }: { outlooks: Outlook[] }) {
           const restricted = outlooks.length - counts.clear;
           return (
             <div key={date} role="img" aria-label={label} title={label}>
-              <b>{restricted > 0 && numberText(restricted)}</b>
+              <b>{isCounted && restricted > 0 && numberText(restricted)}</b>
               {present.map((one) => (
                 <i key={one} class={one} style={{ flexGrow: counts[one] }} />
               ))}
@@ -57,7 +59,7 @@ export function Forecast({ outlooks }: { outlooks: Outlook[] }) {
       <p class="forecast-key">
         {shown.map((one) => (
           <span key={one}>
-            <i class={one} /> {say(`prospect.${one}`)} <b>{rangeOf(one)}</b>
+            <i class={one} /> {say(`prospect.${one}`)} <b>{isCounted && rangeOf(one)}</b>
           </span>
         ))}
       </p>

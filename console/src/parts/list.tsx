@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { toCsv } from '../base/csv';
-import { inUtc, timeText } from '../base/time';
+import { chosenZone, inUtc, timeText } from '../base/time';
 import type { Basis } from '../model/basis';
 import { collectBundles } from '../model/bundles';
 import type { Snapshot } from '../model/snapshot';
@@ -50,10 +50,11 @@ const pageSize = 25;
 function useFiltered<Row>({ rows, facets, searched }: ListProps<Row>): Row[] {
   const words = filterOf('q').toLowerCase().split(/\s+/).filter(Boolean);
   const chosen = facets.map(({ name }) => filterOf(name));
-  const fits = (row: Row) =>
+  const texts = useMemo(() => new Array<string | undefined>(rows.length), [rows, chosenZone()]);
+  const fits = (row: Row, at: number) =>
     facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]) &&
-    words.every((word) => searched(row).toLowerCase().includes(word));
-  return useMemo(() => rows.filter(fits), [rows, words.join(' '), ...chosen]);
+    words.every((word) => (texts[at] ??= searched(row).toLowerCase()).includes(word));
+  return useMemo(() => rows.filter(fits), [texts, words.join(' '), ...chosen]);
 }
 
 /** Each group takes the position of its first row, and is closed until the user opens it. */

@@ -14,7 +14,7 @@ import atlas from 'world-atlas/land-110m.json';
 import type { Ranging } from '../core/questions';
 import { radiusKm } from '../model/outlook';
 import { say } from '../words/language';
-import { Mark } from './basis';
+import { BasisLine } from './basis';
 import { Empty } from './blocks';
 import { mapHeight as height, MapLabels, mapWidth as width } from './map-labels';
 import { beaconPoint, type Point, type Site, siteOf } from './places';
@@ -126,14 +126,14 @@ export function DiscMap({ rangings, counted }: { rangings: Ranging[]; counted?: 
       {picture}
       <div>
         <ul class="discs">
-          {discs.map(({ km, beacon, site, chips, asOf }, i) => (
+          {discs.map(({ km, beacon, site, chips }, i) => (
             <li key={i} title={say('within', km, beacon)}>
               {counted && <b>{say('chipCount', chips)} </b>}
-              {say('withinPlace', km + site.kmFromBeacon, site.name)}{' '}
-              <Mark by="signed" asOf={asOf} />
+              {say('withinPlace', km + site.kmFromBeacon, site.name)}
             </li>
           ))}
         </ul>
+        <BasisLine by="signed" asOf={Math.min(...discs.map(({ asOf }) => asOf))} />
         <p class="caption">
           {say('discNote')} {say('mapCredit')}
         </p>

@@ -27,11 +27,14 @@ const countryRows = new Map(
   rows.filter(([kind]) => kind === 'country').map((row) => [row[1], row]),
 );
 
-/** The largest first. */
-export const countries = Object.entries(labelPoints).map(([code, point]): Place => ({
-  name: countryRows.get(code)?.[column] ?? '',
-  point: point as Point,
-}));
+const pointOf = (latLon = '') => latLon.split(',').map(Number).reverse() as Point;
+
+/** The largest first. A huge country appears at several points, of which a map uses one. */
+export const countries = Object.entries(labelPoints).flatMap(([code, points]) =>
+  points
+    .split(' ')
+    .map((one): Place => ({ name: countryRows.get(code)?.[column] ?? '', point: pointOf(one) })),
+);
 
 /** The largest first. A city is never assigned to a country on the screen. */
 export const cities = rows
@@ -42,7 +45,7 @@ export const cities = rows
     const name = (country?.[2] === row[column] ? country : row)?.[column] ?? '';
     // Districts and obscure entries seldom have a translated name.
     const isWellKnown = row[2] !== row[3] || row[2] === country?.[2];
-    return { name, isWellKnown, point: (row[5] ?? '').split(',').map(Number).reverse() as Point };
+    return { name, isWellKnown, point: pointOf(row[5]) };
   });
 
 export function beaconPoint({ longitudeE7, latitudeE7 }: Ranging): Point {
@@ -58,12 +61,17 @@ function findSite(ranging: Ranging): Site {
   return nearest ?? { name: ranging.beacon, point, kmFromBeacon: 0 };
 }
 
-const sites = new Map<string, Site>();
+const known: { at: Ranging; site: Site }[] = [];
 
+/** Each beacon is looked up once, because a filter calls this for every GPU. */
 export function siteOf(ranging: Ranging): Site {
-  const key = `${ranging.beacon} ${ranging.longitudeE7} ${ranging.latitudeE7}`;
-  const site = sites.get(key) ?? findSite(ranging);
-  sites.set(key, site);
+  const { beacon, longitudeE7, latitudeE7 } = ranging;
+  const found = known.find(
+    ({ at }) =>
+      at.longitudeE7 === longitudeE7 && at.latitudeE7 === latitudeE7 && at.beacon === beacon,
+  );
+  const site = found?.site ?? findSite(ranging);
+  if (!found) known.push({ at: ranging, site });
   return site;
 }
 

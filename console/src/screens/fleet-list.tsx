@@ -1,6 +1,7 @@
 // The fleet's list of GPUs: its columns, its groups, and the orders for a selection.
 import { timeText } from '../base/time';
 import type { Basis } from '../model/basis';
+import { targetsMax } from '../model/drafts';
 import { chipName } from '../model/fleet';
 import { concerns, countConcerns, type Outlook, radiusKm } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
@@ -19,9 +20,6 @@ import {
   standingText,
   toneOf,
 } from './chip-facts';
-
-/** The protocol's limit (docs/spec/orders.md). */
-const chipsPerOrder = 32;
 
 const rangingBasis = ({ ranging }: Outlook): Basis | undefined =>
   ranging && { by: 'signed', asOf: ranging.time };
@@ -145,7 +143,7 @@ function OrderLinks({ rows }: { rows: Outlook[] }) {
       {say(`selection.${kind}`)}
     </a>
   );
-  if (rows.length <= chipsPerOrder) {
+  if (rows.length <= targetsMax) {
     const scope = `chips=${rows.map(({ chip }) => chip.id).join()}`;
     return [link('suspend', scope), link('resume', scope), link('release', scope)];
   }
@@ -153,7 +151,7 @@ function OrderLinks({ rows }: { rows: Outlook[] }) {
   return (
     <>
       {isWholeFleet && [link('suspend', 'fleet=yes'), link('resume', 'fleet=yes')]}
-      <p>{say(isWholeFleet ? 'selection.wholeFleet' : 'selection.tooLarge', chipsPerOrder)}</p>
+      <p>{say(isWholeFleet ? 'selection.wholeFleet' : 'selection.tooLarge', targetsMax)}</p>
     </>
   );
 }

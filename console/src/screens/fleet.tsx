@@ -123,7 +123,10 @@ export function FleetScreen() {
   const { outlooks } = snapshot;
   const problems = useMemo(() => problemsOf(snapshot), [snapshot]);
   const rangings = useMemo(() => outlooks.flatMap(({ ranging }) => ranging ?? []), [outlooks]);
-  const counts = { ...countConcerns(outlooks), problems: problems.length };
+  const counts = useMemo(
+    () => ({ ...countConcerns(outlooks), problems: problems.length }),
+    [snapshot],
+  );
   if (outlooks.length === 0)
     return (
       <>
