@@ -77,7 +77,7 @@ TEST_F(BrowserFrontTest, ASavedPageGetsInWithTheFingerprintAndAPartysKey) {
   EXPECT_EQ(status("/charter", "hash=" + to_hex(Digest{}), ""), 401U);
   EXPECT_EQ(status("/checkpoint", known, ""), 401U);
   EXPECT_EQ(status("/checkpoint", "", login_with(world.party("owner").key.sign)), 200U);
-  EXPECT_EQ(status("/checkpoint", "", login_with({random.draw<32>()})), 401U);
+  EXPECT_EQ(status("/checkpoint", "", login_with({crypto::sha256(bytes_of("stranger"))})), 401U);
 }
 
 TEST_F(BrowserFrontTest, OtherSitesGetNoLeave) {

@@ -1,3 +1,6 @@
+#include <algorithm>
+#include <map>
+
 #include "daymark/authority/paging_internal.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/cbor/cose.h"
@@ -10,17 +13,8 @@ namespace {
 
 using Row = std::vector<Byte>;
 
-/// [[row…], next / null] over a page of chips.
-Outcome<net::HttpResponse> rows_of(Authority& authority, const RouteCall& call,
-                                   Outcome<Row> (*row_of)(Authority&, const ChipRecord&)) {
-  DAYMARK_TRY(const Page page, page_of(call));
-  DAYMARK_TRY(auto chips, authority.records().chips_page(page));
-  const bool last = cut_page(page, chips).empty();
-  std::vector<Row> rows;
-  for (const ChipRecord& chip : chips) {
-    DAYMARK_TRY(Row row, row_of(authority, chip));
-    rows.push_back(std::move(row));
-  }
+/// [[row…], next / null].
+net::HttpResponse rows_response(const std::vector<Row>& rows, const Page& page, bool last) {
   return joining::cbor_response(cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(2);
     writer.open_array(rows.size());
@@ -31,27 +25,50 @@ Outcome<net::HttpResponse> rows_of(Authority& authority, const RouteCall& call,
   }));
 }
 
+/// One row for each chip of a page.
+Outcome<net::HttpResponse> rows_of(Authority& authority, const RouteCall& call,
+                                   Outcome<Row> (*row_of)(Authority&, const ChipRecord&)) {
+  DAYMARK_TRY(const Page page, page_of(call));
+  DAYMARK_TRY(auto chips, authority.records().chips_page(page));
+  const bool last = cut_page(page, chips).empty();
+  std::vector<Row> rows;
+  for (const ChipRecord& chip : chips) {
+    DAYMARK_TRY(Row row, row_of(authority, chip));
+    rows.push_back(std::move(row));
+  }
+  return rows_response(rows, page, last);
+}
+
+using DocumentBodies = std::map<ChipId, std::vector<Byte>>;
+
+/// Reads a kind of document of which each chip has at most one.
+Outcome<DocumentBodies> document_bodies(Records& records, DocumentKind kind,
+                                        std::span<const ChipRecord> chips) {
+  std::vector<ChipId> ids;
+  std::ranges::transform(chips, std::back_inserter(ids), &ChipRecord::chip);
+  DAYMARK_TRY(auto documents, records.documents_among(kind, ids));
+  DocumentBodies out;
+  for (Document& one : documents)
+    out[one.chip] = std::move(one.body);
+  return out;
+}
+
 /// The signature was verified when the attestation came in.
-template <bool WithName>
-Outcome<Row> standing_row(Authority& authority, const ChipRecord& chip) {
-  DAYMARK_TRY(const std::vector<Byte> stored, authority.chips().attestation(chip.chip));
+Outcome<Row> standing_row(const ChipRecord& chip, ByteView stored,
+                          std::optional<std::string_view> name) {
   governor::Attestation claims;
   if (!stored.empty()) {
     DAYMARK_TRY(const cbor::Sign1 message, about(cbor::parse_sign1(stored), "attestation"));
     DAYMARK_TRY(claims, about(governor::parse_attestation(message.payload), "attestation"));
   }
-  std::vector<Document> names;
-  if (WithName) {
-    DAYMARK_TRY(names, authority.records().documents(DocumentKind::gpu_name, chip.chip));
-  }
   return cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(WithName ? 6 : 5);
+    writer.open_array(name ? 6 : 5);
     writer.put_bytes(chip.chip.view());
     writer.put_text(chip.model);
     writer.put_text(chip.serial);
     writer.put_unsigned(static_cast<std::uint64_t>(claims.standing));
     writer.put_integer(claims.clock.earliest.value);
-    if (WithName) writer.put_text(names.empty() ? "" : text_of(names.front().body));
+    if (name) writer.put_text(*name);
   });
 }
 
@@ -99,8 +116,20 @@ Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call
 }
 
 Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const std::uint64_t names, number_in(call, "names"));
-  return rows_of(authority, call, names == 0 ? standing_row<false> : standing_row<true>);
+  DAYMARK_TRY(const std::uint64_t with_names, number_in(call, "names"));
+  DAYMARK_TRY(const Page page, page_of(call));
+  Records& records = authority.records();
+  DAYMARK_TRY(auto chips, records.chips_page(page));
+  const bool last = cut_page(page, chips).empty();
+  DAYMARK_TRY(auto attestations, document_bodies(records, DocumentKind::attestation, chips));
+  DAYMARK_TRY(auto names, document_bodies(records, DocumentKind::gpu_name, chips));
+  std::vector<Row> rows;
+  for (const ChipRecord& chip : chips) {
+    std::optional<std::string_view> name;
+    if (with_names != 0) name = text_of(names[chip.chip]);
+    DAYMARK_TRY(rows.emplace_back(), standing_row(chip, attestations[chip.chip], name));
+  }
+  return rows_response(rows, page, last);
 }
 
 Outcome<net::HttpResponse> get_enrolments(Authority& authority, const RouteCall& call) {
