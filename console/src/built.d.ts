@@ -1,7 +1,7 @@
 // What script/console makes before it bundles the page.
-declare module 'built/core.wasm' {
-  const bytes: Uint8Array;
-  export default bytes;
+declare module 'built/core.gz' {
+  const base64: string;
+  export default base64;
 }
 
 declare module 'built/worker.txt' {

@@ -1,6 +1,5 @@
 // Starts the page, and draws it again when the address changes or the watch has news.
 import { render } from 'preact';
-import 'uplot/dist/uPlot.min.css';
 import { acceptLink, isSaved } from './model/access';
 import { isDenied } from './model/api';
 import { Session } from './model/session';

@@ -1,7 +1,7 @@
 // The frame around every screen: where to go, what is in doubt, what the marks mean.
 import type { FunctionComponent } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { isSaved } from './model/access';
+import { isSaved, readAccess } from './model/access';
 import { Legend } from './parts/basis';
 import { download } from './parts/files';
 import { useSession, useSnapshot } from './parts/hooks';
@@ -153,14 +153,15 @@ function CharterLine() {
   const { name, hash, trial } = law.inForce(now);
   return (
     <p class="quiet">
-      <bdi>{name}</bdi> · <code title={hash}>{hash.slice(0, 12)}</code>
+      {say('charterInForce')} <bdi>{name}</bdi> · <code title={hash}>{hash.slice(0, 12)}</code>
       {trial && ` · ${say('trial')}`}
     </p>
   );
 }
 
 function SignedOut({ screen }: { screen: ScreenName }) {
-  if (isSaved && screen === 'inbox') return <KeyScreen />;
+  // An address without a credential is left from signing in with a key.
+  if (isSaved && (screen === 'inbox' || readAccess().address)) return <KeyScreen />;
   return (
     <div class="narrow">
       {isSaved && <KeyHint />}

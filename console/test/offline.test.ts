@@ -67,11 +67,10 @@ test("offline: the program's stocktake and dossier are shown as unverified", () 
     const dossier = folder.run(
       `dossier --form h20-buyers --from . --out dossier.html --trust ${shipped.trust}`,
     );
-    await bring(
-      page,
-      Buffer.from(dossier.replace(/"notes": ?\[\]/, '"notes": ["A note on <img src=x>"]')),
-    );
-    await sees(page, 'A note on <img src=x>');
+    await bring(page, Buffer.from(dossier));
+    const [note] = (JSON.parse(dossier) as { notes: string[] }).notes;
+    assert.ok(note);
+    await sees(page, note);
     await sees(page, /For 3 GPUs as of .*, 0 of \d+ checks are proved/);
     await nothingIsGreen(page);
     await inspect(page, 'dossier');

@@ -175,7 +175,7 @@ step('the suspension is confirmed and then lifted', async ({ owner, regulator })
   await preview(regulator, 'It stands');
   await sign(regulator, 'Sign and propose');
   await follow(owner, 'Inbox');
-  await sees(owner, 'Uphold the suspension of 1 GPU');
+  await sees(owner, 'Confirm the suspension of 1 GPU');
   await sign(owner);
   await sees(owner, 'Confirmation · 1 GPU');
   await go(owner, suspension);
@@ -210,7 +210,16 @@ step(
     } finally {
       fleet.run('down', '--dir', 'node');
     }
-    fleet.run('charter', 'amend', 'next.charter', '--bound', 'notice=4d');
+    fleet.run('keygen', 'other');
+    fleet.run(
+      'charter',
+      'amend',
+      'next.charter',
+      '--bound',
+      'notice=4d',
+      '--key',
+      'owner=other.pub',
+    );
     fleet.run(
       'order',
       'draft',
@@ -221,7 +230,17 @@ step(
       '--key',
       fleet.key('maker'),
     );
-    await sees(owner, /bounds.notice.*(3d|72h).*(4d|96h)/);
+    await sees(owner, 'Amend the charter');
+    await owner.getByRole('button', { name: 'Sign', exact: true }).first().click();
+    assert.match(
+      await owner.getByRole('dialog').innerText(),
+      /your own key.*Notice period\s3 days → 4 days/s,
+    );
+    await inspect(owner, 'inbox-dialog');
+    await owner.route('**/{orders,proposals}', (route) => route.abort());
+    await press(owner, 'Yes, sign');
+    await sees(owner, 'may not have been recorded');
+    await owner.unrouteAll();
   },
 );
 

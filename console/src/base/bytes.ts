@@ -20,7 +20,9 @@ export function toBase64(bytes: Bytes): string {
 export function fromBase64(text: string): Bytes {
   const binary = atob(text);
   if (btoa(binary) !== text) throw new Error('base64 is not canonical');
-  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+  return bytes;
 }
 
 /** A person's text file: UTF-8, or UTF-16 behind a byte-order mark as PowerShell writes it. */

@@ -1,7 +1,7 @@
 // The page's handle on one worker with both verifiers.
-import wasm from 'built/core.wasm';
+import packedModule from 'built/core.gz';
 import workerSource from 'built/worker.txt';
-import type { Bytes } from '../base/bytes';
+import { type Bytes, fromBase64 } from '../base/bytes';
 import { encode } from '../base/cbor';
 import { language, say } from '../words/language';
 import { type Answer, type Arguments, isRefused, type Question, type Refused } from './questions';
@@ -16,21 +16,22 @@ export class Refusal extends Error {
   }
 }
 
+let compiled: Promise<WebAssembly.Module> | undefined;
+
+/** All workers share one compilation. It starts with the first question, after the first view. */
+function compiledModule(): Promise<WebAssembly.Module> {
+  return (compiled ??= new Response(
+    new Blob([fromBase64(packedModule)]).stream().pipeThrough(new DecompressionStream('gzip')),
+  )
+    .arrayBuffer()
+    .then((bytes) => WebAssembly.compile(bytes)));
+}
+
 export class Verifier {
-  private readonly worker = new Worker(
-    URL.createObjectURL(new Blob([workerSource], { type: 'text/javascript' })),
-  );
+  private worker?: Worker;
+  private isClosed = false;
   private readonly waiting: ((reply: Reply) => void)[] = [];
   private failure?: Reply;
-
-  constructor() {
-    this.worker.onmessage = ({ data }: MessageEvent<Reply>) => this.waiting.shift()?.(data);
-    this.worker.onerror = ({ message }) => {
-      this.failure = { error: message };
-      for (const answer of this.waiting.splice(0)) answer(this.failure);
-    };
-    this.worker.postMessage(wasm);
-  }
 
   /** Rejects with a Refusal where the core refuses. */
   async ask<Name extends Question>(name: Name, ...given: Arguments<Name>): Promise<Answer<Name>> {
@@ -43,8 +44,28 @@ export class Verifier {
     return (await this.run({ bundle, trust, language })) as Verdicts;
   }
 
+  /** Frees the worker and its memory. Questions that are still open are never answered. */
+  close() {
+    this.isClosed = true;
+    this.worker?.terminate();
+  }
+
+  private start(module: WebAssembly.Module): Worker {
+    const worker = new Worker(
+      URL.createObjectURL(new Blob([workerSource], { type: 'text/javascript' })),
+    );
+    worker.onmessage = ({ data }: MessageEvent<Reply>) => this.waiting.shift()?.(data);
+    worker.onerror = ({ message }) => {
+      this.failure = { error: message };
+      for (const answer of this.waiting.splice(0)) answer(this.failure);
+    };
+    worker.postMessage(module);
+    return worker;
+  }
+
   private async run(task: Task): Promise<unknown> {
-    this.worker.postMessage(task);
+    const module = await compiledModule();
+    if (!this.isClosed) (this.worker ??= this.start(module)).postMessage(task);
     const reply =
       this.failure ?? (await new Promise<Reply>((resolve) => this.waiting.push(resolve)));
     if ('error' in reply) throw new Error(say('verifierStopped', reply.error));

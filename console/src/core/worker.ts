@@ -29,6 +29,6 @@ function serve(module: WebAssembly.Module) {
   };
 }
 
-onmessage = ({ data }: MessageEvent<Bytes>) => {
-  serve(new WebAssembly.Module(data));
+onmessage = ({ data }: MessageEvent<WebAssembly.Module>) => {
+  serve(data);
 };

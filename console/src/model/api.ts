@@ -5,9 +5,17 @@ import { second, sleep } from '../base/time';
 import { say } from '../words/language';
 
 export class Unreachable extends Error {
-  constructor() {
-    super(say('unreachable'));
+  /** `wasPosting` means that the authority may or may not have acted. */
+  constructor(wasPosting: boolean) {
+    super(say(wasPosting ? 'connect.unconfirmed' : 'unreachable'));
   }
+}
+
+/** Adds advice to the failure of the first request to an address that the user typed. */
+export function firstContactError(address: string, error: unknown): unknown {
+  if (!(error instanceof Unreachable)) return error;
+  const advice = address.startsWith('https:') ? say('connect.certificate') : '';
+  return new Error(`${say('connect.unreachable', address)} ${advice}`);
 }
 
 export class ApiError extends Error {
@@ -26,13 +34,19 @@ export function isDenied(error: unknown): boolean {
 
 const patience = 30 * second;
 const attempts = 5;
-const errorShape = object({ error: object({ text }) });
+const errorShape = object({ error: object({ name: text, text }) });
 
 const jsonOf = (body: Bytes): unknown => JSON.parse(new TextDecoder().decode(body));
 
 function errorOf(status: number, body: Bytes): ApiError {
   try {
-    return new ApiError(status, say('serverSays', errorShape(jsonOf(body)).error.text));
+    const { error } = errorShape(jsonOf(body));
+    if (error.name !== 'authority_key_refused')
+      return new ApiError(status, say('serverSays', error.text));
+    return new ApiError(
+      status,
+      say(error.text.includes('clock') ? 'connect.clock' : 'connect.unknownKey'),
+    );
   } catch {
     return new ApiError(status, say('serverSays', `HTTP ${status}`));
   }
@@ -90,7 +104,7 @@ export class Api {
       });
       return { status: response.status, answer: new Uint8Array(await response.arrayBuffer()) };
     } catch {
-      throw new Unreachable();
+      throw new Unreachable(body !== undefined);
     }
   }
 }

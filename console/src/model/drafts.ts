@@ -41,7 +41,7 @@ export interface AppealFile {
   text: string;
 }
 
-const targetsMax = 32;
+export const targetsMax = 32;
 const reasonSizeMax = 256;
 const timeToSign = 7 * day;
 export const timeToSignSuspension = day;

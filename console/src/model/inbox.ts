@@ -28,8 +28,9 @@ export class InboxWatch {
 
   async start() {
     while (!this.isStopped && !isForbidden(this.error)) {
-      // Only the log tells which charter is in force.
-      const isReady = this.watch.log.head !== undefined;
+      // Only the log tells which charter is in force. Without it, a later charter's items are invalid.
+      const { law, log, troubles } = this.watch;
+      const isReady = log.head !== undefined || (law.charters.length > 0 && troubles.has('log'));
       if (isReady) await this.refresh();
       await sleep(isReady ? pause : second / 10);
     }

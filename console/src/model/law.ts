@@ -1,12 +1,11 @@
 // The charter that the user trusts, those that follow from it, and what is proven under them.
 import { sha256 } from '@noble/hashes/sha2';
 import { type Bytes, fromHex, toHex } from '../base/bytes';
-import { encode } from '../base/cbor';
-import { bytes, item, list, must, text, tuple } from '../base/shape';
+import { bytes, list, must, text, tuple } from '../base/shape';
 import type { Appeal, Charter, Head, Order } from '../core/questions';
 import { Refusal, type Verifier } from '../core/verifier';
 import { say } from '../words/language';
-import { type Api, isDenied } from './api';
+import type { Api } from './api';
 
 interface HeldCharter extends Charter {
   binds: number;
@@ -61,10 +60,7 @@ export class Law {
 
   /** For amendments in the order of the log. One that came second changes nothing. */
   async amend(hash: string): Promise<Order> {
-    const message = await this.message(hash).catch((error: unknown) => {
-      if (isDenied(error)) return this.nextAmendment();
-      throw error;
-    });
+    const message = await this.message(hash);
     const order = await this.prove(hash, message);
     if (order.charter === this.charters.at(-1)?.hash)
       await this.learn('takeAmendment', message, order.binds);
@@ -101,13 +97,6 @@ export class Law {
     }
     if (!signed) throw refusal;
     return signed;
-  }
-
-  /** Even a party that may not read all orders may read this. */
-  private async nextAmendment(): Promise<Bytes> {
-    const shape = tuple({ messages: list(item), next: item });
-    const { messages } = await this.api.cbor(`/amendments/${this.inForce(Infinity).hash}`, shape);
-    return encode(messages[0] ?? null);
   }
 
   private async learn(question: 'trustCharter' | 'takeAmendment', encoded: Bytes, binds: number) {

@@ -19,10 +19,9 @@ export class Party {
 
   /** Its entry in the charter in force. An amendment may remove it. */
   get entry() {
-    const { law, log, now } = this.watch;
-    return (
-      log.head && law.inForce(now).parties.find(({ keys }) => keys.includes(this.key.publicKey.key))
-    );
+    const { law, now } = this.watch;
+    if (law.charters.length === 0) return undefined;
+    return law.inForce(now).parties.find(({ keys }) => keys.includes(this.key.publicKey.key));
   }
 
   isAmong(names: string[]): boolean {

@@ -5,7 +5,7 @@ import { toHex } from '../base/bytes';
 import { must } from '../base/shape';
 import { say } from '../words/language';
 import { isSaved, keepAccess, readAccess } from './access';
-import { Api, isDenied, Unreachable } from './api';
+import { Api, firstContactError, isDenied } from './api';
 import { InboxWatch } from './inbox';
 import { Party } from './party';
 import type { SigningKey } from './signing-key';
@@ -13,15 +13,13 @@ import { Watch } from './watch';
 
 async function logIn(key: SigningKey, address: string, trust: string): Promise<Api> {
   const charter = await new Api(address).bytes(`/charter?hash=${trust}`).catch((error: unknown) => {
-    if (error instanceof Unreachable) throw new Error(say('connect.unreachable', address));
-    throw isDenied(error) ? new Error(say('connect.otherFleet')) : error;
+    throw isDenied(error)
+      ? new Error(say('connect.otherFleet'))
+      : firstContactError(address, error);
   });
   must(toHex(sha256(charter)) === trust, say('connect.otherFleet'));
   const api = new Api(address, '', key.logins(charter));
-  const first = await api.bytes('/charter?hash=first').catch((error: unknown) => {
-    if (!isDenied(error)) throw error;
-    throw new Error(say(String(error).includes('clock') ? 'connect.clock' : 'connect.unknownKey'));
-  });
+  const first = await api.bytes('/charter?hash=first');
   must(toHex(sha256(first)) === trust, say('connect.laterCharter'));
   return api;
 }

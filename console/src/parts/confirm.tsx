@@ -23,7 +23,10 @@ export function Confirm({ label, disabled, onConfirm, children }: ConfirmProps) 
         {label}
       </button>
       <dialog ref={dialog} aria-label={label}>
-        {children}
+        {/* The focus starts here, so that a long text is read from its beginning. */}
+        <div tabIndex={-1} autofocus>
+          {children}
+        </div>
         <p class="quiet">{say('sign.isFinal')}</p>
         <p class="actions">
           <button onClick={() => dialog.current?.close()}>{say('sign.cancel')}</button>

@@ -2,7 +2,7 @@
 import { fingerprintOf } from '../base/bytes';
 import { must } from '../base/shape';
 import { type Access, addressOf, isSaved, keepAccess, readAccess } from '../model/access';
-import { Api, Unreachable } from '../model/api';
+import { Api, firstContactError } from '../model/api';
 import { isCredential } from '../model/grants';
 import { Card, Field, Form, Progress } from '../parts/blocks';
 import { useTask } from '../parts/hooks';
@@ -18,7 +18,7 @@ async function accessOf(value: (name: string) => string, before: Access): Promis
   if (credential || isSaved) {
     must(isCredential(credential), say('credentialForm'));
     await new Api(address, credential).bytes('/standings?limit=1').catch((error: unknown) => {
-      throw error instanceof Unreachable ? new Error(say('connect.unreachable', address)) : error;
+      throw firstContactError(address, error);
     });
   }
   return { address, credential, trust };

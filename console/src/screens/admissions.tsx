@@ -5,7 +5,7 @@ import { Mark } from '../parts/basis';
 import { Badge, Progress, Row } from '../parts/blocks';
 import { Confirm } from '../parts/confirm';
 import { useSession, useSnapshot, useTask } from '../parts/hooks';
-import { listText, say } from '../words/language';
+import { listText, partyText, say } from '../words/language';
 import { ItemProblem, SignerRows } from './proposal';
 
 export type AdmissionGroup = [Admission, ...Admission[]];
@@ -77,7 +77,9 @@ export function AdmissionCard({ group }: { group: AdmissionGroup }) {
         </Row>
         <SignerRows item={first} />
         {first.state === 'open' && (
-          <Row name={say('admission.next')}>{listText(first.waitsFor, 'disjunction')}</Row>
+          <Row name={say('admission.next')}>
+            {listText(first.waitsFor.map(partyText), 'disjunction')}
+          </Row>
         )}
       </dl>
       <AdmissionActions first={first} chosen={group.filter(({ id }) => ids.includes(id))} />

@@ -4,11 +4,12 @@ import { isForbidden } from '../model/inbox';
 import type { Party } from '../model/party';
 import type { Session } from '../model/session';
 import { Empty, Progress } from '../parts/blocks';
-import { useSession } from '../parts/hooks';
+import { useSession, useSnapshot } from '../parts/hooks';
+import { filterOf } from '../parts/route';
 import { say } from '../words/language';
 import { AdmissionCard, type AdmissionGroup } from './admissions';
 import { KeyHint } from './key';
-import { ProposalCard } from './proposal';
+import { ProposalCard, proposalTitle } from './proposal';
 import { ProposalActions } from './proposal-actions';
 
 const sections = ['mine', 'others', 'declined', 'closed'] as const;
@@ -34,11 +35,14 @@ function groupsOf(admissions: Admission[]): Map<string, AdmissionGroup> {
 function cardsOf({ proposals, admissions }: Inbox, section: Section, party?: Party) {
   const belongs = (item: InboxItem) => sectionOf(item, party) === section;
   return [
-    ...proposals.filter(belongs).map((proposal) => (
-      <ProposalCard key={proposal.id} proposal={proposal} source="server">
-        <ProposalActions proposal={proposal} />
-      </ProposalCard>
-    )),
+    ...proposals
+      .filter(belongs)
+      .reverse()
+      .map((proposal) => (
+        <ProposalCard key={proposal.id} proposal={proposal} source="server">
+          <ProposalActions proposal={proposal} />
+        </ProposalCard>
+      )),
     ...[...groupsOf(admissions.filter(belongs))].map(([key, group]) => (
       <AdmissionCard key={key} group={group} />
     )),
@@ -54,15 +58,25 @@ export function InboxScreen() {
   const session = useSession();
   const { party } = session;
   const { value, error } = session.inbox;
+  const { doubts } = useSnapshot();
+  const sent = value?.proposals.find(({ id }) => id === filterOf('sent'));
   return (
     <div class="narrow">
       {!party && <KeyHint />}
       {isForbidden(error) ? (
         <p>{say('inbox.forbidden')}</p>
       ) : (
-        <Progress of={{ error, busy: !value }} />
+        !doubts.includes(error?.message ?? '') && <Progress of={{ error, busy: !value }} />
       )}
-      {value && !error && waitingCount(session) === 0 && (
+      {sent && (
+        <p class="notice plain" role="status">
+          {say(
+            party?.isAmong(sent.decliners) ? 'inbox.sentDecline' : 'inbox.sent',
+            proposalTitle(sent),
+          )}
+        </p>
+      )}
+      {value && !error && !sent && waitingCount(session) === 0 && (
         <div class="card">
           <Empty title={say(party ? 'inbox.emptyForYou' : 'inbox.empty')}>
             <p>{say('inbox.emptyHint')}</p>

@@ -19,7 +19,7 @@ import { Card, Empty, Field, Form, Progress } from '../parts/blocks';
 import { download, FileDrop, readFile } from '../parts/files';
 import { useSession, useTask } from '../parts/hooks';
 import { currentRoute, filterOf } from '../parts/route';
-import { say } from '../words/language';
+import { partyText, say } from '../words/language';
 
 const checksumsSizeMax = 1 << 16;
 /** Deriving a key from a passphrase blocks the page, so the progress message is painted first. */
@@ -141,7 +141,10 @@ function UnlockedKey({ signingKey: { publicKey } }: { signingKey: SigningKey }) 
       <p>
         {say('key.id')} <code>{id}</code>
       </p>
-      {party?.entry && <p>{say('key.signsAs', party.entry.name)}</p>}
+      <p>
+        {say('key.public')} <code>{publicKey.key}</code>
+      </p>
+      {party?.entry && <p>{say('key.signsAs', partyText(party.entry.name))}</p>}
       {newKeyFile && <p class="notice plain">{say('key.saved', `${name}.key.age`)}</p>}
       {!party && <p class="quiet">{say('key.sendPublic')}</p>}
       <p class="actions">

@@ -13,7 +13,7 @@ import { Badge, Card, Headline, IdLink, Progress, type Tone } from '../parts/blo
 import { download, FileDrop, readFile } from '../parts/files';
 import { useSnapshot, useTask } from '../parts/hooks';
 import { type Column, List } from '../parts/list';
-import { say } from '../words/language';
+import { partyText, say } from '../words/language';
 
 const kinds = [...orderKinds, 'appeal', 'finding', 'unreadable'] as const;
 const verdicts = ['lawful', 'unlawful', 'unjudged'] as const;
@@ -92,7 +92,11 @@ function columnsOf(head: Head): Column<LogEntry>[] {
       view: ({ order }) => order && <IdLink to="order" id={order} />,
     },
     { title: say('scope'), text: countText },
-    { title: say('signers'), text: ({ signers }) => signers.join(', ') },
+    {
+      title: say('signers'),
+      text: ({ signers }) => signers.join(', '),
+      view: ({ signers }) => signers.map(partyText).join(', '),
+    },
     { title: say('issued'), text: ({ issued }) => timeText(issued) },
     {
       title: say('judged'),

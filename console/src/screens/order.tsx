@@ -9,7 +9,7 @@ import { BasisLine, Fact } from '../parts/basis';
 import { Card, Field, Headline, Progress } from '../parts/blocks';
 import { Confirm } from '../parts/confirm';
 import { useLoaded, useSession, useSnapshot, useTask } from '../parts/hooks';
-import { say, spanText } from '../words/language';
+import { partyText, say, spanText } from '../words/language';
 import { KeyHint } from './key';
 import { Effect, FullText, Targets } from './order-content';
 import { endOf, kindText, phaseOf, phaseTones, scopeText } from './orders';
@@ -110,7 +110,7 @@ function Facts({ order, basis }: { order: Order; basis: Basis }) {
   return (
     <dl>
       <Fact name={say('signers')} basis={basis}>
-        {order.signers.join(', ')}
+        {order.signers.map(partyText).join(', ')}
       </Fact>
       {order.reason && (
         <Fact name={say('reason')} basis={basis}>
@@ -154,6 +154,9 @@ export function OrderScreen({ subject }: { subject: string }) {
         text={`${kindText(order)} · ${scopeText(order)} · ${state}`}
       >
         <Life order={order} />
+        {endOf(order, snapshot) < order.until && (
+          <p>{say('order.endedEarly', timeText(order.until))}</p>
+        )}
         <BasisLine {...basis} />
       </Headline>
       <div class="pair">

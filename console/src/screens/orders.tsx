@@ -9,7 +9,7 @@ import { Mark } from '../parts/basis';
 import { Badge, IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
 import { type Column, List } from '../parts/list';
-import { say } from '../words/language';
+import { partyText, say } from '../words/language';
 
 const phases = ['announced', 'binding', 'bound', 'ended'] as const;
 export const phaseTones = {
@@ -20,7 +20,9 @@ export const phaseTones = {
 } as const;
 
 /** Infinity for an order without an end. */
-export function endOf(order: Order, { suspensions }: Snapshot): number {
+export function endOf(order: Order, { suspensions, watch }: Snapshot): number {
+  if (order.kind === 'policy')
+    return Math.min(order.until || Infinity, watch.law.endOf(order.charter));
   return isSuspension(order) ? suspensions.endOf(order) : order.until || Infinity;
 }
 
@@ -58,8 +60,17 @@ export function OrderList({ orders }: { orders: Order[] }) {
         <Badge tone={phaseTones[phase(order)]}>{say(`phase.${phase(order)}`)}</Badge>
       ),
     },
-    { title: say('binds'), text: ({ binds }) => timeText(binds) },
-    { title: say('signers'), text: ({ signers }) => signers.join(', ') },
+    {
+      title: say('binds'),
+      text: ({ binds }) => timeText(binds),
+      view: (order) =>
+        endOf(order, snapshot) > order.binds ? timeText(order.binds) : say('order.never'),
+    },
+    {
+      title: say('signers'),
+      text: ({ signers }) => signers.join(', '),
+      view: ({ signers }) => signers.map(partyText).join(', '),
+    },
     {
       title: say('reason'),
       text: ({ reason }) => reason,

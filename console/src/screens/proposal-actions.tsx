@@ -16,7 +16,8 @@ export function ProposalActions({ proposal, isNew }: { proposal: Proposal; isNew
     acting.run(async () => {
       const result = await work();
       await inbox.refresh();
-      location.hash = hasQuorum(result) ? `#/order/${result.id}` : '#/inbox';
+      location.hash = hasQuorum(result) ? `#/order/${result.id}` : `#/inbox?sent=${result.id}`;
+      scrollTo(0, 0);
     });
   // A signer must check every licence in a batch, which only the program does.
   const isBatch = proposal.kind === 'license';

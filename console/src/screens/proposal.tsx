@@ -2,10 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { timeText } from '../base/time';
 import type { InboxItem, Proposal, ProposedOrder } from '../core/signing';
-import { BasisLine } from '../parts/basis';
+import { Mark } from '../parts/basis';
 import { Row } from '../parts/blocks';
-import { useSnapshot } from '../parts/hooks';
-import { listText, say, spanText } from '../words/language';
+import { useSession, useSnapshot } from '../parts/hooks';
+import { listText, partyText, say, spanText } from '../words/language';
+import { CharterChanges } from './charter-changes';
 import { Effect, FullText, Targets } from './order-content';
 import { scopeText } from './orders';
 
@@ -24,8 +25,10 @@ function startText({ starts, hasFixedStart }: ProposedOrder): string {
 export function SignerRows({ item: { signers, decliners } }: { item: InboxItem }) {
   return (
     <>
-      <Row name={say('signers')}>{listText(signers) || say('proposal.nobody')}</Row>
-      {decliners.length > 0 && <Row name={say('proposal.declinedBy')}>{listText(decliners)}</Row>}
+      <Row name={say('signers')}>{listText(signers.map(partyText)) || say('proposal.nobody')}</Row>
+      {decliners.length > 0 && (
+        <Row name={say('proposal.declinedBy')}>{listText(decliners.map(partyText))}</Row>
+      )}
     </>
   );
 }
@@ -34,18 +37,25 @@ export function ItemProblem({ item: { state, problem, decliners } }: { item: Inb
   if (state === 'open') return null;
   return (
     <p class={`notice ${state === 'invalid' ? 'bad' : 'plain'}`}>
-      {say(`proposal.${state}`, state === 'blocked' ? listText(decliners) : problem)}
+      {say(`proposal.${state}`, state === 'blocked' ? listText(decliners.map(partyText)) : problem)}
     </p>
   );
 }
 
 function Warnings({ order }: { order: ProposedOrder }) {
   const { watch, now, suspensions } = useSnapshot();
+  const { party } = useSession();
   const amended = watch.law.endOf(watch.law.inForce(now).hash);
   const isRestricted = (id: string) =>
     suspensions.of(id).length > 0 || watch.fleet.chips.get(id)?.leaf?.denied;
   const warnings = [
-    amended < order.until && say('proposal.amendmentEnds', timeText(amended)),
+    order.changes.some(({ before }) => party?.entry?.keys.includes(before)) &&
+      say('proposal.replacesYourKey'),
+    amended < order.until &&
+      say(
+        amended <= order.starts ? 'proposal.neverStarts' : 'proposal.amendmentEnds',
+        timeText(amended),
+      ),
     order.kind === 'suspend' && !order.confirms && !order.hasFixedStart && say('proposal.shortens'),
     order.kind === 'release' &&
       order.chips.some(isRestricted) &&
@@ -68,8 +78,9 @@ function Warnings({ order }: { order: ProposedOrder }) {
 function Terms({ proposal, order }: { proposal: Proposal; order: ProposedOrder }) {
   const { watch, now } = useSnapshot();
   const appeal = [...watch.book.appeals.values()].find(({ hash }) => hash === order.confirms);
+  const { until } = watch.book.proven.get(appeal?.order ?? '') ?? order;
   const deadline = Math.min(order.deadline, appeal?.term ?? Infinity);
-  const needed = order.needed.map((group) => group.join(' + ')).filter(Boolean);
+  const needed = order.needed.map((group) => group.map(partyText).join(' + ')).filter(Boolean);
   return (
     <dl>
       {order.reason && (
@@ -87,22 +98,11 @@ function Terms({ proposal, order }: { proposal: Proposal; order: ProposedOrder }
       </Row>
       {order.changes.length > 0 && (
         <Row name={say('proposal.changes')}>
-          {order.changes.map(({ member, before, after }) => (
-            <p key={member}>
-              <b>
-                <bdi>{member}</bdi>
-              </b>
-              <br />
-              <del>
-                <bdi>{before}</bdi>
-              </del>{' '}
-              → <bdi>{after || say('none')}</bdi>
-            </p>
-          ))}
+          <CharterChanges changes={order.changes} />
         </Row>
       )}
       <Row name={say('binds')}>{startText(order)}</Row>
-      {order.until > 0 && <Row name={say('ends')}>{timeText(order.until)}</Row>}
+      {until > 0 && <Row name={say('ends')}>{timeText(until)}</Row>}
       <Row name={say('proposal.deadline')}>
         {say('proposal.timeLeft', timeText(deadline), spanText(Math.max(0, deadline - now)))}
       </Row>
@@ -127,7 +127,9 @@ export function ProposalCard({ proposal, source, children }: ProposalProps) {
   const by = signers.length > 0 ? 'signed' : source;
   return (
     <article class="card">
-      <h2>{proposalTitle(proposal)}</h2>
+      <h2>
+        {proposalTitle(proposal)} {by && <Mark by={by} asOf={order?.issued ?? 0} />}
+      </h2>
       {watch.law.endOf(charter) <= now &&
       watch.law.charters.some(({ hash }) => hash === charter) ? (
         <p class="notice plain">{say('proposal.amended')}</p>
@@ -139,7 +141,6 @@ export function ProposalCard({ proposal, source, children }: ProposalProps) {
           <Effect order={order} charter={charter} />
           <Warnings order={order} />
           <Terms proposal={proposal} order={order} />
-          {by && <BasisLine by={by} asOf={order.issued} />}
           <FullText order={order} />
         </>
       )}
@@ -155,17 +156,10 @@ export function ProposalSummary({ proposal }: { proposal: Proposal }) {
     <>
       <h2>{proposalTitle(proposal)}</h2>
       {order && (
-        <dl>
-          {order.reason && (
-            <Row name={say('reason')}>
-              <bdi>{order.reason}</bdi>
-            </Row>
-          )}
-          <Row name={say('scope')}>
-            <Targets order={order} />
-          </Row>
-          <Row name={say('binds')}>{startText(order)}</Row>
-        </dl>
+        <>
+          <Warnings order={order} />
+          <Terms proposal={proposal} order={order} />
+        </>
       )}
     </>
   );

@@ -35,7 +35,6 @@ export const labels = {
   where: ['Reported location', '自报位置', '自報位置'],
   within: ['within {0} km of {1}', '距 {1} 不超过 {0} 公里', '距 {1} 不超過 {0} 公里'],
   forecast: ['Next ten days', '未来十天', '未來十天'],
-  withLicence: ['licensed', '持有许可', '持有許可'],
   suspendedFrom: ['suspended from {0}', '自 {0} 起暂停', '自 {0} 起暫停'],
   suspendedUntil: ['suspended until {0}', '暂停至 {0}', '暫停至 {0}'],
   termsFrom: ['licence terms take effect {0}', '许可条款于 {0} 生效', '許可條款於 {0} 生效'],
@@ -79,11 +78,6 @@ export const labels = {
   remedies: ['What you can do', '可采取的操作', '可採取的操作'],
   draftResume: ['Draft a resume order', '起草恢复指令', '起草恢復指令'],
   draftConfirmation: ['Confirm the suspension', '确认暂停', '確認暫停'],
-  appealText: [
-    'Or appeal as the owner. This text will be public',
-    '或以所有者身份申诉。申诉内容将公开',
-    '或以所有者身分申訴。申訴內容將公開',
-  ],
   chipNames: [
     'GPUs, by host/name, serial number or chip ID',
     '加速卡（主机/名称、序列号或芯片 ID）',
@@ -120,7 +114,6 @@ export const labels = {
     '您信任的章程的指紋',
   ],
   bundleFile: ['Evidence bundle of a GPU', '加速卡的证据包', '加速卡的證據包'],
-  stocktakeQuestion: ['View a stocktake (inventory audit)', '查看盘点结果', '檢視盤點結果'],
   dossierQuestion: ['View a dossier of evidence', '查看答复材料', '檢視答覆材料'],
   reportFile: ['Report file (JSON)', '报告文件（JSON）', '報告檔案（JSON）'],
   level: ['Level', '等级', '等級'],

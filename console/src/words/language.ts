@@ -48,6 +48,12 @@ export function listText(items: string[], type: Intl.ListFormatType = 'conjuncti
   return new Intl.ListFormat(language, { type }).format(items);
 }
 
+/** Translates the default names of a charter's parties. Any other name stays as it is. */
+export function partyText(name: string): string {
+  const known = (['owner', 'maker', 'regulator', 'authority'] as const).find((one) => one === name);
+  return known ? say(`party.${known}`) : name;
+}
+
 export function say(phrase: keyof typeof phrases, ...values: (string | number)[]): string {
   const pattern = phrases[phrase][columns[language]];
   if (values.length === 0) return pattern;

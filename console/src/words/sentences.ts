@@ -73,21 +73,6 @@ export const sentences = {
     '下列位置范围的地图。',
     '下列位置範圍的地圖。',
   ],
-  noRangings: [
-    'The location is unknown, because no beacon receipt has been verified.',
-    '位置未知：尚无经核实的信标回执。',
-    '位置未知：尚無經核實的信標回執。',
-  ],
-  forecastNote: [
-    'Number of GPUs per day, assuming that no licence is renewed and no new order is issued.',
-    '每天的加速卡数量（假设许可不再续期，也没有新指令）。',
-    '每天的加速卡數量（假設許可不再續期，也沒有新指令）。',
-  ],
-  noForecast: [
-    'There is no verified licence or suspension for these days. GPUs in observe-only mode do not need a licence.',
-    '这段时间内没有经核实的许可或暂停。仅观察模式下的加速卡无需许可。',
-    '這段時間內沒有經核實的許可或暫停。僅觀察模式下的加速卡無需許可。',
-  ],
   discNote: [
     'Each circle is based on a single beacon.',
     '每个圆形范围仅依据一个信标。',
@@ -310,16 +295,6 @@ export const sentences = {
     'The owner appeals against order {0}: {1}',
     '所有者对指令 {0} 提出申诉：{1}',
     '所有者對指令 {0} 提出申訴：{1}',
-  ],
-  signElsewhere: [
-    'This page never handles private keys. Each party runs this command on the machine that has its key:',
-    '本页不接触任何私钥。请各签署方在存有自己密钥的机器上运行以下命令：',
-    '本頁不接觸任何私鑰。請各簽署方在存有自己金鑰的機器上執行以下命令：',
-  ],
-  signaturesMissing: [
-    'The signatures do not meet the quorum yet.',
-    '现有签名尚未达到签名门限。',
-    '現有簽章尚未達到簽章門檻。',
   ],
   isKey: [
     'This file is a key. It was not sent anywhere. Choose the file that you signed with it.',

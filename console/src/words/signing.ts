@@ -60,6 +60,7 @@ export const signing = {
     '本頁與 {0} 不符，因此不能使用金鑰。本頁可能屬於其他版本，或已被變更（例如經過「另存網頁」或瀏覽器擴充功能處理）。請重新下載這兩個檔案。',
   ],
 
+  'key.public': ['Public key:', '公钥：', '公鑰：'],
   'key.notHere': [
     'Never give your key to a page that a server sends you.',
     '切勿将密钥交给由服务器提供的页面。',
@@ -149,9 +150,9 @@ export const signing = {
   'key.saveAgain': ['Save the encrypted key again', '再次保存加密的密钥', '再次儲存加密的金鑰'],
   'key.savePublic': ['Save the public key', '保存公钥', '儲存公鑰'],
   'key.sendPublic': [
-    "A new key works once the charter names it. Send only the public key to the fleet's operator, and compare the key ID with them.",
-    '新密钥须写入章程后才能使用。请只将公钥发给机群运营方，并与其核对密钥 ID。',
-    '新金鑰須寫入章程後才能使用。請只將公鑰傳給機群營運方，並與其核對金鑰 ID。',
+    "A new key works once the charter names it. Send only the public key to the fleet's operator, and compare its digits with them.",
+    '新密钥须写入章程后才能使用。请只将公钥发给机群运营方，并与其逐位核对。',
+    '新金鑰須寫入章程後才能使用。請只將公鑰傳給機群營運方，並與其逐位核對。',
   ],
   'key.unlock': ['Unlock', '解锁', '解鎖'],
   'key.lock': ['Lock the key', '锁定密钥', '鎖定金鑰'],
@@ -165,15 +166,25 @@ export const signing = {
   ],
 
   connect: ['Connect', '连接', '連線'],
+  'connect.unconfirmed': [
+    'The authority did not respond, so this may not have been recorded. Try again when it is back.',
+    '管理机构没有响应，此操作可能未被记录。请在其恢复后重试。',
+    '管理機構沒有回應，此操作可能未被記錄。請在其恢復後重試。',
+  ],
+  'connect.certificate': [
+    "If it has a self-signed certificate, open the URL in another tab, compare the certificate's public key with the operator's TLS pin, and accept it.",
+    '如果管理机构使用自签名证书，请先在另一个标签页中打开该地址，将证书的公钥指纹与运营方提供的 TLS 指纹核对后再接受。',
+    '如果管理機構使用自簽憑證，請先在另一個分頁中開啟該位址，將憑證的公鑰指紋與營運方提供的 TLS 指紋核對後再接受。',
+  ],
   'connect.addressForm': [
     'Enter the complete URL, such as https://hub.example.org:7100.',
     '请输入完整的地址，例如 https://hub.example.org:7100。',
     '請輸入完整的位址，例如 https://hub.example.org:7100。',
   ],
   'connect.unreachable': [
-    'No authority responded at {0}. Check the URL and your network. If the authority has a self-signed certificate, open the URL in another tab and accept the certificate first.',
-    '无法连接 {0}。请检查地址和网络。如果管理机构使用自签名证书，请先在另一个标签页中打开该地址并接受证书。',
-    '無法連線至 {0}。請檢查位址和網路。如果管理機構使用自簽憑證，請先在另一個分頁中開啟該位址並接受憑證。',
+    'No authority responded at {0}. Check the URL and your network.',
+    '无法连接 {0}。请检查地址和网络。',
+    '無法連線至 {0}。請檢查位址和網路。',
   ],
   'connect.otherFleet': [
     'This authority has no charter with that fingerprint. Check the fingerprint and the URL. If both are right, the authority needs an upgrade.',
@@ -191,11 +202,17 @@ export const signing = {
     '本機時間與管理機構相差超過五分鐘，請校準後重試。',
   ],
   'connect.unknownKey': [
-    'The charter in force does not name this key. If the operator has just added it, wait until the notice period is over.',
-    '现行章程未列入此密钥。如果运营方刚刚添加，请等通知期结束后再试。',
-    '現行章程未列入此金鑰。如果營運方剛剛加入，請等通知期結束後再試。',
+    'The charter in force does not name this key. Either it has been replaced, or it is new and its notice period is not over yet.',
+    '现行章程未列入此密钥。它可能已被更换，或者是新密钥而通知期尚未结束。',
+    '現行章程未列入此金鑰。它可能已被更換，或者是新金鑰而通知期尚未結束。',
   ],
 
+  'inbox.sentDecline': ['You have declined: {0}.', '您已拒签：{0}。', '您已拒簽：{0}。'],
+  'inbox.sent': [
+    'The authority has recorded this, and the other parties can see it: {0}.',
+    '管理机构已记录，其他各方现可查看：{0}。',
+    '管理機構已記錄，其他各方現可查看：{0}。',
+  ],
   'inbox.mine': ['Waiting for your signature', '待您签署', '待您簽署'],
   'inbox.others': ['Waiting for other parties', '待其他各方签署', '待其他各方簽署'],
   'inbox.declined': ['Declined by you', '您已拒签', '您已拒簽'],
@@ -218,7 +235,7 @@ export const signing = {
   ],
 
   'title.suspend': ['Suspend {0} for {1}', '暂停 {0}，为期 {1}', '暫停 {0}，為期 {1}'],
-  'title.confirmation': ['Uphold the suspension of {0}', '维持暂停：{0}', '維持暫停：{0}'],
+  'title.confirmation': ['Confirm the suspension of {0}', '确认暂停：{0}', '確認暫停：{0}'],
   'title.resume': ['Resume {0}', '恢复 {0}', '恢復 {0}'],
   'title.release': ['Release {0} permanently', '永久解除治理：{0}', '永久解除治理：{0}'],
   'title.enrol': ['Enrol {0}', '登记 {0}', '登記 {0}'],
@@ -258,9 +275,9 @@ export const signing = {
     '加速卡將改受另一份章程約束，由該章程的簽署方治理。',
   ],
   'effect.policy': [
-    'This sets the limits below, which apply in addition to the licences.',
-    '设置下列限制，与许可同时适用。',
-    '設定下列限制，與許可同時適用。',
+    'This sets the rules in the full text below, which apply in addition to the licences. If it lists programs, only those may use the GPUs.',
+    '设置下方指令全文中的规则，与许可同时适用。如其中列出了程序，则只有这些程序可以使用加速卡。',
+    '設定下方指令全文中的規則，與許可同時適用。如其中列出了程式，則只有這些程式可以使用加速卡。',
   ],
   'effect.firmware': [
     'This allows the governors to install the firmware below.',
@@ -268,17 +285,33 @@ export const signing = {
     '允許安裝下列治理韌體。',
   ],
   'effect.amend': [
-    'This replaces the charter, which defines who may do what to the fleet.',
-    '以新章程取代现行章程。章程规定了各方对机群的权限。',
-    '以新章程取代現行章程。章程規定了各方對機群的權限。',
+    'This replaces the charter, which defines who may do what to the fleet. All suspensions, policies and proposals under the old charter end when it takes effect.',
+    '以新章程取代现行章程。章程规定了各方对机群的权限。新章程生效时，依据旧章程作出的暂停、策略和提案一律终止。',
+    '以新章程取代現行章程。章程規定了各方對機群的權限。新章程生效時，依據舊章程作出的暫停、政策和提案一律終止。',
   ],
   'effect.license': [
     'This grants or denies a licence to each GPU.',
     '向每张加速卡发放或拒发许可。',
     '向每張加速卡發放或拒發許可。',
   ],
+  'order.never': ['never', '未生效', '未生效'],
+  'order.endedEarly': [
+    'A later order or an appeal brought the end forward from {0}.',
+    '因后续指令或申诉，结束时间已提前（原定 {0}）。',
+    '因後續指令或申訴，結束時間已提前（原定 {0}）。',
+  ],
   'order.fullText': ['Full text of the order', '指令全文', '指令全文'],
 
+  'proposal.neverStarts': [
+    'This order will never take effect, because an amendment replaces the charter first, on {0}. Draft it again after that.',
+    '本指令不会生效，因为章程修订将先于 {0} 生效。请届时重新起草。',
+    '本指令不會生效，因為章程修訂將先於 {0} 生效。請屆時重新起草。',
+  ],
+  'proposal.replacesYourKey': [
+    'This replaces or removes your own key or spare key. Whoever holds a new key can sign in your name. Sign only if you asked for this and have compared the new key.',
+    '此修订将更换或移除您本方的密钥或备用密钥。新密钥的持有人可以用您的名义签署。除非这是您要求的，且已核对新密钥，否则请勿签署。',
+    '此修訂將更換或移除您本方的金鑰或備用金鑰。新金鑰的持有人可以用您的名義簽署。除非這是您要求的，且已核對新金鑰，否則請勿簽署。',
+  ],
   'proposal.atOnce': [
     'As soon as it has enough signatures',
     '签名齐全后立即生效',
@@ -408,4 +441,19 @@ export const signing = {
     '达到签名门限的签署方已驳回申诉，维持暂停。',
     '達到簽章門檻的簽署方已駁回申訴，維持暫停。',
   ],
+  'change.seal': ['Encryption key of {0}', '{0}的加密密钥', '{0}的加密金鑰'],
+  'change.spare': ['Spare key of {0}', '{0}的备用密钥', '{0}的備用金鑰'],
+  'change.key': ['Signing key of {0}', '{0}的签名密钥', '{0}的簽章金鑰'],
+  'change.bounds.licence_longest': ['Longest licence', '许可有效期上限', '許可有效期上限'],
+  'change.bounds.appeal': ['Appeal period', '申诉期', '申訴期'],
+  'change.bounds.suspension_budget': [
+    'Total suspension per year',
+    '每年累计暂停上限',
+    '每年累計暫停上限',
+  ],
+  'change.bounds.suspension_longest': ['Longest suspension', '单次暂停上限', '單次暫停上限'],
+  'change.bounds.grace': ['Grace period', '宽限期', '寬限期'],
+  'change.bounds.notice': ['Notice period', '通知期', '通知期'],
+  'change.revision': ['Revision', '修订版本', '修訂版本'],
+  charterInForce: ['Charter in force:', '现行章程：', '現行章程：'],
 } as const;

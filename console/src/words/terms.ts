@@ -22,6 +22,11 @@ export const terms = {
     '檔案單方聲明，本頁未核實',
   ],
 
+  'party.owner': ['owner', '所有者', '所有者'],
+  'party.maker': ['maker', '制造商', '製造商'],
+  'party.regulator': ['regulator', '监管方', '監管方'],
+  'party.authority': ['authority', '管理机构', '管理機構'],
+
   'kind.enrol': ['Enrolment', '登记', '登記'],
   'kind.license': ['Licences', '许可', '許可'],
   'kind.policy': ['Policy', '策略', '政策'],

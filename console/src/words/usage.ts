@@ -24,8 +24,8 @@ export const usage = {
   'usage.allowance': ['Allowance used', '已用额度', '已用額度'],
   'usage.allowance.means': [
     'A licence allows each GPU a number of operations. A renewal adds to what is left, and the count starts again. The sign ≤ means that the authority missed earlier reports, so more may be left.',
-    '许可为每张加速卡规定了算力额度。每次续期时，新增额度与余额合并，已用量重新计算。“≤”表示授权机构缺少早先的上报，实际余额可能更多。',
-    '許可為每張加速卡規定了算力額度。每次續期時，新增額度與餘額合併，已用量重新計算。「≤」表示授權機構缺少先前的回報，實際餘額可能更多。',
+    '许可为每张加速卡规定了算力额度。每次续期时，新增额度与余额合并，已用量重新计算。“≤”表示管理机构缺少早先的上报，实际余额可能更多。',
+    '許可為每張加速卡規定了算力額度。每次續期時，新增額度與餘額合併，已用量重新計算。「≤」表示管理機構缺少先前的回報，實際餘額可能更多。',
   ],
   'usage.sinceRenewal': [
     'by {0} {0:GPU|GPUs} since the last renewal',
@@ -55,8 +55,8 @@ export const usage = {
   ],
   'usage.tooOld': [
     'This authority keeps no usage history. Upgrade it to see charts here.',
-    '该授权机构不保存用量历史，升级后即可在此查看图表。',
-    '該授權機構不保存用量歷史，升級後即可在此檢視圖表。',
+    '该管理机构不保存用量历史，升级后即可在此查看图表。',
+    '該管理機構不保存用量歷史，升級後即可在此檢視圖表。',
   ],
   'usage.failed': ['The usage could not be loaded. {0}', '无法加载用量。{0}', '無法載入用量。{0}'],
   'usage.none': ['No usage has been reported yet', '尚未收到用量上报', '尚未收到用量回報'],
@@ -88,8 +88,8 @@ export const usage = {
   'accounts.title': ['GPU hours by account', '各账户的卡时', '各帳戶的卡時'],
   'accounts.hint': [
     'Hosts send no account names to the authority. This page verifies and adds up the files that each host’s operator exports with',
-    '主机不会把账户名发给授权机构。本页可核实并汇总各主机导出的文件，导出命令为',
-    '主機不會把帳戶名稱傳給授權機構。本頁可核實並彙總各主機匯出的檔案，匯出指令為',
+    '主机不会把账户名发给管理机构。本页可核实并汇总各主机导出的文件，导出命令为',
+    '主機不會把帳戶名稱傳給管理機構。本頁可核實並彙總各主機匯出的檔案，匯出指令為',
   ],
   'accounts.drop': ['Usage proofs', '用量证明', '用量證明'],
   'accounts.clear': ['Clear the files', '清除文件', '清除檔案'],
