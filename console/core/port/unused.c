@@ -2,18 +2,6 @@
    WGS 84 never calls. */
 #include <stdlib.h>
 
-int deflateInit2_(void*, int, int, int, int, int, const char*, int) {
-  abort();
-}
-
-int deflate(void*, int) {
-  abort();
-}
-
-int deflateEnd(void*) {
-  abort();
-}
-
 bool zip_secure_random(unsigned char*, unsigned short) {
   abort();
 }

@@ -103,46 +103,44 @@ class Audit extends AuditFolder {
   }
 }
 
+const rows = '1650000000001,H20,北京\n1650000000002,H20,上海\n';
+const table = `资产清单\n\n序列号,型号,机房\n${rows}合计,2,\n`;
+const book = workbook({ 说明: 'nothing', 一: table, 二: 'Serial,Model\n1650000000003,H20' });
+const cases: [
+  content: string | Bytes,
+  expected: number | string,
+  option?: string,
+  value?: string,
+][] = [
+  [table, 2],
+  ...['GBK', 'UTF-16', 'UTF-16BE', 'UTF-32'].map((charset): [Bytes, number] => [
+    encoded(table.replaceAll('\n', '\r\n'), charset),
+    2,
+  ]),
+  [encoded(`序號,型號,機房\n${rows}`, 'BIG5'), 2],
+  [encoded(`シリアル番号,モデル,場所\n${rows}`, 'CP932'), 2],
+  [encoded('Serial;Model;Site\n1650000000001;H20;Zürich\n', 'CP1252'), 1],
+  ['Serial,Model,Site\n1650000000001,H20,Zu\u0308rich\n', 1],
+  ['Server serial,GPU count\nS123456,8.0\n', 8],
+  [
+    '<?xml version="1.0" ?>\n<nvidia_smi_log><gpu><product_name>H20</product_name><serial>1650000000001</serial></gpu></nvidia_smi_log>',
+    1,
+  ],
+  ['[{"id":1,"device":{"name":"n1"},"name":"GPU 0","part_id":"H20","serial":"1650000000001"}]', 1],
+  [book, 3],
+  [book, 1, 'sheet', '二'],
+  [book, 'workbook_sheet', 'sheet', '三'],
+  [book.subarray(0, 700), 'workbook_form'],
+  ['A,B\n1650000000001,1750000000001\n', 'shipping_column'],
+  ['A,B\n1650000000001,1750000000001\n', 1, 'column', 'serial=B'],
+  [encoded(table, 'GBK'), 'encoding_invalid', 'encoding', 'utf-8'],
+  ['Serial,Model\n1.65E+12,H20\n', 'shipping_rounded'],
+  ['%PDF-1.7', 'encoding_not_text'],
+  ['', 'shipping_empty'],
+];
+
 test('stocktake: module and program read inventory files alike', () => {
   const audit = new Audit();
-  const rows = '1650000000001,H20,北京\n1650000000002,H20,上海\n';
-  const table = `资产清单\n\n序列号,型号,机房\n${rows}合计,2,\n`;
-  const book = workbook({ 说明: 'nothing', 一: table, 二: 'Serial,Model\n1650000000003,H20' });
-  const cases: [
-    content: string | Bytes,
-    expected: number | string,
-    option?: string,
-    value?: string,
-  ][] = [
-    [table, 2],
-    ...['GBK', 'UTF-16', 'UTF-16BE', 'UTF-32'].map((charset): [Bytes, number] => [
-      encoded(table.replaceAll('\n', '\r\n'), charset),
-      2,
-    ]),
-    [encoded(`序號,型號,機房\n${rows}`, 'BIG5'), 2],
-    [encoded(`シリアル番号,モデル,場所\n${rows}`, 'CP932'), 2],
-    [encoded('Serial;Model;Site\n1650000000001;H20;Zürich\n', 'CP1252'), 1],
-    ['Serial,Model,Site\n1650000000001,H20,Zu\u0308rich\n', 1],
-    ['Server serial,GPU count\nS123456,8.0\n', 8],
-    [
-      '<?xml version="1.0" ?>\n<nvidia_smi_log><gpu><product_name>H20</product_name><serial>1650000000001</serial></gpu></nvidia_smi_log>',
-      1,
-    ],
-    [
-      '[{"id":1,"device":{"name":"n1"},"name":"GPU 0","part_id":"H20","serial":"1650000000001"}]',
-      1,
-    ],
-    [book, 3],
-    [book, 1, 'sheet', '二'],
-    [book, 'workbook_sheet', 'sheet', '三'],
-    [book.subarray(0, 700), 'workbook_form'],
-    ['A,B\n1650000000001,1750000000001\n', 'shipping_column'],
-    ['A,B\n1650000000001,1750000000001\n', 1, 'column', 'serial=B'],
-    [encoded(table, 'GBK'), 'encoding_invalid', 'encoding', 'utf-8'],
-    ['Serial,Model\n1.65E+12,H20\n', 'shipping_rounded'],
-    ['%PDF-1.7', 'encoding_not_text'],
-    ['', 'shipping_empty'],
-  ];
   const withoutSalt = (name: string) =>
     (decode(audit.read(name)) as Item[]).filter((item) => !(item instanceof Uint8Array));
   for (const [content, expected, option, value = ''] of cases) {

@@ -97,10 +97,10 @@ function BeaconFields({ keys, onKeys }: { keys: File[]; onKeys: (keys: File[]) =
       {keys.map((key, i) => (
         <div key={key} class="audit-fields">
           <Field label={say('audit.beaconLocation', key.name)}>
-            <input name={`location${i}`} placeholder="41.00,113.10" />
+            <input name={`location${i}`} required placeholder="41.00,113.10" />
           </Field>
           <Field label={say('audit.beaconAddress', key.name)}>
-            <input name={`address${i}`} placeholder="192.0.2.1:4460" />
+            <input name={`address${i}`} required placeholder="192.0.2.1:4460" />
           </Field>
           <button
             type="button"

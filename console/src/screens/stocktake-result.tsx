@@ -55,18 +55,19 @@ function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
   const label = (standing: Row['standing']) =>
     say(isSimulation && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
   const columns = columnsOf(label);
-  if (ids.size > 0)
-    columns.push({
-      title: say('chip'),
-      text: chipOf,
-      view: (row) => chipOf(row) && <IdLink to="chip" id={chipOf(row)} />,
-    });
+  const chip: Column<Row> = {
+    title: say('chip'),
+    text: chipOf,
+    view: (row) => chipOf(row) && <IdLink to="chip" id={chipOf(row)} />,
+  };
+  const withChip = [...columns.slice(0, -1), chip, ...columns.slice(-1)];
   return (
     <List
       name="stocktake"
       title={say('chips')}
       rows={rows}
-      columns={columns}
+      columns={ids.size > 0 ? withChip : columns}
+      csvColumns={withChip}
       facets={[
         {
           name: 'found',

@@ -126,7 +126,9 @@ export function StocktakeScreen() {
           )}
         </StocktakeResult>
       ) : (
-        <Empty title={say('audit.noResult')}>{say('audit.noResultHint')}</Empty>
+        <Empty title={say('audit.noResult')}>
+          {say(judging.busy ? 'audit.verifying' : 'audit.noResultHint')}
+        </Empty>
       )}
     </>
   );

@@ -3,7 +3,7 @@ export const stocktake = {
   dropSeveralHint: [
     'Drop files here, or choose them.',
     '将文件拖到此处，或点击选择。',
-    '將檔案拖到此處，或點選以選取。',
+    '將檔案拖到此處，或點選選擇。',
   ],
   dropOnlyOne: [
     'You dropped {0} files, and none was opened. Drop one at a time.',
@@ -78,7 +78,7 @@ export const stocktake = {
     '自動辨識，或每行填一個名稱',
   ],
   'audit.readAgain': ['Read the file again', '重新读取', '重新讀取'],
-  'audit.field': ['“{0}”', '“{0}”', '「{0}」'],
+  'audit.field': ['“{0}”', '“{0}”选项', '「{0}」選項'],
   'audit.fieldValue': ['{1} in “{0}”', '“{0}”（填 {1}）', '「{0}」（填 {1}）'],
   'audit.title': ['Title', '标题', '標題'],
   'audit.from': [
@@ -198,7 +198,7 @@ export const stocktake = {
     '{0} 不是盤點請求、自留清單、應答或盤點紀錄。ZIP 壓縮檔請先解壓縮；公鑰和憑證請在下方加入。',
   ],
   'audit.unreadable': [
-    '{0} could not be read. If it is a folder, drop the files in it. If it has changed, drop it again.',
+    '{0} could not be read. If it is a directory, drop the files in it. If it has changed, drop it again.',
     '无法读取 {0}。如果是文件夹，请拖入其中的文件；如果文件已修改，请重新拖入。',
     '無法讀取 {0}。如果是資料夾，請拖入其中的檔案；如果檔案已修改，請重新拖入。',
   ],
@@ -211,6 +211,11 @@ export const stocktake = {
     'There is no result, because a certificate uses an algorithm that this page cannot verify ({0}). Verify these files with the daymark program.',
     '有证书使用了本页无法核实的算法（{0}），因此不给出结果。请用 daymark 程序核实这些文件。',
     '有憑證使用了本頁無法核實的演算法（{0}），因此不提供結果。請用 daymark 程式核實這些檔案。',
+  ],
+  'audit.verifying': [
+    'The answers are being verified. Thousands of signatures take a few minutes.',
+    '正在核实应答。数千个签名需要几分钟。',
+    '正在核實應答。數千個簽章需要幾分鐘。',
   ],
   'audit.noResult': ['No result yet', '暂无结果', '尚無結果'],
   'audit.noResultHint': [
