@@ -1,7 +1,11 @@
 // `daymark stocktake new` and `daymark stocktake judge` on files that the page passes in.
 // console/src/core/stocktake.ts describes the arguments and the answers.
-#include "algorithms.h"
+#include <map>
+#include <ranges>
+#include <set>
+
 #include "platform.h"
+#include "port/algorithms.h"
 #include "question.h"
 #include "stocktake/phrases.h"
 
@@ -130,12 +134,15 @@ Outcome<Json> stocktake_file_kind(Session& /*session*/, Question& question) {
     if (!parsed) return std::unexpected(Failure(parsed.error(), file.name));
     return Json(kind);
   };
-  using namespace stocktake;
   const ByteView content = file.content;
-  if (is_challenge_file(content)) return kind_if_valid("challenge", parse_challenge(content));
-  if (is_expected_file(content)) return kind_if_valid("list", parse_expected(content));
-  if (is_record_file(content)) return kind_if_valid("record", parse_record(content));
-  const bool is_answer = is_answer_file(content) || is_compute_result_file(content);
+  if (stocktake::is_challenge_file(content))
+    return kind_if_valid("challenge", stocktake::parse_challenge(content));
+  if (stocktake::is_expected_file(content))
+    return kind_if_valid("list", stocktake::parse_expected(content));
+  if (stocktake::is_record_file(content))
+    return kind_if_valid("record", stocktake::parse_record(content));
+  const bool is_answer =
+      stocktake::is_answer_file(content) || stocktake::is_compute_result_file(content);
   return Json(is_answer || file.name.ends_with(".answer") ? "answer" : "other");
 }
 
@@ -236,43 +243,43 @@ Outcome<Json> working_paper(Session& /*session*/, Question& question) {
 
 /// Returns the program's whole message, which names the file and the line.
 Json detailed_refusal(Failure failure, Language language) {
-  using namespace cli::stocktake_phrase;
-  using namespace census::list_phrase;
-  static constexpr auto details = std::to_array<Phrase>({in_sheet,
-                                                         quoted_cell_no_closing,
-                                                         line_cells_but_header,
-                                                         no_column_with_hint,
-                                                         no_column,
-                                                         sheets,
-                                                         columns,
-                                                         two_lines,
-                                                         line_column,
-                                                         json_syntax,
-                                                         gpus_listed_without_serial,
-                                                         line_names_no_serial,
-                                                         line,
-                                                         line_alone,
-                                                         file_is_empty,
-                                                         table_no_row,
-                                                         expected_latitude_longitude_such,
-                                                         expected_ip_address_port,
-                                                         expected_name_lat_lon,
-                                                         expected_radius_in_whole,
-                                                         values_too_long_256,
-                                                         input_only_machines,
-                                                         input_no_rows,
-                                                         input_all_rows_skipped,
-                                                         netbox_devices_only,
-                                                         two_clauses,
-                                                         labelled});
+  namespace text = cli::stocktake_phrase;
+  namespace list = census::list_phrase;
+  static constexpr auto details = std::to_array<Phrase>({text::in_sheet,
+                                                         text::quoted_cell_no_closing,
+                                                         text::line_cells_but_header,
+                                                         text::no_column_with_hint,
+                                                         text::no_column,
+                                                         text::sheets,
+                                                         text::columns,
+                                                         text::two_lines,
+                                                         text::line_column,
+                                                         text::json_syntax,
+                                                         text::gpus_listed_without_serial,
+                                                         text::line_names_no_serial,
+                                                         text::line,
+                                                         text::line_alone,
+                                                         text::file_is_empty,
+                                                         text::table_no_row,
+                                                         text::expected_latitude_longitude_such,
+                                                         text::expected_ip_address_port,
+                                                         text::expected_name_lat_lon,
+                                                         text::expected_radius_in_whole,
+                                                         text::values_too_long_256,
+                                                         list::input_only_machines,
+                                                         list::input_no_rows,
+                                                         list::input_all_rows_skipped,
+                                                         list::netbox_devices_only,
+                                                         text::two_clauses,
+                                                         text::labelled});
   failure.detail = catalog::Phrasebook(details, language).translate(failure.detail);
   return {{"refused",
            {{"name", entry_of(failure.error.code).name}, {"text", describe(failure, language)}}}};
 }
 
-template <Answer answer>
+template <Answer Work>
 Outcome<Json> with_details(Session& session, Question& question) {
-  Outcome<Json> out = answer(session, question);
+  Outcome<Json> out = Work(session, question);
   if (!out) return detailed_refusal(out.error(), question.language);
   return out;
 }

@@ -38,5 +38,5 @@ set_source_files_properties(port/unused.c PROPERTIES COMPILE_OPTIONS -std=c23)
 target_include_directories(ported PRIVATE port ${PROJECT_BINARY_DIR}/xml ${root}/build/libxml2/include ${root}/build/zlib)
 target_compile_options(ported PRIVATE -Oz -flto -w -DDYNAMIC_CRC_TABLE -idirafter /usr/include)
 target_link_libraries(core PRIVATE ported)
-# algorithms.cc and port/text.cc define the replacements.
+# port/algorithms.cc and port/text.cc define the replacements.
 target_link_options(core PRIVATE LINKER:--wrap=d2i_X509,--wrap=i2d_PUBKEY,--wrap=_ZNSt3__26localeC1Ev,--wrap=_ZNSt3__26localeD1Ev)
