@@ -4,6 +4,7 @@ import { acceptLink, isSaved } from './model/access';
 import { isDenied } from './model/api';
 import { Session } from './model/session';
 import { snapshotOf } from './model/snapshot';
+import { noteInput } from './model/typing';
 import { Page } from './page';
 import { SessionContext, SnapshotContext } from './parts/hooks';
 import { currentRoute, filterOf, setFilters } from './parts/route';
@@ -62,6 +63,7 @@ async function start() {
 }
 
 document.documentElement.lang = language;
+addEventListener('input', noteInput, true);
 // A file that misses its field must not take the page's place.
 for (const type of ['dragover', 'drop'] as const) {
   addEventListener(

@@ -210,7 +210,7 @@ export function Page({
         {isOpen ? <View key={route.path} subject={route.subject} /> : <SignedOut screen={name} />}
       </main>
       <footer>
-        <Legend />
+        {name !== 'stocktake' && <Legend />}
         <p>{say(isSaved ? 'savedForm' : 'servedForm')}</p>
       </footer>
     </>

@@ -57,6 +57,8 @@ async function measureFleet(fleet: Installation, open: Open) {
   report(`first view with all ${count} chips`, first.millis, 2000);
   console.log(`  ${(first.millis / plain).toFixed(2)} times daymark chip list`);
   const searches = ['r', 'rack', 'rack01', 'ascend rack1', 'node', 'node01 gpu3', 'nothing', ''];
+  report('filter at once', await filterTime(page, searches), 100);
+  await page.getByText(/Checked in this browser: [1-9]/).waitFor();
   report('filter while it verifies', await filterTime(page, searches), 100);
   const all = await shownAfter(page, `${count} of ${count} GPUs`);
   report('every proof of them verified', all.millis);

@@ -3,13 +3,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { AuditFolder, encoded, workbook } from './audit';
-import { inspect, nothingIsGreen, press, saved, sees, withBrowser } from './browser';
+import { go, inspect, nothingIsGreen, press, saved, sees, withBrowser } from './browser';
 import { savedPage, source } from './paths';
 
 const address = `file://${savedPage}#/stocktake`;
 const folder = new AuditFolder();
 const add = (page: Page, field: string, ...names: string[]) =>
   page.getByLabel(field).setInputFiles(names.map((name) => `${folder.path}/${name}`));
+
+async function leaveAndReturn(page: Page) {
+  await go(page, '#/proof');
+  await sees(page, 'Verify an evidence bundle');
+  await go(page, '#/stocktake');
+}
 
 async function createChallenge(page: Page) {
   folder.write('gbk.csv', encoded('序列号,型号,机房\n1650000000001,H20,乌兰察布\n', 'GBK'));
@@ -35,6 +41,8 @@ async function createChallenge(page: Page) {
   await sees(page, 'gpus.xlsx lists 4 GPUs');
   await page.getByLabel('Title').fill('Spring <img src=x>');
   await press(page, 'Create the challenge');
+  await sees(page, 'Hosts can answer');
+  await leaveAndReturn(page);
   folder.write('s.list', await saved(page, 'Save the private list'));
   folder.write('s.challenge', await saved(page, 'Save the challenge'));
   await inspect(page, 'stocktake-new');
@@ -50,6 +58,10 @@ async function verifyAnswers(page: Page) {
   await sees(page, /^old.list: /);
   await press(page, 'Remove old.list');
   await add(page, 'Stocktake files', 's.list', 's.challenge', 'node1.answer', 'node2.answer');
+  await add(page, 'Stocktake files', 'old.challenge');
+  await sees(page, 'You have added 2 challenges');
+  await leaveAndReturn(page);
+  await press(page, 'Remove old.challenge');
   await sees(page, 'only reported, not proved, for 1 of 4 GPUs');
   await sees(page, 'truncated');
   await press(page, 'Remove cut.answer');

@@ -1,5 +1,6 @@
 // The first licence of a chip restricts it only after the notice. The page must announce that.
 import assert from 'node:assert/strict';
+import { minute } from '../src/base/time';
 import { go, sees } from './browser';
 import { Installation, until } from './installation';
 import { scene } from './scene';
@@ -9,7 +10,7 @@ const step = scene(
   () => new Installation(2, 0, '--enforce'),
   async (fleet, open) => {
     await until(() => JSON.stringify(fleet.run('status')).includes('restriction_binds'));
-    return { page: await open(fleet.link()) };
+    return { fleet, page: await open(fleet.link()) };
   },
 );
 
@@ -32,4 +33,14 @@ step('only the log earns a check mark', async ({ page }) => {
 step('the orders show the terms', async ({ page }) => {
   await go(page, '#/orders');
   await sees(page, 'Licence terms will take effect for 2 GPUs');
+});
+
+step('a later licence does not postpone the date', async ({ page, fleet }) => {
+  const date = async () =>
+    Date.parse(/on (.*Z)/.exec(await page.getByText('Licence terms will').innerText())?.[1] ?? '');
+  const before = await date();
+  fleet.setClock(2);
+  const batch = fleet.order(['authority'], 'license', '--for', '7d');
+  await sees(page, batch.slice(0, 12));
+  assert.ok(Math.abs((await date()) - before) <= minute);
 });

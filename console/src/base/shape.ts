@@ -77,7 +77,9 @@ export function tuple<F extends Fields>(fields: F, spare = 0): Shape<Read<F>> {
   return (value) => {
     const items = list(item, named.length)(value);
     must(items.length >= named.length - spare, 'an item is missing');
-    return Object.fromEntries(named.map(([name, shape], i) => [name, shape(items[i])])) as Read<F>;
+    const read: Record<string, unknown> = {};
+    named.forEach(([name, shape], i) => (read[name] = shape(items[i])));
+    return read as Read<F>;
   };
 }
 

@@ -1,7 +1,7 @@
 // The page's handle on one worker with both verifiers.
 import packedModule from 'built/core.gz';
 import workerSource from 'built/worker.txt';
-import { type Bytes, fromBase64 } from '../base/bytes';
+import type { Bytes } from '../base/bytes';
 import { encode } from '../base/cbor';
 import { language, say } from '../words/language';
 import { type Answer, type Arguments, isRefused, type Question, type Refused } from './questions';
@@ -16,18 +16,8 @@ export class Refusal extends Error {
   }
 }
 
-let compiled: Promise<WebAssembly.Module> | undefined;
-
-/** All workers share one compilation. It starts with the first question, after the first view. */
-function compiledModule(): Promise<WebAssembly.Module> {
-  return (compiled ??= new Response(
-    new Blob([fromBase64(packedModule)]).stream().pipeThrough(new DecompressionStream('gzip')),
-  )
-    .arrayBuffer()
-    .then((bytes) => WebAssembly.compile(bytes)));
-}
-
 export class Verifier {
+  /** It starts with the first question. */
   private worker?: Worker;
   private isClosed = false;
   private readonly waiting: ((reply: Reply) => void)[] = [];
@@ -50,7 +40,7 @@ export class Verifier {
     this.worker?.terminate();
   }
 
-  private start(module: WebAssembly.Module): Worker {
+  private start(): Worker {
     const worker = new Worker(
       URL.createObjectURL(new Blob([workerSource], { type: 'text/javascript' })),
     );
@@ -59,13 +49,12 @@ export class Verifier {
       this.failure = { error: message };
       for (const answer of this.waiting.splice(0)) answer(this.failure);
     };
-    worker.postMessage(module);
+    worker.postMessage(packedModule);
     return worker;
   }
 
   private async run(task: Task): Promise<unknown> {
-    const module = await compiledModule();
-    if (!this.isClosed) (this.worker ??= this.start(module)).postMessage(task);
+    if (!this.isClosed) (this.worker ??= this.start()).postMessage(task);
     const reply =
       this.failure ?? (await new Promise<Reply>((resolve) => this.waiting.push(resolve)));
     if ('error' in reply) throw new Error(say('verifierStopped', reply.error));

@@ -1,5 +1,6 @@
 // Both verifiers beside the page's thread. Tasks are answered in the order in which they came.
-import type { Bytes } from '../base/bytes';
+import { gunzipSync } from 'fflate';
+import { type Bytes, fromBase64 } from '../base/bytes';
 import { instantiate } from './instance';
 import { judgeBundle } from './verdicts';
 
@@ -29,6 +30,6 @@ function serve(module: WebAssembly.Module) {
   };
 }
 
-onmessage = ({ data }: MessageEvent<WebAssembly.Module>) => {
-  serve(data);
+onmessage = ({ data }: MessageEvent<string>) => {
+  serve(new WebAssembly.Module(gunzipSync(fromBase64(data))));
 };

@@ -3,6 +3,7 @@ import type { Bytes } from '../base/bytes';
 import { list, object, optional, parse, type Shape, text, tuple, unsigned } from '../base/shape';
 import { second, sleep } from '../base/time';
 import { say } from '../words/language';
+import { typingPause } from './typing';
 
 export class Unreachable extends Error {
   /** `wasPosting` means that the authority may or may not have acted. */
@@ -64,6 +65,8 @@ export class Api {
   async bytes(path: string, body?: Bytes | string): Promise<Bytes> {
     for (let attempt = 1; ; attempt++) {
       const { status, answer } = await this.exchange(path, body);
+      // All background work starts with an answer from the authority.
+      await typingPause();
       if (status === 200) return answer;
       const later = status === 429 || status === 503;
       if (!later || attempt === attempts) throw errorOf(status, answer);

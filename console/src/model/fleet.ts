@@ -52,6 +52,7 @@ function sortKey(chip: Chip): string {
 
 type Proof = 'enrolment' | 'statement' | 'leaf';
 
+const pagesPerDrawing = 20;
 const chipsMax = 200_000;
 const standingShape = tuple(
   {
@@ -120,17 +121,21 @@ export class Fleet {
   }
 
   async list() {
-    const pages = [];
+    const pages: Fleet['pages'] = [];
+    let ahead: { first: number; page: ReturnType<Fleet['standings']> } | undefined;
     for (let first = 0, more = true; more;) {
       must(first < chipsMax, say('fleetTooLarge', chipsMax));
-      const { rows, next } = await this.api.cbor(
-        `/standings?after=${first}&names=1`,
-        standingsShape,
-      );
+      const page = ahead?.first === first ? ahead.page : this.standings(first);
+      // The authority prepares the next page while this one is read. Pages have the same size.
+      const after = first + (pages[0]?.chips.length ?? 0);
+      ahead = after > first ? { first: after, page: this.standings(after) } : undefined;
+      ahead?.page.catch(() => undefined); // It is reported if the page is needed.
+      const { rows, next } = await page;
       pages.push({ first, chips: rows.map((row) => this.note(row)) });
       first += rows.length;
       more = next !== undefined && rows.length > 0;
-      this.changed();
+      // Each drawing sorts the list again, which would delay the next page.
+      if (pages.length % pagesPerDrawing === 1) this.changed();
     }
     this.pages = pages;
     this.isListed = true;
@@ -146,6 +151,10 @@ export class Fleet {
       this.checked = Math.max(this.checked, first + chips.length);
       this.changed();
     }
+  }
+
+  private standings(first: number) {
+    return this.api.cbor(`/standings?after=${first}&names=1`, standingsShape);
   }
 
   private note({ id, path = '', ...listed }: ReturnType<typeof standingShape>): Chip {

@@ -1,6 +1,6 @@
 // Is anything stopping this chip, or about to?
 import { hour } from '../base/time';
-import type { Ranging, Standing } from '../core/questions';
+import type { Entry, Ranging, Standing } from '../core/questions';
 import type { Chip } from './fleet';
 import type { Suspension } from './suspensions';
 
@@ -26,7 +26,7 @@ export interface Outlook {
   /** Whether the standing is signed by a chip whose enrolment is proven. */
   isSigned: boolean;
   suspensions: Suspension[];
-  /** When the chip's first licence terms begin to bind it; 0 unless that lies ahead. */
+  /** The earliest time at which licence terms can begin to bind the chip; 0 unless that lies ahead. */
   termsBegin: number;
   /** Whether its licence should have been renewed by now. */
   isOverdue: boolean;
@@ -73,12 +73,18 @@ export function outlookOf(
   suspensions: Suspension[],
   now: number,
   notice: number,
+  firstBatch?: Entry,
 ): Outlook {
   const { model, serial } = chip.enrolment ?? chip.listed;
   const { standing, time } = chip.statement ?? chip.listed;
   const isSigned = Boolean(chip.statement && chip.enrolment);
   const begin = beginOfTerms(chip, standing, notice);
-  const termsBegin = begin > now ? begin : 0;
+  // The notice runs from the first licence that the GPU took, and the page has only the newest.
+  const earliest =
+    firstBatch && firstBatch.order !== chip.leaf?.batch
+      ? Math.min(begin, firstBatch.issued + notice)
+      : begin;
+  const termsBegin = begin > now ? Math.max(earliest, now) : 0;
   const known = {
     chip,
     model,

@@ -1,6 +1,6 @@
 // What the screens show of a watch at one moment.
 import { say } from '../words/language';
-import { lawfulness } from './log';
+import { lawfulness, type LogEntry } from './log';
 import { concerns, type Outlook, outlookOf } from './outlook';
 import { Suspensions } from './suspensions';
 import type { Watch } from './watch';
@@ -30,6 +30,22 @@ function doubtsOf({ troubles, log, book, hiddenChips, chipsAhead }: Watch): stri
   return [...new Set(doubts.filter((doubt) => doubt !== false))];
 }
 
+const knownFirstBatches = new WeakMap<LogEntry[], Map<string, LogEntry>>();
+
+/** The first batch of licences after each enrolment, by the enrolment's hash. */
+function firstBatchesOf(entries: LogEntry[]): Map<string, LogEntry> {
+  const known = knownFirstBatches.get(entries);
+  if (known) return known;
+  const batches = new Map<string, LogEntry>();
+  let next: LogEntry | undefined;
+  for (const entry of entries.filter(({ refused }) => !refused).reverse()) {
+    if (entry.kind === 'license') next = entry;
+    if (entry.kind === 'enrol' && next) batches.set(entry.order, next);
+  }
+  knownFirstBatches.set(entries, batches);
+  return batches;
+}
+
 export function snapshotOf(watch: Watch): Snapshot {
   const { now, access, book, law, log, fleet } = watch;
   const suspensions = new Suspensions(
@@ -40,12 +56,14 @@ export function snapshotOf(watch: Watch): Snapshot {
     },
     now,
   );
+  const firstBatches = firstBatchesOf(log.entries);
   const all = fleet.sorted.map((chip) =>
     outlookOf(
       chip,
       suspensions.of(chip.id),
       now,
       chip.leaf ? law.inForce(chip.leaf.logged).notice : 0,
+      firstBatches.get(chip.enrolment?.order ?? ''),
     ),
   );
   const outlooks = concerns.flatMap((concern) => all.filter((one) => one.concern === concern));

@@ -9,6 +9,7 @@ import { Law } from './law';
 import { Log } from './log';
 import { OrderBook } from './orders';
 
+const firstViewTime = 250;
 const logPause = 2 * second;
 const fleetPause = 4 * second;
 /** A large fleet is read less often, so that an open page takes a fifth of a core at most. */
@@ -62,6 +63,7 @@ export class Watch {
     if (!this.access.address) return;
     if (this.access.credential) {
       await this.attempt('fleet', () => this.fleet.list());
+      await sleep(firstViewTime);
       void this.followFleet();
       void this.followHealth();
     }

@@ -108,7 +108,7 @@ export function Curve(props: CurveProps) {
       </svg>
       {scaleText && (
         <div class="curve-times">
-          {[0, 0.25, 0.5, 0.75, 1].map((part) => (
+          {(to - from < 4 * step ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => (
             <span key={part}>{timeText(from + part * (to - from)).slice(5, 16)}</span>
           ))}
         </div>

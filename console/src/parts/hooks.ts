@@ -28,9 +28,19 @@ export interface Outcome<T> {
   busy?: boolean;
 }
 
-/** Work that the user starts. Of two that overlap the later one counts. */
-export function useTask<T>() {
-  const [outcome, setOutcome] = useState<Outcome<T>>({});
+const kept = new WeakMap<object, unknown>();
+
+/** State that is still there when the user returns to the screen. It lives as long as `key`. */
+export function useKept<T>(key: object, initial: T) {
+  const [value, setValue] = useState((kept.get(key) as T | undefined) ?? initial);
+  kept.set(key, value);
+  return [value, setValue] as const;
+}
+
+/** Work that the user starts. Of two that overlap the later one counts. `key` is as for useKept. */
+export function useTask<T>(key = {}) {
+  const [outcome, setOutcome] = useKept<Outcome<T>>(key, {});
+  if (outcome.busy) kept.delete(key);
   const latest = useRef(0);
 
   /** `meanwhile` is shown until the work is done. */

@@ -8,13 +8,19 @@ export interface Selection<Row> {
   set: (rows: Row[], isSelected: boolean) => void;
 }
 
+const storageKey = (name: string) => `daymark-selected-${name}`;
+
+export function clearSelection(name: string) {
+  sessionStorage.removeItem(storageKey(name));
+}
+
 /** Without `idOf`, nothing can be selected. */
 export function useSelection<Row>(
   name: string,
   all: Row[],
   idOf?: (row: Row) => string,
 ): Selection<Row> | undefined {
-  const key = `daymark-selected-${name}`;
+  const key = storageKey(name);
   const [ids, setIds] = useState(() => new Set(sessionStorage.getItem(key)?.match(/\S+/g)));
   const rows = useMemo(() => (idOf ? all.filter((row) => ids.has(idOf(row))) : []), [all, ids]);
   if (!idOf) return undefined;

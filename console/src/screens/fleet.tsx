@@ -1,6 +1,7 @@
 // Fleet: is anything stopping my chips, or about to?
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { chosenZone } from '../base/time';
 import { basisInLog, basisOfHead } from '../model/basis';
 import { type Concern, concerns, countConcerns } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
@@ -122,10 +123,23 @@ export function FleetScreen() {
   const snapshot = useSnapshot();
   const { outlooks } = snapshot;
   const problems = useMemo(() => problemsOf(snapshot), [snapshot]);
-  const rangings = useMemo(() => outlooks.flatMap(({ ranging }) => ranging ?? []), [outlooks]);
   const counts = useMemo(
     () => ({ ...countConcerns(outlooks), problems: problems.length }),
-    [snapshot],
+    [problems],
+  );
+  // Filtering the list does not draw these again.
+  const whereAndWhen = useMemo(
+    () => (
+      <div class="overview">
+        <Card title={say('where')}>
+          <DiscMap rangings={outlooks.flatMap(({ ranging }) => ranging ?? [])} counted />
+        </Card>
+        <Card title={say('forecast')}>
+          <Forecast outlooks={outlooks} />
+        </Card>
+      </div>
+    ),
+    [outlooks, chosenZone()],
   );
   if (outlooks.length === 0)
     return (
@@ -142,14 +156,7 @@ export function FleetScreen() {
       </div>
       <Problems problems={problems} />
       <FleetUsage />
-      <div class="overview">
-        <Card title={say('where')}>
-          <DiscMap rangings={rangings} counted />
-        </Card>
-        <Card title={say('forecast')}>
-          <Forecast outlooks={outlooks} />
-        </Card>
-      </div>
+      {whereAndWhen}
       <FleetList />
     </>
   );

@@ -21,6 +21,11 @@ function sectionOf(item: InboxItem, party?: Party): Section {
   return item.state === 'open' ? 'others' : 'closed';
 }
 
+function receiptOf({ signers, decliners }: InboxItem, party?: Party) {
+  if (party?.isAmong(signers)) return 'inbox.sentSignature';
+  return party?.isAmong(decliners) ? 'inbox.sentDecline' : 'inbox.sent';
+}
+
 function groupsOf(admissions: Admission[]): Map<string, AdmissionGroup> {
   const groups = new Map<string, AdmissionGroup>();
   for (const one of admissions) {
@@ -70,10 +75,7 @@ export function InboxScreen() {
       )}
       {sent && (
         <p class="notice plain" role="status">
-          {say(
-            party?.isAmong(sent.decliners) ? 'inbox.sentDecline' : 'inbox.sent',
-            proposalTitle(sent),
-          )}
+          {say(receiptOf(sent, party), proposalTitle(sent))}
         </p>
       )}
       {value && !error && !sent && waitingCount(session) === 0 && (

@@ -41,10 +41,9 @@ export function scopeText({ wholeFleet, chips }: Pick<Order, 'wholeFleet' | 'chi
   return wholeFleet ? say('wholeFleet') : say('chipCount', chips.length);
 }
 
-export function OrderList({ orders }: { orders: Order[] }) {
-  const snapshot = useSnapshot();
+function columnsOf(snapshot: Snapshot): Column<Order>[] {
   const phase = (order: Order) => phaseOf(order, snapshot);
-  const columns: Column<Order>[] = [
+  return [
     {
       title: say('screen.order'),
       text: ({ hash }) => hash,
@@ -77,13 +76,18 @@ export function OrderList({ orders }: { orders: Order[] }) {
       view: ({ reason }) => <span class="prose">{reason}</span>,
     },
   ];
+}
+
+export function OrderList({ orders }: { orders: Order[] }) {
+  const snapshot = useSnapshot();
+  const phase = (order: Order) => phaseOf(order, snapshot);
   const kinds = orderKinds.filter((kind) => kind !== 'enrol' && kind !== 'license');
   return (
     <List
       name="orders"
       title={say('restrictions')}
       rows={[...orders].sort((a, b) => b.issued - a.issued)}
-      columns={columns}
+      columns={columnsOf(snapshot)}
       facets={[
         {
           name: 'kind',
@@ -114,9 +118,7 @@ export function WaitingTerms() {
   if (!leaf) return null;
   return (
     <p>
-      <a href="#/fleet?concern=restricting">
-        {say('termsWaiting', waiting.length, timeText(first.termsBegin))}
-      </a>{' '}
+      {say('termsWaiting', waiting.length, timeText(first.termsBegin))}{' '}
       <IdLink to="order" id={leaf.batch} /> <Mark {...basisInLog(leaf)} />
     </p>
   );

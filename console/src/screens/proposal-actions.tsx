@@ -5,6 +5,7 @@ import { hasQuorum, propose } from '../model/drafts';
 import { Progress } from '../parts/blocks';
 import { Confirm } from '../parts/confirm';
 import { useSession, useTask } from '../parts/hooks';
+import { clearSelection } from '../parts/selection';
 import { say } from '../words/language';
 import { ProposalSummary } from './proposal';
 
@@ -15,6 +16,7 @@ export function ProposalActions({ proposal, isNew }: { proposal: Proposal; isNew
   const act = (work: () => Promise<Proposal>) => () =>
     acting.run(async () => {
       const result = await work();
+      if (isNew) clearSelection('chips');
       await inbox.refresh();
       location.hash = hasQuorum(result) ? `#/order/${result.id}` : `#/inbox?sent=${result.id}`;
       scrollTo(0, 0);

@@ -9,11 +9,12 @@ import { fileStem, namedFile, withFieldNames, withVerifier } from '../model/stoc
 import { BasisLine } from '../parts/basis';
 import { Card, Field, Form, Progress } from '../parts/blocks';
 import { download, FileDrop, FilesDrop } from '../parts/files';
-import { useTask } from '../parts/hooks';
+import { useKept, useTask } from '../parts/hooks';
 import { say } from '../words/language';
 
 type Values = (name: string) => string;
 
+const kept = { file: {}, inventory: {} };
 const facts = ['serial', 'count', 'model', 'site', 'date'] as const;
 const encodings = ['UTF-8', 'UTF-16', 'GB18030', 'Big5', 'Big5-HKSCS', 'Shift-JIS', 'Windows-1252'];
 const linesOf = (text: string) =>
@@ -133,7 +134,14 @@ async function create(reading: Reading, keys: File[], value: Values) {
   );
   // The first bytes of the hash tell the files of two challenges with the same title apart.
   const stem = `${fileStem(value('title'))}-${toHex(sha256(fromHex(files.challenge))).slice(0, 4)}`;
-  return { ...files, otherSites: sites.length > 0 ? files.otherSites : [], from, until, stem };
+  return {
+    ...files,
+    otherSites: sites.length > 0 ? files.otherSites : [],
+    from,
+    until,
+    stem,
+    title: value('title'),
+  };
 }
 
 /** The list is saved first, because nobody can verify the answers to a challenge without it. */
@@ -171,13 +179,15 @@ function Created({
       </div>
       <p class="quiet">{say('audit.operatorRuns')}</p>
       <pre class="command">daymark stocktake answer {stem}.challenge</pre>
+      <p class="quiet">{say('audit.operatorOptions')}</p>
     </>
   );
 }
 
 function ChallengeForm({ reading }: { reading: Reading }) {
   const [keys, setKeys] = useState<File[]>([]);
-  const creating = useTask<Awaited<ReturnType<typeof create>>>();
+  const creating = useTask<Awaited<ReturnType<typeof create>>>(reading);
+  const [title] = useState(creating.value?.title);
   const changeKeys = (changed: File[]) => {
     setKeys(changed);
     creating.clear();
@@ -189,7 +199,7 @@ function ChallengeForm({ reading }: { reading: Reading }) {
         onValues={(value) => creating.run(() => create(reading, keys, value))}
       >
         <Field label={say('audit.title')}>
-          <input name="title" />
+          <input name="title" defaultValue={title} />
         </Field>
         <div class="audit-fields">
           <Field label={say('audit.from')}>
@@ -224,8 +234,8 @@ function ChallengeForm({ reading }: { reading: Reading }) {
 }
 
 export function NewStocktake() {
-  const [file, setFile] = useState<File>();
-  const task = useTask<{ reading: Reading; inventory: Inventory }>();
+  const [file, setFile] = useKept<File | undefined>(kept.file, undefined);
+  const task = useTask<{ reading: Reading; inventory: Inventory }>(kept.inventory);
   const read = (chosen: File, value: Values = () => '') => {
     setFile(chosen);
     task.run(() =>
@@ -252,7 +262,7 @@ export function NewStocktake() {
           <ReadingForm onValues={(value) => read(file, value)} />
         </details>
       )}
-      {task.value && <ChallengeForm reading={task.value.reading} />}
+      {task.value && <ChallengeForm key={task.value} reading={task.value.reading} />}
     </Card>
   );
 }

@@ -7,7 +7,7 @@ import { BasisLine } from '../parts/basis';
 import { Badge, Card, Headline, IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
 import { type Column, List } from '../parts/list';
-import { say } from '../words/language';
+import { numberText, say } from '../words/language';
 
 type Row = Judgement['accelerators'][number] & { basis?: Basis };
 
@@ -17,6 +17,10 @@ function basisOf({ checked, rehearsal, as_of }: Judgement, index: number): Basis
   const strength = checked.strengths[index];
   if (strength === 'proved') return { by: rehearsal ? 'simulation' : 'gpu', asOf: 0 };
   return strength === 'not_shown' ? undefined : { by: 'host', asOf: 0 };
+}
+
+function standingLabel(standing: Row['standing'], isSimulation: boolean): string {
+  return say(isSimulation && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
 }
 
 function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] {
@@ -52,8 +56,7 @@ function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
     [outlooks],
   );
   const chipOf = ({ serial }: Row) => ids.get(serial.toLowerCase()) ?? '';
-  const label = (standing: Row['standing']) =>
-    say(isSimulation && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
+  const label = (standing: Row['standing']) => standingLabel(standing, isSimulation);
   const columns = columnsOf(label);
   const chip: Column<Row> = {
     title: say('chip'),
@@ -97,6 +100,18 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
       >
         <p>
           <bdi>{of.title}</bdi> {of.rehearsal && say('rehearsal')}
+        </p>
+        <p class="audit-counts">
+          {findings.map((standing) => {
+            const count = rows.filter((row) => row.standing === standing).length;
+            return (
+              count > 0 && (
+                <span key={standing}>
+                  <b>{numberText(count)}</b> {standingLabel(standing, of.rehearsal)}
+                </span>
+              )
+            );
+          })}
         </p>
         {[...marks].map(([by, basis]) => basis && <BasisLine key={by} {...basis} />)}
       </Headline>

@@ -1,5 +1,5 @@
 // An auditor's stocktake, from the inventory file to the working paper. It needs no network.
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { fileOptions, type Role } from '../core/stocktake';
 import { Verifier } from '../core/verifier';
 import { isSaved } from '../model/access';
@@ -14,11 +14,13 @@ import {
 } from '../model/stocktake';
 import { Badge, Card, Empty, Progress } from '../parts/blocks';
 import { FilesDrop } from '../parts/files';
-import { useTask } from '../parts/hooks';
+import { useKept, useTask } from '../parts/hooks';
 import { say } from '../words/language';
 import { NewStocktake } from './stocktake-new';
 import { blankPaper, WorkingPaper } from './stocktake-paper';
 import { StocktakeResult } from './stocktake-result';
+
+const kept = { files: {}, paper: {} };
 
 interface FileListProps {
   files: GivenFile[];
@@ -74,12 +76,35 @@ function useJudgement(files: GivenFile[]) {
   return task;
 }
 
+function OptionalFiles({
+  isOpen,
+  add,
+}: {
+  isOpen: boolean;
+  add: (files: File[], role: Role) => void;
+}) {
+  return (
+    <details class="audit-options" open={isOpen}>
+      <summary>{say('audit.options')}</summary>
+      <p class="quiet">{say('audit.optionsHint')}</p>
+      {fileOptions.map((role) => (
+        <FilesDrop
+          key={role}
+          label={say(`audit.${role}`)}
+          onFiles={(dropped) => add(dropped, role)}
+        />
+      ))}
+    </details>
+  );
+}
+
 export function StocktakeScreen() {
-  const [files, setFiles] = useState<GivenFile[]>([]);
-  const [paper, setPaper] = useState(blankPaper);
+  const [files, setFiles] = useKept<GivenFile[]>(kept.files, []);
+  const [paper, setPaper] = useKept(kept.paper, blankPaper);
   const opening = useTask();
   const judging = useJudgement(files);
   const result = judging.value;
+  const challenges = files.filter(({ role }) => role === 'challenge').length;
   const step = files.length > 0 && nextStep(files);
   const add = (dropped: File[], role?: Role) =>
     opening.run(async () => {
@@ -101,19 +126,10 @@ export function StocktakeScreen() {
             </p>
           )}
           <Progress of={opening.busy ? opening : judging} />
-          <details class="audit-options" open={judging.error?.name === 'stocktake_rehearsal'}>
-            <summary>{say('audit.options')}</summary>
-            <p class="quiet">{say('audit.optionsHint')}</p>
-            {fileOptions.map((role) => (
-              <FilesDrop
-                key={role}
-                label={say(`audit.${role}`)}
-                onFiles={(dropped) => add(dropped, role)}
-              />
-            ))}
-          </details>
+          <OptionalFiles isOpen={judging.error?.name === 'stocktake_rehearsal'} add={add} />
         </Card>
       </div>
+      {challenges > 1 && <p class="notice warn">{say('audit.severalChallenges', challenges)}</p>}
       {result ? (
         <StocktakeResult of={result}>
           {result.checked && (

@@ -37,7 +37,11 @@ export const labels = {
   forecast: ['Next ten days', '未来十天', '未來十天'],
   suspendedFrom: ['suspended from {0}', '自 {0} 起暂停', '自 {0} 起暫停'],
   suspendedUntil: ['suspended until {0}', '暂停至 {0}', '暫停至 {0}'],
-  termsFrom: ['licence terms take effect {0}', '许可条款于 {0} 生效', '許可條款於 {0} 生效'],
+  termsFrom: [
+    'licence terms take effect {0} at the earliest',
+    '许可条款最早于 {0} 生效',
+    '許可條款最早於 {0} 生效',
+  ],
   shownFor: ['GPUs with evidence', '有证据的加速卡', '有證據的加速卡'],
   licenceUntil: ['licence expires {0}', '许可于 {0} 到期', '許可於 {0} 到期'],
   denied: ['not renewed: {0}', '未续期：{0}', '未續期：{0}'],

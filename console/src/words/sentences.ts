@@ -276,7 +276,7 @@ export const sentences = {
     '本報告由舊版 Daymark 產生，其結論可能超出證據所能證明的範圍。請重新執行該命令。',
   ],
   termsWaiting: [
-    'Licence terms will take effect for {0} {0:GPU|GPUs}, starting on {1}.',
+    'Licence terms will take effect for {0} {0:GPU|GPUs}, on {1} at the earliest.',
     '许可条款即将对 {0} 张加速卡生效，最早于 {1}。',
     '許可條款即將對 {0} 張加速卡生效，最早於 {1}。',
   ],

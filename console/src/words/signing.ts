@@ -207,6 +207,11 @@ export const signing = {
     '現行章程未列入此金鑰。它可能已被更換，或者是新金鑰而通知期尚未結束。',
   ],
 
+  'inbox.sentSignature': [
+    'You have signed: {0}. It now waits for the other parties.',
+    '您已签署：{0}。现等待其他各方签署。',
+    '您已簽署：{0}。現等待其他各方簽署。',
+  ],
   'inbox.sentDecline': ['You have declined: {0}.', '您已拒签：{0}。', '您已拒簽：{0}。'],
   'inbox.sent': [
     'The authority has recorded this, and the other parties can see it: {0}.',

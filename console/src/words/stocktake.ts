@@ -21,6 +21,16 @@ export const stocktake = {
     '模拟环境中的签名，对真实加速卡没有证明力',
     '模擬環境中的簽章，對真實加速卡沒有證明力',
   ],
+  'audit.operatorOptions': [
+    'The operator adds --site NAME to state the site, or --bmcs FILE to collect the answers from the servers’ BMCs.',
+    '运维人员可加 --site NAME 注明机房，或加 --bmcs FILE 通过服务器的 BMC 收集应答。',
+    '維運人員可加 --site NAME 註明機房，或加 --bmcs FILE 透過伺服器的 BMC 收集應答。',
+  ],
+  'audit.severalChallenges': [
+    'You have added {0} challenges, and their lists are added together. If they cover the same GPUs, remove all but one, or those GPUs will wrongly count as missing.',
+    '您添加了 {0} 份盘点请求，其清单将合并计算。如果它们针对同一批加速卡，请只保留一份，否则会误报盘亏。',
+    '您加入了 {0} 份盤點請求，其清單將合併計算。如果它們針對同一批加速卡，請只保留一份，否則會誤報盤虧。',
+  ],
   'audit.newTitle': ['1. Create a challenge', '1. 生成盘点请求', '1. 產生盤點請求'],
   'audit.newHint': [
     'Start with the list of GPUs that should be there, such as an Excel workbook, a CSV file or a NetBox export. No file leaves this computer.',
@@ -44,9 +54,9 @@ export const stocktake = {
     '該數量可能有誤，請先查看上方說明再繼續。',
   ],
   'audit.doubled': [
-    '{0} serial {0:number appears|numbers appear} more than once: {1}',
-    '有 {0} 个序列号重复出现：{1}',
-    '有 {0} 個序號重複出現：{1}',
+    '{0} serial {0:number appears|numbers appear} more than once: {1}. Each extra row will count as a missing GPU. If that is a mistake, correct the file and drop it again.',
+    '有 {0} 个序列号重复出现：{1}。多出的每一行都会计为盘亏。如属录入错误，请修改文件后重新拖入。',
+    '有 {0} 個序號重複出現：{1}。多出的每一列都會計為盤虧。如屬輸入錯誤，請修改檔案後重新拖入。',
   ],
   'audit.servers': [
     'The file lists {0} {0:server|servers}. Operators must answer as root or state the chassis serial number.',
@@ -124,9 +134,9 @@ export const stocktake = {
     '主機可在 {0} 至 {1} 之間應答。',
   ],
   'audit.keepBoth': [
-    'Save both files before you leave this screen, because you need both in step 2. Send only the challenge to the operator.',
-    '离开本页前请保存这两个文件，第 2 步都要用到。只把盘点请求发给运维人员。',
-    '離開本頁前請儲存這兩個檔案，第 2 步都會用到。只把盤點請求寄給維運人員。',
+    'Save the private list first, and then the challenge. You need both in step 2. Send only the challenge to the operator.',
+    '请先保存自留清单，再保存盘点请求，第 2 步都要用到。只把盘点请求发给运维人员。',
+    '請先儲存自留清單，再儲存盤點請求，第 2 步都會用到。只把盤點請求寄給維運人員。',
   ],
   'audit.saveList': ['Save the private list', '保存自留清单', '儲存自留清單'],
   'audit.saveChallenge': ['Save the challenge', '保存盘点请求', '儲存盤點請求'],

@@ -111,7 +111,7 @@ export const terms = {
   ],
   'found.unsigned': ['self-reported by the host', '主机自报', '主機自報'],
   'found.missing': ['missing', '盘亏', '盤虧'],
-  'found.twice': ['presented twice', '重复出示', '重複出示'],
+  'found.twice': ['presented twice', '重复出现', '重複出現'],
   'found.unexpected': ['not on the inventory list', '盘盈', '盤盈'],
   'found.moved': ['moved', '已移动', '已移動'],
   'found.elsewhere': ['not shown to be at this site', '未能证明在位', '未能證明在位'],
