@@ -4,7 +4,7 @@ import { acceptLink, isSaved } from './model/access';
 import { isDenied } from './model/api';
 import { Session } from './model/session';
 import { snapshotOf } from './model/snapshot';
-import { noteInput } from './model/typing';
+import { noteInput, typingPause } from './model/typing';
 import { Page } from './page';
 import { SessionContext, SnapshotContext } from './parts/hooks';
 import { currentRoute, filterOf, setFilters } from './parts/route';
@@ -15,7 +15,7 @@ import './style/stocktake.css';
 import './style/usage.css';
 import { language, say } from './words/language';
 
-/** News of so many milliseconds is drawn at once. */
+/** The least number of milliseconds between two drawings of news. */
 const gatherFor = 150;
 
 /** A saved page takes its trust from the user's hand alone. */
@@ -36,7 +36,13 @@ async function followLink(): Promise<string> {
 async function start() {
   const notice = hasLink() ? await followLink() : '';
   let timer: number | undefined;
-  const session = new Session(() => (timer ??= window.setTimeout(refresh, gatherFor)));
+  let refreshedAt = 0;
+  const session = new Session(() => {
+    timer ??= window.setTimeout(
+      () => void typingPause().then(refresh),
+      refreshedAt + gatherFor - performance.now(),
+    );
+  });
   let snapshot = snapshotOf(session.watch);
 
   function draw() {
@@ -55,6 +61,7 @@ async function start() {
     timer = undefined;
     snapshot = snapshotOf(session.watch);
     draw();
+    refreshedAt = performance.now();
   }
 
   addEventListener('hashchange', () => (hasLink() ? location.reload() : draw()));

@@ -56,7 +56,7 @@ step('filter and page are in the address', async ({ page }) => {
   await page.getByLabel('Search').fill('ASCEND');
   await press(page, 'Next');
   await page.reload();
-  await sees(page, '248 rows, page 2 of 10');
+  await sees(page, '248 rows, page 2 of 16');
   await sees(page, '1,000 of 1,000 GPUs');
 });
 

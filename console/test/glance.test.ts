@@ -77,7 +77,7 @@ step('names sort naturally, and a search may match nothing', async ({ page }) =>
     await page.locator('tbody a').allInnerTexts(),
     [1, 2, 3, 4, 5, 6, 7, 10].map((n) => `node001/gpu${n}`),
   );
-  await page.getByLabel('Search').fill('no such GPU');
+  await page.getByLabel('Search').fill('.* [(\\');
   await sees(page, 'Nothing matches');
   await press(page, 'Clear filters');
   await sees(page, '49 rows');
@@ -110,8 +110,8 @@ step('a selection survives grouping, paging, filters and a reload', async ({ pag
   await pick(page, 'node002/gpu7').uncheck();
   assert.equal(await page.locator('.group :indeterminate').count(), 1);
   await inspect(page, 'fleet-grouped');
-  await go(page, '#/fleet?page=2');
-  await pick(page, 'node006/gpu7').check();
+  await go(page, '#/fleet?page=3');
+  await pick(page, 'node006/gpu6').check();
   await page.getByLabel('Search').fill('node006');
   await page.reload();
   await sees(page, '8 selected, 7 hidden by the filter');
@@ -121,7 +121,7 @@ step('a selection survives grouping, paging, filters and a reload', async ({ pag
   assert.equal(Object.keys(unzipSync(await saved(page, 'Save bundles'))).length, 8);
   assert.equal(
     await page.getByRole('link', { name: 'Release…' }).getAttribute('href'),
-    `#/draft?kind=release&chips=${[...ids.slice(9, 16), ids[48]].join()}`,
+    `#/draft?kind=release&chips=${[...ids.slice(9, 16), ids[47]].join()}`,
   );
 });
 

@@ -52,7 +52,9 @@ function sortKey(chip: Chip): string {
 
 type Proof = 'enrolment' | 'statement' | 'leaf';
 
-const pagesPerDrawing = 20;
+const pagesPerDrawing = 8;
+/** The page size of /statements and /enrolments. */
+const proofsPerPage = 500;
 const chipsMax = 200_000;
 const standingShape = tuple(
   {
@@ -103,7 +105,7 @@ export class Fleet {
   isListed = false;
   /** So many chips had their proofs looked at. */
   checked = 0;
-  private pages: { first: number; chips: Chip[] }[] = [];
+  private bySlot: Chip[] = [];
   private order?: Chip[];
 
   constructor(
@@ -121,28 +123,29 @@ export class Fleet {
   }
 
   async list() {
-    const pages: Fleet['pages'] = [];
+    const pages: Chip[][] = [];
     let ahead: { first: number; page: ReturnType<Fleet['standings']> } | undefined;
     for (let first = 0, more = true; more;) {
       must(first < chipsMax, say('fleetTooLarge', chipsMax));
       const page = ahead?.first === first ? ahead.page : this.standings(first);
       // The authority prepares the next page while this one is read. Pages have the same size.
-      const after = first + (pages[0]?.chips.length ?? 0);
+      const after = first + (pages[0]?.length ?? 0);
       ahead = after > first ? { first: after, page: this.standings(after) } : undefined;
       ahead?.page.catch(() => undefined); // It is reported if the page is needed.
       const { rows, next } = await page;
-      pages.push({ first, chips: rows.map((row) => this.note(row)) });
+      pages.push(rows.map((row) => this.note(row)));
       first += rows.length;
       more = next !== undefined && rows.length > 0;
       // Each drawing sorts the list again, which would delay the next page.
-      if (pages.length % pagesPerDrawing === 1) this.changed();
+      if (pages.length % pagesPerDrawing === 0) this.changed();
     }
-    this.pages = pages;
+    this.bySlot = pages.flat();
     this.isListed = true;
   }
 
   async check() {
-    for (const { first, chips } of this.pages) {
+    for (let first = 0; first < this.bySlot.length; first += proofsPerPage) {
+      const chips = this.bySlot.slice(first, first + proofsPerPage);
       const statements = this.checkStatements(first, chips).catch((error: unknown) => {
         // A signer may not read them, and is left with the server's word.
         if (!isDenied(error)) throw error;

@@ -36,8 +36,8 @@ interface ListProps<Row> {
   csvColumns?: Column<Row>[];
   facets: Facet<Row>[];
   groupings?: Grouping<Row>[];
-  /** What a search looks through. */
-  searched: (row: Row) => string;
+  /** What a search looks through. Separate values are faster to search than joined ones. */
+  searched: (row: Row) => string | string[];
   chipsOf?: (rows: Row[]) => string[] | Promise<string[]>;
   /** Gives the rows checkboxes. An ID contains no white space. */
   selectable?: { idOf: (row: Row) => string; actions: (selected: Row[]) => ComponentChildren };
@@ -45,15 +45,25 @@ interface ListProps<Row> {
   empty?: ComponentChildren;
 }
 
-const pageSize = 25;
+/** Two usual hosts, which fill a screen. Drawing the rows is most of the time that a filter takes. */
+const pageSize = 16;
 
 function useFiltered<Row>({ rows, facets, searched }: ListProps<Row>): Row[] {
-  const words = filterOf('q').toLowerCase().split(/\s+/).filter(Boolean);
+  const words = filterOf('q').split(/\s+/).filter(Boolean);
   const chosen = facets.map(({ name }) => filterOf(name));
-  const texts = useMemo(() => new Array<string | undefined>(rows.length), [rows, chosenZone()]);
+  const texts = useMemo(
+    () => new Array<string | string[] | undefined>(rows.length),
+    [rows, chosenZone()],
+  );
+  const patterns = words.map(
+    (word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), 'i'),
+  );
   const fits = (row: Row, at: number) =>
     facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]) &&
-    words.every((word) => (texts[at] ??= searched(row).toLowerCase()).includes(word));
+    patterns.every((pattern) => {
+      const text = (texts[at] ??= searched(row));
+      return typeof text === 'string' ? pattern.test(text) : text.some((one) => pattern.test(one));
+    });
   return useMemo(() => rows.filter(fits), [texts, words.join(' '), ...chosen]);
 }
 

@@ -16,6 +16,8 @@ export interface Place {
 /** The city nearest to a beacon, or the beacon itself if no city is near. */
 export interface Site extends Place {
   kmFromBeacon: number;
+  /** Unlike the name, it is unique. */
+  key: string;
 }
 
 const nearKm = 100;
@@ -58,7 +60,8 @@ function findSite(ranging: Ranging): Site {
     .map((city) => ({ ...city, kmFromBeacon: Math.ceil(geoDistance(point, city.point) * earthKm) }))
     .filter(({ kmFromBeacon }) => kmFromBeacon <= nearKm)
     .sort((a, b) => a.kmFromBeacon - b.kmFromBeacon);
-  return nearest ?? { name: ranging.beacon, point, kmFromBeacon: 0 };
+  const site = nearest ?? { name: ranging.beacon, point, kmFromBeacon: 0 };
+  return { ...site, key: site.point.join() };
 }
 
 const known: { at: Ranging; site: Site }[] = [];

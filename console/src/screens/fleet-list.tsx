@@ -124,7 +124,7 @@ const byHost: Grouping<Outlook> = {
 const bySite: Grouping<Outlook> = {
   name: 'site',
   title: say('siteByBeacon'),
-  keyOf: ({ ranging }) => (ranging ? siteOf(ranging).point.join() : ''),
+  keyOf: ({ ranging }) => (ranging ? siteOf(ranging).key : ''),
   describe: (rows) => {
     const summary = <Summary rows={rows} />;
     const rangings = rows.flatMap(({ ranging }) => ranging ?? []);
@@ -156,10 +156,10 @@ function OrderLinks({ rows }: { rows: Outlook[] }) {
   );
 }
 
-function searched(row: Outlook): string {
+function searched(row: Outlook): string[] {
   const { chip, ranging } = row;
   const site = ranging ? siteOf(ranging).name : '';
-  return `${chipName(chip)} ${chip.id} ${row.serial} ${row.model} ${standingText(row)} ${site}`;
+  return [row.serial, row.model, standingText(row), site, chipName(chip), chip.id];
 }
 
 export function FleetList() {

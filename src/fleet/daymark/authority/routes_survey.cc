@@ -117,7 +117,12 @@ Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call
 
 Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const std::uint64_t with_names, number_in(call, "names"));
-  DAYMARK_TRY(const Page page, page_of(call));
+  DAYMARK_TRY(Page page, page_of(call));
+  if (with_names != 0) {
+    constexpr std::uint64_t named_page_max = 2500;
+    DAYMARK_TRY(page.limit, limit_of(call, named_page_max));
+    ++page.limit;  // As in page_of, the extra chip tells whether a page follows.
+  }
   Records& records = authority.records();
   DAYMARK_TRY(auto chips, records.chips_page(page));
   const bool last = cut_page(page, chips).empty();
