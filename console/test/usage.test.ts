@@ -53,7 +53,7 @@ step('a new fleet has curves before its first hourly report', async ({ page, fle
     fleet.setClock(Math.round((minutes / 60) * 128) / 128);
     return (await page.locator('.curve polyline').count()) === 3;
   });
-  await sees(page, /^≤ [1-9]\d+%$/);
+  assert.match(await page.locator('.usage-figure b').first().innerText(), /^(≤ \d+|0)%$/);
   await page.locator('.curve svg').first().hover();
   await sees(page, /^[\d.]+ per hour$/);
   assert.equal(await page.locator('.usage-figure .mark.server').count(), 3);

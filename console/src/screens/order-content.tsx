@@ -6,13 +6,20 @@ import { IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
 import { say, spanText } from '../words/language';
 
+const natural = new Intl.Collator('en', { numeric: true });
+
 /** The signed chip ID stands beside the name, which only the server reports. */
 export function Targets({ order }: { order: OrderContent }) {
   const { chips } = useSnapshot().watch.fleet;
   if (order.wholeFleet) return <>{say('wholeFleet')}</>;
+  const nameOf = (id: string) => {
+    const chip = chips.get(id);
+    return chip ? chipName(chip) : id;
+  };
+  const sorted = [...order.chips].sort((a, b) => natural.compare(nameOf(a), nameOf(b)));
   return (
     <ul class="targets">
-      {order.chips.map((id) => {
+      {sorted.map((id) => {
         const chip = chips.get(id);
         return (
           <li key={id}>
