@@ -17,6 +17,10 @@ Outcome<std::vector<Document>> documents_of_chips(Records& records, DocumentKind
   return records.documents_among(kind, ids);
 }
 
+Document tally_document(const ChipId& chip, const Tally& tally, UnixMillis now) {
+  return {DocumentKind::usage_tally, chip, {}, print_tally(tally), now};
+}
+
 Outcome<void> put_together(Records& records, std::span<const Document> documents) {
   return records.write_together([&](Records& group) -> Outcome<void> {
     for (const Document& one : documents)
@@ -82,7 +86,7 @@ Outcome<std::vector<Document>> Collector::count(std::span<const ChipRecord> chip
       DAYMARK_TRY(Report report, report_of(chip, *stored, tally));
       report.grace = charter.bounds.grace;
       count_report(report, tally, history);
-      changed.push_back({DocumentKind::usage_tally, chip.chip, {}, print_tally(tally), now});
+      changed.push_back(tally_document(chip.chip, tally, now));
     }
     pass_.newest = std::max(pass_.newest, tally.counted_until);
     if (!chip.released && now - tally.received <= report_gap_max)
