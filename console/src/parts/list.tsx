@@ -64,14 +64,18 @@ function useFiltered<Row>({ rows, facets, searched }: ListProps<Row>): Row[] {
       const text = (texts[at] ??= searched(row));
       return typeof text === 'string' ? pattern.test(text) : text.some((one) => pattern.test(one));
     });
-  return useMemo(() => rows.filter(fits), [texts, words.join(' '), ...chosen]);
+  const isFiltered = words.length > 0 || chosen.some(Boolean);
+  return useMemo(
+    () => (isFiltered ? rows.filter(fits) : rows),
+    [texts, words.join(' '), ...chosen],
+  );
 }
 
 /** Each group takes the position of its first row, and is closed until the user opens it. */
-function useLines<Row>(rows: Row[], groupings?: Grouping<Row>[]): Line<Row>[] {
+function useGroupedLines<Row>(rows: Row[], groupings?: Grouping<Row>[]): Line<Row>[] | undefined {
   const [opened, setOpened] = useState<string[]>([]);
   const grouping = groupings?.find(({ name }) => name === filterOf('group'));
-  if (!grouping) return rows.map((row) => ({ row }));
+  if (!grouping) return undefined;
   const groups = new Map<string, Group<Row>['rows']>();
   for (const row of rows) {
     const key = grouping.keyOf(row);
@@ -207,13 +211,14 @@ function Pager({ page, pages, count }: { page: number; pages: number; count: num
 export function List<Row>(props: ListProps<Row>) {
   const { name, title, rows, columns, groupings, selectable, empty } = props;
   const matching = useFiltered(props);
-  const lines = useLines(matching, groupings);
+  const grouped = useGroupedLines(matching, groupings);
   const selection = useSelection(name, rows, selectable?.idOf);
   if (rows.length === 0)
     return <Card title={title}>{empty ?? <Empty title={say('listEmpty')} />}</Card>;
-  const pages = Math.max(1, Math.ceil(lines.length / pageSize));
+  const pages = Math.max(1, Math.ceil((grouped ?? matching).length / pageSize));
   const page = Math.min(pages, Math.max(1, parseInt(filterOf('page')) || 1));
-  const shown = lines.slice((page - 1) * pageSize, page * pageSize);
+  const [from, to] = [(page - 1) * pageSize, page * pageSize];
+  const shown = grouped?.slice(from, to) ?? matching.slice(from, to).map((row) => ({ row }));
   const hasSelected = selection !== undefined && selection.rows.length > 0;
   return (
     <section class="card">

@@ -47,7 +47,7 @@ export function Checkbox<Row>(props: { selection: Selection<Row>; rows: Row[]; l
       <input
         type="checkbox"
         checked={isChecked}
-        indeterminate={!isChecked && rows.some(selection.has)}
+        indeterminate={!isChecked && selection.rows.length > 0 && rows.some(selection.has)}
         onChange={() => selection.set(rows, !isChecked)}
       />
       <span>{label}</span>

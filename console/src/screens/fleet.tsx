@@ -128,6 +128,19 @@ export function FleetScreen() {
     [problems],
   );
   // Filtering the list does not draw these again.
+  const summary = useMemo(
+    () => (
+      <>
+        {' '}
+        <div class="overview">
+          <Answer counts={counts} />
+          <CountLinks counts={counts} />
+        </div>
+        <Problems problems={problems} />
+      </>
+    ),
+    [counts, chosenZone()],
+  );
   const whereAndWhen = useMemo(
     () => (
       <div class="overview">
@@ -150,11 +163,7 @@ export function FleetScreen() {
     );
   return (
     <>
-      <div class="overview">
-        <Answer counts={counts} />
-        <CountLinks counts={counts} />
-      </div>
-      <Problems problems={problems} />
+      {summary}
       <FleetUsage />
       {whereAndWhen}
       <FleetList />
