@@ -1,10 +1,10 @@
 // Starts the page, and draws it again when the address changes or the watch has news.
 import { render } from 'preact';
+import { typingPause } from './base/typing';
 import { acceptLink, isSaved } from './model/access';
 import { isDenied } from './model/api';
 import { Session } from './model/session';
 import { snapshotOf } from './model/snapshot';
-import { noteInput, typingPause } from './model/typing';
 import { Page } from './page';
 import { SessionContext, SnapshotContext } from './parts/hooks';
 import { currentRoute, filterOf, setFilters } from './parts/route';
@@ -70,7 +70,6 @@ async function start() {
 }
 
 document.documentElement.lang = language;
-addEventListener('input', noteInput, true);
 // A file that misses its field must not take the page's place.
 for (const type of ['dragover', 'drop'] as const) {
   addEventListener(

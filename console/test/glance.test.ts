@@ -83,6 +83,24 @@ step('names sort naturally, and a search may match nothing', async ({ page }) =>
   await sees(page, '49 rows');
 });
 
+step('typing changes the address once, and Back returns to the search', async ({ page }) => {
+  const search = page.getByLabel('Search');
+  const meanwhile = await search.evaluate((field: HTMLInputElement) => {
+    for (field.value of ['n', 'node001', 'node001 ASCEND']) field.dispatchEvent(new Event('input'));
+    return location.hash;
+  });
+  assert.equal(meanwhile, '#/fleet');
+  await page.waitForURL(/#\/fleet\?q=node001\+ASCEND$/);
+
+  await search.fill('gpu10 node001');
+  await page.getByRole('link', { name: 'node001/gpu10' }).click();
+  await page.waitForURL(/#\/chip\/\w+$/);
+  await page.goBack();
+  assert.equal(await search.inputValue(), 'gpu10 node001');
+  assert.deepEqual(await page.locator('tbody a').allInnerTexts(), ['node001/gpu10']);
+  await go(page, '#/fleet');
+});
+
 step('local times show their offset, and the CSV keeps UTC and its columns', async ({ page }) => {
   await go(page, '#/fleet?q=node006/gpu0');
   const expiry = async () => (await page.getByText('licence expires').innerText()).slice(16);
@@ -113,6 +131,7 @@ step('a selection survives grouping, paging, filters and a reload', async ({ pag
   await go(page, '#/fleet?page=3');
   await pick(page, 'node006/gpu6').check();
   await page.getByLabel('Search').fill('node006');
+  await page.waitForURL(/q=node006/);
   await page.reload();
   await sees(page, '8 selected, 7 hidden by the filter');
   await sees(page, '49 of 49 GPUs');

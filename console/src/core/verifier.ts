@@ -3,6 +3,7 @@ import packedModule from 'built/core.gz';
 import workerSource from 'built/worker.txt';
 import type { Bytes } from '../base/bytes';
 import { encode } from '../base/cbor';
+import { typingPause } from '../base/typing';
 import { language, say } from '../words/language';
 import { type Answer, type Arguments, isRefused, type Question, type Refused } from './questions';
 import type { Verdicts } from './verdicts';
@@ -20,7 +21,8 @@ export class Verifier {
   /** It starts with the first question. */
   private worker?: Worker;
   private isClosed = false;
-  private readonly waiting: ((reply: Reply) => void)[] = [];
+  private lastReply: Promise<unknown> = Promise.resolve();
+  private answer?: (reply: Reply) => void;
   private failure?: Reply;
 
   /** Rejects with a Refusal where the core refuses. */
@@ -44,19 +46,25 @@ export class Verifier {
     const worker = new Worker(
       URL.createObjectURL(new Blob([workerSource], { type: 'text/javascript' })),
     );
-    worker.onmessage = ({ data }: MessageEvent<Reply>) => this.waiting.shift()?.(data);
+    worker.onmessage = ({ data }: MessageEvent<Reply>) => this.answer?.(data);
     worker.onerror = ({ message }) => {
       this.failure = { error: message };
-      for (const answer of this.waiting.splice(0)) answer(this.failure);
+      this.answer?.(this.failure);
     };
     worker.postMessage(packedModule);
     return worker;
   }
 
-  private async run(task: Task): Promise<unknown> {
+  private async exchange(task: Task): Promise<Reply> {
+    await typingPause();
     if (!this.isClosed) (this.worker ??= this.start()).postMessage(task);
-    const reply =
-      this.failure ?? (await new Promise<Reply>((resolve) => this.waiting.push(resolve)));
+    return this.failure ?? new Promise<Reply>((resolve) => (this.answer = resolve));
+  }
+
+  /** Tasks queue here and not in the worker, so that they can wait while the user types. */
+  private async run(task: Task): Promise<unknown> {
+    const send = () => this.exchange(task);
+    const reply = await (this.lastReply = this.lastReply.then(send, send));
     if ('error' in reply) throw new Error(say('verifierStopped', reply.error));
     return JSON.parse(reply.json);
   }

@@ -1,28 +1,36 @@
-// Both verifiers beside the page's thread. Tasks are answered in the order in which they came.
-import { gunzipSync } from 'fflate';
+// Both verifiers beside the page's thread. The first message is the module, and the others are tasks.
 import { type Bytes, fromBase64 } from '../base/bytes';
-import { instantiate } from './instance';
+import { type Instance, instantiate } from './instance';
 import { judgeBundle } from './verdicts';
 
 export type Task = { question: Bytes } | { bundle: Bytes; trust?: string; language: string };
 export type Reply = { json: string } | { error: string };
 
-function serve(module: WebAssembly.Module) {
-  const session = instantiate(module);
+/** The browser's own gzip needs a fraction of the processor time that a library does. */
+async function compile(packed: string): Promise<WebAssembly.Module> {
+  const stream = new Response(fromBase64(packed)).body?.pipeThrough(
+    new DecompressionStream('gzip'),
+  );
+  return new WebAssembly.Module(await new Response(stream).arrayBuffer());
+}
+
+function serve(compiled: Promise<WebAssembly.Module>) {
+  let session: Instance | undefined;
   let trap: string | undefined;
 
-  function answer(task: Task): Reply {
+  function answer(module: WebAssembly.Module, task: Task): Reply {
     // A stranger's file gets an instance of its own, so that it can't spoil the session's.
     if ('bundle' in task) {
       const verdicts = judgeBundle(instantiate(module), task.bundle, task.trust, task.language);
       return { json: JSON.stringify(verdicts) };
     }
+    session ??= instantiate(module);
     return trap ? { error: trap } : { json: session(task.question) };
   }
 
-  onmessage = ({ data }: MessageEvent<Task>) => {
+  onmessage = async ({ data }: MessageEvent<Task>) => {
     try {
-      postMessage(answer(data));
+      postMessage(answer(await compiled, data));
     } catch (error) {
       if ('question' in data) trap = String(error);
       postMessage({ error: String(error) });
@@ -30,6 +38,4 @@ function serve(module: WebAssembly.Module) {
   };
 }
 
-onmessage = ({ data }: MessageEvent<string>) => {
-  serve(new WebAssembly.Module(gunzipSync(fromBase64(data))));
-};
+onmessage = ({ data }: MessageEvent<string>) => serve(compile(data));

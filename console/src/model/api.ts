@@ -2,8 +2,8 @@
 import type { Bytes } from '../base/bytes';
 import { list, object, optional, parse, type Shape, text, tuple, unsigned } from '../base/shape';
 import { second, sleep } from '../base/time';
+import { typingPause } from '../base/typing';
 import { say } from '../words/language';
-import { typingPause } from './typing';
 
 export class Unreachable extends Error {
   /** `wasPosting` means that the authority may or may not have acted. */

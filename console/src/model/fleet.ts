@@ -55,6 +55,8 @@ type Proof = 'enrolment' | 'statement' | 'leaf';
 const pagesPerDrawing = 8;
 /** The page size of /statements and /enrolments. */
 const proofsPerPage = 500;
+/** A worker cannot be interrupted, so a task must be short enough not to delay a search. */
+const proofsPerTask = 25;
 const chipsMax = 200_000;
 const standingShape = tuple(
   {
@@ -78,6 +80,13 @@ const statementShape = tuple({
 
 const timeOf = (proof: Enrolment | Statement | Leaf) =>
   'time' in proof ? proof.time : proof.logged;
+
+async function inTasks<T, R>(all: T[], verify: (some: T[]) => Promise<R[]>): Promise<R[]> {
+  const tasks = [];
+  for (let first = 0; first < all.length; first += proofsPerTask)
+    tasks.push(verify(all.slice(first, first + proofsPerTask)));
+  return (await Promise.all(tasks)).flat();
+}
 
 /** Gives each chip its proof, unless it is another chip's or older than what the chip has. */
 function attach<Name extends Proof>(
@@ -180,9 +189,9 @@ export class Fleet {
     attach(
       'enrolment',
       asked,
-      await this.law.verifier.ask(
-        'proveEnrolments',
+      await inTasks(
         asked.map(({ message }) => message),
+        (some) => this.law.verifier.ask('proveEnrolments', some),
       ),
     );
   }
@@ -194,9 +203,9 @@ export class Fleet {
     attach(
       'statement',
       attested,
-      await this.law.verifier.ask(
-        'verifyStatements',
+      await inTasks(
         attested.map((one): [Bytes, Bytes[]] => [one.attestation, one.rangings]),
+        (some) => this.law.verifier.ask('verifyStatements', some),
       ),
     );
     const leaves = given.flatMap(({ chip, leaf }) => (leaf ? [{ chip, ...leaf }] : []));

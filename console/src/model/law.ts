@@ -101,7 +101,9 @@ export class Law {
 
   private async learn(question: 'trustCharter' | 'takeAmendment', encoded: Bytes, binds: number) {
     const [one, other] = this.verifiers;
-    const [charter] = await Promise.all([one.ask(question, encoded), other.ask(question, encoded)]);
+    // The first question starts a worker. Two that start together would slow the page down.
+    const charter = await one.ask(question, encoded);
+    await other.ask(question, encoded);
     this.charters.push({ ...charter, binds });
   }
 }

@@ -12,7 +12,8 @@ import { trueBasis } from './basis';
 import { Card, Empty, Progress } from './blocks';
 import { download } from './files';
 import { useSnapshot, useTask } from './hooks';
-import { filterOf, setFilters } from './route';
+import { filterOf, setFilters, setSearch, updateAddress } from './route';
+import { searchIn, type TextOf } from './search';
 import { type Selection, useSelection } from './selection';
 import { type Column, type Group, type Grouping, type Line, Table } from './table';
 
@@ -37,7 +38,7 @@ interface ListProps<Row> {
   facets: Facet<Row>[];
   groupings?: Grouping<Row>[];
   /** What a search looks through. Separate values are faster to search than joined ones. */
-  searched: (row: Row) => string | string[];
+  searched: TextOf<Row> | TextOf<Row>[];
   chipsOf?: (rows: Row[]) => string[] | Promise<string[]>;
   /** Gives the rows checkboxes. An ID contains no white space. */
   selectable?: { idOf: (row: Row) => string; actions: (selected: Row[]) => ComponentChildren };
@@ -49,25 +50,13 @@ interface ListProps<Row> {
 const pageSize = 16;
 
 function useFiltered<Row>({ rows, facets, searched }: ListProps<Row>): Row[] {
-  const words = filterOf('q').split(/\s+/).filter(Boolean);
+  const query = filterOf('q');
   const chosen = facets.map(({ name }) => filterOf(name));
-  const texts = useMemo(
-    () => new Array<string | string[] | undefined>(rows.length),
-    [rows, chosenZone()],
-  );
-  const patterns = words.map(
-    (word) => new RegExp(word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), 'i'),
-  );
-  const fits = (row: Row, at: number) =>
-    facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]) &&
-    patterns.every((pattern) => {
-      const text = (texts[at] ??= searched(row));
-      return typeof text === 'string' ? pattern.test(text) : text.some((one) => pattern.test(one));
-    });
-  const isFiltered = words.length > 0 || chosen.some(Boolean);
+  const search = useMemo(() => searchIn(rows, [searched].flat()), [rows, chosenZone()]);
+  const fits = (row: Row) => facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]);
   return useMemo(
-    () => (isFiltered ? rows.filter(fits) : rows),
-    [texts, words.join(' '), ...chosen],
+    () => (chosen.some(Boolean) ? search(query).filter(fits) : search(query)),
+    [search, query, ...chosen],
   );
 }
 
@@ -131,7 +120,8 @@ function Filters<Row>({ facets, groupings }: ListProps<Row>) {
         aria-label={say('search')}
         placeholder={say('search')}
         value={filterOf('q')}
-        onInput={change('q')}
+        onInput={(event) => setSearch(event.currentTarget.value)}
+        onBlur={updateAddress}
       />
       {facets.map(({ name, title, options }) =>
         choice(name, title, [['', say('all')], ...options]),

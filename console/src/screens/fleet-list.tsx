@@ -10,6 +10,7 @@ import { Badge } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
 import { List } from '../parts/list';
 import { kmFromSite, siteOf } from '../parts/places';
+import type { TextOf } from '../parts/search';
 import type { Column, Grouping } from '../parts/table';
 import { numberText, say } from '../words/language';
 import {
@@ -156,11 +157,14 @@ function OrderLinks({ rows }: { rows: Outlook[] }) {
   );
 }
 
-function searched(row: Outlook): string[] {
-  const { chip, ranging } = row;
-  const site = ranging ? siteOf(ranging).name : '';
-  return [row.serial, row.model, standingText(row), site, chipName(chip), chip.id];
-}
+const searched: TextOf<Outlook>[] = [
+  (row) => row.serial,
+  (row) => row.model,
+  ({ chip }) => chipName(chip),
+  ({ chip }) => chip.id,
+  standingText,
+  ({ ranging }) => (ranging ? siteOf(ranging).name : ''),
+];
 
 export function FleetList() {
   const snapshot = useSnapshot();
