@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page, Request } from 'playwright-core';
+import { encode } from '../src/base/cbor';
+import { bytes, item, list, parse } from '../src/base/shape';
 import { day, timeText } from '../src/base/time';
 import { decryptKey, parseKeyFile } from '../src/model/key-file';
 import { bring, go, inspect, press, saved, sees } from './browser';
@@ -189,6 +191,19 @@ step('the suspension is confirmed and then lifted', async ({ owner, regulator })
   await sees(owner, 'Suspension · 1 GPU · ended');
 });
 
+/** Makes the authority list each of two join requests with the other's enrolment order. */
+function swapEnrolments(page: Page) {
+  return page.route('**/admissions', async (route) => {
+    const response = await route.fetch();
+    const all = parse(list(bytes()), new Uint8Array(await response.body())).map((one) =>
+      parse(list(item), one),
+    );
+    const orders = all.flatMap((one) => one.splice(-1)).reverse();
+    const swapped = all.map((one, i) => encode([...one, orders[i] ?? assert.fail()]));
+    await route.fulfill({ response, body: Buffer.from(encode(swapped)) });
+  });
+}
+
 step(
   'the owner admits one of two new GPUs, and sees what an amendment changes',
   async ({ owner, fleet }) => {
@@ -207,6 +222,9 @@ step(
       await sign(owner);
       await until(() => inboxOf(fleet)[2]?.signed_by.includes('owner') ?? false);
       assert.deepEqual(inboxOf(fleet)[1]?.signed_by, ['maker']);
+      await swapEnrolments(owner);
+      await sees(owner, 'does not contain an enrolment order for this GPU');
+      await owner.unrouteAll({ behavior: 'wait' });
     } finally {
       fleet.run('down', '--dir', 'node');
     }

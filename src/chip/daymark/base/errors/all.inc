@@ -9,8 +9,8 @@
 #include "daymark/base/errors/ledger.def"
 #include "daymark/base/errors/ranging.def"
 #include "daymark/base/errors/governor.def"
-#ifndef __wasi__
 #include "daymark/base/errors/geo.def"
+#ifndef __wasi__
 #include "daymark/base/errors/catalog.def"
 #endif
 #include "daymark/base/errors/evidence.def"
@@ -27,7 +27,9 @@
 #include "daymark/base/errors/store.def"
 #include "daymark/base/errors/device.def"
 #include "daymark/base/errors/witness.def"
+#endif
 #include "daymark/base/errors/authority.def"
+#ifndef __wasi__
 #include "daymark/base/errors/beacon.def"
 #include "daymark/base/errors/agent.def"
 #include "daymark/base/errors/gate.def"
