@@ -115,6 +115,8 @@ std::string text_of_stocktake(const NewStocktakeOptions& options,
                               const Phrasebook& say) {
   const stocktake::Challenge& challenge = created.challenge;
   std::string out = advice_for_hosts(created, say);
+  if (const auto far = stocktake::sites_far_from_beacons(challenge); !far.empty())
+    out += say(stocktake_phrase::warning_sites_far, some_of(far, std::identity(), say));
   out +=
       say(stocktake_phrase::answer_window, to_rfc3339(challenge.from), to_rfc3339(challenge.until));
   if (challenge.beacons.empty()) {

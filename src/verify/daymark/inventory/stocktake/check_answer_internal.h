@@ -95,4 +95,7 @@ struct LocationCheck {
 /// True if these are two spellings of the same site.
 [[nodiscard]] bool is_same_site(const std::string& a, const std::string& b);
 
+/// True if check_location would refuse even an answer whose round trips took no time.
+[[nodiscard]] bool is_far_from_beacons(const Site& site, const Challenge& challenge);
+
 }  // namespace daymark::stocktake::internal

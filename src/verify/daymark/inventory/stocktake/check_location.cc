@@ -100,6 +100,14 @@ bool is_same_site(const std::string& a, const std::string& b) {
   return normal_site(a) == normal_site(b);
 }
 
+bool is_far_from_beacons(const Site& site, const Challenge& challenge) {
+  if (site.radius_km == 0 || challenge.beacons.empty()) return false;
+  return std::ranges::all_of(challenge.beacons, [&](const ListeningBeacon& beacon) {
+    return geo::distance(place_of(site.place), place_of(beacon.place)).value / metres_per_km >
+           site.radius_km;
+  });
+}
+
 LocationCheck check_location(std::span<const IssuedChallenge> issued, const Challenge& challenge,
                              const StocktakeAnswer& answer) {
   LocationCheck out;

@@ -8,6 +8,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/list/list_input.h"
+#include "daymark/inventory/stocktake/check_answer_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::stocktake {
@@ -96,6 +97,13 @@ std::vector<std::string> sites_not_in_challenge(const NewStocktake& stocktake) {
     const std::string known = normal_site(site.name);
     std::erase_if(out, [&](const std::string& name) { return normal_site(name) == known; });
   }
+  return out;
+}
+
+std::vector<std::string> sites_far_from_beacons(const Challenge& challenge) {
+  std::vector<std::string> out;
+  for (const Site& site : challenge.halls)
+    if (internal::is_far_from_beacons(site, challenge)) out.push_back(site.name);
   return out;
 }
 

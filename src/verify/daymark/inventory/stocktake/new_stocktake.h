@@ -39,5 +39,8 @@ struct NewStocktake {
 [[nodiscard]] std::vector<std::string> listed_sites(const InventoryList& inventory);
 /// Returns those of listed_sites that the challenge does not have in any spelling.
 [[nodiscard]] std::vector<std::string> sites_not_in_challenge(const NewStocktake& stocktake);
+/// Returns the sites that no answer can satisfy, because every beacon is farther from them than
+/// their radius. It is empty if the challenge has no beacon.
+[[nodiscard]] std::vector<std::string> sites_far_from_beacons(const Challenge& challenge);
 
 }  // namespace daymark::stocktake

@@ -75,6 +75,17 @@ TEST_F(CreateStocktake, FindsSitesThatNeedAWarning) {
   EXPECT_THAT(sites_not_in_challenge(created), ::testing::ElementsAre("south"));
 }
 
+TEST_F(CreateStocktake, FindsSitesThatNoBeaconCanConfirm) {
+  // One degree of the equator is 111.3 km, and a radius of 0 sets no limit.
+  for (const char* site : {"near=0,1,112", "far=0,1,111", "unlimited=0,1,0"})
+    draft.halls.push_back(parse_site(site).value());
+  EXPECT_THAT(sites_far_from_beacons(draft), ::testing::IsEmpty());
+  draft.beacons.emplace_back();
+  EXPECT_THAT(sites_far_from_beacons(draft), ::testing::ElementsAre("far"));
+  draft.beacons.emplace_back().place = draft.halls.back().place;
+  EXPECT_THAT(sites_far_from_beacons(draft), ::testing::IsEmpty());
+}
+
 TEST(ParseSite, ReadsNameCoordinatesAndRadius) {
   const Site site = parse_site("a=b = 1.35, -103.82, 40").value();
   EXPECT_EQ(site.name, "a=b");
