@@ -124,6 +124,7 @@ Outcome<Json> create_stocktake(Session& /*session*/, Question& question) {
               stocktake::create_stocktake(std::move(challenge), std::move(inventory), random));
   return Json{{"challenge", to_hex(created.challenge_file)},
               {"list", to_hex(created.list_file)},
+              {"farSites", stocktake::sites_far_from_beacons(created.challenge)},
               {"otherSites", stocktake::sites_not_in_challenge(created)}};
 }
 

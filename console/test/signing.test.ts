@@ -170,6 +170,17 @@ step('the owner signs a second one and appeals against it', async ({ owner, regu
   await inspect(owner, 'appealed');
 });
 
+step('a search finds the suspension in each list', async ({ regulator: page }) => {
+  for (const search of [
+    'orders?q=suspension+announced+gpu1',
+    'log?q=suspension',
+    'fleet?q=suspended',
+  ]) {
+    await go(page, `#/${search}`);
+    await sees(page, /^1 row\b/);
+  }
+});
+
 step('the suspension is confirmed and then lifted', async ({ owner, regulator }) => {
   const suspension = new URL(owner.url()).hash;
   await go(regulator, suspension);

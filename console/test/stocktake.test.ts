@@ -17,6 +17,25 @@ async function leaveAndReturn(page: Page) {
   await go(page, '#/stocktake');
 }
 
+/** The form survives a visit to another screen, and a beacon far from the site gets a warning. */
+async function tryFarBeacon(page: Page) {
+  folder.run('keygen beacon');
+  await page.getByLabel('Time to answer').selectOption('1 hour');
+  await page.getByText('Verify the time and location').click();
+  await page.getByLabel('Sites').fill('north=41,113,500');
+  await add(page, 'Public keys of beacons', 'beacon.pub');
+  await page.getByLabel('Latitude and longitude').fill('1.3,103.8');
+  await page.getByLabel('IP address and port').fill('127.0.0.1:4460');
+  await leaveAndReturn(page);
+  assert.equal(await page.getByLabel('Serial number columns').inputValue(), 'Ours');
+  await press(page, 'Read the file again');
+  await press(page, 'Create the challenge');
+  await sees(page, /No beacon is within .*: north/);
+  assert.equal(await page.getByLabel('Time to answer').inputValue(), '3600000');
+  await press(page, 'Remove beacon.pub');
+  await page.getByLabel('Sites').fill('');
+}
+
 async function createChallenge(page: Page) {
   folder.write('gbk.csv', encoded('序列号,型号,机房\n1650000000001,H20,乌兰察布\n', 'GBK'));
   await add(page, 'Inventory file', 'gbk.csv');
@@ -40,6 +59,7 @@ async function createChallenge(page: Page) {
   await press(page, 'Read the file again');
   await sees(page, 'gpus.xlsx lists 4 GPUs');
   await page.getByLabel('Title').fill('Spring <img src=x>');
+  await tryFarBeacon(page);
   await press(page, 'Create the challenge');
   await sees(page, 'Hosts can answer');
   await leaveAndReturn(page);
@@ -74,6 +94,13 @@ async function verifyAnswers(page: Page) {
     (await saved(page, 'Save CSV')).toString(),
     /0004,missing,,.*0003,[^,]*,reported by the host.*0001,signed \(simulation\)/s,
   );
+  for (const search of ['0165-0000000004', 'missing']) {
+    await page.getByLabel('Search').fill(search);
+    assert.deepEqual(await page.locator('.cards td:first-child').allInnerTexts(), [
+      '1650000000004',
+    ]);
+  }
+  await page.getByLabel('Search').fill('');
 }
 
 async function printPaper(page: Page) {
@@ -133,4 +160,25 @@ test('offline: an auditor runs a stocktake from a workbook, and prints the worki
     await add(page, '模拟根证书', 'maker.root.pem');
     await sees(page, '打印工作底稿');
     await inspect(page, 'stocktake-zh');
+  }));
+
+test('offline: a GPU that matches no row is counted apart, as in the working paper', () =>
+  withBrowser(async (open) => {
+    const other = new AuditFolder();
+    other.write('gpus.csv', 'Serial,Model\n1650000000001,H20\n');
+    other.run('stocktake new --list gpus.csv --out s.challenge');
+    // Without the simulation's root certificate, both signatures are rejected.
+    other.answer('a', ['1650000000001', '1650000000002'], { signs: true });
+    const page = await open(address, { offline: true });
+    const names = ['s.challenge', 's.list', 'a.answer'];
+    await page
+      .getByLabel('Stocktake files')
+      .setInputFiles(names.map((name) => `${other.path}/${name}`));
+    await sees(page, 'This entry matches no row of the list.');
+    const paper = (await saved(page, 'Save the working paper')).toString();
+    const [, count, extras] = /: (\d+) \(and (\d+) more/.exec(paper) ?? assert.fail();
+    assert.match(
+      await page.locator('.audit-counts').innerText(),
+      new RegExp(`^${count} .*and ${extras} more`),
+    );
   }));

@@ -38,7 +38,7 @@ export interface StocktakeQuestions {
   readInventory: [Reading, Inventory];
   createStocktake: [
     [...Reading, title: string, from: number, until: number, sites: string[], beacons: Beacon[]],
-    { challenge: string; list: string; otherSites: string[] },
+    { challenge: string; list: string; otherSites: string[]; farSites: string[] },
   ];
   stocktakeFileKind: [[file: NamedFile], FileKind | 'other'];
   /** File names must be unique. `json` is what `--json` prints, and `strengths` follows its GPUs. */

@@ -34,6 +34,7 @@ const judgement = object({
       host: text,
       reason,
       about: optional(text),
+      extra: optional(flag),
     }),
   ),
   hosts: list(object({ file: text, refused: flag, reason })),
@@ -55,6 +56,11 @@ export interface GivenFile {
 /** The module has 2 GiB of memory, and holds several copies of the files. */
 const mebibytesMax = 256;
 const sizeMax = mebibytesMax << 20;
+
+/** A serial number as a result shows it: without spaces, hyphens and leading zeros. */
+export function normalSerial(written: string): string {
+  return written.normalize('NFKC').replace(/[\s-]/g, '').replace(/^0+/, '').toUpperCase();
+}
 
 /** Replaces each option in one of the program's messages with the page's field for it. */
 export function withFieldNames(message: string): string {

@@ -2,6 +2,7 @@
 import type { ComponentChildren, SubmitEventHandler } from 'preact';
 import { say } from '../words/language';
 import type { Outcome } from './hooks';
+import { useKeptFields } from './use-kept-fields';
 
 /** `good` is for what is known to be so. */
 export type Tone = 'good' | 'warn' | 'bad' | 'plain';
@@ -67,7 +68,13 @@ export function Form({
   onValues,
   children,
   onInput,
-}: Parent & { onValues: (value: (name: string) => string) => unknown; onInput?: () => void }) {
+  keptFor,
+}: Parent & {
+  onValues: (value: (name: string) => string) => unknown;
+  onInput?: () => void;
+  keptFor?: object;
+}) {
+  const form = useKeptFields(keptFor);
   const submit: SubmitEventHandler<HTMLFormElement> = (event) => {
     event.preventDefault();
     const values = new FormData(event.currentTarget);
@@ -81,7 +88,7 @@ export function Form({
     });
   };
   return (
-    <form onSubmit={submit} onInput={onInput} autocomplete="off">
+    <form ref={form} onSubmit={submit} onInput={onInput} autocomplete="off">
       {children}
     </form>
   );

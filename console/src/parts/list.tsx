@@ -39,6 +39,8 @@ interface ListProps<Row> {
   groupings?: Grouping<Row>[];
   /** What a search looks through. Separate values are faster to search than joined ones. */
   searched: TextOf<Row> | TextOf<Row>[];
+  /** A word also finds a value that equals its normal form. */
+  normalForm?: (word: string) => string;
   chipsOf?: (rows: Row[]) => string[] | Promise<string[]>;
   /** Gives the rows checkboxes. An ID contains no white space. */
   selectable?: { idOf: (row: Row) => string; actions: (selected: Row[]) => ComponentChildren };
@@ -49,10 +51,10 @@ interface ListProps<Row> {
 /** Two usual hosts, which fill a screen. Drawing the rows is most of the time that a filter takes. */
 const pageSize = 16;
 
-function useFiltered<Row>({ rows, facets, searched }: ListProps<Row>): Row[] {
+function useFiltered<Row>({ rows, facets, searched, normalForm }: ListProps<Row>): Row[] {
   const query = filterOf('q');
   const chosen = facets.map(({ name }) => filterOf(name));
-  const search = useMemo(() => searchIn(rows, [searched].flat()), [rows, chosenZone()]);
+  const search = useMemo(() => searchIn(rows, [searched].flat(), normalForm), [rows, chosenZone()]);
   const fits = (row: Row) => facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]);
   return useMemo(
     () => (chosen.some(Boolean) ? search(query).filter(fits) : search(query)),

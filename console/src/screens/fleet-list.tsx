@@ -157,12 +157,13 @@ function OrderLinks({ rows }: { rows: Outlook[] }) {
   );
 }
 
-const searched: TextOf<Outlook>[] = [
+const searchedAt = (now: number): TextOf<Outlook>[] => [
   (row) => row.serial,
   (row) => row.model,
   ({ chip }) => chipName(chip),
   ({ chip }) => chip.id,
   standingText,
+  (row) => (row.suspensions[0] && nextEvent(row, now)?.text) ?? '',
   ({ ranging }) => (ranging ? siteOf(ranging).name : ''),
 ];
 
@@ -177,7 +178,7 @@ export function FleetList() {
       {...columnsOf(snapshot)}
       facets={[{ name: 'concern', title: say('show'), options, of: ({ concern }) => concern }]}
       groupings={[byHost, bySite]}
-      searched={searched}
+      searched={searchedAt(snapshot.now)}
       chipsOf={(rows) => rows.map(({ chip }) => chip.id)}
       selectable={{ idOf: ({ chip }) => chip.id, actions: (rows) => <OrderLinks rows={rows} /> }}
     />

@@ -158,8 +158,8 @@ export function LogScreen() {
                 of: lawfulness,
               },
             ]}
-            searched={({ index, order, signers, issued }) =>
-              `#${index} ${order} ${signers.join(' ')} ${timeText(issued)}`
+            searched={({ index, kind, order, signers, issued }) =>
+              `#${index} ${say(`kind.${kind}`)} ${order} ${signers.join(' ')} ${timeText(issued)}`
             }
             chipsOf={(chosen) => chipsOf(snapshot.watch, chosen)}
           />

@@ -3,6 +3,7 @@ import { timeText } from '../base/time';
 import { type Order, orderKinds } from '../core/questions';
 import { basisInLog } from '../model/basis';
 import { chipsOfOrders } from '../model/bundles';
+import { chipName } from '../model/fleet';
 import type { Snapshot } from '../model/snapshot';
 import { isSuspension } from '../model/suspensions';
 import { Mark } from '../parts/basis';
@@ -82,12 +83,17 @@ export function OrderList({ orders }: { orders: Order[] }) {
   const snapshot = useSnapshot();
   const phase = (order: Order) => phaseOf(order, snapshot);
   const kinds = orderKinds.filter((kind) => kind !== 'enrol' && kind !== 'license');
+  const columns = columnsOf(snapshot);
+  const namesOf = (id: string) => {
+    const chip = snapshot.watch.fleet.chips.get(id);
+    return chip ? `${id} ${chipName(chip)} ${chip.listed.serial}` : id;
+  };
   return (
     <List
       name="orders"
       title={say('restrictions')}
       rows={[...orders].sort((a, b) => b.issued - a.issued)}
-      columns={columnsOf(snapshot)}
+      columns={columns}
       facets={[
         {
           name: 'kind',
@@ -102,9 +108,10 @@ export function OrderList({ orders }: { orders: Order[] }) {
           of: phase,
         },
       ]}
-      searched={({ hash, reason, signers, chips }) =>
-        [hash, reason, ...signers, ...chips].join(' ')
-      }
+      searched={[
+        ...columns.flatMap(({ text }) => text ?? []),
+        ({ chips }) => chips.map(namesOf).join(' '),
+      ]}
       chipsOf={(rows) => chipsOfOrders(snapshot.watch, rows)}
     />
   );

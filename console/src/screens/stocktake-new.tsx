@@ -14,7 +14,7 @@ import { say } from '../words/language';
 
 type Values = (name: string) => string;
 
-const kept = { file: {}, inventory: {} };
+const kept = { file: {}, inventory: {}, challenge: {}, beaconKeys: {} };
 const facts = ['serial', 'count', 'model', 'site', 'date'] as const;
 const encodings = ['UTF-8', 'UTF-16', 'GB18030', 'Big5', 'Big5-HKSCS', 'Shift-JIS', 'Windows-1252'];
 const linesOf = (text: string) =>
@@ -29,9 +29,9 @@ function readingOf(file: NamedFile, value: Values): Reading {
   return [file, columns, linesOf(value('sheet')), value('encoding'), value('every-line') !== ''];
 }
 
-function ReadingForm({ onValues }: { onValues: (value: Values) => void }) {
+function ReadingForm({ file, onValues }: { file: File; onValues: (value: Values) => void }) {
   return (
-    <Form onValues={onValues}>
+    <Form keptFor={file} onValues={onValues}>
       <div class="audit-fields">
         {(['serial', 'sheet'] as const).map((name) => (
           <Field key={name} label={say(`audit.${name}`)}>
@@ -87,8 +87,9 @@ function InventorySummary({
 }
 
 function BeaconFields({ keys, onKeys }: { keys: File[]; onKeys: (keys: File[]) => void }) {
+  const [hadKeys] = useState(keys.length > 0);
   return (
-    <details class="audit-options">
+    <details class="audit-options" open={hadKeys}>
       <summary>{say('audit.locate')}</summary>
       <p class="quiet">{say('audit.locateHint')}</p>
       <Field label={say('audit.site')}>
@@ -140,7 +141,6 @@ async function create(reading: Reading, keys: File[], value: Values) {
     from,
     until,
     stem,
-    title: value('title'),
   };
 }
 
@@ -149,6 +149,7 @@ function Created({
   challenge,
   list,
   otherSites,
+  farSites,
   from,
   until,
   stem,
@@ -164,6 +165,7 @@ function Created({
       {otherSites.length > 0 && (
         <p class="notice warn">{say('audit.otherSites', someOf(otherSites))}</p>
       )}
+      {farSites.length > 0 && <p class="notice warn">{say('audit.farSites', someOf(farSites))}</p>}
       <p>{say('audit.keepBoth')}</p>
       <div class="actions">
         <button class={hasList ? '' : 'primary'} onClick={saveList}>
@@ -185,9 +187,8 @@ function Created({
 }
 
 function ChallengeForm({ reading }: { reading: Reading }) {
-  const [keys, setKeys] = useState<File[]>([]);
+  const [keys, setKeys] = useKept<File[]>(kept.beaconKeys, []);
   const creating = useTask<Awaited<ReturnType<typeof create>>>(reading);
-  const [title] = useState(creating.value?.title);
   const changeKeys = (changed: File[]) => {
     setKeys(changed);
     creating.clear();
@@ -195,11 +196,12 @@ function ChallengeForm({ reading }: { reading: Reading }) {
   return (
     <>
       <Form
+        keptFor={kept.challenge}
         onInput={creating.clear}
         onValues={(value) => creating.run(() => create(reading, keys, value))}
       >
         <Field label={say('audit.title')}>
-          <input name="title" defaultValue={title} />
+          <input name="title" />
         </Field>
         <div class="audit-fields">
           <Field label={say('audit.from')}>
@@ -259,7 +261,7 @@ export function NewStocktake() {
       {file && (
         <details key={file} open={task.error !== undefined}>
           <summary>{say('audit.reading')}</summary>
-          <ReadingForm onValues={(value) => read(file, value)} />
+          <ReadingForm file={file} onValues={(value) => read(file, value)} />
         </details>
       )}
       {task.value && <ChallengeForm key={task.value} reading={task.value.reading} />}

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Basis } from '../model/basis';
-import { findings, type Judgement, withFieldNames } from '../model/stocktake';
+import { findings, type Judgement, normalSerial, withFieldNames } from '../model/stocktake';
 import { BasisLine } from '../parts/basis';
 import { Badge, Card, Headline, IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
@@ -28,8 +28,10 @@ function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] 
     if (basis?.by === 'gpu') return 'good';
     return ['present', 'vouched', 'unsigned'].includes(standing) ? 'plain' : 'warn';
   };
-  const reasonOf = ({ reason, about }: Row) =>
-    withFieldNames(reason.text) + (about ? ` (${about})` : '');
+  const reasonOf = ({ reason, about, extra }: Row) =>
+    withFieldNames(reason.text) +
+    (about ? ` (${about})` : '') +
+    (extra ? ` ${say('audit.extra')}` : '');
   return [
     { title: say('serial'), text: ({ serial }) => serial },
     {
@@ -52,10 +54,10 @@ function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] 
 function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
   const { outlooks } = useSnapshot();
   const ids = useMemo(
-    () => new Map(outlooks.map(({ serial, chip }) => [serial.toLowerCase(), chip.id])),
+    () => new Map(outlooks.map(({ serial, chip }) => [normalSerial(serial), chip.id])),
     [outlooks],
   );
-  const chipOf = ({ serial }: Row) => ids.get(serial.toLowerCase()) ?? '';
+  const chipOf = ({ serial }: Row) => ids.get(normalSerial(serial)) ?? '';
   const label = (standing: Row['standing']) => standingLabel(standing, isSimulation);
   const columns = columnsOf(label);
   const chip: Column<Row> = {
@@ -79,7 +81,8 @@ function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
           of: ({ standing }) => standing,
         },
       ]}
-      searched={({ serial, model, hall, host }) => `${serial} ${model} ${hall} ${host}`}
+      searched={columns.flatMap(({ text }) => text ?? [])}
+      normalForm={normalSerial}
       chipsOf={ids.size > 0 ? (shown) => shown.map(chipOf).filter(Boolean) : undefined}
     />
   );
@@ -103,11 +106,13 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
         </p>
         <p class="audit-counts">
           {findings.map((standing) => {
-            const count = rows.filter((row) => row.standing === standing).length;
+            const found = rows.filter((row) => row.standing === standing);
+            const extras = found.filter(({ extra }) => extra).length;
             return (
-              count > 0 && (
+              found.length > 0 && (
                 <span key={standing}>
-                  <b>{numberText(count)}</b> {standingLabel(standing, of.rehearsal)}
+                  <b>{numberText(found.length - extras)}</b> {standingLabel(standing, of.rehearsal)}
+                  {extras > 0 && ` ${say('audit.extras', extras)}`}
                 </span>
               )
             );

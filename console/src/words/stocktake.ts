@@ -21,6 +21,21 @@ export const stocktake = {
     '模拟环境中的签名，对真实加速卡没有证明力',
     '模擬環境中的簽章，對真實加速卡沒有證明力',
   ],
+  'audit.extra': [
+    'This entry matches no row of the list.',
+    '此项不对应清单中的任何一行。',
+    '此項不對應清單中的任何一列。',
+  ],
+  'audit.extras': [
+    '(and {0} more that {0:matches|match} no row of the list)',
+    '（另有 {0} 项不对应清单中的任何一行）',
+    '（另有 {0} 項不對應清單中的任何一列）',
+  ],
+  'audit.farSites': [
+    'No beacon is within the allowed distance of these sites, so their GPUs cannot pass. Check the coordinates: {0}',
+    '以下机房的允许距离内没有信标，其加速卡无法通过盘点。请检查坐标：{0}',
+    '以下機房的允許距離內沒有信標，其加速卡無法通過盤點。請檢查座標：{0}',
+  ],
   'audit.operatorOptions': [
     'The operator adds --site NAME to state the site, or --bmcs FILE to collect the answers from the servers’ BMCs.',
     '运维人员可加 --site NAME 注明机房，或加 --bmcs FILE 通过服务器的 BMC 收集应答。',

@@ -39,9 +39,9 @@ export const usage = {
     '暫無額度統計。許可開始約束加速卡後才會統計。',
   ],
   'usage.usedOf': [
-    '{0}: {1} of {2} tera-operations since the last renewal',
-    '{0}：自上次续期起已运算 {1} 万亿次，额度为 {2} 万亿次',
-    '{0}：自上次續期起已運算 {1} 兆次，額度為 {2} 兆次',
+    '{0}: {1} of {2} tera-operations since the last renewal. The allowance includes what earlier licences left over.',
+    '{0}：自上次续期起已运算 {1} 万亿次，额度为 {2} 万亿次（含此前许可的余额）',
+    '{0}：自上次續期起已運算 {1} 兆次，額度為 {2} 兆次（含先前許可的餘額）',
   ],
   'usage.usedOfAtLeast': [
     '{0}: at most {1} of at least {2} tera-operations since the last renewal',
