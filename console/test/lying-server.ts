@@ -37,7 +37,8 @@ export class LyingServer {
   }
 
   async truth(path: string): Promise<Buffer> {
-    const headers = { authorization: `Bearer ${this.fleet.operator}` };
+    // Signing a long log blocks Node, which would then reuse a connection that has timed out.
+    const headers = { authorization: `Bearer ${this.fleet.operator}`, connection: 'close' };
     return Buffer.from(
       await (await fetch(this.fleet.started.authority + path, { headers })).arrayBuffer(),
     );
