@@ -131,7 +131,6 @@ export function FleetScreen() {
   const summary = useMemo(
     () => (
       <>
-        {' '}
         <div class="overview">
           <Answer counts={counts} />
           <CountLinks counts={counts} />
