@@ -101,6 +101,19 @@ step('typing changes the address once, and Back returns to the search', async ({
   await go(page, '#/fleet');
 });
 
+step('a filter is in the address before the page draws links back to it', async ({ page }) => {
+  const seen = await page.getByLabel('Group by').evaluate(
+    (field: HTMLSelectElement) =>
+      new Promise((done) => {
+        addEventListener('hashchange', () => done(location.hash), { once: true });
+        field.value = 'host';
+        field.dispatchEvent(new Event('change'));
+      }),
+  );
+  assert.equal(seen, '#/fleet?group=host');
+  await go(page, '#/fleet');
+});
+
 step('local times show their offset, and the CSV keeps UTC and its columns', async ({ page }) => {
   await go(page, '#/fleet?q=node006/gpu0');
   const expiry = async () => (await page.getByText('licence expires').innerText()).slice(16);

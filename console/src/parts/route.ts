@@ -22,7 +22,6 @@ function applyFilters(filters: Record<string, string>) {
     else query.delete(name);
   }
   pending = { from: location.hash, to: `${path || '#/'}?${query.toString()}`.replace(/\?$/, '') };
-  dispatchEvent(new Event('hashchange'));
 }
 
 export function updateAddress() {
@@ -34,11 +33,13 @@ export function updateAddress() {
 export function setFilters(filters: Record<string, string>) {
   applyFilters(filters);
   updateAddress();
+  dispatchEvent(new Event('hashchange'));
 }
 
 /** The address follows when typing pauses, because changing it costs as much as the search. */
 export function setSearch(text: string) {
   noteTyping();
   applyFilters({ q: text, page: '' });
+  dispatchEvent(new Event('hashchange'));
   void typingPause().then(updateAddress);
 }
