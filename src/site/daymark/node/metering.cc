@@ -97,6 +97,9 @@ Outcome<agent::MeterReading> Metering::reading(std::size_t chip, Clock& clock) c
               agent::replay_meter({shipped ? options_.recording : metered.recording, metered.gpu,
                                    accounts_[chip].peak_tera_ops, true},
                                   clock));
+  // The first call starts the recording, and returns no usage. The agent's first call comes later,
+  // when the user may already have moved the simulated clock.
+  DAYMARK_CHECK(replay({}));
   // If there are real GPUs, the scheduler's GPU numbers refer to those.
   if (meter_) return replay;
   return agent::MeterReading(
