@@ -17,6 +17,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
       -Wno-error=maybe-uninitialized -Wno-error=restrict>)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow>) # as above
+  # Checks the annotations of base/mutex.h. The order of locks is part of the "beta" group.
+  target_compile_options(daymark_flags INTERFACE
+    $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wthread-safety -Wthread-safety-beta>)
   # libstdc++ 12's stable_sort calls what it declares deprecated. What is deprecated for us g++ tells.
   target_compile_options(daymark_flags INTERFACE -Wno-deprecated-declarations)
 endif()

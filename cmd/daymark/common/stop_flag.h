@@ -3,8 +3,9 @@
 
 #include <chrono>
 #include <condition_variable>
-#include <mutex>
 #include <stop_token>
+
+#include "daymark/base/mutex.h"
 
 namespace daymark::cli {
 
@@ -18,13 +19,13 @@ class StopFlag {
 
   /// Sleeps in real time, even under a simulated clock. Returns true once stopped.
   bool sleep(std::chrono::milliseconds span) {
-    std::unique_lock lock(mutex_);
+    MutexLock lock(mutex_);
     const std::stop_token stop = token();
     return changed_.wait_for(lock, stop, span, [&] { return stop.stop_requested(); });
   }
 
  private:
-  std::mutex mutex_;
+  Mutex mutex_;  ///< It guards no data, and is only needed to wait on `changed_`.
   std::condition_variable_any changed_;
   std::stop_source source_;
 };

@@ -69,29 +69,28 @@ Authority::Authority(AuthorityParts parts)
       chips_(*parts_.records, *parts_.clock),
       admissions_(*parts_.records, orders_, *parts_.clock),
       statements_(std::make_unique<sync::StatementWriter>(*this)) {
-  parts_.publisher->wait_outside(mutex_);
+  parts_.publisher->wait_outside(mutex_.native());
 }
 
 Authority::~Authority() = default;
 
 void Authority::on_change(std::function<void()> listener) {
-  const std::scoped_lock lock(listener_mutex_);
+  const MutexLock lock(listener_mutex_);
   listener_ = std::move(listener);
 }
 
 void Authority::announce_change() {
-  const std::scoped_lock lock(listener_mutex_);
+  const MutexLock lock(listener_mutex_);
   if (listener_) listener_();
 }
 
-/// The caller holds `mutex_`. A write that failed may have changed something, too.
+/// A write that failed may have changed something, too.
 void Authority::after_write() {
   if (parts_.publisher->has_log()) log_size_ = parts_.publisher->log().head().size.value;
   note_leader_state();
   announce_change();
 }
 
-/// The caller holds `mutex_`.
 void Authority::note_leader_state() {
   const Outcome<void> log = check_log();
   problem_board_.update([&](ProblemNotes& notes) {
@@ -101,10 +100,13 @@ void Authority::note_leader_state() {
   });
 }
 
-/// In an authority that is not concurrent, the route that calls this holds `mutex_`.
 ProblemNotes Authority::problem_notes() {
-  std::unique_lock lock(mutex_, std::defer_lock);
-  if (!is_concurrent() || lock.try_lock()) note_leader_state();
+  std::unique_lock lock(mutex_.native(), std::defer_lock);
+  if (!is_concurrent() || lock.try_lock()) {
+    // In an authority that is not concurrent, the route that calls this holds the mutex.
+    mutex_.assume_held();
+    note_leader_state();
+  }
   return problem_board_.notes();
 }
 
@@ -113,7 +115,7 @@ std::unique_lock<std::mutex> Authority::lock_unless_concurrent() {
 }
 
 Outcome<void> Authority::start() {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   DAYMARK_CHECK(parts_.replication == nullptr ? orders_.load() : load_changes());
   after_write();
   return parts_.replication == nullptr ? Outcome<void>{} : pin_charter();
@@ -162,7 +164,7 @@ Outcome<void> Authority::load_changes() {
   for (std::uint64_t size = log_size_; size < now.log_size;)
     log_size_.compare_exchange_weak(size, now.log_size);
   if (loaded_changes_ == now.changes) return {};
-  const std::scoped_lock loading(load_mutex_);
+  const MutexLock loading(load_mutex_);
   if (loaded_changes_ < 0) {
     DAYMARK_CHECK(orders_.load());
   } else if (loaded_changes_ != now.changes) {
@@ -184,8 +186,8 @@ Outcome<void> Authority::check_log() {
 }
 
 Outcome<PendingReport> Authority::publish_pending() {
-  const std::scoped_lock extending(log_mutex_);
-  const std::scoped_lock lock(mutex_);
+  const MutexLock extending(log_mutex_);
+  const MutexLock lock(mutex_);
   DAYMARK_CHECK(load_changes());
   Outcome<PendingReport> out = orders_.publish_pending();
   if (!out || out->published > 0 || !out->unpublished.empty()) after_write();
@@ -193,8 +195,8 @@ Outcome<PendingReport> Authority::publish_pending() {
 }
 
 Outcome<void> Authority::adopt(const governor::OrderParts& logged) {
-  const std::scoped_lock extending(log_mutex_);
-  const std::scoped_lock lock(mutex_);
+  const MutexLock extending(log_mutex_);
+  const MutexLock lock(mutex_);
   DAYMARK_CHECK(load_changes());
   Outcome<void> out = orders_.adopt(logged);
   after_write();
@@ -202,12 +204,13 @@ Outcome<void> Authority::adopt(const governor::OrderParts& logged) {
 }
 
 Outcome<bool> Authority::issue(std::string_view terms, Millis every) {
-  const std::scoped_lock drafting(draft_mutex_);
-  std::unique_lock extending(log_mutex_);
-  std::unique_lock lock(mutex_);
+  const MutexLock drafting(draft_mutex_);
+  MutexLock extending(log_mutex_);
+  MutexLock lock(mutex_);
   DAYMARK_CHECK(load_changes());
   if (!is_concurrent()) return issues_.look(terms, every);
-  const auto draft_without_locks = [&] {
+  // The analysis cannot follow scoped locks into a lambda.
+  const auto draft_without_locks = [&]() DAYMARK_NO_THREAD_SAFETY_ANALYSIS {
     lock.unlock();
     extending.unlock();
     Outcome<BatchDraft> out = batches_.draft(terms);
@@ -320,22 +323,26 @@ std::optional<net::HttpResponse> Authority::forward(const net::HttpRequest& requ
 }
 
 Outcome<net::HttpResponse> Authority::run(const Route& route, const RouteCall& call) {
-  const bool extending_log = extends_log(route);
+  if (extends_log(route)) return run_log_write(route, call);
   const bool drafts = route.exclusion == Exclusion::drafts;
-  std::unique_lock turn(drafts ? draft_mutex_ : log_mutex_, std::defer_lock);
-  if (drafts || extending_log) turn.lock();
+  std::optional<MutexLock> drafting;
+  if (drafts) drafting.emplace(draft_mutex_);
   const bool takes_turns = !drafts && route.exclusion != Exclusion::none && !is_independent(route);
   const auto held = takes_turns ? lock() : lock_unless_concurrent();
   DAYMARK_CHECK(load_changes());
   Outcome<net::HttpResponse> out = route.handler(*this, call);
-  if (extending_log) {
-    public_answers_.clear();
-    after_write();
-  }
   if (out && route.roles.is_public()) public_answers_.keep(*call.request, *out, clock().now());
-  if (out && extending_log && parts_.replication != nullptr) {
-    DAYMARK_CHECK(parts_.replication->confirm());
-  }
+  return out;
+}
+
+Outcome<net::HttpResponse> Authority::run_log_write(const Route& route, const RouteCall& call) {
+  const MutexLock extending(log_mutex_);
+  const MutexLock lock(mutex_);
+  DAYMARK_CHECK(load_changes());
+  Outcome<net::HttpResponse> out = route.handler(*this, call);
+  public_answers_.clear();
+  after_write();
+  if (out && parts_.replication != nullptr) DAYMARK_CHECK(parts_.replication->confirm());
   return out;
 }
 
@@ -347,8 +354,8 @@ Outcome<std::vector<Byte>> Authority::log_file(const std::string& path) const {
 }
 
 Outcome<void> Authority::hear_head(const std::string& head) {
-  const std::scoped_lock extending(log_mutex_);
-  const std::scoped_lock lock(mutex_);
+  const MutexLock extending(log_mutex_);
+  const MutexLock lock(mutex_);
   Outcome<void> out = parts_.publisher->hear_head(head);
   note_leader_state();
   return out;

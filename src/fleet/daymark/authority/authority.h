@@ -23,6 +23,7 @@
 #include "daymark/authority/public_answers.h"
 #include "daymark/authority/renewal_desk.h"
 #include "daymark/authority/replication.h"
+#include "daymark/base/mutex.h"
 #include "daymark/net/http.h"
 
 namespace daymark::authority {
@@ -114,7 +115,7 @@ class Authority {
   [[nodiscard]] Outcome<void> catch_up();
 
   /// Holds up the requests that take turns.
-  [[nodiscard]] std::unique_lock<std::mutex> lock() { return std::unique_lock(mutex_); }
+  [[nodiscard]] std::unique_lock<std::mutex> lock() { return std::unique_lock(mutex_.native()); }
 
   // The parts, for the routes. Route::exclusion says which routes hold the lock.
   [[nodiscard]] OrderDesk& orders() { return orders_; }
@@ -184,27 +185,32 @@ class Authority {
   [[nodiscard]] Outcome<void> pin_charter();
   [[nodiscard]] std::optional<net::HttpResponse> forward(const net::HttpRequest& request);
   [[nodiscard]] Outcome<net::HttpResponse> run(const Route& route, const RouteCall& call);
+  [[nodiscard]] Outcome<net::HttpResponse> run_log_write(const Route& route, const RouteCall& call)
+      DAYMARK_EXCLUDES(log_mutex_, mutex_);
   [[nodiscard]] Outcome<std::vector<Byte>> log_file(const std::string& path) const;
-  [[nodiscard]] Outcome<void> load_changes();
-  [[nodiscard]] std::unique_lock<std::mutex> lock_unless_concurrent();
-  void after_write();
-  void note_leader_state();
+  [[nodiscard]] Outcome<void> load_changes() DAYMARK_EXCLUDES(load_mutex_);
+  [[nodiscard]] std::unique_lock<std::mutex> lock_unless_concurrent() DAYMARK_EXCLUDES(mutex_);
+  void after_write() DAYMARK_REQUIRES(mutex_);
+  void note_leader_state() DAYMARK_REQUIRES(mutex_);
 
-  std::mutex draft_mutex_;  ///< held, before the other locks, while a batch is drafted
-  std::mutex log_mutex_;    ///< held, before `mutex_`, by whatever may extend the log
-  std::mutex mutex_;
+  Mutex draft_mutex_;  ///< held, before the other locks, while a batch is drafted
+  /// Held by whatever may extend the log.
+  Mutex log_mutex_ DAYMARK_ACQUIRED_AFTER(draft_mutex_);
+  /// Guards the publisher and the desks that are not thread-safe. They cannot be annotated, because
+  /// Route::exclusion and is_concurrent() decide at run time whether a request needs the lock.
+  Mutex mutex_ DAYMARK_ACQUIRED_AFTER(log_mutex_);
   PublicAnswers public_answers_;
   std::atomic<int> strangers_{0};
   std::atomic<int> writing_{0};
   std::atomic<int> waiting_{0};
   std::atomic<int> forwarding_{0};
   AuthorityParts parts_;
-  std::mutex load_mutex_;
+  Mutex load_mutex_ DAYMARK_ACQUIRED_AFTER(mutex_);
   std::atomic<std::int64_t> loaded_changes_{
       -1};  ///< StoreProgress::changes, as far as it is loaded
   std::atomic<std::uint64_t> log_size_{0};
-  std::mutex listener_mutex_;
-  std::function<void()> listener_;
+  Mutex listener_mutex_ DAYMARK_ACQUIRED_AFTER(mutex_);
+  std::function<void()> listener_ DAYMARK_GUARDED_BY(listener_mutex_);
   Door door_;
   AnswerTally tally_;
   OrderDesk orders_;

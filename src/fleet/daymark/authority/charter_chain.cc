@@ -15,12 +15,12 @@ CharterChain::CharterChain(std::vector<Byte> first) {
 }
 
 std::span<const CharterLink* const> CharterChain::links() const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   return versions_.back();
 }
 
 void CharterChain::add(const Amendment& amendment, ByteView next) {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   const bool known = std::ranges::any_of(
       all_, [&](const CharterLink& link) { return link.amendment.order == amendment.order; });
   if (known) return;
@@ -63,7 +63,7 @@ const DatedCharter* CharterChain::waiting(UnixMillis now) const {
 }
 
 const DatedCharter* CharterChain::find(const Digest& hash) const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   const auto found = std::ranges::find_if(
       all_, [&](const CharterLink& link) { return link.charter.hash == hash; });
   return found == all_.end() ? nullptr : &found->charter;

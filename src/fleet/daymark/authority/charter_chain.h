@@ -2,11 +2,11 @@
 #pragma once
 
 #include <deque>
-#include <mutex>
 #include <span>
 #include <vector>
 
 #include "daymark/authority/records.h"
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority {
 
@@ -56,12 +56,13 @@ class CharterChain {
   [[nodiscard]] const DatedCharter* find(const Digest& hash) const;
 
  private:
-  [[nodiscard]] const CharterLink* successor_of(const Digest& charter) const;
+  [[nodiscard]] const CharterLink* successor_of(const Digest& charter) const
+      DAYMARK_REQUIRES(mutex_);
 
-  mutable std::mutex mutex_;
-  std::deque<CharterLink> all_;
+  mutable Mutex mutex_;
+  std::deque<CharterLink> all_ DAYMARK_GUARDED_BY(mutex_);
   /// The last one counts. Other threads may still be reading the earlier ones.
-  std::deque<std::vector<const CharterLink*>> versions_;
+  std::deque<std::vector<const CharterLink*>> versions_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 /// Whether a charter had bound at a time, and whether another had taken its place by then.

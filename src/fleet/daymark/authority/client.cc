@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <mutex>
 #include <thread>
 
 #include <fmt/format.h>
@@ -15,6 +14,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/base/mutex.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
@@ -63,8 +63,8 @@ Result<std::vector<Item>> parse_items(ByteView body, Result<Item> (*parse)(ByteV
 struct AuthorityClient::KeptConnection {
   explicit KeptConnection(const net::HttpAccess& access) : connection(access) {}
 
-  std::mutex mutex;
-  net::HttpConnection connection;
+  Mutex mutex;
+  net::HttpConnection connection DAYMARK_GUARDED_BY(mutex);
 };
 
 AuthorityClient AuthorityClient::keeping_connection() const {
@@ -75,7 +75,7 @@ AuthorityClient AuthorityClient::keeping_connection() const {
 
 void AuthorityClient::close_connection() const {
   if (!kept_) return;
-  const std::scoped_lock lock(kept_->mutex);
+  const MutexLock lock(kept_->mutex);
   kept_->connection.close();
 }
 
@@ -84,7 +84,7 @@ Outcome<std::string> AuthorityClient::send(std::string_view method, const std::s
                                            const net::HttpLimits& limits) const {
   const std::string url = url_ + path;
   if (!kept_) return checked(net::http_send(method, url, content, access_, limits), url);
-  const std::scoped_lock lock(kept_->mutex);
+  const MutexLock lock(kept_->mutex);
   const net::HttpCall call{method, url, content, limits};
   Outcome<net::HttpResponse> answer = kept_->connection.send(call);
   if (answer && answer->status == 429) {

@@ -7,7 +7,7 @@ namespace daymark::authority {
 
 CosignatureRounds::~CosignatureRounds() {
   {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     stopping_ = true;
   }
   changed_.notify_all();
@@ -16,15 +16,17 @@ CosignatureRounds::~CosignatureRounds() {
 }
 
 void CosignatureRounds::serve(Line& line) {
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   while (true) {
-    changed_.wait(lock, [&] { return stopping_ || line.answered != line.wanted; });
+    changed_.wait(lock.native(), [&]() DAYMARK_REQUIRES(mutex_) {
+      return stopping_ || line.answered != line.wanted;
+    });
     if (stopping_) return;
     const std::uint64_t round = line.wanted;
     const std::string checkpoint = checkpoint_;
-    std::mutex& server = servers_[line.peer.url];
+    Mutex& server = servers_[line.peer.url];
     lock.unlock();
-    std::unique_lock turn(server);
+    MutexLock turn(server);
     PeerAnswer answer = ask_(line.peer, checkpoint);
     turn.unlock();
     lock.lock();
@@ -45,7 +47,7 @@ CosignatureRounds::Answers CosignatureRounds::gather(
     const std::vector<net::WitnessPeer>& peers, const std::string& checkpoint,
     const std::function<bool(const Answers&)>& fills_quorum) {
   const auto in = [](Millis span) { return std::chrono::milliseconds(span.value); };
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   ++round_;
   checkpoint_ = checkpoint;
   std::vector<Line*> lines;
@@ -60,15 +62,18 @@ CosignatureRounds::Answers CosignatureRounds::gather(
     lines.push_back(&line);
   }
   changed_.notify_all();
-  const auto has_answered = [&](const Line* line) { return line->answered == round_; };
+  const auto has_answered = [&](const Line* line)
+                                DAYMARK_REQUIRES(mutex_) { return line->answered == round_; };
   const auto prompt_ones_answered = [&] {
-    return std::ranges::all_of(lines,
-                               [&](Line* line) { return line->is_late || has_answered(line); });
+    return std::ranges::all_of(lines, [&](Line* line) DAYMARK_REQUIRES(mutex_) {
+      return line->is_late || has_answered(line);
+    });
   };
-  const auto is_filled = [&] { return fills_quorum(answers_of(lines)); };
-  changed_.wait_for(lock, in(patience_.for_quorum),
-                    [&] { return prompt_ones_answered() || is_filled(); });
-  changed_.wait_for(lock, in(patience_.for_others), [&] {
+  const auto is_filled = [&]() DAYMARK_REQUIRES(mutex_) { return fills_quorum(answers_of(lines)); };
+  changed_.wait_for(lock.native(), in(patience_.for_quorum), [&]() DAYMARK_REQUIRES(mutex_) {
+    return prompt_ones_answered() || is_filled();
+  });
+  changed_.wait_for(lock.native(), in(patience_.for_others), [&]() DAYMARK_REQUIRES(mutex_) {
     return std::ranges::all_of(lines, has_answered) || (prompt_ones_answered() && is_filled());
   });
   for (Line* const line : lines)

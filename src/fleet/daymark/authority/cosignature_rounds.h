@@ -4,13 +4,13 @@
 #include <condition_variable>
 #include <functional>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "daymark/base/failure.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/witness_client.h"
@@ -64,19 +64,20 @@ class CosignatureRounds {
   };
 
   void serve(Line& line);
-  [[nodiscard]] Answers answers_of(const std::vector<Line*>& lines) const;
+  [[nodiscard]] Answers answers_of(const std::vector<Line*>& lines) const DAYMARK_REQUIRES(mutex_);
 
   Ask ask_;
   Patience patience_;
-  std::mutex mutex_;
+  Mutex mutex_;
   std::condition_variable changed_;
-  std::uint64_t round_ = 0;
-  std::string checkpoint_;
-  bool stopping_ = false;
+  std::uint64_t round_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  std::string checkpoint_ DAYMARK_GUARDED_BY(mutex_);
+  bool stopping_ DAYMARK_GUARDED_BY(mutex_) = false;
   /// By URL. One server may be both a witness and a mirror. Two requests at once would both name
   /// the size that it last cosigned, and the second would be refused.
-  std::map<std::string, std::mutex> servers_;
-  std::map<std::pair<std::string, std::string>, Line> lines_;  ///< by URL and key
+  std::map<std::string, Mutex> servers_ DAYMARK_GUARDED_BY(mutex_);
+  /// By URL and key.
+  std::map<std::pair<std::string, std::string>, Line> lines_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::authority

@@ -71,7 +71,7 @@ WatchedGrants::Stamp WatchedGrants::stamp() const {
 }
 
 Outcome<std::shared_ptr<const Grants>> WatchedGrants::current() {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   // The stamp first: a change in between is seen again the next time.
   const Stamp now = stamp();
   if (seen_ == now) return grants_;

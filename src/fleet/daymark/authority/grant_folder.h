@@ -2,11 +2,11 @@
 #pragma once
 
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 
 #include "daymark/authority/grants.h"
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority {
 
@@ -67,9 +67,9 @@ class WatchedGrants final : public GrantSource {
   [[nodiscard]] Stamp stamp() const;
 
   GrantFolder folder_;
-  std::mutex mutex_;
-  std::optional<Stamp> seen_;
-  std::shared_ptr<const Grants> grants_;
+  Mutex mutex_;
+  std::optional<Stamp> seen_ DAYMARK_GUARDED_BY(mutex_);
+  std::shared_ptr<const Grants> grants_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 /// The credential in a file of mode 0600. Errors: those of read_secret,

@@ -5,7 +5,6 @@
 #include <atomic>
 #include <cerrno>
 #include <filesystem>
-#include <mutex>
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -16,6 +15,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/mutex.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/order/leaf.h"
@@ -363,7 +363,7 @@ class FolderArchive final : public LeafArchive {
 
   [[nodiscard]] Outcome<std::shared_ptr<const OpenBatch>> open(const Digest& root) {
     {
-      const std::scoped_lock lock(mutex_);
+      const MutexLock lock(mutex_);
       if (open_ && open_->root() == root) return open_;
     }
     keep_open(nullptr);
@@ -376,14 +376,14 @@ class FolderArchive final : public LeafArchive {
   }
 
   void keep_open(std::shared_ptr<const OpenBatch> batch) {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     open_.swap(batch);
   }
 
   FileCalls& calls_;
   std::string folder_;
-  std::mutex mutex_;  ///< Guards `open_`.
-  std::shared_ptr<const OpenBatch> open_;
+  Mutex mutex_;
+  std::shared_ptr<const OpenBatch> open_ DAYMARK_GUARDED_BY(mutex_);
   std::atomic<std::uint64_t> parts_{0};
 };
 

@@ -11,7 +11,7 @@ namespace daymark::authority {
 
 Outcome<FleetLimits> LicenceLimits::at(UnixMillis now, Millis notice) {
   constexpr std::uint64_t batches_max = 1024;
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   DAYMARK_TRY(const auto newest_first, records_.batches({.limit = batches_max}));
   std::uint64_t budget = leaves_per_call_;
   std::uint32_t largest = 0;

@@ -3,10 +3,10 @@
 
 #include <cstdint>
 #include <map>
-#include <mutex>
 
 #include "daymark/authority/leaf_archive.h"
 #include "daymark/authority/records.h"
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority {
 
@@ -39,13 +39,15 @@ class LicenceLimits {
   };
 
   /// Reads at most `budget` more of the batch's leaves, and subtracts them from it.
-  [[nodiscard]] Outcome<BatchSummary> summarise(const IssuedBatch& batch, std::uint64_t& budget);
+  [[nodiscard]] Outcome<BatchSummary> summarise(const IssuedBatch& batch, std::uint64_t& budget)
+      DAYMARK_REQUIRES(mutex_);
 
-  std::mutex mutex_;
+  Mutex mutex_;
   Records& records_;
   LeafArchive& archive_;
   std::uint64_t leaves_per_call_;
-  std::map<std::uint64_t, BatchSummary> batches_;  ///< Keyed by the batch's number.
+  /// Keyed by the batch's number.
+  std::map<std::uint64_t, BatchSummary> batches_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::authority

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,6 +10,7 @@
 #include "daymark/authority/records.h"
 #include "daymark/authority/replication.h"
 #include "daymark/base/exposition.h"
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority {
 
@@ -20,18 +20,18 @@ using daymark::openmetrics_type;
 class AnswerTally {
  public:
   void count(unsigned status) {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     ++by_status_[status];
   }
 
   [[nodiscard]] std::map<unsigned, std::uint64_t> by_status() const {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     return by_status_;
   }
 
  private:
-  mutable std::mutex mutex_;
-  std::map<unsigned, std::uint64_t> by_status_;
+  mutable Mutex mutex_;
+  std::map<unsigned, std::uint64_t> by_status_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 struct PeerCount {

@@ -157,7 +157,7 @@ Outcome<void> OrderDesk::check_latest(const ParsedFile& parsed) const {
   const order::Order& order = parsed.order;
   DAYMARK_TRY(const auto places, about(stated_places(order, parsed.file.content), "order"));
   {
-    const std::scoped_lock lock(index_mutex_);
+    const MutexLock lock(index_mutex_);
     if (!index_.is_overtaken(order, named_chips(places))) return {};
   }
   return refuse(errc::authority_order_overtaken, "order",
@@ -396,12 +396,12 @@ bool OrderDesk::outlived_charter(const order::OrderFile& file, UnixMillis logged
 }
 
 std::vector<Digest> OrderDesk::due_for(const Holding& chip, UnixMillis now) const {
-  const std::scoped_lock lock(index_mutex_);
+  const MutexLock lock(index_mutex_);
   return due_orders(charters_, index_, chip, now);
 }
 
 std::uint64_t OrderDesk::revision() const {
-  const std::scoped_lock lock(index_mutex_);
+  const MutexLock lock(index_mutex_);
   return revision_;
 }
 
@@ -461,13 +461,13 @@ Outcome<std::vector<OrderDesk::Placed>> OrderDesk::open_part(const StreamPlace& 
 
 order::IssueTimes OrderDesk::issue_times(const std::optional<ChipId>& chip) const {
   const Digest& charter = charters_.in_force(clock_.now()).hash;
-  const std::scoped_lock lock(index_mutex_);
+  const MutexLock lock(index_mutex_);
   return index_.issue_times(charter, chip);
 }
 
 UnixMillis OrderDesk::latest_issued() const {
   const Digest& charter = charters_.in_force(clock_.now()).hash;
-  const std::scoped_lock lock(index_mutex_);
+  const MutexLock lock(index_mutex_);
   return index_.latest_issued(charter);
 }
 
@@ -483,7 +483,7 @@ Outcome<void> OrderDesk::take_effect(const ParsedFile& parsed) {
 void OrderDesk::remember(const ParsedFile& parsed, const Binding& binding) {
   const order::Order& order = parsed.order;
   const auto places = stated_places(order, parsed.file.content);
-  const std::scoped_lock lock(index_mutex_);
+  const MutexLock lock(index_mutex_);
   if (order.kind == order::OrderKind::amend) {
     ++revision_;
     charters_.add({order.hash, order.charter, binding.logged, binding.binds_at},

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
-#include <mutex>
 #include <string>
 
 #include "daymark/authority/due_orders.h"
 #include "daymark/authority/feed.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/publisher.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/client.h"
 
@@ -212,9 +212,9 @@ class OrderDesk {
   Clock& clock_;
   CharterChain charters_;
   std::optional<UnixMillis> earliest_enrolment_;
-  mutable std::mutex index_mutex_;  ///< Guards the next two members.
-  OrderIndex index_;
-  std::uint64_t revision_ = 0;
+  mutable Mutex index_mutex_;
+  OrderIndex index_ DAYMARK_GUARDED_BY(index_mutex_);
+  std::uint64_t revision_ DAYMARK_GUARDED_BY(index_mutex_) = 0;
 };
 
 }  // namespace daymark::authority

@@ -2,8 +2,9 @@
 #pragma once
 
 #include <map>
-#include <mutex>
 #include <string>
+
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority {
 
@@ -11,20 +12,20 @@ namespace daymark::authority {
 class PeerWatch {
  public:
   void note(const std::string& url, bool answers) {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     answers_[url] = answers;
   }
 
   /// False also where nobody asked yet.
   [[nodiscard]] bool reachable(const std::string& url) const {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     const auto found = answers_.find(url);
     return found != answers_.end() && found->second;
   }
 
  private:
-  mutable std::mutex mutex_;
-  std::map<std::string, bool> answers_;
+  mutable Mutex mutex_;
+  std::map<std::string, bool> answers_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::authority

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <map>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
 
 #include "daymark/base/failure.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
 
 namespace daymark::authority {
@@ -30,18 +30,18 @@ class ProblemBoard {
   /// Calls `change` with the notes while no other thread uses them.
   template <class Change>
   void update(const Change& change) {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     change(notes_);
   }
 
   [[nodiscard]] ProblemNotes notes() const {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     return notes_;
   }
 
  private:
-  mutable std::mutex mutex_;
-  ProblemNotes notes_;
+  mutable Mutex mutex_;
+  ProblemNotes notes_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::authority

@@ -6,7 +6,7 @@ namespace daymark::authority {
 
 std::optional<net::HttpResponse> PublicAnswers::find(const net::HttpRequest& request,
                                                      UnixMillis now) const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   const auto found = by_target_.find(request.path + "?" + request.query);
   if (found == by_target_.end() || has_elapsed(seconds(1), found->second.time, now)) return {};
   return found->second.response;
@@ -15,7 +15,7 @@ std::optional<net::HttpResponse> PublicAnswers::find(const net::HttpRequest& req
 void PublicAnswers::keep(const net::HttpRequest& request, const net::HttpResponse& response,
                          UnixMillis now) {
   constexpr std::size_t kept_max = 64;
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   if (by_target_.size() >= kept_max) {
     std::erase_if(by_target_, [](const auto& kept) { return !kept.first.ends_with('?'); });
   }
@@ -23,7 +23,7 @@ void PublicAnswers::keep(const net::HttpRequest& request, const net::HttpRespons
 }
 
 void PublicAnswers::clear() {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   by_target_.clear();
 }
 

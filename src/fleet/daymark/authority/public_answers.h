@@ -3,10 +3,10 @@
 #pragma once
 
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 
+#include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
 #include "daymark/net/http.h"
 
@@ -28,8 +28,8 @@ class PublicAnswers {
     UnixMillis time;
   };
 
-  mutable std::mutex mutex_;
-  std::map<std::string, Kept> by_target_;
+  mutable Mutex mutex_;
+  std::map<std::string, Kept> by_target_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::authority

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
-#include <mutex>
 #include <set>
 
 #include "daymark/authority/errors.h"
+#include "daymark/base/mutex.h"
 #include "daymark/net/errors.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/policy.h"
@@ -79,7 +79,7 @@ std::vector<std::string> urls_of(std::string_view policy) {
 }
 
 void Publisher::replace_log(std::optional<tlog::LogStore> log) {
-  const std::scoped_lock lock(*tree_mutex_);
+  const MutexLock lock(*tree_mutex_);
   ++logs_taken_;
   log_ = std::move(log);
   checked_ = false;
@@ -125,7 +125,7 @@ Outcome<std::vector<LeafIndex>> Publisher::append_all_once(std::span<const ByteV
     if (found == known_.end()) fresh.push_back(entry);
   }
   if (fresh.empty()) return out;
-  const std::scoped_lock lock(*tree_mutex_);
+  const MutexLock lock(*tree_mutex_);
   DAYMARK_CHECK(log_->append(fresh));
   times_.append_us = watch.micros();
   return out;
@@ -201,10 +201,10 @@ std::string Publisher::with_punctual(const std::vector<net::WitnessPeer>& peers,
 
 PeerAnswer Publisher::ask(const net::WitnessPeer& peer, const std::string& checkpoint) {
   const auto consistency = [this](TreeSize older, TreeSize newer) -> Result<std::vector<Digest>> {
-    const std::scoped_lock lock(*tree_mutex_);
+    const MutexLock lock(*tree_mutex_);
     return log_ ? log_->consistency_path(older, newer) : fail(errc::authority_not_leader);
   };
-  std::unique_lock lock(*tree_mutex_);
+  MutexLock lock(*tree_mutex_);
   const TreeSize known = cosigned_[peer.url];
   lock.unlock();
   PeerAnswer out{peers_.ask(peer, {checkpoint, known, consistency}), {}};

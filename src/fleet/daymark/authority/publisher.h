@@ -11,6 +11,7 @@
 
 #include "daymark/authority/cosignature_rounds.h"
 #include "daymark/authority/records.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
 #include "daymark/net/witness_client.h"
 #include "daymark/order/charter.h"
@@ -131,15 +132,17 @@ class Publisher {
   Records& records_;
   bool checked_ = false;  ///< whether the records' head was compared
   std::optional<Failure> ahead_;
-  std::optional<Failure> behind_;             ///< a proven newer head than this folder has
-  std::map<std::string, TreeSize> cosigned_;  ///< by URL: what the peer cosigned last
-  std::map<Digest, LeafIndex> known_;         ///< by leaf hash: the entries before `indexed_`
+  std::optional<Failure> behind_;      ///< a proven newer head than this folder has
+  std::map<Digest, LeafIndex> known_;  ///< by leaf hash: the entries before `indexed_`
   TreeSize indexed_;
   PublishTimes times_;
   std::mutex* held_ = nullptr;
   std::uint64_t logs_taken_ = 0;  ///< by replace_log
-  /// Of the log's tree and of `cosigned_`, which the peers' threads use.
-  std::unique_ptr<std::mutex> tree_mutex_ = std::make_unique<std::mutex>();
+  /// Also guards the log's tree against the peers' threads. `log_` is not annotated, because the
+  /// publisher's caller, which is its only writer, reads it without this mutex.
+  std::unique_ptr<Mutex> tree_mutex_ = std::make_unique<Mutex>();
+  /// The size that each peer cosigned last, by URL.
+  std::map<std::string, TreeSize> cosigned_ DAYMARK_GUARDED_BY(*tree_mutex_);
   std::unique_ptr<CosignatureRounds> rounds_;  ///< last: its threads use the rest
 };
 

@@ -12,7 +12,7 @@ constexpr std::size_t buckets_kept = 1024;
 }  // namespace
 
 Millis RateLimiter::take(const std::string& caller) {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   const TickMillis now = clock_.tick();
   if (buckets_.size() >= sweep_at_) {
     forget_full_buckets(now);

@@ -3,9 +3,9 @@
 
 #include <cstdint>
 #include <map>
-#include <mutex>
 #include <string>
 
+#include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
 #include "daymark/base/units.h"
 
@@ -36,13 +36,14 @@ class RateLimiter {
   [[nodiscard]] std::int64_t full() const { return std::int64_t{limit_.burst} * 1000; }
 
   void refill(Bucket& bucket, TickMillis now) const;
-  void forget_full_buckets(TickMillis now);
+  void forget_full_buckets(TickMillis now) DAYMARK_REQUIRES(mutex_);
 
   RateLimit limit_;
   Clock& clock_;
-  std::mutex mutex_;
-  std::map<std::string, Bucket> buckets_;
-  std::size_t sweep_at_ = 0;  ///< The number of buckets at which the full ones are removed.
+  Mutex mutex_;
+  std::map<std::string, Bucket> buckets_ DAYMARK_GUARDED_BY(mutex_);
+  /// The number of buckets at which the full ones are removed.
+  std::size_t sweep_at_ DAYMARK_GUARDED_BY(mutex_) = 0;
 };
 
 }  // namespace daymark::authority

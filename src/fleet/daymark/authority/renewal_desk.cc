@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 
 #include "daymark/authority/errors.h"
 #include "daymark/cbor/cose.h"
@@ -53,16 +54,23 @@ RenewalDesk::RenewalDesk(Parts parts)
 
 Outcome<std::unique_ptr<RenewalDesk>> RenewalDesk::open(Parts parts) {
   std::unique_ptr<RenewalDesk> out(new RenewalDesk(std::move(parts)));
-  DAYMARK_CHECK(out->chips_.catch_up(out->records_));
-  if (out->shared_ != nullptr) return out;
-  DAYMARK_CHECK(out->book_.open([&](ByteView request) { out->recall(request); }));
-  out->former_.clear();
+  RenewalDesk& desk = *out;
+  const MutexLock taking(desk.take_mutex_);
+  {
+    const MutexLock lock(desk.chips_mutex_);
+    DAYMARK_CHECK(desk.chips_.catch_up(desk.records_));
+  }
+  if (desk.shared_ != nullptr) return out;
+  const auto recall = [&](ByteView request)
+                          DAYMARK_REQUIRES(desk.take_mutex_) { desk.recall(request); };
+  DAYMARK_CHECK(desk.book_.open(recall));
+  desk.former_.clear();
   return out;
 }
 
 Outcome<std::vector<RenewalVerdict>> RenewalDesk::take(std::span<const ByteView> messages) {
   if (messages.size() > renewal_group_max) return refuse(errc::cbor_length, "requests");
-  const std::scoped_lock taking(take_mutex_);
+  const MutexLock taking(take_mutex_);
   DAYMARK_CHECK(index_new_chips());
   const std::size_t purpose_size = order::renewal_purpose.size();
   space_.resize(std::transform_reduce(
@@ -119,7 +127,7 @@ Outcome<void> RenewalDesk::keep_shared(std::span<const Asked> asked,
 
 Outcome<void> RenewalDesk::index_new_chips() {
   DAYMARK_TRY(const std::uint64_t enrolled, records_.chip_count());
-  const auto lock = lock_chips();
+  const MutexLock lock(chips_mutex_);
   return enrolled > chips_.size() ? chips_.catch_up(records_) : Outcome<void>{};
 }
 
@@ -129,7 +137,7 @@ Outcome<void> RenewalDesk::catch_up() {
   for (Page page{.after = 0, .limit = renewal_group_max};;) {
     DAYMARK_TRY(const std::vector<SlotRequest> found, shared_->page(page));
     if (found.empty()) return {};
-    const auto lock = lock_chips();
+    const MutexLock lock(chips_mutex_);
     for (const SlotRequest& request : found) {
       if (IndexedChip* const chip = chips_.at(request.slot)) chip->newest = request.facts;
     }
@@ -151,7 +159,7 @@ Outcome<Digest> RenewalDesk::take_one(ByteView message) {
 /// Puts what the signature covers at the front of `space` and takes it off.
 Result<RenewalDesk::Asked> RenewalDesk::read(ByteView message, MutableBytes& space) {
   DAYMARK_TRY(const ReadRequest parsed, read_signed(message));
-  const auto lock = lock_chips();
+  const MutexLock lock(chips_mutex_);
   const std::optional<std::uint64_t> slot = chips_.slot_of(parsed.message.key, parsed.request.chip);
   if (!slot) return fail(errc::authority_chip_unknown);
   Asked out{.place = 0,
@@ -189,7 +197,7 @@ RenewalVerdict RenewalDesk::settle(const Asked& asked) {
 }
 
 void RenewalDesk::replace(IndexedChip& chip, const NewestRequest& newest) {
-  const auto lock = lock_chips();
+  const MutexLock lock(chips_mutex_);
   former_.push_back({&chip, chip.newest});
   live_bytes_ += std::uint64_t{newest.size} - chip.newest.size;
   chip.newest = newest;
@@ -209,11 +217,11 @@ Outcome<void> RenewalDesk::write() {
 }
 
 void RenewalDesk::undo() {
-  const auto lock = lock_chips();
-  std::for_each(former_.rbegin(), former_.rend(), [this](const Former& former) {
+  const MutexLock lock(chips_mutex_);
+  for (const Former& former : std::views::reverse(former_)) {
     live_bytes_ += std::uint64_t{former.newest.size} - former.chip->newest.size;
     former.chip->newest = former.newest;
-  });
+  }
 }
 
 /// One of the book's requests at the start. They were judged when they came. Of two with the same
@@ -221,8 +229,10 @@ void RenewalDesk::undo() {
 void RenewalDesk::recall(ByteView request) {
   const Result<ReadRequest> parsed = read_signed(request);
   if (!parsed) return;
+  MutexLock lock(chips_mutex_);
   IndexedChip* const chip = chips_.find(parsed->message.key, parsed->request.chip);
   if (chip == nullptr || parsed->request.counter < chip->newest.counter) return;
+  lock.unlock();
   replace(*chip, {parsed->request.counter, order::request_hash(request), request.size(),
                   parsed->request.licence});
   former_.clear();
@@ -231,6 +241,7 @@ void RenewalDesk::recall(ByteView request) {
 bool RenewalDesk::is_newest(ByteView request) const {
   const Result<ReadRequest> parsed = read_signed(request);
   if (!parsed) return false;
+  const MutexLock lock(chips_mutex_);
   const IndexedChip* const chip = chips_.find(parsed->message.key, parsed->request.chip);
   return chip != nullptr && chip->has_asked() && chip->newest.hash == order::request_hash(request);
 }

@@ -11,6 +11,7 @@
 #include "daymark/authority/chip_index.h"
 #include "daymark/authority/request_book.h"
 #include "daymark/authority/shared_requests.h"
+#include "daymark/base/mutex.h"
 #include "daymark/lanes/verifier.h"
 #include "daymark/order/leaf.h"
 
@@ -64,13 +65,17 @@ class RenewalDesk {
   /// new chips, too. Errors: errc::store_*.
   [[nodiscard]] Outcome<std::optional<std::uint64_t>> taken_by_all();
 
-  /// Chips and their newest requests; shared ones as of the last catch_up.
-  [[nodiscard]] const ChipIndex& chips() const { return chips_; }
+  /// Chips and their newest requests; shared ones as of the last catch_up. The caller may keep the
+  /// reference and use lock_chips() later, which the analysis cannot follow.
+  [[nodiscard]] const ChipIndex& chips() const DAYMARK_NO_THREAD_SAFETY_ANALYSIS { return chips_; }
 
   /// Hold this to read `chips` while other threads use the desk. A commit does not hold it.
-  [[nodiscard]] std::unique_lock<std::mutex> lock_chips() { return std::unique_lock(chips_mutex_); }
+  [[nodiscard]] std::unique_lock<std::mutex> lock_chips() {
+    return std::unique_lock(chips_mutex_.native());
+  }
 
-  [[nodiscard]] const RequestBook& book() const { return book_; }
+  /// Takes no lock, so the result must not be used while another thread uses the desk.
+  [[nodiscard]] const RequestBook& book() const DAYMARK_NO_THREAD_SAFETY_ANALYSIS { return book_; }
 
  private:
   struct Asked;
@@ -83,33 +88,36 @@ class RenewalDesk {
 
   explicit RenewalDesk(Parts parts);
 
-  [[nodiscard]] Outcome<void> index_new_chips();
-  void recall(ByteView request);
-  [[nodiscard]] bool is_newest(ByteView request) const;
-  [[nodiscard]] Result<Asked> read(ByteView message, MutableBytes& space);
+  [[nodiscard]] Outcome<void> index_new_chips() DAYMARK_EXCLUDES(chips_mutex_);
+  void recall(ByteView request) DAYMARK_REQUIRES(take_mutex_);
+  [[nodiscard]] bool is_newest(ByteView request) const DAYMARK_EXCLUDES(chips_mutex_);
+  [[nodiscard]] Result<Asked> read(ByteView message, MutableBytes& space)
+      DAYMARK_EXCLUDES(chips_mutex_);
   void verify(std::span<const Asked> asked, std::span<bool> valid) const;
   [[nodiscard]] Outcome<void> keep_shared(std::span<const Asked> asked,
                                           std::span<RenewalVerdict> out);
   [[nodiscard]] Outcome<void> keep_in_book(std::span<const Asked> asked,
-                                           std::span<RenewalVerdict> out);
-  [[nodiscard]] RenewalVerdict settle(const Asked& asked);
-  void replace(IndexedChip& chip, const NewestRequest& newest);
-  [[nodiscard]] Outcome<void> write();
-  void undo();
+                                           std::span<RenewalVerdict> out)
+      DAYMARK_REQUIRES(take_mutex_);
+  [[nodiscard]] RenewalVerdict settle(const Asked& asked) DAYMARK_REQUIRES(take_mutex_);
+  void replace(IndexedChip& chip, const NewestRequest& newest) DAYMARK_REQUIRES(take_mutex_);
+  [[nodiscard]] Outcome<void> write() DAYMARK_REQUIRES(take_mutex_);
+  void undo() DAYMARK_REQUIRES(take_mutex_);
 
-  std::mutex take_mutex_;  ///< Groups are written one after the other.
-  std::mutex chips_mutex_;
+  Mutex take_mutex_;  ///< Groups are written one after the other.
+  mutable Mutex chips_mutex_ DAYMARK_ACQUIRED_AFTER(take_mutex_);
   Records& records_;
   SharedRequests* shared_;
   std::unique_ptr<lanes::Verifier> verifier_;
-  ChipIndex chips_;
-  RequestBook book_;
-  std::uint64_t live_bytes_ = 0;  ///< of all newest requests
-  std::vector<Byte> space_;       ///< what signatures cover
-  std::unique_ptr<std::array<bool, renewal_group_max>> valid_ =
+  ChipIndex chips_ DAYMARK_GUARDED_BY(chips_mutex_);
+  RequestBook book_ DAYMARK_GUARDED_BY(take_mutex_);
+  std::uint64_t live_bytes_ DAYMARK_GUARDED_BY(take_mutex_) = 0;  ///< of all newest requests
+  std::vector<Byte> space_ DAYMARK_GUARDED_BY(take_mutex_);       ///< what signatures cover
+  std::unique_ptr<std::array<bool, renewal_group_max>> valid_ DAYMARK_GUARDED_BY(take_mutex_) =
       std::make_unique<std::array<bool, renewal_group_max>>();
-  std::vector<ByteView> fresh_;  ///< requests of the group that are to be written
-  std::vector<Former> former_;
+  /// The requests of the group that are to be written.
+  std::vector<ByteView> fresh_ DAYMARK_GUARDED_BY(take_mutex_);
+  std::vector<Former> former_ DAYMARK_GUARDED_BY(take_mutex_);
 };
 
 }  // namespace daymark::authority

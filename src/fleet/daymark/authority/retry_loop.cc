@@ -24,7 +24,7 @@ void RetryLoop::run(const std::stop_token& stop) {
   Millis pause{};
   while (!stop.stop_requested()) {
     pause = next_pause(pace_, pause, attempt_());
-    std::unique_lock lock(mutex_);
+    MutexLock lock(mutex_);
     changed_.wait_for(lock, stop, std::chrono::milliseconds(pause.value), [] { return false; });
   }
 }

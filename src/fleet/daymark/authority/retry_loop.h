@@ -3,10 +3,10 @@
 
 #include <condition_variable>
 #include <functional>
-#include <mutex>
 #include <stop_token>
 #include <thread>
 
+#include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
 
 namespace daymark::authority {
@@ -38,7 +38,7 @@ class RetryLoop {
 
   RetryPace pace_;
   std::function<bool()> attempt_;
-  std::mutex mutex_;
+  Mutex mutex_;  ///< It guards no data, and is only needed to wait on `changed_`.
   std::condition_variable_any changed_;
   std::jthread thread_;
 };

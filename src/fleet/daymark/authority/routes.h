@@ -30,7 +30,7 @@ enum class Exclusion {
   by_server,     ///< Nothing if any replica serves the route, and otherwise as for `leader_state`.
   leader_state,  ///< Others that use the log, the open draft or the queue of join requests.
   drafts,        ///< Only other drafts of licence batches.
-  none           ///< Nothing, even if only the leader serves the route.
+  none           ///< Nothing, even if only the leader serves the route. It is for GET routes.
 };
 
 struct Route {

@@ -1,7 +1,6 @@
 #include "daymark/authority/server.h"
 
 #include <atomic>
-#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -18,6 +17,7 @@
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/authority/work_queue.h"
 #include "daymark/base/file.h"
+#include "daymark/base/mutex.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/errors.h"
@@ -162,7 +162,7 @@ class ServiceKeeper {
   }
 
   void defer(net::HttpRequest request, net::HttpReply reply, std::stop_token hurry) {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     if (!running_) {
       reply(retry_later(Failure(errc::authority_moving, request.path), seconds(1)));
     } else if (request.path == "/sync") {
@@ -173,14 +173,14 @@ class ServiceKeeper {
   }
 
  private:
-  std::shared_ptr<Running> current() {
-    const std::scoped_lock lock(mutex_);
+  std::shared_ptr<Running> current() DAYMARK_EXCLUDES(mutex_) {
+    const MutexLock lock(mutex_);
     return running_;
   }
 
   /// The store of the one before is free when the last request that it serves has ended.
-  void replace(std::shared_ptr<Running> running) {
-    const std::scoped_lock lock(mutex_);
+  void replace(std::shared_ptr<Running> running) DAYMARK_EXCLUDES(mutex_) {
+    const MutexLock lock(mutex_);
     running_.swap(running);
   }
 
@@ -189,8 +189,8 @@ class ServiceKeeper {
   const std::atomic<bool>& stopping_;
   TroubleLog trouble_;
   std::unique_ptr<Service> opened_;
-  std::mutex mutex_;
-  std::shared_ptr<Running> running_;
+  Mutex mutex_;
+  std::shared_ptr<Running> running_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 /// Until the server is stopped, or the fleet has left.

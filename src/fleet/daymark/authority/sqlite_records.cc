@@ -2,12 +2,12 @@
 
 #include <array>
 #include <cstdint>
-#include <mutex>
 #include <utility>
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/record_queries_internal.h"
 #include "daymark/authority/sqlite_upgrade_internal.h"
+#include "daymark/base/mutex.h"
 #include "daymark/store/pool.h"
 #include "daymark/store/sqlite.h"
 
@@ -107,9 +107,10 @@ CREATE INDEX orders_by_kind ON orders(kind);
 
 class SqliteRecords final : public sql::RecordQueries {
  public:
-  explicit SqliteRecords(Database database) : db_(std::move(database)) {}
+  explicit SqliteRecords(Database database) : path_(database.path()), db_(std::move(database)) {}
 
   Outcome<void> write_together(const Writes& writes) override {
+    const RecursiveMutexLock lock(write_mutex_);
     DAYMARK_TRY(Work work, begin());
     is_grouping_ = true;
     const Outcome<void> written = writes(*this);
@@ -119,6 +120,7 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> add_order(const StoredOrder& order, std::span<const StreamPlace> places) override {
+    const RecursiveMutexLock lock(write_mutex_);
     DAYMARK_TRY(Work work, begin());
     DAYMARK_CHECK(insert(order));
     for (const StreamPlace& place : places) {
@@ -132,6 +134,7 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> put_places(const Digest& order, std::span<const StreamPlace> places) override {
+    const RecursiveMutexLock lock(write_mutex_);
     DAYMARK_TRY(Work work, begin());
     for (const StreamPlace& place : places)
       DAYMARK_CHECK(put_place(order, place));
@@ -139,6 +142,7 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> cut_stream(const StreamPlace& from) override {
+    const RecursiveMutexLock lock(write_mutex_);
     DAYMARK_TRY(Work work, begin());
     const ByteView chip = chip_key(from.chip);
     DAYMARK_CHECK(run("DELETE FROM places WHERE chip = ? AND seq >= ?", {chip, from.seq}));
@@ -151,6 +155,7 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> add_licence(const StoredOrder& order, const BatchPlace& batch) override {
+    const RecursiveMutexLock lock(write_mutex_);
     DAYMARK_TRY(Work work, begin());
     DAYMARK_CHECK(insert(order));
     DAYMARK_TRY(const std::int64_t taken,
@@ -229,30 +234,28 @@ class SqliteRecords final : public sql::RecordQueries {
  private:
   using Readers = store::Pool<std::optional<Database>>;
 
-  /// The right to write, and a transaction unless write_together has begun one.
+  /// A transaction, unless write_together has begun one.
   struct Work {
-    std::unique_lock<std::recursive_mutex> lock;
     std::optional<Transaction> transaction;
 
     Outcome<void> commit() { return transaction ? transaction->commit() : Outcome<void>{}; }
   };
 
-  Outcome<Work> begin() {
-    std::unique_lock lock(write_mutex_);
-    if (is_grouping_) return Work{std::move(lock), std::nullopt};
+  Outcome<Work> begin() DAYMARK_REQUIRES(write_mutex_) {
+    if (is_grouping_) return Work{std::nullopt};
     DAYMARK_TRY(Transaction transaction, db_.begin());
-    return Work{std::move(lock), std::move(transaction)};
+    return Work{std::move(transaction)};
   }
 
   Outcome<void> read(const std::function<Outcome<void>(Database&)>& query) {
     // No other connection can open a database in memory.
-    if (db_.path() == ":memory:") {
-      const std::scoped_lock lock(write_mutex_);
+    if (path_ == ":memory:") {
+      const RecursiveMutexLock lock(write_mutex_);
       return query(db_);
     }
     const Readers::Loan reader = readers_.borrow();
     if (!reader->has_value()) {
-      DAYMARK_TRY(*reader, Database::open(db_.path(), {.mode = store::OpenMode::read_only}));
+      DAYMARK_TRY(*reader, Database::open(path_, {.mode = store::OpenMode::read_only}));
     }
     return query(**reader);
   }
@@ -295,14 +298,15 @@ class SqliteRecords final : public sql::RecordQueries {
   }
 
   Outcome<void> run(std::string_view sql, std::initializer_list<store::Value> values) {
-    const std::scoped_lock lock(write_mutex_);
+    const RecursiveMutexLock lock(write_mutex_);
     DAYMARK_CHECK(db_.run(sql, values));
     return {};
   }
 
-  std::recursive_mutex write_mutex_;  ///< Guards the next two members. SQLite has one writer.
-  Database db_;
-  bool is_grouping_ = false;
+  std::string path_;
+  RecursiveMutex write_mutex_;  ///< SQLite has one writer.
+  Database db_ DAYMARK_GUARDED_BY(write_mutex_);
+  bool is_grouping_ DAYMARK_GUARDED_BY(write_mutex_) = false;
   Readers readers_{8};  ///< They close first, so that the writer can remove the write-ahead log.
 };
 

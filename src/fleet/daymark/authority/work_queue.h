@@ -4,10 +4,11 @@
 
 #include <condition_variable>
 #include <functional>
-#include <mutex>
 #include <thread>
 #include <utility>
 #include <vector>
+
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority {
 
@@ -29,7 +30,7 @@ class WorkQueue {
   /// Drops the item if the queue is closed.
   void push(Item item) {
     {
-      const std::scoped_lock lock(mutex_);
+      const MutexLock lock(mutex_);
       if (is_closed_) return;
       items_.push_back(std::move(item));
       if (!thread_.joinable()) thread_ = std::thread([this] { run(); });
@@ -40,7 +41,7 @@ class WorkQueue {
   /// Waits until the items that were pushed so far have been processed. For the owner only.
   void close() {
     {
-      const std::scoped_lock lock(mutex_);
+      const MutexLock lock(mutex_);
       is_closed_ = true;
     }
     changed_.notify_one();
@@ -50,8 +51,9 @@ class WorkQueue {
  private:
   void run() {
     while (true) {
-      std::unique_lock lock(mutex_);
-      changed_.wait(lock, [this] { return is_closed_ || !items_.empty(); });
+      MutexLock lock(mutex_);
+      changed_.wait(lock.native(),
+                    [this]() DAYMARK_REQUIRES(mutex_) { return is_closed_ || !items_.empty(); });
       std::vector<Item> group = std::exchange(items_, {});
       lock.unlock();
       if (group.empty()) return;
@@ -60,11 +62,11 @@ class WorkQueue {
   }
 
   Process process_;
-  std::mutex mutex_;
+  Mutex mutex_;
   std::condition_variable changed_;
-  std::vector<Item> items_;
-  bool is_closed_ = false;
-  std::thread thread_;
+  std::vector<Item> items_ DAYMARK_GUARDED_BY(mutex_);
+  bool is_closed_ DAYMARK_GUARDED_BY(mutex_) = false;
+  std::thread thread_;  ///< It is started under the mutex, and only while the queue is open.
 };
 
 }  // namespace daymark::authority

@@ -8,3 +8,10 @@ daymark_optimize(daymark_base)
 daymark_link_precompiled(daymark_base daymark_pch)
 # In objects of their own, so that only programs that align or normalise text call into utf8proc.
 set_source_files_properties(text_table.cc text_width.cc unicode_nfc.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+if(DAYMARK_DEVELOPER AND DAYMARK_WARNINGS AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # The test of mutex.h compiles with the library's own options, so that it fails if they lose -Wthread-safety.
+  file(GENERATE OUTPUT options_$<COMPILE_LANGUAGE>.txt CONTENT "$<JOIN:$<TARGET_PROPERTY:COMPILE_OPTIONS>,\n>\n" TARGET daymark_base)
+  add_test(NAME thread_safety COMMAND ${PROJECT_SOURCE_DIR}/tests/threads/thread_safety.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CXX_COMPILER}
+    ${CMAKE_CURRENT_BINARY_DIR}/options_CXX.txt)
+  set_tests_properties(thread_safety PROPERTIES LABELS tidy TIMEOUT 900)
+endif()

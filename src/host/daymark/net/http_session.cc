@@ -235,7 +235,7 @@ class Session : public std::enable_shared_from_this<Session> {
       if (const auto self = weak.lock()) self->respond(response);
     };
     HttpReply reply = [channel = server_.replies, deliver](HttpResponse response) {
-      const std::scoped_lock lock(channel->mutex);
+      const MutexLock lock(channel->mutex);
       if (channel->io != nullptr)
         asio::post(*channel->io, std::bind_front(deliver, std::move(response)));
     };
@@ -327,7 +327,7 @@ ServerState::ServerState(HttpServerOptions chosen, HttpHandler answer)
 }
 
 ServerState::~ServerState() {
-  const std::scoped_lock lock(replies->mutex);
+  const MutexLock lock(replies->mutex);
   replies->io = nullptr;
 }
 

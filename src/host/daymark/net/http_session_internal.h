@@ -3,7 +3,6 @@
 
 #include <array>
 #include <list>
-#include <mutex>
 #include <optional>
 
 #include <boost/asio/io_context.hpp>
@@ -11,6 +10,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/thread_pool.hpp>
 
+#include "daymark/base/mutex.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/transport_internal.h"
 
@@ -21,8 +21,9 @@ using Sessions = std::list<std::shared_ptr<Session>>;
 
 /// Lets a reply outlive its server.
 struct ReplyChannel {
-  std::mutex mutex;
-  boost::asio::io_context* io = nullptr;  ///< Null once the server has gone.
+  Mutex mutex;
+  /// Null once the server has gone.
+  boost::asio::io_context* io DAYMARK_GUARDED_BY(mutex) = nullptr;
 };
 
 /// Only the thread that runs `io` may change it.

@@ -4,8 +4,9 @@
 #include <condition_variable>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <vector>
+
+#include "daymark/base/mutex.h"
 
 namespace daymark::store {
 
@@ -19,8 +20,10 @@ class Pool {
 
   /// Lends the object that was returned last. Waits while all are in use.
   [[nodiscard]] Loan borrow() {
-    std::unique_lock lock(mutex_);
-    returned_.wait(lock, [this] { return !idle_.empty() || all_.size() < most_; });
+    MutexLock lock(mutex_);
+    returned_.wait(lock.native(), [this]() DAYMARK_REQUIRES(mutex_) {
+      return !idle_.empty() || all_.size() < most_;
+    });
     if (idle_.empty()) idle_.push_back(all_.emplace_back(std::make_unique<T>()).get());
     T* const object = idle_.back();
     idle_.pop_back();
@@ -29,16 +32,16 @@ class Pool {
 
  private:
   void take_back(T* object) {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     idle_.push_back(object);
     returned_.notify_one();
   }
 
   std::size_t most_;
-  std::mutex mutex_;
+  Mutex mutex_;
   std::condition_variable returned_;
-  std::vector<std::unique_ptr<T>> all_;
-  std::vector<T*> idle_;
+  std::vector<std::unique_ptr<T>> all_ DAYMARK_GUARDED_BY(mutex_);
+  std::vector<T*> idle_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::store

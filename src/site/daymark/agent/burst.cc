@@ -57,7 +57,7 @@ std::optional<std::vector<Byte>> BurstDesk::answer(ByteView request) {
 
 std::vector<Byte> BurstDesk::begin(BurstBegin request) {
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     const bool runs = number_ != 0 && !outcome_;
     if (runs) return print_burst_refusal({errc::agent_burst_runs, no_field, 0});
     outcome_.reset();
@@ -71,12 +71,12 @@ std::vector<Byte> BurstDesk::begin(BurstBegin request) {
 
 void BurstDesk::run(const BurstBegin& request, std::stop_token stop) {
   auto done = carry_session(request.route, core_, request.patience, std::move(stop));
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   outcome_.emplace(std::move(done));
 }
 
 std::vector<Byte> BurstDesk::outcome_of(std::uint32_t number) {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   if (number == 0 || number != number_) {
     return print_burst_refusal({errc::agent_burst_unknown, no_field, 0});
   }

@@ -8,13 +8,13 @@
 // one tag (a microsecond), an opening or a welcome (a millisecond).
 #pragma once
 
-#include <mutex>
 #include <optional>
 #include <stop_token>
 #include <thread>
 #include <vector>
 
 #include "daymark/agent/burst_message.h"
+#include "daymark/base/mutex.h"
 #include "daymark/governor/client.h"
 
 namespace daymark::agent {
@@ -44,8 +44,8 @@ class BurstDesk {
   void run(const BurstBegin& request, std::stop_token stop);
 
   GovernorPort& core_;
-  std::mutex mutex_;  ///< of the outcome
-  std::optional<Outcome<std::vector<Byte>>> outcome_;
+  Mutex mutex_;
+  std::optional<Outcome<std::vector<Byte>>> outcome_ DAYMARK_GUARDED_BY(mutex_);
   std::uint32_t number_ = 0;  ///< of the newest burst
   std::jthread thread_;       ///< last: it is joined before the others go
 };

@@ -1,7 +1,6 @@
 #include "daymark/agent/governor_host.h"
 
 #include <filesystem>
-#include <mutex>
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -12,6 +11,7 @@
 #include "daymark/agent/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/log.h"
+#include "daymark/base/mutex.h"
 #include "daymark/crypto/file_digest.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/evidence/tpm/tpm_verdict.h"
@@ -118,16 +118,15 @@ struct GovernorHost::Core final : GovernorPort {
 
   ~Core() override { crypto::erase(platform.chip.seed); }
 
-  /// Whoever calls holds the lock.
-  Result<void> start() {
+  Result<void> start() DAYMARK_REQUIRES(mutex) {
     governor::Storage& storage = port ? static_cast<governor::Storage&>(*counted) : files;
     governor = std::make_unique<governor::Governor>(platform, storage, random);
     return governor->start(clock.tick());
   }
 
   /// A governor whose save failed refuses everything until it starts anew. It is started as after a
-  /// reboot, with growing pauses while the disk keeps failing. Whoever calls holds the lock.
-  void advance() {
+  /// reboot, with growing pauses while the disk keeps failing.
+  void advance() DAYMARK_REQUIRES(mutex) {
     constexpr Millis pause_max = seconds(30);
     const TickMillis now = clock.tick();
     if (governor->advance(now)) {
@@ -144,25 +143,25 @@ struct GovernorHost::Core final : GovernorPort {
 
   std::vector<Byte> serve(ByteView request) {
     if (auto about_burst = bursts.answer(request)) return *std::move(about_burst);
-    const std::lock_guard lock(mutex);
+    const MutexLock lock(mutex);
     if (port) {
-      auto about_tpm =
-          tpm::answer_tpm_request(request, *port, [this](ByteView nonce) { return attest(nonce); });
+      auto about_tpm = tpm::answer_tpm_request(
+          request, *port, [this](ByteView nonce) DAYMARK_REQUIRES(mutex) { return attest(nonce); });
       if (about_tpm) return *std::move(about_tpm);
     }
     return ask_core(request);
   }
 
-  /// Whoever calls holds the lock.
-  std::vector<Byte> ask_core(ByteView request) {
+  std::vector<Byte> ask_core(ByteView request) DAYMARK_REQUIRES(mutex) {
     const auto response = governor->handle(clock.tick(), request, space);
     if (!response) return {};
     return {response->begin(), response->end()};
   }
 
-  Outcome<std::vector<Byte>> attest(ByteView nonce) {
-    governor::Client client(
-        [this](ByteView request) -> Outcome<std::vector<Byte>> { return ask_core(request); });
+  Outcome<std::vector<Byte>> attest(ByteView nonce) DAYMARK_REQUIRES(mutex) {
+    governor::Client client([this](ByteView request) DAYMARK_REQUIRES(mutex) {
+      return Outcome<std::vector<Byte>>(ask_core(request));
+    });
     DAYMARK_TRY(auto attestation, client.attest(nonce));
     return std::move(attestation.bytes);
   }
@@ -170,7 +169,7 @@ struct GovernorHost::Core final : GovernorPort {
   // What a burst asks of the core, from its own thread.
   governor::Client burst_client() {
     return governor::Client([this](ByteView request) -> Outcome<std::vector<Byte>> {
-      const std::lock_guard lock(mutex);
+      const MutexLock lock(mutex);
       return ask_core(request);
     });
   }
@@ -185,7 +184,7 @@ struct GovernorHost::Core final : GovernorPort {
 
   Outcome<ranging::AnswerTag> answer(std::size_t beacon, std::uint32_t number,
                                      const ranging::Challenge& challenge) override {
-    const std::lock_guard lock(mutex);
+    const MutexLock lock(mutex);
     DAYMARK_TRY(const ranging::AnswerTag tag,
                 governor->answer({static_cast<std::uint8_t>(beacon), number, challenge}));
     return tag;
@@ -194,21 +193,21 @@ struct GovernorHost::Core final : GovernorPort {
   /// The agent does: a receipt from a burst comes to the core as any other does.
   Outcome<void> deliver(std::size_t /*beacon*/, ByteView /*receipt*/) override { return {}; }
 
-  governor::FileStorage files;
-  std::optional<tpm::Port> port;
-  std::optional<tpm::CountedStorage> counted;
-  std::mutex mutex;  ///< of governor, space and TPM: a server's thread and a burst's use them
-  std::unique_ptr<governor::Governor> governor;
+  Mutex mutex;  ///< A server's thread and a burst's thread share the governor and the TPM.
+  governor::FileStorage files DAYMARK_GUARDED_BY(mutex);
+  std::optional<tpm::Port> port DAYMARK_GUARDED_BY(mutex);
+  std::optional<tpm::CountedStorage> counted DAYMARK_GUARDED_BY(mutex);
+  std::unique_ptr<governor::Governor> governor DAYMARK_GUARDED_BY(mutex);
   std::string folder;
-  governor::Platform platform;
+  governor::Platform platform DAYMARK_GUARDED_BY(mutex);
   Random& random;
   Clock& clock;
   std::string tpm_name;
   Level level;
   crypto::PublicKey chip_key;
-  TickMillis restart_at;
-  Millis pause = seconds(1);
-  ByteArray<governor::response_size_max> space{};
+  TickMillis restart_at DAYMARK_GUARDED_BY(mutex);
+  Millis pause DAYMARK_GUARDED_BY(mutex) = seconds(1);
+  ByteArray<governor::response_size_max> space DAYMARK_GUARDED_BY(mutex){};
   BurstDesk bursts{*this};  ///< last: it ends before the core goes
 };
 
@@ -217,7 +216,10 @@ Outcome<GovernorHost> GovernorHost::open(const GovernorGround& ground, Clock& cl
   DAYMARK_TRY(Base base, open_base(ground, random));
   auto core = std::make_unique<Core>(base, ground.folder, clock, random);
   crypto::erase(base.platform.chip.seed);
-  DAYMARK_CHECK(about(core->start(), ground.folder));
+  {
+    const MutexLock lock(core->mutex);
+    DAYMARK_CHECK(about(core->start(), ground.folder));
+  }
   return GovernorHost(std::move(core));
 }
 
@@ -232,12 +234,12 @@ std::vector<Byte> GovernorHost::answer(ByteView request) {
 }
 
 void GovernorHost::advance() {
-  const std::lock_guard lock(core_->mutex);
+  const MutexLock lock(core_->mutex);
   core_->advance();
 }
 
 Outcome<void> GovernorHost::set_maker(const crypto::PublicKey& maker) {
-  const std::lock_guard lock(core_->mutex);
+  const MutexLock lock(core_->mutex);
   if (core_->platform.maker == maker) return {};
   core_->platform.maker = maker;
   return about(core_->start(), core_->folder);

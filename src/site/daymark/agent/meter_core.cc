@@ -34,7 +34,7 @@ MeterCore::MeterCore(LiveMeterOptions options, std::vector<JobAccount> accounts,
 }
 
 MeterCore::Binding MeterCore::binding_of(std::size_t chip) {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   Chip& own = chips_.at(chip);
   own.is_due = false;
   if (own.successor.session && (!own.card.session || clock_.tick() >= own.successor_at))
@@ -56,7 +56,7 @@ void MeterCore::sample(std::size_t chip) {
   const JobId gated = options_.gated_job ? options_.gated_job(chip) : JobId{};
   const std::optional<Answers> answers =
       card.session ? std::optional(ask(card, gated == JobId{})) : std::nullopt;
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   Chip& own = chips_[chip];
   // The driver may have been released during the call.
   const bool is_current = answers && own.card.session == card.session;
@@ -116,7 +116,7 @@ void MeterCore::record_gap(std::size_t chip, const JobId& gated) {
 }
 
 void MeterCore::refresh_condition(std::size_t chip) {
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   const Binding card = chips_.at(chip).card;
   lock.unlock();
   if (!card.session) return;
@@ -127,7 +127,7 @@ void MeterCore::refresh_condition(std::size_t chip) {
 }
 
 void MeterCore::report_change(std::size_t chip) {
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   Chip& own = chips_[chip];
   const Errc code = own.state ? Errc{} : own.state.error().error.code;
   if (std::exchange(own.reported, code) == code || !options_.on_change) return;
@@ -137,24 +137,29 @@ void MeterCore::report_change(std::size_t chip) {
 }
 
 bool MeterCore::wait_until(Time time) {
-  std::unique_lock lock(mutex_);
-  return !changed_.wait_until(lock, time, [&] { return is_stopped_; });
+  MutexLock lock(mutex_);
+  return !changed_.wait_until(lock.native(), time,
+                              [&]() DAYMARK_REQUIRES(mutex_) { return is_stopped_; });
 }
 
 bool MeterCore::wait_for_sample(std::size_t chip, Time time) {
-  std::unique_lock lock(mutex_);
-  changed_.wait_until(lock, time, [&] { return is_stopped_ || chips_[chip].is_due; });
+  MutexLock lock(mutex_);
+  changed_.wait_until(lock.native(), time, [&]() DAYMARK_REQUIRES(mutex_) {
+    return is_stopped_ || chips_[chip].is_due;
+  });
   return !is_stopped_;
 }
 
 void MeterCore::wait_for_first_samples(Time time) {
   const auto is_waiting = [](const Chip& chip) { return chip.waiting_since.has_value(); };
-  std::unique_lock lock(mutex_);
-  changed_.wait_until(lock, time, [&] { return std::ranges::none_of(chips_, is_waiting); });
+  MutexLock lock(mutex_);
+  changed_.wait_until(lock.native(), time, [&]() DAYMARK_REQUIRES(mutex_) {
+    return std::ranges::none_of(chips_, is_waiting);
+  });
 }
 
 void MeterCore::stop() {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   is_stopped_ = true;
   drop_drivers();
   changed_.notify_all();
@@ -162,7 +167,7 @@ void MeterCore::stop() {
 
 Outcome<std::vector<governor::UsageRequest>> MeterCore::take(std::size_t chip,
                                                              const JobId& otherwise) {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   Chip& own = chips_.at(chip);
   std::vector<governor::UsageRequest> out = own.account.take(otherwise);
   if (out.empty() && is_metering_fault(own.state)) return std::unexpected(own.state.error());
@@ -170,23 +175,23 @@ Outcome<std::vector<governor::UsageRequest>> MeterCore::take(std::size_t chip,
 }
 
 Outcome<void> MeterCore::state(std::size_t chip) const {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   return chips_.at(chip).state;
 }
 
 std::optional<ChipReading> MeterCore::look(std::size_t chip) const {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   const Chip& own = chips_.at(chip);
   return own.state && !own.waiting_since ? std::optional(own.reading) : std::nullopt;
 }
 
 bool MeterCore::is_absent(std::size_t chip) const {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   return chips_.at(chip).is_absent;
 }
 
 void MeterCore::close() {
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   for (std::size_t i = 0; i < chips_.size(); ++i) {
     if (!chips_[i].state || chips_[i].waiting_since) record_gap(i, {});
     chips_[i].account.close();

@@ -5,11 +5,11 @@
 #include <chrono>
 #include <condition_variable>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <vector>
 
 #include "daymark/agent/live_meter.h"
+#include "daymark/base/mutex.h"
 
 namespace daymark::agent {
 
@@ -23,7 +23,10 @@ class MeterCore {
 
   [[nodiscard]] const LiveMeterOptions& options() const { return options_; }
 
-  [[nodiscard]] std::size_t sources() const { return sources_.size(); }
+  [[nodiscard]] std::size_t sources() const {
+    const MutexLock lock(mutex_);
+    return sources_.size();
+  }
 
   /// Whether the drivers may be called from several threads.
   [[nodiscard]] bool is_concurrent() const { return !options_.sources.empty(); }
@@ -35,7 +38,7 @@ class MeterCore {
   void maintain(std::size_t source);
   /// Records a sample of the GPU, or a gap.
   void sample(std::size_t chip);
-  void refresh_condition(std::size_t chip);
+  void refresh_condition(std::size_t chip) DAYMARK_EXCLUDES(mutex_);
 
   /// These return false once stop() has been called. A GPU's wait ends early if its driver changes.
   [[nodiscard]] bool wait_until(Time time);
@@ -111,35 +114,37 @@ class MeterCore {
     JobId job;
   };
 
-  [[nodiscard]] Binding binding_of(std::size_t chip);
-  [[nodiscard]] Answers ask(const Binding& card, bool needs_job) const;
-  void report_change(std::size_t chip);
-  void open(std::size_t source);
-  [[nodiscard]] Outcome<Drivers> open_drivers(std::size_t source, const Session& session) const;
-  void survey(std::size_t source, const std::shared_ptr<Session>& session);
-  void close_unused(std::size_t source);
+  [[nodiscard]] Binding binding_of(std::size_t chip) DAYMARK_EXCLUDES(mutex_);
+  [[nodiscard]] Answers ask(const Binding& card, bool needs_job) const DAYMARK_EXCLUDES(mutex_);
+  void report_change(std::size_t chip) DAYMARK_EXCLUDES(mutex_);
+  void open(std::size_t source) DAYMARK_EXCLUDES(mutex_);
+  [[nodiscard]] Outcome<Drivers> open_drivers(std::size_t source, const Session& session) const
+      DAYMARK_EXCLUDES(mutex_);
+  void survey(std::size_t source, const std::shared_ptr<Session>& session) DAYMARK_EXCLUDES(mutex_);
+  void close_unused(std::size_t source) DAYMARK_EXCLUDES(mutex_);
 
-  // The caller of these holds the mutex.
-  void record_sample(Chip& chip, const Answers& answers, const JobId& gated);
-  void record_failure(Chip& chip, const Failure& failure);
-  void record_gap(std::size_t chip, const JobId& gated);
-  void set_failure(Chip& chip, Failure failure);
-  void drop_drivers();
-  [[nodiscard]] bool needs(const Chip& chip, std::size_t source) const;
-  [[nodiscard]] bool is_open_due(std::size_t source) const;
-  void bind(std::size_t source, const std::shared_ptr<Session>& session);
-  void explain_missing(std::size_t source, const std::shared_ptr<Session>& session);
+  void record_sample(Chip& chip, const Answers& answers, const JobId& gated)
+      DAYMARK_REQUIRES(mutex_);
+  void record_failure(Chip& chip, const Failure& failure) DAYMARK_REQUIRES(mutex_);
+  void record_gap(std::size_t chip, const JobId& gated) DAYMARK_REQUIRES(mutex_);
+  void set_failure(Chip& chip, Failure failure) DAYMARK_REQUIRES(mutex_);
+  void drop_drivers() DAYMARK_REQUIRES(mutex_);
+  [[nodiscard]] bool needs(const Chip& chip, std::size_t source) const DAYMARK_REQUIRES(mutex_);
+  [[nodiscard]] bool is_open_due(std::size_t source) const DAYMARK_REQUIRES(mutex_);
+  void bind(std::size_t source, const std::shared_ptr<Session>& session) DAYMARK_REQUIRES(mutex_);
+  void explain_missing(std::size_t source, const std::shared_ptr<Session>& session)
+      DAYMARK_REQUIRES(mutex_);
 
   LiveMeterOptions options_;
   Clock& clock_;
   TickMillis start_;
-  mutable std::mutex mutex_;
+  mutable Mutex mutex_;
   std::condition_variable changed_;
-  std::vector<Source> sources_;
-  std::vector<Chip> chips_;
-  bool is_released_ = false;
-  std::string release_detail_;
-  bool is_stopped_ = false;
+  std::vector<Source> sources_ DAYMARK_GUARDED_BY(mutex_);
+  std::vector<Chip> chips_ DAYMARK_GUARDED_BY(mutex_);
+  bool is_released_ DAYMARK_GUARDED_BY(mutex_) = false;
+  std::string release_detail_ DAYMARK_GUARDED_BY(mutex_);
+  bool is_stopped_ DAYMARK_GUARDED_BY(mutex_) = false;
 };
 
 /// The name of the driver for a model, from the way in which the vendors spell their models.

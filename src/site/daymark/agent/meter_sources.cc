@@ -69,7 +69,7 @@ void MeterCore::drop_drivers() {
 void MeterCore::follow_release() {
   if (!options_.check_not_released) return;
   const Outcome<void> allowed = options_.check_not_released();
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   const bool was_released = std::exchange(is_released_, !allowed);
   if (is_released_ && !was_released) drop_drivers();
   if (is_released_) {
@@ -98,12 +98,13 @@ bool MeterCore::needs(const Chip& chip, std::size_t source) const {
 
 bool MeterCore::is_open_due(std::size_t source) const {
   return !is_released_ && !is_stopped_ && clock_.tick() >= sources_[source].open_at &&
-         std::ranges::any_of(chips_, [&](const Chip& chip) { return needs(chip, source); });
+         std::ranges::any_of(chips_, [&](const Chip& chip)
+                                         DAYMARK_REQUIRES(mutex_) { return needs(chip, source); });
 }
 
 bool MeterCore::claim_maintenance(std::size_t source) {
   const auto is_unused = [](const std::shared_ptr<Session>& one) { return one.use_count() == 1; };
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   Source& own = sources_.at(source);
   if (own.is_claimed) return false;
   own.is_claimed = is_open_due(source) || std::ranges::any_of(own.sessions, is_unused);
@@ -111,10 +112,10 @@ bool MeterCore::claim_maintenance(std::size_t source) {
 }
 
 void MeterCore::maintain(std::size_t source) {
-  const auto needs_new_session = [&](const Chip& chip) {
+  const auto needs_new_session = [&](const Chip& chip) DAYMARK_REQUIRES(mutex_) {
     return needs(chip, source) && !is_hanging(chip.state);
   };
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   Source& own = sources_.at(source);
   const bool is_due = is_open_due(source);
   const bool reopens = is_due && (!own.waiting || std::ranges::any_of(chips_, needs_new_session));
@@ -132,7 +133,7 @@ void MeterCore::maintain(std::size_t source) {
 
 void MeterCore::close_unused(std::size_t source) {
   std::vector<std::shared_ptr<Session>> unused;  // They are destroyed after the mutex is unlocked.
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   for (std::shared_ptr<Session>& session : sources_[source].sessions)
     if (session.use_count() == 1) unused.push_back(std::move(session));
   std::erase(sources_[source].sessions, nullptr);
@@ -148,7 +149,7 @@ Outcome<Drivers> MeterCore::open_drivers(std::size_t source, const Session& sess
 /// The GPUs that still work keep their session meanwhile.
 void MeterCore::open(std::size_t source) {
   const auto session = std::make_shared<Session>();
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   if (is_released_ || is_stopped_) return;
   Source& own = sources_[source];
   own.sessions.push_back(session);
@@ -178,7 +179,7 @@ void MeterCore::survey(std::size_t source, const std::shared_ptr<Session>& sessi
   const auto has_driver = [&](const Chip& chip) {
     return chip.source == source && chip.card.session;
   };
-  std::unique_lock lock(mutex_);
+  MutexLock lock(mutex_);
   const bool with_trial = std::ranges::any_of(chips_, has_driver);
   lock.unlock();
   const std::launch policy = is_concurrent() ? std::launch::async : std::launch::deferred;
@@ -192,7 +193,7 @@ void MeterCore::survey(std::size_t source, const std::shared_ptr<Session>& sessi
     for (auto& [card, answer] : asked)
       if (answer.wait_until(end) != std::future_status::timeout) card->identity = answer.get();
     std::erase_if(asked, [](const auto& entry) { return !entry.second.valid(); });
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     if (session->stop.stop_requested()) continue;
     bind(source, session);
     if (asked.empty()) explain_missing(source, session);

@@ -1,11 +1,11 @@
 #include "daymark/node/exporter_driver.h"
 
 #include <algorithm>
-#include <mutex>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "daymark/base/mutex.h"
 #include "daymark/device/errors.h"
 #include "daymark/net/http_client.h"
 #include "daymark/usage/exporter_page.h"
@@ -24,6 +24,7 @@ class ExporterDriver final : public device::Driver {
 
   /// GPUs keep the index that they have on the first page.
   [[nodiscard]] Outcome<void> begin() {
+    const MutexLock guard(mutex_);
     DAYMARK_CHECK(fetch());
     for (const usage::ExporterChip& chip : page_)
       names_.push_back(name_of(chip));
@@ -36,7 +37,7 @@ class ExporterDriver final : public device::Driver {
   [[nodiscard]] unsigned chips() const override { return static_cast<unsigned>(names_.size()); }
 
   [[nodiscard]] Outcome<device::Identity> identify(unsigned chip) override {
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     DAYMARK_TRY(const usage::ExporterChip* const found, find(chip));
     device::Identity out;
     out.vendor = exporter_name;
@@ -49,7 +50,7 @@ class ExporterDriver final : public device::Driver {
   }
 
   [[nodiscard]] Outcome<usage::Sample> sample(unsigned chip) override {
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     // A failure is cached too, so that a slow exporter costs one timeout for all GPUs.
     if (clock_.tick() - asked_ >= shortest_life) {
       latest_ = fetch();
@@ -68,14 +69,15 @@ class ExporterDriver final : public device::Driver {
     return chip.uuid.empty() ? fmt::format("gpu{}", chip.sample.gpu) : chip.uuid;
   }
 
-  [[nodiscard]] Outcome<void> fetch() {
+  [[nodiscard]] Outcome<void> fetch() DAYMARK_REQUIRES(mutex_) {
     DAYMARK_TRY(const std::string text, fetch_());
     DAYMARK_TRY(page_, about(usage::parse_exporter_page(text), std::string(exporter_name)));
     fetched_ = clock_.tick();
     return {};
   }
 
-  [[nodiscard]] Outcome<const usage::ExporterChip*> find(unsigned chip) const {
+  [[nodiscard]] Outcome<const usage::ExporterChip*> find(unsigned chip) const
+      DAYMARK_REQUIRES(mutex_) {
     if (chip >= chips()) return refuse(errc::device_number, std::string(exporter_name));
     const auto found = std::ranges::find(page_, names_[chip], name_of);
     if (found == page_.end()) return refuse(errc::device_lost, names_[chip]);
@@ -85,12 +87,12 @@ class ExporterDriver final : public device::Driver {
   FetchPage fetch_;
   Clock& clock_;
   TickMillis start_;
-  std::mutex mutex_;  ///< Guards the members below, except for names_, which does not change.
-  TickMillis asked_;
-  Outcome<void> latest_;
-  TickMillis fetched_;
-  std::vector<usage::ExporterChip> page_;
-  std::vector<std::string> names_;
+  Mutex mutex_;
+  TickMillis asked_ DAYMARK_GUARDED_BY(mutex_);
+  Outcome<void> latest_ DAYMARK_GUARDED_BY(mutex_);
+  TickMillis fetched_ DAYMARK_GUARDED_BY(mutex_);
+  std::vector<usage::ExporterChip> page_ DAYMARK_GUARDED_BY(mutex_);
+  std::vector<std::string> names_;  ///< It does not change after begin().
 };
 
 }  // namespace

@@ -1,8 +1,8 @@
 #include <algorithm>
-#include <mutex>
 
 #include "daymark/agent/meter.h"
 #include "daymark/agent/metering_state.h"
+#include "daymark/base/mutex.h"
 #include "daymark/node/installation/gpu_list.h"
 #include "daymark/node/job_claims.h"
 #include "daymark/node/metering_internal.h"
@@ -14,21 +14,27 @@ namespace {
 /// The first round should know which GPUs are absent, but must not wait for a hanging driver.
 constexpr Millis first_sample_deadline = seconds(3);
 
-/// Shares `finder` between the meter's threads, and calls the driver without holding the lock. The
-/// scheduler numbers dies and partitions, of which each card has `devices`.
-agent::JobSource shared_job_source(std::shared_ptr<JobFinder> finder,
-                                   std::shared_ptr<std::mutex> mutex, unsigned devices) {
-  return [finder = std::move(finder), mutex = std::move(mutex), devices](device::Driver& driver,
-                                                                         unsigned card) {
-    std::unique_lock lock(*mutex);
+/// The job finder that the meter's threads share.
+struct SharedFinder {
+  explicit SharedFinder(std::shared_ptr<JobFinder> jobs) : finder(std::move(jobs)) {}
+
+  Mutex mutex;
+  std::shared_ptr<JobFinder> finder DAYMARK_GUARDED_BY(mutex);
+};
+
+/// Calls the driver without holding the lock. The scheduler numbers dies and partitions, of which
+/// each card has `devices`.
+agent::JobSource shared_job_source(std::shared_ptr<SharedFinder> shared, unsigned devices) {
+  return [shared = std::move(shared), devices](device::Driver& driver, unsigned card) {
+    MutexLock lock(shared->mutex);
     for (unsigned part = 0; part < devices; ++part) {
-      const JobId scheduled = finder->scheduled_job_on((card * devices) + part);
+      const JobId scheduled = shared->finder->scheduled_job_on((card * devices) + part);
       if (scheduled != JobId{}) return scheduled;
     }
     lock.unlock();
     Outcome<std::vector<int>> processes = driver.processes(card);
     lock.lock();
-    return processes ? finder->job_of_holders(card, *std::move(processes)) : JobId{};
+    return processes ? shared->finder->job_of_holders(card, *std::move(processes)) : JobId{};
   };
 }
 
@@ -71,12 +77,12 @@ agent::LiveMeterOptions Metering::live_options() const {
   out.sources = options_.driver_sources;
   out.check_not_released = options_.check_not_released;
   out.period = options_.sample_period;
-  const auto mutex = std::make_shared<std::mutex>();
-  out.job = shared_job_source(finder_, mutex, devices);
-  out.gated_job = [directories, names, finder = finder_, mutex](std::size_t chip) {
+  const auto shared = std::make_shared<SharedFinder>(finder_);
+  out.job = shared_job_source(shared, devices);
+  out.gated_job = [directories, names, shared](std::size_t chip) {
     if (const JobId claimed = claimed_job(directories[chip]); claimed != JobId{}) return claimed;
-    const std::lock_guard guard(*mutex);
-    return finder->scheduled_job_of(names[chip]);
+    const MutexLock guard(shared->mutex);
+    return shared->finder->scheduled_job_of(names[chip]);
   };
   out.on_change = [names, tell = on_change_](std::size_t chip, const Outcome<void>& changed) {
     agent::log_metering_state(names[chip], changed);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <condition_variable>
-#include <mutex>
 #include <thread>
 
 #include "daymark/agent/agent_metrics.h"
@@ -12,6 +11,7 @@
 #include "daymark/authority/sync/client.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/log.h"
+#include "daymark/base/mutex.h"
 #include "daymark/crypto/random.h"
 #include "daymark/device/errors.h"
 #include "daymark/governor/message.h"
@@ -107,7 +107,7 @@ struct Service::Core {
 
   /// Ends the agents' pause, so that they act on news or a change of metering at once.
   void start_round() {
-    const std::lock_guard guard(mutex);
+    const MutexLock guard(mutex);
     is_round_due = true;
     changed.notify_all();
   }
@@ -119,9 +119,9 @@ struct Service::Core {
 
   ServiceOptions options;
   NodePeers peers;
-  mutable std::mutex mutex;  ///< Guards agents_page and is_round_due, and is used with `changed`.
+  mutable Mutex mutex;
   std::condition_variable_any changed;
-  bool is_round_due = false;
+  bool is_round_due DAYMARK_GUARDED_BY(mutex) = false;
   Metering metering;            ///< Its threads use the members above.
   crypto::SystemRandom jitter;  ///< `peers.random` need not be thread-safe.
   authority::sync::Client sync;
@@ -130,7 +130,8 @@ struct Service::Core {
   std::optional<net::FrameServer> socket;
   std::optional<net::HttpServer> http;
   std::optional<authority::GateOpening> seen_opening;  ///< Used by the socket's thread.
-  std::string agents_page;  ///< The agents' metrics from the latest round.
+  /// The agents' metrics from the latest round.
+  std::string agents_page DAYMARK_GUARDED_BY(mutex);
 };
 
 Outcome<void> Service::Core::open_chips() {
@@ -222,7 +223,7 @@ std::string Service::Core::metrics() const {
       seen.push_back({chips[i]->name(), metering.last_reading(i), std::move(state)});
   }
   const std::string extra = options.extra_metrics ? options.extra_metrics() : "";
-  const std::lock_guard guard(mutex);
+  const MutexLock guard(mutex);
   return accelerator_metrics(seen, host) + extra + agents_page;
 }
 
@@ -233,7 +234,7 @@ void Service::Core::write_agents_page() {
     if (!is_retired(*chip)) states.push_back(&chip->state());
   Exposition page(ExpositionForm::open_metrics);
   agent::add_agent_metrics(states, page);
-  const std::lock_guard guard(mutex);
+  const MutexLock guard(mutex);
   agents_page = page.finish();
 }
 
@@ -270,8 +271,10 @@ void Service::Core::run_agents(const std::stop_token& stop) {
     // If this fails, the next round tries again.
     if (reached && !stop.stop_requested()) (void)openings.report(*peers.authority);
     const std::chrono::milliseconds rest(backoff.pause_after(chips).value);
-    std::unique_lock lock(mutex);
-    changed.wait_for(lock, stop, rest, [this] { return std::exchange(is_round_due, false); });
+    MutexLock lock(mutex);
+    changed.wait_for(lock, stop, rest, [this]() DAYMARK_REQUIRES(mutex) {
+      return std::exchange(is_round_due, false);
+    });
   }
 }
 

@@ -1,8 +1,7 @@
 #include "daymark/authority/postgres/grants.h"
 
-#include <mutex>
-
 #include "daymark/base/hex.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
 #include "daymark/store/errors.h"
 
@@ -47,7 +46,7 @@ class PostgresGrants final : public GrantSource {
   };
 
   Outcome<Snapshot> refresh() {
-    std::unique_lock lock(mutex_);
+    MutexLock lock(mutex_);
     Snapshot known = newest_;
     lock.unlock();
     store::Postgres& database = session_.database();
@@ -76,7 +75,7 @@ class PostgresGrants final : public GrantSource {
   Outcome<void> change(const std::optional<std::string>& removed,
                        const std::optional<Grant>& added) {
     constexpr int attempts = 100;
-    const std::scoped_lock lock(change_mutex_);
+    const MutexLock lock(change_mutex_);
     for (int i = 0; i < attempts; ++i) {
       DAYMARK_TRY(const Snapshot now, refresh());
       DAYMARK_TRY(const Grants changes, changes_to(*now.grants, removed, added));
@@ -112,9 +111,9 @@ class PostgresGrants final : public GrantSource {
   }
 
   Session& session_;
-  std::mutex change_mutex_;  ///< Keeps this replica's changes from competing with one another.
-  std::mutex mutex_;         ///< Guards `newest_`.
-  Snapshot newest_;
+  Mutex change_mutex_;  ///< Keeps this replica's changes from competing with one another.
+  Mutex mutex_ DAYMARK_ACQUIRED_AFTER(change_mutex_);
+  Snapshot newest_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace

@@ -35,7 +35,7 @@ bool Leader::leads() const {
 }
 
 void Leader::remember(TreeSize size, std::string_view checkpoint) {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   if (size <= newest_size_) return;
   newest_size_ = size;
   newest_head_ = checkpoint;
@@ -60,7 +60,7 @@ Outcome<void> Leader::open(const LeaseToken& token) {
   authority.publisher().replace_log(std::move(log));
   authority.issues().forget();
   DAYMARK_CHECK(authority.publisher().check_cosigned_head());
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   if (!newest_head_.empty()) DAYMARK_CHECK(authority.publisher().hear_head(newest_head_));
   opened_ = token;
   return {};
@@ -71,7 +71,7 @@ void Leader::close() {
   parts_.authority.publisher().replace_log(std::nullopt);
   parts_.records.lead(std::nullopt);
   parts_.log.lead(std::nullopt);
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   opened_.reset();
 }
 
@@ -81,7 +81,7 @@ bool Leader::holds(const LeaseToken& token) const {
 }
 
 std::optional<LeaseToken> Leader::opened() const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   return opened_;
 }
 

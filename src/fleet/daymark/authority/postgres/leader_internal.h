@@ -2,12 +2,12 @@
 #pragma once
 
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 
 #include "daymark/authority/authority.h"
 #include "daymark/authority/postgres/lease.h"
+#include "daymark/base/mutex.h"
 
 namespace daymark::authority::postgres {
 
@@ -42,10 +42,10 @@ class Leader {
   [[nodiscard]] std::optional<LeaseToken> opened() const;
 
   LeaderParts parts_;
-  mutable std::mutex mutex_;
-  std::optional<LeaseToken> opened_;
-  TreeSize newest_size_;
-  std::string newest_head_;
+  mutable Mutex mutex_;  ///< It is acquired after Authority::lock().
+  std::optional<LeaseToken> opened_ DAYMARK_GUARDED_BY(mutex_);
+  TreeSize newest_size_ DAYMARK_GUARDED_BY(mutex_);
+  std::string newest_head_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 }  // namespace daymark::authority::postgres

@@ -40,14 +40,14 @@ Outcome<void> Lease::step(const ReplicaAddress& self) {
               "the database is responding slowly; another replica may become the leader");
     return resign();
   }
-  if (seen.token) return now - changed_ >= beat_period ? beat(self) : Outcome<void>{};
-  const bool is_free = !seen.is_alive || row.holder == token_;
+  if (seen.token) return now - last_change() >= beat_period ? beat(self) : Outcome<void>{};
+  const bool is_free = !seen.is_alive || row.holder == last_token();
   const bool stands_back = resigned_ && now - *resigned_ < lease_time;
   return is_free && !stands_back ? take(row, self) : Outcome<void>{};
 }
 
 LeaseView Lease::view() const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   const bool is_mine = seen_.holder == token_ && !is_abandoned_;
   return {.term = seen_.term,
           .token = is_mine ? seen_.holder : std::nullopt,
@@ -56,15 +56,16 @@ LeaseView Lease::view() const {
 }
 
 void Lease::abandon(const LeaseToken& token) {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   is_abandoned_ = is_abandoned_ || token == token_;
 }
 
 Outcome<void> Lease::resign() {
-  abandon(token_);
+  const LeaseToken token = last_token();
+  abandon(token);
   resigned_ = clock_.tick();
   DAYMARK_CHECK(database_.query("UPDATE lease SET holder = '', beat = beat + 1 WHERE holder = $1",
-                                {ByteView(token_)}));
+                                {ByteView(token)}));
   return {};
 }
 
@@ -88,7 +89,7 @@ Outcome<Lease::Row> Lease::read() {
 Outcome<void> Lease::take(const Row& row, const ReplicaAddress& self) {
   const LeaseToken token = random_.draw<sizeof(LeaseToken)>();
   {
-    const std::scoped_lock lock(mutex_);
+    const MutexLock lock(mutex_);
     token_ = token;
     is_abandoned_ = true;
   }
@@ -98,20 +99,31 @@ Outcome<void> Lease::take(const Row& row, const ReplicaAddress& self) {
           .add(beat_sql, {ByteView(token), self.url, self.pin})));
   DAYMARK_TRY(Row now, read());
   note(std::move(now));
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   is_abandoned_ = false;
   return {};
 }
 
 Outcome<void> Lease::beat(const ReplicaAddress& self) {
-  DAYMARK_CHECK(database_.query(beat_sql, {ByteView(token_), self.url, self.pin}));
+  const LeaseToken token = last_token();
+  DAYMARK_CHECK(database_.query(beat_sql, {ByteView(token), self.url, self.pin}));
   DAYMARK_TRY(Row now, read());
   note(std::move(now));
   return {};
 }
 
+LeaseToken Lease::last_token() const {
+  const MutexLock lock(mutex_);
+  return token_;
+}
+
+TickMillis Lease::last_change() const {
+  const MutexLock lock(mutex_);
+  return changed_;
+}
+
 void Lease::note(Row row) {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   if (row.term != seen_.term || row.beat != seen_.beat) changed_ = clock_.tick();
   seen_ = std::move(row);
 }

@@ -5,11 +5,11 @@
 // says who should lead; that nobody else does is the fence's work (session.h).
 #pragma once
 
-#include <mutex>
 #include <optional>
 #include <string>
 
 #include "daymark/authority/postgres/session.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
 
@@ -80,18 +80,20 @@ class Lease {
   [[nodiscard]] Outcome<Row> read();
   [[nodiscard]] Outcome<void> take(const Row& row, const ReplicaAddress& self);
   [[nodiscard]] Outcome<void> beat(const ReplicaAddress& self);
-  void note(Row row);
+  void note(Row row) DAYMARK_EXCLUDES(mutex_);
+  [[nodiscard]] LeaseToken last_token() const DAYMARK_EXCLUDES(mutex_);
+  [[nodiscard]] TickMillis last_change() const DAYMARK_EXCLUDES(mutex_);
 
   store::Postgres& database_;
   Clock& clock_;
   Random& random_;
   std::optional<TickMillis> resigned_;
   SlowdownWatch slowdown_;
-  mutable std::mutex mutex_;  ///< of what follows
-  Row seen_;
-  TickMillis changed_;  ///< when `seen_` was first seen
-  LeaseToken token_{};  ///< the last that this replica tried
-  bool is_abandoned_ = true;
+  mutable Mutex mutex_;
+  Row seen_ DAYMARK_GUARDED_BY(mutex_);
+  TickMillis changed_ DAYMARK_GUARDED_BY(mutex_);  ///< when `seen_` was first seen
+  LeaseToken token_ DAYMARK_GUARDED_BY(mutex_){};  ///< the last that this replica tried
+  bool is_abandoned_ DAYMARK_GUARDED_BY(mutex_) = true;
 };
 
 }  // namespace daymark::authority::postgres

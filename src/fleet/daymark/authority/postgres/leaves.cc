@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <deque>
-#include <mutex>
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/postgres/leaf_pages_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/mutex.h"
 #include "daymark/tlog/tiles.h"
 
 namespace daymark::authority::postgres {
@@ -165,7 +165,7 @@ class PostgresArchive final : public LeafArchive {
 
   Outcome<void> remove(const Digest& root) override {
     {
-      const std::scoped_lock lock(mutex_);
+      const MutexLock lock(mutex_);
       std::erase_if(open_, [&](const auto& batch) { return batch->root == root; });
     }
     return session_.write(Writer::leader, "DELETE FROM leaf_batches WHERE root = $1",
@@ -180,7 +180,7 @@ class PostgresArchive final : public LeafArchive {
   };
 
   Outcome<std::shared_ptr<const OpenTree>> open(const Digest& root) {
-    std::unique_lock lock(mutex_);
+    MutexLock lock(mutex_);
     const auto known = std::ranges::find(open_, root, &OpenTree::root);
     if (known != open_.end()) return *known;
     lock.unlock();
@@ -235,8 +235,8 @@ class PostgresArchive final : public LeafArchive {
   }
 
   Session& session_;
-  std::mutex mutex_;                                  ///< Guards `open_`.
-  std::deque<std::shared_ptr<const OpenTree>> open_;  ///< oldest first
+  Mutex mutex_;
+  std::deque<std::shared_ptr<const OpenTree>> open_ DAYMARK_GUARDED_BY(mutex_);  ///< oldest first
 };
 
 }  // namespace

@@ -15,7 +15,7 @@ Outcome<std::unique_ptr<Session>> Session::open(const store::PostgresUrl& url,
 }
 
 store::Pipeline Session::begin(Writer writer) const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   store::Pipeline out;
   if (is_alone_) {
     out.add("SELECT");
@@ -45,18 +45,18 @@ Outcome<void> Session::write(Writer writer, std::string_view sql,
 }
 
 void Session::lead(std::optional<LeaseToken> token) {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   token_ = token;
 }
 
 std::optional<LeaseToken> Session::token() const {
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   return token_;
 }
 
 Outcome<void> Session::exclude_writers() {
   DAYMARK_CHECK(database_.query("SELECT pg_advisory_lock(1145915723, 1)"));
-  const std::scoped_lock lock(mutex_);
+  const MutexLock lock(mutex_);
   is_alone_ = true;
   return {};
 }

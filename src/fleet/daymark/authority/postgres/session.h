@@ -2,10 +2,10 @@
 #pragma once
 
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <vector>
 
+#include "daymark/base/mutex.h"
 #include "daymark/store/postgres.h"
 
 namespace daymark::authority::postgres {
@@ -57,9 +57,9 @@ class Session {
 
  private:
   store::Postgres database_;
-  mutable std::mutex mutex_;
-  std::optional<LeaseToken> token_;
-  bool is_alone_ = false;
+  mutable Mutex mutex_;
+  std::optional<LeaseToken> token_ DAYMARK_GUARDED_BY(mutex_);
+  bool is_alone_ DAYMARK_GUARDED_BY(mutex_) = false;
 };
 
 }  // namespace daymark::authority::postgres

@@ -45,11 +45,9 @@ Client::Client(const AuthorityClient& authority, ClientOptions options, Clock& c
       mailbox_(options_.wait),
       thread_(std::bind_front(&Client::run, this)) {}
 
-Client::Lock Client::enter_round() const {
-  Lock lock(mutex_);
+bool Client::enter_round() const {
   is_in_round_ = true;
-  if (uses_older_routes_) lock.unlock();
-  return lock;
+  return !uses_older_routes_;
 }
 
 template <class T>
@@ -66,79 +64,84 @@ Outcome<std::vector<governor::OrderParts>> Client::feed(const ChipId& chip, std:
 
 Outcome<std::vector<governor::OrderParts>> Client::orders_for(const ChipId& chip,
                                                               const Digest& charter) const {
-  Lock lock = enter_round();
-  if (lock) return outcome_of(mailbox_.orders_for(chip, charter));
+  if (const MutexLock lock(mutex_); enter_round())
+    return outcome_of(mailbox_.orders_for(chip, charter));
   auto out = authority_.orders_for(chip, charter);
   if (out || out.error().error.code == errc::authority_refused) return out;
   // Syncing backs off during an outage, and notices if the authority returns upgraded.
-  lock.lock();
+  const MutexLock lock(mutex_);
   uses_older_routes_ = false;
   changed_.notify_all();
   return out;
 }
 
 Outcome<std::vector<AppealParts>> Client::appeals(const Digest& order) const {
-  const Lock lock = enter_round();
-  return lock ? mailbox_.appeals(order) : authority_.appeals(order);
+  if (const MutexLock lock(mutex_); enter_round()) return mailbox_.appeals(order);
+  return authority_.appeals(order);
 }
 
 /// An outage is no error here, because the agent would then not queue its request.
 Outcome<std::optional<governor::LeafParts>> Client::leaf(const ChipId& chip) const {
-  const Lock lock = enter_round();
-  return lock ? about(mailbox_.leaf(chip), authority_.url()) : authority_.leaf(chip);
+  if (const MutexLock lock(mutex_); enter_round())
+    return about(mailbox_.leaf(chip), authority_.url());
+  return authority_.leaf(chip);
 }
 
 Outcome<void> Client::post_renewal(ByteView request) const {
-  const Lock lock = enter_round();
-  return lock ? outcome_of(mailbox_.post_renewal(request)) : authority_.post_renewal(request);
+  if (const MutexLock lock(mutex_); enter_round())
+    return outcome_of(mailbox_.post_renewal(request));
+  return authority_.post_renewal(request);
 }
 
 Outcome<void> Client::post_receipt(ByteView receipt) const {
-  const Lock lock = enter_round();
-  if (!lock) return authority_.post_receipt(receipt);
-  const Result<void> stored = mailbox_.post_receipt(receipt);
-  return stored ? Outcome<void>{} : outcome_of(stored);
+  if (const MutexLock lock(mutex_); enter_round()) {
+    const Result<void> stored = mailbox_.post_receipt(receipt);
+    return stored ? Outcome<void>{} : outcome_of(stored);
+  }
+  return authority_.post_receipt(receipt);
 }
 
 Outcome<std::string> Client::post_attestation(ByteView attestation) const {
   const UnixMillis now = clock_.now();
-  const Lock lock = enter_round();
-  if (!lock) return authority_.post_attestation(attestation);
-  DAYMARK_TRY(const bool agrees, outcome_of(mailbox_.post_attestation(attestation, now)));
-  return agrees ? R"({"consistent":true})" : R"({"consistent":false})";
+  if (const MutexLock lock(mutex_); enter_round()) {
+    DAYMARK_TRY(const bool agrees, outcome_of(mailbox_.post_attestation(attestation, now)));
+    return agrees ? R"({"consistent":true})" : R"({"consistent":false})";
+  }
+  return authority_.post_attestation(attestation);
 }
 
 Outcome<void> Client::post_ranging(const ChipId& chip,
                                    const std::vector<std::vector<Byte>>& receipts) const {
-  const Lock lock = enter_round();
-  if (!lock) return authority_.post_ranging(chip, receipts);
-  return outcome_of(mailbox_.post_ranging(chip, print_byte_strings(receipts)));
+  if (const MutexLock lock(mutex_); enter_round()) {
+    return outcome_of(mailbox_.post_ranging(chip, print_byte_strings(receipts)));
+  }
+  return authority_.post_ranging(chip, receipts);
 }
 
 void Client::set_name(const ChipId& chip, std::string_view label) {
-  if (const Lock lock = enter_round()) mailbox_.set_name(chip, label);
+  if (const MutexLock lock(mutex_); enter_round()) mailbox_.set_name(chip, label);
 }
 
 Outcome<std::optional<Tag>> Client::awaited_enrolment(const ChipId& chip) {
-  const Lock lock = enter_round();
-  if (!lock) return std::nullopt;
+  const MutexLock lock(mutex_);
+  if (!enter_round()) return std::nullopt;
   return outcome_of<std::optional<Tag>>(mailbox_.awaited_enrolment(chip));
 }
 
 std::optional<std::vector<Byte>> Client::helpers() const {
-  const Lock lock(mutex_);
+  const MutexLock lock(mutex_);
   return uses_older_routes_ ? std::nullopt : std::optional(mailbox_.helpers());
 }
 
 Outcome<void> Client::state() const {
-  const Lock lock(mutex_);
+  const MutexLock lock(mutex_);
   return state_;
 }
 
 void Client::end_round(Millis patience) {
   direct_.close_connection();
   const UnixMillis now = clock_.now();
-  Lock lock(mutex_);
+  MutexLock lock(mutex_);
   mailbox_.end_round(now);
   is_in_round_ = false;
   const std::uint64_t round = ++rounds_ended_;
@@ -146,35 +149,39 @@ void Client::end_round(Millis patience) {
   if (!mailbox_.has_changes()) return;
   hurry_.request_stop();
   changed_.wait_for(lock, std::chrono::milliseconds(patience.value),
-                    [&] { return rounds_answered_ >= round || !state_ || uses_older_routes_; });
+                    [&]() DAYMARK_REQUIRES(mutex_) {
+                      return rounds_answered_ >= round || !state_ || uses_older_routes_;
+                    });
 }
 
 void Client::run(const std::stop_token& stop) {
   net::HttpConnection connection(authority_.access(), stop);
-  Lock lock(mutex_);
+  MutexLock lock(mutex_);
   // Rounds may follow one another without a gap, so one that has ended is reason enough to send.
-  const auto is_due = [this] {
+  const auto is_due = [this]() DAYMARK_REQUIRES(mutex_) {
     return !is_in_round_ || (rounds_ended_ > rounds_answered_ && mailbox_.has_changes());
   };
   while (changed_.wait(lock, stop, is_due) && !stop.stop_requested()) {
-    const Millis pause = exchange(connection, lock);
+    const Millis pause = exchange(connection);
     changed_.notify_all();
-    if (uses_older_routes_) poll_older_routes(stop, lock);
+    if (uses_older_routes_) poll_older_routes(stop);
     if (pause.value <= 0) continue;
     changed_.wait_for(lock, stop, std::chrono::milliseconds(pause.value),
-                      [this] { return state_ && !is_in_round_ && mailbox_.has_changes(); });
+                      [this]() DAYMARK_REQUIRES(mutex_) {
+                        return state_ && !is_in_round_ && mailbox_.has_changes();
+                      });
   }
 }
 
 /// Sends one request, and returns the pause before the next.
-Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
+Millis Client::exchange(net::HttpConnection& connection) {
   const std::uint64_t round = rounds_ended_;
   const Millis wait = mailbox_.has_changes() ? Millis{} : options_.wait;
   Request request = mailbox_.next_request();
   request.wait = wait;
   hurry_ = wait.value > 0 ? std::stop_source() : std::stop_source(std::nostopstate);
   const std::stop_token hurry = hurry_.get_token();
-  lock.unlock();
+  mutex_.unlock();
   const TickMillis sent = clock_.tick();
   const Outcome<net::HttpResponse> http =
       connection.send({"POST",
@@ -189,12 +196,12 @@ Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
   if (!response && retry_after.empty()) connection.close();
   const UnixMillis now = clock_.now();
   const Millis took = clock_.tick() - sent;
-  lock.lock();
+  mutex_.lock();
   rounds_answered_ = round;
   if (response) {
     const bool has_recovered = note_state({});
     const bool is_empty = response->empty();
-    if (mailbox_.receive(request, *std::move(response), now) || has_recovered) ask_for_round(lock);
+    if (mailbox_.receive(request, *std::move(response), now) || has_recovered) ask_for_round();
     // A server that does not wait must not be asked without a pause.
     return is_empty ? std::min(wait, seconds(1)) - took : Millis{};
   }
@@ -204,7 +211,7 @@ Millis Client::exchange(net::HttpConnection& connection, Lock& lock) {
   // A server that is back but busy says when to return, so the long pauses of an outage are over.
   if (!retry_after.empty() && !state_ && state_.error().error.code != errc::authority_refused)
     failures_ = 0;
-  if (note_state(std::unexpected(response.error()))) ask_for_round(lock);
+  if (note_state(std::unexpected(response.error()))) ask_for_round();
   return retry_pause(failures_, std::clamp(options_.wait, seconds(1), longest_retry_pause),
                      retry_after, now, random_);
 }
@@ -232,27 +239,28 @@ bool Client::note_state(Outcome<void> state) {
 
 /// Leaves the requests to the agents for some minutes. They repeat all that is queued, except for
 /// beacon receipts.
-void Client::poll_older_routes(const std::stop_token& stop, Lock& lock) {
+void Client::poll_older_routes(const std::stop_token& stop) {
   const Request queued = std::exchange(mailbox_, Mailbox(options_.wait)).next_request();
   (void)note_state({});
-  lock.unlock();
+  mutex_.unlock();
   for (const Statement& one : queued.statements) {
     if (one.kind != Kind::ranging || stop.stop_requested()) continue;
     (void)authority_.post("/ranging/" + to_hex(one.chip.view()), one.body, "application/cbor");
   }
-  lock.lock();
-  ask_for_round(lock);
-  changed_.wait_for(lock, stop, std::chrono::minutes(10), [this] { return !uses_older_routes_; });
+  mutex_.lock();
+  ask_for_round();
+  changed_.wait_for(mutex_, stop, std::chrono::minutes(10),
+                    [this]() DAYMARK_REQUIRES(mutex_) { return !uses_older_routes_; });
   uses_older_routes_ = false;
   // An authority that keeps failing on the older routes must not cause a loop without pauses.
-  changed_.wait_for(lock, stop, std::chrono::seconds(1), [] { return false; });
+  changed_.wait_for(mutex_, stop, std::chrono::seconds(1), [] { return false; });
 }
 
-void Client::ask_for_round(Lock& lock) {
+void Client::ask_for_round() {
   is_in_round_ = true;
-  lock.unlock();
+  mutex_.unlock();
   options_.on_news();
-  lock.lock();
+  mutex_.lock();
 }
 
 }  // namespace daymark::authority::sync

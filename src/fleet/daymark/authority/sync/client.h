@@ -5,11 +5,11 @@
 #pragma once
 
 #include <condition_variable>
-#include <mutex>
 #include <thread>
 
 #include "daymark/authority/client.h"
 #include "daymark/authority/sync/mailbox.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
 #include "daymark/net/http_connection.h"
 
@@ -64,36 +64,34 @@ class Client final : public ChipServices {
   [[nodiscard]] const AuthorityClient& direct() const { return direct_; }
 
  private:
-  using Lock = std::unique_lock<std::mutex>;
-
-  /// The result holds the lock, unless the older routes must be used.
-  [[nodiscard]] Lock enter_round() const;
+  /// Returns false if the older routes must be used.
+  [[nodiscard]] bool enter_round() const DAYMARK_REQUIRES(mutex_);
   template <class T>
-  [[nodiscard]] Outcome<T> outcome_of(Result<T> result) const;
+  [[nodiscard]] Outcome<T> outcome_of(Result<T> result) const DAYMARK_REQUIRES(mutex_);
 
   void run(const std::stop_token& stop);
-  [[nodiscard]] Millis exchange(net::HttpConnection& connection, Lock& lock);
+  [[nodiscard]] Millis exchange(net::HttpConnection& connection) DAYMARK_REQUIRES(mutex_);
   [[nodiscard]] Outcome<Response> response_in(const Outcome<net::HttpResponse>& http,
                                               const Request& request) const;
-  [[nodiscard]] bool note_state(Outcome<void> state);
-  void poll_older_routes(const std::stop_token& stop, Lock& lock);
-  void ask_for_round(Lock& lock);
+  [[nodiscard]] bool note_state(Outcome<void> state) DAYMARK_REQUIRES(mutex_);
+  void poll_older_routes(const std::stop_token& stop) DAYMARK_REQUIRES(mutex_);
+  void ask_for_round() DAYMARK_REQUIRES(mutex_);
 
   const AuthorityClient& authority_;
   AuthorityClient direct_;
   ClientOptions options_;
   Clock& clock_;
   Random& random_;
-  mutable std::mutex mutex_;  ///< Guards all that follows, and is not held during I/O.
+  mutable Mutex mutex_;  ///< It is not held during I/O.
   mutable std::condition_variable_any changed_;
-  mutable Mailbox mailbox_;
-  mutable bool is_in_round_ = true;
-  mutable bool uses_older_routes_ = false;
-  std::uint64_t rounds_ended_ = 0;
-  std::uint64_t rounds_answered_ = 0;
-  Outcome<void> state_;
-  unsigned failures_ = 0;
-  std::stop_source hurry_;
+  mutable Mailbox mailbox_ DAYMARK_GUARDED_BY(mutex_);
+  mutable bool is_in_round_ DAYMARK_GUARDED_BY(mutex_) = true;
+  mutable bool uses_older_routes_ DAYMARK_GUARDED_BY(mutex_) = false;
+  std::uint64_t rounds_ended_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  std::uint64_t rounds_answered_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  Outcome<void> state_ DAYMARK_GUARDED_BY(mutex_);
+  unsigned failures_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  std::stop_source hurry_ DAYMARK_GUARDED_BY(mutex_);
   std::jthread thread_;
 };
 

@@ -6,10 +6,10 @@
 
 #include <array>
 #include <memory>
-#include <mutex>
 #include <string>
 #include <string_view>
 
+#include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/isolation/wire_internal.h"
@@ -42,7 +42,7 @@ class Channel {
   /// until the late reply has arrived; errc::device_process_failed.
   template <class T>
   [[nodiscard]] Outcome<T> call(const Request& request) {
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     DAYMARK_TRY(const std::string_view message, exchange(request));
     std::optional<Outcome<T>> reply = parse_reply<T>(message);
     if (!reply) return refuse(errc::device_process_failed, subject_, "it sent a malformed reply");
@@ -55,17 +55,18 @@ class Channel {
  private:
   using Buffer = std::array<char, message_size_max + 1>;
 
-  [[nodiscard]] Outcome<std::string_view> exchange(const Request& request);
-  [[nodiscard]] Outcome<std::string_view> receive(Millis deadline);
+  [[nodiscard]] Outcome<std::string_view> exchange(const Request& request) DAYMARK_REQUIRES(mutex_);
+  [[nodiscard]] Outcome<std::string_view> receive(Millis deadline) DAYMARK_REQUIRES(mutex_);
 
   net::Descriptor socket_;
   std::string subject_;
   Millis deadline_;
-  std::mutex mutex_;
-  std::string request_;
+  Mutex mutex_;
+  std::string request_ DAYMARK_GUARDED_BY(mutex_);
   /// It is not initialised, so only the pages that replies reach use memory.
-  std::unique_ptr<Buffer> reply_ = std::make_unique_for_overwrite<Buffer>();
-  bool is_overdue_ = false;
+  std::unique_ptr<Buffer> reply_ DAYMARK_GUARDED_BY(mutex_) =
+      std::make_unique_for_overwrite<Buffer>();
+  bool is_overdue_ DAYMARK_GUARDED_BY(mutex_) = false;
 };
 
 }  // namespace daymark::device::wire

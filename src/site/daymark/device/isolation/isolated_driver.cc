@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/mutex.h"
 #include "daymark/device/isolation/child_internal.h"
 #include "daymark/device/isolation/driver_release.h"
 
@@ -19,29 +20,29 @@ class ProcessPrefetch {
  public:
   /// Whether the processes were asked for since the previous sample.
   [[nodiscard]] bool is_wanted() {
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     processes_.reset();
     return std::exchange(was_asked_, false);
   }
 
   void store(std::optional<std::vector<int>> processes) {
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     processes_ = std::move(processes);
     expires_ = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
   }
 
   [[nodiscard]] std::optional<std::vector<int>> take() {
-    const std::lock_guard guard(mutex_);
+    const MutexLock guard(mutex_);
     was_asked_ = true;
     if (std::chrono::steady_clock::now() > expires_) return std::nullopt;
     return std::exchange(processes_, std::nullopt);
   }
 
  private:
-  std::mutex mutex_;
-  bool was_asked_ = false;
-  std::optional<std::vector<int>> processes_;
-  std::chrono::steady_clock::time_point expires_;
+  Mutex mutex_;
+  bool was_asked_ DAYMARK_GUARDED_BY(mutex_) = false;
+  std::optional<std::vector<int>> processes_ DAYMARK_GUARDED_BY(mutex_);
+  std::chrono::steady_clock::time_point expires_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 class IsolatedDriver final : public Driver {

@@ -27,7 +27,7 @@ Monitor::Monitor(installation::Directory directory, Clock& clock)
       fetch_(std::exchange(probes_.get, std::bind_front(&Monitor::get, this))) {}
 
 Outcome<net::HttpResponse> Monitor::get(const std::string& url, const net::HttpAccess& access) {
-  std::unique_lock lock(responses_mutex_);
+  MutexLock lock(responses_mutex_);
   if (probes_.clock->tick() >= responses_expire_) responses_.clear();
   if (responses_.empty()) responses_expire_ = probes_.clock->tick() + hours(1);
   if (const auto known = responses_.find(url); known != responses_.end()) return known->second;
@@ -41,13 +41,13 @@ Outcome<net::HttpResponse> Monitor::get(const std::string& url, const net::HttpA
 }
 
 void Monitor::forget_responses() {
-  const std::lock_guard guard(responses_mutex_);
+  const MutexLock guard(responses_mutex_);
   responses_.clear();
 }
 
 std::string Monitor::metrics() {
   constexpr Millis reuse_period = seconds(5);
-  const std::lock_guard guard(mutex_);
+  const MutexLock guard(mutex_);
   if (checked_ && probes_.clock->tick() - *checked_ < reuse_period) return page_;
   const Outcome<Facts> facts = collect_facts(directory_, probes_, Depth::full);
   // Collecting fails only if the installation's own files have become unreadable.

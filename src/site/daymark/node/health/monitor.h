@@ -2,11 +2,11 @@
 #pragma once
 
 #include <map>
-#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
 
+#include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
 #include "daymark/node/health/probes.h"
 #include "daymark/node/health/problem.h"
@@ -36,13 +36,13 @@ class Monitor {
 
   installation::Directory directory_;
   Probes probes_;
-  std::mutex mutex_;
-  std::optional<TickMillis> checked_;
-  std::string page_;
+  Mutex mutex_;
+  std::optional<TickMillis> checked_ DAYMARK_GUARDED_BY(mutex_);
+  std::string page_ DAYMARK_GUARDED_BY(mutex_);
   decltype(Probes::get) fetch_;
-  std::mutex responses_mutex_;  ///< Probes run in parallel.
-  std::map<std::string, net::HttpResponse> responses_;
-  TickMillis responses_expire_;
+  Mutex responses_mutex_ DAYMARK_ACQUIRED_AFTER(mutex_);  ///< Probes run in parallel.
+  std::map<std::string, net::HttpResponse> responses_ DAYMARK_GUARDED_BY(responses_mutex_);
+  TickMillis responses_expire_ DAYMARK_GUARDED_BY(responses_mutex_);
 };
 
 }  // namespace daymark::health
