@@ -8,6 +8,7 @@ add_test(NAME bench_table COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bench/table_test.s
 set_tests_properties(bench_table PROPERTIES LABELS program TIMEOUT 900)
 add_test(NAME scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/scripts/scripts.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(scripts PROPERTIES LABELS program TIMEOUT 900)
+add_test(NAME format_versions COMMAND ${Python3_EXECUTABLE} ${tidy}/format_versions.py ${PROJECT_SOURCE_DIR})
 add_test(NAME tidy_bites COMMAND ${Python3_EXECUTABLE} ${tidy}/tidy_test.py)
 if(NOT DAYMARK_SANITIZE) # a matter of the source alone, and long
   add_test(NAME install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}
@@ -29,7 +30,7 @@ if(NOT DAYMARK_SANITIZE) # a matter of the source alone, and long
   add_test(NAME model COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh ${PROJECT_BINARY_DIR}/model)
   set_tests_properties(model PROPERTIES LABELS program SKIP_RETURN_CODE 77 TIMEOUT 900)
 endif()
-set_tests_properties(tidy tidy_bites PROPERTIES LABELS tidy TIMEOUT 900)
+set_tests_properties(tidy tidy_bites format_versions PROPERTIES LABELS tidy TIMEOUT 900)
 foreach(folder IN ITEMS cluster console explore firmware guides kubernetes place postgres probes program replicas witnesses)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
