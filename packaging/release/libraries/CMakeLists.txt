@@ -3,17 +3,8 @@
 cmake_minimum_required(VERSION 3.25)
 project(daymark_release_libraries LANGUAGES C CXX)
 
-# Debian has no static S2. These are the sources that belong to the headers which Daymark includes, directly or not.
-set(s2 encoded_s2cell_id_vector encoded_s2point_vector encoded_string_vector id_set_lexicon mutable_s2shape_index r2rect s1angle
-  s1chord_angle s1interval s2boolean_operation s2builder s2builder_graph s2builderutil_s2polygon_layer s2builderutil_s2polyline_layer
-  s2builderutil_s2polyline_vector_layer s2builderutil_snap_functions s2cap s2cell s2cell_id s2cell_union s2centroids
-  s2closest_edge_query s2contains_vertex_query s2coords s2crossing_edge_query s2debug s2edge_clipping s2edge_crosser s2edge_crossings
-  s2edge_distances s2latlng s2latlng_rect s2latlng_rect_bounder s2lax_polygon_shape s2lax_polyline_shape s2loop s2loop_measures
-  s2measures s2memory_tracker s2metrics s2min_distance_targets s2padded_cell s2point_compression s2pointutil s2polygon s2polyline
-  s2polyline_measures s2polyline_simplifier s2predicates s2region s2region_coverer s2shape_index s2shape_index_measures s2shape_measures
-  s2shapeutil_contains_brute_force s2shapeutil_get_reference_point s2shapeutil_range_iterator s2shapeutil_visit_crossing_edge_pairs
-  s2text_format s2wedge_relations strings/serialize util/bits/bit-interleave util/bits/bits util/coding/coder util/coding/varint
-  util/math/exactfloat/exactfloat util/math/mathutil s2cell_index s2closest_cell_query s2closest_point_query)
+# Debian has no static S2.
+include(s2_sources.cmake)
 list(TRANSFORM s2 REPLACE ".+" "${SOURCES}/s2geometry/src/s2/\\0.cc")
 add_library(s2 STATIC ${s2})
 target_compile_options(s2 PRIVATE -std=c++11)

@@ -48,6 +48,7 @@ Outcome<std::unique_ptr<Responder>> Responder::open(const ResponderOptions& opti
                                                     const crypto::SecretKey& key, Clock& clock) {
   std::unique_ptr<Responder> out(new Responder(options, key, clock));
   if (options.dns) {
+    DAYMARK_CHECK(check_dns_support());
     DAYMARK_TRY(net::UdpSocket socket, net::UdpSocket::bind({net::print_endpoint(*options.dns),
                                                              options.allow_public, false}));
     out->options_.dns = socket.local();

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/os/bpf/errors.h"
@@ -13,7 +14,8 @@ namespace {
 Outcome<std::string_view> gate_state_name(const Outcome<GateSnapshot>& gate) {
   if (gate) return gate->is_open_to_all ? "open" : "closed";
   if (gate.error().error.code == errc::enforce_no_gate) return "none";
-  if (gate.error().error.code == errc::bpf_refused) return "unknown";
+  const Errc code = gate.error().error.code;
+  if (code == errc::bpf_refused || code == errc::feature_not_built) return "unknown";
   return std::unexpected(gate.error());
 }
 

@@ -2,8 +2,11 @@
 
 #include <vector>
 
+#ifndef DAYMARK_REDUCED
 #include <protozero/pbf_reader.hpp>
+#endif
 
+#include "daymark/base/errors.h"
 #include "daymark/base/json_node.h"
 #include "daymark/gate/permits/errors.h"
 
@@ -11,6 +14,7 @@ namespace daymark::permits {
 
 namespace {
 
+#ifndef DAYMARK_REDUCED
 /// The field numbers in k8s.io/kubelet/pkg/apis/podresources/v1/api.proto.
 namespace field {
 constexpr unsigned pods = 1;
@@ -53,6 +57,7 @@ void add_container(std::string_view container, PodDevices& out) {
       out.insert({text_in(device, field::driver_name), text_in(device, field::device_name), true});
   }
 }
+#endif
 
 /// The IDs are grouped by NUMA node.
 Outcome<void> add_entry(const JsonNode& entry, std::map<std::string, PodDevices>& out) {
@@ -84,6 +89,11 @@ Outcome<std::map<std::string, PodDevices>> read_checkpoint(std::string_view json
 
 }  // namespace
 
+#ifdef DAYMARK_REDUCED
+Result<std::multimap<std::string, PodDevices>> parse_pod_resources(std::string_view /*message*/) {
+  return fail(errc::feature_not_built);
+}
+#else
 Result<std::multimap<std::string, PodDevices>> parse_pod_resources(std::string_view message) {
   std::multimap<std::string, PodDevices> out;
   try {
@@ -99,6 +109,7 @@ Result<std::multimap<std::string, PodDevices>> parse_pod_resources(std::string_v
   }
   return out;
 }
+#endif
 
 Result<std::map<std::string, PodDevices>> parse_device_checkpoint(std::string_view json) {
   auto out = read_checkpoint(json);

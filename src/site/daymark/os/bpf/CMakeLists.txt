@@ -3,11 +3,16 @@ set(required "")
 if(PROJECT_IS_TOP_LEVEL)
   set(required REQUIRED)
 endif()
-pkg_check_modules(LIBBPF ${required} libbpf>=1.0)
-find_program(DAYMARK_BPF_CLANG NAMES clang-19 clang ${required} DOC "The clang that compiles the eBPF programs")
+if(DAYMARK_REDUCED)
+  set(sources libbpf_omitted.cc)
+else()
+  set(sources cgroup_programs.cc elf_object.cc kernel.cc objects.cc ring.cc)
+  pkg_check_modules(LIBBPF ${required} libbpf>=1.0)
+  find_program(DAYMARK_BPF_CLANG NAMES clang-19 clang-20 clang-21 clang-22 clang ${required} DOC "The clang that compiles the eBPF programs")
+endif()
 
 daymark_library(os_bpf
-  SOURCES cgroup_programs.cc elf_object.cc kernel.cc objects.cc ring.cc
+  SOURCES ${sources}
   TESTS kernel_test.cc
   DEPENDS daymark::net
   PRIVATE_DEPENDS ${LIBBPF_LDFLAGS})
@@ -19,7 +24,10 @@ function(daymark_bpf_object target name namespace)
   set(object ${CMAKE_CURRENT_BINARY_DIR}/${name}.bpf.o)
   set(source ${CMAKE_CURRENT_BINARY_DIR}/${name}_object.cc)
   set(embed ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed.cmake)
-  if(DAYMARK_BPF_CLANG AND LIBBPF_FOUND)
+  if(DAYMARK_REDUCED)
+    file(CONFIGURE OUTPUT ${source} CONTENT
+      "#include <span>\nnamespace ${namespace} { std::span<const unsigned char> ${name}_object() { return {}; } }\n")
+  elseif(DAYMARK_BPF_CLANG AND LIBBPF_FOUND)
     set(machine bpfel)
     if(CMAKE_CXX_BYTE_ORDER STREQUAL "BIG_ENDIAN")
       set(machine bpfeb)

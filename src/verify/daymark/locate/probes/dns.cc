@@ -79,6 +79,10 @@ std::vector<Byte> print_packet(const DnsPacket& packet) {
 
 }  // namespace
 
+Outcome<void> check_dns_support() {
+  return {};
+}
+
 Result<std::string> challenge_in_query(ByteView query) {
   const DnsPacket packet = parse_query(query);
   if (!packet) return fail(errc::probe_dns_message);

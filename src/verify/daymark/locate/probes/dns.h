@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "daymark/base/bytes.h"
+#include "daymark/base/failure.h"
 #include "daymark/base/result.h"
 
 namespace daymark::probes {
@@ -14,6 +15,10 @@ namespace daymark::probes {
 inline constexpr std::size_t dns_query_size_max = 512;
 /// A reply is at most this many times as large as its query.
 inline constexpr std::size_t dns_amplification_max = 3;
+
+/// Call this first. Errors: errc::feature_not_built in a build without ldns, in which the other
+/// functions accept no message.
+[[nodiscard]] Outcome<void> check_dns_support();
 
 /// The challenge in a query, or an empty string if the query asks for something else.
 /// Errors: errc::probe_dns_message.

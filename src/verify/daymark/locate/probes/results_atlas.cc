@@ -59,6 +59,7 @@ Outcome<void> read_atlas_ping(const JsonNode& entry, ProbeResult& out) {
 
 /// The challenge comes from the query, because a probe accepts a reply to any other question.
 Outcome<void> read_atlas_dns(const JsonNode& entry, ProbeResult& out) {
+  DAYMARK_CHECK(check_dns_support());
   out.span = seconds(2);
   const std::optional<JsonNode> retry = value_at(entry, "retry");
   out.is_repeated = entry.has("resultset") || (retry && retry->value() != 0);
