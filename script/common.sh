@@ -9,6 +9,16 @@ refuse_option() { # OPTION
   exit 2
 }
 
+has_conda_environment() { [ -f build/conda/pins ]; }
+
+# Puts the programs of build/conda first in PATH, if script/bootstrap has made that environment.
+use_conda_environment() {
+  has_conda_environment || return 0
+  export PATH=$PWD/build/conda/bin:$PATH CMAKE_PREFIX_PATH=$PWD/build/conda
+  # Another environment that the user has activated may have set these.
+  unset CC CXX CFLAGS CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH
+}
+
 # How many compilers may run at once: one for each core, and at most one for each gigabyte of memory.
 job_count() {
   local cores gigabytes

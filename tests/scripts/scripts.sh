@@ -43,6 +43,38 @@ python3 tests/count.py "$work/results" >"$work/counted"
 same "a failure's exit status" 1 $?
 same "the counts" "11 passed, 2 failed, 3 skipped" "$(tail -n 1 "$work/counted")"
 
+# script/bootstrap in a copy of the scripts, with mocks of the package managers that record what they are asked to install.
+mkdir -p "$work/system/bin" && cp -r script "$work/system/"
+for tool in bash cat comm dirname env fold grep mkdir rm sed sh sleep sort tail tee tr uname; do
+  ln -s "$(type -P $tool)" "$work/system/bin/"
+done
+mock() { printf '#!/bin/sh\n%s\n' "$2" >"$work/system/bin/$1" && chmod +x "$work/system/bin/$1"; } # NAME CODE
+bootstrap() { # GROUP…
+  : >"$work/system/asked"
+  env -i PATH="$work/system/bin" "$work/system/script/bootstrap" "$@" 2>"$work/err"
+}
+asked_for() { grep -oE -- "$1" "$work/system/asked" | xargs; } # PATTERN
+bootstrap build
+same "without a package manager" "3 1" "$? $(grep -c 'no apt.*install micromamba' "$work/err")"
+mkdir "$work/system/build/s2geometry"
+mock id 'echo 0'
+mock dpkg-query true
+# shellcheck disable=SC2016 # the mock expands it
+mock apt-cache 'case $2 in clang-2[01] | libboost1.83-dev | libs2-dev | libabsl-dev) echo "Candidate: 1" ;; *) echo "Candidate: (none)" ;; esac'
+mock apt-get 'case $* in "install -y"*) echo "apt $*" >>asked ;; esac'
+mock conda 'mkdir -p build/conda/bin && echo "conda $*" >>asked'
+bootstrap build
+same "the first packages that apt offers" "apt clang-20 libboost1.83-dev libs2-dev" "$(asked_for '^\w+|(clang|libboost|libs2|libabsl)\S*')"
+mock apt-get 'echo "E: Unable to locate package mold"; exit 100'
+bootstrap build services
+same "a group that only apt has" "3 1" "$? $(grep -c 'package mold.*"services"' "$work/err")"
+bootstrap build
+same "conda-forge if apt lacks a package" "conda create clangxx=" "$(asked_for '^conda \w+|clangxx=|gtest=')"
+bootstrap test
+same "another group keeps the pins" "conda install clangxx= gtest=" "$(asked_for '^conda \w+|clangxx=|gtest=')"
+bootstrap build
+same "nothing is installed twice" "0 " "$? $(asked_for '.*')"
+
 # What debhelper's postinst does for a unit, against Debian's own helper in an empty root directory.
 links_after_postinst() { # DIRECTORIES_FOR_PATH
   local root
