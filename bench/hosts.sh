@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures the authority under hosts that use the real client over TLS, beside cff2357 and nginx. It prints lines for script/bench.
 #
-# Usage: bench/hosts.sh PREVIOUS_PROGRAM HOSTS IDLE_SECONDS [PART…]
+# Usage: bench/hosts.sh CFF2357_PROGRAM HOSTS IDLE_SECONDS [PART…]
 #
 # The parts are baselines, fleet, postgres and enrolment. A ratio is printed only if both of its sides were measured.
 # daymark, bench_hosts, bench_renewals and nginx must be in PATH. docs/design/scale.md describes the method.

@@ -198,14 +198,25 @@ try_tarball() {
   check_removal /usr/local/libexec/daymark/setup remove
 }
 
-# The last release had no options file, so its users wrote a drop-in.
+# Version 0.1.0 had no options file, so its users wrote a drop-in, which they may still have. The test needs the settings of both files.
+configure_previous() {
+  local drop_in=$root/etc/systemd/system/daymark.service.d/override.conf
+  mkdir -p "${drop_in%/*}"
+  printf '%s\n' '[Service]' ExecStart= 'ExecStart=/usr/bin/daymark up --figures 127.0.0.1:9400' >"$drop_in"
+  if [ -e "$options_file" ]; then
+    echo DAYMARK_FAKE_NVML=/etc/gpus >>"$options_file"
+  else
+    echo Environment=DAYMARK_FAKE_NVML=/etc/gpus >>"$drop_in"
+  fi
+}
+
 try_upgrade() {
-  local chips recorded size
+  local chips recorded size version invocation
+  version=$(dpkg-deb --field "$deb" Version)
+  check "the previous package has a version below $version" dpkg --compare-versions "$(dpkg-deb --field "$previous" Version)" lt "$version" || return
   cp "$previous" "$root/opt/previous.deb"
   check "installing the last release" before_boot "${apt_get[@]}" install /opt/previous.deb || return
-  mkdir -p "$root/etc/systemd/system/daymark.service.d"
-  printf '%s\n' '[Service]' Environment=DAYMARK_FAKE_NVML=/etc/gpus ExecStart= 'ExecStart=/usr/bin/daymark up --figures 127.0.0.1:9400' \
-    >"$root/etc/systemd/system/daymark.service.d/override.conf"
+  configure_previous
   boot
   describe_gpus daymark
   install_driver
@@ -217,8 +228,12 @@ try_upgrade() {
   recorded=$(answers .total.chip_seconds usage report)
   cp "$root/var/lib/daymark/chips/gpu0/usage.records" "$work/records"
   size=$(stat -c %s "$work/records")
+  invocation=$(unit_property InvocationID)
 
-  check "upgrading" inside "${apt_get[@]}" install /opt/daymark.deb || return
+  # If the packaged options file has changed, dpkg asks whether to keep the edited one. This is its default answer.
+  check "upgrading" inside "${apt_get[@]}" -o Dpkg::Options::=--force-confold install /opt/daymark.deb || return
+  same "the installed version" "$version" "$(inside dpkg-query --show daymark | cut -f 2)"
+  check "upgrading restarts the service" test "$(unit_property InvocationID)" != "$invocation"
   same "the service runs the new program" "$program" "$(inside readlink "/proc/$(unit_property MainPID)/exe")"
   check "removing the libraries of the last release" inside "${apt_get[@]}" autoremove
   install_driver
@@ -227,7 +242,8 @@ try_upgrade() {
   same "the GPUs keep their IDs" "$chips" "$(chip_ids)"
   check "the earlier records are unchanged" cmp -n "$size" "$work/records" "$root/var/lib/daymark/chips/gpu0/usage.records"
   usage_grows "the usage continues from the earlier total" "$recorded"
-  eventually "the drop-in still applies" serves_metrics
+  check "the drop-in still applies" inside grep -aq -e --figures "/proc/$(unit_property MainPID)/cmdline"
+  eventually "the metrics are still served" serves_metrics
 }
 
 "try_$1"

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# A host of the last release works with this authority, and the other way round. mixed_versions.sh SOURCE_DIR PROGRAM_DIR
-# DAYMARK_RELEASE names that release's program, which script/test --long builds.
+# A host of an earlier release works with this authority, and the other way round. mixed_versions.sh SOURCE_DIR PROGRAM_DIR
+# DAYMARK_RELEASE names the program of the last release, and DAYMARK_POLLING_RELEASE that of cff2357, whose hosts poll and whose
+# authority cannot sync. script/previous builds them.
 # shellcheck disable=SC2317 # checks.sh calls functions by name
 set -uo pipefail
 cd "$1" || exit
@@ -9,7 +10,6 @@ work=$(mktemp -d)
 present=$2/daymark
 stop_all() { for home in "$work"/*/{host,fleet}; do DAYMARK_HOME=$home "$present" down; done; }
 trap 'stop_all >/dev/null 2>&1; rm -rf "$work"' EXIT
-[ -n "${DAYMARK_RELEASE:-}" ] || { finish "needs DAYMARK_RELEASE"; exit; }
 fleet() { DAYMARK_HOME=$homes/fleet "$fleet_program" --clock-file "$homes/clock" "$@"; }
 host() { DAYMARK_HOME=$homes/host "$host_program" --clock-file "$homes/clock" "$@"; }
 agents() { jq -es "all($1)" "$homes"/host/chips/*/state.json; } # FILTER
@@ -17,6 +17,7 @@ all_attest() { fleet chip list --json | jq -e '.items | length == 3 and all(.att
 
 mix() { # FLEET_PROGRAM HOST_PROGRAM
   fleet_program=$1 host_program=$2 homes=$(mktemp -d -p "$work")
+  echo "authority: $fleet_program, host: $host_program"
   echo 0 >"$homes/clock"
   succeeds fleet up --detach --enforce --chips simulated:1
   succeeds host up --detach --join "$(fleet up token --json 2>/dev/null | jq -r .token)" --chips simulated:2
@@ -30,6 +31,10 @@ mix() { # FLEET_PROGRAM HOST_PROGRAM
   succeeds host down
   succeeds fleet down
 }
-mix "$present" "$DAYMARK_RELEASE"
-mix "$DAYMARK_RELEASE" "$present"
-finish
+skipped=()
+for release in DAYMARK_RELEASE DAYMARK_POLLING_RELEASE; do
+  [ -n "${!release:-}" ] || { skipped+=("needs $release"); continue; }
+  mix "$present" "${!release}"
+  mix "${!release}" "$present"
+done
+finish "${skipped[@]}"
