@@ -9,4 +9,8 @@ daymark_library(geo
 set_source_files_properties(cell.cc country.cc PROPERTIES
   COMPILE_OPTIONS "-fno-sanitize=address" SKIP_UNITY_BUILD_INCLUSION ON
   SKIP_PRECOMPILE_HEADERS ON)
+# The headers of S2 0.11 destroy a std::unique_ptr before its type is complete, which clang rejects if the deleter is constexpr.
+if(EXISTS ${S2_INCLUDE_DIR}/s2/s2cell_iterator.h)
+  set_source_files_properties(country.cc PROPERTIES COMPILE_DEFINITIONS _GLIBCXX23_CONSTEXPR=)
+endif()
 daymark_optimize(daymark_geo)

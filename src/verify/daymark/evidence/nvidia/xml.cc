@@ -46,7 +46,8 @@ bool is_passed_over(const xmlNode* node) {
   return node->type == XML_COMMENT_NODE || node->type == XML_PI_NODE;
 }
 
-void ignore_error(void* /*context*/, xmlErrorPtr /*error*/) {}
+/// The error is const since libxml2 2.12.
+void ignore_error(void* /*context*/, auto* /*error*/) {}
 
 /// Keeps libxml2 from writing to stderr about hostile input, on this thread.
 class QuietXml {
