@@ -14,7 +14,8 @@ function(daymark_skip_tests reason)
   endforeach()
 endfunction()
 
-daymark_skip_tests("this build has no ldns" UNIT ResponderTest.* ENTRIES locate_fleet guide_locate)
+daymark_skip_tests("this build has no ldns" ENTRIES locate_fleet guide_locate
+  UNIT Dns.* ObserveTest.* ResponderTest.* Results.AreReadHoweverTheyWereSaved Results.ADamagedEntryIsNamed)
 daymark_skip_tests("this build has no libbpf" UNIT ElfObject.* GateProgramTest.* KernelGateTest.*
   ENTRIES device_gate egress gate_enforce guide_enforcement)
 daymark_skip_tests("this build has no protozero" NOT_BUILT gpu_request_test.cc kubelet_test.cc)
