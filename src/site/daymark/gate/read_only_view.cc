@@ -27,7 +27,8 @@ bool make_mounts_read_only(const char* path) {
     std::uint64_t userns_fd = 0;
   } attributes;
 
-  return ::syscall(__NR_mount_setattr, AT_FDCWD, path, recursive, &attributes, sizeof attributes) ==
+  constexpr long mount_setattr_call = 442;  // The headers of Linux before 5.12 lack this number.
+  return ::syscall(mount_setattr_call, AT_FDCWD, path, recursive, &attributes, sizeof attributes) ==
          0;
 }
 
