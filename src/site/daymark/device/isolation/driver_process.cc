@@ -11,6 +11,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 
+#include "daymark/base/mutex.h"
 #include "daymark/device/isolation/channel_internal.h"
 #include "daymark/device/isolation/driver_release.h"
 #include "daymark/device/vendors.h"
@@ -44,40 +45,52 @@ class DriverServer {
     }
   }
 
-  void close() { driver_.reset(); }
+  void close() {
+    const MutexLock lock(mutex_);
+    driver_.reset();
+  }
 
  private:
+  /// One thread opens the driver, and the mutex makes it visible to the others. Calls run without
+  /// the mutex, so that a GPU that hangs does not block the other GPUs.
+  [[nodiscard]] Driver& driver() {
+    const MutexLock lock(mutex_);
+    return *driver_;
+  }
+
   void answer(const wire::Request& request, std::string& out) {
     const unsigned chip = request.chip;
     switch (request.operation) {
       case Operation::ping: return wire::put_reply(Outcome<bool>(true), out);
       case Operation::open: return wire::put_reply(open(), out);
-      case Operation::identify: return wire::put_reply(driver_->identify(chip), out);
-      case Operation::sample: return wire::put_reply(driver_->sample(chip), out);
-      case Operation::condition: return wire::put_reply(driver_->condition(chip), out);
-      case Operation::inventory: return wire::put_reply(driver_->inventory(chip), out);
-      case Operation::processes: return wire::put_reply(driver_->processes(chip), out);
-      case Operation::attest: return wire::put_reply(driver_->attest(chip, request.nonce), out);
+      case Operation::identify: return wire::put_reply(driver().identify(chip), out);
+      case Operation::sample: return wire::put_reply(driver().sample(chip), out);
+      case Operation::condition: return wire::put_reply(driver().condition(chip), out);
+      case Operation::inventory: return wire::put_reply(driver().inventory(chip), out);
+      case Operation::processes: return wire::put_reply(driver().processes(chip), out);
+      case Operation::attest: return wire::put_reply(driver().attest(chip, request.nonce), out);
       case Operation::sample_and_processes: return wire::put_reply(sample_and_processes(chip), out);
     }
   }
 
   [[nodiscard]] Outcome<unsigned> open() {
+    const MutexLock lock(mutex_);
     DAYMARK_TRY(driver_, open_vendor(vendor_, clock_, {libraries_, libraries_, libraries_}).driver);
     return driver_->chips();
   }
 
   [[nodiscard]] Outcome<wire::SampleAndProcesses> sample_and_processes(unsigned chip) {
     wire::SampleAndProcesses out;
-    DAYMARK_TRY(out.sample, driver_->sample(chip));
-    if (auto processes = driver_->processes(chip)) out.processes = *std::move(processes);
+    DAYMARK_TRY(out.sample, driver().sample(chip));
+    if (auto processes = driver().processes(chip)) out.processes = *std::move(processes);
     return out;
   }
 
   std::string vendor_;
   std::vector<std::string> libraries_;
   SystemClock clock_;
-  std::unique_ptr<Driver> driver_;
+  Mutex mutex_;
+  std::unique_ptr<Driver> driver_ DAYMARK_GUARDED_BY(mutex_);
 };
 
 bool is_control_socket(int descriptor) {
