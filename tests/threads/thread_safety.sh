@@ -11,4 +11,5 @@ mapfile -t warnings < <(grep -e ^-W "$3")
 check "each locking mistake is a compile error, and correct locking is not" \
   "$2" -std=c++20 -fsyntax-only "${warnings[@]}" -Xclang -verify -Xclang -verify-ignore-unexpected=note -Isrc/host \
   -x c++ tests/threads/locking_mistakes.inc
+# shellcheck disable=SC2119 # Nothing is skipped.
 finish

@@ -1,3 +1,7 @@
+if(DAYMARK_SANITIZE STREQUAL "thread")
+  # These tests start no thread, and take minutes under ThreadSanitizer.
+  list(APPEND DAYMARK_SKIPPED_TESTS BatchScale.* LeafFaults.* Profiles/ExplorationTest.*)
+endif()
 daymark_library(authority
   SOURCES batch_pruning.cc order_enrolments.cc ranging_receipts.cc records.cc routes_statements.cc signature_group.cc
     sync/client.cc sync/mailbox.cc sync/message.cc sync/news.cc sync/server.cc sync/statements.cc sync/writer.cc

@@ -1,3 +1,7 @@
+if(DAYMARK_SANITIZE STREQUAL "thread")
+  # These tests start no thread, and take minutes under ThreadSanitizer.
+  list(APPEND DAYMARK_SKIPPED_TESTS LogCrashes.* EachKind/LogFaults.*)
+endif()
 daymark_library(tlog
   SOURCES frontier.cc journal.cc log_bench.cc log_copy.cc log_disk.cc log_store.cc mirror_store.cc monitor.cc note_writer.cc
     tiled_store.cc tiles.cc tree.cc witness.cc witness_store.cc
