@@ -67,6 +67,7 @@ constexpr auto families = std::to_array<Family>({
     {"pod", daymark::cli::add_pod},
     {"seal", daymark::cli::add_seal},
     {"unseal", daymark::cli::add_unseal},
+    {"clock", daymark::cli::add_clock},
     {"twin", daymark::cli::add_twin},
     {"", daymark::cli::add_demo},
     {"console", daymark::cli::add_console},

@@ -16,6 +16,7 @@
 #include "daymark/agent/live_meter.h"
 #include "daymark/agent/meter.h"
 #include "daymark/agent/metering_state.h"
+#include "daymark/agent/progress_summary.h"
 #include "daymark/agent/round.h"
 #include "daymark/agent/transport.h"
 #include "daymark/agent/usage_recorder.h"
@@ -23,6 +24,7 @@
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
 #include "daymark/device/isolation/driver_release.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/service_setup.h"
@@ -108,6 +110,16 @@ std::string beacons_file_of(const AgentRunOptions& options) {
   return (options.state_file.empty() ? options.socket : options.state_file) + ".beacons";
 }
 
+void run_rounds(agent::Round& round, const agent::Agent& agent, const AgentRunOptions& options,
+                StopFlag& stop, const Session& session) {
+  const net::ClockFollower follower(session.clock_file(), "agent", stop.pacer());
+  do {
+    if (stop.pacer().is_pass_requested()) round.skip_backoff();
+    round.run(stop.token());
+    stop.pacer().set_summary(agent::progress_summary(agent.state()));
+  } while (!stop.sleep(std::chrono::milliseconds(options.poll_ms)));
+}
+
 Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) {
   DAYMARK_TRY(agent::AgentOptions how, agent_options(options));
   // This must precede all threads, which would otherwise receive the signals themselves.
@@ -149,9 +161,7 @@ Outcome<Exit> run_agent(const AgentRunOptions& options, const Session& session) 
     write_log(LogLevel::info, "agent",
               "another agent already serves this governor; running both is harmless");
   }
-  do {
-    round.run(stop.token());
-  } while (!stop.sleep(std::chrono::milliseconds(options.poll_ms)));
+  run_rounds(round, agent, options, stop, session);
   return Exit::success;
 }
 

@@ -167,6 +167,7 @@ void add_serve(CLI::App& family, Session& session) {
     DAYMARK_TRY(options->issue_every, duration_argument("--issue-every", *every));
     DAYMARK_CHECK(apply_fleet_size(*size, *options));
     const std::unique_ptr<Clock> clock = session.clock();
+    options->clock_file = session.clock_file();
     options->console_file = console_file();
     options->peak_of_model = catalogue_peaks();
     options->follow = leader->url;

@@ -23,7 +23,7 @@ const std::vector<Group>& groups() {
       {"Run one service by hand",
        {"authority", "witness", "beacon", "host", "governor", "agent", "firmware"}},
       {"Estimate, simulate and test",
-       {"catalog", "twin", "demo", "report", "redteam", "conformance"}},
+       {"catalog", "twin", "clock", "demo", "report", "redteam", "conformance"}},
       {"Set up the shell", {"completion", "man"}}};
   return all;
 }

@@ -45,6 +45,7 @@ void add_dossier(CLI::App& app, Session& session);
 void add_pod(CLI::App& app, Session& session);
 void add_seal(CLI::App& app, Session& session);
 void add_unseal(CLI::App& app, Session& session);
+void add_clock(CLI::App& app, Session& session);
 void add_twin(CLI::App& app, Session& session);
 void add_demo(CLI::App& app, Session& session);
 void add_uninstall(CLI::App& app, Session& session);

@@ -2,7 +2,6 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 
 #include "common/file_kind.h"
 #include "common/localised.h"
@@ -10,7 +9,9 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "daymark/base/clock_offset.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
 
 namespace daymark::cli {
 
@@ -22,10 +23,7 @@ Translated doubt_about_clock(const std::string& path) {
   if (!std::filesystem::exists(path, none)) {
     return common_phrase::clock_file_missing;
   }
-  std::ifstream file(path);
-  std::int64_t millis = 0;
-  std::string more;
-  if (file >> millis && !(file >> more)) return {};
+  if (parse_clock_offset(read_text(path, clock_file_bytes_max).value_or(""))) return {};
   return common_phrase::clock_file_invalid;
 }
 

@@ -2,14 +2,13 @@
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <stop_token>
 
-#include "daymark/base/mutex.h"
+#include "daymark/base/loop_pacer.h"
 
 namespace daymark::cli {
 
-/// Safe from several threads.
+/// Thread-safe, but only one thread may sleep.
 class StopFlag {
  public:
   void set() { source_.request_stop(); }
@@ -18,15 +17,13 @@ class StopFlag {
   [[nodiscard]] std::stop_token token() const { return source_.get_token(); }
 
   /// Sleeps in real time, even under a simulated clock. Returns true once stopped.
-  bool sleep(std::chrono::milliseconds span) {
-    MutexLock lock(mutex_);
-    const std::stop_token stop = token();
-    return changed_.wait_for(lock, stop, span, [&] { return stop.stop_requested(); });
-  }
+  bool sleep(std::chrono::milliseconds span) { return !pacer_.pause({span.count()}, token()); }
+
+  /// Paces the loop that calls sleep().
+  [[nodiscard]] LoopPacer& pacer() { return pacer_; }
 
  private:
-  Mutex mutex_;  ///< It guards no data, and is only needed to wait on `changed_`.
-  std::condition_variable_any changed_;
+  LoopPacer pacer_;
   std::stop_source source_;
 };
 

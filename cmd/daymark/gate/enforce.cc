@@ -18,6 +18,7 @@
 #include "daymark/gate/kernel/kernel_gate.h"
 #include "daymark/gate/permits/enforcement_loop.h"
 #include "daymark/gate/permits/slices.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/installation/gpu_list.h"
 #include "daymark/node/installation/state_files.h"
@@ -167,8 +168,9 @@ Outcome<permits::EnforcingOptions> loop_options(const EnforceOptions& options,
 
 /// Runs until it is stopped, or until the GPUs or their device numbers change.
 Outcome<void> enforce_on(const GpuList& gpus, const EnforceOptions& options, Clock& clock,
-                         const std::stop_token& stop) {
+                         LoopPacer& pacer, const std::stop_token& stop) {
   permits::EnforcingPeers peers;
+  peers.on_pass = [&] { pacer.pause({}, stop); };
   peers.chips = connections_to(gpus.governors);
   DAYMARK_TRY(const permits::EnforcingOptions how, loop_options(options, gpus));
   DAYMARK_TRY(kernel::GateSettings setup, kernel_settings(options, peers.chips));
@@ -208,9 +210,11 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
   const std::unique_ptr<Clock> clock = session.clock();
+  LoopPacer pacer;
+  const net::ClockFollower follower(session.clock_file(), "gate", pacer);
   while (!ending.stop_requested()) {
     DAYMARK_TRY(const GpuList gpus, read_gpu_list());
-    DAYMARK_CHECK(enforce_on(gpus, options, *clock, ending.get_token()));
+    DAYMARK_CHECK(enforce_on(gpus, options, *clock, pacer, ending.get_token()));
   }
   return Exit::success;
 }

@@ -88,6 +88,7 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
   DAYMARK_TRY(node::ServiceOptions how, service_options(options, directory, settings));
   node::set_drivers(how, options.exporter, *clock);
   health::Monitor monitor(directory, *clock);
+  how.clock_file = session.clock_file();
   how.on_outage = [&] { monitor.forget_responses(); };
   how.extra_metrics = [&] { return monitor.metrics(); };
   DAYMARK_TRY(node::Service service,

@@ -8,6 +8,7 @@
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/monitor/log_watcher.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
 
 namespace daymark::cli {
@@ -77,6 +78,7 @@ Outcome<Exit> watch_on(monitor::LogWatcher& watch, Clock& clock, Millis every,
                        const Session& session) {
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
+  const net::ClockFollower follower(session.clock_file(), "monitor", stop.pacer());
   bool alarmed = false;
   do {
     const Outcome<void> done = run_round(watch, session);

@@ -9,6 +9,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
 #include "daymark/order/signing_rules.h"
 
@@ -49,9 +50,12 @@ Outcome<Exit> run_signer(const SignerOptions& options, const Session& session) {
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
   write_log(LogLevel::info, "signer", "signing licences under the rules in " + options.rules);
+  const net::ClockFollower follower(session.clock_file(), "signer", stop.pacer());
+  std::uint64_t batches = 0;
   std::string last_error;
   do {
     const auto done = signer.poll();
+    if (done && done->has_value()) stop.pacer().set_summary(std::to_string(++batches));
     const std::string line = poll_text(done);
     if (!line.empty() && line != last_error) {
       write_log(done ? LogLevel::info : LogLevel::warning, "signer", line);

@@ -24,6 +24,7 @@
 #include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/installation/background.h"
 #include "daymark/node/installation/enforcement.h"
@@ -134,7 +135,11 @@ Outcome<void> run_installation(const installation::Directory& directory, const U
   const net::StopSignals signals([&] { stop.set(); });
   std::jthread outage_watcher;
   std::string reported_authority;
+  LoopPacer pacer;
+  const net::ClockFollower follower(session.clock_file(), "up", pacer);
   installation::RunHooks hooks;
+  hooks.pacer = &pacer;
+  hooks.stop = stop.token();
   hooks.clock = clock.get();
   hooks.random = &random;
   hooks.survey = setup.survey;

@@ -15,6 +15,7 @@
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/url.h"
 
 namespace daymark::authority {
@@ -130,6 +131,8 @@ class Issuing {
 
   bool attempt() {
     if (options_.issue_file.empty() || !authority_.leads()) return false;
+    // A batch that is drafted in the middle of a clock step would miss the slower hosts.
+    if (!is_requested && net::is_clock_advancing(options_.clock_file)) return false;
     const Outcome<bool> drafted = draft();
     trouble_.note(drafted);
     authority_.problem_board().update([&](ProblemNotes& notes) {
@@ -137,9 +140,13 @@ class Issuing {
     });
     if (drafted && *drafted) {
       write_log(LogLevel::info, "authority", "a batch of licences is waiting for signatures");
+      ++drafts;
     }
     return false;
   }
+
+  std::atomic<bool> is_requested = false;
+  std::atomic<std::uint64_t> drafts = 0;
 
  private:
   Outcome<bool> draft() {
@@ -208,9 +215,12 @@ class UsageCounting {
       : authority_(authority), collector_(authority, options.peak_of_model) {}
 
   bool attempt() {
-    if (authority_.leads()) trouble_.note(collector_.step());
+    if (!authority_.leads()) return false;
+    trouble_.note(is_requested.exchange(false) ? collector_.count_all() : collector_.step());
     return false;
   }
+
+  std::atomic<bool> is_requested = false;
 
  private:
   Authority& authority_;
@@ -222,7 +232,8 @@ class UsageCounting {
 
 struct Chores::Loops {
   explicit Loops(const ChoreParts& parts)
-      : peers(parts),
+      : authority(parts.authority),
+        peers(parts),
         publishing(parts.authority),
         following(parts.options, parts.authority),
         issuing(parts.options, parts.authority),
@@ -238,6 +249,7 @@ struct Chores::Loops {
         prune({seconds(10), seconds(10)}, [this] { return pruning.attempt(); }),
         count({Millis{500}, Millis{500}}, [this] { return counting.attempt(); }) {}
 
+  Authority& authority;
   PeerLooks peers;
   Publishing publishing;
   Following following;
@@ -262,5 +274,20 @@ Chores::Chores(const ChoreParts& parts) : loops_(std::make_unique<Loops>(parts))
 }
 
 Chores::~Chores() = default;
+
+std::string Chores::run_now(const std::stop_token& stop) {
+  Loops& all = *loops_;
+  all.issuing.is_requested = true;
+  all.counting.is_requested = true;
+  // A batch is drafted only when a second attempt finds that no further requests have arrived.
+  for (RetryLoop* loop : {&all.look, &all.follow, &all.publish, &all.issue, &all.issue, &all.retire,
+                          &all.prune, &all.count})
+    loop->attempt_now(stop);
+  all.issuing.is_requested = false;
+  // The orders that apply to a host also depend on the time.
+  all.authority.announce_change();
+  const auto lock = all.authority.lock();
+  return fmt::format("{} {}", all.authority.log_size(), all.issuing.drafts.load());
+}
 
 }  // namespace daymark::authority

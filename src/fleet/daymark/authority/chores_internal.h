@@ -31,6 +31,9 @@ class Chores {
   Chores& operator=(Chores&&) = delete;
   ~Chores();
 
+  /// Runs every chore and waits for it, as net::ClockFollower::CatchUp describes.
+  [[nodiscard]] std::string run_now(const std::stop_token& stop);
+
  private:
   struct Loops;
   std::unique_ptr<Loops> loops_;

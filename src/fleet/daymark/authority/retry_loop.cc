@@ -1,7 +1,6 @@
 #include "daymark/authority/retry_loop.h"
 
 #include <algorithm>
-#include <chrono>
 
 namespace daymark::authority {
 
@@ -24,8 +23,7 @@ void RetryLoop::run(const std::stop_token& stop) {
   Millis pause{};
   while (!stop.stop_requested()) {
     pause = next_pause(pace_, pause, attempt_());
-    MutexLock lock(mutex_);
-    changed_.wait_for(lock, stop, std::chrono::milliseconds(pause.value), [] { return false; });
+    pacer_.pause(pause, stop);
   }
 }
 

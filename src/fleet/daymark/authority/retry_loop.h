@@ -1,12 +1,11 @@
 // Work that is tried again and again in the background until somebody says stop.
 #pragma once
 
-#include <condition_variable>
 #include <functional>
 #include <stop_token>
 #include <thread>
 
-#include "daymark/base/mutex.h"
+#include "daymark/base/loop_pacer.h"
 #include "daymark/base/units.h"
 
 namespace daymark::authority {
@@ -33,13 +32,15 @@ class RetryLoop {
   /// Ends a pause at once, and waits for an attempt that is under way.
   ~RetryLoop();
 
+  /// Ends the pause, and waits for an attempt that begins after this call, or until `stop`.
+  void attempt_now(const std::stop_token& stop) { pacer_.run_pass(stop); }
+
  private:
   void run(const std::stop_token& stop);
 
   RetryPace pace_;
   std::function<bool()> attempt_;
-  Mutex mutex_;  ///< It guards no data, and is only needed to wait on `changed_`.
-  std::condition_variable_any changed_;
+  LoopPacer pacer_;
   std::jthread thread_;
 };
 

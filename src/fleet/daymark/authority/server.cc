@@ -20,6 +20,7 @@
 #include "daymark/base/mutex.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/open_files.h"
@@ -156,6 +157,11 @@ class ServiceKeeper {
     return {};
   }
 
+  std::string catch_up_with_clock(const std::stop_token& stop) {
+    const std::shared_ptr<Running> running = current();
+    return running ? running->chores->run_now(stop) : "";
+  }
+
   net::HttpResponse handle(const net::HttpRequest& request) {
     if (const std::shared_ptr<Running> running = current()) return running->front.handle(request);
     return retry_later(Failure(errc::authority_moving, request.path), seconds(1));
@@ -239,6 +245,8 @@ Outcome<void> run_authority(const ServerOptions& options, Clock& clock) {
     server.stop();
   });
   DAYMARK_CHECK(keeper.begin(server.url()));
+  const net::ClockFollower follower(options.clock_file, "authority",
+                                    std::bind_front(&ServiceKeeper::catch_up_with_clock, &keeper));
   fmt::print("authority: {} serves log {} with charter {}\n", server.url(), origin, charter.name);
   std::fflush(stdout);
   write_log(LogLevel::info, "authority",

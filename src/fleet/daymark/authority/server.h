@@ -47,6 +47,8 @@ struct ServerOptions {
   /// Returns a model's peak in 10^12 operations per second, or 0 if it is unknown. Without it, the
   /// usage history has no utilisation.
   std::function<double(const std::string& model)> peak_of_model = {};
+  /// The file of a simulated clock, so that `daymark clock advance` waits for this server.
+  std::string clock_file = {};
 
   [[nodiscard]] std::string url_of_peer(const std::string& listed) const {
     const auto found = peer_urls.find(listed);

@@ -41,7 +41,8 @@ class SystemClock final : public Clock {
 
 /// The machine's clocks plus an offset in milliseconds that a file holds: a rehearsal steps the
 /// file and days pass in seconds. Simulation only; whoever uses it says so to the user. A missing
-/// or unreadable file counts as offset 0. Safe from several threads.
+/// or unreadable file counts as offset 0. An empty file keeps the previous offset, because a shell
+/// empties a file before it writes to it. Safe from several threads.
 class ControlledClock final : public Clock {
  public:
   explicit ControlledClock(std::string offset_file);
@@ -49,10 +50,11 @@ class ControlledClock final : public Clock {
   [[nodiscard]] TickMillis tick() override;
 
  private:
-  [[nodiscard]] Millis offset() const;
+  [[nodiscard]] Millis offset();
 
   std::string file_;
   SystemClock system_;
+  std::int64_t last_offset_ms_ = 0;  ///< Accessed atomically. std::atomic could not be copied.
 };
 
 }  // namespace daymark

@@ -151,6 +151,10 @@ TEST(Clock, ControlledAddsTheOffsetOfItsFile) {
   ASSERT_TRUE(write_text(file, "86400000\n"));
   EXPECT_GE(clock.now() - system.now(), days(1) - seconds(60));
   EXPECT_GE(clock.tick() - system.tick(), days(1) - seconds(60));
+  ASSERT_TRUE(write_text(file, ""));
+  EXPECT_GE(clock.now() - system.now(), days(1) - seconds(60));
+  ASSERT_TRUE(write_text(file, " +172800000\r\n"));
+  EXPECT_GE(clock.now() - system.now(), days(2) - seconds(60));
   ASSERT_TRUE(write_text(file, "nonsense"));
   EXPECT_LT(clock.now() - system.now(), seconds(60));
   std::filesystem::remove(file);

@@ -159,6 +159,7 @@ Outcome<void> Agent::cycle(const std::stop_token& stop) {
     if (stop.stop_requested()) break;
     if (next.after_release || !released()) step(next.name, (this->*next.run)());
   }
+  state_.usage_backlog = backlog_.size();
   return refresh();
 }
 

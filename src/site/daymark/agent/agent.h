@@ -58,8 +58,9 @@ struct AgentState {
   UnixMillis appeal_until = {};  ///< The denial's deadline for an appeal, or 0 if it is unknown.
   Digest finding = {};           ///< The finding that the denial cites, or zeros.
   /// Why the GPU is not being metered (LiveMeter::state).
-  Outcome<void> metering = {};  // NOLINT(readability-redundant-member-init)
-  bool watches_fence = false;   ///< The current or the announced licence has a geofence.
+  Outcome<void> metering = {};    // NOLINT(readability-redundant-member-init)
+  bool watches_fence = false;     ///< The current or the announced licence has a geofence.
+  std::size_t usage_backlog = 0;  ///< The meter readings that are not in the ledger yet.
 };
 
 /// Not thread-safe. References outlive the agent.

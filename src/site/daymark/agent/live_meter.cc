@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "daymark/agent/meter_core_internal.h"
+#include "daymark/base/loop_pacer.h"
 
 namespace daymark::agent {
 
@@ -78,18 +79,23 @@ Millis LiveMeter::period() const {
 struct RunningMeter::Core {
   explicit Core(LiveMeter chosen) : meter(std::move(chosen)), steps(*meter.core_) {
     if (!steps.is_concurrent()) {
-      threads.emplace_back([this] { sample_all(); });
+      threads.emplace_back([this](const std::stop_token& stop) { sample_all(stop); });
       return;
     }
-    threads.emplace_back([this] { supervise(); });
+    threads.emplace_back([this](const std::stop_token& stop) { supervise(stop); });
     for (std::size_t chip = 0; chip < meter.chips(); ++chip)
       threads.emplace_back([this, chip] { sample_one(chip); });
   }
 
-  void sample_all() {
+  bool pause_until_beat(Millis period, const std::stop_token& stop) {
+    const auto left = next_beat(start, period) - std::chrono::steady_clock::now();
+    return pacer.pause({std::chrono::ceil<std::chrono::milliseconds>(left).count()}, stop);
+  }
+
+  void sample_all(const std::stop_token& stop) {
     do {
       meter.sample();
-    } while (steps.wait_until(next_beat(start, meter.period())));
+    } while (pause_until_beat(meter.period(), stop));
   }
 
   void sample_one(std::size_t chip) {
@@ -98,7 +104,7 @@ struct RunningMeter::Core {
   }
 
   /// Never calls a driver, so that a release takes effect even if every call hangs.
-  void supervise() {
+  void supervise(const std::stop_token& stop) {
     std::vector<std::jthread> maintainers(steps.sources());
     do {
       steps.follow_release();
@@ -106,12 +112,13 @@ struct RunningMeter::Core {
         if (!steps.claim_maintenance(source)) continue;
         maintainers[source] = std::jthread(&MeterCore::maintain, &steps, source);
       }
-    } while (steps.wait_until(next_beat(start, std::min(meter.period(), seconds(1)))));
+    } while (pause_until_beat(std::min(meter.period(), seconds(1)), stop));
   }
 
   LiveMeter meter;
   MeterCore& steps;
   MeterCore::Time start = std::chrono::steady_clock::now();
+  LoopPacer pacer;
   std::once_flag stopped;
   std::vector<std::jthread> threads;  ///< Last, because they use all other members.
 };
@@ -124,6 +131,11 @@ RunningMeter::~RunningMeter() {
 
 void RunningMeter::wait_for_first_samples(Millis deadline) {
   core_->steps.wait_for_first_samples(steady_time_in(deadline));
+}
+
+void RunningMeter::sample_now(const std::stop_token& stop) {
+  core_->pacer.run_pass(stop);
+  if (core_->steps.is_concurrent()) core_->steps.wait_for_new_samples(stop);
 }
 
 Outcome<std::vector<governor::UsageRequest>> RunningMeter::take(std::size_t chip,
@@ -145,6 +157,7 @@ bool RunningMeter::is_absent(std::size_t chip) {
 
 void RunningMeter::stop() {
   std::call_once(core_->stopped, [this] {
+    core_->threads.front().request_stop();
     core_->steps.stop();
     core_->threads.clear();
     core_->steps.close();

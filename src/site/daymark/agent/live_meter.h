@@ -131,6 +131,10 @@ class RunningMeter {
   /// Waits until every GPU has a first sample or an error, but no longer than `deadline`.
   void wait_for_first_samples(Millis deadline);
 
+  /// Opens the drivers that are due, and waits for a new sample or error of every GPU, or until
+  /// `stop`. Unlike the other functions, it takes as long as the drivers do.
+  void sample_now(const std::stop_token& stop);
+
   /// These are as in LiveMeter, except that the condition is up to ten seconds old.
   [[nodiscard]] Outcome<std::vector<governor::UsageRequest>> take(std::size_t chip,
                                                                   const JobId& otherwise);

@@ -136,14 +136,9 @@ void MeterCore::report_change(std::size_t chip) {
   options_.on_change(chip, changed);
 }
 
-bool MeterCore::wait_until(Time time) {
-  MutexLock lock(mutex_);
-  return !changed_.wait_until(lock.native(), time,
-                              [&]() DAYMARK_REQUIRES(mutex_) { return is_stopped_; });
-}
-
 bool MeterCore::wait_for_sample(std::size_t chip, Time time) {
   MutexLock lock(mutex_);
+  if (!chips_[chip].is_due && std::exchange(chips_[chip].is_awaited, false)) changed_.notify_all();
   changed_.wait_until(lock.native(), time, [&]() DAYMARK_REQUIRES(mutex_) {
     return is_stopped_ || chips_[chip].is_due;
   });
@@ -155,6 +150,19 @@ void MeterCore::wait_for_first_samples(Time time) {
   MutexLock lock(mutex_);
   changed_.wait_until(lock.native(), time, [&]() DAYMARK_REQUIRES(mutex_) {
     return std::ranges::none_of(chips_, is_waiting);
+  });
+}
+
+void MeterCore::wait_for_new_samples(const std::stop_token& stop) {
+  MutexLock lock(mutex_);
+  changed_.wait(lock.native(), stop, [&]() DAYMARK_REQUIRES(mutex_) {
+    return std::ranges::none_of(sources_, &Source::is_claimed);
+  });
+  for (Chip& chip : chips_)
+    chip.is_due = chip.is_awaited = true;
+  changed_.notify_all();
+  changed_.wait(lock.native(), stop, [&]() DAYMARK_REQUIRES(mutex_) {
+    return std::ranges::none_of(chips_, &Chip::is_awaited);
   });
 }
 

@@ -40,10 +40,11 @@ class MeterCore {
   void sample(std::size_t chip);
   void refresh_condition(std::size_t chip) DAYMARK_EXCLUDES(mutex_);
 
-  /// These return false once stop() has been called. A GPU's wait ends early if its driver changes.
-  [[nodiscard]] bool wait_until(Time time);
+  /// Returns false once stop() has been called. The wait ends early if the GPU's driver changes.
   [[nodiscard]] bool wait_for_sample(std::size_t chip, Time time);
   void wait_for_first_samples(Time time);
+  /// Waits for the maintenance that is under way, and then has each GPU's thread take a sample.
+  void wait_for_new_samples(const std::stop_token& stop);
   /// Ends all waits and interrupts the drivers.
   void stop();
 
@@ -105,6 +106,7 @@ class MeterCore {
     bool is_absent = false;
     bool is_extra = false;
     bool is_due = false;      ///< It is to be sampled now.
+    bool is_awaited = false;  ///< wait_for_new_samples() is waiting for it.
     bool is_started = false;  ///< Its account has a first sample.
   };
 
@@ -139,7 +141,7 @@ class MeterCore {
   Clock& clock_;
   TickMillis start_;
   mutable Mutex mutex_;
-  std::condition_variable changed_;
+  std::condition_variable_any changed_;
   std::vector<Source> sources_ DAYMARK_GUARDED_BY(mutex_);
   std::vector<Chip> chips_ DAYMARK_GUARDED_BY(mutex_);
   bool is_released_ DAYMARK_GUARDED_BY(mutex_) = false;

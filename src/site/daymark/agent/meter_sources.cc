@@ -129,6 +129,7 @@ void MeterCore::maintain(std::size_t source) {
   close_unused(source);
   lock.lock();
   own.is_claimed = false;
+  changed_.notify_all();
 }
 
 void MeterCore::close_unused(std::size_t source) {

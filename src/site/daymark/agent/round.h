@@ -87,6 +87,9 @@ class Round {
   void relay(const std::stop_token& stop);
   void report();
 
+  /// Lets the next round ask about the enrolment even if the last one has just done so.
+  void skip_backoff() { ask_again_ = {}; }
+
  private:
   void apply();
   [[nodiscard]] bool awaits_enrolment();

@@ -128,6 +128,10 @@ bool Metering::is_absent(std::size_t chip) const {
   return !options_.chips[chip].is_simulated() && meter_->is_absent(meter_index(chip));
 }
 
+void Metering::sample_now(const std::stop_token& stop) const {
+  if (meter_) meter_->sample_now(stop);
+}
+
 void Metering::stop() const {
   if (meter_) meter_->stop();
 }

@@ -12,8 +12,8 @@
 
 namespace daymark::node {
 
-/// After open(), it is thread-safe, and only stop() can wait for a driver. Every `chip` is an index
-/// into ServiceOptions::chips.
+/// After open(), it is thread-safe, and only sample_now() and stop() can wait for a driver. Every
+/// `chip` is an index into ServiceOptions::chips.
 class Metering {
  public:
   /// `options` must outlive it. `on_change` is called from the meter's threads when state()
@@ -33,6 +33,8 @@ class Metering {
   [[nodiscard]] Outcome<void> state(std::size_t chip) const;
   [[nodiscard]] bool is_absent(std::size_t chip) const;
 
+  /// As in RunningMeter.
+  void sample_now(const std::stop_token& stop) const;
   void stop() const;
 
  private:

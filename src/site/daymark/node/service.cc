@@ -1,20 +1,22 @@
 #include "daymark/node/service.h"
 
 #include <algorithm>
-#include <condition_variable>
 #include <thread>
 
 #include "daymark/agent/agent_metrics.h"
 #include "daymark/agent/errors.h"
+#include "daymark/agent/progress_summary.h"
 #include "daymark/agent/transport.h"
 #include "daymark/agent/words.h"
 #include "daymark/authority/sync/client.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/log.h"
+#include "daymark/base/loop_pacer.h"
 #include "daymark/base/mutex.h"
 #include "daymark/crypto/random.h"
 #include "daymark/device/errors.h"
 #include "daymark/governor/message.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/endpoint.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/unix_socket.h"
@@ -106,12 +108,9 @@ struct Service::Core {
   }
 
   /// Ends the agents' pause, so that they act on news or a change of metering at once.
-  void start_round() {
-    const MutexLock guard(mutex);
-    is_round_due = true;
-    changed.notify_all();
-  }
+  void start_round() { pacer.wake(); }
 
+  [[nodiscard]] std::string catch_up_with_clock(const std::stop_token& stop);
   void run_agents(const std::stop_token& stop);
   void run_round(const std::stop_token& stop);
   void count_rest();
@@ -120,8 +119,7 @@ struct Service::Core {
   ServiceOptions options;
   NodePeers peers;
   mutable Mutex mutex;
-  std::condition_variable_any changed;
-  bool is_round_due DAYMARK_GUARDED_BY(mutex) = false;
+  LoopPacer pacer;
   Metering metering;            ///< Its threads use the members above.
   crypto::SystemRandom jitter;  ///< `peers.random` need not be thread-safe.
   authority::sync::Client sync;
@@ -245,6 +243,7 @@ void Service::Core::run_round(const std::stop_token& stop) {
   std::size_t relayed = 0;
   for (; relayed < chips.size() && !stop.stop_requested(); ++relayed) {
     NodeChip& chip = *chips[relayed];
+    if (pacer.is_pass_requested()) chip.round().skip_backoff();
     chip.round().relay(stop);
     if (chip.state().status.status.standing != governor::Standing::unprovisioned)
       sync.set_name(chip.state().chip, prefix + chip.name());
@@ -253,6 +252,11 @@ void Service::Core::run_round(const std::stop_token& stop) {
   for (std::size_t i = 0; i < relayed; ++i)
     chips[i]->round().report();
   write_agents_page();
+  if (!pacer.is_pass_requested()) return;
+  std::string summary;
+  for (const std::unique_ptr<NodeChip>& chip : chips)
+    summary += agent::progress_summary(chip->state());
+  pacer.set_summary(std::move(summary));
 }
 
 void Service::Core::run_agents(const std::stop_token& stop) {
@@ -270,12 +274,14 @@ void Service::Core::run_agents(const std::stop_token& stop) {
     if (!reached && options.on_outage) options.on_outage();
     // If this fails, the next round tries again.
     if (reached && !stop.stop_requested()) (void)openings.report(*peers.authority);
-    const std::chrono::milliseconds rest(backoff.pause_after(chips).value);
-    MutexLock lock(mutex);
-    changed.wait_for(lock, stop, rest, [this]() DAYMARK_REQUIRES(mutex) {
-      return std::exchange(is_round_due, false);
-    });
+    pacer.pause(backoff.pause_after(chips), stop);
   }
+}
+
+std::string Service::Core::catch_up_with_clock(const std::stop_token& stop) {
+  metering.sample_now(stop);
+  const std::string agents = pacer.run_pass(stop);
+  return agents + std::to_string(sync.flush(stop));
 }
 
 void Service::Core::count_rest() {
@@ -305,6 +311,8 @@ void Service::run(const std::stop_token& stop) {
     const std::stop_callback on_end(ending, [server] { server->stop(); });
     server->run();
   };
+  const net::ClockFollower follower(core_->options.clock_file, "host",
+                                    std::bind_front(&Core::catch_up_with_clock, core_.get()));
   const std::jthread answering(serve, &*core_->socket);
   std::jthread serving;
   if (core_->http) serving = std::jthread(serve, &*core_->http);

@@ -43,6 +43,8 @@ struct ServiceOptions {
   std::function<Outcome<void>()> check_not_released = nullptr;
   /// Called after each round in which the authority could not be reached.
   std::function<void()> on_outage = nullptr;
+  /// The file of a simulated clock, so that `daymark clock advance` waits for this service.
+  std::string clock_file = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Only `metrics` is thread-safe.

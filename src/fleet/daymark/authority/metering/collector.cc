@@ -69,6 +69,15 @@ Outcome<void> Collector::step() {
   return {};
 }
 
+Outcome<void> Collector::count_all() {
+  pass_ = {};
+  finished_at_ = {};
+  do {
+    DAYMARK_CHECK(step());
+  } while (pass_.next_slot != 0);
+  return {};
+}
+
 Outcome<std::vector<Document>> Collector::count(std::span<const ChipRecord> chips,
                                                 History& history) {
   Records& records = authority_.records();

@@ -25,6 +25,8 @@ class Collector {
   /// Counts the next page of GPUs in one transaction, so a restart counts nothing twice. It does
   /// nothing for 30 seconds after the last page.
   [[nodiscard]] Outcome<void> step();
+  /// Counts all pages at once, without regard to that pause.
+  [[nodiscard]] Outcome<void> count_all();
 
  private:
   /// The progress of one pass over the fleet.

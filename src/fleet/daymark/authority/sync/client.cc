@@ -154,6 +154,17 @@ void Client::end_round(Millis patience) {
                     });
 }
 
+std::uint64_t Client::flush(const std::stop_token& stop) {
+  MutexLock lock(mutex_);
+  const std::uint64_t request = ++flushes_requested_;
+  hurry_.request_stop();
+  changed_.notify_all();
+  changed_.wait(lock, stop, [&]() DAYMARK_REQUIRES(mutex_) {
+    return flushes_done_ >= request || uses_older_routes_;
+  });
+  return news_count_;
+}
+
 void Client::run(const std::stop_token& stop) {
   net::HttpConnection connection(authority_.access(), stop);
   MutexLock lock(mutex_);
@@ -168,7 +179,8 @@ void Client::run(const std::stop_token& stop) {
     if (pause.value <= 0) continue;
     changed_.wait_for(lock, stop, std::chrono::milliseconds(pause.value),
                       [this]() DAYMARK_REQUIRES(mutex_) {
-                        return state_ && !is_in_round_ && mailbox_.has_changes();
+                        return flushes_requested_ > flushes_done_ ||
+                               (state_ && !is_in_round_ && mailbox_.has_changes());
                       });
   }
 }
@@ -176,7 +188,8 @@ void Client::run(const std::stop_token& stop) {
 /// Sends one request, and returns the pause before the next.
 Millis Client::exchange(net::HttpConnection& connection) {
   const std::uint64_t round = rounds_ended_;
-  const Millis wait = mailbox_.has_changes() ? Millis{} : options_.wait;
+  const std::uint64_t flushes = flushes_requested_;
+  const Millis wait = mailbox_.has_changes() || flushes > flushes_done_ ? Millis{} : options_.wait;
   Request request = mailbox_.next_request();
   request.wait = wait;
   hurry_ = wait.value > 0 ? std::stop_source() : std::stop_source(std::nostopstate);
@@ -198,6 +211,7 @@ Millis Client::exchange(net::HttpConnection& connection) {
   const Millis took = clock_.tick() - sent;
   mutex_.lock();
   rounds_answered_ = round;
+  flushes_done_ = flushes;
   if (response) {
     const bool has_recovered = note_state({});
     const bool is_empty = response->empty();
@@ -257,6 +271,7 @@ void Client::poll_older_routes(const std::stop_token& stop) {
 }
 
 void Client::ask_for_round() {
+  ++news_count_;
   is_in_round_ = true;
   mutex_.unlock();
   options_.on_news();

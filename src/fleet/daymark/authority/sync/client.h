@@ -57,6 +57,10 @@ class Client final : public ChipServices {
   /// Sends what the round has queued, and waits for the response for at most `patience`.
   void end_round(Millis patience);
 
+  /// Sends a request at once, even during a backoff, and waits for its result or until `stop`.
+  /// Returns how often `on_news` has been called so far. Do not call it from within a round.
+  std::uint64_t flush(const std::stop_token& stop);
+
   /// The failure of the latest request, if it failed.
   [[nodiscard]] Outcome<void> state() const;
 
@@ -89,6 +93,9 @@ class Client final : public ChipServices {
   mutable bool uses_older_routes_ DAYMARK_GUARDED_BY(mutex_) = false;
   std::uint64_t rounds_ended_ DAYMARK_GUARDED_BY(mutex_) = 0;
   std::uint64_t rounds_answered_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  std::uint64_t flushes_requested_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  std::uint64_t flushes_done_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  std::uint64_t news_count_ DAYMARK_GUARDED_BY(mutex_) = 0;
   Outcome<void> state_ DAYMARK_GUARDED_BY(mutex_);
   unsigned failures_ DAYMARK_GUARDED_BY(mutex_) = 0;
   std::stop_source hurry_ DAYMARK_GUARDED_BY(mutex_);

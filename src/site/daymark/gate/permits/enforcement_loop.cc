@@ -74,6 +74,7 @@ class EnforcementLoop {
     scan();
     while (!stop.stop_requested() && !is_outdated_) {
       do_housekeeping(false);
+      if (peers_.on_pass) peers_.on_pass();
       const TickMillis began = peers_.clock->tick();
       manager_.tick();
       const Millis took = peers_.clock->tick() - began;

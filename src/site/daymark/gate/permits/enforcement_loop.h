@@ -45,6 +45,8 @@ struct EnforcingPeers {
   std::function<bool()> is_opened = {};
   /// Optional. The loop returns if this is true, so that it can be run again with other GPUs.
   std::function<bool()> are_gpus_changed = {};
+  /// Optional. Called between the passes over the jobs.
+  std::function<void()> on_pass = {};
 };
 
 /// The rules for finding the GPUs of this machine's jobs. `clock` must outlive them.

@@ -18,6 +18,7 @@
 #include "daymark/base/log.h"
 #include "daymark/base/text.h"
 #include "daymark/base/timer.h"
+#include "daymark/net/clock_follower.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
@@ -77,10 +78,10 @@ class Run {
     DAYMARK_CHECK(hooks_.on_started(started));
     SystemClock real;
     GpuWatcher watcher(hooks_.survey, real.tick());
-    for (unsigned i = 0; !hooks_.pause(poll_interval); ++i) {
+    for (unsigned i = 0; pause_between_passes(); ++i) {
       services_.look(real.tick());
-      if (i % polls_per_maintenance == 0) maintain();
-      if (i % polls_per_file_check != 0) continue;
+      if (is_catching_up() || i % polls_per_maintenance == 0) maintain();
+      if (!is_catching_up() && i % polls_per_file_check != 0) continue;
       context_errors_.tell(refresh_context());
       send_names(real.tick());
       const Outcome<Settings> saved = read_settings(directory_);
@@ -98,6 +99,19 @@ class Run {
   }
 
  private:
+  [[nodiscard]] bool is_catching_up() const {
+    return hooks_.pacer != nullptr && hooks_.pacer->is_pass_requested();
+  }
+
+  /// Returns false once the installation should stop.
+  [[nodiscard]] bool pause_between_passes() const {
+    const bool awaits_services =
+        is_catching_up() && (!services_.down().empty() ||
+                             !net::are_children_following(options_.clock_file, services_.names()));
+    if (hooks_.pacer == nullptr || awaits_services) return !hooks_.pause(poll_interval);
+    return hooks_.pacer->pause(poll_interval, hooks_.stop);
+  }
+
   [[nodiscard]] authority::AuthorityClient client() const { return client(context_.credential); }
 
   [[nodiscard]] authority::AuthorityClient client(const std::string& credential_file) const {

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "daymark/authority/problems.h"
+#include "daymark/base/loop_pacer.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
 #include "daymark/node/installation/context.h"
@@ -39,6 +40,10 @@ struct RunHooks {
   std::function<Outcome<void>(const Context&)> maintain;
   /// Optional. While GPUs may be missing, it is called as GpuWatcher describes.
   std::function<GpuSurvey()> survey;
+  /// Optional. Once the services have started, these two replace `pause`. A requested pass does all
+  /// periodic work, and ends only when the services are running and follow the simulated clock.
+  LoopPacer* pacer = nullptr;
+  std::stop_token stop;
 };
 
 /// Starts the services, restarts any that exit and rotates their logs, and stops them all when
