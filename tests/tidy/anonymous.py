@@ -52,14 +52,16 @@ def declared(head):
 def names(code):
     """(enclosing namespace, name, line) of each declaration in an anonymous namespace; `code` without comments and strings."""
     scopes = []  # the name of a namespace, "" an anonymous one, None anything else
-    last = parentheses = 0
+    last = parentheses = counted = 0
+    line = 1
     for mark in re.finditer(r"[(){};]", code):
         at, char = mark.start(), mark.group()
         parentheses += (char == "(") - (char == ")")
         if char not in "{};" or (parentheses and char == ";"):
             continue
         head = code[last:at].strip()
-        line = code.count("\n", 0, at - len(code[last:at].lstrip())) + 1
+        start = at - len(code[last:at].lstrip())
+        line, counted = line + code.count("\n", counted, start), start
         inside = bool(scopes) and scopes[-1] == ""
         if char == "{":
             space = re.fullmatch(r"(?:inline\s+)?namespace\s*([\w:]*)", head)

@@ -5,6 +5,7 @@ import re
 KINDS = "h|cc|c|md|py|sh|cmake|inc|def"
 # A file's name, perhaps below folders: order/order.h, docs/spec/protocol.md, *_test.cc is no name.
 NAMED = re.compile(rf"(?<![\w./<>{{}}*$~-])(?:\.\./)*((?:[\w.-]+/)*[\w-]+(?:\.[\w-]+)*\.(?:{KINDS}))(?![\w/*])")
+ENDING = re.compile(rf"\.(?:{KINDS})\b")
 COMMENT = re.compile(r"^\s*(?://|\*|/\*|#(?!\s*(?:include|define|if|e|pragma|undef)))(.*)$")
 LINK = re.compile(r"\]\(([^)#\s]+)(?:#[^)\s]*)?\)")
 SECTION_LINK = re.compile(r"\]\(([^)#:\s]*)#([^)\s]+)\)")
@@ -36,6 +37,8 @@ class NamedFiles:
             if document:
                 yield from ((number, f"names {name}, which is no file") for name in self.broken_links(file, line))
                 yield from ((number, f"links to {link}, which is no heading") for link in self.broken_section_links(file, line))
+            if not ENDING.search(line):
+                continue
             comment = line if document else (COMMENT.match(line) or [None, ""])[1]
             for name in NAMED.findall(re.sub(r"\S*://\S*", "", comment)):
                 if not self.exists(name):

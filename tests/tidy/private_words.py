@@ -25,7 +25,7 @@ PLAIN = {
     r"foreign": "third-party",
 }
 # A word that is part of a name, such as --hall, {folder} or figures.json, is not prose.
-ANY_WORD = re.compile("|".join(rf"(?<![\w{{$/.-])({word})(?![\w/}}-]|\.\w)" for word in PLAIN), re.I)
+ANY_WORD = re.compile(r"(?<![\w{$/.-])(?=\w)(?:" + "|".join(f"({word})" for word in PLAIN) + r")(?![\w/}-]|\.\w)", re.I)
 MESSAGES = re.compile(r"(cmd|src|capi|plugins|console/src)/(?!.*(_test|_testing|\.test)\.).*\.(cc|h|def|ts|tsx)$")
 # These names of attacks are values in released JSON output, so they cannot be reworded.
 RELEASED = re.compile(r"goes to another control group|starts (the|its) chip anew|a helper in the hall|one chip in two halls")

@@ -6,6 +6,7 @@ no name in anonymous namespaces of two sources of one target, no file named that
 no private word in the manual or in a message.
 Prints each breach as FILE:LINE: rule and ends with "N passed, M failed".
 """
+import functools
 import pathlib
 import re
 import subprocess
@@ -19,8 +20,10 @@ FILE_LINES, FUNCTION_LINES, NESTING, PARAMETERS, COLUMNS = 600, 60, 3, 5, 100
 # The order in which src/CMakeLists.txt names them.
 LISTS = (pathlib.Path(__file__).parents[2] / "src/CMakeLists.txt").read_text()
 LIBRARIES = " ".join(re.findall(r"^set\([a-z]+ ([a-z/\s]+)\)$", LISTS, re.M)).split()
-MARKERS = re.compile(r"\b(TO" r"DO|FIX" r"ME|XX" r"X|HA" r"CK)\b")
-PATHS = re.compile(r"(^|[^\w.$}])/(wor[k]|ho[m]e|roo[t]|Use[r]s)/")
+MARKER_WORDS = ["TO" "DO", "FIX" "ME", "XX" "X", "HA" "CK"]
+PATH_WORDS = [f"/{name}/" for name in ("work", "home", "root", "Users")]
+MARKERS = re.compile(rf"\b({'|'.join(MARKER_WORDS)})\b")
+PATHS = re.compile(r"(^|[^\w.$}])(" + "|".join(PATH_WORDS) + ")")
 # Programs of releases, which stay as they were written.
 KEPT = "tests/released/"
 # Modules that only these folders may include: nothing that proves may rest on them.
@@ -43,13 +46,14 @@ def tracked(root):
 
 
 def blank(match):
-    return re.sub(r"[^\n]", " ", match.group(0))
+    return "\n".join(" " * len(line) for line in match.group(0).split("\n"))
 
 
+@functools.lru_cache(maxsize=1)
 def stripped(text):
     """The code without comments, strings and preprocessor lines; line numbers stay."""
     token = re.compile(r'//[^\n]*|/\*.*?\*/|R"([^(\s]*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.S)
-    text = re.sub(r"(?<=[0-9a-fA-F])'(?=[0-9a-fA-F])", "", text)
+    text = re.sub(r"'(?<=[0-9a-fA-F]')(?=[0-9a-fA-F])", "", text)
     text = token.sub(lambda m: blank(m) if m.group(0).startswith("/") else '"' + blank(m)[1:-1] + '"', text)
     return re.sub(r"^[ \t]*#(?:[^\n]*\\\n)*[^\n]*", blank, text, flags=re.M)
 
@@ -101,7 +105,7 @@ class Shapes:
     def open(self, head, line):
         function = next((s for s in reversed(self.scopes) if s[0] == "function"), None)
         if function:
-            block = self.scopes[-1][0] != "braces" and (not head or BLOCK_BEFORE.search(head))
+            block = self.scopes[-1][0] != "braces" and (not head or head[-1] == ")" or BLOCK_BEFORE.search(head))
             nesting = self.scopes[-1][2] + 1 if block else self.scopes[-1][2]
             if block and nesting == NESTING + 1:
                 self.breaches.append((line, f"nested deeper than {NESTING}"))
@@ -185,6 +189,8 @@ def check_reserved(name, text):
 
 
 def check_words(name, text):
+    if not any(word in text for word in [*MARKER_WORDS, *PATH_WORDS]):  # This is much faster than the patterns.
+        return
     for number, line in enumerate(text.splitlines(), 1):
         if MARKERS.search(line):
             yield number, "left-over marker"
