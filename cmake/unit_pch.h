@@ -25,7 +25,20 @@
 #include "daymark/tlog/tree.h"
 
 #ifdef DAYMARK_PCH_CODEGEN
+#include <future>
 #include <regex>
+
+#include "unit_pch_macros.h"
+
+#include "daymark/base/error_table.h"
+#include "daymark/base/file_simulated_testing.h"
+#include "daymark/governor/governor_testing.h"
+#include "daymark/net/http_client.h"
+#include "daymark/net/http_server.h"
+#include "daymark/order/order_file.h"
+#include "daymark/order/order_testing.h"
+#include "daymark/tlog/log_store.h"
+#include "daymark/tlog/log_testing.h"
 
 namespace daymark::pch_instances {
 
@@ -52,6 +65,60 @@ void use_literals(std::index_sequence<N...>) {
   (compare(std::type_identity_t<const char[N + 1]>{}), ...);  // NOLINT(*-avoid-c-arrays)
 }
 
+template <class... Values>
+void use_equality() {
+  ([] { EXPECT_EQ(Values(), Values()); }(), ...);
+}
+
+template <class... Arguments>
+void use_property() {
+  rc::detail::checkGTest(static_cast<void (*)(Arguments...)>(nullptr));
+}
+
+inline void use_properties() {
+  use_property<>();
+  use_property<std::vector<Byte>>();
+  use_property<const std::vector<Byte>&>();
+  use_property<const std::string&>();
+  (void)*rc::gen::container<std::string>(rc::gen::elementOf(std::string()));
+  (void)*rc::gen::container<std::string>(1, rc::gen::elementOf(std::string()));
+  (void)*rc::gen::container<std::vector<Byte>>(1, rc::gen::arbitrary<Byte>());
+  RC_ASSERT(*rc::gen::arbitrary<bool>());
+}
+
+/// Instantiates the special members of a type, and those of the containers in it.
+template <class T>
+void use_copy(T* value) {
+  T copy(*value);
+  *value = copy;
+  *value = T(std::move(copy));
+}
+
+template <class T>
+void use_list(std::vector<T>* list) {
+  use_copy(list);
+  for (const T& item : std::as_const(*list))
+    *list = {item};
+  list->push_back(list->front());
+  list->push_back(std::move(list->back()));
+}
+
+inline void use_core_types() {
+  use_equality<bool, const void*, std::nullptr_t, Digest, Millis, UnixMillis, ChipId, JobId, Level,
+               FieldId, crypto::PublicKey, governor::Standing, std::optional<std::uint64_t>,
+               std::optional<double>, std::optional<std::string>, std::vector<std::uint64_t>,
+               std::vector<std::string_view>, std::vector<std::string>>();
+  use_copy<order::OrderFile>(nullptr);
+  use_copy<net::HttpRequest>(nullptr);
+  use_copy<net::HttpServerOptions>(nullptr);
+  use_copy<Outcome<net::HttpResponse>>(nullptr);
+  (void)std::make_shared<simulated::Files>();
+  use_list<net::HttpHeader>(nullptr);
+  use_list<ChipId>(nullptr);
+  use_list<governor::OrderParts>(nullptr);
+  std::async([] {}).get();
+}
+
 /// Instantiates the assertions and generators that most tests use; see pch_instances.h.
 inline void use_test_libraries(const nlohmann::json& json) {
   use_integers(1, 1U, 1L, 1UL, Byte());
@@ -63,11 +130,10 @@ inline void use_test_libraries(const nlohmann::json& json) {
   use_assertions(*rc::gen::arbitrary<std::string>());
   const auto bytes = *rc::gen::arbitrary<std::vector<Byte>>();
   EXPECT_EQ(bytes, bytes);
-  EXPECT_EQ(std::vector<std::string>(), std::vector<std::string>());
+  EXPECT_THAT(std::vector<std::string>(), ::testing::ElementsAre(""));
   EXPECT_EQ(json, json);
   EXPECT_EQ(Errc(), Errc());
   EXPECT_THAT(std::string(), ::testing::HasSubstr(""));
-  rc::detail::checkGTest([] { RC_ASSERT(*rc::gen::arbitrary<bool>()); });
 }
 
 }  // namespace daymark::pch_instances

@@ -9,6 +9,10 @@ set_tests_properties(bench_table PROPERTIES LABELS program TIMEOUT 900)
 add_test(NAME scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/scripts/scripts.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(scripts PROPERTIES LABELS program TIMEOUT 900)
 add_test(NAME format_versions COMMAND ${Python3_EXECUTABLE} ${tidy}/format_versions.py ${PROJECT_SOURCE_DIR})
+daymark_test_program(assertions_test assertions_test.cc)
+daymark_add_gtest(assertions assertions_test --gtest_filter=-*.DeliberateFailure)
+add_test(NAME assertions_fail COMMAND assertions_test --gtest_filter=*.DeliberateFailure)
+set_tests_properties(assertions_fail PROPERTIES LABELS unit PASS_REGULAR_EXPRESSION " 1 FAILED TEST")
 add_test(NAME tidy_bites COMMAND ${Python3_EXECUTABLE} ${tidy}/tidy_test.py)
 if(NOT DAYMARK_SANITIZE) # a matter of the source alone, and long
   add_test(NAME install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}

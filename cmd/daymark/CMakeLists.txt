@@ -24,6 +24,9 @@ endforeach()
 add_executable(daymark $<TARGET_OBJECTS:daymark_cli_core>)
 daymark_link_precompiled(daymark daymark_cli_pch)
 target_link_options(daymark PRIVATE LINKER:--gc-sections) # a governor hashes its program at every start
+if(DAYMARK_PCH_CODEGEN AND NOT " ${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES " -g")
+  target_link_options(daymark PRIVATE LINKER:--strip-all) # The symbol names would be half of the unoptimised program.
+endif()
 if(DAYMARK_ALL_COMMANDS)
   target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_LIBRARIES})
 else()

@@ -21,6 +21,7 @@ daymark_library(lanes
   DEPENDS daymark::base daymark::crypto
   PRIVATE_DEPENDS OpenSSL::Crypto PkgConfig::SODIUM
   TEST_DEPENDS OpenSSL::Crypto PkgConfig::SODIUM nlohmann_json::nlohmann_json)
+daymark_optimize(daymark_lanes) # Every authority computes tables at its start.
 
 if(DAYMARK_DEVELOPER AND NOT DAYMARK_SANITIZE)
   add_test(NAME lanes_linkage
