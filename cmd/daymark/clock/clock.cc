@@ -40,6 +40,10 @@ Outcome<Exit> run_advance(const AdvanceOptions& options, const Session& session)
   const std::string time = to_rfc3339({(real_time.now() + done.offset).value / 1000 * 1000});
   std::vector<std::string> kinds = done.services;
   kinds.erase(std::ranges::unique(kinds).begin(), kinds.end());
+  for (std::string& kind : kinds) {
+    const auto count = std::ranges::count(done.services, kind);
+    if (count > 1) kind += fmt::format(" ({})", count);
+  }
   const std::string names = fmt::format("{}", fmt::join(kinds, ", "));
   session.print({{"time", time}, {"offset_ms", done.offset.value}, {"services", done.services}},
                 kinds.empty() ? clock_phrase::no_services.format(session.language(), time)

@@ -53,13 +53,24 @@ class CatchUpRounds {
     return fmt::format("{} (process {})", socket.service, socket.process);
   }
 
+  /// The late service may only be waiting for another one that hangs.
+  [[nodiscard]] std::string unresponsive_with(const ClockDirectory::Socket& late) const {
+    std::string out;
+    for (const ClockDirectory::Socket& other : directory_.sockets()) {
+      if (other.path != late.path &&
+          !FrameClient(other.path).call(bytes_of(clock_ping), seconds(1)))
+        out += label_of(other) + ", ";
+    }
+    return out + label_of(late);
+  }
+
   /// A service that is exiting fails in this round and is missing from the next. So a failure
   /// counts as progress, and becomes an error only if it lasts.
   Outcome<std::string> state_of(const ClockDirectory::Socket& socket) {
     const auto reply = FrameClient(socket.path).call(bytes_of("catch up"), timeout_);
     if (reply) return std::string(text_of(*reply));
     if (reply.error().error.code == errc::net_timeout) {
-      return refuse(errc::clock_not_caught_up, label_of(socket),
+      return refuse(errc::clock_not_caught_up, unresponsive_with(socket),
                     "no reply within " + to_words(timeout_));
     }
     if (!reply.error().detail.empty()) problem_ = reply.error().detail;

@@ -97,7 +97,8 @@ Outcome<void> ClockFollower::listen(const std::string& clock_file, std::string_v
   DAYMARK_TRY(directory_, ClockDirectory::open(clock_file));
   FrameServerOptions options;
   options.path = path_ = directory_->new_socket_path(service);
-  auto answer = [catch_up = std::move(catch_up), stop = stop_.get_token()](ByteView /*request*/) {
+  auto answer = [catch_up = std::move(catch_up), stop = stop_.get_token()](ByteView request) {
+    if (text_of(request) == clock_ping) return std::vector<Byte>(request.begin(), request.end());
     // The state of many GPUs would not fit into a frame.
     const std::string hash = std::to_string(std::hash<std::string>()(catch_up(stop)));
     return std::vector<Byte>(hash.begin(), hash.end());

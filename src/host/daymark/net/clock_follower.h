@@ -24,6 +24,9 @@ namespace daymark::net {
 inline constexpr auto clock_services = std::to_array<std::string_view>(
     {"up", "host", "agent", "authority", "signer", "gate", "monitor"});
 
+/// This request gets a reply at once, and only shows that the process is running.
+inline constexpr std::string_view clock_ping = "ping";
+
 /// The directory with the sockets of one clock's services.
 class ClockDirectory {
  public:
