@@ -5,7 +5,6 @@
 
 export DAYMARK_HOME=$work/fleet
 keys=$DAYMARK_HOME/law/keys
-hours=0
 echo 0 >"$work/clock"
 
 finish() {
@@ -38,18 +37,13 @@ refused() { # ERROR ARGUMENT…
   record_command "${@:2}"
 }
 
-advance_clock() { # HOURS
-  hours=$((hours + $1))
-  echo $((hours * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+expect_gpus() { # COUNT PATTERN : so many lines of `daymark status` must match
+  quietly status
+  [ "$(grep -cE "$2" <<<"$output")" = "$1" ] || fail "expected $1 GPUs with \"$2\" in:"
 }
 
-wait_until() { # COUNT PATTERN : until so many lines of `daymark status` match
-  local deadline=$((SECONDS + 120))
-  until attempt status && [ "$(grep -cE "$2" <<<"$output")" = "$1" ]; do
-    [ $SECONDS -lt $deadline ] || fail "expected $1 GPUs with \"$2\" in:"
-    sleep 0.2
-  done
-}
+# Returns when the services have caught up. The limit leaves room for an emulated CPU.
+advance_clock() { quietly clock advance "$1" --timeout 5m; } # DURATION
 
 order() { # KIND SIGNER SIGNER ARGUMENT… : drafts an order, signs it with two parties' keys and submits it
   run order draft "$1" "${@:4}" --out "$work/$1.order"
@@ -64,7 +58,8 @@ step "Enrol eight GPUs" "登记八块 GPU" "登記八塊 GPU"
 run up --detach --chips simulated:8
 expect 'fingerprint +([0-9a-f]{64})'
 fingerprint=${BASH_REMATCH[1]}
-wait_until 8 '  observing '
+advance_clock 0s
+expect_gpus 8 '  observing '
 record_command status
 result granted "8 simulated H100s are enrolled under a charter, which says who must sign each kind of order." \
   "8 块模拟 H100 已按章程登记；章程规定每类指令须由谁签署。" "8 塊模擬 H100 已按章程登記；章程規定每類指令須由誰簽署。"
@@ -83,9 +78,10 @@ run charter amend "$work/next.charter" --from "$DAYMARK_HOME/law/fleet.charter" 
 order amend owner regulator --new-charter "$work/next.charter"
 quietly down
 run up --detach --enforce
-wait_until 8 'new licence takes effect in [0-9]'
-advance_clock 73
-wait_until 8 '  licensed '
+advance_clock 0s
+expect_gpus 8 'new licence takes effect in [0-9]'
+advance_clock 73h
+expect_gpus 8 '  licensed '
 record_command status
 output=$(<"$DAYMARK_HOME/terms.json")
 expect '"validity_s": ([0-9]+).*"cluster_max": ([0-9]+)'
@@ -119,9 +115,9 @@ order suspend maker regulator --chip gpu1 --for 7d --reason "export review"
 run gate run --chip gpu1 -- true
 result restriction "The maker and the regulator suspend gpu1. It keeps working during 3 days of notice." \
   "制造商与监管方暂停 gpu1；3 天公示期内它照常工作。" "製造商與監管方暫停 gpu1；3 天公示期內它照常工作。"
-advance_clock 73
-wait_until 1 '^gpu1 .* suspended '
-wait_until 7 '  licensed '
+advance_clock 73h
+expect_gpus 1 '^gpu1 .* suspended '
+expect_gpus 7 '  licensed '
 record_command status
 refused gov_suspended gate run --chip gpu1 -- true
 result restriction "Then it refuses jobs, while the other 7 GPUs stay licensed." \
@@ -130,7 +126,8 @@ quietly order show "$work/suspend.order" --json
 expect '"hash": "([0-9a-f]{64})"'
 run order appeal "${BASH_REMATCH[1]}" --key "$keys/owner.key" --text "the export licence is valid"
 order resume owner regulator --chip gpu1 --reason "the review found nothing"
-wait_until 8 '  licensed '
+advance_clock 0s
+expect_gpus 8 '  licensed '
 run gate run --chip gpu1 -- true
 result granted "The owner appeals, the regulator agrees to lift the suspension, and gpu1 works again." \
   "所有者提出申诉，监管方同意恢复，gpu1 重新工作。" "所有者提出申訴，監管方同意恢復，gpu1 重新工作。"
@@ -139,8 +136,8 @@ step "Let a licence lapse" "让许可失效" "讓許可失效"
 rm "$DAYMARK_HOME/terms.json" # without terms, no licence is issued
 quietly down
 quietly up --detach
-advance_clock $((11 * 24))
-wait_until 8 '  lapsed '
+advance_clock 11d
+expect_gpus 8 '  lapsed '
 record_command status
 refused gov_lapsed gate run --chip gpu0 -- true
 result restriction "No licence is renewed. 11 days later all 8 licences have lapsed, and jobs are refused." \
@@ -148,13 +145,8 @@ result restriction "No licence is renewed. 11 days later all 8 licences have lap
 
 step "Verify the proof bundle offline" "离线验证证据包" "離線驗證證據包"
 bundle=$out/gpu1.bundle
-# The GPU's signed list of the orders that it obeyed reaches the authority in the background.
-deadline=$((SECONDS + 120))
-until attempt bundle make --chip gpu1 --out "$bundle" && [[ $output == *"obeyed these 4 orders"* ]]; do
-  [ $SECONDS -lt $deadline ] || fail "the bundle of gpu1 is not complete:"
-  sleep 0.2
-done
-record_command bundle make --chip gpu1 --out "$bundle"
+run bundle make --chip gpu1 --out "$bundle"
+expect 'obeyed these 4 orders'
 quietly down
 run verify bundle "$bundle" --trust "$fingerprint"
 expect 'verified: .* obeyed these ([0-9]+) orders and no others'

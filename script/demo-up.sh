@@ -7,9 +7,8 @@ govern_this_machine() {
   title "Start everything with one command: daymark up"
   echo 0 >"$work/up-clock"
   simulated up --enforce --detach --chips simulated:8 | sed "s|$work/home|~/.daymark|g"
-  echo $((73 * 3600 * 1000)) >"$work/up-clock"
-  wait_for all_chips_are licensed
-  sleep 2 # an agent reads its meter once a second
+  simulated clock advance 73h >/dev/null
+  all_chips_are licensed >/dev/null
   printf '\nThree days later, the notice period has ended:\n'
   simulated status
   # Not by a function: the signal is for the gate itself, which ends the program.

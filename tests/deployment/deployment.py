@@ -42,11 +42,15 @@ class Machine:
         self.clock = site.work / f"{name}.clock"
         self.error_ms = 0
         self.home.mkdir()
+        pathlib.Path(f"{self.clock}.services").symlink_to(f"{site.clock}.services")
         self.set_clock()
 
     def set_clock(self):
         new = self.clock.with_suffix(".new")
-        new.write_text(f"{self.site.now_ms + self.error_ms}\n")
+        if self.error_ms:
+            new.write_text(f"{self.site.now_ms + self.error_ms}\n")
+        else:
+            new.symlink_to(self.site.clock)
         new.replace(self.clock)
 
     def command(self, *words):
@@ -89,6 +93,9 @@ class Machine:
 class Site:
     def __init__(self, program, work):
         self.program, self.work, self.now_ms = program, pathlib.Path(work), 0
+        self.clock = self.work / "clock"
+        self.clock.write_text("0\n")
+        pathlib.Path(f"{self.clock}.services").mkdir()
         self.port = free_ports(30)
         self.url = f"http://127.0.0.1:{self.port}"
         self.machines = [Machine(self, name) for name in ("fleet", "honest", "rogue")]
@@ -99,10 +106,16 @@ class Site:
         self.machines.append(Machine(self, f"{kind}{len(self.machines)}"))
         return self.machines[-1]
 
-    def step(self, hours):
+    def step(self, hours, wait=True):
+        """Returns when the services have caught up. While one of them is made to hang, `wait` must be false."""
         self.now_ms += int(hours * HOUR)
         for machine in self.machines:
             machine.set_clock()
+        if wait:
+            self.fleet.must("clock", "advance", f"{int(hours * 3600)}s")
+        else:
+            self.clock.with_suffix(".new").write_text(f"{self.now_ms}\n")
+            self.clock.with_suffix(".new").replace(self.clock)
 
     def http(self, path, credential, body=None):
         """The status and the body."""

@@ -9,7 +9,7 @@ A history takes every event once, in an order and with pauses that the seed choo
     blind     no party signs anything that it was not shown
 
 The slower operations of operations.py are taken only with DAYMARK_LONG=1.
-DAYMARK_EVENTS names the events to take. The files of a history that fails are copied to the directory DAYMARK_KEEP.
+DAYMARK_SEEDS names the seeds and DAYMARK_EVENTS the events to take. The files of a history that fails are copied to the directory DAYMARK_KEEP.
 """
 import collections
 import contextlib
@@ -134,7 +134,7 @@ class Events(Operations):
 
     def hang_beacon(self):
         self.signal("beacon", signal.SIGSTOP)
-        self.site.step(self.random.randint(1, 24))
+        self.site.step(self.random.randint(1, 24), wait=False)
         self.expect_work()
         self.signal("beacon", signal.SIGCONT)
 
@@ -146,7 +146,7 @@ class Events(Operations):
         self.fleet.signal_part("authority serve", signal.SIGKILL)
         self.honest.signal_part("host run", signal.SIGKILL)
         self.expect_work()
-        self.site.step(self.random.randint(2, 24))
+        self.site.step(self.random.randint(2, 24), wait=False)
         self.check("stopped", eventually(lambda: self.honest.chips()[0]["clock"]["fresh"]), "a restarted host finds no beacon")
         os.kill(self.fleet.supervisor(), signal.SIGCONT)
         eventually(lambda: self.fleet.succeeds("admit"))
@@ -252,7 +252,7 @@ def play(program, seed):
 def main():
     if "OWN_MOUNTS" not in os.environ and subprocess.run(["unshare", "-rm", "true"], capture_output=True, check=False).returncode == 0:
         os.execvpe("unshare", ["unshare", "-rm", sys.executable, "-B", *sys.argv], {**os.environ, "OWN_MOUNTS": "1"})
-    seeds = sys.argv[2:] or range(1, 21 if IS_LONG else 2)
+    seeds = sys.argv[2:] or os.environ.get("DAYMARK_SEEDS", "").split() or range(1, 21 if IS_LONG else 2)
     histories = [play(sys.argv[1], int(seed)) for seed in seeds]
     failed = sum(len(one.broken) for one in histories)
     passed = sum(one.checks for one in histories) - failed

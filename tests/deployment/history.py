@@ -67,12 +67,10 @@ class History:
                        f"{machine.name} starts an oversized job")
 
     def after_a_batch(self, condition):
-        """A batch that is drafted right after a step can miss what the step causes, and the clock stands still."""
-        for _ in range(2):
-            if eventually(condition, seconds=8):
-                return True
+        """If the latest batch has not made the condition true, the next one must."""
+        if not condition():
             self.site.step(BATCH_PERIOD_H)
-        return eventually(condition)
+        return condition()
 
     def expect_licences(self):
         def has_new_licence(machine):

@@ -25,14 +25,12 @@ json 0 '.vendors[2].chips | length == 8 and all(.model == "Ascend 910C (9382)" a
 daymark --clock-file "$work/clock" up --detach --enforce --json >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
 json 0 '.chips | length == 8' status
 
-# Time only counts after the meter's first sample, so the clock advances until every card has signed some.
+advance_clock 4m --step 2m
 all_signed() {
-  echo $(($(<"$work/clock") + 120000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
-  sleep 1
   daymark usage report --by chip --json >"$work/report" &&
     jq -e '.proven and (.lines | length >= 8 and all(.chip_seconds >= 120))' "$work/report"
 }
-eventually "every card signs its usage" all_signed
+check "every card signs its usage" all_signed
 same "the signed upper bound of the node in TFLOP/s" $((8 * 752)) \
   "$(jq '[.lines[] | .flop_high / .chip_seconds / 1e12] | add | round' "$work/report")"
 check "no lower bound without tensor activity" jq -e '.lines | all(.flop_low == 0)' "$work/report"
@@ -52,7 +50,8 @@ all_licensed() { daymark --clock-file "$work/clock" status --json | jq -e 'all(.
 succeeds daymark down
 echo $((73 * 3600000)) >"$work/clock"
 succeeds daymark --clock-file "$work/clock" up --detach
-eventually "the cards are licensed" all_licensed
+advance_clock 0s
+check "the cards are licensed" all_licensed
 dies=$((2 * $(jq .cluster_max "$DAYMARK_HOME/terms.json")))
 json 0 '.verdict == "permitted"' gate ask --chips $dies --here 16
 json 0 '.verdict == "permitted"' gate ask --chips $dies --here 0 --queued

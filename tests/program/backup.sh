@@ -35,9 +35,9 @@ same "the names were removed" 0 $?
 is_named() { daymark chip list --host first --json | jq -e '.items | length == 2'; }
 
 # Another day: the copy is behind what witnesses cosigned since, and says so with the database of today.
-echo $((80 * 3600000)) >"$work/clock"
+advance_clock 80h
 log_has_grown() { [ "$(sed -n 2p "$auth/log/checkpoint")" != "$(sed -n 2p "$work/copy/log/checkpoint")" ]; }
-until_true log_has_grown
+succeeds log_has_grown
 eventually "the names are back" is_named
 gpu=$(daymark status --json | jq -r '.chips[0].chip')
 succeeds daymark --clock-file "$work/clock" order draft suspend --chip "$gpu" --for 5d --reason review --propose
@@ -78,12 +78,8 @@ up
 same "the restored suspension" "$before" "$(suspension)"
 licence() { daymark status --json | jq '.chips[1].licence.id'; }
 held=$(licence)
-hours=104
-is_renewed() {
-  echo $((hours++ * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
-  [ "$(licence)" -gt "$held" ]
-}
-eventually "licences continue after the restore" is_renewed
+advance_clock 24h
+check "licences continue after the restore" test "$(licence)" -gt "$held"
 
 # The whole machine is lost, with its witness and mirrors.
 daymark down >/dev/null

@@ -37,6 +37,11 @@ until_true() { # COMMAND…
 eventually() { # WHAT COMMAND… : a check that waits
   if until_true "${@:2}"; then pass; else fail "$1: $("${@:2}" 2>&1 | head -c 400)"; fi
 }
+advance_clock() { # DURATION [OPTION…] : returns when the services have caught up. 0s only waits for them.
+  daymark clock advance "$@" --clock-file "$work/clock" >"$work/advanced" 2>&1 && return
+  fail "clock advance $*: $(<"$work/advanced")"
+  return 1
+}
 flip_byte() { # FILE OFFSET : writing a fixed value would change nothing in one of 256 random files
   local byte
   byte=$(od -An -tu1 -j "$2" -N1 "$1")

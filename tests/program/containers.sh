@@ -125,8 +125,8 @@ all_start
 more
 
 # Then the licence limits to one chip.
-echo $((73 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
-check "the chip is licensed" until_true is licensed
+advance_clock 73h
+check "the chip is licensed" is licensed
 all_start
 more refuses "daymark: 2 GPUs for a container: gpu0: The job requests more GPUs than the licence allows.*gate container; can be bypassed by"
 check "an excepted annotation" says "no permit needed: the container has no GPU" hook "$wide" "${both[@]}" --except team=node

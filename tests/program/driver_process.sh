@@ -44,9 +44,9 @@ json 0 '.not_metered == null' status --chip gpu1 --check
 check "a job on it is refused with the reason" grep device_hanging <(daymark gate run --chip gpu0 -- true 2>&1)
 same "another job gets the healthy GPU" GPU-b "$(daymark gate run --pass-status -- printenv CUDA_VISIBLE_DEVICES 2>/dev/null)"
 check "why explains it" grep 'not metered: .*release-driver' <(daymark why gpu0)
-echo 120000 >"$work/clock"
+advance_clock 2m
 is_charged() { daymark usage report --by chip --json | jq -e '.lines[] | select(.chip == "gpu0") | .flop_low == 0 and .flop_high >= 148e12 * 60'; }
-eventually "the gap is recorded at the peak while it lasts" is_charged
+check "the gap is recorded at the peak while it lasts" is_charged
 same "the log has the hang once" 1 "$(grep -c 'gpu0: .*not being metered' "$DAYMARK_HOME/log/host.log")"
 
 # The release ends the hanging call, survives a restart and ends by itself.
@@ -59,8 +59,8 @@ gpus "" 63
 kill_service
 eventually "the release survives a restart" page_has 'name="gpu1",reason="released"'
 succeeds library_is_closed
-echo 900000 >"$work/clock"
-eventually "the release ends by itself" page_has 'POWER_USAGE.*GPU-b.* 63'
+advance_clock 13m
+check "the release ends by itself" page_has 'POWER_USAGE.*GPU-b.* 63'
 json 0 '.was_released == false' host resume-driver
 
 # A crash ends only the driver process, and that process does not outlive the service.

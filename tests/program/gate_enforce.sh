@@ -97,12 +97,11 @@ json 1 "any(.warnings[]; test(\"typo\")) and [.workloads[] | select(.verdict != 
 kill $holder
 rmdir "$(job 6)"
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" '[.chips[].state] | unique == [$state]' >/dev/null; }
-step() { echo $(($(cat "$work/clock") + $1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
-step $((36 * 60))
-until_true all_are observing
-step $((37 * 60))
-check "they limit" until_true all_are licensed
-check "it is closed" until_true shown '.gate == "closed"'
+advance_clock 36h
+check "they still observe" all_are observing
+advance_clock 37h
+check "they limit" all_are licensed
+check "it is closed" shown '.gate == "closed"'
 check "the job opens its accelerator" until_true opens "$(job 7)"
 check "others are refused" refuses "$G/session.scope"
 wait_for_gate() { python3 -c 'import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.recv(1)' "$DAYMARK_JOBS/gate.sock"; }
@@ -130,8 +129,7 @@ check "one beyond the licence does not" refuses "$(job 9)"
 
 # Who was refused is in the chips' ledgers, with process and user.
 counted() {
-  step 1
-  sleep 0.3
+  advance_clock 1m
   daymark usage report --by job --json 2>/dev/null >"$work/usage"
   jq -e '.proven and ([.refused[] | select(.device == "10:229" and .user == "nobody" and .process > 1 and .times == 1)] | length >= 2)' "$work/usage" >/dev/null
 }
@@ -173,7 +171,7 @@ daymark --clock-file "$work/clock" up --detach --json >/dev/null 2>&1
 eventually "the status and the authority show it" shows '[.problems[] | select(.check == "gate")] | length == 2' status
 eventually "the authority keeps the reason" shows 'tostring | contains("no <governor>")' chip show gpu1
 in_ledgers() {
-  step 1
+  advance_clock 1m
   shows '.proven and ([.gate_openings[] | select(.reason == "no <governor>") | .chip] | sort == ["gpu0", "gpu1"])' usage report
 }
 eventually "each GPU's ledger has it" in_ledgers

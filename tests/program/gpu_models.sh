@@ -29,7 +29,7 @@ succeeds daymark down
 # The next start remembers the peak. It applies only to the unknown model, and it is what is signed.
 succeeds up
 check "status names the operator's peak" says 'which the operator supplied' --clock-file "$work/clock" status
-echo 120000 >"$work/clock"
+advance_clock 2m
 signed_rates() {
   daymark --clock-file "$work/clock" usage report --by chip --json |
     jq -e '.proven and [.lines[] | .flop_high / 1e12 / .chip_seconds | floor] == [756, 500, 752]'

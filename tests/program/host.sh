@@ -37,9 +37,9 @@ done < <(jq -r '.panels[].targets[].expr' packaging/grafana.json | grep -oE '(DC
 printf '%s\n' SLURM_JOB_ID=12 SLURM_JOB_GPUS=1 SLURM_JOB_USER=ada >"$work/jobs/slurm-12"
 labelled() { grep -q '"slurm:12"' "$DAYMARK_HOME/usage.labels"; }
 eventually "the job is seen" labelled
-echo 120000 >"$work/clock"
+advance_clock 2m
 stated() { daymark usage report --by chip,job --json | jq -e "$1"; }
-eventually "the GPU's time is the job's" stated '.proven and ([.lines[] | select(.chip == "gpu1") | .job] | any(test("slurm:12")))'
+check "the GPU's time is the job's" stated '.proven and ([.lines[] | select(.chip == "gpu1") | .job] | any(test("slurm:12")))'
 eventually "the other's is nobody's" stated '[.lines[] | select(.chip == "gpu0") | .job] | any(test("slurm:12")) | not'
 
 # It outlives kill -9, a driver that is loaded anew, and a GPU that is pulled out.

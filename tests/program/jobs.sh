@@ -42,11 +42,9 @@ on_b dm gate run --job three --account physics -- "$work/train.sh" three wait >/
 eventually "the jobs start" test -s "$work/one" -a -s "$work/two" -a -s "$work/three"
 same "simultaneous jobs get different GPUs" $'gpu0 GPU-a\ngpu1 GPU-b' "$(sort "$work/one" "$work/two")"
 has_jobs() { daymark usage report --by job --json | jq -e --argjson wanted "$1" '$wanted - [.lines[].job] == []'; }
-all_are_recorded() {
-  echo $(($(cat "$work/clock") + 20000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
-  has_jobs '["one", "two"]' && on_b has_jobs '["three"]'
-}
-eventually "the jobs are recorded by name" all_are_recorded
+advance_clock 2m --step 30s
+check "the jobs are recorded by name" has_jobs '["one", "two"]'
+check "and so is that of the other host" on_b has_jobs '["three"]'
 touch "$work/end"
 wait
 

@@ -22,7 +22,6 @@ ended() { for home in beacon witness host used parties fleet; do DAYMARK_HOME=$w
 trap 'ended; rm -rf "$work"' EXIT
 at() { DAYMARK_HOME=$work/homes/$1 "${@:2}"; } # HOME COMMAND…
 up() { daymark --clock-file "$work/clock" up --detach "$@" --json 2>"$work/err" || { head -3 "$work/err"; return 1; }; }
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 token() { daymark --clock-file "$work/clock" up token "$@" --json | jq -r .token; }
 all_are() { daymark --clock-file "$work/clock" status --json | jq -e --arg state "$1" '.chips | length > 0 and all(.state == $state)'; }
 
@@ -59,11 +58,11 @@ check "the fleet goes on" up
 check "a witness joins" at witness up --join "$(token --as witness)" --as witness --listen "$address:7200"
 json 0 '.helpers | length == 1 and .[0].kind == "witness"' admit
 json 0 '.binds_at != null' admit --all
-step 73
+advance_clock 73h
 check "a beacon joins" at beacon up --join "$(token --as beacon)" --as beacon --listen "$address:7300" --place 48.1,11.6
 json 0 '.helpers | length == 1 and .[0].kind == "beacon"' admit
 json 0 '.binds_at != null' admit --all # both witnesses have cosigned it
-step 73
+advance_clock 73h
 ranges_there() { grep -qE 'ranging_receipts_total.* [1-9]' "$work/homes/beacon/beacon/metrics.prom"; }
 check "and chips range with it" until_true ranges_there
 

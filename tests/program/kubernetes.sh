@@ -12,7 +12,6 @@ started=()
 trap 'kill "${started[@]}" 2>/dev/null; daymark down >/dev/null 2>&1; on_host down >/dev/null 2>&1; wait; rm -rf "$work"' EXIT
 on_host() { DAYMARK_HOME=$work/host daymark --clock-file "$work/clock" "$@"; } # A second machine, which joins the fleet.
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
 
 # Wrong use says what to do, and writes nothing.
@@ -61,10 +60,10 @@ gets() { admit "$1" && jq -e ".response | $2" "$work/answer"; } # BODY-FILE FILT
 eventually "licences are announced" gets $old/create-pod-big.json .warnings
 answers "chips that observe warn" $old/create-pod-big.json '.allowed and (.warnings | length == 1 and (.[0] | test("would refuse Pod default/big: The job requests more GPUs")))'
 answers "within the next licence nobody warns" $old/create-pod-small.json '.allowed and .warnings == null'
-step 36
-eventually "they observe for three days" all_are observing
-step 37
-eventually "then they are licensed" all_are licensed
+advance_clock 36h
+check "they observe for three days" all_are observing
+advance_clock 37h
+check "then they are licensed" all_are licensed
 eventually "and the webhook knows" gets $old/create-pod-big.json '.allowed == false'
 
 # What each recorded object asks for, where that is more than eight. Replicas count apart.

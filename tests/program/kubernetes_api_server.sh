@@ -26,7 +26,7 @@ echo 0 >"$work/clock"
 status_has() { daymark --clock-file "$work/clock" status --chip gpu7 --json | jq -e "$1"; } # FILTER
 check "the fleet starts" daymark --clock-file "$work/clock" up --detach --chips simulated:8 --enforce
 eventually "licences arrive" status_has '.queued.cluster_max == 8'
-echo $((73 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
+advance_clock 73h
 check "a certificate" daymark gate webhook --self-signed "$work/tls" 127.0.0.1
 check "the API server admits what the licences allow" python3 tests/program/kubernetes_api_server.py "$work" || tail -n 5 "$work"/*.log
 finish

@@ -11,7 +11,6 @@ export DAYMARK_HOME=$work/fleet PYTHONDONTWRITEBYTECODE=1
 trap 'jobs -p | xargs -r kill 2>/dev/null; wait; daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
 echo 0 >"$work/clock"
 on_clock() { daymark --clock-file "$work/clock" "$@"; }
-step() { echo $(($(cat "$work/clock") + $1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; } # MINUTES
 gpu_is() { on_clock status --chip gpu0 --json | jq -e "$1"; } # FILTER
 
 # The fleet's own beacon.
@@ -96,12 +95,12 @@ jq '.fence = "any"' "$DAYMARK_HOME/rules.json" >"$work/rules" && mv "$work/rules
 succeeds daymark down
 json 3 '.error.text | test("daymark up")' locate --all
 succeeds on_clock up --detach
-a_day_later_it_is_fenced() { step 1500 && sleep 2 && gpu_is '.licence.fenced and .fence == "inside"'; }
-eventually "the geofence takes effect" a_day_later_it_is_fenced
-has_fresh_state() { jq -e --arg after "$1" '.time > $after' "$DAYMARK_HOME/chips/gpu0/state.json"; }
+advance_clock 11d --step 25h
+check "the geofence takes effect" gpu_is '.licence.fenced and .fence == "inside"'
 for minutes in 10 20 30 40 50 60 70; do
-  step 10
+  # This must hold before the host has measured again, so the clock moves without waiting for it.
+  echo $(($(<"$work/clock") + 600000)) >"$work/clock"
   check "the geofence holds at once after $minutes minutes" gpu_is '.fence == "inside"'
-  until_true has_fresh_state "$(date -u -d "+$(($(cat "$work/clock") / 1000)) seconds" +%FT%T)"
+  advance_clock 0s
 done
 finish

@@ -23,12 +23,8 @@ eventually "chips of one board are told apart" serials
 
 # Two minutes pass, of which the meter saw a second: the bounds say so, and the chip signs it.
 stated() { daymark usage report --by chip --json | jq -e "$1"; }
-stated_later() { # The first two minutes count only if the meter had its first sample by then.
-  echo $(($(<"$work/clock") + 120000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
-  sleep 1
-  stated "$1"
-}
-eventually "usage is counted and signed" stated_later '.proven and ([.lines[].chip] == ["gpu0", "gpu1"]) and .total.chip_seconds >= 120'
+advance_clock 2m
+check "usage is counted and signed" stated '.proven and ([.lines[].chip] == ["gpu0", "gpu1"]) and .total.chip_seconds >= 120'
 json 0 '.lines[0].flop_high <= 148e12 * .lines[0].chip_seconds * 1.001' usage report --by chip
 daymark usage report --by month,chip --csv "$work/usage.csv" >/dev/null
 json 2 '.error.text | test("2026-12")' usage report --month December

@@ -102,7 +102,6 @@ wait $job
 check "to its end" test $? = 5
 
 # Once a policy binds, the chip asks for program and model.
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 state_is() { daymark --clock-file "$work/clock" status --chip gpu0 --json 2>/dev/null | jq -e "$1"; }
 approve '.programs == ["server", "llama"]' "$server" --with-libraries --bundle "$work/llama/model.sig" --key "$work/maker.pub"
 json 0 '.order | length == 64' order draft policy --programs "$list" --out "$work/p.order"
@@ -110,10 +109,9 @@ keys=$DAYMARK_HOME/law/keys
 json 0 '.signatures == 2' order sign "$work/p.order" --key "$keys/owner.key" --key "$keys/regulator.key"
 json 0 .logged_at order submit "$work/p.order"
 check "the chip knows of it" until_true state_is '.announced[0].kind == "policy"'
-step 36
-sleep 1
-step 40
-check "it binds" until_true state_is '.announced == [] and .state == "licensed"'
+advance_clock 36h
+advance_clock 40h
+check "it binds" state_is '.announced == [] and .state == "licensed"'
 json 0 '.model.name == "llama"' "${run[@]}" "${signed[@]}" -- "$server" -c true
 json 1 '.reason.name == "gov_program"' "${run[@]}" "${signed[@]}" -- /bin/true
 cp "$list" "$work/policy.cbor"

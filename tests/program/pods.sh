@@ -18,7 +18,6 @@ clean() {
 }
 trap clean EXIT
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json | jq -e --arg state "$1" '[.chips[].state] == [$state, $state]'; }
 
 # Two chips whose licences are for clusters of 384: they observe at first.
@@ -51,8 +50,8 @@ json 0 '.verdict == "closed"' pod close --job trial
 json 0 '.verdict == "closed"' pod close --job trial
 
 # Their limits begin.
-step 73
-check "they are licensed" until_true all_are licensed
+advance_clock 73h
+check "they are licensed" all_are licensed
 json 0 '.chips == 383 and .signed_by == 0' pod open --job slurm:1 --chips 383 --here 0
 json 0 '.together == 384 and .signed_by == 1' pod open --job slurm:2 --chips 1
 json 1 '.verdict == "refused" and .reason.name == "pod_sum" and .detail == "384 + 1 > 384"' pod open --job slurm:3 --chips 1
@@ -72,7 +71,7 @@ json 0 '.verdict == "permitted"' gate ask --job slurm:3
 check "the register goes on" serve
 json 0 '.chips == 384' pod list
 json 0 '.verdict == "open"' pod renew --job slurm:1 --for 2d
-step 25
+advance_clock 25h
 json 0 '[.pods[].job] == ["slurm:1"]' pod list
 
 # Twenty jobs at once, and one place.

@@ -17,7 +17,6 @@ ended() {
 trap 'ended; rm -rf "$work"' EXIT
 dm() { daymark --clock-file "$work/clock" "$@"; }
 as() { DAYMARK_HOME=$work/parties/$1 "${@:2}"; } # PARTY COMMAND…
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 keys=$work/keys
 production=(up production --parties "$work/public" --out "$work/parties")
 
@@ -45,9 +44,9 @@ DAYMARK_HOME=$work/parties/authority daymark --clock-file "$work/clock" signer r
   --rules "$work/parties/authority/rules.json" --poll-ms 100 2>"$work/signer.log" &
 signer=$!
 
-step 74
+advance_clock 74h
 eventually "the new key signs licences" grep -q "has been issued" "$work/signer.log"
-eventually "the old keys are deleted" test ! -e "$DAYMARK_HOME/law/handover.json" -a ! -e "$DAYMARK_HOME/law/keys/owner.key"
+check "the old keys are deleted" test ! -e "$DAYMARK_HOME/law/handover.json" -a ! -e "$DAYMARK_HOME/law/keys/owner.key"
 as regulator json 0 '.revision == 2 and .trial == false and .keys[0].party == "regulator"' charter export "$work/fleet.charter" --key "$keys/regulator.key"
 json 0 '.fair and .not_independent == null' charter check "$work/fleet.charter"
 json 0 '.helpers == []' admit

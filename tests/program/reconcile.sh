@@ -16,20 +16,13 @@ printf '%s\n' SLURM_JOB_ID=7 SLURM_JOB_GPUS=0 >"$DAYMARK_JOBS/slurm-7"
 begin=$(date +%s)
 LD_LIBRARY_PATH=$fakes daymark --clock-file "$work/clock" up --detach --json >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
 seconds() { daymark usage report --by job --json 2>/dev/null | jq '[.lines[] | select(.job == "slurm:7") | .chip_seconds | floor] | add // 0'; }
-for minute in $(seq 60); do
-  [ "$(seconds)" -lt 600 ] || break
-  echo $((minute * 60000)) >"$work/clock"
-  sleep 0.5
-done
-# The meter may lag behind the clock, so the job's time is final only once a later record has no job.
+advance_clock 11m --step 1m
+check "the job is metered" test "$(seconds)" -ge 600
 idle_seconds() { daymark usage report --by job --json | jq '[.lines[] | select(.job == "") | .chip_seconds | floor] | add // 0'; }
 idle=$(idle_seconds)
 rm "$DAYMARK_JOBS/slurm-7"
-has_ended() {
-  echo $(($(<"$work/clock") + 30000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"
-  [ "$(idle_seconds)" -gt "$idle" ]
-}
-eventually "the job ends" has_ended
+advance_clock 2m --step 30s
+check "the job ends" test "$(idle_seconds)" -gt "$idle"
 
 # As sacct prints it: the same time is told as one GPU, by its type alone, or as a job of several machines.
 used=$(seconds)

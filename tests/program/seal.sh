@@ -27,7 +27,6 @@ says() { # STATUS PATTERN COMMAND… : one line on stderr that holds the pattern
   fi
 }
 dm() { daymark --clock-file "$work/clock" "$@"; }
-step() { echo $(($(cat "$work/clock") + $1 * 60000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; } # MINUTES
 policy() { # FILE MEMBERS…
   printf '{"charter": "%s", "lasts": "8h"%s}\n' "$fingerprint" "${2:+, $2}" >"$work/$1"
 }
@@ -92,7 +91,7 @@ policy abroad.json '"zone": {"countries": ["ZA"]}'
 release 1 '.clause == "policy.zone" and .reason.name == "release_zone"' late abroad
 policy bound.json '"level": "L2"'
 release 1 '.clause == "policy.level"' late bound
-step 11
+advance_clock 11m
 release 1 '.clause == "policy.request_age"' late here
 json 0 '[.entries[].released] == [true, false, false, false, false, false]' seal log "$work/data.key"
 json 0 '.result == "verified"' verify releases "$work/data.releases" --sealed "$work/data.sealed" --grant "$work/first.grant"
@@ -141,14 +140,14 @@ json 0 '[.entries[] | select(.released)] | length > 2' seal log "$work/data.key"
 # The end: asked, then ended.
 unsealed run --keep-key --notice 1m -- sh -c "trap 'echo saved >$work/saved; exit 3' TERM; echo >$work/started; while :; do sleep 0.1; done" >"$work/ended" 2>&1 &
 check "a long one starts" until_true test -e "$work/started"
-step 479
+advance_clock 479m
 wait $!
 check "it could save" test -s "$work/saved"
 grant last
 rm -f "$work/started"
 unsealed last --keep-key --json -- sh -c "trap '' TERM; echo >$work/started; while :; do sleep 0.1; done" >"$work/ended" 2>/dev/null &
 check "a stubborn one starts" until_true test -e "$work/started"
-step 481
+advance_clock 481m
 wait $!
 check "it was ended" test $? = 1
 check "by the release" jq -e '.reason.name == "grant_ended"' "$work/ended"

@@ -76,13 +76,12 @@ DAYMARK_CHIPS_HERE=2"
 check "which says whose it is and what it holds" is "$(note "$job")" "$wanted"
 echo 0 >"$work/clock"
 check "a meter starts" env "LD_LIBRARY_PATH=$fakes" daymark --clock-file "$work/clock" up --detach
+advance_clock 3m --step 1m
 counted() {
-  minutes=$((${minutes:-0} + 1))
-  echo $((minutes * 60000)) >"$work/clock"
   daymark usage report --by job,user,account --json | jq -e --arg job "slurm:$job" --arg user "$(id -un)" \
     '.lines | any(.job == $job and .user == $user and .account == "physics")'
 }
-check "its hours count for the job" until_true counted
+check "its hours count for the job" counted
 touch "$work/go"
 check "the job succeeds" until_true ended "$job"
 check "its note goes" until_true [ ! -e "$jobs/slurm-$job" ]

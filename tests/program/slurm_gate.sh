@@ -122,12 +122,11 @@ check "somebody was asked" fails logged "could not check"
 # A licence for one chip at a time.
 echo '{"validity_s": 604800, "allowance_teraops": 100000000000, "cluster_max": 1}' >"$DAYMARK_HOME/terms.json"
 up --enforce
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)' >/dev/null; }
-step 36
-check "licences are coming" until_true all_are observing
-step 37
-check "the chips are licensed" until_true all_are licensed
+advance_clock 36h
+check "licences are coming" all_are observing
+advance_clock 37h
+check "the chips are licensed" all_are licensed
 check "a job within the licence runs" runs srun --gres=gpu:1 true
 many="more GPUs than the licence allows in one cluster"
 for submit in srun "sbatch --output /dev/null" salloc; do

@@ -12,7 +12,6 @@ up() { daymark --clock-file "$work/clock" up --detach "$@" --json; }
 trap 'daymark down >/dev/null 2>&1; rm -rf "$work"' EXIT
 parts_of() { pgrep -f -- "$DAYMARK_HOME/" | wc -l; }
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" '[.chips[].state] == [$state, $state]'; }
-step() { echo $(($(cat "$work/clock") + $1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }
 
 # A first start: two chips under a trial that observes.
 up --chips simulated:2 --location 1.35,103.82 >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
@@ -59,10 +58,10 @@ check "the date of the limits" jq -e --arg soon "$(date -u -d '71 hours' +%FT%TZ
   '.limited_from > $soon and .limited_from < $late' "$work/enforced"
 json 0 '.verdict == "ran"' gate run --chip gpu0 --world 99 --json -- /bin/true
 json 0 '[.refusals[].name] == ["gov_cluster"]' status --chip gpu0
-step 36
-check "they go on observing" until_true all_are observing
-step 37
-check "then they are licensed" until_true all_are licensed
+advance_clock 36h
+check "they go on observing" all_are observing
+advance_clock 37h
+check "then they are licensed" all_are licensed
 json 1 '.reason.name == "gov_cluster"' gate run --chip gpu0 --world 99 --json -- /bin/true
 json 0 '.verdict == "ran"' gate run --chip gpu0 --json -- /bin/true
 
@@ -82,11 +81,11 @@ for name in owner owner-spare maker; do daymark keygen "$name" --out "$work/new"
 old=$DAYMARK_HOME/law/keys/owner
 json 0 '.party == "owner"' up handover owner "$work/new/owner.pub" "$work/new/owner-spare.pub"
 json 3 '.error.name == "installation_other"' up handover maker "$work/new/maker.pub"
-step 36
+advance_clock 36h
 check "the old key counts until then" test -e "$old.key" -a -e "$old-spare.key"
-step 40
+advance_clock 40h
 gone() { [ ! -e "$old.key" ] && [ ! -e "$old-spare.key" ]; }
-check "then it is deleted" until_true gone
+check "then it is deleted" gone
 check "and the chips work on" until_true all_are licensed
 
 # Proof for strangers, who learn that it is a trial.

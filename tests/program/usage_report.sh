@@ -15,20 +15,10 @@ for gpu in a b; do printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-$gpu" "serial $
 printf '%s\n' SLURM_JOB_ID=7 SLURM_JOB_GPUS=0 SLURM_JOB_USER=ada SLURM_JOB_ACCOUNT=physics SLURM_JOB_PARTITION=main >"$DAYMARK_JOBS/slurm-7"
 printf '%s\n' SLURM_JOB_ID=8 SLURM_JOB_GPUS=1 >"$DAYMARK_JOBS/slurm-8"
 LD_LIBRARY_PATH=$fakes daymark --clock-file "$work/clock" up --detach --json >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
-minute=0
-until_lines() { # JOB… : the clock goes on until a line has each of them
-  local wanted
-  wanted=$(jq -nc '$ARGS.positional' --args "$@")
-  for _ in $(seq 30); do
-    daymark usage report --by job --json 2>/dev/null | jq -e --argjson wanted "$wanted" '$wanted - [.lines[].job] == []' >/dev/null && return
-    minute=$((minute + 1))
-    echo $((minute * 60000)) >"$work/clock"
-    sleep 0.5
-  done
-}
-until_lines slurm:7 slurm:8
+advance_clock 2m --step 1m
 rm "$DAYMARK_JOBS/slurm-7"
-until_lines slurm:7 slurm:8 ""
+advance_clock 2m --step 1m
+json 0 '["slurm:7", "slurm:8", ""] - [.lines[].job] == []' usage report --by job
 
 # Lines by any mix of names; what no label tells is there too.
 json 0 '.proven and ([.lines[] | select(.job == "slurm:7") | [.user, .account, .partition]] == [["ada", "physics", "main"]])' \

@@ -11,9 +11,8 @@ start_enforcing() {
   echo '{"validity_s": 604800, "allowance_teraops": 100000000000, "cluster_max": 1}' >"$DAYMARK_HOME/terms.json"
   echo 0 >"$clock"
   daymark --clock-file "$clock" up --detach --enforce --chips simulated:2 || return
-  until_true all_gpus '.queued != null' || return
-  echo $((73 * 3600000)) >"$clock.new" && mv "$clock.new" "$clock"
-  until_true all_gpus '.state == "licensed"'
+  daymark clock advance 73h --clock-file "$clock" || return
+  all_gpus '.state == "licensed"'
 }
 all_gpus() { # FILTER
   local gpu

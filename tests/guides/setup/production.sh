@@ -9,10 +9,7 @@ plug_in_gpus() { # SERIAL…
   for serial; do printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-$serial" "serial $serial" "watts 400" "busy 97"; done >"$DAYMARK_FAKE_NVML"
 }
 
-advance_clock() { # MINUTES
-  echo $(($(<"$GUIDE_CLOCK") + $1 * 60000)) >"$GUIDE_CLOCK.new"
-  mv "$GUIDE_CLOCK.new" "$GUIDE_CLOCK"
-}
+catch_up() { daymark clock advance 0s; }
 
 # Counts the commands that the reader types on all machines, and the simulated hours.
 start_counting() {
@@ -36,21 +33,12 @@ copy_case() { # GPU
   case=$(daymark chip deny "$1" --key "$own_key" --json | jq -er .case)
 }
 
-# Whether COUNT lines of the status match. The authority drafts at most one batch of licences an hour, so while this is retried,
-# an hour passes every three seconds.
+# Whether COUNT lines of the status match after the next batch of licences. The authority drafts one at most once an hour.
 licences_show() { # PATTERN COUNT
   local table
-  table=$(daymark status)
+  daymark clock advance 61m && table=$(daymark status) || return
   echo "$table"
-  if [ "$(grep -c "$1" <<<"$table")" = "$2" ]; then
-    unset waiting_since
-    return
-  fi
-  if ((SECONDS - ${waiting_since:=$SECONDS} >= 3)); then
-    advance_clock 61
-    unset waiting_since
-  fi
-  false
+  [ "$(grep -c "$1" <<<"$table")" = "$2" ]
 }
 were_renewed() { licences_show ' licensed .*licence ends in 6 d' "$1"; }
 got_first_licences() { licences_show 'new licence takes effect' "$1"; }
@@ -71,9 +59,8 @@ processes_here() { pgrep --count --ns $$ --nslist net --exact daymark; }
 write_training_script() {
   cat >train <<END
 #!/bin/bash
-$(declare -f advance_clock)
 echo "training on \$CUDA_VISIBLE_DEVICES"
-until daymark usage report --by account 2>&1 | grep -q physics; do advance_clock 1; sleep 0.5; done
+until daymark usage report --by account 2>&1 | grep -q physics; do daymark clock advance 1m >/dev/null || exit; done
 END
   chmod +x train
 }
