@@ -15,6 +15,12 @@ done
 script/test --seed 2>/dev/null
 same "an option without its value" 2 $?
 
+.ci/run --long tsan no-such-check 2>"$work/err"
+same "an unknown long check" "2 1" "$? $(grep -c '"no-such-check"' "$work/err")"
+while read -r name _; do
+  check "CONTRIBUTING.md describes the long check $name" grep -q "^|.*\`$name\`" CONTRIBUTING.md
+done < <(grep '^[a-z]' .ci/long-checks)
+
 percent_of() { printf '%s\n' "$@" >"$work/log" && percent_done "$work/log"; } # LINE…
 same Ninja 25 "$(percent_of '[1/40] Building' '[10/40] Building' 'a warning')"
 same CTest 50 "$(percent_of ' 6/12 Test  #3: base ...   Passed' '      Start  7: net')"
