@@ -61,6 +61,7 @@ auto cached(std::span<const ByteView> parts, Compute compute) {
   "_ZN7daymark6crypto6sha256ESt4spanIKS1_IKhLm18446744073709551615EELm18446744073709551615EE"
 
 Digest real_sha256(std::span<const ByteView> parts) asm("__real_" SHA256_SYMBOL);
+// NOLINTNEXTLINE(misc-use-internal-linkage): the linker calls it
 Digest cached_sha256(std::span<const ByteView> parts) asm("__wrap_" SHA256_SYMBOL);
 
 Digest cached_sha256(std::span<const ByteView> parts) {
