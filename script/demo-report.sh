@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # script/demo and script/demo-quick.sh set work, out, hours and output
+# shellcheck shell=bash disable=SC2154 # script/demo and script/demo-quick.sh set work, out and output
 # Prints the steps of script/demo-quick.sh and collects them for the report (docs/spec/reports.md).
 acts=()
 steps=()
@@ -47,7 +47,7 @@ result() { # TONE ENGLISH SIMPLIFIED TRADITIONAL : a step's results together are
   local text=${transcript//"$work/"/}
   text=$(sed -E 's/([0-9a-f]{12})[0-9a-f]{20,}/\1…/g' <<<"${text//"$PWD/"/}")
   sentences=("${sentences[0]:+${sentences[0]} }$2" "${sentences[1]:-}$3" "${sentences[2]:-}$4")
-  steps+=("{\"time\":\"$(date -u -d "+$hours hours" +%FT%TZ)\",\"tone\":\"$1\",\"text\":$(translated "${@:2}"),
+  steps+=("{\"time\":\"$(date -u -d "+$(($(<"$work/clock") / 1000)) seconds" +%FT%TZ)\",\"tone\":\"$1\",\"text\":$(translated "${@:2}"),
     \"command\":$(json_string "${text%%$'\n'*}"),\"output\":$(json_string "${text#*$'\n'}")}")
   transcript=
   echo "   $2"
