@@ -15,6 +15,7 @@ import tempfile
 
 INCLUDE = re.compile(r'^#\s*include\s+["<]([^">]+)[">]', re.M)
 USED = re.compile(r"\b(?:std::|(?=nlohmann::))(\w+)")
+COMMENT = re.compile(r"(?<!\S)//.*")
 # Who uses a name includes one of these.
 STANDARD = {
     "array": "array", "atomic": "atomic", "bitset": "bitset", "chrono": "chrono thread mutex", "condition_variable": "condition_variable",
@@ -79,7 +80,7 @@ class Headers:
 
     def forgotten(self):
         for number, (name, text) in enumerate(self.texts.items()):
-            for used in sorted(set(USED.findall(text)) & STANDARD.keys()):
+            for used in sorted(set(USED.findall(COMMENT.sub("", text))) & STANDARD.keys()):
                 if not self.library[number].intersection(STANDARD[used].split()):
                     yield f"{name}: uses {used} and includes no <{STANDARD[used].split()[0]}>"
 
