@@ -21,7 +21,7 @@ echo 'void openssl_add_all_ciphers_int(void) {}' >crypto/evp/c_allc.c
 without=(asm threads shared dso engine sock ui-console tests async afalgeng secure-memory posix-io stdio autoload-config legacy comp cms ts
   ct srp psk gost idea rc2 rc4 rc5 md2 md4 mdc2 rmd160 whirlpool camellia seed aria sm2 sm3 sm4 blake2 bf cast des dsa dh ec2m siphash siv
   scrypt multiblock cmp rfc3779 filenames err ocb poly1305 chacha cmac)
-export SOURCE_DATE_EPOCH=1 CC="ccache clang-19" AR=llvm-ar-19 RANLIB=llvm-ranlib-19
+export SOURCE_DATE_EPOCH=1 CCACHE_DEPEND=1 CC="ccache clang-19" AR=llvm-ar-19 RANLIB=llvm-ranlib-19
 ./Configure linux-generic32 --with-rand-seed=none "${without[@]/#/no-}" --target=wasm32-wasi -Oz -DNO_SYSLOG \
   -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_GETPID -D_WASI_EMULATED_PROCESS_CLOCKS
 # There are no users to ask for; a privileged program reads no environment.

@@ -11,7 +11,7 @@ export type Open = (address: string, options?: BrowserContextOptions) => Promise
 /** Each page that `work` opens has a profile of its own. A script's error or a breach of the policy fails it. */
 export async function withBrowser(work: (open: Open) => Promise<void>) {
   const executablePath =
-    process.env.CHROMIUM ?? execFileSync('which', ['chromium']).toString().trim();
+    process.env.CHROMIUM ?? execFileSync('which', ['chromium-headless-shell']).toString().trim();
   const browser = await chromium.launch({
     executablePath,
     args: [
