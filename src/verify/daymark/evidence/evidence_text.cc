@@ -7,13 +7,12 @@ namespace daymark::evidence {
 
 namespace {
 
-bool is_blank_character(char c) {
-  return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
 std::string without_white_space(std::string_view text) {
-  std::string out(text);
-  std::erase_if(out, is_blank_character);
+  std::string out;
+  out.reserve(text.size());
+  for (const char c : text) {
+    if (c != ' ' && c != '\t' && c != '\r' && c != '\n') out += c;
+  }
   return out;
 }
 

@@ -51,11 +51,12 @@ class RandomPlaces {
 inline bool in_region(const std::vector<Disc>& discs, std::uint32_t faults, LatLon place) {
   std::vector<std::uint32_t> astray;
   for (const Disc& disc : discs) {
+    if (std::ranges::find(astray, disc.operator_id) != astray.end()) continue;
     if (distance(disc.centre, place).value <= disc.radius_m) continue;
-    if (std::ranges::find(astray, disc.operator_id) == astray.end())
-      astray.push_back(disc.operator_id);
+    astray.push_back(disc.operator_id);
+    if (astray.size() > faults) return false;
   }
-  return astray.size() <= faults;
+  return true;
 }
 
 }  // namespace daymark::geo

@@ -97,14 +97,20 @@ int give_chain(const std::string& chain, Certificate& out) {
 /// The device of a line `maker FILE NAME`, kept: its key takes a while to make. Whoever calls holds
 /// the machine's lock.
 const device::SimulatedDevice* made_by(Chip& chip, const std::string& line) {
+  static std::map<std::string, device::SimulatedMaker> makers;
   static std::map<std::string, device::SimulatedDevice> made;
   const std::size_t space = std::min(line.find(' '), line.size());
   const std::string name =
       space < line.size() ? line.substr(space + 1) : chip.line("uuid").value_or("");
-  const std::string key = line.substr(0, space) + '\n' + name;
+  const std::string file = line.substr(0, space);
+  const std::string key = file + '\n' + name;
   if (const auto found = made.find(key); found != made.end()) return &found->second;
-  const auto maker = device::SimulatedMaker::open(line.substr(0, space));
-  return maker ? &made.emplace(key, maker->device(name)).first->second : nullptr;
+  if (!makers.contains(file)) {
+    const auto maker = device::SimulatedMaker::open(file);
+    if (!maker) return nullptr;
+    makers.emplace(file, *maker);
+  }
+  return &made.emplace(key, makers.at(file).device(name)).first->second;
 }
 
 /// Asks the simulated device behind an accelerator; it answers in confidential mode alone.
