@@ -1,6 +1,6 @@
 // Unit tests hash, sign and verify the same few messages thousands of times, in fleet after fleet.
 // The linker's --wrap sends those calls here, where the real functions see each recent input once.
-// All three are pure functions, and the whole input is compared, so no result changes.
+// They are pure functions, and the whole input is compared, so no result changes.
 #include <array>
 #include <cstddef>
 #include <cstring>
@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "daymark/base/bytes.h"
@@ -22,6 +23,7 @@ using daymark::Digest;
 constexpr std::size_t signature_size = 64;
 constexpr std::size_t public_key_size = 32;
 constexpr std::size_t secret_key_size = 64;
+constexpr std::size_t x25519_size = 32;
 constexpr std::size_t input_size_max = 4096;
 constexpr std::size_t slot_count = 16'384;
 
@@ -74,6 +76,18 @@ extern "C" int __real_crypto_sign_verify_detached(const Byte* signature, const B
 extern "C" int __real_crypto_sign_detached(Byte* out, unsigned long long* out_size,
                                            const Byte* message, unsigned long long size,
                                            const Byte* key);
+extern "C" int __real_crypto_scalarmult(Byte* out, const Byte* scalar, const Byte* point);
+
+extern "C" int __wrap_crypto_scalarmult(Byte* out, const Byte* scalar, const Byte* point) {
+  const std::array parts{ByteView(scalar, x25519_size), ByteView(point, x25519_size)};
+  const auto [status, product] = cached(parts, [&] {
+    std::pair<int, std::array<Byte, x25519_size>> made{};
+    made.first = __real_crypto_scalarmult(made.second.data(), scalar, point);
+    return made;
+  });
+  std::memcpy(out, product.data(), x25519_size);
+  return status;
+}
 
 extern "C" int __wrap_crypto_sign_verify_detached(const Byte* signature, const Byte* message,
                                                   unsigned long long size, const Byte* key) {

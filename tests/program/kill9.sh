@@ -9,7 +9,7 @@ kills=${DAYMARK_KILLS:-30}
 seed=${DAYMARK_SEED:-$RANDOM}
 RANDOM=$seed
 echo "seed $seed, $kills kills"
-work=$(mktemp -d)
+work=$(mktemp -d -p "${DISK_TMPDIR:-}") # On a disk, more of the kills interrupt a write.
 out=$work
 . script/demo-parts.sh
 trap stop_all EXIT

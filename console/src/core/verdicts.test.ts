@@ -114,8 +114,8 @@ test('both refuse thousands of changed bytes', (t) => {
 test('both judge the bundles of the C++ tests as the library does', (t) => {
   const folder = scratchFolder();
   execFileSync(
-    built('src/verify/daymark/bundle/bundle_test'),
-    ['--gtest_filter=-*Flipped*:*EachByte*:*AnotherCase*'],
+    built('src/verify_tests'),
+    ['bundle', '--gtest_filter=-*Flipped*:*EachByte*:*AnotherCase*'],
     { env: { DAYMARK_KEEP_BUNDLES: folder } },
   );
   const names = readdirSync(folder).filter((name) => name.endsWith('.bundle'));

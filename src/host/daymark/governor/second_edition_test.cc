@@ -15,7 +15,7 @@ using order::Edition;
 using order::OrderKind;
 using order::OrderPlace;
 
-class SecondEditionTest : public ::testing::Test {
+class GovernorSecondEditionTest : public ::testing::Test {
  protected:
   World world{1, Edition::second};
   Device device{world};
@@ -36,12 +36,12 @@ class SecondEditionTest : public ::testing::Test {
   }
 };
 
-TEST_F(SecondEditionTest, TheWorldsCharterIsFair) {
+TEST_F(GovernorSecondEditionTest, TheWorldsCharterIsFair) {
   EXPECT_TRUE(order::check_charter(world.charter()).empty());
 }
 
 /// Whoever withholds an order loses the renewal.
-TEST_F(SecondEditionTest, ALeafWaitsForTheOrdersThatItNames) {
+TEST_F(GovernorSecondEditionTest, ALeafWaitsForTheOrdersThatItNames) {
   const Logged order = policy();
   order::IssueTimes wanted{};
   wanted[static_cast<std::size_t>(OrderPlace::policy)] = world.now;
@@ -54,7 +54,7 @@ TEST_F(SecondEditionTest, ALeafWaitsForTheOrdersThatItNames) {
   EXPECT_EQ(verdict(device.client().accept_leaf(leaf)), "ok");
 }
 
-TEST_F(SecondEditionTest, EachPlaceIsNamed) {
+TEST_F(GovernorSecondEditionTest, EachPlaceIsNamed) {
   ASSERT_EQ(verdict(device.apply(policy())), "ok");
   for (std::size_t place = 0; place < order::order_place_count; ++place) {
     order::IssueTimes wanted = issue_times(state());
@@ -65,7 +65,7 @@ TEST_F(SecondEditionTest, EachPlaceIsNamed) {
 }
 
 /// A leaf without them would let a host keep orders back.
-TEST_F(SecondEditionTest, ALeafOfTheFirstEditionIsRefused) {
+TEST_F(GovernorSecondEditionTest, ALeafOfTheFirstEditionIsRefused) {
   const auto request = device.client().request_renewal();
   ASSERT_EQ(verdict(request), "ok");
   LeafParts leaf = device.make_leaf(*request, {});
@@ -81,7 +81,7 @@ TEST_F(SecondEditionTest, ALeafOfTheFirstEditionIsRefused) {
 }
 
 /// The receipts replay the chain, and nothing else stands in it.
-TEST_F(SecondEditionTest, ReceiptsReplayWhatWasTaken) {
+TEST_F(GovernorSecondEditionTest, ReceiptsReplayWhatWasTaken) {
   Taken chain = state().taken;
   EXPECT_EQ(chain, chain_order(chain_start({}, {}), state().own.hash)) << "the enrolment";
   const Logged stop = world.prove(world.suspend_fleet(days(2)), {"maker", "regulator-a"});
@@ -106,7 +106,7 @@ TEST_F(SecondEditionTest, ReceiptsReplayWhatWasTaken) {
   EXPECT_EQ(claims.issued, issue_times(state()));
 }
 
-TEST_F(SecondEditionTest, ARequestStatesTheOrdersThatWereTaken) {
+TEST_F(GovernorSecondEditionTest, ARequestStatesTheOrdersThatWereTaken) {
   ASSERT_EQ(verdict(device.apply(policy())), "ok");
   const auto request = device.client().request_renewal();
   ASSERT_EQ(verdict(request), "ok");
@@ -119,7 +119,7 @@ TEST_F(SecondEditionTest, ARequestStatesTheOrdersThatWereTaken) {
   EXPECT_EQ(parsed->issued[static_cast<std::size_t>(OrderPlace::policy)], world.now);
 }
 
-TEST_F(SecondEditionTest, APolicyEndsByItself) {
+TEST_F(GovernorSecondEditionTest, APolicyEndsByItself) {
   ASSERT_EQ(verdict(device.apply(policy())), "ok");
   device.live(days(3) + minutes(1));
   EXPECT_TRUE(state().policy.held);
@@ -129,7 +129,7 @@ TEST_F(SecondEditionTest, APolicyEndsByItself) {
 }
 
 /// The chip itself refuses a charter by which silence would stop it before any notice.
-TEST_F(SecondEditionTest, AnUnfairAmendmentIsVoid) {
+TEST_F(GovernorSecondEditionTest, AnUnfairAmendmentIsVoid) {
   const auto amend = [&](const auto& change) {
     order::Charter next = world.successor();
     change(next);

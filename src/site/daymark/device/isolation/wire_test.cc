@@ -71,13 +71,13 @@ TEST(ChannelTest, RefusesAMalformedOrOversizedReply) {
   EXPECT_EQ(channel.call<unsigned>({}).error().detail, "its reply is too long");
 }
 
-TEST(ChildTest, WithholdsVariablesThatTheLibrariesDoNotNeed) {
+TEST(DriverChildTest, WithholdsVariablesThatTheLibrariesDoNotNeed) {
   const std::array<const char*, 5> all{"PGPASSWORD=x", "LD_LIBRARY_PATH=/a", "DAYMARK_CREDENTIAL=y",
                                        "HTTPS_PROXY=http://u:p@proxy", nullptr};
   EXPECT_EQ(driver_environment(all.data()), std::vector<std::string>{"LD_LIBRARY_PATH=/a"});
 }
 
-TEST(ChildTest, FindsTheLauncherOfAProgram) {
+TEST(DriverChildTest, FindsTheLauncherOfAProgram) {
   using std::string_view_literals::operator""sv;
   const std::string_view line = "qemu\0-L\0/root\0bin/daymark\0host\0"sv;
   EXPECT_EQ(launcher_words(line, "bin/daymark"),
