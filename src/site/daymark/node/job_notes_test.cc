@@ -50,7 +50,7 @@ TEST_F(JobNotesTest, SkipMalformedFiles) {
   EXPECT_EQ(JobNotes("/nowhere").job_on(0), nullptr);
 }
 
-TEST(GpuList, IsReadAsSlurmWritesIt) {
+TEST(JobGpuList, IsReadAsSlurmWritesIt) {
   using Numbers = std::vector<unsigned>;
   EXPECT_EQ(parse_gpu_list("0,2"), (Numbers{0, 2}));
   EXPECT_EQ(parse_gpu_list("0-3,7"), (Numbers{0, 1, 2, 3, 7}));

@@ -1,6 +1,7 @@
 #include "daymark/os/proc_fs.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <csignal>
 
 #include <gtest/gtest.h>
@@ -62,7 +63,7 @@ TEST(ProcFs, FindsThisProcess) {
   const ProcFs proc;
   EXPECT_TRUE(std::ranges::binary_search(proc.pids(), ::getpid()));
   EXPECT_EQ(proc.stat(::getpid()).value().parent, ::getppid());
-  EXPECT_TRUE(own_executable().ends_with("/os_test"));
+  EXPECT_TRUE(own_executable().ends_with("/" + std::string(program_invocation_short_name)));
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ std::vector<Measurement> receipts() {
           {"sz", at(22.54, 114.06), "gamma", 2.6, Millis{0}}};
 }
 
-TEST(Judge, ProvesAPlaceAndSaysWhy) {
+TEST(LocationVerdict, ProvesAPlaceAndSaysWhy) {
   const auto verdict =
       judge("chip", receipts(), ask(within(at(24.8104, 113.5976), 600), 1)).value();
   EXPECT_EQ(verdict.verdict, geo::Verdict::inside);
@@ -39,7 +39,7 @@ TEST(Judge, ProvesAPlaceAndSaysWhy) {
             errc::locate_straddles);
 }
 
-TEST(Judge, OneOperatorIsOneVoice) {
+TEST(LocationVerdict, OneOperatorIsOneVoice) {
   std::vector<Measurement> all = receipts();
   for (Measurement& one : all)
     one.operator_name = "alpha";
@@ -53,7 +53,7 @@ TEST(Judge, OneOperatorIsOneVoice) {
   EXPECT_EQ(judge("chip", {}, ask(within(at(0, 0), 1), 0))->reason, errc::locate_too_few_operators);
 }
 
-TEST(Judge, NamesARefutedAssumption) {
+TEST(LocationVerdict, NamesARefutedAssumption) {
   std::vector<Measurement> all = receipts();
   all.push_back({"dub", at(53.35, -6.26), "delta", 5, Millis{0}});
   const auto verdict = judge("chip", all, ask(within(at(24.8104, 113.5976), 600), 0)).value();
@@ -65,7 +65,7 @@ TEST(Judge, NamesARefutedAssumption) {
             geo::Verdict::inside);
 }
 
-TEST(Judge, WidensWithAge) {
+TEST(LocationVerdict, WidensWithAge) {
   std::vector<Measurement> all = receipts();
   for (Measurement& one : all)
     one.age = minutes(20);
@@ -80,7 +80,7 @@ TEST(Judge, WidensWithAge) {
   EXPECT_EQ(judge("chip", all, question)->verdict, geo::Verdict::undecided);
 }
 
-TEST(Judge, RefusesDelaysThatAreNone) {
+TEST(LocationVerdict, RefusesDelaysThatAreNone) {
   std::vector<Measurement> all = receipts();
   for (const double rtt : {0.0, -1.0, std::nan("")}) {
     all[1].rtt_ms = rtt;
@@ -109,7 +109,7 @@ TEST(Json, HoldsEveryFieldOfTheContract) {
   EXPECT_TRUE(json["as_of"].is_null());
 }
 
-TEST(Judge, ReceiptsOfOneBeaconOrOperatorCountOnce) {
+TEST(LocationVerdict, ReceiptsOfOneBeaconOrOperatorCountOnce) {
   // Two landmarks of different operators prove the place with one fault; the same beacon's receipt
   // twice, or a second beacon of the same operator, is no second witness.
   const geo::Zone zone = within(at(24.8104, 113.5976), 700);
@@ -135,7 +135,7 @@ TEST(Judge, ReceiptsOfOneBeaconOrOperatorCountOnce) {
   EXPECT_EQ(plain.region->area_km2, more.region->area_km2);
 }
 
-TEST(Judge, AMovingChipIsProvenLessTheOlderItsReceipts) {
+TEST(LocationVerdict, AMovingChipIsProvenLessTheOlderItsReceipts) {
   Question question = ask(within(at(24.8104, 113.5976), 600), 1);
   std::vector<Measurement> all = receipts();
   EXPECT_EQ(judge("chip", all, question).value().verdict, geo::Verdict::inside);
