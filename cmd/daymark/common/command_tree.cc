@@ -35,7 +35,17 @@ class HelpFormatter : public CLI::Formatter {
                         CLI::AppFormatMode mode) const override {
     if (app->get_parent() != nullptr) return Formatter::make_help(app, name, mode);
     return make_description(app) + make_usage(app, name) + make_subcommands(app, mode) +
-           make_groups(app, mode) + "\n" + make_footer(app);
+           make_groups(app, mode) + "\n" + app->get_footer() + "\n";
+  }
+
+  /// Writes a default as `=VALUE` with every version of CLI11. Newer ones write ` [VALUE] `.
+  std::string make_option_opts(const CLI::Option* option) const override {
+    std::string text = Formatter::make_option_opts(option);
+    const std::string bracketed = " [" + option->get_default_str() + "] ";
+    const std::size_t at = text.rfind(bracketed);
+    if (at != std::string::npos)
+      text.replace(at, bracketed.size(), "=" + option->get_default_str());
+    return text;
   }
 
   std::string make_option_name(const CLI::Option* option, bool is_positional) const override {
