@@ -138,7 +138,11 @@ while s.recv(65536): pass'
 wait $served
 send a "" 'socket.socket().connect_ex(("192.0.2.2", 9))'
 until_true recorded a '.port == 9'
-until_true recorded a '.process == "kworker/0:1" and .program != null'
+# In a container the recorder cannot look up the kernel's process IDs, and must not name another process's program.
+is_named='.program | startswith("python")'
+[ "$(readlink /proc/self/ns/pid)" = 'pid:[4026531836]' ] || is_named='.program == ""'
+renamed=".process == \"kworker/0:1\" and ($is_named)"
+until_true recorded a "$renamed"
 touch "$work/seen"
 json 0 '.level == "L1" and .periods[0].way == "programs" and .periods[0].ending.name == "egress_untold"' audit egress --show "$work/a.record"
 # 40 to 120 bytes of headers a packet.
@@ -146,7 +150,7 @@ tcp_within "TCP over IPv4" "$(flow '.process == "python3" and .protocol == "tcp"
 tcp_within "TCP over IPv6" "$(flow '.protocol == "tcp" and .address == "2001:db8::2"')" 1000000 1060000
 within "UDP over IPv4" "$(flow '.protocol == "udp" and .address == "192.0.2.2" and .port == 7000')" 10280 10280
 within "UDP over IPv6" "$(flow '.protocol == "udp" and .address == "2001:db8::2"')" 10480 10480
-tcp_within "a renamed grandchild" "$(flow '.process == "kworker/0:1" and (.program | startswith("python"))')" 5000 6000
+tcp_within "a renamed grandchild" "$(flow "$renamed")" 5000 6000
 tcp_within "a group below" "$(flow '.unit | endswith("/inner")')" 7000 8000
 tcp_within "another network namespace" "$(flow '.address == "192.0.2.6"')" 9000 10000
 tcp_within "a server" "$(flow '.served and .port == 7002 and .address == "192.0.2.2"')" 30000 31500

@@ -101,6 +101,10 @@ std::vector<std::uint64_t> ProcFs::socket_inodes(pid_t pid) const {
   return out;
 }
 
+bool is_in_initial_pid_namespace() {
+  return link_target("/proc/self/ns/pid") == "pid:[4026531836]";  // the kernel's PROC_PID_INIT_INO
+}
+
 std::string own_executable() {
   return link_target("/proc/self/exe");
 }

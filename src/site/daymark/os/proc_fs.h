@@ -61,6 +61,8 @@ class ProcFs {
 [[nodiscard]] std::string own_executable();
 /// The contents of /proc/self/cgroup, which has one line for each hierarchy.
 [[nodiscard]] std::string own_cgroup_file();
+/// eBPF programs report the process IDs of that namespace, which differ from those in a container.
+[[nodiscard]] bool is_in_initial_pid_namespace();
 
 /// The entries of a directory such as /proc/PID/fd whose names are numbers, in ascending order.
 /// Returns nothing if the directory cannot be opened. It does not stat the entries, so a hanging

@@ -8,7 +8,6 @@
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <netinet/in.h>
-#include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -20,6 +19,7 @@
 #include "daymark/os/bpf/elf_object.h"
 #include "daymark/os/bpf/errors.h"
 #include "daymark/os/bpf/kernel.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::egress {
 
@@ -77,14 +77,6 @@ Outcome<Counters> attach_counters(int group, std::uint32_t flows) {
 std::string_view name_in(const ProcessName& name) {
   const std::string_view all(name.data(), name.size());
   return all.substr(0, all.find('\0'));
-}
-
-/// The eBPF programs report process IDs of the initial PID namespace, which differ from those in a
-/// container. That namespace has a fixed inode number (PROC_PID_INIT_INO).
-bool is_in_initial_pid_namespace() {
-  constexpr ino_t initial_inode = 0xEFFFFFFC;
-  struct stat info{};
-  return ::stat("/proc/self/ns/pid", &info) == 0 && info.st_ino == initial_inode;
 }
 
 class KernelSource final : public Source {
@@ -178,7 +170,7 @@ class KernelSource final : public Source {
 
   Counters counters_;
   bool is_whole_machine_;
-  bool can_use_pids_ = is_in_initial_pid_namespace();
+  bool can_use_pids_ = os::is_in_initial_pid_namespace();
   CgroupNames groups_;
   Processes processes_;
   std::unordered_map<std::uint64_t, SeenProgram> programs_;  ///< By process ID.

@@ -8,6 +8,7 @@
 #include "daymark/os/bpf/allow_all_devices.h"
 #include "daymark/os/bpf/cgroup_programs.h"
 #include "daymark/os/bpf/kernel.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::kernel {
 
@@ -120,13 +121,15 @@ TEST_F(KernelGateTest, AttemptsIdentifyTheProcessAndAreReportedOnce) {
   ASSERT_TRUE(seen);
   ASSERT_EQ(seen->list.size(), 1U);
   const Attempt& attempt = seen->list.front();
-  EXPECT_EQ(attempt.process, static_cast<std::uint32_t>(process_->id()));
   EXPECT_EQ(attempt.user, 65534U);
   EXPECT_EQ(attempt.device, mock_gpu);
   EXPECT_EQ(attempt.group, *id_of_group(group_->directory()));
   EXPECT_FALSE(attempt.name.empty());
   EXPECT_TRUE(attempt.refused);
   EXPECT_TRUE(gate_->attempts()->list.empty());
+  if (!os::is_in_initial_pid_namespace())
+    GTEST_SKIP() << "a container hides the host's process IDs";
+  EXPECT_EQ(attempt.process, static_cast<std::uint32_t>(process_->id()));
 }
 
 TEST_F(KernelGateTest, DroppedAttemptsAreCountedOnce) {
