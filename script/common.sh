@@ -19,12 +19,12 @@ use_conda_environment() {
   unset CC CXX CFLAGS CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH
 }
 
-# How many compilers may run at once: one for each core, and at most one for each gigabyte of memory.
+# How many compilers may run at once: one for each core, and at most one for each 1.25 GB of memory.
 job_count() {
-  local cores gigabytes
+  local cores fitting
   cores=$(nproc)
-  gigabytes=$(awk '/^MemTotal:/ { print int($2 / 1000000) }' /proc/meminfo)
-  echo "$((cores < gigabytes ? cores : gigabytes > 0 ? gigabytes : 1))"
+  fitting=$(awk '/^MemTotal:/ { print int($2 / 1250000) }' /proc/meminfo)
+  echo "$((cores < fitting ? cores : fitting > 0 ? fitting : 1))"
 }
 
 # Runs apt-get with package lists of its own in DIRECTORY, for the binary and source packages of Debian 12's main component. It uses the
