@@ -6,8 +6,7 @@
 #include "daymark/base/manual_clock.h"
 #include "daymark/net/url.h"
 
-using namespace daymark;
-
+namespace daymark {
 namespace {
 
 void check_lists(const std::string& text) {
@@ -53,10 +52,11 @@ void check_responses(std::string_view rest) {
 }
 
 }  // namespace
+}  // namespace daymark
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text(data, data + size);
-  check_lists(text);
-  check_responses(text);
+  daymark::check_lists(text);
+  daymark::check_responses(text);
   return 0;
 }

@@ -4,7 +4,7 @@
 #include "daymark/locate/probes/challenge.h"
 #include "daymark/locate/probes/dns.h"
 
-using namespace daymark;
+namespace daymark {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const ByteView input(data, size);
@@ -24,3 +24,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (!probes::reply_to(reply, sign).empty()) std::abort();
   return 0;
 }
+
+}  // namespace daymark

@@ -4,7 +4,7 @@
 #include "daymark/base/text.h"
 #include "daymark/locate/probes/observe.h"
 
-using namespace daymark;
+namespace daymark {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text(text_of(ByteView(data, size)));
@@ -20,3 +20,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (seen && seen->method != locate::Method::ping) std::abort();
   return 0;
 }
+
+}  // namespace daymark
