@@ -1,5 +1,6 @@
 // Runs the unit tests of a layer: LAYER_tests [MODULE] [GOOGLETEST_OPTION…]
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -53,7 +54,7 @@ bool select_module(const std::string& module) {
   GTEST_FLAG_SET(filter, filter);
   // GoogleTest would print this long filter after it has applied it.
   testing::TestEventListeners& listeners = testing::UnitTest::GetInstance()->listeners();
-  listeners.Append(new FilterReset);
+  listeners.Append(std::make_unique<FilterReset>().release());
   return true;
 }
 
