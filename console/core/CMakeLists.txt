@@ -5,7 +5,7 @@ get_filename_component(root ${PROJECT_SOURCE_DIR}/../.. ABSOLUTE)
 set(sodium ${root}/build/libsodium/src/libsodium)
 set(openssl ${PROJECT_BINARY_DIR}/openssl)
 add_compile_options(-fvisibility=hidden -mbulk-memory -ffile-prefix-map=${root}=. -DNDEBUG)
-set(CMAKE_C_COMPILER_LAUNCHER ccache)
+set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_DEPEND=1 ccache)
 set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ccache)
 
 # libsodium's portable sources. Signatures take most of the time of following a log, so these are optimized for speed.
