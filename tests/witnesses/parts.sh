@@ -35,7 +35,10 @@ witness_key() { jq -r .witness_vkey "$work/$1.json"; }
 debian_go=/usr/share/gocode
 has_go() { command -v go >/dev/null && [ -d $debian_go/src/golang.org/x/mod/sumdb ]; }
 build_peer() {
-  GO111MODULE=off GOFLAGS='' GOPATH=$debian_go GOCACHE=$work/go go build -gcflags='all=-N -l -dwarf=false' -ldflags=-w -o "$work/peer" tests/witnesses/peer/*.go
+  local go=(env GO111MODULE=off GOFLAGS='' GOPATH="$debian_go" GOCACHE="$work/go" go) unoptimised='-N -l -dwarf=false'
+  # Go 1.19 ships its standard library compiled. Later versions compile it, which is quicker without optimisation.
+  [ "$("${go[@]}" list -f '{{.Stale}}' net/http)" = false ] || unoptimised=all=$unoptimised
+  "${go[@]}" build -gcflags="$unoptimised" -ldflags=-w -o "$work/peer" tests/witnesses/peer/*.go
 }
 peer() { "$work/peer" "$@"; }
 peer_keygen() { peer keygen "$1" "$work/$2.json"; } # KEY_NAME NAME
