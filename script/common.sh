@@ -19,11 +19,32 @@ use_conda_environment() {
   unset CC CXX CFLAGS CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH
 }
 
+# Prints a field of /proc/meminfo in KiB, or the memory limit of this process's cgroup or one of its ancestors if that is lower.
+# Containers and the login nodes of clusters have such limits. Tests pass a mock of the file system as ROOT.
+memory_kib() { # FIELD [ROOT]
+  local root=${2:-} lowest controllers path top file bytes
+  lowest=$(awk -v field="$1:" '$1 == field { print $2 }' "$root/proc/meminfo")
+  while IFS=: read -r _ controllers path; do
+    case $controllers in
+      "") top=$root/sys/fs/cgroup file=memory.max ;;
+      memory) top=$root/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+      *) continue ;;
+    esac
+    for ((;;)); do
+      bytes=$(cat "$top$path/$file" 2>/dev/null) || true
+      [[ ! $bytes =~ ^[0-9]+$ ]] || lowest=$((bytes / 1024 < lowest ? bytes / 1024 : lowest))
+      [[ $path == */* ]] || break
+      path=${path%/*}
+    done
+  done < <(cat "$root/proc/self/cgroup" 2>/dev/null)
+  echo "${lowest:-0}"
+}
+
 # How many compilers may run at once: one for each core, and at most one for each 1.25 GB of memory.
 job_count() {
   local cores fitting
   cores=$(nproc)
-  fitting=$(awk '/^MemTotal:/ { print int($2 / 1250000) }' /proc/meminfo)
+  fitting=$(($(memory_kib MemTotal) / 1250000))
   echo "$((cores < fitting ? cores : fitting > 0 ? fitting : 1))"
 }
 

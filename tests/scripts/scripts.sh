@@ -34,6 +34,20 @@ same "the step's exit status" 7 $?
 same "a line of progress" "Working: 75% after" "$(grep -m 1 -o '^.* after' "$work/progress")"
 same "a quick step is silent" "" "$(with_progress Working "$work/log" true 2>&1)"
 
+memory_with() { # CGROUP_LINE FILE=LIMIT… : on a machine with 64,000 KiB
+  local root limit
+  root=$(mktemp -d -p "$work") && mkdir -p "$root/proc/self"
+  echo "MemTotal:  64000 kB" >"$root/proc/meminfo"
+  printf '%s\n' 3:cpu,cpuacct:/other "$1" >"$root/proc/self/cgroup"
+  for limit in "${@:2}"; do install -D <(echo "${limit#*=}") "$root/sys/fs/cgroup/${limit%=*}"; done
+  memory_kib MemTotal "$root"
+}
+same "memory without a limit" 64000 "$(memory_with 0::/user/login user/login/memory.max=max other/memory.max=1024)"
+same "a container's limit" 8 "$(memory_with 0::/ memory.max=8192)"
+same "an ancestor's lower limit" 4 "$(memory_with 0::/user/login user/login/memory.max=8192 user/memory.max=4096)"
+same "a limit of cgroup v1" 8 "$(memory_with 4:memory:/docker/1f memory/memory.limit_in_bytes=8192)"
+same "cgroup v1 without a limit" 64000 "$(memory_with 4:memory:/ memory/memory.limit_in_bytes=9223372036854771712)"
+
 # A test that crashed is a failure even if it left good counts, and exit status 77 is a skip.
 mkdir "$work/results"
 printf '5 0 1\nno GPU\n' | tee "$work/results/good.count" >"$work/results/crashed.count"
