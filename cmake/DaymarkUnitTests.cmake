@@ -7,7 +7,7 @@
 function(daymark_test_program name)
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE daymark::base daymark_test_flags daymark_unit_flags GTest::gtest GTest::gtest_main GTest::gmock
-    rapidcheck rapidcheck_gtest daymark_crypto_cache)
+    rapidcheck rapidcheck_gtest daymark_crypto_cache daymark_file_testing)
   target_compile_definitions(${name} PRIVATE DAYMARK_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   target_precompile_headers(${name} REUSE_FROM daymark_unit_pch)
   daymark_link_precompiled(${name} daymark_unit_pch)

@@ -19,7 +19,7 @@ daymark_library(authority
     metering/collector.cc metering/history.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
-    ../../../host/daymark/base/file_simulated_testing.cc answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc
+    answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc
     batch_scale_test.cc batch_terms_test.cc charter_chain_test.cc chip_desk_test.cc chip_index_test.cc client_test.cc
     door_test.cc exploration_test.cc fence_terms_test.cc finding_desk_test.cc first_edition_test.cc follower_test.cc grant_folder_test.cc grant_store_test.cc grants_test.cc issue_desk_test.cc admissions_test.cc leaf_archive_test.cc leaf_desk_test.cc late_chip_test.cc leaf_faults_test.cc limits_test.cc logged_order_test.cc metrics_test.cc openapi_test.cc
     order_desk_test.cc order_index_test.cc order_life_test.cc order_streams_test.cc pending_test.cc publisher_test.cc rate_limiter_test.cc retry_loop_test.cc
