@@ -1,8 +1,8 @@
 #include "daymark/gate/linked_libraries.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <set>
+#include <string>
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,6 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/gate/gate_testing.h"
-#include "daymark/gate/mapped_code.h"
 
 namespace daymark::gate {
 namespace {
@@ -28,13 +27,12 @@ std::set<fs::path> real_paths(const std::vector<std::string>& paths) {
 TEST(LinkedLibraries, AreThoseThatAProgramMaps) {
   const auto listed = linked_libraries(fs::canonical("/proc/self/exe").string());
   ASSERT_TRUE(listed) << describe(listed.error());
-  std::set<fs::path> mapped;
-  for (const MappedCode& one : parse_mapped_code(*read_text("/proc/self/maps"))) {
-    if (one.inode != 0) mapped.insert(one.path);
-  }
-  mapped.erase(fs::canonical("/proc/self/exe"));
+  // Every mapping counts, because a library such as ICU's data may have no executable part.
+  const std::string mappings = *read_text("/proc/self/maps");
   const std::set<fs::path> said = real_paths(*listed);
-  EXPECT_TRUE(std::ranges::includes(mapped, said));
+  for (const fs::path& library : said)
+    EXPECT_TRUE(mappings.contains(" " + library.string() + "\n")) << library;
+  EXPECT_FALSE(said.contains(fs::canonical("/proc/self/exe")));
   EXPECT_GE(said.size(), 3U);
 }
 
