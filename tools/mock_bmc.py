@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs mock BMCs of servers with eight H20 GPUs on loopback ports, for trying `daymark stocktake answer --bmcs`.
 
 It writes these files to DIRECTORY, the last one when the BMCs are ready: shipping.csv (the GPUs), root.pem (the test root that their
@@ -23,13 +23,21 @@ import secrets
 import signal
 import ssl
 import struct
+import sys
 import time
 import uuid
 from typing import Any, cast
 
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec, utils
+try:
+    from cryptography import x509
+    from cryptography.hazmat.primitives import hashes, serialization
+    from cryptography.hazmat.primitives.asymmetric import ec, utils
+except ImportError:
+    # Only the system's Python sees the module that apt installs, and another Python may come first in PATH.
+    SYSTEM_PYTHON = "/usr/bin/python3"
+    if sys.executable == SYSTEM_PYTHON or not os.path.exists(SYSTEM_PYTHON):
+        raise
+    os.execv(SYSTEM_PYTHON, [SYSTEM_PYTHON, *sys.argv])
 
 Json = dict[str, Any]
 Response = tuple[int, dict[str, str], Json | bytes]
