@@ -65,7 +65,7 @@ same "the counts" "11 passed, 2 failed, 3 skipped" "$(tail -n 1 "$work/counted")
 
 # script/bootstrap in a copy of the scripts, with mocks of the package managers that record what they are asked to install.
 mkdir -p "$work/system/bin" && cp -r script "$work/system/"
-for tool in bash cat comm dirname env fold grep mkdir rm sed sh sleep sort tail tee tr uname; do
+for tool in bash cat comm dirname env fold grep ln mkdir rm sed sh sleep sort tail tee tr uname; do
   ln -s "$(type -P $tool)" "$work/system/bin/"
 done
 mock() { printf '#!/bin/sh\n%s\n' "$2" >"$work/system/bin/$1" && chmod +x "$work/system/bin/$1"; } # NAME CODE
