@@ -30,6 +30,10 @@ function(daymark_precompiled_header name header)
   if(DAYMARK_ALL_COMMANDS AND NOT DAYMARK_SANITIZE AND name STREQUAL "daymark_pch")
     list(APPEND flags -O1) # The tests win back the time that this takes; the demo would not.
   endif()
+  if(DAYMARK_SANITIZE AND name STREQUAL "daymark_unit_pch")
+    # UndefinedBehaviorSanitizer's data refers to fixtures that not every program links. The linker can drop it only section by section.
+    list(APPEND flags -fdata-sections)
+  endif()
   add_custom_command(OUTPUT ${name}.o DEPENDS ${precompiled} COMMENT "Building the code of ${header}" VERBATIM
     COMMAND ${CMAKE_CXX_COMPILER} ${flags} ${DAYMARK_SANITIZE_FLAGS} -fPIC -c ${precompiled} -o ${name}.o)
   add_custom_target(${name}_code DEPENDS ${name}.o)

@@ -47,7 +47,6 @@ if(DAYMARK_DEVELOPER)
   add_library(daymark_unit_flags INTERFACE)
   target_compile_options(daymark_unit_flags INTERFACE $<$<BOOL:${DAYMARK_PORTABLE}>:-O0 -U_FORTIFY_SOURCE>)
   daymark_precompiled_header(daymark_unit_pch unit_pch.h daymark_unit_flags GTest::gtest GTest::gmock rapidcheck rapidcheck_gtest)
-  # The precompiled header refers to the simulated disk, so every test program links it.
   add_library(daymark_file_testing STATIC ${PROJECT_SOURCE_DIR}/src/host/daymark/base/file_simulated_testing.cc)
   target_link_libraries(daymark_file_testing PRIVATE daymark_test_flags daymark::base)
   target_precompile_headers(daymark_file_testing REUSE_FROM daymark_pch)
