@@ -52,8 +52,8 @@ json 0 '.verdict == "ran"' "${run[@]}" --mapped note --log "$work/note.log" --ca
 digest=$(sha256sum "$work/stranger" | cut -c 1-64)
 check "what no list approves is noted once" has "$work/note.log" \
   "[.[] | select(.event == \"mapped\")] | map([.file, .digest, .reason]) == [[\"$work/stranger\", \"$digest\", \"gate_code_unlisted\"]]"
-json 0 '.verdict == "ran"' "${run[@]}" --mapped note --log "$work/memory.log" -- "$(python3 -c 'import sys; print(sys.executable)')" -c "import os
-file = os.memfd_create('hidden')
+json 0 '.verdict == "ran"' "${run[@]}" --mapped note --log "$work/memory.log" -- "$(python3 -c 'import sys; print(sys.executable)')" -c "import ctypes, os
+file = ctypes.CDLL(None).memfd_create(b'hidden', 1)  # MFD_CLOEXEC. conda-forge's Python has no os.memfd_create.
 os.write(file, open('$work/stranger', 'rb').read())
 os.execve(file, ['stranger', '1.5'], {})"
 check "a program without a file is noted" has "$work/memory.log" \

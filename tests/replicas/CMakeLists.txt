@@ -1,6 +1,10 @@
 # Several authorities over one database. Debian's own Python, which has Debian's modules.
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
-add_test(NAME replica_checks COMMAND /usr/bin/python3 -B ${here}/checks_test.py ${PROJECT_SOURCE_DIR})
+set(python /usr/bin/python3)
+if(DAYMARK_REDUCED)
+  set(python ${Python3_EXECUTABLE})
+endif()
+add_test(NAME replica_checks COMMAND ${python} -B ${here}/checks_test.py ${PROJECT_SOURCE_DIR})
 add_test(NAME replica_upgrade COMMAND ${here}/upgrade ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:daymark>)
 set_tests_properties(replica_checks PROPERTIES LABELS program TIMEOUT 900)
 set_tests_properties(replica_upgrade PROPERTIES LABELS services TIMEOUT 900)
