@@ -52,10 +52,14 @@ json 0 '.verdict == "ran"' "${run[@]}" --mapped note --log "$work/note.log" --ca
 digest=$(sha256sum "$work/stranger" | cut -c 1-64)
 check "what no list approves is noted once" has "$work/note.log" \
   "[.[] | select(.event == \"mapped\")] | map([.file, .digest, .reason]) == [[\"$work/stranger\", \"$digest\", \"gate_code_unlisted\"]]"
-json 0 '.verdict == "ran"' "${run[@]}" --mapped note --log "$work/memory.log" -- "$(python3 -c 'import sys; print(sys.executable)')" -c "import ctypes, os
-file = ctypes.CDLL(None).memfd_create(b'hidden', 1)  # MFD_CLOEXEC. conda-forge's Python has no os.memfd_create.
+json 0 '.verdict == "ran"' "${run[@]}" --mapped note --log "$work/memory.log" -- "$(python3 -c 'import sys; print(sys.executable)')" -c "import ctypes, os, subprocess, time
+file = ctypes.CDLL(None).memfd_create(b'hidden', 0)  # conda-forge's Python has no os.memfd_create.
 os.write(file, open('$work/stranger', 'rb').read())
-os.execve(file, ['stranger', '1.5'], {})"
+child = subprocess.Popen(['stranger', '50'], executable=f'/proc/self/fd/{file}', pass_fds=[file])
+log = '$work/memory.log'
+while child.poll() is None and not (os.path.exists(log) and '/memfd:hidden' in open(log).read()):
+    time.sleep(0.1)
+child.kill()"
 check "a program without a file is noted" has "$work/memory.log" \
   "any(.[]; .file == \"/memfd:hidden\" and (.digest == \"$digest\" or .reason == \"gate_code_unread\"))"
 check "digests are kept, for this user alone" test "$(stat -c %a "$work/cache/code.digests")" = 600
