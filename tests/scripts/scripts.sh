@@ -7,13 +7,13 @@ trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 . script/common.sh
 
-for name in bootstrap build demo fuzz package test; do
+for name in bootstrap build console demo fuzz package test; do
   same "$name --help" 1 "$(cd / && "$1/script/$name" --help | grep -c "^Usage: script/$name")"
   "script/$name" --no-such-option 2>/dev/null
   same "$name with a wrong option" 2 $?
 done
-script/test --seed 2>/dev/null
-same "an option without its value" 2 $?
+script/test --seed 2>"$work/err"
+same "an option without its value" "2 1" "$? $(grep -c 'followed by a number' "$work/err")"
 
 .ci/run --long tsan no-such-check 2>"$work/err"
 same "an unknown long check" "2 1" "$? $(grep -c '"no-such-check"' "$work/err")"
@@ -71,7 +71,7 @@ done
 mock() { printf '#!/bin/sh\n%s\n' "$2" >"$work/system/bin/$1" && chmod +x "$work/system/bin/$1"; } # NAME CODE
 bootstrap() { # GROUP…
   : >"$work/system/asked"
-  env -i PATH="$work/system/bin" "$work/system/script/bootstrap" "$@" 2>"$work/err"
+  env -i --default-signal=INT PATH="$work/system/bin" "$work/system/script/bootstrap" "$@" 2>"$work/err"
 }
 asked_for() { grep -oE -- "$1" "$work/system/asked" | xargs; } # PATTERN
 bootstrap build
@@ -94,6 +94,10 @@ bootstrap test
 same "another group keeps the pins" "conda install clangxx= gtest=" "$(asked_for '^conda \w+|clangxx=|gtest=')"
 bootstrap build
 same "nothing is installed twice" "0 " "$? $(asked_for '.*')"
+# shellcheck disable=SC2016 # the mock expands it
+mock conda 'kill -INT $PPID; exit 1'
+bootstrap tools
+same "an interrupted installation" "130 1" "$? $(grep -c 'interrupted.*again' "$work/err")"
 
 # What debhelper's postinst does for a unit, against Debian's own helper in an empty root directory.
 links_after_postinst() { # DIRECTORIES_FOR_PATH
