@@ -226,7 +226,8 @@ RC_GTEST_PROP(Receipt, WhatIsWrittenIsRead, ()) {
   Signed given;
   given.receipt.place = {*rc::gen::inRange(-900'000'000, 900'000'001),
                          *rc::gen::inRange(-1'800'000'000, 1'800'000'001)};
-  given.receipt.least_round_trip = {*rc::gen::nonNegative<std::int64_t>()};
+  // gen::nonNegative retries with more than 64 bits, which is undefined behaviour in RapidCheck.
+  given.receipt.least_round_trip = {*rc::gen::arbitrary<std::int64_t>() & INT64_MAX};
   given.receipt.exchanges = *rc::gen::arbitrary<std::uint32_t>();
   given.receipt.time = {*rc::gen::inRange<std::int64_t>(0, 253'402'300'800'000)};
   const auto read = parse_receipt(given.message());
