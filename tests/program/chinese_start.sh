@@ -45,6 +45,7 @@ eventually "a wrong option leaves no installation" test ! -e "$DAYMARK_HOME/law"
 in_both 3 up --join daymark-join-AAAA --chips simulated:1
 
 chinese 0 up --detach --chips simulated:2
+same "up suggests the console only if it is built" "$(find build/console/console.html 2>/dev/null | wc -l)" "$(grep -cx '  daymark console' "$work/said")"
 in_both 3 up
 in_both 0 status
 # Chinese characters are two columns wide, and the last column must begin at the same place in every row.

@@ -65,7 +65,7 @@ Outcome<Exit> save_console(const std::string& file, const Session& session) {
 
 Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session) {
   const Language language = session.language();
-  if (std::error_code none; !std::filesystem::exists(console_file(), none)) {
+  if (!has_console()) {
     return refuse(errc::file_not_opened, "console.html",
                   console_phrase::not_built.format(language));
   }
@@ -98,6 +98,11 @@ std::string console_file() {
   std::error_code none;
   if (std::filesystem::exists(installed, none)) return installed;
   return data_path("../build/console/console.html");
+}
+
+bool has_console() {
+  std::error_code none;
+  return std::filesystem::exists(console_file(), none);
 }
 
 bool has_browser() {

@@ -15,6 +15,9 @@ namespace daymark::cli {
 /// exist.
 [[nodiscard]] std::string console_file();
 
+/// True if the page has been installed or built.
+[[nodiscard]] bool has_console();
+
 /// True if there is a desktop session, or BROWSER is set.
 [[nodiscard]] bool has_browser();
 

@@ -5,6 +5,7 @@
 
 #include "common/home.h"
 #include "common/localised.h"
+#include "console/console.h"
 #include "up/gpus.h"
 #include "up/phrases.h"
 #include <fmt/format.h>
@@ -170,7 +171,7 @@ std::string next_steps_text(const UpReport& report) {
   if (report.directory.root() != home_folder() || !report.directory.root().ends_with("/.daymark")) {
     out += fmt::format("  export DAYMARK_HOME={}\n", report.directory.root());
   }
-  if (!report.started.settings.joined) out += "  daymark console\n";
+  if (!report.started.settings.joined && has_console()) out += "  daymark console\n";
   if (report.started.context.chips.empty()) return out + "  daymark doctor\n";
   return out + "  daymark status\n  daymark gate run -- PROGRAM\n";
 }

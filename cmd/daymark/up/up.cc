@@ -68,10 +68,9 @@ Outcome<installation::HostOptions> host_options_for(const installation::Director
 
 /// Opens the console for a user at a desktop. A failure is only logged.
 void show_console(const UpReport& report) {
-  std::error_code none;
   const bool wanted =
       ::isatty(STDOUT_FILENO) == 1 && has_browser() && !report.started.settings.joined;
-  if (!wanted || !std::filesystem::exists(console_file(), none)) return;
+  if (!wanted || !has_console()) return;
   const Outcome<void> opened =
       open_console(report.directory, report.started.context, report.now, report.language);
   if (!opened) write_log(LogLevel::warning, "up", describe(opened.error(), report.language));
