@@ -10,7 +10,9 @@ import re
 import sys
 import xml.etree.ElementTree as xml
 
-EXCERPT_LINES = 25
+EXCERPT_LINES = 12
+PROGRESS = re.compile(r"\[( RUN      |       OK |-{10})\]|Using configuration|$")
+FAILURE = re.compile(r"^failed: |^FAILED |: Failure$|runtime error: |ERROR: |undefined reference|error: |^Traceback")
 
 
 @dataclasses.dataclass
@@ -34,6 +36,15 @@ def of_script(path: pathlib.Path) -> Counts:
     return Counts(passed, failed, reasons)
 
 
+def excerpt(output: str) -> list[str]:
+    """The first failure, which is usually the cause of the others, and the end of the output."""
+    lines = [line for line in output.splitlines() if not PROGRESS.match(line)]
+    first = next((number for number, line in enumerate(lines) if FAILURE.search(line)), len(lines))
+    if len(lines) - first <= 2 * EXCERPT_LINES:
+        return lines[-2 * EXCERPT_LINES:]
+    return [*lines[first:first + EXCERPT_LINES], "…", *lines[-EXCERPT_LINES:]]
+
+
 def of_entry(entry: xml.Element, results: pathlib.Path) -> Counts:
     name, output = entry.attrib["name"], entry.findtext("system-out", "")
     skipped = entry.find("skipped")
@@ -46,8 +57,7 @@ def of_entry(entry: xml.Element, results: pathlib.Path) -> Counts:
     counts = (of_gtest if is_gtest else of_script)(path) if path.exists() else Counts(passed=int(succeeded))
     if not succeeded:
         counts.failed = max(counts.failed, 1)  # it crashed, timed out or did not start
-        lines = [line for line in output.splitlines() if not re.match(r"\[( RUN      |       OK |-{10})\]|Using configuration|$", line)]
-        print(f"FAILED {name}", *(f"    {line[:200]}" for line in lines[-EXCERPT_LINES:]), sep="\n")
+        print(f"FAILED {name}", *(f"    {line[:200]}" for line in excerpt(output)), sep="\n")
     return counts
 
 

@@ -7,7 +7,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 promtool=$(command -v promtool || echo build/promtool)
-if [ ! -x "$promtool" ]; then finish "alerts: promtool is missing (script/bootstrap test)"; exit 0; fi
+if [ ! -x "$promtool" ]; then finish "alerts: promtool is missing; script/bootstrap fetches it only with apt"; exit 0; fi
 succeeds "$promtool" check rules packaging/alerts.yml
 succeeds "$promtool" test rules tests/program/alerts_test.yml
 

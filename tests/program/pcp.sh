@@ -6,7 +6,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 pcp=$PWD/build/pcp
-if [ ! -x "$pcp/usr/bin/pminfo" ]; then finish "pcp: PCP is missing (script/bootstrap test)"; exit; fi
+if [ ! -x "$pcp/usr/bin/pminfo" ]; then finish "pcp: PCP is missing; script/bootstrap fetches it only with apt"; exit; fi
 fakes=$(dirname "$(dirname "$2")")/fakes
 agent=$pcp/usr/lib/pcp/pmdas/nvidia
 printf '#define NVML 120\nroot { nvidia }\n#include "%s"\n' "$agent/pmns" >"$work/names"

@@ -51,10 +51,11 @@ same "cgroup v1 without a limit" 64000 "$(memory_with 4:memory:/ memory/memory.l
 # A test that crashed is a failure even if it left good counts, and exit status 77 is a skip.
 mkdir "$work/results"
 printf '5 0 1\nno GPU\n' | tee "$work/results/good.count" >"$work/results/crashed.count"
-cat >"$work/results/ctest.junit" <<'END'
+cat >"$work/results/ctest.junit" <<END
 <testsuite>
 <testcase name="good" status="run"/><testcase name="plain" status="run"/>
-<testcase name="crashed" status="fail"><failure message="SEGFAULT"/></testcase>
+<testcase name="crashed" status="fail"><failure message="SEGFAULT"/>
+<system-out>$(seq 1 50 && echo "failed: the cause" && seq 51 100)</system-out></testcase>
 <testcase name="absent" status="notrun"><skipped message="Unable to find executable"/></testcase>
 <testcase name="skipping" status="notrun"><skipped message="SKIP_RETURN_CODE=77"/></testcase>
 </testsuite>
@@ -62,6 +63,7 @@ END
 python3 tests/count.py "$work/results" >"$work/counted"
 same "a failure's exit status" 1 $?
 same "the counts" "11 passed, 2 failed, 3 skipped" "$(tail -n 1 "$work/counted")"
+same "a long output is shortened to its first failure and its end" "failed: the cause 100" "$(grep -E 'cause| (50|75|100)$' "$work/counted" | xargs)"
 
 # script/bootstrap in a copy of the scripts, with mocks of the package managers that record what they are asked to install.
 mkdir -p "$work/system/bin" && cp -r script "$work/system/"
