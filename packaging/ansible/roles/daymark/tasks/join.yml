@@ -56,6 +56,10 @@
         name: daymark
         state: restarted
         daemon_reload: true
+      # service.yml explains the retries.
+      register: daymark_started
+      until: daymark_started is succeeded
+      retries: 2
 
     - name: Wait until the node has joined
       ansible.builtin.wait_for:

@@ -27,9 +27,13 @@
   ansible.builtin.import_tasks: join.yml
   when: daymark_joined.rc == 2 and inventory_hostname != daymark_authority and not ansible_check_mode
 
+# On a slow node, Ansible 2.14 can lose the output of systemctl, and then reports that the service does not exist.
 - name: Enable and start the services
   ansible.builtin.systemd:
     name: "{{ item }}"
     enabled: true
     state: "{{ 'restarted' if daymark_defaults is changed and daymark_joined.rc != 2 else 'started' }}"
   loop: "{{ daymark_units }}"
+  register: daymark_started
+  until: daymark_started is succeeded
+  retries: 2
