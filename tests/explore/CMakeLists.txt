@@ -17,3 +17,4 @@ target_link_options(explore PRIVATE -Wl,--allow-multiple-definition)
 add_test(NAME explore COMMAND explore)
 add_test(NAME explore_real COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compare.sh $<TARGET_FILE:explore> $<TARGET_FILE:explore_real>)
 set_tests_properties(explore explore_real PROPERTIES LABELS unit TIMEOUT 900)
+set_tests_properties(explore PROPERTIES TIMEOUT 3300) # for DAYMARK_LONG=1

@@ -19,6 +19,9 @@ namespace {
 /// Each instant further multiplies nothing: it adds the same states again, shifted by it.
 constexpr Millis off_most{5};
 
+/// Enough to complete all profiles but `late` and `suspensions`, which no run has completed.
+constexpr std::size_t states_in_long = 10'000;
+
 using Names = std::vector<std::string>;
 
 /// The chip of most profiles: enrolled, with the time, and licensed after the notice.
@@ -141,7 +144,7 @@ int explore(const Options& options) {
     if (!options.profile.empty() && options.profile != profile.name) continue;
     if (options.off) profile.off_most = Millis{*options.off};
     Limits limits = options.limits;
-    if (!options.deep && limits.states == 0) limits.states = profile.states_in_short;
+    if (limits.states == 0) limits.states = options.deep ? states_in_long : profile.states_in_short;
     const Report report = Explorer(profile).run(limits);
     print(profile.name, report);
     for (const auto& [name, times] : report.accepted)

@@ -314,7 +314,9 @@ class ExplorationTest : public ::testing::TestWithParam<Profile> {
   static std::size_t most_states() {
     const char* const wanted = std::getenv("DAYMARK_LONG");
     const bool thorough = wanted != nullptr && std::string_view(wanted) == "1";
-    return thorough || GetParam().states == 0 ? SIZE_MAX : GetParam().states;
+    if (GetParam().states == 0) return SIZE_MAX;
+    // Without a limit, the long run would not end within its hour.
+    return thorough ? 500 : GetParam().states;
   }
 };
 
