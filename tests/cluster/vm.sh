@@ -13,6 +13,7 @@
 #   check "it runs" vm daymark --version     # arguments arrive unchanged; standard input is empty
 #   vm_script <<<'echo 1 >/etc/example'      # a Bash script that stops at its first error
 #   vm_reboot
+#   soon "it is back" vm systemctl is-active example
 #   vm_stop
 #   finish
 #
@@ -80,6 +81,12 @@ vm_stop() {
 vm() { vm_pipe "$@" </dev/null; }      # COMMAND… : runs it as root in the guest, and returns its status
 vm_pipe() { vm_ssh -- "${*@Q}"; }      # COMMAND… : the same with the caller's standard input
 vm_script() { vm bash --norc -euo pipefail -c "$(cat)"; } # runs the script on standard input
+
+soon() { # WHAT COMMAND… : a check that waits. Asking more often would take the processor from the guest.
+  local deadline=$((SECONDS + 600))
+  until "${@:2}" >/dev/null 2>&1 || [ $SECONDS -ge $deadline ]; do sleep 5; done
+  check "$@"
+}
 
 vm_copy() { # SOURCE DESTINATION : copies a file, or a directory's contents, to the guest's disk, which is faster to read than $vm_share
   local staged status

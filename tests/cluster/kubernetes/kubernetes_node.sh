@@ -22,11 +22,6 @@ follow() { # HEADING : runs that section of the guide
   same "the section \"$1\"" passed "$answer"
   [ "$answer" = passed ]
 }
-soon() { # WHAT COMMAND… : like `within`, but it leaves the processors to the node
-  local deadline=$((SECONDS + 600))
-  until "${@:2}" >/dev/null 2>&1 || [ $SECONDS -ge $deadline ]; do sleep 5; done
-  check "$@"
-}
 create() { "$@" | kubectl create -f -; } # COMMAND… : that prints a pod
 offers_gpus() { kubectl get node node1 -o json | jq -e '.status.allocatable["nvidia.com/gpu"] == "3"'; }
 # Starting a program in a pod takes long, so these read the GPUs' state files.

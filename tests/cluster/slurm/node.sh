@@ -44,7 +44,7 @@ cannot_open() { refuses "Operation not permitted" as_user srun "${@:2}" cat "$1"
 start_work() { # NAME SBATCH_OPTION…
   as_user sbatch --job-name "$1" --output /dev/null "${@:2}" --wrap \
     "trap 'touch /tmp/$1.signalled' USR1; while :; do grep ^0:: /proc/self/cgroup >/tmp/$1.new; mv /tmp/$1.new /tmp/$1; sleep 1; done" >/dev/null
-  within 120 "the job $1 starts" vm test -e "/tmp/$1"
+  soon "the job $1 starts" vm test -e "/tmp/$1"
 }
 is_frozen() { vm sh -c 'grep -x "frozen 1" "/sys/fs/cgroup$(cut -d : -f 3 "/tmp/$0")/cgroup.events"' "$1"; } # NAME
 is_undisturbed() { # NAME
@@ -78,7 +78,7 @@ prepare() {
   vm_copy tests/cluster/slurm/machine.sh /usr/local/sbin/machine
   vm machine plug 1650011:1 1650012:2 1650013:0
   check "Slurm is set up" vm machine set-up
-  within 120 "and its node is idle" node_is_idle
+  soon "and its node is idle" node_is_idle
   vm_script <<END
 mkdir /etc/systemd/system/daymark-gate.service.d
 printf '%s\n' [Service] ExecStart= 'ExecStart=/usr/bin/daymark --clock-file $node_clock gate enforce' >/etc/systemd/system/daymark-gate.service.d/clock.conf
@@ -123,12 +123,12 @@ install_with_role() {
 
 license() { # GPU…
   has_requests() { fleet admit | grep -q '^GPU'; }
-  within 120 "new GPUs ask to join" has_requests
+  soon "new GPUs ask to join" has_requests
   check "they are admitted" fleet admit --all
-  within 300 "their licences are announced" gpus_are '.queued != null' "$@"
+  soon "their licences are announced" gpus_are '.queued != null' "$@"
   pass_hours 73
-  within 300 "and take effect" gpus_are '.state == "licensed"' "$@"
-  within 120 "the gate is closed" gate_is_closed
+  soon "and take effect" gpus_are '.state == "licensed"' "$@"
+  soon "the gate is closed" gate_is_closed
   stop_if_failed
 }
 
@@ -140,7 +140,7 @@ check_jobs() {
   check "a job beyond the licence is refused" refuses "daymark: 3 GPUs: The job requests more" as_user srun --gres=gpu:3 true
   check "so are 16 NPUs" refuses "daymark: 16 GPUs: The job requests more" as_user srun --gres=npu:16 true
   check "the site's own prolog ran" vm test -e /run/site-prolog-ran
-  within 120 "the node is not drained" node_is_idle
+  soon "the node is not drained" node_is_idle
 }
 
 check_record() {
@@ -156,10 +156,10 @@ swap_and_reboot() {
   vm cp /usr/lib/daymark/spank_gate.so /var/lib/daymark-slurm/
   check "srun works with a plugin that it cannot load" as_user srun true
   vm_reboot
-  within 600 "Slurm is back after a reboot" node_is_idle
+  soon "Slurm is back after a reboot" node_is_idle
   check "with a rebuilt plugin" not vm cmp /usr/lib/daymark/spank_gate.so /var/lib/daymark-slurm/spank_gate.so
-  within 300 "the new GPU is pending" gpu_is gpu3 '.state == "unprovisioned"'
-  within 120 "the gate is closed again" gate_is_closed
+  soon "the new GPU is pending" gpu_is gpu3 '.state == "unprovisioned"'
+  soon "the gate is closed again" gate_is_closed
   stop_if_failed
 }
 
@@ -170,7 +170,7 @@ suspend_under_work() {
   for party in regulator maker; do fleet order sign "$order" --key "$DAYMARK_HOME/law/keys/$party.key" >/dev/null; done
   check "a suspension is submitted" fleet order submit "$order"
   announced() { node status | grep '^gpu3 .*suspension takes effect'; }
-  within 300 "and announced" announced
+  soon "and announced" announced
   pass_hours 71
   start_work first --gres=gpu:a:1
   start_work suspended --gres=gpu:b:1
@@ -178,13 +178,13 @@ suspend_under_work() {
   start_work cpu
   check "it has no effect yet" is_undisturbed suspended
   pass_hours 2
-  within 300 "the job on the suspended GPU is frozen" is_frozen suspended
+  soon "the job on the suspended GPU is frozen" is_frozen suspended
   check "after it was asked to save its work" vm grep -q '"asked"' /var/lib/daymark/log/gate.log
   for name in first third cpu; do check "the job $name continues" is_undisturbed $name; done
   same "the gate has acted on one job only" 1 \
     "$(vm cat /var/lib/daymark/log/gate.log | jq -s '[.[] | select(.event == "asked" or .event == "frozen") | .job] | unique | length')"
   vm scancel --user ada
-  within 300 "a frozen job can be cancelled, and the node is not drained" node_is_idle
+  soon "a frozen job can be cancelled, and the node is not drained" node_is_idle
   check "a new job cannot use the suspended GPU" cannot_open /dev/nvidia0 --gres=gpu:b:1
   check "but another" opens /dev/nvidia1 --gres=gpu:c:1
 }
