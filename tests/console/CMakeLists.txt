@@ -10,4 +10,4 @@ foreach(suite IN ITEMS units browser)
   set_tests_properties(console_${suite} PROPERTIES LABELS console TIMEOUT 900)
 endforeach()
 set_tests_properties(console_browser PROPERTIES COST 700 TIMEOUT 1800)
-set_tests_properties(console_units PROPERTIES COST 100)
+set_tests_properties(console_units PROPERTIES COST 100 TIMEOUT 3300) # for DAYMARK_LONG=1
