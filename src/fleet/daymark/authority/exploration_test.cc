@@ -138,8 +138,9 @@ class Course {
       EXPECT_EQ(standing, Standing::suspended) << "its notice is over";
     }
     EXPECT_FALSE(is_licensed(now) && standing == Standing::lapsed);
-    // A chip that only observes refuses nothing.
-    const bool limited = standing == Standing::licensed && forbidden(now);
+    // A chip that only observes refuses nothing. In grace, the same limits apply as before.
+    const bool enforces = standing == Standing::licensed || standing == Standing::grace;
+    const bool limited = enforces && forbidden(now);
     const bool idle = standing == Standing::suspended || standing == Standing::lapsed;
     EXPECT_EQ(verdict(chip_.ask()) == "ok", !limited && !idle) << verdict(chip_.ask());
   }
