@@ -27,7 +27,7 @@
   ansible.builtin.import_tasks: join.yml
   when: daymark_joined.rc == 2 and inventory_hostname != daymark_authority and not ansible_check_mode
 
-# On a slow node, Ansible 2.14 can lose the output of systemctl, and then reports that the service does not exist.
+# On a slow node, Ansible can report that an installed service does not exist, probably because it loses the output of systemctl.
 - name: Enable and start the services
   ansible.builtin.systemd:
     name: "{{ item }}"
