@@ -8,7 +8,8 @@ A history takes every event once, in an order and with pauses that the seed choo
     ignored   every lawful restriction takes effect
     blind     no party signs anything that it was not shown
 
-The slower operations of operations.py are taken only with DAYMARK_LONG=1.
+restrictions.py covers what restrictions do in combination. The slower operations of operations.py
+are taken only with DAYMARK_LONG=1.
 DAYMARK_SEEDS names the seeds and DAYMARK_EVENTS the events to take. The files of a history that fails are copied to the directory DAYMARK_KEEP.
 """
 import collections
@@ -21,6 +22,7 @@ import subprocess
 import sys
 import tempfile
 
+from cbor_items import decode, encode
 from deployment import HOUR, Site, eventually
 from history import BATCH_PERIOD_H, CLUSTER, NOTICE_H, TERMS
 from operations import Operations
@@ -28,52 +30,8 @@ from operations import Operations
 IS_LONG = os.environ.get("DAYMARK_LONG") == "1"
 
 
-def decode(data, at=0):
-    """One CBOR item of the kinds that the authority's lists hold, and where the next begins."""
-    kind, size = data[at] >> 5, data[at] & 31
-    at += 1
-    if kind == 7:
-        return None, at
-    if size >= 24:
-        width = 1 << (size - 24)
-        size, at = int.from_bytes(data[at:at + width], "big"), at + width
-    if kind < 2:
-        return size, at
-    if kind < 4:
-        return data[at:at + size] if kind == 2 else data[at:at + size].decode(), at + size
-    items = []
-    for _ in range(size):
-        item, at = decode(data, at)
-        items.append(item)
-    return items, at
-
-
-def encode(item):
-    if isinstance(item, list):
-        kind, size, body = 4, len(item), b"".join(map(encode, item))
-    else:
-        kind, body = (2, item) if isinstance(item, bytes) else (3, item.encode())
-        size = len(body)
-    width = 0 if size < 24 else 1 if size < 256 else 2
-    return bytes([kind << 5 | (23 + width if width else size)]) + (size.to_bytes(width, "big") if width else b"") + body
-
-
 class Events(Operations):
     # Operators' commands.
-
-    def suspend_and_resume(self):
-        chip = self.fleet.chips()[0]["chip"]
-        self.check("ignored", self.order("suspend", "--chip", chip, "--for", "5d"), "the suspension is not logged")
-        eventually(lambda: self.fleet.chips()[0]["announced"])
-        binds_ms = self.site.now_ms + NOTICE_H * HOUR
-        self.site.step(NOTICE_H - 1 - 2 * BATCH_PERIOD_H)
-        self.expect_licences()
-        self.site.step((binds_ms - self.site.now_ms) // HOUR - 1)
-        self.expect_work()
-        self.site.step(2)
-        self.check("ignored", eventually(lambda: not self.fleet.succeeds("gate", "run", "--", "/bin/true")), "a suspended GPU works")
-        self.check("stopped", self.fleet.succeeds("gate", "ask", "--here", 0), "one suspended GPU refuses the jobs of other hosts")
-        self.order("resume", "--chip", chip)
 
     def write_wrong_terms(self):
         """The schedule drafts terms that the signer's rules do not name."""
@@ -209,7 +167,7 @@ class Events(Operations):
 
     def play(self):
         self.start()
-        events = [self.suspend_and_resume, self.write_wrong_terms, self.revoke_and_restart, self.restore_authority, self.fill_disk,
+        events = [self.write_wrong_terms, self.revoke_and_restart, self.restore_authority, self.fill_disk,
                   self.jump_clock, self.hang_mirror, self.hang_beacon, self.kill_witness, self.reboot_in_outage, self.stop_register,
                   self.swap_enrolment, self.speak_for_others, self.hold_pods]
         chosen = os.environ.get("DAYMARK_EVENTS", "").split()

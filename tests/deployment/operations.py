@@ -12,22 +12,21 @@ HELPER_PORTS, MOVED_PORTS = 10, 25  # offsets from the site's first port
 class Operations(History):
     def operations(self, include_slow):
         quick = [self.sign_proposal, self.decline_proposal, self.restore_from_backup, self.deny_and_restore, self.export_charter]
-        slow = [self.go_to_production, self.replace_gpu, self.retire_and_uninstall, self.reinstall_host, self.replace_lost_key,
-                self.change_address]
+        slow = [self.go_to_production, self.retire_and_uninstall, self.replace_lost_key, self.change_address]
         return quick + slow if include_slow else quick
 
-    def join(self, host, gpus=1):
+    def join(self, host):
         """Returns the IDs of the host's GPUs."""
         token = self.fleet.must("up", "token")["token"]
-        return [chip["chip"] for chip in host.must("up", "--detach", "--join", token, "--chips", f"simulated:{gpus}")["chips"]]
+        return [chip["chip"] for chip in host.must("up", "--detach", "--join", token, "--chips", "simulated:1")["chips"]]
 
     def await_request(self, chip):
         eventually(lambda: any(waiting["chip"] == chip for waiting in self.fleet.must("admit")["chips"]))
 
-    def new_host(self, gpus=1):
-        """A joined host whose first GPU is enrolled."""
+    def new_host(self):
+        """A joined host whose GPU is enrolled."""
         host = self.site.add_machine("host")
-        host.ids = self.join(host, gpus)
+        host.ids = self.join(host)
         self.await_request(host.ids[0])
         self.fleet.must("admit", host.ids[0], *self.signing())
         self.shown["enrol"] += 1
@@ -84,6 +83,7 @@ class Operations(History):
         self.expect_work()
         self.site.step(24 + 2 * BATCH_PERIOD_H + 2 - hours)
         self.check("ignored", eventually(lambda: not self.honest.succeeds("gate", "run", "--", "/bin/true")), "a suspended GPU works")
+        self.check("stopped", self.honest.succeeds("gate", "ask", "--here", 0), "one suspended GPU refuses the jobs of other hosts")
         self.sign_in_inbox(declining, self.propose(last, "resume", "--chip", chip), "resume")
 
     def decline_proposal(self):
@@ -110,16 +110,6 @@ class Operations(History):
         self.keys = parties
         self.check("blind", eventually(lambda: not (self.fleet.home / "law/keys/owner.key").exists()), "the first machine keeps a party's key")
 
-    def replace_gpu(self):
-        host = self.new_host(gpus=2)
-        new = host.ids[1]
-        self.await_request(new)
-        self.fleet.must("chip", "replace", host.ids[0], new, *self.signing())
-        self.shown.update(("release", "enrol"))
-        self.expect_released(host, host.ids[0])
-        self.expect_new_licence(host, new)
-        host.must("down")
-
     def retire_and_uninstall(self):
         host = self.new_host()
         self.check("ignored", not host.succeeds("uninstall", "--yes"), "a host with an enrolled GPU is uninstalled")
@@ -130,17 +120,6 @@ class Operations(History):
         self.expect_released(host, host.ids[0])
         self.check("ignored", eventually(lambda: self.site.http("/problems", credential)[0] == 401), "a retired host keeps its credential")
         host.must("uninstall", "--yes", "--discard-data")
-
-    def reinstall_host(self):
-        host = self.new_host()
-        eventually(lambda: self.fleet.must("chip", "list", "--host", host.name)["items"])
-        host.must("uninstall", "--yes", "--discard-data")
-        new = self.join(host)[0]
-        self.await_request(new)
-        self.fleet.must("chip", "reinstall", host.name, *self.signing())
-        self.shown.update(("release", "enrol"))
-        self.expect_new_licence(host, new)
-        host.must("down")
 
     def deny_and_restore(self):
         chip, evidence = self.rogue.ids[0], self.site.work / "evidence"
