@@ -360,7 +360,7 @@ Outcome<void> Agent::renew() {
   DAYMARK_CHECK(hold_request());
   DAYMARK_TRY(const auto leaf, peers_.authority->leaf(state_.chip));
   if (!leaf) return peers_.authority->post_renewal(request_);
-  note_denial(leaf->leaf);
+  note_leaf(leaf->leaf);
   DAYMARK_TRY(const Digest answered, about(answered_request(leaf->leaf), "leaf"));
   if (answered != order::request_hash(request_)) return peers_.authority->post_renewal(request_);
   const Digest key = key_of(*leaf);
@@ -369,13 +369,18 @@ Outcome<void> Agent::renew() {
   return {};
 }
 
-/// The governor keeps only a denial's reason, so the deadline and the finding come from the leaf.
-void Agent::note_denial(ByteView leaf) {
-  const std::uint64_t denied = state_.status.status.denied;
-  if (denied == 0) return;
+/// The governor joins all licences into one period, and keeps only the reason of a denial. A
+/// licence's own validity, and a denial's deadline and finding, therefore come from the leaf.
+void Agent::note_leaf(ByteView leaf) {
   const auto parsed = std::make_unique<order::Leaf>();
   if (!order::parse_leaf_into(leaf, *parsed)) return;
-  if (parsed->kind != order::LeafKind::denial || parsed->denial_reason != state_.denial) return;
+  const governor::Status& status = state_.status.status;
+  if (parsed->kind == order::LeafKind::licence) {
+    const bool is_held = parsed->id <= std::max(status.current.id, status.queued.id);
+    if (is_held) state_.licence_validity = parsed->not_after - parsed->not_before;
+    return;
+  }
+  if (status.denied == 0 || parsed->denial_reason != state_.denial) return;
   state_.appeal_until = parsed->appeal_until;
   state_.finding = parsed->finding;
 }
@@ -410,7 +415,7 @@ Outcome<void> Agent::hand_over(const governor::LeafParts& leaf, const Digest& ke
   const Millis left = status.current.not_after - status.clock.latest;
   const bool runs = decision->denial_reason.empty() && status.clock.fresh && left.value > 0;
   renew_by_ = runs ? status.clock.latest + Millis{left.value / 2} : UnixMillis{};
-  note_denial(leaf.leaf);
+  note_leaf(leaf.leaf);
   note_fence(leaf.leaf, decision->outcome);
   if (decision->denial_reason.empty()) ++state_.licences_accepted;
   return {};

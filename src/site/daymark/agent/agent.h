@@ -61,6 +61,7 @@ struct AgentState {
   Outcome<void> metering = {};    // NOLINT(readability-redundant-member-init)
   bool watches_fence = false;     ///< The current or the announced licence has a geofence.
   std::size_t usage_backlog = 0;  ///< The meter readings that are not in the ledger yet.
+  Millis licence_validity = {};   ///< Of the newest licence alone, or 0 if it is unknown.
 };
 
 /// Not thread-safe. References outlive the agent.
@@ -122,7 +123,7 @@ class Agent {
   [[nodiscard]] Outcome<void> post_receipts();
   [[nodiscard]] Outcome<void> renew();
   [[nodiscard]] Outcome<void> hold_request();
-  void note_denial(ByteView leaf);
+  void note_leaf(ByteView leaf);
   void note_fence(ByteView leaf, governor::LeafOutcome outcome);
   [[nodiscard]] Outcome<void> hand_over(const governor::LeafParts& leaf, const Digest& key);
   [[nodiscard]] Outcome<void> settle_refusal(const Digest& key, std::uint64_t refusals,

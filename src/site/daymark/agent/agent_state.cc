@@ -96,6 +96,7 @@ std::string agent_state_json(const AgentState& state) {
       {"own_seq", status.own_head.seq},
       {"licence", licence_json(status.current)},
       {"queued", licence_json(status.queued)},
+      {"licence_validity_s", state.licence_validity.value / 1000},
       {"denial", state.denial},
       {"appeal_until", time_or_null(state.appeal_until)},
       {"finding", state.finding == Digest{} ? Json(nullptr) : Json(to_hex(state.finding))},

@@ -55,6 +55,8 @@ void add_agent_report(const std::string& state_file, agent::AgentState& state) {
   state.cycle = reported_count(report["cycle"]);
   state.orders_applied = reported_count(report["orders_applied"]);
   state.licences_accepted = reported_count(report["licences_accepted"]);
+  state.licence_validity =
+      seconds(static_cast<std::uint32_t>(reported_count(report["licence_validity_s"])));
   state.absent = report["absent"] == true;
   if (report["not_metered"].is_object())
     state.metering = std::unexpected(reported_problem(report["not_metered"]).failure);

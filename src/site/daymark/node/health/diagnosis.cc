@@ -28,14 +28,18 @@ Check check_of_code(std::string_view code) {
   return is_licensing ? Check::licences : Check::authority;
 }
 
-/// An agent renews at least when half of its licence is over, so the last quarter means trouble.
+/// An agent renews at least when half of its newest licence is over, so the last quarter means
+/// trouble. The governor's `not_before` is the start of the first licence without a gap.
 bool is_renewal_overdue(const agent::AgentState& state) {
   const governor::Status& status = state.status.status;
   const governor::HeldLicence& licence = status.current;
   const bool is_exempt = state.absent || status.standing == Standing::released ||
                          !state.denial.empty() || status.queued.id != 0 || licence.id == 0;
   const Millis left = licence.not_after - status.clock.latest;
-  return !is_exempt && left.value < (licence.not_after - licence.not_before).value / 4;
+  const Millis validity = state.licence_validity.value > 0
+                              ? state.licence_validity
+                              : std::min(licence.not_after - licence.not_before, days(1));
+  return !is_exempt && left.value < validity.value / 4;
 }
 
 bool is_about_credential(const Failure& failure) {

@@ -35,6 +35,7 @@ class DiagnosisTest : public ::testing::Test {
       status.current.id = 1;
       status.current.not_before = facts.now - days(4);
       status.current.not_after = facts.now + days(4);
+      state.licence_validity = days(8);
       facts.gpus.push_back({{name, {}, {}}, std::move(state), {}});
     }
   }
@@ -63,6 +64,19 @@ class DiagnosisTest : public ::testing::Test {
 
 TEST_F(DiagnosisTest, HealthyInstallationHasNoProblems) {
   EXPECT_EQ(failing(), Names{});
+}
+
+TEST_F(DiagnosisTest, OnlyTheNewestLicenceDecidesWhetherARenewalIsOverdue) {
+  status(0).current.not_before = facts.now - days(1000);
+  EXPECT_EQ(failing(), Names{});
+  status(0).current.not_after = facts.now + days(1);
+  EXPECT_EQ(failing(), Names{"licences"});
+  gpu(0).licence_validity = days(1);
+  EXPECT_EQ(failing(), Names{});
+  gpu(0).licence_validity = {};
+  EXPECT_EQ(failing(), Names{}) << "an agent that does not know the validity raises no false alarm";
+  status(0).current.not_after = facts.now + hours(1);
+  EXPECT_EQ(failing(), Names{"licences"});
 }
 
 TEST_F(DiagnosisTest, StoppedServiceComesFirstAndHidesItsEffects) {
