@@ -13,7 +13,7 @@ groups:
         annotations: {summary: "The licence of GPU {{ $labels.chip }} expires within two days and has not been renewed"}
       - alert: DaymarkOrderAnnounced
         expr: daymark_restriction_in_seconds > 0
-        annotations: {summary: "An order that restricts GPU {{ $labels.chip }} takes effect soon. The owner can appeal against a suspension"}
+        annotations: {summary: "An order or stricter licence terms will soon restrict GPU {{ $labels.chip }}. For the details, run: daymark why {{ $labels.chip }}"}
       - alert: DaymarkAmendmentAnnounced
         expr: daymark_amendment_in_seconds > 0
         annotations: {summary: "The charter of GPU {{ $labels.chip }} is being amended. To see who signed, run: daymark why {{ $labels.chip }}"}

@@ -17,10 +17,13 @@ double in_seconds(Millis span) {
   return static_cast<double>(span.value) / 1000;
 }
 
-/// The seconds until the first announced amendment, or other order, takes effect.
+/// The seconds until the first announced amendment, or else order or stricter terms, takes effect.
 std::optional<double> next_announced(const AgentState& state, bool amendment) {
   const governor::Status& status = state.status.status;
   std::optional<double> out;
+  if (!amendment && status.queued.id != 0) {
+    out = in_seconds(status.queued.not_before - status.clock.latest);
+  }
   for (std::size_t i = 0; i < status.pending_count; ++i) {
     if ((status.pending[i].kind == order::OrderKind::amend) != amendment) continue;
     const double left = in_seconds(status.pending[i].binds_at - status.clock.latest);

@@ -43,6 +43,15 @@ TEST(AgentMetrics, NameTheNextOfSeveralOrders) {
   EXPECT_TRUE(has(text, "daymark_restriction_in_seconds" + labels + " 86400")) << text;
 }
 
+TEST(AgentMetrics, StricterTermsAreARestriction) {
+  AgentState state = licensed();
+  state.status.status.queued.id = 2;
+  state.status.status.queued.not_before = state.time + days(1);
+  const std::string text = agent_metrics(state);
+  EXPECT_TRUE(has(text, "daymark_restriction_in_seconds" + labels + " 86400")) << text;
+  EXPECT_FALSE(text.contains("amendment_in_seconds")) << text;
+}
+
 TEST(AgentMetrics, AnAmendmentIsNotARestriction) {
   AgentState state = licensed();
   governor::Status& status = state.status.status;
