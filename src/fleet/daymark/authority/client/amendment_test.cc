@@ -73,6 +73,23 @@ TEST_F(AmendmentTest, RepeatingItCollectsSignaturesOnOneProposal) {
             "authority_amendment_waits");
 }
 
+TEST_F(AmendmentTest, AProposalWithALaterStartIsNotJoined) {
+  OrderRequest request;
+  request.kind = order::OrderKind::amend;
+  request.new_charter = with_new_key("maker");
+  const auto postdated = draft_order(server, request, world().now + hours(20), random).value();
+  ASSERT_TRUE(sign_and_propose(server, postdated, signing_as({"maker"})));
+  request.not_before = world().now + days(32);
+  ASSERT_TRUE(draft_and_propose(server, request, signing_as({"maker"})));
+  const auto own = propose_charter(server, request.new_charter, signing_as({"owner"})).value();
+  EXPECT_EQ(own.signed_by, std::vector<std::string>{"owner"});
+  world().now = world().now + days(2);
+  const auto joined =
+      propose_charter(server, request.new_charter, signing_as({"regulator-a"})).value();
+  EXPECT_TRUE(joined.submitted);
+  EXPECT_EQ(joined.timing.starts, world().now + world().charter().bounds.notice);
+}
+
 TEST_F(AmendmentTest, RefusesAnUnfairCharterBeforeAnybodySigns) {
   const auto next = charter_with_party_keys(world().charter(), {"owner", new_key(), {}}, random);
   EXPECT_EQ(verdict(propose_charter(server, next.value(), signing_as({}))), "usage_wrong");

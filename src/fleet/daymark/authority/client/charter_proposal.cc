@@ -27,10 +27,6 @@ Outcome<ProposalResult> propose_charter(const authority::AuthorityClient& server
   if (const auto findings = order::check_charter(parsed); !findings.empty()) {
     return refuse(errc::usage_wrong, "new charter", order::print_finding(findings.front()));
   }
-  DAYMARK_TRY(std::vector<order::OrderFile> open, open_proposals(server, signing.charter));
-  for (order::OrderFile& file : open) {
-    if (equal(file.content, next)) return sign_and_propose(server, std::move(file), signing);
-  }
   OrderRequest request;
   request.kind = order::OrderKind::amend;
   request.new_charter.assign(next.begin(), next.end());

@@ -1,11 +1,14 @@
 #include "daymark/authority/client/proposals.h"
 
+#include <algorithm>
+
 #include "daymark/authority/errors.h"
 #include "daymark/authority/key_login.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/order/check_order.h"
+#include "daymark/order/named.h"
 
 namespace daymark::client {
 
@@ -53,6 +56,32 @@ Outcome<std::optional<UnixMillis>> submit_signed(const authority::AuthorityClien
   if (!text) return std::nullopt;
   DAYMARK_TRY(const UnixMillis logged_at, about(from_rfc3339(*text), server.url()));
   return logged_at;
+}
+
+/// The parties' clocks may differ by this much, as those of witnesses may (PROTOCOL §2.6).
+constexpr Millis start_tolerance = minutes(5);
+
+/// Two releases may list the same GPUs in a different order.
+bool is_same_content(order::OrderKind kind, ByteView one, ByteView other) {
+  if (kind != order::OrderKind::release) return equal(one, other);
+  const auto first = order::parse_scope(one);
+  const auto second = order::parse_scope(other);
+  const auto first_targets = order::named_targets(kind, one);
+  const auto second_targets = order::named_targets(kind, other);
+  return first && second && first_targets && second_targets && first->reason == second->reason &&
+         std::ranges::is_permutation(*first_targets, *second_targets, {}, &order::Target::chip,
+                                     &order::Target::chip);
+}
+
+bool is_equal_order(const order::OrderFile& open, const order::OrderFile& draft,
+                    const Signing& signing) {
+  const auto theirs = order::parse_order(open.payload);
+  const auto ours = order::parse_order(draft.payload);
+  if (!theirs || !ours || theirs->kind != ours->kind || theirs->until != ours->until) return false;
+  const UnixMillis their_start = order::timing_of(*theirs, signing.charter, signing.now).starts;
+  const UnixMillis our_start = order::timing_of(*ours, signing.charter, signing.now).starts;
+  return std::max(their_start - our_start, our_start - their_start) <= start_tolerance &&
+         is_same_content(ours->kind, open.content, draft.content);
 }
 
 }  // namespace
@@ -121,10 +150,21 @@ Outcome<order::OrderFile> draft_proposal(const authority::AuthorityClient& serve
   return draft_order(server, request, signing.now, signing.random);
 }
 
+Outcome<std::optional<order::OrderFile>> find_equal_proposal(
+    const authority::AuthorityClient& server, const order::OrderFile& draft,
+    const Signing& signing) {
+  DAYMARK_TRY(std::vector<order::OrderFile> open, open_proposals(server, signing.charter));
+  for (order::OrderFile& file : open) {
+    if (is_equal_order(file, draft, signing)) return std::move(file);
+  }
+  return std::nullopt;
+}
+
 Outcome<ProposalResult> draft_and_propose(const authority::AuthorityClient& server,
                                           OrderRequest request, const Signing& signing) {
-  DAYMARK_TRY(order::OrderFile file, draft_proposal(server, std::move(request), signing));
-  return sign_and_propose(server, std::move(file), signing);
+  DAYMARK_TRY(const order::OrderFile draft, draft_proposal(server, std::move(request), signing));
+  DAYMARK_TRY(const auto open, find_equal_proposal(server, draft, signing));
+  return sign_and_propose(server, open.value_or(draft), signing);
 }
 
 Outcome<ProposalList> fetch_proposals(const authority::AuthorityClient& server) {

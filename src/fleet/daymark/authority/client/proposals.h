@@ -63,7 +63,14 @@ struct ProposalResult {
                                                        OrderRequest request,
                                                        const Signing& signing);
 
-/// Calls draft_proposal and then sign_and_propose.
+/// Returns an open proposal that has the same effect as `draft` and starts at the same time, if
+/// there is one. Errors: those of the client.
+[[nodiscard]] Outcome<std::optional<order::OrderFile>> find_equal_proposal(
+    const authority::AuthorityClient& server, const order::OrderFile& draft,
+    const Signing& signing);
+
+/// Calls draft_proposal and then sign_and_propose. If an equal proposal is open, it signs that one
+/// instead, so that repeating the call collects signatures on one order.
 [[nodiscard]] Outcome<ProposalResult> draft_and_propose(const authority::AuthorityClient& server,
                                                         OrderRequest request,
                                                         const Signing& signing);

@@ -12,7 +12,6 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/order/named.h"
 
 namespace daymark::client {
 
@@ -92,32 +91,14 @@ Outcome<std::string> check_restrictions(const authority::AuthorityClient& server
   return out;
 }
 
-bool releases_exactly(const order::OrderFile& file, const OrderRequest& request) {
-  const auto order = order::parse_order(file.payload);
-  if (!order || order->kind != order::OrderKind::release) return false;
-  const auto targets = order::named_targets(order->kind, file.content);
-  const auto scope = order::parse_scope(file.content);
-  return targets && scope && scope->reason == request.reason &&
-         std::ranges::is_permutation(*targets, request.chips, {}, &order::Target::chip);
-}
-
-Outcome<ProposalResult> propose_release(const authority::AuthorityClient& server,
-                                        const OrderRequest& request, const Signing& signing) {
-  DAYMARK_TRY(std::vector<order::OrderFile> open, open_proposals(server, signing.charter));
-  for (order::OrderFile& file : open) {
-    if (releases_exactly(file, request)) return sign_and_propose(server, std::move(file), signing);
-  }
-  return draft_and_propose(server, request, signing);
-}
-
 Outcome<void> check_already_proposed(const authority::AuthorityClient& server,
                                      const RetirementPlan& plan, OrderRequest request,
                                      const Signing& signing) {
   const authority::ChipEntry& old_chip = plan.release.front();
   request.chips = {old_chip.chip};
-  DAYMARK_TRY(const std::vector<order::OrderFile> open, open_proposals(server, signing.charter));
-  const auto is_it = [&](const order::OrderFile& file) { return releases_exactly(file, request); };
-  if (std::ranges::any_of(open, is_it)) return {};
+  DAYMARK_TRY(const order::OrderFile draft, draft_proposal(server, std::move(request), signing));
+  DAYMARK_TRY(const auto open, find_equal_proposal(server, draft, signing));
+  if (open) return {};
   return refuse(errc::usage_wrong, {},
                 fmt::format("The new GPU {} is already enrolled, so nothing was changed. Check its "
                             "name. If it is the replacement, release the old GPU {} with `daymark "
@@ -264,7 +245,7 @@ Outcome<RetirementResult> carry_out(const authority::AuthorityClient& server,
   for (const authority::ChipEntry& one : plan.release) {
     request.chips.push_back(one.chip);
     if (request.chips.size() < order::targets_max && &one != &plan.release.back()) continue;
-    DAYMARK_TRY(out.releases.emplace_back(), propose_release(server, request, signing));
+    DAYMARK_TRY(out.releases.emplace_back(), draft_and_propose(server, request, signing));
     request.chips.clear();
   }
   for (const authority::ChipEntry& one : plan.admit) {
