@@ -58,6 +58,18 @@ check "one command admits the new chip IDs" reinstalled
 check "and releases the old ones" shows "$old" .released
 json 0 ".chip != \"$old\" and (.released | not)" chip show second/gpu1
 
+# At a terminal the GPUs are shown first, and nothing is signed without a yes.
+answering() { # ANSWER COMMAND…
+  echo "$1" | python3 -c 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))' "${@:2}" >"$work/terminal"
+}
+answering n daymark chip retire first/gpu1
+same "a refusal ends the command" 2 $?
+check "the GPU was shown" grep -q "About to release GPU first/gpu1 (serial number simulated-1" "$work/terminal"
+check "and is not released" shows first/gpu1 '.released | not'
+check "a yes signs" answering y daymark chip retire first/gpu1 --key "$keys/owner.key"
+check "the proposal" grep -q "Proposed to release" "$work/terminal"
+check "--yes does not ask" answering n daymark chip retire first/gpu1 --key "$keys/owner.key" --yes
+
 # Without a quorum the release is a proposal, and repeating the command adds to it.
 json 0 '.orders[0].submitted == false' chip retire --host second --key "$keys/owner.key"
 proposal=$(jq -r '.orders[0].id' "$work/answer")

@@ -1,12 +1,17 @@
 // daymark chip retire|replace|reinstall: releases GPUs, and admits those that take their place.
+#include <cstdio>
+#include <iostream>
+
 #include "chip/subcommands.h"
 #include "common/home.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include "daymark/authority/client/retirement.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 
 namespace daymark::cli {
 
@@ -18,6 +23,7 @@ struct RetireOptions {
   std::string host;
   std::string reason;
   bool lift_restrictions = false;
+  bool is_confirmed = false;
   std::vector<std::string> keys;
   AuthorityAccess authority;
 };
@@ -117,6 +123,24 @@ nlohmann::ordered_json retirement_json(const client::RetirementPlan& plan,
   return out;
 }
 
+/// The authority resolves the names, so the user must see its answer before a key signs it.
+Outcome<void> confirm_retirement(const client::RetirementPlan& plan, const std::string& warnings,
+                                 const RetireOptions& options, const Session& session) {
+  for (const authority::ChipEntry& one : plan.release)
+    session.log(fmt::format("About to release GPU {} permanently.", client::describe_chip(one)));
+  for (const authority::ChipEntry& one : plan.admit)
+    session.log(fmt::format("About to admit GPU {}.", client::describe_chip(one)));
+  const bool asks = session.at_terminal() && ::isatty(STDIN_FILENO) == 1 && !options.is_confirmed;
+  if (!asks || plan.release.empty()) return {};
+  fmt::print("{}A release cannot be undone. Continue? [y/N] ", warnings);
+  std::fflush(stdout);
+  std::string answer;
+  std::getline(std::cin, answer);
+  answer = ascii_lower(answer);
+  if (answer == "y" || answer == "yes") return {};
+  return refuse(errc::usage_wrong, {}, "The release was not confirmed, so nothing was changed.");
+}
+
 Outcome<Exit> run_retirement(const RetireOptions& options, Planner planner,
                              const Session& session) {
   DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
@@ -124,7 +148,10 @@ Outcome<Exit> run_retirement(const RetireOptions& options, Planner planner,
   DAYMARK_TRY(client::RetirementPlan plan, planner(options, server));
   if (!options.reason.empty()) plan.reason = options.reason;
   plan.lifts_restrictions = options.lift_restrictions;
-  DAYMARK_TRY(const auto result, client::carry_out(server, plan, party->signing()));
+  const auto confirm = [&](const std::string& warnings) {
+    return confirm_retirement(plan, warnings, options, session);
+  };
+  DAYMARK_TRY(const auto result, client::carry_out(server, plan, party->signing(), confirm));
   session.print(retirement_json(plan, result, server),
                 retirement_text(plan, result, server, session.language()));
   return Exit::success;
@@ -135,6 +162,7 @@ void add_retirement_options(CLI::App& command, const std::shared_ptr<RetireOptio
   command.add_option("--reason", options->reason, "Reason to record in the release order");
   command.add_flag("--lift-restrictions", options->lift_restrictions,
                    "Release a GPU even if it is suspended or denied its licence");
+  command.add_flag("--yes", options->is_confirmed, "Do not ask for confirmation at a terminal");
   command
       .add_option("--key", options->keys,
                   std::string("A party's signing key (repeatable; default: the keys in the local "

@@ -225,7 +225,8 @@ Outcome<RetirementPlan> plan_reinstallation(const authority::AuthorityClient& se
 }
 
 Outcome<RetirementResult> carry_out(const authority::AuthorityClient& server,
-                                    const RetirementPlan& plan, const Signing& signing) {
+                                    const RetirementPlan& plan, const Signing& signing,
+                                    const ConfirmPlan& confirm) {
   RetirementResult out;
   DAYMARK_TRY(out.warnings, check_restrictions(server, plan));
   OrderRequest request;
@@ -238,6 +239,7 @@ Outcome<RetirementResult> carry_out(const authority::AuthorityClient& server,
   if (plan.needs_open_proposal) {
     DAYMARK_CHECK(check_already_proposed(server, plan, request, signing));
   }
+  if (confirm) DAYMARK_CHECK(confirm(out.warnings));
   for (const std::string& credential : plan.credentials) {
     DAYMARK_TRY(const bool is_scheduled, schedule_revocation(server, credential));
     if (is_scheduled) out.credentials.push_back(credential);

@@ -2,6 +2,7 @@
 // carried out with the keys at hand. What they can't sign is left for the other parties.
 #pragma once
 
+#include <functional>
 #include <span>
 #include <string>
 #include <vector>
@@ -56,12 +57,17 @@ struct RetirementResult {
   std::string warnings;                  ///< Lines about restrictions that the release ends.
 };
 
+/// Is called with RetirementResult::warnings after all checks, and before anything is signed or
+/// changed. An error cancels the operation.
+using ConfirmPlan = std::function<Outcome<void>(const std::string& warnings)>;
+
 /// Repeating it signs the proposal that is already open instead of posting another. Errors:
 /// errc::usage_wrong, before anything is changed, if a GPU is restricted and the plan does not lift
 /// restrictions, or if it needs an open proposal and there is none; those of draft_and_propose and
 /// admit_chip.
 [[nodiscard]] Outcome<RetirementResult> carry_out(const authority::AuthorityClient& server,
                                                   const RetirementPlan& plan,
-                                                  const Signing& signing);
+                                                  const Signing& signing,
+                                                  const ConfirmPlan& confirm = {});
 
 }  // namespace daymark::client

@@ -2,6 +2,7 @@
 
 #include "daymark/authority/client/chip_fleet_testing.h"
 #include "daymark/authority/retirements.h"
+#include "daymark/base/errors.h"
 
 namespace daymark::client {
 
@@ -63,6 +64,16 @@ TEST_F(RetirementTest, AnEnrolledChipReplacesAnotherOnlyIfThatWasProposed) {
   EXPECT_EQ(entry(1).state, Membership::enrolled);
   EXPECT_EQ(replace(3, everybody()), "ok");
   EXPECT_EQ(entry(1).state, Membership::released);
+}
+
+TEST_F(RetirementTest, NothingHappensUnlessThePlanIsConfirmed) {
+  const auto cancel = [](const std::string&) -> Outcome<void> {
+    return refuse(errc::usage_wrong, {});
+  };
+  EXPECT_EQ(verdict(carry_out(server, retire_host().value(), everybody(), cancel)), "usage_wrong");
+  EXPECT_EQ(entry(1).state, Membership::enrolled);
+  EXPECT_TRUE(
+      served->authority().records().documents(authority::DocumentKind::retirement, {})->empty());
 }
 
 TEST_F(RetirementTest, WithoutKeysItLeavesOneProposalAndTheCredential) {
