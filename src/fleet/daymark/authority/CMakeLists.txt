@@ -9,6 +9,7 @@ daymark_library(authority
     admission.cc answers.cc appeal_desk.cc authority.cc backup.cc batch_desk.cc batch_terms.cc charter_chain.cc chip_desk.cc chip_index.cc client.cc door.cc due_orders.cc
     error_status.cc finding_desk.cc gate_opening.cc follower.cc grant_folder.cc grant_store.cc grants.cc helper.cc issue_desk.cc admissions.cc leaf_archive.cc leaf_desk.cc leaf_folder.cc leaf_list.cc leaf_nodes.cc logged_order.cc metrics.cc order_check.cc order_desk.cc order_index.cc order_life.cc order_streams.cc publisher.cc
     rate_limiter.cc renewal_desk.cc renewal_group.cc request_book.cc retry_loop.cc routes.cc routes_findings.cc routes_joining.cc server.cc several_authorities.cc sqlite_records.cc sqlite_upgrade.cc views.cc
+    fence_terms.cc geofences.cc held_fences.cc routes_geofences.cc
     licence_limits.cc problem_finder.cc problems.cc
     key_login.cc key_login_token.cc proposal.cc proposal_store.cc routes_proposals.cc
     chip_directory.cc denial_cases.cc retirements.cc routes_chips.cc

@@ -8,6 +8,7 @@
 #include "daymark/authority/batch_terms.h"
 #include "daymark/authority/denial_cases.h"
 #include "daymark/authority/finding_desk.h"
+#include "daymark/authority/geofences.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/draft.h"
 
@@ -98,7 +99,8 @@ Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
   // If another batch is accepted from now on, it takes this number, and the draft is void.
   DAYMARK_TRY(const std::uint64_t number, records_.last_batch_number());
   DAYMARK_TRY(const order::Charter charter, about(orders_.charter(), "charter"));
-  DAYMARK_TRY(BatchTerms terms, parse_terms(terms_json, charter));
+  DAYMARK_TRY(BatchTerms terms,
+              Geofences(records_, orders_.charters(), clock_.now()).read_terms(terms_json));
   if (renewals_ != nullptr) DAYMARK_CHECK(renewals_->catch_up());
   DAYMARK_CHECK(leaves_.remove_stale_drafts(clock_.now()));
   DAYMARK_TRY(const auto batches, records_.batches({.limit = 1}));

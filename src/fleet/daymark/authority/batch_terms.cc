@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/fence_terms.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
@@ -14,59 +15,12 @@
 #include "daymark/governor/judge.h"
 #include "daymark/order/charter.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/fence_timing.h"
 
 namespace daymark::authority {
 
 namespace {
 
-template <class Unsigned>
-Outcome<Unsigned> number_at(const JsonNode& object, std::string_view name) {
-  DAYMARK_TRY(const JsonNode field, object.at(name));
-  return field.number<Unsigned>();
-}
-
-Outcome<order::FenceAlternative> alternative_of(const JsonNode& node, std::size_t beacons) {
-  order::FenceAlternative out;
-  DAYMARK_TRY(out.needed, number_at<std::uint8_t>(node, "needed"));
-  DAYMARK_TRY(const JsonNode list, node.at("clauses"));
-  DAYMARK_TRY(const std::vector<JsonNode> items, list.items(order::fence_clauses_max));
-  for (const JsonNode& clause : items) {
-    order::FenceClause& into = out.clauses[out.clause_count++];
-    DAYMARK_TRY(const JsonNode beacon, clause.at("beacon"));
-    DAYMARK_TRY(into.beacon, beacon.number<std::uint8_t>());
-    if (into.beacon >= beacons) return beacon.must_be("the index of a beacon in the charter");
-    DAYMARK_TRY(into.round_trip_us_max, number_at<std::uint32_t>(clause, "rtt_us"));
-  }
-  const auto clauses = std::span(out.clauses).first(out.clause_count);
-  std::ranges::sort(clauses, {}, &order::FenceClause::beacon);
-  return out;
-}
-
-/// The charter's beacons with an index for each operator name.
-void take_beacons(const order::Charter& charter, order::Fence& fence) {
-  std::vector<std::string_view> operators;
-  for (const order::BeaconEntry& beacon : charter.beacon_list()) {
-    auto at = std::ranges::find(operators, beacon.operator_name);
-    if (at == operators.end()) at = operators.insert(at, beacon.operator_name);
-    fence.beacons[fence.beacon_count++] = {
-        beacon.key, static_cast<std::uint8_t>(at - operators.begin()), beacon.place};
-  }
-}
-
-Outcome<order::Fence> fence_of(const JsonNode& node, const order::Charter& charter) {
-  order::Fence out;
-  DAYMARK_TRY(out.faults, number_at<std::uint8_t>(node, "faults"));
-  take_beacons(charter, out);
-  DAYMARK_TRY(const JsonNode list, node.at("alternatives"));
-  DAYMARK_TRY(const std::vector<JsonNode> items, list.items(order::fence_alternatives_max));
-  for (const JsonNode& item : items) {
-    DAYMARK_TRY(out.alternatives[out.alternative_count++], alternative_of(item, out.beacon_count));
-  }
-  return out;
-}
-
-Outcome<void> read_term(std::string_view name, const JsonNode& field, const order::Charter& charter,
+Outcome<void> read_term(std::string_view name, const JsonNode& field, const FenceReader& read_fence,
                         LicenceTerms& out) {
   if (name == "validity_s") {
     DAYMARK_TRY(const std::uint32_t validity, field.number(1));
@@ -86,9 +40,11 @@ Outcome<void> read_term(std::string_view name, const JsonNode& field, const orde
   } else if (name == "job_classes") {
     DAYMARK_TRY(out.job_classes, field.number());
   } else if (name == "fence") {
-    out.has_fence = !field.is_null();
-    if (!out.has_fence) return {};
-    DAYMARK_TRY(out.fence, fence_of(field, charter));
+    out.has_fence = false;
+    if (field.is_null()) return {};
+    DAYMARK_TRY(const std::optional<order::Fence> fence, read_fence(field));
+    out.has_fence = fence.has_value();
+    out.fence = fence.value_or(order::Fence{});
   } else {
     return field.invalid("is not a known field");
   }
@@ -105,26 +61,14 @@ Outcome<void> check_readable(const order::Leaf& leaf, const JsonNode& source) {
   return source.invalid(fmt::format("has an invalid value: {}", label_of(read.error().field)));
 }
 
-/// How long after its last receipt a chip may still show that an alternative holds: what it may
-/// have moved since then is added to the round trip, 2.002 µs for each second.
-Millis shown_for(const order::FenceAlternative& alternative) {
-  std::array<std::uint32_t, order::fence_clauses_max> limits{};
-  const auto all = std::span(limits).first(alternative.clause_count);
-  std::ranges::transform(std::span(alternative.clauses).first(alternative.clause_count),
-                         all.begin(), &order::FenceClause::round_trip_us_max);
-  std::ranges::sort(all, std::ranges::greater{});
-  const std::uint32_t needed = all[alternative.needed - 1U];
-  return {std::int64_t{needed} * 1'000'000 / order::fence_nanos_per_second};
-}
-
 /// Applies the fields of `node`, other than those in `skipped`, on top of `start`.
-Outcome<LicenceTerms> licence_of(const JsonNode& node, const order::Charter& charter,
+Outcome<LicenceTerms> licence_of(const JsonNode& node, const FenceReader& read_fence,
                                  LicenceTerms start,
                                  std::span<const std::string_view> skipped = {}) {
   DAYMARK_TRY(const std::vector<JsonNode::Field> fields, node.fields());
   for (const auto& [name, field] : fields) {
     if (std::ranges::find(skipped, name) != skipped.end()) continue;
-    DAYMARK_CHECK(read_term(name, field, charter, start));
+    DAYMARK_CHECK(read_term(name, field, read_fence, start));
   }
   if (start.validity.value <= 0) return node.error(R"("validity_s" is missing)");
   order::Leaf leaf;
@@ -167,13 +111,13 @@ Outcome<std::vector<std::pair<ChipId, JsonNode>>> by_chip(const JsonNode& root,
   return out;
 }
 
-Outcome<BatchTerms> terms_of(const JsonNode& root, const order::Charter& charter) {
+Outcome<BatchTerms> terms_of(const JsonNode& root, const FenceReader& read_fence) {
   constexpr std::array<std::string_view, 3> sections{"terms", "deny", "simulate_omission"};
   BatchTerms out;
-  DAYMARK_TRY(out.common, licence_of(root, charter, {}, sections));
+  DAYMARK_TRY(out.common, licence_of(root, read_fence, {}, sections));
   DAYMARK_TRY(const auto chips, by_chip(root, "terms"));
   for (const auto& [chip, node] : chips) {
-    DAYMARK_TRY(out.chips[chip], licence_of(node, charter, out.common));
+    DAYMARK_TRY(out.chips[chip], licence_of(node, read_fence, out.common));
   }
   DAYMARK_TRY(const auto denials, by_chip(root, "deny"));
   for (const auto& [chip, node] : denials) {
@@ -187,21 +131,6 @@ Outcome<BatchTerms> terms_of(const JsonNode& root, const order::Charter& charter
     out.simulated_omissions.insert(ChipId{id});
   }
   return out;
-}
-
-/// PROTOCOL §1.2, a fence's own limit reckoned in: beacons that are silent stop no chip before the
-/// notice.
-Outcome<void> check_fence(const order::Fence& fence, const order::Charter& charter) {
-  const order::Bounds& bounds = charter.bounds;
-  Millis shown{};
-  for (const auto& alternative : std::span(fence.alternatives).first(fence.alternative_count))
-    shown = std::max(shown, shown_for(alternative));
-  const Millis lasting = std::min(shown, bounds.fence_age) + bounds.grace;
-  if (charter.edition == order::Edition::first || charter.trial || lasting >= bounds.notice) {
-    return {};
-  }
-  return refuse(errc::charter_stop_before_notice, "terms",
-                fmt::format("geofence: {} < N = {}", to_words(lasting), to_words(bounds.notice)));
 }
 
 /// The member that lets a licence permit nothing.
@@ -239,9 +168,16 @@ bool needs_no_finding(const order::Leaf& leaf) {
   return structural && leaf.finding == Digest{};
 }
 
-Outcome<BatchTerms> parse_terms(std::string_view json, const order::Charter& charter) {
+Outcome<BatchTerms> parse_terms_with(std::string_view json, const FenceReader& read) {
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(json, {"terms"}));
-  return terms_of(document.root(), charter);
+  return terms_of(document.root(), read);
+}
+
+Outcome<BatchTerms> parse_terms(std::string_view json, const order::Charter& charter) {
+  return parse_terms_with(json, [&](const JsonNode& field) -> Outcome<std::optional<order::Fence>> {
+    DAYMARK_TRY(const TermsFence read, read_fence_field(field, charter, {&charter, 1}));
+    return read.fence;
+  });
 }
 
 Outcome<void> check_terms(const LicenceTerms& terms, const order::Charter& charter,

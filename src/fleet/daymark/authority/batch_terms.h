@@ -19,7 +19,7 @@ struct LicenceTerms {
   std::uint32_t cluster_max = 1;
   std::uint32_t link_megabytes_per_second = 0;
   bool has_fence = false;
-  order::Fence fence;  ///< its beacons are the charter's, by index
+  order::Fence fence;
   Digest program_root{};
   std::uint8_t level_least = 0;
   std::uint32_t job_classes = 0xFFFFFFFF;

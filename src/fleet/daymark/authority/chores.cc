@@ -1,6 +1,7 @@
 #include <chrono>
 #include <map>
 #include <thread>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -8,6 +9,7 @@
 #include "daymark/authority/batch_pruning.h"
 #include "daymark/authority/chores_internal.h"
 #include "daymark/authority/follower.h"
+#include "daymark/authority/geofences.h"
 #include "daymark/authority/metering/collector.h"
 #include "daymark/authority/peer_heads_internal.h"
 #include "daymark/authority/retirements.h"
@@ -150,16 +152,31 @@ class Issuing {
 
  private:
   Outcome<bool> draft() {
-    constexpr std::size_t terms_size_max = std::size_t{1} << 20U;
     DAYMARK_TRY(const std::string terms, read_text(options_.issue_file, terms_size_max));
+    examine_geofences(terms);
     Outcome<bool> drafted = authority_.issue(terms, options_.issue_every);
     if (drafted) return drafted;
     return std::unexpected(
         Failure(drafted.error().error, options_.issue_file, drafted.error().detail));
   }
 
+  /// The result changes only with the terms and the charters. A draft reports any error.
+  void examine_geofences(const std::string& terms) {
+    const CharterChain& chain = authority_.orders().charters();
+    const UnixMillis now = authority_.clock().now();
+    auto inputs = std::tuple(terms, chain.in_force(now).hash, chain.links().size());
+    if (inputs == examined_) return;
+    const auto lock = authority_.lock();
+    const auto problem = Geofences(authority_.records(), chain, now).problem_in(terms);
+    if (problem || problem.error().error.code == errc::json_malformed)
+      examined_ = std::move(inputs);
+    authority_.problem_board().update(
+        [&](ProblemNotes& notes) { notes.geofence_problem = problem.value_or(""); });
+  }
+
   const ServerOptions& options_;
   Authority& authority_;
+  std::tuple<std::string, Digest, std::size_t> examined_;
   TroubleLog trouble_{"cannot draft licences: "};
 };
 
@@ -269,6 +286,7 @@ struct Chores::Loops {
 Chores::Chores(const ChoreParts& parts) : loops_(std::make_unique<Loops>(parts)) {
   parts.authority.problem_board().update([&](ProblemNotes& notes) {
     notes.issues_licences = !parts.options.issue_file.empty();
+    notes.terms_file = parts.options.issue_file;
     if (!parts.authority.leadership()) notes.directory = parts.options.folder;
   });
 }

@@ -39,6 +39,8 @@ const std::map<std::string, std::string> rights{
     {"POST /renewals/group", "o"},
     {"POST /batches", "o"},
     {"GET /batches/*/leaves", "osu"},
+    {"POST /geofences", "os"},
+    {"GET /geofences/*", "osu"},
     {"GET /limits", "osau"},
     {"GET /leaves/*", "osau"},
     {"GET /leaves/*/*", "oau"},

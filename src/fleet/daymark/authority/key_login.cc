@@ -17,7 +17,8 @@ bool may_call(const order::Charter& charter, std::size_t party, std::string_view
   // The routes for proposals check the kind of each one, and charters are public.
   if (path.starts_with("/proposals") || path.starts_with("/amendments/")) return true;
   if (path == "/admissions") return may_read(charter, party, OrderKind::enrol);
-  if (path.starts_with("/batches/") || path.starts_with("/findings/") || path == "/chips") {
+  if (path.starts_with("/batches/") || path.starts_with("/findings/") || path == "/chips" ||
+      path.starts_with("/geofences")) {
     return may_read(charter, party, OrderKind::license);
   }
   for (std::size_t kind = 1; kind <= order::order_kind_count; ++kind) {

@@ -288,6 +288,17 @@ TEST_F(LimitsTest, AProposalOrDeclineTwiceIsStoredOnce) {
     EXPECT_EQ(fleet.office.records->documents_of_all(kind)->size(), 1U);
 }
 
+TEST_F(LimitsTest, TheEndOfAGeofenceTwiceIsStoredOnce) {
+  order::Charter next = fleet.office.world.successor();
+  ++next.beacons[0].place.latitude;
+  post_twice("/geofences", operators,
+             R"({"end": true, "charter": ")" + to_hex(order::testing::encoded(next)) + R"(",
+             "terms": {"validity_s": 9, "fence": {"faults": 0, "alternatives": [
+               {"needed": 1, "clauses": [{"beacon": 0, "rtt_us": 9}]}]}}})");
+  // One document has the charter of its positions, and the other its end.
+  EXPECT_EQ(fleet.office.records->documents_of_all(DocumentKind::geofence)->size(), 2U);
+}
+
 TEST_F(LimitsTest, ANameCaseOrRetirementTwiceIsStoredOnce) {
   const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
   ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
@@ -369,6 +380,7 @@ TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
                                           "/denials",
                                           "/restorations",
                                           "/retirements",
+                                          "/geofences",
                                           "/sync",
                                           "/admissions/group"};
   for (const Route& route : routes())

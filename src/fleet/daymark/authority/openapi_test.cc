@@ -11,6 +11,7 @@
 #include "daymark/authority/cbor_lists.h"
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/error_status.h"
+#include "daymark/authority/geofences.h"
 #include "daymark/authority/grants_testing.h"
 #include "daymark/authority/proposal.h"
 #include "daymark/authority/renewal_group.h"
@@ -23,6 +24,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/finding_testing.h"
+#include "daymark/order/geofence.h"
 #include "daymark/ranging/receipt_batch.h"
 
 namespace daymark::authority {
@@ -272,6 +274,7 @@ class AnswersTest : public OpenApiTest {
                                                                   seller, fleet.office.world)))}};
     add_signing_bodies();
     add_operation_bodies();
+    add_geofence();
   }
 
   /// A logged amendment, a proposal, its decline, and a refusal of the licence draft.
@@ -292,6 +295,19 @@ class AnswersTest : public OpenApiTest {
     bodies["/batches/draft/refusal"] = R"({"party": "authority", "reason": "too long", "root": ")" +
                                        to_hex(authority.issues().open().value().content.root) +
                                        R"("})";
+  }
+
+  void add_geofence() {
+    order::testing::World& world = fleet.office.world;
+    const BatchTerms terms =
+        Geofences(authority.records(), authority.orders().charters(), world.now)
+            .read_terms(R"({"validity_s": 9, "fence": {"faults": 0, "alternatives": [{"needed": 1,
+              "clauses": [{"beacon": 0, "rtt_us": 9}], "zone": {"name": "in site"}}]}})")
+            .value();
+    known["{geofence}"] = to_hex(order::fence_id(terms.common.fence));
+    unknown["{geofence}"] = std::string(64, '0');
+    bad["{geofence}"] = "xyz";
+    bodies["/geofences"] = R"({"charter": ")" + to_hex(world.encoded_charter()) + R"("})";
   }
 
   void add_operation_bodies() {

@@ -18,6 +18,8 @@ struct ProblemNotes {
   bool issues_licences = false;
   std::string directory;  ///< The authority's directory. Empty if the store is a database.
   std::optional<Failure> draft_failure;  ///< Why the last attempt to draft licences failed.
+  std::string terms_file;  ///< The terms of scheduled licences. Empty if there is no schedule.
+  std::string geofence_problem;  ///< As from Geofences::problem_in.
   // Authority::problem_notes fills in the rest.
   Outcome<void> log;                            ///< The result of Authority::check_log.
   std::map<std::string, std::string> refusals;  ///< As in IssueDesk.

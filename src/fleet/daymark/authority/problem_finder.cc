@@ -39,6 +39,16 @@ void find_draft_problem(const ProblemNotes& notes, bool has_details, Problems& o
                  "needed."});
 }
 
+void find_geofence_problem(const ProblemNotes& notes, bool has_details, Problems& out) {
+  if (notes.geofence_problem.empty()) return;
+  out.push_back(
+      {std::string(problem_code::batch_geofence),
+       has_details ? notes.geofence_problem
+                   : "A geofence in the licence terms does not suit the charter.",
+       "Replace it in the licence terms (terms.json) with one from `daymark fence compile "
+       "--fleet`, or remove it."});
+}
+
 void find_signing_problems(const ProblemNotes& notes, UnixMillis now, bool has_details,
                            Problems& out) {
   for (const auto& [party, reason] : notes.refusals) {
@@ -106,6 +116,7 @@ Outcome<ProblemReport> find_problems(Authority& authority, Audience audience) {
   // A replica that has lost the lead still has the notes of its term.
   if (authority.leads()) {
     find_draft_problem(notes, has_details, out.problems);
+    find_geofence_problem(notes, has_details, out.problems);
     find_signing_problems(notes, authority.clock().now(), has_details, out.problems);
   }
   find_silent_peers(notes, charter.log_policy, problem_code::witness_unreachable, out.problems);

@@ -21,10 +21,11 @@ inline constexpr std::string_view mirror_unreachable = "mirror_unreachable";
 inline constexpr std::string_view terms_invalid = "terms_invalid";
 inline constexpr std::string_view batch_waiting = "batch_waiting";
 inline constexpr std::string_view batch_refused = "batch_refused";
+inline constexpr std::string_view batch_geofence = "batch_geofence";
 inline constexpr std::string_view gate_opened = "gate_opened";
-inline constexpr std::array all{log_behind,    witness_unreachable, mirror_unreachable,
-                                terms_invalid, batch_waiting,       batch_refused,
-                                gate_opened};
+inline constexpr std::array all{log_behind,     witness_unreachable, mirror_unreachable,
+                                terms_invalid,  batch_waiting,       batch_refused,
+                                batch_geofence, gate_opened};
 }  // namespace problem_code
 
 struct Problem {

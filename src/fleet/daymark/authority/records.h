@@ -147,7 +147,8 @@ enum class DocumentKind : int {
   pruned_until = 16,   ///< of no chip: the number of the last batch that pruning has dealt with
   retention = 17,      ///< of no chip: how many milliseconds licence batches are kept whole
   usage_tally = 18,    ///< what has been counted of a GPU's usage (metering/tally.h)
-  usage_history = 19   ///< of no chip: the fleet's usage over time (metering/history.h)
+  usage_history = 19,  ///< of no chip: the fleet's usage over time (metering/history.h)
+  geofence = 20        ///< of no chip: a fact about a geofence (geofences.h)
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

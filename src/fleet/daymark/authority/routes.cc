@@ -9,6 +9,7 @@
 
 #include "daymark/authority/answers.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/fence_terms.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/authority/paging_internal.h"
@@ -411,7 +412,7 @@ constexpr std::size_t admission_max = 16UL << 10;
 constexpr std::size_t admission_group_size_max = 2UL << 20;
 constexpr std::size_t ranging_max = 80UL << 10;
 constexpr std::size_t verdict_max = 256UL << 10;
-constexpr std::size_t terms_max = 1UL << 20;
+constexpr std::size_t amendment_check_max = terms_size_max + statement_max + statement_max;
 
 // Who may do what. A signer is a party of the charter: it reads what orders say, and brings its own
 // to the log past any operator. An operator hands in a receipt where it enrols a chip.
@@ -447,11 +448,14 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/feed", agents | readers, get_feed},
     {"POST", "/renewals", agents, statements::post_renewal, statement_max},
     {"POST", "/renewals/group", operators, post_renewal_group, renewal_group_size_max},
-    {"POST", "/batches", operators, post_batch, terms_max, leader, Exclusion::drafts},
+    {"POST", "/batches", operators, post_batch, terms_size_max, leader, Exclusion::drafts},
     {"GET", "/batches/draft", parties, get_open_draft, 0, leader},
     {"POST", "/batches/draft", parties, post_open_draft, order::order_file_size_max, leader},
     {"POST", "/batches/draft/refusal", parties, status::post_refusal, statement_max, leader},
     {"GET", "/batches/*/leaves", parties | readers, get_batch_leaves},
+    {"POST", "/geofences", parties, geofencing::post_amendment, amendment_check_max, leader,
+     Exclusion::drafts},
+    {"GET", "/geofences/*", parties | readers, geofencing::get_zones},
     {"GET", "/limits", agents | parties | readers, status::get_limits},
     {"GET", "/leaves/*", agents | parties | readers, get_leaf},
     {"GET", "/leaves/*/*", agents | readers, get_former_leaf},

@@ -64,6 +64,15 @@ namespace daymark::authority::proposing {
 
 }  // namespace daymark::authority::proposing
 
+namespace daymark::authority::geofencing {
+
+/// Lists the geofences that an amendment would break, and on request ends them with it.
+[[nodiscard]] Outcome<net::HttpResponse> post_amendment(Authority& authority,
+                                                        const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> get_zones(Authority& authority, const RouteCall& call);
+
+}  // namespace daymark::authority::geofencing
+
 /// All chips by slot, for who checks a whole fleet.
 namespace daymark::authority::survey {
 

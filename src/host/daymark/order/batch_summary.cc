@@ -12,13 +12,14 @@ constexpr std::size_t listed_chips_max = 8;
 
 }  // namespace
 
-std::string describe_licence(const Leaf& leaf, Language language) {
+std::string describe_licence(const Leaf& leaf, Language language, std::string_view geofence) {
   std::string out = phrase::licence_terms.format(language, to_rfc3339(leaf.not_after),
                                                  leaf.allowance.value, leaf.cluster_max);
   if (leaf.link_megabytes_per_second != 0) {
     out += phrase::licence_links.format(language, leaf.link_megabytes_per_second);
   }
   if (leaf.has_fence) out += phrase::licence_fence.format(language);
+  if (leaf.has_fence && !geofence.empty()) out += fmt::format(" ({})", geofence);
   if (leaf.program_root != Digest{}) {
     out += phrase::licence_programs.format(language, to_hex(leaf.program_root));
   }
@@ -29,13 +30,13 @@ std::string describe_licence(const Leaf& leaf, Language language) {
   return out;
 }
 
-void BatchSummary::add(const Leaf& leaf) {
+void BatchSummary::add(const Leaf& leaf, std::string_view geofence) {
   if (leaf.kind == LeafKind::denial) {
     ++denials_;
     return;
   }
   ++licences_;
-  Group& group = groups_[describe_licence(leaf, language_) +
+  Group& group = groups_[describe_licence(leaf, language_, geofence) +
                          phrase::licence_start.format(language_, to_rfc3339(leaf.not_before))];
   if (++group.count <= listed_chips_max) group.first_chips.push_back(leaf.chip);
 }

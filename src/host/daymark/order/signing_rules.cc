@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <memory>
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json_node.h"
-#include "daymark/cbor/encode.h"
 #include "daymark/order/errors.h"
+#include "daymark/order/geofence.h"
 
 namespace daymark::order {
 
@@ -79,13 +78,6 @@ Outcome<void> read_other_terms(const JsonNode& root, SigningRules& out) {
   return {};
 }
 
-std::vector<Byte> encoded_fence(const Leaf& leaf) {
-  const auto bare = std::make_unique<Leaf>();
-  bare->has_fence = leaf.has_fence;
-  bare->fence = leaf.fence;
-  return cbor::encode([&](cbor::Writer& out) { put_leaf(*bare, out); });
-}
-
 /// The member that the leaf breaks, or nothing.
 std::string_view broken(const Leaf& leaf, const SigningRules& rules) {
   if (leaf.kind == LeafKind::denial) {
@@ -149,7 +141,8 @@ std::string_view unnamed_term(const Leaf& leaf, const SigningRules& rules, const
   const bool names_programs = rules.any_programs || !rules.programs.empty();
   if (!names_programs && narrows(&Leaf::program_root)) return "programs";
   if (rules.any_fence || !leaf.has_fence) return {};
-  return last != nullptr && encoded_fence(*last) == encoded_fence(leaf) ? "" : "fence";
+  const bool had_fence = last != nullptr && last->has_fence;
+  return had_fence && fence_id(last->fence) == fence_id(leaf.fence) ? "" : "fence";
 }
 
 }  // namespace daymark::order

@@ -1,10 +1,12 @@
 #include "daymark/locate/fence_inputs.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <utility>
 
 #include "daymark/geo/polygon.h"
+#include "daymark/order/geofence.h"
 
 namespace daymark::locate {
 
@@ -56,6 +58,22 @@ Result<std::vector<FenceBeacon>> fence_beacons(const order::Charter& charter) {
                 geo::LatLon::of(degrees_per_unit * beacon.place.latitude,
                                 degrees_per_unit * beacon.place.longitude));
     out.push_back({std::string(beacon.name), place, std::string(beacon.operator_name)});
+  }
+  return out;
+}
+
+Result<FenceTask> task_after_amendment(const FenceTask& task, const order::Charter& current,
+                                       const order::Charter& next) {
+  FenceTask out = task;
+  DAYMARK_TRY(out.beacons, fence_beacons(next));
+  if (next.faults > current.faults) out.faults = std::max(task.faults, next.faults);
+  out.measured.clear();
+  for (SiteDelay delay : task.measured) {
+    const order::BeaconEntry& beacon = current.beacons[delay.beacon];
+    const order::BeaconEntry* const kept = order::find_beacon(next, {beacon.key, 0, beacon.place});
+    if (kept == nullptr) continue;
+    delay.beacon = static_cast<std::size_t>(kept - next.beacons.data());
+    out.measured.push_back(delay);
   }
   return out;
 }

@@ -31,4 +31,11 @@ struct ZoneSpec {
 /// The beacons of a charter, in its order. Errors: errc::place_malformed.
 [[nodiscard]] Result<std::vector<FenceBeacon>> fence_beacons(const order::Charter& charter);
 
+/// The task for the same zone and sites with the beacons of `next`. `task` has those of `current`.
+/// Measurements of the beacons that stay are kept, and `faults` never falls, because the new
+/// alternatives also count before the amendment takes effect. Errors: errc::place_malformed.
+[[nodiscard]] Result<FenceTask> task_after_amendment(const FenceTask& task,
+                                                     const order::Charter& current,
+                                                     const order::Charter& next);
+
 }  // namespace daymark::locate

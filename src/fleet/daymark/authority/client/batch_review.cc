@@ -7,6 +7,7 @@
 #include "daymark/authority/batch_terms.h"
 #include "daymark/authority/client/enrolled_chips.h"
 #include "daymark/authority/client/findings.h"
+#include "daymark/authority/client/geofence_review.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
@@ -83,14 +84,16 @@ Outcome<order::Finding> DenialCheck::cited_finding(const Digest& hash, const std
 
 Outcome<std::string> review_batch(const authority::AuthorityClient& server,
                                   const order::Charter& charter, const order::Order& batch,
-                                  Language language) {
+                                  Language language, const std::string& borders_file) {
   order::BatchSummary terms(language);
+  GeofenceReview geofences(server, charter, borders_file);
   DenialCheck denials(server, charter);
   DAYMARK_CHECK(check_leaves(server, batch, [&](const order::Leaf& leaf) {
-    terms.add(leaf);
+    const ReviewedGeofence* const geofence = geofences.of(leaf);
+    terms.add(leaf, geofence == nullptr ? "" : geofence->label);
     return denials.check(leaf);
   }));
-  return terms.text(charter) + denials.summary();
+  return terms.text(charter) + geofences.text() + denials.summary();
 }
 
 }  // namespace daymark::client

@@ -55,10 +55,12 @@ class DenialCheck {
   std::uint64_t without_finding_ = 0;
 };
 
-/// Runs check_leaves and DenialCheck, and returns the terms of the licences and the denials, for a
-/// signer to read. Errors: those of both.
+/// Runs check_leaves and DenialCheck, and returns the terms of the licences, their geofences and
+/// the denials, for a signer to read. `borders_file` is as for GeofenceReview. Errors: those of
+/// both.
 [[nodiscard]] Outcome<std::string> review_batch(const authority::AuthorityClient& server,
                                                 const order::Charter& charter,
-                                                const order::Order& batch, Language language);
+                                                const order::Order& batch, Language language,
+                                                const std::string& borders_file = {});
 
 }  // namespace daymark::client
