@@ -35,6 +35,11 @@ done
 json 0 '.ready and .binds_at == null and any(.changes[]; .member == "trial")' "${production[@]}" --check
 json 0 '.ready and any(.checklist[]; .item == "profile")' "${production[@]}" --check --profile owner-controlled
 json 1 '.ready == false' "${production[@]}" --profile owner-controlled --silence lapse
+cp "$DAYMARK_HOME/terms.json" "$work/terms.json"
+jq '.fence = {faults: 0, alternatives: [{needed: 1, clauses: [{beacon: 0, rtt_us: 13000}]}]}' "$work/terms.json" >"$DAYMARK_HOME/terms.json"
+json 1 '[.checklist[] | select(.met | not) | .item] == ["geofence"] and .binds_at == null' "${production[@]}"
+json 0 '.charter and .binds_at == null' "${production[@]}" --save-charter "$work/next.charter"
+cp "$work/terms.json" "$DAYMARK_HOME/terms.json"
 json 3 '.error.name == "order_signer_unknown" and (.error.text | contains("The order") | not)' "${production[@]}" --key "$keys/owner.key"
 check "neither changed anything" test ! -e "$work/parties" -a ! -e "$DAYMARK_HOME/law/handover.json"
 json 0 '.binds_at != null' "${production[@]}"

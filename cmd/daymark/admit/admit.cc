@@ -26,6 +26,8 @@ struct AdmitOptions {
   bool all = false;
   bool decline = false;
   std::vector<std::string> replaced;
+  std::string saved_charter;
+  bool ends_fence = false;
   std::vector<std::string> keys;
   AuthorityAccess authority;
 };
@@ -83,9 +85,27 @@ Outcome<std::string> admit_helpers(PartyConnection& party, const std::vector<Hel
   DAYMARK_TRY(const std::vector<Byte> next,
               client::charter_with_helpers(party.charter(), helpers, options.replaced,
                                            party.signing().random));
-  DAYMARK_TRY(const std::string result, amend_charter(party, next, out, session));
+  DAYMARK_TRY(const std::string result,
+              amend_charter(party, next, out, session, {.ends = options.ends_fence}));
   return changes_text(changes_of(party.charter(), next)) + result +
          "A majority of all witnesses must cosign each order.\n";
+}
+
+Outcome<Exit> save_admitting_charter(const AdmitOptions& options, JoinRequests waiting,
+                                     PartyConnection& party, const Session& session) {
+  if (options.all) (void)client::remove_uninvited(waiting);
+  if (waiting.helpers.empty()) {
+    return refuse(errc::usage_wrong, "--save-charter",
+                  "Name a witness, mirror or beacon. Admitting a GPU does not amend the charter.");
+  }
+  DAYMARK_TRY(const std::vector<Byte> next,
+              client::charter_with_helpers(party.charter(), waiting.helpers, options.replaced,
+                                           party.signing().random));
+  const auto changes = changes_of(party.charter(), next);
+  Json out{{"changes", changes_json(changes)}};
+  DAYMARK_TRY(const std::string text, save_next_charter(options.saved_charter, next, out));
+  session.print(out, changes_text(changes) + text);
+  return Exit::success;
 }
 
 std::string uninvited_text(const std::vector<Helper>& uninvited) {
@@ -220,7 +240,7 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
   DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
   const authority::AuthorityClient& server = party->client();
   DAYMARK_TRY(JoinRequests waiting, client::fetch_join_requests(server, party->charter()));
-  if (options.names.empty() && !options.all)
+  if (options.names.empty() && !options.all && options.saved_charter.empty())
     return show_waiting(server.keeping_connection(), waiting, session);
   if (!options.all) {
     const auto allowed =
@@ -229,6 +249,8 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
     DAYMARK_TRY(waiting, client::select_requests(waiting, names, allowed));
   }
   if (options.decline) return decline(server, waiting, session);
+  if (!options.saved_charter.empty())
+    return save_admitting_charter(options, std::move(waiting), *party, session);
   return sign_for(options, std::move(waiting), *party, session);
 }
 
@@ -258,6 +280,8 @@ void add_admit(CLI::App& app, Session& session) {
       ->allow_extra_args(false)
       ->needs(names)
       ->excludes(declines);
+  add_geofence_options(*command, options->saved_charter, options->ends_fence);
+  declines->excludes("--save-charter");
   command->add_option(
       "--key", options->keys,
       std::string("A party's signing key (default: the keys in the local installation): ") +

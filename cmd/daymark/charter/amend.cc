@@ -23,6 +23,7 @@ struct AmendOptions {
   std::string from;
   AuthorityAccess authority;
   bool submit = false;
+  bool ends_fence = false;
   std::vector<std::string> signing_keys;
   std::vector<std::vector<std::string>> values;  ///< One list per kind of change.
 };
@@ -87,7 +88,8 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
                                                      options.out, next.revision, encoded.size(),
                                                      to_hex(next.hash));
   if (party) {
-    DAYMARK_TRY(const std::string result, amend_charter(*party, encoded, document, session));
+    DAYMARK_TRY(const std::string result,
+                amend_charter(*party, encoded, document, session, {.ends = options.ends_fence}));
     text += result;
   }
   session.print(document, text);
@@ -118,6 +120,8 @@ void add_charter_amend(CLI::App& family, Session& session) {
                        signer_help)
       ->allow_extra_args(false)
       ->needs(submit);
+  add_end_fence_option(*command, options->ends_fence);
+  command->get_option("--end-fence")->needs(submit);
   add_authority_options(
       *command, options->authority,
       "URL of the authority to fetch the current charter from, instead of --from");

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "charter/report.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -12,13 +13,15 @@
 #include "daymark/node/installation/handover.h"
 #include "daymark/node/installation/secret_keys.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/order/charter_file.h"
 
 namespace daymark::cli {
 
 Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
                                    nlohmann::ordered_json& document, const Session& session,
-                                   const std::string& home) {
+                                   const GeofenceChoice& choice) {
   DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(next), "new charter"));
+  DAYMARK_CHECK(guard_geofences(party.client(), next, choice, document, session));
   DAYMARK_TRY(const client::ProposalResult result,
               client::propose_charter(party.client(), next, party.signing()));
   document["binds_at"] = nullptr;
@@ -29,8 +32,8 @@ Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
     document["proposal"] = to_hex(result.id);
   }
   DAYMARK_TRY(const std::size_t old_keys,
-              installation::record_handover(installation::Directory(home), party.charter(), parsed,
-                                            result.timing.starts));
+              installation::record_handover(installation::Directory(choice.home), party.charter(),
+                                            parsed, result.timing.starts));
   std::string text = proposal_text(result, party.client(), session.language());
   if (old_keys > 0) {
     text +=
@@ -38,6 +41,24 @@ Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
         "effect.\n";
   }
   return text;
+}
+
+void add_geofence_options(CLI::App& command, std::string& charter_file, bool& ends) {
+  add_end_fence_option(command, ends);
+  command
+      .add_option("--save-charter", charter_file,
+                  "Only write the amended charter to this file, for `daymark fence compile "
+                  "--next-charter`")
+      ->excludes("--end-fence");
+}
+
+Outcome<std::string> save_next_charter(const std::string& file, ByteView next,
+                                       nlohmann::ordered_json& document) {
+  DAYMARK_TRY(const std::string kept, order::save_charter(file, next));
+  document["charter"] = file;
+  if (!kept.empty()) document["kept"] = kept;
+  return fmt::format("{}Wrote the amended charter to {}. Nothing was signed or proposed.\n",
+                     kept_text(file, kept), file);
 }
 
 void add_key_change_options(CLI::App& command, KeyChange& change) {

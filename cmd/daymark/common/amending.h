@@ -4,18 +4,26 @@
 #include <string>
 #include <vector>
 
-#include "common/home.h"
+#include "common/geofence_guard.h"
 #include "common/proposing.h"
 
 namespace daymark::cli {
 
-/// Signs the amendment to `next`, and submits or proposes it. Marks the keys in `home` that it
-/// replaces for deletion. Sets "binds_at" and "proposal" in `document`, of which one is null, and
-/// returns the text to print. Errors: those of client::propose_charter and record_handover.
+/// Signs the amendment to `next`, and submits or proposes it. Marks the keys in `choice.home`
+/// that it replaces for deletion. Sets "binds_at" and "proposal" in `document`, of which one is
+/// null, and returns the text to print. Errors: those of guard_geofences, client::propose_charter
+/// and record_handover.
 [[nodiscard]] Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
                                                  nlohmann::ordered_json& document,
                                                  const Session& session,
-                                                 const std::string& home = home_folder());
+                                                 const GeofenceChoice& choice = {});
+
+/// Adds --save-charter, and --end-fence as its alternative.
+void add_geofence_options(CLI::App& command, std::string& charter_file, bool& ends);
+
+/// Writes `next` for --save-charter, sets "charter" in `document`, and returns the text to print.
+[[nodiscard]] Outcome<std::string> save_next_charter(const std::string& file, ByteView next,
+                                                     nlohmann::ordered_json& document);
 
 /// The options of a command that replaces one party's keys.
 struct KeyChange {

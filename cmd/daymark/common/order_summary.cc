@@ -1,6 +1,7 @@
 #include "common/order_summary.h"
 
 #include "common/amending.h"
+#include "common/data_files.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/batch_review.h"
@@ -80,7 +81,8 @@ Outcome<void> add_review(OrderSummary& summary, const order::OrderFile& file,
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
   std::string text;
   if (parsed.kind == order::OrderKind::license) {
-    DAYMARK_TRY(text, client::review_batch(server, charter, parsed, language));
+    DAYMARK_TRY(text, client::review_batch(server, charter, parsed, language,
+                                           data_path("borders/countries.txt")));
   } else if (parsed.kind == order::OrderKind::release) {
     DAYMARK_TRY(const auto targets,
                 about(order::named_targets(parsed.kind, file.content), "order"));

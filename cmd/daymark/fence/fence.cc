@@ -8,15 +8,19 @@
 #include "locate/fleet.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client/charter_history.h"
+#include "daymark/authority/fence_terms.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/geo/borders.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/fence_advice.h"
+#include "daymark/locate/fence_file.h"
 #include "daymark/locate/fence_inputs.h"
 #include "daymark/locate/gpu/fleet_sites.h"
 #include "daymark/order/charter.h"
 #include "daymark/order/fence_timing.h"
+#include "daymark/order/geofence.h"
 #include "daymark/report/fence_map.h"
 #include "daymark/workbook/table_file.h"
 
@@ -30,6 +34,7 @@ struct FenceOptions {
   AuthorityAccess authority;
   std::string beacons;
   std::string charter;
+  std::string next_charter;
   std::string sites;
   std::string rtt;
   std::string law_nodes;
@@ -44,11 +49,20 @@ struct FenceOptions {
   std::string borders;
 };
 
-Outcome<void> read_beacons(const FenceOptions& options, locate::FenceTask& task) {
+/// What a geofence is compiled from.
+struct FenceInputs {
+  locate::ZoneSpec zone;
+  locate::FenceTask task;
+  std::vector<Byte> charter;  ///< Empty if the beacons come from a table.
+  std::vector<Byte> pending;  ///< The charter of a logged amendment, with --fleet.
+};
+
+Outcome<void> read_beacons(const FenceOptions& options, FenceInputs& inputs) {
+  locate::FenceTask& task = inputs.task;
   if (!options.charter.empty()) {
     const std::string& file = options.charter;
-    DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
-    DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
+    DAYMARK_TRY(inputs.charter, read_file(file, order::charter_size_max));
+    DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(inputs.charter), file));
     DAYMARK_TRY(task.beacons, about(locate::fence_beacons(charter), file));
     return {};
   }
@@ -58,10 +72,13 @@ Outcome<void> read_beacons(const FenceOptions& options, locate::FenceTask& task)
   return {};
 }
 
-Outcome<void> read_fleet(const FenceOptions& options, const Session& session,
-                         locate::FenceTask& task) {
+Outcome<void> read_fleet(const FenceOptions& options, const Session& session, FenceInputs& inputs) {
+  locate::FenceTask& task = inputs.task;
   DAYMARK_TRY(const FleetReader fleet,
               FleetReader::open(options.authority, options.charter, session));
+  inputs.charter.assign(fleet.charter().encoded.begin(), fleet.charter().encoded.end());
+  DAYMARK_TRY(auto amendment, client::fetch_amendment(fleet.server(), fleet.charter()));
+  if (amendment) inputs.pending = std::move(amendment->charter);
   task.faults = options.faults.value_or(fleet.charter().faults);
   DAYMARK_TRY(task.beacons, about(locate::fence_beacons(fleet.charter()), "charter"));
   DAYMARK_TRY(const std::vector<locate::Observation> gpus, fleet.observe_all());
@@ -79,28 +96,32 @@ Outcome<void> read_fleet(const FenceOptions& options, const Session& session,
   return {};
 }
 
-Outcome<locate::FenceTask> task_of(const FenceOptions& options, const geo::Borders& borders,
-                                   const Session& session) {
+Outcome<FenceInputs> fence_inputs_of(const FenceOptions& options, const geo::Borders& borders,
+                                     const Session& session) {
   locate::ZoneSpec spec = options.zone;
   if (!spec.near.empty()) {
     DAYMARK_TRY(const geo::LatLon centre, place_argument("--near", spec.near));
     spec.near = fmt::format("{:.7f},{:.7f}", centre.latitude(), centre.longitude());
   }
   DAYMARK_TRY(geo::Zone zone, locate::build_zone(spec, borders));
-  locate::FenceTask out{std::move(zone),           {}, {}, options.faults.value_or(1), {},
-                        options.fail_percent / 100};
-  out.age_s = options.age_s;
-  DAYMARK_TRY(out.speed, about(locate::parse_speed(options.speed), "--speed"));
+  FenceInputs out{
+      spec,
+      {std::move(zone), {}, {}, options.faults.value_or(1), {}, options.fail_percent / 100},
+      {},
+      {}};
+  locate::FenceTask& task = out.task;
+  task.age_s = options.age_s;
+  DAYMARK_TRY(task.speed, about(locate::parse_speed(options.speed), "--speed"));
   if (options.fleet) {
     DAYMARK_CHECK(read_fleet(options, session, out));
     return out;
   }
   DAYMARK_CHECK(read_beacons(options, out));
   DAYMARK_TRY(const std::string sites, workbook::read_table(options.sites));
-  DAYMARK_TRY(out.sites, locate::parse_sites(sites, options.sites));
+  DAYMARK_TRY(task.sites, locate::parse_sites(sites, options.sites));
   if (options.rtt.empty()) return out;
   DAYMARK_TRY(const std::string delays, workbook::read_table(options.rtt));
-  DAYMARK_TRY(out.measured, locate::parse_site_delays(delays, out, options.rtt));
+  DAYMARK_TRY(task.measured, locate::parse_site_delays(delays, task, options.rtt));
   return out;
 }
 
@@ -111,28 +132,96 @@ Outcome<void> draw(const FenceOptions& options, const geo::Borders& borders,
   return write_text(options.svg, report::map_svg(scene, borders));
 }
 
+struct FenceReport {
+  nlohmann::ordered_json json;
+  std::string text;
+};
+
+FenceReport fence_report_of(const locate::CompiledFence& fence, const locate::FenceTask& task) {
+  FenceReport out{nlohmann::ordered_json::parse(locate::to_json(fence, task)),
+                  locate::to_text(fence, task)};
+  const std::optional<locate::BeaconAdvice> advice = locate::advise_beacon(fence, task);
+  out.json["advice"] = advice ? locate::advice_json(*advice, task) : nullptr;
+  if (advice) out.text += locate::advice_text(*advice, task, shipped_place_names());
+  return out;
+}
+
+/// Returns the charter of --next-charter, or of a pending amendment that would break the geofence.
+/// The result is empty if the geofence needs no alternatives for another charter.
+Outcome<std::vector<Byte>> next_charter_for(const FenceOptions& options, const FenceInputs& inputs,
+                                            const order::Charter& current,
+                                            const nlohmann::ordered_json& field) {
+  std::vector<Byte> out = inputs.pending;
+  const std::string& file = options.next_charter;
+  if (!file.empty()) {
+    DAYMARK_TRY(out, read_file(file, order::charter_size_max));
+  }
+  if (out.empty()) return out;
+  DAYMARK_TRY(const order::Charter next, about(order::parse_charter(out), file));
+  if (next.fleet != current.fleet || next.revision <= current.revision) {
+    return refuse(errc::usage_wrong, "--next-charter",
+                  "The file is not a later revision of the fleet's charter.");
+  }
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(field.dump(), {"geofence"}));
+  DAYMARK_TRY(const authority::TermsFence read,
+              authority::read_fence_field(document.root(), current, {}));
+  if (order::amendment_conflict(read.fence, current, next).empty()) out.clear();
+  return out;
+}
+
+/// Adds the alternatives for the next charter to the report's geofence, or withdraws that geofence
+/// if the next charter's beacons cannot prove the zone.
+Outcome<void> prepare_for_amendment(const FenceOptions& options, const FenceInputs& inputs,
+                                    const order::Charter& current, const locate::PathLaw& law,
+                                    FenceReport& report) {
+  DAYMARK_TRY(const auto encoded, next_charter_for(options, inputs, current, report.json["fence"]));
+  if (encoded.empty()) return {};
+  DAYMARK_TRY(const order::Charter next, about(order::parse_charter(encoded), "next charter"));
+  DAYMARK_TRY(const locate::FenceTask task,
+              about(locate::task_after_amendment(inputs.task, current, next), "next charter"));
+  DAYMARK_TRY(const locate::CompiledFence fence, locate::compile_fence(task, law));
+  const FenceReport later = fence_report_of(fence, task);
+  report.text +=
+      fmt::format("\nafter the amendment to revision {}:\n{}", next.revision, later.text);
+  report.json["next"] = later.json;
+  report.json["next"].erase("fence");
+  if (fence.holds()) {
+    return locate::add_next_alternatives(report.json["fence"], {fence, task, inputs.zone, &next});
+  }
+  report.json["holds"] = false;
+  report.json["refused"] = report.json["fence"];
+  report.json["fence"] = nullptr;
+  return {};
+}
+
 Outcome<Exit> compile(const FenceOptions& options, const Session& session) {
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
-  DAYMARK_TRY(const locate::FenceTask task, task_of(options, borders, session));
+  DAYMARK_TRY(const FenceInputs inputs, fence_inputs_of(options, borders, session));
+  const locate::FenceTask& task = inputs.task;
   DAYMARK_TRY(const locate::DelayMatrix mesh,
               locate::load_matrix(options.law_nodes, options.law_rtt));
-  DAYMARK_TRY(const locate::CompiledFence fence,
-              locate::compile_fence(task, locate::PathLaw(mesh)));
+  const locate::PathLaw law(mesh);
+  DAYMARK_TRY(const locate::CompiledFence fence, locate::compile_fence(task, law));
   DAYMARK_CHECK(draw(options, borders, report::scene_of_fence(fence, task)));
-  if (fence.holds() && !options.out.empty())
-    DAYMARK_CHECK(write_text(options.out, locate::terms_of(fence, task) + "\n"));
-  auto json = nlohmann::ordered_json::parse(locate::to_json(fence, task));
-  std::string text = locate::to_text(fence, task);
-  const std::optional<locate::BeaconAdvice> advice = locate::advise_beacon(fence, task);
-  json["advice"] = advice ? locate::advice_json(*advice, task) : nullptr;
-  if (advice) text += locate::advice_text(*advice, task, shipped_place_names());
-  session.print(json, text);
-  return exit_of(fence.holds());
+  FenceReport report = fence_report_of(fence, task);
+  if (fence.holds() && inputs.charter.empty()) {
+    report.json["fence"] = locate::fence_field({fence, task, inputs.zone});
+  } else if (fence.holds()) {
+    DAYMARK_TRY(const auto charter, about(order::parse_charter(inputs.charter), "charter"));
+    report.json["fence"] = locate::fence_field({fence, task, inputs.zone, &charter});
+    DAYMARK_CHECK(prepare_for_amendment(options, inputs, charter, law, report));
+  }
+  const bool holds = !report.json["fence"].is_null();
+  if (holds && !options.out.empty())
+    DAYMARK_CHECK(write_text(options.out, report.json["fence"].dump(2) + "\n"));
+  session.print(report.json, report.text);
+  return exit_of(holds);
 }
 
 Outcome<Exit> plan(const FenceOptions& options, const Session& session) {
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
-  DAYMARK_TRY(const locate::FenceTask task, task_of(options, borders, session));
+  DAYMARK_TRY(const FenceInputs inputs, fence_inputs_of(options, borders, session));
+  const locate::FenceTask& task = inputs.task;
   DAYMARK_TRY(const locate::DelayMatrix mesh,
               locate::load_matrix(options.law_nodes, options.law_rtt));
   DAYMARK_TRY(const locate::FencePlan plan,
@@ -239,6 +328,11 @@ void add_fence(CLI::App& app, Session& session) {
   CLI::App* command = family->add_subcommand(
       "compile", "Convert a geographic zone into limits on round-trip times");
   add_common_options(*command, compiled);
+  command
+      ->add_option("--next-charter", compiled->next_charter,
+                   "Charter file of a planned amendment, after which the geofence must also hold "
+                   "(default with --fleet: that of a pending amendment)")
+      ->excludes("--beacons");
   command->add_option("--out", compiled->out,
                       "Write the \"fence\" field for a licence terms file to this file");
   command->footer(

@@ -1,5 +1,6 @@
 // daymark inbox [show|sign|decline]: what waits for a party's signature.
 #include "common/commands.h"
+#include "common/geofence_guard.h"
 #include "common/proposing.h"
 #include "inbox/item_text.h"
 #include <fmt/format.h>
@@ -21,6 +22,7 @@ struct InboxOptions {
   AuthorityAccess authority;
   std::string charter;
   bool all = false;
+  bool ends_fence = false;
   std::string id;
   std::vector<std::string> ids;
 };
@@ -129,8 +131,8 @@ struct ReviewedItem {
   OrderSummary summary;
 };
 
-Outcome<ReviewedItem> review_item(const std::string& id, const OpenedInbox& opened,
-                                  Language language) {
+Outcome<ReviewedItem> review_item(const std::string& id, const OpenedInbox& opened, bool ends_fence,
+                                  const Session& session) {
   // An authority could prepare two orders whose IDs start alike, show one and get the other signed.
   if (!from_hex_fixed<sizeof(Digest)>(id)) {
     return refuse(errc::usage_wrong, "ID",
@@ -144,7 +146,11 @@ Outcome<ReviewedItem> review_item(const std::string& id, const OpenedInbox& open
   if (!item && server.get("/orders/" + id)) return ReviewedItem{id, nullptr, {}};
   if (!item) return std::unexpected(item.error());
   DAYMARK_CHECK(client::check_signable(**item, signing));
-  DAYMARK_TRY(OrderSummary summary, explain_item(**item, server, signing, language));
+  DAYMARK_TRY(OrderSummary summary, explain_item(**item, server, signing, session.language()));
+  if (const auto& file = (*item)->file) {
+    DAYMARK_CHECK(
+        guard_order_geofences(server, *file, {.ends = ends_fence}, summary.json, session));
+  }
   summary.text += pending_amendment_note(opened.inbox, **item);
   return ReviewedItem{id, *item, std::move(summary)};
 }
@@ -168,7 +174,8 @@ Outcome<Exit> sign_inbox_items(const InboxOptions& options, const Session& sessi
   DAYMARK_TRY(const OpenedInbox opened, open_inbox(options, session));
   std::vector<ReviewedItem> reviewed;
   for (const std::string& id : options.ids) {
-    DAYMARK_TRY(reviewed.emplace_back(), review_item(ascii_lower(id), opened, session.language()));
+    DAYMARK_TRY(reviewed.emplace_back(),
+                review_item(ascii_lower(id), opened, options.ends_fence, session));
   }
   nlohmann::ordered_json out{{"items", nlohmann::ordered_json::array()}};
   std::string text;
@@ -240,6 +247,7 @@ void add_inbox(CLI::App& app, Session& session) {
   CLI::App* sign = family->add_subcommand(
       "sign", "Sign items. The authority submits each one when its quorum is met");
   sign->add_option("ids", options->ids, "The items' IDs, each with all 64 digits")->required();
+  add_end_fence_option(*sign, options->ends_fence);
   add_inbox_options(*sign, *options);
   sign->footer("Example: daymark inbox sign 4f1c… --key owner.key --authority URL --tls-pin PIN");
   session.on_run(*sign, [options, &session] { return sign_inbox_items(*options, session); });

@@ -23,6 +23,8 @@ class FleetReader {
   /// The charter in force.
   [[nodiscard]] const order::Charter& charter() const { return charter_->parsed; }
 
+  [[nodiscard]] const authority::AuthorityClient& server() const { return server_; }
+
   /// Errors: those of resolve_chip and of the client.
   [[nodiscard]] Outcome<locate::Observation> observe(const std::string& chip) const;
   [[nodiscard]] Outcome<std::vector<locate::Observation>> observe_all() const;

@@ -25,6 +25,7 @@ struct DraftOptions {
   std::string new_owner_key;
   std::string out;
   bool propose = false;
+  bool ends_fence = false;
   std::vector<std::string> keys;  ///< The keys that sign a proposal.
   std::string until;
   std::string image;   ///< The governor's image file.

@@ -1,5 +1,6 @@
 #include "order/leaf_printer.h"
 
+#include "common/data_files.h"
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
@@ -24,7 +25,9 @@ nlohmann::ordered_json terms_json(const order::Leaf& leaf) {
 
 }  // namespace
 
-LeafPrinter::LeafPrinter(const std::string& file, const Session& session) : session_(session) {
+LeafPrinter::LeafPrinter(const std::string& file, const authority::AuthorityClient& server,
+                         const order::Charter& charter, const Session& session)
+    : session_(session), geofences_(server, charter, data_path("borders/countries.txt")) {
   const std::string name = nlohmann::json(file).dump();
   if (session_.json()) fmt::print("{{\"file\": {}, \"leaves\": [", name);
 }
@@ -33,6 +36,7 @@ Outcome<void> LeafPrinter::print(const order::Leaf& leaf) {
   const bool licence = leaf.kind == order::LeafKind::licence;
   const std::string chip = to_hex(leaf.chip.view());
   const std::string until = licence ? to_rfc3339(leaf.not_after) : "";
+  const client::ReviewedGeofence* const geofence = geofences_.of(leaf);
   if (session_.json()) {
     nlohmann::ordered_json item{{"chip", chip},
                                 {"kind", licence ? "licence" : "denial"},
@@ -40,10 +44,14 @@ Outcome<void> LeafPrinter::print(const order::Leaf& leaf) {
                                 {"until", until},
                                 {"reason", leaf.denial_reason}};
     if (licence) item["terms"] = terms_json(leaf);
+    if (geofence != nullptr)
+      item["terms"]["geofence"] = client::geofence_json(leaf.fence, *geofence);
     fmt::print("{}\n  {}", count_ == 0 ? "" : ",", item.dump());
   } else {
     fmt::print("{} {} {}{}\n", chip, leaf.id,
-               licence ? order::describe_licence(leaf, Language::english) : "denial: ",
+               licence ? order::describe_licence(leaf, Language::english,
+                                                 geofence == nullptr ? "" : geofence->label)
+                       : "denial: ",
                sanitise(leaf.denial_reason));
   }
   ++count_;
@@ -54,7 +62,7 @@ void LeafPrinter::finish(const std::string& last_line) const {
   if (session_.json()) {
     fmt::print("\n], \"count\": {}}}\n", count_);
   } else {
-    fmt::print("{}\n", last_line);
+    fmt::print("{}{}\n", geofences_.text(), last_line);
   }
 }
 

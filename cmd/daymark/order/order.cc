@@ -2,6 +2,7 @@
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
+#include "common/geofence_guard.h"
 #include "common/home.h"
 #include "common/order_summary.h"
 #include "common/signers.h"
@@ -39,10 +40,14 @@ Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.out));
   DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  auto ended = nlohmann::ordered_json::object();
+  DAYMARK_CHECK(guard_order_geofences(server, file, {.ends = options.ends_fence, .is_draft = true},
+                                      ended, session));
   DAYMARK_CHECK(write_draft(options.out, order::print_order_file(file), server, session));
   const order::Timing timing = order::timing_of(parsed, charter, parsed.issued);
   nlohmann::ordered_json out{
       {"order", to_hex(parsed.hash)}, {"file", options.out}, {"timing", order_timing_json(timing)}};
+  out.update(ended);
   std::string text =
       fmt::format("{}: unsigned {} order {}{}\n", options.out, options.kind, to_hex(parsed.hash),
                   options.chips.empty() ? ", for the whole fleet" : "");
@@ -63,7 +68,9 @@ Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& term
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
   DAYMARK_TRY(const authority::DraftedBatch drafted, client.draft_batch(terms));
   DAYMARK_CHECK(write_draft(out, drafted.order_file, client, session));
-  LeafPrinter printer(out, session);
+  DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
+  DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(charter), "charter"));
+  LeafPrinter printer(out, client, parsed, session);
   DAYMARK_CHECK(client::visit_leaves(client, drafted.content,
                                      [&](const order::Leaf& leaf) { return printer.print(leaf); }));
   printer.finish(fmt::format(
@@ -113,7 +120,7 @@ Outcome<Exit> draft_proposed(DraftOptions options, const Session& session) {
                   return client::draft_proposal(party->client(), request, party->signing());
                 }));
   }
-  return propose_order(file, *party, session);
+  return propose_order(file, *party, options.ends_fence, session);
 }
 
 /// Licences are drafted by the authority, because it knows which GPUs requested one.
@@ -144,7 +151,9 @@ Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
   DAYMARK_TRY(const order::Order batch, about(order::parse_order(file.payload), "order"));
   if (batch.kind != order::OrderKind::license) return refuse(errc::order_kind, options.file);
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  LeafPrinter printer(options.file, session);
+  DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
+  DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(charter), "charter"));
+  LeafPrinter printer(options.file, client, parsed, session);
   DAYMARK_CHECK(client::check_leaves(client, batch,
                                      [&](const order::Leaf& leaf) { return printer.print(leaf); }));
   printer.finish(
@@ -232,10 +241,15 @@ std::string acceptance_text(const nlohmann::json& answer) {
   return out;
 }
 
-Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access,
+Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access, bool ends_fence,
                      const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(path, order::order_file_size_max));
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
+  if (const auto file = order::parse_order_file(bytes)) {
+    // The authority's answer is printed unchanged, so ended geofences are only logged.
+    nlohmann::ordered_json ended;
+    DAYMARK_CHECK(guard_order_geofences(client, *file, {.ends = ends_fence}, ended, session));
+  }
   DAYMARK_TRY(const std::string answer, client.submit(bytes));
   DAYMARK_TRY(const nlohmann::json document, about(internal::parse_json(answer), client.url()));
   if (!document.is_object()) return refuse(errc::json_malformed, client.url());
@@ -413,6 +427,7 @@ void add_draft(CLI::App& family, Session& session) {
   command->add_option(
       "--new-owner-key", options->new_owner_key,
       "The new owner's signing key, which consents to the transfer (transfer orders)");
+  add_end_fence_option(*command, options->ends_fence);
   add_draft_destination(*command, options, session);
   command->footer(
       "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --chip 5c… "
@@ -503,10 +518,13 @@ void add_order(CLI::App& app, Session& session) {
   CLI::App* submit_command = family->add_subcommand(
       "submit", "Submit a signed order to the authority, which publishes it in the log");
   submit_command->add_option("file", *path, "Order file")->required();
+  auto ends_fence = std::make_shared<bool>();
+  add_end_fence_option(*submit_command, *ends_fence);
   add_authority_options(*submit_command, *access);
   submit_command->footer("Example: daymark order submit s.order --authority URL");
-  session.on_run(*submit_command,
-                 [path, access, &session] { return submit(*path, *access, session); });
+  session.on_run(*submit_command, [path, access, ends_fence, &session] {
+    return submit(*path, *access, *ends_fence, session);
+  });
 
   auto shown = std::make_shared<SignOptions>();
   CLI::App* show_command =

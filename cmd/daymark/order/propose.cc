@@ -1,5 +1,6 @@
 #include "order/propose.h"
 
+#include "common/geofence_guard.h"
 #include "common/order_summary.h"
 #include "order/order_files.h"
 
@@ -12,24 +13,27 @@ namespace {
 struct ProposeOptions {
   std::string file;
   std::vector<std::string> keys;
+  bool ends_fence = false;
   AuthorityAccess authority;
 };
 
 Outcome<Exit> propose_file(const ProposeOptions& options, const Session& session) {
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
   DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
-  return propose_order(file, *party, session);
+  return propose_order(file, *party, options.ends_fence, session);
 }
 
 }  // namespace
 
-Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party,
+Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party, bool ends_fence,
                             const Session& session) {
   const Language language = session.language();
   const client::Signing signing = party.signing();
   DAYMARK_CHECK(order::check_order(file, party.charter(), signing.now));
   DAYMARK_TRY(OrderSummary summary, summarise_order(file, party.charter(), std::nullopt, language));
   DAYMARK_CHECK(add_review(summary, file, party.charter(), party.client(), language));
+  DAYMARK_CHECK(
+      guard_order_geofences(party.client(), file, {.ends = ends_fence}, summary.json, session));
   DAYMARK_TRY(const client::ProposalResult result,
               client::sign_and_propose(party.client(), file, signing));
   nlohmann::ordered_json out = proposal_json(result, party.client());
@@ -49,6 +53,7 @@ void add_order_propose(CLI::App& family, Session& session) {
                                "local installation): ") +
                        signer_help)
       ->allow_extra_args(false);
+  add_end_fence_option(*command, options->ends_fence);
   add_authority_options(*command, options->authority);
   command->footer(
       "If the signatures already meet the quorum, the order is submitted.\n"

@@ -7,7 +7,7 @@ namespace daymark::cli {
 
 /// Prints what the order does, signs it with the party's keys, and submits or proposes it.
 [[nodiscard]] Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party,
-                                          const Session& session);
+                                          bool ends_fence, const Session& session);
 
 void add_order_propose(CLI::App& family, Session& session);
 

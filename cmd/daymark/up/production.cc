@@ -9,6 +9,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/text.h"
+#include "daymark/locate/errors.h"
 #include "daymark/node/health/probes.h"
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
@@ -28,6 +29,8 @@ struct ProductionOptions {
   std::vector<std::string> keys;
   std::string out;
   bool check = false;
+  std::string saved_charter;
+  bool ends_fence = false;
 };
 
 /// One run of the command. Each step adds to the output.
@@ -38,7 +41,9 @@ class ProductionRun {
 
   Outcome<Exit> run() {
     DAYMARK_CHECK(connect());
-    DAYMARK_TRY(const installation::ProductionPlan plan, make_plan());
+    DAYMARK_TRY(installation::ProductionPlan plan, make_plan());
+    if (!plan.charter.empty() && !options_.saved_charter.empty()) return save(plan);
+    DAYMARK_CHECK(check_geofences(plan));
     add_checklist(plan);
     const auto changes = changes_of(party_->charter(), plan.charter);
     // The revision number always differs.
@@ -60,7 +65,8 @@ class ProductionRun {
       DAYMARK_CHECK(installation::check_party_access(access_of(party)));
     if (amends) {
       DAYMARK_TRY(const std::string result,
-                  amend_charter(*party_, plan.charter, document_, session_, home_.root()));
+                  amend_charter(*party_, plan.charter, document_, session_,
+                                {.ends = options_.ends_fence, .home = home_.root()}));
       text_ += "\n" + result;
     } else {
       text_ += "\nThe charter in force already has all of this.\n";
@@ -108,6 +114,27 @@ class ProductionRun {
         {signing.charter, requests, local, context_.authority, installation::cosigner_responds,
          pings, signing.now, installation::is_enforcing(home_)},
         signing.random);
+  }
+
+  Outcome<Exit> save(const installation::ProductionPlan& plan) {
+    add_checklist(plan);
+    DAYMARK_TRY(const std::string saved,
+                save_next_charter(options_.saved_charter, plan.charter, document_));
+    session_.print(document_, text_ + "\n" + saved);
+    return Exit::success;
+  }
+
+  /// Puts a refusal by guard_geofences on the checklist.
+  Outcome<void> check_geofences(installation::ProductionPlan& plan) {
+    if (plan.charter.empty() || options_.ends_fence) return {};
+    const Outcome<void> checked = guard_geofences(party_->client(), plan.charter,
+                                                  {.home = home_.root()}, document_, session_);
+    if (checked || checked.error().error.code != errc::locate_fence_amendment) return checked;
+    plan.checklist.push_back({"geofence", false,
+                              std::string(sentence(errc::locate_fence_amendment)),
+                              checked.error().detail + "."});
+    plan.charter.clear();
+    return {};
   }
 
   void add_checklist(const installation::ProductionPlan& plan) {
@@ -202,6 +229,8 @@ void add_up_production(CLI::App& up, Session& session) {
   command->add_option("--out", options->out,
                       "Directory for the parties' access directories (default: parties, in the "
                       "installation directory)");
+  add_geofence_options(*command, options->saved_charter, options->ends_fence);
+  command->get_option("--check")->excludes("--save-charter");
   command->add_option("--dir", options->directory, home_help);
   command->footer("Example: daymark up production --parties public-keys");
   session.on_run(*command, [options, &up, &session]() -> Outcome<Exit> {
