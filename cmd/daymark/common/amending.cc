@@ -3,10 +3,12 @@
 #include <filesystem>
 
 #include "charter/report.h"
+#include "common/forecast_text.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/charter_proposal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
@@ -17,15 +19,32 @@
 
 namespace daymark::cli {
 
+namespace {
+
+/// Nothing if the amendment can't be drafted or is already logged, which proposing it then reports.
+OrderSummary amendment_consequences(PartyConnection& party, ByteView next, Language language) {
+  const auto pending = client::fetch_amendment(party.client(), party.charter());
+  client::OrderRequest request;
+  request.kind = order::OrderKind::amend;
+  request.new_charter.assign(next.begin(), next.end());
+  const auto draft = client::draft_proposal(party.client(), std::move(request), party.signing());
+  if (!draft || (pending && *pending)) return {nullptr, {}};
+  return consequences_of_order(party.client(), *draft, language);
+}
+
+}  // namespace
+
 Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
                                    nlohmann::ordered_json& document, const Session& session,
                                    const GeofenceChoice& choice) {
   DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(next), "new charter"));
   DAYMARK_CHECK(guard_geofences(party.client(), next, choice, document, session));
+  const OrderSummary consequences = amendment_consequences(party, next, session.language());
   DAYMARK_TRY(const client::ProposalResult result,
               client::propose_charter(party.client(), next, party.signing()));
   document["binds_at"] = nullptr;
   document["proposal"] = nullptr;
+  document["consequences"] = consequences.json;
   if (result.submitted) {
     document["binds_at"] = to_rfc3339(result.timing.starts);
   } else {
@@ -34,7 +53,7 @@ Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
   DAYMARK_TRY(const std::size_t old_keys,
               installation::record_handover(installation::Directory(choice.home), party.charter(),
                                             parsed, result.timing.starts));
-  std::string text = proposal_text(result, party.client(), session.language());
+  std::string text = consequences.text + proposal_text(result, party.client(), session.language());
   if (old_keys > 0) {
     text +=
         "`daymark up` deletes the replaced keys from this machine after the amendment takes "

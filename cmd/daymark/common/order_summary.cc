@@ -2,6 +2,7 @@
 
 #include "common/amending.h"
 #include "common/data_files.h"
+#include "common/forecast_text.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/batch_review.h"
@@ -94,6 +95,7 @@ Outcome<void> add_review(OrderSummary& summary, const order::OrderFile& file,
   }
   if (!text.empty()) summary.json["review"] = text;
   summary.text += text;
+  add_consequences(summary, server, file, language);
   return {};
 }
 

@@ -46,7 +46,8 @@ struct OrderSummary {
 [[nodiscard]] nlohmann::ordered_json order_timing_json(const order::Timing& timing);
 
 /// Adds what only the authority can supply: the verified licences and denials of a batch (PROTOCOL
-/// §3.2), and the restrictions that a release would end. Errors: those of client::review_batch.
+/// §3.2), the restrictions that a release would end, and the order's consequences. Errors: those of
+/// client::review_batch.
 [[nodiscard]] Outcome<void> add_review(OrderSummary& summary, const order::OrderFile& file,
                                        const order::Charter& charter,
                                        const authority::AuthorityClient& server, Language language);

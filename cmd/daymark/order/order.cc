@@ -3,8 +3,10 @@
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/geofence_guard.h"
+#include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/order_summary.h"
+#include "common/phrases.h"
 #include "common/signers.h"
 #include "order/drafting.h"
 #include "order/leaf_printer.h"
@@ -170,6 +172,11 @@ Outcome<OrderSummary> summarise_file(const order::OrderFile& file, const order::
   return out;
 }
 
+std::unexpected<Failure> offline(const Session& session) {
+  return refuse(errc::usage_wrong, {},
+                common_phrase::consequences_offline.format(session.language()));
+}
+
 /// Returns the lines that add_review has for the signer. Only a licence batch needs the authority;
 /// anything else can be signed offline.
 Outcome<OrderSummary> review_for_signing(const order::OrderFile& file,
@@ -178,13 +185,17 @@ Outcome<OrderSummary> review_for_signing(const order::OrderFile& file,
   OrderSummary out{nlohmann::ordered_json::object(), {}};
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.file));
   const bool is_batch = parsed.kind == order::OrderKind::license && !options.without_leaves;
-  const bool is_release = parsed.kind == order::OrderKind::release && options.charter.empty();
-  if (!is_batch && !is_release) return out;
+  if (!is_batch && !options.charter.empty()) {
+    add_consequences(out, offline(session), file, session.language());
+    return out;
+  }
   DAYMARK_TRY(authority::AuthorityClient server, client_of(options.authority));
   if (server.access().bearer.empty()) {
     DAYMARK_TRY(server, client::log_in(server, charter, key, session.clock()->now()));
   }
-  DAYMARK_CHECK(add_review(out, file, charter, server, session.language()));
+  if (is_batch || parsed.kind != order::OrderKind::license) {
+    DAYMARK_CHECK(add_review(out, file, charter, server, session.language()));
+  }
   return out;
 }
 
@@ -335,6 +346,8 @@ Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
     DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
     const Outcome<void> reviewed = add_review(summary, file, charter, server, session.language());
     if (!reviewed) session.log(describe(reviewed.error(), session.language()));
+  } else {
+    add_consequences(summary, offline(session), file, session.language());
   }
   session.print(summary.json, summary.text);
   return Exit::success;

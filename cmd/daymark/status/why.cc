@@ -1,5 +1,6 @@
 // daymark why: explains a GPU's state, who restricted it and how to lift the restriction.
 #include "common/authority_access.h"
+#include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/localised.h"
 #include "status/fleet_gpu.h"
@@ -27,6 +28,16 @@ struct WhyOptions {
   std::string socket;
   AuthorityAccess authority;
 };
+
+/// Appends the GPU's dated steps, unless no charter applies to it.
+void add_future(GpuView& view, const Outcome<authority::AuthorityClient>& server,
+                const std::string& id, Language language) {
+  const Json& state = view.document["state"];
+  if (state == "unprovisioned" || state == "released") return;
+  const OrderSummary future = future_of_gpu(server, id, language);
+  view.document["future"] = future.json;
+  view.text += (view.text.ends_with('\n') ? "" : "\n") + future.text;
+}
 
 /// The authority's descriptions of the orders that restrict the GPU.
 Outcome<Json> restricting_orders_json(const WhyOptions& options, const health::GpuFacts& gpu,
@@ -68,7 +79,11 @@ Outcome<Exit> explain_own_gpu(const WhyOptions& options, const std::string& sock
                                   to_rfc3339(status.suspended_until), !gpu.state->denial.empty(),
                                   id};
   view.document["lifted_by"] = remedies_of(restrictions, Language::english);
-  session.print(view.document, view.text + remedy_lines(restrictions, language));
+  view.text += remedy_lines(restrictions, language);
+  // A governor that is named by its socket need not belong to the local installation's fleet.
+  if (options.socket.empty() || !options.authority.url.empty())
+    add_future(view, client_of(options.authority), id, language);
+  session.print(view.document, view.text);
   return Exit::success;
 }
 
@@ -77,7 +92,8 @@ Outcome<Exit> explain_fleet_gpu(const WhyOptions& options, const Session& sessio
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string body, client.get("/chips/" + id));
   DAYMARK_TRY(const nlohmann::json record, about(internal::parse_json(body), client.url()));
-  const GpuView view = fleet_gpu_view(record, session.clock()->now(), session.language());
+  GpuView view = fleet_gpu_view(record, session.clock()->now(), session.language());
+  add_future(view, client, id, session.language());
   session.print(view.document, view.text);
   return Exit::success;
 }

@@ -17,6 +17,7 @@ daymark_library(authority
     chores.cc folder_service.cc move.cc move_copy.cc move_folder.cc peer_heads.cc record_queries.cc residence.cc routes_status.cc service.cc
     postgres/forward.cc postgres/grants.cc postgres/leader.cc postgres/leaf_pages.cc postgres/lease.cc postgres/leaves.cc postgres/log_files.cc
     postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
+    forecast/batch_summaries.cc forecast/forecast.cc forecast/order_events.cc forecast/routes.cc
     metering/collector.cc metering/history.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
@@ -27,10 +28,10 @@ daymark_library(authority
     records_test.cc renewal_desk_test.cc renewal_group_test.cc request_book_faults_test.cc request_book_test.cc
     routes_test.cc server_test.cc several_authorities_test.cc sqlite_upgrade_test.cc views_test.cc browser_front_test.cc
     move_test.cc postgres/lease_test.cc postgres/log_files_test.cc postgres/replica_test.cc postgres/requests_test.cc postgres/schema_test.cc
-    metering/collector_test.cc
+    forecast/forecast_test.cc metering/collector_test.cc
   POSTGRES_TESTS */postgres LeafRows.* LeaseTest.* LogFiles.Every* LogFiles.ALog* LogFilesAgree.* MoveTest.* ReplicaTest.* Schema.*
     ProposalsInPostgres.* RecordsAgree.* SharedRequests.* SharedRequestsAgree.*
   TEST_DEPENDS daymark_governor_testing daymark::locate OpenSSL::SSL
   DEPENDS daymark::base daymark::crypto daymark::cbor daymark::tlog daymark::order daymark::governor
     daymark::net daymark::store daymark::lanes
-  PRIVATE_DEPENDS nlohmann_json::nlohmann_json)
+  PRIVATE_DEPENDS daymark::entitlement nlohmann_json::nlohmann_json)

@@ -7,6 +7,7 @@
 
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/batch_summaries.h"
 #include "daymark/authority/key_login.h"
 #include "daymark/authority/routes.h"
 #include "daymark/authority/sync/writer.h"
@@ -64,6 +65,8 @@ Authority::Authority(AuthorityParts parts)
       issues_(batches_, orders_, parts_.renewals->chips(), *parts_.clock, parts_.renewals),
       leaves_(*parts_.records, *parts_.archive),
       limits_(*parts_.records, *parts_.archive),
+      batch_summaries_(
+          std::make_unique<forecast::BatchSummaries>(*parts_.records, *parts_.archive)),
       appeals_(*parts_.records, *parts_.publisher, orders_),
       findings_(*parts_.records, *parts_.publisher, orders_),
       chips_(*parts_.records, *parts_.clock),

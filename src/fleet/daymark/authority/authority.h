@@ -55,6 +55,10 @@ namespace sync {
 class StatementWriter;
 }
 
+namespace forecast {
+class BatchSummaries;
+}
+
 /// Threads that a server should give to an Authority, and how many of them may wait for its lock:
 /// the rest stay free for the log's files, which mirrors fetch while a publication holds the lock.
 inline constexpr unsigned server_threads = 16;
@@ -127,6 +131,8 @@ class Authority {
   [[nodiscard]] LeafDesk& leaves() { return leaves_; }
 
   [[nodiscard]] LicenceLimits& limits() { return limits_; }
+
+  [[nodiscard]] forecast::BatchSummaries& batch_summaries() { return *batch_summaries_; }
 
   [[nodiscard]] AppealDesk& appeals() { return appeals_; }
 
@@ -218,6 +224,7 @@ class Authority {
   IssueDesk issues_;
   LeafDesk leaves_;
   LicenceLimits limits_;
+  std::unique_ptr<forecast::BatchSummaries> batch_summaries_;
   AppealDesk appeals_;
   FindingDesk findings_;
   ChipDesk chips_;

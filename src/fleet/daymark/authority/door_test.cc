@@ -42,6 +42,8 @@ const std::map<std::string, std::string> rights{
     {"POST /geofences", "os"},
     {"GET /geofences/*", "osu"},
     {"GET /limits", "osau"},
+    {"POST /consequences", "os"},
+    {"GET /chips/*/future", "osau"},
     {"GET /leaves/*", "osau"},
     {"GET /leaves/*/*", "oau"},
     {"POST /receipts", "oa"},

@@ -28,6 +28,7 @@ constexpr auto statuses = std::to_array<StatusEntry>({
     {errc::authority_stream_taken, 409},
     {errc::order_stream, 409},
     {errc::authority_order_overtaken, 409},
+    {errc::authority_order_ineffective, 409},
     {errc::authority_amendment_waits, 409},
     {errc::authority_document_old, 409},
     {errc::authority_body_large, 413},

@@ -354,8 +354,16 @@ TEST_F(LimitsTest, ARefusalTwiceIsStoredOnce) {
   EXPECT_EQ(authority.issues().refusals().size(), 1U);
 }
 
+TEST_F(LimitsTest, AskingForConsequencesTwiceStoresNothing) {
+  const std::size_t before = fleet.office.records->orders()->size();
+  const auto file = order::print_order_file(fleet.office.world.suspend_fleet(days(1)));
+  post_twice("/consequences", operators, std::string(text_of(file)));
+  EXPECT_EQ(fleet.office.records->orders()->size(), before);
+}
+
 TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
   const std::set<std::string_view> tested{"/orders",
+                                          "/consequences",
                                           "/appeals",
                                           "/findings",
                                           "/batches",

@@ -272,6 +272,8 @@ class AnswersTest : public OpenApiTest {
               {"/verdicts", R"({"chip": ")" + id + R"(", "verdict": "fine"})"},
               {"/chips", text(print_handover(testing::transferred(order::testing::World::chip(9),
                                                                   seller, fleet.office.world)))}};
+    bodies["/consequences"] =
+        text(order::print_order_file(fleet.office.world.suspend_fleet(days(1))));
     add_signing_bodies();
     add_operation_bodies();
     add_geofence();
@@ -280,6 +282,8 @@ class AnswersTest : public OpenApiTest {
   /// A logged amendment, a proposal, its decline, and a refusal of the licence draft.
   void add_signing_bodies() {
     order::testing::World& world = fleet.office.world;
+    // The policy would be refused once the amendment waits, but it may be submitted again.
+    ASSERT_EQ(ask("post", "/orders", known, bodies["/orders"]).status, 200U);
     order::OrderFile amendment = world.amend(world.successor());
     world.sign(amendment, {"owner", "regulator-a"});
     ASSERT_EQ(ask("post", "/orders", known, text(order::print_order_file(amendment))).status, 200U);

@@ -10,6 +10,7 @@
 #include "daymark/authority/answers.h"
 #include "daymark/authority/errors.h"
 #include "daymark/authority/fence_terms.h"
+#include "daymark/authority/forecast/routes.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/authority/paging_internal.h"
@@ -117,6 +118,7 @@ Outcome<HttpResponse> get_charter(Authority& authority, const RouteCall& call) {
 }
 
 Outcome<HttpResponse> post_order(Authority& authority, const RouteCall& call) {
+  DAYMARK_CHECK(forecast::check_submitted(authority, body_of(call)));
   DAYMARK_TRY(const Acceptance accepted, authority.orders().submit(body_of(call)));
   RouteJson out{{"hash", to_hex(accepted.hash)},
                 {"kind", order::name_of(accepted.kind)},
@@ -348,6 +350,11 @@ Outcome<HttpResponse> get_former_leaf(Authority& authority, const RouteCall& cal
   return leaf_response(authority, *leaf);
 }
 
+Outcome<HttpResponse> get_future(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const ChipId chip, readable_chip(authority, call));
+  return forecast::future_response(authority, chip);
+}
+
 Outcome<HttpResponse> post_verdict(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto document, about(internal::parse_json(call.request->body), "verdict"));
   const bool named =
@@ -437,6 +444,8 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/orders/*", parties | readers, get_order},
     {"GET", "/orders/*/message", agents | parties | readers, get_message},
     {"GET", "/orders/*/appeals", agents | parties | readers, get_order_appeals},
+    {"POST", "/consequences", parties, forecast::post_consequences, order::order_file_size_max,
+     leader},
     {"GET", "/proposals", parties, proposing::get_proposals, 0, leader},
     {"POST", "/proposals", parties, proposing::post_proposal, order::order_file_size_max, leader},
     {"POST", "/proposals/declines", parties, proposing::post_decline, decline_size_max, leader},
@@ -467,6 +476,7 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/chips", operators, post_chip, handover_max, leader},
     {"GET", "/chips/*", parties | readers, get_chip},
     {"GET", "/chips/*/attestation", agents | readers, get_attestation},
+    {"GET", "/chips/*/future", agents | parties | readers, get_future},
     {"GET", "/chips/*/receipts", agents | readers, get_documents<DocumentKind::receipt>},
     {"GET", "/chips/*/ranging", agents | readers, get_documents<DocumentKind::ranging>},
     {"GET", "/names", agents | parties | readers, chips::get_names},

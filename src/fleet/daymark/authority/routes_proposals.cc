@@ -1,5 +1,6 @@
 #include <nlohmann/json.hpp>
 
+#include "daymark/authority/forecast/routes.h"
 #include "daymark/authority/proposal_store.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/base/hex.h"
@@ -35,6 +36,7 @@ Outcome<net::HttpResponse> get_proposals(Authority& authority, const RouteCall& 
 }
 
 Outcome<net::HttpResponse> post_proposal(Authority& authority, const RouteCall& call) {
+  DAYMARK_CHECK(forecast::check_submitted(authority, bytes_of(call.request->body)));
   DAYMARK_TRY(const ProposalList list,
               proposals_of(authority).take(bytes_of(call.request->body), call.caller));
   return joining::cbor_response(print_proposal_list(list));

@@ -46,7 +46,7 @@ struct Terms {
 
   std::uint64_t operator[](Term term) const { return values.at(static_cast<std::size_t>(term)); }
 
-  friend bool operator==(const Terms&, const Terms&) = default;
+  friend auto operator<=>(const Terms&, const Terms&) = default;
 };
 
 /// An order is either for the whole fleet or for named GPUs, and the two never replace each other.
@@ -59,12 +59,12 @@ struct Licence {
   UnixMillis not_after;
   TeraOps allowance;
   Terms terms;  ///< The model sets Term::licence_required itself.
-  friend bool operator==(const Licence&, const Licence&) = default;
+  friend auto operator<=>(const Licence&, const Licence&) = default;
 };
 
 struct Denial {
   std::uint64_t id = 0;  ///< of its finding
-  friend bool operator==(const Denial&, const Denial&) = default;
+  friend auto operator<=>(const Denial&, const Denial&) = default;
 };
 
 struct Suspension {

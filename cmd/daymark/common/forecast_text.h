@@ -1,0 +1,23 @@
+// Shows what the authority forecasts: the consequences of an order, and the future of a GPU.
+#pragma once
+
+#include <string>
+
+#include "common/order_summary.h"
+
+namespace daymark::cli {
+
+/// What the order changes, or why that is unknown. The JSON is the value of a member
+/// "consequences". It is null, and the text is empty, for a kind of order that has no forecast.
+[[nodiscard]] OrderSummary consequences_of_order(const Outcome<authority::AuthorityClient>& server,
+                                                 const order::OrderFile& file, Language language);
+
+/// Appends the result of consequences_of_order.
+void add_consequences(OrderSummary& summary, const Outcome<authority::AuthorityClient>& server,
+                      const order::OrderFile& file, Language language);
+
+/// The GPU's dated steps, or why they are unknown. The JSON is the value of a member "future".
+[[nodiscard]] OrderSummary future_of_gpu(const Outcome<authority::AuthorityClient>& server,
+                                         const std::string& chip_id, Language language);
+
+}  // namespace daymark::cli

@@ -1,0 +1,123 @@
+#include "daymark/authority/forecast/batch_summaries.h"
+
+#include <algorithm>
+
+#include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/order_events.h"
+#include "daymark/base/hex.h"
+#include "daymark/order/geofence.h"
+#include "daymark/order/leaf.h"
+
+namespace daymark::authority::forecast {
+
+namespace {
+
+LeafContent content_of_leaf(const order::Leaf& leaf) {
+  using entitlement::Term;
+  if (leaf.kind == order::LeafKind::denial) {
+    if (leaf.finding == Digest{}) return {};
+    return entitlement::Denial{number_of(leaf.finding)};
+  }
+  entitlement::Licence out{leaf.not_before, leaf.not_after, leaf.allowance, {}};
+  out.terms[Term::cluster] = leaf.cluster_max;
+  out.terms[Term::level] = leaf.level_least;
+  out.terms[Term::programs] = number_of(leaf.program_root);
+  if (leaf.link_megabytes_per_second != 0) out.terms[Term::link] = leaf.link_megabytes_per_second;
+  if (leaf.job_classes != 0) out.terms[Term::job_classes] = leaf.job_classes;
+  if (leaf.has_fence) out.terms[Term::geofence] = number_of(order::fence_id(leaf.fence));
+  return out;
+}
+
+/// Gives `slot` its content, and nothing to the slots after it. Slots must come in order.
+void append_slot(BatchSummary& batch, std::uint64_t slot, const LeafContent& content) {
+  if (batch.rbegin()->first == slot) batch.erase(slot);
+  if (batch.empty() || batch.rbegin()->second != content) batch.emplace(slot, content);
+  if (content != LeafContent{}) batch.emplace(slot + 1, LeafContent{});
+}
+
+bool has_denial(const BatchSummary& batch) {
+  return std::ranges::any_of(batch, [](const auto& entry) {
+    return std::holds_alternative<entitlement::Denial>(entry.second);
+  });
+}
+
+/// Terms can wait for two notice periods in a row. A denial matters until its stop has ended.
+Millis span_that_matters(const entitlement::Rules& rules, bool is_denied) {
+  const order::Bounds& bounds = rules.bounds;
+  const Millis for_terms = bounds.notice + bounds.notice + bounds.notice;
+  const Millis for_stop =
+      bounds.licence_longest + bounds.grace + bounds.grace + rules.silence.lapsed_longest;
+  return is_denied ? for_terms + for_stop : for_terms;
+}
+
+}  // namespace
+
+const LeafContent& content_at(const BatchSummary& batch, std::uint64_t slot) {
+  return std::prev(batch.upper_bound(slot))->second;
+}
+
+Outcome<BatchSummary> BatchSummaries::read(const Digest& root) const {
+  DAYMARK_TRY(const auto facts, archive_.find(root));
+  if (!facts) return refuse(errc::authority_batch_unknown, to_hex(root));
+  BatchSummary out{{0, {}}};
+  const auto leaf = std::make_unique<order::Leaf>();
+  for (std::uint64_t index = 0; index < facts->leaves;) {
+    DAYMARK_TRY(const LeafList leaves, archive_.page(root, {index, leaf_page_max}));
+    if (leaves.empty()) return refuse(errc::authority_leaves_damaged, to_hex(root));
+    for (const std::vector<Byte>& encoded : leaves) {
+      DAYMARK_CHECK(about(order::parse_leaf_into(encoded, *leaf), "leaf"));
+      std::uint64_t slot = index++;
+      if (facts->leaves != facts->slots) {
+        DAYMARK_TRY(const auto chip, records_.chip(leaf->chip));
+        if (!chip) continue;
+        slot = chip->slot;
+      }
+      append_slot(out, slot, content_of_leaf(*leaf));
+    }
+  }
+  return out;
+}
+
+Outcome<std::optional<LoggedBatch>> BatchSummaries::find(const IssuedBatch& batch,
+                                                         std::uint64_t& leaves_read) {
+  if (const auto known = known_.find(batch.place.number); known != known_.end())
+    return known->second;
+  DAYMARK_TRY(const auto stored, records_.order(batch.order));
+  DAYMARK_TRY(const auto archived, archive_.find(batch.place.root));
+  if (!stored || !stored->publication || !archived || leaves_read >= leaves_per_call_)
+    return std::nullopt;
+  leaves_read += batch.place.leaves;
+  DAYMARK_TRY(BatchSummary summary, read(batch.place.root));
+  return known_[batch.place.number] = {stored->publication->logged_at,
+                                       std::make_shared<BatchSummary>(std::move(summary))};
+}
+
+Outcome<RecentBatches> BatchSummaries::recent(const entitlement::Rules& rules) {
+  constexpr std::uint64_t batches_max = 4096;
+  const MutexLock lock(mutex_);
+  DAYMARK_TRY(const auto newest_first, records_.batches({.limit = batches_max}));
+  RecentBatches out;
+  std::vector<LoggedBatch>& found = out.oldest_first;
+  std::uint64_t leaves_read = 0;
+  for (const IssuedBatch& batch : newest_first) {
+    out.has_earlier =
+        !found.empty() && found.front().logged_at - found.back().logged_at >
+                              span_that_matters(rules, has_denial(*found.back().summary));
+    if (out.has_earlier) {
+      known_.erase(known_.begin(), known_.upper_bound(batch.place.number));
+      break;
+    }
+    DAYMARK_TRY(auto logged, find(batch, leaves_read));
+    if (!logged) {
+      out.has_earlier = true;
+      out.is_complete = false;
+      break;
+    }
+    found.push_back(*std::move(logged));
+  }
+  if (found.size() == batches_max) out.is_complete = false;
+  std::ranges::reverse(found);
+  return out;
+}
+
+}  // namespace daymark::authority::forecast

@@ -1,0 +1,62 @@
+// What the recent batches say about each GPU, in a form whose size does not grow with the fleet.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <variant>
+#include <vector>
+
+#include "daymark/authority/leaf_archive.h"
+#include "daymark/base/mutex.h"
+#include "daymark/entitlement/history.h"
+
+namespace daymark::authority::forecast {
+
+/// A batch says nothing about a GPU that it leaves out, or denies without a finding.
+using LeafContent = std::variant<std::monostate, entitlement::Licence, entitlement::Denial>;
+
+/// Each entry holds from its slot up to the slot of the next one. The first has slot 0.
+using BatchSummary = std::map<std::uint64_t, LeafContent>;
+
+[[nodiscard]] const LeafContent& content_at(const BatchSummary& batch, std::uint64_t slot);
+
+struct LoggedBatch {
+  UnixMillis logged_at;
+  std::shared_ptr<const BatchSummary> summary;
+};
+
+struct RecentBatches {
+  std::vector<LoggedBatch> oldest_first;
+  bool has_earlier = false;  ///< The log has batches before these.
+  bool is_complete = true;   ///< False if an earlier batch matters, but was pruned or not read yet.
+};
+
+/// Reads each batch once. Calls take turns. The references must outlive the object.
+class BatchSummaries {
+ public:
+  /// A call starts on no further batch once it has read `leaves_per_call` leaves, so that a signer
+  /// never waits long. The next call continues.
+  BatchSummaries(Records& records, LeafArchive& archive, std::uint64_t leaves_per_call = 200'000)
+      : records_(records), archive_(archive), leaves_per_call_(leaves_per_call) {}
+
+  /// The batches that decide what GPUs may do from now on under these rules. Errors: those of the
+  /// records and the archive.
+  [[nodiscard]] Outcome<RecentBatches> recent(const entitlement::Rules& rules);
+
+  /// Reads a batch that need not be logged. Errors: errc::authority_batch_unknown; as above.
+  [[nodiscard]] Outcome<BatchSummary> read(const Digest& root) const;
+
+ private:
+  [[nodiscard]] Outcome<std::optional<LoggedBatch>> find(const IssuedBatch& batch,
+                                                         std::uint64_t& leaves_read)
+      DAYMARK_REQUIRES(mutex_);
+
+  Mutex mutex_;
+  Records& records_;
+  LeafArchive& archive_;
+  std::uint64_t leaves_per_call_;
+  /// Keyed by the batch's number.
+  std::map<std::uint64_t, LoggedBatch> known_ DAYMARK_GUARDED_BY(mutex_);
+};
+
+}  // namespace daymark::authority::forecast

@@ -1,0 +1,254 @@
+#include "daymark/authority/forecast/forecast.h"
+
+#include <algorithm>
+#include <set>
+
+#include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/order_events.h"
+#include "daymark/base/time.h"
+
+namespace daymark::authority::forecast {
+
+namespace {
+
+using entitlement::Event;
+using entitlement::History;
+
+constexpr std::size_t named_gpus_max = 3;
+/// How often an agent takes a new licence by default.
+constexpr Millis assumed_renewal_period = hours(6);
+
+/// The orders and batches of a fleet, from which the history of each GPU follows.
+struct FleetHistory {
+  entitlement::Rules first_rules;
+  entitlement::Rules rules;  ///< in force now
+  UnixMillis now;
+  std::vector<OrderEvent> orders;
+  /// For each slot that an order names, the positions of those orders in `orders`.
+  std::map<std::uint64_t, std::set<std::size_t>> named;
+  RecentBatches batches;
+};
+
+Outcome<void> add_order(FleetHistory& fleet, Records& records, const OrderEvent& order) {
+  DAYMARK_TRY(const std::vector<HeldChip> chips, records.chips_among(order.chips));
+  for (const HeldChip& held : chips)
+    fleet.named[held.chip.slot].insert(fleet.orders.size());
+  fleet.orders.push_back(order);
+  return {};
+}
+
+Outcome<FleetHistory> read_orders(const Sources& sources) {
+  const std::vector<Byte>& first = sources.charters.links().front()->charter.encoded;
+  DAYMARK_TRY(const order::Charter first_charter, about(order::parse_charter(first), "charter"));
+  DAYMARK_TRY(
+      const order::Charter charter,
+      about(order::parse_charter(sources.charters.in_force(sources.now).encoded), "charter"));
+  FleetHistory out{rules_of(first_charter), rules_of(charter), sources.now, {}, {}, {}};
+  DAYMARK_TRY(const std::vector<OrderEvent> events, logged_events(sources.records));
+  for (const OrderEvent& event : events)
+    DAYMARK_CHECK(add_order(out, sources.records, event));
+  return out;
+}
+
+Outcome<FleetHistory> read_orders_and_batches(const Sources& sources) {
+  DAYMARK_TRY(FleetHistory out, read_orders(sources));
+  DAYMARK_TRY(out.batches, sources.batches.recent(out.rules));
+  return out;
+}
+
+/// By then every restriction that is known has begun, and every one that ends by itself has ended.
+UnixMillis horizon_of(const FleetHistory& fleet) {
+  UnixMillis last = fleet.now;
+  for (const auto& [event, chips] : fleet.orders) {
+    last = std::max(last, event.not_before);
+    if (const auto* one = std::get_if<entitlement::Suspension>(&event.what))
+      last = std::max(last, one->until);
+    if (const auto* one = std::get_if<entitlement::Policy>(&event.what))
+      last = std::max(last, one->until == entitlement::never ? last : one->until);
+  }
+  const order::Bounds& bounds = fleet.rules.bounds;
+  return last + bounds.notice + bounds.notice + bounds.licence_longest + bounds.grace +
+         bounds.grace + fleet.rules.silence.lapsed_longest;
+}
+
+/// Adds a leaf as if its batch had been drafted and logged `later`.
+void add_leaf(History& history, const LeafContent& content, UnixMillis logged_at, Millis later) {
+  const UnixMillis time = logged_at + later;
+  if (const auto* denial = std::get_if<entitlement::Denial>(&content))
+    history.events.push_back({*denial, time, time, time, {}});
+  if (const auto* licence = std::get_if<entitlement::Licence>(&content)) {
+    const entitlement::Licence moved{licence->not_before + later, licence->not_after + later,
+                                     licence->allowance, licence->terms};
+    history.events.push_back({moved, time, time, time, {}});
+  }
+}
+
+void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot, UnixMillis end) {
+  const std::vector<LoggedBatch>& batches = fleet.batches.oldest_first;
+  if (batches.empty()) return;
+  if (fleet.batches.has_earlier) {  // The oldest terms are taken to be in force already.
+    const LoggedBatch& oldest = batches.front();
+    add_leaf(history, content_at(*oldest.summary, slot), oldest.logged_at,
+             -fleet.rules.bounds.notice);
+  }
+  for (const LoggedBatch& batch : batches)
+    add_leaf(history, content_at(*batch.summary, slot), batch.logged_at, {});
+  const LoggedBatch& newest = batches.back();
+  const LeafContent& content = content_at(*newest.summary, slot);
+  const auto* const licence = std::get_if<entitlement::Licence>(&content);
+  // Renewals overlap, and only the first few must be close together, since they start notices.
+  const Millis half{licence != nullptr ? (licence->not_after - licence->not_before).value / 2
+                                       : days(1).value};
+  const Millis shortest{(end - fleet.now).value / 4096 + 1};
+  const UnixMillis settled = fleet.now + fleet.rules.bounds.notice + assumed_renewal_period;
+  const Millis period = std::min(half, assumed_renewal_period);
+  for (UnixMillis time = std::max(fleet.now, newest.logged_at + period); time < end;
+       time = time + std::max(shortest, time < settled ? period : half)) {
+    add_leaf(history, content, newest.logged_at, time - newest.logged_at);
+  }
+}
+
+History history_of(const FleetHistory& fleet, std::uint64_t slot, UnixMillis end) {
+  History out{fleet.first_rules, {}, {}};
+  const auto named = fleet.named.find(slot);
+  for (std::size_t i = 0; i < fleet.orders.size(); ++i) {
+    const bool is_named = named != fleet.named.end() && named->second.contains(i);
+    if (is_named || fleet.orders[i].chips.empty()) out.events.push_back(fleet.orders[i].event);
+  }
+  add_leaves(out, fleet, slot, end);
+  std::ranges::stable_sort(out.events, {}, &Event::received);
+  return out;
+}
+
+struct GpuGroup {
+  std::uint64_t count = 0;
+  std::vector<std::uint64_t> first_slots;
+};
+
+void add_slots(std::vector<std::uint64_t>& slots, std::uint64_t first, std::uint64_t end) {
+  for (; first < end && slots.size() < named_gpus_max; ++first)
+    slots.push_back(first);
+}
+
+/// The GPUs that have the same history, so that the model runs once for each group.
+std::vector<GpuGroup> groups_of(const FleetHistory& fleet, std::uint64_t gpu_count) {
+  std::set<std::uint64_t> starts{0, gpu_count};
+  for (const auto& [slot, orders] : fleet.named)
+    starts.insert({slot, slot + 1});
+  for (const LoggedBatch& batch : fleet.batches.oldest_first) {
+    for (const auto& [slot, content] : *batch.summary)
+      starts.insert(slot);
+  }
+  std::map<std::pair<std::set<std::size_t>, std::vector<LeafContent>>, GpuGroup> groups;
+  for (auto start = starts.begin(); *start < gpu_count; ++start) {
+    decltype(groups)::key_type key;
+    if (fleet.named.contains(*start)) key.first = fleet.named.at(*start);
+    for (const LoggedBatch& batch : fleet.batches.oldest_first)
+      key.second.push_back(content_at(*batch.summary, *start));
+    GpuGroup& group = groups[std::move(key)];
+    group.count += *std::next(start) - *start;
+    add_slots(group.first_slots, *start, *std::next(start));
+  }
+  std::vector<GpuGroup> out;
+  out.reserve(groups.size());
+  for (auto& [key, group] : groups)
+    out.push_back(std::move(group));
+  return out;
+}
+
+Outcome<FleetHistory> with_order(FleetHistory fleet, const Sources& sources,
+                                 const ParsedFile& order) {
+  if (order.order.kind == order::OrderKind::license) {
+    DAYMARK_TRY(BatchSummary summary, sources.batches.read(order.order.batch_root));
+    fleet.batches.oldest_first.push_back(
+        {sources.now, std::make_shared<BatchSummary>(std::move(summary))});
+  }
+  DAYMARK_TRY(const auto event, event_of(sources.records, order, sources.now));
+  if (event) DAYMARK_CHECK(add_order(fleet, sources.records, *event));
+  return fleet;
+}
+
+bool is_ever_in_force(const FleetHistory& fleet, const order::Order& order) {
+  const UnixMillis end = horizon_of(fleet);
+  const auto holds_for = [&](std::uint64_t slot) {
+    return takes_effect(history_of(fleet, slot, end), number_of(order.hash), fleet.now, end);
+  };
+  // An order for the fleet also applies to a GPU that is enrolled later.
+  if (fleet.orders.back().chips.empty()) return holds_for(UINT64_MAX);
+  std::size_t enrolled = 0;
+  for (const auto& [slot, orders] : fleet.named) {
+    if (!orders.contains(fleet.orders.size() - 1)) continue;
+    if (holds_for(slot)) return true;
+    ++enrolled;
+  }
+  // Another authority may hold the GPUs that this one does not know.
+  return enrolled < fleet.orders.back().chips.size();
+}
+
+}  // namespace
+
+bool has_consequences(order::OrderKind kind) {
+  using enum order::OrderKind;
+  return kind != enrol && kind != firmware && kind != transfer;
+}
+
+Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& order) {
+  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources));
+  DAYMARK_TRY(const FleetHistory after, with_order(before, sources, order));
+  DAYMARK_TRY(const std::uint64_t gpu_count, sources.records.chip_count());
+  const UnixMillis end = horizon_of(after);
+  std::map<entitlement::Change, FleetChange> changes;
+  for (const GpuGroup& group : groups_of(after, gpu_count)) {
+    const std::uint64_t slot = group.first_slots.front();
+    for (const entitlement::Change& change : changes_between(
+             history_of(before, slot, end), history_of(after, slot, end), sources.now, end)) {
+      FleetChange& all = changes[change];
+      all.change = change;
+      all.gpu_count += group.count;
+      for (const std::uint64_t one : group.first_slots)
+        add_slots(all.first_slots, one, one + 1);
+    }
+  }
+  Forecast out{{}, before.batches.is_complete};
+  for (auto& [change, all] : changes) {
+    std::ranges::sort(all.first_slots);
+    out.changes.push_back(std::move(all));
+  }
+  return out;
+}
+
+Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
+  DAYMARK_TRY(const FleetHistory fleet, read_orders_and_batches(sources));
+  const UnixMillis end = horizon_of(fleet);
+  Forecast out{{}, fleet.batches.is_complete};
+  for (const entitlement::Change& change :
+       changes_over_time(history_of(fleet, chip.slot, end), sources.now, end)) {
+    out.changes.push_back({change, 1, {chip.slot}});
+  }
+  return out;
+}
+
+Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order) {
+  if (order.order.is_confirmation()) return {};
+  DAYMARK_TRY(FleetHistory logged, read_orders(sources));
+  DAYMARK_TRY(FleetHistory fleet, with_order(std::move(logged), sources, order));
+  if (is_ever_in_force(fleet, order.order)) return {};
+  if (const DatedCharter* const next = sources.charters.waiting(sources.now)) {
+    for (auto& [event, chips] : fleet.orders) {
+      const bool waits = std::holds_alternative<entitlement::Amendment>(event.what) &&
+                         event.logged >= sources.charters.in_force(sources.now).from;
+      if (waits) event.not_before = entitlement::never;
+    }
+    if (is_ever_in_force(fleet, order.order)) {
+      return refuse(
+          errc::authority_order_ineffective, "order",
+          "an amendment ends it before it starts; draft it again after " + to_rfc3339(next->from));
+    }
+  }
+  return refuse(
+      errc::authority_order_ineffective, "order",
+      "a later resume lifts it, or its GPUs are released by its start, have used up their "
+      "days of suspension, or have another suspension that delays it beyond its end");
+}
+
+}  // namespace daymark::authority::forecast

@@ -1,0 +1,50 @@
+// Applies the reference model to the authority's records (PROTOCOL §14.7).
+//
+// The authority does not know what a GPU will measure or use. A forecast therefore assumes that
+// every GPU receives each order when it is logged, has signed time, meets its geofence and stays
+// within its allowance, and that the newest batch is renewed with the same terms.
+#pragma once
+
+#include <vector>
+
+#include "daymark/authority/charter_chain.h"
+#include "daymark/authority/forecast/batch_summaries.h"
+#include "daymark/authority/order_check.h"
+#include "daymark/entitlement/changes.h"
+
+namespace daymark::authority::forecast {
+
+/// The references must outlive the call.
+struct Sources {
+  Records& records;
+  BatchSummaries& batches;
+  const CharterChain& charters;
+  UnixMillis now;
+};
+
+struct FleetChange {
+  entitlement::Change change;
+  std::uint64_t gpu_count = 0;
+  std::vector<std::uint64_t> first_slots;  ///< of at most three of these GPUs
+};
+
+struct Forecast {
+  std::vector<FleetChange> changes;  ///< the earliest first
+  bool is_complete = true;           ///< False if batches that may matter are missing.
+};
+
+/// Whether the model describes orders of this kind.
+[[nodiscard]] bool has_consequences(order::OrderKind kind);
+
+/// What changes if the order is logged now. Errors: those of the order's content, the records and
+/// the archive.
+[[nodiscard]] Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& order);
+
+/// What will change for one GPU if no further order is signed. Errors: as above.
+[[nodiscard]] Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip);
+
+/// Checks that a suspension or policy that is logged now would be in force for some GPU at some
+/// time. Errors: errc::authority_order_ineffective with the reason; as above.
+[[nodiscard]] Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order);
+
+}  // namespace daymark::authority::forecast

@@ -1,0 +1,145 @@
+#include "daymark/authority/forecast/forecast.h"
+
+#include <gtest/gtest.h>
+
+#include "daymark/authority/chip_testing.h"
+
+namespace daymark::authority::forecast {
+namespace {
+
+using order::OrderKind;
+using Lines = std::vector<std::string>;
+
+/// Four GPUs under a second-edition charter.
+class ForecastTest : public ::testing::Test {
+ protected:
+  ForecastTest() {
+    for (std::uint64_t i = 0; i < 4; ++i)
+      chips.push_back(fleet.enrol(i).chip);
+    start = world.now;
+  }
+
+  /// A batch in the archive, with the largest job of each GPU. It leaves out those that have 0.
+  order::OrderFile batch(const std::vector<std::uint32_t>& limits) {
+    const auto writer = office.archive.begin().value();
+    std::vector<std::vector<Byte>> leaves;
+    for (std::size_t i = 0; i < limits.size(); ++i) {
+      order::Leaf leaf = order::testing::licence_for(chips[i], {}, world.now, days(7));
+      leaf.cluster_max = limits[i];
+      leaf.link_megabytes_per_second = 0;
+      if (limits[i] == 0) continue;
+      EXPECT_TRUE(writer->add(leaves.emplace_back(order::testing::encoded(leaf))));
+    }
+    EXPECT_TRUE(writer->finish(limits.size(), world.now + days(1)));
+    std::vector<order::testing::LeafDelivery> deliveries;
+    return world.batch(leaves, deliveries);
+  }
+
+  void license_for_days(int count, const std::vector<std::uint32_t>& limits) {
+    for (int day = 0; day < count; ++day) {
+      ASSERT_EQ(testing::verdict(office.submit(batch(limits), {"authority"})), "ok");
+      world.now = world.now + days(1) - seconds(1);
+    }
+  }
+
+  void submit(const order::OrderFile& file) {
+    ASSERT_EQ(testing::verdict(office.submit(file, {"owner", "regulator-a"})), "ok");
+  }
+
+  order::OrderFile suspension(std::size_t gpu) {
+    return world.suspend_chip({chips[gpu].id, 2, office.records->head(chips[gpu].id)->hash},
+                              days(10));
+  }
+
+  Sources sources() { return {*office.records, batches, office.desk->charters(), world.now}; }
+
+  static std::unique_ptr<ParsedFile> parsed(const order::OrderFile& file) {
+    return parse_file(order::print_order_file(file)).value();
+  }
+
+  /// "DAY[-DAY] WHAT BEFORE>AFTER xCOUNT" for each change.
+  [[nodiscard]] Lines lines(const Outcome<Forecast>& forecast) const {
+    const auto day = [&](UnixMillis time) {
+      return std::to_string((time - start).value / days(1).value);
+    };
+    Lines out;
+    for (const auto& [change, count, slots] : forecast.value().changes) {
+      const auto value = [&](std::uint64_t number) {
+        return change.aspect == entitlement::Aspect::work
+                   ? std::string(name_of(static_cast<entitlement::WorkState>(number)))
+                   : std::to_string(number);
+      };
+      out.push_back(day(change.from) +
+                    (change.until == entitlement::never ? "" : "-" + day(change.until)) + " " +
+                    std::string(name_of(change.aspect)) + " " + value(change.before) + ">" +
+                    value(change.after) + " x" + std::to_string(count));
+    }
+    return out;
+  }
+
+  Lines consequences(const order::OrderFile& file) {
+    return lines(consequences_of(sources(), *parsed(file)));
+  }
+
+  testing::Fleet fleet{order::Edition::second};
+  testing::Office& office = fleet.office;
+  order::testing::World& world = office.world;
+  BatchSummaries batches{*office.records, office.archive, 60};
+  std::vector<order::testing::Chip> chips;
+  UnixMillis start;
+};
+
+TEST_F(ForecastTest, ABatchChangesEachGpuFromItsOwnTerms) {
+  license_for_days(12, {384, 8, 384, 384});
+  EXPECT_EQ(consequences(batch({384, 8, 384, 384})), Lines{});
+  EXPECT_EQ(consequences(batch({64, 64, 64, 384})),
+            (Lines{"12 cluster_max 8>64 x1", "15 cluster_max 384>64 x2"}));
+}
+
+TEST_F(ForecastTest, AGpuThatABatchLeavesOutLapses) {
+  license_for_days(5, {8, 8, 8, 8});
+  // The last licence is from day 4, and this charter has one day of grace.
+  EXPECT_EQ(consequences(batch({8, 0, 8, 8})).at(0), "12-42 work limited>lapsed x1");
+}
+
+TEST_F(ForecastTest, AnAmendmentEndsASuspension) {
+  license_for_days(4, {8, 8, 8, 8});
+  submit(suspension(2));
+  EXPECT_EQ(lines(future_of(sources(), *office.records->chip(chips[2].id).value())),
+            (Lines{"7 work limited>suspended x1", "17 work suspended>limited x1"}));
+  license_for_days(2, {8, 8, 8, 8});
+  const auto forecast = consequences_of(sources(), *parsed(world.amend(world.successor())));
+  EXPECT_EQ(lines(forecast), Lines{"9-17 work suspended>limited x1"});
+  EXPECT_EQ(forecast->changes.at(0).first_slots, std::vector<std::uint64_t>{2});
+}
+
+TEST_F(ForecastTest, ASuspensionThatAnAmendmentEndsBeforeItStartsIsRefused) {
+  const order::OrderFile first = suspension(0);
+  const order::OrderFile for_fleet = world.suspend_fleet(days(1));
+  EXPECT_EQ(testing::verdict(check_takes_effect(sources(), *parsed(first))), "ok");
+  submit(world.amend(world.successor()));
+  for (const order::OrderFile& file : {first, for_fleet}) {
+    const Outcome<void> checked = check_takes_effect(sources(), *parsed(file));
+    ASSERT_EQ(testing::verdict(checked), "authority_order_ineffective");
+    EXPECT_TRUE(checked.error().detail.starts_with("an amendment ends it"));
+  }
+}
+
+TEST_F(ForecastTest, ASuspensionThatAnotherDelaysBeyondItsEndIsRefused) {
+  submit(world.suspend_fleet(days(12)));
+  world.now = world.now + days(4);
+  EXPECT_EQ(testing::verdict(check_takes_effect(sources(), *parsed(suspension(0)))),
+            "authority_order_ineffective");
+}
+
+TEST_F(ForecastTest, BatchesThatWereNotReadYetAreReportedAndReadByTheNextCall) {
+  license_for_days(8, {8, 8, 8, 8});
+  BatchSummaries slow(*office.records, office.archive, 20);
+  const Sources limited{*office.records, slow, office.desk->charters(), world.now};
+  const auto order = parsed(suspension(0));
+  EXPECT_FALSE(consequences_of(limited, *order)->is_complete);
+  EXPECT_TRUE(consequences_of(limited, *order)->is_complete);
+}
+
+}  // namespace
+}  // namespace daymark::authority::forecast

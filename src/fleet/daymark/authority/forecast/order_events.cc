@@ -1,0 +1,104 @@
+#include "daymark/authority/forecast/order_events.h"
+
+#include <algorithm>
+
+namespace daymark::authority::forecast {
+
+namespace {
+
+namespace model = entitlement;
+using Content = decltype(model::Event::what);
+
+/// The number of the suspension that an appeal is against, or 0 if the appeal is unknown.
+Outcome<std::uint64_t> appealed_suspension(Records& records, ByteView appeal) {
+  DAYMARK_TRY(const std::vector<StoredOrder> orders, records.binding_orders());
+  for (const StoredOrder& stored : orders) {
+    if (stored.kind != order::OrderKind::suspend) continue;
+    DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(stored.hash));
+    const auto is_named = [&](const StoredAppeal& one) { return equal(one.hash, appeal); };
+    if (std::ranges::any_of(appeals, is_named)) return number_of(stored.hash);
+  }
+  return 0;
+}
+
+Outcome<Content> scoped_content(Records& records, const ParsedFile& parsed,
+                                std::vector<ChipId>& chips) {
+  const order::Order& order = parsed.order;
+  DAYMARK_TRY(const auto content, about(order::parse_scope(parsed.file.content), "order"));
+  std::ranges::transform(content.target_list(), std::back_inserter(chips), &order::Target::chip);
+  const model::Scope scope = chips.empty() ? model::Scope::fleet : model::Scope::gpu;
+  if (order.kind == order::OrderKind::release) return model::Release{};
+  if (order.kind == order::OrderKind::resume) return model::Resume{scope};
+  if (!order.is_confirmation()) return model::Suspension{number_of(order.hash), scope, order.until};
+  DAYMARK_TRY(const std::uint64_t suspension, appealed_suspension(records, content.appeal));
+  return model::Confirmation{suspension};
+}
+
+Outcome<Content> policy_content(const ParsedFile& parsed) {
+  DAYMARK_TRY(const auto content, about(order::parse_policy(parsed.file.content), "order"));
+  DAYMARK_TRY(const auto list, about(order::parse_programs(content.programs), "order"));
+  const UnixMillis until = parsed.order.until;  // A policy of the first edition has no end.
+  model::Policy out{number_of(parsed.order.hash),
+                    {},
+                    content.level_least,
+                    until.value == 0 ? model::never : until};
+  for (const order::Program& program : std::span(list.entries).first(list.count))
+    out.programs.insert(number_of(program.digest));
+  return out;
+}
+
+}  // namespace
+
+model::Rules rules_of(const order::Charter& charter) {
+  return {static_cast<int>(charter.edition), charter.bounds, charter.silence};
+}
+
+std::uint64_t number_of(ByteView hash) {
+  std::uint64_t out = 0;
+  for (const Byte byte : hash.first(sizeof(out)))
+    out = out << 8U | byte;
+  return out;
+}
+
+Outcome<std::optional<OrderEvent>> event_of(Records& records, const ParsedFile& parsed,
+                                            UnixMillis logged_at) {
+  const order::Order& order = parsed.order;
+  OrderEvent out{{{}, logged_at, logged_at, order.issued, order.not_before}, {}};
+  if (order.kind == order::OrderKind::amend) {
+    DAYMARK_TRY(const auto next, about(order::parse_charter(parsed.file.content), "order"));
+    out.event.what = model::Amendment{rules_of(next), {}};
+  } else if (order.kind == order::OrderKind::policy) {
+    DAYMARK_TRY(out.event.what, policy_content(parsed));
+  } else if (order.kind == order::OrderKind::suspend || order::is_relief(order.kind)) {
+    DAYMARK_TRY(out.event.what, scoped_content(records, parsed, out.chips));
+  } else {
+    return std::nullopt;
+  }
+  return out;
+}
+
+Outcome<std::vector<OrderEvent>> logged_events(Records& records) {
+  DAYMARK_TRY(const std::vector<StoredOrder> orders, records.binding_orders());
+  std::vector<OrderEvent> out;
+  for (const StoredOrder& stored : orders) {
+    // PROTOCOL §2.7: a resume counts before it is logged.
+    if (!stored.publication && stored.kind != order::OrderKind::resume) continue;
+    // An earlier version may have accepted an order that no GPU can read.
+    const Outcome<std::unique_ptr<ParsedFile>> parsed = parse_file(stored.file);
+    if (!parsed) continue;
+    const UnixMillis logged_at =
+        stored.publication ? stored.publication->logged_at : (*parsed)->order.issued;
+    DAYMARK_TRY(const auto event, event_of(records, **parsed, logged_at));
+    if (!event) continue;
+    out.push_back(*event);
+    DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(stored.hash));
+    for (const StoredAppeal& appeal : appeals) {
+      const model::Appeal content{number_of(stored.hash)};
+      out.push_back({{content, appeal.logged_at, appeal.logged_at, {}, {}}, event->chips});
+    }
+  }
+  std::ranges::stable_sort(out, {}, [](const OrderEvent& one) { return one.event.received; });
+  return out;
+}
+
+}  // namespace daymark::authority::forecast

@@ -1,0 +1,132 @@
+#include "daymark/authority/forecast/routes.h"
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/forecast.h"
+#include "daymark/authority/routes_chips.h"
+#include "daymark/base/hex.h"
+#include "daymark/order/check_order.h"
+
+namespace daymark::authority::forecast {
+
+namespace {
+
+using ForecastJson = nlohmann::ordered_json;
+using entitlement::Aspect;
+
+Sources sources_of(Authority& authority) {
+  return {authority.records(), authority.batch_summaries(), authority.orders().charters(),
+          authority.clock().now()};
+}
+
+/// "host/gpu0" if the host has reported its names, and otherwise the chip ID.
+Outcome<std::string> name_of_slot(Authority& authority, std::uint64_t slot) {
+  DAYMARK_TRY(const std::vector<ChipRecord> found, authority.records().chips_page({slot, 1}));
+  if (found.empty()) return std::string();
+  DAYMARK_TRY(const ChipDetails details, chips::details_of(authority, found.front().chip));
+  return details.host.empty() ? to_hex(found.front().chip.view())
+                              : details.host + "/" + details.name;
+}
+
+/// A state's name, a limit or null for none, or whether a list, geofence or policy applies.
+ForecastJson value_json(Aspect aspect, std::uint64_t value) {
+  if (aspect == Aspect::work) return name_of(static_cast<entitlement::WorkState>(value));
+  if (aspect >= Aspect::programs) return value != 0;
+  return value == entitlement::unlimited ? ForecastJson() : ForecastJson(value);
+}
+
+Outcome<ForecastJson> change_json(Authority& authority, const FleetChange& one) {
+  std::vector<std::string> names;
+  for (const std::uint64_t slot : one.first_slots) {
+    DAYMARK_TRY(names.emplace_back(), name_of_slot(authority, slot));
+  }
+  const entitlement::Change& change = one.change;
+  const auto text = [&](Language language) {
+    return describe(change, entitlement::describe_gpus(one.gpu_count, names, language), language);
+  };
+  const bool ends = change.until != entitlement::never;
+  return ForecastJson{{"from", to_rfc3339(change.from)},
+                      {"until", ends ? ForecastJson(to_rfc3339(change.until)) : ForecastJson()},
+                      {"what", name_of(change.aspect)},
+                      {"before", value_json(change.aspect, change.before)},
+                      {"after", value_json(change.aspect, change.after)},
+                      {"gpu_count", one.gpu_count},
+                      {"gpus", names},
+                      {"text",
+                       {text(Language::english), text(Language::simplified_chinese),
+                        text(Language::traditional_chinese)}}};
+}
+
+Outcome<ForecastJson> forecast_json(Authority& authority, const Forecast& forecast) {
+  constexpr std::size_t changes_max = 200;
+  ForecastJson changes = ForecastJson::array();
+  for (const FleetChange& one : forecast.changes) {
+    if (changes.size() == changes_max) break;
+    DAYMARK_TRY(changes.emplace_back(), change_json(authority, one));
+  }
+  return ForecastJson{{"changes", changes},
+                      {"omitted", forecast.changes.size() - changes.size()},
+                      {"complete", forecast.is_complete}};
+}
+
+bool can_be_ineffective(const ParsedFile& parsed) {
+  const order::OrderKind kind = parsed.order.kind;
+  return kind == order::OrderKind::suspend || kind == order::OrderKind::policy;
+}
+
+/// Why a valid order would be refused although it had its quorum, or null.
+Outcome<ForecastJson> reason_to_refuse(Authority& authority, const ParsedFile& parsed) {
+  Outcome<void> checked = authority.orders().check_not_overtaken(parsed);
+  if (checked && can_be_ineffective(parsed))
+    checked = check_takes_effect(sources_of(authority), parsed);
+  if (checked) return ForecastJson();
+  const Errc code = checked.error().error.code;
+  if (code == errc::authority_order_ineffective) return ForecastJson(checked.error().detail);
+  if (code == errc::authority_order_overtaken) return ForecastJson("a later order supersedes it");
+  if (code == errc::authority_amendment_waits) return ForecastJson("another amendment is pending");
+  return std::unexpected(checked.error());
+}
+
+}  // namespace
+
+Outcome<net::HttpResponse> post_consequences(Authority& authority, const RouteCall& call) {
+  const Sources sources = sources_of(authority);
+  DAYMARK_TRY(const auto parsed, parse_file(bytes_of(call.request->body)));
+  DAYMARK_TRY(const auto stored, authority.records().order(parsed->order.hash));
+  ForecastJson ineffective;
+  Forecast forecast{{}, has_consequences(parsed->order.kind)};
+  if (!stored) {
+    DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
+    DAYMARK_CHECK(order::check_order(parsed->file, charter, sources.now));
+    DAYMARK_TRY(ineffective, reason_to_refuse(authority, *parsed));
+  }
+  if (!stored && ineffective.is_null() && forecast.is_complete) {
+    DAYMARK_TRY(forecast, consequences_of(sources, *parsed));
+  }
+  DAYMARK_TRY(ForecastJson out, forecast_json(authority, forecast));
+  out["ineffective"] = ineffective;
+  out["submitted"] = stored.has_value();
+  return net::json_response(200, out.dump());
+}
+
+Outcome<net::HttpResponse> future_response(Authority& authority, const ChipId& chip) {
+  DAYMARK_TRY(const ChipRecord record, authority.chips().chip(chip));
+  DAYMARK_TRY(const Forecast forecast, future_of(sources_of(authority), record));
+  DAYMARK_TRY(const ForecastJson out, forecast_json(authority, forecast));
+  return net::json_response(200, out.dump());
+}
+
+Outcome<void> check_submitted(Authority& authority, ByteView order_file) {
+  const auto parsed = parse_file(order_file);
+  if (!parsed || !can_be_ineffective(**parsed)) return {};
+  const Sources sources = sources_of(authority);
+  DAYMARK_TRY(const auto stored, authority.records().order((*parsed)->order.hash));
+  DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
+  const bool is_new_and_valid = !stored &&
+                                order::check_order((*parsed)->file, charter, sources.now) &&
+                                authority.orders().check_not_overtaken(**parsed);
+  return is_new_and_valid ? check_takes_effect(sources, **parsed) : Outcome<void>{};
+}
+
+}  // namespace daymark::authority::forecast
