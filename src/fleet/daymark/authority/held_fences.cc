@@ -7,8 +7,9 @@
 
 #include "daymark/authority/batch_terms.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/order_events.h"
 #include "daymark/base/hex.h"
-#include "daymark/governor/judge.h"
+#include "daymark/entitlement/model.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority {
@@ -20,54 +21,43 @@ constexpr std::uint64_t replayed_batches_max = 4096;
 constexpr std::uint64_t replayed_leaves_max = 262'144;
 constexpr std::uint64_t replayed_chips_max = 2048;
 
-struct LoggedBatch {
+struct ReplayedBatch {
   BatchPlace place;
   UnixMillis logged_at;
 };
 
-/// The terms that one GPU holds.
+/// The licences of one GPU, as input for the reference model. They never end there, because the
+/// model reports no terms for a GPU that has lapsed.
 struct ReplayedTerms {
-  std::optional<order::Leaf> current;
-  std::optional<order::Leaf> announced;
-  UnixMillis announced_from;
-  /// The newest licence, if it has to wait for the announced terms or for the GPU's next request.
-  std::optional<order::Leaf> waiting;
+  std::vector<entitlement::Event> taken;
+  std::uint64_t newest_fence = 0;  ///< Of the newest licence, which the GPU may not have taken.
   Digest request{};
   UnixMillis first_answered;  ///< When the first licence for `request` was logged.
 
-  void advance(UnixMillis time) {
-    if (announced && announced_from <= time) current = std::exchange(announced, std::nullopt);
-  }
-
   void take(const order::Leaf& leaf, UnixMillis logged_at, Millis notice) {
-    advance(logged_at);
-    waiting.reset();
+    entitlement::Licence licence = forecast::licence_of(leaf);
+    licence.not_after = entitlement::never;
+    newest_fence = licence.terms[entitlement::Term::geofence];
     // A GPU accepts one answer to each request. One that has not asked again for a whole notice
     // period is switched off, and will accept the newest answer.
     const bool is_repeated = std::exchange(request, leaf.request) == leaf.request;
     if (!is_repeated) first_answered = logged_at;
     const bool is_spent = is_repeated && logged_at < first_answered + notice;
-    if (is_spent || (announced && !governor::nowhere_narrower(leaf, *announced))) {
-      waiting = leaf;
-    } else if (current && governor::nowhere_narrower(leaf, *current)) {
-      current = leaf;
-      announced.reset();
-    } else {
-      const UnixMillis start = std::max(logged_at + notice, leaf.not_before);
-      announced_from = announced ? std::min(announced_from, start) : start;
-      announced = leaf;
-    }
+    if (!is_spent) taken.push_back({licence, logged_at, logged_at, logged_at, {}});
   }
 };
 
-using ReplayedChips = std::map<ChipId, ReplayedTerms>;
+struct ReplayedChips {
+  std::map<ChipId, ReplayedTerms> terms;
+  std::map<std::uint64_t, order::Fence> fences;  ///< By the model's number.
+};
 
 /// Newest first. Terms may wait for earlier ones and then for their own notice, so the list goes
 /// back three notice periods. Pruned batches are left out.
-Outcome<std::vector<LoggedBatch>> recent_batches(Records& records, LeafArchive& archive,
-                                                 UnixMillis now, Millis notice) {
+Outcome<std::vector<ReplayedBatch>> recent_batches(Records& records, LeafArchive& archive,
+                                                   UnixMillis now, Millis notice) {
   DAYMARK_TRY(const auto batches, records.batches({.limit = replayed_batches_max}));
-  std::vector<LoggedBatch> out;
+  std::vector<ReplayedBatch> out;
   for (const IssuedBatch& batch : batches) {
     DAYMARK_TRY(const auto archived, archive.find(batch.place.root));
     if (!archived) continue;
@@ -80,8 +70,8 @@ Outcome<std::vector<LoggedBatch>> recent_batches(Records& records, LeafArchive& 
   return out;
 }
 
-Outcome<void> replay_batch(LeafArchive& archive, const LoggedBatch& batch, Page page, Millis notice,
-                           ReplayedChips& chips) {
+Outcome<void> replay_batch(LeafArchive& archive, const ReplayedBatch& batch, Page page,
+                           Millis notice, ReplayedChips& chips) {
   const auto leaf = std::make_unique<order::Leaf>();
   while (page.limit > 0 && page.after < batch.place.leaves) {
     DAYMARK_TRY(const LeafList leaves, archive.page(batch.place.root, page));
@@ -89,9 +79,11 @@ Outcome<void> replay_batch(LeafArchive& archive, const LoggedBatch& batch, Page 
     for (const std::vector<Byte>& encoded : leaves) {
       DAYMARK_TRY(*leaf, about(order::parse_leaf(encoded), "leaf"));
       if (leaf->kind == order::LeafKind::licence) {
-        chips[leaf->chip].take(*leaf, batch.logged_at, notice);
+        ReplayedTerms& terms = chips.terms[leaf->chip];
+        terms.take(*leaf, batch.logged_at, notice);
+        chips.fences.try_emplace(terms.newest_fence, leaf->fence);
       } else if (leaf->denial_reason == released_reason) {
-        chips.erase(leaf->chip);
+        chips.terms.erase(leaf->chip);
       }
     }
     page = {page.after + leaves.size(), page.limit - leaves.size()};
@@ -99,39 +91,46 @@ Outcome<void> replay_batch(LeafArchive& archive, const LoggedBatch& batch, Page 
   return {};
 }
 
-void count_fences(ReplayedTerms& terms, UnixMillis now, Millis notice, HeldFences& out) {
-  terms.advance(now);
-  std::map<Digest, HeldFence*> own;
-  const auto add = [&](const std::optional<order::Leaf>& leaf) -> HeldFence* {
-    if (!leaf || !leaf->has_fence) return nullptr;
-    const Digest id = order::fence_id(leaf->fence);
-    HeldFence& held = out.fences[id];
-    if (!own.emplace(id, &held).second) return nullptr;
-    held.fence = leaf->fence;
-    ++held.gpus;
-    return &held;
-  };
+/// The geofences that a GPU holds after the notice period, with their starts if those lie ahead.
+std::map<std::uint64_t, std::optional<UnixMillis>> later_fences(const ReplayedTerms& terms,
+                                                                const entitlement::Rules& rules,
+                                                                UnixMillis now) {
   // A witness's clock may be a little ahead, and the GPU's grace period covers the difference.
-  if (!terms.announced || terms.announced_from > now + notice + minutes(5)) add(terms.current);
-  if (HeldFence* const held = add(terms.announced)) {
-    held->starts = std::max(held->starts.value_or(now), terms.announced_from);
+  const UnixMillis amended = now + rules.bounds.notice + minutes(5);
+  std::map<std::uint64_t, std::optional<UnixMillis>> out;
+  for (const entitlement::Step& step : entitlement::entitlement_steps(
+           {rules, {}, terms.taken}, now, amended + rules.bounds.licence_longest)) {
+    const std::uint64_t fence = step.entitlement.terms[entitlement::Term::geofence];
+    if (step.from <= amended && !out.contains(fence)) out.clear();
+    out.try_emplace(fence, step.from > now ? std::optional(step.from) : std::nullopt);
   }
-  add(terms.waiting);
+  out.try_emplace(terms.newest_fence);
+  out.erase(0);
+  return out;
 }
 
 }  // namespace
 
 Outcome<HeldFences> find_held_fences(Records& records, LeafArchive& archive,
-                                     std::uint64_t first_slot, UnixMillis now, Millis notice) {
+                                     std::uint64_t first_slot, UnixMillis now,
+                                     const order::Charter& charter) {
+  const Millis notice = charter.bounds.notice;
   DAYMARK_TRY(const auto batches, recent_batches(records, archive, now, notice));
   HeldFences out;
   if (batches.empty() || first_slot >= batches.front().place.leaves) return out;
   const Page page{first_slot, std::min(replayed_chips_max, replayed_leaves_max / batches.size())};
   ReplayedChips chips;
-  for (const LoggedBatch& batch : std::views::reverse(batches))
+  for (const ReplayedBatch& batch : std::views::reverse(batches))
     DAYMARK_CHECK(replay_batch(archive, batch, page, notice, chips));
-  for (auto& [chip, terms] : chips)
-    count_fences(terms, now, notice, out);
+  for (const auto& [chip, terms] : chips.terms) {
+    for (const auto& [number, starts] : later_fences(terms, forecast::rules_of(charter), now)) {
+      const order::Fence& fence = chips.fences.at(number);
+      HeldFence& held = out.fences[order::fence_id(fence)];
+      held.fence = fence;
+      ++held.gpus;
+      held.starts = std::max(held.starts, starts);
+    }
+  }
   if (page.after + page.limit < batches.front().place.leaves) out.next = page.after + page.limit;
   return out;
 }

@@ -22,12 +22,12 @@ struct HeldFences {
   std::optional<std::uint64_t> next;   ///< The first slot of the next page, if there is one.
 };
 
-/// Replays the recent licences of a page of GPUs, beginning at `first_slot`, by the rule of
-/// PROTOCOL §2.4, and assumes that each GPU has received the first answer to each of its requests.
-/// A geofence is left out if other terms replace it within `notice`. Errors: those of the records
-/// and the archive.
+/// Replays the recent licences of a page of GPUs, beginning at `first_slot`, through the
+/// reference model, and assumes that each GPU has received the first answer to each of its
+/// requests. A geofence is left out if other terms replace it within the notice period. Errors:
+/// those of the records and the archive.
 [[nodiscard]] Outcome<HeldFences> find_held_fences(Records& records, LeafArchive& archive,
                                                    std::uint64_t first_slot, UnixMillis now,
-                                                   Millis notice);
+                                                   const order::Charter& charter);
 
 }  // namespace daymark::authority

@@ -70,7 +70,7 @@ Outcome<net::HttpResponse> post_amendment(Authority& authority, const RouteCall&
   if (chain.waiting(now) != nullptr) return net::json_response(200, out.dump());
   Geofences geofences(authority.records(), chain, now);
   DAYMARK_TRY(HeldFences held, find_held_fences(authority.records(), authority.archive(),
-                                                query.after, now, current.bounds.notice));
+                                                query.after, now, current));
   std::map<Digest, order::Fence> in_terms;
   if (query.after == 0) in_terms = fences_in_terms(authority, query, geofences);
   for (const auto& [id, fence] : in_terms)

@@ -5,7 +5,6 @@
 #include "daymark/authority/errors.h"
 #include "daymark/authority/forecast/order_events.h"
 #include "daymark/base/hex.h"
-#include "daymark/order/geofence.h"
 #include "daymark/order/leaf.h"
 
 namespace daymark::authority::forecast {
@@ -13,19 +12,11 @@ namespace daymark::authority::forecast {
 namespace {
 
 LeafContent content_of_leaf(const order::Leaf& leaf) {
-  using entitlement::Term;
   if (leaf.kind == order::LeafKind::denial) {
     if (leaf.finding == Digest{}) return {};
     return entitlement::Denial{number_of(leaf.finding)};
   }
-  entitlement::Licence out{leaf.not_before, leaf.not_after, leaf.allowance, {}};
-  out.terms[Term::cluster] = leaf.cluster_max;
-  out.terms[Term::level] = leaf.level_least;
-  out.terms[Term::programs] = number_of(leaf.program_root);
-  if (leaf.link_megabytes_per_second != 0) out.terms[Term::link] = leaf.link_megabytes_per_second;
-  if (leaf.job_classes != 0) out.terms[Term::job_classes] = leaf.job_classes;
-  if (leaf.has_fence) out.terms[Term::geofence] = number_of(order::fence_id(leaf.fence));
-  return out;
+  return licence_of(leaf);
 }
 
 /// Gives `slot` its content, and nothing to the slots after it. Slots must come in order.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "daymark/order/geofence.h"
+
 namespace daymark::authority::forecast {
 
 namespace {
@@ -51,6 +53,18 @@ Outcome<Content> policy_content(const ParsedFile& parsed) {
 
 model::Rules rules_of(const order::Charter& charter) {
   return {static_cast<int>(charter.edition), charter.bounds, charter.silence};
+}
+
+model::Licence licence_of(const order::Leaf& leaf) {
+  using model::Term;
+  model::Licence out{leaf.not_before, leaf.not_after, leaf.allowance, {}};
+  out.terms[Term::cluster] = leaf.cluster_max;
+  out.terms[Term::level] = leaf.level_least;
+  out.terms[Term::programs] = number_of(leaf.program_root);
+  if (leaf.link_megabytes_per_second != 0) out.terms[Term::link] = leaf.link_megabytes_per_second;
+  if (leaf.job_classes != 0) out.terms[Term::job_classes] = leaf.job_classes;
+  if (leaf.has_fence) out.terms[Term::geofence] = number_of(order::fence_id(leaf.fence));
+  return out;
 }
 
 std::uint64_t number_of(ByteView hash) {

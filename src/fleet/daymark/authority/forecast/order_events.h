@@ -6,6 +6,7 @@
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/records.h"
 #include "daymark/entitlement/history.h"
+#include "daymark/order/leaf.h"
 
 namespace daymark::authority::forecast {
 
@@ -15,6 +16,9 @@ struct OrderEvent {
 };
 
 [[nodiscard]] entitlement::Rules rules_of(const order::Charter& charter);
+
+/// `leaf` must not be a denial.
+[[nodiscard]] entitlement::Licence licence_of(const order::Leaf& leaf);
 
 /// The model's number for an order, a finding or a list of programs. It is 0 only for all zeros.
 [[nodiscard]] std::uint64_t number_of(ByteView hash);
