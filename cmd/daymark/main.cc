@@ -9,6 +9,7 @@
 #include "common/command_tree.h"
 #include "common/commands.h"
 #include "common/file_kind.h"
+#include "common/output_guard.h"
 #include "common/usage_error.h"
 #include <fmt/format.h>
 
@@ -139,11 +140,14 @@ int run(const Words& typed) {
   Session session;
   session.add_options(app);
   add_commands(app, session, typed);
+  daymark::cli::guard_outputs(app, session);
   const Words words = resolve_verify(app, typed);
   try {
     app.parse(Words(words.rbegin(), words.rend()));
   } catch (const CLI::ParseError& error) {
     return static_cast<int>(explain(app, error, words, session));
+  } catch (const daymark::cli::RefusedOutput& refused) {
+    return static_cast<int>(session.report(refused.failure));
   }
   return static_cast<int>(session.exit());
 }

@@ -27,12 +27,13 @@ json 2 '.error.name == "duration_malformed" or .error.name == "usage_wrong"' aud
 json 3 '.error.name == "file_not_opened"' audit egress --show "$work/none"
 json 3 '.error.name == "egress_record"' audit egress --show "$work/clock"
 json 1 '.result == "refused" and .reason.name == "egress_record"' verify egress "$work/clock"
-json 3 '.error.name == "egress_record"' audit egress --for 1h --out "$work/clock"
-check "a file that is no record stays" grep -qx 0 "$work/clock"
+echo 0 >"$work/other"
+json 3 '.error.name == "egress_record"' audit egress --for 1h --out "$work/other"
+check "a file that is no record stays" grep -qx 0 "$work/other"
 
 # A list of allowed destinations is checked before the recording starts.
 echo example.com >"$work/allowed"
-refused egress_allow_name audit egress --out "$work/clock" --allow "$work/allowed"
+refused egress_allow_name audit egress --out "$work/other" --allow "$work/allowed"
 json 2 '.error.name == "usage_wrong"' audit egress --show examples/egress/egress.record --allow ""
 echo 0.0.0.0/0 >"$work/allowed"
 json 3 '.result == "consistent" and .destinations.result == "declared"' verify examples/egress/egress.record --allow "$work/allowed"

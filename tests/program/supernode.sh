@@ -39,7 +39,8 @@ for nodes in 0 1 49 -3 many; do json 2 '.error.name == "usage_wrong"' demo --nod
 echo "somebody's notes" >"$work/out/supernode.html"
 refused supernode_folder demo --nodes 2 --out "$work/out"
 check "they are left alone" grep -q "somebody's notes" "$work/out/supernode.html"
-refused file_not_written demo --nodes 2 --out "$work/clock"
+touch "$work/file"
+refused file_not_written demo --nodes 2 --out "$work/file"
 refused file_not_written demo --nodes 2 --out /dev/null/x
 TMPDIR=$work/none refused file_not_written demo --nodes 2 --out "$work/new"
 check "no folder was made for nothing" test ! -e "$work/new"
