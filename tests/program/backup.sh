@@ -23,6 +23,12 @@ json 0 '(.log | startswith("log-")) and .orders >= 3 and .log_entries >= 3' auth
 json 3 '.error.name == "file_exists"' authority backup "$auth" --out "$work/copy"
 json 3 '.error.name == "folder_locked"' authority check "$auth" --charter "$charter"
 json 3 '.error.name == "store_not_opened"' authority backup "$work/nothing" --out "$work/other"
+check "a failed backup leaves nothing" test -z "$(find "$work" -maxdepth 1 -name 'other*')"
+mkdir "$work/slash.part" "$work/restored.restoring"
+json 0 '.backup | length > 0' authority backup "$auth" --out "$work/slash/"
+json 0 '.orders >= 3' authority check "$work/slash" --charter "$charter"
+json 0 'has("error") | not' authority restore "$work/slash" --dir "$work/restored" --charter "$charter"
+check "the user's directories are kept" test -d "$work/slash.part" -a -d "$work/restored.restoring"
 json 3 '.error.name != null' authority check "$work/copy" --charter tests/vectors/none
 
 # A running host reports its names again, because a restore can lose them.

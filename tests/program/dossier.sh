@@ -61,7 +61,9 @@ check "there are commands" test -s "$work/commands"
 again=$(grep -o 'daymark dossier --form [^<]*again.html' "$out/dossier.html" | sed "s/&#39;/'/g")
 check "the page again" stranger "$again"
 check "it is the same" cmp "$out/dossier.html" "$out/again.html"
+mkdir "$out/dossier.files.new"
 check "a second run replaces the files" make_page
+check "and keeps a directory with a similar name" rmdir "$out/dossier.files.new"
 rm "$out/dossier.files/SHA256SUMS"
 json 3 '.error.name == "dossier_foreign_folder"' dossier --form h20-buyers --from "$work/proof" --out "$out/dossier.html" --with-evidence
 

@@ -40,6 +40,10 @@ submit 1 0
 submit 2 0
 refuses_to_start folder_locked $((port + 1))
 dd if=/dev/zero of="$work/authority/fill" bs=1k 2>/dev/null
+truncate -s -16k "$work/authority/fill"
+json 3 .error authority backup "$work/authority" --out "$work/authority/backup"
+check "a backup that runs out of space leaves nothing" test -z "$(find "$work/authority" -name 'backup*')"
+dd if=/dev/zero of="$work/authority/fill" bs=1k 2>/dev/null
 submit 3 3
 ask auditor /orders >"$work/full.json" || fail "the authority does not list its orders"
 rm "$work/authority/fill"

@@ -39,6 +39,16 @@ std::string default_backup_path(const installation::Directory& home, UnixMillis 
   return out;
 }
 
+/// Adds the keys and the time to the new copy of the authority's directory.
+Outcome<void> complete_backup(const BackupOptions& options, const installation::Directory& home,
+                              UnixMillis now) {
+  if (options.with_keys) {
+    DAYMARK_CHECK(
+        installation::copy_keys_and_settings(home, installation::saved_installation(options.out)));
+  }
+  return authority::record_backup(options.out, now);
+}
+
 Outcome<Exit> run_backup(BackupOptions options, const Session& session) {
   const installation::Directory home(home_folder());
   const std::string own = home.part(installation::key::authority);
@@ -56,11 +66,10 @@ Outcome<Exit> run_backup(BackupOptions options, const Session& session) {
   const UnixMillis now = session.clock()->now();
   if (options.out.empty()) options.out = default_backup_path(home, now);
   DAYMARK_CHECK(authority::back_up(options.directory, options.out));
-  if (options.with_keys) {
-    DAYMARK_CHECK(
-        installation::copy_keys_and_settings(home, installation::saved_installation(options.out)));
+  if (const Outcome<void> completed = complete_backup(options, home, now); !completed) {
+    std::filesystem::remove_all(options.out, none);
+    return std::unexpected(completed.error());
   }
-  DAYMARK_CHECK(authority::record_backup(options.out, now));
   if (const Outcome<void> recorded = authority::record_backup(options.directory, now); !recorded) {
     session.log("The time of this backup was not recorded: " + describe(recorded.error()));
   }

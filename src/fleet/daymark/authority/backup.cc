@@ -12,6 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/folder_copy.h"
+#include "daymark/base/staging_directory.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/net/descriptor.h"
@@ -61,8 +62,8 @@ Outcome<void> back_up(const std::string& folder, const std::string& out) {
   DAYMARK_CHECK(check_folder_usable(folder));
   std::error_code failed;
   if (fs::exists(out, failed)) return refuse(errc::file_exists, out);
-  const std::string part = out + ".part";
-  fs::remove_all(part, failed);
+  DAYMARK_TRY(const StagingDirectory staging, StagingDirectory::make(out));
+  const std::string part = staging.path();
   DAYMARK_CHECK(make_folder(part + "/log"));
   fs::permissions(part, fs::perms::owner_all, failed);
   DAYMARK_CHECK(copy_database(folder, part));

@@ -7,6 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/staging_directory.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/dossier/errors.h"
 
@@ -105,24 +106,17 @@ Outcome<Folder> open_evidence(const std::string& path) {
 
 Outcome<std::string> write_evidence(const Dossier& dossier, const DossierPaths& paths) {
   const fs::path folder = fs::path(paths.page).replace_extension(copy_extension);
-  const fs::path staging = folder.string() + ".new";
   std::error_code error;
   if (fs::exists(folder, error) && !fs::exists(folder / sums_name, error)) {
     return refuse(errc::dossier_foreign_folder, folder.string());
   }
-  fs::remove_all(staging, error);
-  EvidenceWriter writer(staging);
-  Outcome<void> done = copy_evidence(dossier, paths, writer);
-  if (done) done = writer.finish();
-  if (done) {
-    fs::remove_all(folder, error);
-    fs::rename(staging, folder, error);
-    if (error) done = refuse(errc::file_not_written, folder.string(), error.message());
-  }
-  if (!done) {
-    fs::remove_all(staging, error);
-    return std::unexpected(done.error());
-  }
+  DAYMARK_TRY(const StagingDirectory staging, StagingDirectory::make(folder.string()));
+  EvidenceWriter writer(staging.path());
+  DAYMARK_CHECK(copy_evidence(dossier, paths, writer));
+  DAYMARK_CHECK(writer.finish());
+  fs::remove_all(folder, error);
+  fs::rename(staging.path(), folder, error);
+  if (error) return refuse(errc::file_not_written, folder.string(), error.message());
   return folder.string();
 }
 

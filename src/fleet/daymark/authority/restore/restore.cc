@@ -15,6 +15,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/folder_copy.h"
+#include "daymark/base/staging_directory.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/order/errors.h"
 #include "daymark/store/sqlite.h"
@@ -249,15 +250,14 @@ Outcome<RestoreReport> restore_authority(const RestoreRequest& request, Clock& c
     return refuse(errc::file_exists, directory, "it is not an authority's directory");
   }
   DAYMARK_TRY(const auto lock, lock_if_used(directory));
-  const std::string staging = directory + ".restoring";
-  fs::remove_all(staging, none);
+  DAYMARK_TRY(const StagingDirectory place, StagingDirectory::make(directory));
+  const std::string staging = place.path();
   Outcome<RestoreReport> out = rebuild_in(staging, request, clock);
   if (out && out->records.sealed.empty()) {
     const Outcome<std::string> replaced = put_in_place(staging, directory);
     if (replaced) out->replaced = *replaced;
     if (!replaced) out = std::unexpected(replaced.error());
   }
-  fs::remove_all(staging, none);
   if (!out && out.error().subject.starts_with(staging)) {
     out.error().subject.replace(0, staging.size(), request.backup);
   }
