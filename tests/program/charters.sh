@@ -34,6 +34,25 @@ json 0 '.report.findings != [] and .report.trial' charter new "$work/changed.jso
 json 0 '.fair == false and .trial' charter check "$work/trial.charter"
 succeeds grep -q "^trial: proves nothing to others" <(daymark charter check "$work/trial.charter" 2>/dev/null)
 
+# A new charter needs the owner for policies and firmware, and even a trial must be amendable.
+without_owner='group g all maker regulator-a;quorum g'
+for kind in policy firmware; do
+  source_with ".quorums.$kind = \"${without_owner/;/\\n}\""
+  json 1 '[.findings[].name] == ["charter_without_owner"]' charter new "$work/changed.json" --out "$work/none.charter"
+  json 1 '[.findings[].name] == ["charter_without_owner"]' charter amend "$work/none.charter" --from "$fleet" --quorum "$kind=$without_owner"
+done
+for quorum in 'group g any owner maker;quorum g' 'quorum owner' 'quorum none'; do
+  source_with ".edition = 2 | .trial = true | .quorums.amend = \"${quorum/;/\\n}\""
+  json 1 'any(.findings[]; .name == "charter_quorum_unreachable")' charter new "$work/changed.json" --out "$work/none.charter"
+  json 1 '.fair == false' charter amend "$work/none.charter" --from "$work/trial.charter" --quorum "amend=$quorum"
+done
+succeeds test ! -e "$work/none.charter"
+# An earlier version made this charter. It is reported, and can still be used and amended.
+earlier=tests/vectors/order/policy-without-owner.charter
+json 0 '.fair == false and [.findings[].name] == ["charter_without_owner"]' charter check "$earlier"
+json 0 .fingerprint charter amend "$work/kept.charter" --from "$earlier" --bound appeal=35h
+json 0 .fair charter amend "$work/kept.charter" --from "$earlier" --quorum policy=default
+
 # The owner-controlled profile gives a fair charter, and never overrides the source.
 json 0 '.outside_control | .orders_need_owner == false and .powers[0].who == ["maker", "regulator-a", "regulator-b"]' charter check "$work/first.charter"
 owned=(charter new "$work/changed.json" --profile owner-controlled --out "$work/owned.charter")

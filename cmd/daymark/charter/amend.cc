@@ -67,12 +67,13 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
   }
   // An amendment takes effect after the notice period of the current charter.
   const UnixMillis binds = session.clock()->now() + current.bounds.notice;
-  const CharterReport report(next, binds);
+  CharterReport report(next, binds);
+  report.check_as_new(&current);
   nlohmann::ordered_json document = report_json(report, session.language());
   document["changes"] = changes_json(changes);
   std::string text = changes_text(changes) + findings_text(report, session.language());
   text += independence_warning(next, document);
-  if (report.refused()) {
+  if (report.refused) {
     session.print(document, text);
     return Exit::negative;
   }

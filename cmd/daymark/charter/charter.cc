@@ -23,7 +23,7 @@ Exit print_report(const CharterReport& report, const Session& session) {
   nlohmann::ordered_json document = report_json(report, session.language());
   const std::string warning = independence_warning(report.charter, document);
   session.print(document, warning + report_text(report, session.language()));
-  return exit_of(!report.refused());
+  return exit_of(!report.refused);
 }
 
 Outcome<Exit> make_charter(const std::string& spec, const std::string& out, bool owner_controlled,
@@ -33,9 +33,10 @@ Outcome<Exit> make_charter(const std::string& spec, const std::string& out, bool
               order::compile_charter_file(spec, random, owner_controlled));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), spec));
   const UnixMillis now = session.clock()->now();
-  const CharterReport report(charter, now);
+  CharterReport report(charter, now);
+  report.check_as_new(nullptr);
   // An unfair charter is never written.
-  if (report.refused()) return print_report(report, session);
+  if (report.refused) return print_report(report, session);
   // A charter that has already ended would govern none of the chips that enrol under it.
   if (charter.silence.sunset <= now) {
     return refuse(errc::charter_sunset, spec, to_rfc3339(charter.silence.sunset));

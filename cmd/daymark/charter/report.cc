@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/order/check_new.h"
 #include "daymark/order/outside_control.h"
 #include "daymark/order/powers.h"
 
@@ -86,6 +87,19 @@ std::string lines_of_findings(const std::vector<order::CharterFinding>& findings
 }
 
 }  // namespace
+
+CharterReport::CharterReport(const order::Charter& judged, std::optional<UnixMillis> since)
+    : charter(judged),
+      from(since),
+      judgement(order::judge_charter(judged, since)),
+      refused(!judgement.findings.empty() && !judged.trial) {
+  for (order::CharterFinding& finding : order::check_new_charter(judged))
+    judgement.findings.push_back(std::move(finding));
+}
+
+void CharterReport::check_as_new(const order::Charter* current) {
+  refused = refused || !order::new_charter_faults(charter, current).empty();
+}
 
 OrderedJson report_json(const CharterReport& report, Language language) {
   const order::CharterJudgement& judgement = report.judgement;

@@ -16,12 +16,14 @@ struct CharterReport {
   order::Charter charter;
   std::optional<UnixMillis> from;  ///< When the charter takes effect.
   order::CharterJudgement judgement;
+  /// True if the charter must not be used or, after check_as_new, must not be made.
+  bool refused = false;
 
-  CharterReport(const order::Charter& judged, std::optional<UnixMillis> since)
-      : charter(judged), from(since), judgement(order::judge_charter(judged, since)) {}
+  CharterReport(const order::Charter& judged, std::optional<UnixMillis> since);
 
-  /// A trial charter is never refused.
-  [[nodiscard]] bool refused() const { return !judgement.findings.empty() && !charter.trial; }
+  /// Also refuses the charter for the rules of new charters. `current` is the charter that it
+  /// amends, or null.
+  void check_as_new(const order::Charter* current);
 };
 
 /// docs/spec/charter.md lists the fields.

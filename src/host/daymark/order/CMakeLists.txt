@@ -1,6 +1,6 @@
 daymark_library(order
   SOURCES batch.cc charter_differences.cc charter_fields.cc charter_file.cc charter_print.cc charter_revision.cc charter_source.cc charter_spec.cc charter_text.cc
-    check.cc check_log.cc check_order.cc check_second.cc
+    check.cc check_log.cc check_new.cc check_order.cc check_second.cc
     content_writer.cc describe.cc describe_json.cc draft.cc explain.cc signed_file.cc finding.cc finding_file.cc geofence.cc
     lapse.cc leaf_file.cc missing_signatures.cc named.cc open_content.cc outside_control.cc owner_profile.cc
     order_file.cc phrases.cc powers.cc powers_text.cc signer_sets.cc voucher.cc signing_rules.cc batch_summary.cc timing.cc

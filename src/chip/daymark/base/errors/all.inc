@@ -67,4 +67,5 @@
 #ifndef __wasi__
 #include "daymark/base/errors/measurements.def"
 #include "daymark/base/errors/redfish.def"
+#include "daymark/base/errors/charter.def"
 #endif

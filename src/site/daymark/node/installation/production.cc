@@ -15,7 +15,7 @@
 #include "daymark/net/url.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/order/charter_revision.h"
-#include "daymark/order/check.h"
+#include "daymark/order/check_new.h"
 #include "daymark/order/outside_control.h"
 #include "daymark/order/owner_profile.h"
 
@@ -275,7 +275,10 @@ class ProductionPlanner {
       return {};
     }
     const UnixMillis binds = facts_.now + facts_.charter.bounds.notice;
-    const auto findings = order::judge_charter(*order::parse_charter(*next), binds).findings;
+    const order::Charter charter = *order::parse_charter(*next);
+    auto findings = order::judge_charter(charter, binds).findings;
+    std::ranges::move(order::new_charter_faults(charter, &facts_.charter),
+                      std::back_inserter(findings));
     for (const order::CharterFinding& finding : findings) {
       plan_.checklist.push_back({"charter", false, order::print_finding(finding),
                                  "Correct this first with `daymark charter amend --submit`."});
@@ -283,7 +286,7 @@ class ProductionPlanner {
     if (findings.empty()) {
       plan_.checklist.push_back({"charter", true, "The new charter breaks no fairness rule.", {}});
     }
-    check_control(*order::parse_charter(*next));
+    check_control(charter);
     return *next;
   }
 

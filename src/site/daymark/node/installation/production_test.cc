@@ -114,7 +114,9 @@ TEST_F(Production, AdoptsTheOwnerControlledProfileUnlessSomethingContradictsIt) 
   request.silence.reset();
   charter.quorums[static_cast<std::size_t>(order::OrderKind::policy)] =
       "group both all maker regulator\nquorum both";
-  EXPECT_EQ(missing(), ItemNames{"profile"});
+  EXPECT_EQ(missing(), (ItemNames{"charter", "profile"}));
+  request.owner_controlled = false;
+  EXPECT_EQ(missing(), ItemNames{"charter"});
 }
 
 TEST_F(Production, KeepsTheProfileOfAnOwnerControlledTrial) {
