@@ -51,7 +51,7 @@ signer=$!
 
 advance_clock 74h
 eventually "the new key signs licences" grep -q "has been issued" "$work/signer.log"
-check "the old keys are deleted" test ! -e "$DAYMARK_HOME/law/handover.json" -a ! -e "$DAYMARK_HOME/law/keys/owner.key"
+eventually "the old keys are deleted" test ! -e "$DAYMARK_HOME/law/handover.json" -a ! -e "$DAYMARK_HOME/law/keys/owner.key"
 as regulator json 0 '.revision == 2 and .trial == false and .keys[0].party == "regulator"' charter export "$work/fleet.charter" --key "$keys/regulator.key"
 json 0 '.fair and .not_independent == null' charter check "$work/fleet.charter"
 json 0 '.helpers == []' admit

@@ -3,7 +3,9 @@
 #include "common/amending.h"
 #include "up/production.h"
 
+#include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/errors.h"
+#include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/handover.h"
 
@@ -26,12 +28,29 @@ Outcome<Exit> hand_party_over(HandoverOptions options, const Session& session) {
                 "another amendment is pending; " + done.error().detail);
 }
 
+Outcome<UnixMillis> witnessed_time(const installation::Directory& directory,
+                                   const installation::Context& context, ByteView in_force) {
+  DAYMARK_TRY(const authority::AuthorityClient server,
+              client_of({context.authority, context.credential, {{}, context.tls_pin}}));
+  DAYMARK_TRY(const std::vector<Byte> first,
+              read_file(directory.charter(), order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(in_force), "charter"));
+  return client::fetch_witnessed_time(server, first, charter);
+}
+
 }  // namespace
 
 Outcome<void> delete_handed_over(const installation::Directory& directory,
-                                 const installation::Context& context, UnixMillis now) {
-  const authority::AuthorityClient server(context.authority, {{}, {{}, context.tls_pin}});
-  return installation::finish_handover(directory, [&] { return server.charter(); }, now);
+                                 const installation::Context& context, Clock& clock,
+                                 installation::HandoverWait& wait) {
+  const auto fetch = [&]() -> Outcome<installation::CharterInForce> {
+    const authority::AuthorityClient server(context.authority, {{}, {{}, context.tls_pin}});
+    installation::CharterInForce out;
+    DAYMARK_TRY(out.encoded, server.charter());
+    if (const auto time = witnessed_time(directory, context, out.encoded)) out.witnessed_at = *time;
+    return out;
+  };
+  return installation::finish_handover(directory, fetch, clock, wait);
 }
 
 void add_handover(CLI::App& up, Session& session) {

@@ -5,6 +5,7 @@
 
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/directory.h"
+#include "daymark/node/installation/handover.h"
 
 namespace daymark::cli {
 
@@ -12,7 +13,7 @@ void add_handover(CLI::App& up, Session& session);
 
 /// Calls installation::finish_handover with the charter of the installation's authority.
 [[nodiscard]] Outcome<void> delete_handed_over(const installation::Directory& directory,
-                                               const installation::Context& context,
-                                               UnixMillis now);
+                                               const installation::Context& context, Clock& clock,
+                                               installation::HandoverWait& wait);
 
 }  // namespace daymark::cli

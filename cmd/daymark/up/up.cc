@@ -159,8 +159,9 @@ Outcome<void> run_installation(const installation::Directory& directory, const U
     outage_watcher = watch_register_outage(directory.root(), *clock);
     return {};
   };
+  installation::HandoverWait handover_wait;
   hooks.maintain = [&](const installation::Context& context) {
-    return delete_handed_over(directory, context, clock->now());
+    return delete_handed_over(directory, context, *clock, handover_wait);
   };
   const Outcome<void> ran =
       installation::run_until_stopped(directory, std::move(opened), std::move(services), hooks);

@@ -114,6 +114,17 @@ TEST_F(AmendmentTest, TheCharterInForceIsProvedFromTheFirst) {
             "order_charter");
 }
 
+TEST_F(AmendmentTest, TheWitnessesConfirmANewCharterOnlyAfterItTookEffect) {
+  const std::vector<Byte> first = world().encoded_charter();
+  const std::vector<Byte> next = with_new_key("maker");
+  ASSERT_TRUE(propose_charter(server, next, signing_as({"owner", "regulator-a"})));
+  const UnixMillis logged_at = world().now;
+  EXPECT_EQ(fetch_witnessed_time(host, first, world().charter()).value(), logged_at);
+  world().now = world().now + world().charter().bounds.notice + hours(2);
+  EXPECT_EQ(verdict(fetch_witnessed_time(host, first, order::parse_charter(next).value())),
+            "order_charter");
+}
+
 TEST_F(AmendmentTest, AForgedAmendmentIsRefused) {
   const std::vector<Byte> next = with_new_key("maker");
   ASSERT_TRUE(propose_charter(server, next, signing_as({"owner", "regulator-a"})));

@@ -1,11 +1,15 @@
 #include "daymark/authority/client/charter_history.h"
 
+#include <algorithm>
+#include <functional>
 #include <memory>
 
 #include "daymark/authority/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/proven.h"
+#include "daymark/tlog/errors.h"
+#include "daymark/tlog/policy.h"
 
 namespace daymark::client {
 
@@ -42,6 +46,31 @@ Outcome<CharterHistory> fetch_charter_history(const authority::AuthorityClient& 
                 "The authority's charter does not follow from the trusted one. Check that both "
                 "belong to the same fleet, that this machine's clock is correct, and that the "
                 "authority runs this version of Daymark");
+}
+
+Outcome<UnixMillis> fetch_witnessed_time(const authority::AuthorityClient& server, ByteView trusted,
+                                         const order::Charter& in_force) {
+  DAYMARK_TRY(const std::string text, server.get("/checkpoint"));
+  DAYMARK_TRY(const tlog::Checkpoint checkpoint, about(tlog::parse_checkpoint(text), "checkpoint"));
+  DAYMARK_TRY(const tlog::Policy policy,
+              about(tlog::Policy::parse(in_force.log_policy), "charter"));
+  std::vector<std::pair<UnixMillis, std::size_t>> cosignatures;
+  for (std::size_t i = 0; i < policy.member_count(); ++i) {
+    const Result<UnixMillis> time = tlog::verify_cosignature(checkpoint, policy.witness_key(i));
+    if (time) cosignatures.emplace_back(*time, i);
+  }
+  // The newest come first, so that a whole quorum vouches for the result.
+  std::ranges::sort(cosignatures, std::greater{});
+  tlog::MemberSet witnesses = 0;
+  for (const auto& [time, witness] : cosignatures) {
+    witnesses |= tlog::MemberSet{1} << witness;
+    if (!policy.met_by(witnesses)) continue;
+    DAYMARK_TRY(const CharterHistory history, fetch_charter_history(server, trusted, time));
+    if (!equal(history.in_force, in_force.encoded))
+      return refuse(errc::order_charter, server.url());
+    return time;
+  }
+  return refuse(errc::proof_quorum, "checkpoint");
 }
 
 }  // namespace daymark::client

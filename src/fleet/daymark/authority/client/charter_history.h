@@ -32,4 +32,11 @@ struct CharterHistory {
 [[nodiscard]] Outcome<CharterHistory> fetch_charter_history(
     const authority::AuthorityClient& server, ByteView trusted, UnixMillis now);
 
+/// Returns the time at which a quorum of witnesses cosigned the log's newest checkpoint, provided
+/// that `in_force`, which the authority reports, was in force then. It depends on no local clock.
+/// Errors: errc::proof_quorum; those of the client and of fetch_charter_history.
+[[nodiscard]] Outcome<UnixMillis> fetch_witnessed_time(const authority::AuthorityClient& server,
+                                                       ByteView trusted,
+                                                       const order::Charter& in_force);
+
 }  // namespace daymark::client

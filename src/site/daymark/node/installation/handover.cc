@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
@@ -20,6 +21,8 @@ namespace {
 
 /// The authority's clock may be behind ours, and it needs the old key until it sees the change.
 constexpr Millis key_deletion_delay = hours(1);
+/// A clock that has been ahead for this long is no longer taken to be wrong.
+constexpr Millis unwitnessed_handover_wait = days(1);
 /// This is longer than any order can take to reach the log.
 constexpr Millis handover_record_life = days(30);
 
@@ -110,13 +113,21 @@ Outcome<std::size_t> record_handover(const Directory& directory, const order::Ch
 }
 
 Outcome<void> finish_handover(const Directory& directory, const FetchCharter& fetch_charter,
-                              UnixMillis now) {
+                              Clock& clock, HandoverWait& wait) {
+  // The wait starts again if the clock goes back or the authority does not respond.
+  const HandoverWait before = std::exchange(wait, {});
   if (!has_handover(directory)) return {};
   DAYMARK_TRY(const HandoverRecord record, read_handover(directory));
-  if (now < record.binds_at + key_deletion_delay) return {};
+  if (clock.now() < record.binds_at + key_deletion_delay) return {};
 
-  DAYMARK_TRY(const std::vector<Byte> encoded, fetch_charter());
-  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  DAYMARK_TRY(const CharterInForce reported, fetch_charter());
+  DAYMARK_TRY(const order::Charter charter,
+              about(order::parse_charter(reported.encoded), "charter"));
+  const bool is_same = before.since && before.charter == charter.hash;
+  wait = {charter.hash, is_same ? *before.since : clock.tick()};
+  const bool has_waited = clock.tick() - *wait.since >= unwitnessed_handover_wait;
+  if (!has_waited && !reported.witnessed_at) return {};
+  const UnixMillis now = has_waited ? clock.now() : *reported.witnessed_at;
   bool is_waiting = false;
   for (const LocalKey& one : find_secret_keys(directory.keys())) {
     if (!record.keys.contains(to_hex(one.key.bytes))) continue;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,13 +27,30 @@ namespace daymark::installation {
                                                    const order::Charter& current,
                                                    const order::Charter& next, UnixMillis binds_at);
 
-/// Returns the encoded charter that is in force.
-using FetchCharter = std::function<Outcome<std::vector<Byte>>()>;
+/// What the authority reports.
+struct CharterInForce {
+  std::vector<Byte> encoded;
+  /// A time at which the log's witnesses saw an entry while this charter was in force, if any.
+  std::optional<UnixMillis> witnessed_at;
+};
+
+using FetchCharter = std::function<Outcome<CharterInForce>()>;
+
+/// Since when, by the monotonic clock, the authority has reported the same charter.
+struct HandoverWait {
+  Digest charter{};
+  std::optional<TickMillis> since;
+};
 
 /// From an hour after the recorded time, deletes each marked key that the charter in force no
 /// longer lists. The marks of an amendment that never took effect expire after 30 days.
+///
+/// The authority shares this machine's clock, which may be ahead. So both steps wait until the
+/// witnesses confirm the time or, because a fleet without licences may log nothing, until the
+/// charter has been reported for a day. Pass the same `wait` to every call.
 /// Errors: errc::file_not_written; those of `fetch_charter`.
 [[nodiscard]] Outcome<void> finish_handover(const Directory& directory,
-                                            const FetchCharter& fetch_charter, UnixMillis now);
+                                            const FetchCharter& fetch_charter, Clock& clock,
+                                            HandoverWait& wait);
 
 }  // namespace daymark::installation

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/manual_clock.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/order/order_testing.h"
 
@@ -30,9 +31,13 @@ struct KeyHandover : ::testing::Test {
     return std::filesystem::exists(directory.secret_key(name));
   }
 
-  [[nodiscard]] bool finish(const order::testing::World& in_force, Millis later) const {
-    const auto charter = [&] { return in_force.encoded_charter(); };
-    return finish_handover(directory, charter, before.now + later).has_value();
+  [[nodiscard]] bool finish(const order::testing::World& in_force, Millis later) {
+    clock.set(before.now + later);
+    return finish_with({in_force.encoded_charter(), clock.now()});
+  }
+
+  [[nodiscard]] bool finish_with(const CharterInForce& reported) {
+    return finish_handover(directory, [&] { return reported; }, clock, wait).has_value();
   }
 
   TemporaryDirectory root = TemporaryDirectory::make().value();
@@ -40,6 +45,8 @@ struct KeyHandover : ::testing::Test {
   std::string record = directory.law() + "/handover.json";
   order::testing::World before{1};
   order::testing::World after{2};
+  ManualClock clock{before.now};
+  HandoverWait wait;
 };
 
 TEST_F(KeyHandover, DeletesOldKeysOnlyAfterTheCharterDropsThem) {
@@ -52,6 +59,31 @@ TEST_F(KeyHandover, DeletesOldKeysOnlyAfterTheCharterDropsThem) {
   EXPECT_FALSE(has("owner") || has("owner-spare") || has("maker"));
   EXPECT_TRUE(has("unrelated"));
   EXPECT_FALSE(std::filesystem::exists(record));
+}
+
+TEST_F(KeyHandover, AClockThatIsBrieflyAheadDeletesNothing) {
+  ASSERT_TRUE(record_handover(directory, before.charter(), after.charter(), before.now + days(3)));
+  for (int i = 0; i < 2; ++i) {
+    clock.set_skew(days(40));
+    EXPECT_TRUE(finish_with({before.encoded_charter(), before.now}));
+    EXPECT_TRUE(finish_with({after.encoded_charter(), {}}));
+    clock.advance(hours(23));
+    EXPECT_TRUE(finish_with({after.encoded_charter(), {}}));
+    clock.set_skew({});
+    EXPECT_TRUE(finish_with({before.encoded_charter(), before.now}));
+  }
+  EXPECT_TRUE(has("owner") && has("owner-spare") && has("maker"));
+  EXPECT_TRUE(std::filesystem::exists(record));
+}
+
+TEST_F(KeyHandover, AFleetThatLogsNothingDeletesTheKeysADayLater) {
+  ASSERT_TRUE(record_handover(directory, before.charter(), after.charter(), before.now));
+  for (const Millis step : {hours(1), hours(23), hours(1)}) {
+    EXPECT_TRUE(has("owner"));
+    clock.advance(step);
+    EXPECT_TRUE(finish_with({after.encoded_charter(), {}}));
+  }
+  EXPECT_FALSE(has("owner"));
 }
 
 TEST_F(KeyHandover, ForgetsAnAmendmentThatNeverTookEffect) {
