@@ -23,7 +23,7 @@ struct ChipDetails {
   std::optional<SuspensionSpan> suspension;
   std::string denial;  ///< The name of a CaseState, or empty if the GPU has no case.
   std::optional<DenialTerms> denial_terms;  ///< Set while the case is in the state `denied`.
-  std::optional<GateOpening> gate_opening;  ///< The latest on the GPU's host, which may be over.
+  GateOpenings gate_openings;               ///< Those on the GPU's host, which may be over.
 };
 
 }  // namespace daymark::authority

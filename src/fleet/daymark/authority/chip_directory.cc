@@ -89,8 +89,8 @@ void add_details(const ChipDetails& details, nlohmann::ordered_json& out) {
     out["suspension"] = {{"from", to_rfc3339(details.suspension->from)},
                          {"until", to_rfc3339(details.suspension->until)}};
   }
-  if (details.gate_opening)
-    out["gate_opening"] = nlohmann::ordered_json::parse(print_gate_opening(*details.gate_opening));
+  if (!details.gate_openings.empty())
+    out["gate_opening"] = nlohmann::ordered_json::parse(print_gate_openings(details.gate_openings));
   out["denial"] = or_null(details.denial);
   out["denial_terms"] = nullptr;
   if (const auto& terms = details.denial_terms) {
@@ -127,8 +127,15 @@ Outcome<void> ChipDirectory::set_name(const ChipId& chip, const std::string& lab
       {DocumentKind::gpu_name, chip, {}, {label.begin(), label.end()}, authority_.clock().now()});
 }
 
-Outcome<void> ChipDirectory::set_gate_opening(const ChipId& chip, const GateOpening& opening) {
-  const std::string text = print_gate_opening(opening);
+Outcome<GateOpenings> ChipDirectory::gate_openings(const ChipId& chip) {
+  DAYMARK_TRY(const auto stored, authority_.records().documents(DocumentKind::gate_opening, chip));
+  return stored.empty() ? GateOpenings{} : parse_gate_openings(text_of(stored.front().body));
+}
+
+Outcome<void> ChipDirectory::record_gate_opening(const ChipId& chip, const GateOpening& opening) {
+  DAYMARK_TRY(GateOpenings openings, gate_openings(chip));
+  add_gate_opening(openings, opening);
+  const std::string text = print_gate_openings(openings);
   return authority_.records().put_document(
       {DocumentKind::gate_opening, chip, {}, {text.begin(), text.end()}, authority_.clock().now()});
 }
@@ -159,10 +166,7 @@ Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
     out.host = label.substr(0, label.find('/'));
     out.name = label.substr(label.find('/') + 1);
   }
-  DAYMARK_TRY(const auto opened, authority_.records().documents(DocumentKind::gate_opening, chip));
-  if (!opened.empty()) {
-    DAYMARK_TRY(out.gate_opening, parse_gate_opening(text_of(opened.front().body)));
-  }
+  DAYMARK_TRY(out.gate_openings, gate_openings(chip));
   DAYMARK_TRY(out.suspension, suspension(chip));
   DAYMARK_TRY(const auto found, DenialCases(authority_.records(), authority_.orders()).find(chip));
   if (!found) return out;

@@ -64,7 +64,7 @@ class ChipDirectory {
   /// Does nothing if the GPU already has this name.
   [[nodiscard]] Outcome<void> set_name(const ChipId& chip, const std::string& label);
 
-  [[nodiscard]] Outcome<void> set_gate_opening(const ChipId& chip, const GateOpening& opening);
+  [[nodiscard]] Outcome<void> record_gate_opening(const ChipId& chip, const GateOpening& opening);
 
   /// Nothing if the GPU is neither enrolled nor waiting to be enrolled.
   [[nodiscard]] Outcome<std::optional<ChipEntry>> entry(const ChipId& chip);
@@ -79,6 +79,7 @@ class ChipDirectory {
  private:
   [[nodiscard]] Outcome<std::vector<ChipEntry>> entries(const std::vector<ChipId>& chips);
   [[nodiscard]] Outcome<std::optional<SuspensionSpan>> suspension(const ChipId& chip);
+  [[nodiscard]] Outcome<GateOpenings> gate_openings(const ChipId& chip);
 
   Authority& authority_;
 };

@@ -344,6 +344,30 @@ TEST_F(LimitsTest, AGateOpeningIsAProblemUntilItEnds) {
             "outage");
 }
 
+TEST_F(LimitsTest, GateOpeningsAreKeptWithTheirCredentialAndNeverStartInTheFuture) {
+  const UnixMillis now = authority.clock().now();
+  const auto report = [&](UnixMillis from) {
+    const std::string opening = print_gate_opening({from, from + hours(1), "root", "x", "forged"});
+    return ask(
+        "POST", "/names", agent,
+        R"({"host": "a", "chips": {")" + id + R"(": "gpu0"}, "gate_opening": )" + opening + "}");
+  };
+  EXPECT_TRUE(is(report(now + minutes(6)), 400, "future"));
+  for (int ago = 20; ago > 0; --ago)
+    EXPECT_EQ(report(now - minutes(ago)).status, 200U);
+  const std::string credential = to_hex(credential_hash(agent).value()).substr(0, 16);
+  EXPECT_TRUE(ask("GET", "/problems", operators).body.contains("with credential " + credential));
+  const Json latest = get("/chips/" + id)["gate_opening"];
+  EXPECT_EQ(latest["from"], to_rfc3339(now - minutes(1)));
+  EXPECT_EQ(latest["earlier"].size(), 15U);
+  EXPECT_EQ(latest["earlier"][0]["from"], to_rfc3339(now - minutes(16)));
+
+  const std::string old = print_gate_opening({now + days(900), now + days(901), "root", "x"});
+  ASSERT_TRUE(fleet.office.records->put_document(
+      {DocumentKind::gate_opening, device.chip.id, {}, {old.begin(), old.end()}, now}));
+  EXPECT_FALSE(ask("GET", "/problems", operators).body.contains("gate_opened"));
+}
+
 TEST_F(LimitsTest, ARefusalTwiceIsStoredOnce) {
   ASSERT_TRUE(fleet.office.renewals->take_one(device.client().request_renewal().value()));
   for (int look = 0; look < 2; ++look)

@@ -83,21 +83,26 @@ void find_silent_peers(const ProblemNotes& notes, std::string_view policy, std::
 
 Outcome<void> find_opened_gates(Authority& authority, bool has_details, Problems& out) {
   DAYMARK_TRY(const auto stored, authority.records().documents_of_all(DocumentKind::gate_opening));
-  std::map<std::string, GateOpening> by_host;
+  const UnixMillis now = authority.clock().now();
+  // A host can report any name, so hosts are also told apart by their credentials.
+  std::map<std::pair<std::string, std::string>, UnixMillis> by_host;
   for (const Document& document : stored) {
     DAYMARK_TRY(const GateOpening opening, parse_gate_opening(text_of(document.body)));
-    if (opening.until <= authority.clock().now()) continue;
+    // Earlier releases stored openings that start in the future.
+    if (opening.until <= now || opening.from > now + gate_opening_ahead_max) continue;
     DAYMARK_TRY(const ChipDetails details, ChipDirectory(authority).details(document.chip));
-    by_host.emplace(details.host, opening);
+    by_host.emplace(std::pair(details.host, opening.credential), opening.until);
   }
   if (by_host.empty()) return {};
   std::string message = fmt::format("The kernel gate has been opened on {} host{}", by_host.size(),
                                     by_host.size() == 1 ? "" : "s");
   constexpr std::size_t named_max = 4;
   const char* separator = ": ";
-  for (const auto& [host, opening] : by_host | std::views::take(has_details ? named_max : 0)) {
-    message += fmt::format("{}{} until {}", std::exchange(separator, ", "), host,
-                           to_rfc3339(opening.until));
+  for (const auto& [host, until] : by_host | std::views::take(has_details ? named_max : 0)) {
+    const auto& [name, credential] = host;
+    message +=
+        fmt::format("{}{} until {}", std::exchange(separator, ", "), name, to_rfc3339(until));
+    if (!credential.empty()) message += fmt::format(" (reported with credential {})", credential);
   }
   out.push_back({std::string(problem_code::gate_opened), message + ".",
                  "`daymark chip show GPU` shows who opened it and why. To end the opening, run "

@@ -84,6 +84,13 @@ Outcome<net::HttpResponse> get_names(Authority& authority, const RouteCall& call
 
 Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(NameReport report, parse_name_report(call.request->body));
+  if (report.gate_opening) {
+    if (report.gate_opening->from > authority.clock().now() + gate_opening_ahead_max) {
+      return refuse(errc::usage_wrong, "gate_opening.from",
+                    "The opening starts in the future. Check the host's clock.");
+    }
+    report.gate_opening->credential = call.caller.grant;
+  }
   ChipDirectory directory(authority);
   ChipsJson unknown = ChipsJson::array();
   std::vector<ChipId> known;
@@ -100,7 +107,8 @@ Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& cal
   }
   for (const ChipId& chip : known) {
     DAYMARK_CHECK(directory.set_name(chip, report.host + "/" + report.names[chip]));
-    if (report.gate_opening) DAYMARK_CHECK(directory.set_gate_opening(chip, *report.gate_opening));
+    if (report.gate_opening)
+      DAYMARK_CHECK(directory.record_gate_opening(chip, *report.gate_opening));
   }
   return chips_response({{"stored", known.size()}, {"unknown", unknown}});
 }

@@ -1,4 +1,4 @@
-// Reads the latest emergency opening of this host's kernel gate, and reports it to the authority.
+// Reads the emergency openings of this host's kernel gate, and reports them to the authority.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,10 @@
 
 namespace daymark::node {
 
-/// The latest opening, which may be over. A file that cannot be read counts as none.
+/// A file that cannot be read counts as none.
+[[nodiscard]] authority::GateOpenings read_gate_openings(const installation::Directory& directory);
+
+/// The latest opening, which may be over.
 [[nodiscard]] std::optional<authority::GateOpening> read_gate_opening(
     const installation::Directory& directory);
 
@@ -21,13 +24,13 @@ class OpeningReporter {
  public:
   explicit OpeningReporter(installation::Directory directory) : directory_(std::move(directory)) {}
 
-  /// Reports the opening unless the authority has acknowledged it since this object was created.
+  /// Reports the openings that the authority has not acknowledged since this object was created.
   /// Errors: those of installation::read_context and installation::report_names.
   [[nodiscard]] Outcome<void> report(const authority::AuthorityClient& server);
 
  private:
   installation::Directory directory_;
-  std::optional<authority::GateOpening> reported_;
+  authority::GateOpenings reported_;
 };
 
 }  // namespace daymark::node

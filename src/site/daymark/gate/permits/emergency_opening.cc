@@ -18,7 +18,9 @@ namespace {
 Outcome<void> store(const installation::Directory& directory, const authority::GateOpening& opening,
                     const std::string& words, UnixMillis now) {
   append_to_log(directory, {.event = PermitEvent::opened, .detail = words}, now);
-  return write_text(directory.gate_opening(), print_gate_opening(opening) + "\n");
+  authority::GateOpenings openings = node::read_gate_openings(directory);
+  add_gate_opening(openings, opening);
+  return write_text(directory.gate_opening(), print_gate_openings(openings) + "\n");
 }
 
 }  // namespace
