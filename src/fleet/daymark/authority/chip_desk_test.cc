@@ -4,6 +4,7 @@
 
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/errors.h"
+#include "daymark/cbor/cose.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/ranging/receipt_batch.h"
 
@@ -43,6 +44,24 @@ TEST_F(ChipDeskTest, AReceiptIsKeptOnceForEachOrder) {
   forged.back() ^= 1;
   EXPECT_EQ(verdict(desk.take_receipt(forged)), "cose_signature");
   EXPECT_EQ(stored(DocumentKind::receipt), 1U);
+}
+
+TEST_F(ChipDeskTest, ReceiptsForUnknownOrdersAreLimited) {
+  const auto take_invented = [&](Byte number) {
+    governor::OrderReceipt receipt =
+        governor::parse_order_receipt(cbor::parse_sign1(fleet.receipts.front())->payload).value();
+    receipt.order = Digest{number};
+    std::vector<Byte> space(1024);
+    const ByteView payload = governor::write_order_receipt(receipt, space).value();
+    return verdict(desk.take_receipt(
+        cbor::sign1(payload, governor::order_receipt_purpose, device.chip.secret)));
+  };
+  for (Byte number = 1; number <= 64; ++number)
+    EXPECT_EQ(take_invented(number), "ok");
+  EXPECT_EQ(take_invented(65), "authority_not_found");
+  EXPECT_EQ(take_invented(1), "ok");
+  EXPECT_EQ(verdict(desk.take_receipt(fleet.receipts.front())), "ok");
+  EXPECT_EQ(stored(DocumentKind::receipt), 65U);
 }
 
 TEST_F(ChipDeskTest, OneDocumentIsNotTakenForAnother) {

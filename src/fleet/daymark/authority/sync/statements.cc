@@ -20,6 +20,10 @@ namespace daymark::authority::sync {
 
 namespace {
 
+/// A receipt for an order that is not on record is evidence, for example of a second log. But a
+/// host that has its GPU's key can invent any number of them.
+constexpr std::size_t unknown_receipts_max = 64;
+
 Result<std::uint64_t> attested_counter(ByteView stored) {
   DAYMARK_TRY(const cbor::Sign1 message, cbor::parse_sign1(stored));
   DAYMARK_TRY(const governor::Attestation claims, governor::parse_attestation(message.payload));
@@ -207,8 +211,44 @@ class StatementGroup {
     DAYMARK_TRY(const governor::OrderReceipt receipt,
                 about(governor::parse_order_receipt(statement.payload), "receipt"));
     if (receipt.chip != one.chip) return refuse(errc::gov_document_chip, "receipt");
+    DAYMARK_TRY(const bool is_known, is_known_order(receipt.order));
+    if (!is_known) DAYMARK_CHECK(count_unknown_order(one.chip, receipt.order));
     put({DocumentKind::receipt, one.chip, {receipt.order.begin(), receipt.order.end()}}, one.body);
     return {};
+  }
+
+  Outcome<bool> is_known_order(const Digest& order) {
+    if (known_orders_.contains(order)) return true;
+    DAYMARK_TRY(const auto stored, stores_.records.order(order));
+    if (stored) known_orders_.insert(order);
+    return stored.has_value();
+  }
+
+  /// The receipts that came first stay, so that later ones cannot displace evidence.
+  Outcome<void> count_unknown_order(const ChipId& chip, const Digest& order) {
+    if (!unknown_orders_.contains(chip)) {
+      DAYMARK_TRY(std::set<Digest> stored, stored_unknown_orders(chip));
+      unknown_orders_[chip] = std::move(stored);
+    }
+    std::set<Digest>& unknown = unknown_orders_[chip];
+    if (unknown.size() >= unknown_receipts_max && !unknown.contains(order)) {
+      return refuse(errc::authority_not_found, "order " + to_hex(order),
+                    "this GPU has reached its limit of receipts for unknown orders");
+    }
+    unknown.insert(order);
+    return {};
+  }
+
+  Outcome<std::set<Digest>> stored_unknown_orders(const ChipId& chip) {
+    DAYMARK_TRY(const auto receipts, stores_.records.documents(DocumentKind::receipt, chip));
+    std::set<Digest> out;
+    for (const Document& one : receipts) {
+      Digest order{};
+      std::ranges::copy(one.subject | std::views::take(order.size()), order.begin());
+      DAYMARK_TRY(const bool is_known, is_known_order(order));
+      if (!is_known) out.insert(order);
+    }
+    return out;
   }
 
   /// A list is refused if any of its receipts is, but its other receipts are stored.
@@ -293,6 +333,8 @@ class StatementGroup {
   std::map<Key, std::vector<Byte>> documents_;  ///< As stored, or as about to be stored.
   std::set<Key> written_;
   std::vector<Key> writes_;
+  std::set<Digest> known_orders_;
+  std::map<ChipId, std::set<Digest>> unknown_orders_;  ///< Those with a receipt from the GPU.
   order::StreamHead known_fleet_head_;
   std::optional<RangingVerifier> beacons_;
 };
