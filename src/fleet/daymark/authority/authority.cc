@@ -9,6 +9,7 @@
 #include "daymark/authority/errors.h"
 #include "daymark/authority/forecast/batch_summaries.h"
 #include "daymark/authority/key_login.h"
+#include "daymark/authority/retirements.h"
 #include "daymark/authority/routes.h"
 #include "daymark/authority/sync/writer.h"
 
@@ -333,6 +334,7 @@ Outcome<net::HttpResponse> Authority::run(const Route& route, const RouteCall& c
   const bool takes_turns = !drafts && route.exclusion != Exclusion::none && !is_independent(route);
   const auto held = takes_turns ? lock() : lock_unless_concurrent();
   DAYMARK_CHECK(load_changes());
+  DAYMARK_CHECK(check_not_retired(*this, route, call.caller));
   Outcome<net::HttpResponse> out = route.handler(*this, call);
   if (out && route.roles.is_public()) public_answers_.keep(*call.request, *out, clock().now());
   return out;
@@ -342,6 +344,7 @@ Outcome<net::HttpResponse> Authority::run_log_write(const Route& route, const Ro
   const MutexLock extending(log_mutex_);
   const MutexLock lock(mutex_);
   DAYMARK_CHECK(load_changes());
+  DAYMARK_CHECK(check_not_retired(*this, route, call.caller));
   Outcome<net::HttpResponse> out = route.handler(*this, call);
   public_answers_.clear();
   after_write();

@@ -89,6 +89,21 @@ TEST_F(RetirementTest, WithoutKeysItLeavesOneProposalAndTheCredential) {
   EXPECT_FALSE(first_keeps_credential_after(hours(2)));
 }
 
+TEST_F(RetirementTest, AHostThatWasSwitchedOffCanOnlyFetchItsRelease) {
+  ASSERT_EQ(verdict(carry_out(server, retire_host().value(), everybody())), "ok");
+  const auto fetch = [&] { return first.orders_for(id(1), world().charter().hash); };
+  EXPECT_FALSE(first_keeps_credential_after(days(60)));
+  const auto orders = fetch().value();
+  EXPECT_EQ(order::parse_signed_order(orders.back().envelope)->order.kind,
+            order::OrderKind::release);
+  const order::testing::Chip other = testing::World::chip(3);
+  const auto answer = order::make_answer(Digest{1}, world().charter().hash, other.secret);
+  EXPECT_EQ(verdict(first.post_admission({other.key, "H100", "S3", answer, {}, {}})),
+            "authority_refused");
+  EXPECT_FALSE(first_keeps_credential_after(authority::release_fetch_time_max));
+  EXPECT_EQ(verdict(fetch()), "authority_refused");
+}
+
 TEST_F(RetirementTest, AHostThatWasGivenAnotherChipKeepsItsCredential) {
   ASSERT_EQ(verdict(carry_out(server, retire_host().value(), everybody())), "ok");
   add(first, 3, "S3", "a/gpu2");
