@@ -14,6 +14,7 @@ namespace daymark::cli {
 struct DraftOptions {
   std::string kind;
   AuthorityAccess authority;
+  std::string charter;  ///< A charter file, to draft without the authority.
   std::vector<std::string> chips;
   std::string reason;
   std::string lasting;

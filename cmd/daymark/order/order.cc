@@ -1,4 +1,4 @@
-// daymark order draft|batch|propose|leaves|sign|submit|show|appeal: from a draft to the log.
+// daymark order draft|batch|propose|leaves|sign|submit|apply|show|appeal: from a draft to the log.
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
@@ -8,6 +8,7 @@
 #include "common/order_summary.h"
 #include "common/phrases.h"
 #include "common/signers.h"
+#include "order/apply.h"
 #include "order/drafting.h"
 #include "order/leaf_printer.h"
 #include "order/order_files.h"
@@ -33,19 +34,27 @@ namespace daymark::cli {
 namespace {
 
 Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
-  DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
+  std::optional<authority::AuthorityClient> server;
+  if (options.charter.empty()) {
+    DAYMARK_TRY(server, client_of(options.authority));
+  }
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
+  DAYMARK_TRY(const order::Charter charter,
+              about(order::parse_charter(encoded), server ? "charter" : options.charter));
   const UnixMillis now = session.clock()->now();
   crypto::SystemRandom random;
   DAYMARK_TRY(const order::OrderFile file, draft_from(options, [&](const auto& request) {
-                return client::draft_order(server, request, now, random);
+                return server ? client::draft_order(*server, request, now, random)
+                              : client::draft_offline(charter, request, now, random);
               }));
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.out));
-  DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
-  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   auto ended = nlohmann::ordered_json::object();
-  DAYMARK_CHECK(guard_order_geofences(server, file, {.ends = options.ends_fence, .is_draft = true},
-                                      ended, session));
-  DAYMARK_CHECK(write_draft(options.out, order::print_order_file(file), server, session));
+  if (server) {
+    DAYMARK_CHECK(guard_order_geofences(
+        *server, file, {.ends = options.ends_fence, .is_draft = true}, ended, session));
+  }
+  DAYMARK_CHECK(write_draft(options.out, order::print_order_file(file), server ? &*server : nullptr,
+                            session));
   const order::Timing timing = order::timing_of(parsed, charter, parsed.issued);
   nlohmann::ordered_json out{
       {"order", to_hex(parsed.hash)}, {"file", options.out}, {"timing", order_timing_json(timing)}};
@@ -69,7 +78,7 @@ Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& term
                           const std::string& out, const Session& session) {
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
   DAYMARK_TRY(const authority::DraftedBatch drafted, client.draft_batch(terms));
-  DAYMARK_CHECK(write_draft(out, drafted.order_file, client, session));
+  DAYMARK_CHECK(write_draft(out, drafted.order_file, &client, session));
   DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
   DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(charter), "charter"));
   LeafPrinter printer(out, client, parsed, session);
@@ -135,7 +144,7 @@ Outcome<Exit> draft(DraftOptions options, const Session& session) {
   for (std::string& chip : options.chips) {
     DAYMARK_TRY(chip, chip_id_of(chip, options.authority));
   }
-  if (options.kind != "license") return draft_order(options, session);
+  if (options.kind != "license" || !options.charter.empty()) return draft_order(options, session);
   DAYMARK_TRY(const std::string terms, licence_terms(options));
   return draft_batch(options.authority, terms, options.out, session);
 }
@@ -385,6 +394,10 @@ void add_draft_destination(CLI::App& command, const std::shared_ptr<DraftOptions
                       signer_help)
       ->allow_extra_args(false)
       ->needs(propose);
+  command
+      .add_option("--charter", options->charter,
+                  "File of the charter in force, to draft without the authority (resume orders)")
+      ->excludes(propose, "--authority");
   command.callback([options, out, &session] {
     if (!options->propose && out->count() == 0) throw CLI::RequiredError("--out");
     session.run([&] { return draft(*options, session); });
@@ -509,6 +522,7 @@ void add_order(CLI::App& app, Session& session) {
   add_draft(*family, session);
   add_batch(*family, session);
   add_order_propose(*family, session);
+  add_order_apply(*family, session);
   add_leaves(*family, session);
   add_appeal(*family, session);
 

@@ -11,7 +11,7 @@ namespace daymark::cli {
 
 namespace {
 
-Outcome<void> save_signed_order(const std::string& path, const authority::AuthorityClient& server,
+Outcome<void> save_signed_order(const std::string& path, const authority::AuthorityClient* server,
                                 const Session& session) {
   std::error_code unreadable;
   if (!std::filesystem::is_regular_file(path, unreadable)) return {};
@@ -19,7 +19,7 @@ Outcome<void> save_signed_order(const std::string& path, const authority::Author
   if (!earlier || earlier->signatures.empty()) return {};
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(earlier->payload), path));
   const std::string hash = to_hex(parsed.hash);
-  if (server.get("/orders/" + hash)) {
+  if (server != nullptr && server->get("/orders/" + hash)) {
     session.log(fmt::format("{}: replacing order {}, which has been submitted.", path, hash));
     return {};
   }
@@ -38,7 +38,7 @@ Outcome<order::OrderFile> read_order(const std::string& path) {
 }
 
 Outcome<void> write_draft(const std::string& path, ByteView draft,
-                          const authority::AuthorityClient& server, const Session& session) {
+                          const authority::AuthorityClient* server, const Session& session) {
   DAYMARK_CHECK(save_signed_order(path, server, session));
   return write_file(path, draft);
 }

@@ -13,9 +13,10 @@ namespace daymark::cli {
 [[nodiscard]] Outcome<order::OrderFile> read_order(const std::string& path);
 
 /// Writes a new draft. If `path` holds a signed order that the authority has not accepted, that
-/// order is first copied to another file, and a warning says so. Errors: those of write_file.
+/// order is first copied to another file, and a warning says so. `server` is null if the authority
+/// cannot be asked. Errors: those of write_file.
 [[nodiscard]] Outcome<void> write_draft(const std::string& path, ByteView draft,
-                                        const authority::AuthorityClient& server,
+                                        const authority::AuthorityClient* server,
                                         const Session& session);
 
 }  // namespace daymark::cli

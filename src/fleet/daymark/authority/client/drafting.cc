@@ -104,8 +104,8 @@ Outcome<order::Target> next_target(const ChipId& chip, const nlohmann::json& rec
   return order::Target{chip, head.seq + 1, head.hash};
 }
 
-Outcome<std::vector<Byte>> scope_content(const authority::AuthorityClient& server,
-                                         const OrderRequest& request) {
+/// Each target has the first position of its stream.
+Outcome<order::ScopeContent> requested_scope(const OrderRequest& request) {
   if (request.chips.size() > order::targets_max) {
     return refuse(errc::usage_wrong, "--chip",
                   "There are too many GPUs for one order. Split them across several orders.");
@@ -118,10 +118,17 @@ Outcome<std::vector<Byte>> scope_content(const authority::AuthorityClient& serve
   order::ScopeContent out;
   out.reason = request.reason;
   if (request.appeal) out.appeal = *request.appeal;
-  for (const ChipId& chip : request.chips) {
-    DAYMARK_TRY(const nlohmann::json record, fetch_chip(server, chip));
-    DAYMARK_TRY(out.targets[out.target_count], next_target(chip, record));
-    ++out.target_count;
+  for (const ChipId& chip : request.chips)
+    out.targets[out.target_count++] = {chip, 1, {}};
+  return out;
+}
+
+Outcome<std::vector<Byte>> scope_content(const authority::AuthorityClient& server,
+                                         const OrderRequest& request) {
+  DAYMARK_TRY(order::ScopeContent out, requested_scope(request));
+  for (order::Target& target : std::span(out.targets).first(out.target_count)) {
+    DAYMARK_TRY(const nlohmann::json record, fetch_chip(server, target.chip));
+    DAYMARK_TRY(target, next_target(target.chip, record));
   }
   return order::write_scope(out);
 }
@@ -167,6 +174,15 @@ Outcome<std::vector<Byte>> order_content(const authority::AuthorityClient& serve
   }
 }
 
+Outcome<order::OrderFile> checked_draft(const order::DraftRequest& draft,
+                                        const order::Charter& charter, UnixMillis now,
+                                        Random& random) {
+  DAYMARK_TRY(order::OrderFile file, about(order::draft_order(draft, charter, random),
+                                           std::string(order::name_of(draft.kind))));
+  DAYMARK_CHECK(order::check_order(file, charter, now));
+  return file;
+}
+
 }  // namespace
 
 Outcome<order::OrderFile> draft_order(const authority::AuthorityClient& server,
@@ -181,10 +197,23 @@ Outcome<order::OrderFile> draft_order(const authority::AuthorityClient& server,
       .kind = request.kind, .times = {}, .content = content, .fleet_head = {}};
   DAYMARK_TRY(draft.times, order_times(request, charter, issue_time(health, now)));
   DAYMARK_TRY(draft.fleet_head, stream_head(health, "fleet_seq", "fleet_head"));
-  DAYMARK_TRY(order::OrderFile file, about(order::draft_order(draft, charter, random),
-                                           std::string(order::name_of(request.kind))));
-  DAYMARK_CHECK(order::check_order(file, charter, now));
-  return file;
+  return checked_draft(draft, charter, now, random);
+}
+
+Outcome<order::OrderFile> draft_offline(const order::Charter& charter, const OrderRequest& request,
+                                        UnixMillis now, Random& random) {
+  if (request.kind != OrderKind::resume) {
+    return refuse(errc::usage_wrong, "--charter",
+                  "Only a resume order can be drafted without the authority.");
+  }
+  now = {now.value / 1000 * 1000};
+  DAYMARK_CHECK(check_request(request, charter));
+  DAYMARK_TRY(const order::ScopeContent scope, requested_scope(request));
+  const std::vector<Byte> content = order::write_scope(scope);
+  order::DraftRequest draft{
+      .kind = request.kind, .times = {}, .content = content, .fleet_head = {}};
+  DAYMARK_TRY(draft.times, order_times(request, charter, now));
+  return checked_draft(draft, charter, now, random);
 }
 
 }  // namespace daymark::client

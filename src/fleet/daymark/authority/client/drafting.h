@@ -50,4 +50,11 @@ struct OrderRequest {
                                                     const OrderRequest& request, UnixMillis now,
                                                     Random& random);
 
+/// Drafts a `resume` order without the authority (PROTOCOL §2.7). It does not continue the streams
+/// of orders, so a first-edition firmware image rejects it. Errors: errc::usage_wrong for any other
+/// kind; those of order::draft_order and check_order.
+[[nodiscard]] Outcome<order::OrderFile> draft_offline(const order::Charter& charter,
+                                                      const OrderRequest& request, UnixMillis now,
+                                                      Random& random);
+
 }  // namespace daymark::client

@@ -1,0 +1,10 @@
+// daymark order apply: gives a signed resume order to this machine's GPUs without the authority.
+#pragma once
+
+#include "common/session.h"
+
+namespace daymark::cli {
+
+void add_order_apply(CLI::App& family, Session& session);
+
+}  // namespace daymark::cli
