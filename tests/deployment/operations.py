@@ -108,6 +108,7 @@ class Operations(History):
         site.start_signer(parties / "authority.key", self.fleet.home / "parties/authority")
         self.await_amendment()
         self.keys = parties
+        site.step(BATCH_PERIOD_H)  # The old keys stay until witnesses have seen an entry under the new charter.
         self.check("blind", eventually(lambda: not (self.fleet.home / "law/keys/owner.key").exists()), "the first machine keeps a party's key")
 
     def retire_and_uninstall(self):

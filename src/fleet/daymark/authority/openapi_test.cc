@@ -272,8 +272,6 @@ class AnswersTest : public OpenApiTest {
               {"/verdicts", R"({"chip": ")" + id + R"(", "verdict": "fine"})"},
               {"/chips", text(print_handover(testing::transferred(order::testing::World::chip(9),
                                                                   seller, fleet.office.world)))}};
-    bodies["/consequences"] =
-        text(order::print_order_file(fleet.office.world.suspend_fleet(days(1))));
     add_signing_bodies();
     add_operation_bodies();
     add_geofence();
@@ -292,6 +290,7 @@ class AnswersTest : public OpenApiTest {
     bad["{charter}"] = "xyz";
     const order::OrderFile proposal = world.firmware(Digest{1}, 2);
     crypto::SecretSigner key(world.party("owner").key.sign);
+    bodies["/consequences"] = text(order::print_order_file(world.suspend_fleet(days(1))));
     bodies["/proposals"] = text(order::print_order_file(proposal));
     bodies["/proposals/declines"] =
         text(sign_decline(order::parse_order(proposal.payload)->hash, world.charter().fleet, key)
