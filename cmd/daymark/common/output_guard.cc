@@ -69,6 +69,7 @@ constexpr auto output_rules = std::to_array<OutputRule>({
     {"", "--out"},
     {"", "--page"},
     {"", "--save"},
+    {"", "--save-charter"},
     {"", "--svg"},
 });
 

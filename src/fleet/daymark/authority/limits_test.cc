@@ -105,6 +105,7 @@ TEST_F(LimitsTest, EveryRouteHasALargestBody) {
   for (const Route& route : routes()) {
     if (route.method != "POST") continue;
     EXPECT_GT(route.body_max, 0U);
+    fleet.office.world.now = fleet.office.world.now + seconds(1);  // for the rate limit
     std::string path(route.pattern);
     if (path.contains('*')) path.replace(path.find('*'), 1, id);
     for (const std::string& credential : {operators, agent, auditor}) {

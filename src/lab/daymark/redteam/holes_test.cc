@@ -336,9 +336,12 @@ TEST_F(HolesTest, AWitnessAndABeaconAreSilentTogether) {
 TEST_F(HolesTest, ASuspensionEndsWithItsCharter) {
   open();
   const std::vector<Byte> next = successor([](Charter& charter) { charter.name = "renamed"; });
+  accepted({.lasting = days(10)}, {"regulator-a", "regulator-b"});
+  fleet().wait(hours(12));
   accepted({.kind = OrderKind::amend, .content = next}, {"owner", "regulator-a"});
   fleet().wait(hours(12));
-  accepted({.lasting = days(10)}, {"regulator-a", "regulator-b"});
+  EXPECT_EQ(refused({.lasting = days(10)}, {"regulator-a", "regulator-b"}), "authority_refused")
+      << "it would end before it starts";
   fleet().wait(days(4));
   work_for(days(6));
 }
