@@ -10,4 +10,4 @@ target_link_libraries(model_program PRIVATE daymark::entitlement daymark_flags n
 target_precompile_headers(model_program REUSE_FROM daymark_pch)
 add_test(NAME restrictions
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/restrictions.py $<TARGET_FILE:daymark> $<TARGET_FILE:model_program>)
-set_tests_properties(restrictions PROPERTIES LABELS program TIMEOUT 3600 COST 170)
+set_tests_properties(restrictions PROPERTIES LABELS program TIMEOUT 3600 COST 170 PROCESSORS 3)

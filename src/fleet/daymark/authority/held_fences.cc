@@ -50,6 +50,16 @@ struct ReplayedTerms {
 struct ReplayedChips {
   std::map<ChipId, ReplayedTerms> terms;
   std::map<std::uint64_t, order::Fence> fences;  ///< By the model's number.
+
+  void take(const order::Leaf& leaf, UnixMillis logged_at, Millis notice) {
+    if (leaf.kind == order::LeafKind::licence) {
+      ReplayedTerms& own = terms[leaf.chip];
+      own.take(leaf, logged_at, notice);
+      fences.try_emplace(own.newest_fence, leaf.fence);
+    } else if (leaf.denial_reason == released_reason) {
+      terms.erase(leaf.chip);
+    }
+  }
 };
 
 /// Newest first. Terms may wait for earlier ones and then for their own notice, so the list goes
@@ -78,13 +88,7 @@ Outcome<void> replay_batch(LeafArchive& archive, const ReplayedBatch& batch, Pag
     if (leaves.empty()) return refuse(errc::authority_leaves_damaged, to_hex(batch.place.root));
     for (const std::vector<Byte>& encoded : leaves) {
       DAYMARK_TRY(*leaf, about(order::parse_leaf(encoded), "leaf"));
-      if (leaf->kind == order::LeafKind::licence) {
-        ReplayedTerms& terms = chips.terms[leaf->chip];
-        terms.take(*leaf, batch.logged_at, notice);
-        chips.fences.try_emplace(terms.newest_fence, leaf->fence);
-      } else if (leaf->denial_reason == released_reason) {
-        chips.terms.erase(leaf->chip);
-      }
+      chips.take(*leaf, batch.logged_at, notice);
     }
     page = {page.after + leaves.size(), page.limit - leaves.size()};
   }

@@ -301,7 +301,7 @@ class AnswersTest : public OpenApiTest {
   }
 
   void add_geofence() {
-    order::testing::World& world = fleet.office.world;
+    const order::testing::World& world = fleet.office.world;
     const BatchTerms terms =
         Geofences(authority.records(), authority.orders().charters(), world.now)
             .read_terms(R"({"validity_s": 9, "fence": {"faults": 0, "alternatives": [{"needed": 1,

@@ -33,7 +33,7 @@ std::int64_t signed_amount(TeraOps amount) {
 /// Something that holds from `start` until `end`.
 template <class What>
 struct Period {
-  What what;
+  What what{};
   UnixMillis start;
   UnixMillis end = never;
 };
@@ -296,6 +296,10 @@ class ModelGpu {
     for (auto& [scope, one] : suspensions_) {  // §2.5
       if (holds(one)) one.end = std::min(one.end, now_ + suspension_budget_left());
     }
+    settle_licence();
+  }
+
+  void settle_licence() {
     std::erase_if(caps_, [&](const auto& cap) { return cap.end <= now_; });
     if (rules_.edition >= 3 && !caps_.empty()) {  // §14.1
       balance_ = std::min(balance_, std::ranges::max(caps_, {}, &Period<std::int64_t>::what).what);

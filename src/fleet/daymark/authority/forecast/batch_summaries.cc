@@ -19,6 +19,15 @@ LeafContent content_of_leaf(const order::Leaf& leaf) {
   return licence_of(leaf);
 }
 
+/// A leaf's index is its GPU's slot, unless the batch leaves GPUs out.
+Outcome<std::uint64_t> slot_of_leaf(Records& records, const BatchFacts& batch,
+                                    const order::Leaf& leaf, std::uint64_t index) {
+  if (batch.leaves == batch.slots) return index;
+  DAYMARK_TRY(const auto chip, records.chip(leaf.chip));
+  if (!chip) return refuse(errc::authority_chip_unknown, to_hex(leaf.chip.view()));
+  return chip->slot;
+}
+
 /// Gives `slot` its content, and nothing to the slots after it. Slots must come in order.
 void append_slot(BatchSummary& batch, std::uint64_t slot, const LeafContent& content) {
   if (batch.rbegin()->first == slot) batch.erase(slot);
@@ -57,12 +66,7 @@ Outcome<BatchSummary> BatchSummaries::read(const Digest& root) const {
     if (leaves.empty()) return refuse(errc::authority_leaves_damaged, to_hex(root));
     for (const std::vector<Byte>& encoded : leaves) {
       DAYMARK_CHECK(about(order::parse_leaf_into(encoded, *leaf), "leaf"));
-      std::uint64_t slot = index++;
-      if (facts->leaves != facts->slots) {
-        DAYMARK_TRY(const auto chip, records_.chip(leaf->chip));
-        if (!chip) continue;
-        slot = chip->slot;
-      }
+      DAYMARK_TRY(const std::uint64_t slot, slot_of_leaf(records_, *facts, *leaf, index++));
       append_slot(out, slot, content_of_leaf(*leaf));
     }
   }
