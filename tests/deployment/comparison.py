@@ -1,6 +1,7 @@
 """Compares each GPU's status and its gate's answers with the reference model."""
 import functools
 import hashlib
+import itertools
 import pathlib
 
 from deployment import HOUR
@@ -38,7 +39,8 @@ def possible_steps(gpu, steps, now):
 class Comparison:
     def __init__(self, fleet, random):
         self.fleet, self.random = fleet, random
-        self.checks, self.states, self.next_change = 0, set(), None
+        self.checks, self.states = 0, set()
+        self.next_change = None  # its time, and the state until then
 
     def compare(self):
         fleet, changes = self.fleet, []
@@ -46,7 +48,7 @@ class Comparison:
             chips = {chip["chip"]: chip for chip in status["chips"]}
             for gpu in fleet.gpus_on(machine):
                 answer = fleet.ask_model(gpu, HOUR + gpu.grace_lost, HORIZON)
-                changes += [step["from"] for step in answer["steps"] if step["from"] > fleet.now()]
+                changes += [(after["from"], before["state"]) for before, after in itertools.pairwise(answer["steps"]) if after["from"] > fleet.now()]
                 self.compare_gpu(gpu, chips[gpu.chip], answer)
             self.compare_problems(machine, status)
         self.next_change = min(changes, default=None)
@@ -58,7 +60,7 @@ class Comparison:
         found = min((self.differences(gpu, status, jobs, step) for step in steps), key=len)
         if status["licence"] and not gpu.is_released:
             left = int(status["licence"]["allowance_teraops"]) - int(status["licence"]["used_teraops"])
-            if abs(left - answer["allowance_left"]) > 2 * gpu.work_at_renewals + gpu.last_leaf:
+            if abs(left - answer["allowance_left"]) > 2 * gpu.most_work + gpu.last_leaf:
                 found.append(("the allowance left differs", f"{left} instead of {answer['allowance_left']}"))
         if not gpu.is_released and now - gpu.heard_at > 100 * HOUR:
             found.append(("neither licences nor denials arrive", f"for {(now - gpu.heard_at) // HOUR} hours"))

@@ -41,8 +41,7 @@ class Gpu:
     last_request: bytes = b""
     heard_at: int = 0  # when its last leaf arrived, or when it last could not get one
     used: int = 0
-    last_work: int = 0
-    work_at_renewals: int = 0  # It is not known whether this was done before or after the licence arrived.
+    most_work: int = 0  # in one step. It is not known whether the work came before or after a step's other events.
     renewed_at: int = 0
     not_inside: list = dataclasses.field(default_factory=list)
     grace_lost: int = 0  # at most, in restarts
@@ -59,7 +58,7 @@ class ModelledFleet:
         self.terms, self.zone, self.terms_changed_at = {"validity_s": 604800, "allowance_teraops": 10**11, "cluster_max": 16}, None, 0
         self.beacon = self.first_rules = self.charter = None
         self.suspension = self.appeal = self.backup = None  # the latest of each
-        self.next_port, self.beacons_added = site.port + 10, 0
+        self.next_port, self.beacons_added, self.has_backup_of_host = site.port + 10, 0, True
 
     def now(self):
         return int(time.time() * 1000) + self.site.now_ms
@@ -223,8 +222,9 @@ class ModelledFleet:
 
     def record(self, gpu, status, used):
         now = self.now()
-        gpu.last_work, gpu.used = max(used - gpu.used, 0), max(used, gpu.used)
-        gpu.events.append({"kind": "work", "received": now, "teraops": gpu.last_work})
+        work = max(used - gpu.used, 0)
+        gpu.used, gpu.most_work = gpu.used + work, max(gpu.most_work, work)
+        gpu.events.append({"kind": "work", "received": now, "teraops": work})
         gpu.not_inside = self.missed_geofences(gpu, status)
         self.add_circumstances(gpu, now, is_on=True, knows_time=status["clock"]["fresh"])
         if not self.is_on(self.hub):
@@ -264,7 +264,7 @@ class ModelledFleet:
             event = self.model.leaf_event(leaf, self.logged_at[batch])
             gpu.events.append({**event, "received": now})
             if event["kind"] == "licence":
-                gpu.renewed_at, gpu.work_at_renewals = event["logged"], max(gpu.work_at_renewals, gpu.last_work)
+                gpu.renewed_at = event["logged"]
                 self.check_terms(gpu, leaf, event)
 
     def check_terms(self, gpu, leaf, event):

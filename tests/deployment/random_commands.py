@@ -16,7 +16,7 @@ TERMS = [("cluster_max", size) for size in (1, 2, 4, 8, 16, 64)] + [("allowance_
     [("validity_s", days * 86400) for days in (5, 7)] + [("link_megabytes_per_second", speed) for speed in (0, 1000, 50_000)] + \
     [("job_classes", mask) for mask in (0, 3, 6)] + [("program_root", names) for names in (None, None, *PROGRAM_LISTS)]
 REFUSALS = ("could never take effect", "is already pending", "--lift-restrictions", "would change nothing", "End the case with",
-            "locate_fence_amendment", "has already been appealed")
+            "locate_fence_amendment", "has already been appealed", "order_bounds")
 
 
 def command(weight, needs_authority=True, **arguments):
@@ -92,6 +92,9 @@ def set_policy(fleet, programs, days):
 
 @command(5, gpu=GPUS_OR_FLEET, days=(1, 5, 14), delay_days=(0, 0, 0, 6))
 def suspend(fleet, gpu, days, delay_days):
+    """A governor can tell which of two suspensions began first only if the clock stops between their starts."""
+    fleet.move_clock(HOUR // 4)
+    fleet.catch_up()
     start = ["--not-before", in_days(fleet, delay_days)] if delay_days else []
     answer = submit(fleet, "suspend", *scope(fleet, gpu), "--for", f"{days}d", *start, "--reason", "review")
     if answer:
@@ -182,6 +185,7 @@ def reinstall_host(fleet):
     for waiting in fleet.hub.must("admit")["chips"]:
         fleet.hub.must("admit", "--decline", waiting["chip"])
     fleet.join_host()
+    fleet.has_backup_of_host = False
     return attempt(fleet, "chip", "reinstall", fleet.host.name, "--lift-restrictions", *fleet.signing())
 
 
@@ -213,16 +217,20 @@ def set_wrong_clock(fleet, hours):
 
 @command(1)
 def back_up(fleet):
-    fleet.backup = fleet.hub.must("authority", "backup")["backup"]
+    fleet.backup, fleet.has_backup_of_host = fleet.hub.must("authority", "backup")["backup"], True
     return True
 
 
 @command(0.7)
 def restore_authority(fleet):
-    """The authority's directory is lost, and is restored from the last backup."""
+    """The authority's directory is lost, and is restored from the last backup. A host that joined after that must join again."""
     backup = fleet.backup or fleet.hub.must("authority", "backup")["backup"]
     fleet.switch_off(fleet.hub, 0)
     shutil.rmtree(fleet.hub.home / "authority")
     fleet.hub.must("authority", "restore", backup, *[word for key in fleet.keys.values() if key.stem == "owner" for word in ("--key", key)])
     fleet.switch_on(fleet.hub)
+    if fleet.backup and not fleet.has_backup_of_host:
+        fleet.switch_off(fleet.host, 0)
+        del fleet.off_until[fleet.host]
+        fleet.join_host()
     return True

@@ -59,8 +59,10 @@ class Run:
         end = fleet.now() + hours * HOUR
         while (now := fleet.now()) < end and not self.is_over():
             stops = [end, now + LONGEST_MOVE, *fleet.off_until.values()]
-            if change := self.comparison.next_change:
-                is_early = change - now > HOUR and self.comparison.random.random() < 0.3
+            if self.comparison.next_change:
+                change, state = self.comparison.next_change
+                # A governor would count as grace the whole move in which a suspension ends.
+                is_early = change - now > 10 * MINUTE and (state == "suspended" or self.comparison.random.random() < 0.3)
                 stops.append(change + (-3 if is_early else 3) * MINUTE)
             fleet.move_clock(max(min(stops) - now, 1000))
             for machine in [machine for machine, until in fleet.off_until.items() if until <= fleet.now()]:

@@ -47,7 +47,6 @@ class ModelGpu {
   UnixMillis advance(UnixMillis limit) {
     const UnixMillis next = std::max(now_, std::min(limit, next_change()));
     if (spends_grace()) grace_ = std::max(Millis{}, grace_ - (next - now_));
-    if (is_suspended()) served_.push_back({.what = {}, .start = now_, .end = next});
     now_ = next;
     settle();
     for (; has_event() && history_.events[taken_].received <= now_; ++taken_) {
@@ -66,21 +65,21 @@ class ModelGpu {
     out.state = is_released_ ? State::released : state_by_licence();
     out.cause = is_released_ ? Cause::release : breach();
     if (is_released_) return out;
-    for (const auto& [scope, one] : suspensions_)
-      if (holds(one)) out.orders.insert(one.what.id);
+    if (serving_) out.orders.insert(suspensions_.at(serving_->what).what.id);
     if (policy_) out.orders.insert(policy_->what.id);
     if (denial_ && denial_->start <= now_) out.state = State::lapsed, out.cause = Cause::denial;
-    if (is_suspended()) out.state = State::suspended, out.cause = Cause::suspension;
-    if (out.state == State::observing || !out.may_work()) return out;
-    out.terms = terms_;
-    if (terms_[Term::programs] != 0 && announced_.contains(Term::programs)) {
+    if (serving_) out.state = State::suspended, out.cause = Cause::suspension;
+    if (!requires_licence() || !out.may_work()) return out;
+    // §4.2: silence lifts the terms of the licence, but not the policy.
+    if (out.state != State::observing) out.terms = terms_;
+    if (out.terms[Term::programs] != 0 && announced_.contains(Term::programs)) {
       for (const auto& list : announced_.at(Term::programs))
         out.added_lists.insert(list.what);
       out.added_lists.erase(terms_[Term::programs]);
     }
     if (policy_) {
       out.policy_programs = policy_->what.programs;
-      out.terms[Term::level] = std::max(terms_[Term::level], policy_->what.level);
+      out.terms[Term::level] = std::max(out.terms[Term::level], policy_->what.level);
     }
     return out;
   }
@@ -203,7 +202,7 @@ class ModelGpu {
   }
 
   void take(const EmergencyGrant& grant, const Event& /*event*/) {  // §3.4
-    if (!is_suspended()) grace_ = grace_ + grant.grace;
+    if (!serving_) grace_ = grace_ + grant.grace;
   }
 
   void take(const Circumstances& circumstances, const Event& /*event*/) {
@@ -221,16 +220,20 @@ class ModelGpu {
     const Scope scope = suspension.scope;
     if (event.issued < suspension_issued_[scope]) return;  // §2.2
     suspension_issued_[scope] = event.issued;
-    UnixMillis start = start_of(event);
-    // §2.5: a notice period can't run during a suspension, and a new one ends the one before.
-    for (auto& [other_scope, other] : suspensions_) {
-      if (other_scope == scope) other.end = std::min(other.end, now_);
-      if (other.start <= now_ && event.logged < other.end) {
-        start = std::max(start, other.end + rules_.bounds.notice);
-      }
-    }
-    suspensions_[scope] = {suspension, start, suspension.until};
+    if (serving_ && serving_->what == scope) stop_serving();  // §2.2: it ends the one before.
+    suspensions_[scope] = {suspension, start_of(event), suspension.until};
+    suspension_logged_[scope] = event.logged;
+    for (const Period<Scope>& served : served_)
+      give_notice(scope, served);
     lift_suspensions();
+  }
+
+  /// §2.5: the notice period of one suspension can't run during another.
+  void give_notice(Scope scope, const Period<Scope>& served) {
+    if (scope == served.what || !suspensions_.contains(scope)) return;
+    UnixMillis& start = suspensions_.at(scope).start;
+    if (start > served.start && suspension_logged_[scope] < served.end)
+      start = std::max(start, served.end + rules_.bounds.notice);
   }
 
   void take(const Resume& resume, const Event& event) {
@@ -293,10 +296,28 @@ class ModelGpu {
     if (next_policy_ && next_policy_->start <= now_) policy_ = std::exchange(next_policy_, {});
     if (policy_ && policy_->end <= now_) policy_.reset();
     if (denial_ && denial_->end <= now_) denial_.reset();
-    for (auto& [scope, one] : suspensions_) {  // §2.5
-      if (holds(one)) one.end = std::min(one.end, now_ + suspension_budget_left());
-    }
+    settle_suspensions();
     settle_licence();
+  }
+
+  /// §2.5: a GPU serves one suspension at a time, and no more than S days in any 365.
+  void settle_suspensions() {
+    const auto holds = [&](Scope scope) {
+      const auto one = suspensions_.find(scope);
+      return one != suspensions_.end() && one->second.start <= now_ && now_ < one->second.end;
+    };
+    if (serving_ && (!holds(serving_->what) || now_ >= serving_->end)) stop_serving();
+    if (!circumstances_.is_on) return;  // The GPU counts only a suspension that it has begun.
+    const Millis left = suspension_budget_left();
+    for (const Scope scope : {Scope::fleet, Scope::gpu})
+      if (!serving_ && holds(scope) && left.value > 0) serving_ = {scope, now_, now_ + left};
+  }
+
+  void stop_serving() {
+    served_.push_back({serving_->what, serving_->start, now_});
+    serving_.reset();
+    for (const Scope scope : {Scope::fleet, Scope::gpu})
+      give_notice(scope, served_.back());
   }
 
   void settle_licence() {
@@ -336,7 +357,7 @@ class ModelGpu {
       times.insert(times.end(), {period.start, period.end});
     };
     const auto add_any = [&](const auto&... periods) { ((periods ? add(*periods) : void()), ...); };
-    add_any(licence_, denial_, policy_, next_policy_, amendment_);
+    add_any(serving_, licence_, denial_, policy_, next_policy_, amendment_);
     std::ranges::for_each(caps_, add);
     for (const auto& [scope, one] : suspensions_)
       add(one);
@@ -358,17 +379,9 @@ class ModelGpu {
     return std::max(left, Millis{});
   }
 
-  [[nodiscard]] bool holds(const Period<Suspension>& one) const {
-    return one.start <= now_ && now_ < one.end;
-  }
-
-  [[nodiscard]] bool is_suspended() const {
-    return std::ranges::any_of(suspensions_, [&](const auto& one) { return holds(one.second); });
-  }
-
   /// §5: grace counts only the time in which the GPU has power and could work.
   [[nodiscard]] bool spends_grace() const {
-    return is_in_breach() && circumstances_.is_on && !is_suspended();
+    return is_in_breach() && circumstances_.is_on && !serving_;
   }
 
   [[nodiscard]] bool is_in_breach() const { return requires_licence() && breach() != Cause::none; }
@@ -418,7 +431,9 @@ class ModelGpu {
   std::map<Scope, UnixMillis> suspension_issued_;
   std::map<Scope, UnixMillis> resume_issued_;
   std::map<std::uint64_t, UnixMillis> appeals_;  ///< the deadline of each appealed suspension
-  std::vector<Period<std::monostate>> served_;
+  std::map<Scope, UnixMillis> suspension_logged_;
+  std::optional<Period<Scope>> serving_;  ///< It ends when the budget is used up.
+  std::vector<Period<Scope>> served_;
   std::optional<Period<Policy>> policy_;
   std::optional<Period<Policy>> next_policy_;
   UnixMillis policy_issued_;

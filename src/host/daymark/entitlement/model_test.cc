@@ -139,6 +139,27 @@ TEST(EntitlementModel, ASuspensionHasNoticeAndStaysWithinTheYearlyBudget) {
                                        {49, observing}}));
 }
 
+TEST(EntitlementModel, ASuspensionThatWasWaitingGetsItsNoticeAfterTheOneThatBeganFirst) {
+  Story story(2);
+  story.add(0, Suspension{1, Scope::fleet, day(10)});
+  story.add(1, Suspension{2, Scope::gpu, day(12)});
+  story.add(5, Resume{Scope::fleet});
+  EXPECT_EQ(
+      states(story, 20),
+      (States{{0, observing}, {3, suspended}, {5, observing}, {8, suspended}, {12, observing}}));
+}
+
+TEST(EntitlementModel, SilenceDoesNotLiftAPolicy) {
+  Story story(2);
+  story.rules.silence.action = order::OnSilence::observe;
+  story.license(0, 8);
+  story.add(1, Policy{1, {10}, 0, day(20)});
+  const Entitlement freed = entitlement_at(story.history(), day(15)).entitlement;
+  EXPECT_EQ(freed.state, observing);
+  EXPECT_EQ(freed.terms, Terms{});
+  EXPECT_EQ(freed.policy_programs, std::set<std::uint64_t>{10});
+}
+
 TEST(EntitlementModel, AFleetsResumeDoesNotLiftAGpusSuspension) {
   Story story(2);
   story.add(0, Suspension{1, Scope::gpu, day(17)});
