@@ -109,7 +109,11 @@ class Comparison:
     def compare_problems(self, machine, status):
         fleet = self.fleet
         gpus = [gpu for gpu in fleet.gpus_on(machine) if not gpu.is_released]
-        if fleet.is_on(fleet.hub) and all(fleet.now() - gpu.renewed_at < HOUR for gpu in gpus):
+        if any("less time than the notice period" in problem["text"] for problem in status["problems"]):
+            # The authority must not issue this geofence under a charter whose notice period is longer than its grace period.
+            for gpu in fleet.gpus:
+                gpu.heard_at = fleet.now()
+        elif fleet.is_on(fleet.hub) and all(fleet.now() - gpu.renewed_at < HOUR for gpu in gpus):
             for problem in status["problems"]:
                 if problem["check"] == "licences":
                     fleet.disagree("a licence is reported as a problem just after its renewal", problem["text"])

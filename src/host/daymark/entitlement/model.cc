@@ -193,7 +193,7 @@ class ModelGpu {
   }
 
   void take(const Work& work, const Event& /*event*/) {
-    if (!licence_ || entitlement().state == State::observing) return;
+    if (!requires_licence() || entitlement().state == State::observing) return;
     const long double overdraft = static_cast<long double>(history_.peak_per_second.value) *
                                   rules_.bounds.grace.value / 1000;  // §12.4
     balance_ = std::max(add_saturating(balance_, -signed_amount(work.used)),
