@@ -24,14 +24,17 @@ def eventually(condition, seconds=PATIENCE_S):
     return True
 
 
-def free_ports(count):
-    """The first of some ports in a row, below the range of the other tests."""
+def reserve_ports(count):
+    """The first of some free ports in a row, below the range of the other tests, and a socket that keeps other deployments from them."""
     while True:
         first = random.SystemRandom().randrange(11_000, 14_900, 40)
         try:
-            for port in range(first, first + count):
-                socket.create_server(("127.0.0.1", port)).close()
-            return first
+            with contextlib.ExitStack() as on_error:
+                reservation = on_error.enter_context(socket.create_server(("127.0.0.1", first + 39)))
+                for port in range(first, first + count):
+                    socket.create_server(("127.0.0.1", port)).close()
+                on_error.pop_all()
+            return first, reservation
         except OSError:
             continue
 
@@ -96,7 +99,7 @@ class Site:
         self.clock = self.work / "clock"
         self.clock.write_text("0\n")
         pathlib.Path(f"{self.clock}.services").mkdir()
-        self.port = free_ports(30)
+        self.port, self.reservation = reserve_ports(30)
         self.url = f"http://127.0.0.1:{self.port}"
         self.machines = [Machine(self, name) for name in ("fleet", "honest", "rogue")]
         self.fleet, self.honest, self.rogue = self.machines
@@ -162,3 +165,4 @@ class Site:
                     os.kill(machine.supervisor(), signal.SIGCONT)
                 machine.signal_part("serve", signal.SIGCONT)
                 machine.run("down")
+        self.reservation.close()

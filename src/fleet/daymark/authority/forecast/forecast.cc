@@ -108,14 +108,30 @@ void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot,
   }
 }
 
-History history_of(const FleetHistory& fleet, std::uint64_t slot, UnixMillis end) {
+struct ForecastGpu {
+  std::uint64_t slot = 0;
+  UnixMillis enrolled_at;  ///< It has served none of the fleet's suspensions before this time.
+};
+
+Outcome<ForecastGpu> gpu_in_slot(Records& records, std::uint64_t slot) {
+  DAYMARK_TRY(const std::vector<ChipRecord> found, records.chips_page({slot, 1}));
+  if (found.empty()) return ForecastGpu{slot, {}};
+  DAYMARK_TRY(const std::vector<StoredOrder> own, records.stream_after({found.front().chip, 0}));
+  const bool is_enrolled_here =
+      !own.empty() && own.front().kind == order::OrderKind::enrol && own.front().publication;
+  return ForecastGpu{slot, is_enrolled_here ? own.front().publication->logged_at : UnixMillis{}};
+}
+
+History history_of(const FleetHistory& fleet, const ForecastGpu& gpu, UnixMillis end) {
   History out{fleet.first_rules, {}, {}};
-  const auto named = fleet.named.find(slot);
+  const auto named = fleet.named.find(gpu.slot);
   for (std::size_t i = 0; i < fleet.orders.size(); ++i) {
     const bool is_named = named != fleet.named.end() && named->second.contains(i);
-    if (is_named || fleet.orders[i].chips.empty()) out.events.push_back(fleet.orders[i].event);
+    if (!is_named && !fleet.orders[i].chips.empty()) continue;
+    Event& event = out.events.emplace_back(fleet.orders[i].event);
+    event.received = std::max(event.received, gpu.enrolled_at);
   }
-  add_leaves(out, fleet, slot, end);
+  add_leaves(out, fleet, gpu.slot, end);
   std::ranges::stable_sort(out.events, {}, &Event::received);
   return out;
 }
@@ -168,17 +184,19 @@ Outcome<FleetHistory> with_order(FleetHistory fleet, const Sources& sources,
   return fleet;
 }
 
-bool is_ever_in_force(const FleetHistory& fleet, const order::Order& order) {
+Outcome<bool> is_ever_in_force(Records& records, const FleetHistory& fleet,
+                               const order::Order& order) {
   const UnixMillis end = horizon_of(fleet);
-  const auto holds_for = [&](std::uint64_t slot) {
-    return takes_effect(history_of(fleet, slot, end), number_of(order.hash), fleet.now, end);
+  const auto holds_for = [&](const ForecastGpu& gpu) {
+    return takes_effect(history_of(fleet, gpu, end), number_of(order.hash), fleet.now, end);
   };
-  // An order for the fleet also applies to a GPU that is enrolled later.
-  if (fleet.orders.back().chips.empty()) return holds_for(UINT64_MAX);
+  // An order for the fleet also applies to a GPU that is enrolled from now on.
+  if (fleet.orders.back().chips.empty()) return holds_for({UINT64_MAX, fleet.now});
   std::size_t enrolled = 0;
   for (const auto& [slot, orders] : fleet.named) {
     if (!orders.contains(fleet.orders.size() - 1)) continue;
-    if (holds_for(slot)) return true;
+    DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(records, slot));
+    if (holds_for(gpu)) return true;
     ++enrolled;
   }
   // Another authority may hold the GPUs that this one does not know.
@@ -199,9 +217,9 @@ Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& orde
   const UnixMillis end = horizon_of(after);
   std::map<entitlement::Change, FleetChange> changes;
   for (const GpuGroup& group : groups_of(after, gpu_count)) {
-    const std::uint64_t slot = group.first_slots.front();
+    DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(sources.records, group.first_slots.front()));
     for (const entitlement::Change& change : changes_between(
-             history_of(before, slot, end), history_of(after, slot, end), sources.now, end)) {
+             history_of(before, gpu, end), history_of(after, gpu, end), sources.now, end)) {
       FleetChange& all = changes[change];
       all.change = change;
       all.gpu_count += group.count;
@@ -220,9 +238,10 @@ Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& orde
 Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
   DAYMARK_TRY(const FleetHistory fleet, read_orders_and_batches(sources));
   const UnixMillis end = horizon_of(fleet);
+  DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(sources.records, chip.slot));
   Forecast out{{}, fleet.batches.is_complete};
   for (const entitlement::Change& change :
-       changes_over_time(history_of(fleet, chip.slot, end), sources.now, end)) {
+       changes_over_time(history_of(fleet, gpu, end), sources.now, end)) {
     out.changes.push_back({change, 1, {chip.slot}});
   }
   return out;
@@ -232,14 +251,16 @@ Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order
   if (order.order.is_confirmation()) return {};
   DAYMARK_TRY(FleetHistory logged, read_orders(sources));
   DAYMARK_TRY(FleetHistory fleet, with_order(std::move(logged), sources, order));
-  if (is_ever_in_force(fleet, order.order)) return {};
+  DAYMARK_TRY(const bool is_effective, is_ever_in_force(sources.records, fleet, order.order));
+  if (is_effective) return {};
   if (const DatedCharter* const next = sources.charters.waiting(sources.now)) {
     for (auto& [event, chips] : fleet.orders) {
       const bool waits = std::holds_alternative<entitlement::Amendment>(event.what) &&
                          event.logged >= sources.charters.in_force(sources.now).from;
       if (waits) event.not_before = entitlement::never;
     }
-    if (is_ever_in_force(fleet, order.order)) {
+    DAYMARK_TRY(const bool is_ended, is_ever_in_force(sources.records, fleet, order.order));
+    if (is_ended) {
       return refuse(
           errc::authority_order_ineffective, "order",
           "an amendment ends it before it starts; draft it again after " + to_rfc3339(next->from));

@@ -132,6 +132,21 @@ TEST_F(ForecastTest, ASuspensionThatAnotherDelaysBeyondItsEndIsRefused) {
             "authority_order_ineffective");
 }
 
+TEST_F(ForecastTest, OnlyAGpuThatServedTheFleetsSuspensionsHasUsedUpItsDays) {
+  const order::Bounds& bounds = world.charter().bounds;
+  for (Millis served; served < bounds.suspension_budget; served = served + days(10)) {
+    submit(world.suspend_fleet(days(10)));
+    world.now = world.now + days(14);
+  }
+  chips.push_back(fleet.enrol(4).chip);
+  const auto checked = [&](const order::OrderFile& file) {
+    return testing::verdict(check_takes_effect(sources(), *parsed(file)));
+  };
+  EXPECT_EQ(checked(suspension(0)), "authority_order_ineffective");
+  EXPECT_EQ(checked(suspension(4)), "ok");
+  EXPECT_EQ(checked(world.suspend_fleet(days(1))), "ok");
+}
+
 TEST_F(ForecastTest, BatchesThatWereNotReadYetAreReportedAndReadByTheNextCall) {
   license_for_days(8, {8, 8, 8, 8});
   BatchSummaries slow(*office.records, office.archive, 20);

@@ -12,7 +12,7 @@ namespace daymark::authority::forecast {
 [[nodiscard]] Outcome<net::HttpResponse> future_response(Authority& authority, const ChipId& chip);
 
 /// Refuses a new order that could never take effect (PROTOCOL §14.7). An order that is wrong in
-/// another way passes, so that the order desk can name its fault.
+/// another way passes, so that OrderDesk::submit can name its fault.
 [[nodiscard]] Outcome<void> check_submitted(Authority& authority, ByteView order_file);
 
 }  // namespace daymark::authority::forecast
