@@ -3,6 +3,7 @@
 
 #include "daymark/authority/client/inbox_item.h"
 #include "daymark/base/hex.h"
+#include "daymark/order/carried_text.h"
 #include "daymark/order/charter_revision.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/describe.h"
@@ -98,6 +99,7 @@ Outcome<Json> read_inbox(Session& session, Question& question) {
     row["chip"] = to_hex(crypto::chip_id(admission.chip).view());
     row["model"] = admission.model;
     row["serial"] = admission.serial;
+    row["carried"] = Json::parse(order::carried_to_json(admission.carried));
   }
   return out;
 }

@@ -432,7 +432,9 @@ void usage_is_charged(const Case& c) {
 /// docs/spec/governor-messages.md: no message changes what its row doesn't name.
 void doors_hold(const Case& c) {
   if (c.step.action->op == 0 || !c.accepted() || c.step.action->sort == Sort::beacons) return;
-  governor::PartSet allowed = governor::message_doors()[c.step.action->op - 1U].changes;
+  governor::PartSet allowed =
+      std::ranges::find(governor::message_doors(), c.step.action->op, &governor::Door::number)
+          ->changes;
   if (c.is(Op::apply) && c.obeyed() != nullptr) {
     allowed |= governor::order_doors()[static_cast<std::size_t>(c.obeyed()->kind) - 1].changes;
   }

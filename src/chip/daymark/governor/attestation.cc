@@ -50,7 +50,7 @@ void put_standard(const Attestation& in, Writer& out) {
   out.put_integer(claim_ueid);
   out.put_bytes(ueid);
   out.put_integer(claim_profile);
-  out.put_text(in.edition == order::Edition::second ? eat_profile_second : eat_profile);
+  out.put_text(in.edition >= order::Edition::second ? eat_profile_second : eat_profile);
 }
 
 Result<void> expect_key(Reader& in, std::int64_t wanted) {
@@ -215,7 +215,7 @@ Result<void> read_emergency(Reader& in, PrivateClaims& keys, Attestation& out) {
   DAYMARK_CHECK(in.enter_array_of(2));
   DAYMARK_TRY(out.emergency_granted, internal::read_span(in));
   DAYMARK_TRY(out.emergency_total, internal::read_span(in));
-  const bool told = out.emergency_total.value != 0 || out.edition == order::Edition::second;
+  const bool told = out.emergency_total.value != 0 || out.edition >= order::Edition::second;
   return told ? ok() : fail(errc::gov_document);
 }
 
@@ -236,7 +236,7 @@ Result<void> read_orders(Reader& in, PrivateClaims& keys, Attestation& out) {
 
 /// How many claims stand there but for the submodules.
 std::size_t claims_of(const Attestation& in) {
-  if (in.edition == order::Edition::second) return claim_count + second_claims;
+  if (in.edition >= order::Edition::second) return claim_count + second_claims;
   return claim_count + (in.emergency_total.value == 0 ? 0 : 1);
 }
 
@@ -273,7 +273,7 @@ Result<ByteView> write_attestation(const Attestation& claims, MutableBytes out) 
   put_present(claims, keys, writer);
   put_times(claims, keys, writer);
   if (told > claim_count) put_emergency(claims, keys, writer);
-  if (claims.edition == order::Edition::second) put_orders(claims, keys, writer);
+  if (claims.edition >= order::Edition::second) put_orders(claims, keys, writer);
   return writer.finish();
 }
 
@@ -293,7 +293,7 @@ Result<Attestation> parse_attestation(ByteView payload) {
     DAYMARK_TRY(out.times[out.time_count], read_time_witness(in));
   }
   if (pairs > claim_count) DAYMARK_CHECK(read_emergency(in, keys, out));
-  if (out.edition == order::Edition::second) DAYMARK_CHECK(read_orders(in, keys, out));
+  if (out.edition >= order::Edition::second) DAYMARK_CHECK(read_orders(in, keys, out));
   DAYMARK_CHECK(in.expect_end());
   return pairs == claims_of(out) ? Result<Attestation>(out) : fail(errc::gov_document);
 }

@@ -77,7 +77,7 @@ Result<ByteView> write_order_receipt(const OrderReceipt& receipt, MutableBytes o
   cbor::put_layout(writer, order_receipt_layout, receipt);
   write_clock(receipt.clock, writer);
   writer.put_unsigned(receipt.counter);
-  if (receipt.edition == order::Edition::second) {
+  if (receipt.edition >= order::Edition::second) {
     internal::put_taken(receipt.taken, writer);
     order::put_issue_times(receipt.issued, writer);
   }
@@ -91,7 +91,7 @@ Result<OrderReceipt> parse_order_receipt(ByteView payload) {
   DAYMARK_CHECK(cbor::read_layout(in, order_receipt_layout, out));
   DAYMARK_TRY(out.clock, read_clock(in));
   DAYMARK_TRY(out.counter, in.read_unsigned());
-  if (out.edition == order::Edition::second) {
+  if (out.edition >= order::Edition::second) {
     DAYMARK_CHECK(internal::read_taken(in, out.taken));
     DAYMARK_CHECK(order::read_issue_times(in, out.issued));
   }

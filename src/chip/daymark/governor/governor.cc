@@ -52,6 +52,7 @@ Facts Governor::facts() const {
 Judgement Governor::judgement() const {
   Facts known = facts();
   known.lapse_over = lapse_over();
+  known.silence_over = has_passed(end_of_silence());
   return judge(state_, known);
 }
 
@@ -59,6 +60,8 @@ Result<void> Governor::advance(TickMillis tick) {
   if (broken_) return fail(errc::gov_storage);
   const Millis elapsed = std::max(Millis{}, tick - now_.tick);
   read_time(std::max(tick, now_.tick));
+  counted_time_ = now_.clock.fresh ? now_.clock.earliest
+                                   : std::max(counted_time_ + elapsed, now_.clock.earliest);
   if (governed()) {
     if (was_in_grace_) spend_grace(elapsed);
     track_sunset(elapsed);
@@ -103,6 +106,7 @@ Result<void> Governor::dispatch(Op op, cbor::Reader& in, cbor::Writer& out) {
     case Op::charter: return on_charter(in, out);
     case Op::status: return on_status(in, out);
     case Op::attest: return on_attest(in, out);
+    case Op::edition: return on_edition(in, out);
     case Op::permit:
     case Op::permit_renew:
     case Op::permit_end:
@@ -122,6 +126,7 @@ Result<void> Governor::dispatch_order(Op op, cbor::Reader& in, cbor::Writer& out
     case Op::enrol: return on_enrol(in, out);
     case Op::apply: return on_apply(in, out);
     case Op::appeal: return on_appeal(in, out);
+    case Op::finding: return on_finding(in, out);
     case Op::renew: return on_renew(in, out);
     case Op::accept_leaf: return on_accept_leaf(in, out);
     case Op::emergency: return on_emergency(in, out);

@@ -112,6 +112,9 @@ class Governor {
   [[nodiscard]] Result<void> on_range_answer(cbor::Reader& in, cbor::Writer& out);
   [[nodiscard, gnu::noinline]] Result<void> on_range_receipt(cbor::Reader& in, cbor::Writer& out);
 
+  [[nodiscard, gnu::noinline]] Result<void> on_finding(cbor::Reader& in, cbor::Writer& out);
+  [[nodiscard]] static Result<void> on_edition(cbor::Reader& in, cbor::Writer& out);
+
   // Time (governor_time.cc).
   void settle();
   [[nodiscard]] bool settle_once();
@@ -120,7 +123,8 @@ class Governor {
   void note_time(UnixMillis logged_at);
   void track_sunset(Millis elapsed);
   void bind_charter();
-  void enter_charter();
+  void enter_charter(bool is_amended);
+  void end_restrictions();
   void release();
   void track_lapse();
   void spend_grace(Millis elapsed);
@@ -129,6 +133,8 @@ class Governor {
   [[nodiscard]] Millis overshoot(Millis elapsed) const;
   [[nodiscard]] bool suspension_over() const;
   [[nodiscard]] bool lapse_over() const;
+  [[nodiscard]] bool has_passed(UnixMillis end) const;
+  [[nodiscard]] UnixMillis end_of_silence() const;
 
   [[nodiscard]] Millis grace() const { return state_.grace_left + reserved_; }
 
@@ -157,6 +163,17 @@ class Governor {
   [[nodiscard]] Result<void> pin(ByteView charter);
   [[nodiscard]] Result<void> finish_order(const order::ProvenOrder& proven, OrderReceipt& receipt,
                                           cbor::Writer& out);
+
+  [[nodiscard]] Result<void> take_appeal(const order::AppealMessage& message,
+                                         const order::Charter& charter, UnixMillis& term);
+
+  // Restrictions under the third edition (governor_restrictions.cc).
+  [[nodiscard, gnu::noinline]] Result<void> take_carried(ByteView enrolment);
+  [[nodiscard]] Result<void> take_finding(const order::OrderMessage& message,
+                                          const order::Charter& charter);
+  [[nodiscard]] bool take_restoration(const order::ProvenOrder& proven);
+  [[nodiscard]] bool outlives_charter(const order::ProvenOrder& proven) const;
+  void fit_restrictions();
 
   // Licences (governor_licences.cc).
   [[nodiscard]] Result<void> check_leaf(const order::Leaf& leaf,
@@ -211,6 +228,7 @@ class Governor {
   Millis reserved_;            ///< grace taken from the state and not spent yet
   TickMillis suspended_tick_;  ///< since when this boot has known the active suspension
   TickMillis lapsed_tick_;     ///< since when this boot has been lapsed
+  UnixMillis counted_time_;    ///< the last `earliest`, advanced by the tick alone since then
   std::uint64_t usage_sequence_ = 0;
   bool salt_drawn_ = false;
   ByteArray<16> salt_{};  ///< of the next usage record, so that its preview is what gets counted

@@ -2,8 +2,10 @@
 #include <algorithm>
 
 #include "daymark/base/renew.h"
+#include "daymark/governor/denials.h"
 #include "daymark/governor/fields_internal.h"
 #include "daymark/governor/governor.h"
+#include "daymark/governor/terms.h"
 
 namespace daymark::governor {
 
@@ -22,7 +24,7 @@ Result<void> Governor::on_renew(cbor::Reader& in, cbor::Writer& out) {
     request.ledger = ledger::head_hash(state_.ledger.head());
     request.counter = state_.counter + 1;
     request.licence = state_.last_leaf;
-    request.edition = charter_.edition;
+    request.edition = document_edition(charter_.edition);
     request.issued = issue_times(state_);
     changed_ = true;
   }
@@ -54,6 +56,8 @@ Result<void> Governor::on_accept_leaf(cbor::Reader& in, cbor::Writer& out) {
     return fail(errc::gov_leaf_position, field::issued);
   }
   DAYMARK_TRY(const LeafOutcome outcome, take_leaf(proven.leaf(), batch.logged_at()));
+  if (state_.third.applies)
+    state_.third.heard_at = std::max(state_.third.heard_at, batch.logged_at());
   state_.last_leaf = proven.leaf().id;
   state_.request_held = false;
   state_.request = Digest{};
@@ -77,11 +81,15 @@ Result<void> Governor::check_leaf(const order::Leaf& leaf, const order::Charter&
   if (!state_.request_held) return fail(errc::gov_no_request, field::request);
   if (leaf.request != state_.request) return fail(errc::gov_leaf_request, field::request);
   // Only a leaf of its own edition states what has to be taken first.
-  return leaf.edition == charter.edition ? ok() : fail(errc::leaf_malformed, field::version);
+  return leaf.edition == document_edition(charter.edition)
+             ? ok()
+             : fail(errc::leaf_malformed, field::version);
 }
 
 Result<LeafOutcome> Governor::take_leaf(const order::Leaf& leaf, UnixMillis logged_at) {
   if (leaf.kind == order::LeafKind::licence) return take_licence(leaf, logged_at);
+  // PROTOCOL §14.5: only the finding denies. The leaf shows that there is no silence.
+  if (state_.third.applies) return LeafOutcome::denied;
   // PROTOCOL §4.2: every batch repeats a denial, so only the first one starts the notice period.
   if (state_.denial.id == 0) state_.denial.from = logged_at + charter_.bounds.notice;
   state_.denial.id = leaf.id;
@@ -100,7 +108,8 @@ Result<LeafOutcome> Governor::take_licence(const order::Leaf& leaf, UnixMillis l
   }
   if (is_over(leaf.not_after, now_.clock)) return fail(errc::gov_leaf_over, field::validity);
   const bool observed = judgement().standing == Standing::observing;
-  renew(state_.denial);
+  if (!has_denial(state_)) renew(state_.denial);
+  if (state_.third.applies) add_allowance_cap(state_, leaf, logged_at + charter_.bounds.notice);
   const ChipMillis grace_span{static_cast<std::uint64_t>(charter_.bounds.grace.value)};
   prolong(state_.lease, leaf, now_.clock, ledger::most_operations(platform_.peak, grace_span));
   if (!state_.lease.is_used_up()) {
@@ -137,7 +146,7 @@ Result<void> Governor::on_emergency(cbor::Reader& in, cbor::Writer& out) {
 /// Each grant counts once. The second edition names what was granted before; by the first one's
 /// issue times a grant from the future would keep off all others until then.
 Result<void> Governor::check_new(const order::EmergencyGrant& grant) const {
-  const bool second = grant.edition == order::Edition::second;
+  const bool second = grant.edition >= order::Edition::second;
   const bool ahead = now_.clock.fresh && grant.issued > now_.clock.latest + days(1);
   const bool fresh = second ? grant.before == state_.emergency.total
                             : grant.issued > state_.emergency.newest && !ahead;
@@ -149,6 +158,7 @@ Result<void> Governor::check_emergency(const order::EmergencyGrant& grant) const
   if (!state_.ever_licensed()) return fail(errc::gov_no_licence, field::licence);
   // A quorum's suspension is not the owner's to lift: that is what `resume` is for.
   if (state_.active() != nullptr) return fail(errc::gov_suspended);
+  if (denied_until(state_, now_.clock).value != 0) return fail(errc::gov_denied);
   DAYMARK_CHECK(check_new(grant));
   const Millis most = hours(std::int64_t{charter_.emergency_chip_hours});
   if (state_.emergency.granted + grant.span > most) return fail(errc::gov_emergency_spent);

@@ -4,6 +4,7 @@
 
 #include "daymark/governor/fields_internal.h"
 #include "daymark/governor/governor.h"
+#include "daymark/governor/terms.h"
 
 namespace daymark::governor {
 
@@ -61,6 +62,7 @@ Result<void> Governor::on_enrol(cbor::Reader& in, cbor::Writer& out) {
   state_.taken = chain_start(state_.fleet, state_.own);
   state_.own = {1, proven.order().hash};
   state_.held_since = proven.logged_at();
+  DAYMARK_CHECK(take_carried(proven.content()));
   OrderReceipt receipt;
   chain(proven);
   return finish_order(proven, receipt, out);
@@ -70,6 +72,7 @@ Result<void> Governor::on_enrol(cbor::Reader& in, cbor::Writer& out) {
 Result<void> Governor::pin(ByteView charter) {
   DAYMARK_CHECK(order::parse_charter_into(charter, charter_));
   state_.charter = charter;
+  adopt_licence_rules(state_, charter_);
   timekeeper_.adopt(&charter_, now_.clock.earliest);
   return ok();
 }
@@ -89,8 +92,11 @@ Result<void> Governor::on_apply(cbor::Reader& in, cbor::Writer& out) {
   DAYMARK_TRY(const Holding holding, hold(*charter, logged_at));
   OrderReceipt receipt;
   receipt.outcome = ApplyOutcome::without_effect;
-  DAYMARK_TRY(const bool taken,
-              holding == Holding::in_force ? take(proven, receipt) : take_sibling(proven, receipt));
+  const bool is_inherited = holding == Holding::left && outlives_charter(proven);
+  DAYMARK_TRY(const bool taken, holding == Holding::in_force || is_inherited
+                                    ? take(proven, receipt)
+                                    : take_sibling(proven, receipt));
+  if (is_inherited) fit_restrictions();
   if (taken) chain(proven);
   note_position(proven, scratch.rest);
   return finish_order(proven, receipt, out);
@@ -189,7 +195,9 @@ Result<bool> Governor::take_resume(const order::ProvenOrder& proven, OrderReceip
   // A signer's clock that runs years ahead must not lift what comes until then.
   const bool ahead = now_.clock.fresh && proven.order().issued > now_.clock.latest + days(1);
   if (!proven.is_logged() && ahead) return fail(errc::order_unlogged, field::issued);
-  const bool lifted = lift_suspensions(state_, proven, now_.clock, charter_.bounds.notice);
+  const bool lifted = proven.order().is_restoration()
+                          ? take_restoration(proven)
+                          : lift_suspensions(state_, proven, now_.clock, charter_.bounds.notice);
   out.outcome = lifted ? ApplyOutcome::in_effect : ApplyOutcome::without_effect;
   return lifted;
 }
@@ -197,12 +205,26 @@ Result<bool> Governor::take_resume(const order::ProvenOrder& proven, OrderReceip
 Result<void> Governor::on_appeal(cbor::Reader& in, cbor::Writer& out) {
   DAYMARK_TRY(const order::AppealMessage message, read_appeal(in));
   DAYMARK_CHECK(require_enrolled());
-  DAYMARK_TRY(const order::ProvenAppeal proven,
-              order::prove_appeal(message, charter_, work_.start_proof()));
-  DAYMARK_TRY(const UnixMillis term, enter_appeal(state_, proven, charter_.bounds.appeal));
+  UnixMillis term = state_.third.applies ? term_of_appeal(state_, message.envelope) : UnixMillis{};
+  // PROTOCOL §14.4: an appeal outlives its charter, as its suspension does.
+  const bool may_be_inherited = state_.third.applies && state_.other_role == OtherCharter::left;
+  if (term.value == 0 && may_be_inherited) {
+    DAYMARK_CHECK(order::parse_charter_into(state_.other, other_));
+    static_cast<void>(take_appeal(message, other_, term));
+  }
+  if (term.value == 0) DAYMARK_CHECK(take_appeal(message, charter_, term));
   settle();
   DAYMARK_CHECK(commit());
   write_term(term, out);
+  return ok();
+}
+
+Result<void> Governor::take_appeal(const order::AppealMessage& message,
+                                   const order::Charter& charter, UnixMillis& term) {
+  DAYMARK_TRY(const order::ProvenAppeal proven,
+              order::prove_appeal(message, charter, work_.start_proof()));
+  DAYMARK_CHECK(hold(charter, proven.logged_at()));
+  DAYMARK_TRY(term, enter_appeal(state_, proven, charter.bounds.appeal));
   return ok();
 }
 
@@ -267,7 +289,7 @@ Result<bool> Governor::take_sibling(const order::ProvenOrder& proven, OrderRecei
   if (transfers) return take_transfer(proven, state_.other_since, out);
   std::swap(state_.charter, state_.other);
   state_.held_since = state_.other_since;
-  enter_charter();
+  enter_charter(false);
   return take_charter(proven, proven.content(), out);
 }
 
@@ -337,7 +359,7 @@ Result<void> Governor::finish_order(const order::ProvenOrder& proven, OrderRecei
   receipt.own = state_.own;
   receipt.clock = now_.clock;
   receipt.counter = state_.counter;
-  receipt.edition = charter_.edition;
+  receipt.edition = document_edition(charter_.edition);
   receipt.taken = state_.taken;
   receipt.issued = issue_times(state_);
   DAYMARK_TRY(const ByteView payload, write_order_receipt(receipt, work_.payload()));

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "daymark/base/renew.h"
+#include "daymark/governor/denials.h"
 #include "daymark/governor/fields_internal.h"
 #include "daymark/governor/governor.h"
 
@@ -143,6 +144,7 @@ UnixMillis Governor::next_restriction() const {
     add(one.held && !one.is_active() && !one.ended_early, one.binds_at);
   add(state_.next_policy.held, state_.next_policy.binds_at);
   add(state_.next.held, state_.next.from);
+  if (const DenialPeriod* const denial = next_denial(state_, now_.clock)) add(true, denial->from);
   return out;
 }
 
@@ -164,7 +166,8 @@ Result<Millis> Governor::life_of(const Running& job) {
     if (room < short_life) reserve_grace();
     life = std::min(life, std::max(room, Millis{}) + reserved_);
   }
-  if (now.standing == Standing::grace) life = std::min(life, reserved_);
+  // Without any grace left, the stop has ended or is waived (PROTOCOL §14.3).
+  if (now.standing == Standing::grace && grace().value > 0) life = std::min(life, reserved_);
   if (announced) life = std::min(life, start - now_.clock.earliest);
   return life.value > 0 ? Result<Millis>(life) : fail(errc::gov_lapsed, field::permit);
 }
@@ -218,8 +221,9 @@ void Governor::charge(TeraOps work) {
   const Standing before = judgement().standing;
   if (before == Standing::observing) return;
   Lease& lease = state_.lease;
+  const bool is_waived = before == Standing::grace && grace().value == 0 && !lease.is_used_up();
   lease.used.value = add_capped(lease.used.value, work.value);
-  if (before == Standing::licensed && lease.is_used_up()) extend_grace_to_notice();
+  if ((before == Standing::licensed || is_waived) && lease.is_used_up()) extend_grace_to_notice();
 }
 
 /// Counts a record and charges its high bound to the licence: what can't be ruled out is used. A

@@ -1,6 +1,7 @@
 // What a governor says of itself, and its talk with beacons: nothing here changes what it may do.
 #include <algorithm>
 
+#include "daymark/governor/denials.h"
 #include "daymark/governor/fields_internal.h"
 #include "daymark/governor/governor.h"
 
@@ -117,6 +118,9 @@ void Governor::fill_announced(Status& out) const {
     add(one.held && !one.is_active() && !one.ended_early,
         {OrderKind::suspend, scope, one.order, one.binds_at, end_of(one)});
   }
+  if (const DenialPeriod* const denial = next_denial(state_, now_.clock))
+    add(true,
+        {OrderKind::license, order::Stream::chip, denial->finding, denial->from, denial->until});
   const Policy& policy = state_.next_policy;
   add(policy.held,
       {OrderKind::policy, order::Stream::fleet, policy.order, policy.binds_at, policy.until});
@@ -144,10 +148,12 @@ void Governor::fill_next(Status& out) const {
     ends(NextEvent::licence_ends, state_.lease.not_after);
     keep_sooner(next, {NextEvent::time_ages, UnixMillis{}, now_.fresh_for});
   }
-  if (out.standing == Standing::grace) {
+  if (out.standing == Standing::grace && grace().value > 0) {
     keep_sooner(next, {NextEvent::grace_ends, UnixMillis{}, grace()});
   }
-  if (out.standing == Standing::lapsed && state_.lapsed_since.value > 0) {
+  if (const UnixMillis end = denied_until(state_, clock); end.value != 0) {
+    ends(NextEvent::lapse_ends, end);
+  } else if (out.standing == Standing::lapsed && state_.lapsed_since.value > 0) {
     ends(NextEvent::lapse_ends, state_.lapsed_since + charter_.silence.lapsed_longest);
   }
   const bool timed = clock.earliest.value > 0;
@@ -191,7 +197,7 @@ Attestation Governor::claims(ByteView nonce) const {
   out.boot = boot_;
   out.emergency_granted = state_.emergency.granted;
   out.emergency_total = state_.emergency.total;
-  out.edition = charter_.edition;
+  out.edition = document_edition(charter_.edition);
   out.issued = issue_times(state_);
   out.taken = state_.taken;
   out.time_count = timekeeper_.witnesses(now_.tick, out.times);

@@ -2,8 +2,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "daymark/governor/denials.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/governor.h"
+#include "daymark/governor/terms.h"
 
 namespace daymark::governor {
 
@@ -64,7 +66,10 @@ bool Governor::settle_once() {
     end_suspension(state_, end_of(*state_.active()), charter_.bounds.notice);
     return true;
   }
-  if (promote(state_, now_.clock) || settle_policy()) return true;
+  if (remove_denials(state_, [&](const DenialPeriod& one) { return has_passed(one.until); }))
+    return true;
+  if (promote(state_, now_.clock) || cap_allowance(state_, now_.clock) || settle_policy())
+    return true;
   if (!begin_suspension(state_, charter_.bounds, now_.clock)) return false;
   suspended_tick_ = now_.tick;
   if (state_.active() != nullptr) running_.held = false;
@@ -116,24 +121,37 @@ void Governor::bind_charter() {
   state_.held_since = state_.left_at;
   if (before == Edition::first) state_.taken = chain_start(state_.fleet, state_.own);
   if (state_.succession.transfers()) state_.fleet = order::StreamHead{};
-  enter_charter();
+  enter_charter(!state_.succession.transfers());
 }
 
-/// PROTOCOL §2.2: a charter ends the orders made under the one before; firmware that runs stays
-/// approved, and so does what licences granted.
-void Governor::enter_charter() {
-  const Edition before = charter_.edition;
-  // It was parsed when the order was proven, so it can be parsed again.
-  if (!order::parse_charter_into(state_.charter, charter_)) broken_ = true;
+/// PROTOCOL §2.2: firmware that runs stays approved, and so does what licences granted.
+void Governor::end_restrictions() {
   end_suspension(state_, now_.clock.fresh ? now_.clock.latest : now_.clock.earliest,
                  charter_.bounds.notice);
   state_.suspensions = {};
   state_.policy = state_.next_policy = Policy{};
   state_.next_firmware = ApprovedFirmware{};
   state_.marks = {};
+  remove_denials(state_, [](const DenialPeriod& /*one*/) { return true; });
+  state_.third.findings_until = {};
+}
+
+/// A charter ends the orders made under the one before, unless it is an amendment of the third
+/// edition (PROTOCOL §14.4).
+void Governor::enter_charter(bool is_amended) {
+  const Edition before = charter_.edition;
+  // It was parsed when the order was proven, so it can be parsed again.
+  if (!order::parse_charter_into(state_.charter, charter_)) broken_ = true;
+  if (is_amended && charter_.edition >= Edition::third) {
+    fit_restrictions();
+  } else {
+    end_restrictions();
+  }
+  adopt_licence_rules(state_, charter_);
   state_.past_sunset = Millis{};
   // A request is of one edition, and states what one fleet had ordered.
-  if (charter_.edition != before || state_.succession.transfers()) {
+  if (document_edition(charter_.edition) != document_edition(before) ||
+      state_.succession.transfers()) {
     state_.request_held = false;
     state_.request = Digest{};
   }
@@ -148,6 +166,7 @@ void Governor::release() {
   state_.policy = state_.next_policy = Policy{};
   state_.next_firmware = ApprovedFirmware{};
   state_.next.held = false;
+  remove_denials(state_, [](const DenialPeriod& /*one*/) { return true; });
   state_.other = ByteView();
   state_.other_role = OtherCharter::none;
   state_.request_held = false;
@@ -170,6 +189,15 @@ bool Governor::lapse_over() const {
   const Millis longest = charter_.silence.lapsed_longest;
   if (now_.tick - lapsed_tick_ >= longest) return true;
   return state_.lapsed_since.value > 0 && is_over(state_.lapsed_since + longest, now_.clock);
+}
+
+/// Without fresh time the tick decides, so that a restriction still ends.
+bool Governor::has_passed(UnixMillis end) const {
+  return now_.clock.fresh ? is_over(end, now_.clock) : counted_time_ >= end;
+}
+
+UnixMillis Governor::end_of_silence() const {
+  return state_.third.heard_at + charter_.silence.lapsed_longest;
 }
 
 /// Notes since when nothing is granted any more; a chip without any time notes it once it has some.

@@ -13,7 +13,7 @@ constexpr unsigned slot_of(std::uint64_t counter) {
 /// state = [1, [life, counter, …], …]
 Result<std::uint64_t> peek_counter(ByteView content) {
   cbor::Reader in(content);
-  DAYMARK_CHECK(in.enter_array_of(7));
+  DAYMARK_CHECK(in.enter_array(8));
   DAYMARK_TRY([[maybe_unused]] const std::uint64_t version, in.read_unsigned());
   DAYMARK_CHECK(in.enter_array_of(7));
   DAYMARK_TRY([[maybe_unused]] const std::uint64_t life, in.read_unsigned());

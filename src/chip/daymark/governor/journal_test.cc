@@ -161,7 +161,14 @@ TEST_F(JournalTest, TheFullestStateFits) {
       clause = {7, ~std::uint32_t{0}};
   }
   state->lease = {~std::uint64_t{0}, world.now, world.now, TeraOps{~std::uint64_t{0}}, {}};
-  state->current = state->next = {true, world.now, leaf};
+  ThirdEditionState& third = state->third;
+  state->current = state->next = third.later = {true, world.now, leaf};
+  third.applies = true;
+  third.heard_at = third.findings_until = world.now;
+  third.denials.fill({true, {}, world.now, world.now, world.now});
+  third.starts.fill({world.now, world.now});
+  third.caps.fill({TeraOps{~std::uint64_t{0}}, world.now});
+  third.cap_count = allowance_caps_max;
   std::vector<Byte> out(slot_size_max - sizeof(Digest));
   const auto written = write_state(*state, out);
   ASSERT_EQ(order::testing::verdict(written), "ok");

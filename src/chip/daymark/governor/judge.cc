@@ -2,62 +2,13 @@
 
 #include <algorithm>
 
+#include "daymark/governor/denials.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::governor {
 
 namespace {
-
-bool same(const order::FenceAlternative& a, const order::FenceAlternative& b) {
-  if (a.needed != b.needed || a.clause_count != b.clause_count) return false;
-  for (std::size_t i = 0; i < a.clause_count; ++i) {
-    if (a.clauses[i].beacon != b.clauses[i].beacon ||
-        a.clauses[i].round_trip_us_max != b.clauses[i].round_trip_us_max)
-      return false;
-  }
-  return true;
-}
-
-bool same(const order::FenceBeacon& a, const order::FenceBeacon& b) {
-  return a.key == b.key && a.operator_index == b.operator_index && a.place == b.place;
-}
-
-template <class Item, std::size_t N>
-bool same_lists(const std::array<Item, N>& a, const std::array<Item, N>& b, std::size_t count) {
-  for (std::size_t i = 0; i < count; ++i)
-    if (!same(a[i], b[i])) return false;
-  return true;
-}
-
-bool same(const order::Fence& a, const order::Fence& b) {
-  return a.faults == b.faults && a.beacon_count == b.beacon_count &&
-         a.alternative_count == b.alternative_count &&
-         same_lists(a.beacons, b.beacons, a.beacon_count) &&
-         same_lists(a.alternatives, b.alternatives, a.alternative_count);
-}
-
-bool fence_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
-  if (!newer.has_fence) return true;
-  return older.has_fence && same(newer.fence, older.fence);
-}
-
-bool programs_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
-  return newer.program_root == Digest{} || newer.program_root == older.program_root;
-}
-
-/// The mask 0 permits every class.
-bool classes_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
-  const std::uint32_t before = older.job_classes == 0 ? ~std::uint32_t{0} : older.job_classes;
-  return newer.job_classes == 0 || (before & ~newer.job_classes) == 0;
-}
-
-/// 0 stands for "not bounded".
-bool link_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
-  if (newer.link_megabytes_per_second == 0) return true;
-  return older.link_megabytes_per_second != 0 &&
-         newer.link_megabytes_per_second >= older.link_megabytes_per_second;
-}
 
 /// No program is on an empty list.
 bool approves_none(const Digest& root) {
@@ -73,13 +24,20 @@ bool may_hold(UnixMillis start, const ClockReading& clock) {
   return !clock.fresh || has_started(start, clock);
 }
 
+/// In the third edition only a finding denies (PROTOCOL §14.5).
+bool is_denied_by_leaf(const State& state) {
+  return state.denial.id != 0 && !state.third.applies;
+}
+
 /// PROTOCOL §4.2: on_silence answers silence, not a denial or a suspension that the chip knows.
 /// Both have their notice first. Nor is a licence whose allowance is used up silence (§12.4).
 bool is_silence(const State& state, const ClockReading& clock) {
   const UnixMillis end = state.lease.not_after;
   const bool ended = clock.earliest >= end || (clock.fresh && is_over(end, clock));
   if (state.lease.is_used_up() && !ended) return false;
-  if (state.denial.id != 0 && may_hold(state.denial.from, clock)) return false;
+  if (is_denied_by_leaf(state) && may_hold(state.denial.from, clock)) return false;
+  for (const DenialPeriod& denial : state.third.denials)
+    if (denial.held && may_hold(denial.from, clock)) return false;
   return std::ranges::none_of(state.suspensions, [&](const Suspension& one) {
     return one.held && !one.ended_early && may_hold(one.binds_at, clock);
   });
@@ -108,6 +66,7 @@ Judgement judge(const State& state, const Facts& facts) {
   if (state.life == Life::unprovisioned) return {Standing::unprovisioned, errc::gov_unprovisioned};
   if (state.life == Life::released) return {Standing::released, errc::gov_released};
   if (state.active() != nullptr) return {Standing::suspended, errc::gov_suspended};
+  if (denied_until(state, facts.clock).value != 0) return {Standing::lapsed, errc::gov_denied};
   if (!state.ever_licensed()) {
     return {Standing::observing, state.next.held ? errc::gov_licence_notice : errc::gov_no_licence};
   }
@@ -116,9 +75,11 @@ Judgement judge(const State& state, const Facts& facts) {
   if (facts.grace.value > 0) return {Standing::grace, fault};
   // The longest time in lapsed bounds denials, too.
   if (facts.lapse_over || (facts.silence_observes && is_silence(state, facts.clock))) {
+    // PROTOCOL §14.3: the other terms outlive the stop, as they do during grace.
+    if (state.third.applies && !facts.silence_over) return {Standing::grace, fault};
     return {Standing::observing, errc::gov_silence};
   }
-  if (state.denial.id != 0) return {Standing::lapsed, errc::gov_denied};
+  if (is_denied_by_leaf(state)) return {Standing::lapsed, errc::gov_denied};
   const bool said = fault != errc::gov_licence_ended && fault != errc::gov_time_unknown;
   return {Standing::lapsed, said ? fault : errc::gov_lapsed};
 }
@@ -126,12 +87,6 @@ Judgement judge(const State& state, const Facts& facts) {
 Millis grace_of(const order::Charter& charter) {
   const Millis grace = charter.bounds.grace;
   return charter.silence.action == order::OnSilence::extended_grace ? grace + grace : grace;
-}
-
-bool nowhere_narrower(const order::Leaf& newer, const order::Leaf& older) {
-  return newer.cluster_max >= older.cluster_max && link_no_narrower(newer, older) &&
-         fence_no_narrower(newer, older) && programs_no_narrower(newer, older) &&
-         newer.level_least <= older.level_least && classes_no_narrower(newer, older);
 }
 
 bool permits_nothing(const order::Leaf& leaf) {
@@ -170,27 +125,6 @@ void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock,
   lease.used = overdraft;
   lease.not_before = std::min(lease.not_before, leaf.not_before);
   lease.not_after = std::max(lease.not_after, leaf.not_after);
-}
-
-bool enter_terms(State& state, const order::Leaf& leaf, UnixMillis notice_end) {
-  Terms& next = state.next;
-  if (next.held && !nowhere_narrower(leaf, next.leaf)) return false;
-  const bool at_once = state.current.held && nowhere_narrower(leaf, state.current.leaf);
-  Terms& place = at_once ? state.current : next;
-  const UnixMillis start = std::max(notice_end, leaf.not_before);
-  place.from = next.held ? std::min(next.from, start) : start;
-  place.held = true;
-  place.leaf = leaf;
-  place.leaf.denial_reason = {};
-  if (at_once) next.held = false;
-  return at_once;
-}
-
-bool promote(State& state, const ClockReading& clock) {
-  if (!state.next.held || !has_started(state.next.from, clock)) return false;
-  state.current = state.next;
-  state.next.held = false;
-  return true;
 }
 
 }  // namespace daymark::governor

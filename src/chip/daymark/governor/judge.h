@@ -18,6 +18,8 @@ struct Facts {
   FenceResult fence = FenceResult::none;  ///< of the licence in force
   bool silence_observes = false;          ///< the charter's on_silence
   bool lapse_over = false;                ///< the longest time in `lapsed` has passed
+  bool silence_over =
+      false;  ///< third edition: no leaf was logged for the longest time in `lapsed`
 };
 
 [[nodiscard]] Judgement judge(const State& state, const Facts& facts);
@@ -53,7 +55,8 @@ void prolong(Lease& lease, const order::Leaf& leaf, const ClockReading& clock,
 /// Puts a leaf's terms where they belong: in force at once where they are nowhere narrower than
 /// what the chip may do today, else behind the notice that ends at `notice_end` and no sooner than
 /// the licence begins. While terms wait, only terms nowhere narrower than they take their place,
-/// and begin when they would have. True where they are in force.
+/// and begin when they would have. In the third edition each term waits by itself (PROTOCOL §14.2).
+/// True where they are all in force.
 [[nodiscard]] bool enter_terms(State& state, const order::Leaf& leaf, UnixMillis notice_end);
 
 /// Moves on to the terms that wait once their notice is over. True where it did.

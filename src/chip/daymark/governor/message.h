@@ -62,8 +62,11 @@ enum class Op : std::uint8_t {
   range_receipt = 18,
   appeal = 19,
   emergency = 20,
+  finding = 23,
+  edition = 24,
 };
 
+/// The last operation before the numbers of the image's two.
 inline constexpr std::uint8_t op_max = 20;
 
 /// Hashes of a Merkle path as they travel: one byte string of a multiple of 32 bytes.
@@ -147,6 +150,8 @@ void write_bytes_request(Op op, ByteView argument, cbor::Writer& writer);
 void write_attest(ByteView nonce, ByteView submodules, cbor::Writer& writer);
 void write_enrol(const EnrolRequest& request, cbor::Writer& writer);
 void write_apply(const order::OrderMessage& request, cbor::Writer& writer);
+/// The envelope is the finding's log entry. read_apply reads the argument.
+void write_finding(const order::OrderMessage& request, cbor::Writer& writer);
 void write_appeal(const order::AppealMessage& request, cbor::Writer& writer);
 void write_leaf_request(const LeafRequest& request, cbor::Writer& writer);
 void write_permit_request(const PermitRequest& request, cbor::Writer& writer);

@@ -12,9 +12,10 @@ using cbor::Form;
 using cbor::read_layout;
 using cbor::Reader;
 
+constexpr std::uint8_t no_op = 0xFF;
 /// Number of arguments of each op, in the order of their numbers.
-constexpr std::array<std::uint8_t, op_max + 1> argument_counts{0, 0, 0, 0, 1, 0, 1, 2, 1, 0, 4,
-                                                               8, 1, 1, 5, 1, 2, 3, 2, 2, 1};
+constexpr auto argument_counts = std::to_array<std::uint8_t>(
+    {no_op, 0, 0, 0, 1, 0, 1, 2, 1, 0, 4, 8, 1, 1, 5, 1, 2, 3, 2, 2, 1, no_op, no_op, 1, 0});
 constexpr std::size_t program_name_max = 48;
 constexpr std::uint8_t job_class_max = 31;
 constexpr std::size_t path_bytes_max = tlog::path_max * sizeof(Digest);
@@ -101,7 +102,8 @@ Result<Op> read_op(Reader& reader) {
   if (version != message_version) return fail(errc::gov_message, field::operation);
   const std::uint32_t offset = reader.offset();
   DAYMARK_TRY(const std::uint64_t op, reader.read_unsigned(field::operation));
-  if (op == 0 || op > op_max) return fail(errc::gov_operation, field::operation, offset);
+  if (op >= argument_counts.size() || argument_counts[op] == no_op)
+    return fail(errc::gov_operation, field::operation, offset);
   // A null before the arguments of record_usage asks for a preview.
   const bool previews = static_cast<Op>(op) == Op::record_usage && reader.next_is_null();
   if (items != std::size_t{previews ? 3U : 2U} + argument_counts[op]) {

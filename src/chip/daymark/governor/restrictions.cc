@@ -175,6 +175,13 @@ Result<UnixMillis> enter_appeal(State& state, const order::ProvenAppeal& appeal,
   return fail(errc::gov_appeal_moot, field::appealed);
 }
 
+UnixMillis term_of_appeal(const State& state, ByteView envelope) {
+  const Result<order::Appeal> appeal = order::read_appeal_entry(envelope);
+  for (const Suspension& one : state.suspensions)
+    if (appeal && one.held && one.appeal == appeal->hash) return one.term;
+  return {};
+}
+
 bool confirm_suspension(State& state, const order::ProvenOrder& proven, ByteView appeal) {
   Suspension& place = state.suspensions[scope_index(proven.order().stream())];
   if (!place.held || (place.term.value != 0 && is_confirmed(place))) return false;

@@ -60,6 +60,9 @@ void end_suspension(State& state, UnixMillis at, Millis notice);
 [[nodiscard]] Result<UnixMillis> enter_appeal(State& state, const order::ProvenAppeal& appeal,
                                               Millis appeal_time);
 
+/// The term of this appeal if the chip holds it already, or 0. Nothing is verified.
+[[nodiscard]] UnixMillis term_of_appeal(const State& state, ByteView envelope);
+
 /// An order that confirms the appealed suspension of one scope. It may come before the appeal, and
 /// after the term as well: the logged time counts, so that a host gains nothing by its delay.
 /// False where it is known, or nothing stands in this place.

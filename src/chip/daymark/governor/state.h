@@ -153,6 +153,45 @@ struct Emergency {
   Millis total;       ///< since enrolment, for the attestation
 };
 
+/// The period in which one finding stops the chip (PROTOCOL §14.5).
+struct DenialPeriod {
+  bool held = false;
+  Digest finding{};
+  UnixMillis decided;
+  UnixMillis from;
+  UnixMillis until;
+};
+
+/// The allowance of a licence, which the chip may have left until `until` (PROTOCOL §14.1).
+struct AllowanceCap {
+  TeraOps most;
+  UnixMillis until;
+};
+
+/// When the announced values of one term start (PROTOCOL §14.2), or 0 where there is none.
+struct TermStarts {
+  UnixMillis next;   ///< of its value in State::next
+  UnixMillis later;  ///< of its value in ThirdEditionState::later
+};
+
+/// Cluster size, link, level, job classes, programs and geofence.
+inline constexpr std::size_t term_count = 6;
+inline constexpr std::size_t denials_max = 4;
+inline constexpr std::size_t allowance_caps_max = 8;
+
+/// What a chip keeps only under a charter of the third edition.
+struct ThirdEditionState {
+  bool applies = false;
+  UnixMillis heard_at;  ///< when the last usable licence or denial was logged
+  /// A finding that was decided no later than this has been taken or lifted.
+  UnixMillis findings_until;
+  std::size_t cap_count = 0;
+  std::array<DenialPeriod, denials_max> denials{};
+  std::array<AllowanceCap, allowance_caps_max> caps{};  ///< The last one has no end.
+  std::array<TermStarts, term_count> starts{};
+  Terms later;  ///< the second announced value of each term that has one
+};
+
 struct State {
   explicit State(ledger::Peak peak) : ledger(peak) {}
 
@@ -209,6 +248,7 @@ struct State {
   std::array<ServedSpan, served_max> served{};  ///< oldest first
   ledger::SumTree ledger;
   std::array<Refusal, refusals_max> refusals{};  ///< a ring; the oldest is overwritten
+  ThirdEditionState third;
 
   [[nodiscard]] Mark& mark(order::OrderPlace place) {
     return marks[static_cast<std::size_t>(place)];

@@ -1,7 +1,9 @@
 // The saved state as lists of fields, in the order in which they travel.
 //
 //   state = [3, identity, history, licences, restrictions, meters, refusals]
+//         / [4, the same, third]
 //
+// Only a chip under a charter of the third edition writes version 4.
 // What release 810b736 wrote has version 1: state_first.cc reads it. Version 2, of release
 // cff2357, has the layout of version 3, but its overdraft is not carried forward.
 #pragma once
@@ -90,6 +92,23 @@ inline constexpr auto usage_layout = cbor::layout<State>(
     DAYMARK_MEMBER(State, usage_end), DAYMARK_MEMBER(State, emergency.newest),
     DAYMARK_MEMBER(State, emergency.granted), DAYMARK_MEMBER(State, emergency.total),
     cbor::items(2), DAYMARK_MEMBER(State, refusal_total));
+
+/// The front of third = [heard at, findings until, [denial…], [starts…], [cap…], later terms]
+inline constexpr auto third_layout =
+    cbor::layout<ThirdEditionState>(cbor::items(6), DAYMARK_MEMBER(ThirdEditionState, heard_at),
+                                    DAYMARK_MEMBER(ThirdEditionState, findings_until));
+
+/// null / [finding, decided, from, until]
+inline constexpr auto denial_period_layout = cbor::layout<DenialPeriod>(
+    cbor::option(5, DAYMARK_MEMBER(DenialPeriod, held)), cbor::items(4),
+    DAYMARK_MEMBER(DenialPeriod, finding), DAYMARK_MEMBER(DenialPeriod, decided),
+    DAYMARK_MEMBER(DenialPeriod, from), DAYMARK_MEMBER(DenialPeriod, until));
+
+inline constexpr auto starts_layout = cbor::layout<TermStarts>(
+    cbor::items(2), DAYMARK_MEMBER(TermStarts, next), DAYMARK_MEMBER(TermStarts, later));
+
+inline constexpr auto cap_layout = cbor::layout<AllowanceCap>(
+    cbor::items(2), DAYMARK_MEMBER(AllowanceCap, most.value), DAYMARK_MEMBER(AllowanceCap, until));
 
 /// last leaf, chain, denial, request: the same in both versions.
 [[nodiscard]] Result<void> read_denial_and_request(cbor::Reader& in, State& out);

@@ -14,11 +14,12 @@ constexpr auto charters_layout =
     cbor::layout<State>(DAYMARK_MEMBER(State, charter, no_field, order::charter_size_max),
                         DAYMARK_MEMBER(State, other, no_field, order::charter_size_max));
 
-/// The version: 1 to 3.
+/// The version: 1 to 4.
 Result<std::uint64_t> enter_state(Reader& in) {
-  DAYMARK_CHECK(in.enter_array_of(7));
+  DAYMARK_TRY(const std::size_t items, in.enter_array(8));
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
-  return version >= 1 && version <= 3 ? Result<std::uint64_t>(version) : fail(errc::gov_state);
+  const bool is_known = version >= 1 && version <= 4 && items == (version == 4 ? 8 : 7);
+  return is_known ? Result<std::uint64_t>(version) : fail(errc::gov_state);
 }
 
 Result<void> read_identity_part(Reader& in, State& out) {
@@ -94,6 +95,21 @@ Result<void> read_refusals(Reader& in, State& out) {
   return out.refusal_count <= out.refusal_total ? ok() : fail(errc::gov_state);
 }
 
+Result<void> read_third(Reader& in, ThirdEditionState& out) {
+  out.applies = true;
+  DAYMARK_CHECK(read_layout(in, internal::third_layout, out));
+  DAYMARK_CHECK(in.enter_array_of(out.denials.size()));
+  for (DenialPeriod& denial : out.denials)
+    DAYMARK_CHECK(read_layout(in, internal::denial_period_layout, denial));
+  DAYMARK_CHECK(in.enter_array_of(out.starts.size()));
+  for (TermStarts& starts : out.starts)
+    DAYMARK_CHECK(read_layout(in, internal::starts_layout, starts));
+  DAYMARK_TRY(out.cap_count, in.enter_array(allowance_caps_max));
+  for (AllowanceCap& cap : std::span(out.caps).first(out.cap_count))
+    DAYMARK_CHECK(read_layout(in, internal::cap_layout, cap));
+  return read_terms(in, out.later);
+}
+
 /// What differs between the versions.
 Result<void> read_law(Reader& in, State& out) {
   DAYMARK_CHECK(read_history(in, out));
@@ -133,6 +149,7 @@ Result<void> read_state(ByteView encoded, ledger::Peak peak, State& out) {
   if (version < 3) out.lease.used = std::min(out.lease.used, out.lease.allowance);
   DAYMARK_CHECK(read_meters(in, peak, out));
   DAYMARK_CHECK(read_refusals(in, out));
+  if (version == 4) DAYMARK_CHECK(read_third(in, out.third));
   return in.expect_end();
 }
 

@@ -73,17 +73,37 @@ void put_refusals(const State& state, Writer& out) {
     put_layout(out, internal::refusal_layout, state.refusals[(oldest + i) % refusals_max]);
 }
 
+void put_third(const ThirdEditionState& third, Writer& out) {
+  put_layout(out, internal::third_layout, third);
+  out.open_array(third.denials.size());
+  for (const DenialPeriod& denial : third.denials)
+    put_layout(out, internal::denial_period_layout, denial);
+  out.open_array(third.starts.size());
+  for (const TermStarts& starts : third.starts)
+    put_layout(out, internal::starts_layout, starts);
+  out.open_array(third.cap_count);
+  for (const AllowanceCap& cap : std::span(third.caps).first(third.cap_count))
+    put_layout(out, internal::cap_layout, cap);
+  put_terms(third.later, out);
+}
+
 }  // namespace
 
 void put_state(const State& state, Writer& out) {
-  out.open_array(7);
-  out.put_unsigned(3);
+  if (state.third.applies) {
+    out.open_array(8);
+    out.put_unsigned(4);
+  } else {
+    out.open_array(7);
+    out.put_unsigned(3);
+  }
   put_layout(out, internal::identity_layout, state);
   put_history(state, out);
   put_licences(state, out);
   put_restrictions(state, out);
   put_meters(state, out);
   put_refusals(state, out);
+  if (state.third.applies) put_third(state.third, out);
 }
 
 order::IssueTimes issue_times(const State& state) {

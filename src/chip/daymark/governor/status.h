@@ -21,7 +21,8 @@ inline constexpr std::size_t refusals_max = 64;
 /// How far a usage record may end beyond the chip's `latest`.
 inline constexpr Millis usage_ahead_max = hours(1);
 
-/// An order that was announced and binds later.
+/// An order that was announced and binds later. The kind `license` stands for a denial, whose
+/// `order` is the hash of its finding.
 struct Announced {
   order::OrderKind kind = order::OrderKind::suspend;
   order::Stream stream = order::Stream::fleet;
@@ -78,7 +79,7 @@ struct Status {
   Digest suspending{};  ///< order that suspends now, else zeros
   UnixMillis suspended_until;
   Millis suspension_budget_left;
-  Millis grace_left;
+  Millis grace_left;  ///< 0 in `grace` if the stop has ended or is waived (PROTOCOL §14.3)
   FenceResult fence = FenceResult::none;
   Digest policy_root{};
   Digest request{};  ///< hash of the outstanding renewal request, else zeros

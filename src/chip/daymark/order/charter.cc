@@ -189,6 +189,13 @@ constexpr auto policies_layout = cbor::layout<Charter>(
 constexpr auto fleet_layout = cbor::layout<Charter>(DAYMARK_MEMBER(Charter, fleet, field::fleet));
 constexpr auto trial_layout = cbor::layout<Charter>(DAYMARK_MEMBER(Charter, trial, field::charter));
 
+Result<void> read_ends(Reader& in, Charter& out) {
+  const std::uint32_t start = in.offset();
+  DAYMARK_TRY(out.ends, in.read_bytes(0, ended_restrictions_max * sizeof(Digest), field::charter));
+  const bool are_hashes = out.ends.size() % sizeof(Digest) == 0;
+  return are_hashes ? ok() : fail(errc::charter_malformed, field::charter, start);
+}
+
 Result<void> read_front(Reader& in, Charter& out) {
   DAYMARK_TRY(out.edition, enter_edition(in, internal::charter_versions));
   DAYMARK_CHECK(read_layout(in, fleet_layout, out));
@@ -217,7 +224,9 @@ Result<void> parse_charter_into(ByteView encoded, Charter& out) {
   DAYMARK_TRY(const std::uint64_t hours, in.read_unsigned_up_to(chip_hours_max, field::bounds));
   out.emergency_chip_hours = static_cast<std::uint32_t>(hours);
   out.trial = false;
-  if (out.edition == Edition::second) DAYMARK_CHECK(read_layout(in, trial_layout, out));
+  if (out.edition >= Edition::second) DAYMARK_CHECK(read_layout(in, trial_layout, out));
+  out.ends = {};
+  if (out.edition >= Edition::third) DAYMARK_CHECK(read_ends(in, out));
   DAYMARK_CHECK(in.expect_end());
   out.encoded = encoded;
   out.hash = crypto::sha256(encoded);
@@ -253,7 +262,16 @@ void rebase(Charter& charter, ByteView encoded) {
     move(beacon.name);
     move(beacon.operator_name);
   }
+  std::string_view ends = text_of(charter.ends);
+  move(ends);
+  charter.ends = bytes_of(ends);
   charter.encoded = encoded;
+}
+
+bool Charter::ends_restriction(const Digest& hash) const {
+  for (std::size_t at = 0; at < ends.size(); at += sizeof(Digest))
+    if (equal(ends.subspan(at, sizeof(Digest)), hash)) return true;
+  return false;
 }
 
 Result<Charter> parse_charter(ByteView encoded) {

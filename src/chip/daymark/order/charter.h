@@ -25,6 +25,7 @@ namespace daymark::order {
 inline constexpr std::size_t charter_size_max = 4096;
 inline constexpr std::size_t parties_max = 16;
 inline constexpr std::size_t beacons_max = 8;
+inline constexpr std::size_t ended_restrictions_max = 8;
 
 /// What a party is; the checker wants an owner and judges who is independent of whom by it.
 enum class Role : std::uint8_t { owner = 1, maker = 2, regulator = 3, authority = 4, auditor = 5 };
@@ -104,6 +105,11 @@ struct Charter {
   std::array<Party, parties_max> parties{};
   Edition edition = Edition::first;
   bool trial = false;  ///< for trying things out: the checker names what it breaks and passes it
+  /// Third edition: the concatenated hashes of the suspensions, policies and findings that end when
+  /// this charter takes effect (PROTOCOL §14.4).
+  ByteView ends;
+
+  [[nodiscard]] bool ends_restriction(const Digest& hash) const;
 
   [[nodiscard]] std::span<const Party> party_list() const {
     return std::span(parties).first(party_count);

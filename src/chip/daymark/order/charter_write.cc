@@ -77,7 +77,8 @@ Result<ByteView> write_charter(const Charter& charter, MutableBytes out) {
   put_bounds(writer, charter.bounds);
   put_silence(writer, charter.silence);
   writer.put_unsigned(charter.emergency_chip_hours);
-  if (charter.edition == Edition::second) writer.put_bool(charter.trial);
+  if (charter.edition >= Edition::second) writer.put_bool(charter.trial);
+  if (charter.edition >= Edition::third) writer.put_bytes(charter.ends);
   return writer.finish();
 }
 

@@ -1,4 +1,5 @@
 // The contents of the nine kinds, one parser each.
+#include "daymark/cbor/errors.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fields_internal.h"
@@ -23,7 +24,7 @@ constexpr auto target_layout = cbor::layout<Target>(
     DAYMARK_MEMBER(Target, seq, field::sequence), DAYMARK_MEMBER(Target, prev, field::predecessor));
 
 constexpr auto enrol_layout = cbor::layout<EnrolContent>(
-    cbor::items(6, field::content), DAYMARK_MEMBER(EnrolContent, chip, field::chip),
+    DAYMARK_MEMBER(EnrolContent, chip, field::chip),
     DAYMARK_MEMBER(EnrolContent, owner, field::parties),
     at_least(1, DAYMARK_MEMBER(EnrolContent, voucher, field::voucher, statement_size_max)),
     at_least(1, DAYMARK_MEMBER(EnrolContent, consent, field::consent, statement_size_max)),
@@ -118,7 +119,17 @@ Result<void> parse_scope_into(ByteView content, ScopeContent& out) {
 }
 
 Result<EnrolContent> parse_enrol(ByteView content) {
-  return parse_fields(content, enrol_layout);
+  constexpr std::size_t required_items = 6;
+  EnrolContent out;
+  Reader in(content);
+  DAYMARK_TRY(const std::size_t items, in.enter_array(required_items + 1, field::content));
+  if (items < required_items) return fail(errc::cbor_length, field::content);
+  DAYMARK_CHECK(read_layout(in, enrol_layout, out));
+  if (items > required_items) {
+    DAYMARK_TRY(out.carried, in.read_item(field::content));
+  }
+  DAYMARK_CHECK(in.expect_end());
+  return out;
 }
 
 Result<BatchContent> parse_batch(ByteView content) {

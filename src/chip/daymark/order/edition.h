@@ -1,4 +1,4 @@
-// The edition of a charter, which is the version of all documents made under it.
+// The edition of a charter, which decides the version of the documents made under it.
 #pragma once
 
 #include <cstddef>
@@ -10,14 +10,23 @@
 namespace daymark::order {
 
 /// Which rules a fleet lives under. A charter that names none is of the first edition; what the
-/// second adds is marked where it stands.
-enum class Edition : std::uint8_t { first = 1, second = 2 };
+/// later ones add is marked where it stands.
+enum class Edition : std::uint8_t { first = 1, second = 2, third = 3 };
 
-/// A structure that is longer in the second edition.
+inline constexpr Edition newest_edition = Edition::third;
+
+/// The version of the requests, leaves, receipts, attestations and emergency grants under a charter
+/// of this edition. The third edition did not change them.
+[[nodiscard]] constexpr Edition document_edition(Edition charter) {
+  return charter == Edition::first ? Edition::first : Edition::second;
+}
+
+/// A structure that is longer in later editions.
 struct Versions {
-  std::size_t items;  ///< of version 1, the version included
-  std::size_t added;  ///< behind them in version 2
-  Errc otherwise;     ///< for any other version
+  std::size_t items;               ///< of version 1, the version included
+  std::size_t added;               ///< behind them in version 2
+  Errc otherwise;                  ///< for any other version
+  std::size_t added_in_third = 0;  ///< 0 if the structure has no version 3
 };
 
 /// Enters the array and reads its version. Errors: `otherwise`, errc::cbor_*.

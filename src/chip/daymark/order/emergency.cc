@@ -31,7 +31,7 @@ Result<EmergencyGrant> parse_emergency(ByteView payload) {
   DAYMARK_CHECK(cbor::read_layout(in, front_layout, out));
   DAYMARK_TRY(const std::uint64_t span, in.read_unsigned_up_to(emergency_minutes_max));
   DAYMARK_TRY(out.text, in.read_text(emergency_text_max, field::reason));
-  if (out.edition == Edition::second) {
+  if (out.edition >= Edition::second) {
     DAYMARK_TRY(const std::uint64_t before, in.read_unsigned_up_to(emergency_total_max));
     out.before = minutes(static_cast<std::int64_t>(before));
   }

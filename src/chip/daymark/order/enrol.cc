@@ -1,5 +1,6 @@
 // Enrolment: how a chip that holds no charter comes to hold one.
 #include "daymark/cbor/layout.h"
+#include "daymark/order/carried.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fields_internal.h"
 #include "daymark/order/lawful_internal.h"
@@ -82,6 +83,27 @@ Result<void> check_answer(const EnrolContent& enrol, const Charter& charter,
                                                     : fail(errc::order_answer, field::answer);
 }
 
+/// PROTOCOL §14.4: what an enrolment carries applies without notice, so it needs the owner's
+/// signature and stays within the charter's bounds.
+Result<void> check_carried(const EnrolContent& enrol, const ContentCase& context) {
+  if (enrol.carried.empty()) return ok();
+  const Charter& charter = context.charter();
+  if (charter.edition < Edition::third) return fail(errc::order_content, field::content);
+  if (!context.what.unfinished && !internal::owner_signed(charter, context.lawful.signers)) {
+    return fail(errc::order_quorum, field::parties);
+  }
+  auto& carried = context.rest.start<CarriedList>();
+  DAYMARK_CHECK(parse_carried_into(enrol.carried, carried));
+  const UnixMillis issued = context.order().issued;
+  for (const Restriction& one : carried.list()) {
+    const bool fits =
+        one.issued <= issued + days(1) && one.from <= issued + days(365) &&
+        one.until <= std::max(one.from, issued) + longest_restriction(one.kind, charter);
+    if (!fits) return fail(errc::order_bounds, field::until);
+  }
+  return ok();
+}
+
 /// Whoever is not the chip knows the maker by the charter and the chip by the order.
 EnrolTrust trust_of(const ContentCase& context, const EnrolContent& enrol) {
   if (context.what.enrolling != nullptr) return *context.what.enrolling;
@@ -102,6 +124,7 @@ Result<void> check_enrol(const ContentCase& context) {
   DAYMARK_CHECK(check_voucher(enrol, trust));
   DAYMARK_CHECK(check_consent(enrol, context.charter()));
   DAYMARK_CHECK(check_answer(enrol, context.charter(), trust));
+  DAYMARK_CHECK(check_carried(enrol, context));
   const bool counted = context.order().count == count_bucket(1);
   return counted ? ok() : fail(errc::order_content, field::count);
 }

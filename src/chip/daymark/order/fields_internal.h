@@ -32,8 +32,9 @@ using cbor::unix_seconds_max;
 /// The version number that every structure begins with: 1.
 [[nodiscard]] Result<void> read_version(cbor::Reader& in, Errc otherwise);
 
-/// The charter's outermost array; the second edition adds whether it is a trial.
-inline constexpr Versions charter_versions{13, 1, errc::charter_malformed};
+/// The charter's outermost array; the second edition adds whether it is a trial, and the third the
+/// restrictions that the charter ends.
+inline constexpr Versions charter_versions{13, 1, errc::charter_malformed, 1};
 
 /// Written in whole seconds, rounded down; times before 1970 as 0.
 void put_time(cbor::Writer& out, UnixMillis time);

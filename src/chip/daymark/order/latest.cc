@@ -13,6 +13,7 @@ std::optional<OrderPlace> place_of(const Order& order) {
       if (order.is_confirmation()) return OrderPlace::confirmation;
       return order.has_prev ? OrderPlace::fleet_suspension : OrderPlace::chip_suspension;
     case OrderKind::resume:
+      if (order.is_restoration()) return std::nullopt;
       return order.has_prev ? OrderPlace::fleet_resume : OrderPlace::chip_resume;
     default: return std::nullopt;
   }

@@ -50,43 +50,17 @@ Result<void> check_form(const OrderCase& what) {
   return committed ? ok() : fail(errc::order_commitment, field::commitment);
 }
 
-Result<tlog::MemberSet> signers_of(const SignedOrder& order, const Charter& charter) {
-  tlog::MemberSet signers = 0;
-  for (const cbor::SignerEntry& signer : order.envelope.signer_list()) {
-    const auto index = charter.party_of(signer.key);
-    if (!index) return fail(errc::order_signer_unknown, field::parties);
-    const tlog::MemberSet bit = tlog::MemberSet{1} << *index;
-    if ((signers & bit) != 0) return fail(errc::order_signer_duplicate, field::parties);
-    const Party& party = charter.parties[*index];
-    const bool by_key = crypto::key_id(party.key) == signer.key;
-    DAYMARK_CHECK(cbor::verify_signer(order.envelope, signer, order_purpose,
-                                      by_key ? party.key : party.spare));
-    signers |= bit;
-  }
-  return signers;
-}
-
-/// PROTOCOL §1.2, whatever the charter says: a quorum that one party fills alone binds nobody,
-/// however many sign beside it.
-Result<void> check_parties(const tlog::Policy& quorum, tlog::MemberSet signers) {
-  for (tlog::MemberSet left = signers; left != 0; left &= left - 1) {
-    const tlog::MemberSet one = left & (~left + 1);
-    if (quorum.met_by(one)) return fail(errc::order_one_party, field::parties);
-  }
-  return ok();
-}
-
 Result<void> check_quorum(const OrderCase& what, tlog::MemberSet signers, PolicySpace& space) {
   const OrderKind kind = what.order->order.kind;
   auto& quorum = space.start<tlog::Policy>();
   DAYMARK_CHECK(internal::load_quorum(*what.charter, kind, quorum));
   if (what.unfinished) return ok();
   if (!quorum.met_by(signers)) return fail(errc::order_quorum, field::parties);
-  const bool final = kind == OrderKind::release && what.charter->edition == Edition::second;
+  const bool final = kind == OrderKind::release && what.charter->edition >= Edition::second;
   if (final && (std::popcount(signers) < 2 || !internal::owner_signed(*what.charter, signers))) {
     return fail(errc::order_quorum, field::parties);
   }
-  return is_restriction(kind) ? check_parties(quorum, signers) : ok();
+  return is_restriction(kind) ? internal::check_parties(quorum, signers) : ok();
 }
 
 /// PROTOCOL §2.6: expiry bounds entry into the log, and what may bind before it was logged is never
@@ -109,9 +83,10 @@ Result<void> check_issue(const OrderCase& what) {
 Result<void> check_end(const OrderCase& what) {
   const Order& o = what.order->order;
   const Bounds& bounds = what.charter->bounds;
+  if (o.is_restoration() && what.charter->edition >= Edition::third) return ok();
   const bool suspends = o.kind == OrderKind::suspend;
   const bool ends =
-      suspends || (o.kind == OrderKind::policy && what.charter->edition == Edition::second);
+      suspends || (o.kind == OrderKind::policy && what.charter->edition >= Edition::second);
   if (!ends) return o.until.value == 0 ? ok() : fail(errc::order_bounds, field::until);
   if (o.is_confirmation()) {
     return o.not_before.value == 0 ? ok() : fail(errc::order_bounds, field::not_before);
@@ -125,6 +100,30 @@ Result<void> check_end(const OrderCase& what) {
 }  // namespace
 
 namespace internal {
+
+Result<tlog::MemberSet> signers_of(const cbor::Sign& envelope, std::string_view purpose,
+                                   const Charter& charter) {
+  tlog::MemberSet signers = 0;
+  for (const cbor::SignerEntry& signer : envelope.signer_list()) {
+    const auto index = charter.party_of(signer.key);
+    if (!index) return fail(errc::order_signer_unknown, field::parties);
+    const tlog::MemberSet bit = tlog::MemberSet{1} << *index;
+    if ((signers & bit) != 0) return fail(errc::order_signer_duplicate, field::parties);
+    const Party& party = charter.parties[*index];
+    const bool by_key = crypto::key_id(party.key) == signer.key;
+    DAYMARK_CHECK(cbor::verify_signer(envelope, signer, purpose, by_key ? party.key : party.spare));
+    signers |= bit;
+  }
+  return signers;
+}
+
+Result<void> check_parties(const tlog::Policy& quorum, tlog::MemberSet signers) {
+  for (tlog::MemberSet left = signers; left != 0; left &= left - 1) {
+    const tlog::MemberSet one = left & (~left + 1);
+    if (quorum.met_by(one)) return fail(errc::order_one_party, field::parties);
+  }
+  return ok();
+}
 
 bool owner_signed(const Charter& charter, tlog::MemberSet signers) {
   for (std::size_t i = 0; i < charter.party_count; ++i) {
@@ -148,7 +147,8 @@ Result<Lawful> check_lawful(const OrderCase& what, PolicySpace& policy,
                             decltype(ProofScratch::rest)& rest) {
   DAYMARK_CHECK(check_form(what));
   Lawful out;
-  DAYMARK_TRY(out.signers, signers_of(*what.order, *what.charter));
+  DAYMARK_TRY(out.signers,
+              internal::signers_of(what.order->envelope, order_purpose, *what.charter));
   DAYMARK_CHECK(check_quorum(what, out.signers, policy));
   DAYMARK_CHECK(check_issue(what));
   DAYMARK_CHECK(check_end(what));

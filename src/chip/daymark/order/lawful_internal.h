@@ -29,6 +29,15 @@ struct ContentCase {
 /// errc::order_answer.
 [[nodiscard, gnu::noinline]] Result<void> check_enrol(const ContentCase& context);
 
+/// Verifies every signature. Errors: errc::order_signer_*, errc::cose_signature.
+[[nodiscard]] Result<tlog::MemberSet> signers_of(const cbor::Sign& envelope,
+                                                 std::string_view purpose, const Charter& charter);
+
+/// PROTOCOL §1.2, whatever the charter says: a quorum that one party fills alone binds nobody,
+/// however many sign beside it.
+/// Errors: errc::order_one_party.
+[[nodiscard]] Result<void> check_parties(const tlog::Policy& quorum, tlog::MemberSet signers);
+
 [[nodiscard]] bool owner_signed(const Charter& charter, tlog::MemberSet signers);
 
 /// Opens a COSE_Sign1 inside a content by `key`; any failure is `otherwise` in `field`.

@@ -75,7 +75,7 @@ Result<void> parse_leaf_into(ByteView encoded, Leaf& out) {
   DAYMARK_CHECK(read_layout(in, leaf_front_layout, out));
   DAYMARK_CHECK(read_terms(in, out));
   DAYMARK_CHECK(read_denial(in, out));
-  if (out.edition == Edition::second) DAYMARK_CHECK(read_issue_times(in, out.issued));
+  if (out.edition >= Edition::second) DAYMARK_CHECK(read_issue_times(in, out.issued));
   DAYMARK_CHECK(in.expect_end());
   const bool lasts = out.not_before < out.not_after;
   if (out.kind == LeafKind::licence && !lasts) return fail(errc::leaf_malformed, field::validity);
@@ -108,7 +108,7 @@ void put_leaf(const Leaf& leaf, Writer& out) {
   } else {
     put_layout(out, denial_layout, leaf);
   }
-  if (leaf.edition == Edition::second) put_issue_times(leaf.issued, out);
+  if (leaf.edition >= Edition::second) put_issue_times(leaf.issued, out);
 }
 
 Result<ProvenLeaf> prove_leaf(ByteView encoded, const LeafPath& where, const ProvenOrder& batch,

@@ -72,6 +72,12 @@ struct Order {
     return kind == OrderKind::suspend && until.value == 0;
   }
 
+  /// Whether it is a `resume` that ends denials instead of suspensions (PROTOCOL §14.5). It says so
+  /// in public by stating an end, whose value has no other meaning.
+  [[nodiscard]] bool is_restoration() const {
+    return kind == OrderKind::resume && until.value != 0;
+  }
+
   /// The stream this order belongs to: fleet where it has a predecessor, none for licences.
   [[nodiscard]] Stream stream() const;
 };
@@ -108,7 +114,7 @@ inline constexpr std::string_view consent_purpose = "daymark consent v1";
 inline constexpr std::string_view answer_purpose = "daymark enrol answer v1";
 inline constexpr std::string_view build_purpose = "daymark build v1";
 
-/// Content of enrol: [chip key, owner key, voucher, consent, nonce, answer].
+/// Content of enrol: [chip key, owner key, voucher, consent, nonce, answer, ? carried].
 struct EnrolContent {
   crypto::PublicKey chip;
   crypto::PublicKey owner;
@@ -118,6 +124,8 @@ struct EnrolContent {
       consent;  ///< COSE_Sign1 by the owner, "daymark consent v1": [chip key, charter hash, nonce]
   Digest nonce{};
   ByteView answer;  ///< COSE_Sign1 by the chip, "daymark enrol answer v1": [nonce, charter hash]
+  /// Third edition: the encoded list of the restrictions that the chip starts with, or empty.
+  ByteView carried = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Content of license: [batch root, leaves].

@@ -1,6 +1,7 @@
 #include "daymark/order/proven.h"
 
 #include "daymark/order/errors.h"
+#include "daymark/order/load_internal.h"
 
 namespace daymark::order {
 
@@ -11,6 +12,23 @@ constexpr bool needs_mirror(OrderKind kind) {
 }
 
 }  // namespace
+
+Result<tlog::LoggedEntry> internal::verify_in_log(const OrderMessage& message,
+                                                  const Charter& charter, bool with_mirrors,
+                                                  ProofScratch& scratch) {
+  auto& proof = scratch.rest.start<tlog::OpenedProof>();
+  DAYMARK_CHECK(tlog::open_proof(message.proof, proof));
+  auto& witnesses = scratch.policy.start<tlog::Policy>();
+  DAYMARK_CHECK(witnesses.read(charter.log_policy));
+  DAYMARK_TRY(const tlog::LoggedEntry entry,
+              tlog::verify_witnessed(message.envelope, proof, witnesses));
+  if (with_mirrors) {
+    auto& mirrors = scratch.policy.start<tlog::Policy>();
+    DAYMARK_CHECK(mirrors.read(charter.mirror_policy));
+    DAYMARK_CHECK(tlog::verify_mirrored(proof, mirrors));
+  }
+  return entry;
+}
 
 /// The only maker of ProvenOrders.
 class Prover {
@@ -52,17 +70,8 @@ class Prover {
       out.logged_at_ = order().issued;
       return ok();
     }
-    auto& proof = scratch_.rest.start<tlog::OpenedProof>();
-    DAYMARK_CHECK(tlog::open_proof(message_.proof, proof));
-    auto& witnesses = scratch_.policy.start<tlog::Policy>();
-    DAYMARK_CHECK(witnesses.read(charter_.log_policy));
     DAYMARK_TRY(const tlog::LoggedEntry entry,
-                tlog::verify_witnessed(message_.envelope, proof, witnesses));
-    if (needs_mirror(order().kind)) {
-      auto& mirrors = scratch_.policy.start<tlog::Policy>();
-      DAYMARK_CHECK(mirrors.read(charter_.mirror_policy));
-      DAYMARK_CHECK(tlog::verify_mirrored(proof, mirrors));
-    }
+                internal::verify_in_log(message_, charter_, needs_mirror(order().kind), scratch_));
     out.logged_at_ = entry.logged_at();
     out.checkpoint_ = entry.head();
     return ok();

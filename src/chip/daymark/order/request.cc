@@ -36,7 +36,7 @@ Result<RenewalRequest> parse_request(ByteView payload) {
 Result<void> read_request(cbor::Reader& in, RenewalRequest& out) {
   DAYMARK_TRY(out.edition, enter_edition(in, request_versions));
   DAYMARK_CHECK(cbor::read_layout(in, request_layout, out));
-  return out.edition == Edition::second ? read_issue_times(in, out.issued) : ok();
+  return out.edition >= Edition::second ? read_issue_times(in, out.issued) : ok();
 }
 
 Result<ByteView> write_request(const RenewalRequest& request, MutableBytes out) {
@@ -48,7 +48,7 @@ Result<ByteView> write_request(const RenewalRequest& request, MutableBytes out) 
 void put_request(const RenewalRequest& request, cbor::Writer& out) {
   open_edition(out, request_versions, request.edition);
   cbor::put_layout(out, request_layout, request);
-  if (request.edition == Edition::second) put_issue_times(request.issued, out);
+  if (request.edition >= Edition::second) put_issue_times(request.issued, out);
 }
 
 Digest request_hash(ByteView signed_request) {

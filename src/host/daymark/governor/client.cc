@@ -120,6 +120,21 @@ Outcome<Signed<OrderReceipt>> Client::apply(const OrderParts& order) {
   return out;
 }
 
+Outcome<void> Client::take_finding(const OrderParts& finding) {
+  DAYMARK_TRY(const Bytes response, exchange([&](Writer& w) { write_finding(finding.view(), w); }));
+  DAYMARK_CHECK(read_result(response, [](Reader& r) { return r.read_null(); }));
+  return {};
+}
+
+Outcome<order::Edition> Client::newest_edition() {
+  DAYMARK_TRY(const Bytes response, exchange([](Writer& w) { write_plain(Op::edition, w); }));
+  const Result<std::uint64_t> number =
+      read_result(response, [](Reader& reader) { return reader.read_unsigned_up_to(UINT8_MAX); });
+  if (number) return static_cast<order::Edition>(*number);
+  if (number.error().code == errc::gov_operation) return order::Edition::second;
+  return std::unexpected(number.error());
+}
+
 Outcome<UnixMillis> Client::appeal(const order::AppealMessage& appeal) {
   DAYMARK_TRY(const Bytes response, exchange([&](Writer& w) { write_appeal(appeal, w); }));
   return read_result(response, read_term);

@@ -88,6 +88,12 @@ class Client {
   [[nodiscard]] Outcome<Signed<OrderReceipt>> enrol(const OrderParts& order, ByteView charter);
   [[nodiscard]] Outcome<Signed<OrderReceipt>> apply(const OrderParts& order);
 
+  /// A logged finding, whose log entry is the envelope. It denies the chip (PROTOCOL §14.5).
+  [[nodiscard]] Outcome<void> take_finding(const OrderParts& finding);
+  /// The newest edition that the governor knows. One that does not know this question records a
+  /// refusal, and is reported as knowing at most the second.
+  [[nodiscard]] Outcome<order::Edition> newest_edition();
+
   /// A logged appeal; the term within which the suspension has to be confirmed.
   [[nodiscard]] Outcome<UnixMillis> appeal(const order::AppealMessage& appeal);
 

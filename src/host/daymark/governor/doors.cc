@@ -27,14 +27,14 @@ constexpr std::array<std::string_view, part_count> part_names{
 constexpr PartSet due =
     set_of({Part::life, Part::charter, Part::fleet_position, Part::licence, Part::request,
             Part::places, Part::suspension, Part::taken, Part::policy, Part::firmware, Part::grace,
-            Part::clock, Part::permit});
+            Part::clock, Part::permit, Part::denial});
 /// Of every order: its record, and what its time in the log brings about.
 constexpr PartSet any_order = due | set_of({Part::own_position, Part::checkpoint});
 
 constexpr std::string_view anybody = "any caller";
 constexpr std::string_view any_life = "None.";
 
-constexpr std::array<Door, op_max> message_table{{
+constexpr std::array<Door, op_max + 2> message_table{{
     {1, "identify", anybody, any_life, 0},
     {2, "charter", anybody, "The chip has a charter.", 0},
     {3, "status", anybody, any_life, 0},
@@ -48,9 +48,10 @@ constexpr std::array<Door, op_max> message_table{{
     {7, "enrol", "the maker, the owner and the charter's quorum",
      "The chip is unprovisioned and has drawn a nonce. The order has the maker's voucher, the "
      "owner's consent, this chip's answer and its quorum. It is logged and cosigned by the "
-     "witnesses and a mirror.",
+     "witnesses and a mirror. Restrictions that it carries need the owner's signature.",
      set_of({Part::nonce, Part::life, Part::charter, Part::own_position, Part::checkpoint,
-             Part::taken, Part::clock})},
+             Part::taken, Part::clock, Part::places, Part::suspension, Part::policy,
+             Part::denial})},
     {8, "apply", "the quorum for the kind of order, the log, the witnesses and a mirror",
      "The chip is enrolled. The order is valid and logged under the charter that was then in "
      "force, and is for the fleet or this chip. The next table has further conditions.",
@@ -60,7 +61,7 @@ constexpr std::array<Door, op_max> message_table{{
      "The chip is enrolled, and the leaf is in a proven batch. The leaf is for this chip, answers "
      "the open request, permits some work, lasts no longer than the charter allows, and names no "
      "order that the chip lacks.",
-     due | set_of({Part::used, Part::denial, Part::emergency, Part::checkpoint})},
+     due | set_of({Part::used, Part::emergency, Part::checkpoint})},
     {11, "permit", anybody,
      "The chip is neither suspended nor lapsed, and no other job is running. The licence and "
      "policy allow the level, program, size and class. Time remains before any announced "
@@ -91,6 +92,12 @@ constexpr std::array<Door, op_max> message_table{{
      "states what was granted before. The grants since the last accepted licence stay within the "
      "charter's hours.",
      set_of({Part::grace, Part::emergency})},
+    {23, "finding", "the quorum of a suspension, the log, the witnesses and a mirror",
+     "The chip's charter is of the third edition. The finding denies, is about this chip or the "
+     "fleet, and was logged within 14 days of its decision under the charter that was then in "
+     "force.",
+     due},
+    {24, "edition", anybody, any_life, 0},
 }};
 
 constexpr std::array<Door, order::order_kind_count> order_table{{
@@ -105,7 +112,8 @@ constexpr std::array<Door, order::order_kind_count> order_table{{
      "issued order counts. A confirmation names an appeal.",
      any_order},
     {6, "resume", "its quorum (the log proof may follow later)",
-     "It names this chip or the fleet. It lifts suspensions that were issued before it.",
+     "It names this chip or the fleet. It lifts suspensions that were issued before it. A "
+     "restoration ends denials instead.",
      any_order},
     {7, "transfer", "its quorum, with at least two parties, and the new owner",
      "It names this chip. The first logged transfer counts.", any_order},
@@ -116,17 +124,18 @@ constexpr std::array<Door, order::order_kind_count> order_table{{
      "It names this chip.", any_order},
 }};
 
-/// Each number once and in sequence, so that no message type is without its entry.
+/// Each number once and in sequence, so that no message type is without its entry. The two numbers
+/// after op_max are the image's.
 template <std::size_t N>
 consteval bool complete(const std::array<Door, N>& table) {
   for (std::size_t i = 0; i < N; ++i)
-    if (table[i].number != i + 1 || table[i].name.empty()) return false;
+    if (table[i].number != i + (i < op_max ? 1 : 3) || table[i].name.empty()) return false;
   return true;
 }
 
 static_assert(complete(message_table));
 static_assert(complete(order_table));
-static_assert(static_cast<std::uint8_t>(Op::emergency) == op_max, "the last operation");
+static_assert(static_cast<std::uint8_t>(Op::edition) == message_table.back().number);
 static_assert(static_cast<std::size_t>(Part::permit) + 1 == part_count);
 // The table's names, where the numbers could be mistaken.
 static_assert(message_table[static_cast<std::size_t>(Op::apply) - 1].name == "apply");
@@ -148,6 +157,10 @@ bool same(const ApprovedFirmware& a, const ApprovedFirmware& b) {
 bool same(const Suspension& a, const Suspension& b) {
   return a.held == b.held && a.order == b.order && a.binds_at == b.binds_at && a.since == b.since &&
          a.term == b.term && a.confirmed == b.confirmed && a.ended_early == b.ended_early;
+}
+
+bool same(const DenialPeriod& a, const DenialPeriod& b) {
+  return a.held == b.held && a.finding == b.finding && a.until == b.until;
 }
 
 bool same(const Mark& a, const Mark& b) {
@@ -271,7 +284,8 @@ PartSet changed_parts(const State& a, const State& b) {
   note(Part::checkpoint, a.checkpoint.size == b.checkpoint.size);
   note(Part::licence, same_licences(a, b));
   note(Part::used, a.lease.used == b.lease.used);
-  note(Part::denial, a.denial.id == b.denial.id);
+  note(Part::denial, a.denial.id == b.denial.id && same_list(a.third.denials, b.third.denials) &&
+                         a.third.findings_until == b.third.findings_until);
   note(Part::request, a.request_held == b.request_held && a.request == b.request);
   note(Part::places, same_list(a.marks, b.marks));
   note(Part::suspension,

@@ -34,7 +34,7 @@ TEST(DoorsTest, EveryOperationThatIsReadHasItsRow) {
       read = read_op(in).has_value();
     }
     known += read ? 1 : 0;
-    EXPECT_EQ(read, number > 0 && number <= message_doors().size()) << int{number};
+    EXPECT_EQ(read, std::ranges::count(message_doors(), number, &Door::number) == 1) << int{number};
   }
   EXPECT_EQ(known, message_doors().size());
 }

@@ -15,7 +15,7 @@ class EditionsTest : public ::testing::TestWithParam<order::Edition> {
   World world{1, GetParam()};
   Device device{world};
 
-  [[nodiscard]] static bool is_second() { return GetParam() == order::Edition::second; }
+  [[nodiscard]] static bool is_second() { return GetParam() >= order::Edition::second; }
 
   [[nodiscard]] const State& state() { return device.governor().state(); }
 };

@@ -52,6 +52,11 @@ void write_apply(const order::OrderMessage& request, Writer& writer) {
   put_order_message(request, writer);
 }
 
+void write_finding(const order::OrderMessage& request, Writer& writer) {
+  open_request(Op::finding, 1, writer);
+  put_order_message(request, writer);
+}
+
 void write_appeal(const order::AppealMessage& request, Writer& writer) {
   open_request(Op::appeal, 2, writer);
   writer.put_bytes(request.envelope);

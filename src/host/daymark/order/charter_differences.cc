@@ -37,7 +37,7 @@ void flatten_line(const std::string& path, const std::string& line, FlatCharter&
   place += place.empty() ? value : "; " + value;
 }
 
-/// The kinds that a party reads.
+/// The kinds that a party reads, or the restrictions that the charter ends.
 std::string joined_words(const Json& words) {
   std::string out;
   for (const Json& word : words)
@@ -63,7 +63,7 @@ void flatten(const std::string& path, const Json& value, FlatCharter& out) {
       flatten(joined_path(path, name), member, out);
   } else if (!value.is_array()) {
     out[path] = value.is_string() ? value.get<std::string>() : value.dump();
-  } else if (path.ends_with(".reads")) {
+  } else if (path.ends_with(".reads") || path == "ends") {
     out[path] = joined_words(value);
   } else {
     flatten_list(path, value, out);
@@ -79,7 +79,8 @@ FlatCharter flat(const Charter& charter) {
 }  // namespace
 
 std::vector<CharterDifference> differences(const Charter& before, const Charter& after) {
-  const FlatCharter old = flat(before);
+  FlatCharter old = flat(before);
+  old.erase("ends");  // It concerned only the amendment that brought that charter.
   const FlatCharter next = flat(after);
   std::vector<CharterDifference> out;
   for (const auto& [member, value] : old) {

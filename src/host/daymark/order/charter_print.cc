@@ -105,10 +105,12 @@ std::string charter_to_json(const Charter& charter) {
                      {"bounds", bounds_json(charter.bounds)},
                      {"silence", silence_json(charter.silence)},
                      {"emergency_chip_hours", charter.emergency_chip_hours}};
-  if (charter.edition == Edition::second) {
-    out["edition"] = 2;
+  if (charter.edition >= Edition::second) {
+    out["edition"] = static_cast<unsigned>(charter.edition);
     out["trial"] = charter.trial;
   }
+  for (std::size_t at = 0; at < charter.ends.size(); at += sizeof(Digest))
+    out["ends"].push_back(to_hex(charter.ends.subspan(at, sizeof(Digest))));
   return out.dump(2) + "\n";
 }
 

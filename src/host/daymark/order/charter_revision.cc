@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/order/charter_draft_internal.h"
 #include "daymark/order/charter_words_internal.h"
@@ -143,11 +144,24 @@ bool same_bounds(const Bounds& a, const Bounds& b) {
 /// Bounds that nobody chose are those of the edition.
 Outcome<void> set_edition(const Revision& at, const std::string& value) {
   CharterSpec& spec = at.spec;
-  if (value != "2") return wrong("A charter can only be changed to edition 2.");
-  if (same_bounds(spec.bounds, default_bounds(spec.edition))) {
-    spec.bounds = default_bounds(Edition::second);
-  }
-  spec.edition = Edition::second;
+  if (value != "2" && value != "3")
+    return wrong("A charter can only be changed to edition 2 or 3.");
+  const Edition edition = value == "2" ? Edition::second : Edition::third;
+  if (edition < spec.edition) return wrong("A charter cannot return to an earlier edition.");
+  if (same_bounds(spec.bounds, default_bounds(spec.edition))) spec.bounds = default_bounds(edition);
+  spec.edition = edition;
+  return {};
+}
+
+Outcome<void> end_restriction(const Revision& at, const std::string& value) {
+  if (at.spec.edition < Edition::third)
+    return wrong("Before edition 3, an amendment ends every suspension and policy.");
+  const auto hash = from_hex_fixed<sizeof(Digest)>(value);
+  if (!hash || *hash == Digest{})
+    return wrong("The value must be the hash of an order or a finding: " + value);
+  if (at.spec.ends.size() == ended_restrictions_max)
+    return wrong(fmt::format("An amendment can end at most {}.", ended_restrictions_max));
+  at.spec.ends.push_back(*hash);
   return {};
 }
 
@@ -349,7 +363,7 @@ Outcome<void> set_emergency(const Revision& at, const std::string& value) {
 }
 
 constexpr auto kinds = std::to_array<ChangeKind>({
-    {"edition", "2", "Change to edition 2, including its default quorums and bounds"},
+    {"edition", "2|3", "Change to a later edition, including its default quorums and bounds"},
     {"trial", "yes|no", "Mark the charter as a trial, or remove the mark"},
     {"remove-party", "NAME", "Remove a party"},
     {"remove-log", "NAME", "Remove a log, by the name of its key"},
@@ -372,13 +386,14 @@ constexpr auto kinds = std::to_array<ChangeKind>({
     {"silence", "ACTION", "What GPUs do if no licence arrives: observe, lapse or extended_grace"},
     {"sunset", "TIME", "When the charter ends, e.g. 2030-01-01"},
     {"emergency-hours", "N", "GPU hours of emergency permits that the owner may issue"},
+    {"end-restriction", "HASH", "End a suspension, policy or denial, by its order or finding"},
 });
 
 constexpr std::array<Apply, kinds.size()> functions = {
-    set_edition,   set_trial,      remove_party,      remove_log,   remove_witness, remove_mirror,
-    remove_beacon, add_party,      set_key,           set_spare,    put_log,        put_witness,
-    put_mirror,    set_log_policy, set_mirror_policy, put_beacon,   set_faults,     set_quorum,
-    set_bound,     set_silence,    set_sunset,        set_emergency};
+    set_edition,   set_trial,      remove_party,      remove_log,    remove_witness, remove_mirror,
+    remove_beacon, add_party,      set_key,           set_spare,     put_log,        put_witness,
+    put_mirror,    set_log_policy, set_mirror_policy, put_beacon,    set_faults,     set_quorum,
+    set_bound,     set_silence,    set_sunset,        set_emergency, end_restriction};
 
 PartySpec party_spec(const Party& party) {
   PartySpec out;

@@ -109,7 +109,7 @@ Outcome<std::vector<Byte>> finish(const Charter& charter) {
 }  // namespace internal
 
 Bounds default_bounds(Edition edition) {
-  const bool second = edition == Edition::second;
+  const bool second = edition >= Edition::second;
   return {.notice = days(3),
           .grace = second ? days(3) : days(1),
           .suspension_longest = days(14),
@@ -124,7 +124,7 @@ Bounds default_bounds(Edition edition) {
 
 std::string default_quorum(OrderKind kind, const CharterSpec& spec) {
   const auto open = {Role::owner, Role::regulator};
-  const bool second = spec.edition == Edition::second;
+  const bool second = spec.edition >= Edition::second;
   if (second && kind == OrderKind::resume) return default_quorum(OrderKind::suspend, spec);
   if (second && kind == OrderKind::release) return default_quorum(OrderKind::amend, spec);
   switch (kind) {
@@ -162,6 +162,10 @@ Outcome<std::vector<Byte>> charter_new(const CharterSpec& spec, Random& random) 
   charter.emergency_chip_hours = spec.emergency_chip_hours;
   charter.edition = spec.edition;
   charter.trial = spec.trial;
+  std::string ends;
+  for (const Digest& hash : spec.ends)
+    ends += text_of(hash);
+  charter.ends = bytes_of(draft.keep(std::move(ends)));
   return internal::finish(charter);
 }
 

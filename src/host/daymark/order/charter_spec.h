@@ -67,6 +67,8 @@ struct CharterSpec {
   /// Whole policies in place of what the lists above give.
   std::optional<std::string> log_policy = {};     // NOLINT(readability-redundant-member-init)
   std::optional<std::string> mirror_policy = {};  // NOLINT(readability-redundant-member-init)
+  /// Third edition: the hashes of the suspensions, policies and findings that this amendment ends.
+  std::vector<Digest> ends = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// A quorum over the parties of `spec` by their roles:

@@ -149,13 +149,28 @@ Outcome<Silence> read_silence(const JsonNode& root) {
   return out;
 }
 
+Outcome<void> read_ended(const JsonNode& root, CharterDraft& draft) {
+  const auto node = root.find("ends");
+  if (!node) return {};
+  if (draft.charter.edition < Edition::third) return node->must_be("left out before edition 3");
+  DAYMARK_TRY(const std::vector<JsonNode> list, node->items(ended_restrictions_max));
+  std::string hashes;
+  for (const JsonNode& item : list) {
+    DAYMARK_TRY(const Digest hash, item.bytes<sizeof(Digest)>());
+    hashes += text_of(hash);
+  }
+  draft.charter.ends = bytes_of(draft.keep(std::move(hashes)));
+  return {};
+}
+
 Outcome<void> read_charter(const JsonNode& root, CharterDraft& draft) {
   Charter& out = draft.charter;
-  DAYMARK_CHECK(
-      root.has_only({"name", "fleet", "revision", "parties", "quorums", "log", "mirrors", "beacons",
-                     "faults", "bounds", "silence", "emergency_chip_hours", "edition", "trial"}));
+  DAYMARK_CHECK(root.has_only({"name", "fleet", "revision", "parties", "quorums", "log", "mirrors",
+                               "beacons", "faults", "bounds", "silence", "emergency_chip_hours",
+                               "edition", "trial", "ends"}));
   DAYMARK_TRY(out.edition, internal::read_edition(root));
   DAYMARK_TRY(out.trial, internal::read_trial(root, out.edition));
+  DAYMARK_CHECK(read_ended(root, draft));
   DAYMARK_TRY(const JsonNode name, root.at("name"));
   DAYMARK_TRY(out.name, read_kept(name, draft));
   DAYMARK_TRY(out.fleet.bytes, read(root, "fleet", &JsonNode::bytes<FleetId::size>));

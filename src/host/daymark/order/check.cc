@@ -138,7 +138,7 @@ Findings rules_broken(const Charter& charter, Edition edition, std::optional<Uni
   check_notice(charter.bounds, out);
   if (edition == Edition::first) check_beacons(charter, out);
   check_size(charter, out);
-  if (edition == Edition::second) internal::check_second(charter, from, out);
+  if (edition >= Edition::second) internal::check_second(charter, from, out);
   return out;
 }
 
@@ -151,7 +151,7 @@ std::vector<CharterFinding> check_charter(const Charter& charter) {
 CharterJudgement judge_charter(const Charter& charter, std::optional<UnixMillis> from) {
   CharterJudgement out;
   out.findings = rules_broken(charter, charter.edition, from);
-  if (charter.edition == Edition::second) return out;
+  if (charter.edition >= Edition::second) return out;
   for (CharterFinding& finding : rules_broken(charter, Edition::second, from)) {
     const bool said = std::ranges::find(out.findings, finding) != out.findings.end();
     if (!said) out.advice.push_back(std::move(finding));

@@ -38,7 +38,7 @@ Failure with_limit(Error error, const Order& order, const Charter& charter) {
   if (error.field == field::issued) {
     limit = "it was drafted more than a day after this machine's time";
   } else if (error.field == field::expires) {
-    limit = charter.edition == Edition::second ? "it must expire within 14 d"
+    limit = charter.edition >= Edition::second ? "it must expire within 14 d"
                                                : "it must expire within 365 d";
   } else if (error.field == field::until && order.kind == OrderKind::suspend) {
     limit = "a suspension must end after it takes effect, and can last at most " +

@@ -110,13 +110,14 @@ std::vector<Byte> write_scope(ScopeContent scope) {
 
 std::vector<Byte> write_enrol(const EnrolContent& enrol) {
   return cbor::encode([&](Writer& out) {
-    out.open_array(6);
+    out.open_array(enrol.carried.empty() ? 6 : 7);
     out.put_bytes(enrol.chip.bytes);
     out.put_bytes(enrol.owner.bytes);
     out.put_bytes(enrol.voucher);
     out.put_bytes(enrol.consent);
     out.put_bytes(enrol.nonce);
     out.put_bytes(enrol.answer);
+    if (!enrol.carried.empty()) out.put_raw(enrol.carried);
   });
 }
 

@@ -5,6 +5,8 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/order/carried.h"
+#include "daymark/order/carried_text.h"
 #include "daymark/order/phrases_internal.h"
 #include "daymark/order/signer_sets.h"
 
@@ -17,8 +19,10 @@ class Sheet {
   Sheet(const OrderView& view, Language language) : view_(view), language_(language) {}
 
   std::string write() {
-    out_ =
-        fmt::format("{}: {}\n", name_of(order().kind), internal::deed_of(order().kind, language_));
+    out_ = fmt::format("{}: {}\n", name_of(order().kind),
+                       order().is_restoration()
+                           ? phrase::restoration_deed.format(language_)
+                           : std::string(internal::deed_of(order().kind, language_)));
     write_content();
     line(phrase::hash_line, to_hex(order().hash));
     line(phrase::issued_line, to_rfc3339(order().issued), to_rfc3339(order().expires));
@@ -120,6 +124,7 @@ class Sheet {
     if (!enrol) return;
     line(phrase::scope_chips, 1);
     write_target({crypto::chip_id(enrol->chip), 1, {}});
+    out_ += describe_carried(enrol->carried, language_);
   }
 
   void write_signers() {
@@ -145,6 +150,7 @@ class Sheet {
   }
 
   void write_end() {
+    if (order().is_restoration()) return;
     if (order().kind != OrderKind::suspend) {
       if (order().until.value != 0) return line(phrase::ends_line, to_rfc3339(order().until));
       if (is_restriction(order().kind)) line(phrase::never_lifted);
@@ -162,6 +168,19 @@ class Sheet {
 };
 
 }  // namespace
+
+std::string describe_carried(ByteView carried, Language language) {
+  CarriedList list;
+  if (!parse_carried_into(carried, list)) return {};
+  std::string out;
+  for (const Restriction& one : list.list()) {
+    const Phrase& other = one.is_denial() ? phrase::carries_denial : phrase::carries_policy;
+    const Phrase& text = one.is_suspension() ? phrase::carries_suspension : other;
+    out += text.format(language, to_hex(one.hash), to_rfc3339(one.from), to_rfc3339(one.end()));
+    out += '\n';
+  }
+  return out;
+}
 
 std::string describe_order(const OrderView& view, Language language) {
   return Sheet(view, language).write();

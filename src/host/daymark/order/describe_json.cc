@@ -3,6 +3,8 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
+#include "daymark/order/carried.h"
+#include "daymark/order/carried_text.h"
 #include "daymark/order/describe.h"
 
 namespace daymark::order {
@@ -59,12 +61,28 @@ OrderedJson transfer_json(ByteView content) {
           {"charter", to_hex(crypto::sha256(transfer->charter))}};
 }
 
+OrderedJson carried_json(ByteView carried) {
+  OrderedJson out = OrderedJson::array();
+  CarriedList list;
+  if (!parse_carried_into(carried, list)) return out;
+  for (const Restriction& one : list.list()) {
+    const char* const other = one.is_denial() ? "denial" : "policy";
+    out.push_back({{"kind", one.is_suspension() ? "suspension" : other},
+                   {"hash", to_hex(one.hash)},
+                   {"from", to_rfc3339(one.from)},
+                   {"until", to_rfc3339(one.end())}});
+  }
+  return out;
+}
+
 OrderedJson enrol_json(ByteView content) {
   const auto enrol = parse_enrol(content);
   if (!enrol) return nullptr;
-  return {{"chip", to_hex(crypto::chip_id(enrol->chip).view())},
-          {"chip_key", to_hex(enrol->chip.bytes)},
-          {"owner_key", to_hex(enrol->owner.bytes)}};
+  OrderedJson out{{"chip", to_hex(crypto::chip_id(enrol->chip).view())},
+                  {"chip_key", to_hex(enrol->chip.bytes)},
+                  {"owner_key", to_hex(enrol->owner.bytes)}};
+  if (!enrol->carried.empty()) out["carried"] = carried_json(enrol->carried);
+  return out;
 }
 
 OrderedJson content_json(const OrderView& view) {
@@ -97,6 +115,10 @@ OrderedJson signers_json(const OrderView& view) {
 
 }  // namespace
 
+std::string carried_to_json(ByteView carried) {
+  return carried_json(carried).dump();
+}
+
 std::string order_to_json(const OrderView& view) {
   const Order& order = *view.order;
   const auto quorum = quorum_of(*view.charter, order.kind);
@@ -116,6 +138,7 @@ std::string order_to_json(const OrderView& view) {
       {"signers", signers_json(view)},
       {"quorum_met", quorum && quorum->met_by(view.signers)},
       {"content", content_json(view)}};
+  if (order.is_restoration()) out["restoration"] = true;
   if (view.logged_at) {
     out["logged"] = to_rfc3339(*view.logged_at);
     out["binds"] = to_rfc3339(binding_time(order, view.charter->bounds, *view.logged_at));

@@ -146,11 +146,18 @@ class Page {
     item(phrase::validity_note, words(b.licence_longest), words(b.renewal), words(b.grace));
     // PROTOCOL §4.4.
     const bool observes = charter_.silence.action == OnSilence::observe;
-    item(observes ? phrase::denial_note : phrase::lapse_note,
-         words(b.licence_longest - b.renewal + b.grace), words(b.licence_longest + b.grace));
+    const bool is_third = charter_.edition >= Edition::third;
     const Silence& silence = charter_.silence;
+    if (!observes || !is_third) {
+      item(observes ? phrase::denial_note : phrase::lapse_note,
+           words(b.licence_longest - b.renewal + b.grace), words(b.licence_longest + b.grace));
+    }
+    if (is_third) item(phrase::finding_note, words(b.notice), words(silence.lapsed_longest));
     switch (silence.action) {
-      case OnSilence::observe: item(phrase::silence_observe); break;
+      case OnSilence::observe:
+        item(is_third ? phrase::silence_keeps_terms : phrase::silence_observe,
+             words(silence.lapsed_longest));
+        break;
       case OnSilence::lapse: item(phrase::silence_lapse, words(silence.lapsed_longest)); break;
       case OnSilence::extended_grace:
         item(phrase::silence_grace, words(silence.lapsed_longest));

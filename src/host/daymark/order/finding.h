@@ -19,11 +19,11 @@
 #include "daymark/base/random.h"
 #include "daymark/crypto/signer.h"
 #include "daymark/order/charter.h"
+#include "daymark/order/denial.h"
 #include "daymark/order/order_file.h"
 
 namespace daymark::order {
 
-inline constexpr std::string_view finding_purpose = "daymark finding v1";
 inline constexpr std::string_view finding_answer_purpose = "daymark finding answer v1";
 inline constexpr std::string_view finding_notice_purpose = "daymark finding notice v1";
 inline constexpr std::size_t finding_evidence_max = 8;

@@ -53,19 +53,19 @@ World::World(std::uint64_t seed, Edition edition) : random_(seed) {
   add_party("authority", Role::authority);
   add_quorums();
   add_log_policies();
-  const bool second = edition == Edition::second;
+  const bool second = edition >= Edition::second;
   add_beacons(second ? 4 : 3);
   source_.faults = 1;
   source_.bounds = fair_bounds();
   source_.silence = {OnSilence::lapse, days(30), world_start + days(1000)};
   source_.emergency_chip_hours = 8;
   if (second) follow_second_edition();
+  source_.edition = edition;
   set_charter(source_);
 }
 
 /// A release is for the owner and one more, and one missed round costs no licence.
 void World::follow_second_edition() {
-  source_.edition = Edition::second;
   source_.bounds.renewal = days(3);
   source_.quorums[static_cast<std::size_t>(OrderKind::release)] = any_two;
 }
@@ -200,7 +200,7 @@ OrderFile World::confirm(const std::vector<Target>& targets, const Digest& appea
 }
 
 OrderFile World::policy(const std::vector<Program>& programs) {
-  const bool ends = charter_.edition == Edition::second;
+  const bool ends = charter_.edition >= Edition::second;
   return draft(OrderKind::policy, write_policy({programs, 1, hours(24)}),
                ends ? now + charter_.bounds.notice + days(90) : UnixMillis{0});
 }

@@ -114,7 +114,18 @@ class OutsideAnalysis {
   /// PROTOCOL §4.2, §5 and §12.4: `observe` lifts no restriction that the GPU already knows.
   void add_lapses(tlog::MemberSet licensors) {
     const Translated longest = duration(charter_.silence.lapsed_longest);
-    add({"denial", {"stop"}, others(licensors), phrase::outside_denial.format_all(longest)});
+    if (charter_.edition >= Edition::third) {
+      // PROTOCOL §14.5: a denial needs a finding, which has the quorum of a suspension.
+      tlog::MemberSet deciders = 0;
+      for (const tlog::MemberSet set : accepted_signers(OrderKind::suspend))
+        deciders |= (set & owner_) == 0 ? set : 0;
+      add({"denial",
+           {"stop"},
+           others(deciders),
+           phrase::outside_finding.format_all(duration(charter_.bounds.notice), longest)});
+    } else {
+      add({"denial", {"stop"}, others(licensors), phrase::outside_denial.format_all(longest)});
+    }
     tlog::MemberSet signers = 0;
     for (const tlog::MemberSet set : accepted_signers(OrderKind::license))
       signers |= set;

@@ -189,7 +189,7 @@ Digest Builder::first_charter() const {
 
 bool Builder::is_second(const Placed& order) const {
   const order::Charter* const charter = charters_.find(order.charter);
-  return charter != nullptr && charter->edition == order::Edition::second;
+  return charter != nullptr && charter->edition >= order::Edition::second;
 }
 
 /// Where an order stands in the chip's own stream; 0 where it doesn't.
@@ -213,7 +213,7 @@ Builder::Orders Builder::in_sequence(const std::vector<Receipt>& receipts) const
   Orders out;
   const std::optional<governor::Attestation> claims = attested();
   if (claims && enrolment() != nullptr) {
-    const bool chained = claims->edition == order::Edition::second;
+    const bool chained = claims->edition >= order::Edition::second;
     out = chained ? by_chain(claims->taken, receipts)
                   : by_position({claims->fleet_head, claims->own_head});
   }
@@ -310,7 +310,7 @@ std::vector<Part> Builder::receipts_of(const Orders& orders,
                                        const std::vector<Receipt>& receipts) const {
   const std::optional<governor::Attestation> claims = attested();
   const auto is_later = [&](const governor::OrderReceipt& said) {
-    return claims && said.edition == order::Edition::second &&
+    return claims && said.edition >= order::Edition::second &&
            said.taken.count > claims->taken.count;
   };
   std::vector<Part> out;

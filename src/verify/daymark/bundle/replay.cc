@@ -114,8 +114,11 @@ Outcome<void> Replay::enrol(const order::ProvenOrder& proven, const order::Chart
 
 /// The charter under which the chip takes what comes next.
 void Replay::hold(const order::Charter& charter) {
+  // PROTOCOL §14.4: the chip stays under its charter when it takes an order of the one before.
+  const bool is_earlier = charter.fleet == held_->fleet && charter.revision < held_->revision;
+  if (is_earlier && held_->edition >= Edition::third) return;
   if (charter.edition == Edition::first) chain_.clear();
-  if (charter.edition == Edition::second && chain_.empty()) {
+  if (charter.edition >= Edition::second && chain_.empty()) {
     chain(governor::chain_start(fleet_, own_));
   }
   if (charter.fleet != held_->fleet) fleet_ = {};
@@ -149,7 +152,7 @@ Outcome<void> Replay::follow(const order::ProvenOrder& proven, const std::string
 /// obeyed.
 Outcome<std::string> Replay::check_attested(const governor::Attestation& claims,
                                             const std::string& part) {
-  const bool chained = claims.edition == Edition::second;
+  const bool chained = claims.edition >= Edition::second;
   if (gap_ && (positioned_ || !chained)) return std::unexpected(*gap_);
   const order::Charter* const charter = charters_.find(claims.charter);
   if (charter != nullptr) hold(*charter);
@@ -162,8 +165,8 @@ Outcome<std::string> Replay::check_attested(const governor::Attestation& claims,
     const bool same = (none || claims.fleet_head == fleet_) && claims.own_head == own_;
     return same ? Outcome<std::string>(followed) : refuse(errc::bundle_heads, part);
   }
-  const bool same =
-      charter != nullptr && charter->edition == claims.edition && chain_.back() == claims.taken;
+  const bool same = charter != nullptr && document_edition(charter->edition) == claims.edition &&
+                    chain_.back() == claims.taken;
   if (!same) return refuse(errc::bundle_heads, part);
   const std::string orders =
       claims.taken.count == 1 ? "this order" : fmt::format("these {} orders", claims.taken.count);
