@@ -62,10 +62,19 @@ struct Licence {
   friend auto operator<=>(const Licence&, const Licence&) = default;
 };
 
+/// A leaf that withholds the licence.
 struct Denial {
   std::uint64_t id = 0;  ///< of its finding
   friend auto operator<=>(const Denial&, const Denial&) = default;
 };
+
+/// A logged finding that denies. The event's `issued` is the time of the decision.
+struct Finding {
+  std::uint64_t id = 0;
+};
+
+/// Ends the denials that were decided no later than it was issued.
+struct Restoration {};
 
 struct Suspension {
   std::uint64_t id = 0;
@@ -94,7 +103,7 @@ struct Policy {
 
 struct Amendment {
   Rules rules;
-  std::set<std::uint64_t> ends;  ///< the suspensions, policies and denials that it names
+  std::set<std::uint64_t> ends;  ///< the suspensions, policies and findings that it names
 };
 
 struct Release {};
@@ -118,7 +127,7 @@ struct Circumstances {
 
 struct Event {
   std::variant<Licence, Denial, Suspension, Resume, Appeal, Confirmation, Policy, Amendment,
-               Release, EmergencyGrant, Work, Circumstances>
+               Release, EmergencyGrant, Finding, Restoration, Work, Circumstances>
       what;
   UnixMillis received;    ///< when the GPU got the order, or when the event happened
   UnixMillis logged;      ///< T (PROTOCOL §2.6)

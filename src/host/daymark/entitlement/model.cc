@@ -67,7 +67,7 @@ class ModelGpu {
     if (is_released_) return out;
     if (serving_) out.orders.insert(suspensions_.at(serving_->what).what.id);
     if (policy_) out.orders.insert(policy_->what.id);
-    if (denial_ && denial_->start <= now_) out.state = State::lapsed, out.cause = Cause::denial;
+    if (is_denied()) out.state = State::lapsed, out.cause = Cause::denial;
     if (serving_) out.state = State::suspended, out.cause = Cause::suspension;
     if (!requires_licence() || !out.may_work()) return out;
     // §4.2: silence lifts the terms of the licence, but not the policy.
@@ -90,9 +90,9 @@ class ModelGpu {
     if (breach() == Cause::none) return State::licensed;
     if (!lapsed_since_) return State::grace;
     const bool is_overdrawn = balance_ <= 0 && now_ < licence_->end;  // §12.4
-    const bool is_denied = denied_from_ && *denied_from_ <= now_;
+    const bool is_withheld = rules_.edition < 3 && denied_from_ && *denied_from_ <= now_;
     const bool is_waived =
-        rules_.silence.action == order::OnSilence::observe && !is_overdrawn && !is_denied;
+        rules_.silence.action == order::OnSilence::observe && !is_overdrawn && !is_withheld;
     if (!is_waived && now_ < *lapsed_since_ + rules_.silence.lapsed_longest) return State::lapsed;
     // §14.3: the other terms outlive the stop, as they do during grace.
     return rules_.edition >= 3 && now_ < end_of_silence() ? State::grace : State::observing;
@@ -180,16 +180,22 @@ class ModelGpu {
     }
   }
 
-  void take(const Denial& denial, const Event& event) {
+  void take(const Denial& /*denial*/, const Event& event) {
     heard_ = event.logged;
-    const UnixMillis start = event.logged + rules_.bounds.notice;
-    if (rules_.edition < 3) {  // §4.2: a denial only keeps `observe` from waiving the stop.
-      denied_from_ = denied_from_.value_or(start);
-    } else if (findings_.insert(denial.id).second) {  // §14.5: each finding stops the GPU once.
-      const bool continues = denial_ && start <= denial_->end;
-      denial_ = {denial.id, continues ? denial_->start : start,
-                 start + rules_.silence.lapsed_longest};
-    }
+    // §4.2: before the third edition, a denial only keeps `observe` from waiving the stop.
+    denied_from_ = denied_from_.value_or(event.logged + rules_.bounds.notice);
+  }
+
+  void take(const Finding& finding, const Event& event) {  // §14.5
+    if (event.issued <= findings_until_) return;
+    findings_until_ = event.issued;
+    const UnixMillis start = start_of(event);
+    denials_[event.issued] = {finding.id, start, start + rules_.silence.lapsed_longest};
+  }
+
+  void take(const Restoration& /*restoration*/, const Event& event) {
+    findings_until_ = std::max(findings_until_, event.issued);
+    denials_.erase(denials_.begin(), denials_.upper_bound(event.issued));
   }
 
   void take(const Work& work, const Event& /*event*/) {
@@ -202,7 +208,7 @@ class ModelGpu {
   }
 
   void take(const EmergencyGrant& grant, const Event& /*event*/) {  // §3.4
-    if (!serving_) grace_ = grace_ + grant.grace;
+    if (!serving_ && !is_denied()) grace_ = grace_ + grant.grace;
   }
 
   void take(const Circumstances& circumstances, const Event& /*event*/) {
@@ -241,7 +247,6 @@ class ModelGpu {
       resume_issued_[scope] = std::max(resume_issued_[scope], event.issued);
     }
     lift_suspensions();
-    if (resume.scope == Scope::gpu) denial_.reset();  // §14.5
   }
 
   void lift_suspensions() {
@@ -295,7 +300,7 @@ class ModelGpu {
     }
     if (next_policy_ && next_policy_->start <= now_) policy_ = std::exchange(next_policy_, {});
     if (policy_ && policy_->end <= now_) policy_.reset();
-    if (denial_ && denial_->end <= now_) denial_.reset();
+    std::erase_if(denials_, [&](const auto& one) { return one.second.end <= now_; });
     settle_suspensions();
     settle_licence();
   }
@@ -333,6 +338,10 @@ class ModelGpu {
 
   /// §2.2 ends the orders of the old charter. §14.4 ends only those that the amendment names.
   void amend(const Amendment& amendment) {
+    if (rules_.edition < 3 && licence_) {  // What is left stays until the licence ends.
+      caps_ = {{std::max<std::int64_t>(balance_, 0), now_}};
+      last_not_after_ = licence_->end;
+    }
     rules_ = amendment.rules;
     const auto ends = [&](std::uint64_t id) {
       return rules_.edition < 3 || amendment.ends.contains(id);
@@ -342,13 +351,18 @@ class ModelGpu {
       one.what.until = std::min(one.what.until, one.start + rules_.bounds.suspension_longest);
       one.end = std::min(one.end, one.what.until);
     }
-    if (policy_ && ends(policy_->what.id)) policy_.reset();
-    if (next_policy_ && ends(next_policy_->what.id)) next_policy_.reset();
-    if (denial_ && amendment.ends.contains(denial_->what)) denial_.reset();
-    if (denial_) {
-      denial_->end =
-          std::min(denial_->end, std::max(denial_->start, now_) + rules_.silence.lapsed_longest);
+    if (serving_) {
+      const Millis left = suspension_budget_left() - (now_ - serving_->start);
+      serving_->end = std::min(serving_->end, now_ + left);
     }
+    for (auto* const policy : {&policy_, &next_policy_}) {
+      if (*policy && (*policy)->end == never) (*policy)->end = now_ + days(365);
+      if (*policy && ends((*policy)->what.id)) policy->reset();
+    }
+    std::erase_if(denials_,
+                  [&](const auto& one) { return amendment.ends.contains(one.second.what); });
+    for (auto& [decided, one] : denials_)
+      one.end = std::min(one.end, one.start + rules_.silence.lapsed_longest);
   }
 
   [[nodiscard]] UnixMillis next_change() const {
@@ -357,9 +371,11 @@ class ModelGpu {
       times.insert(times.end(), {period.start, period.end});
     };
     const auto add_any = [&](const auto&... periods) { ((periods ? add(*periods) : void()), ...); };
-    add_any(serving_, licence_, denial_, policy_, next_policy_, amendment_);
+    add_any(serving_, licence_, policy_, next_policy_, amendment_);
     std::ranges::for_each(caps_, add);
     for (const auto& [scope, one] : suspensions_)
+      add(one);
+    for (const auto& [decided, one] : denials_)
       add(one);
     for (const auto& [term, waiting] : announced_)
       std::ranges::for_each(waiting, add);
@@ -381,7 +397,12 @@ class ModelGpu {
 
   /// §5: grace counts only the time in which the GPU has power and could work.
   [[nodiscard]] bool spends_grace() const {
-    return is_in_breach() && circumstances_.is_on && !serving_;
+    return is_in_breach() && circumstances_.is_on && !serving_ && !is_denied();
+  }
+
+  [[nodiscard]] bool is_denied() const {
+    const auto has_begun = [&](const auto& one) { return one.second.start <= now_; };
+    return rules_.edition >= 3 && std::ranges::any_of(denials_, has_begun);
   }
 
   [[nodiscard]] bool is_in_breach() const { return requires_licence() && breach() != Cause::none; }
@@ -423,8 +444,9 @@ class ModelGpu {
   Millis grace_;
   std::optional<UnixMillis> lapsed_since_;
 
-  std::optional<Period<std::uint64_t>> denial_;
-  std::set<std::uint64_t> findings_;
+  std::map<UnixMillis, Period<std::uint64_t>>
+      denials_;                ///< the findings, by when they were decided
+  UnixMillis findings_until_;  ///< One that was decided no later has been taken or lifted.
   std::optional<UnixMillis> denied_from_;  ///< before the third edition
 
   std::map<Scope, Period<Suspension>> suspensions_;

@@ -192,13 +192,14 @@ TEST(EntitlementModel, InTheThirdEditionAnAmendmentEndsOnlyWhatItNames) {
   EXPECT_EQ(end(3, {1}), 7);
 }
 
-TEST(EntitlementModel, InTheThirdEditionOnlyAResumeEndsADenialEarly) {
+TEST(EntitlementModel, InTheThirdEditionOnlyARestorationEndsADenialEarly) {
   Story story(3);
-  story.add(0, Denial{9});
+  story.add(0, Finding{9});
   story.add(10, Denial{9});
   EXPECT_EQ(states(story, 60), (States{{0, observing}, {3, lapsed}, {33, observing}}));
   story.license(11, 8);
-  story.add(15, Resume{Scope::gpu});
+  story.add(13, Resume{Scope::gpu});
+  story.add(15, Restoration{});
   EXPECT_EQ(states(story, 16), (States{{0, observing}, {3, lapsed}, {15, licensed}}));
 }
 
