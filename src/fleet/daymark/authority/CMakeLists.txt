@@ -12,6 +12,7 @@ daymark_library(authority
     fence_terms.cc geofences.cc held_fences.cc routes_geofences.cc
     licence_limits.cc problem_finder.cc problems.cc
     key_login.cc key_login_token.cc proposal.cc proposal_store.cc routes_proposals.cc
+    carried_restrictions.cc denial_index.cc order_restrictions.cc standing_restrictions.cc
     chip_directory.cc denial_cases.cc retirements.cc routes_chips.cc
     browser_front.cc paging.cc routes_grants.cc routes_survey.cc
     chores.cc folder_service.cc move.cc move_copy.cc move_folder.cc peer_heads.cc record_queries.cc residence.cc routes_status.cc service.cc

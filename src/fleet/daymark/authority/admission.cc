@@ -4,7 +4,9 @@
 
 #include "daymark/authority/errors.h"
 #include "daymark/cbor/encode.h"
+#include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
+#include "daymark/order/carried.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/draft.h"
@@ -80,7 +82,7 @@ bool is_its_enrolment(const order::OrderFile& file, const Admission& admission) 
   if (!order || order->kind != order::OrderKind::enrol) return false;
   const Result<order::EnrolContent> content = order::parse_enrol(file.content);
   return content && content->chip == admission.chip && equal(content->voucher, admission.voucher) &&
-         equal(content->answer, admission.answer);
+         equal(content->answer, admission.answer) && equal(content->carried, admission.carried);
 }
 
 /// Forgets an enrolment that can't enter the log any more.
@@ -125,26 +127,34 @@ Outcome<bool> add_next_part(Admission& admission, const order::Charter& charter,
 
 std::vector<Byte> print_admission(const Admission& admission) {
   return cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(6);
+    writer.open_array(admission.carried.empty() ? 6 : 7);
     writer.put_bytes(admission.chip.bytes);
     writer.put_text(admission.model);
     writer.put_text(admission.serial);
     writer.put_bytes(admission.answer);
     writer.put_bytes(admission.voucher);
     writer.put_bytes(admission.order_file);
+    if (!admission.carried.empty()) writer.put_bytes(admission.carried);
   });
 }
 
 Result<Admission> parse_admission(ByteView encoded) {
   cbor::Reader reader(encoded);
   Admission out;
-  DAYMARK_CHECK(reader.enter_array_of(6));
+  DAYMARK_TRY(const std::size_t items, reader.enter_array(7));
+  if (items < 6) return fail(errc::cbor_length);
   DAYMARK_TRY(out.chip.bytes, reader.read_array_of_bytes<32>());
   DAYMARK_TRY(out.model, reader.read_text(label_size_max));
   DAYMARK_TRY(out.serial, reader.read_text(label_size_max));
   DAYMARK_TRY(const ByteView answer, reader.read_bytes(1, statement_size_max));
   DAYMARK_TRY(const ByteView voucher, reader.read_bytes(0, statement_size_max));
   DAYMARK_TRY(const ByteView file, reader.read_bytes(0, order::order_file_size_max));
+  if (items == 7) {
+    DAYMARK_TRY(const ByteView carried, reader.read_bytes(1, order::content_size_max));
+    order::CarriedList list;
+    DAYMARK_CHECK(order::parse_carried_into(carried, list));
+    out.carried = owned_copy(carried);
+  }
   DAYMARK_CHECK(reader.expect_end());
   out.answer = owned_copy(answer);
   out.voucher = owned_copy(voucher);
@@ -172,6 +182,7 @@ Outcome<void> consent(Admission& admission, const order::Charter& charter, crypt
   content.consent = agreed;
   content.nonce = answer.nonce;
   content.answer = admission.answer;
+  content.carried = admission.carried;
   const std::vector<Byte> written = order::write_enrol(content);
   const order::DraftRequest request{.kind = order::OrderKind::enrol,
                                     .times = {span.issued, span.expires, {}, {}},

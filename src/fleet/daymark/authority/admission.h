@@ -35,12 +35,14 @@ struct Admission {
   std::vector<Byte> answer;      ///< COSE_Sign1 by the chip: [nonce, charter hash]
   std::vector<Byte> voucher;     ///< COSE_Sign1 by the maker; empty before
   std::vector<Byte> order_file;  ///< the enrolment with its signatures; empty before the consent
+  /// The restrictions that its enrolment carries (order/carried.h), as the authority reports them.
+  std::vector<Byte> carried = {};  // NOLINT(readability-redundant-member-init)
 
   friend bool operator==(const Admission&, const Admission&) = default;
 };
 
-/// [chip key, model, serial, answer, voucher, order file], the last two empty where they are
-/// missing.
+/// [chip key, model, serial, answer, voucher, order file, ? carried]. The voucher and the order
+/// file are empty where they are missing.
 [[nodiscard]] std::vector<Byte> print_admission(const Admission& admission);
 /// Errors: errc::cbor_*.
 [[nodiscard]] Result<Admission> parse_admission(ByteView encoded);

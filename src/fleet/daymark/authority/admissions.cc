@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "daymark/authority/carried_restrictions.h"
 #include "daymark/authority/errors.h"
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/hex.h"
@@ -41,6 +42,19 @@ Outcome<void> check_owner_signed(const Admission& admission, const order::Charte
   const auto owner = charter.party_of(crypto::key_id(charter.owner()->key));
   const bool is_signed = owner && (signers >> *owner & 1U) != 0;
   return is_signed ? Outcome<void>{} : refuse(errc::authority_admission_order, "enrolment");
+}
+
+/// If the restrictions have changed since the owner signed, the parties must sign anew.
+Outcome<void> update_carried(Admission& admission, const CarriedRestrictions& carried) {
+  if (!admission.order_file.empty()) {
+    DAYMARK_TRY(const auto parsed, parse_file(admission.order_file));
+    const Outcome<void> checked = carried.check(parsed->file.content);
+    if (checked || checked.error().error.code != errc::authority_order_overtaken) return checked;
+    admission.order_file.clear();
+  }
+  DAYMARK_TRY(admission.carried, carried.for_chip({crypto::chip_id(admission.chip), admission.chip,
+                                                   0, admission.model, admission.serial}));
+  return {};
 }
 
 /// The subject of the host document that names the credential whose request was declined.
@@ -132,6 +146,10 @@ Outcome<Admission> Admissions::merged(const Admission& brought,
                        check_owner_signed(*known, charter);
   if (!goes_on) return brought;
   Admission out = *known;
+  if (!out.order_file.empty()) {
+    DAYMARK_TRY(const auto carried, CarriedRestrictions::read(records_, orders_, clock_.now()));
+    DAYMARK_CHECK(update_carried(out, carried));
+  }
   DAYMARK_CHECK(add_brought(brought, out));
   return out;
 }
@@ -280,10 +298,14 @@ Outcome<AdmissionState> Admissions::add_to(Group& group, ByteView message, const
 Outcome<std::vector<Admission>> Admissions::waiting() {
   DAYMARK_TRY(const std::vector<Document> documents, open_requests());
   std::vector<Admission> out;
+  if (documents.empty()) return out;
+  DAYMARK_TRY(const auto carried, CarriedRestrictions::read(records_, orders_, clock_.now()));
   for (const Document& document : documents) {
     DAYMARK_TRY(Admission admission, about(parse_admission(document.body), "admission"));
     DAYMARK_TRY(const bool done, is_enrolled(admission));
-    if (!done) out.push_back(std::move(admission));
+    if (done) continue;
+    DAYMARK_CHECK(update_carried(admission, carried));
+    out.push_back(std::move(admission));
   }
   return out;
 }

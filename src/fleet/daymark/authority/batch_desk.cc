@@ -35,6 +35,23 @@ bool is_denial_for(const std::optional<LeafRecord>& record, const Digest& findin
   return leaf && leaf->kind == order::LeafKind::denial && leaf->finding == finding;
 }
 
+/// PROTOCOL §14.5: a denial follows from the log, whatever the terms file lists. Only one that the
+/// file brought from an earlier edition stays there, until its time is over.
+Outcome<void> drop_listed_denials(BatchTerms& terms, Records& records, const OrderDesk& orders) {
+  for (auto listed = terms.denials.begin(); listed != terms.denials.end();) {
+    DAYMARK_TRY(const auto stored, records.finding(listed->second.finding));
+    bool is_dropped = false;
+    if (stored && cited_finding(records, stored->hash, listed->first)) {
+      const RestrictionRules& rules =
+          links_until(orders.charters(), stored->logged_at).back()->rules;
+      is_dropped = rules.inherits() || stored->logged_at + rules.lapsed_longest <= orders.now() ||
+                   orders.findings_until(listed->first) > stored->logged_at;
+    }
+    listed = is_dropped ? terms.denials.erase(listed) : std::next(listed);
+  }
+  return {};
+}
+
 /// Where both name a time the later counts.
 void add_times(const order::IssueTimes& from, order::IssueTimes& into) {
   for (std::size_t i = 0; i < into.size(); ++i)
@@ -89,7 +106,8 @@ struct BatchDesk::Drafting {
   BatchPlace last;  ///< the newest public batch; no slots where there is none
   LeafStream last_leaves;
   std::unique_ptr<LeafWriter> writer;
-  order::IssueTimes issued = {};  ///< of the fleet's orders
+  order::IssueTimes issued = {};     ///< of the fleet's orders under the charter in force
+  order::IssueTimes inherited = {};  ///< the same with those that outlived earlier charters
   order::Leaf leaf = {};
   std::array<Byte, order::leaf_size_max> space = {};
   const LicenceTerms* checked = nullptr;  ///< those that the last licence was drafted by
@@ -112,6 +130,7 @@ Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
                                  LeafStream(archive_, last), std::unique_ptr<LeafWriter>{});
   DAYMARK_TRY(drafting->fleet, records_.head({}));
   drafting->issued = orders_.issue_times({});
+  drafting->inherited = orders_.inherited_issue_times({});
   DAYMARK_TRY(drafting->writer, archive_.begin());
   BatchDraft out;
   DAYMARK_TRY(out.content, write_leaves(*drafting));
@@ -133,6 +152,7 @@ Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
 Outcome<void> BatchDesk::add_case_denials(BatchTerms& terms, std::uint64_t last_batch) {
   if (std::exchange(offered_after_, last_batch) != last_batch) offered_.clear();
   DAYMARK_TRY(const auto denials, DenialCases(records_, orders_).active());
+  if (orders_.is_third_edition()) DAYMARK_CHECK(drop_listed_denials(terms, records_, orders_));
   for (const auto& [chip, denial] : denials) {
     DAYMARK_TRY(const auto record, records_.chip(chip));
     if (!record) continue;
@@ -166,10 +186,11 @@ Outcome<void> BatchDesk::write_leaf(const HeldChip& held, Drafting& drafting) {
   leaf.salt = random_.draw<16>();
   leaf.fleet = drafting.fleet;
   leaf.own = held.head;
-  leaf.edition = drafting.charter.edition;
-  if (leaf.edition == order::Edition::second) {
-    leaf.issued = drafting.issued;
-    add_times(orders_.issue_times(chip.chip), leaf.issued);
+  leaf.edition = document_edition(drafting.charter.edition);
+  if (leaf.edition >= order::Edition::second) {
+    // A chip that came by a transfer has no model on record, and no enrolment that carries orders.
+    leaf.issued = chip.model.empty() ? drafting.issued : drafting.inherited;
+    add_times(orders_.inherited_issue_times(chip.chip), leaf.issued);
   }
   DAYMARK_CHECK(answer(chip, drafting));
   const BatchTerms& terms = drafting.terms;

@@ -7,6 +7,7 @@
 
 #include "daymark/authority/records.h"
 #include "daymark/base/mutex.h"
+#include "daymark/order/edition.h"
 
 namespace daymark::authority {
 
@@ -25,10 +26,23 @@ struct Amendment {
   UnixMillis binds_at;
 };
 
+/// What a charter says about how long restrictions last (PROTOCOL §14.4).
+struct RestrictionRules {
+  order::Edition edition = order::Edition::first;
+  std::vector<Digest> ends;
+  Millis notice;
+  Millis suspension_longest;
+  Millis lapsed_longest;
+
+  /// Whether the restrictions under the charter before this one outlive the amendment.
+  [[nodiscard]] bool inherits() const { return edition >= order::Edition::third; }
+};
+
 /// A charter of the chain and the amendment that brought it; the first has none.
 struct CharterLink {
   DatedCharter charter;
   Amendment amendment;
+  RestrictionRules rules = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Of two amendments of one charter the first logged counts, whichever was taken in first (PROTOCOL
@@ -64,6 +78,18 @@ class CharterChain {
   /// The last one counts. Other threads may still be reading the earlier ones.
   std::deque<std::vector<const CharterLink*>> versions_ DAYMARK_GUARDED_BY(mutex_);
 };
+
+/// The position of a charter among the links, or their count if it is none of them.
+[[nodiscard]] std::size_t position_in(std::span<const CharterLink* const> links,
+                                      const Digest& charter);
+
+/// The links up to the one that is in force.
+[[nodiscard]] std::span<const CharterLink* const> links_until(const CharterChain& charters,
+                                                              UnixMillis now);
+
+/// The earliest charter whose restrictions can still count under this one. It is the charter itself
+/// before the third edition.
+[[nodiscard]] Digest lineage_of(const CharterChain& charters, const Digest& charter);
 
 /// Whether a charter had bound at a time, and whether another had taken its place by then.
 enum class Term { ahead, held, left };

@@ -22,8 +22,9 @@ struct ChipDetails {
   std::string name;
   std::optional<SuspensionSpan> suspension;
   std::string denial;  ///< The name of a CaseState, or empty if the GPU has no case.
-  std::optional<DenialTerms> denial_terms;  ///< Set while the case is in the state `denied`.
-  GateOpenings gate_openings;               ///< Those on the GPU's host, which may be over.
+  std::optional<DenialTerms> denial_terms;      ///< Set while the case is in the state `denied`.
+  std::optional<SuspensionSpan> denial_period;  ///< Under the third edition, when it stops the GPU.
+  GateOpenings gate_openings;                   ///< Those on the GPU's host, which may be over.
 };
 
 }  // namespace daymark::authority

@@ -39,18 +39,6 @@ Outcome<std::string> plain_name_in(const JsonNode& node) {
   return node.invalid("must be 1 to 63 letters, digits, dots, hyphens or underscores");
 }
 
-/// The issue time of the suspension that applies, or 0. A new suspension replaces the previous one,
-/// and a resume order lifts those that were issued before it.
-UnixMillis unlifted_suspension(const order::IssueTimes& fleet, const order::IssueTimes& own) {
-  using enum order::OrderPlace;
-  const auto at = [&](order::OrderPlace place) {
-    const auto index = static_cast<std::size_t>(place);
-    return std::max(fleet[index], own[index]);
-  };
-  const UnixMillis latest = std::max(at(fleet_suspension), at(chip_suspension));
-  return latest > std::max(at(fleet_resume), at(chip_resume)) ? latest : UnixMillis{};
-}
-
 }  // namespace
 
 Outcome<std::vector<ChipRecord>> Records::find_chips(const ChipSearch& search) {
@@ -97,6 +85,10 @@ void add_details(const ChipDetails& details, nlohmann::ordered_json& out) {
     out["denial_terms"] = {{"reason", terms->reason},
                            {"finding", to_hex(terms->finding)},
                            {"appeal_until", to_rfc3339(terms->appeal_until)}};
+    if (details.denial_period) {
+      out["denial_terms"]["from"] = to_rfc3339(details.denial_period->from);
+      out["denial_terms"]["until"] = to_rfc3339(details.denial_period->until);
+    }
   }
 }
 
@@ -140,24 +132,6 @@ Outcome<void> ChipDirectory::record_gate_opening(const ChipId& chip, const GateO
       {DocumentKind::gate_opening, chip, {}, {text.begin(), text.end()}, authority_.clock().now()});
 }
 
-Outcome<std::optional<SuspensionSpan>> ChipDirectory::suspension(const ChipId& chip) {
-  OrderDesk& orders = authority_.orders();
-  const UnixMillis issued = unlifted_suspension(orders.issue_times({}), orders.issue_times(chip));
-  if (issued.value == 0) return std::nullopt;
-  const Holding holding{chip, crypto::sha256(orders.charter_bytes())};
-  DAYMARK_TRY(const std::vector<HandedOrder> due, orders.orders_for(holding));
-  for (const HandedOrder& handed : due) {
-    DAYMARK_TRY(const auto read, about(order::parse_signed_order(handed.envelope), "order"));
-    const order::Order& order = read.order;
-    if (order.kind != order::OrderKind::suspend || order.issued != issued) continue;
-    DAYMARK_TRY(const auto stored, authority_.records().order(order.hash));
-    if (stored && stored->publication && authority_.clock().now() < order.until) {
-      return SuspensionSpan{stored->publication->binds_at, order.until};
-    }
-  }
-  return std::nullopt;
-}
-
 Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
   ChipDetails out;
   DAYMARK_TRY(const auto names, authority_.records().documents(DocumentKind::gpu_name, chip));
@@ -167,8 +141,17 @@ Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
     out.name = label.substr(label.find('/') + 1);
   }
   DAYMARK_TRY(out.gate_openings, gate_openings(chip));
-  DAYMARK_TRY(out.suspension, suspension(chip));
-  DAYMARK_TRY(const auto found, DenialCases(authority_.records(), authority_.orders()).find(chip));
+  DenialCases cases(authority_.records(), authority_.orders());
+  DAYMARK_TRY(const auto standing, authority_.orders().restrictions_on(chip));
+  for (const auto& [one, charter, logged] : standing) {
+    if (one.is_suspension()) out.suspension = {one.from, one.until};
+    if (!one.is_denial()) continue;
+    out.denial = name_of(CaseState::denied);
+    out.denial_period = {out.denial_period ? out.denial_period->from : one.from, one.until};
+    DAYMARK_TRY(out.denial_terms, cases.terms_of(one.hash));
+  }
+  if (out.denial_terms) return out;
+  DAYMARK_TRY(const auto found, cases.find(chip));
   if (!found) return out;
   out.denial = name_of(found->state);
   out.denial_terms = denial_terms_of(*found);

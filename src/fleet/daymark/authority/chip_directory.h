@@ -78,7 +78,6 @@ class ChipDirectory {
 
  private:
   [[nodiscard]] Outcome<std::vector<ChipEntry>> entries(const std::vector<ChipId>& chips);
-  [[nodiscard]] Outcome<std::optional<SuspensionSpan>> suspension(const ChipId& chip);
   [[nodiscard]] Outcome<GateOpenings> gate_openings(const ChipId& chip);
 
   Authority& authority_;

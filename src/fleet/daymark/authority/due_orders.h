@@ -3,6 +3,7 @@
 
 #include "daymark/authority/charter_chain.h"
 #include "daymark/authority/order_index.h"
+#include "daymark/authority/standing_restrictions.h"
 
 namespace daymark::authority {
 
@@ -18,5 +19,12 @@ struct Holding {
 /// amendment: then from the first one on.
 [[nodiscard]] std::vector<Digest> due_orders(const CharterChain& charters, const OrderIndex& orders,
                                              const Holding& chip, UnixMillis now);
+
+/// The same with the findings of the denials that stand. Under the third edition it also has what
+/// still counts of the charter before the chip's (PROTOCOL §14.4).
+[[nodiscard]] std::vector<Digest> due_entries(const CharterChain& charters,
+                                              const OrderIndex& orders,
+                                              std::span<const LoggedRestriction> denials,
+                                              const Holding& chip, UnixMillis now);
 
 }  // namespace daymark::authority

@@ -7,6 +7,7 @@
 #include <memory>
 #include <ranges>
 
+#include "daymark/authority/carried_restrictions.h"
 #include "daymark/authority/errors.h"
 #include "daymark/authority/logged_order.h"
 #include "daymark/authority/order_streams.h"
@@ -57,7 +58,7 @@ Outcome<void> OrderDesk::load() {
   DAYMARK_TRY(const std::vector<StoredOrder> all, records_.binding_orders());
   for (const StoredOrder& stored : all)
     DAYMARK_CHECK(recall(stored));
-  return {};
+  return refresh_denials();
 }
 
 Outcome<void> OrderDesk::load_since(std::int64_t changes) {
@@ -114,6 +115,10 @@ Outcome<Acceptance> OrderDesk::submit(ByteView file) {
 Outcome<StoredOrder> OrderDesk::accept(const ParsedFile& parsed) {
   DAYMARK_TRY(const order::Charter in_force, about(charter(), "charter"));
   DAYMARK_CHECK(check(parsed, in_force));
+  if (parsed.order.kind == order::OrderKind::enrol) {
+    DAYMARK_TRY(const auto carried, CarriedRestrictions::read(records_, *this, clock_.now()));
+    DAYMARK_CHECK(carried.check(parsed.file.content));
+  }
   StoredOrder out{
       parsed.order.hash, parsed.order.kind, order::print_order_file(parsed.file), {}, clock_.now()};
   DAYMARK_CHECK(store(out, parsed, in_force));
@@ -124,6 +129,7 @@ Outcome<Acceptance> OrderDesk::accepted(const ParsedFile& parsed,
                                         std::optional<Publication> publication) {
   const order::Order& order = parsed.order;
   Acceptance out{order.hash, order.kind, std::move(publication)};
+  out.is_restoration = order.is_restoration();
   DAYMARK_TRY(const auto places, about(stated_places(order, parsed.file.content), "order"));
   DAYMARK_TRY(out.follows, is_in_streams(records_, order.hash, places));
   return out;
@@ -154,7 +160,8 @@ Outcome<void> OrderDesk::check_not_overtaken(const ParsedFile& parsed) {
 }
 
 Outcome<void> OrderDesk::check_latest(const ParsedFile& parsed) const {
-  const order::Order& order = parsed.order;
+  order::Order order = parsed.order;
+  order.charter = lineage_of(charters_, order.charter);
   DAYMARK_TRY(const auto places, about(stated_places(order, parsed.file.content), "order"));
   {
     const MutexLock lock(index_mutex_);
@@ -396,22 +403,23 @@ bool OrderDesk::outlived_charter(const order::OrderFile& file, UnixMillis logged
 }
 
 std::vector<Digest> OrderDesk::due_for(const Holding& chip, UnixMillis now) const {
+  const std::vector<LoggedRestriction> denials = denials_.of(chip.chip);
   const MutexLock lock(index_mutex_);
-  return due_orders(charters_, index_, chip, now);
+  return due_entries(charters_, index_, denials, chip, now);
 }
 
 std::uint64_t OrderDesk::revision() const {
+  const std::uint64_t findings = denials_.revision();
   const MutexLock lock(index_mutex_);
-  return revision_;
+  return revision_ + findings;
 }
 
 Outcome<std::vector<HandedOrder>> OrderDesk::orders_for(const Holding& chip) {
+  DAYMARK_CHECK(refresh_denials());
   std::vector<HandedOrder> out;
   for (const Digest& hash : due_for(chip, clock_.now())) {
-    DAYMARK_TRY(const auto stored, records_.order(hash));
-    if (!stored) continue;
-    DAYMARK_TRY(HandedOrder order, handed(*stored));
-    out.push_back(std::move(order));
+    DAYMARK_TRY(auto entry, handed_entry(hash));
+    if (entry) out.push_back(*std::move(entry));
   }
   return out;
 }
@@ -459,18 +467,6 @@ Outcome<std::vector<OrderDesk::Placed>> OrderDesk::open_part(const StreamPlace& 
   return out;
 }
 
-order::IssueTimes OrderDesk::issue_times(const std::optional<ChipId>& chip) const {
-  const Digest& charter = charters_.in_force(clock_.now()).hash;
-  const MutexLock lock(index_mutex_);
-  return index_.issue_times(charter, chip);
-}
-
-UnixMillis OrderDesk::latest_issued() const {
-  const Digest& charter = charters_.in_force(clock_.now()).hash;
-  const MutexLock lock(index_mutex_);
-  return index_.latest_issued(charter);
-}
-
 /// What binds from now on, durably. Comes again after a crash before the publication was kept.
 Outcome<void> OrderDesk::take_effect(const ParsedFile& parsed) {
   switch (parsed.order.kind) {
@@ -490,9 +486,9 @@ void OrderDesk::remember(const ParsedFile& parsed, const Binding& binding) {
                   parsed.file.content);
   } else if (places && is_indexed(order.kind)) {
     ++revision_;
-    index_.put(order.charter,
+    index_.put(lineage_of(charters_, order.charter),
                {order.hash, order.kind, order::place_of(order), order.issued, binding.binds_at,
-                binding.logged},
+                binding.logged, order.until, order.charter},
                named_chips(*places));
   }
 }

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 
+#include "daymark/authority/denial_index.h"
 #include "daymark/authority/due_orders.h"
 #include "daymark/authority/feed.h"
 #include "daymark/authority/order_check.h"
@@ -15,6 +17,8 @@
 #include "daymark/governor/client.h"
 
 namespace daymark::authority {
+
+class CarriedRestrictions;
 
 /// An order as a chip is handed it, in bytes of its own.
 struct HandedOrder {
@@ -32,6 +36,7 @@ struct Acceptance {
   /// Whether it follows the last order of its streams: chips with a first-edition image take no
   /// other.
   bool follows = true;
+  bool is_restoration = false;
 };
 
 /// What a chip asks the feed: orders after these positions, at most `limit`.
@@ -126,13 +131,15 @@ class OrderDesk {
   [[nodiscard]] Outcome<ChipRecord> take_in(const governor::OrderParts& transfer,
                                             const order::Charter& former);
 
-  /// What the chip needs whatever it took before (due_orders). What is not public yet binds nobody,
-  /// but for resumes.
+  /// What the chip needs whatever it took before (due_entries). What is not public yet binds
+  /// nobody, but for resumes.
   [[nodiscard]] Outcome<std::vector<HandedOrder>> orders_for(const Holding& chip);
 
   /// The hashes of those orders, without reading the records.
   [[nodiscard]] std::vector<Digest> due_for(const Holding& chip, UnixMillis now) const;
-  /// Rises whenever an order that restricts, frees or amends is taken in.
+  /// The order or finding with one of those hashes, or nothing if the records lack it.
+  [[nodiscard]] Outcome<std::optional<HandedOrder>> handed_entry(const Digest& hash) const;
+  /// Rises whenever a denial or an order that restricts, frees or amends is taken in.
   [[nodiscard]] std::uint64_t revision() const;
 
   /// Orders that follow the given positions, each stream in sequence, both together in the order of
@@ -145,6 +152,22 @@ class OrderDesk {
   /// Issue times of the latest public orders under the charter in force, for the fleet or for one
   /// chip apart.
   [[nodiscard]] order::IssueTimes issue_times(const std::optional<ChipId>& chip) const;
+  /// The same with the suspensions and policies that have outlived earlier charters.
+  [[nodiscard]] order::IssueTimes inherited_issue_times(const std::optional<ChipId>& chip) const;
+
+  /// Reads the findings that were stored since the last call.
+  [[nodiscard]] Outcome<void> refresh_denials() const;
+  /// What restricts the fleet, or a chip together with the fleet (standing_restrictions). Denials
+  /// are as of the last refresh_denials. Errors: those of the records.
+  [[nodiscard]] Outcome<std::vector<LoggedRestriction>> restrictions_on(
+      const std::optional<ChipId>& chip) const;
+  /// The chips that an order, a denial or an enrolment has restricted at any time.
+  [[nodiscard]] Outcome<std::set<ChipId>> restricted_chips() const;
+  /// A finding about the chip or the fleet denies only if it was decided after this time.
+  [[nodiscard]] UnixMillis findings_until(const std::optional<ChipId>& chip) const;
+  [[nodiscard]] bool is_third_edition() const;
+
+  [[nodiscard]] UnixMillis now() const { return clock_.now(); }
 
   /// An order under the charter in force has to be issued later to have an effect for certain; 0
   /// where there is none yet.
@@ -196,6 +219,7 @@ class OrderDesk {
                                                  const Publication& publication);
   [[nodiscard]] Outcome<Entered> prepare_entry(std::shared_ptr<const ParsedFile> parsed) const;
   [[nodiscard]] Outcome<void> gather_enrolment(ByteView file, std::size_t place,
+                                               const CarriedRestrictions& carried,
                                                std::vector<Enrolment>& group);
   [[nodiscard]] Outcome<void> log_enrolments(std::span<Enrolment> group);
   [[nodiscard]] Outcome<void> record_enrolments(std::span<Enrolment> group);
@@ -205,6 +229,7 @@ class OrderDesk {
   void note_enrolment(UnixMillis issued);
   [[nodiscard]] Outcome<ChipRecord> join(ChipRecord chip, UnixMillis issued = {});
   [[nodiscard]] Outcome<void> release(ByteView content);
+  [[nodiscard]] Digest lineage_in_force() const;
 
   Records& records_;
   LeafArchive& archive_;
@@ -212,6 +237,7 @@ class OrderDesk {
   Clock& clock_;
   CharterChain charters_;
   std::optional<UnixMillis> earliest_enrolment_;
+  mutable DenialIndex denials_;
   mutable Mutex index_mutex_;
   OrderIndex index_ DAYMARK_GUARDED_BY(index_mutex_);
   std::uint64_t revision_ DAYMARK_GUARDED_BY(index_mutex_) = 0;

@@ -1,24 +1,11 @@
 // The part of OrderDesk that enrols chips, one at a time or in groups.
+#include "daymark/authority/carried_restrictions.h"
 #include "daymark/authority/errors.h"
 #include "daymark/authority/order_desk.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/voucher.h"
 
 namespace daymark::authority {
-
-namespace {
-
-/// The chip's record, still without a slot.
-Outcome<ChipRecord> enrolled_chip(ByteView content) {
-  DAYMARK_TRY(const order::EnrolContent enrolment, about(order::parse_enrol(content), "order"));
-  DAYMARK_TRY(const order::ChipLabel label,
-              about(order::parse_chip_label(enrolment.voucher), "voucher"));
-  return ChipRecord{crypto::chip_id(enrolment.chip), enrolment.chip, 0, std::string(label.model),
-                    std::string(label.serial)};
-}
-
-}  // namespace
 
 struct OrderDesk::Enrolment {
   std::size_t place = 0;  ///< Among the submitted files.
@@ -30,9 +17,11 @@ struct OrderDesk::Enrolment {
 
 Outcome<std::vector<Outcome<void>>> OrderDesk::submit_enrolments(std::span<const ByteView> files) {
   std::vector<Outcome<void>> out(files.size());
+  if (files.empty()) return out;
+  DAYMARK_TRY(const auto carried, CarriedRestrictions::read(records_, *this, clock_.now()));
   std::vector<Enrolment> group;
   for (std::size_t i = 0; i < files.size(); ++i)
-    out[i] = gather_enrolment(files[i], i, group);
+    out[i] = gather_enrolment(files[i], i, carried, group);
   if (group.empty()) return out;
   DAYMARK_CHECK(log_enrolments(group));
   DAYMARK_CHECK(record_enrolments(group));
@@ -44,6 +33,7 @@ Outcome<std::vector<Outcome<void>>> OrderDesk::submit_enrolments(std::span<const
 
 /// Adds a valid enrolment to the group. One that repeats an order or a chip is submitted alone.
 Outcome<void> OrderDesk::gather_enrolment(ByteView file, std::size_t place,
+                                          const CarriedRestrictions& carried,
                                           std::vector<Enrolment>& group) {
   DAYMARK_TRY(const std::shared_ptr<const ParsedFile> parsed, parse_file(file));
   if (parsed->order.kind != order::OrderKind::enrol) return refuse(errc::order_kind, "order");
@@ -58,6 +48,7 @@ Outcome<void> OrderDesk::gather_enrolment(ByteView file, std::size_t place,
   if (std::ranges::any_of(group, is_same)) return refuse(errc::authority_order_overtaken, "order");
   DAYMARK_TRY(const order::Charter in_force, about(charter(), "charter"));
   DAYMARK_CHECK(check(*parsed, in_force));
+  DAYMARK_CHECK(carried.check(parsed->file.content));
   DAYMARK_TRY(Entered entered, prepare_entry(parsed));
   DAYMARK_TRY(const auto stated,
               about(stated_places(parsed->order, parsed->file.content), "order"));
@@ -98,6 +89,7 @@ Outcome<void> OrderDesk::record_enrolments(std::span<Enrolment> group) {
       one.chip.slot = slot++;
       note_enrolment(one.entered.parsed->order.issued);
       DAYMARK_CHECK(records.put_chip(one.chip));
+      DAYMARK_CHECK(record_carried(records, *one.entered.parsed));
       DAYMARK_CHECK(records.put_places(hash, one.places));
       DAYMARK_CHECK(records.publish_order(hash, *one.publication));
     }
@@ -108,7 +100,7 @@ Outcome<void> OrderDesk::record_enrolments(std::span<Enrolment> group) {
 Outcome<void> OrderDesk::enrol(const ParsedFile& parsed) {
   DAYMARK_TRY(ChipRecord chip, enrolled_chip(parsed.file.content));
   DAYMARK_CHECK(join(std::move(chip), parsed.order.issued));
-  return {};
+  return record_carried(records_, parsed);
 }
 
 /// A chip that is known keeps its slot.

@@ -103,9 +103,11 @@ const OrderIndex::Orders& OrderIndex::of(const Digest& charter,
 void OrderIndex::put(const Digest& charter, const BindingOrder& order,
                      std::span<const ChipId> chips) {
   UnderCharter& under = charters_[charter];
-  if (chips.empty()) enter(order, under.fleet);
+  BindingOrder entered = order;
+  if (entered.charter == Digest{}) entered.charter = charter;
+  if (chips.empty()) enter(entered, under.fleet);
   for (const ChipId& chip : chips)
-    enter(order, under.chips[chip]);
+    enter(entered, under.chips[chip]);
   under.latest = std::max(under.latest, order.issued);
 }
 
@@ -118,11 +120,32 @@ std::vector<BindingOrder> OrderIndex::counting(const Digest& charter, const Chip
   return out;
 }
 
+std::vector<BindingOrder> OrderIndex::counting_apart(const Digest& charter,
+                                                     const std::optional<ChipId>& chip) const {
+  std::vector<BindingOrder> out;
+  if (const Orders& orders = of(charter, chip); !orders.empty()) add_counting(orders, out);
+  return out;
+}
+
+std::vector<ChipId> OrderIndex::named(const Digest& charter) const {
+  std::vector<ChipId> out;
+  const auto under = charters_.find(charter);
+  if (under == charters_.end()) return out;
+  for (const auto& [chip, orders] : under->second.chips)
+    out.push_back(chip);
+  return out;
+}
+
 order::IssueTimes OrderIndex::issue_times(const Digest& charter,
                                           const std::optional<ChipId>& chip) const {
+  return issue_times_under(charter, charter, chip);
+}
+
+order::IssueTimes OrderIndex::issue_times_under(const Digest& lineage, const Digest& charter,
+                                                const std::optional<ChipId>& chip) const {
   order::IssueTimes out{};
-  for (const BindingOrder& order : of(charter, chip)) {
-    if (!order.place || order.logged == unlogged) continue;
+  for (const BindingOrder& order : of(lineage, chip)) {
+    if (!order.place || order.logged == unlogged || order.charter != charter) continue;
     UnixMillis& latest = out[static_cast<std::size_t>(*order.place)];
     latest = std::max(latest, order.issued);
   }

@@ -15,13 +15,16 @@ namespace daymark::authority {
 struct BindingOrder {
   Digest hash{};
   order::OrderKind kind = order::OrderKind::suspend;
-  std::optional<order::OrderPlace> place;  ///< none: a transfer or a release
+  std::optional<order::OrderPlace> place;  ///< none: a transfer, a release or a restoration
   UnixMillis issued;
   UnixMillis binds_at;
   LogPlace logged = unlogged;
+  UnixMillis until = {};  // NOLINT(readability-redundant-member-init)
+  Digest charter = {};    ///< the one that it names; by default the key under which it is put
 };
 
-/// Orders by charter, for the fleet and for each chip that is named. Not thread-safe.
+/// Orders by charter, for the fleet and for each chip that is named. Charters that inherit each
+/// other's restrictions share the key lineage_of. Not thread-safe.
 class OrderIndex {
  public:
   /// Takes in a lawful order under `charter`; no chips: the fleet's. The same order again takes the
@@ -33,9 +36,20 @@ class OrderIndex {
   /// each confirmation since the last suspension; transfers and releases that name the chip.
   [[nodiscard]] std::vector<BindingOrder> counting(const Digest& charter, const ChipId& chip) const;
 
+  /// The same for the fleet alone, or for one chip apart.
+  [[nodiscard]] std::vector<BindingOrder> counting_apart(const Digest& charter,
+                                                         const std::optional<ChipId>& chip) const;
+
+  /// The chips that any order names.
+  [[nodiscard]] std::vector<ChipId> named(const Digest& charter) const;
+
   /// Issue times of the latest public orders for the fleet, or for one chip apart.
   [[nodiscard]] order::IssueTimes issue_times(const Digest& charter,
                                               const std::optional<ChipId>& chip) const;
+
+  /// The same for only those orders of a lineage that name `charter`.
+  [[nodiscard]] order::IssueTimes issue_times_under(const Digest& lineage, const Digest& charter,
+                                                    const std::optional<ChipId>& chip) const;
 
   /// The newest issue time of all orders under this charter; 0 where there is none.
   [[nodiscard]] UnixMillis latest_issued(const Digest& charter) const;

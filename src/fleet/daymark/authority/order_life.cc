@@ -88,7 +88,8 @@ std::vector<LifeEvent> life_of(const LifeFacts& facts) {
   }
   for (const StoredOrder& order : facts.confirmations)
     insert_by_time({"confirmed", order.publication->logged_at, to_hex(order.hash)}, out);
-  if (facts.order->until.value != 0) insert_by_time({"ends", end_of(facts), {}}, out);
+  if (facts.order->until.value != 0 && !facts.order->is_restoration())
+    insert_by_time({"ends", end_of(facts), {}}, out);
   return out;
 }
 

@@ -148,7 +148,8 @@ enum class DocumentKind : int {
   retention = 17,      ///< of no chip: how many milliseconds licence batches are kept whole
   usage_tally = 18,    ///< what has been counted of a GPU's usage (metering/tally.h)
   usage_history = 19,  ///< of no chip: the fleet's usage over time (metering/history.h)
-  geofence = 20        ///< of no chip: a fact about a geofence (geofences.h)
+  geofence = 20,       ///< of no chip: a fact about a geofence (geofences.h)
+  carried = 21         ///< what the GPU's enrolment carried; the subject is its charter's hash
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

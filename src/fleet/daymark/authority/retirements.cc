@@ -5,6 +5,7 @@
 
 #include "daymark/authority/authority.h"
 #include "daymark/authority/routes.h"
+#include "daymark/order/finding.h"
 
 namespace daymark::authority {
 
@@ -38,6 +39,7 @@ Outcome<bool> is_release_delivered(Authority& authority, const ChipId& chip, Mil
   DAYMARK_TRY(const auto receipts, records.documents(DocumentKind::receipt, chip));
   DAYMARK_TRY(const auto orders, authority.orders().orders_for({chip, Digest{}}));
   for (const HandedOrder& handed : orders) {
+    if (order::is_finding_entry(handed.envelope)) continue;
     DAYMARK_TRY(const auto read, about(order::parse_signed_order(handed.envelope), "order"));
     if (read.order.kind != order::OrderKind::release) continue;
     const auto confirms = [&](const Document& one) { return equal(one.subject, read.order.hash); };

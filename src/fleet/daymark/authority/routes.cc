@@ -120,6 +120,7 @@ Outcome<HttpResponse> get_charter(Authority& authority, const RouteCall& call) {
 Outcome<HttpResponse> post_order(Authority& authority, const RouteCall& call) {
   DAYMARK_CHECK(forecast::check_submitted(authority, body_of(call)));
   DAYMARK_TRY(const Acceptance accepted, authority.orders().submit(body_of(call)));
+  if (accepted.is_restoration) authority.issues().hurry();
   RouteJson out{{"hash", to_hex(accepted.hash)},
                 {"kind", order::name_of(accepted.kind)},
                 {"index", nullptr},

@@ -37,20 +37,39 @@ Outcome<ByteArray<Size>> id_in_body(const RouteCall& call, const char* name) {
 }
 
 ChipsJson case_json(const DenialCase& one) {
-  return {{"chip", to_hex(one.chip.view())}, {"state", name_of(one.state)}};
+  return {{"chip", to_hex(one.chip.view())},
+          {"state", name_of(one.state)},
+          {"case", to_hex(id_of(one))}};
 }
 
-DenialCases cases_of(Authority& authority) {
-  return {authority.records(), authority.orders()};
+/// The cases, with the findings that other replicas have logged.
+Outcome<DenialCases> cases_of(Authority& authority) {
+  DAYMARK_CHECK(authority.orders().refresh_denials());
+  return DenialCases(authority.records(), authority.orders());
 }
 
-Outcome<DenialCase> take_case_file(Authority& authority, ByteView body) {
+/// The operator's credential serves every party whose key is on the authority's machine.
+Outcome<std::string> case_opener(Authority& authority, const RouteCall& call) {
+  const std::optional<std::string> named = net::query_value(call.request->query, "party");
+  const bool is_operator =
+      call.caller.role == Role::fleet_operator || call.caller.role == Role::admin;
+  if (!named || !is_operator) return "credential:" + call.caller.grant;
+  DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
+  if (std::ranges::count(charter.party_list(), *named, &order::Party::name) == 0)
+    return refuse(errc::usage_wrong, "party", "The charter has no party with this name.");
+  return "operator:" + *named;
+}
+
+Outcome<DenialCase> take_case_file(Authority& authority, DenialCases& cases,
+                                   const RouteCall& call) {
   const UnixMillis now = authority.clock().now();
+  const ByteView body = bytes_of(call.request->body);
   if (const auto notice = order::parse_notice_file(body)) {
-    return cases_of(authority).take_notice(*notice, now);
+    DAYMARK_TRY(const std::string party, case_opener(authority, call));
+    return cases.take_notice(*notice, party, now);
   }
   DAYMARK_TRY(const order::FindingFile file, about(order::parse_finding_file(body), "finding"));
-  return cases_of(authority).take_finding(file, authority.findings(), now);
+  return cases.take_finding(file, authority.findings(), now);
 }
 
 }  // namespace
@@ -114,7 +133,8 @@ Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& cal
 }
 
 Outcome<net::HttpResponse> get_denials(Authority& authority, const RouteCall& /*call*/) {
-  DAYMARK_TRY(const std::vector<DenialCase> cases, cases_of(authority).all());
+  DAYMARK_TRY(DenialCases desk, cases_of(authority));
+  DAYMARK_TRY(const std::vector<DenialCase> cases, desk.all());
   ChipsJson items = ChipsJson::array();
   std::ranges::transform(cases, std::back_inserter(items), case_json);
   return chips_response({{"items", items}});
@@ -123,14 +143,20 @@ Outcome<net::HttpResponse> get_denials(Authority& authority, const RouteCall& /*
 Outcome<net::HttpResponse> get_denial(Authority& authority, const RouteCall& call) {
   const std::string name(call.arguments[0]);
   DAYMARK_TRY(const auto chip, about(from_hex_fixed<ChipId::size>(name), name));
-  DAYMARK_TRY(const auto found, cases_of(authority).find({chip}));
+  std::optional<Digest> id;
+  if (const auto text = net::query_value(call.request->query, "case")) {
+    DAYMARK_TRY(id, about(from_hex_fixed<sizeof(Digest)>(*text), "case"));
+  }
+  DAYMARK_TRY(DenialCases cases, cases_of(authority));
+  DAYMARK_TRY(const auto found, cases.find({chip}, id));
   if (!found) return refuse(errc::authority_not_found, name);
   return joining::cbor_response(print_case(*found));
 }
 
 Outcome<net::HttpResponse> post_denial(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto before, cases_of(authority).active());
-  DAYMARK_TRY(const DenialCase taken, take_case_file(authority, bytes_of(call.request->body)));
+  DAYMARK_TRY(DenialCases cases, cases_of(authority));
+  DAYMARK_TRY(const auto before, cases.active());
+  DAYMARK_TRY(const DenialCase taken, take_case_file(authority, cases, call));
   if (taken.state == CaseState::denied && !before.contains(taken.chip)) authority.issues().hurry();
   return chips_response(case_json(taken));
 }
@@ -138,7 +164,14 @@ Outcome<net::HttpResponse> post_denial(Authority& authority, const RouteCall& ca
 Outcome<net::HttpResponse> post_restoration(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto chip, id_in_body<ChipId::size>(call, "chip"));
   DAYMARK_CHECK(authority.chips().chip({chip}));
-  DAYMARK_TRY(const bool removed, cases_of(authority).remove({chip}));
+  DAYMARK_TRY(DenialCases cases, cases_of(authority));
+  DAYMARK_TRY(const ChipDetails details, details_of(authority, {chip}));
+  if (details.denial_period) {
+    return refuse(errc::authority_role_denied, to_hex(chip),
+                  "only the parties that may sign a resume order can end a denial; run `daymark "
+                  "chip restore`");
+  }
+  DAYMARK_TRY(const bool removed, cases.remove({chip}));
   if (removed) authority.issues().hurry();
   return chips_response({{"chip", to_hex(chip)}, {"removed", removed}});
 }

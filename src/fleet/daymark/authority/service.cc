@@ -47,7 +47,7 @@ Outcome<std::unique_ptr<Service>> open_service(const ServiceParts& parts) {
 }
 
 Outcome<void> check_fairness(const order::Charter& charter, bool is_new_fleet) {
-  if (charter.edition != order::Edition::second || charter.trial) return {};
+  if (charter.edition == order::Edition::first || charter.trial) return {};
   const std::vector<order::CharterFinding> findings = order::check_charter(charter);
   if (findings.empty()) return {};
   if (is_new_fleet) {

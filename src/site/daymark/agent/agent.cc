@@ -12,6 +12,7 @@
 #include "daymark/base/timer.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"
+#include "daymark/order/finding.h"
 #include "daymark/order/leaf.h"
 #include "daymark/order/named.h"
 
@@ -242,7 +243,14 @@ Outcome<void> Agent::carry_orders() {
   std::ranges::transform(orders, std::back_inserter(labels), label_of);
   const Relevance relevance(labels, held);
   for (std::size_t i = 0; i < orders.size(); ++i) {
-    if (!labels[i]) step("orders", std::unexpected(Failure(labels[i].error(), "feed")));
+    if (!labels[i] && order::is_finding_entry(orders[i].envelope)) {
+      DAYMARK_CHECK(carry_finding(orders[i]));
+    } else if (!labels[i]) {
+      step("orders", std::unexpected(Failure(labels[i].error(), "feed")));
+    } else if (!relevance.covers(*labels[i])) {
+      DAYMARK_CHECK(carry_inherited(orders[i]));
+    }
+    if (released()) break;
     if (!labels[i] || !relevance.covers(*labels[i])) continue;
     const Digest key = key_of(orders[i]);
     DAYMARK_CHECK(hand_over(orders[i], key));
@@ -250,6 +258,48 @@ Outcome<void> Agent::carry_orders() {
     if (by_position_) return carry_by_position();
     tell_refusal("orders", key);
   }
+  return {};
+}
+
+Outcome<bool> Agent::holds_third_edition() {
+  if (read_charter_ != state_.status.status.charter) {
+    DAYMARK_TRY(const std::vector<Byte> encoded, peers_.governor->charter());
+    DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+    read_charter_ = charter.hash;
+    held_edition_ = charter.edition;
+  }
+  return held_edition_ >= order::Edition::third;
+}
+
+/// PROTOCOL §14.4: an order under the previous charter may still count. A chip that was enrolled
+/// since then does not know that charter, and has the restriction from its enrolment.
+Outcome<void> Agent::carry_inherited(const governor::OrderParts& order) {
+  DAYMARK_TRY(const bool inherits, holds_third_edition());
+  if (!inherits) return {};
+  const Digest key = key_of(order);
+  DAYMARK_CHECK(hand_over(order, key));
+  const Failure* const why = offers_.refusal_of(key);
+  if (why != nullptr && why->error.code == errc::order_charter) offers_.note_taken(key, ground());
+  tell_refusal("orders", key);
+  return {};
+}
+
+/// PROTOCOL §14.5. A chip that already has a denial may be unable to verify a finding, because its
+/// enrolment carried it from an earlier charter.
+Outcome<void> Agent::carry_finding(const governor::OrderParts& finding) {
+  DAYMARK_TRY(const bool takes_findings, holds_third_edition());
+  const Digest key = key_of(finding);
+  if (takes_findings && offers_.is_due(key, ground(), state_.time)) {
+    const std::uint64_t refusals = state_.status.status.refusal_total;
+    const Outcome<void> taken = peers_.governor->take_finding(finding);
+    DAYMARK_CHECK(refresh());
+    if (taken) {
+      offers_.note_taken(key, ground());
+    } else {
+      DAYMARK_CHECK(settle_refusal(key, refusals, taken.error()));
+    }
+  }
+  if (state_.status.status.denied == 0) tell_refusal("orders", key);
   return {};
 }
 
@@ -452,6 +502,11 @@ Outcome<void> Agent::count_rest() {
 
 Outcome<void> Agent::attest() {
   Digest nonce = peers_.random->draw<32>();
+  DAYMARK_TRY(const bool is_newest, holds_third_edition());
+  if (!is_newest && !known_edition_) {
+    DAYMARK_TRY(known_edition_, peers_.governor->newest_edition());
+  }
+  if (known_edition_) nonce = authority::edition_nonce(*known_edition_, nonce);
   if (peers_.credential) nonce = authority::claim_nonce(*peers_.credential, nonce);
   DAYMARK_TRY(const auto attestation, peers_.governor->attest(nonce));
   DAYMARK_TRY(const std::string answer, peers_.authority->post_attestation(attestation.bytes));

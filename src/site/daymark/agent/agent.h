@@ -114,6 +114,9 @@ class Agent {
 
   [[nodiscard]] Outcome<void> carry_orders();
   [[nodiscard]] Outcome<void> carry_by_position();
+  [[nodiscard]] Outcome<void> carry_inherited(const governor::OrderParts& order);
+  [[nodiscard]] Outcome<void> carry_finding(const governor::OrderParts& finding);
+  [[nodiscard]] Outcome<bool> holds_third_edition();
   [[nodiscard]] Outcome<void> hand_over(const governor::OrderParts& order, const Digest& key);
   [[nodiscard]] Outcome<void> keep_receipt(governor::Signed<governor::OrderReceipt> receipt);
   bool tell_refusal(const char* name, const Digest& key);
@@ -151,8 +154,11 @@ class Agent {
   Offers offers_;
   std::uint64_t taken_ = 0;   ///< orders that the chip took
   bool by_position_ = false;  ///< the governor is an old one: it wants every order in its turn
-  Outbox own_outbox_;         ///< where no other was given
-  bool own_socket_ = true;    ///< of the governor's process, until it said that it has none
+  Digest read_charter_{};     ///< the hash of the charter whose edition is `held_edition_`
+  order::Edition held_edition_ = order::Edition::first;
+  std::optional<order::Edition> known_edition_;  ///< the newest that the governor knows
+  Outbox own_outbox_;                            ///< where no other was given
+  bool own_socket_ = true;  ///< of the governor's process, until it said that it has none
 };
 
 /// The state as JSON, one object; docs/reference/settings.md names the members.

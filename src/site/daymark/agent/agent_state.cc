@@ -37,7 +37,8 @@ Json announced_json(const governor::Status& status) {
   Json out = Json::array();
   for (std::size_t i = 0; i < status.pending_count; ++i) {
     const governor::Announced& order = status.pending[i];
-    out.push_back({{"kind", order::name_of(order.kind)},
+    const bool is_denial = order.kind == order::OrderKind::license;
+    out.push_back({{"kind", is_denial ? "denial" : order::name_of(order.kind)},
                    {"order", to_hex(order.order)},
                    {"binds_at", time_or_null(order.binds_at)},
                    {"until", time_or_null(order.until)}});

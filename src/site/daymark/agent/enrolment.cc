@@ -31,6 +31,22 @@ Outcome<std::vector<Byte>> signed_order(authority::Admission admission,
   return order::print_order_file(file);
 }
 
+Outcome<std::string> submit_enrolment(const authority::Admission& admission,
+                                      const order::Charter& charter, const EnrolmentPeers& peers,
+                                      const EnrolmentSigners& signers) {
+  DAYMARK_TRY(const std::vector<Byte> order, signed_order(admission, charter, peers, signers));
+  return peers.authority->submit(order);
+}
+
+/// The authority tells only for a waiting GPU which restrictions its enrolment must carry. Returns
+/// false if there are none.
+bool add_carried(authority::Admission& admission, const authority::AuthorityClient& authority) {
+  if (!authority.post_admission(admission)) return false;
+  for (const auto& waiting : authority.admissions().value_or(std::vector<authority::Admission>{}))
+    if (waiting.chip == admission.chip) admission.carried = waiting.carried;
+  return !admission.carried.empty();
+}
+
 }  // namespace
 
 Outcome<authority::Admission> ask_admission(governor::Client& chip,
@@ -49,9 +65,11 @@ Outcome<crypto::PublicKey> enrol_chip(const EnrolmentPeers& peers, const Enrolme
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   // A fresh nonce: whatever was signed for an earlier one is void.
   DAYMARK_CHECK(peers.chip->begin_enrolment());
-  DAYMARK_TRY(const authority::Admission admission, ask_admission(*peers.chip, encoded, label));
-  DAYMARK_TRY(const std::vector<Byte> order, signed_order(admission, charter, peers, signers));
-  DAYMARK_TRY(const std::string answer, authority.submit(order));
+  DAYMARK_TRY(authority::Admission admission, ask_admission(*peers.chip, encoded, label));
+  Outcome<std::string> submitted = submit_enrolment(admission, charter, peers, signers);
+  if (!submitted && charter.edition >= order::Edition::third && add_carried(admission, authority))
+    submitted = submit_enrolment(admission, charter, peers, signers);
+  DAYMARK_TRY(const std::string answer, submitted);
   DAYMARK_TRY(const auto document, about(internal::parse_json(answer), authority.url()));
   DAYMARK_TRY(const std::string hash,
               about(internal::text_member(document, "hash"), authority.url()));

@@ -121,7 +121,7 @@ std::vector<Digest> restricting_orders(const governor::Status& status) {
   std::vector<Digest> out;
   if (status.suspending != Digest{}) out.push_back(status.suspending);
   for (std::size_t i = 0; i < status.pending_count; ++i)
-    out.push_back(status.pending[i].order);
+    if (status.pending[i].kind != order::OrderKind::license) out.push_back(status.pending[i].order);
   return out;
 }
 

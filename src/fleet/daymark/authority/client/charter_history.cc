@@ -31,6 +31,21 @@ Outcome<std::optional<LoggedAmendment>> fetch_amendment(const authority::Authori
   return LoggedAmendment{parts.content, proven.binds_at(), proven.order().hash};
 }
 
+Outcome<std::vector<std::vector<Byte>>> earlier_charters(const authority::AuthorityClient& server,
+                                                         const order::Charter& current) {
+  DAYMARK_TRY(const std::string first, server.get("/charter?hash=first"));
+  std::vector<std::vector<Byte>> out;
+  std::vector<Byte> next(bytes_of(first).begin(), bytes_of(first).end());
+  while (!equal(next, current.encoded)) {
+    out.push_back(std::move(next));
+    DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(out.back()), "charter"));
+    DAYMARK_TRY(std::optional<LoggedAmendment> amendment, fetch_amendment(server, charter));
+    if (!amendment) break;
+    next = std::move(amendment->charter);
+  }
+  return out;
+}
+
 Outcome<CharterHistory> fetch_charter_history(const authority::AuthorityClient& server,
                                               ByteView trusted, UnixMillis now) {
   CharterHistory out{{trusted.begin(), trusted.end()}, {}};

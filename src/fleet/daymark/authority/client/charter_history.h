@@ -21,6 +21,11 @@ struct LoggedAmendment {
 [[nodiscard]] Outcome<std::optional<LoggedAmendment>> fetch_amendment(
     const authority::AuthorityClient& server, const order::Charter& charter);
 
+/// The charters before `current`, from the one that the authority reports as its first. Errors:
+/// those of fetch_amendment.
+[[nodiscard]] Outcome<std::vector<std::vector<Byte>>> earlier_charters(
+    const authority::AuthorityClient& server, const order::Charter& current);
+
 struct CharterHistory {
   std::vector<Byte> in_force;
   std::optional<LoggedAmendment> pending;  ///< An amendment in its notice period.

@@ -12,6 +12,8 @@
 #include "daymark/base/json_node.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/order/carried.h"
+#include "daymark/order/carried_text.h"
 #include "daymark/order/leaf.h"
 
 namespace daymark::client {
@@ -53,6 +55,14 @@ Outcome<ChipEntry> chip_entry_in(const JsonNode& item) {
   DAYMARK_TRY(out.details.host, safe_text_at(item, "host"));
   DAYMARK_TRY(out.details.name, safe_text_at(item, "name"));
   DAYMARK_TRY(out.details.denial, safe_text_at(item, "denial"));
+  if (const auto terms = item.find("denial_terms");
+      terms && !terms->is_null() && terms->has("until")) {
+    DAYMARK_TRY(const JsonNode from, terms->at("from"));
+    DAYMARK_TRY(const JsonNode until, terms->at("until"));
+    authority::SuspensionSpan& period = out.details.denial_period.emplace();
+    DAYMARK_TRY(period.from, from.time());
+    DAYMARK_TRY(period.until, until.time());
+  }
   DAYMARK_TRY(const JsonNode suspension, item.at("suspension"));
   if (suspension.is_null()) return out;
   authority::SuspensionSpan& span = out.details.suspension.emplace();
@@ -78,6 +88,13 @@ Outcome<ChipMatches> query_names(const authority::AuthorityClient& server, std::
 /// Simulated GPUs have the same serial numbers on every host.
 bool is_same_device(const ChipEntry& with_same_serial, const std::string& host) {
   return !with_same_serial.model.starts_with("simulated") || with_same_serial.details.host == host;
+}
+
+/// Whether the enrolment carries anything from an earlier chip ID.
+bool carries_own(const authority::Admission& admission) {
+  order::CarriedList carried;
+  return order::parse_carried_into(admission.carried, carried) &&
+         std::ranges::any_of(carried.list(), &order::Restriction::is_for_chip);
 }
 
 /// Lower is better.
@@ -220,16 +237,15 @@ std::string serial_warnings(const authority::AuthorityClient& server,
   const std::string serial = sanitise(admission.serial);
   const std::string label = chip_label(server, chip);
   const std::string host = label.substr(0, label.find('/'));
-  std::string out;
+  std::string out = order::describe_carried(admission.carried, Language::english);
   const ChipMatches matches = search_chips(server, admission.serial).value_or(ChipMatches{});
   for (const ChipEntry& one : matches.chips) {
     if (one.chip == chip || one.serial != serial || one.state == Membership::waiting) continue;
     const std::string restrictions = restrictions_of(server, one).value_or("");
     if (!restrictions.empty()) {
-      out += fmt::format(
-          "Warning: this serial number also belongs to GPU {}, which {}. That does not apply to "
-          "the new chip ID.\n",
-          describe_chip(one), restrictions);
+      out += fmt::format("Warning: this serial number also belongs to GPU {}, which {}.{}\n",
+                         describe_chip(one), restrictions,
+                         carries_own(admission) ? "" : " That does not apply to the new chip ID.");
     } else if (one.state == Membership::enrolled && is_same_device(one, host)) {
       out += fmt::format(
           "Warning: this serial number is already enrolled as GPU {}. If its host was reinstalled, "
@@ -248,7 +264,8 @@ std::vector<std::string> serial_warnings_of_all(const authority::AuthorityClient
   std::vector<std::string> out;
   for (const authority::Admission& one : admissions) {
     const bool is_new = are_many && serials && !serials->contains(sanitise(one.serial));
-    out.push_back(is_new ? "" : serial_warnings(server, one));
+    out.push_back(is_new ? order::describe_carried(one.carried, Language::english)
+                         : serial_warnings(server, one));
   }
   return out;
 }

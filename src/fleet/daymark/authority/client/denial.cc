@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/chip_lookup.h"
+#include "daymark/authority/client/drafting.h"
 #include "daymark/authority/client/findings.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/json_node.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
@@ -65,17 +67,49 @@ UnixMillis case_time(const Signing& signing) {
   return {signing.now.value / 1000 * 1000};
 }
 
-Outcome<void> post_case_file(const authority::AuthorityClient& server, ByteView file) {
-  DAYMARK_CHECK(server.post("/denials", file, "application/cbor"));
+/// The operator's credential needs the party's name, to tell the parties' cases apart.
+Outcome<void> post_case_file(const authority::AuthorityClient& server, ByteView file,
+                             const Signing& signing) {
+  std::string route = "/denials";
+  if (signing.charter.edition >= order::Edition::third && !signing.keys.empty())
+    route += "?party=" +
+             order::names_of(signing.charter, party_bit(signing.charter, *signing.keys.front()));
+  DAYMARK_CHECK(server.post(route, file, "application/cbor"));
   return {};
 }
 
 Outcome<CaseView> fetch_existing_case(const authority::AuthorityClient& server, const ChipId& chip,
-                                      const order::Charter& charter) {
-  DAYMARK_TRY(auto found, fetch_case(server, chip, charter));
+                                      const order::Charter& charter,
+                                      const std::optional<Digest>& id = {}) {
+  DAYMARK_TRY(auto found, fetch_case(server, chip, charter, id));
+  if (!found && id) {
+    DAYMARK_TRY(found, fetch_case(server, chip, charter));
+  }
   if (found) return *std::move(found);
   return refuse(errc::usage_wrong, to_hex(chip.view()),
                 "This GPU has no case. To open one, specify --rule and --evidence.");
+}
+
+bool has_same_grounds(const order::FindingNotice& one, const order::FindingNotice& other) {
+  return one.code == other.code && one.rule == other.rule && one.evidence == other.evidence;
+}
+
+/// Under the third edition, a repeated command continues the case with the same grounds. Once that
+/// case's denial has begun, it opens a new case, which renews the denial.
+Outcome<order::NoticeFile> own_or_new_notice(const authority::AuthorityClient& server,
+                                             const ChipId& chip, const order::FindingNotice& notice,
+                                             const Signing& signing) {
+  DAYMARK_TRY(const std::vector<ListedCase> cases, list_cases(server));
+  for (const ListedCase& listed : cases) {
+    if (listed.chip != chip) continue;
+    DAYMARK_TRY(const auto open, fetch_case(server, chip, signing.charter, listed.id));
+    if (!open || !has_same_grounds(open->notice, notice)) continue;
+    const bool has_begun =
+        open->stored.state == CaseState::denied && open->finding &&
+        open->finding->decision.decided + signing.charter.bounds.notice <= signing.now;
+    if (!has_begun) return open->stored.notice;
+  }
+  return order::NoticeFile{order::write_notice(notice), {}};
 }
 
 /// The notice that the request refers to. A new one is not posted yet.
@@ -83,7 +117,8 @@ Outcome<order::NoticeFile> notice_for(const authority::AuthorityClient& server,
                                       const DenialRequest& request, const Signing& signing) {
   const order::Charter& charter = signing.charter;
   if (request.rule.empty()) {
-    DAYMARK_TRY(const CaseView open, fetch_existing_case(server, request.chip, charter));
+    DAYMARK_TRY(const CaseView open,
+                fetch_existing_case(server, request.chip, charter, request.id));
     if (request.id == open.id) return open.stored.notice;
     return refuse(
         errc::usage_wrong, "--case",
@@ -97,14 +132,13 @@ Outcome<order::NoticeFile> notice_for(const authority::AuthorityClient& server,
   const order::FindingNotice notice{charter.fleet,    request.chip, request.code, request.rule,
                                     request.evidence, now,          now + period};
   DAYMARK_CHECK(check_notice(notice, charter));
+  if (charter.edition >= order::Edition::third)
+    return own_or_new_notice(server, request.chip, notice, signing);
   DAYMARK_TRY(const auto open, fetch_case(server, request.chip, charter));
   if (!open || open->stored.state == CaseState::superseded) {
     return order::NoticeFile{order::write_notice(notice), {}};
   }
-  const order::FindingNotice& known = open->notice;
-  if (known.code == notice.code && known.rule == notice.rule && known.evidence == notice.evidence) {
-    return open->stored.notice;
-  }
+  if (has_same_grounds(open->notice, notice)) return open->stored.notice;
   return refuse(errc::usage_wrong, {},
                 fmt::format("This GPU already has another case. Show it with `daymark chip deny "
                             "{0}`, or end it with `daymark chip restore {0}`.",
@@ -128,10 +162,15 @@ Outcome<void> add_answer(order::NoticeFile& file, const std::string& text, const
                 "Only the owner can answer a notice. Specify the owner's key with --key.");
 }
 
-Outcome<order::FindingFile> decision_on(const CaseView& open, const DenialRequest& request,
+Outcome<order::FindingFile> decision_on(const authority::AuthorityClient& server,
+                                        const CaseView& open, const DenialRequest& request,
                                         const Signing& signing) {
-  const UnixMillis now = case_time(signing);
+  UnixMillis now = case_time(signing);
   if (!open.finding || !open.stored.finding) {
+    // A GPU takes only a finding that was decided after its last finding and restoration.
+    if (signing.charter.edition >= order::Edition::third) {
+      DAYMARK_TRY(now, next_issue_time(server, now));
+    }
     const Millis period = request.appeal_within.value_or(
         std::max(default_case_period, signing.charter.bounds.appeal));
     const order::Decision decision{now, true, std::string(denial_decision), now + period};
@@ -157,14 +196,14 @@ Outcome<bool> decide_case(const authority::AuthorityClient& server, const CaseVi
   if (!request.answer.empty()) deciders &= ~owner_bit(charter);
   const auto decides = [&](const auto& key) { return (party_bit(charter, *key) & deciders) != 0; };
   if (std::ranges::none_of(signing.keys, decides)) return false;
-  DAYMARK_TRY(order::FindingFile file, decision_on(open, request, signing));
+  DAYMARK_TRY(order::FindingFile file, decision_on(server, open, request, signing));
   tlog::MemberSet signers = case_signers(open.stored, charter);
   for (const auto& key : signing.keys) {
     if (!decides(key) || (signers & party_bit(charter, *key)) != 0) continue;
     DAYMARK_CHECK(order::sign_finding(file, charter, *key));
     signers |= party_bit(charter, *key);
   }
-  DAYMARK_CHECK(post_case_file(server, order::print_finding_file(file)));
+  DAYMARK_CHECK(post_case_file(server, order::print_finding_file(file), signing));
   return true;
 }
 
@@ -191,8 +230,10 @@ Outcome<void> decide_named_case(const authority::AuthorityClient& server, const 
 }  // namespace
 
 Outcome<std::optional<CaseView>> fetch_case(const authority::AuthorityClient& server,
-                                            const ChipId& chip, const order::Charter& charter) {
-  const Outcome<std::string> body = server.get("/denials/" + to_hex(chip.view()));
+                                            const ChipId& chip, const order::Charter& charter,
+                                            const std::optional<Digest>& id) {
+  const Outcome<std::string> body =
+      server.get("/denials/" + to_hex(chip.view()) + (id ? "?case=" + to_hex(*id) : ""));
   if (!body && body.error().error.code == errc::authority_not_found) return std::nullopt;
   if (!body) return std::unexpected(body.error());
   CaseView out;
@@ -231,6 +272,11 @@ Outcome<void> check_notice(const order::FindingNotice& notice, const order::Char
                   fmt::format("The charter gives the owner at least {} to answer.",
                               to_words(charter.bounds.notice)));
   }
+  const std::optional<Millis> longest = authority::longest_answer_time(charter);
+  if (longest && notice.answer_until > notice.issued + *longest) {
+    return refuse(errc::usage_wrong, "--answer-within",
+                  fmt::format("The owner may be given at most {} to answer.", to_words(*longest)));
+  }
   if (order::parse_notice(order::write_notice(notice))) return {};
   return refuse(errc::usage_wrong, "--code",
                 "Use 1 to 64 lower-case letters, digits, dots, hyphens or underscores.");
@@ -248,9 +294,10 @@ Outcome<CaseView> advance_case(const authority::AuthorityClient& server,
   if (!request.answer.empty()) DAYMARK_CHECK(add_answer(file, request.answer, signing));
   const bool opens = !request.rule.empty();
   if (opens || !request.answer.empty()) {
-    DAYMARK_CHECK(post_case_file(server, order::print_notice_file(file)));
+    DAYMARK_CHECK(post_case_file(server, order::print_notice_file(file), signing));
   }
-  DAYMARK_TRY(CaseView open, fetch_existing_case(server, request.chip, charter));
+  const Digest id = order::notice_hash(file.notice);
+  DAYMARK_TRY(CaseView open, fetch_existing_case(server, request.chip, charter, id));
   if (open.stored.notice.notice != file.notice) return refuse(errc::finding_malformed, "case");
   const bool is_ripe = open.answer || signing.now >= open.notice.answer_until;
   if (opens && is_ripe && open.stored.state != CaseState::denied) {
@@ -260,7 +307,7 @@ Outcome<CaseView> advance_case(const authority::AuthorityClient& server,
   } else {
     return open;
   }
-  return fetch_existing_case(server, request.chip, charter);
+  return fetch_existing_case(server, request.chip, charter, id);
 }
 
 Outcome<bool> restore_licence(const authority::AuthorityClient& server, const ChipId& chip) {
@@ -284,6 +331,9 @@ Outcome<std::vector<ListedCase>> list_cases(const authority::AuthorityClient& se
     DAYMARK_TRY(const JsonNode state, item.at("state"));
     DAYMARK_TRY(const std::size_t word, state.word(authority::case_state_names));
     out.push_back({{id}, static_cast<CaseState>(word)});
+    if (const auto case_id = item.find("case")) {
+      DAYMARK_TRY(out.back().id, case_id->bytes<sizeof(Digest)>());
+    }
   }
   return out;
 }

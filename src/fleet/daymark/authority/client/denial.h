@@ -22,11 +22,13 @@ struct CaseView {
   std::string needed;     ///< Who can complete the quorum, such as "regulator; or owner + maker".
 };
 
-/// Nothing if the GPU has no case. A case in the state `denied` has been proven from the log.
-/// Errors: those of the client, parse_case, verified_answer and fetch_finding.
+/// The case with this ID, or the GPU's most advanced one, if there is any. A case in the state
+/// `denied` has been proven from the log. Errors: those of the client, parse_case, verified_answer
+/// and fetch_finding.
 [[nodiscard]] Outcome<std::optional<CaseView>> fetch_case(const authority::AuthorityClient& server,
                                                           const ChipId& chip,
-                                                          const order::Charter& charter);
+                                                          const order::Charter& charter,
+                                                          const std::optional<Digest>& id = {});
 
 /// Errors: errc::usage_wrong for an option that a notice can't contain, which it names.
 [[nodiscard]] Outcome<void> check_notice(const order::FindingNotice& notice,
@@ -50,13 +52,15 @@ struct DenialRequest {
 [[nodiscard]] Outcome<CaseView> advance_case(const authority::AuthorityClient& server,
                                              const DenialRequest& request, const Signing& signing);
 
-/// Removes the GPU's case. Returns false if it had none. Errors: those of the client.
+/// Removes the GPU's cases. Returns false if it had none. Under the third edition the authority
+/// refuses that while the GPU is denied. Errors: those of the client.
 [[nodiscard]] Outcome<bool> restore_licence(const authority::AuthorityClient& server,
                                             const ChipId& chip);
 
 struct ListedCase {
   ChipId chip;
   authority::CaseState state = authority::CaseState::notice;
+  std::optional<Digest> id = {};  ///< An authority of an earlier release does not list it.
 };
 
 /// Errors: errc::json_malformed, those of the client.

@@ -58,6 +58,13 @@ Outcome<void> check_request(const OrderRequest& request, const order::Charter& c
     return refuse(errc::usage_wrong, "--chip",
                   "A release can't be undone, so you must name each GPU with --chip.");
   }
+  if (request.ends_denials && request.kind != OrderKind::resume)
+    return refuse(errc::usage_wrong, "--denials", "This option applies only to resume orders.");
+  if (request.ends_denials && charter.edition < order::Edition::third) {
+    return refuse(
+        errc::usage_wrong, "--denials",
+        "Before edition 3 of the charter, the operator ends a denial with `daymark chip restore`.");
+  }
   if (!request.until) return {};
   if (request.kind != OrderKind::policy) {
     return refuse(errc::usage_wrong, "--until",
@@ -85,6 +92,8 @@ Outcome<order::DraftTimes> order_times(const OrderRequest& request, const order:
   if (request.kind == OrderKind::policy && charter.edition != order::Edition::first) {
     out.until = request.until.value_or(effective + default_policy_duration);
   }
+  // Any end marks a restoration. This one is the same for every party that drafts it.
+  if (request.ends_denials) out.until = charter.silence.sunset;
   // A confirmation has no end of its own. It restores the end of the original suspension.
   if (request.kind != OrderKind::suspend || request.appeal) return out;
   if (!request.duration) {
@@ -198,6 +207,11 @@ Outcome<order::OrderFile> draft_order(const authority::AuthorityClient& server,
   DAYMARK_TRY(draft.times, order_times(request, charter, issue_time(health, now)));
   DAYMARK_TRY(draft.fleet_head, stream_head(health, "fleet_seq", "fleet_head"));
   return checked_draft(draft, charter, now, random);
+}
+
+Outcome<UnixMillis> next_issue_time(const authority::AuthorityClient& server, UnixMillis now) {
+  DAYMARK_TRY(const nlohmann::json health, fetch_json(server, "/healthz"));
+  return issue_time(health, {now.value / 1000 * 1000});
 }
 
 Outcome<order::OrderFile> draft_offline(const order::Charter& charter, const OrderRequest& request,

@@ -35,6 +35,7 @@ struct OrderRequest {
   /// `duration` however late the last signature arrives.
   bool fixed_start = false;
   std::optional<Digest> appeal;  ///< Confirms the suspension that this appeal is against.
+  bool ends_denials = false;     ///< Makes a resume a restoration, which lifts no suspension.
   /// The end of a policy. The default is 90 days after it takes effect.
   std::optional<UnixMillis> until;
   std::vector<order::Program> programs;  ///< The programs that a policy approves.
@@ -49,6 +50,11 @@ struct OrderRequest {
 [[nodiscard]] Outcome<order::OrderFile> draft_order(const authority::AuthorityClient& server,
                                                     const OrderRequest& request, UnixMillis now,
                                                     Random& random);
+
+/// `now` in whole seconds, or the second after the newest order or finding that the authority knows
+/// if that is later. Errors: those of the client.
+[[nodiscard]] Outcome<UnixMillis> next_issue_time(const authority::AuthorityClient& server,
+                                                  UnixMillis now);
 
 /// Drafts a `resume` order without the authority (PROTOCOL §2.7). It does not continue the streams
 /// of orders, so a first-edition firmware image rejects it. Errors: errc::usage_wrong for any other

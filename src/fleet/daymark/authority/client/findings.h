@@ -12,7 +12,8 @@ struct LoggedFinding {
   UnixMillis logged_at;
 };
 
-/// Verifies the finding's hash, its signatures and its inclusion in the log. Errors:
+/// Verifies the finding's hash, its signatures and its inclusion in the log. Under the third
+/// edition an earlier charter may prove it. Errors:
 /// errc::authority_finding_unknown if the authority returns another finding; those of
 /// order::prove_finding and of the client.
 [[nodiscard]] Outcome<LoggedFinding> fetch_finding(const authority::AuthorityClient& server,

@@ -29,22 +29,6 @@ Outcome<std::vector<Helper>> fetch_announcements(const authority::AuthorityClien
   return out;
 }
 
-/// The charters before `current`. A service that one of them lists was removed on purpose.
-Outcome<std::vector<std::vector<Byte>>> earlier_charters(const authority::AuthorityClient& server,
-                                                         const order::Charter& current) {
-  DAYMARK_TRY(const std::string first, server.get("/charter?hash=first"));
-  std::vector<std::vector<Byte>> out;
-  std::vector<Byte> next(bytes_of(first).begin(), bytes_of(first).end());
-  while (!equal(next, current.encoded)) {
-    out.push_back(std::move(next));
-    DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(out.back()), "charter"));
-    DAYMARK_TRY(std::optional<LoggedAmendment> amendment, fetch_amendment(server, charter));
-    if (!amendment) break;
-    next = std::move(amendment->charter);
-  }
-  return out;
-}
-
 Outcome<void> sign_join_request(Admission& admission, const Signing& signing) {
   const UnixMillis now{signing.now.value / 1000 * 1000};
   std::vector<crypto::Signer*> keys;
@@ -87,6 +71,7 @@ Outcome<JoinRequests> fetch_join_requests(const authority::AuthorityClient& serv
   DAYMARK_TRY(out.announced, fetch_announcements(server, "/helpers"));
   DAYMARK_TRY(out.invited, fetch_announcements(server, "/helpers/invited"));
   DAYMARK_TRY(out.pending, fetch_amendment(server, charter));
+  // A service that an earlier charter lists was removed on purpose.
   DAYMARK_TRY(const std::vector<std::vector<Byte>> earlier, earlier_charters(server, charter));
   for (const Helper& one : out.announced) {
     const auto lists_it = [&](ByteView encoded) {

@@ -1,6 +1,7 @@
 #include "daymark/authority/forecast/forecast.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "daymark/authority/errors.h"
@@ -44,7 +45,8 @@ Outcome<FleetHistory> read_orders(const Sources& sources) {
       const order::Charter charter,
       about(order::parse_charter(sources.charters.in_force(sources.now).encoded), "charter"));
   FleetHistory out{rules_of(first_charter), rules_of(charter), sources.now, {}, {}, {}};
-  DAYMARK_TRY(const std::vector<OrderEvent> events, logged_events(sources.records));
+  DAYMARK_TRY(const std::vector<OrderEvent> events,
+              logged_events(sources.records, sources.charters));
   for (const OrderEvent& event : events)
     DAYMARK_CHECK(add_order(out, sources.records, event));
   return out;
@@ -83,6 +85,19 @@ void add_leaf(History& history, const LeafContent& content, UnixMillis logged_at
   }
 }
 
+/// The batch that future ones repeat for the slot. Under the third edition a denial ends by itself,
+/// and the GPU's licences then return.
+const LoggedBatch& repeated_batch(const FleetHistory& fleet, std::uint64_t slot) {
+  const std::vector<LoggedBatch>& batches = fleet.batches.oldest_first;
+  const LeafContent& newest = content_at(*batches.back().summary, slot);
+  if (fleet.rules.edition < 3 || !std::holds_alternative<entitlement::Denial>(newest))
+    return batches.back();
+  for (const LoggedBatch& batch : std::views::reverse(batches))
+    if (std::holds_alternative<entitlement::Licence>(content_at(*batch.summary, slot)))
+      return batch;
+  return batches.back();
+}
+
 void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot, UnixMillis end) {
   const std::vector<LoggedBatch>& batches = fleet.batches.oldest_first;
   if (batches.empty()) return;
@@ -94,7 +109,8 @@ void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot,
   for (const LoggedBatch& batch : batches)
     add_leaf(history, content_at(*batch.summary, slot), batch.logged_at, {});
   const LoggedBatch& newest = batches.back();
-  const LeafContent& content = content_at(*newest.summary, slot);
+  const LoggedBatch& repeated = repeated_batch(fleet, slot);
+  const LeafContent& content = content_at(*repeated.summary, slot);
   const auto* const licence = std::get_if<entitlement::Licence>(&content);
   // Renewals overlap, and only the first few must be close together, since they start notices.
   const Millis half{licence != nullptr ? (licence->not_after - licence->not_before).value / 2
@@ -104,7 +120,7 @@ void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot,
   const Millis period = std::min(half, assumed_renewal_period);
   for (UnixMillis time = std::max(fleet.now, newest.logged_at + period); time < end;
        time = time + std::max(shortest, time < settled ? period : half)) {
-    add_leaf(history, content, newest.logged_at, time - newest.logged_at);
+    add_leaf(history, content, repeated.logged_at, time - repeated.logged_at);
   }
 }
 

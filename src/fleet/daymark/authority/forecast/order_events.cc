@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "daymark/authority/denial_index.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority::forecast {
@@ -30,6 +31,7 @@ Outcome<Content> scoped_content(Records& records, const ParsedFile& parsed,
   std::ranges::transform(content.target_list(), std::back_inserter(chips), &order::Target::chip);
   const model::Scope scope = chips.empty() ? model::Scope::fleet : model::Scope::gpu;
   if (order.kind == order::OrderKind::release) return model::Release{};
+  if (order.is_restoration()) return model::Restoration{};
   if (order.kind == order::OrderKind::resume) return model::Resume{scope};
   if (!order.is_confirmation()) return model::Suspension{number_of(order.hash), scope, order.until};
   DAYMARK_TRY(const std::uint64_t suspension, appealed_suspension(records, content.appeal));
@@ -47,6 +49,45 @@ Outcome<Content> policy_content(const ParsedFile& parsed) {
   for (const order::Program& program : std::span(list.entries).first(list.count))
     out.programs.insert(number_of(program.digest));
   return out;
+}
+
+Outcome<void> add_findings(Records& records, const CharterChain& charters,
+                           std::vector<OrderEvent>& out) {
+  std::uint64_t count = 0;
+  LoggedDenials denials;
+  DAYMARK_CHECK(read_denials(records, charters, count, denials));
+  for (const auto& [chip, list] : denials) {
+    for (const auto& [one, charter, logged] : list) {
+      out.push_back({{model::Finding{number_of(one.hash)},
+                      logged.logged_at,
+                      logged.logged_at,
+                      one.issued,
+                      {}},
+                     chip ? std::vector{*chip} : std::vector<ChipId>{}});
+    }
+  }
+  return {};
+}
+
+/// What enrolments carried from earlier chip IDs, as if it had been logged in time for its start.
+Outcome<void> add_carried(Records& records, const CharterChain& charters,
+                          std::vector<OrderEvent>& out) {
+  DAYMARK_TRY(const auto documents, records.documents_of_all(DocumentKind::carried));
+  for (const Document& document : documents) {
+    order::CarriedList list;
+    DAYMARK_CHECK(about(order::parse_carried_into(document.body, list), "enrolment"));
+    const Millis notice = links_until(charters, document.received).back()->rules.notice;
+    for (const order::Restriction& one : list.list()) {
+      if (!one.is_for_chip()) continue;
+      const UnixMillis logged = one.from + -notice;
+      Content content = model::Finding{number_of(one.hash)};
+      if (one.is_suspension())
+        content = model::Suspension{number_of(one.hash), model::Scope::gpu, one.end()};
+      out.push_back({{content, document.received, logged, std::min(logged, one.issued), one.from},
+                     {document.chip}});
+    }
+  }
+  return {};
 }
 
 }  // namespace
@@ -80,7 +121,10 @@ Outcome<std::optional<OrderEvent>> event_of(Records& records, const ParsedFile& 
   OrderEvent out{{{}, logged_at, logged_at, order.issued, order.not_before}, {}};
   if (order.kind == order::OrderKind::amend) {
     DAYMARK_TRY(const auto next, about(order::parse_charter(parsed.file.content), "order"));
-    out.event.what = model::Amendment{rules_of(next), {}};
+    model::Amendment amendment{rules_of(next), {}};
+    for (std::size_t at = 0; at < next.ends.size(); at += sizeof(Digest))
+      amendment.ends.insert(number_of(next.ends.subspan(at)));
+    out.event.what = std::move(amendment);
   } else if (order.kind == order::OrderKind::policy) {
     DAYMARK_TRY(out.event.what, policy_content(parsed));
   } else if (order.kind == order::OrderKind::suspend || order::is_relief(order.kind)) {
@@ -91,7 +135,7 @@ Outcome<std::optional<OrderEvent>> event_of(Records& records, const ParsedFile& 
   return out;
 }
 
-Outcome<std::vector<OrderEvent>> logged_events(Records& records) {
+Outcome<std::vector<OrderEvent>> logged_events(Records& records, const CharterChain& charters) {
   DAYMARK_TRY(const std::vector<StoredOrder> orders, records.binding_orders());
   std::vector<OrderEvent> out;
   for (const StoredOrder& stored : orders) {
@@ -111,6 +155,8 @@ Outcome<std::vector<OrderEvent>> logged_events(Records& records) {
       out.push_back({{content, appeal.logged_at, appeal.logged_at, {}, {}}, event->chips});
     }
   }
+  DAYMARK_CHECK(add_findings(records, charters, out));
+  DAYMARK_CHECK(add_carried(records, charters, out));
   std::ranges::stable_sort(out, {}, [](const OrderEvent& one) { return one.event.received; });
   return out;
 }

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "daymark/authority/charter_chain.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/records.h"
 #include "daymark/entitlement/history.h"
@@ -23,9 +24,10 @@ struct OrderEvent {
 /// The model's number for an order, a finding or a list of programs. It is 0 only for all zeros.
 [[nodiscard]] std::uint64_t number_of(ByteView hash);
 
-/// The orders and appeals that count, in the order in which GPUs can have received them. Errors:
-/// those of the records.
-[[nodiscard]] Outcome<std::vector<OrderEvent>> logged_events(Records& records);
+/// The orders, appeals and findings that count, in the order in which GPUs can have received them.
+/// Errors: those of the records.
+[[nodiscard]] Outcome<std::vector<OrderEvent>> logged_events(Records& records,
+                                                             const CharterChain& charters);
 
 /// The event of an order that is logged at `logged_at`. There is none for a batch, whose leaves are
 /// the events, or for the kinds that the model does not describe: enrol, firmware and transfer.

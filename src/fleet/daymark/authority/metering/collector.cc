@@ -94,6 +94,7 @@ Outcome<std::vector<Document>> Collector::count(std::span<const ChipRecord> chip
     if (stored->received != tally.received) {
       DAYMARK_TRY(Report report, report_of(chip, *stored, tally));
       report.grace = charter.bounds.grace;
+      report.caps_allowance = charter.edition >= order::Edition::third;
       count_report(report, tally, history);
       changed.push_back(tally_document(chip.chip, tally, now));
     }

@@ -75,8 +75,18 @@ void follow_renewal(const Report& report, Tally& tally) {
   if (report.peak_tera_ops > 0) {
     overdraft_max.value = ops_at_rate(std::ceil(report.peak_tera_ops), report.grace);
   }
-  governor::prolong(tally.lease, *report.leaf, claims.clock,
+  governor::Lease& lease = tally.lease;
+  const auto has_more_than_leaf = [&] {
+    return !lease.is_used_up() &&
+           lease.allowance.value - lease.used.value > report.leaf->allowance.value;
+  };
+  const bool had_more = has_more_than_leaf();
+  governor::prolong(lease, *report.leaf, claims.clock,
                     tally.is_upper_bound ? TeraOps{} : overdraft_max);
+  if (!report.caps_allowance || !has_more_than_leaf()) return;
+  lease.allowance.value = lease.used.value + report.leaf->allowance.value;
+  // The GPU keeps a larger allowance until the earlier licence ends, which the tally does not know.
+  if (had_more) tally.is_upper_bound = true;
 }
 
 /// A host attests as soon as its GPU's licence or state changes, so the work since the last report

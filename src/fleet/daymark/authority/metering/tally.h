@@ -15,8 +15,9 @@ inline constexpr Millis report_gap_max = minutes(75);
 struct Report {
   governor::Attestation claims;
   UnixMillis received;
-  double peak_tera_ops = 0;  ///< Per second. It is 0 if the model's peak is unknown.
-  Millis grace;              ///< The charter's, which limits an overdraft.
+  double peak_tera_ops = 0;     ///< Per second. It is 0 if the model's peak is unknown.
+  Millis grace;                 ///< The charter's, which limits an overdraft.
+  bool caps_allowance = false;  ///< The charter has the third edition (PROTOCOL §14.1).
   /// The licence that the attestation names. It is needed only if the licence chain has changed.
   std::optional<order::Leaf> leaf;
   Digest leaf_hash{};

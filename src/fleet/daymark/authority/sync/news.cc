@@ -27,6 +27,7 @@ void make_room_in(Cache& cache, std::size_t most) {
 Outcome<bool> NewsReader::refresh() {
   Records& records = authority_.records();
   const UnixMillis now = authority_.clock().now();
+  DAYMARK_CHECK(authority_.orders().refresh_denials());
   FleetState state;
   state.orders = authority_.orders().revision();
   state.charter = authority_.orders().charters().in_force(now).hash;
@@ -181,9 +182,9 @@ Outcome<std::size_t> NewsReader::include_order(Exchange& exchange, const Digest&
 /// The result is valid until the next call.
 Outcome<const NewsReader::KnownOrder*> NewsReader::known_order(const Digest& hash) {
   if (const auto known = orders_.find(hash); known != orders_.end()) return &known->second;
-  DAYMARK_TRY(const auto stored, authority_.records().order(hash));
-  if (!stored) return refuse(errc::internal, to_hex(hash), "the order is no longer in the store");
-  DAYMARK_TRY(const HandedOrder handed, authority_.orders().handed(*stored));
+  DAYMARK_TRY(const auto entry, authority_.orders().handed_entry(hash));
+  if (!entry) return refuse(errc::internal, to_hex(hash), "the order is no longer in the store");
+  const HandedOrder& handed = *entry;
   // An order that was sent without its proof is news again once it has one.
   const Tag tag = tag_of(bytes_of(to_hex(hash) + handed.proof));
   make_room_in(orders_, cached_orders_max);

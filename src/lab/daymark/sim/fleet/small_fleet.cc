@@ -174,7 +174,7 @@ Outcome<order::OrderFile> SmallFleet::draft(const OrderSpec& spec) {
                               .fleet_head = {}};
   if (spec.not_before.value != 0) request.times.not_before = now + spec.not_before;
   const bool ends = spec.kind == OrderKind::suspend ||
-                    (spec.kind == OrderKind::policy && charter().edition == order::Edition::second);
+                    (spec.kind == OrderKind::policy && charter().edition >= order::Edition::second);
   if (ends) {
     request.times.until = now + std::max(charter().bounds.notice, spec.not_before) + spec.lasting;
   }

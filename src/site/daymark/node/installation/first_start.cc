@@ -187,6 +187,8 @@ Outcome<void> check_options(const Directory& directory, const SetupOptions& opti
   if (!options.parties.empty() && !are_first_parties(options.parties, first)) {
     return differs("--parties");
   }
+  if (options.edition != 0 && options.edition != static_cast<unsigned>(first.edition))
+    return differs("--edition");
   if (options.owner_controlled) DAYMARK_CHECK(check_profile(directory, first, options.language));
   return check_listen(directory, options, settings, first);
 }
@@ -242,8 +244,11 @@ Outcome<OpenedInstallation> open_or_create(const Directory& directory, const Set
   DAYMARK_TRY(out.settings, make_settings(options));
   if (is_gpu_host(out.settings)) DAYMARK_CHECK(choose_first_gpus(directory, options, out));
   if (options.join.empty()) {
-    DAYMARK_CHECK(create_installation_with(directory, out.settings, now, random,
-                                           {options.parties, options.owner_controlled}));
+    DAYMARK_CHECK(create_installation_with(
+        directory, out.settings, now, random,
+        {options.parties, options.owner_controlled,
+         options.edition == 0 ? order::newest_edition
+                              : static_cast<order::Edition>(options.edition)}));
   } else {
     DAYMARK_TRY(const JoinToken token, load_join_token(options.join));
     DAYMARK_CHECK(join_fleet(directory, out.settings, token, random));

@@ -25,6 +25,7 @@ struct SetupOptions {
   std::string role = "host";
   Language language = Language::english;
   bool owner_controlled = false;  ///< --profile owner-controlled
+  unsigned edition = 0;           ///< --edition
   bool is_service = false;  ///< A service waits for GPUs instead of simulating them or failing.
   /// It is called at most once, and only on a GPU host. The default finds nothing.
   std::function<GpuSurvey()> survey = [] { return GpuSurvey{}; };

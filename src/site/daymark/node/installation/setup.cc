@@ -113,10 +113,10 @@ Outcome<void> add_helpers(order::CharterSpec& spec, KeyMaker& keys, const Settin
 }
 
 Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings, UnixMillis now,
-                                        Random& random, bool owner_controlled) {
+                                        Random& random, const FirstCharter& first) {
   order::CharterSpec spec;
   spec.name = keys.holds_parties() ? trial_name : "Fleet";
-  spec.edition = order::Edition::second;
+  spec.edition = first.edition;
   // The witness and the beacon run on this machine, whoever holds the parties' keys.
   spec.trial = true;
   spec.bounds = order::default_bounds(spec.edition);
@@ -124,7 +124,7 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
   spec.emergency_chip_hours = 8;
   DAYMARK_CHECK(add_parties(spec, keys));
   DAYMARK_CHECK(add_helpers(spec, keys, settings));
-  if (owner_controlled) order::apply_owner_profile(spec);
+  if (first.owner_controlled) order::apply_owner_profile(spec);
   return order::charter_new(spec, random);
 }
 
@@ -213,8 +213,7 @@ Outcome<void> create_installation_with(const Directory& directory, Settings sett
   fs::permissions(staging.keys(), fs::perms::owner_all, failed);
   DAYMARK_CHECK(make_identity(staging, settings));
   KeyMaker keys(staging.keys(), first.parties, random);
-  DAYMARK_TRY(const std::vector<Byte> charter,
-              make_charter(keys, settings, now, random, first.owner_controlled));
+  DAYMARK_TRY(const std::vector<Byte> charter, make_charter(keys, settings, now, random, first));
   DAYMARK_CHECK(write_file(staging.charter(), charter));
   DAYMARK_CHECK(write_text(staging.settings(), print_settings(settings)));
   return commit_staged_setup(directory, staging);

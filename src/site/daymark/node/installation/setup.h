@@ -13,6 +13,7 @@
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/settings.h"
 #include "daymark/order/charter.h"
+#include "daymark/order/edition.h"
 
 namespace daymark::installation {
 
@@ -79,6 +80,7 @@ inline constexpr unsigned beacon = 4;
 struct FirstCharter {
   std::string parties;            ///< As for create_installation.
   bool owner_controlled = false;  ///< Use the owner-controlled profile (docs/spec/charter.md).
+  order::Edition edition = order::newest_edition;
 };
 
 /// Like create_installation, with a choice of profile.
