@@ -178,7 +178,7 @@ charter_spec() { # name owner spare, latitude and longitude of each beacon
     def url(i): "http://127.0.0.1:\($port + i)";
     def peer(name; i): {name:name, vkey:$vkeys[name], url:url(i)};
     def party(role; name): {role:role, key:"\($k)/\(name).pub", spare:"\($k)/\(name)-spare.pub"};
-    {edition:2, name:$name,
+    {edition:3, name:$name,
      parties:[{role:"owner",key:$owner,spare:$spare}, party("maker";"maker"), party("regulator";"regulator-a"),
               party("regulator";"regulator-b"), party("authority";"authority")],
      logs:[{vkey:$log}],

@@ -44,12 +44,14 @@ decltype(Event::what) content_of(const Json& json) {
     return Licence{{json.at("not_before")}, until, teraops, {json.at("terms")}};
   }
   if (kind == "denial") return Denial{id};
+  if (kind == "finding") return Finding{id};
+  if (kind == "restoration") return Restoration{};
   if (kind == "suspend") return Suspension{id, scope, until};
   if (kind == "resume") return Resume{scope};
   if (kind == "appeal") return Appeal{id};
   if (kind == "confirm") return Confirmation{id};
   if (kind == "policy") return Policy{id, json.at("programs").get<Numbers>(), 0, until};
-  if (kind == "amend") return Amendment{rules_of(json.at("rules")), {}};
+  if (kind == "amend") return Amendment{rules_of(json.at("rules")), json.at("ends").get<Numbers>()};
   if (kind == "release") return Release{};
   if (kind == "work") return Work{teraops};
   if (kind != "circumstances") throw std::invalid_argument("unknown event: " + kind);

@@ -58,6 +58,7 @@ class ModelledFleet:
         self.terms, self.zone, self.terms_changed_at = {"validity_s": 604800, "allowance_teraops": 10**11, "cluster_max": 16}, None, 0
         self.beacon = self.first_rules = self.charter = None
         self.suspension = self.appeal = self.backup = None  # the latest of each
+        self.restrictions = []  # the hashes of the suspensions, policies and findings
         self.next_port, self.beacons_added, self.has_backup_of_host = site.port + 10, 0, True
 
     def now(self):
@@ -68,12 +69,12 @@ class ModelledFleet:
 
     # Setting up
 
-    def start(self, charter):
+    def start(self, charter, edition):
         self.write_terms()
         (self.hub.home / "rules.json").write_text(json.dumps(RULES))
         profile = ["--profile", charter] if charter == "owner-controlled" else []
         self.hub.must("up", "--detach", "--enforce", "--listen", f"127.0.0.1:{self.site.port}", "--chips", "simulated:1", *profile,
-                      "--location", "{},{}".format(*PLACES["Singapore"]))
+                      "--edition", edition, "--location", "{},{}".format(*PLACES["Singapore"]))
         self.first_rules = self.model.rules(self.site.read("/charter"))
         self.add_keys(shutil.copytree(self.hub.home / "law/keys", self.site.work / "keys"))
         for names in PROGRAM_LISTS:
@@ -216,9 +217,29 @@ class ModelledFleet:
                     return
                 self.orders_read += 1
                 self.logged_at[item["hash"]] = milliseconds(item["logged_at"])
+                if item["kind"] in ("suspend", "policy"):
+                    self.restrictions.append(item["hash"])
                 if item["kind"] not in ("license", "enrol"):
                     message = self.site.read(f"/orders/{item['hash']}/message")
                     self.orders.append(self.model.order_event(item["hash"], message, self.logged_at[item["hash"]]))
+
+    def add_finding(self, digest):
+        """Call it before the log is read again, so that the events stay in the order of the log."""
+        if digest in self.restrictions:
+            return
+        self.restrictions.append(digest)
+        logged = next(item["logged_at"] for item in json.loads(self.site.read("/findings?limit=500"))["items"] if item["hash"] == digest)
+        self.orders.append(self.model.finding_event(digest, decode(self.site.read(f"/findings/{digest}"))[0][0], milliseconds(logged)))
+
+    def end_case(self, chip):
+        """Before the third edition, the operator's restoration is not in the log."""
+        self.orders.append(({"kind": "restoration", "issued": self.now(), "logged": self.now()}, [chip]))
+
+    def carry_over(self, old, new):
+        """Whatever has named the old chip ID so far also applies to the new one."""
+        for _, chips in self.orders:
+            if old in chips:
+                chips.append(new)
 
     def record(self, gpu, status, used):
         now = self.now()
@@ -252,10 +273,10 @@ class ModelledFleet:
     def record_leaves(self, gpu, status, now):
         """Several batches may answer one request of a GPU, and it takes only one of their leaves."""
         newest_licence = max((status[name] or {}).get("id", 0) for name in ("licence", "queued"))
-        taken = {}
+        taken, is_denied = {}, status["denial"] or self.charter[0] >= 3  # The third edition shows only the finding.
         for leaf, batch in self.new_leaves(gpu):
             is_denial = leaf[1] == 1 and any(leaf[19][1])
-            if leaf[4] != gpu.last_request and (leaf[3] <= newest_licence and (is_denial or leaf[1] == 0) or is_denial and status["denial"]):
+            if leaf[4] != gpu.last_request and (leaf[3] <= newest_licence and (is_denial or leaf[1] == 0) or is_denial and is_denied):
                 taken[leaf[4]] = leaf, batch
         for leaf, batch in taken.values():
             gpu.last_leaf, gpu.last_request, gpu.heard_at = leaf[3], leaf[4], now

@@ -16,7 +16,7 @@ TERMS = [("cluster_max", size) for size in (1, 2, 4, 8, 16, 64)] + [("allowance_
     [("validity_s", days * 86400) for days in (5, 7)] + [("link_megabytes_per_second", speed) for speed in (0, 1000, 50_000)] + \
     [("job_classes", mask) for mask in (0, 3, 6)] + [("program_root", names) for names in (None, None, *PROGRAM_LISTS)]
 REFUSALS = ("could never take effect", "is already pending", "--lift-restrictions", "would change nothing", "End the case with",
-            "locate_fence_amendment", "has already been appealed", "order_bounds")
+            "locate_fence_amendment", "has already been appealed", "order_bounds", "have not reported a governor")
 
 
 def command(weight, needs_authority=True, **arguments):
@@ -129,13 +129,19 @@ def confirm(fleet):
 def deny(fleet, gpu):
     evidence = fleet.site.work / "evidence"
     evidence.write_text("The GPU was moved.")
-    return attempt(fleet, "chip", "deny", pick(fleet, gpu).chip, "--rule", "It must stay on site.", "--evidence", evidence,
-                   "--answer", "Agreed.", *fleet.signing())
+    answer = attempt(fleet, "chip", "deny", pick(fleet, gpu).chip, "--rule", "It must stay on site.", "--evidence", evidence,
+                     "--answer", "Agreed.", *fleet.signing())
+    if answer and answer["state"] == "denied":
+        fleet.add_finding(answer["finding"])
+    return answer
 
 
 @command(1, gpu=GPUS)
 def restore_licence(fleet, gpu):
-    return attempt(fleet, "chip", "restore", pick(fleet, gpu).chip)
+    answer = attempt(fleet, "chip", "restore", pick(fleet, gpu).chip, *fleet.signing()[:4] if fleet.charter[0] >= 3 else [])
+    if answer and fleet.charter[0] < 3:
+        fleet.end_case(pick(fleet, gpu).chip)
+    return answer
 
 
 # Amendments
@@ -144,6 +150,18 @@ def restore_licence(fleet, gpu):
                     ["--bound", "appeal=4d"], ["--emergency-hours", "4"], ["--silence", "lapse"], ["--silence", "extended_grace"]))
 def amend(fleet, change):
     return attempt(fleet, "charter", "amend", fleet.site.work / "next.charter", *change, "--submit", *fleet.signing(option="--sign-with"))
+
+
+@command(1, latest=(1, 1, 2))
+def end_restriction(fleet, latest):
+    if fleet.charter[0] < 3 or len(fleet.restrictions) < latest:
+        return False
+    return amend(fleet, ["--end-restriction", fleet.restrictions[-latest]])
+
+
+@command(2)
+def upgrade(fleet):
+    return fleet.charter[0] < 3 and attempt(fleet, "charter", "upgrade", *fleet.signing())
 
 
 @command(2, party=("owner", "maker", "regulator"))
@@ -176,16 +194,24 @@ def replace_gpu(fleet, options):
     return spares and attempt(fleet, "chip", "replace", fleet.gpus_on(fleet.host)[0].chip, spares[0], *options, *fleet.signing())
 
 
-@command(0.5)
-def reinstall_host(fleet):
+@command(1, lifts_restrictions=(True, False))
+def reinstall_host(fleet, lifts_restrictions):
     if not fleet.is_on(fleet.host):
         return False
+    old = {gpu.name: gpu.chip for gpu in fleet.gpus_on(fleet.host) if not gpu.is_released}
     fleet.host.must("uninstall", "--yes", "--discard-data")
     fleet.gpus = fleet.gpus_on(fleet.hub)
     for waiting in fleet.hub.must("admit")["chips"]:
         fleet.hub.must("admit", "--decline", waiting["chip"])
-    fleet.join_host()
+    new = fleet.join_host()
     fleet.has_backup_of_host = False
+    if not lifts_restrictions and fleet.charter[0] >= 3:
+        eventually(lambda: all(waiting["host"] for waiting in fleet.hub.must("admit")["chips"]))
+        for name, chip in old.items():
+            fleet.carry_over(chip, new[int(name[-1])])
+            fleet.hub.must("admit", new[int(name[-1])], *fleet.signing())
+            fleet.hub.must("chip", "retire", chip, "--lift-restrictions", *fleet.signing())
+        return True
     return attempt(fleet, "chip", "reinstall", fleet.host.name, "--lift-restrictions", *fleet.signing())
 
 

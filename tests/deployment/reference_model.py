@@ -11,10 +11,9 @@ BOUNDS = ("notice", "grace", "suspension_longest", "suspension_budget", "appeal"
 
 
 class Model:
-    def __init__(self, program, edition):
-        """If `edition` is set, the model applies that edition whatever the charter says."""
+    def __init__(self, program):
         self.process = subprocess.Popen([program], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        self.edition, self.numbers = edition, {None: 0, bytes(32): 0}
+        self.numbers = {None: 0, bytes(32): 0}
 
     def close(self):
         self.process.communicate()
@@ -30,7 +29,7 @@ class Model:
     def rules(self, charter):
         fields = decode(charter)[0]
         action, lapsed_longest, sunset = fields[11]
-        return {"edition": self.edition or fields[0], "on_silence": action, "lapsed_longest": lapsed_longest * 1000,
+        return {"edition": fields[0], "on_silence": action, "lapsed_longest": lapsed_longest * 1000,
                 "sunset": sunset * 1000, **{name: span * 1000 for name, span in zip(BOUNDS, fields[10])}}
 
     def order_event(self, digest, message, logged):
@@ -42,17 +41,26 @@ class Model:
         event = {"kind": ORDER_KINDS[payload[1]], "id": self.number(digest), "logged": logged, "issued": payload[6] * 1000,
                  "not_before": payload[8] * 1000, "until": payload[9] * 1000}
         if event["kind"] == "amend":
-            return {**event, "rules": self.rules(content)}, []
+            named = b"".join(decode(content)[0][14:])
+            ends = [self.number(named[start:start + 32].hex()) for start in range(0, len(named), 32)]
+            return {**event, "rules": self.rules(content), "ends": ends}, []
         fields = decode(content)[0]
         if event["kind"] == "policy":
             return {**event, "programs": [self.number(program) for _, program in fields[1]]}, []
+        if event["kind"] == "resume" and event["until"]:
+            event["kind"] = "restoration"
         if len(fields) > 3:
             event.update(kind="confirm", appeal=fields[3].hex())
         return {**event, "is_for_fleet": not fields[0]}, [target[0].hex() for target in fields[0]]
 
+    def finding_event(self, digest, file, logged):
+        """The event, and the chip ID that the finding names."""
+        notice, _, decided = decode(decode(file)[0][4])[0][:3]
+        return {"kind": "finding", "id": self.number(digest), "logged": logged, "issued": decided * 1000}, [decode(notice)[0][2].hex()]
+
     def leaf_event(self, leaf, logged):
         if leaf[1] == 1:
-            return {"kind": "denial", "id": self.number(leaf[19][1]), "logged": logged}
+            return {"kind": "denial", "id": self.number(leaf[19][1].hex()), "logged": logged}
         cluster, link, fence, programs, level, classes = leaf[12:18]
         terms = [1, cluster, link or UNLIMITED, level, classes or UNLIMITED, self.number(programs), self.number(fence and repr(fence))]
         return {"kind": "licence", "logged": logged, "not_before": leaf[9] * 1000, "until": leaf[10] * 1000, "teraops": leaf[11],

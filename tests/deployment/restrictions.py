@@ -20,6 +20,7 @@ from random_commands import COMMANDS
 from reference_model import Model
 
 CHARTERS = ("trial", "production", "owner-controlled")
+FIRST_EDITIONS = {"trial": 3, "production": 3, "owner-controlled": 2}  # A drawn command upgrades the last one.
 DAYS = 90
 WAITS_H = (2, 7, 20, 40, 70, 110, 160)
 LONGEST_MOVE = 44 * HOUR  # less than the age at which signed time expires
@@ -69,8 +70,8 @@ class Run:
                 fleet.switch_on(machine)
             self.check()
 
-    def play(self, charter, steps, is_verbose):
-        self.fleet.start(charter)
+    def play(self, charter, edition, steps, is_verbose):
+        self.fleet.start(charter, edition)
         self.check()
         for self.step, (name, arguments) in enumerate(steps, 1):
             if self.is_over():
@@ -92,10 +93,10 @@ class Run:
 
 def play(options, charter, steps):
     with tempfile.TemporaryDirectory() as work:
-        site, model = Site(options.program, work), Model(options.model, options.edition)
+        site, model = Site(options.program, work), Model(options.model)
         run = Run(ModelledFleet(site, model, options.verbose > 1), options.keep_going)
         try:
-            run.play(charter, steps, options.verbose)
+            run.play(charter, options.edition or FIRST_EDITIONS[charter], steps, options.verbose)
         except (RuntimeError, LookupError, OSError) as error:
             run.first.setdefault("a command that must work fails", (run.step, repr(error)))
         finally:
@@ -139,7 +140,7 @@ def parse_options():
     parser.add_argument("seeds", nargs="*", default=os.environ.get("DAYMARK_SEEDS", "1").split())
     parser.add_argument("--charter", choices=CHARTERS, help="run only this charter")
     parser.add_argument("--replay", type=json.loads, metavar="STEPS", help="run these steps instead of random ones")
-    parser.add_argument("--edition", type=int, choices=(2, 3), help="expect the rules of this edition, whatever the charter says")
+    parser.add_argument("--edition", type=int, choices=(2, 3), help="start every fleet with this edition")
     parser.add_argument("--keep-going", action="store_true", help="report the first disagreement of each kind")
     parser.add_argument("--shorten-for", type=float, default=600, metavar="SECONDS", help="how long to look for a shorter sequence")
     parser.add_argument("--verbose", "-v", action="count", default=0, help="print each step; if given twice, also what each GPU receives")

@@ -14,7 +14,7 @@ dm() { daymark --clock-file "$work/clock" "$@"; }
 keys=$DAYMARK_HOME/law/keys
 quorum=(--key "$keys/maker.key" --key "$keys/regulator.key")
 
-check "a fleet starts" dm up --detach --enforce --chips simulated:4 || exit
+check "a fleet starts" dm up --detach --enforce --edition 2 --chips simulated:4 || exit
 advance_clock 4d --step 1d
 json 0 '.state == "licensed" and .future == {changes: [], omitted: 0, complete: true}' why gpu0
 
@@ -35,7 +35,7 @@ json 0 '.consequences | .submitted and .changes == []' order show "$work/gpu3.or
 json 0 '[.future.changes[].after] == ["suspended", "limited"]' why gpu3
 advance_clock 4d --step 1d
 
-# The signers of an amendment learn that it ends the suspension.
+# In the second edition, the signers of an amendment learn that it ends the suspension.
 succeeds dm keygen owner --out "$work/new"
 ends='.changes | length == 1 and (.[0].text | test("the suspension of node1/gpu3 ends. It would have lasted until"))'
 json 0 ".consequences | $ends" charter replace-key owner "$work/new/owner.pub" --key "$keys/owner.key"

@@ -106,6 +106,7 @@ void add_charter(CLI::App& app, Session& session) {
   add_charter_amend(*family, session);
   add_charter_export(*family, session);
   add_charter_replace_key(*family, session);
+  add_charter_upgrade(*family, session);
 }
 
 }  // namespace daymark::cli

@@ -8,5 +8,6 @@ namespace daymark::cli {
 void add_charter_amend(CLI::App& family, Session& session);
 void add_charter_export(CLI::App& family, Session& session);
 void add_charter_replace_key(CLI::App& family, Session& session);
+void add_charter_upgrade(CLI::App& family, Session& session);
 
 }  // namespace daymark::cli

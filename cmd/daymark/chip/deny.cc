@@ -16,6 +16,9 @@ namespace {
 
 using authority::CaseState;
 
+constexpr std::string_view still_suspended =
+    "It is also suspended. Only a resume order ends a suspension early.\n";
+
 struct DenyOptions {
   std::string chip;
   std::string code = "licence.terms";
@@ -64,11 +67,19 @@ std::string authority_options_text(const authority::AuthorityClient& server) {
   return trust.ca_file.empty() ? out : out + " --tls-ca " + trust.ca_file;
 }
 
-std::vector<CaseStep> next_case_steps(const client::CaseView& one, bool is_in_batch,
+std::vector<CaseStep> next_case_steps(const client::CaseView& one,
+                                      const authority::ChipDetails& details, bool is_in_batch,
                                       PartyConnection& party) {
   const std::string chip = to_hex(one.stored.chip.view());
   const std::string command = fmt::format("daymark chip deny {} --case {} {}", chip, to_hex(one.id),
                                           authority_options_text(party.client()));
+  if (one.stored.state == CaseState::denied && details.denial_period) {
+    return {{fmt::format("The denial stops the GPU from {} until {}. To end it sooner, the parties "
+                         "that may sign a resume order run:",
+                         to_rfc3339(details.denial_period->from),
+                         to_rfc3339(details.denial_period->until)),
+             "daymark chip restore " + chip}};
+  }
   if (one.stored.state == CaseState::denied) {
     return {{fmt::format("{} The GPU keeps its current licence until that ends. To end the denial, "
                          "the operator runs:",
@@ -106,6 +117,26 @@ std::string case_text(const client::CaseView& one, const std::string& name) {
                            to_rfc3339(one.finding->decision.appeal_until));
 }
 
+/// Adds "other_cases" to `document`.
+Outcome<std::string> other_cases_text(const client::CaseView& shown, PartyConnection& party,
+                                      nlohmann::ordered_json& document) {
+  DAYMARK_TRY(const std::vector<client::ListedCase> cases, client::list_cases(party.client()));
+  std::string out;
+  document["other_cases"] = nlohmann::ordered_json::array();
+  for (const client::ListedCase& listed : cases) {
+    if (listed.chip != shown.stored.chip || listed.id == shown.id) continue;
+    DAYMARK_TRY(const auto one,
+                client::fetch_case(party.client(), listed.chip, party.charter(), listed.id));
+    if (!one) continue;
+    document["other_cases"].push_back({{"case", to_hex(one->id)},
+                                       {"state", name_of(one->stored.state)},
+                                       {"rule", one->notice.rule},
+                                       {"answer_until", to_rfc3339(one->notice.answer_until)}});
+    out += "\nAnother case against this " + case_text(*one, to_hex(listed.chip.view()));
+  }
+  return out;
+}
+
 Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& party,
                                 const Session& session) {
   const ChipId& chip = one.stored.chip;
@@ -120,6 +151,8 @@ Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& pa
                              {"answer_until", to_rfc3339(one.notice.answer_until)},
                              {"finding", nullptr},
                              {"appeal_until", nullptr},
+                             {"from", nullptr},
+                             {"until", nullptr},
                              {"needed", one.needed},
                              {"in_batch", is_in_batch},
                              {"next", nlohmann::ordered_json::array()}};
@@ -128,13 +161,22 @@ Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& pa
     out["finding"] = to_hex(one.finding->hash);
     out["appeal_until"] = to_rfc3339(one.finding->decision.appeal_until);
   }
+  if (const auto& period = entry.details.denial_period;
+      period && one.stored.state == CaseState::denied) {
+    out["from"] = to_rfc3339(period->from);
+    out["until"] = to_rfc3339(period->until);
+  }
   std::string text = case_text(one, client::describe_chip(entry));
-  for (const CaseStep& step : next_case_steps(one, is_in_batch, party)) {
+  for (const CaseStep& step : next_case_steps(one, entry.details, is_in_batch, party)) {
     out["next"].push_back(step.command);
     text += fmt::format("{}\n  {}\n", step.text, step.command);
   }
   DAYMARK_TRY(const auto leaf, party.client().leaf(chip));
-  if (!leaf) text += "This GPU has never had a licence. A denial needs a fleet that issues them.\n";
+  if (party.charter().edition >= order::Edition::third) {
+    DAYMARK_TRY(const std::string others, other_cases_text(one, party, out));
+    text += others;
+  } else if (!leaf)
+    text += "This GPU has never had a licence. A denial needs a fleet that issues them.\n";
   session.print(out, text);
   return Exit::success;
 }
@@ -146,6 +188,7 @@ Outcome<Exit> list_denial_cases(const authority::AuthorityClient& server, const 
   for (const client::ListedCase& one : cases) {
     DAYMARK_TRY(const auto entry, client::find_chip(server, to_hex(one.chip.view())));
     items.push_back({{"chip", to_hex(one.chip.view())}, {"state", name_of(one.state)}});
+    if (one.id) items.back()["case"] = to_hex(*one.id);
     text += fmt::format("GPU {}: {}.\n", client::describe_chip(entry),
                         client::case_state_text(one.state));
   }
@@ -167,10 +210,33 @@ Outcome<Exit> deny_chip(const DenyOptions& options, const Session& session) {
   return print_denial_case(open, *party, session);
 }
 
+/// PROTOCOL §14.5: only the quorum of a resume ends a denial early.
+Outcome<Exit> propose_restoration(const authority::ChipEntry& entry, PartyConnection& party,
+                                  const Session& session) {
+  client::OrderRequest request;
+  request.kind = order::OrderKind::resume;
+  request.chips = {entry.chip};
+  request.reason = "The GPU's licence is restored.";
+  request.ends_denials = true;
+  DAYMARK_TRY(const client::ProposalResult result,
+              client::draft_and_propose(party.client(), std::move(request), party.signing()));
+  std::string text =
+      fmt::format("This order ends the denial of GPU {}.\n", client::describe_chip(entry)) +
+      proposal_text(result, party.client(), session.language());
+  if (entry.details.suspension) text += still_suspended;
+  session.print({{"chip", to_hex(entry.chip.view())},
+                 {"restored", result.submitted},
+                 {"order", proposal_json(result, party.client())}},
+                text);
+  return Exit::success;
+}
+
 Outcome<Exit> restore_chip(const DenyOptions& options, const Session& session) {
-  DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
+  DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
+  const authority::AuthorityClient& server = party->client();
   DAYMARK_TRY(const ChipId chip, resolve_chip(options.chip, server));
   DAYMARK_TRY(const auto entry, client::find_chip(server, to_hex(chip.view())));
+  if (entry.details.denial_period) return propose_restoration(entry, *party, session);
   DAYMARK_TRY(const bool removed, client::restore_licence(server, chip));
   DAYMARK_TRY(const bool is_in_batch, client::has_denial_leaf(server, chip));
   std::string text = fmt::format(
@@ -183,11 +249,19 @@ Outcome<Exit> restore_chip(const DenyOptions& options, const Session& session) {
         "The latest batch denies it a licence. If it is listed under \"deny\" in the authority's "
         "terms.json, remove it there.\n";
   }
-  if (entry.details.suspension) {
-    text += "It is also suspended. Only a resume order ends a suspension early.\n";
-  }
+  if (entry.details.suspension) text += still_suspended;
   session.print({{"chip", to_hex(chip.view())}, {"restored", removed}}, text);
   return Exit::success;
+}
+
+void add_case_key_option(CLI::App& command, std::vector<std::string>& keys) {
+  command
+      .add_option("--key", keys,
+                  std::string("A party's signing key (repeatable; default: the keys in the local "
+                              "installation): ") +
+                      signer_help)
+      ->expected(1)
+      ->take_all();
 }
 
 void add_chip_restore(CLI::App& family, Session& session) {
@@ -195,8 +269,11 @@ void add_chip_restore(CLI::App& family, Session& session) {
   CLI::App* command = family.add_subcommand(
       "restore", "End the denial of a GPU's licence, or withdraw the case for one");
   command->add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
+  add_case_key_option(*command, options->keys);
   add_authority_options(*command, options->authority);
-  command->footer("Example: daymark chip restore node7/gpu0");
+  command->footer(
+      "Example: daymark chip restore node7/gpu0\n"
+      "From edition 3 of the charter, ending a denial needs the signatures of a resume order.");
   session.on_run(*command, [options, &session] { return restore_chip(*options, session); });
 }
 
@@ -233,13 +310,7 @@ void add_chip_deny(CLI::App& family, Session& session) {
           "How long the owner has to appeal; the first signer sets it (default: 7d, or the "
           "charter's appeal period if that is longer)")
       ->needs(chip);
-  command
-      ->add_option("--key", options->keys,
-                   std::string("A party's signing key (repeatable; default: the keys in the local "
-                               "installation): ") +
-                       signer_help)
-      ->expected(1)
-      ->take_all();
+  add_case_key_option(*command, options->keys);
   add_authority_options(*command, options->authority);
   command->footer(
       "Example: daymark chip deny node7/gpu0 --rule 'The GPU left its site.' --evidence "

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/client/edition_check.h"
 #include "daymark/authority/client/geofence_check.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
@@ -20,6 +21,18 @@ bool requires_geofence(const std::string& rules_file) {
   return rules && rules->needs_fence;
 }
 
+/// A charter may withhold the GPUs' attestations from a party.
+Outcome<void> guard_edition(const authority::AuthorityClient& server, order::Edition edition,
+                            const GeofenceChoice& choice, const Session& session) {
+  const Outcome<void> known = client::check_governors_know(server, edition);
+  if (known || known.error().error.code == errc::usage_wrong) return known;
+  const bool is_withheld = known.error().detail.contains(sentence(errc::authority_role_denied));
+  if (!choice.is_draft && !is_withheld) return known;
+  session.log("warning: the authority did not say whether every governor knows the new edition: " +
+              describe(known.error()));
+  return {};
+}
+
 }  // namespace
 
 void add_end_fence_option(CLI::App& command, bool& ends) {
@@ -34,6 +47,8 @@ Outcome<void> guard_geofences(const authority::AuthorityClient& server, ByteView
   DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
   DAYMARK_TRY(const order::Charter current, about(order::parse_charter(encoded), "charter"));
   DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(next), "new charter"));
+  if (parsed.edition >= order::Edition::third && current.edition < parsed.edition)
+    DAYMARK_CHECK(guard_edition(server, parsed.edition, choice, session));
   const installation::Directory home(choice.home);
   const auto context = installation::read_context(home);
   const bool is_local = context && *context && (*context)->authority == server.url();

@@ -1,4 +1,4 @@
-// The check that every command makes before it drafts, signs or submits an amendment.
+// The checks that every command makes before it drafts, signs or submits an amendment.
 #pragma once
 
 #include <string>
@@ -21,6 +21,7 @@ struct GeofenceChoice {
 void add_end_fence_option(CLI::App& command, bool& ends);
 
 /// Refuses an amendment to `next` that breaks a geofence, unless the user ends it (PROTOCOL §14.6).
+/// It also refuses a new edition that some governor does not know.
 /// Sets "ended_geofences" in `document` and logs them, if there are any. Errors: those of
 /// client::check_geofences; errc::usage_wrong if the local signer would refuse the licences that
 /// follow.

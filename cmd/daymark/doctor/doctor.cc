@@ -10,6 +10,7 @@
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/node/health/diagnosis.h"
 #include "daymark/node/installation/errors.h"
+#include "daymark/order/charter.h"
 
 namespace daymark::cli {
 
@@ -46,12 +47,21 @@ Outcome<Exit> run_doctor(const installation::Directory& directory, const Session
       problems.empty()
           ? status_phrase::no_problems.format(language, directory.root())
           : status_phrase::problem_count.format(language, directory.root(), problems.size());
+  const Result<order::Charter> charter = order::parse_charter(facts->authority.charter);
+  std::vector<std::string> advice;
+  std::string text = summary + problems_text(problems, language);
+  if (charter && charter->edition < order::newest_edition) {
+    const auto edition = static_cast<unsigned>(charter->edition);
+    advice.push_back(status_phrase::older_edition.format(Language::english, edition));
+    text += status_phrase::older_edition.format(language, edition) + '\n';
+  }
   session.print({{"directory", directory.root()},
                  {"host", installation::host_name()},
                  {"running", facts->is_running},
                  {"healthy", problems.empty()},
-                 {"problems", problems_json(problems)}},
-                summary + problems_text(problems, language));
+                 {"problems", problems_json(problems)},
+                 {"advice", advice}},
+                text);
   return exit_of(problems.empty());
 }
 

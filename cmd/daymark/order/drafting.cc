@@ -24,6 +24,7 @@ Outcome<client::OrderRequest> parse_common_options(const DraftOptions& options) 
   client::OrderRequest out;
   out.kind = order_kind_named(options.kind);
   out.reason = options.reason;
+  out.ends_denials = options.ends_denials;
   for (const std::string& chip : options.chips) {
     DAYMARK_TRY(out.chips.emplace_back(), chip_argument(chip));
   }

@@ -19,6 +19,7 @@ struct DraftOptions {
   std::string reason;
   std::string lasting;
   std::string confirms;
+  bool ends_denials = false;
   std::string expires;
   std::string not_before;
   std::string programs;

@@ -437,6 +437,8 @@ void add_draft(CLI::App& family, Session& session) {
           "--confirms", options->confirms,
           "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
       ->excludes(lasting);
+  command->add_flag("--denials", options->ends_denials,
+                    "End denials instead of suspensions (resume orders)");
   command->add_option("--expires", options->expires,
                       "How long the order may take to reach the log, at most 14d (default: 2h; "
                       "with --propose 7d, or 1d for a suspension)");

@@ -22,6 +22,7 @@ namespace {
 Phrase announced_name(order::OrderKind kind) {
   switch (kind) {
     case order::OrderKind::suspend: return status_phrase::suspension;
+    case order::OrderKind::license: return status_phrase::denial;
     case order::OrderKind::policy: return status_phrase::policy_change;
     case order::OrderKind::firmware: return status_phrase::firmware_order;
     case order::OrderKind::transfer: return status_phrase::transfer;

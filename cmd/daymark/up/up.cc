@@ -229,6 +229,12 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
       "--join", setup.join,
       "Join an existing fleet with this token from `daymark up token`, or a file that contains it");
   add_profile_option(command, setup.owner_controlled, " (first start only)")->excludes(join);
+  command
+      .add_option("--edition", setup.edition,
+                  "Edition of the charter. Choose 2 only if hosts with an earlier release must "
+                  "join (first start only; default: 3)")
+      ->check(CLI::Range(2U, 3U))
+      ->excludes(join);
   command.add_option("--as", setup.role, "Role to join as: host, witness, mirror or beacon")
       ->needs(join)
       ->capture_default_str();
