@@ -22,7 +22,8 @@ export class InboxWatch {
 
   constructor(
     private readonly watch: Watch,
-    private readonly api: Api,
+    /** It has the party's permissions once a key has signed in. */
+    readonly api: Api,
     private readonly changed: () => void,
   ) {}
 

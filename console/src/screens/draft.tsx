@@ -126,10 +126,11 @@ export function DraftScreen() {
         <p class="quiet">{say('otherKinds')}</p>
       </Card>
       {drafting.value ? (
-        <ProposalCard proposal={drafting.value}>
-          {!party && <SignElsewhere proposal={drafting.value} />}
-          {!party && <KeyHint />}
-          <ProposalActions proposal={drafting.value} isNew />
+        <ProposalCard key={drafting.value.id} proposal={drafting.value}>
+          <ProposalActions proposal={drafting.value} isNew>
+            {!party && <SignElsewhere proposal={drafting.value} />}
+            {!party && <KeyHint />}
+          </ProposalActions>
         </ProposalCard>
       ) : (
         <div class="card">

@@ -1,4 +1,5 @@
-// Signs, declines or posts an order, and goes on to where it is afterwards.
+// Shows an order's consequences, signs, declines or posts it, and goes on to where it is afterwards.
+import type { ComponentChildren } from 'preact';
 import { fromHex } from '../base/bytes';
 import type { Proposal } from '../core/signing';
 import { hasQuorum, propose } from '../model/drafts';
@@ -7,10 +8,18 @@ import { Confirm } from '../parts/confirm';
 import { useSession, useTask } from '../parts/hooks';
 import { clearSelection } from '../parts/selection';
 import { say } from '../words/language';
+import { ConsequencesView, useConsequences } from './consequences';
 import { ProposalSummary } from './proposal';
 
-/** `isNew` is for a draft or a file, which the authority does not have yet. */
-export function ProposalActions({ proposal, isNew }: { proposal: Proposal; isNew?: boolean }) {
+interface ActionsProps {
+  proposal: Proposal;
+  /** Set for a draft or a file, which the authority does not have yet. */
+  isNew?: boolean;
+  /** Other ways to sign, which also belong below the consequences. */
+  children?: ComponentChildren;
+}
+
+export function ProposalActions({ proposal, isNew, children }: ActionsProps) {
   const { party, watch, inbox } = useSession();
   const acting = useTask();
   const act = (work: () => Promise<Proposal>) => () =>
@@ -24,17 +33,21 @@ export function ProposalActions({ proposal, isNew }: { proposal: Proposal; isNew
   // A signer must check every licence in a batch, which only the program does.
   const isBatch = proposal.kind === 'license';
   const canSign = party?.canSign(proposal) && !isBatch;
+  const forecast = useConsequences(proposal);
   return (
     <>
+      <ConsequencesView {...forecast} />
+      {children}
       {isBatch && !hasQuorum(proposal) && <p class="quiet">{say('proposal.batch')}</p>}
       <div class="actions">
         {party && canSign && (
           <Confirm
             label={say(isNew ? 'sign.andPropose' : 'sign')}
-            disabled={acting.busy}
+            disabled={forecast.isLoading || acting.busy}
             onConfirm={act(() => party.sign(proposal))}
           >
             <ProposalSummary proposal={proposal} />
+            <ConsequencesView {...forecast} retry={undefined} />
           </Confirm>
         )}
         {!isNew && party?.isAmong(proposal.waitsFor) && (

@@ -67,7 +67,7 @@ export function SubmitScreen() {
         ('bytes' in value ? (
           <AppealCard {...value} />
         ) : (
-          <ProposalCard proposal={value} source="file">
+          <ProposalCard key={value.id} proposal={value} source="file">
             <ProposalActions proposal={value} isNew />
           </ProposalCard>
         ))}

@@ -1,5 +1,6 @@
 // The page in English and both Chinese scripts.
 import { day, hour, minute } from '../base/time';
+import { consequences } from './consequences';
 import { fleet } from './fleet';
 import { labels } from './labels';
 import { sentences } from './sentences';
@@ -19,6 +20,7 @@ export const phrases = {
   ...sentences,
   ...fleet,
   ...signing,
+  ...consequences,
   ...stocktake,
   ...usage,
 };

@@ -406,9 +406,9 @@ export const signing = {
   ],
   'draft.noPreview': ['Nothing to preview yet', '暂无预览', '暫無預覽'],
   'draft.previewHint': [
-    'Fill in the form and choose Preview. The other parties see nothing until you propose the order.',
-    '填写表单后点击“预览”。发起提案之前，其他各方看不到任何内容。',
-    '填寫表單後點選「預覽」。發起提案之前，其他各方看不到任何內容。',
+    'Fill in the form and choose Preview. The authority receives the unsigned draft to forecast its effect. It appears in no inbox until you propose it.',
+    '填写表单后点击“预览”。未签名的草稿会发送给管理机构以预测其影响。发起提案之前，它不会出现在各方的“待签”页中。',
+    '填寫表單後點選「預覽」。未簽署的草稿會傳送給管理機構以預測其影響。發起提案之前，它不會出現在各方的「待簽」頁中。',
   ],
   'draft.timing': [
     'The parties have {0} to sign, and a notice period of {1} follows. The suspension then lasts its full duration.',
