@@ -22,7 +22,8 @@ export function readCharter(encoded: Bytes) {
   must(encoded.length <= 4096, 'the charter is too long');
   const charter = parse(grammar.charter, encoded);
   must(
-    (charter.edition === 1) === (charter.trial === undefined),
+    (charter.edition === 1) === (charter.trial === undefined) &&
+      (charter.edition === 3) === (charter.ends !== undefined),
     "the charter's fields do not match its edition",
   );
   const [owner, secondOwner] = charter.parties.filter(({ role }) => role === 'owner');

@@ -12,6 +12,8 @@ interface Case {
   order: grammar.Order;
   charter: Charter;
   content: Bytes;
+  /** The names of the parties that signed. */
+  signers: string[];
   /** When it binds, if it restricts. */
   noticeEnd: number;
 }
@@ -25,6 +27,8 @@ export interface Named {
   nextCharter?: Charter;
 }
 
+const day = 86400;
+
 function ascend(values: string[]): boolean {
   return values.every((value, i) => (values[i - 1] ?? '') < value);
 }
@@ -37,8 +41,34 @@ function checkConsent(message: Bytes, charter: Charter, chip: string, nonce: str
   must(fits, "the owner's consent does not match");
 }
 
-function enrol({ charter, content }: Case): Named {
-  const { chip, owner, voucher, consent, nonce, answer } = parse(grammar.enrol, content);
+/** PROTOCOL §14.4: the restrictions that a GPU brings along from an earlier chip ID. */
+function checkCarried({ order, charter, signers }: Case, carried: grammar.Carried[]) {
+  must(charter.edition >= 3, 'only an enrolment of the third edition can carry restrictions');
+  must(carried.length > 0, 'the list of carried restrictions is empty');
+  must(signers.includes(charter.owner.name), 'the owner must sign for carried restrictions');
+  const longest = {
+    policy: 365 * day,
+    'fleet suspension': charter.bounds.suspensionLongest,
+    'GPU suspension': charter.bounds.suspensionLongest,
+    'fleet denial': charter.silence.lapsedLongest,
+    'GPU denial': charter.silence.lapsedLongest,
+  };
+  for (const { kind, issued, from, until } of carried) {
+    must(
+      issued <= order.issued + day && from <= order.issued + 365 * day,
+      'a carried restriction is dated too far in the future',
+    );
+    must(
+      until <= Math.max(from, order.issued) + longest[kind],
+      'a carried restriction lasts too long',
+    );
+  }
+}
+
+function enrol(what: Case): Named {
+  const { charter, content } = what;
+  const { chip, owner, voucher, consent, nonce, answer, carried } = parse(grammar.enrol, content);
+  if (carried) checkCarried(what, carried);
   const maker = charter.parties.findLast(({ role }) => role === 'maker');
   must(maker, 'the charter names no maker');
   const vouched = parse(

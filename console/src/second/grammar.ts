@@ -1,5 +1,5 @@
 // The formats of docs/spec as shapes. Times and spans are seconds, unless their name says more.
-import { utf8 } from '../base/bytes';
+import { toHex, utf8 } from '../base/bytes';
 import {
   bytes,
   flag,
@@ -20,6 +20,7 @@ const digest = hex(32);
 const key = hex(32);
 const id = hex(16);
 const version = integer(1, 1);
+/** Only charters have a version 3. The other documents of the third edition keep version 2. */
 const edition = integer(1, 2);
 const time = integer(0, 253402300799);
 const span = integer(1, 3155760000);
@@ -37,6 +38,17 @@ function plainText(most: number): Shape<string> {
     return text(value);
   };
 }
+
+/** An item that may be left out at the end of an array, but cannot be null. */
+function trailing<T>(shape: Shape<T>): Shape<T | undefined> {
+  return (value) => (value === undefined ? undefined : shape(value));
+}
+
+const joinedDigests: Shape<string[]> = (value) => {
+  const joined = bytes(0, 8 * 32)(value);
+  must(joined.length % 32 === 0, 'a list of hashes has the wrong length');
+  return toHex(joined).match(/.{64}/g) ?? [];
+};
 
 const kind = numbered(
   ['enrol', 'license', 'policy', 'firmware', 'suspend', 'resume', 'transfer', 'amend', 'release'],
@@ -67,7 +79,7 @@ const name = plainText(32);
 
 export const charter = tuple(
   {
-    edition,
+    edition: integer(1, 3),
     fleet: id,
     name: plainText(64),
     revision: unsigned,
@@ -91,9 +103,10 @@ export const charter = tuple(
     }),
     silence: tuple({ action: integer(0, 2), lapsedLongest: span, sunset: time }),
     emergencyHours: integer(0, 876600),
-    trial: optional(flag),
+    trial: trailing(flag),
+    ends: trailing(joinedDigests),
   },
-  1,
+  2,
 );
 
 export const message = tuple({
@@ -134,14 +147,37 @@ export const scope = tuple(
   },
   1,
 );
-export const enrol = tuple({
-  chip: key,
-  owner: key,
-  voucher: statement,
-  consent: statement,
-  nonce: digest,
-  answer: statement,
+const carriedKinds = [
+  'policy',
+  'fleet suspension',
+  'GPU suspension',
+  'fleet denial',
+  'GPU denial',
+] as const;
+const carried = tuple({
+  kind: numbered(carriedKinds),
+  hash: digest,
+  issued: time,
+  from: time,
+  until: time,
+  detail: digest,
+  appealDeadline: time,
+  level: integer(0, 4),
 });
+export type Carried = ReturnType<typeof carried>;
+
+export const enrol = tuple(
+  {
+    chip: key,
+    owner: key,
+    voucher: statement,
+    consent: statement,
+    nonce: digest,
+    answer: statement,
+    carried: trailing(list(carried, 8)),
+  },
+  1,
+);
 export const voucher = tuple({ chip: key, owner: key, model: text, serial: text });
 export const consent = tuple({ chip: key, charter: digest, nonce: digest });
 export const answer = tuple({ nonce: digest, charter: digest });

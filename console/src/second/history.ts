@@ -14,9 +14,10 @@ const chained = (a: string, b: string) => taggedHash('daymark taken v1', fromHex
 export class History {
   readonly orders: string[] = [];
   private enrolment?: { key: string; edition: number; fleetHead: Link };
-  private fleetId = '';
+  /** The charter that the chip is under. */
+  private held?: Charter;
   private readonly heads = { fleet: start, own: start };
-  /** Every value of the second edition's chain; empty under the first. */
+  /** Every value of the hash chain of orders. The first edition has none. */
   private chain: Link[] = [];
   private hasGap = false;
 
@@ -29,7 +30,7 @@ export class History {
     if (proven.enrolledKey) {
       this.enrol(proven, proven.enrolledKey);
     } else {
-      if (this.enrolment) this.comeUnder(proven.charter);
+      if (this.enrolment && !this.isSuperseded(proven.charter)) this.comeUnder(proven.charter);
       this.advance(proven);
     }
     this.orders.push(proven.hash);
@@ -38,11 +39,12 @@ export class History {
   }
 
   checkAttested({ edition, heads, taken }: Attestation, charter?: Charter) {
-    must(!this.hasGap || (edition === 2 && this.enrolment?.edition === 2), 'an order is missing');
+    const wasAlwaysChained = edition === 2 && (this.enrolment?.edition ?? 1) >= 2;
+    must(!this.hasGap || wasAlwaysChained, 'an order is missing');
     if (charter) this.comeUnder(charter);
     if (edition === 2) {
       must(
-        charter?.edition === 2 && same(taken, this.chain.at(-1)),
+        charter && charter.edition >= 2 && same(taken, this.chain.at(-1)),
         'the GPU accepted different orders',
       );
       return;
@@ -60,19 +62,25 @@ export class History {
   private enrol({ charter, hash }: ProvenOrder, key: string) {
     must(!this.enrolment, 'two enrolments');
     this.enrolment = { key, edition: charter.edition, fleetHead: this.heads.fleet };
-    this.fleetId = charter.fleet;
+    this.held = charter;
     this.heads.own = { count: 1, hash };
-    if (charter.edition === 2) this.chain = [{ count: 0, hash: chained(start.hash, start.hash) }];
+    if (charter.edition >= 2) this.chain = [{ count: 0, hash: chained(start.hash, start.hash) }];
   }
 
-  private comeUnder({ edition, fleet }: Charter) {
-    if (edition === 1) {
+  /** Under the third edition, a chip may still obey an order of the charter that was amended. */
+  private isSuperseded({ fleet, revision }: Charter): boolean {
+    const { held } = this;
+    return held?.fleet === fleet && held.edition >= 3 && revision < held.revision;
+  }
+
+  private comeUnder(charter: Charter) {
+    if (charter.edition === 1) {
       this.chain = [];
     } else if (this.chain.length === 0) {
       this.chain = [{ count: 0, hash: chained(this.heads.fleet.hash, this.heads.own.hash) }];
     }
-    if (fleet !== this.fleetId) this.heads.fleet = start;
-    this.fleetId = fleet;
+    if (charter.fleet !== this.held?.fleet) this.heads.fleet = start;
+    this.held = charter;
   }
 
   private advance({ order, targets, hash }: ProvenOrder) {

@@ -35,7 +35,7 @@ function checkQuorum({ kind }: Order, charter: Charter, signers: string[]) {
   must(quorum.isMetBy(signers), 'the quorum is not met');
   const alone = signers.some((signer) => quorum.isMetBy([signer]));
   must(!alone || !restrictions.includes(kind), 'a single party cannot impose a restriction');
-  const final = kind === 'release' && charter.edition === 2;
+  const final = kind === 'release' && charter.edition >= 2;
   if (final || kind === 'amend' || kind === 'transfer') {
     must(
       signers.includes(charter.owner.name) && signers.length > 1,
@@ -63,11 +63,13 @@ function checkIssue(order: Order, charter: Charter, logged: number) {
 function checkEnd({ kind, until, notBefore }: Order, charter: Charter, binds: number) {
   if (kind === 'suspend' && until === 0) {
     must(notBefore === 0, 'a confirmation cannot have a start time');
-  } else if (kind === 'suspend' || (kind === 'policy' && charter.edition === 2)) {
+  } else if (kind === 'suspend' || (kind === 'policy' && charter.edition >= 2)) {
     const longest = kind === 'suspend' ? charter.bounds.suspensionLongest : 365 * day;
     must(until > binds && until - binds <= longest, 'the end time is out of range');
   } else {
-    must(until === 0, 'this type of order cannot have an end time');
+    // Under the third edition, any other value makes a resume a restoration.
+    const mayRestore = kind === 'resume' && charter.edition >= 3;
+    must(until === 0 || mayRestore, 'this type of order cannot have an end time');
   }
 }
 
@@ -102,11 +104,8 @@ export function proveOrder(part: Bytes, charters: Map<string, Charter>): ProvenO
     'the order has the wrong scope',
   );
   const keys = signingKeys(signed, purpose, charter.keys);
-  checkQuorum(
-    order,
-    charter,
-    keys.map((key) => partyOf(charter, key)),
-  );
+  const signers = keys.map((key) => partyOf(charter, key));
+  checkQuorum(order, charter, signers);
   const logged = loggedTime(read, charter);
   const noticeEnd = Math.max(
     order.notBefore,
@@ -114,6 +113,6 @@ export function proveOrder(part: Bytes, charters: Map<string, Charter>): ProvenO
   );
   checkIssue(order, charter, logged);
   checkEnd(order, charter, noticeEnd);
-  const named = checkContent({ order, charter, content, noticeEnd });
+  const named = checkContent({ order, charter, content, signers, noticeEnd });
   return { ...named, order, charter, hash: taggedHash(purpose, signed.payload) };
 }
