@@ -209,8 +209,13 @@ function swapEnrolments(page: Page) {
     const all = parse(list(bytes()), new Uint8Array(await response.body())).map((one) =>
       parse(list(item), one),
     );
-    const orders = all.flatMap((one) => one.splice(-1)).reverse();
-    const swapped = all.map((one, i) => encode([...one, orders[i] ?? assert.fail()]));
+    const orderPlace = 5;
+    const orders = all.map((one) => one[orderPlace]).reverse();
+    const swapped = all.map((one, i) =>
+      encode(
+        one.map((field, place) => (place === orderPlace ? (orders[i] ?? assert.fail()) : field)),
+      ),
+    );
     await route.fulfill({ response, body: Buffer.from(encode(swapped)) });
   });
 }
