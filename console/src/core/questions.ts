@@ -61,7 +61,9 @@ export interface Order {
   issued: number;
   logged: number;
   binds: number;
+  /** This is not a time if the order is a restoration. */
   until: number;
+  restoration?: boolean;
   /** What `daymark order show` prints. */
   words: string;
 }

@@ -16,7 +16,15 @@ export interface InboxItem {
 
 export type OrderContent = Pick<
   Order,
-  'kind' | 'wholeFleet' | 'chips' | 'reason' | 'confirms' | 'issued' | 'until' | 'words'
+  | 'kind'
+  | 'wholeFleet'
+  | 'chips'
+  | 'reason'
+  | 'confirms'
+  | 'issued'
+  | 'until'
+  | 'restoration'
+  | 'words'
 >;
 
 export interface ProposedOrder extends OrderContent {
@@ -37,10 +45,20 @@ export interface Proposal extends InboxItem {
   order?: ProposedOrder;
 }
 
+/** A restriction that an enrolment carries over from an earlier chip ID with the same serial. */
+export interface Carried {
+  kind: 'policy' | 'suspension' | 'denial';
+  hash: string;
+  /** Both times are milliseconds since 1970, or RFC 3339 as in an order's JSON. */
+  from: number | string;
+  until: number | string;
+}
+
 export interface Admission extends InboxItem {
   chip: string;
   model: string;
   serial: string;
+  carried?: Carried[];
 }
 
 export interface Inbox {

@@ -24,6 +24,7 @@ import {
 } from '../core/questions';
 import { say } from '../words/language';
 import { type Api, isDenied } from './api';
+import { rememberDenial, type SeenDenial } from './denials';
 import type { Law } from './law';
 
 export interface Chip {
@@ -35,6 +36,8 @@ export interface Chip {
   enrolment?: Enrolment;
   statement?: Statement;
   leaf?: Leaf;
+  /** The newest denial of the third edition that the page has seen, even if a licence followed. */
+  denial?: SeenDenial;
   /** Why what the server last gave for one of these does not hold. */
   faults: Partial<Record<Proof, string>>;
 }
@@ -71,7 +74,7 @@ const standingShape = tuple(
   1,
 );
 const standingsShape = tuple({ rows: list(standingShape), next: optional(unsigned) });
-const leafShape = tuple({ batch: hex(32), leaf: item, index: item, path: item });
+const leafShape = tuple({ batch: hex(32), leaf: bytes(), index: item, path: item });
 const statementShape = tuple({
   attestation: bytes(),
   rangings: list(bytes()),
@@ -212,11 +215,13 @@ export class Fleet {
     for (const batch of new Set(leaves.map((one) => one.batch))) {
       const asked = leaves.filter((one) => one.batch === batch);
       const proofs = asked.map(({ leaf, index, path }): Item => [leaf, index, path]);
-      attach(
-        'leaf',
-        asked,
-        await this.law.verifier.ask('proveLeaves', await this.law.message(batch), proofs),
-      );
+      const message = await this.law.message(batch);
+      attach('leaf', asked, await this.law.verifier.ask('proveLeaves', message, proofs));
+      for (const { chip, leaf: encoded } of asked) {
+        const proven = !chip.faults.leaf && chip.leaf?.batch === batch && chip.leaf;
+        if (proven && this.law.inForce(proven.logged).edition >= 3)
+          chip.denial = rememberDenial(chip.denial, proven, encoded);
+      }
     }
   }
 }

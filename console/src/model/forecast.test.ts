@@ -9,13 +9,12 @@ import { outlookOf } from './outlook';
 /** The concern of a GPU with a licence for one day, and its prospect for the day after. */
 function judge(hours: number, standing: Standing, denied = false): string {
   const time = hours * hour;
-  const leaf = { notBefore: 0, notAfter: day, denied };
+  const leaf = { logged: 0, notBefore: 0, notAfter: day, denied };
   const statement = { standing, time, licence: 1, rangings: [] };
   const outlook = outlookOf(
     { enrolment: {}, statement, leaf, faults: {} } as unknown as Chip,
-    [],
     time,
-    0,
+    { suspensions: [], notice: 0 },
   );
   return `${outlook.concern} ${prospectOf(outlook, day, 2 * day)}`;
 }

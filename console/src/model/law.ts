@@ -6,10 +6,9 @@ import type { Appeal, Charter, Head, Order } from '../core/questions';
 import { Refusal, type Verifier } from '../core/verifier';
 import { say } from '../words/language';
 import type { Api } from './api';
+import { type CharterRules, rulesOf } from './charter-rules';
 
-interface HeldCharter extends Charter {
-  binds: number;
-}
+type HeldCharter = Charter & CharterRules;
 
 export class Law {
   /** From the first on, each with the time from which it binds. */
@@ -35,7 +34,7 @@ export class Law {
     await this.learn('trustCharter', encoded, 0);
   }
 
-  inForce(now: number): Charter {
+  inForce(now: number): HeldCharter {
     const charter = this.charters.findLast(({ binds }) => binds <= now);
     must(charter, say('loading'));
     return charter;
@@ -104,6 +103,6 @@ export class Law {
     // The first question starts a worker. Two that start together would slow the page down.
     const charter = await one.ask(question, encoded);
     await other.ask(question, encoded);
-    this.charters.push({ ...charter, binds });
+    this.charters.push({ ...charter, ...rulesOf(fromHex(charter.encoded), charter.hash, binds) });
   }
 }

@@ -1,6 +1,8 @@
 // Is anything stopping this chip, or about to?
 import { hour } from '../base/time';
 import type { Entry, Ranging, Standing } from '../core/questions';
+import type { CharterRules } from './charter-rules';
+import type { Denial } from './denials';
 import type { Chip } from './fleet';
 import type { Suspension } from './suspensions';
 
@@ -10,6 +12,7 @@ export const concerns = [
   'stopped',
   'stopping',
   'silent',
+  'waived',
   'restricting',
   'unchecked',
   'working',
@@ -26,6 +29,10 @@ export interface Outlook {
   /** Whether the standing is signed by a chip whose enrolment is proven. */
   isSigned: boolean;
   suspensions: Suspension[];
+  /** The denial of the third edition that stops the chip or is going to. */
+  denial?: Denial;
+  /** Whether it has such a denial, or its renewal was denied and nothing has ended that since. */
+  isDenied: boolean;
   /** The earliest time at which licence terms can begin to bind the chip; 0 unless that lies ahead. */
   termsBegin: number;
   /** Whether its licence should have been renewed by now. */
@@ -35,21 +42,46 @@ export interface Outlook {
   concern: Concern;
 }
 
+/** What the log says about a chip. */
+export interface Circumstances {
+  suspensions: Suspension[];
+  /** It may have ended. */
+  denial?: Denial;
+  /** The charter in force, once the page has it. */
+  charter?: Pick<CharterRules, 'edition' | 'waivesStops'>;
+  /** The notice period that applies to the chip's newest leaf. */
+  notice: number;
+  /** The first batch of licences after the chip's enrolment. */
+  firstBatch?: Entry;
+}
+
 const silentAfter = 6 * hour;
 const lightKmPerNano = 0.000299792458;
 
-function concernOf(
-  { chip, standing, time, isSigned, suspensions, termsBegin, isOverdue }: Omit<Outlook, 'concern'>,
-  now: number,
-): Concern {
+/**
+ * PROTOCOL §14.3: `observe` waives the stop for an expired licence and for a geofence, and the
+ * chip stays in `grace`. Otherwise `grace` may mean a used-up allowance, which does stop it.
+ */
+function isStopWaived({ leaf, statement }: Chip, standing: Standing, now: number): boolean {
+  if (standing !== 'grace') return true;
+  const missesFence = statement?.fence === 'outside' || statement?.fence === 'stale';
+  return missesFence || (leaf !== undefined && (leaf.denied || leaf.notAfter <= now));
+}
+
+function concernOf(known: Omit<Outlook, 'concern'>, now: number, mayWaive: boolean): Concern {
+  const { chip, standing, time, isSigned, suspensions, denial, termsBegin } = known;
   const { leaf, statement, faults } = chip;
   if (Object.values(faults).some(Boolean)) return 'faulty';
   if (standing === 'released' && isSigned) return 'working';
-  const binding = suspensions.some(({ order }) => order.binds <= now);
+  const binding =
+    suspensions.some(({ order }) => order.binds <= now) ||
+    (denial !== undefined && denial.starts <= now);
   if (binding || standing === 'suspended' || standing === 'lapsed') return 'stopped';
-  if (suspensions.length > 0 || standing === 'grace') return 'stopping';
+  const isWaived = mayWaive && isStopWaived(chip, standing, now);
+  if (suspensions.length > 0 || denial || (standing === 'grace' && !isWaived)) return 'stopping';
   if (now - time > silentAfter) return 'silent';
-  if (standing === 'licensed' && (leaf?.denied || isOverdue)) return 'stopping';
+  const willExpire = standing === 'licensed' && (known.isDenied || known.isOverdue);
+  if (standing === 'grace' || willExpire) return isWaived ? 'waived' : 'stopping';
   if (termsBegin) return 'restricting';
   const leafWithheld = statement?.licence !== 0 && !leaf;
   return isSigned && !leafWithheld ? 'working' : 'unchecked';
@@ -62,19 +94,23 @@ function beginOfTerms({ leaf }: Chip, standing: Standing, notice: number): numbe
 }
 
 /** As in `daymark status`: a licence is renewed by its half, so its last quarter means trouble. */
-function isRenewalOverdue({ leaf, statement }: Chip, standing: Standing, now: number): boolean {
+function isRenewalOverdue(
+  { leaf, statement }: Chip,
+  standing: Standing,
+  now: number,
+  edition: number,
+): boolean {
   if (leaf?.denied || standing === 'released' || statement?.licence === 0) return false;
-  if (standing === 'grace') return true;
+  // Under the third edition, a chip that misses its geofence stays in grace while licences arrive.
+  if (standing === 'grace' && (edition < 3 || !leaf)) return true;
   return leaf !== undefined && leaf.notAfter - now < (leaf.notAfter - leaf.notBefore) / 4;
 }
 
-export function outlookOf(
-  chip: Chip,
-  suspensions: Suspension[],
-  now: number,
-  notice: number,
-  firstBatch?: Entry,
-): Outlook {
+export function outlookOf(chip: Chip, now: number, circumstances: Circumstances): Outlook {
+  const { suspensions, charter, notice, firstBatch } = circumstances;
+  const { edition = 1, waivesStops = false } = charter ?? {};
+  const denialEnds = circumstances.denial?.ends ?? 0;
+  const denial = denialEnds > now ? circumstances.denial : undefined;
   const { model, serial } = chip.enrolment ?? chip.listed;
   const { standing, time } = chip.statement ?? chip.listed;
   const isSigned = Boolean(chip.statement && chip.enrolment);
@@ -93,11 +129,13 @@ export function outlookOf(
     time,
     isSigned,
     suspensions,
+    denial,
+    isDenied: denial !== undefined || Boolean(chip.leaf?.denied && chip.leaf.logged >= denialEnds),
     termsBegin,
-    isOverdue: isRenewalOverdue(chip, standing, now),
+    isOverdue: isRenewalOverdue(chip, standing, now, edition),
     ranging: chip.enrolment && nearestRanging(chip),
   };
-  return Object.assign(known, { concern: concernOf(known, now) });
+  return Object.assign(known, { concern: concernOf(known, now, edition >= 3 && waivesStops) });
 }
 
 export function countConcerns(outlooks: Outlook[]): Record<Concern, number> {

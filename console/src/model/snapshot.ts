@@ -1,5 +1,6 @@
 // What the screens show of a watch at one moment.
 import { say } from '../words/language';
+import { denialOf } from './denials';
 import { lawfulness, type LogEntry } from './log';
 import { concerns, type Outlook, outlookOf } from './outlook';
 import { Suspensions } from './suspensions';
@@ -49,22 +50,19 @@ function firstBatchesOf(entries: LogEntry[]): Map<string, LogEntry> {
 export function snapshotOf(watch: Watch): Snapshot {
   const { now, access, book, law, log, fleet } = watch;
   const suspensions = new Suspensions(
-    {
-      orders: [...book.proven.values()],
-      appeals: book.appeals,
-      charterEnd: (hash) => law.endOf(hash),
-    },
+    { orders: [...book.proven.values()], appeals: book.appeals, charters: law.charters },
     now,
   );
   const firstBatches = firstBatchesOf(log.entries);
+  const charter = law.charters.length > 0 ? law.inForce(now) : undefined;
   const all = fleet.sorted.map((chip) =>
-    outlookOf(
-      chip,
-      suspensions.of(chip.id),
-      now,
-      chip.leaf ? law.inForce(chip.leaf.logged).notice : 0,
-      firstBatches.get(chip.enrolment?.order ?? ''),
-    ),
+    outlookOf(chip, now, {
+      suspensions: suspensions.of(chip.id),
+      denial: chip.denial && denialOf(chip, suspensions.ordersFor(chip.id), law.charters),
+      charter,
+      notice: chip.leaf ? law.inForce(chip.leaf.logged).notice : 0,
+      firstBatch: firstBatches.get(chip.enrolment?.order ?? ''),
+    }),
   );
   const outlooks = concerns.flatMap((concern) => all.filter((one) => one.concern === concern));
   const doubts = doubtsOf(watch);

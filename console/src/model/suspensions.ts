@@ -1,6 +1,9 @@
 // From when to when proven suspensions hold (PROTOCOL §2). A chip may stop later or for less: it
 // counts its yearly budget, and lets no notice run while it is suspended.
 import type { Appeal, Order } from '../core/questions';
+import { chartersAfter, endByAmendment } from './amendments';
+import type { CharterRules } from './charter-rules';
+import { isRestoration } from './restorations';
 
 export interface Suspension {
   order: Order;
@@ -11,7 +14,8 @@ export interface Proven {
   orders: Order[];
   /** By the order that they are against. */
   appeals: Map<string, Appeal>;
-  charterEnd(charter: string): number;
+  /** From the fleet's first on. */
+  charters: CharterRules[];
 }
 
 export const isSuspension = (order: Order) => order.kind === 'suspend' && !order.confirms;
@@ -22,9 +26,8 @@ function isLater(a: Order, b: Order): boolean {
 
 /** When `other` ends the suspension on a chip that both are about. */
 function endBy(other: Order, suspension: Order): number {
-  if (other.charter !== suspension.charter) return Infinity;
   if (other.kind === 'release' || other.kind === 'transfer') return other.binds;
-  if (other.kind === 'resume') {
+  if (other.kind === 'resume' && !isRestoration(other)) {
     const covers = suspension.wholeFleet || !other.wholeFleet;
     return covers && other.issued >= suspension.issued ? other.binds : Infinity;
   }
@@ -78,7 +81,12 @@ export class Suspensions {
       ({ confirms, logged }) => confirms === appeal?.hash && logged <= appeal.term,
     );
     const term = appeal && !confirmed ? appeal.term : Infinity;
-    const stated = Math.min(suspension.until, term, this.proven.charterEnd(suspension.charter));
-    return orders.reduce((end, other) => Math.min(end, endBy(other, suspension)), stated);
+    const { charters } = this.proven;
+    const stated = Math.min(suspension.until, term, endByAmendment(charters, suspension));
+    // A suspension that outlives its charter can be lifted or replaced under a later one.
+    const later = chartersAfter(charters, suspension.charter).map(({ hash }) => hash);
+    return orders
+      .filter(({ charter }) => charter === suspension.charter || later.includes(charter))
+      .reduce((end, other) => Math.min(end, endBy(other, suspension)), stated);
   }
 }

@@ -1,6 +1,7 @@
 // GPUs that ask to join the fleet and wait for the same signatures.
 import { useMemo, useState } from 'preact/hooks';
 import type { Admission } from '../core/signing';
+import { carriedText } from '../model/carried';
 import { Mark } from '../parts/basis';
 import { Badge, Progress, Row } from '../parts/blocks';
 import { Confirm } from '../parts/confirm';
@@ -9,6 +10,15 @@ import { listText, partyText, say } from '../words/language';
 import { ItemProblem, SignerRows } from './proposal';
 
 export type AdmissionGroup = [Admission, ...Admission[]];
+
+function CarriedRestrictions({ serial, carried = [] }: Admission) {
+  const { now } = useSnapshot();
+  return carried.map((one, i) => (
+    <p key={i} class="notice warn">
+      <bdi>{serial}</bdi>: {carriedText(one, now)} <code>{one.hash.slice(0, 12)}</code>
+    </p>
+  ));
+}
 
 function AdmissionActions({ chosen, first }: { chosen: Admission[]; first: Admission }) {
   const { party, inbox } = useSession();
@@ -30,6 +40,9 @@ function AdmissionActions({ chosen, first }: { chosen: Admission[]; first: Admis
               <bdi key={id}>{serial} </bdi>
             ))}
           </p>
+          {chosen.map((one) => (
+            <CarriedRestrictions key={one.id} {...one} />
+          ))}
         </Confirm>
         {party.isAmong(first.waitsFor) && (
           <button disabled={disabled} onClick={act('decline')}>
@@ -82,6 +95,9 @@ export function AdmissionCard({ group }: { group: AdmissionGroup }) {
           </Row>
         )}
       </dl>
+      {group.map((one) => (
+        <CarriedRestrictions key={one.id} {...one} />
+      ))}
       <AdmissionActions first={first} chosen={group.filter(({ id }) => ids.includes(id))} />
     </article>
   );

@@ -10,6 +10,7 @@ const tones: Record<Concern, Tone> = {
   faulty: 'bad',
   stopped: 'bad',
   stopping: 'warn',
+  waived: 'warn',
   restricting: 'warn',
   silent: 'plain',
   unchecked: 'plain',
@@ -40,9 +41,17 @@ export function labelBasis({ chip: { enrolment } }: Outlook): Basis {
 
 /** The next thing that proven orders do to the chip. */
 export function nextEvent(
-  { chip: { leaf }, suspensions: [first], termsBegin }: Outlook,
+  { chip: { leaf }, standing, suspensions: [first], denial, termsBegin }: Outlook,
   now: number,
 ): (Basis & { text: string }) | undefined {
+  if (denial && (!first || denial.starts < first.order.binds)) {
+    const { reason } = denial.leaf;
+    const text =
+      denial.starts > now && standing !== 'lapsed'
+        ? say('deniedFrom', reason, timeText(denial.starts))
+        : say('deniedUntil', reason, timeText(denial.ends));
+    return { ...basisInLog(denial.leaf), text };
+  }
   if (first) {
     const { binds } = first.order;
     const text =

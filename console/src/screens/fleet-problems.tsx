@@ -14,27 +14,33 @@ interface Problem {
   gpus: Outlook[];
 }
 
+type LicenceProblem = 'overdue' | 'denied' | 'unrenewed' | 'denialStop';
+
 const namedMax = 4;
 
-function licenceProblem(kind: 'overdue' | 'denied', gpus: Outlook[]): Problem[] {
+function licenceProblem(kind: LicenceProblem, gpus: Outlook[]): Problem[] {
   if (gpus.length === 0) return [];
-  const leaf = gpus[0]?.chip.leaf;
+  const leaf = gpus[0]?.denial?.leaf ?? gpus[0]?.chip.leaf;
   // The log proves a denial, but only the server says that there is no newer licence.
-  const basis: Basis = kind === 'denied' && leaf ? basisInLog(leaf) : { by: 'server', asOf: 0 };
-  return [{ message: say(`problem.${kind}`, gpus.length), fix: say(`fix.${kind}`), basis, gpus }];
+  const basis: Basis = kind !== 'overdue' && leaf ? basisInLog(leaf) : { by: 'server', asOf: 0 };
+  const message = say(`problem.${kind === 'unrenewed' ? 'denied' : kind}`, gpus.length);
+  return [{ message, fix: say(`fix.${kind}`), basis, gpus }];
 }
 
 /** Causes come before their effects. */
 export function problemsOf({ watch, outlooks }: Snapshot): Problem[] {
   const reported = watch.health?.problems ?? [];
   const overdue = outlooks.filter(({ isOverdue }) => isOverdue);
-  const denied = outlooks.filter(
-    ({ chip, standing }) => chip.leaf?.denied && standing !== 'released',
-  );
+  const denied = outlooks.filter(({ isDenied, standing }) => isDenied && standing !== 'released');
+  const stopped = denied.filter(({ denial }) => denial);
+  const unrenewed = denied.filter(({ denial }) => !denial);
+  // The advice for `denied` does not apply under the third edition.
+  const isThird = unrenewed.length > 0 && watch.law.inForce(watch.now).edition >= 3;
   return [
     ...reported.map((one): Problem => ({ ...one, basis: { by: 'server', asOf: 0 }, gpus: [] })),
     ...licenceProblem('overdue', overdue),
-    ...licenceProblem('denied', denied),
+    ...licenceProblem(isThird ? 'unrenewed' : 'denied', unrenewed),
+    ...licenceProblem('denialStop', stopped),
   ];
 }
 

@@ -26,6 +26,7 @@ function answerOf({ isSure, watch }: Snapshot, counts: Counts, announced: number
   if (counts.faulty) return ['bad', say('fleet.faulty', counts.faulty)];
   if (counts.stopped) return ['bad', say('fleet.stopped', counts.stopped)];
   if (counts.stopping) return ['warn', say('fleet.stopping', counts.stopping)];
+  if (counts.waived) return ['warn', say('fleet.waived', counts.waived)];
   if (counts.problems) return ['warn', say('fleet.problems', counts.problems)];
   if (!isSure || !watch.health || watch.fleet.checked === 0) return ['plain', say('fleet.unsure')];
   if (announced || counts.restricting) return ['warn', say('fleet.announced')];

@@ -1,6 +1,10 @@
 // What an order says, in the same words before and after it is logged.
-import type { OrderContent } from '../core/signing';
+import type { Order } from '../core/questions';
+import type { OrderContent, ProposedOrder } from '../core/signing';
+import { chartersAfter } from '../model/amendments';
 import { chipName } from '../model/fleet';
+import type { Law } from '../model/law';
+import { variantOf } from '../model/restorations';
 import { Mark } from '../parts/basis';
 import { IdLink } from '../parts/blocks';
 import { useSnapshot } from '../parts/hooks';
@@ -44,17 +48,19 @@ export function Targets({ order }: { order: OrderContent }) {
   );
 }
 
-export function Effect({
-  order: { kind, confirms },
-  charter,
-}: {
-  order: OrderContent;
-  charter: string;
-}) {
-  const named = useSnapshot().watch.law.charters.find(({ hash }) => hash === charter);
-  return (
-    <p>{say(`effect.${confirms ? 'confirmation' : kind}`, spanText(named?.appealPeriod ?? 0))}</p>
-  );
+/** The edition of the charter that an amendment brings. */
+function editionAfter(order: Order | ProposedOrder, charter: string, { charters }: Law): number {
+  const current = charters.find(({ hash }) => hash === charter)?.edition ?? 1;
+  if (!('changes' in order)) return chartersAfter(charters, charter)[0]?.edition ?? current;
+  return Number(order.changes.find(({ member }) => member === 'edition')?.after ?? current);
+}
+
+export function Effect({ order, charter }: { order: Order | ProposedOrder; charter: string }) {
+  const { law } = useSnapshot().watch;
+  if (order.kind === 'amend' && editionAfter(order, charter, law) >= 3)
+    return <p>{say('effect.amendKeeping')}</p>;
+  const named = law.charters.find(({ hash }) => hash === charter);
+  return <p>{say(`effect.${variantOf(order)}`, spanText(named?.appealPeriod ?? 0))}</p>;
 }
 
 /** It is open if the order has content that the page shows nowhere else. */

@@ -4,6 +4,7 @@ import { timeText } from '../base/time';
 import type { Appeal, Order } from '../core/questions';
 import { type Basis, basisInLog } from '../model/basis';
 import type { OrderBook } from '../model/orders';
+import { statedEnd } from '../model/restorations';
 import { isSuspension } from '../model/suspensions';
 import { BasisLine, Fact } from '../parts/basis';
 import { Card, Field, Headline, Progress } from '../parts/blocks';
@@ -154,7 +155,7 @@ export function OrderScreen({ subject }: { subject: string }) {
         text={`${kindText(order)} · ${scopeText(order)} · ${state}`}
       >
         <Life order={order} />
-        {endOf(order, snapshot) < order.until && (
+        {endOf(order, snapshot) < statedEnd(order) && (
           <p>{say('order.endedEarly', timeText(order.until))}</p>
         )}
         <BasisLine {...basis} />

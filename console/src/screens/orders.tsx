@@ -1,9 +1,11 @@
 // The list of orders that restrict or relieve.
 import { timeText } from '../base/time';
 import { type Order, orderKinds } from '../core/questions';
+import { endByAmendment } from '../model/amendments';
 import { basisInLog } from '../model/basis';
 import { chipsOfOrders } from '../model/bundles';
 import { chipName } from '../model/fleet';
+import { statedEnd, variantOf } from '../model/restorations';
 import type { Snapshot } from '../model/snapshot';
 import { isSuspension } from '../model/suspensions';
 import { Mark } from '../parts/basis';
@@ -23,8 +25,8 @@ export const phaseTones = {
 /** Infinity for an order without an end. */
 export function endOf(order: Order, { suspensions, watch }: Snapshot): number {
   if (order.kind === 'policy')
-    return Math.min(order.until || Infinity, watch.law.endOf(order.charter));
-  return isSuspension(order) ? suspensions.endOf(order) : order.until || Infinity;
+    return Math.min(order.until || Infinity, endByAmendment(watch.law.charters, order));
+  return isSuspension(order) ? suspensions.endOf(order) : statedEnd(order) || Infinity;
 }
 
 /** `binding` is for suspensions that hold; of other orders the page says that they came to bind. */
@@ -34,8 +36,8 @@ export function phaseOf(order: Order, snapshot: Snapshot): (typeof phases)[numbe
   return isSuspension(order) ? 'binding' : 'bound';
 }
 
-export function kindText({ kind, confirms }: Order): string {
-  return say(`kind.${confirms ? 'confirmation' : kind}`);
+export function kindText(order: Order): string {
+  return say(`kind.${variantOf(order)}`);
 }
 
 export function scopeText({ wholeFleet, chips }: Pick<Order, 'wholeFleet' | 'chips'>): string {

@@ -1,4 +1,4 @@
-// Shows an order's consequences, signs, declines or posts it, and goes on to where it is afterwards.
+// Shows an order's consequences, and lets the user sign, decline or post it.
 import type { ComponentChildren } from 'preact';
 import { fromHex } from '../base/bytes';
 import type { Proposal } from '../core/signing';

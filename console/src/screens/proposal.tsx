@@ -2,6 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { timeText } from '../base/time';
 import type { InboxItem, Proposal, ProposedOrder } from '../core/signing';
+import { endByAmendment } from '../model/amendments';
+import { statedEnd, variantOf } from '../model/restorations';
 import { Mark } from '../parts/basis';
 import { Row } from '../parts/blocks';
 import { useSession, useSnapshot } from '../parts/hooks';
@@ -12,9 +14,8 @@ import { scopeText } from './orders';
 
 export function proposalTitle({ kind, order }: Proposal): string {
   if (!order) return say(`kind.${kind}`);
-  if (order.confirms) return say('title.confirmation', scopeText(order));
   const length = spanText(Math.max(0, order.until - order.starts));
-  return say(`title.${kind}`, scopeText(order), length);
+  return say(`title.${variantOf(order)}`, scopeText(order), length);
 }
 
 function startText({ starts, hasFixedStart }: ProposedOrder): string {
@@ -42,18 +43,21 @@ export function ItemProblem({ item: { state, problem, decliners } }: { item: Inb
   );
 }
 
-function Warnings({ order }: { order: ProposedOrder }) {
-  const { watch, now, suspensions } = useSnapshot();
+function Warnings({ proposal, order }: { proposal: Proposal; order: ProposedOrder }) {
+  const { watch, suspensions, outlooks } = useSnapshot();
   const { party } = useSession();
-  const amended = watch.law.endOf(watch.law.inForce(now).hash);
+  const amended = watch.law.endOf(proposal.charter);
+  const { id: hash, kind, charter } = proposal;
+  const ends = endByAmendment(watch.law.charters, { hash, kind, charter, binds: order.starts });
   const isRestricted = (id: string) =>
-    suspensions.of(id).length > 0 || watch.fleet.chips.get(id)?.leaf?.denied;
+    suspensions.of(id).length > 0 ||
+    outlooks.some(({ chip, isDenied }) => isDenied && chip.id === id);
   const warnings = [
     order.changes.some(({ before }) => party?.entry?.keys.includes(before)) &&
       say('proposal.replacesYourKey'),
-    amended < order.until &&
+    ends < statedEnd(order) &&
       say(
-        amended <= order.starts ? 'proposal.neverStarts' : 'proposal.amendmentEnds',
+        ends <= order.starts ? 'proposal.neverStarts' : 'proposal.amendmentEnds',
         timeText(amended),
       ),
     order.kind === 'suspend' && !order.confirms && !order.hasFixedStart && say('proposal.shortens'),
@@ -78,7 +82,7 @@ function Warnings({ order }: { order: ProposedOrder }) {
 function Terms({ proposal, order }: { proposal: Proposal; order: ProposedOrder }) {
   const { watch, now } = useSnapshot();
   const appeal = [...watch.book.appeals.values()].find(({ hash }) => hash === order.confirms);
-  const { until } = watch.book.proven.get(appeal?.order ?? '') ?? order;
+  const until = statedEnd(watch.book.proven.get(appeal?.order ?? '') ?? order);
   const deadline = Math.min(order.deadline, appeal?.term ?? Infinity);
   const needed = order.needed.map((group) => group.map(partyText).join(' + ')).filter(Boolean);
   return (
@@ -139,7 +143,7 @@ export function ProposalCard({ proposal, source, children }: ProposalProps) {
       {order && (
         <>
           <Effect order={order} charter={charter} />
-          <Warnings order={order} />
+          <Warnings proposal={proposal} order={order} />
           <Terms proposal={proposal} order={order} />
           <FullText order={order} />
         </>
@@ -157,7 +161,7 @@ export function ProposalSummary({ proposal }: { proposal: Proposal }) {
       <h2>{proposalTitle(proposal)}</h2>
       {order && (
         <>
-          <Warnings order={order} />
+          <Warnings proposal={proposal} order={order} />
           <Terms proposal={proposal} order={order} />
         </>
       )}

@@ -108,4 +108,19 @@ export const fleet = {
     '运营方可用 `daymark chip restore HOST/GPU` 恢复续期。',
     '營運方可用 `daymark chip restore HOST/GPU` 恢復續期。',
   ],
+  'fix.unrenewed': [
+    "The GPU's page shows the reason, and `daymark why HOST/GPU` shows what follows.",
+    '原因见该加速卡的页面，后续变化可用 `daymark why HOST/GPU` 查看。',
+    '原因見該加速卡的頁面，後續變化可用 `daymark why HOST/GPU` 檢視。',
+  ],
+  'problem.denialStop': [
+    'A denial stops {0} {0:GPU|GPUs} after the notice period, even with a valid licence.',
+    '{0} 张加速卡被拒发许可，通知期满后即使许可仍有效也会停止。',
+    '{0} 張加速卡遭拒發許可，通知期滿後即使許可仍有效也會停止。',
+  ],
+  'fix.denialStop': [
+    'The operator cannot end a denial. To end it early, the parties that may resume GPUs must sign a restoration.',
+    '运营方无法撤销拒发决定。如需提前结束，须由有权恢复加速卡的各方签署撤销拒发的指令。',
+    '營運方無法撤銷拒發決定。如需提前結束，須由有權恢復加速卡的各方簽署撤銷拒發的指令。',
+  ],
 } as const;

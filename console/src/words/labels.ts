@@ -45,6 +45,16 @@ export const labels = {
   shownFor: ['GPUs with evidence', '有证据的加速卡', '有證據的加速卡'],
   licenceUntil: ['licence expires {0}', '许可于 {0} 到期', '許可於 {0} 到期'],
   denied: ['not renewed: {0}', '未续期：{0}', '未續期：{0}'],
+  deniedFrom: [
+    'denied: {0}; stops by {1}',
+    '拒发许可：{0}；最迟于 {1} 停止',
+    '拒發許可：{0}；最遲於 {1} 停止',
+  ],
+  deniedUntil: [
+    'denied: {0}; the stop ends by {1}',
+    '拒发许可：{0}；停止状态最迟于 {1} 结束',
+    '拒發許可：{0}；停止狀態最遲於 {1} 結束',
+  ],
   why: ['State and licence', '状态与许可', '狀態與許可'],
   did: ['Usage', '用量', '用量'],
   obeyed: ['Orders applied', '已执行的指令', '已執行的指令'],

@@ -43,6 +43,11 @@ export const sentences = {
     '{0} 张加速卡已停止。',
     '{0} 張加速卡已停止。',
   ],
+  'fleet.waived': [
+    '{0} {0:GPU has|GPUs have} a licence problem, but the charter waives the stop.',
+    '{0} 张加速卡的许可有问题，但按章程不会因此停止。',
+    '{0} 張加速卡的許可有問題，但按章程不會因此停止。',
+  ],
   'fleet.stopping': [
     '{0} {0:GPU is|GPUs are} about to stop.',
     '{0} 张加速卡即将停止。',

@@ -242,6 +242,7 @@ export const signing = {
   'title.suspend': ['Suspend {0} for {1}', '暂停 {0}，为期 {1}', '暫停 {0}，為期 {1}'],
   'title.confirmation': ['Confirm the suspension of {0}', '确认暂停：{0}', '確認暫停：{0}'],
   'title.resume': ['Resume {0}', '恢复 {0}', '恢復 {0}'],
+  'title.restoration': ['End the denials of {0}', '撤销拒发：{0}', '撤銷拒發：{0}'],
   'title.release': ['Release {0} permanently', '永久解除治理：{0}', '永久解除治理：{0}'],
   'title.enrol': ['Enrol {0}', '登记 {0}', '登記 {0}'],
   'title.transfer': ['Transfer {0} to another fleet', '转移至其他机群：{0}', '移轉至其他機群：{0}'],
@@ -263,6 +264,11 @@ export const signing = {
     'This ends a suspension early, or cancels one that has not started. Resuming the whole fleet does not end the suspensions of individual GPUs.',
     '提前结束暂停，或撤销尚未开始的暂停。恢复整个机群不会解除针对个别加速卡的暂停。',
     '提前結束暫停，或撤銷尚未開始的暫停。恢復整個機群不會解除針對個別加速卡的暫停。',
+  ],
+  'effect.restoration': [
+    'This ends denials early, or cancels those that have not started. It does not lift any suspension.',
+    '提前结束拒发许可造成的停止，或撤销尚未生效的拒发决定。此指令不解除任何暂停。',
+    '提前結束拒發許可造成的停止，或撤銷尚未生效的拒發決定。此指令不解除任何暫停。',
   ],
   'effect.release': [
     'The GPUs leave the charter permanently. No order or licence can restrict them afterwards.',
@@ -293,6 +299,11 @@ export const signing = {
     'This replaces the charter, which defines who may do what to the fleet. All suspensions, policies and proposals under the old charter end when it takes effect.',
     '以新章程取代现行章程。章程规定了各方对机群的权限。新章程生效时，依据旧章程作出的暂停、策略和提案一律终止。',
     '以新章程取代現行章程。章程規定了各方對機群的權限。新章程生效時，依據舊章程作出的暫停、政策和提案一律終止。',
+  ],
+  'effect.amendKeeping': [
+    "This replaces the charter, which defines who may do what to the fleet. Suspensions, policies and denials continue within the new charter's limits, unless the amendment names them. Proposals under the old charter end when it takes effect.",
+    '以新章程取代现行章程。章程规定了各方对机群的权限。除修订中列明的以外，暂停、策略和拒发决定在新章程的限度内继续有效。新章程生效时，依据旧章程提出的提案一律终止。',
+    '以新章程取代現行章程。章程規定了各方對機群的權限。除修訂中列明的以外，暫停、政策和拒發決定在新章程的限度內繼續有效。新章程生效時，依據舊章程提出的提案一律終止。',
   ],
   'effect.license': [
     'This grants or denies a licence to each GPU.',
@@ -372,6 +383,19 @@ export const signing = {
     'Sign licences with daymark inbox, which checks every licence in the batch.',
     '请用 daymark inbox 签署许可，该命令会逐一核对批次中的许可。',
     '請用 daymark inbox 簽署許可，該命令會逐一核對批次中的許可。',
+  ],
+  'carried.policy': ['a policy', '策略', '政策'],
+  'carried.suspension': ['a suspension', '暂停', '暫停'],
+  'carried.denial': ['a denial', '拒发决定', '拒發決定'],
+  'carried.now': [
+    'This GPU starts with {0} until {1}.',
+    '此加速卡登记后即受一项{0}约束，直至 {1}。',
+    '此加速卡登記後即受一項{0}約束，直至 {1}。',
+  ],
+  'carried.later': [
+    'This GPU starts with {0} that takes effect on {1} and lasts until {2}.',
+    '此加速卡登记时带有一项{0}，于 {1} 生效，直至 {2}。',
+    '此加速卡登記時帶有一項{0}，於 {1} 生效，直至 {2}。',
   ],
   'admission.next': ['Next to sign', '下一签署方', '下一簽署方'],
   'admission.selectAll': ['Select all', '全选', '全選'],
