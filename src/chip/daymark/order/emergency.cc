@@ -49,7 +49,8 @@ Result<EmergencyGrant> verify_emergency(ByteView message, const Charter& charter
   DAYMARK_TRY(const ByteView payload, internal::open_statement(statement, *charter.owner()));
   DAYMARK_TRY(const EmergencyGrant out, parse_emergency(payload));
   if (out.fleet != charter.fleet) return fail(errc::order_charter, field::fleet);
-  if (out.edition != charter.edition) return fail(errc::emergency_malformed, field::version);
+  if (out.edition != document_edition(charter.edition))
+    return fail(errc::emergency_malformed, field::version);
   return out;
 }
 

@@ -1,4 +1,4 @@
-// The same tests of a chip under a charter of either edition. Tests only.
+// The same tests of a chip under a charter of each edition. Tests only.
 //
 //   class SomeTest : public EditionsTest {…};
 //   INSTANTIATE_TEST_SUITE_P(Editions, SomeTest, editions(), edition_name);
@@ -17,16 +17,19 @@ class EditionsTest : public ::testing::TestWithParam<order::Edition> {
 
   [[nodiscard]] static bool is_second() { return GetParam() >= order::Edition::second; }
 
+  [[nodiscard]] static bool is_third() { return GetParam() >= order::Edition::third; }
+
   [[nodiscard]] const State& state() { return device.governor().state(); }
 };
 
 [[nodiscard]] inline auto editions() {
-  return ::testing::Values(order::Edition::first, order::Edition::second);
+  return ::testing::Values(order::Edition::first, order::Edition::second, order::Edition::third);
 }
 
 [[nodiscard]] inline std::string edition_name(
     const ::testing::TestParamInfo<order::Edition>& info) {
-  return info.param == order::Edition::first ? "First" : "Second";
+  constexpr std::array names{"First", "Second", "Third"};
+  return names.at(static_cast<std::size_t>(info.param) - 1);
 }
 
 }  // namespace daymark::governor::testing

@@ -210,7 +210,7 @@ TEST_F(RevisionTest, PoliciesByHandAreChangedWhole) {
 
 TEST_F(RevisionTest, WrongValuesNameTheOption) {
   for (const auto& [kind, value] : std::initializer_list<std::pair<const char*, const char*>>{
-           {"edition", "1"},         {"edition", "3"},         {"remove-party", "nobody"},
+           {"edition", "1"},         {"edition", "4"},         {"remove-party", "nobody"},
            {"party", "king=a.pub"},  {"party", "maker=reg-a"}, {"key", "nobody=a.pub"},
            {"key", "owner"},         {"witness", "north"},     {"witness", "a b=x"},
            {"witness", "a=x,y z"},   {"beacon", "a=op,b,1"},   {"beacon", "a=op,b,91,0"},

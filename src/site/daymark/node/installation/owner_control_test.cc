@@ -173,7 +173,7 @@ TEST_P(OwnerControl, NamesWhoCanLocateExceptTheOwner) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Editions, OwnerControl,
-                         ::testing::Values(Edition::first, Edition::second));
+                         ::testing::Values(Edition::first, Edition::second, Edition::third));
 
 }  // namespace
 
