@@ -58,6 +58,9 @@ std::string clause_of(const Change& change, std::string_view gpus, Language lang
     case Aspect::programs: return about(phrase::program_list);
     case Aspect::geofence: return about(phrase::geofence);
     case Aspect::policy: return about(phrase::policy);
+    case Aspect::allowance_cap: return phrase::cap_changes.format(language, gpus, before, after);
+    case Aspect::allowance_added:
+      return phrase::allowance_changes.format(language, gpus, before, after);
   }
   std::unreachable();
 }
@@ -68,7 +71,7 @@ bool ends_a_restriction(const Change& change) {
     return state == WorkState::lapsed || state == WorkState::suspended;
   };
   if (change.aspect == Aspect::work) return is_stop(change.before) && !is_stop(change.after);
-  return change.aspect >= Aspect::programs && change.after == 0;
+  return is_identifier(change.aspect) && change.after == 0;
 }
 
 std::string date_text(UnixMillis time) {

@@ -7,9 +7,10 @@
 namespace daymark::entitlement {
 namespace {
 
-constexpr std::array all_aspects{Aspect::work,     Aspect::cluster,     Aspect::link,
-                                 Aspect::level,    Aspect::job_classes, Aspect::programs,
-                                 Aspect::geofence, Aspect::policy};
+constexpr std::array all_aspects{Aspect::work,           Aspect::cluster,     Aspect::link,
+                                 Aspect::level,          Aspect::job_classes, Aspect::programs,
+                                 Aspect::geofence,       Aspect::policy,      Aspect::allowance_cap,
+                                 Aspect::allowance_added};
 
 WorkState work_state(State state) {
   switch (state) {
@@ -27,6 +28,8 @@ WorkState work_state(State state) {
 std::optional<std::uint64_t> value_of(Aspect aspect, const Entitlement& one) {
   if (aspect == Aspect::work) return static_cast<std::uint64_t>(work_state(one.state));
   if (!one.may_work() || one.state == State::released) return std::nullopt;
+  if (aspect == Aspect::allowance_cap) return one.allowance_cap;
+  if (aspect == Aspect::allowance_added) return one.allowance_added;
   // These aspects are in the order of Term.
   if (aspect != Aspect::policy) return one.terms[static_cast<Term>(aspect)];
   if (!one.policy_programs) return 0;
@@ -91,9 +94,16 @@ bool takes_effect(const History& history, std::uint64_t order, UnixMillis from, 
 }
 
 std::string_view name_of(Aspect aspect) {
-  constexpr std::array names{"work",        "cluster_max", "link_megabytes_per_second",
-                             "level_least", "job_classes", "programs",
-                             "fence",       "policy"};
+  constexpr std::array names{"work",
+                             "cluster_max",
+                             "link_megabytes_per_second",
+                             "level_least",
+                             "job_classes",
+                             "programs",
+                             "fence",
+                             "policy",
+                             "allowance_cap_teraops",
+                             "allowance_added_teraops"};
   return names.at(static_cast<std::size_t>(aspect));
 }
 

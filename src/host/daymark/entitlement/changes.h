@@ -19,11 +19,18 @@ enum class Aspect : std::uint8_t {
   programs,
   geofence,
   policy,  ///< The values stand for sets of programs, and 0 for no policy.
+  allowance_cap,
+  allowance_added,
 };
 
 enum class WorkState : std::uint8_t { unrestricted, limited, lapsed, suspended, released };
 
-/// The values of a term are those of Terms.
+/// Whether the values only tell lists, geofences or policies apart, and are 0 if none applies.
+[[nodiscard]] constexpr bool is_identifier(Aspect aspect) {
+  return aspect == Aspect::programs || aspect == Aspect::geofence || aspect == Aspect::policy;
+}
+
+/// The values of a term are those of Terms, and an allowance is in 10^12 operations.
 struct Change {
   UnixMillis from;
   Aspect aspect = Aspect::work;

@@ -60,6 +60,22 @@ TEST_F(EntitlementChanges, ALimitIsOneChangeAlthoughASuspensionInterruptsIt) {
                                        "falls from 384 to 64."});
 }
 
+TEST_F(EntitlementChanges, ALowerAllowanceStartsWhenTheLastHigherOneEnds) {
+  const auto lower_from_day_5 = [&](int edition) {
+    before = after = testing::Story(edition);
+    before.renew(0, 60, 384);
+    after.renew(0, 4, 384);
+    for (int day = 5; day <= 60; ++day)
+      after.license(day, 384).allowance = {1};
+    return consequences(5);
+  };
+  EXPECT_EQ(lower_from_day_5(3), Sentences{"On 2027-03-12T00:00:00Z, the allowance of node1/gpu3 "
+                                           "changes from 1000000 to 1 tera-operations."});
+  EXPECT_EQ(lower_from_day_5(2),
+            Sentences{"On 2027-03-06T00:00:00Z, the allowance that a licence adds for node1/gpu3 "
+                      "changes from 1000000 to 1 tera-operations, but unused allowance is kept."});
+}
+
 TEST_F(EntitlementChanges, AnOrderThatLiftsNothingChangesNothing) {
   after.add(14, Resume{Scope::fleet});
   EXPECT_EQ(consequences(14), Sentences{});

@@ -38,6 +38,13 @@ struct Period {
   UnixMillis end = never;
 };
 
+/// What a licence lets a GPU have left. It exceeds the allowance only if the GPU saved more than
+/// that under an earlier edition.
+struct Cap {
+  std::int64_t most_left = 0;
+  std::uint64_t allowance = 0;
+};
+
 /// One GPU, moved forward from event to event. Section numbers refer to docs/spec/protocol.md.
 class ModelGpu {
  public:
@@ -71,7 +78,11 @@ class ModelGpu {
     if (serving_) out.state = State::suspended, out.cause = Cause::suspension;
     if (!requires_licence() || !out.may_work()) return out;
     // §4.2: silence lifts the terms of the licence, but not the policy.
-    if (out.state != State::observing) out.terms = terms_;
+    if (out.state != State::observing) {
+      out.terms = terms_;
+      if (rules_.edition < 3) out.allowance_added = caps_.back().what.allowance;
+      if (rules_.edition >= 3) out.allowance_cap = largest_cap(&Cap::allowance);
+    }
     if (out.terms[Term::programs] != 0 && announced_.contains(Term::programs)) {
       for (const auto& list : announced_.at(Term::programs))
         out.added_lists.insert(list.what);
@@ -144,7 +155,7 @@ class ModelGpu {
     if (!caps_.empty()) {
       caps_.back().end = std::max(last_not_after_, logged + rules_.bounds.notice);
     }
-    caps_.push_back({signed_amount(licence.allowance), now_});
+    caps_.push_back({{signed_amount(licence.allowance), licence.allowance.value}, now_});
     last_not_after_ = licence.not_after;
   }
 
@@ -327,9 +338,8 @@ class ModelGpu {
 
   void settle_licence() {
     std::erase_if(caps_, [&](const auto& cap) { return cap.end <= now_; });
-    if (rules_.edition >= 3 && !caps_.empty()) {  // §14.1
-      balance_ = std::min(balance_, std::ranges::max(caps_, {}, &Period<std::int64_t>::what).what);
-    }
+    if (rules_.edition >= 3 && !caps_.empty())  // §14.1
+      balance_ = std::min(balance_, largest_cap(&Cap::most_left));
     // §12.4: a used-up allowance stops work no sooner than N after it ran out.
     const bool has_run_out =
         is_in_breach() && grace_.value == 0 && now_ >= end_of_allowance_notice();
@@ -339,7 +349,7 @@ class ModelGpu {
   /// §2.2 ends the orders of the old charter. §14.4 ends only those that the amendment names.
   void amend(const Amendment& amendment) {
     if (rules_.edition < 3 && licence_) {  // What is left stays until the licence ends.
-      caps_ = {{std::max<std::int64_t>(balance_, 0), now_}};
+      caps_ = {{{std::max<std::int64_t>(balance_, 0), caps_.back().what.allowance}, now_}};
       last_not_after_ = licence_->end;
     }
     rules_ = amendment.rules;
@@ -385,6 +395,14 @@ class ModelGpu {
     std::erase_if(times, [&](UnixMillis time) { return time <= now_; });
     times.push_back(has_event() ? history_.events[taken_].received : never);
     return std::ranges::min(times);
+  }
+
+  template <class Amount>
+  [[nodiscard]] Amount largest_cap(Amount Cap::* amount) const {
+    Amount out = 0;
+    for (const Period<Cap>& cap : caps_)
+      out = std::max(out, cap.what.*amount);
+    return out;
   }
 
   [[nodiscard]] Millis suspension_budget_left() const {
@@ -439,7 +457,7 @@ class ModelGpu {
   Terms terms_;
   std::map<Term, std::vector<Period<std::uint64_t>>> announced_;
   std::int64_t balance_ = 0;
-  std::vector<Period<std::int64_t>> caps_;
+  std::vector<Period<Cap>> caps_;
   std::optional<UnixMillis> ran_out_;
   Millis grace_;
   std::optional<UnixMillis> lapsed_since_;

@@ -40,6 +40,10 @@ struct Entitlement {
   /// Announced lists of programs. What they add is permitted at once (PROTOCOL §2.4).
   std::set<std::uint64_t> added_lists;
   std::optional<std::set<std::uint64_t>> policy_programs;  ///< absent without a policy
+  /// While a licence limits its work: the most that it may have left (PROTOCOL §14.1) or, before
+  /// the third edition, what a licence adds to that.
+  std::optional<std::uint64_t> allowance_cap;
+  std::optional<std::uint64_t> allowance_added;
 
   std::set<std::uint64_t> orders;  ///< the suspensions and the policy that are in force
 

@@ -32,7 +32,8 @@ Outcome<std::string> name_of_slot(Authority& authority, std::uint64_t slot) {
 /// A state's name, a limit or null for none, or whether a list, geofence or policy applies.
 ForecastJson value_json(Aspect aspect, std::uint64_t value) {
   if (aspect == Aspect::work) return name_of(static_cast<entitlement::WorkState>(value));
-  if (aspect >= Aspect::programs) return value != 0;
+  if (is_identifier(aspect)) return value != 0;
+  if (aspect == Aspect::allowance_cap || aspect == Aspect::allowance_added) return value;
   return value == entitlement::unlimited ? ForecastJson() : ForecastJson(value);
 }
 
