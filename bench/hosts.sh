@@ -167,7 +167,9 @@ fleet() {
   figure empty "empty syncs" "1/s a core" "$count / $cpu"
   ratio empty nginx "compared with nginx" ratio 0.3
   operator order draft suspend --reason "a measurement" --for 12h --out "$work/run/suspend.order"
-  operator order sign "$work/run/suspend.order" --key "$work/keys/owner.key" --key "$work/keys/regulator-a.key"
+  measure operator order sign "$work/run/suspend.order" --key "$work/keys/owner.key" --key "$work/keys/regulator-a.key"
+  grep -q "a suspension stops $gpus GPUs" "$work/commands.log"
+  figure consequences "a fleet-wide order signed, with its consequences" s "$wall" 2
   load expect-order
   measure deliver_order
   figure order "a fleet-wide order, from submission to the last host" s "$wall" 10

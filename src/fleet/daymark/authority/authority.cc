@@ -7,7 +7,7 @@
 
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/errors.h"
-#include "daymark/authority/forecast/batch_summaries.h"
+#include "daymark/authority/forecast/recent_batches.h"
 #include "daymark/authority/key_login.h"
 #include "daymark/authority/retirements.h"
 #include "daymark/authority/routes.h"

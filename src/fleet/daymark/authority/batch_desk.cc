@@ -8,6 +8,7 @@
 #include "daymark/authority/batch_terms.h"
 #include "daymark/authority/denial_cases.h"
 #include "daymark/authority/finding_desk.h"
+#include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/authority/geofences.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/draft.h"
@@ -35,13 +36,19 @@ bool is_denial_for(const std::optional<LeafRecord>& record, const Digest& findin
   return leaf && leaf->kind == order::LeafKind::denial && leaf->finding == finding;
 }
 
+using Denials = decltype(BatchTerms::denials);
+
 /// PROTOCOL §14.5: a denial follows from the log, whatever the terms file lists. Only one that the
 /// file brought from an earlier edition stays there, until its time is over.
-Outcome<void> drop_listed_denials(BatchTerms& terms, Records& records, const OrderDesk& orders) {
+Outcome<void> drop_listed_denials(BatchTerms& terms, const Denials& active, Records& records,
+                                  const OrderDesk& orders) {
   for (auto listed = terms.denials.begin(); listed != terms.denials.end();) {
     DAYMARK_TRY(const auto stored, records.finding(listed->second.finding));
+    const auto logged = active.find(listed->first);
+    const bool is_active =
+        logged != active.end() && logged->second.finding == listed->second.finding;
     bool is_dropped = false;
-    if (stored && cited_finding(records, stored->hash, listed->first)) {
+    if (!is_active && stored && cited_finding(records, stored->hash, listed->first)) {
       const RestrictionRules& rules =
           links_until(orders.charters(), stored->logged_at).back()->rules;
       is_dropped = rules.inherits() || stored->logged_at + rules.lapsed_longest <= orders.now() ||
@@ -108,6 +115,7 @@ struct BatchDesk::Drafting {
   std::unique_ptr<LeafWriter> writer;
   order::IssueTimes issued = {};     ///< of the fleet's orders under the charter in force
   order::IssueTimes inherited = {};  ///< the same with those that outlived earlier charters
+  forecast::BatchSummaryBuilder summary = {};
   order::Leaf leaf = {};
   std::array<Byte, order::leaf_size_max> space = {};
   const LicenceTerms* checked = nullptr;  ///< those that the last licence was drafted by
@@ -134,6 +142,8 @@ Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
   DAYMARK_TRY(drafting->writer, archive_.begin());
   BatchDraft out;
   DAYMARK_TRY(out.content, write_leaves(*drafting));
+  DAYMARK_CHECK(
+      forecast::store_summary(records_, out.content.root, std::move(drafting->summary).finish()));
   const std::vector<Byte> content = order::write_batch(out.content);
   order::DraftRequest request{.kind = order::OrderKind::license,
                               .times = {now, now + signing_time, {}, {}},
@@ -152,7 +162,8 @@ Outcome<BatchDraft> BatchDesk::draft(std::string_view terms_json) {
 Outcome<void> BatchDesk::add_case_denials(BatchTerms& terms, std::uint64_t last_batch) {
   if (std::exchange(offered_after_, last_batch) != last_batch) offered_.clear();
   DAYMARK_TRY(const auto denials, DenialCases(records_, orders_).active());
-  if (orders_.is_third_edition()) DAYMARK_CHECK(drop_listed_denials(terms, records_, orders_));
+  if (orders_.is_third_edition())
+    DAYMARK_CHECK(drop_listed_denials(terms, denials, records_, orders_));
   for (const auto& [chip, denial] : denials) {
     DAYMARK_TRY(const auto record, records_.chip(chip));
     if (!record) continue;
@@ -208,6 +219,7 @@ Outcome<void> BatchDesk::write_leaf(const HeldChip& held, Drafting& drafting) {
     DAYMARK_CHECK(license(chip, drafting));
   }
   DAYMARK_TRY(const ByteView encoded, about(order::write_leaf(leaf, drafting.space), "leaf"));
+  drafting.summary.add(chip.slot, leaf);
   return drafting.writer->add(encoded);
 }
 

@@ -1,6 +1,7 @@
 #include "daymark/authority/batch_pruning.h"
 
 #include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/cose.h"
@@ -133,7 +134,10 @@ Outcome<bool> prune_oldest_batch(Records& records, LeafArchive& archive, Millis 
   DAYMARK_TRY(const auto facts, archive.find(batch->place.root));
   if (facts) {
     DAYMARK_TRY(const bool may_go, retain_needed(records, archive, batch->place, now));
-    if (may_go) DAYMARK_CHECK(archive.remove(batch->place.root));
+    if (may_go) {
+      DAYMARK_CHECK(forecast::remove_summary(records, batch->place.root));
+      DAYMARK_CHECK(archive.remove(batch->place.root));
+    }
   }
   DAYMARK_CHECK(records.put_document(
       {DocumentKind::pruned_until, {}, {}, print_stored_number(batch->place.number), now}));

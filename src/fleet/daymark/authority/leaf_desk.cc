@@ -5,6 +5,7 @@
 
 #include "daymark/authority/batch_pruning.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/leaf.h"
 
@@ -111,7 +112,9 @@ Outcome<void> LeafDesk::remove_stale_drafts(UnixMillis now) {
     DAYMARK_TRY(const auto accepted, records_.batch(root));
     if (accepted) continue;
     DAYMARK_TRY(const auto facts, archive_.find(root));
-    if (facts && facts->until < now) DAYMARK_CHECK(archive_.remove(root));
+    if (!facts || facts->until >= now) continue;
+    DAYMARK_CHECK(forecast::remove_summary(records_, root));
+    DAYMARK_CHECK(archive_.remove(root));
   }
   return {};
 }

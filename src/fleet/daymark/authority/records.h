@@ -149,7 +149,9 @@ enum class DocumentKind : int {
   usage_tally = 18,    ///< what has been counted of a GPU's usage (metering/tally.h)
   usage_history = 19,  ///< of no chip: the fleet's usage over time (metering/history.h)
   geofence = 20,       ///< of no chip: a fact about a geofence (geofences.h)
-  carried = 21         ///< what the GPU's enrolment carried; the subject is its charter's hash
+  carried = 21,        ///< what the GPU's enrolment carried; the subject is its charter's hash
+  batch_summary =
+      22  ///< in place of a chip, the start of a batch's root (forecast/batch_summary.h)
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

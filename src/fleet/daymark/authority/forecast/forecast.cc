@@ -162,8 +162,23 @@ void add_slots(std::vector<std::uint64_t>& slots, std::uint64_t first, std::uint
     slots.push_back(first);
 }
 
-/// The GPUs that have the same history, so that the model runs once for each group.
-std::vector<GpuGroup> groups_of(const FleetHistory& fleet, std::uint64_t gpu_count) {
+/// Whether the order that `after` has in addition to `before` can change anything for the slot.
+bool is_affected(const FleetHistory& before, const FleetHistory& after, std::uint64_t slot) {
+  const bool names_gpus =
+      after.orders.size() > before.orders.size() && !after.orders.back().chips.empty();
+  const auto named = after.named.find(slot);
+  if (named == after.named.end()) return !names_gpus;
+  const auto is_release = [&](std::size_t i) {
+    return i < before.orders.size() &&
+           std::holds_alternative<entitlement::Release>(before.orders[i].event.what);
+  };
+  if (std::ranges::any_of(named->second, is_release)) return false;
+  return !names_gpus || named->second.contains(before.orders.size());
+}
+
+/// The affected GPUs that have the same history, so that the model runs once for each group.
+std::vector<GpuGroup> groups_of(const FleetHistory& before, const FleetHistory& fleet,
+                                std::uint64_t gpu_count) {
   std::set<std::uint64_t> starts{0, gpu_count};
   for (const auto& [slot, orders] : fleet.named)
     starts.insert({slot, slot + 1});
@@ -173,6 +188,7 @@ std::vector<GpuGroup> groups_of(const FleetHistory& fleet, std::uint64_t gpu_cou
   }
   std::map<std::pair<std::set<std::size_t>, std::vector<LeafContent>>, GpuGroup> groups;
   for (auto start = starts.begin(); *start < gpu_count; ++start) {
+    if (!is_affected(before, fleet, *start)) continue;
     decltype(groups)::key_type key;
     if (fleet.named.contains(*start)) key.first = fleet.named.at(*start);
     for (const LoggedBatch& batch : fleet.batches.oldest_first)
@@ -232,7 +248,7 @@ Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& orde
   DAYMARK_TRY(const std::uint64_t gpu_count, sources.records.chip_count());
   const UnixMillis end = horizon_of(after);
   std::map<entitlement::Change, FleetChange> changes;
-  for (const GpuGroup& group : groups_of(after, gpu_count)) {
+  for (const GpuGroup& group : groups_of(before, after, gpu_count)) {
     DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(sources.records, group.first_slots.front()));
     for (const entitlement::Change& change : changes_between(
              history_of(before, gpu, end), history_of(after, gpu, end), sources.now, end)) {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "daymark/authority/charter_chain.h"
-#include "daymark/authority/forecast/batch_summaries.h"
+#include "daymark/authority/forecast/recent_batches.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/entitlement/changes.h"
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/authority/batch_terms.h"
 #include "daymark/authority/chip_testing.h"
 
 namespace daymark::authority::forecast {
@@ -154,6 +155,40 @@ TEST_F(ForecastTest, BatchesThatWereNotReadYetAreReportedAndReadByTheNextCall) {
   const auto order = parsed(suspension(0));
   EXPECT_FALSE(consequences_of(limited, *order)->is_complete);
   EXPECT_TRUE(consequences_of(limited, *order)->is_complete);
+}
+
+TEST_F(ForecastTest, AStoredSummaryMakesReadingTheLeavesUnnecessary) {
+  license_for_days(12, {384, 8, 0, 384});
+  const auto order = parsed(batch({64, 64, 64, 64}));
+  const Lines from_leaves = lines(consequences_of(sources(), *order));
+  ASSERT_FALSE(from_leaves.empty());
+  const std::vector<Digest> roots = office.archive.roots().value();
+  for (const Digest& root : roots) {
+    ASSERT_TRUE(store_summary(*office.records, root, batches.read(root).value()));
+    ASSERT_TRUE(office.archive.remove(root));
+  }
+  BatchSummaries restarted(*office.records, office.archive, 0);
+  const auto forecast =
+      consequences_of({*office.records, restarted, office.desk->charters(), world.now}, *order);
+  EXPECT_TRUE(forecast.value().is_complete);
+  EXPECT_EQ(lines(forecast), from_leaves);
+}
+
+TEST(BatchSummary, ReleasedGpusAddNoEntries) {
+  BatchSummaryBuilder builder;
+  const order::Leaf licence = order::testing::licence_for(order::testing::World::chip(0), {},
+                                                          order::testing::world_start, days(7));
+  order::Leaf released;
+  released.kind = order::LeafKind::denial;
+  released.denial_reason = released_reason;
+  for (std::uint64_t slot = 0; slot < 100; ++slot)
+    if (slot != 50) builder.add(slot, slot % 3 == 1 ? released : licence);
+  const BatchSummary summary = std::move(builder).finish();
+  EXPECT_EQ(summary.size(), 4U);
+  for (const std::uint64_t slot : {0U, 48U, 51U, 99U})
+    EXPECT_TRUE(std::holds_alternative<entitlement::Licence>(content_at(summary, slot))) << slot;
+  for (const std::uint64_t slot : {50U, 100U})
+    EXPECT_EQ(content_at(summary, slot), LeafContent{}) << slot;
 }
 
 }  // namespace

@@ -1,23 +1,14 @@
-#include "daymark/authority/forecast/batch_summaries.h"
+#include "daymark/authority/forecast/recent_batches.h"
 
 #include <algorithm>
 
 #include "daymark/authority/errors.h"
-#include "daymark/authority/forecast/order_events.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/leaf.h"
 
 namespace daymark::authority::forecast {
 
 namespace {
-
-LeafContent content_of_leaf(const order::Leaf& leaf) {
-  if (leaf.kind == order::LeafKind::denial) {
-    if (leaf.finding == Digest{}) return {};
-    return entitlement::Denial{number_of(leaf.finding)};
-  }
-  return licence_of(leaf);
-}
 
 /// A leaf's index is its GPU's slot, unless the batch leaves GPUs out.
 Outcome<std::uint64_t> slot_of_leaf(Records& records, const BatchFacts& batch,
@@ -26,13 +17,6 @@ Outcome<std::uint64_t> slot_of_leaf(Records& records, const BatchFacts& batch,
   DAYMARK_TRY(const auto chip, records.chip(leaf.chip));
   if (!chip) return refuse(errc::authority_chip_unknown, to_hex(leaf.chip.view()));
   return chip->slot;
-}
-
-/// Gives `slot` its content, and nothing to the slots after it. Slots must come in order.
-void append_slot(BatchSummary& batch, std::uint64_t slot, const LeafContent& content) {
-  if (batch.rbegin()->first == slot) batch.erase(slot);
-  if (batch.empty() || batch.rbegin()->second != content) batch.emplace(slot, content);
-  if (content != LeafContent{}) batch.emplace(slot + 1, LeafContent{});
 }
 
 bool has_denial(const BatchSummary& batch) {
@@ -52,14 +36,16 @@ Millis span_that_matters(const entitlement::Rules& rules, bool is_denied) {
 
 }  // namespace
 
-const LeafContent& content_at(const BatchSummary& batch, std::uint64_t slot) {
-  return std::prev(batch.upper_bound(slot))->second;
+Outcome<BatchSummary> BatchSummaries::read(const Digest& root) const {
+  DAYMARK_TRY(auto stored, load_summary(records_, root));
+  if (stored) return *std::move(stored);
+  return read_leaves(root);
 }
 
-Outcome<BatchSummary> BatchSummaries::read(const Digest& root) const {
+Outcome<BatchSummary> BatchSummaries::read_leaves(const Digest& root) const {
   DAYMARK_TRY(const auto facts, archive_.find(root));
   if (!facts) return refuse(errc::authority_batch_unknown, to_hex(root));
-  BatchSummary out{{0, {}}};
+  BatchSummaryBuilder out;
   const auto leaf = std::make_unique<order::Leaf>();
   for (std::uint64_t index = 0; index < facts->leaves;) {
     DAYMARK_TRY(const LeafList leaves, archive_.page(root, {index, leaf_page_max}));
@@ -67,10 +53,10 @@ Outcome<BatchSummary> BatchSummaries::read(const Digest& root) const {
     for (const std::vector<Byte>& encoded : leaves) {
       DAYMARK_CHECK(about(order::parse_leaf_into(encoded, *leaf), "leaf"));
       DAYMARK_TRY(const std::uint64_t slot, slot_of_leaf(records_, *facts, *leaf, index++));
-      append_slot(out, slot, content_of_leaf(*leaf));
+      out.add(slot, *leaf);
     }
   }
-  return out;
+  return std::move(out).finish();
 }
 
 Outcome<std::optional<LoggedBatch>> BatchSummaries::find(const IssuedBatch& batch,
@@ -78,13 +64,16 @@ Outcome<std::optional<LoggedBatch>> BatchSummaries::find(const IssuedBatch& batc
   if (const auto known = known_.find(batch.place.number); known != known_.end())
     return known->second;
   DAYMARK_TRY(const auto stored, records_.order(batch.order));
-  DAYMARK_TRY(const auto archived, archive_.find(batch.place.root));
-  if (!stored || !stored->publication || !archived || leaves_read >= leaves_per_call_)
-    return std::nullopt;
-  leaves_read += batch.place.leaves;
-  DAYMARK_TRY(BatchSummary summary, read(batch.place.root));
+  if (!stored || !stored->publication) return std::nullopt;
+  DAYMARK_TRY(auto summary, load_summary(records_, batch.place.root));
+  if (!summary) {
+    DAYMARK_TRY(const auto archived, archive_.find(batch.place.root));
+    if (!archived || leaves_read >= leaves_per_call_) return std::nullopt;
+    leaves_read += batch.place.leaves;
+    DAYMARK_TRY(summary, read_leaves(batch.place.root));
+  }
   return known_[batch.place.number] = {stored->publication->logged_at,
-                                       std::make_shared<BatchSummary>(std::move(summary))};
+                                       std::make_shared<BatchSummary>(*std::move(summary))};
 }
 
 Outcome<RecentBatches> BatchSummaries::recent(const entitlement::Rules& rules) {

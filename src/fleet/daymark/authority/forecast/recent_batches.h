@@ -1,24 +1,15 @@
-// What the recent batches say about each GPU, in a form whose size does not grow with the fleet.
+// The summaries of the batches that decide what GPUs may do from now on.
 #pragma once
 
 #include <map>
 #include <memory>
-#include <variant>
 #include <vector>
 
+#include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/authority/leaf_archive.h"
 #include "daymark/base/mutex.h"
-#include "daymark/entitlement/history.h"
 
 namespace daymark::authority::forecast {
-
-/// A batch says nothing about a GPU that it leaves out, or denies without a finding.
-using LeafContent = std::variant<std::monostate, entitlement::Licence, entitlement::Denial>;
-
-/// Each entry holds from its slot up to the slot of the next one. The first has slot 0.
-using BatchSummary = std::map<std::uint64_t, LeafContent>;
-
-[[nodiscard]] const LeafContent& content_at(const BatchSummary& batch, std::uint64_t slot);
 
 struct LoggedBatch {
   UnixMillis logged_at;
@@ -34,8 +25,9 @@ struct RecentBatches {
 /// Reads each batch once. Calls take turns. The references must outlive the object.
 class BatchSummaries {
  public:
-  /// A call starts on no further batch once it has read `leaves_per_call` leaves, so that a signer
-  /// never waits long. The next call continues.
+  /// A batch that an earlier release or another authority drafted has no stored summary, so its
+  /// leaves are read. A call starts on no further such batch once it has read `leaves_per_call`
+  /// leaves, so that a signer never waits long. The next call continues.
   BatchSummaries(Records& records, LeafArchive& archive, std::uint64_t leaves_per_call = 200'000)
       : records_(records), archive_(archive), leaves_per_call_(leaves_per_call) {}
 
@@ -47,6 +39,7 @@ class BatchSummaries {
   [[nodiscard]] Outcome<BatchSummary> read(const Digest& root) const;
 
  private:
+  [[nodiscard]] Outcome<BatchSummary> read_leaves(const Digest& root) const;
   [[nodiscard]] Outcome<std::optional<LoggedBatch>> find(const IssuedBatch& batch,
                                                          std::uint64_t& leaves_read)
       DAYMARK_REQUIRES(mutex_);
