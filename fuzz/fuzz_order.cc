@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "daymark/cbor/reader.h"
+#include "daymark/order/carried.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/order.h"
 
@@ -17,6 +18,16 @@ void expect(bool holds) {
 
 void expect_deterministic(ByteView item) {
   expect(check_item(item, daymark::cbor::Profile::deterministic).has_value());
+}
+
+void check_carried(ByteView input) {
+  daymark::order::CarriedList carried;
+  if (!parse_carried_into(input, carried) || carried.count == 0) return;
+  std::vector<daymark::Byte> space(input.size());
+  daymark::cbor::Writer out(space);
+  put_carried(carried.list(), out);
+  const auto written = out.finish();
+  expect(written && daymark::equal(*written, input));
 }
 
 }  // namespace
@@ -39,5 +50,6 @@ extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t siz
     expect(daymark::equal(write_transfer(*transfer), input));
   if (parse_policy(input)) expect_deterministic(input);
   if (const auto list = parse_programs(input)) (void)program_root(*list);
+  check_carried(input);
   return 0;
 }
