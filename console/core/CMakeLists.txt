@@ -50,7 +50,7 @@ sources(src/host/daymark/crypto hash_host host seal)
 sources(src/host/daymark/cbor encode show)
 sources(src/host/daymark/tlog note_writer tiles tree)
 sources(src/host/daymark/order charter_print check check_log check_order check_second describe describe_json draft finding
-  finding_file lapse leaf_file named order_file phrases powers signed_file signer_sets voucher)
+  finding_file lapse leaf_file named order_file phrases powers reviewed_signing signed_file signer_sets voucher)
 sources(src/host/daymark/ranging receipt_verifier)
 sources(src/verify/daymark/evidence basis basis_text verdict pki/certificate pki/der pki/ocsp pki/pem pki/revocation nvidia/allowed nvidia/appraisal
   nvidia/chain nvidia/comparison nvidia/device_identity nvidia/device_words nvidia/known_parts nvidia/manifest nvidia/nvidia

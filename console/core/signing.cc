@@ -11,6 +11,7 @@
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/errors.h"
+#include "daymark/order/reviewed_signing.h"
 
 namespace daymark::console {
 
@@ -46,14 +47,17 @@ Outcome<Json> sign_login(const SigningContext& with, Question& /*question*/) {
   return Json(token);
 }
 
+/// The question has the ID of the order that the page displayed, and then its file.
 /// Signing twice changes nothing, so that a lost response can be retried.
 Outcome<Json> sign_order_file(const SigningContext& with, Question& question) {
+  DAYMARK_TRY(const Digest shown, question.digest());
   DAYMARK_TRY(const ByteView encoded, question.bytes());
   DAYMARK_TRY(order::OrderFile file, order::parse_order_file(encoded));
   DAYMARK_TRY(const order::Lawful lawful, order::check_order(file, with.charter, with.now));
   const auto party = with.charter.party_of(crypto::key_id(with.key.public_key()));
   if (!party || (lawful.signers & authority::party_bit(*party)) == 0) {
-    DAYMARK_CHECK(order::sign_order(file, with.charter, with.key));
+    DAYMARK_CHECK(order::sign_after_review(file, with.charter, std::array{&with.key},
+                                           order::only_order(shown)));
   }
   return Json(to_hex(order::print_order_file(file)));
 }

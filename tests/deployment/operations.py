@@ -130,7 +130,8 @@ class Operations(History):
         self.check("ignored", self.after_a_batch(lambda: self.rogue.chips()[0]["denial"]), "a denied GPU gets a licence")
         self.check("stopped", self.rogue.succeeds("gate", "run", "--chip", "gpu0", "--", "/bin/true"), "a denial stops a GPU at once")
         self.expect_licences()
-        self.fleet.must("chip", "restore", chip)
+        self.fleet.must("chip", "restore", chip, *self.signing())
+        self.shown["resume"] += 1
         self.check("stopped", eventually(lambda: not self.rogue.chips()[0]["denial"]), "a restored GPU gets no licence at once")
 
     def restore_from_backup(self):

@@ -22,6 +22,7 @@ REFUSALS = ("could never take effect", "is already pending", "--lift-restriction
 def command(weight, needs_authority=True, **arguments):
     def register(function):
         COMMANDS[function.__name__] = {"run": function, "weight": weight, "needs_authority": needs_authority, "arguments": arguments}
+        return function
     return register
 
 

@@ -42,6 +42,10 @@ advance_clock() { # DURATION [OPTION…] : returns when the services have caught
   fail "clock advance $*: $(<"$work/advanced")"
   return 1
 }
+answering() { # ANSWER COMMAND… : runs it at a terminal, whose output goes to $work/terminal
+  echo "$1" | python3 -c 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))' "${@:2}" >"$work/terminal"
+}
+
 flip_byte() { # FILE OFFSET : writing a fixed value would change nothing in one of 256 random files
   local byte
   byte=$(od -An -tu1 -j "$2" -N1 "$1")

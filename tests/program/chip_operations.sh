@@ -59,9 +59,6 @@ check "and releases the old ones" shows "$old" .released
 json 0 ".chip != \"$old\" and (.released | not)" chip show second/gpu1
 
 # At a terminal the GPUs are shown first, and nothing is signed without a yes.
-answering() { # ANSWER COMMAND…
-  echo "$1" | python3 -c 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))' "${@:2}" >"$work/terminal"
-}
 answering n daymark chip retire first/gpu1
 same "a refusal ends the command" 2 $?
 check "the GPU was shown" grep -q "About to release GPU first/gpu1 (serial number simulated-1" "$work/terminal"

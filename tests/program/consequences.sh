@@ -24,6 +24,27 @@ succeeds dm order batch "$work/terms.json" --out "$work/batch.order"
 json 0 '.consequences.changes | length == 1 and (.[0] | .before == 4 and .after == 2 and .gpu_count == 4 and
   (.text | endswith("the largest job of 4 GPUs falls from 4 to 2.")))' order show "$work/batch.order"
 
+jq '.allowance_teraops = 5' "$DAYMARK_HOME/terms.json" >"$work/terms.json"
+succeeds dm order batch "$work/terms.json" --out "$work/allowance.order"
+json 0 '[.consequences.changes[] | [.what, .after]] == [["allowance_added_teraops", 5]]' order show "$work/allowance.order"
+
+# At a terminal, the consequences come before the question, and only a yes signs.
+succeeds dm order draft suspend --chip gpu2 --for 1d --reason review --out "$work/gpu2.order"
+sign_gpu2=(daymark --clock-file "$work/clock" order sign "$work/gpu2.order" --key "$keys/maker.key")
+cp "$work/gpu2.order" "$work/unsigned.order"
+answering n "${sign_gpu2[@]}"
+check "a no cancels" test $? = 2
+check "the consequences were shown first" grep -zq 'a suspension stops node1/gpu2.*Sign? \[y/N\]' "$work/terminal"
+check "nothing was signed" cmp "$work/gpu2.order" "$work/unsigned.order"
+answering n daymark --clock-file "$work/clock" order propose "$work/gpu2.order" --key "$keys/maker.key"
+json 0 '.items == []' inbox
+check "a yes signs" answering y "${sign_gpu2[@]}"
+json 0 '.submitted == false' order propose "$work/gpu2.order" --key "$keys/maker.key"
+gpu2=$(jq -r .id "$work/answer")
+answering n daymark --clock-file "$work/clock" inbox sign "$gpu2" --key "$keys/regulator.key"
+json 0 '.items[0].signed_by == ["maker"]' inbox
+check "--yes asks nothing" answering n daymark --clock-file "$work/clock" order sign "$work/unsigned.order" --key "$keys/maker.key" --yes
+
 # A suspension, signed with and without the authority.
 succeeds dm order draft suspend --chip gpu3 --for 14d --reason review --out "$work/gpu3.order"
 json 0 '.order.consequences | .complete == false and .error != null' \
@@ -48,7 +69,7 @@ succeeds dm order draft suspend --chip gpu1 --for 14d --reason review --out "$wo
 json 0 '.order.consequences.ineffective | startswith("an amendment ends it")' order sign "$work/gpu1.order" "${quorum[@]}"
 json 3 '.error.text | contains("could never take effect")' order submit "$work/gpu1.order"
 json 3 '.error.text | contains("could never take effect")' order draft suspend --for 1d --reason review --propose --key "$keys/maker.key"
-json 0 '.items == []' inbox
+json 0 "[.items[].id] - [\"$gpu2\"] == []" inbox
 advance_clock 0s
 json 0 '.announced | all(.kind == "amend")' status --chip gpu1
 

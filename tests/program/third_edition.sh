@@ -52,10 +52,10 @@ json 0 '[.chips[].state] == ["suspended", "licensed", "licensed"] and all(.chips
 
 # Each party has its own case, with a bounded deadline.
 case=(chip deny gpu2 --evidence "$work/evidence")
-json 2 '.error.subject == "--answer-within"' "${case[@]}" --rule One. --answer-within 31d --key "$keys/owner.key"
+json 2 '.error.text | startswith("--answer-within")' "${case[@]}" --rule One. --answer-within 31d --key "$keys/owner.key"
 json 0 '.other_cases == []' "${case[@]}" --rule One. --key "$keys/owner.key"
 json 0 '.rule == "Two." and (.other_cases | length == 1)' "${case[@]}" --rule Two. --key "$keys/regulator.key"
-json 2 '.error.text | contains("already has an open case")' "${case[@]}" --rule Three. --key "$keys/owner.key"
+json 3 '.error.text | contains("already has an open case")' "${case[@]}" --rule Three. --key "$keys/owner.key"
 json 0 '.restored' chip restore gpu2
 json 0 '.items == []' chip deny
 
@@ -76,6 +76,6 @@ suspension=$(on_node dm why gpu0 --json | jq -r '.orders[0].hash')
 json 0 '.consequences.changes | any(.before == "suspended")' charter amend "$work/next" --end-restriction "$suspension" --submit
 advance_clock 4d --step 1d
 on_node json 0 '[.chips[].state] == ["licensed", "lapsed"]' status
-on_node json 1 '.error.name == "gov_program"' gate run --chip gpu0 --gpus 1 -- /bin/sleep 0
+check "the policy was carried" grep -q gov_program <(on_node dm gate run --chip gpu0 --gpus 1 -- /bin/sleep 0 2>&1)
 succeeds on_node dm gate run --chip gpu0 --gpus 1 --programs "$work/programs" -- /bin/true
 finish

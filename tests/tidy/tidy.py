@@ -218,6 +218,15 @@ def cycles(graph):
     return None
 
 
+def check_signing(name: str, text: str):
+    """A program signs an order only through order::sign_after_review."""
+    is_product = name.startswith(("src/", "cmd/", "console/")) and not name.startswith("src/lab/")
+    if not is_product or re.search(r"/order/(order_file|reviewed_signing)\.|_test(ing)?\.", name):
+        return
+    for match in re.finditer(r"\bsign_order\(", text):
+        yield text.count("\n", 0, match.start()) + 1, "sign an order with order::sign_after_review"
+
+
 def main():
     root = pathlib.Path(sys.argv[1]).resolve()
     failed = passed = 0
@@ -237,7 +246,7 @@ def main():
             breaches += files.check(name, text)
         if code:
             breaches += list(check_shape(name, text)) + list(check_order(name, text)) + list(check_folders(name, text)) + list(check_reserved(name, text))
-            breaches += list(clashes.check(name, stripped(text)))
+            breaches += [*clashes.check(name, stripped(text)), *check_signing(name, text)]
             graph["/".join(["daymark", *in_module(name)]) if in_module(name) else name] = [m.group(1) for m in INCLUDE.finditer(text)]
         for line, rule in breaches:
             print(f"{name}:{line}: {rule}")

@@ -220,12 +220,14 @@ Outcome<Exit> propose_restoration(const authority::ChipEntry& entry, PartyConnec
   request.ends_denials = true;
   DAYMARK_TRY(const client::ProposalResult result,
               client::draft_and_propose(party.client(), std::move(request), party.signing()));
+  const OrderSummary consequences = party.consequences_of(result.id);
   std::string text =
       fmt::format("This order ends the denial of GPU {}.\n", client::describe_chip(entry)) +
-      proposal_text(result, party.client(), session.language());
+      consequences.text + proposal_text(result, party.client(), session.language());
   if (entry.details.suspension) text += still_suspended;
   session.print({{"chip", to_hex(entry.chip.view())},
                  {"restored", result.submitted},
+                 {"consequences", consequences.json},
                  {"order", proposal_json(result, party.client())}},
                 text);
   return Exit::success;

@@ -1,17 +1,14 @@
 // daymark chip retire|replace|reinstall: releases GPUs, and admits those that take their place.
-#include <cstdio>
-#include <iostream>
+#include <algorithm>
 
 #include "chip/subcommands.h"
 #include "common/home.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "daymark/authority/client/retirement.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/text.h"
 
 namespace daymark::cli {
 
@@ -23,7 +20,6 @@ struct RetireOptions {
   std::string host;
   std::string reason;
   bool lift_restrictions = false;
-  bool is_confirmed = false;
   std::vector<std::string> keys;
   AuthorityAccess authority;
 };
@@ -67,9 +63,12 @@ Outcome<client::RetirementPlan> reinstallation_plan(const RetireOptions& options
 }
 
 std::string retirement_text(const client::RetirementPlan& plan,
-                            const client::RetirementResult& result,
-                            const authority::AuthorityClient& server, Language language) {
+                            const client::RetirementResult& result, const PartyConnection& party,
+                            Language language) {
+  const authority::AuthorityClient& server = party.client();
   std::string out = result.warnings;
+  for (const client::ProposalResult& release : result.releases)
+    out += party.consequences_of(release.id).text;
   if (plan.release.empty()) out += "Nothing is left to release.\n";
   const bool is_done = std::ranges::all_of(result.releases, &client::ProposalResult::submitted);
   for (const authority::ChipEntry& one : plan.release) {
@@ -103,14 +102,16 @@ std::string retirement_text(const client::RetirementPlan& plan,
 
 nlohmann::ordered_json retirement_json(const client::RetirementPlan& plan,
                                        const client::RetirementResult& result,
-                                       const authority::AuthorityClient& server) {
+                                       const PartyConnection& party) {
   nlohmann::ordered_json out;
   for (const char* const list : {"release", "orders", "admit", "unchanged"})
     out[list] = nlohmann::ordered_json::array();
   for (const authority::ChipEntry& one : plan.release)
     out["release"].push_back(to_hex(one.chip.view()));
-  for (const client::ProposalResult& release : result.releases)
-    out["orders"].push_back(proposal_json(release, server));
+  for (const client::ProposalResult& release : result.releases) {
+    out["orders"].push_back(proposal_json(release, party.client()));
+    out["orders"].back()["consequences"] = party.consequences_of(release.id).json;
+  }
   for (const client::AdmittedChip& one : result.admissions) {
     out["admit"].push_back(
         {{"chip", to_hex(one.entry.chip.view())}, {"enrolled", one.enrolled}, {"id", nullptr}});
@@ -125,20 +126,13 @@ nlohmann::ordered_json retirement_json(const client::RetirementPlan& plan,
 
 /// The authority resolves the names, so the user must see its answer before a key signs it.
 Outcome<void> confirm_retirement(const client::RetirementPlan& plan, const std::string& warnings,
-                                 const RetireOptions& options, const Session& session) {
+                                 const Session& session) {
   for (const authority::ChipEntry& one : plan.release)
     session.log(fmt::format("About to release GPU {} permanently.", client::describe_chip(one)));
   for (const authority::ChipEntry& one : plan.admit)
     session.log(fmt::format("About to admit GPU {}.", client::describe_chip(one)));
-  const bool asks = session.at_terminal() && ::isatty(STDIN_FILENO) == 1 && !options.is_confirmed;
-  if (!asks || plan.release.empty()) return {};
-  fmt::print("{}A release cannot be undone. Continue? [y/N] ", warnings);
-  std::fflush(stdout);
-  std::string answer;
-  std::getline(std::cin, answer);
-  answer = ascii_lower(answer);
-  if (answer == "y" || answer == "yes") return {};
-  return refuse(errc::usage_wrong, {}, "The release was not confirmed, so nothing was changed.");
+  if (plan.release.empty()) return {};
+  return session.confirm(warnings + "A release cannot be undone. Continue?");
 }
 
 Outcome<Exit> run_retirement(const RetireOptions& options, Planner planner,
@@ -149,11 +143,11 @@ Outcome<Exit> run_retirement(const RetireOptions& options, Planner planner,
   if (!options.reason.empty()) plan.reason = options.reason;
   plan.lifts_restrictions = options.lift_restrictions;
   const auto confirm = [&](const std::string& warnings) {
-    return confirm_retirement(plan, warnings, options, session);
+    return confirm_retirement(plan, warnings, session);
   };
   DAYMARK_TRY(const auto result, client::carry_out(server, plan, party->signing(), confirm));
-  session.print(retirement_json(plan, result, server),
-                retirement_text(plan, result, server, session.language()));
+  session.print(retirement_json(plan, result, *party),
+                retirement_text(plan, result, *party, session.language()));
   return Exit::success;
 }
 
@@ -162,7 +156,7 @@ void add_retirement_options(CLI::App& command, const std::shared_ptr<RetireOptio
   command.add_option("--reason", options->reason, "Reason to record in the release order");
   command.add_flag("--lift-restrictions", options->lift_restrictions,
                    "Release a GPU even if it is suspended or denied its licence");
-  command.add_flag("--yes", options->is_confirmed, "Do not ask for confirmation at a terminal");
+  session.add_yes_option(command);
   command
       .add_option("--key", options->keys,
                   std::string("A party's signing key (repeatable; default: the keys in the local "

@@ -3,12 +3,10 @@
 #include <filesystem>
 
 #include "charter/report.h"
-#include "common/forecast_text.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/charter_proposal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
@@ -19,29 +17,14 @@
 
 namespace daymark::cli {
 
-namespace {
-
-/// Nothing if the amendment can't be drafted or is already logged, which proposing it then reports.
-OrderSummary amendment_consequences(PartyConnection& party, ByteView next, Language language) {
-  const auto pending = client::fetch_amendment(party.client(), party.charter());
-  client::OrderRequest request;
-  request.kind = order::OrderKind::amend;
-  request.new_charter.assign(next.begin(), next.end());
-  const auto draft = client::draft_proposal(party.client(), std::move(request), party.signing());
-  if (!draft || (pending && *pending)) return {nullptr, {}};
-  return consequences_of_order(party.client(), *draft, language);
-}
-
-}  // namespace
-
 Outcome<std::string> amend_charter(PartyConnection& party, ByteView next,
                                    nlohmann::ordered_json& document, const Session& session,
                                    const GeofenceChoice& choice) {
   DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(next), "new charter"));
   DAYMARK_CHECK(guard_geofences(party.client(), next, choice, document, session));
-  const OrderSummary consequences = amendment_consequences(party, next, session.language());
   DAYMARK_TRY(const client::ProposalResult result,
               client::propose_charter(party.client(), next, party.signing()));
+  const OrderSummary consequences = party.consequences_of(result.id);
   document["binds_at"] = nullptr;
   document["proposal"] = nullptr;
   document["consequences"] = consequences.json;

@@ -1,5 +1,6 @@
 #include "common/proposing.h"
 
+#include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/order_summary.h"
 #include "common/phrases.h"
@@ -52,16 +53,51 @@ std::string localised_parties(std::string text, Language language) {
 Outcome<std::unique_ptr<PartyConnection>> PartyConnection::open(
     const AuthorityAccess& access, const std::vector<std::string>& keys, const Session& session) {
   auto out = std::make_unique<PartyConnection>();
+  out->session_ = &session;
   out->clock_ = session.clock();
   DAYMARK_TRY(out->client_, client_of(access));
   DAYMARK_TRY(out->encoded_charter_, out->client_.charter());
   DAYMARK_TRY(out->charter_,
               about(order::parse_charter(out->encoded_charter_), out->client_.url()));
   DAYMARK_CHECK(out->open_keys(keys, session.language()));
-  if (out->keys_.empty()) return out;
-  DAYMARK_TRY(out->client_,
-              client::log_in(out->client_, out->charter_, *out->keys_.front(), out->clock_->now()));
+  DAYMARK_CHECK(out->log_in());
   return out;
+}
+
+Outcome<void> PartyConnection::log_in() {
+  if (keys_.empty()) return {};
+  DAYMARK_TRY(client_, client::log_in(client_, charter_, *keys_.front(), clock_->now()));
+  return {};
+}
+
+client::Signing PartyConnection::signing() {
+  return {charter_, keys_, clock_->now(), random_, std::bind_front(&PartyConnection::review, this)};
+}
+
+void PartyConnection::show(const Digest& id, const OrderSummary& summary) {
+  session_->show(summary.text + "\n");
+  shown_.insert(id);
+}
+
+Outcome<void> PartyConnection::confirm() {
+  DAYMARK_CHECK(session_->confirm(common_phrase::sign_question.format(session_->language())));
+  // A login with a key may have expired while the user was reading.
+  return session_->at_terminal() ? log_in() : Outcome<void>();
+}
+
+Outcome<void> PartyConnection::review(const order::OrderFile& file, client::OrderSource source) {
+  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
+  if (source == client::OrderSource::arguments) {
+    consequences_[parsed.hash] = consequences_of_order(client_, file, session_->language());
+  } else if (!shown_.contains(parsed.hash)) {
+    return refuse(errc::order_commitment, "order", "it was not shown, so it was not signed");
+  }
+  return {};
+}
+
+OrderSummary PartyConnection::consequences_of(const Digest& id) const {
+  const auto found = consequences_.find(id);
+  return found == consequences_.end() ? OrderSummary{nullptr, {}} : found->second;
 }
 
 Outcome<void> PartyConnection::open_keys(const std::vector<std::string>& named, Language language) {

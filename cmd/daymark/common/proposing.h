@@ -1,11 +1,14 @@
 // What the commands that sign or propose orders share.
 #pragma once
 
+#include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "common/authority_access.h"
+#include "common/order_summary.h"
 #include "common/session.h"
 #include "common/signers.h"
 
@@ -28,10 +31,24 @@ class PartyConnection {
 
   [[nodiscard]] const order::Charter& charter() const { return charter_; }
 
-  /// The result refers to this object. It may have no keys.
-  [[nodiscard]] client::Signing signing() { return {charter_, keys_, clock_->now(), random_}; }
+  /// The result refers to this object. It may have no keys. It signs only an order that was built
+  /// from the user's arguments, or that was passed to show().
+  [[nodiscard]] client::Signing signing();
+
+  /// Prints the summary of an order, which may be signed from then on.
+  void show(const Digest& id, const OrderSummary& summary);
+
+  /// Asks a person at a terminal whether to sign what was shown. Errors: those of Session::confirm
+  /// and of the first key.
+  [[nodiscard]] Outcome<void> confirm();
+
+  /// The consequences of an order that was built from arguments, as they were just before it was
+  /// signed. The JSON is null for any other order.
+  [[nodiscard]] OrderSummary consequences_of(const Digest& id) const;
 
  private:
+  [[nodiscard]] Outcome<void> review(const order::OrderFile& file, client::OrderSource source);
+  [[nodiscard]] Outcome<void> log_in();
   [[nodiscard]] Outcome<void> open_keys(const std::vector<std::string>& named, Language language);
 
   authority::AuthorityClient client_{""};
@@ -41,6 +58,9 @@ class PartyConnection {
   std::vector<std::unique_ptr<crypto::Signer>> keys_;
   std::unique_ptr<Clock> clock_;
   crypto::SystemRandom random_;
+  const Session* session_ = nullptr;
+  std::set<Digest> shown_;
+  std::map<Digest, OrderSummary> consequences_;
 };
 
 /// The command with which another party signs an inbox item, including the URL and the TLS pin.

@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <filesystem>
+#include <iostream>
 
 #include "common/file_kind.h"
 #include "common/localised.h"
@@ -12,6 +13,7 @@
 #include "daymark/base/clock_offset.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 
 namespace daymark::cli {
 
@@ -65,6 +67,27 @@ void Session::print_text(const std::string& json_text, const std::string& text) 
   const std::string& shown = json_ ? json_text : text;
   fmt::print("{}{}", shown, shown.ends_with('\n') ? "" : "\n");
   std::fflush(stdout);
+}
+
+void Session::show(const std::string& text) const {
+  if (json_) return;
+  fmt::print("{}", text);
+  // A reader such as `grep -q` may close a pipe after the first write.
+  if (at_terminal()) std::fflush(stdout);
+}
+
+Outcome<void> Session::confirm(const std::string& question) const {
+  if (is_confirmed_ || !at_terminal() || ::isatty(STDIN_FILENO) != 1) return {};
+  show(question + " [y/N] ");
+  std::string answer;
+  std::getline(std::cin, answer);
+  answer = ascii_lower(answer);
+  if (answer == "y" || answer == "yes") return {};
+  return refuse(errc::usage_wrong, {}, common_phrase::not_confirmed.format(language()));
+}
+
+void Session::add_yes_option(CLI::App& command) {
+  command.add_flag("--yes", is_confirmed_, "Do not ask for confirmation at a terminal");
 }
 
 void Session::log(const std::string& line) const {

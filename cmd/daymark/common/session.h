@@ -41,6 +41,14 @@ class Session {
   void print(const nlohmann::ordered_json& document, const std::string& text) const;
   /// Like print(), for a document that is already serialised.
   void print_text(const std::string& json_text, const std::string& text) const;
+  /// Prints text that the user must see before the command acts. With --json it prints nothing, so
+  /// the final document must have the same facts.
+  void show(const std::string& text) const;
+  /// Asks whether to continue if a person is at a terminal and has not given --yes. Errors:
+  /// errc::usage_wrong unless the answer is yes.
+  [[nodiscard]] Outcome<void> confirm(const std::string& question) const;
+  /// Adds --yes to a command that calls confirm().
+  void add_yes_option(CLI::App& command);
   /// Prints one line to stderr.
   void log(const std::string& line) const;
   /// Prints the error, as JSON if --json is given, and returns its exit status.
@@ -56,6 +64,7 @@ class Session {
 
  private:
   bool json_ = false;
+  bool is_confirmed_ = false;
   std::string language_;
   std::string clock_file_;
   Exit exit_ = Exit::success;

@@ -97,13 +97,14 @@ Outcome<Exit> list_inbox(const InboxOptions& options, const Session& session) {
   return Exit::success;
 }
 
-/// A new charter ends the orders that were made under the old one (PROTOCOL §2.2).
+/// An order is valid only under the charter that it names (PROTOCOL §2.2).
 std::string pending_amendment_note(const client::Inbox& inbox, const client::InboxItem& item) {
   const bool is_affected =
       item.state == client::InboxState::open && order::is_restriction(item.kind);
   if (inbox.amendment_at.value == 0 || !is_affected) return {};
   return fmt::format(
-      "Warning: an amendment takes effect at {}, which ends the orders of the present charter.\n",
+      "Warning: an amendment takes effect at {}, and this proposal can no longer be completed "
+      "then.\n",
       to_rfc3339(inbox.amendment_at));
 }
 
@@ -164,12 +165,12 @@ Outcome<OrderSummary> sign_reviewed(const ReviewedItem& reviewed, PartyConnectio
   DAYMARK_TRY(const client::ProposalResult result,
               client::sign_item(party.client(), *reviewed.item, party.signing()));
   OrderSummary out{proposal_json(result, party.client()),
-                   reviewed.summary.text + "\n" + proposal_text(result, party.client(), language)};
+                   proposal_text(result, party.client(), language)};
   out.json["order"] = reviewed.summary.json;
   return out;
 }
 
-/// Every ID is checked before the first one is signed.
+/// Every item is checked and shown before the first one is signed.
 Outcome<Exit> sign_inbox_items(const InboxOptions& options, const Session& session) {
   DAYMARK_TRY(const OpenedInbox opened, open_inbox(options, session));
   std::vector<ReviewedItem> reviewed;
@@ -177,6 +178,9 @@ Outcome<Exit> sign_inbox_items(const InboxOptions& options, const Session& sessi
     DAYMARK_TRY(reviewed.emplace_back(),
                 review_item(ascii_lower(id), opened, options.ends_fence, session));
   }
+  for (const ReviewedItem& one : reviewed)
+    if (one.item != nullptr) opened.party->show(one.item->id, one.summary);
+  if (std::ranges::any_of(reviewed, &ReviewedItem::item)) DAYMARK_CHECK(opened.party->confirm());
   nlohmann::ordered_json out{{"items", nlohmann::ordered_json::array()}};
   std::string text;
   for (const ReviewedItem& one : reviewed) {
@@ -248,6 +252,7 @@ void add_inbox(CLI::App& app, Session& session) {
       "sign", "Sign items. The authority submits each one when its quorum is met");
   sign->add_option("ids", options->ids, "The items' IDs, each with all 64 digits")->required();
   add_end_fence_option(*sign, options->ends_fence);
+  session.add_yes_option(*sign);
   add_inbox_options(*sign, *options);
   sign->footer("Example: daymark inbox sign 4f1c… --key owner.key --authority URL --tls-pin PIN");
   session.on_run(*sign, [options, &session] { return sign_inbox_items(*options, session); });

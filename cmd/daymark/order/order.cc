@@ -28,6 +28,7 @@
 #include "daymark/order/errors.h"
 #include "daymark/order/leaf.h"
 #include "daymark/order/order_file.h"
+#include "daymark/order/reviewed_signing.h"
 
 namespace daymark::cli {
 
@@ -131,7 +132,7 @@ Outcome<Exit> draft_proposed(DraftOptions options, const Session& session) {
                   return client::draft_proposal(party->client(), request, party->signing());
                 }));
   }
-  return propose_order(file, *party, options.ends_fence, session);
+  return propose_order(file, *party, client::OrderSource::arguments, options.ends_fence, session);
 }
 
 /// Licences are drafted by the authority, because it knows which GPUs requested one.
@@ -215,17 +216,23 @@ Outcome<Exit> sign(const SignOptions& options, const Session& session) {
   DAYMARK_CHECK(order::check_order(file, charter, session.clock()->now()));
   Signers signers;
   DAYMARK_TRY(const auto keys, signers.open_all(options.keys));
-  DAYMARK_TRY(const OrderSummary review,
-              review_for_signing(file, charter, options, *keys.front(), session));
-  for (const auto& key : keys)
-    DAYMARK_CHECK(order::sign_order(file, charter, *key));
+  OrderSummary review;
+  const auto show = [&](const order::OrderFile& shown) -> Outcome<void> {
+    DAYMARK_TRY(review, review_for_signing(shown, charter, options, *keys.front(), session));
+    DAYMARK_TRY(const OrderSummary summary, summarise_file(shown, charter, options.file, session));
+    session.show(summary.text + review.text);
+    return session.confirm(common_phrase::sign_question.format(session.language()));
+  };
+  std::vector<crypto::Signer*> pointers(keys.size());
+  std::ranges::transform(keys, pointers.begin(), [](const auto& key) { return key.get(); });
+  DAYMARK_CHECK(order::sign_after_review(file, charter, pointers, show));
   DAYMARK_CHECK(write_file(options.file, order::print_order_file(file)));
   DAYMARK_TRY(OrderSummary summary, summarise_file(file, charter, options.file, session));
   summary.json.update(review.json);
   session.print(
       {{"file", options.file}, {"signatures", file.signatures.size()}, {"order", summary.json}},
-      fmt::format("{}{}{}: {} signature{}", summary.text, review.text, options.file,
-                  file.signatures.size(), file.signatures.size() == 1 ? "" : "s"));
+      fmt::format("{}: {} signature{}", options.file, file.signatures.size(),
+                  file.signatures.size() == 1 ? "" : "s"));
   return Exit::success;
 }
 
@@ -538,6 +545,7 @@ void add_order(CLI::App& app, Session& session) {
   sign_command->add_flag("--without-leaves", signing->without_leaves,
                          "Sign a licence batch without checking its licences and denials, because "
                          "someone else has reviewed them");
+  session.add_yes_option(*sign_command);
   sign_command->footer("Example: daymark order sign s.order --key owner.key --charter c.charter");
   sign_command->final_callback(
       [signing, &session] { session.run([&] { return sign(*signing, session); }); });

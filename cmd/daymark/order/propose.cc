@@ -20,25 +20,27 @@ struct ProposeOptions {
 Outcome<Exit> propose_file(const ProposeOptions& options, const Session& session) {
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
   DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
-  return propose_order(file, *party, options.ends_fence, session);
+  return propose_order(file, *party, client::OrderSource::elsewhere, options.ends_fence, session);
 }
 
 }  // namespace
 
-Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party, bool ends_fence,
-                            const Session& session) {
+Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party,
+                            client::OrderSource source, bool ends_fence, const Session& session) {
   const Language language = session.language();
-  const client::Signing signing = party.signing();
-  DAYMARK_CHECK(order::check_order(file, party.charter(), signing.now));
+  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
+  DAYMARK_CHECK(order::check_order(file, party.charter(), party.signing().now));
   DAYMARK_TRY(OrderSummary summary, summarise_order(file, party.charter(), std::nullopt, language));
   DAYMARK_CHECK(add_review(summary, file, party.charter(), party.client(), language));
   DAYMARK_CHECK(
       guard_order_geofences(party.client(), file, {.ends = ends_fence}, summary.json, session));
+  party.show(parsed.hash, summary);
+  if (source == client::OrderSource::elsewhere) DAYMARK_CHECK(party.confirm());
   DAYMARK_TRY(const client::ProposalResult result,
-              client::sign_and_propose(party.client(), file, signing));
+              client::sign_and_propose(party.client(), file, party.signing()));
   nlohmann::ordered_json out = proposal_json(result, party.client());
   out["order"] = summary.json;
-  session.print(out, summary.text + "\n" + proposal_text(result, party.client(), language));
+  session.print(out, proposal_text(result, party.client(), language));
   return Exit::success;
 }
 
@@ -54,6 +56,7 @@ void add_order_propose(CLI::App& family, Session& session) {
                        signer_help)
       ->allow_extra_args(false);
   add_end_fence_option(*command, options->ends_fence);
+  session.add_yes_option(*command);
   add_authority_options(*command, options->authority);
   command->footer(
       "If the signatures already meet the quorum, the order is submitted.\n"

@@ -5,9 +5,11 @@
 
 namespace daymark::cli {
 
-/// Prints what the order does, signs it with the party's keys, and submits or proposes it.
+/// Prints what the order does, signs it with the party's keys, and submits or proposes it. A person
+/// at a terminal must confirm an order that comes from elsewhere.
 [[nodiscard]] Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party,
-                                          bool ends_fence, const Session& session);
+                                          client::OrderSource source, bool ends_fence,
+                                          const Session& session);
 
 void add_order_propose(CLI::App& family, Session& session);
 

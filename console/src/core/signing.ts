@@ -81,7 +81,7 @@ export interface SigningQuestions {
   readInbox: [[charter: Bytes, now: number, proposals: Bytes, admissions: Bytes[]], Inbox];
   loadKey: [[text: string], PublicKey];
   signLogin: Signs<[]>;
-  signOrder: Signs<[file: Bytes]>;
+  signOrder: Signs<[shownId: Bytes, file: Bytes]>;
   /** The answer is empty if this key has nothing to add. */
   signAdmission: Signs<[admission: Bytes]>;
   signDecline: Signs<[item: Bytes]>;

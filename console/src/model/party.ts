@@ -35,8 +35,9 @@ export class Party {
   }
 
   /** Returns the proposal with everybody's signatures. */
-  async sign({ encoded }: Proposal): Promise<Proposal> {
-    const signed = await this.key.core.ask('signOrder', ...this.context(), fromHex(encoded));
+  async sign({ id, encoded }: Proposal): Promise<Proposal> {
+    const order = [fromHex(id), fromHex(encoded)] as const;
+    const signed = await this.key.core.ask('signOrder', ...this.context(), ...order);
     return propose(this.watch, this.api, fromHex(signed));
   }
 

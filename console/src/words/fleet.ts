@@ -119,8 +119,8 @@ export const fleet = {
     '{0} 張加速卡遭拒發許可，通知期滿後即使許可仍有效也會停止。',
   ],
   'fix.denialStop': [
-    'The operator cannot end a denial. To end it early, the parties that may resume GPUs must sign a restoration.',
-    '运营方无法撤销拒发决定。如需提前结束，须由有权恢复加速卡的各方签署撤销拒发的指令。',
-    '營運方無法撤銷拒發決定。如需提前結束，須由有權恢復加速卡的各方簽署撤銷拒發的指令。',
+    'The operator cannot end a denial. To end it early, the parties that may resume GPUs must sign a restoration. Propose it with `daymark chip restore`.',
+    '运营方无法撤销拒发决定。如需提前结束，须由有权恢复加速卡的各方签署撤销拒发的指令。请用 `daymark chip restore` 提出。',
+    '營運方無法撤銷拒發決定。如需提前結束，須由有權恢復加速卡的各方簽署撤銷拒發的指令。請用 `daymark chip restore` 提出。',
   ],
 } as const;

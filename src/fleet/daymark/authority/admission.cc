@@ -12,6 +12,7 @@
 #include "daymark/order/draft.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
+#include "daymark/order/reviewed_signing.h"
 
 namespace daymark::authority {
 
@@ -99,7 +100,8 @@ Outcome<bool> add_signature(Admission& admission, const order::Charter& charter,
                             crypto::Signer& party) {
   DAYMARK_TRY(order::OrderFile file,
               about(order::parse_order_file(admission.order_file), "enrolment"));
-  const Outcome<void> added = order::sign_order(file, charter, party);
+  const Outcome<void> added = order::sign_after_review(file, charter, std::array{&party},
+                                                       order::only_enrolment_of(admission.chip));
   if (!added && added.error().error.code == errc::order_signer_duplicate) return false;
   if (!added) return std::unexpected(added.error());
   admission.order_file = order::print_order_file(file);

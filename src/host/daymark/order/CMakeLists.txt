@@ -3,13 +3,13 @@ daymark_library(order
     check.cc check_log.cc check_new.cc check_order.cc check_second.cc
     content_writer.cc describe.cc describe_json.cc draft.cc explain.cc signed_file.cc finding.cc finding_file.cc geofence.cc
     lapse.cc leaf_file.cc missing_signatures.cc named.cc open_content.cc outside_control.cc owner_profile.cc
-    order_file.cc phrases.cc powers.cc powers_text.cc signer_sets.cc voucher.cc signing_rules.cc batch_summary.cc timing.cc
+    order_file.cc phrases.cc powers.cc powers_text.cc reviewed_signing.cc signer_sets.cc voucher.cc signing_rules.cc batch_summary.cc timing.cc
 
   TESTS batch_test.cc charter_file_test.cc charter_revision_test.cc charter_source_test.cc charter_text_test.cc
     check_order_test.cc check_test.cc powers_test.cc
     delivery_size_test.cc
     describe_test.cc explain_test.cc finding_test.cc lapse_test.cc missing_signatures_test.cc order_file_test.cc
-    proven_flip_test.cc proven_kinds_test.cc signing_rules_test.cc timing_test.cc
+    proven_flip_test.cc proven_kinds_test.cc reviewed_signing_test.cc signing_rules_test.cc timing_test.cc
   TEST_DEPENDS daymark_order_testing
   DEPENDS daymark::base daymark::crypto daymark::cbor daymark::tlog
   PRIVATE_DEPENDS nlohmann_json::nlohmann_json)

@@ -3,6 +3,7 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/order_file.h"
+#include "daymark/order/reviewed_signing.h"
 
 namespace daymark::agent {
 
@@ -26,8 +27,8 @@ Outcome<std::vector<Byte>> signed_order(authority::Admission admission,
       authority::consent(admission, charter, *signers.owner, {now, now + hours(2)}, *peers.random));
   DAYMARK_TRY(order::OrderFile file,
               about(order::parse_order_file(admission.order_file), "enrolment"));
-  for (crypto::Signer* party : signers.parties)
-    DAYMARK_CHECK(order::sign_order(file, charter, *party));
+  DAYMARK_CHECK(order::sign_after_review(file, charter, signers.parties,
+                                         order::only_enrolment_of(admission.chip)));
   return order::print_order_file(file);
 }
 

@@ -1,6 +1,7 @@
 // Builds the next revision of a charter for everyday changes: services and keys.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -12,8 +13,15 @@
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/signer.h"
 #include "daymark/order/charter_spec.h"
+#include "daymark/order/order_file.h"
 
 namespace daymark::client {
+
+/// Where an order comes from.
+enum class OrderSource : std::uint8_t {
+  arguments,  ///< It was drafted from the user's request, or has the same effect as that draft.
+  elsewhere,  ///< It came from a file or from the authority, so the user must have been shown it.
+};
 
 /// What is needed to sign for one or more parties. The referenced objects must outlive it.
 struct Signing {
@@ -21,6 +29,8 @@ struct Signing {
   std::span<const std::unique_ptr<crypto::Signer>> keys;
   UnixMillis now;
   Random& random;
+  /// Is called for each order, other than an enrolment, before a key signs it.
+  std::function<Outcome<void>(const order::OrderFile&, OrderSource)> review;
 };
 
 /// Removes the witnesses, mirrors and beacons with the names in `removed`, and then adds `added`

@@ -1,5 +1,6 @@
 #include "daymark/authority/client/automatic_signer.h"
 
+#include <array>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -16,6 +17,7 @@
 #include "daymark/order/check_order.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/proven.h"
+#include "daymark/order/reviewed_signing.h"
 
 namespace daymark::client {
 
@@ -43,10 +45,13 @@ Outcome<std::optional<SignedBatch>> AutomaticSigner::sign_open_draft() {
   if (!draft) return std::nullopt;
   DAYMARK_TRY(order::OrderFile file, about(order::parse_order_file(draft->order_file), "draft"));
   if (std::exchange(handled_root_, draft->content.root) == draft->content.root) return std::nullopt;
-  const Outcome<void> reviewed = review(file, draft->content);
-  if (!reviewed) report(draft->content.root, reviewed.error());
-  DAYMARK_CHECK(reviewed);
-  DAYMARK_CHECK(order::sign_order(file, charter_, key_));
+  const auto by_rules = [&](const order::OrderFile& batch) {
+    Outcome<void> reviewed = review(batch, draft->content);
+    if (!reviewed) report(draft->content.root, reviewed.error());
+    return reviewed;
+  };
+  // The review brings `charter_` up to date.
+  DAYMARK_CHECK(order::sign_after_review(file, charter_, std::array{&key_}, by_rules));
   DAYMARK_TRY(const std::string body, server_.sign_draft(order::print_order_file(file)));
   DAYMARK_TRY(const auto answer, about(daymark::internal::parse_json(body), server_.url()));
   return SignedBatch{draft->content.leaves, answer.value("accepted", false)};

@@ -24,7 +24,10 @@ class ClientTest : public authority::testing::ServicesTest {
     keys.clear();
     for (const std::string& name : parties)
       keys.push_back(std::make_unique<crypto::SecretSigner>(world().party(name).key.sign));
-    return {world().charter(), keys, world().now, random};
+    const auto approve = [](const order::OrderFile& /*file*/, OrderSource /*source*/) {
+      return Outcome<void>();
+    };
+    return {world().charter(), keys, world().now, random, approve};
   }
 
   Outcome<std::string> sign_and_submit(order::OrderFile file,

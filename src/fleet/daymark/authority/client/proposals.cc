@@ -9,6 +9,7 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/named.h"
+#include "daymark/order/reviewed_signing.h"
 
 namespace daymark::client {
 
@@ -99,22 +100,27 @@ bool is_quorum(const Signing& signing, order::OrderKind kind) {
   return meets_quorum(signing.charter, kind, parties_of(signing));
 }
 
-Outcome<tlog::MemberSet> sign_with_keys(order::OrderFile& file, const Signing& signing) {
+Outcome<tlog::MemberSet> sign_with_keys(order::OrderFile& file, const Signing& signing,
+                                        OrderSource source) {
   DAYMARK_TRY(const order::Lawful lawful, order::check_order(file, signing.charter, signing.now));
   tlog::MemberSet signers = lawful.signers;
+  std::vector<crypto::Signer*> keys;
   for (const auto& key : signing.keys) {
     const auto party = signing.charter.party_of(crypto::key_id(key->public_key()));
     if (!party || (signers & authority::party_bit(*party)) != 0) continue;
-    DAYMARK_CHECK(order::sign_order(file, signing.charter, *key));
+    keys.push_back(key.get());
     signers |= authority::party_bit(*party);
   }
+  const auto review = [&](const order::OrderFile& one) { return signing.review(one, source); };
+  DAYMARK_CHECK(order::sign_after_review(file, signing.charter, keys, review));
   return signers;
 }
 
 Outcome<ProposalResult> sign_and_propose(const authority::AuthorityClient& server,
-                                         order::OrderFile file, const Signing& signing) {
+                                         order::OrderFile file, const Signing& signing,
+                                         OrderSource source) {
   const order::Charter& charter = signing.charter;
-  DAYMARK_TRY(tlog::MemberSet signers, sign_with_keys(file, signing));
+  DAYMARK_TRY(tlog::MemberSet signers, sign_with_keys(file, signing, source));
   DAYMARK_TRY(const order::Order order, about(order::parse_order(file.payload), "order"));
   tlog::MemberSet declined = 0;
   if (!meets_quorum(charter, order.kind, signers)) {
@@ -164,7 +170,7 @@ Outcome<ProposalResult> draft_and_propose(const authority::AuthorityClient& serv
                                           OrderRequest request, const Signing& signing) {
   DAYMARK_TRY(const order::OrderFile draft, draft_proposal(server, std::move(request), signing));
   DAYMARK_TRY(const auto open, find_equal_proposal(server, draft, signing));
-  return sign_and_propose(server, open.value_or(draft), signing);
+  return sign_and_propose(server, open.value_or(draft), signing, OrderSource::arguments);
 }
 
 Outcome<ProposalList> fetch_proposals(const authority::AuthorityClient& server) {

@@ -45,17 +45,20 @@ struct ProposalResult {
 /// True if the parties that hold these keys meet the quorum for this kind of order.
 [[nodiscard]] bool is_quorum(const Signing& signing, order::OrderKind kind);
 
-/// Checks the order, and adds a signature for each party that has a key in `signing` and has not
-/// signed yet. Keys that the charter does not name are ignored, and there need not be any. Returns
-/// all parties that have signed. Errors: those of order::check_order and of the keys.
+/// Checks and reviews the order, and adds a signature for each party that has a key in `signing`
+/// and has not signed yet. Keys that the charter does not name are ignored, and there need not be
+/// any. Returns all parties that have signed. Errors: those of order::check_order, the review and
+/// the keys.
 [[nodiscard]] Outcome<tlog::MemberSet> sign_with_keys(order::OrderFile& file,
-                                                      const Signing& signing);
+                                                      const Signing& signing,
+                                                      OrderSource source = OrderSource::elsewhere);
 
 /// Calls sign_with_keys, and then submits the order if its quorum is met, or else posts it as a
 /// proposal. Repeating the call is safe. Errors: also those of the client.
 [[nodiscard]] Outcome<ProposalResult> sign_and_propose(const authority::AuthorityClient& server,
                                                        order::OrderFile file,
-                                                       const Signing& signing);
+                                                       const Signing& signing,
+                                                       OrderSource source = OrderSource::elsewhere);
 
 /// Drafts an order. If the keys are not a quorum, it gets the lifetime of a proposal, and a
 /// suspension gets a fixed start. Errors: those of draft_order.
