@@ -47,6 +47,11 @@ void Governor::note_time(UnixMillis logged_at) {
 void Governor::settle() {
   while (settle_once())
     changed_ = true;
+  // Only the saved time shows that a denial has started, so a reset must not take it back.
+  for (const DenialPeriod& denial : state_.third.denials) {
+    if (denial.held && has_started(denial.from, now_.clock) && state_.floor <= denial.from)
+      changed_ = true;
+  }
 }
 
 /// One thing that is due, the most favourable first; false where nothing is.
