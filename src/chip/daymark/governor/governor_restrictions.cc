@@ -106,12 +106,15 @@ Result<void> Governor::take_finding(const order::OrderMessage& message,
 /// Ends the denials that were decided no later than it was issued.
 bool Governor::take_restoration(const order::ProvenOrder& proven) {
   const UnixMillis issued = proven.order().issued;
-  // Nobody vouches for the issue time of an order without a proof.
+  // Nobody vouches for the issue time of an order without a proof. It ends no denial in advance,
+  // and none that is over by its issue time, because a postdated one would end every later denial.
   if (proven.is_logged() && issued > state_.third.findings_until) {
     state_.third.findings_until = issued;
     changed_ = true;
   }
-  return remove_denials(state_, [&](const DenialPeriod& one) { return one.decided <= issued; });
+  return remove_denials(state_, [&](const DenialPeriod& one) {
+    return one.decided <= issued && (proven.is_logged() || issued <= one.until);
+  });
 }
 
 /// Whether an order under the previous charter still counts. Without a proof, the keys that the

@@ -1,4 +1,6 @@
 // What chips do under a charter of the third edition (PROTOCOL §14.1 to §14.5).
+#include <utility>
+
 #include <gtest/gtest.h>
 
 #include "daymark/cbor/encode.h"
@@ -198,6 +200,23 @@ TEST_F(GovernorThirdEditionTest, ARenewedDenialDoesNotShortenTheRunningOne) {
   EXPECT_EQ(device.standing(), Standing::observing) << "the new finding has its own notice";
   device.live(days(1));
   EXPECT_EQ(device.standing(), Standing::lapsed);
+}
+
+TEST_F(GovernorThirdEditionTest, APostdatedRestorationWithoutAProofEndsNoDenial) {
+  start();
+  const UnixMillis today = std::exchange(world.now, world.now + days(100));
+  Logged postdated = restoration();
+  postdated.proof.clear();
+  world.now = today;
+  ASSERT_EQ(take(denial()), "ok");
+  device.live(days(4));
+  ASSERT_TRUE(device.reboot());
+  ASSERT_EQ(verdict(device.apply(postdated)), "ok");
+  EXPECT_EQ(device.reason(), errc::gov_denied);
+  Logged timely = restoration();
+  timely.proof.clear();
+  ASSERT_EQ(verdict(device.apply(timely)), "ok");
+  EXPECT_EQ(device.standing(), Standing::observing);
 }
 
 TEST_F(GovernorThirdEditionTest, AFindingNeedsItsQuorumItsChipAndATimelyProof) {
