@@ -14,15 +14,28 @@ std::string_view fitting_reason(std::string_view text) {
   return {text.data(), size};
 }
 
-/// If all places are taken, the newest denial gives way, and `added` continues it where they meet.
-DenialPeriod& place_for(State& state, DenialPeriod& added) {
-  DenialPeriod* newest = state.third.denials.data();
+/// For how long from now on `one` is the only denial. All denials are equally long, so no other
+/// lies within it.
+Millis time_denied_only_by(const DenialPeriod& one, const State& state, const DenialPeriod& added) {
+  UnixMillis from = std::max(one.from, state.floor);
+  UnixMillis until = std::min(one.until, added.from);
+  for (const DenialPeriod& other : state.third.denials) {
+    if (other.decided < one.decided && other.from <= one.from) from = std::max(from, other.until);
+    if (other.decided > one.decided && other.until >= one.until)
+      until = std::min(until, other.from);
+  }
+  return std::max(Millis{}, until - from);
+}
+
+/// If all places are taken, the denial that adds the least time to the others gives way.
+DenialPeriod& place_for(State& state, const DenialPeriod& added) {
+  DenialPeriod* least = state.third.denials.data();
   for (DenialPeriod& denial : state.third.denials) {
     if (!denial.held) return denial;
-    if (denial.decided > newest->decided) newest = &denial;
+    if (time_denied_only_by(denial, state, added) < time_denied_only_by(*least, state, added))
+      least = &denial;
   }
-  if (added.from <= newest->until) added.from = std::min(added.from, newest->from);
-  return *newest;
+  return *least;
 }
 
 }  // namespace
@@ -30,9 +43,7 @@ DenialPeriod& place_for(State& state, DenialPeriod& added) {
 bool add_denial(State& state, const DenialPeriod& denial, std::string_view reason) {
   if (denial.decided <= state.third.findings_until) return false;
   state.third.findings_until = denial.decided;
-  DenialPeriod added = denial;
-  DenialPeriod& place = place_for(state, added);
-  place = added;
+  place_for(state, denial) = denial;
   state.denial = {};
   state.denial.id = std::max<std::uint64_t>(state.last_leaf, 1);
   state.denial.reason.assign(bytes_of(fitting_reason(reason)));

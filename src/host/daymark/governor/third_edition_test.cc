@@ -219,6 +219,22 @@ TEST_F(GovernorThirdEditionTest, APostdatedRestorationWithoutAProofEndsNoDenial)
   EXPECT_EQ(device.standing(), Standing::observing);
 }
 
+TEST_F(GovernorThirdEditionTest, AFindingBeyondTheChipsCapacityDeniesForItsWholeTime) {
+  start();
+  for (std::size_t i = 0; i <= denials_max; ++i) {
+    device.live(days(2));
+    ASSERT_EQ(take(denial()), "ok");
+  }
+  for (int day = 0; day < 32; ++day) {
+    device.live(days(1));
+    ASSERT_EQ(device.reason(), errc::gov_denied) << day;
+  }
+  device.live(days(1) - minutes(1));
+  EXPECT_EQ(device.reason(), errc::gov_denied);
+  device.live(minutes(2));
+  EXPECT_EQ(device.standing(), Standing::observing);
+}
+
 TEST_F(GovernorThirdEditionTest, AFindingNeedsItsQuorumItsChipAndATimelyProof) {
   start();
   order::FindingFile file = order::testing::answered_finding(world, device.chip.id);
