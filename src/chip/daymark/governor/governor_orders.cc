@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "daymark/governor/denials.h"
 #include "daymark/governor/fields_internal.h"
 #include "daymark/governor/governor.h"
 #include "daymark/governor/terms.h"
@@ -255,6 +256,24 @@ Succession succession_of(const order::ProvenOrder& proven) {
   return {proven.order().kind, proven.order().hash, proven.logged_at(), proven.binds_at()};
 }
 
+/// Ends what was ordered since the chip left its previous charter for an amendment that has now
+/// lost to an earlier one. `notice` is that of the amendment that lost.
+void end_orders_of_lost_amendment(State& state, UnixMillis now, Millis notice) {
+  const UnixMillis since = state.left_at;
+  for (Suspension& one : state.suspensions) {
+    if (!one.held || one.logged_at < since) continue;
+    if (one.is_active()) end_suspension(state, now, notice);
+    one = {};
+  }
+  for (Policy* const policy : {&state.policy, &state.next_policy})
+    if (policy->binds_at >= since + notice) *policy = {};
+  if (state.next_firmware.binds_at >= since + notice) state.next_firmware = {};
+  for (Mark& mark : state.marks)
+    if (mark.issued >= since) mark = {};
+  remove_denials(state, [&](const DenialPeriod& one) { return one.decided >= since; });
+  state.third.findings_until = std::min(state.third.findings_until, since - seconds(1));
+}
+
 }  // namespace
 
 /// One that the chip obeyed before it was sold back to this fleet is not obeyed again.
@@ -289,7 +308,10 @@ Result<bool> Governor::take_sibling(const order::ProvenOrder& proven, OrderRecei
   if (transfers) return take_transfer(proven, state_.other_since, out);
   std::swap(state_.charter, state_.other);
   state_.held_since = state_.other_since;
-  enter_charter(false);
+  // PROTOCOL §14.4: what was ordered before both amendments outlives either of them.
+  end_orders_of_lost_amendment(state_, now_.clock.fresh ? now_.clock.latest : now_.clock.earliest,
+                               charter_.bounds.notice);
+  enter_charter(true);
   return take_charter(proven, proven.content(), out);
 }
 

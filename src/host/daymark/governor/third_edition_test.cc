@@ -283,6 +283,23 @@ TEST_F(GovernorThirdEditionTest, AnOrderOfTheFormerCharterCountsOnlyIfItWasLogge
   EXPECT_NE(status().denied, 0U);
 }
 
+TEST_F(GovernorThirdEditionTest, SteppingBackEndsOnlyWhatWasOrderedUnderTheAmendmentThatLost) {
+  start();
+  ASSERT_EQ(take(denial()), "ok");
+  order::Charter first = world.successor();
+  first.name = "Logged first";
+  const Logged withheld = world.prove(world.amend(first), {"owner", "regulator-a"});
+  device.live(hours(1));
+  bind(announce_amendment());
+  ASSERT_EQ(verdict(device.apply(suspension(days(10)))), "ok");
+  device.live(days(4));
+  ASSERT_EQ(device.standing(), Standing::suspended);
+  ASSERT_EQ(verdict(device.apply(withheld)), "ok");
+  world.set_charter(first);
+  ASSERT_EQ(status().charter, world.charter().hash);
+  EXPECT_EQ(device.reason(), errc::gov_denied);
+}
+
 TEST_F(GovernorThirdEditionTest, AnEnrolmentCarriesARestrictionWithinTheBounds) {
   order::Restriction one{RestrictionKind::chip_suspension,
                          Digest{5},
