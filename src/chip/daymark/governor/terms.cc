@@ -202,6 +202,15 @@ bool remove_caps(ThirdEditionState& third, Predicate is_removed) {
   return third.cap_count != before;
 }
 
+/// Earlier editions announce all terms together. One that is not narrower must not keep that start,
+/// because it would take the place of an announcement that is.
+void split_announcement(State& state) {
+  if (!state.current.held) set_unrestricted(state.next.leaf, state.current.leaf);
+  for (const Term term : all_terms)
+    announce_term(state, term, state.next.leaf, state.next.from);
+  note_announcements(state);
+}
+
 }  // namespace
 
 bool nowhere_narrower(const Leaf& newer, const Leaf& older) {
@@ -234,7 +243,7 @@ void adopt_licence_rules(State& state, const order::Charter& charter) {
   renew(third);
   third.applies = applies;
   if (!applies || state.lease.id == 0) return;
-  if (state.next.held) third.starts.fill({state.next.from, {}});
+  if (state.next.held) split_announcement(state);
   third.caps[third.cap_count++] = {allowance_left(state.lease), state.lease.not_after};
   // Earlier editions do not record when the last leaf was logged.
   third.heard_at = state.lease.not_after + -charter.bounds.licence_longest;

@@ -350,5 +350,19 @@ TEST_F(GovernorUpgradeTest, KeepsSuspensionsAnnouncedTermsAndForOneLicenceTheSav
   EXPECT_EQ(left(), 7000U);
 }
 
+TEST_F(GovernorUpgradeTest, ATermThatWaitsDuringTheUpgradePostponesNoOtherTerm) {
+  start();
+  renew_for(4, {.cluster_max = 8, .job_classes = 0});
+  const order::Charter next = announce_amendment();
+  device.live(days(3) - hours(1));
+  ASSERT_EQ(verdict(device.try_license({.cluster_max = 8, .job_classes = 1})), "ok");
+  device.live(hours(2));
+  world.set_charter(next);
+  device.range();
+  renew_for(1, {.cluster_max = 4, .job_classes = 1});
+  renew_for(2, {.cluster_max = 2, .job_classes = 1});
+  EXPECT_EQ(status().current.cluster_max, 4U);
+}
+
 }  // namespace
 }  // namespace daymark::governor
