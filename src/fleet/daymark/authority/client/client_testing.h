@@ -19,15 +19,16 @@ class ClientTest : public authority::testing::ServicesTest {
 
   [[nodiscard]] World& world() { return office.world; }
 
+  static Outcome<void> approve_any(const order::OrderFile& /*file*/, OrderSource /*source*/) {
+    return {};
+  }
+
   /// Signs with the keys of these parties. The result is valid until the next call.
   [[nodiscard]] Signing signing_as(std::initializer_list<std::string> parties) {
     keys.clear();
     for (const std::string& name : parties)
       keys.push_back(std::make_unique<crypto::SecretSigner>(world().party(name).key.sign));
-    const auto approve = [](const order::OrderFile& /*file*/, OrderSource /*source*/) {
-      return Outcome<void>();
-    };
-    return {world().charter(), keys, world().now, random, approve};
+    return {world().charter(), keys, world().now, random, approve_any};
   }
 
   Outcome<std::string> sign_and_submit(order::OrderFile file,

@@ -83,7 +83,7 @@ TEST_F(InboxTest, AQuorumAtHandSubmitsAtOnceAndIgnoresOldKeys) {
   (void)signing_as({"maker", "owner", "owner"});
   keys.push_back(std::make_unique<crypto::SecretSigner>(World::chip(1).secret));
   const ProposalResult done =
-      propose_suspension({world().charter(), keys, world().now, random}).value();
+      propose_suspension({world().charter(), keys, world().now, random, approve_any}).value();
   EXPECT_TRUE(done.submitted);
   EXPECT_EQ(done.timing.starts, world().now + hours(72));
 }
@@ -148,8 +148,9 @@ TEST_F(InboxTest, AnAdmissionKeepsItsIdWhileThePartiesSignInTurn) {
   EXPECT_EQ(first.needed, "maker, then owner, then authority");
   EXPECT_EQ(verdict(sign_as("owner")), "usage_wrong");
   keys.front() = std::make_unique<crypto::SecretSigner>(world().party("maker").spare.sign);
-  EXPECT_EQ(verdict(check_signable(first, {world().charter(), keys, world().now, random})),
-            "usage_wrong");
+  EXPECT_EQ(
+      verdict(check_signable(first, {world().charter(), keys, world().now, random, approve_any})),
+      "usage_wrong");
   ASSERT_TRUE(decline_as("maker"));
   EXPECT_EQ(item_for("owner").state, InboxState::blocked);
   EXPECT_EQ(sign_as("maker").value().needed, "owner, then authority");
