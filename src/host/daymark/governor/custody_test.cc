@@ -74,7 +74,7 @@ TEST_P(CustodyTest, ALateChipStillTakesWhatWasLoggedUnderTheCharterBefore) {
   const Logged after = world.prove(world.policy({}), {"owner", "regulator-a"});
   EXPECT_EQ(verdict(device.apply(after)), "gov_charter_left")
       << "made under a charter that is gone";
-  EXPECT_FALSE(device.governor().state().policy.held) << "a charter ends the orders before it";
+  EXPECT_EQ(device.governor().state().policy.held, is_third()) << "PROTOCOL §2.2 and §14.4";
 }
 
 /// Nobody vouches for the issue time of what was never logged.

@@ -19,11 +19,20 @@ class EditionsTest : public ::testing::TestWithParam<order::Edition> {
 
   [[nodiscard]] static bool is_third() { return GetParam() >= order::Edition::third; }
 
+  /// The state of a chip whose stop `observe` has waived (PROTOCOL §14.3).
+  [[nodiscard]] static Standing waived() {
+    return is_third() ? Standing::grace : Standing::observing;
+  }
+
   [[nodiscard]] const State& state() { return device.governor().state(); }
 };
 
 [[nodiscard]] inline auto editions() {
   return ::testing::Values(order::Edition::first, order::Edition::second, order::Edition::third);
+}
+
+[[nodiscard]] inline auto editions_before_third() {
+  return ::testing::Values(order::Edition::first, order::Edition::second);
 }
 
 [[nodiscard]] inline std::string edition_name(

@@ -189,11 +189,14 @@ TEST_P(LifeTest, SilenceMayObserve) {
   world.set_charter(charter);
   license_in_time({.length = days(1)});
   device.live(days(1) + hours(25));
-  EXPECT_EQ(device.standing(), Standing::observing);
-  EXPECT_EQ(device.reason(), errc::gov_silence);
+  EXPECT_EQ(device.standing(), waived());
+  EXPECT_EQ(device.reason() == errc::gov_silence, !is_third());
 }
 
-TEST_P(LifeTest, ADenialIsNoSilence) {
+/// Before the third edition, a leaf is enough to deny.
+using DenialLeafTest = LifeTest;
+
+TEST_P(DenialLeafTest, ADenialIsNoSilence) {
   order::Charter charter = world.source();
   charter.silence.action = order::OnSilence::observe;
   world.set_charter(charter);
@@ -224,7 +227,7 @@ class SilenceTest : public EditionsTest {
 
   void fall_silent() {
     device.live(days(1) + hours(25));
-    ASSERT_EQ(device.standing(), Standing::observing);
+    ASSERT_EQ(device.standing(), waived());
   }
 
   [[nodiscard]] Logged stop() {
@@ -235,9 +238,9 @@ class SilenceTest : public EditionsTest {
 TEST_P(SilenceTest, ASuspensionHasItsNoticeThenToo) {
   fall_silent();
   ASSERT_EQ(verdict(device.apply(stop())), "ok");
-  EXPECT_EQ(device.standing(), Standing::observing);
+  EXPECT_EQ(device.standing(), waived());
   device.live(hours(72) - minutes(1));
-  EXPECT_EQ(device.standing(), Standing::observing);
+  EXPECT_EQ(device.standing(), waived());
   device.live(minutes(2));
   EXPECT_EQ(device.standing(), Standing::suspended);
 }
@@ -250,7 +253,9 @@ TEST_P(SilenceTest, WithoutTimeItFreesNobodyFromASuspension) {
   EXPECT_EQ(device.standing(), Standing::lapsed);
 }
 
-TEST_P(SilenceTest, ADenialHasItsNoticeThenToo) {
+using DenialLeafInSilenceTest = SilenceTest;
+
+TEST_P(DenialLeafInSilenceTest, ADenialHasItsNoticeThenToo) {
   fall_silent();
   ASSERT_EQ(verdict(device.try_license({.denial = "finding 7"})), "ok");
   EXPECT_EQ(device.standing(), Standing::observing);
@@ -259,7 +264,7 @@ TEST_P(SilenceTest, ADenialHasItsNoticeThenToo) {
   EXPECT_EQ(device.reason(), errc::gov_denied);
 }
 
-TEST_P(SilenceTest, ARepeatedDenialDoesNotRestartTheNotice) {
+TEST_P(DenialLeafInSilenceTest, ARepeatedDenialDoesNotRestartTheNotice) {
   fall_silent();
   ASSERT_EQ(verdict(device.try_license({.denial = "finding 7"})), "ok");
   device.live(hours(48));
@@ -439,6 +444,8 @@ TEST_P(LifeTest, StatusNamesWhatComesNext) {
 
 INSTANTIATE_TEST_SUITE_P(Editions, LifeTest, editions(), edition_name);
 INSTANTIATE_TEST_SUITE_P(Editions, SilenceTest, editions(), edition_name);
+INSTANTIATE_TEST_SUITE_P(Editions, DenialLeafTest, editions_before_third(), edition_name);
+INSTANTIATE_TEST_SUITE_P(Editions, DenialLeafInSilenceTest, editions_before_third(), edition_name);
 
 }  // namespace
 }  // namespace daymark::governor

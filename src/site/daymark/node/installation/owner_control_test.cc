@@ -138,22 +138,24 @@ TEST_P(OwnerControl, SilenceStopsAGpuOnlyWhereTheAnswerSaysSo) {
       gpu.enrol();
       gpu.license();
       EXPECT_EQ(works_for_twelve_days(gpu, pass_time), has_profile);
-      EXPECT_EQ(gpu.standing(), has_profile ? Standing::observing : Standing::lapsed);
+      const Standing waived = GetParam() < Edition::third ? Standing::observing : Standing::grace;
+      EXPECT_EQ(gpu.standing(), has_profile ? waived : Standing::lapsed);
     }
   }
 }
 
-TEST_P(OwnerControl, TheLicenceKeyCanStillLimitAndStopAGpu) {
+TEST_P(OwnerControl, TheLicenceKeyCanLimitAGpuAndBeforeTheThirdEditionStopIt) {
   use_profile();
   EXPECT_EQ(who("license"), "authority");
-  EXPECT_EQ(who("denial"), "authority");
+  const bool can_deny = GetParam() < Edition::third;
+  EXPECT_EQ(who("denial"), can_deny ? "authority" : "");
   Device gpu(world);
   gpu.enrol();
   gpu.license({.cluster_max = 2});
   EXPECT_EQ(governor::testing::verdict(gpu.ask(3)), "gov_cluster");
   ASSERT_TRUE(gpu.try_license({.denial = "export review"}));
   gpu.live(days(12));
-  EXPECT_EQ(governor::testing::verdict(gpu.ask()), "gov_denied");
+  EXPECT_EQ(governor::testing::verdict(gpu.ask()), can_deny ? "gov_denied" : "ok");
   gpu.wait(world.charter().silence.lapsed_longest);
   EXPECT_EQ(gpu.standing(), Standing::observing);
 }
