@@ -73,5 +73,6 @@ target_compile_options(core PRIVATE -std=c++23 -Oz -flto -fno-exceptions -fno-rt
   -Wall -Wextra "SHELL:-Xclang -fno-pch-timestamp")
 # The stack comes first, so that its overflow traps.
 target_link_options(core PRIVATE -mexec-model=reactor -flto -fuse-ld=lld
+  LINKER:-mllvm,-enable-merge-functions,-O2
   LINKER:--strip-all,--compress-relocations,--stack-first,-z,stack-size=1048576,-Map=core.map,--error-limit=0)
 target_link_libraries(core PRIVATE sodium ${openssl}/libcrypto.a wasi-emulated-signal wasi-emulated-getpid wasi-emulated-process-clocks)
