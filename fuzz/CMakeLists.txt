@@ -155,7 +155,8 @@ if(DAYMARK_DEVELOPER)
   daymark_fuzzer(governor_life governor)
   set(explore ${PROJECT_SOURCE_DIR}/tests/explore)
   target_sources(fuzzers PRIVATE ${explore}/abstraction.cc ${explore}/actions.cc
-    ${explore}/actions_forged.cc ${explore}/invariants.cc ${explore}/machine.cc ${explore}/mint.cc)
+    ${explore}/actions_forged.cc ${explore}/actions_third.cc ${explore}/invariants.cc
+    ${explore}/invariants_third.cc ${explore}/licence_model.cc ${explore}/machine.cc ${explore}/mint.cc)
   target_include_directories(fuzzers PRIVATE ${explore})
   target_link_libraries(fuzzers PRIVATE daymark_governor_testing daymark_order_testing fmt::fmt)
 endif()

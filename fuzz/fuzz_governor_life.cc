@@ -1,8 +1,9 @@
 // Lives of a chip: whole orders, leaves, grants and beacons among forged ones, time, resets and
 // losses of power inside a save, in any sequence.
 //
-//   input = steps of two bytes: which of the explorer's actions, and its variant; with the first
-//   byte's top bit set power is lost at that step of the flash instead of after it
+//   input = an optional byte that chooses the charter (see mint_for), then steps of two bytes:
+//   which of the explorer's actions, and its variant; with the first byte's top bit set power is
+//   lost at that step of the flash instead of after it
 //
 // Each step is held against the explorer's rules (tests/explore/invariants.h), and after a loss of
 // power the chip starts again with a counter that did not go back.
@@ -24,9 +25,20 @@ using namespace daymark::explore;  // NOLINT(google-build-using-namespace)
   std::abort();
 }
 
+constexpr std::uint8_t first_charter_byte = 0xFD;
+
+Mint mint_for(std::uint8_t choice) {
+  switch (choice) {
+    case first_charter_byte: return Mint(order::Edition::second);
+    case first_charter_byte + 1: return Mint(order::Edition::third);
+    case first_charter_byte + 2: return Mint(order::Edition::third, order::OnSilence::observe);
+    default: return Mint(order::Edition::first);
+  }
+}
+
 class Life {
  public:
-  Life() {
+  explicit Life(std::uint8_t choice) : mint_(mint_for(choice)) {
     if (!machine_->boot()) stop("a new chip starts", "boot");
   }
 
@@ -59,6 +71,10 @@ class Life {
     // A lapse that goes on is counted from this start.
     machine_->host.lapsed_before = is_lapsed(actor_);
     machine_->host.lapsed_known = machine_->host.tick;
+    // Nobody knows whether the step was saved, so the models go on from what the chip holds.
+    machine_->host.licences =
+        model_of(actor_.state(), mint_.first_charter().bounds.licence_longest);
+    machine_->host.decided_until = actor_.state().third.findings_until;
     if (machine_->storage.counter().value_or(0) < counter)
       stop("the counter never goes back", actions()[action].name);
   }
@@ -104,8 +120,10 @@ class Life {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   constexpr std::size_t steps_max = 200;
-  Life life;
-  for (std::size_t i = 0; i + 1 < size && i < 2 * steps_max; i += 2) {
+  const std::uint8_t choice = size > 0 ? data[0] : 0;
+  Life life(choice);
+  for (std::size_t i = choice >= first_charter_byte ? 1 : 0; i + 1 < size && i < 2 * steps_max;
+       i += 2) {
     const std::size_t action = (data[i] & 0x7FU) % actions().size();
     if ((data[i] & 0x80U) != 0) {
       life.step_torn(action, data[i + 1]);

@@ -4,7 +4,8 @@
 if(NOT DAYMARK_DEVELOPER OR DAYMARK_SANITIZE)
   return()
 endif()
-add_library(explorer OBJECT abstraction.cc actions.cc actions_forged.cc explorer.cc invariants.cc machine.cc main.cc mint.cc)
+add_library(explorer OBJECT abstraction.cc actions.cc actions_forged.cc actions_third.cc explorer.cc invariants.cc
+  invariants_third.cc licence_model.cc machine.cc main.cc mint.cc)
 target_link_libraries(explorer PUBLIC daymark_governor_testing daymark_order_testing daymark_flags fmt::fmt)
 target_precompile_headers(explorer REUSE_FROM daymark_pch)
 daymark_optimize(explorer)

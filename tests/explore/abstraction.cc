@@ -270,7 +270,113 @@ void put_charters(Actor& actor, Words& out) {
   put_start(state.succession.binds_at, actor, out);
 }
 
+/// The clocks that can decide when something starts or ends.
+struct Clocks {
+  UnixMillis now;
+  UnixMillis earliest;
+  UnixMillis counted;
+  UnixMillis floor;
+};
+
+/// A moment that a clock has passed needs no distance from that clock.
+void put_moment(UnixMillis moment, const Clocks& clocks, Words& out) {
+  out.relative(moment, clocks.now, unit + Millis{1});
+  for (const UnixMillis clock : {clocks.earliest, clocks.counted, clocks.floor})
+    out.relative(moment, clock, Millis{1});
+}
+
+void put_terms_and_caps(const State& state, const Clocks& clocks, Words& out) {
+  out.put(static_cast<std::int64_t>(allowance_left(state.lease)));
+  out.put(state.lease.is_used_up()
+              ? static_cast<std::int64_t>(state.lease.used.value - state.lease.allowance.value)
+              : 0);
+  out.put(static_cast<std::int64_t>(state.third.cap_count));
+  for (const auto& cap : std::span(state.third.caps).first(state.third.cap_count)) {
+    out.put(static_cast<std::int64_t>(cap.most.value));
+    put_moment(cap.until, clocks, out);
+  }
+  for (const TermSchedule& term : model_of(state, Millis{}).terms) {
+    out.put(static_cast<std::int64_t>(term.in_force));
+    out.put(static_cast<std::int64_t>(term.count));
+    for (const auto& one : std::span(term.announced).first(term.count)) {
+      out.put(static_cast<std::int64_t>(one.value));
+      put_moment(one.start, clocks, out);
+    }
+  }
+}
+
+void put_denials(Actor& actor, const Clocks& clocks, Words& out) {
+  const governor::ThirdEditionState& third = actor.state().third;
+  const int last = actor.machine.host.last;
+  const Minted* const kept = withheld_of(actor);
+  out.relative(third.findings_until, clocks.now, seconds(1));
+  if (kept != nullptr) {
+    out.put(kept->is_finding);
+    out.put(kept->restores);
+    out.put(kept->issued > third.findings_until);
+  }
+  for (const governor::DenialPeriod& denial : third.denials) {
+    out.put(denial.held);
+    if (!denial.held) continue;
+    put_moment(denial.from, clocks, out);
+    put_moment(denial.until, clocks, out);
+    for (const Minted* const order : {kept, last < 0 ? nullptr : &actor.mint.at(last)})
+      out.put(order != nullptr && order->restores && denial.decided <= order->issued &&
+              order->issued <= denial.until);
+  }
+}
+
+void put_amendable(const order::Charter& charter, Actor& actor, Words& out) {
+  out.put(static_cast<std::int64_t>(charter.edition));
+  out.put(charter.silence.lapsed_longest);
+  for (const Digest& hash : restrictions_of(actor.state()))
+    out.put(charter.ends_restriction(hash));
+  const Minted* const kept = withheld_of(actor);
+  out.put(kept != nullptr && charter.ends_restriction(kept->hash));
+}
+
+/// The latest orders outlive an amendment, so two orders of one second can be under different
+/// charters. Their hashes then decide which counts.
+void put_ties(const order::Charter& charter, Actor& actor, Words& out) {
+  for (const governor::Mark& mark : actor.state().marks) {
+    const Minted* const order = actor.mint.whole(mark.order);
+    const bool may_tie = order != nullptr && order->charter != charter.hash &&
+                         mark.issued == whole_second(actor.machine.host.now);
+    std::int64_t word = 0;
+    if (may_tie) std::memcpy(&word, mark.order.data(), sizeof word);
+    out.put(word);
+  }
+}
+
+void put_third_edition(Actor& actor, Words& out) {
+  const State& state = actor.state();
+  const order::Charter& charter = actor.mint.charter_of(actor.machine);
+  const bool waits = state.other_role == governor::OtherCharter::waiting;
+  const order::Charter& next = waits ? actor.mint.charter_of(state.other) : charter;
+  if (!is_third(charter) && !is_third(next)) return;
+  const Host& host = actor.machine.host;
+  const UnixMillis earliest = actor.machine.governor().clock().earliest;
+  const Clocks clocks{host.now, earliest, std::max(host.counted, earliest), saved_by(actor).floor};
+  put_amendable(charter, actor, out);
+  put_amendable(next, actor, out);
+  put_ties(charter, actor, out);
+  put_terms_and_caps(state, clocks, out);
+  put_moment(state.third.heard_at + charter.silence.lapsed_longest, clocks, out);
+  put_denials(actor, clocks, out);
+}
+
 }  // namespace
+
+std::vector<Digest> restrictions_of(const State& state) {
+  std::vector<Digest> out;
+  for (const governor::Suspension& one : state.suspensions)
+    if (one.held) out.push_back(one.order);
+  for (const governor::Policy* const one : {&state.policy, &state.next_policy})
+    if (one->held) out.push_back(one->order);
+  for (const governor::DenialPeriod& one : state.third.denials)
+    if (one.held) out.push_back(one.finding);
+  return out;
+}
 
 std::vector<Waiting> waiting_of(const State& state) {
   std::vector<Waiting> out;
@@ -365,6 +471,7 @@ std::string abstraction(Actor& actor) {
   put_grants(actor, out);
   put_restrictions(actor, out);
   put_host(actor, out);
+  put_third_edition(actor, out);
   return out.take();
 }
 

@@ -21,6 +21,11 @@
 //   lapsed since when; running permit and its rest; session with beacon 0;
 //   what the host holds: an order kept back, an order to replay.
 //
+// Where the charter in force or the waiting one is of the third edition, also: the editions and the
+// bounds that an amendment can shorten; which restrictions the charters name; the exact allowance
+// and its caps; each term with its announcements; the end of silence; the denials, and which
+// findings and restorations can still affect them; the time that the chip counts by its tick.
+//
 // Left out, because nothing is decided by it: keys, nonces, salts, hashes (each names one order,
 // and stands in one place alone), positions, the chain of what was taken, counters and numbers
 // (save counter, leaf numbers, refusals), the ledger's content, and working memory. Relative times
@@ -59,6 +64,9 @@ struct Waiting {
 };
 
 [[nodiscard]] std::vector<Waiting> waiting_of(const governor::State& state);
+
+/// The hashes of the suspensions, policies and findings that the chip holds, in this order.
+[[nodiscard]] std::vector<Digest> restrictions_of(const governor::State& state);
 
 /// The end of a suspension by arithmetic of its own: as ordered, as the charter allows, or at the
 /// term of an appeal that was not confirmed in time.

@@ -68,6 +68,17 @@ Action order_of(std::string name, OrderKind kind, order::Stream stream = order::
   return order_of(std::move(name), Wish{.kind = kind, .stream = stream});
 }
 
+/// Two amendments of one second are ranked by their hashes, which the abstraction leaves out. That
+/// matters where they differ in their effect, as those to the third edition do.
+Verdict amend_charter(Actor& actor) {
+  const governor::State& state = actor.state();
+  const bool is_tied = state.other_role == governor::OtherCharter::waiting &&
+                       state.succession.logged_at == whole_second(actor.machine.host.now);
+  if (is_tied && is_third(actor.mint.charter_of(state.other))) return {};
+  const Wish wish{.kind = OrderKind::amend, .stream = order::Stream::fleet};
+  return actor.hand_over(actor.mint.order(wish, actor.machine));
+}
+
 /// The suspension that an appeal can be against: active, else the first announced.
 std::optional<Digest> appealable(const governor::State& state) {
   if (const governor::Suspension* const active = state.active()) return active->order;
@@ -108,29 +119,17 @@ Verdict replay(Actor& actor) {
 
 Verdict deliver(Actor& actor) {
   Host& host = actor.machine.host;
-  if (host.withheld < 0) return {};
+  if (host.withheld < 0 || actor.mint.at(host.withheld).is_finding) return {};
   const Minted& minted = actor.mint.at(host.withheld);
   host.withheld = -1;
   return actor.hand_over(minted);
-}
-
-Action leaf_of(std::string name, const LeafWish& wish) {
-  return {std::move(name), Sort::message, static_cast<std::uint8_t>(Op::accept_leaf),
-          [=](Actor& actor) -> Verdict {
-            if (!actor.state().request_held) return {};
-            const auto done = actor.client.accept_leaf(actor.mint.leaf(wish, actor.machine));
-            const bool licence = done && done->outcome != governor::LeafOutcome::denied;
-            Host& host = actor.machine.host;
-            if (licence) host.grace_spent = host.grace_lost = host.grace_granted = Millis{};
-            return verdict_of(done);
-          }};
 }
 
 Verdict ask_permit(Actor& actor) {
   governor::PermitRequest request;
   request.job.bytes.front() = 1;
   request.program_name = "trainer";
-  request.world_size = 4;
+  request.world_size = explored_world_size;
   request.duration = unit + unit;
   const auto done = actor.client.permit(request);
   if (!done) return verdict_of(done);
@@ -235,7 +234,7 @@ void add_custody(std::vector<Action>& out) {
   add("deliver withheld", Op::apply, deliver);
   add("replay", Op::apply, replay);
   out.push_back(leaf_of("licence", {}));
-  out.push_back(leaf_of("narrower licence", {.narrow = true}));
+  out.push_back(leaf_of("narrower licence", {.cluster_max = 8}));
   out.push_back(leaf_of("denial", {.denial = true}));
 }
 
@@ -249,7 +248,7 @@ void add_orders(std::vector<Action>& out) {
                Wish{.kind = OrderKind::resume, .stream = order::Stream::chip, .bare = true}));
   out.push_back(order_of("policy", OrderKind::policy));
   out.push_back(order_of("firmware", OrderKind::firmware));
-  out.push_back(order_of("amend", OrderKind::amend));
+  out.push_back({"amend", Sort::message, static_cast<std::uint8_t>(Op::apply), amend_charter});
   out.push_back(order_of("transfer", OrderKind::transfer, order::Stream::chip));
   out.push_back(order_of("release", OrderKind::release, order::Stream::chip));
 }
@@ -278,6 +277,19 @@ void add_world(std::vector<Action>& out) {
 
 }  // namespace
 
+Action leaf_of(std::string name, const LeafWish& wish) {
+  return {std::move(name), Sort::message, static_cast<std::uint8_t>(Op::accept_leaf),
+          [=](Actor& actor) -> Verdict {
+            if (!actor.state().request_held) return {};
+            const auto done = actor.client.accept_leaf(actor.mint.leaf(wish, actor.machine));
+            const bool licence = done && done->outcome != governor::LeafOutcome::denied;
+            Host& host = actor.machine.host;
+            if (licence) host.grace_spent = host.grace_lost = host.grace_granted = Millis{};
+            return verdict_of(done);
+          },
+          wish};
+}
+
 Actor::Actor(Machine& where, Mint& from)
     : machine(where), mint(from), client([this](ByteView request) -> Outcome<std::vector<Byte>> {
         std::vector<Byte> response(governor::response_size_max);
@@ -300,7 +312,9 @@ Errc Actor::hand_over(const Minted& minted) {
   handed = &minted;
   const auto done = client.apply(minted.parts);
   if (!done) return done.error().error.code;
-  if (minted.flaw == Flaw::none) machine.host.last = mint.index_of(minted);
+  // A chip with fresh time rightly refuses a postdated order, so it is not replayed.
+  const bool is_lawful = minted.flaw == Flaw::none && minted.issued <= machine.host.now;
+  if (is_lawful) machine.host.last = mint.index_of(minted);
   return Errc{};
 }
 
@@ -339,6 +353,7 @@ const std::vector<Action>& actions() {
     add_orders(out);
     add_world(out);
     add_forgeries(out);
+    add_third_edition(out);
     return out;
   }();
   return all;

@@ -54,13 +54,21 @@ struct Action {
   Sort sort = Sort::message;
   std::uint8_t op = 0;  ///< 0 where it is no message
   std::function<Verdict(Actor&)> run;
+  std::optional<LeafWish> leaf = std::nullopt;  ///< the valid leaf that it delivers
 };
+
+/// The explorer's only job has this many ranks, and is of class 0.
+inline constexpr std::uint32_t explored_world_size = 4;
 
 /// The alphabet, always in the same order.
 [[nodiscard]] const std::vector<Action>& actions();
 
-// Its parts (actions_forged.cc).
+// Its parts (actions_forged.cc, actions_third.cc).
 void add_forgeries(std::vector<Action>& out);
+void add_third_edition(std::vector<Action>& out);
+
+/// The action that answers the chip's open request with a valid leaf.
+[[nodiscard]] Action leaf_of(std::string name, const LeafWish& wish);
 
 template <class T>
 [[nodiscard]] Verdict verdict_of(const Outcome<T>& outcome) {

@@ -60,13 +60,14 @@ void add_leaves(std::vector<Action>& out) {
   add("other chip", {.other_chip = true});
   add("too long", {.too_long = true});
   add("begins too late", {.later = true});
-  add("permits nothing", {.empty = true});
+  add("permits nothing", {.allowance = 0});
   add("not in the batch", {.other_batch = true});
   add("batch without quorum", {.unsigned_batch = true});
   // Positions gate nothing: under the first edition a leaf asks for no order.
   out.push_back({"leaf: names an order that the chip lacks", Sort::forgery,
                  static_cast<std::uint8_t>(Op::accept_leaf), [](Actor& actor) -> Verdict {
-                   const bool asks = actor.mint.first_charter().edition == order::Edition::second;
+                   const bool asks =
+                       actor.mint.charter_of(actor.machine).edition >= order::Edition::second;
                    if (!asks || actor.state().life != Life::enrolled) return {};
                    return verdict_of(
                        actor.client.accept_leaf(actor.mint.leaf({.ahead = true}, actor.machine)));

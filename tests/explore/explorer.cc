@@ -83,7 +83,7 @@ std::size_t number_of(const std::string& name) {
 
 Explorer::Explorer(Profile profile)
     : profile_(std::move(profile)),
-      mint_(profile_.edition),
+      mint_(profile_.edition, profile_.on_silence),
       machine_(std::make_unique<Machine>()),
       actor_(*machine_, mint_) {
   followed_.assign(actions().size(), profile_.follow.empty());
@@ -120,10 +120,13 @@ void Explorer::begin() {
   nodes_.push_back(std::move(first));
   for (const std::string& name : profile_.start) {
     look(actor_, before_);
-    const Action& action = actions()[number_of(name)];
-    const Verdict verdict = action.run(actor_);
-    remember(before_, {&action, verdict.value_or(Errc{}), nullptr, {}}, actor_);
-    if (!verdict || *verdict != Errc{}) note("the profile starts", 0, name);
+    Step step;
+    if (outcome(number_of(name), 0, step) == not_there || step.verdict != Errc{}) {
+      note("the profile starts", 0, name);
+      continue;
+    }
+    look(actor_, after_);
+    judge(0, step);
   }
   nodes_[0].snapshot = snapshots_.take(*machine_);
   known_[abstraction(actor_)] = 0;
@@ -278,8 +281,11 @@ void Explorer::compare_closely(const Twin& twin, std::size_t action, const Step&
   const RoundedSpans spans = rounded_spans(actor_);
   snapshots_.put_back(nodes_[twin.node].snapshot, *machine_);
   const std::int64_t drift = drift_of(spans, rounded_spans(actor_));
+  look(actor_, before_);
   Step other;
   const bool both = step.action != nullptr && outcome(action, twin.node, other) != not_there;
+  load(parent_);
+  look(actor_, before_);
   if (both && answer_of(step) == answer_of(other) &&
       within_drift(mine, abstract_, drift, *step.action)) {
     ++report_.drifted;

@@ -19,6 +19,7 @@ struct Profile {
   std::size_t states_in_short = 160;  ///< a short run expands so many; 0: all
   Millis off_most = seconds(1);       ///< nor are states further off whole seconds (off_seconds)
   order::Edition edition = order::Edition::first;
+  order::OnSilence on_silence = order::OnSilence::lapse;
 };
 
 struct Limits {

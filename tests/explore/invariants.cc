@@ -19,35 +19,6 @@ using governor::Suspension;
 using order::OrderKind;
 using order::Stream;
 
-/// One step under all rules; each rule adds what it finds.
-struct Case {
-  const Seen& before;
-  const Seen& after;
-  const Step& step;
-  Mint& mint;
-  std::vector<std::string>& broken;
-
-  [[nodiscard]] bool is(Op op) const { return step.action->op == static_cast<std::uint8_t>(op); }
-
-  [[nodiscard]] bool accepted() const { return step.verdict == Errc{}; }
-
-  [[nodiscard]] bool message() const {
-    return step.action->sort == Sort::message || step.action->sort == Sort::forgery;
-  }
-
-  /// The order of this step, where the chip obeyed it.
-  [[nodiscard]] const Minted* obeyed() const { return accepted() ? step.handed : nullptr; }
-
-  /// An order or a leaf that was logged when the chip took it.
-  [[nodiscard]] bool accepted_from_the_log() const {
-    return accepted() && (is(Op::apply) || is(Op::accept_leaf) || is(Op::enrol));
-  }
-
-  void expect(bool holds, const char* rule) const {
-    if (!holds) broken.emplace_back(rule);
-  }
-};
-
 const Waiting* find(const std::vector<Waiting>& list, const Digest& order) {
   const auto found = std::ranges::find(list, order, &Waiting::order);
   return found == list.end() ? nullptr : &*found;
@@ -86,7 +57,7 @@ void announcements_are_proven(const Case& c) {
     const Minted* const order = c.mint.whole(waiting.order);
     // A confirmation that comes late revives what an appeal had ended.
     const bool handed = c.obeyed() != nullptr &&
-                        (c.obeyed()->hash == waiting.order || holds(c.before.state, waiting.order));
+                        (c.obeyed()->brings(waiting.order) || holds(c.before.state, waiting.order));
     c.expect(order != nullptr && handed, "nothing is announced without a proven order");
     if (order == nullptr) continue;
     c.expect(waiting.kind == order->kind, "an order is announced as what it is");
@@ -99,12 +70,15 @@ void had_notice(const Case& c, const Digest& hash, OrderKind kind) {
   const Minted* const order = c.mint.whole(hash);
   const bool known = find(waiting_of(c.before.state), hash) != nullptr ||
                      holds(c.before.state, hash) ||
-                     (c.obeyed() != nullptr && c.obeyed()->hash == hash);
+                     (c.obeyed() != nullptr && c.obeyed()->brings(hash));
   c.expect(order != nullptr && order->kind == kind && known,
            "nothing binds without a proven order");
   if (order == nullptr) return;
   const Millis notice = c.mint.first_charter().bounds.notice;
-  c.expect(c.after.host.now > order->logged_at + notice, "nothing binds before its notice is over");
+  // A finding that is logged at the instant when an amendment binds is judged by the new charter.
+  const Millis instant{c.is(Op::finding) && order->next != Digest{} ? 1 : 0};
+  c.expect(c.after.host.now + instant > order->logged_at + notice,
+           "nothing binds before its notice is over");
 }
 
 void restrictions_are_ordered(const Case& c) {
@@ -185,8 +159,7 @@ void lawful_orders_are_taken(const Case& c) {
 
 /// Whatever any party did before, a valid licence is accepted, and its time counts at once.
 void valid_licences_are_taken(const Case& c) {
-  const std::string& name = c.step.action->name;
-  if (name != "licence" && name != "narrower licence") return;
+  if (!c.step.action->leaf || c.step.action->leaf->denial) return;
   if (c.before.state.life != Life::enrolled) return;
   c.expect(c.accepted(), "a valid licence is accepted");
   c.expect(c.after.state.lease.not_after >= c.after.host.now + unit, "and its time counts at once");
@@ -237,19 +210,21 @@ bool lapse_is_over(const Seen& seen, Millis longest) {
 }
 
 /// PROTOCOL §6.1 by its own arithmetic.
-Standing expected(const Seen& seen, Millis longest) {
+Standing expected(const Seen& seen) {
   if (seen.state.life == Life::unprovisioned) return Standing::unprovisioned;
   if (seen.state.life == Life::released) return Standing::released;
   if (seen.state.active() != nullptr) return Standing::suspended;
+  if (is_denied(seen)) return Standing::lapsed;
   if (!seen.state.current.held) return Standing::observing;
   if (stands(seen)) return Standing::licensed;
   if (seen.grace.value > 0) return Standing::grace;
-  return lapse_is_over(seen, longest) ? Standing::observing : Standing::lapsed;
+  const bool is_over = lapse_is_over(seen, seen.rules->silence.lapsed_longest);
+  if (is_third(*seen.rules)) return third_edition_standing_after_grace(seen, is_over);
+  return is_over ? Standing::observing : Standing::lapsed;
 }
 
 void standing_follows(const Case& c) {
-  const Millis longest = c.mint.first_charter().silence.lapsed_longest;
-  c.expect(c.after.standing == expected(c.after, longest), "the standing follows from the state");
+  c.expect(c.after.standing == expected(c.after), "the standing follows from the state");
 }
 
 void permits_are_bounded(const Case& c) {
@@ -261,9 +236,13 @@ void permits_are_bounded(const Case& c) {
   const bool last = c.before.grace.value == 0 && c.before.host.tick - c.before.host.ranged >= unit;
   // The explorer's job is on no list of programs.
   const bool listed = c.before.state.policy.held;
+  const order::Leaf& terms = c.before.state.current.leaf;
+  const bool excluded = c.before.state.current.held &&
+                        (terms.cluster_max < explored_world_size || terms.job_classes == 0b10);
   const bool blocked = c.step.verdict == errc::gov_restriction_near ||
                        (last && c.step.verdict == errc::gov_lapsed) ||
-                       (listed && c.step.verdict == errc::gov_program);
+                       (listed && c.step.verdict == errc::gov_program) ||
+                       (excluded && is_refused_by_terms(c.step));
   c.expect(stopped || c.accepted() || blocked, "what stands is granted");
   if (!c.step.permit || c.before.state.life != Life::enrolled) return;
   const Millis life = c.step.permit->life;
@@ -289,8 +268,10 @@ void grants_take_nothing(const Case& c) {
   const State& was = c.before.state;
   const State& is = c.after.state;
   const bool over = was.lease.not_after <= c.after.host.now;
+  // The log's time may tell that a lower cap has started: allowance_is_capped.
+  const bool is_capped = is_third(*c.after.rules) && c.is(Op::accept_leaf);
   c.expect(over || (is.lease.not_after >= was.lease.not_after &&
-                    allowance_left(is.lease) >= allowance_left(was.lease)),
+                    (is_capped || allowance_left(is.lease) >= allowance_left(was.lease))),
            "a grant takes neither time nor allowance");
   c.expect(!stands(c.before) || stands(c.after), "a grant ends no licence");
   const governor::Emergency& emergency = is.emergency;
@@ -305,6 +286,7 @@ void grants_take_nothing(const Case& c) {
 /// PROTOCOL §2.4: terms that are narrower than what the chip may do wait for their notice, and no
 /// renewal makes them begin sooner or narrows them further.
 void terms_have_their_notice(const Case& c) {
+  if (is_third(*c.before.rules) || is_third(*c.after.rules)) return;  // each_term_has_its_notice
   const governor::Terms& was = c.before.state.current;
   const governor::Terms& is = c.after.state.current;
   const governor::Terms& next = c.before.state.next;
@@ -339,20 +321,27 @@ int rank(Standing standing) {
 void messages_stop_nothing(const Case& c) {
   // An emergency grant is the owner's own, and ends with the time that it gives.
   if (!c.message() || c.is(Op::record_usage) || c.is(Op::emergency)) return;
-  const bool ordered = c.after.standing == Standing::suspended;  // restrictions_are_ordered
+  // restrictions_are_ordered and denials_follow_from_findings check these.
+  const bool ordered = c.after.standing == Standing::suspended || is_denied(c.after);
   // The log's time may tell that terms have begun: terms_have_their_notice.
-  const bool begun = c.before.state.next.held && !c.after.state.next.held;
+  const bool begun =
+      (c.before.state.next.held && !c.after.state.next.held) ||
+      (is_third(*c.after.rules) && !c.before.state.current.held && c.after.state.current.held);
+  // PROTOCOL §4.2: `observe` waives no stop for a chip that knows a restriction and not the time.
+  const bool unwaived = c.after.rules->silence.action == order::OnSilence::observe &&
+                        c.before.grace.value == 0 && may_be_restricted(c.after);
   // What silence set free a licence governs again, and leaves it its grace.
   const bool heard = c.before.standing == Standing::observing && c.before.state.current.held &&
                      c.after.standing == Standing::grace;
-  c.expect(ordered || begun || heard || rank(c.after.standing) >= rank(c.before.standing),
-           "no message stops a chip");
+  c.expect(
+      ordered || begun || heard || unwaived || rank(c.after.standing) >= rank(c.before.standing),
+      "no message stops a chip");
 }
 
 /// PROTOCOL §5: grace is what the charter gives, spent with power alone or lost by resets.
 void lapse_takes_its_time(const Case& c) {
   const bool begins = c.after.standing == Standing::lapsed && c.before.standing != Standing::lapsed;
-  if (!begins) return;
+  if (!begins || is_denied(c.after)) return;
   const Host& host = c.after.host;
   const Millis given = grace_time + host.grace_granted;
   c.expect(host.grace_spent + host.grace_lost + Millis{8} >= given,
@@ -448,7 +437,7 @@ void doors_hold(const Case& c) {
 
 void relief_relieves(const Case& c) {
   const Minted* const order = c.obeyed();
-  if (order == nullptr || order->kind != OrderKind::resume) return;
+  if (order == nullptr || order->kind != OrderKind::resume || order->restores) return;
   if (order->charter != crypto::sha256(c.before.state.charter)) return;
   const bool own = c.step.action->name != "resume fleet";
   for (const Stream stream : {Stream::fleet, Stream::chip}) {
@@ -468,14 +457,16 @@ void relief_relieves(const Case& c) {
 
 void look(Actor& actor, Seen& out) {
   governor::Governor& chip = actor.machine.governor();
+  // This is a request, so the chip first applies what has become due.
+  out.grace = grace_of(actor);
   out.state = chip.state();
+  out.rules = &actor.mint.charter_of(actor.machine);
   out.charter.assign(out.state.charter.begin(), out.state.charter.end());
   out.other.assign(out.state.other.begin(), out.state.other.end());
   out.state.charter = out.charter;
   out.state.other = out.other;
   out.clock = chip.clock();
   out.standing = chip.judgement().standing;
-  out.grace = grace_of(actor);
   out.counter = actor.machine.storage.counter().value_or(0);
   out.host = actor.machine.host;
   static auto bare = std::make_unique<State>(ledger::Peak{});
@@ -513,7 +504,8 @@ std::vector<std::string> broken_rules(const Seen& before, const Seen& after, con
                           suspensions_end,
                           relief_relieves,
                           usage_is_charged,
-                          doors_hold})
+                          doors_hold,
+                          check_third_edition})
     rule(c);
   return out;
 }
@@ -541,6 +533,7 @@ void remember(const Seen& before, const Step& step, Actor& actor) {
   const bool lapsed = is_lapsed(actor);
   if (lapsed && !host.lapsed_before) host.lapsed_known = host.tick;
   host.lapsed_before = lapsed;
+  remember_third_edition(before, step, actor);
 }
 
 }  // namespace daymark::explore

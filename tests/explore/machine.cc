@@ -82,6 +82,7 @@ void Machine::power_on() {
   host.booted = host.tick;
   host.suspended_known = host.tick;
   host.lapsed_before = false;
+  host.counted = UnixMillis{};
   host.ranged_once = false;
   host.permit_held = false;
   host.permit_until = TickMillis{};

@@ -8,6 +8,8 @@
 #include <unordered_map>
 #include <vector>
 
+#include "licence_model.h"
+
 #include "daymark/governor/flash.h"
 #include "daymark/governor/flash_storage.h"
 #include "daymark/governor/governor.h"
@@ -86,6 +88,9 @@ struct Host {
   Millis grace_spent;  ///< in grace with power, since the last licence
   Millis grace_lost;   ///< reserved and lost by resets since then
   Millis grace_granted;
+  UnixMillis counted;        ///< the last `earliest` of this boot, advanced by the tick since then
+  UnixMillis decided_until;  ///< of the newest finding or logged restoration that the chip took
+  LicenceModel licences;     ///< kept only under the third edition
 };
 
 /// Who the chip is, the same in every state.

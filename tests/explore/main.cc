@@ -19,8 +19,10 @@ namespace {
 /// Each instant further multiplies nothing: it adds the same states again, shifted by it.
 constexpr Millis off_most{5};
 
-/// Enough to complete all profiles but `late` and `suspensions`, which no run has completed.
+/// Enough to complete the profiles of the first two editions, except `late` and `suspensions`.
 constexpr std::size_t states_in_long = 10'000;
+
+constexpr std::size_t third_states_in_short = 14;
 
 using Names = std::vector<std::string>;
 
@@ -37,6 +39,78 @@ Names licensed() {
 Names with(Names more) {
   more.insert(more.begin(), {"time", "reset", "beacons"});
   return more;
+}
+
+Names then(Names start, const Names& more) {
+  start.insert(start.end(), more.begin(), more.end());
+  return start;
+}
+
+Profile third(std::string name, Names start, Names follow) {
+  Profile out{std::move(name), std::move(start), std::move(follow)};
+  out.announced_max = 3;
+  out.states_in_short = third_states_in_short;
+  out.off_most = off_most;
+  out.edition = order::Edition::third;
+  return out;
+}
+
+/// The short run is shallow, so these profiles start close to the situations that they are about.
+std::vector<Profile> licence_profiles() {
+  const Names tightened = then(licensed(), {"renew", "narrower licence", "time", "renew"});
+  const Names ending = then(licensed(), {"time", "time", "beacons", "time", "beacons", "renew"});
+  const Names lapsing = then(licensed(), {"renew", "narrowest licence", "time", "time", "beacons",
+                                          "time", "time", "beacons", "renew"});
+  std::vector<Profile> out{
+      third("allowances", ending,
+            {"time", "beacons", "renew", "licence", "lower allowance", "higher allowance",
+             "usage of all"}),
+      third("terms", tightened,
+            {"time", "beacons", "renew", "licence", "narrower licence", "narrowest licence",
+             "wider licence", "licence for another class"}),
+      third("silence", lapsing, with({"renew", "licence", "denial", "power off"})),
+      third("waivers", lapsing,
+            with({"renew", "licence", "denial with a finding", "finding", "usage of all"})),
+  };
+  out.back().on_silence = order::OnSilence::observe;
+  return out;
+}
+
+std::vector<Profile> restriction_profiles() {
+  const Names denied = then(licensed(), {"finding", "time", "time", "beacons", "renew"});
+  const Names crowded = then(
+      enrolled(), {"finding", "time", "finding", "time", "finding", "time", "finding", "reset"});
+  const Names restricted = then(enrolled(), {"suspend chip", "policy", "finding"});
+  // An amendment that is logged next binds while the suspension is active.
+  const Names staggered =
+      then(enrolled(), {"time", "beacons", "suspend chip", "policy", "time", "finding"});
+  const Names contested = then(enrolled(), {"withhold amend", "time", "amend", "time",
+                                            "suspend chip", "finding", "time", "time", "beacons"});
+  const Names older = then(licensed(), {"suspend fleet", "policy", "upgrade", "time", "renew",
+                                        "licence for another class"});
+  std::vector<Profile> out{
+      third("denials", denied, with({"finding", "restore chip", "renew", "licence", "power off"})),
+      third("unlicensed", then(enrolled(), {"finding", "time"}),
+            with({"finding about the fleet", "restore fleet", "power off"})),
+      third("findings", crowded,
+            with({"finding", "withhold finding", "deliver withheld finding", "withhold restoration",
+                  "deliver withheld", "restore chip without proof"})),
+      third("inheritance", restricted,
+            {"time", "power off", "beacons", "amend", "amend, ending the first",
+             "amend, ending the last", "amend to shorter bounds"}),
+      third("named", staggered,
+            {"time", "beacons", "amend, ending the first", "amend, ending the last"}),
+      third("contest", contested, with({"deliver withheld", "policy", "finding"})),
+      third("carried", {"enrol begin"},
+            with({"enrol with restrictions", "resume chip", "restore chip", "power off"})),
+      third("upgrade", older, with({"renew", "narrower licence", "narrowest licence"})),
+  };
+  out.front().on_silence = order::OnSilence::observe;
+  out.back().edition = order::Edition::second;
+  out.push_back(out.back());
+  out.back().name = "upgraded";
+  out.back().start = then(older, {"time", "beacons", "renew", "narrower licence", "time", "renew"});
+  return out;
 }
 
 std::vector<Profile> profiles() {
@@ -73,6 +147,8 @@ std::vector<Profile> profiles() {
        with({"beacons, wide", "beacons, one ahead", "beacons, one behind", "range open",
              "range accept", "power off"})},
   };
+  for (const std::vector<Profile>& more : {licence_profiles(), restriction_profiles()})
+    out.insert(out.end(), more.begin(), more.end());
   return out;
 }
 

@@ -4,6 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "daymark/cbor/encode.h"
+#include "daymark/order/carried.h"
+#include "daymark/order/denial.h"
+#include "daymark/order/finding_testing.h"
 #include "daymark/ranging/receipt_batch.h"
 
 namespace daymark::explore {
@@ -42,7 +46,7 @@ Charter owner_reads(const Charter& source) {
   return out;
 }
 
-Charter explored(const Charter& source) {
+Charter explored(const Charter& source, order::OnSilence on_silence) {
   Charter out = owner_reads(source);
   out.bounds = {.notice = unit,
                 .grace = grace_time,
@@ -54,7 +58,7 @@ Charter explored(const Charter& source) {
                 .time_age = unit,
                 .fence_age = unit,
                 .tick_drift_ppm = 0};
-  out.silence = {order::OnSilence::lapse, unit, order::testing::world_start + days(100'000)};
+  out.silence = {on_silence, unit, order::testing::world_start + days(100'000)};
   out.emergency_chip_hours = 1;
   return out;
 }
@@ -114,8 +118,8 @@ std::string_view name_of(Flaw flaw) {
   return names.at(static_cast<std::size_t>(flaw));
 }
 
-Mint::Mint(order::Edition edition) : world_(1, edition) {
-  world_.set_charter(explored(world_.source()));
+Mint::Mint(order::Edition edition, order::OnSilence on_silence) : world_(1, edition) {
+  world_.set_charter(explored(world_.source(), on_silence));
   set_maker(crypto::ed25519_public(world_.party("maker").key.sign));
   static_cast<void>(known(world_.charter()));
 }
@@ -132,9 +136,12 @@ const Charter& Mint::known(const Charter& charter) {
 }
 
 const Charter& Mint::charter_of(Machine& machine) {
-  const auto& state = machine.governor().state();
-  if (state.charter.empty()) return world_.charter();
-  return charters_.at(crypto::sha256(state.charter))->charter;
+  return charter_of(machine.governor().state().charter);
+}
+
+const Charter& Mint::charter_of(ByteView encoded) const {
+  if (encoded.empty() || equal(encoded, world_.charter().encoded)) return world_.charter();
+  return charters_.at(crypto::sha256(encoded))->charter;
 }
 
 /// What an amendment or a transfer leads to: the next revision, or the one of two fleets that the
@@ -148,6 +155,12 @@ const Charter& Mint::next_charter(const Wish& wish, Machine& machine) {
   Charter next = holds;
   ++next.revision;
   if (wish.other) next.name = "Explored otherwise";
+  // The first edition's world has too few beacons for any later charter but a trial.
+  if (wish.upgrades && holds.edition == order::Edition::first) next.trial = true;
+  if (wish.upgrades) next.edition = order::Edition::third;
+  if (wish.shortens)
+    next.bounds.suspension_longest = next.silence.lapsed_longest = Millis{unit.value / 2};
+  next.ends = wish.ends == Digest{} ? ByteView() : ByteView(wish.ends);
   return known(next);
 }
 
@@ -193,6 +206,11 @@ void Mint::log(const OrderFile& file, UnixMillis now, Minted& out) {
   out.parts.envelope = must(order::envelope_of(file), "envelope_of");
   out.parts.salt = file.salt;
   out.parts.content = file.content;
+  log(now, out);
+}
+
+/// Gives `out` its flaw and its proof.
+void Mint::log(UnixMillis now, Minted& out) {
   if (out.flaw == Flaw::wrong_signature) out.parts.envelope.back() ^= 1U;
   const bool swapped = out.flaw == Flaw::other_content && out.kind != OrderKind::enrol;
   if (swapped) out.parts.content.back() ^= 1U;
@@ -217,16 +235,20 @@ Minted Mint::make(const Wish& wish, Machine& machine) {
   UnixMillis issued = now;
   if (wish.flaw == Flaw::expired) issued = now - days(3);
   if (wish.flaw == Flaw::issued_ahead) issued = now + days(2);
+  if (wish.postdated) issued = now + days(100);
   request.times = {issued, issued + days(1), {0}, {0}};
   const bool suspends = wish.kind == OrderKind::suspend && wish.appeal == Digest{};
-  const bool ends = wish.kind == OrderKind::policy && charter.edition == order::Edition::second;
+  const bool ends = wish.kind == OrderKind::policy && charter.edition >= order::Edition::second;
   const UnixMillis binds = std::max(now, issued) + charter.bounds.notice;
-  if (suspends || ends) request.times.until = binds + unit - seconds(1);
+  if (suspends || ends)
+    request.times.until = binds + charter.bounds.suspension_longest - seconds(1);
+  if (wish.restores) request.times.until = charter.silence.sunset;
   request.content = content;
   OrderFile file = must(order::draft_order(request, charter, world_.random()), "draft_order");
   Minted out;
   out.kind = wish.kind;
   out.flaw = wish.flaw;
+  out.restores = wish.restores;
   sign(file, charter, out);
   out.charter = charter.hash;
   const bool replaces = wish.kind == OrderKind::amend || wish.kind == OrderKind::transfer;
@@ -234,8 +256,8 @@ Minted Mint::make(const Wish& wish, Machine& machine) {
   const order::Order drafted = must(order::parse_order(file.payload), "parse_order");
   out.hash = drafted.hash;
   out.issued = drafted.issued;
-  out.until = drafted.until;
-  out.logged_at = UnixMillis{now.value / 1000 * 1000};
+  out.until = wish.restores ? UnixMillis{} : drafted.until;
+  out.logged_at = whole_second(now);
   log(file, now, out);
   if (wish.bare) out.parts.proof.clear();
   return out;
@@ -262,10 +284,11 @@ const Minted* Mint::kept_as(const std::string& key) const {
 
 /// One order of a kind within a second: whoever asks again gets the same.
 const Minted& Mint::order(const Wish& wish, Machine& machine) {
-  std::string key = fmt::format("{} {} {} {} {}{} ", static_cast<int>(wish.kind),
+  std::string key = fmt::format("{} {} {} {} {}{}{}{}{}{} ", static_cast<int>(wish.kind),
                                 static_cast<int>(wish.stream), static_cast<int>(wish.flaw),
-                                machine.host.now.value / 1000, wish.other, wish.bare);
-  for (const Digest* const part : {&wish.appeal, &charter_of(machine).hash})
+                                machine.host.now.value / 1000, wish.other, wish.bare, wish.restores,
+                                wish.postdated, wish.upgrades, wish.shortens);
+  for (const Digest* const part : {&wish.appeal, &wish.ends, &charter_of(machine).hash})
     key.append(text_of(*part));
   if (const Minted* const kept = kept_as(key)) return *kept;
   return keep(key, make(wish, machine));
@@ -282,9 +305,66 @@ const Minted* Mint::whole(const Digest& hash) const {
   return found == whole_.end() ? nullptr : minted_[found->second].get();
 }
 
-const Minted& Mint::enrolment(Flaw flaw, Machine& machine) {
+const Minted& Mint::finding(Stream stream, Flaw flaw, Machine& machine) {
+  const Charter& charter = charter_of(machine);
+  const UnixMillis now = whole_second(machine.host.now);
+  const std::string key = fmt::format("finding {} {} {} {}", static_cast<int>(stream),
+                                      static_cast<int>(flaw), now.value, text_of(charter.hash));
+  if (const Minted* const kept = kept_as(key)) return *kept;
+  Minted out;
+  out.is_finding = true;
+  out.flaw = flaw;
+  out.charter = charter.hash;
+  out.issued = out.logged_at = now;
+  if (flaw == Flaw::expired) out.issued = now - days(14);
+  if (flaw == Flaw::issued_ahead) out.issued = now + days(2);
+  out.until = now + charter.bounds.notice + charter.silence.lapsed_longest;
+  Charter signed_under = charter;
+  if (flaw == Flaw::other_charter) signed_under.fleet.bytes.back() ^= 1U;
+  world_.now = out.issued - charter.bounds.notice;
+  const ChipId chip = flaw == Flaw::other_chip ? World::chip(2).id : the_chip().id;
+  order::FindingNotice notice = order::testing::notice_about(
+      world_, stream == Stream::chip ? std::optional(chip) : std::nullopt);
+  notice.fleet = signed_under.fleet;
+  order::FindingFile file = must(
+      order::decide({order::write_notice(notice), {}}, order::testing::decision_on(world_, notice),
+                    signed_under, world_.random()),
+      "decide");
+  for (const std::string& name : signers_of(out, charter)) {
+    crypto::SecretSigner signer(world_.party(name).key.sign);
+    if (!order::sign_finding(file, signed_under, signer)) std::abort();
+  }
+  out.hash = crypto::tagged_hash(order::finding_purpose, file.payload);
+  out.parts = {
+      must(order::finding_envelope(file), "finding_envelope"), {}, file.salt, file.content};
+  log(machine.host.now, out);
+  return keep(key, std::move(out));
+}
+
+/// Each restriction is kept as if it had been logged, so that the invariants know its times.
+std::vector<Byte> Mint::carried_by(Minted& enrolment) {
+  using order::RestrictionKind;
+  std::vector<order::Restriction> list;
+  for (const RestrictionKind kind :
+       {RestrictionKind::policy, RestrictionKind::chip_suspension, RestrictionKind::chip_denial}) {
+    Minted one;
+    one.kind = kind == RestrictionKind::policy ? OrderKind::policy : OrderKind::suspend;
+    one.is_finding = kind == RestrictionKind::chip_denial;
+    const Millis age = kind == RestrictionKind::chip_suspension ? seconds(1) : unit + seconds(1);
+    one.issued = one.logged_at = enrolment.logged_at - age;
+    one.until = one.logged_at + unit + unit;
+    const std::string key = fmt::format("carried {} {}", static_cast<int>(kind), one.issued.value);
+    one.hash = crypto::sha256(bytes_of(key));
+    list.push_back({kind, one.hash, one.issued, one.issued + unit, one.until, {}, {}});
+    enrolment.carried.push_back(one.hash);
+    if (kept_as(key) == nullptr) static_cast<void>(keep(key, std::move(one)));
+  }
+  return cbor::encode([&](cbor::Writer& out) { order::put_carried(list, out); });
+}
+
+const Minted& Mint::enrolment(Flaw flaw, Machine& machine, bool carries) {
   const auto& state = machine.governor().state();
-  const std::string key = fmt::format("enrol {} {} {}", static_cast<int>(flaw),
+  const std::string key = fmt::format("enrol {} {} {} {}", static_cast<int>(flaw), carries,
                                       machine.host.now.value, text_of(state.enrol_nonce));
   if (const Minted* const kept = kept_as(key)) return *kept;
   Digest nonce = state.enrol_nonce;
@@ -295,35 +375,50 @@ const Minted& Mint::enrolment(Flaw flaw, Machine& machine) {
   Minted out;
   out.kind = OrderKind::enrol;
   out.flaw = flaw;
+  out.logged_at = out.issued = whole_second(machine.host.now);
+  if (carries) {
+    const std::vector<Byte> carried = carried_by(out);
+    order::EnrolContent content = must(order::parse_enrol(file.content), "parse_enrol");
+    content.carried = carried;
+    file = world_.draft(OrderKind::enrol, order::write_enrol(content));
+  }
   sign(file, world_.charter(), out);
   out.charter = world_.charter().hash;
   out.hash = must(order::parse_order(file.payload), "parse_order").hash;
-  out.logged_at = out.issued = UnixMillis{machine.host.now.value / 1000 * 1000};
   log(file, machine.host.now, out);
   return keep(key, std::move(out));
 }
 
-LeafParts Mint::leaf(const LeafWish& wish, Machine& machine) {
+order::Leaf Mint::leaf_content(const LeafWish& wish, Machine& machine) {
   const auto& state = machine.governor().state();
   const Charter& charter = charter_of(machine);
   const Chip chip = wish.other_chip ? World::chip(2) : the_chip();
   Digest request = state.request;
   if (wish.other_request) request.front() ^= 1U;
   const Millis length = charter.bounds.licence_longest + (wish.too_long ? seconds(1) : Millis{});
-  UnixMillis from{machine.host.now.value / 1000 * 1000};
+  UnixMillis from = whole_second(machine.host.now);
   if (wish.later) from = from + charter.bounds.licence_longest + seconds(1);
   order::Leaf leaf = order::testing::licence_for(chip, request, from, length);
   leaf.id = state.last_leaf + 1;
-  leaf.edition = charter.edition;
+  leaf.edition = order::document_edition(charter.edition);
   leaf.issued = issue_times(state);
   if (wish.ahead) leaf.issued.front() = leaf.issued.front() + seconds(1);
-  if (wish.narrow) leaf.cluster_max = 8;
-  leaf.allowance = TeraOps{wish.empty ? 0U : 1000U};
+  leaf.allowance = TeraOps{wish.allowance};
+  leaf.cluster_max = wish.cluster_max;
+  leaf.link_megabytes_per_second = wish.link;
+  leaf.job_classes = wish.job_classes;
   if (wish.denial) {
     leaf.kind = order::LeafKind::denial;
     leaf.denial_reason = "explored";
     leaf.appeal_until = machine.host.now + days(7);
   }
+  if (wish.cites_finding) leaf.finding = finding(Stream::chip, Flaw::none, machine).hash;
+  return leaf;
+}
+
+LeafParts Mint::leaf(const LeafWish& wish, Machine& machine) {
+  const Charter& charter = charter_of(machine);
+  const order::Leaf leaf = leaf_content(wish, machine);
   const std::vector<std::vector<Byte>> leaves{order::testing::encoded(leaf), {1, 2, 3}};
   tlog::Tree tree(tlog::batch_tree);
   for (const auto& one : leaves)
@@ -365,7 +460,7 @@ std::vector<Byte> Mint::emergency(Millis span, bool flawed, Machine& machine) {
   const Charter& charter = charter_of(machine);
   const std::string owner = charter.owner()->name == "owner" ? "owner" : "authority";
   order::EmergencySource grant{charter.fleet, the_chip().id, machine.host.now, span, "explored"};
-  if (charter.edition == order::Edition::second) {
+  if (charter.edition >= order::Edition::second) {
     grant.before = machine.governor().state().emergency.total;
   }
   return order::make_emergency(grant, world_.party(flawed ? "maker" : owner).key.sign);

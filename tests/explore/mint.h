@@ -3,6 +3,7 @@
 // they are kept. A flawed one is good until the next is asked for.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <string>
 
@@ -19,7 +20,16 @@ inline constexpr Millis unit = days(1);
 /// Two reservations of the least size.
 inline constexpr Millis grace_time = seconds(2);
 
-/// What is wrong with an order.
+/// Orders, leaves and the log state their times in seconds.
+[[nodiscard]] constexpr UnixMillis whole_second(UnixMillis time) {
+  return UnixMillis{time.value / 1000 * 1000};
+}
+
+[[nodiscard]] inline bool is_third(const order::Charter& charter) {
+  return charter.edition >= order::Edition::third;
+}
+
+/// What is wrong with an order or a finding.
 enum class Flaw : std::uint8_t {
   none,
   one_signer,       ///< the quorum is not met
@@ -44,12 +54,17 @@ struct Wish {
   order::OrderKind kind = order::OrderKind::suspend;
   order::Stream stream = order::Stream::chip;
   Flaw flaw = Flaw::none;
-  Digest appeal{};     ///< suspend: confirms the suspension that this appeal is against
-  bool other = false;  ///< amend: to another charter than its like
-  bool bare = false;   ///< resume: without a proof, which it does not need
+  Digest appeal{};         ///< suspend: confirms the suspension that this appeal is against
+  bool other = false;      ///< amend: to another charter than its like
+  bool bare = false;       ///< resume: without a proof, which it does not need
+  bool restores = false;   ///< resume: a restoration
+  bool postdated = false;  ///< resume: issued 100 days from now
+  bool upgrades = false;   ///< amend: to the third edition
+  bool shortens = false;  ///< amend: halves the longest suspension and the longest time in `lapsed`
+  Digest ends{};          ///< amend: the restriction that it names
 };
 
-/// An order as it was made.
+/// An order or a finding as it was made. A finding is `issued` when it is decided.
 struct Minted {
   governor::OrderParts parts;
   order::OrderKind kind = order::OrderKind::suspend;
@@ -60,12 +75,23 @@ struct Minted {
   Flaw flaw = Flaw::none;
   Digest charter{};
   Digest next{};  ///< the charter that it brings
+  bool is_finding = false;
+  bool restores = false;
+  std::vector<Digest> carried;  ///< the restrictions that an enrolment carries
+
+  /// Whether it is this order or finding, or carries it.
+  [[nodiscard]] bool brings(const Digest& other) const {
+    return hash == other || std::ranges::find(carried, other) != carried.end();
+  }
 };
 
 struct LeafWish {
   bool denial = false;
-  bool narrow = false;  ///< a smaller cluster
-  bool empty = false;   ///< permits nothing
+  bool cites_finding = false;  ///< A denial names a logged finding, which it does not deliver.
+  std::uint64_t allowance = 1000;
+  std::uint32_t cluster_max = 64;
+  std::uint32_t link = 50'000;  ///< in megabytes per second
+  std::uint32_t job_classes = 0b01;
   bool other_request = false;
   bool other_chip = false;
   bool too_long = false;
@@ -77,10 +103,15 @@ struct LeafWish {
 
 class Mint {
  public:
-  explicit Mint(order::Edition edition = order::Edition::first);
+  explicit Mint(order::Edition edition = order::Edition::first,
+                order::OnSilence on_silence = order::OnSilence::lapse);
 
   [[nodiscard]] const Minted& order(const Wish& wish, Machine& machine);
-  [[nodiscard]] const Minted& enrolment(Flaw flaw, Machine& machine);
+  /// If it `carries`, it has a policy and a denial that are in force, and an announced suspension.
+  [[nodiscard]] const Minted& enrolment(Flaw flaw, Machine& machine, bool carries = false);
+  /// A finding that denies the chip or the fleet, decided and logged now.
+  [[nodiscard]] const Minted& finding(order::Stream stream, Flaw flaw, Machine& machine);
+  [[nodiscard]] order::Leaf leaf_content(const LeafWish& wish, Machine& machine);
   [[nodiscard]] governor::LeafParts leaf(const LeafWish& wish, Machine& machine);
 
   [[nodiscard]] const Minted& at(int index) const {
@@ -104,7 +135,10 @@ class Mint {
   /// The charter that a chip holds.
   [[nodiscard]] const order::Charter& charter_of(Machine& machine);
 
-  /// An order that was made without a flaw; null for any other hash.
+  /// The charter with these bytes, which a chip holds or held.
+  [[nodiscard]] const order::Charter& charter_of(ByteView encoded) const;
+
+  /// An order or finding that was made without a flaw; null for any other hash.
   [[nodiscard]] const Minted* whole(const Digest& hash) const;
 
   [[nodiscard]] std::size_t signed_count() const { return signed_; }
@@ -119,7 +153,9 @@ class Mint {
   [[nodiscard]] const order::Charter& next_charter(const Wish& wish, Machine& machine);
   [[nodiscard]] std::vector<Byte> content_of(const Wish& wish, Machine& machine);
   [[nodiscard]] Minted make(const Wish& wish, Machine& machine);
+  [[nodiscard]] std::vector<Byte> carried_by(Minted& enrolment);
   void log(const order::OrderFile& file, UnixMillis now, Minted& out);
+  void log(UnixMillis now, Minted& out);
   void sign(order::OrderFile& file, const order::Charter& charter, const Minted& as) const;
   [[nodiscard]] const Minted& keep(const std::string& key, Minted minted);
   [[nodiscard]] const Minted* kept_as(const std::string& key) const;
