@@ -310,7 +310,12 @@ void put_denials(Actor& actor, const Clocks& clocks, Words& out) {
   const int last = actor.machine.host.last;
   const Minted* const kept = withheld_of(actor);
   out.relative(third.findings_until, clocks.now, seconds(1));
+  // A replayed restoration can end a denial that the chip has yet to hear of.
+  const bool restores = last >= 0 && actor.mint.at(last).restores;
+  const UnixMillis restored = restores ? actor.mint.at(last).issued : UnixMillis{};
+  out.put(restored == whole_second(clocks.now));
   if (kept != nullptr) {
+    out.put(kept->issued <= restored);
     out.put(kept->is_finding);
     out.put(kept->restores);
     out.put(kept->issued > third.findings_until);
@@ -335,19 +340,6 @@ void put_amendable(const order::Charter& charter, Actor& actor, Words& out) {
   out.put(kept != nullptr && charter.ends_restriction(kept->hash));
 }
 
-/// The latest orders outlive an amendment, so two orders of one second can be under different
-/// charters. Their hashes then decide which counts.
-void put_ties(const order::Charter& charter, Actor& actor, Words& out) {
-  for (const governor::Mark& mark : actor.state().marks) {
-    const Minted* const order = actor.mint.whole(mark.order);
-    const bool may_tie = order != nullptr && order->charter != charter.hash &&
-                         mark.issued == whole_second(actor.machine.host.now);
-    std::int64_t word = 0;
-    if (may_tie) std::memcpy(&word, mark.order.data(), sizeof word);
-    out.put(word);
-  }
-}
-
 void put_third_edition(Actor& actor, Words& out) {
   const State& state = actor.state();
   const order::Charter& charter = actor.mint.charter_of(actor.machine);
@@ -359,13 +351,22 @@ void put_third_edition(Actor& actor, Words& out) {
   const Clocks clocks{host.now, earliest, std::max(host.counted, earliest), saved_by(actor).floor};
   put_amendable(charter, actor, out);
   put_amendable(next, actor, out);
-  put_ties(charter, actor, out);
+  out.put(has_tied_order(actor));
+  out.relative(clocks.counted, host.now, seconds(1));
   put_terms_and_caps(state, clocks, out);
   put_moment(state.third.heard_at + charter.silence.lapsed_longest, clocks, out);
   put_denials(actor, clocks, out);
 }
 
 }  // namespace
+
+bool has_tied_order(Actor& actor) {
+  return std::ranges::any_of(actor.state().marks, [&](const governor::Mark& mark) {
+    if (mark.issued != whole_second(actor.machine.host.now)) return false;
+    const Minted* const order = actor.mint.whole(mark.order);
+    return order != nullptr && order->charter != actor.mint.charter_of(actor.machine).hash;
+  });
+}
 
 std::vector<Digest> restrictions_of(const State& state) {
   std::vector<Digest> out;

@@ -65,6 +65,10 @@ struct Waiting {
 
 [[nodiscard]] std::vector<Waiting> waiting_of(const governor::State& state);
 
+/// Whether the chip holds an order of this second from its previous charter. A new order of its
+/// kind would be ranked against it by hash, which the abstraction leaves out, so none is tried.
+[[nodiscard]] bool has_tied_order(Actor& actor);
+
 /// The hashes of the suspensions, policies and findings that the chip holds, in this order.
 [[nodiscard]] std::vector<Digest> restrictions_of(const governor::State& state);
 

@@ -60,6 +60,7 @@ Verdict power_off(Actor& actor) {
 Action order_of(std::string name, const Wish& wish) {
   return {std::move(name), Sort::message, static_cast<std::uint8_t>(Op::apply),
           [=](Actor& actor) -> Verdict {
+            if (has_tied_order(actor)) return {};
             return actor.hand_over(actor.mint.order(wish, actor.machine));
           }};
 }
