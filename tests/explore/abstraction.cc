@@ -348,7 +348,9 @@ void put_third_edition(Actor& actor, Words& out) {
   if (!is_third(charter) && !is_third(next)) return;
   const Host& host = actor.machine.host;
   const UnixMillis earliest = actor.machine.governor().clock().earliest;
-  const Clocks clocks{host.now, earliest, std::max(host.counted, earliest), saved_by(actor).floor};
+  // The time counted by the tick decides nothing under an older edition.
+  const UnixMillis counted = is_third(charter) ? std::max(host.counted, earliest) : host.now;
+  const Clocks clocks{host.now, earliest, counted, saved_by(actor).floor};
   put_amendable(charter, actor, out);
   put_amendable(next, actor, out);
   out.put(has_tied_order(actor));
