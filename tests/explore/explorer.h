@@ -20,6 +20,8 @@ struct Profile {
   Millis off_most = seconds(1);       ///< nor are states further off whole seconds (off_seconds)
   order::Edition edition = order::Edition::first;
   order::OnSilence on_silence = order::OnSilence::lapse;
+  /// Enough to complete the profiles of the first two editions, except `late` and `suspensions`.
+  std::size_t states_in_long = 10'000;
 };
 
 struct Limits {

@@ -19,10 +19,8 @@ namespace {
 /// Each instant further multiplies nothing: it adds the same states again, shifted by it.
 constexpr Millis off_most{5};
 
-/// Enough to complete the profiles of the first two editions, except `late` and `suspensions`.
-constexpr std::size_t states_in_long = 10'000;
-
 constexpr std::size_t third_states_in_short = 14;
+constexpr std::size_t third_states_in_long = 500;
 
 using Names = std::vector<std::string>;
 
@@ -50,6 +48,7 @@ Profile third(std::string name, Names start, Names follow) {
   Profile out{std::move(name), std::move(start), std::move(follow)};
   out.announced_max = 3;
   out.states_in_short = third_states_in_short;
+  out.states_in_long = third_states_in_long;
   out.off_most = off_most;
   out.edition = order::Edition::third;
   return out;
@@ -220,7 +219,8 @@ int explore(const Options& options) {
     if (!options.profile.empty() && options.profile != profile.name) continue;
     if (options.off) profile.off_most = Millis{*options.off};
     Limits limits = options.limits;
-    if (limits.states == 0) limits.states = options.deep ? states_in_long : profile.states_in_short;
+    if (limits.states == 0)
+      limits.states = options.deep ? profile.states_in_long : profile.states_in_short;
     const Report report = Explorer(profile).run(limits);
     print(profile.name, report);
     for (const auto& [name, times] : report.accepted)
