@@ -24,6 +24,21 @@ HeldLicence summary(const Terms& terms, const Lease& lease) {
   return out;
 }
 
+/// The next lower cap of the allowance (PROTOCOL §14.1). Its `until` is when it starts.
+std::optional<AllowanceCap> announced_cap(const ThirdEditionState& third) {
+  const auto caps = std::span(third.caps).first(third.cap_count);
+  TeraOps highest;
+  for (const AllowanceCap& cap : caps)
+    highest = std::max(highest, cap.most);
+  if (caps.empty() || caps.back().most == highest) return {};
+  AllowanceCap out{caps.back().most, {}};
+  for (const AllowanceCap& cap : caps)
+    if (cap.most == highest) out.until = std::max(out.until, cap.until);
+  for (const AllowanceCap& cap : caps)
+    if (cap.until > out.until) out.most = std::max(out.most, cap.most);
+  return out;
+}
+
 /// Something that will happen.
 struct Event {
   NextEvent what = NextEvent::none;
@@ -78,6 +93,13 @@ void Governor::fill_licences(Status& out) const {
   out.current = summary(state_.current, state_.lease);
   out.queued = summary(state_.next, state_.lease);
   if (state_.next.held) out.queued.not_before = state_.next.from;
+  const std::optional<AllowanceCap> lower = announced_cap(state_.third);
+  if (lower && state_.current.held && (!state_.next.held || lower->until < state_.next.from)) {
+    if (!state_.next.held) out.queued = out.current;
+    out.queued.not_before = lower->until;
+    out.queued.allowance = lower->most;
+    out.queued.used = {};
+  }
   out.denied = state_.denial.id;
   out.denial_reason = text_of(state_.denial.reason.view());
   out.request = state_.request;
@@ -158,7 +180,8 @@ void Governor::fill_next(Status& out) const {
   }
   const bool timed = clock.earliest.value > 0;
   UnixMillis start = out.pending_count > 0 ? out.pending[0].binds_at : UnixMillis{};
-  if (state_.next.held && (start.value == 0 || state_.next.from < start)) start = state_.next.from;
+  const UnixMillis stricter = out.queued.not_before;
+  if (out.queued.id != 0 && (start.value == 0 || stricter < start)) start = stricter;
   if (timed && start.value != 0) {
     keep_sooner(next, {NextEvent::restriction_binds, start, start - clock.earliest});
   }

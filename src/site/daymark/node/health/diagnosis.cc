@@ -34,7 +34,7 @@ bool is_renewal_overdue(const agent::AgentState& state) {
   const governor::Status& status = state.status.status;
   const governor::HeldLicence& licence = status.current;
   const bool is_exempt = state.absent || status.standing == Standing::released ||
-                         !state.denial.empty() || status.queued.id != 0 || licence.id == 0;
+                         !state.denial.empty() || licence.id == 0;
   const Millis left = licence.not_after - status.clock.latest;
   const Millis validity = state.licence_validity.value > 0
                               ? state.licence_validity

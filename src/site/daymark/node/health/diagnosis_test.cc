@@ -173,13 +173,13 @@ TEST_F(DiagnosisTest, InconsistentAttestationIsAProblemOfTheLog) {
   EXPECT_TRUE(text().contains("gpu1"));
 }
 
-TEST_F(DiagnosisTest, LicenceInItsLastQuarterIsOverdueUnlessANewOneIsQueued) {
+TEST_F(DiagnosisTest, LicenceInItsLastQuarterIsOverdueWhateverTermsAreAnnounced) {
   status(0).clock.latest = facts.now + days(2);
   EXPECT_EQ(failing(), Names{});
   status(0).clock.latest = facts.now + days(2) + seconds(1);
   EXPECT_EQ(failing(), Names{"licences"});
-  status(0).queued.id = 2;
-  EXPECT_EQ(failing(), Names{});
+  status(0).queued.id = status(0).current.id;
+  EXPECT_EQ(failing(), Names{"licences"});
 }
 
 TEST_F(DiagnosisTest, StatesOfGpusAreLeftToTheTableOfStatus) {
