@@ -16,7 +16,8 @@ TERMS = [("cluster_max", size) for size in (1, 2, 4, 8, 16, 64)] + [("allowance_
     [("validity_s", days * 86400) for days in (5, 7)] + [("link_megabytes_per_second", speed) for speed in (0, 1000, 50_000)] + \
     [("job_classes", mask) for mask in (0, 3, 6)] + [("program_root", names) for names in (None, None, *PROGRAM_LISTS)]
 REFUSALS = ("could never take effect", "is already pending", "--lift-restrictions", "would change nothing", "End the case with",
-            "locate_fence_amendment", "has already been appealed", "order_bounds", "have not reported a governor")
+            "locate_fence_amendment", "locate_fence_site", "has already been appealed", "order_bounds", "charter_stop_before_notice",
+            "have not reported a governor")
 
 
 def command(weight, needs_authority=True, **arguments):

@@ -146,6 +146,23 @@ FenceReport fence_report_of(const locate::CompiledFence& fence, const locate::Fe
   return out;
 }
 
+Outcome<order::Fence> read_compiled(const nlohmann::ordered_json& field,
+                                    const order::Charter& charter) {
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(field.dump(), {"geofence"}));
+  DAYMARK_TRY(const authority::TermsFence read,
+              authority::read_fence_field(document.root(), charter, {}));
+  return read.fence;
+}
+
+/// The authority would refuse to issue licences with a geofence that fails this check.
+Outcome<void> check_notice_period(const order::Fence& fence, const order::Charter& charter) {
+  Outcome<void> out = authority::check_fence(fence, charter);
+  if (out) return out;
+  out.error().subject = "geofence";
+  out.error().detail += "; amend the charter so that its grace period is as long as its notice";
+  return out;
+}
+
 /// Returns the charter of --next-charter, or of a pending amendment that would break the geofence.
 /// The result is empty if the geofence needs no alternatives for another charter.
 Outcome<std::vector<Byte>> next_charter_for(const FenceOptions& options, const FenceInputs& inputs,
@@ -162,10 +179,9 @@ Outcome<std::vector<Byte>> next_charter_for(const FenceOptions& options, const F
     return refuse(errc::usage_wrong, "--next-charter",
                   "The file is not a later revision of the fleet's charter.");
   }
-  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(field.dump(), {"geofence"}));
-  DAYMARK_TRY(const authority::TermsFence read,
-              authority::read_fence_field(document.root(), current, {}));
-  if (order::amendment_conflict(read.fence, current, next).empty()) out.clear();
+  DAYMARK_TRY(const order::Fence fence, read_compiled(field, current));
+  DAYMARK_CHECK(check_notice_period(fence, next));
+  if (order::amendment_conflict(fence, current, next).empty()) out.clear();
   return out;
 }
 
@@ -209,6 +225,8 @@ Outcome<Exit> compile(const FenceOptions& options, const Session& session) {
   } else if (fence.holds()) {
     DAYMARK_TRY(const auto charter, about(order::parse_charter(inputs.charter), "charter"));
     report.json["fence"] = locate::fence_field({fence, task, inputs.zone, &charter});
+    DAYMARK_TRY(const order::Fence compiled, read_compiled(report.json["fence"], charter));
+    DAYMARK_CHECK(check_notice_period(compiled, charter));
     DAYMARK_CHECK(prepare_for_amendment(options, inputs, charter, law, report));
   }
   const bool holds = !report.json["fence"].is_null();
