@@ -46,6 +46,8 @@ cp owner.key proof.entry
 keeps proof.entry "secret key" log proof 00 --out proof
 
 # Inputs, under every name.
+cp /bin/true program
+check "a job's log is not its program" grep -q "reads it" <(daymark gate run --log program -- ./program 2>&1)
 printf 'serial,model\n1650123456789,H100\n' >list.csv
 ln -s list.csv symbolic.csv && ln list.csv hard.csv
 for name in list.csv ./list.csv symbolic.csv hard.csv; do

@@ -1,11 +1,13 @@
 // daymark gate run: runs a program, optionally with a signed model, while its GPUs permit it.
 #include <algorithm>
 #include <atomic>
+#include <filesystem>
 #include <fstream>
 
 #include "common/arguments.h"
 #include "common/governor_access.h"
 #include "common/home.h"
+#include "common/phrases.h"
 #include "gate/job.h"
 #include "gate/mapped.h"
 #include "gate/model.h"
@@ -270,6 +272,11 @@ Outcome<void> choose_size(RunOptions& options, std::size_t usable) {
 Outcome<Exit> run(RunOptions options, const Session& session) {
   if (options.drain) {
     DAYMARK_TRY(options.gate.drain, duration_argument("--drain", *options.drain));
+  }
+  std::error_code missing;
+  if (std::filesystem::equivalent(options.log_file, options.gate.command.front(), missing)) {
+    return refuse(errc::file_exists, options.log_file,
+                  common_phrase::output_is_input.format(session.language(), "command"));
   }
   options.gate.more_programs_files = options.programs;
   const gate::Environment environment = gate::current_environment();
